@@ -9,6 +9,7 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS fields.awk ${link
 rehome_library(proto FLOOR 1
     SOURCES
         codec.c
+        entry_words.c
         msg.c
         peers.c
         record.c

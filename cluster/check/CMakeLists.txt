@@ -20,6 +20,7 @@ rehome_library(check FLOOR 4
         invariant/check_pg.c
         invariant/check_proc.c
         invariant/check_raft.c
+        invariant/check_raft_lost.c
         invariant/check_reg.c
         invariant/check_reg_3.c
         invariant/check_tcd.c
@@ -57,6 +58,7 @@ function(judge_test name)
     rehome_test(${name} USES check fault config PACKAGES cyaml yaml
         SOURCES ${unit}/good_run.c ${unit}/good_judged.c ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_file.c ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_site.c
             ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_entries.c
+            ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_steps.c
             ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_needs.c ${ARGN})
 endfunction()
 rehome_test(intervals USES check)

@@ -14,8 +14,9 @@ room(look browse.c event_text.c look.c watch_screen.c raft_log.c raft_show.c raf
 room(scenario fault_lines.c judge.c judge_print.c junit.c nemesis.c overview.c pool.c promised.c scenario.c
     scenario_break.c scenario_checks.c scenario_entries.c scenario_file.c scenario_fit.c scenario_live.c
     scenario_needs.c scenario_phases.c scenario_run.c scenario_show.c scenario_sim.c scenario_site.c scenario_step.c
-    scenario_write.c sim_run.c)
+    scenario_steps.c scenario_order.c scenario_lesson.c scenario_write.c sim_run.c)
 room(chaos campaign.c campaign_sum.c chaos_draw.c scenario_shrink.c sim_seed.c)
+room(classroom classroom.c classroom_script.c)
 room(bench bench.c bench_load.c bench_machine.c bench_site.c)
 room(impact assumptions.c card.c confirm.c call_outcomes.c description.c figures.c findings.c impact_files.c
     impact_json.c impact_page.c impact_text.c loss.c model.c phrase.c play.c progress.c redesign.c study.c wiring_svg.c)
@@ -24,14 +25,14 @@ foreach(file impact_prose.html impact_summary.css impact_cards.css impact_media.
     rehome_embed(embedded ${symbol} impact/${file})
     list(APPEND impact ${embedded})
 endforeach()
-room(command aftermath.c command_bench.c command_chaos.c command_check.c command_degrade.c command_drive.c command_events.c
+room(command aftermath.c call_records.c command_bench.c command_chaos.c command_check.c command_degrade.c command_drive.c command_events.c
     command_explain.c command_faults.c command_impact.c command_kill.c command_look.c command_open.c
     command_partition.c command_raft.c
     command_scenario.c command_sim.c command_status.c command_tcd.c command_topology.c command_traffic.c command_up.c
-    command_wait.c command_watch.c condition.c degrading.c explain.c main.c status_json.c verdicts.c)
+    command_wait.c command_watch.c condition.c degrading.c explain.c main.c run_replay.c status_json.c verdicts.c)
 
 rehome_program(rehome
-    SOURCES ${terminal} ${place} ${site} ${cluster} ${look} ${scenario} ${chaos} ${bench} ${impact} ${command}
+    SOURCES ${terminal} ${place} ${site} ${cluster} ${look} ${scenario} ${chaos} ${classroom} ${bench} ${impact} ${command}
     USES base proto runtime config check figures recording page live sim fault shell
     PACKAGES cyaml yaml jansson smartcols sqlite3 uv)
 
@@ -51,7 +52,7 @@ endif()
 rehome_test(loopback USES base proto SOURCES place/loopback.c)
 rehome_test(explain USES fault page recording runtime config PACKAGES sqlite3 cyaml yaml
     SOURCES command/explain.c terminal/columns.c scenario/promised.c place/delivered.c scenario/scenario_entries.c scenario/scenario_file.c scenario/scenario_needs.c
-    scenario/scenario_site.c)
+    scenario/scenario_site.c scenario/scenario_steps.c)
 rehome_test(run_time USES recording SOURCES look/run_time.c)
 rehome_test(manual USES check fault config PACKAGES cyaml yaml
     SOURCES scenario/scenario_needs.c ${PROJECT_SOURCE_DIR}/tests/unit/manual.c)

@@ -1,7 +1,9 @@
 #include "cluster/live/api.h"
 
+#include "cluster/live/api_sim.h"
 #include "cluster/live/frame_json.h"
 #include "cluster/live/metrics.h"
+#include "cluster/live/raft_traffic.h"
 #include "cluster/page/page_style.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/recording.h"
@@ -13,16 +15,19 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define BEARER      "Bearer "
-#define PIECE_BYTES 65536 /* the size of one chunk of an event stream */
-#define BEHIND_US   1000000
-#define NO_CLUSTER  "this page has no running cluster; after `rehome up`, run `rehome open` again"
+#define BEARER       "Bearer "
+#define PIECE_BYTES  65536    /* the size of one chunk of an event stream */
+#define MESSAGES_US  60000000 /* the longest span that one request may ask for */
+#define MESSAGES_MAX 5000
+#define BEHIND_US    1000000
+#define NO_CLUSTER   "this page has no running cluster; after `rehome up`, run `rehome open` again"
 
 struct call {
     struct api *api;
     struct http_request *request;
     struct access_headers visitor;
     struct playback *playback;
+    const char *path;
 };
 
 static bool admit(const struct call *c, enum access_need need)
@@ -109,45 +114,40 @@ static void answer_health(const struct call *c)
 static void answer_session(const struct call *c)
 {
     const struct settings *s = c->api->settings;
+    const bool simulated = c->api->simulator != NULL;
     const char *cluster = NULL;
     const char *cannot_break = NO_CLUSTER;
     if (c->api->playback != NULL) {
-        cluster = s->cluster;
+        cluster = simulated ? c->api->simulator->topology->name : s->cluster;
         cannot_break = access_admit(s, &c->visitor, ACCESS_BREAK).why;
     }
 
     http_json(c->request, 200,
-              json_pack("{s:o, s:b, s:b, s:b, s:o, s:s?}", "cluster", json_text_of(cluster), "cuts",
-                        s->cuts, "power", s->power, "machines", s->machines, "power_hints",
-                        settings_power_hints(s), "cannot_break", cannot_break));
+              json_pack("{s:o, s:b, s:b, s:b, s:o, s:s?, s:b}", "cluster", json_text_of(cluster),
+                        "cuts", s->cuts || simulated, "power", s->power || simulated, "machines",
+                        s->machines, "power_hints", settings_power_hints(s), "cannot_break",
+                        cannot_break, "simulated", simulated));
 }
 
 static void answer_site(const struct call *c)
 {
-    char text[RUNFILE_META_LEN];
-    json_t *site = frame_json_site(c->playback->config.topology);
-
-    json_object_set_new(
-        site, "rehearsed_us",
-        json_integer(strtoll(runfile_meta(c->playback->config.file, RUNFILE_META_REHEARSED, text),
-                             NULL, 10)));
-    if (runfile_meta(c->playback->config.file, "site", text)[0] != '\0') {
-        json_object_set_new(site, "name", json_text_of(text));
-    }
-
-    http_json(c->request, 200, site);
+    http_json(c->request, 200, frame_json_run(c->playback));
 }
 
-static json_t *frame_of(const struct api *api, const struct playback *t,
-                        const struct playback_cursor *at)
+json_t *api_frame(const struct api *api, const struct playback *t, const struct playback_cursor *at)
 {
-    json_t *frame = frame_json_dashboard(at->dashboard, at->at_us);
-    json_object_update_new(frame,
-                           json_pack("{s:i, s:I, s:I, s:I, s:I, s:s?}", "schema", 1, "begin_us",
-                                     (json_int_t)t->config.from_us, "read_us",
-                                     (json_int_t)t->head.at_us, "end_us", (json_int_t)t->end_us,
-                                     "course", (json_int_t)timeline_version(t->timeline), "stale",
-                                     t == api->playback ? why_stale(api) : NULL));
+    json_t *frame = frame_json_moment(t, at);
+    if (t != api->playback) {
+        return frame;
+    }
+
+    if (why_stale(api) != NULL) {
+        json_object_set_new(frame, "stale", json_string(why_stale(api)));
+    }
+    if (api->simulator != NULL) {
+        json_object_update_new(frame, json_pack("{s:I, s:I}", "revision", (json_int_t)api->revision,
+                                                "starts", (json_int_t)api->starts));
+    }
     return frame;
 }
 
@@ -161,7 +161,7 @@ static void answer_frame(const struct call *c)
 
     const enum err err = playback_seek(c->playback, at_us, &cursor);
     if (err == ERR_OK) {
-        http_json(c->request, 200, frame_of(c->api, c->playback, cursor));
+        http_json(c->request, 200, api_frame(c->api, c->playback, cursor));
     } else {
         http_refuse(c->request, 500, err_text(err));
     }
@@ -172,10 +172,72 @@ static void answer_timeline(const struct call *c)
     int64_t from_us = c->playback->config.from_us, until_us = c->playback->end_us;
     if (read_number(c, http_query(c->request, "from_us"), &from_us) &&
         read_number(c, http_query(c->request, "until_us"), &until_us)) {
-        http_json(
-            c->request, 200,
-            timeline_json(c->playback->timeline, c->playback->config.topology, from_us, until_us));
+        http_json(c->request, 200,
+                  timeline_json(c->playback->timeline, c->playback->config.topology, from_us,
+                                until_us, TIMELINE_SLICES));
     }
+}
+
+static void answer_messages(const struct call *c)
+{
+    int64_t from_us = -1, until_us = -1;
+    if (!read_number(c, http_query(c->request, "from_us"), &from_us) ||
+        !read_number(c, http_query(c->request, "until_us"), &until_us)) {
+        return;
+    }
+    if (from_us < 0 || until_us < from_us || until_us - from_us > MESSAGES_US) {
+        http_refuse(c->request, 400, "give from_us and until_us, at most a minute apart");
+        return;
+    }
+
+    json_t *messages = NULL;
+    const enum err err = raft_traffic_json(c->playback, from_us, until_us, MESSAGES_MAX, &messages);
+    if (err == ERR_OK) {
+        http_json(c->request, 200, json_pack("{s:O}", "messages", messages));
+    } else {
+        http_refuse(c->request, 500, err_text(err));
+    }
+    json_decref(messages);
+}
+
+static enum err previous_stop(struct playback *t, int64_t before_us, enum dashboard_stop stop,
+                              int64_t *ret_at_us)
+{
+    const struct playback_cursor *cursor = NULL;
+    TRY(playback_seek(t, before_us - 1, &cursor));
+
+    *ret_at_us =
+        cursor->dashboard->stop_us[stop] < before_us ? cursor->dashboard->stop_us[stop] : 0;
+    return ERR_OK;
+}
+
+static void answer_stop(const struct call *c)
+{
+    const enum dashboard_stop stop = dashboard_stop_named(http_query(c->request, "kind"));
+    int64_t after_us = -1, before_us = -1, at_us = 0;
+    if (!read_number(c, http_query(c->request, "after_us"), &after_us) ||
+        !read_number(c, http_query(c->request, "before_us"), &before_us)) {
+        return;
+    }
+    if (stop == DASHBOARD_STOPS || (after_us < 0) == (before_us < 0)) {
+        http_refuse(c->request, 400,
+                    "give a kind (message, event or election), and after_us or before_us");
+        return;
+    }
+
+    const enum err err = after_us >= 0 ? playback_next(c->playback, after_us, stop, &at_us)
+                                       : previous_stop(c->playback, before_us, stop, &at_us);
+    if (err != ERR_OK) {
+        http_refuse(c->request, 500, err_text(err));
+    } else {
+        http_json(c->request, 200,
+                  json_pack("{s:o}", "at_us", at_us != 0 ? json_integer(at_us) : json_null()));
+    }
+}
+
+static void answer_sim(const struct call *c)
+{
+    api_sim_answer(c->api, c->request, c->path);
 }
 
 static void answer_runs(const struct call *c)
@@ -193,6 +255,17 @@ static void answer_report(const struct call *c)
     }
 }
 
+/* The commands know the run that `rehome open FOLDER` shows only by its folder. */
+static void name_given_run(const struct run_list *runs, json_t *words)
+{
+    for (size_t i = 1; runs->given != NULL && i < json_array_size(words); i++) {
+        if (strcmp(json_string_value(json_array_get(words, i - 1)), "--run") == 0 &&
+            strcmp(json_string_value(json_array_get(words, i)), RUN_LIST_GIVEN) == 0) {
+            json_array_set_new(words, i, json_string_nocheck(runs->given));
+        }
+    }
+}
+
 static void answer_command(const struct call *c)
 {
     json_t *words = json_loads(http_body(c->request), 0, NULL);
@@ -200,9 +273,10 @@ static void answer_command(const struct call *c)
     if (command == NULL) {
         http_refuse(c->request, 400,
                     "this is not a command that the page may run; docs/live.md lists them");
-    } else if (command->of_cluster && c->api->playback == NULL) {
+    } else if (command->of_cluster && (c->api->playback == NULL || c->api->simulator != NULL)) {
         http_refuse(c->request, 404, NO_CLUSTER);
     } else if (admit(c, command->need)) {
+        name_given_run(&c->api->run_list, words);
         jobs_run(&c->api->jobs, c->request, command, words);
     }
     json_decref(words);
@@ -213,9 +287,10 @@ static void answer_command(const struct call *c)
 static bool next_frame(void *context, int64_t *position, FILE *out)
 {
     const struct api *api = context;
-    if (*position != api->playback->end_us) {
-        json_t *frame = frame_of(api, api->playback, &api->playback->head);
-        *position = api->playback->end_us;
+    const int64_t latest = api->simulator != NULL ? api->revision : api->playback->end_us;
+    if (*position != latest) {
+        json_t *frame = api_frame(api, api->playback, &api->playback->head);
+        *position = latest;
         fputs("retry: 500\ndata: ", out);
         json_dumpf(frame, out, JSON_COMPACT);
         fputs("\n\n", out);
@@ -292,6 +367,13 @@ static const struct endpoint {
     {"GET", "/api/v1/site", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_site, NULL, NULL},
     {"GET", "/api/v1/frame", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_frame, NULL, NULL},
     {"GET", "/api/v1/course", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_timeline, NULL, NULL},
+    {"GET", "/api/v1/messages", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_messages, NULL, NULL},
+    {"GET", "/api/v1/stop", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_stop, NULL, NULL},
+    {"GET", "/api/v1/sim", ACCESS_READ, OF_NOTHING, answer_sim, NULL, NULL},
+    {"POST", "/api/v1/sim/run", ACCESS_BREAK, OF_NOTHING, answer_sim, NULL, NULL},
+    {"POST", "/api/v1/sim/act", ACCESS_BREAK, OF_NOTHING, answer_sim, NULL, NULL},
+    {"POST", "/api/v1/sim/open", ACCESS_BREAK, OF_NOTHING, answer_sim, NULL, NULL},
+    {"POST", "/api/v1/sim/save", ACCESS_BREAK, OF_NOTHING, answer_sim, NULL, NULL},
     {"GET", "/api/v1/frames", ACCESS_READ, OF_CLUSTER, answer_frames, NULL, NULL},
     {"GET", "/api/v1/events", ACCESS_READ, OF_CLUSTER, answer_events, NULL, NULL},
     {"GET", "/api/v1/runs", ACCESS_READ, OF_NOTHING, answer_runs, NULL, NULL},
@@ -360,7 +442,8 @@ void api_answer(void *context, struct http_request *r, const char *method, const
                      r,
                      {http_header(r, "Host"), http_header(r, "Origin"),
                       http_header(r, "Sec-Fetch-Site"), token_of(r, method)},
-                     NULL};
+                     NULL,
+                     path};
 
     const struct endpoint *route = routes;
     const struct endpoint *end = routes + sizeof routes / sizeof routes[0];

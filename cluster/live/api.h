@@ -4,6 +4,7 @@
 
 #include "cluster/live/jobs.h"
 #include "cluster/live/run_list.h"
+#include "cluster/live/simulator.h"
 
 struct api {
     const struct settings *settings;
@@ -11,10 +12,16 @@ struct api {
     enum err trouble;          /* the result of the last attempt to read its events */
     struct run_list run_list;
     struct jobs jobs;
+    struct simulator *simulator; /* NULL: the cluster is real, or there is none */
+    /* A simulation's time stands still and goes back, so these count its frames and its starts. */
+    int64_t revision, starts;
 };
 
 /* The context is a `struct api`. */
 http_handler api_answer;
+/* A frame of a playback, as a new object. */
+json_t *api_frame(const struct api *api, const struct playback *t,
+                  const struct playback_cursor *at);
 
 /* live.js, index.html and icon.svg, embedded by the build. */
 extern const char api_script[], api_page[], api_icon[];

@@ -1,8 +1,10 @@
 #include "cluster/live/dashboard.h"
 
 #include "node/base/memory.h"
+#include "node/base/minmax.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 struct dashboard *dashboard_new(const struct topology *t)
 {
@@ -26,6 +28,8 @@ void dashboard_copy(struct dashboard *to, const struct dashboard *from)
     to->news = from->news;
     to->raft_news = from->raft_news;
     to->raft_words = from->raft_words;
+    to->raft = from->raft;
+    memcpy(to->stop_us, from->stop_us, sizeof to->stop_us);
 }
 
 size_t dashboard_size(const struct topology *t)
@@ -44,28 +48,72 @@ static enum news_tone raft_tone(const struct event *e)
     return NEWS_PLAIN;
 }
 
+static void stop_at(struct dashboard *d, enum dashboard_stop stop, const struct event *e)
+{
+    d->stop_us[stop] = max(d->stop_us[stop], e->at.us);
+}
+
+static void take_raft(struct dashboard *d, const struct event *e)
+{
+    char sentence[RAFT_WORDS_SENTENCE_LEN];
+    const enum raft_words_weight weight =
+        raft_words_sentence(&d->raft_words, d->site.topology, e, sentence);
+    if (weight == RAFT_WORDS_NEWS) {
+        news_add(&d->raft_news, e, raft_tone(e), "%s", sentence);
+    }
+    if (weight >= RAFT_WORDS_DETAIL) {
+        raft_view_note(&d->raft, e->at.us, sentence);
+        stop_at(d, DASHBOARD_EVENT, e);
+    }
+
+    /* Of all messages, real nodes record only those of elections. */
+    if (weight == RAFT_WORDS_MESSAGE || e->kind == EVENT_RAFT_ASK || e->kind == EVENT_RAFT_VOTE) {
+        stop_at(d, DASHBOARD_MESSAGE, e);
+    }
+    if (e->kind == EVENT_RAFT_STATE && (event_raft_state_state(e) == RAFT_STATE_CANDIDATE ||
+                                        event_raft_state_state(e) == RAFT_STATE_LEADER)) {
+        stop_at(d, DASHBOARD_ELECTION, e);
+    }
+}
+
 void dashboard_take(struct dashboard *d, const struct event *e)
 {
     const struct topology *t = d->site.topology;
     const uint32_t logged_in = d->site.logged_in;
+    const uint64_t news_added = d->news.added;
     site_state_take(&d->site, e);
+    take_raft(d, e);
 
     if (event_is_fault(e)) {
         news_fault(&d->news, &d->site, e);
         news_fault(&d->raft_news, &d->site, e);
-        return;
-    }
-    if (topology_proc_of(t, e->proc) == NULL) {
-        return;
+    } else if (topology_proc_of(t, e->proc) != NULL) {
+        news_take(&d->news, t, e);
+        if (d->site.logged_in > logged_in) {
+            news_login(&d->news, e);
+        }
+        if (raft_view_take(&d->raft, &d->site, e)) {
+            stop_at(d, DASHBOARD_EVENT, e);
+        }
     }
 
-    news_take(&d->news, t, e);
-    if (d->site.logged_in > logged_in) {
-        news_login(&d->news, e);
+    if (d->news.added != news_added) {
+        stop_at(d, DASHBOARD_EVENT, e);
     }
+}
 
-    char text[RAFT_WORDS_LEN];
-    if (raft_words_describe(&d->raft_words, t, e, text)) {
-        news_add(&d->raft_news, e, raft_tone(e), "%s %s", topology_name(t, e->proc), text);
+const char *dashboard_stop_word(enum dashboard_stop stop)
+{
+    static const char *const words[DASHBOARD_STOPS] = {"message", "event", "election"};
+    return words[stop];
+}
+
+enum dashboard_stop dashboard_stop_named(const char *word_or_null)
+{
+    for (enum dashboard_stop stop = 0; stop < DASHBOARD_STOPS && word_or_null != NULL; stop++) {
+        if (strcmp(word_or_null, dashboard_stop_word(stop)) == 0) {
+            return stop;
+        }
     }
+    return DASHBOARD_STOPS;
 }

@@ -51,7 +51,7 @@ static json_t *wiring_of(const struct topology *t)
                      "wires", wires);
 }
 
-json_t *frame_json_site(const struct topology *t)
+static json_t *site_of(const struct topology *t)
 {
     static const char *const kinds[] = {"", "node", "pg", "controller", "fleet", "recorder"};
     json_t *procs = json_array();
@@ -73,9 +73,28 @@ json_t *frame_json_site(const struct topology *t)
                                                 "home", design_home(t, r->group).v - 1));
     }
 
-    return json_pack("{s:o, s:s, s:i, s:o, s:o, s:o}", "name", json_text_of(t->name), "profile",
-                     t->timers.profile, "agents", (int)topology_agents_total(t), "processes", procs,
-                     "phones", phones, "wiring", wiring_of(t));
+    return json_pack("{s:o, s:s, s:I, s:i, s:o, s:o, s:o}", "name", json_text_of(t->name),
+                     "profile", t->timers.profile, "election_timeout_us",
+                     (json_int_t)t->timers.raft_election.us, "agents",
+                     (int)topology_agents_total(t), "processes", procs, "phones", phones, "wiring",
+                     wiring_of(t));
+}
+
+json_t *frame_json_run(const struct playback *t)
+{
+    char text[RUNFILE_META_LEN];
+    json_t *site = site_of(t->config.topology);
+
+    runfile_meta(t->config.file, RUNFILE_META_REHEARSED, text);
+    json_object_set_new(site, "rehearsed_us", json_integer(strtoll(text, NULL, 10)));
+    if (runfile_meta(t->config.file, "site", text)[0] != '\0') {
+        json_object_set_new(site, "name", json_text_of(text));
+    }
+
+    json_t *steps = runfile_steps(t->config.file);
+    json_object_set(site, "lesson", json_object_get(steps, "lesson"));
+    json_decref(steps);
+    return site;
 }
 
 static json_t *index_of(int64_t index)
@@ -155,7 +174,7 @@ json_t *frame_json_fault(const struct topology *t, const struct site_fault *f)
                      names_of(t, f->parts[1]));
 }
 
-json_t *frame_json_dashboard(const struct dashboard *d, int64_t at_us)
+static json_t *dashboard_of(const struct dashboard *d, int64_t at_us)
 {
     const struct site_state *s = &d->site;
     const struct topology *t = s->topology;
@@ -175,10 +194,22 @@ json_t *frame_json_dashboard(const struct dashboard *d, int64_t at_us)
                                                topology_name(t, one->leader)));
     }
 
-    return json_pack(
-        "{s:I, s:I, s:I, s:I, s:i, s:i, s:o, s:o, s:o, s:o, s:o, s:o}", "at_us", (json_int_t)at_us,
-        "wall_us", (json_int_t)(at_us + s->wall_offset_us), "events", (json_int_t)s->total.events,
-        "events_missing", (json_int_t)s->total.missing, "faults_left_out", (int)s->faults_more,
-        "agents", (int)s->logged_in, "processes", procs, "phones", phones_of(s), "faults", faults,
-        "terms", terms, "news", news_of(&d->news), "raft_news", news_of(&d->raft_news));
+    return json_pack("{s:I, s:I, s:I, s:I, s:i, s:i, s:o, s:o, s:o, s:o, s:o, s:o, s:o}", "at_us",
+                     (json_int_t)at_us, "wall_us", (json_int_t)(at_us + s->wall_offset_us),
+                     "events", (json_int_t)s->total.events, "events_missing",
+                     (json_int_t)s->total.missing, "faults_left_out", (int)s->faults_more, "agents",
+                     (int)s->logged_in, "processes", procs, "phones", phones_of(s), "faults",
+                     faults, "terms", terms, "news", news_of(&d->news), "raft_news",
+                     news_of(&d->raft_news), "raft", raft_view_json(&d->raft, s));
+}
+
+json_t *frame_json_moment(const struct playback *t, const struct playback_cursor *at)
+{
+    json_t *frame = dashboard_of(at->dashboard, at->at_us);
+    json_object_update_new(frame,
+                           json_pack("{s:i, s:I, s:I, s:I, s:I, s:n}", "schema", 1, "begin_us",
+                                     (json_int_t)t->config.from_us, "read_us",
+                                     (json_int_t)t->head.at_us, "end_us", (json_int_t)t->end_us,
+                                     "course", (json_int_t)timeline_version(t->timeline), "stale"));
+    return frame;
 }

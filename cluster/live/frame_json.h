@@ -2,13 +2,14 @@
 #ifndef CLUSTER_LIVE_FRAME_JSON_H
 #define CLUSTER_LIVE_FRAME_JSON_H
 
-#include "cluster/live/dashboard.h"
+#include "cluster/live/playback.h"
 
 #include <jansson.h>
 
-/* The constant data: processes, ranges of phones, the picture of the wiring. */
-json_t *frame_json_site(const struct topology *t);
-json_t *frame_json_dashboard(const struct dashboard *d, int64_t at_us);
+/* The constant data: processes, ranges of phones, the picture of the wiring, the lesson. */
+json_t *frame_json_run(const struct playback *t);
+/* The frame of one moment. */
+json_t *frame_json_moment(const struct playback *t, const struct playback_cursor *at);
 json_t *frame_json_fault(const struct topology *t, const struct site_fault *fault);
 
 #endif

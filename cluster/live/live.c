@@ -1,6 +1,6 @@
 #include "cluster/live/live.h"
 
-#include "cluster/live/api.h"
+#include "cluster/live/api_sim.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/runtime/os/loop.h"
@@ -9,6 +9,7 @@
 
 #define WATCHED_MS 40
 #define IDLE_MS    250
+#define REPEAT_MS  500    /* a paused simulation repeats its frame, or pages would give it up */
 #define META_LIFE  "life" /* the cluster's last start time, and the last event id before it */
 
 struct live {
@@ -17,7 +18,7 @@ struct live {
     struct http *http;
     struct playback playback;
     uv_timer_t timer;
-    uint64_t followed_ms;
+    uint64_t followed_ms, repeated_ms;
     unsigned streams;
 };
 
@@ -41,7 +42,12 @@ static void on_timer(uv_timer_t *timer)
     const bool due = uv_now(timer->loop) - l->followed_ms >= WATCHED_MS;
     bool more = run_list_read(&l->api.run_list);
 
-    if (playback != NULL) {
+    if (l->api.simulator != NULL && uv_now(timer->loop) - l->repeated_ms >= REPEAT_MS) {
+        l->repeated_ms = uv_now(timer->loop);
+        l->api.revision++;
+    }
+
+    if (playback != NULL && l->api.simulator == NULL) {
         int64_t end_us = playback->end_us;
         enum err followed = l->api.trouble;
         if (due) {
@@ -96,7 +102,7 @@ struct live *live_new(const struct live_config *config)
     const struct settings *s = &l->config.settings;
     l->config = *config;
     l->api = (struct api){.settings = s,
-                          .run_list.workdir = s->workdir,
+                          .run_list = {.workdir = s->workdir, .given = config->run_folder},
                           .jobs = {.loop = config->loop, .settings = s}};
 
     char life[24];
@@ -109,7 +115,11 @@ struct live *live_new(const struct live_config *config)
         return NULL;
     }
 
-    if (config->file != NULL) {
+    if (config->simulator != NULL) {
+        l->api.simulator = config->simulator;
+        l->api.playback = &l->playback;
+        api_sim_begin(&l->api);
+    } else if (config->file != NULL) {
         playback_init(&l->playback,
                       &(struct playback_config){config->file, config->topology, s->began_us,
                                                 last_row_before(config->file, s->began_us),

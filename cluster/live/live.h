@@ -7,7 +7,7 @@
 #define CLUSTER_LIVE_LIVE_H
 
 #include "cluster/live/settings.h"
-#include "cluster/recording/runfile.h"
+#include "cluster/live/simulator.h"
 
 #include <uv.h>
 
@@ -23,6 +23,8 @@ struct live_config {
     /* For files that are fetched from other machines: the time up to which they are complete.
      * `watched`: a page is open. NULL: the processes write the files themselves. */
     int64_t (*fetched_until_us)(bool watched);
+    const char *run_folder;      /* a run outside $REHOME_HOME to show, too; may be NULL */
+    struct simulator *simulator; /* borrowed; it takes the place of the running cluster */
 };
 
 struct live;

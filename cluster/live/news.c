@@ -33,6 +33,7 @@ static struct news_item *insert(struct news *all, const struct event *e, enum ne
         memmove(all->items, all->items + 1, --all->n * sizeof all->items[0]);
     }
 
+    all->added++;
     struct news_item *item = &all->items[all->n++];
     for (; item > all->items && item[-1].at_us > e->at.us; item--) {
         *item = item[-1];
@@ -119,6 +120,8 @@ static void take_device(struct news *all, const struct topology *t, const struct
             what = home ? "came home to " : "moved to the backup ";
         }
         count(all, e, NEWS_GOOD, noun, what, peer);
+    } else if (e->kind == EVENT_DEVICE_LOST && e->reason == REASON_ORDERED) {
+        count(all, e, NEWS_PLAIN, noun, "gave up a registration with ", peer);
     } else if (e->kind == EVENT_DEVICE_LOST) {
         count(all, e, NEWS_BAD, noun,
               event_device_lost_in_call(e) ? "kept talking without " : "lost the connection to ",

@@ -23,6 +23,7 @@ struct news_item {
 struct news {
     struct news_item items[NEWS_MAX]; /* the oldest first */
     uint32_t n;
+    uint64_t added; /* items so far, including the dropped ones */
 };
 
 /* Take any event of a process; it may be slightly out of time order. */

@@ -115,6 +115,9 @@ struct move {
     /* Stop at the next new timestamp once the dashboard has this many events. */
     uint64_t events_max;
     bool stopped;
+    /* Also stop there once this time in the dashboard is after `after_us`; NULL: no such stop. */
+    const int64_t *stop_us;
+    int64_t after_us;
 };
 
 /* Note a late row in every checkpoint and view that has already passed its time. */
@@ -134,7 +137,8 @@ static bool take(void *context, int64_t id, const struct event *e)
 {
     struct move *m = context;
     struct playback_cursor *c = m->cursor;
-    m->stopped = e->at.us > c->at_us && c->dashboard->site.total.events >= m->events_max;
+    const bool found = m->stop_us != NULL && *m->stop_us > m->after_us;
+    m->stopped = e->at.us > c->at_us && (found || c->dashboard->site.total.events >= m->events_max);
     if (m->stopped) {
         return false;
     }
@@ -217,6 +221,61 @@ enum err playback_seek(struct playback *t, int64_t at_us, const struct playback_
 
     return advance((struct move){.cursor = &t->view, .playback = t, .events_max = UINT64_MAX},
                    t->view.late_id, t->head.id, at_us);
+}
+
+enum err playback_next(struct playback *t, int64_t after_us, enum dashboard_stop stop,
+                       int64_t *ret_at_us)
+{
+    const struct playback_cursor *cursor = NULL;
+    *ret_at_us = 0;
+    if (t->head.dashboard->stop_us[stop] <= after_us) {
+        return ERR_OK;
+    }
+
+    TRY(playback_seek(t, after_us, &cursor));
+    if (cursor == &t->head) {
+        return ERR_OK;
+    }
+
+    const int64_t *stop_us = &t->view.dashboard->stop_us[stop];
+    const struct move move = {.cursor = &t->view,
+                              .playback = t,
+                              .events_max = t->view.dashboard->site.total.events + PLAYBACK_SEARCH,
+                              .stop_us = stop_us,
+                              .after_us = after_us};
+    TRY(advance(move, t->view.late_id, t->head.id, t->head.at_us));
+
+    *ret_at_us = *stop_us > after_us ? *stop_us : t->view.at_us;
+    return ERR_OK;
+}
+
+enum err playback_rewind(struct playback *t, int64_t at_us)
+{
+    const struct playback_cursor *cursor = NULL;
+    TRY(playback_seek(t, at_us, &cursor));
+    if (cursor == &t->head) {
+        return ERR_OK;
+    }
+
+    copy(t, &t->head, cursor);
+    t->head.id = playback_query(t->config.file, "SELECT max(id) FROM event", 0);
+    t->end_us = at_us;
+    while (t->checkpoints_n > 1 && t->checkpoints[t->checkpoints_n - 1].at_us > at_us) {
+        t->checkpoints_n--;
+    }
+
+    timeline_rewind(t->timeline, &t->head.dashboard->site, at_us);
+    return ERR_OK;
+}
+
+enum err playback_between(const struct playback *t, int64_t from_us, int64_t until_us,
+                          playback_each *each, void *context)
+{
+    return run(t, &(struct query){ROWS("INDEXED BY event_at", "at_us, id"),
+                                  {t->config.after_id, INT64_MAX},
+                                  {max(from_us, t->config.from_us - 1), until_us},
+                                  each,
+                                  context});
 }
 
 enum err playback_events(const struct playback *t, int64_t after_id, playback_each *each,

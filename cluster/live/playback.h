@@ -12,7 +12,8 @@
 
 #define PLAYBACK_MEMORY (24u << 20)
 /* The events that the head reads at a time, and the initial distance between checkpoints. */
-#define PLAYBACK_SLICE 4096
+#define PLAYBACK_SLICE  4096
+#define PLAYBACK_SEARCH 100000
 
 struct playback_config {
     struct runfile *file; /* borrowed, like the topology */
@@ -41,17 +42,26 @@ struct playback {
 
 void playback_init(struct playback *t, const struct playback_config *config);
 void playback_deinit(struct playback *t);
-/* Move the head towards that time, by one slice. This function and the next two return the errors
+/* Move the head towards that time, by one slice. This function and the following ones return the errors
  * of the database. */
 MUST_CHECK enum err playback_read(struct playback *t, int64_t end_us);
 /* The dashboard at a moment, clamped to the range that the head has read; valid until the next
  * call. */
 MUST_CHECK enum err playback_seek(struct playback *t, int64_t at_us,
                                   const struct playback_cursor **ret_cursor);
+/* The first stop of a kind after a moment; 0 if the head has read none. After PLAYBACK_SEARCH events
+ * without one, the moment that the search has reached. */
+MUST_CHECK enum err playback_next(struct playback *t, int64_t after_us, enum dashboard_stop stop,
+                                  int64_t *ret_at_us);
+/* Move the head back, because the file's later events have been deleted. */
+MUST_CHECK enum err playback_rewind(struct playback *t, int64_t at_us);
 /* The events in the order of their numbers in the file, until `each` returns false. */
 typedef bool playback_each(void *context, int64_t id, const struct event *e);
 MUST_CHECK enum err playback_events(const struct playback *t, int64_t after_id, playback_each *each,
                                     void *context);
+/* The same for from_us < at <= until_us, in the order of time. */
+MUST_CHECK enum err playback_between(const struct playback *t, int64_t from_us, int64_t until_us,
+                                     playback_each *each, void *context);
 /* The number that a query of a run file returns, with ?1 as given; 0 if none. */
 int64_t playback_query(struct runfile *file, const char *sql, int64_t value);
 

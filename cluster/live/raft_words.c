@@ -1,5 +1,6 @@
 #include "cluster/live/raft_words.h"
 
+#include "cluster/live/raft_message.h"
 #include "node/base/event_values.h"
 #include "node/base/plural.h"
 
@@ -89,6 +90,8 @@ static bool describe(const struct raft_words *w, const struct topology *t, const
         return WRITE("holds entry %u: voters %s; standbys %s", e->epoch,
                      members_names(t, event_raft_members_voters(e), voters),
                      members_names(t, event_raft_members_standbys(e), standbys));
+    case EVENT_RAFT_TIMEOUT:
+        return WRITE("times out, by order");
     case EVENT_LEASE_LOST:
         return WRITE("loses its lease, and accepts nothing new");
     default:
@@ -107,6 +110,94 @@ bool raft_words_describe(struct raft_words *w, const struct topology *t, const s
     } else if (e->kind == EVENT_PROCESS_START) {
         w->state[e->proc.v] = RAFT_STATE_UNAVAILABLE;
         w->term[e->proc.v] = 0;
+        w->stored[e->proc.v] = -1;
     }
     return described;
+}
+
+/* -- The details of the Raft view. -- */
+
+static bool describe_marks(struct raft_words *w, const struct event *e, char ret[RAFT_WORDS_LEN])
+{
+    const long long stored = event_raft_log_stored(e);
+    const long long committed = event_raft_log_committed(e);
+    const bool loads = w->stored[e->proc.v] < 0;
+    const bool stores = stored > w->stored[e->proc.v];
+    const bool commits = committed > w->committed[e->proc.v];
+    w->stored[e->proc.v] = stored;
+    w->committed[e->proc.v] = committed;
+
+    if (loads) {
+        return WRITE("has loaded its log up to entry %lld", stored);
+    }
+    if (commits && w->state[e->proc.v] == RAFT_STATE_LEADER) {
+        return WRITE("commits up to entry %lld", committed);
+    }
+    if (commits) {
+        return WRITE("learns that entry %lld is committed", committed);
+    }
+    return stores && WRITE("has entry %lld on its disk", stored);
+}
+
+static bool describe_detail(struct raft_words *w, const struct topology *t, const struct event *e,
+                            char ret[RAFT_WORDS_LEN])
+{
+    switch ((int)e->kind) {
+    case EVENT_RAFT_ENTRY: /* a node that starts traces the entries that it has loaded */
+        return w->stored[e->proc.v] >= 0 && event_raft_entry_term(e) != 0 &&
+               WRITE("appends entry %lld of term %lld", (long long)event_raft_entry_index(e),
+                     (long long)event_raft_entry_term(e));
+    case EVENT_RAFT_FOLLOWER:
+        return WRITE("notes for %s: match %lld, next %lld", topology_name(t, e->peer),
+                     (long long)event_raft_follower_match(e),
+                     (long long)event_raft_follower_next(e));
+    case EVENT_RAFT_LOG:
+        return describe_marks(w, e, ret);
+    default:
+        return false;
+    }
+}
+
+#define WRITE_SENTENCE(...) snprintf(ret, RAFT_WORDS_SENTENCE_LEN, __VA_ARGS__)
+
+static const char *tampering_of(const struct event *e)
+{
+    if (event_raft_tampered_copy(e) != 0) {
+        return "duplicated";
+    }
+    return event_raft_tampered_due_in(e) != 0 ? "delayed" : "dropped";
+}
+
+enum raft_words_weight raft_words_sentence(struct raft_words *w, const struct topology *t,
+                                           const struct event *e, char ret[RAFT_WORDS_SENTENCE_LEN])
+{
+    if (e->kind == EVENT_RAFT_TAMPERED) {
+        WRITE_SENTENCE("a message to %s is %s", topology_name(t, e->peer), tampering_of(e));
+        return RAFT_WORDS_NEWS;
+    }
+    if (topology_proc_of(t, e->proc) == NULL || event_is_fault(e)) {
+        return RAFT_WORDS_NONE;
+    }
+
+    const char *name = topology_name(t, e->proc);
+    char words[RAFT_WORDS_LEN];
+    if (e->kind == EVENT_RAFT_SENT) {
+        raft_message_words(e->text, words, sizeof words);
+        WRITE_SENTENCE("%s sends %s %.100s", name, topology_name(t, e->peer), words);
+        return RAFT_WORDS_MESSAGE;
+    }
+    if (e->kind == EVENT_RAFT_RECEIVED) {
+        raft_message_words(e->text, words, sizeof words);
+        WRITE_SENTENCE("%s receives from %s %.100s", name, topology_name(t, e->peer), words);
+        return RAFT_WORDS_MESSAGE;
+    }
+
+    enum raft_words_weight weight = RAFT_WORDS_NEWS;
+    if (!raft_words_describe(w, t, e, words)) {
+        weight = describe_detail(w, t, e, words) ? RAFT_WORDS_DETAIL : RAFT_WORDS_NONE;
+    }
+    if (weight != RAFT_WORDS_NONE) {
+        WRITE_SENTENCE("%s %s", name, words);
+    }
+    return weight;
 }

@@ -21,6 +21,9 @@
 
 bool run_list_path(const struct run_list *s, const char *run, const char *file, char ret[PATH_MAX])
 {
+    if (s->given != NULL && strcmp(run, RUN_LIST_GIVEN) == 0) {
+        return snprintf(ret, PATH_MAX, "%s/%s", s->given, file) < PATH_MAX;
+    }
     return access_is_run(run) &&
            snprintf(ret, PATH_MAX, "%s/runs/%s/%s", s->workdir, run, file) < PATH_MAX;
 }
@@ -67,7 +70,7 @@ json_t *run_list_list(const struct run_list *s)
     return json_pack("{s:i, s:o}", "total", max(n, 0), "runs", runs);
 }
 
-static void close_run(struct run_list_run **run)
+void run_list_close(struct run_list_run **run)
 {
     if (*run != NULL) {
         playback_deinit(&(*run)->playback);
@@ -80,7 +83,7 @@ static void close_run(struct run_list_run **run)
 void run_list_deinit(struct run_list *s)
 {
     for (int i = 0; i < RUN_LIST_OPEN_MAX; i++) {
-        close_run(&s->open[i]);
+        run_list_close(&s->open[i]);
     }
 }
 
@@ -112,6 +115,19 @@ static enum err open_run(const char *path, struct run_list_run *run)
     return ERR_OK;
 }
 
+enum err run_list_open(const char *path, struct run_list_run **ret_run)
+{
+    struct run_list_run *run = memory_new(1, sizeof *run);
+    const enum err err = open_run(path, run);
+    if (err != ERR_OK) {
+        free(run);
+        return err;
+    }
+
+    *ret_run = run;
+    return ERR_OK;
+}
+
 enum err run_list_playback(struct run_list *s, const char *name, struct playback **ret_playback)
 {
     char path[PATH_MAX];
@@ -131,15 +147,9 @@ enum err run_list_playback(struct run_list *s, const char *name, struct playback
             return ERR_UNKNOWN;
         }
 
-        run = memory_new(1, sizeof *run);
-        const enum err err = open_run(path, run);
-        if (err != ERR_OK) {
-            free(run);
-            return err;
-        }
-
+        TRY(run_list_open(path, &run));
         snprintf(run->name, sizeof run->name, "%s", name);
-        close_run(oldest);
+        run_list_close(oldest);
         *oldest = run;
     }
 

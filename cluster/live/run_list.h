@@ -9,6 +9,7 @@
 
 #define RUN_LIST_OPEN_MAX 3   /* the least recently used is closed */
 #define RUN_LIST_LIST_MAX 200 /* only the newest runs are listed, with the total number */
+#define RUN_LIST_GIVEN    "0" /* the name of the run in the folder `given` */
 
 struct run_list_run {
     char name[NAME_MAX + 1];
@@ -20,6 +21,7 @@ struct run_list_run {
 
 struct run_list {
     const char *workdir;
+    const char *given; /* the folder of one more run; may be NULL */
     struct run_list_run *open[RUN_LIST_OPEN_MAX];
     uint64_t uses;
 };
@@ -31,6 +33,10 @@ bool run_list_path(const struct run_list *s, const char *run, const char *file, 
 /* Valid until the next call. Errors as runfile_open_read_only, and ERR_UNKNOWN. */
 MUST_CHECK enum err run_list_playback(struct run_list *s, const char *run,
                                       struct playback **ret_playback);
+/* Open a run file, and read its first slice. Errors as runfile_open_read_only. */
+MUST_CHECK enum err run_list_open(const char *path, struct run_list_run **ret_run);
+/* NULL is fine. */
+void run_list_close(struct run_list_run **run);
 /* Read one more slice of each open run. Returns whether any had more to read. */
 bool run_list_read(struct run_list *s);
 

@@ -52,15 +52,11 @@ static void note_fault(struct timeline *c, const struct site_fault *f)
     c->version++;
 }
 
-void timeline_note(struct timeline *c, const struct site_state *s, const struct event *e)
+static void note_moment(struct timeline *c, const struct site_state *s, int64_t at_us)
 {
-    struct moment now = {.at_us = e->at.us};
+    struct moment now = {.at_us = at_us};
     struct moment none = {0};
     struct moment *last = c->moments_n > 0 ? &c->moments[c->moments_n - 1] : &none;
-
-    if (s->last_fault.number != 0) {
-        note_fault(c, &s->last_fault);
-    }
 
     for (struct proc_id id = {1}; id.v <= s->topology->procs_n; id.v++) {
         now.statuses[id.v - 1] = (uint8_t)s->procs[id.v].status;
@@ -86,6 +82,33 @@ void timeline_note(struct timeline *c, const struct site_state *s, const struct 
         c->moments = memory_more(c->moments, c->moments_cap, sizeof now);
     }
     c->moments[c->moments_n++] = now;
+}
+
+void timeline_note(struct timeline *c, const struct site_state *s, const struct event *e)
+{
+    if (s->last_fault.number != 0) {
+        note_fault(c, &s->last_fault);
+    }
+    note_moment(c, s, e->at.us);
+}
+
+void timeline_rewind(struct timeline *c, const struct site_state *s, int64_t at_us)
+{
+    while (c->faults_n > 0 && c->faults[c->faults_n - 1].from_us > at_us) {
+        c->faults_n--;
+    }
+    for (size_t i = 0; i < c->faults_n; i++) {
+        if (c->faults[i].until_us > at_us) {
+            c->faults[i].until_us = SITE_NEVER;
+        }
+    }
+
+    /* The last moment that stays may have been merged with later ones. */
+    while (c->moments_n > 0 && c->moments[c->moments_n - 1].at_us > at_us) {
+        c->moments_n--;
+    }
+    note_moment(c, s, at_us);
+    c->version++;
 }
 
 /* A score that ranks moments: the processes that are up, plus the phones in service. */
@@ -118,7 +141,7 @@ static void add_moment(json_t *moments, const struct topology *t, const struct m
 }
 
 json_t *timeline_json(const struct timeline *c, const struct topology *t, int64_t from_us,
-                      int64_t until_us)
+                      int64_t until_us, int64_t slices)
 {
     json_t *moments = json_array();
     json_t *faults = json_array();
@@ -130,7 +153,7 @@ json_t *timeline_json(const struct timeline *c, const struct topology *t, int64_
 
     for (; i < c->moments_n && c->moments[i].at_us <= until_us; i++) {
         const struct moment *worst = &c->moments[i];
-        const int64_t end_us = worst->at_us + (until_us - from_us) / TIMELINE_SLICES;
+        const int64_t end_us = worst->at_us + (until_us - from_us) / slices;
         while (i + 1 < c->moments_n && c->moments[i + 1].at_us < end_us) {
             i++;
             if (health_of(&c->moments[i]) < health_of(worst)) {

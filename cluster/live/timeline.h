@@ -15,10 +15,12 @@ struct timeline *timeline_new(void);
 void timeline_free(struct timeline **timeline);
 /* Call it after the site has taken each event. */
 void timeline_note(struct timeline *c, const struct site_state *s, const struct event *e);
+/* Forget what happened after a moment; `s` is the state at that moment. */
+void timeline_rewind(struct timeline *c, const struct site_state *s, int64_t at_us);
 /* A number that rises with every change. */
 uint64_t timeline_version(const struct timeline *c);
-/* All faults, and the moments within from_us..until_us. */
+/* All faults, and the moments within from_us..until_us, divided into that many slices. */
 json_t *timeline_json(const struct timeline *c, const struct topology *t, int64_t from_us,
-                      int64_t until_us);
+                      int64_t until_us, int64_t slices);
 
 #endif

@@ -59,8 +59,8 @@ MUST_CHECK enum err runfile_records(struct runfile *runfile, const char *dir);
 struct runfile_scenario {
     const char *scenario, *title;
     /* The outcome of the steps; NULL: all completed. {"unjudged": bool, "missed": [{"title",
-     * "observed"}]}, with "left_out": n if the run played a list of faults, and "at_most": {key of
-     * timings: ms}. */
+     * "observed"}]}, with "left_out": n if the run played a list of faults, "at_most": {key of
+     * timings: ms}, and "lesson": {"title", "steps"}. */
     const json_t *steps;
     const char *site; /* NULL: the topology's name */
     const struct promise *promises;

@@ -103,14 +103,20 @@ static bool put_rows(sqlite3 *db, const struct history *h, int64_t wall_us)
 }
 
 /* A history has a single clock, so one offset gives the wall-clock time of every event. */
-static bool put_events(struct runfile *r, const struct history *h, int64_t wall_us)
+static bool put_events(struct runfile *r, const struct event *events, size_t n, int64_t wall_us)
 {
     bool good = true;
-    for (size_t i = 0; good && i < h->events_n; i++) {
-        struct event e = h->events[i];
+    for (size_t i = 0; good && i < n; i++) {
+        struct event e = events[i];
         e.wall_us = e.at.us + wall_us;
         good = runfile_event(r, &e) == ERR_OK;
     }
+    return good;
+}
+
+static bool put_legs(struct runfile *r, const struct history *h)
+{
+    bool good = true;
     for (size_t i = 0; good && i < h->legs_n; i++) {
         good = runfile_leg(r, &h->legs[i]) == ERR_OK;
     }
@@ -136,11 +142,29 @@ enum err save_history(const char *run_dir, const struct history *h, const struct
 
     sqlite3 *db = runfile_db(r);
     bool good = sqlite3_exec(db, "BEGIN IMMEDIATE", NULL, NULL, NULL) == SQLITE_OK &&
-                put_events(r, h, run->wall_us) && put_rows(db, h, run->wall_us) &&
-                put_meta(r, run) && sqlite3_exec(db, "COMMIT", NULL, NULL, NULL) == SQLITE_OK;
+                put_events(r, h->events, h->events_n, run->wall_us) && put_legs(r, h) &&
+                put_rows(db, h, run->wall_us) && put_meta(r, run) &&
+                sqlite3_exec(db, "COMMIT", NULL, NULL, NULL) == SQLITE_OK;
     runfile_free(&r);
     if (!good) {
         return ERR_IO;
     }
     return ERR_OK;
+}
+
+enum err save_events(struct runfile *file, int64_t after_us, const struct event *events, size_t n,
+                     int64_t wall_us)
+{
+    char begin[96];
+    sqlite3 *db = runfile_db(file);
+    snprintf(begin, sizeof begin, "BEGIN; DELETE FROM event WHERE at_us > %" PRId64, after_us);
+
+    if (sqlite3_exec(db, begin, NULL, NULL, NULL) == SQLITE_OK &&
+        put_events(file, events, n, wall_us) &&
+        sqlite3_exec(db, "COMMIT", NULL, NULL, NULL) == SQLITE_OK) {
+        return ERR_OK;
+    }
+
+    sqlite3_exec(db, "ROLLBACK", NULL, NULL, NULL);
+    return ERR_IO;
 }

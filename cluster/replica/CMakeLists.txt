@@ -10,5 +10,6 @@ rehome_library(replica FLOOR 2
         replica_progress.c
         replica_seam.c
         replica_votes.c
+        replica_watch.c
     USES proto registry
     PACKAGES raft)

@@ -368,6 +368,18 @@ static void campaign_after_loss(struct replica *r, struct instant now)
     replica_seam_campaign(r);
 }
 
+enum err replica_time_out(struct replica *r)
+{
+    if (!r->running || raft_state(&r->raft) == RAFT_LEADER ||
+        replica_members_own(r) != MEMBERSHIP_VOTER) {
+        return ERR_STATE;
+    }
+
+    trace(r, &(struct event){.kind = EVENT_RAFT_TIMEOUT});
+    replica_seam_campaign(r);
+    return ERR_OK;
+}
+
 void replica_yield(struct replica *r)
 {
     err_ignore(replica_transfer(r, replica_progress_best(r)), "tried again later");

@@ -182,6 +182,10 @@ void replica_yield(struct replica *r);
  *          ERR_INVALID  it is not another voter */
 MUST_CHECK enum err replica_transfer(struct replica *r, struct proc_id to);
 
+/* Make the election timer expire now.
+ * Errors   ERR_STATE: this node leads or has no vote, so it has no such timer */
+MUST_CHECK enum err replica_time_out(struct replica *r);
+
 /* Take a snapshot with the next tick, unless the last one holds all that is applied. */
 void replica_compact(struct replica *r);
 

@@ -3,6 +3,7 @@
 #include "cluster/replica/replica_fsm.h"
 #include "node/base/minmax.h"
 #include "proto/codec.h"
+#include "proto/entry_words.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -58,6 +59,7 @@ static void add(struct replica_log *l, const struct raft_entry *e)
                                     .bytes = (uint32_t)e->buf.len,
                                     .at = store(l, &e->buf)};
 
+    l->changed = min(l->changed, l->next);
     l->next++;
     if (l->next - l->first > REPLICA_LOG_ROWS) {
         l->first = l->next - REPLICA_LOG_ROWS;
@@ -68,6 +70,7 @@ static void restart_at(struct replica_log *l, uint64_t index)
 {
     l->first = index;
     l->next = index;
+    l->changed = 0;
 }
 
 static int seam_load(struct raft_io *io, raft_term *term, raft_id *voted_for,
@@ -103,6 +106,7 @@ static int seam_truncate(struct raft_io *io, raft_index index)
     if (code == 0 && index < l->next) {
         l->next = index;
         l->first = min(l->first, index);
+        l->changed = min(l->changed, index);
     }
     return code;
 }
@@ -126,6 +130,7 @@ void replica_log_init(struct replica_log *l, struct raft_io *io)
     l->first = 1;
     l->next = 1;
     l->stored = 0;
+    l->changed = 0;
 
     l->load = io->load;
     l->append = io->append;
@@ -295,4 +300,47 @@ void replica_log_page(const struct replica_log *l, uint64_t after, uint32_t skip
         skip = 0;
     }
     page->last = whole && index == l->next;
+}
+
+uint64_t replica_log_changed(struct replica_log *l)
+{
+    const uint64_t changed = l->changed;
+    l->changed = UINT64_MAX;
+    return changed;
+}
+
+const struct replica_log_row *replica_log_row(const struct replica_log *l, uint64_t index)
+{
+    return index >= l->first && index < l->next ? &l->rows[index % REPLICA_LOG_ROWS] : NULL;
+}
+
+void replica_log_summarise(const struct replica_log *l, uint64_t index, struct msg *scratch,
+                           struct replica_log_summary *ret)
+{
+    const struct replica_log_row *row = replica_log_row(l, index);
+    const uint8_t *bytes = content(l, row);
+    *ret = (struct replica_log_summary){.first = {.entry = row->kind, .kept = bytes != NULL}};
+    name_members(row, bytes, &ret->first);
+
+    struct codec_batch batches;
+    if (!batches_of(row, bytes, &batches)) {
+        return;
+    }
+
+    while (next_batch(&batches, scratch)) {
+        for (uint32_t i = 0; i < scratch->propose.commands_n; i++) {
+            struct msg_op_log_row one = {
+                .entry = row->kind, .kept = true, .of = 1, .origin = scratch->propose.origin};
+            copy_command(&scratch->propose.commands[i], &one);
+
+            if (ret->alike == 0) {
+                ret->first = one;
+                ret->alike = 1;
+            } else if (entry_words_together(&ret->first, &one)) {
+                ret->alike++;
+            } else {
+                ret->others = true;
+            }
+        }
+    }
 }

@@ -31,7 +31,8 @@ struct replica_log {
                         const struct raft_snapshot *snapshot, raft_io_snapshot_put_cb cb);
     uint64_t first, next;                          /* indices that are remembered: [first, next) */
     struct replica_log_row rows[REPLICA_LOG_ROWS]; /* index i is rows[i % REPLICA_LOG_ROWS] */
-    uint64_t stored;                               /* total ever stored; `store` has the newest */
+    uint64_t changed; /* the lowest index that was added or removed since replica_log_changed */
+    uint64_t stored;  /* total ever stored; `store` has the newest */
     uint8_t store[REPLICA_LOG_BYTES];
 };
 
@@ -42,5 +43,21 @@ void replica_log_init(struct replica_log *l, struct raft_io *io);
  * the first `skip` commands of the first entry. `scratch` is overwritten. */
 void replica_log_page(const struct replica_log *l, uint64_t after, uint32_t skip,
                       struct msg *scratch, struct msg_op_log *ret_page);
+
+/* The lowest index at which the log has changed since the last call; UINT64_MAX if it has not. */
+uint64_t replica_log_changed(struct replica_log *l);
+
+/* What an entry holds, in brief. */
+struct replica_log_summary {
+    struct msg_op_log_row first; /* its first command; `kept` is false if the content is gone */
+    uint32_t alike;              /* commands that differ from the first only in their device */
+    bool others;                 /* it has other commands, too */
+};
+
+/* The row of a remembered entry; NULL for any other index. */
+const struct replica_log_row *replica_log_row(const struct replica_log *l, uint64_t index);
+/* Summarise a remembered entry. `scratch` is overwritten. */
+void replica_log_summarise(const struct replica_log *l, uint64_t index, struct msg *scratch,
+                           struct replica_log_summary *ret);
 
 #endif

@@ -11,12 +11,13 @@
 
 _Static_assert(MAX_op_follower >= PEERS_MAX - 1, "every follower has a row");
 
-/* libraft has no getter for a follower's replication mode (probe, pipeline, snapshot). In
- * KNOWN_VERSION the mode is the first field of a private struct of this size. We only read it, for
- * display. */
+/* libraft has no getter for a follower's replication mode (probe, pipeline, snapshot) or its
+ * next index. In KNOWN_VERSION they are the first fields of a private struct of this size. We only
+ * read them, for display. */
 struct private_progress {
     unsigned short state;
-    uint64_t rest[6];
+    uint64_t next_index;
+    uint64_t rest[5];
 };
 
 static enum progress progress_at(const struct replica *r, unsigned i)
@@ -42,6 +43,21 @@ uint32_t replica_progress_list(const struct replica *r, struct msg_op_follower r
         }
     }
     return n;
+}
+
+uint64_t replica_progress_next(const struct replica *r, struct proc_id follower)
+{
+    if (RAFT_VERSION_NUMBER != KNOWN_VERSION || r->raft.state != RAFT_LEADER) {
+        return 0;
+    }
+
+    const struct private_progress *all = (const void *)r->raft.leader_state.progress;
+    for (unsigned i = 0; i < r->raft.configuration.n; i++) {
+        if (r->raft.configuration.servers[i].id == follower.v) {
+            return all[i].next_index;
+        }
+    }
+    return 0;
 }
 
 static uint64_t now_ms(const struct replica *r)

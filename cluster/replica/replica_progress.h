@@ -8,6 +8,8 @@
 /* The other members; none unless this node leads. */
 uint32_t replica_progress_list(const struct replica *r,
                                struct msg_op_follower ret[MAX_op_follower]);
+/* The index of the next entry that this leader will send to a follower; 0: unknown. */
+uint64_t replica_progress_next(const struct replica *r, struct proc_id follower);
 /* This node, and those that answered within an election timeout: bit v for the process v. */
 uint64_t replica_progress_heard(const struct replica *r);
 /* The other voter that is answering and holds the most of the log; none if there is no such

@@ -31,6 +31,11 @@ static uint64_t term_at(const struct raft_trail *trail, uint64_t index)
     return 0;
 }
 
+uint64_t replica_seam_term_at(const struct replica *r, uint64_t index)
+{
+    return term_at(&r->raft.trail, index);
+}
+
 static void drop_snapshot(struct raft_message *message)
 {
     raft_configuration_close(&message->install_snapshot.conf);
@@ -503,6 +508,8 @@ void replica_seam_campaign(struct replica *r)
         raft->follower_state.randomized_election_timeout = 0;
     } else if (raft->state == RAFT_CANDIDATE) {
         raft->candidate_state.randomized_election_timeout = 0;
+        raft->candidate_state.in_pre_vote = raft->pre_vote; /* see seam_tick */
+        raft->candidate_state.disrupt_leader = false;
     }
 
     raft->election_timer_start = r->config.io->time(r->config.io);

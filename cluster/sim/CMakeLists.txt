@@ -1,5 +1,6 @@
 rehome_library(sim FLOOR 5
     SOURCES
+        sim_bug.c
         sim_bytes.c
         sim_clock.c
         sim_disk.c
@@ -13,6 +14,7 @@ rehome_library(sim FLOOR 5
         sim_merge.c
         sim_message.c
         sim_net.c
+        sim_net_flight.c
         sim_proc.c
         sim_raft.c
         sim_store.c

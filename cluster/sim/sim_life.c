@@ -1,5 +1,7 @@
 #include "cluster/sim/sim_life.h"
 
+#include "cluster/replica/replica_watch.h"
+#include "cluster/sim/sim_bug.h"
 #include "cluster/sim/sim_raft.h"
 #include "node/base/memory.h"
 #include "node/process/fleet.h"
@@ -21,6 +23,9 @@ struct sim_life {
     struct fleet *fleet;
     size_t fleet_bytes; /* the struct and the tables that follow it */
     bool stopped;
+    struct sim_raft_options options;
+    struct replica_watch watch;
+    struct raft_tracer bug;
 };
 
 /* Zeroed memory straight from mmap. A process's struct is large and mostly untouched; calloc would
@@ -67,6 +72,16 @@ static void new_node(struct sim_life *l, const struct sim_life_config *c)
     enum err err = node_init(l->node, &config);
     ASSERT(err == ERR_OK);
     l->process = node_entries(l->node);
+
+    struct replica *replica = &l->node->member.replica;
+    l->options = c->raft;
+    l->watch.timers = c->raft.trace_messages;
+    if (c->raft.batch > 0) {
+        raft_set_max_inflight_entries(&replica->raft, c->raft.batch);
+    }
+    if (c->raft.counts_old_terms) {
+        sim_bug_plant(replica, &l->bug);
+    }
 }
 
 struct sim_life *sim_life_new(const struct sim_life_config *c)
@@ -164,6 +179,13 @@ struct instant sim_life_raft_deadline(const struct sim_life *l)
     return l->raft != NULL ? sim_raft_deadline(l->raft) : INSTANT_NEVER;
 }
 
+void sim_life_raft_watch(struct sim_life *l, struct instant now)
+{
+    if (l->options.trace_logs) {
+        (void)replica_watch_look(&l->watch, &l->node->member.replica, now);
+    }
+}
+
 bool sim_life_raft_turn(struct sim_life *l, struct instant now)
 {
     if (l->raft == NULL || !instant_reached(now, sim_raft_deadline(l->raft))) {
@@ -177,6 +199,12 @@ bool sim_life_raft_turn(struct sim_life *l, struct instant now)
 void sim_life_raft_receive(struct sim_life *l, struct instant now, struct proc_id from,
                            const uint8_t *bytes, size_t len)
 {
+    /* The simulated process ends instead of the simulator. */
+    if (l->options.counts_old_terms && sim_bug_is_fatal(&l->node->member.replica, bytes, len)) {
+        l->node->ended = true;
+        return;
+    }
+
     sim_raft_receive(l->raft, now, from, bytes, len);
     node_poll(l->node, now);
 }

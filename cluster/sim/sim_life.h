@@ -4,6 +4,7 @@
 #define CLUSTER_SIM_SIM_LIFE_H
 
 #include "cluster/sim/sim_disk.h"
+#include "cluster/sim/sim_raft_options.h"
 #include "node/station/station_env.h"
 #include "proto/world.h"
 
@@ -18,6 +19,7 @@ struct sim_life_config {
     const struct world *world;
     int64_t wall_offset_us;
     struct sim_disk *disk; /* nodes */
+    struct sim_raft_options raft;
     uint64_t seed;
     void *context;
     struct instant (*now)(void *context);
@@ -32,14 +34,16 @@ const struct process *sim_life_process(const struct sim_life *l);
 void sim_life_stop(struct sim_life *l, struct instant now);
 /* Run main()'s final clean-up, after the last turn. */
 void sim_life_last(struct sim_life *l, struct instant now);
-/* Whether the process wants to end, because it was asked to or its disk failed. */
+/* Whether the process wants to end, because it was asked to, or its disk or libraft failed. */
 bool sim_life_ended(const struct sim_life *l);
 void sim_life_free(struct sim_life **l);
 
-/* -- libraft. Only nodes have it; the first two functions are safe for any process. -- */
+/* -- libraft. Only nodes have it; the first three functions are safe for any process. -- */
 
 /* Run libraft's due work; false: there was none. */
 bool sim_life_raft_turn(struct sim_life *l, struct instant now);
+/* Trace what the turn has changed, if the options ask for that. */
+void sim_life_raft_watch(struct sim_life *l, struct instant now);
 struct instant sim_life_raft_deadline(const struct sim_life *l);
 void sim_life_raft_receive(struct sim_life *l, struct instant now, struct proc_id from,
                            const uint8_t *bytes, size_t len);

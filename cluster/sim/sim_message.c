@@ -4,6 +4,7 @@
 
 #include <limits.h>
 #include <raft.h>
+#include <stdio.h>
 #include <string.h>
 
 #define ALIGN 8 /* the alignment of each entry's data */
@@ -297,4 +298,69 @@ enum err sim_message_decode(const uint8_t *bytes, size_t len,
         return ERR_CORRUPT;
     }
     return ERR_OK;
+}
+
+void sim_message_free(struct raft_message *message)
+{
+    if (message->type == RAFT_INSTALL_SNAPSHOT) {
+        raft_configuration_close(&message->install_snapshot.conf);
+        raft_free(message->install_snapshot.data.base);
+    } else if (message->type == RAFT_APPEND_ENTRIES && message->append_entries.n_entries > 0) {
+        raft_free(message->append_entries.entries[0].batch);
+        raft_free(message->append_entries.entries);
+    }
+}
+
+/* -- Describing. -- */
+
+#define DESCRIBE(message_term, ...) \
+    (snprintf(e->text, sizeof e->text, __VA_ARGS__), e->value2 = (int64_t)(message_term))
+
+static void describe(const struct raft_message *message, struct event *e)
+{
+    const struct raft_append_entries *append = &message->append_entries;
+    const struct raft_append_entries_result *appended = &message->append_entries_result;
+    const struct raft_request_vote *ask = &message->request_vote;
+    const struct raft_request_vote_result *vote = &message->request_vote_result;
+    const struct raft_install_snapshot *snapshot = &message->install_snapshot;
+
+    switch (message->type) {
+    case RAFT_APPEND_ENTRIES:
+        DESCRIBE(append->term, "append prev=%llu prev_term=%llu entries=%u commit=%llu",
+                 append->prev_log_index, append->prev_log_term, append->n_entries,
+                 append->leader_commit);
+        return;
+    case RAFT_APPEND_ENTRIES_RESULT:
+        DESCRIBE(appended->term, "append_result rejected=%llu last=%llu", appended->rejected,
+                 appended->last_log_index);
+        return;
+    case RAFT_REQUEST_VOTE:
+        DESCRIBE(ask->term, "%s last=%llu last_term=%llu", ask->pre_vote ? "pre_vote" : "vote",
+                 ask->last_log_index, ask->last_log_term);
+        return;
+    case RAFT_REQUEST_VOTE_RESULT:
+        DESCRIBE(vote->term, "%s_result granted=%d", vote->pre_vote ? "pre_vote" : "vote",
+                 vote->vote_granted);
+        return;
+    case RAFT_INSTALL_SNAPSHOT:
+        DESCRIBE(snapshot->term, "snapshot last=%llu last_term=%llu", snapshot->last_index,
+                 snapshot->last_term);
+        return;
+    case RAFT_TIMEOUT_NOW:
+        DESCRIBE(message->timeout_now.term, "timeout_now last=%llu last_term=%llu",
+                 message->timeout_now.last_log_index, message->timeout_now.last_log_term);
+        return;
+    }
+    UNREACHABLE("libraft 0.22.1 has six messages");
+}
+
+void sim_message_describe(const uint8_t *bytes, size_t len, struct event *e)
+{
+    char address[SIM_MESSAGE_ADDRESS_LEN];
+    struct raft_message message;
+    const enum err err = sim_message_decode(bytes, len, address, &message);
+    ASSERT(err == ERR_OK);
+
+    describe(&message, e);
+    sim_message_free(&message);
 }

@@ -5,6 +5,7 @@
 
 #include "cluster/sim/sim_bytes.h"
 #include "node/base/err.h"
+#include "node/base/event.h"
 
 struct raft_message;
 
@@ -20,5 +21,11 @@ void sim_message_encode(struct sim_bytes *b, const char *address,
 MUST_CHECK enum err sim_message_decode(const uint8_t *bytes, size_t len,
                                        char ret_address[SIM_MESSAGE_ADDRESS_LEN],
                                        struct raft_message *ret_message);
+
+/* Write a message's type and fields as the text of an event, and its term as value2:
+ * "append prev=6 prev_term=2 entries=1 commit=6". The bytes must come from sim_message_encode. */
+void sim_message_describe(const uint8_t *bytes, size_t len, struct event *e);
+/* Free a decoded message that is not passed to libraft. */
+void sim_message_free(struct raft_message *message);
 
 #endif

@@ -1,12 +1,12 @@
 #include "cluster/sim/sim_net.h"
 
+#include "cluster/sim/sim_net_parts.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#define PROCS           (PROCS_MAX + 1)
 #define RETRY_MIN_US    20000 /* between connection attempts; doubles up to RETRY_MAX_US */
 #define RETRY_MAX_US    200000
 #define CONNECT_US      500000  /* an unanswered connection attempt times out */
@@ -17,49 +17,6 @@
 #define STRAY_LATE_US   500000
 #define UNANSWERED_US   2000000 /* libraft's connections time out (RAFT_TCP_UNANSWERED_MS) */
 #define SMALL_PACKET    384     /* bytes; packets up to this size are recycled */
-#define DIALLER         0
-#define LISTENER        1
-
-/* One direction of a connection. */
-struct way {
-    int64_t last_us;                     /* when the last packet sent will arrive */
-    struct sim_packet *held, *held_last; /* queued while the path is cut */
-    int64_t held_since;
-    bool resuming; /* a retransmission is scheduled */
-};
-
-struct conn {
-    struct proc_id ends[2];
-    uint32_t link;
-    uint32_t generation; /* incremented each time the connection opens */
-    bool dialled;        /* the dialler wants the connection, and redials */
-    uint32_t dial;       /* counts dials and hang-ups; attempts with an older number are ignored */
-    bool open[2];        /* each end's own view */
-    int64_t retry_us;
-    struct way ways[2]; /* by the sending end */
-};
-
-struct path {
-    uint16_t cuts, refusals; /* each refusal is a cut, too */
-    struct sim_net_slow slow;
-};
-
-struct endpoint {
-    bool up, powered, paused;
-    bool listens[SIM_NET_LINKS];
-};
-
-struct sim_net {
-    struct sim_net_config config;
-    struct rand_state rand;
-    struct endpoint procs[PROCS];
-    struct path paths[SIM_WIRES][PROCS][PROCS];
-    struct conn *conns[SIM_NET_LINKS][PROCS][PROCS]; /* by dialler and listener; made on demand */
-    struct conn *list[SIM_NET_LINKS * 256];
-    size_t list_n;
-    struct sim_packet *spare;
-    struct sim_net_stats stats;
-};
 
 struct sim_net *sim_net_new(const struct sim_net_config *config)
 {
@@ -78,7 +35,7 @@ enum sim_wire sim_net_wire(uint32_t link)
 
 /* -- Packets. -- */
 
-static struct sim_packet *packet_new(struct sim_net *net, const struct codec_frame *frame)
+struct sim_packet *sim_net_packet_new(struct sim_net *net, const struct codec_frame *frame)
 {
     struct sim_packet *p = NULL;
     if (frame->batch_len <= SMALL_PACKET && net->spare != NULL) {
@@ -92,6 +49,8 @@ static struct sim_packet *packet_new(struct sim_net *net, const struct codec_fra
 
     p->next = NULL;
     p->refs = 1;
+    p->number = 0;
+    p->due_us = 0;
     p->frame = *frame;
     p->frame.batch = p->bytes;
     if (frame->batch_len > 0) {
@@ -201,6 +160,13 @@ static int64_t now_of(const struct sim_net *net)
     return net->config.heap->now_us;
 }
 
+/* When something that one end sends now arrives at the other. */
+static int64_t draw_arrival(struct sim_net *net, const struct conn *c, int from)
+{
+    const int64_t extra_us = c->link == SIM_NET_RAFT ? net->config.raft_latency.us : 0;
+    return now_of(net) + delay_of(net, path_of(net, c, from)) + extra_us;
+}
+
 /* -- Connections. -- */
 
 static struct conn *conn_of(struct sim_net *net, uint32_t link, struct proc_id dialler,
@@ -264,7 +230,7 @@ static void send_close(struct sim_net *net, struct conn *c, int end, bool linger
         return;
     }
 
-    int64_t at = now_of(net) + delay_of(net, path_of(net, c, end));
+    int64_t at = draw_arrival(net, c, end);
     if (linger || rand_below(&net->rand, 2) == 0) {
         at = max(at, c->ways[end].last_us);
     }
@@ -310,14 +276,22 @@ static void deliver_packet(struct sim_net *net, struct conn *c, int to, struct s
  * the session layer tolerates strays, so libraft's packets never stray. */
 static void on_stray(void *self, void *data, uint64_t number);
 
-/* A packet arrives. `number` is generation << 1 | receiving end. */
-static void on_packet(void *self, void *data, uint64_t number)
+void sim_net_on_packet(void *self, void *data, uint64_t number)
 {
     struct sim_net *net = self;
     struct sim_packet *p = data;
     struct conn *c = p->conn;
     int to = (int)(number & 1);
     uint32_t generation = (uint32_t)(number >> 1);
+
+    if (p->due_us > now_of(net)) { /* sim_net_delay */
+        sim_heap_push(net->config.heap, p->due_us, sim_net_on_packet, net, p, number);
+        return;
+    }
+    if (p->due_us == 0) { /* sim_net_drop */
+        sim_net_release(net, p);
+        return;
+    }
 
     if (c->generation == generation && c->open[to] && can_receive(net, c, to)) {
         deliver_packet(net, c, to, p);
@@ -327,7 +301,7 @@ static void on_packet(void *self, void *data, uint64_t number)
     if (c->generation == generation && !c->open[to] && c->open[1 - to] &&
         net->procs[c->ends[to].v].powered && way_is_open(net, c, to)) {
         /* The receiver has closed its socket, so its kernel answers with a reset. */
-        int64_t at = now_of(net) + delay_of(net, path_of(net, c, to));
+        int64_t at = draw_arrival(net, c, to);
         sim_heap_push(net->config.heap, at, on_closed, net, c,
                       (uint64_t)generation << 1 | (uint64_t)(1 - to));
     }
@@ -363,7 +337,7 @@ static void on_stray(void *self, void *data, uint64_t number)
 
 static void free_packet_item(struct sim_net *net, const struct sim_item *item)
 {
-    if (item->self == net && (item->call == on_packet || item->call == on_stray)) {
+    if (item->self == net && (item->call == sim_net_on_packet || item->call == on_stray)) {
         sim_net_release(net, item->data);
     }
 }
@@ -371,10 +345,11 @@ static void free_packet_item(struct sim_net *net, const struct sim_item *item)
 static void transmit(struct sim_net *net, struct conn *c, int from, struct sim_packet *p)
 {
     struct way *w = &c->ways[from];
-    int64_t at = now_of(net) + delay_of(net, path_of(net, c, from));
+    int64_t at = draw_arrival(net, c, from);
     w->last_us = max(w->last_us, at);
     p->conn = c;
-    sim_heap_push(net->config.heap, w->last_us, on_packet, net, p,
+    p->due_us = w->last_us;
+    sim_heap_push(net->config.heap, w->last_us, sim_net_on_packet, net, p,
                   (uint64_t)c->generation << 1 | (uint64_t)(1 - from));
 }
 
@@ -433,12 +408,33 @@ static void on_unanswered(void *self, void *data, uint64_t number)
     }
 }
 
+/* Queue a packet behind a cut. */
+static void hold(struct sim_net *net, struct conn *c, int end, struct sim_packet *p)
+{
+    struct way *w = &c->ways[end];
+    net->stats.held++;
+    if (w->held == NULL) {
+        w->held = p;
+        w->held_since = now_of(net);
+        if (c->link == SIM_NET_RAFT) {
+            sim_heap_push(net->config.heap, now_of(net) + UNANSWERED_US, on_unanswered, net, c,
+                          (uint64_t)c->generation << 1 | (uint64_t)end);
+        }
+    } else {
+        w->held_last->next = p;
+    }
+    w->held_last = p;
+
+    resume(net, c, end);
+}
+
 enum err sim_net_send(struct sim_net *net, struct proc_id from, struct proc_id to, uint32_t link,
                       bool dialled, const struct codec_frame *frame)
 {
     struct conn *c =
         dialled ? conn_of(net, link, from, to, false) : conn_of(net, link, to, from, false);
     int end = dialled ? DIALLER : LISTENER;
+    net->last_flight.number = 0;
     if (c == NULL || !c->open[end]) {
         return ERR_UNKNOWN;
     }
@@ -450,28 +446,19 @@ enum err sim_net_send(struct sim_net *net, struct proc_id from, struct proc_id t
         return ERR_OK;
     }
 
-    struct sim_packet *p = packet_new(net, frame);
+    struct sim_packet *p = sim_net_packet_new(net, frame);
     net->stats.frames++;
     net->stats.bytes += frame->batch_len;
     if (w->held == NULL && way_is_open(net, c, end)) {
         transmit(net, c, end, p);
-        return ERR_OK;
-    }
-
-    net->stats.held++;
-    if (w->held == NULL) {
-        w->held = p;
-        w->held_since = now_of(net);
-        if (link == SIM_NET_RAFT) {
-            sim_heap_push(net->config.heap, now_of(net) + UNANSWERED_US, on_unanswered, net, c,
-                          (uint64_t)c->generation << 1 | (uint64_t)end);
-        }
     } else {
-        w->held_last->next = p;
+        hold(net, c, end, p);
     }
-    w->held_last = p;
 
-    resume(net, c, end);
+    if (link == SIM_NET_RAFT) {
+        p->number = ++net->numbered;
+        net->last_flight = (struct sim_net_flight){p->number, from, to, p->due_us};
+    }
     return ERR_OK;
 }
 

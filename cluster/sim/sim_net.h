@@ -30,6 +30,8 @@ struct sim_packet {
     struct sim_packet *next; /* in a queue */
     void *conn;              /* private to sim_net */
     uint32_t refs, cap;
+    uint32_t number;          /* of a libraft message, from 1 */
+    int64_t due_us;           /* when it arrives; 0: a cut holds it, or it was dropped */
     struct codec_frame frame; /* for SIM_NET_RAFT, only batch and batch_len are set */
     uint8_t bytes[];
 };
@@ -60,6 +62,7 @@ struct sim_net_config {
     struct sim_heap *heap;
     uint64_t seed;
     struct duration delay_min, delay_max; /* of every path without faults */
+    struct duration raft_latency;         /* added on libraft's connections */
     void *context;
     void (*notify)(void *context, struct proc_id to, const struct sim_net_event *event);
     /* A path was cut or restored, or a process stopped or began to answer. */
@@ -93,6 +96,25 @@ void sim_net_hang_up(struct sim_net *net, struct proc_id from, struct proc_id to
 MUST_CHECK enum err sim_net_send(struct sim_net *net, struct proc_id from, struct proc_id to,
                                  uint32_t link, bool dialled, const struct codec_frame *frame);
 void sim_net_release(struct sim_net *net, struct sim_packet *packet);
+
+/* -- Single libraft messages, in sim_net_flight.c. -- */
+
+struct sim_net_flight {
+    uint32_t number;
+    struct proc_id from, to;
+    int64_t due_us; /* 0: a cut holds it */
+};
+
+/* The message that the last sim_net_send sent for libraft; number 0 if it sent none. */
+struct sim_net_flight sim_net_last_flight(const struct sim_net *net);
+/* Find the message in flight with the lowest number above `after`. */
+bool sim_net_next_flight(const struct sim_net *net, uint32_t after, struct sim_net_flight *ret);
+/* These change a message in flight, which TCP itself never does. A delayed message and a copy let
+ * later messages overtake them. */
+void sim_net_drop(struct sim_net *net, uint32_t number);
+struct sim_net_flight sim_net_delay(struct sim_net *net, uint32_t number, int64_t by_us);
+/* Returns the copy, which arrives `by_us` after the original. */
+struct sim_net_flight sim_net_duplicate(struct sim_net *net, uint32_t number, int64_t by_us);
 
 /* -- Faults; each is undone by the same call with the opposite sign. -- */
 

@@ -1,6 +1,7 @@
 #include "cluster/sim/sim_proc.h"
 
 #include "cluster/sim/sim_life.h"
+#include "cluster/sim/sim_message.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/hub/turn.h"
@@ -254,6 +255,7 @@ void sim_proc_rearm(struct sim_proc *p)
 static void end_turn(struct sim_proc *p)
 {
     turn_end(&p->turn);
+    sim_life_raft_watch(p->life, p->turn.now);
     if (sim_life_ended(p->life)) {
         sim_proc_stop(p);
         return;
@@ -278,6 +280,18 @@ static void wake(void *self, void *data, uint64_t number)
 
 /* -- Inputs: the network, the operator, the store. -- */
 
+static void receive_raft(struct sim_proc *p, struct proc_id from, const struct sim_packet *packet)
+{
+    const struct codec_frame *frame = &packet->frame;
+    if (p->shared->raft.trace_messages) {
+        struct event e = {.kind = EVENT_RAFT_RECEIVED, .peer = from, .epoch = packet->number};
+        sim_message_describe(frame->batch, frame->batch_len, &e);
+        trace(p, &e);
+    }
+
+    sim_life_raft_receive(p->life, p->turn.now, from, frame->batch, frame->batch_len);
+}
+
 static void dispatch_raft(struct sim_proc *p, const struct sim_net_event *event)
 {
     switch (event->kind) {
@@ -291,8 +305,7 @@ static void dispatch_raft(struct sim_proc *p, const struct sim_net_event *event)
         sim_life_raft_lost(p->life, p->turn.now, event->peer);
         return;
     case SIM_NET_ACCEPTED_PACKET:
-        sim_life_raft_receive(p->life, p->turn.now, event->peer, event->packet->frame.batch,
-                              event->packet->frame.batch_len);
+        receive_raft(p, event->peer, event->packet);
         return;
     case SIM_NET_DIALLED_REFUSED:
     case SIM_NET_DIALLED_PACKET:
@@ -491,6 +504,16 @@ static void send_raft(void *context, struct proc_id to, const uint8_t *bytes, si
     struct codec_frame frame = {.kind = CODEC_FRAME_DATA, .batch = bytes, .batch_len = len};
     err_ignore(sim_net_send(p->shared->net, p->self, to, SIM_NET_RAFT, true, &frame),
                "libraft was told that it is not connected, or is going to be");
+
+    const struct sim_net_flight sent = sim_net_last_flight(p->shared->net);
+    if (p->shared->raft.trace_messages && sent.number != 0) {
+        struct event e = {.kind = EVENT_RAFT_SENT,
+                          .peer = to,
+                          .epoch = sent.number,
+                          .value = max(sent.due_us - true_now(p), 0)};
+        sim_message_describe(bytes, len, &e);
+        trace(p, &e);
+    }
 }
 
 static void restore_one(void *context, const struct msg *msg)
@@ -537,6 +560,7 @@ void sim_proc_start(struct sim_proc *p)
                                      .world = &p->world,
                                      .wall_offset_us = wall_us(p) - p->turn.now.us,
                                      .disk = p->disk,
+                                     .raft = p->shared->raft,
                                      .seed = rand_next(&p->rand),
                                      .context = p,
                                      .now = now_of,

@@ -14,6 +14,7 @@
 #include "cluster/sim/sim_history.h"
 #include "cluster/sim/sim_media.h"
 #include "cluster/sim/sim_net.h"
+#include "cluster/sim/sim_raft_options.h"
 #include "proto/world.h"
 
 /* What all processes share. */
@@ -24,6 +25,7 @@ struct sim_shared {
     struct sim_media *media;
     struct sim_history history;
     struct rand_state rand;
+    struct sim_raft_options raft;
     void *context;
     /* Called with each answer (op_*) to an operator. May be NULL. */
     void (*answer)(void *context, struct proc_id from, const struct msg *msg);

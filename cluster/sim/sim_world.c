@@ -5,6 +5,7 @@
 #include "cluster/sim/sim_merge.h"
 #include "cluster/sim/sim_probe.h"
 #include "node/base/memory.h"
+#include "node/base/minmax.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -160,6 +161,7 @@ struct sim_world *sim_world_new(const struct sim_world_config *config)
     struct sim_shared *g = &w->shared;
     g->topology = config->topology;
     g->rand.v = config->seed;
+    g->raft = config->raft;
     g->context = w;
     g->answer = on_answer;
     g->traced = on_traced;
@@ -171,6 +173,7 @@ struct sim_world *sim_world_new(const struct sim_world_config *config)
                                                   .seed = rand_next(&g->rand),
                                                   .delay_min = config->delay_min,
                                                   .delay_max = config->delay_max,
+                                                  .raft_latency = config->raft.latency,
                                                   .context = w,
                                                   .notify = on_net_event,
                                                   .changed = on_net_changed});
@@ -245,6 +248,12 @@ void sim_world_run(struct sim_world *w, int64_t until_us)
 {
     while (sim_heap_run(&w->shared.heap, until_us)) {
     }
+}
+
+void sim_world_step(struct sim_world *w, int64_t until_us)
+{
+    const struct sim_heap *heap = &w->shared.heap;
+    sim_world_run(w, heap->n > 0 ? min(heap->items[0].at_us, until_us) : until_us);
 }
 
 void sim_world_reach(struct sim_world *w, int64_t at_us)
@@ -592,6 +601,35 @@ void sim_world_heal(struct sim_world *w, const struct sim_fault *f)
 }
 
 /* -- Commands, getters and the end of a run. -- */
+
+void sim_world_change_member(struct sim_world *w, struct proc_id node, bool votes)
+{
+    if (votes) {
+        sim_members_add(&w->members, node);
+    } else {
+        sim_members_remove(&w->members, node, false);
+    }
+}
+
+void sim_world_tamper(struct sim_world *w, enum sim_world_tamper how,
+                      const struct sim_net_flight *message, int64_t by_us)
+{
+    static const char *const words[] = {"drop", "delay", "duplicate"};
+    struct sim_net *net = w->shared.net;
+    struct event e = {.kind = EVENT_RAFT_TAMPERED, .peer = message->to, .epoch = message->number};
+    snprintf(e.text, sizeof e.text, "%s", words[how]);
+
+    if (how == SIM_WORLD_DROP) {
+        sim_net_drop(net, message->number);
+    } else if (how == SIM_WORLD_DELAY) {
+        e.value = sim_net_delay(net, message->number, by_us).due_us - sim_world_now(w);
+    } else {
+        const struct sim_net_flight copy = sim_net_duplicate(net, message->number, by_us);
+        e.value = copy.due_us - sim_world_now(w);
+        e.value2 = copy.number;
+    }
+    trace_guest(w, &e);
+}
 
 void sim_world_traffic(struct sim_world *w, uint32_t agents_mps, uint32_t phones_mps)
 {

@@ -16,6 +16,7 @@ struct sim_world_config {
     bool true_clocks; /* no drift and no offsets */
     uint32_t lookups; /* registration lookups a second, for REG-3; 0: none */
     struct duration delay_min, delay_max;
+    struct sim_raft_options raft;
     void *context;
     /* What a process answers to an operator. May be NULL. */
     void (*answer)(void *context, struct proc_id from, const struct msg *msg);
@@ -31,9 +32,20 @@ void sim_world_start(struct sim_world *w);
 /* Make or end one fault now. false: it does not apply now. */
 bool sim_world_inject(struct sim_world *w, const struct sim_fault *fault);
 void sim_world_heal(struct sim_world *w, const struct sim_fault *fault);
+/* Make a node a voter or a spare, in as many steps as that takes. */
+void sim_world_change_member(struct sim_world *w, struct proc_id node, bool votes);
+
+enum sim_world_tamper { SIM_WORLD_DROP, SIM_WORLD_DELAY, SIM_WORLD_DUPLICATE };
+
+/* Change a Raft message that sim_net_next_flight has found. `by_us` is the delay of the message,
+ * or of its copy. */
+void sim_world_tamper(struct sim_world *w, enum sim_world_tamper how,
+                      const struct sim_net_flight *message, int64_t by_us);
 /* Run the simulation until the true time `until_us`. */
 void sim_world_run(struct sim_world *w, int64_t until_us);
-/* The same, but what is due at that very microsecond comes after what the caller does next. */
+/* Run the simulation until the next time at which anything is due, but not beyond `until_us`. */
+void sim_world_step(struct sim_world *w, int64_t until_us);
+/* As sim_world_run, but what is due at that very microsecond comes after what the caller does next. */
 void sim_world_reach(struct sim_world *w, int64_t at_us);
 int64_t sim_world_now(const struct sim_world *w);
 /* Set the call rates, in thousandths of a call per second. */

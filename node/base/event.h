@@ -134,8 +134,30 @@
       "the members by this node's log; value: voters; value2: standbys; bit n is the nth node; "   \
       "epoch: index of the entry")                                                                 \
     X(RAFT_LOG, raft_log,                                                                          \
-      "the position of a node's log; value: stored; value2: committed; text: applied")             \
-    X(DESKTOP_OPEN, desktop_open, "the PG side peer has accepted an agent's desktop; value: agent")
+      "the position of a node's log; value: stored; value2: committed; text: applied; epoch: "     \
+      "compacted")                                                                                 \
+    X(DESKTOP_OPEN, desktop_open,                                                                  \
+      "the PG side peer has accepted an agent's desktop; value: agent")                            \
+    X(RAFT_ENTRY, raft_entry,                                                                      \
+      "a node's log now ends with this entry; value: index; value2: term, or 0 if the log begins " \
+      "after it; epoch: its kind; text: content; device: the first that it registers")             \
+    X(RAFT_FOLLOWER, raft_follower,                                                                \
+      "what the leader knows of peer's log; value: match index; value2: next index")               \
+    X(RAFT_VOTED, raft_voted,                                                                      \
+      "a node's vote in the term value2 went to peer, if any; value: 1 while it asks for "         \
+      "pre-votes")                                                                                 \
+    X(RAFT_TIMEOUT, raft_timeout, "an operator made this node's election timer expire")            \
+    X(RAFT_TIMER, raft_timer,                                                                      \
+      "a simulated node set its election timer; value: us until it expires, 0 if it has none")     \
+    X(RAFT_SENT, raft_sent,                                                                        \
+      "a simulated node sent peer a Raft message; epoch: its number; text: its fields; value: us " \
+      "until it is due, 0 if a cut holds it; value2: term")                                        \
+    X(RAFT_RECEIVED, raft_received,                                                                \
+      "a simulated node received a Raft message of peer; epoch: its number; text: its fields; "    \
+      "value2: term")                                                                              \
+    X(RAFT_TAMPERED, raft_tampered,                                                                \
+      "a Raft message to peer was dropped, delayed or duplicated (text); epoch: its number; "      \
+      "value: us until it, or its copy, is due; value2: the number of the copy")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };

@@ -40,6 +40,18 @@
     X(RAFT_MEMBERS, raft_members, value2, standbys, NODES)       \
     X(RAFT_LOG, raft_log, value, stored, NUMBER)                 \
     X(RAFT_LOG, raft_log, value2, committed, NUMBER)             \
+    X(RAFT_ENTRY, raft_entry, value, index, NUMBER)              \
+    X(RAFT_ENTRY, raft_entry, value2, term, NUMBER)              \
+    X(RAFT_FOLLOWER, raft_follower, value, match, NUMBER)        \
+    X(RAFT_FOLLOWER, raft_follower, value2, next, NUMBER)        \
+    X(RAFT_VOTED, raft_voted, value, pre_vote, FLAG)             \
+    X(RAFT_VOTED, raft_voted, value2, term, NUMBER)              \
+    X(RAFT_TIMER, raft_timer, value, left, TIME)                 \
+    X(RAFT_SENT, raft_sent, value, due_in, TIME)                 \
+    X(RAFT_SENT, raft_sent, value2, term, NUMBER)                \
+    X(RAFT_RECEIVED, raft_received, value2, term, NUMBER)        \
+    X(RAFT_TAMPERED, raft_tampered, value, due_in, TIME)         \
+    X(RAFT_TAMPERED, raft_tampered, value2, copy, NUMBER)        \
     X(STATE_HASH, state_hash, value, index, NUMBER)              \
     X(STATE_HASH, state_hash, value2, hash, HEX)                 \
     X(NODE_DOWN, node_down, value, incarnation, NUMBER)          \

@@ -53,7 +53,9 @@
       "this PG side found a call of the agent when it took over; it must be over first")        \
     X(REASON, OUTWEIGHED, outweighed,                                                           \
       "the sides of the pair have lost each other, and this one reaches more devices")          \
-    X(REASON, NOT_MEMBER, not_member, "the node is a spare: it serves no devices until it is added")
+    X(REASON, NOT_MEMBER, not_member,                                                           \
+      "the node is a spare: it serves no devices until it is added")                            \
+    X(REASON, ORDERED, ordered, "an operator told the phone to register again")
 
 /* A key on a phone, or the equivalent CTI request. */
 #define KEY_MAP(X)                                                                       \
@@ -270,7 +272,9 @@
     X(OP_VERB, MEMBERSHIP, membership,                                                         \
       "bring a node (text) one step nearer to a membership (value); busy: ask again")          \
     X(OP_VERB, SNAPSHOT, snapshot,                                                             \
-      "take a snapshot; the answer is the index that it will hold at least")
+      "take a snapshot; the answer is the index that it will hold at least")                   \
+    X(OP_VERB, TIME_OUT, time_out, "make the election timer of a node expire")                 \
+    X(OP_VERB, REGISTER, register, "make an idle phone (number) register again")
 
 /* The reason code of a logout because the phone went out of service. */
 #define LOGOUT_PHONE_LOST 50003u

@@ -1,5 +1,6 @@
 /* rehome-node: one Unified CM node in the real world. */
 #include "node/process/node.h"
+#include "cluster/replica/replica_watch.h"
 
 #include "node/base/memory.h"
 #include "node/main/main_common.h"
@@ -24,7 +25,7 @@
 #define CLOSE_MS    2000
 #define CLOSE_TURNS 10000
 
-#define MARKS_EVERY_MS 10
+#define WATCH_EVERY_MS 10
 
 struct program {
     struct driver *driver;
@@ -34,8 +35,8 @@ struct program {
     char folder[FOLDER_LEN]; /* of the Raft log, inside state_dir */
     bool joined;             /* the marker file JOINED exists */
     uv_prepare_t prepare;
-    uint64_t marks[3]; /* stored, committed and applied index, as last traced */
-    struct instant marks_due;
+    struct replica_watch watch;
+    struct instant watch_due;
     enum err why; /* the first error of libraft's disk or network */
 };
 
@@ -122,18 +123,12 @@ static void note_vote(struct program *p)
     }
 }
 
-/* Trace the log's indexes for the live page. No judge reads them, so the simulation omits them. */
-static void trace_marks(struct program *p, struct instant now)
+/* Trace the state of Raft for the live page, at a bounded rate. */
+static void watch_raft(struct program *p, struct instant now)
 {
-    const struct replica *r = member_replica(&p->node->member);
-    const uint64_t marks[] = {replica_stored(r), replica_committed(r), replica_applied(r)};
-    if (instant_reached(now, p->marks_due) && memcmp(marks, p->marks, sizeof marks) != 0) {
-        struct event e = {
-            .kind = EVENT_RAFT_LOG, .value = (int64_t)marks[0], .value2 = (int64_t)marks[1]};
-        snprintf(e.text, sizeof e.text, "%llu", (unsigned long long)marks[2]);
-        world_trace(driver_world(p->driver), &e);
-        memcpy(p->marks, marks, sizeof marks);
-        p->marks_due = instant_add(now, duration_ms(MARKS_EVERY_MS));
+    if (instant_reached(now, p->watch_due) &&
+        replica_watch_look(&p->watch, &p->node->member.replica, now)) {
+        p->watch_due = instant_add(now, duration_ms(WATCH_EVERY_MS));
     }
 }
 
@@ -147,7 +142,7 @@ static void before_end_of_turn(uv_prepare_t *handle)
     if (!p->node->ended) {
         const struct instant now = loop_now();
         node_poll(p->node, now);
-        trace_marks(p, now);
+        watch_raft(p, now);
     }
 
     if (p->node->failure != ERR_OK) {

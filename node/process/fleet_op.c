@@ -259,6 +259,7 @@ static void command(struct fleet *f, struct proc_id peer, const struct msg_op_co
 {
     switch ((enum op_verb)c->verb) {
     case OP_VERB_PHONE:
+    case OP_VERB_REGISTER:
         fleet_order_phone(f, peer, c);
         return;
     case OP_VERB_AGENT:
@@ -280,6 +281,7 @@ static void command(struct fleet *f, struct proc_id peer, const struct msg_op_co
     case OP_VERB_LOOKUPS:
     case OP_VERB_MEMBERSHIP:
     case OP_VERB_SNAPSHOT:
+    case OP_VERB_TIME_OUT:
     case OP_VERB_COUNT:
         break;
     }

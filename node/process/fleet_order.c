@@ -130,6 +130,14 @@ static void explain_phone_refusal(const struct phone *p, enum reason reason, cha
     }
 }
 
+static void register_again(struct fleet *f, struct proc_id peer, uint64_t id, struct phone *p)
+{
+    char text[TEXT_MAX];
+    const enum reason reason = phone_register(p, &f->env, f->now);
+    explain_phone_refusal(p, reason, text);
+    fleet_op_done(f, peer, id, reason, 0, text);
+}
+
 void fleet_order_phone(struct fleet *f, struct proc_id peer, const struct msg_op_command *c)
 {
     struct device_id device = topology_number(f->topology, c->number);
@@ -137,6 +145,12 @@ void fleet_order_phone(struct fleet *f, struct proc_id peer, const struct msg_op
     if (p == NULL) {
         fleet_op_done(f, peer, c->id, REASON_UNKNOWN_NUMBER, 0,
                       "no phone of this fleet has that number");
+        return;
+    }
+
+    if (c->verb == OP_VERB_REGISTER) {
+        register_again(f, peer, c->id, p);
+        fleet_touch(f, device);
         return;
     }
 

@@ -413,6 +413,16 @@ static void change_membership(struct node *n, struct proc_id peer, const struct 
     done(n, peer, c->id, reason, replica_members_committed(&n->member.replica), why);
 }
 
+static void time_out(struct node *n, struct proc_id peer, uint64_t id)
+{
+    if (replica_time_out(&n->member.replica) == ERR_OK) {
+        done(n, peer, id, REASON_NONE, 0, "");
+    } else {
+        done(n, peer, id, REASON_BAD_STATE, 0,
+             "it has no election timer, because it leads or has no vote");
+    }
+}
+
 static void run_command(struct node *n, struct proc_id peer, const struct msg_op_command *c)
 {
     if (n->spare && c->verb != OP_VERB_SHUTDOWN) {
@@ -427,6 +437,9 @@ static void run_command(struct node *n, struct proc_id peer, const struct msg_op
     case OP_VERB_SNAPSHOT:
         replica_compact(&n->member.replica);
         done(n, peer, c->id, REASON_NONE, replica_applied(&n->member.replica), "");
+        return;
+    case OP_VERB_TIME_OUT:
+        time_out(n, peer, c->id);
         return;
     case OP_VERB_SERVICE_STOP:
     case OP_VERB_SERVICE_CRASH:
@@ -445,6 +458,7 @@ static void run_command(struct node *n, struct proc_id peer, const struct msg_op
         return;
     case OP_VERB_NONE:
     case OP_VERB_PHONE:
+    case OP_VERB_REGISTER:
     case OP_VERB_AGENT:
     case OP_VERB_TRAFFIC:
     case OP_VERB_LOOKUPS:

@@ -19,5 +19,6 @@ rehome_fuzz(topology USES config PACKAGES cyaml yaml SEEDS 500
 rehome_fuzz(scenario USES check fault config PACKAGES cyaml yaml SEEDS 1000 CORPUS deploy/scenarios tests/regress/cases
     SOURCES ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_file.c
     ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_entries.c
+    ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_steps.c
     ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_site.c
     ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_needs.c)

@@ -150,6 +150,10 @@ static int64_t required_index(const struct reached *all, size_t n, int64_t term,
 
 void check_raft_3(const struct history *h, struct check_result *ret)
 {
+    if (check_raft_lost(h, ret)) {
+        return;
+    }
+
     struct reached *all = memory_new(h->events_n + 1, sizeof all[0]); /* in order of term */
     int64_t committed = 0;
     int64_t lacks = 0;

@@ -1,5 +1,6 @@
 /* check, report: judge a recorded run, or the running cluster so far. */
 #include "cluster/control/command/command.h"
+#include "cluster/control/command/run_replay.h"
 #include "cluster/control/command/verdicts.h"
 #include "cluster/control/look/recorded_run.h"
 #include "cluster/control/place/backend.h"
@@ -14,21 +15,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 static const char *output; /* NULL: beside the run */
 static const char *junit, *against;
-static bool export_history;
-
-/* The folder of a run that is given by its id, its folder or its run file; NULL: the latest. */
-static void find_run(const char *word_or_null, char *ret_folder, size_t size)
-{
-    struct stat st;
-    outcome_need(recorded_run_find(word_or_null, ret_folder, size));
-    if (stat(ret_folder, &st) == 0 && !S_ISDIR(st.st_mode)) {
-        *strrchr(ret_folder, '/') = '\0';
-    }
-}
+static bool export_history, replay;
+static struct run_replay_window window;
 
 /* If no run is named, judge what the running cluster has recorded so far. NULL if a run is named
  * or no cluster is running. */
@@ -53,7 +44,7 @@ static json_t *judge_run(const struct options *o)
     char folder[WORKDIR_PATH_MAX];
     json_t *verdict = judge_running(o);
     if (verdict == NULL) {
-        find_run(o->args[0], folder, sizeof folder);
+        outcome_need(recorded_run_folder(o->args[0], folder, sizeof folder));
         outcome_need(judge_again(folder, output, &verdict));
     }
     return verdict;
@@ -67,7 +58,7 @@ struct opened {
 
 static void open_run(const char *word_or_null, struct opened *ret)
 {
-    find_run(word_or_null, ret->folder, sizeof ret->folder);
+    outcome_need(recorded_run_folder(word_or_null, ret->folder, sizeof ret->folder));
     outcome_need(judge_open(ret->folder, &ret->topology, &ret->judged));
 }
 
@@ -111,16 +102,37 @@ int command_check(const struct options *o, struct view *s)
     return verdicts_print(o, judge_print, verdict, junit, judge_outcome(verdict));
 }
 
+static void check_report_options(const struct options *o)
+{
+    (void)o;
+    if (replay && against != NULL) {
+        exit(outcome_error(OUTCOME_USAGE, NULL, "--replay shows one run, and --against two"));
+    }
+    if (!replay && (window.from != NULL || window.until != NULL || window.fault != NULL)) {
+        exit(outcome_error(OUTCOME_USAGE, "rehome report --replay --fault 1",
+                           "--from, --until and --fault choose the part of a run for --replay"));
+    }
+}
+
 const struct options_spec command_report_spec = {
-    .examples = "rehome report\nrehome report latest -o failover.html",
+    .examples = "rehome report\nrehome report latest -o failover.html\n"
+                "rehome report latest --replay -o replay.html",
     .lacks = OPTIONS_NO_WAIT,
     .args_doc = "[RUN]",
     .doc = "Writes a recorded run as one HTML file; without a name, that of the cluster that runs, "
            "or else the newest.",
     .rows = {{"output", 'o', "FILE", "write it there", NULL, &output},
              {"against", 0, "OTHER", "overlay it on that run, aligned on their first faults", NULL,
-              &against}},
-    .args_max = 1};
+              &against},
+             {"replay", 0, NULL,
+              "write the live page with this run instead, to wind through offline", &replay, NULL},
+             {"fault", 0, "N", "with --replay: only the time around the Nth fault", NULL,
+              &window.fault},
+             {"from", 0, "T", "with --replay: begin at this moment, such as 10s or fault-2s", NULL,
+              &window.from},
+             {"until", 0, "T", "with --replay: end at this moment", NULL, &window.until}},
+    .args_max = 1,
+    .check = check_report_options};
 
 static void report_one(const struct options *o, char ret_path[WORKDIR_PATH_MAX])
 {
@@ -170,11 +182,31 @@ static void report_two(const struct options *o, char ret_path[WORKDIR_PATH_MAX])
     outcome_need(out_file_end(&page, ret_path));
 }
 
+static void report_replay(const struct options *o, char ret_path[WORKDIR_PATH_MAX])
+{
+    char folder[WORKDIR_PATH_MAX];
+    json_t *verdict = judge_running(o); /* this makes a running cluster the latest run */
+    outcome_need(recorded_run_folder(o->args[0], folder, sizeof folder));
+    if (verdict == NULL) {
+        outcome_need(judge_again(folder, NULL, &verdict));
+    }
+
+    if (output != NULL) {
+        snprintf(ret_path, WORKDIR_PATH_MAX, "%s", output);
+    } else {
+        snprintf(ret_path, WORKDIR_PATH_MAX, "%.*s/replay.html", WORKDIR_PATH_MAX - 16, folder);
+    }
+    outcome_need(run_replay_write(folder, verdict, &window, ret_path));
+    json_decref(verdict);
+}
+
 int command_report(const struct options *o, struct view *s)
 {
     (void)s;
     char path[WORKDIR_PATH_MAX] = "";
-    if (against != NULL) {
+    if (replay) {
+        report_replay(o, path);
+    } else if (against != NULL) {
         report_two(o, path);
     } else {
         report_one(o, path);

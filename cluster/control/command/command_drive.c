@@ -38,7 +38,8 @@ static const struct word keys[] = {{"dial", KEY_DIAL, true, "hangup"},
                                    {"blind", KEY_TRANSFER_BLIND, true, NULL},
                                    {"conference", KEY_CONFERENCE, true, "hangup"},
                                    {"join", KEY_CONFERENCE_COMPLETE, false, "hangup"},
-                                   {"hangup", KEY_HANGUP, false, NULL}};
+                                   {"hangup", KEY_HANGUP, false, NULL},
+                                   {"register", KEY_NONE, false, NULL}};
 static const struct word requests[] = {{"login", AGENT_REQUEST_LOGIN, false, "logout"},
                                        {"logout", AGENT_REQUEST_LOGOUT, false, "login"},
                                        {"ready", AGENT_REQUEST_READY, false, "notready"},
@@ -169,7 +170,8 @@ const struct options_spec command_phone_spec = {
     .examples = "rehome phone 1200 dial 1201\nrehome phone 1201 answer\nrehome phone 1200 hangup",
     .args_doc = "NUMBER KEY [NUMBER]",
     .doc = "Presses a key of a phone: dial NUMBER, answer, hold, retrieve, transfer NUMBER, "
-           "complete (the transfer), blind NUMBER, conference NUMBER, join, hangup.",
+           "complete (the transfer), blind NUMBER, conference NUMBER, join, hangup. `register` "
+           "makes an idle phone register again.",
     .args_min = 2,
     .args_max = 3,
     .check = read_key};
@@ -180,8 +182,10 @@ int command_phone(const struct options *o, struct view *s)
     const char *number = o->args[0];
     const char *to = key->argument ? o->args[2] : "";
     struct proc_id fleet = fleet_of(t, topology_number(t, number));
-    struct msg_op_command command = {
-        .verb = OP_VERB_PHONE, .key = key->value, .value = o->no_wait ? NO_WAIT : 0};
+    struct msg_op_command command = {.verb =
+                                         key->value != KEY_NONE ? OP_VERB_PHONE : OP_VERB_REGISTER,
+                                     .key = key->value,
+                                     .value = o->no_wait ? NO_WAIT : 0};
     char what[128];
     char undo[128] = "";
 

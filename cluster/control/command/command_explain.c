@@ -19,14 +19,6 @@
 #define WORDS_LEN 256
 #define TEXT_LEN  2048
 
-static json_t *all_words;
-
-static void add_word(const char *kind, const char *word, const char *text)
-{
-    json_array_append_new(all_words,
-                          json_pack("{s:s, s:s, s:s}", "kind", kind, "word", word, "text", text));
-}
-
 static void print_word(const char *kind, const char *word, const char *text)
 {
     (void)text;
@@ -36,9 +28,7 @@ static void print_word(const char *kind, const char *word, const char *text)
 static int explain_everything(bool json)
 {
     if (json) {
-        all_words = json_array();
-        explain_all(add_word);
-        table_json(json_pack("{s:i, s:o}", "schema", 1, "words", all_words));
+        table_json(json_pack("{s:i, s:o}", "schema", 1, "words", explain_all_json()));
     } else {
         explain_all(print_word);
     }

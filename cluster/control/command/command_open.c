@@ -1,5 +1,7 @@
 /* open: show the live page in a browser. If no cluster serves the page, this command does. */
+#include "cluster/control/classroom/classroom.h"
 #include "cluster/control/command/command.h"
+#include "cluster/control/look/recorded_run.h"
 #include "cluster/control/place/address.h"
 #include "cluster/control/place/backend.h"
 #include "cluster/control/place/fetchers.h"
@@ -8,9 +10,12 @@
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
+#include "cluster/live/access.h"
 #include "cluster/live/live.h"
+#include "cluster/live/run_list.h"
 #include "node/base/design.h"
 
+#include <ctype.h>
 #include <fcntl.h>
 #include <spawn.h>
 #include <stdlib.h>
@@ -20,21 +25,48 @@
 #define LIFE_CHECK_US 1000000
 
 static struct address_options wish;
-static bool print, as_daemon;
+static bool print, as_daemon, simulated;
+static const char *scenario;
+static const char *run_name;   /* the run that the address shows; NULL: none */
+static const char *run_folder; /* of that run, if it is not below $REHOME_HOME/runs */
+
+static void check_options(const struct options *o)
+{
+    if (simulated && (o->cluster != NULL || as_daemon)) {
+        exit(outcome_error(
+            OUTCOME_USAGE, "rehome open --sim",
+            "--sim makes a cluster of its own, so it excludes --cluster and --daemon"));
+    }
+    if (!simulated && scenario != NULL) {
+        exit(outcome_error(OUTCOME_USAGE, "rehome open --sim --scenario NAME",
+                           "--scenario is played in virtual time, so it needs --sim"));
+    }
+}
 
 const struct options_spec command_open_spec = {
-    .examples = "rehome open\nrehome open --print\nrehome open --listen 0.0.0.0:8080 --read-only",
+    .examples = "rehome open\nrehome open latest\nrehome open --sim\nrehome open --sim --scenario "
+                "figure-8\nrehome open --listen 0.0.0.0:8080 --read-only",
     .lacks = OPTIONS_NO_WAIT,
-    .doc = "Open the live page in a browser ($BROWSER, or else xdg-open). A running cluster "
-           "serves its own page. "
-           "If it has none, or with --listen or --read-only, this command serves it until ^C or "
-           "`rehome down`; it then has the recorded runs at least.",
+    .args_doc = "[RUN | --sim [TOPOLOGY]]",
+    .doc =
+        "Open the live page in a browser ($BROWSER, or else xdg-open). A running cluster "
+        "serves its own page. "
+        "If it has none, or with --listen or --read-only, this command serves it until ^C or "
+        "`rehome down`; it then has the recorded runs at least. RUN is the id or the folder of a "
+        "run to show. With --sim the page shows a cluster in virtual time (default: classroom), "
+        "which you can step through and break by hand.",
     .rows = {{"print", 0, NULL, "print the address, and start no browser", &print, NULL},
+             {"sim", 0, NULL, "serve a simulated cluster, without root or daemons", &simulated,
+              NULL},
+             {"scenario", 0, "NAME", "with --sim: play this scenario, lesson or file", NULL,
+              &scenario},
              ADDRESS_ROWS(wish),
              {"daemon", 0, NULL,
               "serve the page of a cluster on other machines, on the socket that is standard "
               "input; `rehome up` runs this",
-              &as_daemon, NULL}}};
+              &as_daemon, NULL}},
+    .args_max = 1,
+    .check = check_options};
 
 static bool start_browser(char *url)
 {
@@ -57,10 +89,26 @@ static bool start_browser(char *url)
     return started;
 }
 
+static void add_run(char url[ADDRESS_URL_LEN], const char *name)
+{
+    text_add(url, ADDRESS_URL_LEN, "&run=");
+    for (const unsigned char *c = (const unsigned char *)name; *c != '\0'; c++) {
+        if (isalnum(*c) || *c == '-') {
+            text_add(url, ADDRESS_URL_LEN, "%c", *c);
+        } else {
+            text_add(url, ADDRESS_URL_LEN, "%%%02X", *c);
+        }
+    }
+}
+
 static void show(const struct options *o, const struct settings *s)
 {
     char url[ADDRESS_URL_LEN];
     address_url(s, url);
+    if (run_name != NULL) {
+        add_run(url, run_name);
+    }
+
     if (o->json) {
         table_json(json_pack("{s:i, s:s, s:s}", "schema", 1, "page", url, "token", s->token));
     } else {
@@ -121,14 +169,29 @@ static int run_loop(const struct cluster *c, uv_loop_t *loop)
     return OUTCOME_DONE;
 }
 
+static const char *subject_of(const struct cluster *c, const struct simulator *simulator)
+{
+    if (simulator != NULL) {
+        return "a cluster in virtual time";
+    }
+    if (c->name[0] != '\0') {
+        return "the cluster and the recorded runs";
+    }
+    return run_folder != NULL ? "this run" : "the recorded runs, because no cluster is running";
+}
+
 /* `path` is the run file that the events go into. For "" SQLite makes a temporary one. */
 static int serve(const struct options *o, const struct cluster *c, const struct settings *settings,
-                 int socket, const char *path)
+                 int socket, const char *path, struct simulator *simulator)
 {
     char folder[WORKDIR_PATH_MAX];
     const bool follows = c->name[0] != '\0';
-    struct live_config config = {
-        .socket = socket, .settings = *settings, .topology = &c->topology, .folder = folder};
+    struct live_config config = {.socket = socket,
+                                 .settings = *settings,
+                                 .topology = &c->topology,
+                                 .folder = folder,
+                                 .simulator = simulator,
+                                 .run_folder = run_folder};
     workdir_path(c, folder, sizeof folder, "proc");
     if (settings->machines) {
         const int started = fetchers_start(c, socket);
@@ -152,9 +215,7 @@ static int serve(const struct options *o, const struct cluster *c, const struct 
     tick_catch_interrupts();
     if (!as_daemon) {
         show(o, settings);
-        outcome_progress("Serving %s; ^C ends it.",
-                         follows ? "the cluster and the recorded runs"
-                                 : "the recorded runs, because no cluster is running");
+        outcome_progress("Serving %s; ^C ends it.", subject_of(c, simulator));
     }
     const int code = run_loop(c, config.loop);
 
@@ -165,12 +226,13 @@ static int serve(const struct options *o, const struct cluster *c, const struct 
     return code;
 }
 
-static int serve_in_foreground(const struct options *o, const struct cluster *c)
+static int serve_in_foreground(const struct options *o, const struct cluster *c,
+                               struct simulator *simulator)
 {
     struct settings settings;
     outcome_need(workdir_make_folder(c->workdir.root));
     outcome_need(address_make(c, &wish, &settings));
-    return serve(o, c, &settings, address_take(c), "");
+    return serve(o, c, &settings, address_take(c), "", simulator);
 }
 
 static int serve_as_daemon(const struct options *o, const struct cluster *c)
@@ -191,7 +253,7 @@ static int serve_as_daemon(const struct options *o, const struct cluster *c)
     }
 
     workdir_path(c, path, sizeof path, PAGE_SERVER_FILE);
-    return serve(o, c, &settings, socket, path);
+    return serve(o, c, &settings, socket, path, NULL);
 }
 
 /* Whether the cluster serves its own page. For a cluster on other machines a local daemon does;
@@ -209,6 +271,42 @@ static bool cluster_serves(const struct cluster *c, struct settings *ret)
     return address_of(c, ret); /* the port may have changed */
 }
 
+static int serve_classroom(const struct options *o, const struct cluster *c)
+{
+    struct classroom *classroom = NULL;
+    tick_catch_interrupts();
+
+    int code = classroom_open(&c->workdir, o->args[0], scenario, &classroom);
+    if (code == OUTCOME_DONE) {
+        code = serve_in_foreground(o, c, classroom_simulator(classroom));
+    }
+
+    classroom_close(&classroom);
+    return code;
+}
+
+/* A run below $REHOME_HOME/runs is known to every page by its name. Any other needs a server of its
+ * own. */
+static void find_run(const struct workdir *workdir, const char *word)
+{
+    static char folder[WORKDIR_PATH_MAX];
+    char runs[WORKDIR_PATH_MAX + 8];
+    outcome_need(recorded_run_folder(word, folder, sizeof folder));
+
+    snprintf(runs, sizeof runs, "%s/runs", workdir->root);
+    char *listed = realpath(runs, NULL);
+    const char *name = strrchr(folder, '/') + 1;
+    const size_t length = (size_t)(name - 1 - folder);
+
+    run_name = name;
+    if (listed == NULL || strlen(listed) != length || strncmp(listed, folder, length) != 0 ||
+        !access_is_run(name)) {
+        run_name = RUN_LIST_GIVEN;
+        run_folder = folder;
+    }
+    free(listed);
+}
+
 int command_open(const struct options *o, struct view *s)
 {
     struct cluster *c = &s->cluster;
@@ -216,6 +314,16 @@ int command_open(const struct options *o, struct view *s)
     char name[NAME_LEN];
 
     outcome_need(workdir_find(&c->workdir));
+    if (simulated) {
+        return serve_classroom(o, c);
+    }
+    if (o->args_n > 0) {
+        find_run(&c->workdir, o->args[0]);
+    }
+    if (run_folder != NULL) {
+        return serve_in_foreground(o, c, NULL);
+    }
+
     if (o->cluster != NULL || workdir_running_one(&c->workdir, name)) {
         outcome_need(workdir_cluster(o->cluster, c));
     }
@@ -234,10 +342,10 @@ int command_open(const struct options *o, struct view *s)
         return OUTCOME_DONE;
     }
 
-    if (wish.listen == NULL && !isatty(STDERR_FILENO)) {
+    if (wish.listen == NULL && run_name == NULL && !isatty(STDERR_FILENO)) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome up      rehome open --listen 7346",
                              "no recorder serves the page; without a terminal, this command does "
                              "so only with --listen");
     }
-    return serve_in_foreground(o, c);
+    return serve_in_foreground(o, c, NULL);
 }

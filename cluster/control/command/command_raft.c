@@ -21,8 +21,8 @@
 #define LOG_TAIL   20
 #define TRACE_TAIL 100
 
-#define ACTIONS "log|trace|members|snapshot|transfer|add|remove|promote|demote"
-enum action { LOG, TRACE, MEMBERS, SNAPSHOT, TRANSFER, ADD, REMOVE, PROMOTE, DEMOTE };
+#define ACTIONS "log|trace|members|snapshot|timeout|transfer|add|remove|promote|demote"
+enum action { LOG, TRACE, MEMBERS, SNAPSHOT, TIMEOUT, TRANSFER, ADD, REMOVE, PROMOTE, DEMOTE };
 
 static const char *tail, *device;
 static enum action action;
@@ -183,6 +183,24 @@ static int snapshot(struct view *s, const struct options *o)
 
 /* -- Leadership and members. -- */
 
+static int time_out(const struct view *s, const struct options *o)
+{
+    const struct proc_id node = find_node(s, o->args[1]);
+    const char *name = topology_name(&s->cluster.topology, node);
+    const struct msg m = {.kind = MSG_OP_COMMAND, .op_command.verb = OP_VERB_TIME_OUT};
+    need_up(s, node);
+    outcome_need(operator_order(s->client, node, &m, ORDER_MS, NULL));
+
+    if (o->json) {
+        table_json(json_pack("{s:i, s:s}", "schema", 1, "node", name));
+    } else if (!o->quiet) {
+        printf("The election timer of %s has expired.\n", name);
+        fflush(stdout);
+        outcome_advice("next:", "rehome raft trace");
+    }
+    return OUTCOME_DONE;
+}
+
 static int transfer(const struct view *s, const struct options *o)
 {
     const struct topology *t = &s->cluster.topology;
@@ -325,7 +343,7 @@ static void check_options(const struct options *o)
         exit(outcome_error(OUTCOME_USAGE, "rehome events --run R --kind owner_changed",
                            "a recorded run does not hold the log, only the resulting events"));
     }
-    if (action >= TRANSFER && o->args[1] == NULL) {
+    if (action >= TIMEOUT && o->args[1] == NULL) {
         exit(
             outcome_error(OUTCOME_USAGE, "rehome raft", "%s takes the name of a node", o->args[0]));
     }
@@ -341,11 +359,12 @@ const struct options_spec command_raft_spec = {
     .examples = "rehome raft\nrehome raft log --device 1003\nrehome raft trace\nrehome raft "
                 "transfer sub2\nrehome raft remove leader",
     .args_doc = "[members | log|trace|snapshot [NODE] |\n"
-                "               transfer|add|remove|promote|demote NODE]",
+                "               timeout|transfer|add|remove|promote|demote NODE]",
     .doc = "Shows each node's Raft state (exit 69 if there is no leader). `members` shows the "
            "voters and how each follower is served, `log` the entries of a node (default: the "
            "leader), and `trace` the vote requests and their answers. `snapshot` compacts the log "
-           "of a node, and `transfer` lets another node lead. `add` makes a spare a member, and "
+           "of a node, `timeout` makes its election timer expire, and `transfer` lets "
+           "another node lead. `add` makes a spare a member, and "
            "`remove` undoes that; `demote` takes a member's vote away, and `promote` gives it "
            "back. NODE is a name or a role.",
     .rows = {{"tail", 'n', "N",
@@ -377,6 +396,8 @@ int command_raft(const struct options *o, struct view *s)
         return OUTCOME_DONE;
     case SNAPSHOT:
         return snapshot(s, o);
+    case TIMEOUT:
+        return time_out(s, o);
     case TRANSFER:
         return transfer(s, o);
     case ADD:

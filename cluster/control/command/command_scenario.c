@@ -30,6 +30,12 @@ static bool here, brief;
 static int find_backend(const struct scenario *s, const struct scenario_trigger *trigger,
                         const struct backend **ret)
 {
+    if (s->backends_count == 1 && strcmp(s->backends[0], "sim") == 0) {
+        char next[ADVICE_MAX] = "rehome sim --scenario";
+        (void)advice_add(next, sizeof next, s->lesson > 0 ? s->name : s->file);
+        return outcome_error(OUTCOME_USAGE, next, "%s is played only in the simulation", s->name);
+    }
+
     bool cuts = fault_row(trigger->how)->place == FAULT_PLACE_CUTS;
     const char *usual = cuts && strcmp(s->backends[0], "local") == 0 ? "netns" : s->backends[0];
     TRY(backend_named(label_or(backend_word, usual), ret));

@@ -178,17 +178,6 @@ static bool interrupted(void *context)
     return tick_interrupted();
 }
 
-/* Combine the digests of all seeds, in the order of the seeds. */
-static uint64_t digest_of(const struct range *r)
-{
-    uint64_t digest = r->first;
-    for (uint64_t i = 0; i < r->n; i++) {
-        digest = (digest ^ r->digests[i]) * UINT64_C(0x9e3779b97f4a7c15);
-        digest ^= digest >> 29;
-    }
-    return digest;
-}
-
 /* -- Coverage: a range with too few calls, elections or faults is void. -- */
 
 struct minimum {
@@ -250,7 +239,7 @@ static void print_json(const struct range *r, double wall_s, const struct minimu
     json_t *failed = json_array();
     json_t *voids = json_array();
 
-    snprintf(digest, sizeof digest, "%016" PRIx64, digest_of(r));
+    snprintf(digest, sizeof digest, "%016" PRIx64, scenario_sim_digest(r->first, r->digests, r->n));
     for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
         json_object_set_new(faults, fault_word(k), json_integer((json_int_t)r->fired[k]));
     }
@@ -296,7 +285,7 @@ static void print_text(const struct range *r, double wall_s, const struct minimu
            faults, plural_of(faults, "fault", "faults"), elections,
            plural_of(elections, "election", "elections"), r->legs,
            plural_of(r->legs, "leg", "legs"), r->rows, plural_of(r->rows, "record", "records"),
-           r->events, digest_of(r));
+           r->events, scenario_sim_digest(r->first, r->digests, r->n));
 
     for (size_t i = 0; i < n; i++) {
         printf("void: too few %s: %" PRIu64 ", wanted %" PRIu64 "\n", missing[i].what,

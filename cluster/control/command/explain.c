@@ -324,3 +324,18 @@ uint32_t explain_find(const char *word, struct explain_found ret_found[EXPLAIN_F
     *ret_near = s.near;
     return s.n;
 }
+
+static json_t *all_words;
+
+static void add_word(const char *kind, const char *word, const char *text)
+{
+    json_array_append_new(all_words,
+                          json_pack("{s:s, s:s, s:s}", "kind", kind, "word", word, "text", text));
+}
+
+json_t *explain_all_json(void)
+{
+    all_words = json_array();
+    explain_all(add_word);
+    return all_words;
+}

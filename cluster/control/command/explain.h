@@ -7,6 +7,7 @@
 
 #include "node/base/nearest.h"
 
+#include <jansson.h>
 #include <stdint.h>
 
 #define EXPLAIN_FOUND_MAX 32
@@ -19,6 +20,8 @@ struct explain_found {
 
 /* Call `each` for every word that can be explained, once for each of its meanings. */
 void explain_all(void (*each)(const char *kind, const char *word, const char *text));
+/* The same as a new array of {kind, word, text}. */
+json_t *explain_all_json(void);
 
 /* Find all meanings of a word, and return their number. If it is 0, `ret_near` has the nearest
  * known word. */

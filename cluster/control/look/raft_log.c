@@ -3,14 +3,13 @@
 #include "cluster/control/look/label.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/table.h"
-#include "cluster/control/terminal/text.h"
 #include "cluster/recording/json_text.h"
 #include "node/base/minmax.h"
+#include "proto/entry_words.h"
 
 #define PAGES_MAX 4096
 #define PAGE_MS   2000
 #define NAMES_MAX 3 /* devices listed by name in a line; the others are only counted */
-#define WORDS_LEN 200
 
 struct log {
     struct msg_op_log_row *rows;
@@ -116,80 +115,12 @@ static json_t *log_json(const struct topology *t, const struct log *log, struct 
                      (json_int_t)log->page->snapshot, "entries", entries);
 }
 
-/* Whether two rows share one printed line: they differ only in their device. */
-static bool together(const struct msg_op_log_row *a, const struct msg_op_log_row *b)
-{
-    return a->index == b->index && a->of > 0 && a->command == b->command &&
-           a->origin.v == b->origin.v && a->node.v == b->node.v && device_id_some(a->device) &&
-           device_id_some(b->device);
-}
-
-/* "SEP000000000001, SEP000000000002 and 254 more" */
-static void name_devices(const struct topology *t, const struct msg_op_log_row *rows, uint32_t n,
-                         char *ret, size_t size)
-{
-    ret[0] = '\0';
-    uint32_t named = n <= NAMES_MAX ? n : NAMES_MAX - 1;
-    for (uint32_t i = 0; i < named; i++) {
-        text_add(ret, size, "%s%s", i > 0 ? ", " : "", look_device(t, rows[i].device, "?").name);
-    }
-    if (named < n) {
-        text_add(ret, size, " and %u more", n - named);
-    }
-}
-
-/* Describe the command that `n` rows of one entry share. */
-static void words_of(const struct topology *t, const struct msg_op_log_row *r, uint32_t n,
-                     char ret[WORDS_LEN])
-{
-    char devices[WORDS_LEN / 2];
-    const char *node = topology_name(t, r->node);
-    name_devices(t, r, n, devices, sizeof devices);
-
-    switch ((enum command)r->command) {
-    case COMMAND_REGISTER:
-        snprintf(ret, WORDS_LEN, "%u register at %s: %s", n, node, devices);
-        return;
-    case COMMAND_UNREGISTER:
-        snprintf(ret, WORDS_LEN, "%u leave: %s", n, devices);
-        return;
-    case COMMAND_RELEASE:
-        snprintf(ret, WORDS_LEN, "%u given back: %s", n, devices);
-        return;
-    case COMMAND_IN_CALL:
-        snprintf(ret, WORDS_LEN, "%u in a call that goes on: %s", n, devices);
-        return;
-    case COMMAND_ROUTE_POINT_OPEN:
-        snprintf(ret, WORDS_LEN, "%u opened at %s: %s", n, node, devices);
-        return;
-    case COMMAND_SERVICE_UP:
-    case COMMAND_SERVICE_DOWN:
-        snprintf(ret, WORDS_LEN, "the %s of %s is %s", service_meaning((enum service)r->service),
-                 node, label_up(r->command == COMMAND_SERVICE_UP));
-        return;
-    case COMMAND_NODE_DOWN:
-        snprintf(ret, WORDS_LEN, "%s is considered dead", node);
-        return;
-    case COMMAND_FORWARD:
-        snprintf(ret, WORDS_LEN, "calls to %s go to %s", r->number,
-                 label_filled_or(r->text, r->number));
-        return;
-    case COMMAND_CONFIG:
-        snprintf(ret, WORDS_LEN, "configuration: %s", r->text);
-        return;
-    case COMMAND_NONE:
-    case COMMAND_COUNT:
-        break;
-    }
-    snprintf(ret, WORDS_LEN, "%s", "");
-}
-
 static void add_line(struct table *table, const struct topology *t, const struct log *log,
                      uint32_t at, uint32_t n)
 {
     const struct msg_op_log_row *r = &log->rows[at];
     bool again = at > 0 && log->rows[at - 1].index == r->index;
-    char words[WORDS_LEN];
+    char words[ENTRY_WORDS_LEN];
 
     table_row(table);
     if (again) {
@@ -205,14 +136,12 @@ static void add_line(struct table *table, const struct topology *t, const struct
 
     table_cell(table, "%s", r->of > 0 ? topology_name(t, r->origin) : "-");
     if (r->of > 0) {
-        words_of(t, r, n, words);
+        entry_words_describe(t, r, n <= NAMES_MAX ? n : NAMES_MAX - 1, n, words);
         table_cell(table, "%s", words);
     } else if (!r->kept) {
         table_cell(table, "%u bytes, not in memory any more", r->bytes);
     } else {
-        table_cell(table, "%s",
-                   r->entry == LOG_ENTRY_MEMBERS ? r->text
-                                                 : "nothing; earlier entries are applied");
+        table_cell(table, "%s", r->entry == LOG_ENTRY_MEMBERS ? r->text : ENTRY_WORDS_BARRIER);
     }
 }
 
@@ -222,7 +151,7 @@ static void log_table(const struct topology *t, const struct log *log)
         TABLE_OF(COLUMN_INDEX, COLUMN_TERM, COLUMN_KIND, COLUMN_STATE, COLUMN_FROM, COLUMN_WHAT);
     for (uint32_t at = 0; at < log->n;) {
         uint32_t n = 1;
-        while (at + n < log->n && together(&log->rows[at], &log->rows[at + n])) {
+        while (at + n < log->n && entry_words_together(&log->rows[at], &log->rows[at + n])) {
             n++;
         }
         add_line(table, t, log, at, n);
@@ -233,7 +162,7 @@ static void log_table(const struct topology *t, const struct log *log)
 
 static void print_extent(const struct topology *t, struct proc_id node, const struct log *log)
 {
-    char snapshot[WORDS_LEN] = "no snapshot was taken yet";
+    char snapshot[ENTRY_WORDS_LEN] = "no snapshot was taken yet";
     if (log->page->snapshot > 0) {
         snprintf(snapshot, sizeof snapshot, "the snapshot holds all up to %llu",
                  (unsigned long long)log->page->snapshot);

@@ -232,3 +232,14 @@ void recorded_run_cut(struct recorded_run *p, int64_t at_us)
     p->fault = NULL;
     load_cut(&p->load, at_us);
 }
+
+int recorded_run_folder(const char *word_or_null, char *ret_folder, size_t size)
+{
+    struct stat st;
+    TRY(recorded_run_find(word_or_null, ret_folder, size));
+
+    if (stat(ret_folder, &st) == 0 && !S_ISDIR(st.st_mode)) {
+        *strrchr(ret_folder, '/') = '\0';
+    }
+    return OUTCOME_DONE;
+}

@@ -21,6 +21,8 @@ struct recorded_run {
 /* Resolve a run's name, `latest` (also NULL), a folder or a run file to a path without symbolic
  * links. If there is no such run: OUTCOME_USAGE, and the nearest name is printed. */
 MUST_CHECK int recorded_run_find(const char *word_or_null, char *ret_path, size_t size);
+/* The same, but always the folder. */
+MUST_CHECK int recorded_run_folder(const char *word_or_null, char *ret_folder, size_t size);
 
 /* Open a run. Errors are printed:
  *   OUTCOME_USAGE   there is no such run

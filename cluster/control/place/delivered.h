@@ -1,4 +1,4 @@
-/* delivered: the files that come with the program: topologies and scenarios. */
+/* delivered: the files that come with the program: topologies, scenarios and lessons. */
 #ifndef CLUSTER_CONTROL_PLACE_DELIVERED_H
 #define CLUSTER_CONTROL_PLACE_DELIVERED_H
 
@@ -19,7 +19,7 @@ struct delivered {
     char names[DELIVERED_MAX][NAME_LEN]; /* without ".yaml"; sorted */
 };
 
-/* The files of a kind ("topologies", "scenarios"). They are in $REHOME_SHARE; if that has no folder
+/* The files of a kind (such as "scenarios"). They are in $REHOME_SHARE; if that has no folder
  * for them, in the source tree that the program was built in, or where it was installed. */
 void delivered_list(const char *kind, struct delivered *ret);
 /* As delivered_list, but uses $REHOME_SHARE only if the program has no such files of its own. */

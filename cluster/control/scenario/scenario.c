@@ -11,6 +11,7 @@
 #include "cluster/control/scenario/scenario_site.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/sim/sim_topology.h"
+#include "node/base/minmax.h"
 #include "node/base/nearest.h"
 #include "node/config/topology_file.h"
 
@@ -23,7 +24,7 @@ static int by_number(const void *a, const void *b)
 {
     const struct scenario *x = *(struct scenario *const *)a;
     const struct scenario *y = *(struct scenario *const *)b;
-    return (x->number > y->number) - (x->number < y->number);
+    return compare(x->number + x->lesson, y->number + y->lesson); /* one of the two is 0 */
 }
 
 /* A file without promises comes from an older release, which kept them in the program. Give it the
@@ -70,22 +71,19 @@ static bool add_file(struct scenario_all *all, const char *path, FILE *complaint
     return true;
 }
 
-int scenario_load(struct scenario_all *ret)
+/* Load the delivered files of a kind. Returns how many there are, valid or not. */
+static uint32_t load_all(const char *kind, struct scenario_all *ret)
 {
     struct delivered files;
     size_t length = 0;
     bool refused = false;
     memset(ret, 0, sizeof *ret);
-    delivered_list("scenarios", &files);
-    if (files.n == 0) {
-        return outcome_error(OUTCOME_IO, "set REHOME_SHARE to the folder that has scenarios/",
-                             "no scenarios are delivered with this program");
-    }
+    delivered_list(kind, &files);
 
     FILE *complaints = memory_text(&ret->complaints, &length);
     for (uint32_t i = 0; i < files.n; i++) {
         char path[DELIVERED_PATH_MAX];
-        if (delivered_path("scenarios", files.names[i], path, sizeof path) &&
+        if (delivered_path(kind, files.names[i], path, sizeof path) &&
             !add_file(ret, path, complaints)) {
             refused = true;
         }
@@ -97,7 +95,21 @@ int scenario_load(struct scenario_all *ret)
         ret->complaints = NULL;
     }
     qsort(ret->at, ret->n, sizeof(struct scenario *), by_number);
+    return files.n;
+}
+
+int scenario_load(struct scenario_all *ret)
+{
+    if (load_all("scenarios", ret) == 0) {
+        return outcome_error(OUTCOME_IO, "set REHOME_SHARE to the folder that has scenarios/",
+                             "no scenarios are delivered with this program");
+    }
     return OUTCOME_DONE;
+}
+
+void scenario_load_lessons(struct scenario_all *ret)
+{
+    (void)load_all("lessons", ret);
 }
 
 void scenario_free(struct scenario_all *all)
@@ -122,7 +134,10 @@ int scenario_refused(const struct scenario_all *all)
 
 static int find(const struct scenario_all *all, const char *word, const struct scenario **ret)
 {
+    struct delivered lessons;
     struct nearest near = nearest_to(word);
+    delivered_offer("lessons", &lessons, &near);
+
     for (uint32_t i = 0; i < all->n; i++) {
         char number[16];
         snprintf(number, sizeof number, "%u", all->at[i]->number);
@@ -146,12 +161,15 @@ int scenario_open(const char *word, struct scenario_all *all, const struct scena
     char path[DELIVERED_PATH_MAX];
     const char *dot = strrchr(word, '.');
     memset(all, 0, sizeof *all);
-    if (strchr(word, '/') == NULL && (dot == NULL || strcmp(dot, ".yaml") != 0)) {
+    const bool is_name = strchr(word, '/') == NULL && (dot == NULL || strcmp(dot, ".yaml") != 0);
+    const bool is_lesson = is_name && !delivered_path("scenarios", word, path, sizeof path) &&
+                           delivered_path("lessons", word, path, sizeof path);
+    if (is_name && !is_lesson) {
         TRY(scenario_load(all)); /* the caller frees `all` */
         return find(all, word, ret);
     }
 
-    if (!delivered_find("scenarios", word, path, sizeof path)) {
+    if (!is_lesson && !delivered_find("scenarios", word, path, sizeof path)) {
         return outcome_error(OUTCOME_USAGE, "rehome scenario list",
                              "there is no scenario file '%s'", word);
     }

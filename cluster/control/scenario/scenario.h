@@ -26,11 +26,13 @@ struct topology;
 #define SCENARIO_PLAYED    "played.yaml"    /* in a run's folder: the scenario as played */
 #define SCENARIO_PLAYED_ON "played-on.yaml" /* and its topology */
 
-#define SCENARIO_MAX         32
-#define SCENARIO_ENTRIES_MAX 3000
-#define SCENARIO_LOOKUPS     10
-#define SCENARIO_TEXT_LEN    200
-#define SCENARIO_PATH_LEN    1024
+#define SCENARIO_MAX           32
+#define SCENARIO_ENTRIES_MAX   3000
+#define SCENARIO_ACTIONS_MAX   1000
+#define SCENARIO_STEP_TEXT_LEN 400
+#define SCENARIO_LOOKUPS       10
+#define SCENARIO_TEXT_LEN      200
+#define SCENARIO_PATH_LEN      1024
 
 /* The fields that a step may have besides its time and its text. */
 enum scenario_field {
@@ -41,12 +43,19 @@ enum scenario_field {
     SCENARIO_FIELD_SIDES = 1 << 4,
     SCENARIO_FIELD_NET = 1 << 5,
     SCENARIO_FIELD_WRITE = 1 << 6,
-    SCENARIO_FIELD_REJECT = 1 << 7
+    SCENARIO_FIELD_REJECT = 1 << 7,
+    SCENARIO_FIELD_ONE_WAY = 1 << 8,
+    SCENARIO_FIELD_MESSAGE = 1 << 9,
+    SCENARIO_FIELD_BY = 1 << 10,
+    SCENARIO_FIELD_CHOICES = 1 << 11,
+    SCENARIO_FIELD_ANSWER = 1 << 12
 };
-#define SCENARIO_FIELDS_BREAK (SCENARIO_FIELD_TARGET | SCENARIO_FIELD_HOW | SCENARIO_FIELD_SERVICE)
-#define SCENARIO_FIELDS_CUT   (SCENARIO_FIELD_NET | SCENARIO_FIELD_REJECT)
-#define SCENARIO_FIELDS_FLAP  (SCENARIO_FIELD_SIDES | SCENARIO_FIELD_COUNT)
-#define SCENARIO_FIELDS_HEAL  (SCENARIO_FIELD_TARGET | SCENARIO_FIELD_SIDES)
+#define SCENARIO_FIELDS_BREAK    (SCENARIO_FIELD_TARGET | SCENARIO_FIELD_HOW | SCENARIO_FIELD_SERVICE)
+#define SCENARIO_FIELDS_CUT      (SCENARIO_FIELD_NET | SCENARIO_FIELD_REJECT | SCENARIO_FIELD_ONE_WAY)
+#define SCENARIO_FIELDS_FLAP     (SCENARIO_FIELD_SIDES | SCENARIO_FIELD_COUNT)
+#define SCENARIO_FIELDS_HEAL     (SCENARIO_FIELD_TARGET | SCENARIO_FIELD_SIDES | SCENARIO_FIELD_HOW)
+#define SCENARIO_FIELDS_MESSAGES (SCENARIO_FIELD_MESSAGE | SCENARIO_FIELD_SIDES)
+#define SCENARIO_FIELDS_QUESTION (SCENARIO_FIELD_CHOICES | SCENARIO_FIELD_ANSWER)
 
 /* X(NAME, word, required fields, optional fields, meaning) */
 #define SCENARIO_STEP_MAP(X)                                                                       \
@@ -57,7 +66,7 @@ enum scenario_field {
       "break `target` (else: the scenario's) as `how` and `service` say (else: the trigger)")      \
     X(CUT, cut, SCENARIO_FIELD_SIDES, SCENARIO_FIELDS_CUT,                                         \
       "cut the network `net` (else: the visible one) between two `sides`; with `reject` senders "  \
-      "are told at once")                                                                          \
+      "are told at once; with `one_way` only what the first side sends is lost")                   \
     X(FLAP, flap, SCENARIO_FIELDS_FLAP, SCENARIO_FIELDS_CUT,                                       \
       "cut and heal the network `count` times, at equal intervals over the time `within`")         \
     X(FAULTS, faults, 0, 0,                                                                        \
@@ -85,19 +94,40 @@ enum scenario_field {
     X(LEAD, lead, SCENARIO_FIELD_TARGET, 0, "let `target` lead the registry")                      \
     X(ENTRIES, entries, SCENARIO_FIELD_COUNT, 0,                                                   \
       "write until the log of Raft is `count` entries longer")                                     \
-    X(SNAPSHOT, snapshot, 0, 0, "let every living member take a snapshot")                         \
+    X(SNAPSHOT, snapshot, 0, SCENARIO_FIELD_TARGET,                                                \
+      "let every living member take a snapshot; with `target`, tell that node, and go on")         \
     X(RESTART, restart, 0, 0,                                                                      \
       "break every node, PG side and controller side, one after the other; each is back, and all " \
       "is served, before the next one goes")                                                       \
     X(HEAL, heal, 0, SCENARIO_FIELDS_HEAL,                                                         \
-      "undo the faults of a target or between sides (default: all faults)")                        \
+      "undo the faults of a target, or only that of `how`, or between sides (default: all "        \
+      "faults)")                                                                                   \
     X(PHONES_HOME, phones_home, 0, 0,                                                              \
       "wait until every phone is at the first member of its group; when time is up, one in a "     \
       "call may still be elsewhere, as it goes home after it")                                     \
     X(HOME, home, 0, 0, "wait until every device is at the first member of its group")             \
     X(TRAFFIC_OFF, traffic_off, 0, 0, "let no new call begin")                                     \
     X(QUIET, quiet, 0, 0, "wait until all calls and wrap-ups are over and all records delivered")  \
-    X(SETTLED, settled, 0, 0, "wait until all nodes hold the same state and have reported its hash")
+    X(SETTLED, settled, 0, 0,                                                                      \
+      "wait until all nodes hold the same state and have reported its hash")                       \
+    X(TIME_OUT, time_out, SCENARIO_FIELD_TARGET, 0, "make the election timer of `target` expire")  \
+    X(WRITE, write, SCENARIO_FIELD_TARGET, 0, "ask `target` to write one entry, and go on")        \
+    X(REGISTER, register, 0, 0, "make the first idle phone register again")                        \
+    X(ADD, add, SCENARIO_FIELD_TARGET, 0, "make the spare `target` a member")                      \
+    X(REMOVE, remove, SCENARIO_FIELD_TARGET, 0, "make the member `target` a spare")                \
+    X(DROP, drop, 0, SCENARIO_FIELDS_MESSAGES,                                                     \
+      "drop the Raft message with the number `message`, or all that are in flight from the first " \
+      "of two `sides` to the second (simulation only)")                                            \
+    X(DELAY, delay, SCENARIO_FIELD_BY, SCENARIO_FIELDS_MESSAGES,                                   \
+      "as drop, but they arrive later `by` a time")                                                \
+    X(DUPLICATE, duplicate, SCENARIO_FIELD_BY, SCENARIO_FIELDS_MESSAGES,                           \
+      "as drop, but they arrive twice, the copy later `by` a time")                                \
+    X(UNTIL, until, 0, 0,                                                                          \
+      "wait until a sentence of the Raft view contains `text` (simulation only)")                  \
+    X(SAY, say, 0, 0, "pause the page, and show `text` as a step of a lesson (simulation only)")   \
+    X(ASK, ask, SCENARIO_FIELDS_QUESTION, 0,                                                       \
+      "as say, for a question with `choices` that ` | ` separates, one of which is the `answer`")  \
+    X(END, end, 0, 0, "as the last of the `actions`: the run lasts until its time")
 
 #define SCENARIO_ENUM(name, word, must, may, meaning) SCENARIO_##name,
 enum scenario_step_kind { SCENARIO_STEP_MAP(SCENARIO_ENUM) SCENARIO_STEPS };
@@ -109,18 +139,36 @@ enum scenario_write { SCENARIO_WRITE_NONE, SCENARIO_WRITE_CONFIG, SCENARIO_WRITE
 
 struct scenario_step {
     enum scenario_step_kind step;
-    char within[NAME_LEN];
-    char text[SCENARIO_TEXT_LEN];
     /* Zero or empty: not specified. */
+    char at[FAULT_PARAMS_LEN]; /* of an action: its time since the start of the run */
+    char within[NAME_LEN];
+    char text[SCENARIO_STEP_TEXT_LEN];
     uint32_t count;
     char target[NAME_LEN];
     enum fault_kind how;
     enum service service;
     char sides[SCENARIO_TEXT_LEN]; /* in the syntax of `rehome partition` */
     enum cut_net net;
-    bool reject;
+    bool reject, one_way;
     enum scenario_write write;
+    uint32_t message;
+    char by[FAULT_PARAMS_LEN];
+    char choices[SCENARIO_TEXT_LEN], answer[SCENARIO_TEXT_LEN];
 };
+
+#define SCENARIO_CHOICE_BAR " | "
+
+/* Whether a step gives an order without waiting for the effect. Only these can be `actions`. */
+static inline bool scenario_is_action(const struct scenario_step *step)
+{
+    const enum scenario_step_kind kind = step->step;
+    return kind == SCENARIO_BREAK || kind == SCENARIO_CUT || kind == SCENARIO_HEAL ||
+           (kind == SCENARIO_SNAPSHOT && step->target[0] != '\0') ||
+           (kind >= SCENARIO_TIME_OUT && kind <= SCENARIO_DUPLICATE) || kind == SCENARIO_END;
+}
+
+/* The bugs that a scenario can plant in a simulation. */
+enum scenario_bug { SCENARIO_BUG_NONE, SCENARIO_BUG_COUNTS_OLD_TERMS };
 
 /* An entry of the list `faults`. */
 struct scenario_entry {
@@ -181,9 +229,19 @@ struct scenario {
     uint32_t given_count, when_count, then_count, finally_count;
     struct scenario_entry *faults; /* in the order of time */
     uint32_t faults_count;
-    bool lose_quorum;             /* the faults may affect a majority of the nodes */
-    bool exact;                   /* its times are kept to the microsecond (nemesis.h) */
-    uint32_t lookups;             /* registry lookups a second, for REG-3; 0: SCENARIO_LOOKUPS */
+    bool lose_quorum; /* the faults may affect a majority of the nodes */
+    bool exact;       /* its times are kept to the microsecond (nemesis.h) */
+    uint32_t lookups; /* registry lookups a second, for REG-3; 0: the default */
+    /* What a person did in the classroom, in the order of time. The steps above end where the first
+     * action begins. */
+    struct scenario_step *actions;
+    uint32_t actions_count;
+    uint32_t lesson; /* its place in the course; 0: the scenario is no lesson */
+    /* For the simulation; see struct sim_raft_options. */
+    bool raft_trace;
+    char raft_latency[FAULT_PARAMS_LEN];
+    uint32_t raft_batch;
+    enum scenario_bug raft_bug;
     char seed[NAME_LEN];          /* the default seed for `rehome sim`; may be "" */
     char file[SCENARIO_PATH_LEN]; /* the source file; "": drawn from a seed */
 };
@@ -193,9 +251,13 @@ static inline bool scenario_has_site(const struct scenario *s)
     return s->site.nodes != 0;
 }
 
+/* Each lookup adds an entry to the log, so a log that someone studies gets none by default. */
 static inline uint32_t scenario_lookups(const struct scenario *s)
 {
-    return s->lookups != 0 ? s->lookups : SCENARIO_LOOKUPS;
+    if (s->lookups != 0) {
+        return s->lookups;
+    }
+    return s->raft_trace ? 0 : SCENARIO_LOOKUPS;
 }
 
 struct scenario_all {
@@ -206,11 +268,13 @@ struct scenario_all {
 
 /* Load all delivered scenarios, except refused files. OUTCOME_IO if there is no scenario at all. */
 MUST_CHECK int scenario_load(struct scenario_all *ret);
+/* The same for the lessons, in the order of the course. There may be none. */
+void scenario_load_lessons(struct scenario_all *ret);
 void scenario_free(struct scenario_all *all);
 /* Print which files were refused and why, and return OUTCOME_CONFIG; OUTCOME_DONE if no file was
  * refused. */
 MUST_CHECK int scenario_refused(const struct scenario_all *all);
-/* Open a scenario by name or number: OUTCOME_USAGE with the nearest name, or OUTCOME_CONFIG if it
+/* Open a scenario by name or number, or a lesson by name: OUTCOME_USAGE with the nearest name, or OUTCOME_CONFIG if it
  * may be in a refused file. A word with a slash or ".yaml" names a file: OUTCOME_CONFIG if the file
  * is invalid. In every case `all` is filled and freed by the caller. */
 MUST_CHECK int scenario_open(const char *word, struct scenario_all *all,

@@ -89,6 +89,7 @@ static int find(struct scenario_step_state *st, const struct scenario_step *step
         f->whom = step->sides;
         f->cut.net = step->net;
         f->cut.reject = step->reject;
+        f->cut.one_way = step->one_way;
         return cut_parts_find(step->sides, t, st->cluster_status, &f->cut.from, &f->cut.to);
     }
 
@@ -176,6 +177,28 @@ int scenario_break_flap(struct scenario_step_state *st, const struct scenario_st
     return OUTCOME_DONE;
 }
 
+/* Whether a HEAL step means this fault. It names a fault as the step that made it did, or by the
+ * processes that the fault's roles stood for. */
+static bool is_meant(const struct scenario_step_state *st, const struct scenario_step *step,
+                     const struct scenario_fault *f)
+{
+    const struct topology *t = &st->cluster->topology;
+    const char *whom = whom_of(step);
+    if (step->how != FAULT_NONE && step->how != f->how) {
+        return false;
+    }
+    if (whom == NULL || strcmp(whom, f->whom) == 0) {
+        return true;
+    }
+    if (proc_id_some(f->target)) {
+        return strcmp(whom, topology_name(t, f->target)) == 0;
+    }
+
+    char sides[SCENARIO_TEXT_LEN];
+    cut_text(&f->cut, t, sides, sizeof sides);
+    return strcmp(whom, sides) == 0;
+}
+
 int scenario_break_undo(struct scenario_step_state *st, const struct scenario_step *step)
 {
     const char *whom = whom_of(step);
@@ -185,7 +208,7 @@ int scenario_break_undo(struct scenario_step_state *st, const struct scenario_st
 
     for (uint32_t i = 0; i < st->faults_n; i++) {
         const struct scenario_fault f = st->faults[i];
-        bool meant = whom == NULL || strcmp(whom, f.whom) == 0;
+        bool meant = is_meant(st, step, &f);
         met += meant;
         if (meant && code == OUTCOME_DONE) {
             code = st->ops->undo(st->ops->context, &f);

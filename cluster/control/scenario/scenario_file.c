@@ -4,6 +4,7 @@
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_needs.h"
 #include "cluster/control/scenario/scenario_site.h"
+#include "cluster/control/scenario/scenario_steps.h"
 #include "node/base/name.h"
 #include "node/base/nearest.h"
 #include "node/base/number.h"
@@ -14,43 +15,21 @@
 #include <string.h>
 #include <unistd.h>
 
-#define ALWAYS    CYAML_FLAG_DEFAULT
-#define MAYBE     CYAML_FLAG_OPTIONAL
-#define STEPS_MAX 48
-#define ROWS_MAX  32
-#define COUNT(a)  ((uint32_t)(sizeof(a) / sizeof(a)[0]))
+#define ALWAYS         CYAML_FLAG_DEFAULT
+#define MAYBE          CYAML_FLAG_OPTIONAL
+#define STEPS_MAX      96
+#define ROWS_MAX       32
+#define LATENCY_MAX_US 1000000
+#define COUNT(a)       ((uint32_t)(sizeof(a) / sizeof(a)[0]))
 
-#define STEP_WORD(name, word, must, may, meaning) {#word, SCENARIO_##name},
-static const cyaml_strval_t step_words[] = {SCENARIO_STEP_MAP(STEP_WORD)};
-#undef STEP_WORD
 static const cyaml_strval_t service_words[] = {{"none", SERVICE_NONE},
                                                {"callmanager", SERVICE_CALLMANAGER},
                                                {"ctimanager", SERVICE_CTIMANAGER}};
 #define HOW_WORD(name, word, ...) {#word, FAULT_##name},
 static const cyaml_strval_t how_words[] = {FAULT_PROCESS_MAP(HOW_WORD)};
 #undef HOW_WORD
-static const cyaml_strval_t net_words[] = {{"visible", CUT_VISIBLE}, {"private", CUT_PRIVATE}};
-static const cyaml_strval_t write_words[] = {{"config", SCENARIO_WRITE_CONFIG},
-                                             {"forward", SCENARIO_WRITE_FORWARD}};
+static const cyaml_strval_t bug_words[] = {{"counts-old-terms", SCENARIO_BUG_COUNTS_OLD_TERMS}};
 
-static const cyaml_schema_field_t step_fields[] = {
-    CYAML_FIELD_ENUM("step", CYAML_FLAG_STRICT, struct scenario_step, step, step_words,
-                     COUNT(step_words)),
-    CYAML_FIELD_STRING("within", ALWAYS, struct scenario_step, within, 1),
-    CYAML_FIELD_STRING("text", ALWAYS, struct scenario_step, text, 1),
-    CYAML_FIELD_UINT("count", MAYBE, struct scenario_step, count),
-    CYAML_FIELD_STRING("target", MAYBE, struct scenario_step, target, 1),
-    CYAML_FIELD_ENUM("how", CYAML_FLAG_STRICT | MAYBE, struct scenario_step, how, how_words,
-                     COUNT(how_words)),
-    CYAML_FIELD_ENUM("service", CYAML_FLAG_STRICT | MAYBE, struct scenario_step, service,
-                     service_words, COUNT(service_words)),
-    CYAML_FIELD_STRING("sides", MAYBE, struct scenario_step, sides, 1),
-    CYAML_FIELD_ENUM("net", CYAML_FLAG_STRICT | MAYBE, struct scenario_step, net, net_words,
-                     COUNT(net_words)),
-    CYAML_FIELD_BOOL("reject", MAYBE, struct scenario_step, reject),
-    CYAML_FIELD_ENUM("write", CYAML_FLAG_STRICT | MAYBE, struct scenario_step, write, write_words,
-                     COUNT(write_words)),
-    CYAML_FIELD_END};
 static const cyaml_schema_field_t trigger_fields[] = {
     CYAML_FIELD_STRING("name", ALWAYS, struct scenario_trigger, name, 1),
     CYAML_FIELD_ENUM("how", CYAML_FLAG_STRICT, struct scenario_trigger, how, how_words,
@@ -75,8 +54,6 @@ static const cyaml_schema_field_t promise_fields[] = {
 
 static const cyaml_schema_value_t word_schema = {
     CYAML_VALUE_STRING(CYAML_FLAG_DEFAULT, char[NAME_LEN], 1, NAME_LEN - 1)};
-static const cyaml_schema_value_t step_schema = {
-    CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct scenario_step, step_fields)};
 static const cyaml_schema_value_t trigger_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct scenario_trigger, trigger_fields)};
 static const cyaml_schema_value_t row_schema = {
@@ -96,25 +73,32 @@ static const cyaml_schema_value_t promise_schema = {
     CYAML_FIELD_STRING("title", ALWAYS, struct scenario, title, 1),       \
     LIST(backends, frame, word_schema, 8),                                \
     CYAML_FIELD_STRING("topology", MAYBE, struct scenario, topology, 1)
-#define TAIL_FIELDS(frame)                                                \
+#define TAIL_FIELDS(frame, phases)                                        \
     CYAML_FIELD_STRING("seed", MAYBE, struct scenario, seed, 1),          \
+    CYAML_FIELD_UINT("lesson", MAYBE, struct scenario, lesson),           \
     CYAML_FIELD_UINT("lookups", MAYBE, struct scenario, lookups),         \
     LIST(needs, MAYBE, word_schema, 8),                                   \
     CYAML_FIELD_STRING("target", frame, struct scenario, target, 1),      \
     LIST(triggers, frame, trigger_schema, 8),                             \
     LIST(table, MAYBE, row_schema, ROWS_MAX),                             \
-    LIST(given, frame, step_schema, STEPS_MAX),                           \
-    LIST(when, frame, step_schema, STEPS_MAX),                            \
-    LIST(then, frame, step_schema, STEPS_MAX),                            \
-    LIST(finally, frame, step_schema, STEPS_MAX),                         \
+    LIST(given, phases, scenario_steps_schema, STEPS_MAX),                \
+    LIST(when, phases, scenario_steps_schema, STEPS_MAX),                 \
+    LIST(then, phases, scenario_steps_schema, STEPS_MAX),                 \
+    LIST(finally, phases, scenario_steps_schema, STEPS_MAX),              \
     LIST(promises, MAYBE, promise_schema, PROMISES_MAX),                  \
     CYAML_FIELD_BOOL("exact", MAYBE, struct scenario, exact),             \
     CYAML_FIELD_BOOL("lose_quorum", MAYBE, struct scenario, lose_quorum), \
-    LIST(faults, MAYBE, scenario_entries_schema, SCENARIO_ENTRIES_MAX)
+    LIST(faults, MAYBE, scenario_entries_schema, SCENARIO_ENTRIES_MAX),   \
+    CYAML_FIELD_BOOL("raft_trace", MAYBE, struct scenario, raft_trace),   \
+    CYAML_FIELD_STRING("raft_latency", MAYBE, struct scenario, raft_latency, 1), \
+    CYAML_FIELD_UINT("raft_batch", MAYBE, struct scenario, raft_batch),   \
+    CYAML_FIELD_ENUM("raft_bug", CYAML_FLAG_STRICT | MAYBE, struct scenario, raft_bug, \
+                     bug_words, COUNT(bug_words)),                        \
+    LIST(actions, MAYBE, scenario_steps_schema, SCENARIO_ACTIONS_MAX)
 #define SCENARIO_FIELDS(frame)                                                       \
     HEAD_FIELDS(frame),                                                              \
     CYAML_FIELD_MAPPING("site", MAYBE, struct scenario, site, scenario_site_fields), \
-    TAIL_FIELDS(frame),                                                              \
+    TAIL_FIELDS(frame, frame),                                                       \
     CYAML_FIELD_END
 /* clang-format on */
 
@@ -122,14 +106,14 @@ static const cyaml_schema_field_t scenario_fields[] = {SCENARIO_FIELDS(ALWAYS)};
 static const cyaml_schema_value_t scenario_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, scenario_fields)};
 
-/* A file with a list of faults may omit the keys of `default_frame`. */
+/* A lesson, and a file with a list of faults or actions, may omit the keys of its frame. */
 static const cyaml_schema_field_t short_fields[] = {SCENARIO_FIELDS(MAYBE)};
 static const cyaml_schema_value_t short_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, short_fields)};
 
 /* yaml_print cannot print a nested mapping, so a file is printed in two parts, around `site`. */
 static const cyaml_schema_field_t head_fields[] = {HEAD_FIELDS(ALWAYS), CYAML_FIELD_END};
-static const cyaml_schema_field_t tail_fields[] = {TAIL_FIELDS(ALWAYS), CYAML_FIELD_END};
+static const cyaml_schema_field_t tail_fields[] = {TAIL_FIELDS(ALWAYS, MAYBE), CYAML_FIELD_END};
 static const cyaml_schema_value_t head_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, head_fields)};
 static const cyaml_schema_value_t tail_schema = {
@@ -160,6 +144,14 @@ static const char exact_frame[] =
     " then: [{step: traffic_off, within: 5s, text: no new calls}],\n"
     " finally: [{step: look_on, within: 1s, text: the bounds for a recovery have passed}]}\n";
 
+/* Messages are slow enough to be seen, and each holds at most one entry. */
+static const char classroom_frame[] =
+    "{name: classroom, number: 0, title: A cluster in the classroom, backends: [sim],\n"
+    " topology: classroom, seed: 1, target: leader, exact: true,\n"
+    " triggers: [{name: crash, how: crash, text: for steps that break}],\n"
+    " raft_trace: true, raft_latency: 10ms, raft_batch: 1,\n"
+    " given: [{step: healthy, within: 30s, text: the cluster is healthy}]}\n";
+
 static struct scenario *parse_frame(const char *text)
 {
     struct scenario *s = NULL;
@@ -180,6 +172,21 @@ struct scenario *scenario_file_exact_frame(void)
     return s;
 }
 
+struct scenario *scenario_file_classroom_frame(void)
+{
+    struct yaml_file f;
+    void *data = NULL;
+
+    /* Not scenario_file_parse, which would complete the frame with itself. */
+    enum err err = yaml_file_open_text(&f, "classroom", classroom_frame, stderr);
+    if (err == ERR_OK) {
+        err = yaml_schema_read(&f, &short_schema, &data);
+    }
+    ASSERT(err == ERR_OK);
+    yaml_file_close(&f);
+    return data;
+}
+
 void scenario_file_drop_local(struct scenario *s)
 {
     ASSERT(s->backends_count > 1 && strcmp(s->backends[0], "local") == 0);
@@ -197,10 +204,35 @@ void scenario_file_drop_local(struct scenario *s)
         }                                              \
     } while (0)
 
+static bool has_key(struct yaml_file *f, const char *key)
+{
+    return yaml_file_at(f, "%s", key) != yaml_document_get_root_node(&f->document);
+}
+
+/* A lesson is played as the classroom is, except where it says otherwise. */
+static void complete_lesson(struct scenario *s, const struct scenario *frame)
+{
+    s->exact = true;
+    s->raft_trace = true;
+    if (s->raft_batch == 0) {
+        s->raft_batch = frame->raft_batch;
+    }
+    if (s->raft_latency[0] == '\0') {
+        memcpy(s->raft_latency, frame->raft_latency, sizeof s->raft_latency);
+    }
+    if (s->seed[0] == '\0') {
+        memcpy(s->seed, frame->seed, sizeof s->seed);
+    }
+}
+
 /* Give `s` every part of the frame that it lacks. Its number is 0 already, as in the frame. */
 static void complete(struct scenario *s)
 {
-    struct scenario *frame = scenario_file_frame();
+    const bool classroom = s->lesson > 0 || s->actions_count > 0;
+    struct scenario *frame = classroom ? scenario_file_classroom_frame() : scenario_file_frame();
+    if (s->lesson > 0) {
+        complete_lesson(s, frame);
+    }
     if (s->target[0] == '\0') {
         memcpy(s->target, frame->target, sizeof s->target);
     }
@@ -214,76 +246,11 @@ static void complete(struct scenario *s)
     scenario_file_free(&frame);
 }
 
-static bool has_key(struct yaml_file *f, const char *key)
-{
-    return yaml_file_at(f, "%s", key) != yaml_document_get_root_node(&f->document);
-}
-
 /* -- Rules that the schema cannot express. -- */
 
-struct field {
-    enum scenario_field bit;
-    const char *key;
-};
-
-static const struct field fields[] = {
-    {SCENARIO_FIELD_COUNT, "count"}, {SCENARIO_FIELD_TARGET, "target"},
-    {SCENARIO_FIELD_HOW, "how"},     {SCENARIO_FIELD_SERVICE, "service"},
-    {SCENARIO_FIELD_SIDES, "sides"}, {SCENARIO_FIELD_NET, "net"},
-    {SCENARIO_FIELD_WRITE, "write"}, {SCENARIO_FIELD_REJECT, "reject"}};
-
-#define STEP_MUST(name, word, must, may, meaning) must,
-#define STEP_MAY(name, word, must, may, meaning)  (must) | (may),
-static const int musts[] = {SCENARIO_STEP_MAP(STEP_MUST)};
-static const int mays[] = {SCENARIO_STEP_MAP(STEP_MAY)};
-#undef STEP_MUST
-#undef STEP_MAY
-
-static void judge_step(struct yaml_file *f, const char *phase, uint32_t i,
-                       const struct scenario_step *step)
-{
-    const yaml_node_t *whole = yaml_file_at(f, "%s[%u]", phase, i);
-    const char *word = step_words[step->step].str;
-    struct duration within = {0};
-    bool known = number_read_duration(step->within, &within);
-    if (within.us <= 0) {
-        yaml_file_complain(f, yaml_file_at(f, "%s[%u].within", phase, i), "for example 5s or 300ms",
-                           known ? "within '%s' leaves no time" : "within '%s' is not a duration",
-                           step->within);
-    }
-
-    if (step->step == SCENARIO_FAULTS && strcmp(phase, "when") != 0) {
-        yaml_file_complain(f, whole, NULL, "the step %s belongs in `when`", word);
-    }
-    if (step->step == SCENARIO_FLAP && step->count == 0) {
-        yaml_file_complain(f, yaml_file_at(f, "%s[%u].count", phase, i), NULL,
-                           "the step %s needs a count of at least 1", word);
-    }
-
-    for (size_t k = 0; k < COUNT(fields); k++) {
-        const yaml_node_t *at = yaml_file_at(f, "%s[%u].%s", phase, i, fields[k].key);
-        bool present = at != whole;
-        if (present && (mays[step->step] & (int)fields[k].bit) == 0) {
-            yaml_file_complain(f, at, NULL, "the step %s has no %s", word, fields[k].key);
-        } else if (!present && (musts[step->step] & (int)fields[k].bit) != 0) {
-            yaml_file_complain(f, whole, NULL, "the step %s needs %s", word, fields[k].key);
-        }
-    }
-}
-
-static bool judge_phase(struct yaml_file *f, const char *phase, const struct scenario_step *steps,
-                        uint32_t n)
-{
-    bool cuts = false;
-    for (uint32_t i = 0; i < n; i++) {
-        judge_step(f, phase, i, &steps[i]);
-        cuts = cuts || steps[i].step == SCENARIO_CUT || steps[i].step == SCENARIO_FLAP;
-    }
-    return cuts;
-}
-
-/* Check the names of the backends, and that `local` is not listed if the scenario cuts networks. */
-static void judge_backends(struct yaml_file *f, const struct scenario *s, bool cuts)
+/* Check the names of the backends, and that each can do what the steps need. */
+static void judge_backends(struct yaml_file *f, const struct scenario *s,
+                           struct scenario_steps_needs needs)
 {
     static const char *const words[] = {"local", "netns", "sim"};
     for (uint32_t i = 0; i < s->backends_count; i++) {
@@ -295,7 +262,13 @@ static void judge_backends(struct yaml_file *f, const struct scenario *s, bool c
         if (near.distance != 0) {
             yaml_file_complain(f, at, nearest_likely(&near),
                                "backend '%s' is not one of local, netns, sim", s->backends[i]);
-        } else if (cuts && strcmp(s->backends[i], words[0]) == 0) {
+        } else if (needs.simulation && strcmp(s->backends[i], "sim") != 0) {
+            yaml_file_complain(
+                f, at, "write `backends: [sim]`",
+                "the backend %s cannot play this file: actions, raft_bug, and the "
+                "steps drop, delay, duplicate, until, say and ask need the simulation",
+                s->backends[i]);
+        } else if (needs.cuts && strcmp(s->backends[i], words[0]) == 0) {
             yaml_file_complain(f, at, "take it out of this list",
                                "the backend local has no networks that could be cut");
         }
@@ -472,6 +445,15 @@ static void judge_numbers(struct yaml_file *f, const struct scenario *s)
         yaml_file_complain(f, yaml_file_at(f, "lookups"), NULL, "lookups must be from 1 to %d",
                            PROBE_RATE_MAX);
     }
+
+    const int64_t latency_us = scenario_entries_us(s->raft_latency);
+    if (s->raft_latency[0] != '\0' && (latency_us < 0 || latency_us > LATENCY_MAX_US)) {
+        yaml_file_complain(f, yaml_file_at(f, "raft_latency"), "for example 10ms",
+                           "raft_latency '%s' is not a time of at most 1s", s->raft_latency);
+    }
+    if (has_key(f, "lesson") && s->lesson == 0) {
+        yaml_file_complain(f, yaml_file_at(f, "lesson"), NULL, "lessons are numbered from 1");
+    }
 }
 
 static enum err judge(struct yaml_file *f, struct scenario *s)
@@ -480,16 +462,14 @@ static enum err judge(struct yaml_file *f, struct scenario *s)
     judge_cluster(f, s);
     judge_numbers(f, s);
 
-    bool cuts = judge_phase(f, "given", s->given, s->given_count);
-    cuts = judge_phase(f, "when", s->when, s->when_count) || cuts;
-    cuts = judge_phase(f, "then", s->then, s->then_count) || cuts;
-    cuts = judge_phase(f, "finally", s->finally, s->finally_count) || cuts;
-    cuts = scenario_entries_judge(f, s) || cuts;
-    if (cuts && !has_key(f, "backends")) {
+    struct scenario_steps_needs needs = scenario_steps_judge(f, s);
+    needs.cuts = scenario_entries_judge(f, s) || needs.cuts;
+    needs.simulation = needs.simulation || s->raft_bug != SCENARIO_BUG_NONE;
+    if (needs.cuts && !has_key(f, "backends") && s->backends_count > 1) {
         scenario_file_drop_local(s);
     }
 
-    judge_backends(f, s, cuts);
+    judge_backends(f, s, needs);
     judge_needs(f, s);
     judge_promises(f, s);
     return f->faults == 0 ? ERR_OK : ERR_INVALID;
@@ -499,11 +479,12 @@ static enum err take(struct yaml_file *f, enum err opened, struct scenario **ret
 {
     void *data = NULL;
     enum err err = opened;
-    const bool lists_faults = err == ERR_OK && has_key(f, "faults");
+    const bool is_short =
+        err == ERR_OK && (has_key(f, "faults") || has_key(f, "actions") || has_key(f, "lesson"));
     if (err == ERR_OK) {
-        err = yaml_schema_read(f, lists_faults ? &short_schema : &scenario_schema, &data);
+        err = yaml_schema_read(f, is_short ? &short_schema : &scenario_schema, &data);
     }
-    if (err == ERR_OK && lists_faults) {
+    if (err == ERR_OK && is_short) {
         complete(data);
     }
     if (err == ERR_OK) {

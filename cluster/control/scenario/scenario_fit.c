@@ -140,6 +140,7 @@ enum err scenario_fit(const struct scenario *s, const struct topology *topology_
             judge_steps(&f, "when", s->when, s->when_count);
             judge_steps(&f, "then", s->then, s->then_count);
             judge_steps(&f, "finally", s->finally, s->finally_count);
+            judge_steps(&f, "actions", s->actions, s->actions_count);
             for (uint32_t i = 0; i < s->faults_count; i++) {
                 judge_whom(&f, "faults", i, s->faults[i].target, s->faults[i].sides);
             }
@@ -164,7 +165,7 @@ enum err scenario_fit_beside(const struct scenario *s, const struct scenario_all
             yaml_file_complain(&f, yaml_file_at(&f, "name"), "take another one",
                                "the name '%s' is also used by %s", s->name, other->file);
         }
-        if (s->number == other->number) {
+        if (s->lesson == 0 && s->number == other->number) {
             yaml_file_complain(&f, yaml_file_at(&f, "number"), "take another one",
                                "the number %u is also used by %s", s->number, other->file);
         }

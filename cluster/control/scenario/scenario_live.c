@@ -1,10 +1,13 @@
 #include "cluster/control/scenario/scenario_live.h"
 
+#include "cluster/control/cluster/membership.h"
 #include "cluster/control/place/backend.h"
+#include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/base/minmax.h"
 
 #define SURVEY_MS 500
+#define NOTICE_MS 200
 #define NAP_MS    100 /* the longest sleep between two checks for an interrupt */
 
 static int64_t now_us(void *context)
@@ -82,6 +85,20 @@ static int undo(void *context, const struct scenario_fault *f)
     return break_undo(live->client, live->cluster, f->id);
 }
 
+static int change_member(void *context, struct proc_id node, bool joins)
+{
+    const struct scenario_live *live = context;
+    const struct membership_change change = {.node = node,
+                                             .wanted = joins ? MEMBERSHIP_VOTER : MEMBERSHIP_SPARE,
+                                             .or_standby = joins,
+                                             .no_wait = true};
+
+    struct cluster_status *status = memory_new(1, sizeof *status);
+    const int code = membership_change(live->client, live->cluster, &change, status);
+    free(status);
+    return code;
+}
+
 static void read_events(void *context, tail_event *each, void *each_context)
 {
     struct scenario_live *live = context;
@@ -102,5 +119,7 @@ struct scenario_step_ops scenario_live(struct scenario_live *live)
                                       .make = make,
                                       .undo = undo,
                                       .read_events = read_events,
+                                      .change_member = change_member,
+                                      .notice_ms = NOTICE_MS,
                                       .writes_events = true};
 }

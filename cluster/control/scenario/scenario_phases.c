@@ -1,6 +1,8 @@
 #include "cluster/control/scenario/scenario_phases.h"
 #include "cluster/control/scenario/judge.h"
 #include "cluster/control/scenario/scenario_break.h"
+#include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/control/scenario/scenario_steps.h"
 #include "cluster/recording/json_text.h"
 
 #include <stdio.h>
@@ -17,8 +19,8 @@ static void note_step(struct scenario_phases *p, const struct scenario_step *ste
     double at = (double)(now_us(p) - p->began_us) / 1e6;
     if (!p->quiet) {
         const char *more = succeeded ? p->state.detail : p->state.why;
-        outcome_progress("%6.1f s  %-4s  %s%s%s", at, succeeded ? "ok" : "FAIL", step->text,
-                         more[0] != '\0' ? ": " : "", more);
+        outcome_progress("%6.1f s  %-4s  %s%s%s", at, succeeded ? "ok" : "FAIL",
+                         scenario_steps_text(step), more[0] != '\0' ? ": " : "", more);
     }
 
     if (!succeeded) {
@@ -30,7 +32,8 @@ static void note_step(struct scenario_phases *p, const struct scenario_step *ste
         } else {
             snprintf(observed, sizeof observed, "it cannot be done: %s", p->state.why);
         }
-        json_array_append_new(p->failed, json_pack("{s:o, s:o}", "title", json_text_of(step->text),
+        json_array_append_new(p->failed, json_pack("{s:o, s:o}", "title",
+                                                   json_text_of(scenario_steps_text(step)),
                                                    "observed", json_text_of(observed)));
     }
 }
@@ -140,20 +143,47 @@ int scenario_phases_run(struct scenario_phases *p, const struct scenario *s,
     return code;
 }
 
+int scenario_phases_act(struct scenario_phases *p, const struct scenario_step *action)
+{
+    const struct scenario_step_ops *ops = p->state.ops;
+    const int64_t at_us = scenario_entries_us(action->at);
+    do {
+        ops->pass_step(ops->context, at_us);
+        if (ops->interrupted(ops->context)) {
+            return OUTCOME_INTERRUPTED;
+        }
+    } while (now_us(p) < at_us);
+
+    const int code = run_step(p, action);
+    note_step(p, action, code);
+    p->unjudged = p->unjudged || code != OUTCOME_DONE;
+    return code;
+}
+
+json_t *scenario_phases_lesson(const struct scenario_phases *p)
+{
+    if (p->state.lesson.steps == NULL) {
+        return NULL;
+    }
+    return json_pack("{s:o, s:O}", "title", json_text_of(p->state.scenario->title), "steps",
+                     p->state.lesson.steps);
+}
+
 json_t *scenario_phases_json(const struct scenario_phases *p, json_t *at_most_or_null)
 {
     const struct scenario_step_state *st = &p->state;
-    return json_pack("{s:b, s:O, s:O*, s:o*}", "unjudged", (int)p->unjudged, "missed", p->failed,
-                     "at_most", at_most_or_null, "left_out",
-                     st->played != NULL ? json_integer(st->scenario->faults_count - st->played_n)
-                                        : NULL);
+    return json_pack(
+        "{s:b, s:O, s:o*, s:O*, s:o*}", "unjudged", (int)p->unjudged, "missed", p->failed, "lesson",
+        scenario_phases_lesson(p), "at_most", at_most_or_null, "left_out",
+        st->played != NULL ? json_integer(st->scenario->faults_count - st->played_n) : NULL);
 }
 
 int scenario_phases_keep(const struct scenario_phases *p, const char *run_folder)
 {
     char path[SCENARIO_PATH_LEN];
     struct scenario played = *p->state.scenario;
-    char *whole = p->state.played != NULL ? realpath(run_folder, NULL) : NULL;
+    const bool has_list = p->state.played != NULL && played.actions_count == 0;
+    char *whole = has_list ? realpath(run_folder, NULL) : NULL;
     if (whole == NULL) {
         return OUTCOME_DONE;
     }
@@ -178,4 +208,6 @@ void scenario_phases_free(struct scenario_phases *p)
     p->failed = NULL;
     free(p->state.played);
     p->state.played = NULL;
+    json_decref(p->state.lesson.steps);
+    p->state.lesson.steps = NULL;
 }

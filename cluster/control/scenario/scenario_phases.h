@@ -22,6 +22,11 @@ struct scenario_phases {
  * OUTCOME_INTERRUPTED; any other error has been printed. */
 MUST_CHECK int scenario_phases_run(struct scenario_phases *p, const struct scenario *s,
                                    const struct scenario_trigger *trigger);
+/* Let a simulation run until the time of one of the `actions`, and play it. If it cannot be done,
+ * state.why says why, and the run is unjudged. */
+MUST_CHECK int scenario_phases_act(struct scenario_phases *p, const struct scenario_step *action);
+/* The lesson as it was played, {title, steps}, as a new reference; NULL if there were no texts. */
+json_t *scenario_phases_lesson(const struct scenario_phases *p);
 /* How the steps went, and the bounds on the run's times, for the run file (runfile_scenario); a
  * new reference. */
 json_t *scenario_phases_json(const struct scenario_phases *p, json_t *at_most_or_null);

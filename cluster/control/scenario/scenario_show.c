@@ -1,6 +1,7 @@
 #include "cluster/control/scenario/scenario_show.h"
 
 #include "cluster/control/scenario/scenario_checks.h"
+#include "cluster/control/scenario/scenario_steps.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/wrap.h"
 #include "cluster/recording/json_text.h"
@@ -64,8 +65,14 @@ static json_t *steps_json(const struct scenario_step *steps, uint32_t n)
 {
     json_t *list = json_array();
     for (uint32_t i = 0; i < n; i++) {
-        json_array_append_new(
-            list, json_pack("{s:s, s:s}", "text", steps[i].text, "within", steps[i].within));
+        const struct scenario_step *step = &steps[i];
+        json_t *one = json_pack("{s:s, s:s, s:s}", "text", scenario_steps_text(step), "within",
+                                step->within, "step", scenario_steps_word(step));
+        if (step->step == SCENARIO_ASK) {
+            json_object_update_new(
+                one, json_pack("{s:s, s:s}", "choices", step->choices, "answer", step->answer));
+        }
+        json_array_append_new(list, one);
     }
     return list;
 }
@@ -144,8 +151,13 @@ __attribute__((format(printf, 2, 3))) static void beside(int at, const char *for
 static void show_steps(const char *phase, const struct scenario_step *steps, uint32_t n)
 {
     for (uint32_t i = 0; i < n; i++) {
-        beside(printf("%-8s ", i == 0 ? phase : ""), "%s (within %s)", steps[i].text,
-               steps[i].within);
+        const int column = printf("%-8s ", i == 0 ? phase : "");
+        const char *text = scenario_steps_text(&steps[i]);
+        if (steps[i].within[0] != '\0') {
+            beside(column, "%s (within %s)", text, steps[i].within);
+        } else {
+            beside(column, "%s %s%s", text, steps[i].target, steps[i].sides);
+        }
     }
 }
 

@@ -2,11 +2,13 @@
 
 #include "cluster/control/cluster/cluster_run.h"
 #include "cluster/control/scenario/judge.h"
+#include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_phases.h"
 #include "cluster/control/scenario/sim_run.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/sim/sim_world.h"
+#include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 #include "node/config/topology_file.h"
 
@@ -15,12 +17,12 @@
 #include <string.h>
 
 #define SURVEY_MS 500
-#define STEP_US   1000 /* virtual time advances in such steps while a query waits for answers */
-#define DELAY_MIN 60   /* network delay, in microseconds */
+#define STEP_MS   1  /* virtual time advances in such steps while a query waits for answers */
+#define DELAY_MIN 60 /* network delay, in microseconds */
 #define DELAY_MAX 300
-#define BEGIN_US  1000
+#define BEGIN_MS  1
 
-struct simulation {
+struct scenario_sim {
     const struct scenario_sim_options *options;
     struct cluster cluster; /* its topology only */
     struct sim_world *world;
@@ -33,13 +35,44 @@ struct simulation {
     struct operator_ask *asks;
     uint32_t asks_n;
     size_t events_read;
+    /* The steps may run the world up to this time; the first action follows it. A step that asks
+     * for more is interrupted. Until it has returned, only its own clock goes on. */
+    int64_t steps_until_us;
+    int64_t overtime_us; /* > 0: the steps are interrupted */
 };
+
+/* Whether the steps may run the world up to `us`. If not, it runs as far as they may. */
+static bool may_run(struct scenario_sim *s, int64_t us)
+{
+    if (us <= s->steps_until_us) {
+        return true;
+    }
+
+    sim_world_run(s->world, s->steps_until_us);
+    s->overtime_us = max(s->overtime_us, us - s->steps_until_us);
+    return false;
+}
+
+static int64_t now_us(void *context)
+{
+    const struct scenario_sim *s = context;
+    return sim_world_now(s->world) + s->overtime_us;
+}
+
+static void pass_ms(void *context, uint32_t ms)
+{
+    struct scenario_sim *s = context;
+    const int64_t until_us = now_us(s) + (int64_t)ms * 1000;
+    if (may_run(s, until_us)) {
+        sim_world_run(s->world, until_us);
+    }
+}
 
 /* -- Operator queries. -- */
 
 static void on_answer(void *context, struct proc_id from, const struct msg *msg)
 {
-    struct simulation *s = context;
+    struct scenario_sim *s = context;
     for (uint32_t i = 0; i < s->asks_n; i++) {
         struct operator_ask *a = &s->asks[i];
         if (a->err == ERR_STATE && operator_fits(a, from, msg)) {
@@ -50,7 +83,7 @@ static void on_answer(void *context, struct proc_id from, const struct msg *msg)
     }
 }
 
-static bool all_settled(const struct simulation *s)
+static bool all_settled(const struct scenario_sim *s)
 {
     for (uint32_t i = 0; i < s->asks_n; i++) {
         if (s->asks[i].err == ERR_STATE) {
@@ -62,22 +95,22 @@ static bool all_settled(const struct simulation *s)
 
 static void ask(void *context, struct operator_ask *asks, uint32_t n, uint32_t timeout_ms)
 {
-    struct simulation *s = context;
-    int64_t until = sim_world_now(s->world) + (int64_t)timeout_ms * 1000;
+    struct scenario_sim *s = context;
+    int64_t until = now_us(s) + (int64_t)timeout_ms * 1000;
     s->asks = asks;
     s->asks_n = n;
 
     for (uint32_t i = 0; i < n; i++) {
         struct sim_proc *p = sim_world_proc(s->world, asks[i].to);
-        if (p == NULL || !sim_proc_alive(p)) {
+        if (p == NULL || !sim_proc_alive(p) || s->overtime_us > 0) {
             asks[i].err = ERR_UNKNOWN;
         } else {
             sim_proc_ask(p, &asks[i].question);
         }
     }
 
-    while (!all_settled(s) && sim_world_now(s->world) < until) {
-        sim_world_run(s->world, sim_world_now(s->world) + STEP_US);
+    while (!all_settled(s) && now_us(s) < until) {
+        pass_ms(s, STEP_MS);
     }
     for (uint32_t i = 0; i < n; i++) {
         if (asks[i].err == ERR_STATE) {
@@ -89,33 +122,33 @@ static void ask(void *context, struct operator_ask *asks, uint32_t n, uint32_t t
 
 /* -- The operations of scenario_step_ops. -- */
 
-static int64_t now_us(void *context)
-{
-    const struct simulation *s = context;
-    return sim_world_now(s->world);
-}
-
-static void pass_ms(void *context, uint32_t ms)
-{
-    struct simulation *s = context;
-    sim_world_run(s->world, sim_world_now(s->world) + (int64_t)ms * 1000);
-}
-
 static void pass_until(void *context, int64_t at_us)
 {
-    struct simulation *s = context;
-    sim_world_reach(s->world, at_us);
+    struct scenario_sim *s = context;
+    if (may_run(s, at_us)) {
+        sim_world_reach(s->world, at_us);
+    }
+}
+
+static void pass_step(void *context, int64_t until_us)
+{
+    struct scenario_sim *s = context;
+    if (sim_world_now(s->world) < s->steps_until_us) {
+        sim_world_step(s->world, min(until_us, s->steps_until_us));
+    } else {
+        (void)may_run(s, until_us);
+    }
 }
 
 static bool interrupted(void *context)
 {
-    (void)context;
-    return tick_interrupted();
+    const struct scenario_sim *s = context;
+    return s->overtime_us > 0 || tick_interrupted();
 }
 
 static void survey(void *context, struct cluster_status *ret)
 {
-    struct simulation *s = context;
+    struct scenario_sim *s = context;
     const struct topology *t = &s->cluster.topology;
     struct operator_ask *asks = s->all;
     uint32_t n = 0;
@@ -176,9 +209,12 @@ static struct sim_fault fault_of(const struct scenario_fault *f)
 
 static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
 {
-    struct simulation *s = context;
+    struct scenario_sim *s = context;
     struct sim_fault fault = fault_of(f);
     *ret_t0_us = sim_world_now(s->world);
+    if (s->overtime_us > 0) {
+        return OUTCOME_INTERRUPTED;
+    }
     if (sim_world_inject(s->world, &fault)) {
         return OUTCOME_DONE;
     }
@@ -187,15 +223,26 @@ static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
 
 static int undo(void *context, const struct scenario_fault *f)
 {
-    struct simulation *s = context;
+    struct scenario_sim *s = context;
     struct sim_fault fault = fault_of(f);
+    if (s->overtime_us > 0) {
+        return OUTCOME_INTERRUPTED;
+    }
+
     sim_world_heal(s->world, &fault);
+    return OUTCOME_DONE;
+}
+
+static int change_member(void *context, struct proc_id node, bool joins)
+{
+    struct scenario_sim *s = context;
+    sim_world_change_member(s->world, node, joins);
     return OUTCOME_DONE;
 }
 
 static void read_events(void *context, tail_event *each, void *each_context)
 {
-    struct simulation *s = context;
+    struct scenario_sim *s = context;
     const struct sim_history *r = sim_world_recording(s->world);
     for (; s->events_read < r->events_n; s->events_read++) {
         each(each_context, &r->events[s->events_read], "");
@@ -204,7 +251,7 @@ static void read_events(void *context, tail_event *each, void *each_context)
 
 /* -- The run. -- */
 
-static int load(struct simulation *s)
+static int load(struct scenario_sim *s)
 {
     const struct scenario_sim_options *o = s->options;
     if (o->topology == NULL && scenario_has_site(o->scenario)) {
@@ -225,7 +272,7 @@ static int load(struct simulation *s)
     return OUTCOME_DONE;
 }
 
-static void add_steps(const struct simulation *s, struct sim_outcome *ret)
+static void add_steps(const struct scenario_sim *s, struct sim_outcome *ret)
 {
     size_t i = 0;
     json_t *step = NULL;
@@ -244,7 +291,7 @@ static void add_steps(const struct simulation *s, struct sim_outcome *ret)
     }
 }
 
-static int keep(struct simulation *s, const struct history *h, json_t **ret_verdict)
+static int keep(struct scenario_sim *s, const struct history *h, json_t **ret_verdict)
 {
     const struct scenario_sim_options *o = s->options;
     json_t *steps = scenario_phases_json(&s->phases, o->at_most);
@@ -299,10 +346,12 @@ static bool has_failed(const struct sim_outcome *outcome)
     return false;
 }
 
-static int judge(struct simulation *s, struct sim_outcome *ret, json_t **ret_verdict)
+int scenario_sim_judge(struct scenario_sim *s, struct sim_outcome *ret, json_t **ret_verdict)
 {
     struct history h;
     struct history_row *rows = NULL;
+    memset(ret, 0, sizeof *ret);
+    sim_world_finish(s->world);
     sim_world_history(s->world, &h, &rows);
     h.delivered_us = s->phases.delivered_us;
     history_prepare(&h);
@@ -322,7 +371,7 @@ static int judge(struct simulation *s, struct sim_outcome *ret, json_t **ret_ver
     return code;
 }
 
-static int play(struct simulation *s)
+static int play_steps(struct scenario_sim *s)
 {
     s->ops = (struct scenario_step_ops){.context = s,
                                         .now_us = now_us,
@@ -332,7 +381,10 @@ static int play(struct simulation *s)
                                         .survey = survey,
                                         .make = make,
                                         .undo = undo,
-                                        .read_events = read_events};
+                                        .read_events = read_events,
+                                        .change_member = change_member,
+                                        .world = s->world,
+                                        .pass_step = pass_step};
     s->phases.state = (struct scenario_step_state){.ops = &s->ops,
                                                    .cluster = &s->cluster,
                                                    .client = s->client,
@@ -340,39 +392,88 @@ static int play(struct simulation *s)
                                                    .quiet = s->options->quiet};
     s->phases.quiet = s->options->quiet;
 
+    const struct scenario *scenario = s->options->scenario;
+    s->steps_until_us = INT64_MAX;
+    if (scenario->actions_count > 0) {
+        s->steps_until_us = scenario_entries_us(scenario->actions[0].at) - 1;
+    }
+
     /* The times of an exact scenario count from zero. */
     sim_world_start(s->world);
-    if (!s->options->scenario->exact) {
-        sim_world_run(s->world, BEGIN_US);
+    if (!scenario->exact) {
+        pass_ms(s, BEGIN_MS);
     }
-    return scenario_phases_run(&s->phases, s->options->scenario, s->options->trigger);
+
+    int code = scenario_phases_run(&s->phases, scenario, s->options->trigger);
+    if (code == OUTCOME_INTERRUPTED && !tick_interrupted()) {
+        code = OUTCOME_DONE;
+    }
+    s->steps_until_us = INT64_MAX;
+    s->overtime_us = 0;
+    return code;
 }
 
-int scenario_sim_run(const struct scenario_sim_options *options, struct sim_outcome *ret_outcome,
-                     json_t **ret_verdict)
+/* An action that cannot be done ends the run, which is judged all the same. */
+static int play_actions(struct scenario_sim *s)
 {
-    struct simulation *s = memory_new(1, sizeof *s);
-    memset(ret_outcome, 0, sizeof *ret_outcome);
-    s->options = options;
-
-    int code = load(s);
-    if (code == OUTCOME_DONE) {
-        s->world =
-            sim_world_new(&(struct sim_world_config){.topology = &s->cluster.topology,
-                                                     .seed = options->seed,
-                                                     .keep = true,
-                                                     .lookups = scenario_lookups(options->scenario),
-                                                     .delay_min = {DELAY_MIN},
-                                                     .delay_max = {DELAY_MAX},
-                                                     .context = s,
-                                                     .answer = on_answer});
-        s->client = operator_open_over(&s->cluster.topology, ask, s);
-        s->all = memory_new(s->cluster.topology.procs_n, sizeof *s->all);
-        code = play(s);
+    const struct scenario *scenario = s->options->scenario;
+    int code = OUTCOME_DONE;
+    for (uint32_t i = 0; i < scenario->actions_count && code == OUTCOME_DONE; i++) {
+        code = scenario_phases_act(&s->phases, &scenario->actions[i]);
     }
-    if (code == OUTCOME_DONE) {
-        sim_world_finish(s->world);
-        code = judge(s, ret_outcome, ret_verdict);
+    return code == OUTCOME_INTERRUPTED ? code : OUTCOME_DONE;
+}
+
+/* The seeds record nothing for the Raft view: thousands are played, and nobody looks at them. */
+static struct sim_raft_options raft_options(const struct scenario *s)
+{
+    return (struct sim_raft_options){.trace_logs = s->raft_trace || !s->exact,
+                                     .trace_messages = s->raft_trace,
+                                     .latency = {max(scenario_entries_us(s->raft_latency), 0)},
+                                     .batch = s->raft_batch,
+                                     .counts_old_terms =
+                                         s->raft_bug == SCENARIO_BUG_COUNTS_OLD_TERMS};
+}
+
+int scenario_sim_open(const struct scenario_sim_options *options, struct scenario_sim **ret)
+{
+    struct scenario_sim *s = memory_new(1, sizeof *s);
+    s->options = options;
+    *ret = s;
+    TRY(load(s));
+
+    s->world =
+        sim_world_new(&(struct sim_world_config){.topology = &s->cluster.topology,
+                                                 .seed = options->seed,
+                                                 .keep = true,
+                                                 .lookups = scenario_lookups(options->scenario),
+                                                 .delay_min = {DELAY_MIN},
+                                                 .delay_max = {DELAY_MAX},
+                                                 .raft = raft_options(options->scenario),
+                                                 .context = s,
+                                                 .answer = on_answer});
+    s->client = operator_open_over(&s->cluster.topology, ask, s);
+    s->all = memory_new(s->cluster.topology.procs_n, sizeof *s->all);
+
+    TRY(play_steps(s));
+    return play_actions(s);
+}
+
+struct sim_world *scenario_sim_world(struct scenario_sim *s)
+{
+    return s->world;
+}
+
+struct scenario_phases *scenario_sim_phases(struct scenario_sim *s)
+{
+    return &s->phases;
+}
+
+void scenario_sim_close(struct scenario_sim **sim)
+{
+    struct scenario_sim *s = *sim;
+    if (s == NULL) {
+        return;
     }
 
     operator_close(&s->client);
@@ -380,5 +481,30 @@ int scenario_sim_run(const struct scenario_sim_options *options, struct sim_outc
     sim_world_free(&s->world);
     free(s->all);
     free(s);
+    *sim = NULL;
+}
+
+int scenario_sim_run(const struct scenario_sim_options *options, struct sim_outcome *ret_outcome,
+                     json_t **ret_verdict)
+{
+    struct scenario_sim *s = NULL;
+    memset(ret_outcome, 0, sizeof *ret_outcome);
+
+    int code = scenario_sim_open(options, &s);
+    if (code == OUTCOME_DONE) {
+        code = scenario_sim_judge(s, ret_outcome, ret_verdict);
+    }
+
+    scenario_sim_close(&s);
     return code;
+}
+
+uint64_t scenario_sim_digest(uint64_t first, const uint64_t *digests, uint64_t n)
+{
+    uint64_t digest = first;
+    for (uint64_t i = 0; i < n; i++) {
+        digest = (digest ^ digests[i]) * UINT64_C(0x9e3779b97f4a7c15);
+        digest ^= digest >> 29;
+    }
+    return digest;
 }

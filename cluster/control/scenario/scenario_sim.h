@@ -37,4 +37,24 @@ struct scenario_sim_options {
 MUST_CHECK int scenario_sim_run(const struct scenario_sim_options *options,
                                 struct sim_outcome *ret_outcome, json_t **ret_verdict);
 
+/* -- The same in parts, for the classroom, which goes on between them. -- */
+
+struct scenario_sim;
+struct scenario_phases;
+struct sim_world;
+
+/* Play the steps and the actions. `options` and its scenario are borrowed. Prints any error;
+ * `*ret` must be closed in every case. */
+MUST_CHECK int scenario_sim_open(const struct scenario_sim_options *options,
+                                 struct scenario_sim **ret);
+struct sim_world *scenario_sim_world(struct scenario_sim *s);
+struct scenario_phases *scenario_sim_phases(struct scenario_sim *s);
+/* End the run and judge it, as scenario_sim_run does. It can only be closed afterwards. */
+MUST_CHECK int scenario_sim_judge(struct scenario_sim *s, struct sim_outcome *ret_outcome,
+                                  json_t **ret_verdict);
+/* NULL is fine. */
+void scenario_sim_close(struct scenario_sim **s);
+/* The digest that `rehome sim` prints for seeds from `first` on, given the digest of each run. */
+uint64_t scenario_sim_digest(uint64_t first, const uint64_t *digests, uint64_t n);
+
 #endif

@@ -5,6 +5,7 @@
 #include "cluster/control/place/slowdown.h"
 #include "cluster/control/scenario/nemesis.h"
 #include "cluster/control/scenario/scenario_break.h"
+#include "cluster/control/scenario/scenario_order.h"
 #include "cluster/control/scenario/scenario_write.h"
 #include "cluster/control/terminal/memory.h"
 #include "node/base/minmax.h"
@@ -434,6 +435,18 @@ static bool condition_holds(struct scenario_step_state *st, const struct scenari
     case SCENARIO_HEAL:
     case SCENARIO_LEAD:
     case SCENARIO_TRAFFIC_OFF:
+    case SCENARIO_TIME_OUT:
+    case SCENARIO_WRITE:
+    case SCENARIO_REGISTER:
+    case SCENARIO_ADD:
+    case SCENARIO_REMOVE:
+    case SCENARIO_DROP:
+    case SCENARIO_DELAY:
+    case SCENARIO_DUPLICATE:
+    case SCENARIO_UNTIL:
+    case SCENARIO_SAY:
+    case SCENARIO_ASK:
+    case SCENARIO_END:
     case SCENARIO_STEPS:
         break;
     }
@@ -471,8 +484,8 @@ struct duration scenario_step_within(const struct scenario_step *step, const str
 {
     struct duration within = {0};
     struct topology_timers lab = {0};
-    bool known =
-        number_read_duration(step->within, &within) && topology_profile("lab", &lab) == ERR_OK;
+    bool known = (step->within[0] == '\0' || number_read_duration(step->within, &within)) &&
+                 topology_profile("lab", &lab) == ERR_OK;
     ASSERT(known); /* both were validated when the file was loaded */
 
     if (step->step != SCENARIO_LOOK_ON && t->timers.fallback_watch.us > lab.fallback_watch.us) {
@@ -524,6 +537,36 @@ static int wait_for(struct scenario_step_state *st, const struct scenario_step *
     }
 }
 
+static int wait_for_sentence(struct scenario_step_state *st, const struct scenario_step *step,
+                             int64_t until)
+{
+    while (!scenario_lesson_saw(&st->lesson, st->ops->world, step->text)) {
+        if (st->ops->interrupted(st->ops->context)) {
+            return OUTCOME_INTERRUPTED;
+        }
+        if (now_us(st) >= until) {
+            /* Not OUTCOME_TIMEOUT: the lesson must end here, because its later texts would be false. */
+            return outcome_error(OUTCOME_NO, NULL, "no sentence of the Raft view said so within %s",
+                                 step->within);
+        }
+        st->ops->pass_step(st->ops->context, until);
+    }
+    return OUTCOME_DONE;
+}
+
+/* The text is shown at this moment, so the next step must happen after it. */
+static int say(struct scenario_step_state *st, const struct scenario_step *step)
+{
+    st->ops->pass_ms(st->ops->context, 0); /* finish what is due at this moment */
+    if (st->ops->interrupted(st->ops->context)) {
+        return OUTCOME_INTERRUPTED;
+    }
+
+    scenario_lesson_say(&st->lesson, st->ops->world, step);
+    st->ops->pass_step(st->ops->context, now_us(st) + 1);
+    return OUTCOME_DONE;
+}
+
 int scenario_step_run(struct scenario_step_state *st, const struct scenario_step *step)
 {
     struct duration within = scenario_step_within(step, &st->cluster->topology);
@@ -533,7 +576,7 @@ int scenario_step_run(struct scenario_step_state *st, const struct scenario_step
     st->counted = false;
 
     if (step->step == SCENARIO_BREAK || step->step == SCENARIO_CUT || step->step == SCENARIO_FLAP) {
-        while (in_traffic(st) && count_legs(st).in_setup == 0 && now_us(st) < until) {
+        while (now_us(st) < until && in_traffic(st) && count_legs(st).in_setup == 0) {
             st->ops->pass_ms(st->ops->context, 1);
         }
         if (step->step == SCENARIO_FLAP) {
@@ -551,6 +594,18 @@ int scenario_step_run(struct scenario_step_state *st, const struct scenario_step
     }
     if (step->step == SCENARIO_HEAL) {
         return scenario_break_undo(st, step);
+    }
+    if (step->step == SCENARIO_END) {
+        return OUTCOME_DONE;
+    }
+    if (scenario_is_action(step)) {
+        return scenario_order_give(st, step);
+    }
+    if (step->step == SCENARIO_UNTIL) {
+        return wait_for_sentence(st, step, until);
+    }
+    if (step->step == SCENARIO_SAY || step->step == SCENARIO_ASK) {
+        return say(st, step);
     }
     if (step->step == SCENARIO_LEAD) {
         return transfer_leadership(st, step);

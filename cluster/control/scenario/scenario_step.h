@@ -7,6 +7,7 @@
 #include "cluster/control/cluster/survey.h"
 #include "cluster/control/cluster/tail.h"
 #include "cluster/control/scenario/scenario.h"
+#include "cluster/control/scenario/scenario_lesson.h"
 
 #define SCENARIO_FAULTS_MAX 16 /* at a time */
 
@@ -36,6 +37,13 @@ struct scenario_step_ops {
     int (*undo)(void *context, const struct scenario_fault *fault);
     /* Deliver the events since the previous call; the first call delivers all. */
     void (*read_events)(void *context, tail_event *each, void *each_context);
+    /* Make a node a member or a spare. Prints any error. */
+    int (*change_member)(void *context, struct proc_id node, bool joins);
+    uint32_t notice_ms; /* how long an order that does not wait listens for a refusal */
+    /* The simulation, for the steps that only it can play; NULL for real processes. */
+    struct sim_world *world;
+    /* Let time pass until the next thing happens in `world`, but not beyond `until_us`. */
+    void (*pass_step)(void *context, int64_t until_us);
     bool writes_events; /* events are written below the cluster's folder while they happen */
 };
 
@@ -60,6 +68,8 @@ struct scenario_step_state {
      * played. The owner of this struct frees it. */
     struct scenario_entry *played;
     uint32_t played_n;
+    uint32_t writes; /* by WRITE steps */
+    struct scenario_lesson lesson;
     bool quiet;
     struct narrate *narrate; /* prints the fault's effects; the owner of this struct frees it */
     char why[CLUSTER_STATUS_WHY_LEN]; /* what the step still waits for */

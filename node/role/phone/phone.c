@@ -113,6 +113,19 @@ static void lose(struct phone *p, struct station_env *env, struct instant now, e
     station_lose(&p->station, env, now, reason, preserved_call);
 }
 
+enum reason phone_register(struct phone *p, struct station_env *env, struct instant now)
+{
+    if (p->station.state != STATION_REGISTERED) {
+        return REASON_OUT_OF_SERVICE;
+    }
+    if (!phone_idle(p) || p->station.home != STATION_HOME_NONE) {
+        return REASON_BUSY;
+    }
+
+    lose(p, env, now, REASON_ORDERED);
+    return REASON_NONE;
+}
+
 void phone_start(struct phone *p, struct station_env *env, struct instant now)
 {
     station_start(&p->station, env, now);

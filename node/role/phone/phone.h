@@ -22,6 +22,8 @@ struct phone {
 
 void phone_init(struct phone *p, const struct station_env *env, struct device_id device);
 void phone_start(struct phone *p, struct station_env *env, struct instant now);
+/* Give up the registration and ask for a new one. Refused with OUT_OF_SERVICE or BUSY. */
+enum reason phone_register(struct phone *p, struct station_env *env, struct instant now);
 void phone_link_up(struct phone *p, struct station_env *env, struct instant now,
                    struct proc_id node);
 void phone_link_down(struct phone *p, struct station_env *env, struct instant now,

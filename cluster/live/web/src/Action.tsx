@@ -1,9 +1,12 @@
-// A button that runs a command, a button that copies the command, and the notice of its result.
+// A button that runs a command, a button that copies the command, and the notice of its result. In a
+// simulation the button plays the same as a step of a scenario.
 import { signal } from "@preact/signals";
 import { reason, rehome, session } from "./api";
+import { notice } from "./notice";
+import type { Playback } from "./playback";
 import { link, route } from "./route";
+import { act, stepOf } from "./simulation";
 
-const notice = signal<{ text: string; tone: string; run?: string } | null>(null);
 /** Counts the commands that have ended. */
 export const commandsDone = signal(0);
 
@@ -40,14 +43,31 @@ export const whyNot = () =>
   route.value.run && route.value.view !== "runs" ? "this is a recorded run" : (session.value?.cannot_break ?? "");
 
 interface Props {
+  playback: Playback | null;
   label: string;
   words: string[];
   lacks?: string | false;
   before?: () => void;
 }
 
-export function Action({ label, words, lacks, before }: Props) {
+export function Action({ playback, label, words, lacks, before }: Props) {
   const why = whyNot() || lacks;
+  if (playback?.simulated)
+    return (
+      <button
+        type="button"
+        class="simulated"
+        disabled={!!why}
+        title={why || undefined}
+        onClick={() => {
+          before?.();
+          act(playback, stepOf(words));
+        }}
+      >
+        {label}
+      </button>
+    );
+
   return (
     <span class="action">
       <button
@@ -55,6 +75,7 @@ export function Action({ label, words, lacks, before }: Props) {
         disabled={!!why}
         title={why || typed(words)}
         onClick={() => {
+          playback?.follow();
           before?.();
           run(words);
         }}

@@ -4,6 +4,7 @@ import { rehome, useAnswer } from "./api";
 import { Ladder } from "./Ladder";
 import type { Playback } from "./playback";
 import { link, route } from "./route";
+import { save } from "./simulation";
 import type { Frame, FrameProps } from "./types";
 import { number } from "./words";
 
@@ -119,7 +120,7 @@ function Records({
         <Ledger of={of} round={round} explain={explain} />
         <h2>
           Records <small>the last 100 until {until.slice(11, 19)}</small>
-          {!playback.run && (
+          {!playback.recorded && (
             <button type="button" onClick={refresh}>
               Refresh
             </button>
@@ -155,12 +156,35 @@ function Records({
   );
 }
 
+/** The ledger needs the end of every call, which a simulation has only once it is saved. */
+function Unsaved({ playback }: { playback: Playback }) {
+  const show = async () => {
+    const run = (await save(playback))?.run;
+    if (run) location.hash = link({ view: "calls", run });
+  };
+  return (
+    <section>
+      <p>The call records of a simulation are read from its saved run.</p>
+      <p>
+        <button type="button" class="primary" disabled={!playback.drives} onClick={show}>
+          Save the run, and show its calls
+        </button>
+      </p>
+    </section>
+  );
+}
+
 /** The list is not refreshed during playback, so that it can be read and clicked. */
 export function Calls({ playback, frame }: FrameProps & { playback: Playback }) {
   const [round, setRound] = useState(0);
-  const runs = playback.playing.value || (playback.at.value === null && !playback.run);
+  const runs = playback.playing.value || (playback.at.value === null && !playback.recorded);
   return useMemo(
-    () => <Records playback={playback} frame={frame} round={round} refresh={() => setRound(round + 1)} />,
+    () =>
+      playback.simulated ? (
+        <Unsaved playback={playback} />
+      ) : (
+        <Records playback={playback} frame={frame} round={round} refresh={() => setRound(round + 1)} />
+      ),
     [round, runs || frame.at_us],
   );
 }

@@ -3,10 +3,13 @@ import { scaleLinear, scaleUtc } from "d3-scale";
 import { area, curveStepAfter } from "d3-shape";
 import { useMemo } from "preact/hooks";
 import { type Playback, SECOND } from "./playback";
+import { route } from "./route";
 import type { FrameProps, Moment, Site, Timeline } from "./types";
 import { clock, colourOf, toneOf } from "./words";
 
 const WIDTH = 1000;
+/** More processes get thin lanes, whose names are in their tooltips. */
+const LANES_WITH_NAMES = 9;
 const FAR = 1e15;
 const sum = (values: number[]) => values.reduce((a, b) => a + b, 0);
 
@@ -109,7 +112,7 @@ export function Chart({ site, frame, playback, lanes, window: [from, until], see
   const left = (us: number) => ({ left: `${(100 * (us - from)) / (until - from)}%` });
   const offset = frame.wall_us - frame.at_us;
   const ticks = scaleUtc([(from + offset) / 1000, (until + offset) / 1000], [0, 1]).ticks(
-    lanes && innerWidth > 700 ? 7 : 2,
+    innerWidth > 700 && !route.value.other ? 7 : 2,
   );
   const drag = (e: PointerEvent & { currentTarget: HTMLElement }) => {
     const box = e.currentTarget.getBoundingClientRect();
@@ -118,7 +121,7 @@ export function Chart({ site, frame, playback, lanes, window: [from, until], see
       seek(scaleLinear([box.left, box.right], [from, until]).clamp(true)(e.clientX));
   };
   return (
-    <div class="chart">
+    <div class={`chart ${site.processes.length > LANES_WITH_NAMES ? "thin" : ""}`}>
       <div class="names">
         <span>phones</span>
         {lanes &&

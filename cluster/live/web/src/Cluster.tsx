@@ -54,7 +54,7 @@ function Role({ title, holder, frame, without }: { title: string; holder?: Proce
 function PowerHints({ playback }: { playback: Playback }) {
   const off = playback.head.value?.faults.filter((f) => f.kind === "power").flatMap((f) => f.sides[0]) ?? [];
   const hints = new Set(off.flatMap((name) => powerHint(name) ?? []));
-  if (playback.run || hints.size === 0) return null;
+  if (playback.recorded || hints.size === 0) return null;
 
   return (
     <p>
@@ -64,7 +64,7 @@ function PowerHints({ playback }: { playback: Playback }) {
 }
 
 function Summary({ site, frame, playback, all }: FrameProps & { playback: Playback; all: Census }) {
-  const [tone, title, aside] = titleOf(frame, all, playback.at.value === null && !playback.run);
+  const [tone, title, aside] = titleOf(frame, all, playback.at.value === null && !playback.recorded);
   const pairs = [...new Set(site.processes.filter((m) => m.kind === "pg").map((m) => m.pair))];
   const newest = (holds: (p: Process, i: number) => boolean) =>
     frame.processes.filter(holds).sort((a, b) => b.since_us - a.since_us)[0];
@@ -79,8 +79,8 @@ function Summary({ site, frame, playback, all }: FrameProps & { playback: Playba
           <p>{storyOf({ site, frame }, all)}</p>
           <PowerHints playback={playback} />
         </div>
-        {!!playback.head.value?.faults.length && !whyNot() && (
-          <Action label="Heal" words={["heal", "--no-wait"]} before={() => playback.follow()} />
+        {!!playback.present?.faults.length && !whyNot() && (
+          <Action playback={playback} label="Heal" words={["heal", "--no-wait"]} />
         )}
       </div>
       {pairs.map((pair) => (

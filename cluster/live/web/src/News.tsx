@@ -6,7 +6,16 @@ import { clock, duration } from "./words";
 
 const SIGNS = { plain: "·", fault: "✕", bad: "▼", good: "✓" };
 
-export function News({ items, frame, seek }: { items: NewsItem[]; frame: Frame; seek: (us: number) => void }) {
+interface Props {
+  items: NewsItem[];
+  frame: Frame;
+  seek: (us: number) => void;
+  /** Show minutes to milliseconds instead of hours to seconds. */
+  precise?: boolean;
+}
+
+export function News({ items, frame, seek, precise }: Props) {
+  const timeOf = (us: number) => (precise ? clock(frame, us, 3).slice(3) : clock(frame, us));
   return (
     <div class="news">
       <ol>
@@ -16,7 +25,7 @@ export function News({ items, frame, seek }: { items: NewsItem[]; frame: Frame; 
           return (
             <li key={i} class={item.tone}>
               <button type="button" onClick={() => seek(item.last_us)}>
-                <time>{since < 120 * SECOND ? `+${duration(since)}` : clock(frame, item.at_us)}</time>
+                <time>{since < 120 * SECOND ? `+${duration(since)}` : timeOf(item.at_us)}</time>
                 <i>{SIGNS[item.tone]}</i>
                 <span>
                   {item.text}

@@ -17,12 +17,14 @@ function purposeOf(m: Member): string {
 }
 
 /** Why `rehome start` would do nothing for this process now; false if it may bring something back. */
-function nothingToStart(member: Member, head: Frame | null): string | false {
+export function nothingToStart(member: Member, head: Frame | null): string | false {
   const p = head?.processes.find((one) => one.name === member.name);
   if (!head || !p || isGone(p.standing) || p.standing === "absent") return false;
 
   const lacksService = member.kind === "node" && ["no CallManager", "no CTI Manager"].includes(p.why);
-  const removed = head.faults.some((f) => ["remove", "replace"].includes(f.kind) && f.sides[0].includes(p.name));
+  const removed = head.faults.some(
+    (f) => ["remove", "replace", "unplug"].includes(f.kind) && f.sides[0].includes(p.name),
+  );
   return !lacksService && !removed && `${p.name} is running`;
 }
 
@@ -68,7 +70,14 @@ function Machine({ name, site }: { name: string; site: Site }) {
   );
 }
 
-function Cuts({ member, others, before }: { member: Member; others: Member[]; before: () => void }) {
+interface CutsProps {
+  playback: Playback;
+  member: Member;
+  others: Member[];
+  before?: () => void;
+}
+
+export function Cuts({ playback, member, others, before }: CutsProps) {
   const [other, setOther] = useState("rest");
   const partner = others.find((m) => m.kind === member.kind && m.pair === member.pair && m.kind !== "node");
   const cut = (from: string, ...how: string[]) => ["partition", `${member.name} / ${from}`, ...how, "--no-wait"];
@@ -88,9 +97,11 @@ function Cuts({ member, others, before }: { member: Member; others: Member[]; be
           </option>
         ))}
       </select>
-      <Action label="Cut" words={cut(other)} before={before} />
-      <Action label="Cut one way" words={cut(other, "--one-way")} before={before} />
-      {partner && <Action label="Cut private" words={cut(partner.name, "--net", "private")} before={before} />}
+      <Action playback={playback} label="Cut" words={cut(other)} before={before} />
+      <Action playback={playback} label="Cut one way" words={cut(other, "--one-way")} before={before} />
+      {partner && (
+        <Action playback={playback} label="Cut private" words={cut(partner.name, "--net", "private")} before={before} />
+      )}
     </div>
   );
 }
@@ -105,14 +116,16 @@ export function Panel({
   const member = site.processes.find((m) => m.name === name);
   const p = frame.processes.find((one) => one.name === name);
   if (!member || !p) return null;
-  const down =
-    playback.head.value?.processes.find((one) => one.name === name)?.standing === "down" && `${name} is down`;
-  const before = () => {
-    playback.follow();
-    close();
-  };
+  const down = playback.present?.processes.find((one) => one.name === name)?.standing === "down" && `${name} is down`;
+  const before = close;
   const kill = (label: string, ...how: string[]) => (
-    <Action label={label} words={["kill", name, ...how, "--no-wait"]} lacks={down} before={before} />
+    <Action
+      playback={playback}
+      label={label}
+      words={["kill", name, ...how, "--no-wait"]}
+      lacks={down}
+      before={before}
+    />
   );
   return (
     <section class="panel">
@@ -132,6 +145,7 @@ export function Panel({
         {kill("Stop", "--how", "stop")}
         {session.value?.power && (
           <Action
+            playback={playback}
             label="Power off"
             words={["kill", name, "--how", "power", "--no-wait"]}
             lacks={down}
@@ -142,9 +156,10 @@ export function Panel({
           />
         )}
         <Action
+          playback={playback}
           label="Start"
           words={["start", name, "--no-wait"]}
-          lacks={nothingToStart(member, playback.head.value)}
+          lacks={nothingToStart(member, playback.present)}
           before={before}
         />
         {member.callmanager && kill("Kill CallManager", "--service", "callmanager")}
@@ -154,6 +169,7 @@ export function Panel({
         <p class="soft">Nothing can be broken here: {whyNot()}.</p>
       ) : (
         <Cuts
+          playback={playback}
           key={name}
           member={member}
           others={site.processes.filter((m) => m !== member && m.kind !== "recorder")}
@@ -161,8 +177,8 @@ export function Panel({
         />
       )}
       <p>{purposeOf(member)}</p>
-      {!playback.run && <Machine name={name} site={site} />}
-      {!playback.run && <Impact name={name} />}
+      {!playback.recorded && !playback.simulated && <Machine name={name} site={site} />}
+      {!playback.recorded && !playback.simulated && <Impact name={name} />}
     </section>
   );
 }

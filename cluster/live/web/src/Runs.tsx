@@ -26,7 +26,7 @@ function Start({ watch }: { watch: () => void }) {
           <tr>
             <td>Chaos: random faults for one minute</td>
             <td>
-              <Action label="Run" words={["chaos", "--here", "--duration", "1m"]} before={watch} />
+              <Action playback={null} label="Run" words={["chaos", "--here", "--duration", "1m"]} before={watch} />
             </td>
           </tr>
           {value?.scenarios.map((s) => (
@@ -34,6 +34,7 @@ function Start({ watch }: { watch: () => void }) {
               <td>{s.title}</td>
               <td>
                 <Action
+                  playback={null}
                   label="Run"
                   words={["scenario", "run", s.name, "--here"]}
                   lacks={lacks(s.backends)}
@@ -105,7 +106,7 @@ export function Runs({ watch }: { watch: () => void }) {
           </p>
         )}
       </section>
-      <Start watch={watch} />
+      {!session.value?.simulated && <Start watch={watch} />}
     </div>
   );
 }

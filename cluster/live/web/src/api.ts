@@ -1,6 +1,7 @@
 // Requests to the server, and a hook that holds the answer of one.
 import { signal } from "@preact/signals";
 import { useEffect, useState } from "preact/hooks";
+import { isReplay, replayed, replayedCommand } from "./replay";
 import { query, token } from "./route";
 import type { Session } from "./types";
 
@@ -42,6 +43,8 @@ export async function refusalOf(stream: string): Promise<string> {
 }
 
 export async function get<T>(path: string, values: object = {}, init: RequestInit = {}): Promise<T> {
+  if (isReplay) return (await replayed(path, values)) as T;
+
   const headers = { Authorization: `Bearer ${token}` };
   const response = await fetch(`api/v1/${path}?${query(values)}`, { ...init, headers }).catch(() => {
     throw new Error(away());
@@ -51,13 +54,14 @@ export async function get<T>(path: string, values: object = {}, init: RequestIni
   return body;
 }
 
+export const post = <T>(path: string, body: unknown) =>
+  get<T>(path, {}, { method: "POST", body: JSON.stringify(body) });
+
 /** Runs `rehome WORDS --json`. A failed or inconclusive verdict is a result, not an error. */
 export async function rehome<T>(...words: string[]): Promise<T> {
-  const done = await get<{ exit: number; output: T; said: string }>(
-    "commands",
-    {},
-    { method: "POST", body: JSON.stringify(words) },
-  );
+  if (isReplay) return (await replayedCommand(words)) as T;
+
+  const done = await post<{ exit: number; output: T; said: string }>("commands", words);
   if (done.exit !== 0 && done.output === null) throw new Error(done.said.replace(/^rehome: /, ""));
   return done.output;
 }

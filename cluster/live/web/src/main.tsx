@@ -6,24 +6,42 @@ import { get, reason, session } from "./api";
 import { Calls } from "./Calls";
 import { Cluster, chosen } from "./Cluster";
 import { Compare } from "./Compare";
+import { Lesson, Lessons } from "./Lesson";
 import { type Playback, usePlayback } from "./playback";
-import { Raft } from "./Raft";
 import { dateOf, Runs } from "./Runs";
+import { Raft } from "./raft/Raft";
+import raftStyle from "./raft/raft.css";
+import { isReplay } from "./replay";
 import { link, route } from "./route";
 import style from "./style.css";
 import { TIME_KEYS, TimeBar } from "./TimeBar";
 import type { Session } from "./types";
+import { Judged } from "./Verdict";
 import { count } from "./words";
 
-const VIEWS = { cluster: "Cluster", raft: "Raft", runs: "Runs", calls: "Calls" };
+const VIEWS = { cluster: "Cluster", raft: "Raft", runs: "Runs", calls: "Calls", verdict: "Verdict" };
 const showHelp = () => document.querySelector("dialog")?.showModal();
+
+function hasView(view: string, playback: Playback | null): boolean {
+  if (view === "runs") return !isReplay;
+  if (view === "verdict") return isReplay || !!playback?.simulated;
+  return playback !== null;
+}
+
+/** A run whose Raft messages were recorded is about Raft. */
+function viewOf(playback: Playback | null): string {
+  const { view } = route.value;
+  if (!playback) return "runs";
+  if (view && (view === "compare" || hasView(view, playback))) return view;
+  return playback.simulated || playback.traced.value ? "raft" : "cluster";
+}
 
 function onKey(e: KeyboardEvent, playback: Playback | null) {
   const taken = (e.target as Element).closest(e.key === " " ? "button, input, select, summary" : "select");
   const view = Object.keys(VIEWS)[Number(e.key) - 1];
   const action = TIME_KEYS[e.key]?.[2];
   if (taken || e.ctrlKey || e.metaKey || e.altKey) return;
-  if (view) location.hash = link({ view, run: route.value.run });
+  if (view && hasView(view, playback)) location.hash = link({ view, run: route.value.run });
   if (e.key === "?") showHelp();
   if (e.key === "Escape") chosen.value = "";
   if (action && playback) {
@@ -34,7 +52,7 @@ function onKey(e: KeyboardEvent, playback: Playback | null) {
 
 function Help() {
   const keys = [
-    ["1 to 4", "the views"],
+    ["1 to 5", "the views"],
     ["Tab, Enter", "choose a server or a button"],
     ["Esc", "close"],
     ...Object.values(TIME_KEYS),
@@ -93,23 +111,24 @@ function Shown({ playback, view }: { playback: Playback | null; view: string }) 
     ),
     [playback],
   );
-  const View = { raft: Raft, calls: Calls }[view] ?? Cluster;
+  const View = { raft: Raft, calls: Calls, verdict: Judged }[view] ?? Cluster;
   return (
     <>
+      {frameProps && !other && view !== "runs" && <Lesson {...frameProps} />}
       <main>
         {view === "runs"
           ? runs
           : frameProps && (other ? <Compare playback={playback} other={other} /> : <View {...frameProps} />)}
       </main>
-      {frameProps && <TimeBar {...frameProps} />}
+      {frameProps && <TimeBar {...frameProps} view={view} />}
     </>
   );
 }
 
 function App() {
   const { run } = route.value;
-  const playback = usePlayback(run, !!(run ?? session.value?.cluster));
-  const view = playback ? (route.value.view ?? "cluster") : "runs";
+  const playback = usePlayback(run, isReplay || !!(run ?? session.value?.cluster));
+  const view = viewOf(playback);
   const name = playback?.site.value?.name;
   useEffect(() => {
     document.title = name ? `${name} · rehome` : "rehome";
@@ -118,12 +137,12 @@ function App() {
   return (
     <>
       <header>
-        <img src="icon.svg" alt="" />
+        <img src={document.querySelector<HTMLLinkElement>("link[rel=icon]")?.href} alt="" />
         <b>rehome</b>
         <nav>
           {Object.entries(VIEWS).map(
             ([to, title]) =>
-              (playback || to === "runs") && (
+              hasView(to, playback) && (
                 <a key={to} href={link({ view: to, run })} aria-current={to === view}>
                   {title}
                 </a>
@@ -136,9 +155,14 @@ function App() {
               site <b>{name}</b>
             </>
           )}
-          {run && `, recorded ${dateOf(run)} `}
-          {run && session.value?.cluster && <a href={link({})}>back to the running cluster</a>}
+          {run && (dateOf(run) === run ? ", recorded " : `, recorded ${dateOf(run)} `)}
+          {isReplay && ", a replay"}
+          {playback?.simulated && ", simulated"}
+          {run && session.value?.cluster && (
+            <a href={link({})}>back to the {session.value.simulated ? "simulation" : "running cluster"}</a>
+          )}
         </span>
+        {playback?.drives && <Lessons playback={playback} />}
         <button type="button" aria-label="Keys" onClick={showHelp}>
           ?
         </button>
@@ -152,7 +176,7 @@ function App() {
 }
 
 const sheet = new CSSStyleSheet();
-sheet.replaceSync(style);
+sheet.replaceSync(style + raftStyle);
 document.adoptedStyleSheets = [sheet];
 get<Session>("session").then(
   (answer) => {

@@ -1,12 +1,19 @@
-// The running cluster or a recorded run, and the moment of it that is shown. The server computes every frame.
+// The running cluster, a simulation or a recorded run, and the moment of it that is shown. The
+// server computes every frame.
 import { batch, computed, signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
-import { address, away, get, reason, refusalOf } from "./api";
-import type { Fault, Frame, Site, Timeline } from "./types";
+import { get, post, reason, session } from "./api";
+import { notice } from "./notice";
+import { isReplay } from "./replay";
+import { Stream } from "./stream";
+import type { Fault, Frame, Message, Site, Stop, Timeline } from "./types";
+import { duration } from "./words";
 
 export const SECOND = 1e6;
 const TICK_MS = 40;
 const RETRY_MS = 500;
+/** In real time, an election timeout lasts this long at the speed at which messages can be seen. */
+const SLOW_TIMEOUT = 7.5 * SECOND;
 
 export class Playback {
   readonly site = signal<Site | null>(null);
@@ -22,6 +29,12 @@ export class Playback {
   readonly speed = signal(1);
   /** The width of the time bar; 0: the whole run. */
   readonly span = signal(0);
+  /** The Raft messages around the moment, while a view has set `messagesSpan`. */
+  readonly messages = signal<Message[]>([]);
+  messagesSpan = 0;
+  /** Counts the times that a simulation's events were replaced. */
+  readonly changes = signal(0);
+
   private readonly left = signal(0);
   private readonly wound = signal<Frame | null>(null);
   readonly frame = computed(() => (this.at.value !== null && this.wound.value) || this.head.value);
@@ -32,19 +45,33 @@ export class Playback {
     const left = this.at.value === null ? Math.max(begin_us, end_us - span) : this.left.value;
     return [left, left + span];
   });
+  /** Whether every Raft message is recorded; only such runs record election timers. */
+  readonly traced = computed(() => !!this.head.value?.raft.nodes.some((node) => node.timer_from_us));
   /** The first fault since the scenario began. */
   readonly fault = computed(() =>
     this.timeline.value.faults.find((f) => f.from_us >= (this.site.value?.rehearsed_us ?? 0)),
   );
 
+  /** Its time passes only when a page asks for that. */
+  readonly simulated: boolean;
+  /** It has ended. */
+  readonly recorded: boolean;
+
   private readonly asked = new Map<string, { key: unknown; notBefore: number }>();
   private readonly timer = setInterval(() => this.tick(), TICK_MS);
-  private stream: EventSource | null = null;
+  private readonly stream: Stream | null;
   private ticked = performance.now();
-  private painting = 0;
-  private heard = performance.now();
+  /** The requests that move a simulation, which must reach it in order. */
+  private orders: Promise<unknown> = Promise.resolve();
+  private running = false;
+  /** How far playing has got ahead of a simulation that has not answered yet. */
+  private owed = 0;
+  private opened = false;
 
   constructor(readonly run?: string) {
+    this.recorded = run !== undefined || isReplay;
+    this.simulated = !this.recorded && !!session.peek()?.simulated;
+    this.stream = this.recorded ? null : new Stream((frame) => this.take(frame), this.trouble, this.refusal);
     this.tick();
   }
 
@@ -57,6 +84,23 @@ export class Playback {
     return this.at.peek() ?? this.head.peek()?.at_us ?? 0;
   }
 
+  /** The frame to which an action applies: a simulation goes on from the moment that is shown. */
+  get present(): Frame | null {
+    return this.simulated ? this.frame.value : this.head.value;
+  }
+
+  /** Whether this page may let the time of a simulation pass. */
+  get drives(): boolean {
+    return this.simulated && !session.peek()?.cannot_break;
+  }
+
+  /** The speed at which Raft's messages can be followed. */
+  get slow(): number {
+    return (this.site.peek()?.election_timeout_us ?? SLOW_TIMEOUT) / SLOW_TIMEOUT;
+  }
+
+  // -- Moving in time. --
+
   seek(us: number) {
     const head = this.head.peek();
     if (!head) return;
@@ -67,7 +111,7 @@ export class Playback {
       this.left.value = at < left || at > right ? at - this.span.peek() / 10 : left;
       this.at.value = at;
     });
-    this.wind();
+    this.fetchMoment();
   }
 
   pauseAt = (us: number) => {
@@ -76,16 +120,21 @@ export class Playback {
   };
 
   toggle() {
+    if (this.simulated) {
+      this.playing.value = !this.playing.peek();
+      return;
+    }
+
     const atEnd = this.at.peek() === null;
-    this.playing.value = atEnd ? this.run !== undefined : !this.playing.peek();
-    this.seek(atEnd && this.run ? 0 : this.now);
+    this.playing.value = atEnd ? this.recorded : !this.playing.peek();
+    this.seek(atEnd && this.recorded ? 0 : this.now);
   }
 
   follow() {
     batch(() => {
       this.at.value = null;
       this.playing.value = false;
-      this.speed.value = 1;
+      if (!this.simulated && !this.site.peek()?.lesson) this.speed.value = 1;
       if (this.span.peek() < 60 * SECOND) this.span.value = 0;
     });
   }
@@ -108,13 +157,111 @@ export class Playback {
     this.playing.value = true;
   }
 
+  /** Pauses at the next or the previous stop of a kind. A simulation runs on to find the next. */
+  stepTo(kind: Stop, forward = true) {
+    this.playing.value = false;
+    return this.inOrder(async () => {
+      const from = forward ? { after_us: this.now } : { before_us: this.now };
+      const { at_us } = await get<{ at_us: number | null }>("stop", { run: this.run, kind, ...from });
+      notice.value = null;
+      if (at_us !== null) return this.seek(at_us);
+
+      let text = `There is no ${forward ? "later" : "earlier"} ${kind}.`;
+      if (forward && this.drives) {
+        const began = this.head.peek()?.at_us ?? 0;
+        const { found, frame } = await this.send<{ found: boolean }>("run", { to: kind });
+        if (found) return;
+        text = `There was no ${kind} in ${duration(frame.at_us - began)}. Break something, or step again.`;
+      }
+      notice.value = { text, tone: "neutral" };
+    });
+  }
+
+  // -- A simulation. --
+
+  /** Runs `work` after all earlier work, and shows its error. */
+  inOrder<T>(work: () => Promise<T>): Promise<T | undefined> {
+    const done = this.orders.then(work).catch((error) => {
+      this.playing.value = false;
+      notice.value = { text: reason(error), tone: "fail" };
+      return undefined;
+    });
+    this.orders = done;
+    return done;
+  }
+
+  /** Sends an order to the simulation, and shows the moment that it has reached. */
+  async send<T>(order: string, body: object): Promise<T & { frame: Frame }> {
+    const answer = await post<T & { frame: Frame }>(`sim/${order}`, body);
+    batch(() => {
+      if (order === "act") this.changes.value++;
+      if (order !== "save") this.at.value = null;
+      this.take(answer.frame);
+    });
+    this.fetchMoment();
+    return answer;
+  }
+
+  private runOn(head: Frame, us: number) {
+    this.owed = Math.min(this.owed + us, this.speed.peek() * SECOND);
+    if (this.running || this.owed < 1) return;
+
+    const until_us = head.at_us + Math.floor(this.owed);
+    this.owed = 0;
+    this.running = true;
+    this.inOrder(async () => this.playing.peek() && this.send("run", { until_us })).finally(() => {
+      this.running = false;
+    });
+  }
+
+  // -- Keeping up to date. --
+
+  private take(frame: Frame) {
+    const head = this.head.peek();
+    if (head && frame.begin_us !== head.begin_us) return location.reload(); // the cluster was restarted
+    if ((frame.revision ?? 0) < (head?.revision ?? 0)) return;
+
+    batch(() => {
+      if (head && frame.starts !== head.starts) this.beginAgain();
+      else if (head && frame.at_us < head.at_us && this.simulated) this.changes.value++;
+      if ((this.at.peek() ?? 0) > frame.read_us) this.at.value = null;
+      this.head.value = frame;
+    });
+  }
+
+  private beginAgain() {
+    this.site.value = null;
+    this.timeline.value = { moments: [], faults: [] };
+    this.messages.value = [];
+    this.at.value = null;
+    this.playing.value = false;
+    this.opened = false;
+    this.changes.value++;
+  }
+
+  /** A lesson opens at its first step, and a simulation or a replay just before its first fault. */
+  private open(site: Site, head: Frame) {
+    const first = site.lesson?.steps.find((step) => step.at_us >= head.begin_us)?.at_us;
+    const fault = this.timeline.peek().faults.find((f) => f.from_us > head.begin_us)?.from_us;
+    this.opened = true;
+
+    if (first === undefined && !this.simulated && !isReplay) return;
+    this.speed.value = this.traced.peek() ? this.slow : 1;
+    if (first !== undefined) this.pauseAt(first);
+    else if (fault !== undefined) this.pauseAt(fault - this.speed.peek() * SECOND);
+    else if (isReplay) this.pauseAt(head.begin_us);
+  }
+
   /** Keeps `into` up to date: one request at a time, and only when the key has changed. */
-  private async keep<T>(name: string, key: unknown, restMs: number, ask: () => Promise<T>, into: { value: T }) {
+  private async keep<T>(name: string, key: unknown, restMs: number, ask: () => Promise<T>, into: (value: T) => void) {
     const last = this.asked.get(name);
     if (last && (last.key === key || performance.now() < last.notBefore)) return;
     this.asked.set(name, { key, notBefore: Infinity });
+
+    const changes = this.changes.peek();
     try {
-      into.value = await ask();
+      const value = await ask();
+      if (changes === this.changes.peek()) into(value);
       this.trouble.value = "";
       this.asked.set(name, { key, notBefore: performance.now() + restMs });
     } catch (error) {
@@ -123,73 +270,94 @@ export class Playback {
     }
   }
 
-  private wind() {
-    const at_us = this.at.peek();
-    if (at_us !== null) this.keep("wound", at_us, 0, () => get<Frame>("frame", { run: this.run, at_us }), this.wound);
+  private fetchMoment() {
+    const { run, now, messagesSpan: span } = this;
+    const changes = this.changes.peek();
+    if (this.at.peek() !== null)
+      this.keep(
+        "wound",
+        `${changes} ${now}`,
+        0,
+        () => get<Frame>("frame", { run, at_us: now }),
+        (frame) => {
+          this.wound.value = frame;
+        },
+      );
+    if (span === 0) return;
+
+    // One answer serves a whole span of moments, unless it reaches the head, where more will follow.
+    const from_us = Math.max(0, (Math.floor(now / span) - 1) * span);
+    const until_us = from_us + 3 * span;
+    this.keep(
+      "messages",
+      `${changes} ${from_us} ${Math.min(until_us + SECOND, this.head.peek()?.at_us ?? 0)}`,
+      0,
+      () => get<{ messages: Message[] }>("messages", { run, from_us, until_us }),
+      ({ messages }) => {
+        this.messages.value = messages;
+      },
+    );
   }
 
-  /** A hidden tab closes its stream, because a browser allows only six connections to a server. */
-  private listen(now: number) {
-    const silent = now - this.heard > 4 * RETRY_MS;
-    if (document.hidden || silent) {
-      this.stream?.close();
-      this.stream = null;
-      this.heard = now;
-    }
-    if (document.hidden || this.stream) return;
-    if (silent && !this.refusal.peek()) this.trouble.value = away();
+  private fetchTimeline(head: Frame) {
+    const [left, right] = this.window.peek();
+    const fixed = this.at.peek() !== null && this.span.peek() > 0;
+    const window = { from_us: Math.max(0, Math.round(left)), until_us: fixed ? Math.round(right) : undefined };
+    this.keep(
+      "course",
+      `${this.changes.peek()} ${head.course} ${this.span.peek()} ${window.until_us}`,
+      150,
+      () => get<Timeline>("course", { run: this.run, ...window }),
+      (timeline) => {
+        const site = this.site.peek();
+        this.timeline.value = timeline;
+        if (site && !this.opened && head.read_us === head.end_us) this.open(site, head);
+        else if (!this.opened) queueMicrotask(() => this.asked.delete("course"));
+      },
+    );
+  }
 
-    const stream = new EventSource(address("frames"));
-    this.stream = stream;
-    this.stream.onerror = async () => {
-      // EventSource closes after an HTTP error, but retries after a lost connection.
-      const answered = stream.readyState === EventSource.CLOSED;
-      const refusal = answered ? await refusalOf(stream.url) : "";
-      if (answered && !refusal) return;
+  /** Plays on by `us`. A lesson pauses at each of its steps. */
+  private play(head: Frame, us: number) {
+    const { now } = this;
+    const step = this.site.peek()?.lesson?.steps.find((one) => one.at_us > now && one.at_us <= now + us);
 
-      this.refusal.value = refusal;
-      if (!answered) this.trouble.value = away();
-    };
-    this.stream.onmessage = (message) => {
-      const frame: Frame = JSON.parse(message.data);
-      // The cluster was restarted.
-      if (frame.begin_us !== (this.head.peek() ?? frame).begin_us) return location.reload();
-      this.heard = performance.now();
-      this.trouble.value = "";
-      this.refusal.value = "";
-      cancelAnimationFrame(this.painting); // a slow screen skips frames, and never falls behind
-      this.painting = requestAnimationFrame(() => {
-        this.head.value = frame;
-      });
-    };
+    if (step) this.pauseAt(step.at_us);
+    else if (now + us < head.end_us) this.seek(now + us);
+    else if (this.drives) this.runOn(head, now + us - head.end_us);
+    else this.follow();
   }
 
   private tick() {
     const now = performance.now();
     const { run } = this;
     const head = this.head.peek();
-    this.keep("site", 0, 0, () => get<Site>("site", { run }), this.site);
-    if (!run) this.listen(now);
-    if (!head || (run && head.read_us < head.end_us))
-      this.keep("head", now, 100, () => get<Frame>("frame", { run }), this.head);
-    if (head && this.playing.peek()) {
-      const next = this.now + (now - this.ticked) * 1000 * this.speed.peek();
-      if (next < head.end_us) this.seek(next);
-      else this.follow();
-    }
+    const passed = (now - this.ticked) * 1000;
     this.ticked = now;
-    this.wind();
-    if (!head) return;
-    const [left, right] = this.window.peek();
-    const fixed = this.at.peek() !== null && this.span.peek() > 0;
-    const window = { run, from_us: Math.max(0, Math.round(left)), until_us: fixed ? Math.round(right) : undefined };
+
     this.keep(
-      "course",
-      `${head.course} ${this.span.peek()} ${window.until_us}`,
-      150,
-      () => get<Timeline>("course", window),
-      this.timeline,
+      "site",
+      this.changes.peek(),
+      0,
+      () => get<Site>("site", { run }),
+      (site) => {
+        this.site.value = site;
+      },
     );
+    this.stream?.check();
+    if (!head || (this.recorded && head.read_us < head.end_us))
+      this.keep(
+        "head",
+        now,
+        100,
+        () => get<Frame>("frame", { run }),
+        (frame) => this.take(frame),
+      );
+    if (!head) return;
+
+    if (this.playing.peek()) this.play(head, passed * this.speed.peek());
+    this.fetchMoment();
+    this.fetchTimeline(head);
   }
 }
 

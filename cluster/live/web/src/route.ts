@@ -1,5 +1,6 @@
 // The current view. It is kept in the URL fragment, so links and the back button work.
 import { signal } from "@preact/signals";
+import { isReplay } from "./replay";
 
 export interface Route {
   view?: string;
@@ -9,10 +10,17 @@ export interface Route {
 }
 
 const given = new URLSearchParams(location.hash.slice(1));
-export const token = given.get("token") ?? sessionStorage.getItem("token") ?? "";
-sessionStorage.setItem("token", token);
-given.delete("token");
-history.replaceState(null, "", `#${given}`);
+
+/** Moves the token out of the address, so that it is not copied with a link. */
+function takeToken(): string {
+  const found = given.get("token") ?? sessionStorage.getItem("token") ?? "";
+  sessionStorage.setItem("token", found);
+  given.delete("token");
+  history.replaceState(null, "", `#${given}`);
+  return found;
+}
+
+export const token = isReplay ? "" : takeToken();
 
 export const route = signal<Route>(Object.fromEntries(given));
 

@@ -9,6 +9,8 @@ export interface Session {
   /** By process: the command that switches its machine on, where the page cannot. */
   power_hints: Record<string, string>;
   cannot_break: string | null;
+  /** The cluster runs in virtual time, which passes only on request. */
+  simulated: boolean;
 }
 
 export interface Box {
@@ -40,11 +42,21 @@ export interface Member {
   wired_to: string | null;
 }
 
+export interface LessonStep {
+  at_us: number;
+  text: string;
+  choices?: string[];
+  answer?: string;
+}
+
 export interface Site {
   name: string;
   profile: string;
   agents: number;
   rehearsed_us: number;
+  /** The shortest; a node draws a timeout of up to twice this. */
+  election_timeout_us: number;
+  lesson?: { title: string; steps: LessonStep[] };
   /** The nodes come first. */
   processes: Member[];
   phones: { first: number; count: number; group: string; home: number }[];
@@ -91,6 +103,103 @@ export interface NewsItem {
   text: string;
 }
 
+/** A stretch of a log. Each pair is the last index of a term, and that term. */
+export interface Terms {
+  first: number;
+  last: number;
+  terms: [number, number][];
+}
+
+export interface RaftNode {
+  /** null: the run has not recorded entries. */
+  log: Terms | null;
+  /** Entries up to this index are only in its snapshot. */
+  compacted: number;
+  /** What a leader overwrote last, and when. */
+  dropped: Terms;
+  dropped_us: number | null;
+  voted_for: string | null;
+  pre_vote: boolean;
+  /** Only a simulation with raft_trace records the election timer. */
+  timer_from_us: number | null;
+  timer_until_us: number | null;
+  /** Of a leader. */
+  followers: Record<string, { match: number; next: number }>;
+}
+
+export interface Registration {
+  phone: string;
+  node: string;
+  index: number | null;
+  term: number | null;
+  asked_us: number;
+  appended_us: number | null;
+  committed_us: number | null;
+  answered_us: number | null;
+  refused: string | null;
+  /** The voters that have its entry on their disks. */
+  holders: string[];
+}
+
+export interface RaftView {
+  /** In the order of the processes. */
+  nodes: RaftNode[];
+  /** The contents of the newest entries, and of those where the logs differ, by "INDEX/TERM". */
+  entries: Record<string, { kind: string; text: string }>;
+  /** The first index at which a member's log lacks an entry or has another one. */
+  differs_at: number | null;
+  /** The first index at which two members have entries of different terms. */
+  conflict_at: number | null;
+  registration: Registration | null;
+  /** The latest moment at which Raft did something, in sentences. */
+  step_us: number;
+  step: string[];
+}
+
+/** A Raft message. Without a number, only the time of sending is known. */
+export interface Message {
+  number?: number;
+  copy_of?: number;
+  from: string;
+  to: string;
+  term: number;
+  type: string;
+  text: string;
+  fields: Record<string, number>;
+  sent_us: number;
+  /** Missing if a cut holds the message. */
+  due_us?: number;
+  received_us?: number;
+  dropped_us?: number;
+  delayed_us?: number;
+  delayed_until_us?: number;
+}
+
+export type Stop = "message" | "event" | "election";
+
+/** A step of a scenario file. */
+export type Step = { step: string } & Record<string, string | number | boolean>;
+
+export interface Simulation {
+  scenario: string;
+  title: string;
+  lessons: { name: string; title: string }[];
+  actions: number;
+}
+
+export interface Verdict {
+  verdict: string;
+  summary: string;
+  checks: { id: string; title: string; verdict: string; observed: string }[];
+}
+
+export interface Saved extends Verdict {
+  run: string;
+  digest: string;
+  /** The text of the scenario file. */
+  scenario: string;
+}
+
 export interface Frame {
   at_us: number;
   wall_us: number;
@@ -111,6 +220,11 @@ export interface Frame {
   terms: { term: number; at_us: number; leader: string }[];
   news: NewsItem[];
   raft_news: NewsItem[];
+  raft: RaftView;
+  /** Of a simulation: rises with every frame, also when its time goes back. */
+  revision?: number;
+  /** Of a simulation: rises when it begins again, perhaps with another site. */
+  starts?: number;
 }
 
 export interface Moment {

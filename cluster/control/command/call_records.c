@@ -1,0 +1,211 @@
+#include "cluster/control/command/call_records.h"
+
+#include "cluster/control/look/label.h"
+#include "cluster/control/look/recorded_run.h"
+#include "cluster/control/scenario/judge.h"
+#include "cluster/control/terminal/text.h"
+#include "cluster/control/terminal/tick.h"
+#include "cluster/recording/json_text.h"
+#include "node/base/minmax.h"
+
+#include <inttypes.h>
+#include <sqlite3.h>
+#include <stdlib.h>
+
+#define TABLE   "Termination_Call_Detail"
+#define BUSY_MS 2000
+
+#define LAST_ROWS(from, once)                                        \
+    "SELECT * FROM (SELECT * FROM " from " WHERE WallUs <= ?1 " once \
+    " ORDER BY RecoveryKey DESC LIMIT ?2) ORDER BY RecoveryKey"
+
+static json_t *cell(sqlite3_stmt *q, int i)
+{
+    switch (sqlite3_column_type(q, i)) {
+    case SQLITE_INTEGER:
+        return json_integer(sqlite3_column_int64(q, i));
+    case SQLITE_FLOAT: {
+        double v = sqlite3_column_double(q, i);
+        json_int_t whole = (json_int_t)v;
+        return (double)whole >= v && (double)whole <= v ? json_integer(whole) : json_real(v);
+    }
+    case SQLITE_TEXT:
+        return json_text_of((const char *)sqlite3_column_text(q, i));
+    default:
+        return json_null();
+    }
+}
+
+static int read_rows(sqlite3 *db, const char *path, const char *sql,
+                     struct call_records_range range, json_t *rows)
+{
+    sqlite3_stmt *q = NULL;
+    int step = SQLITE_DONE;
+
+    if (sqlite3_prepare_v2(db, sql, -1, &q, NULL) != SQLITE_OK ||
+        sqlite3_bind_int64(q, 1, range.until_wall_us) != SQLITE_OK ||
+        sqlite3_bind_int64(q, 2, range.last) != SQLITE_OK) {
+        sqlite3_finalize(q);
+        return outcome_error(OUTCOME_DATA, "rehome status", "%s: %s", path, sqlite3_errmsg(db));
+    }
+
+    while ((step = sqlite3_step(q)) == SQLITE_ROW) {
+        json_t *row = json_object();
+        for (int i = 0; i < sqlite3_column_count(q); i++) {
+            json_object_set_new(row, sqlite3_column_name(q, i), cell(q, i));
+        }
+        json_array_append_new(rows, row);
+    }
+    sqlite3_finalize(q);
+
+    if (step != SQLITE_DONE) {
+        return outcome_error(OUTCOME_IO, NULL, "%s: %s", path, sqlite3_errmsg(db));
+    }
+    return OUTCOME_DONE;
+}
+
+int call_records_of_logger(const char *path, struct call_records_range range, json_t *rows)
+{
+    sqlite3 *db = NULL;
+    int code = OUTCOME_DONE;
+    if (sqlite3_open_v2(path, &db, SQLITE_OPEN_READONLY, NULL) != SQLITE_OK ||
+        sqlite3_busy_timeout(db, BUSY_MS) != SQLITE_OK) {
+        code = outcome_error(OUTCOME_DATA, "rehome status", "%s: %s", path,
+                             db != NULL ? sqlite3_errmsg(db) : "cannot be opened");
+    } else {
+        code = read_rows(db, path, LAST_ROWS(TABLE, ""), range, rows);
+    }
+
+    sqlite3_close(db);
+    return code;
+}
+
+int call_records_of_run(const struct view *s, struct call_records_range range, json_t *rows)
+{
+    const struct recorded_run *p = s->past;
+    if (!p->load.history.rows_known) {
+        return outcome_error(OUTCOME_DATA, NULL, "%s holds no call records", p->path);
+    }
+
+    range.until_wall_us = min(range.until_wall_us, s->cluster_status.wall_us);
+    return read_rows(runfile_db(p->file), p->path, LAST_ROWS("tcd", "GROUP BY RecoveryKey"), range,
+                     rows);
+}
+
+int call_records_ledger(const struct view *s, json_t **ret_ledger)
+{
+    struct ledger ledger;
+    if (s->past == NULL) {
+        return judge_ledger(&s->cluster, judge_until(&s->cluster), ret_ledger);
+    }
+
+    recorded_run_cut(s->past, s->cluster_status.at_us);
+    ledger_make(&s->past->load.history, &ledger);
+    *ret_ledger = judged_ledger(&s->past->load, &ledger);
+    ledger_free(&ledger);
+    return OUTCOME_DONE;
+}
+
+const char *call_records_word(const json_t *object, const char *key)
+{
+    const char *text = json_string_value(json_object_get(object, key));
+    return label_filled_or(text, "-");
+}
+
+int64_t call_records_number(const json_t *row, const char *key)
+{
+    return json_integer_value(json_object_get(row, key));
+}
+
+struct call_id call_records_call(const json_t *row)
+{
+    return (struct call_id){strtoull(call_records_word(row, "CallReferenceID"), NULL, 16)};
+}
+
+/* -- One call. -- */
+
+/* "2 s (ring 1, talk 1), key 20786-200, partial, FailCause timeout" */
+static void row_text(const json_t *row, char *ret, size_t size)
+{
+    static const struct {
+        const char *column, *word;
+    } parts[] = {{"LocalQTime", "queue"}, {"RingTime", "ring"}, {"DelayTime", "delay"},
+                 {"TalkTime", "talk"},    {"HoldTime", "hold"}, {"WorkTime", "wrap-up"}};
+    const char *separator = " (";
+
+    snprintf(ret, size, "%" PRId64 " s", call_records_number(row, "Duration"));
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        if (call_records_number(row, parts[i].column) > 0) {
+            text_add(ret, size, "%s%s %" PRId64, separator, parts[i].word,
+                     call_records_number(row, parts[i].column));
+            separator = ", ";
+        }
+    }
+    text_add(ret, size, "%s, disposition %" PRId64, separator[0] == ',' ? ")" : "",
+             call_records_number(row, "CallDisposition"));
+
+    if (call_records_number(row, "RouterCallKey") > 0) {
+        text_add(ret, size, ", key %" PRId64 "-%" PRId64,
+                 call_records_number(row, "RouterCallKeyDay"),
+                 call_records_number(row, "RouterCallKey"));
+    }
+    if (strcmp(call_records_word(row, "WrapupData"), "-") != 0) {
+        text_add(ret, size, ", wrap-up data %s", call_records_word(row, "WrapupData"));
+    }
+    if (strcmp(call_records_word(row, "Partial"), "Y") == 0) {
+        text_add(ret, size, ", partial, FailCause %s", call_records_word(row, "FailCause"));
+    }
+}
+
+/* Remove the rows of other calls, and add the remaining rows to the story. */
+static void keep_rows(json_t *rows, struct story *story)
+{
+    for (size_t i = json_array_size(rows); i-- > 0;) {
+        const json_t *row = json_array_get(rows, i);
+        if (!story_has(story, call_records_call(row))) {
+            json_array_remove(rows, i);
+        }
+    }
+
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        char text[STORY_TEXT_LEN];
+        row_text(json_array_get(rows, i), text, sizeof text);
+        story_row(story, call_records_number(json_array_get(rows, i), "RecoveryKey"), text);
+    }
+}
+
+struct story *call_records_story(const struct view *s, struct call_id call, json_t *rows)
+{
+    struct story *story = look_story(s, call);
+    if (call_id_some(call)) {
+        keep_rows(rows, story);
+    }
+    return story;
+}
+
+struct sentences {
+    const struct topology *topology;
+    json_t *all;
+};
+
+static void add_sentence(void *context, const struct event *e, const char *text)
+{
+    const struct sentences *s = context;
+    char stamp[TICK_STAMP_LEN];
+    json_t *one =
+        json_pack("{s:n, s:s, s:n, s:o}", "at", "process", "-", "kind", "text", json_text_of(text));
+
+    if (e != NULL) {
+        json_object_update_new(
+            one, json_pack("{s:s, s:s, s:s}", "at", tick_stamp(e->wall_us, stamp), "process",
+                           topology_name(s->topology, e->proc), "kind", event_word(e->kind)));
+    }
+    json_array_append_new(s->all, one);
+}
+
+json_t *call_records_story_json(const struct topology *t, struct story *story)
+{
+    struct sentences sentences = {t, json_array()};
+    story_sentences(story, add_sentence, &sentences);
+    return sentences.all;
+}

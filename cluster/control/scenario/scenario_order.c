@@ -1,0 +1,148 @@
+#include "cluster/control/scenario/scenario_order.h"
+
+#include "cluster/control/cluster/cut_parts.h"
+#include "cluster/control/cluster/target.h"
+#include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/sim/sim_world.h"
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
+
+#define PHONES_TRIED   64
+#define FIRST_UNUSED   9001 /* WRITE forwards numbers from here on that nobody dials */
+#define NUMBERS_REUSED 50   /* after so many writes, so that the registry does not fill up */
+
+/* -- Orders to one process. -- */
+
+static int send_order(struct scenario_step_state *st, struct proc_id to, const struct msg *order)
+{
+    return operator_send(st->client, to, order, st->ops->notice_ms, NULL);
+}
+
+/* Each write has its own words, so that its entry can be told from others, and changes no call. */
+static int write_entry(struct scenario_step_state *st, struct proc_id node)
+{
+    const struct topology *t = &st->cluster->topology;
+    struct msg order = {.kind = MSG_OP_COMMAND, .op_command.verb = OP_VERB_FORWARD};
+    struct msg_op_command *c = &order.op_command;
+
+    uint32_t number = FIRST_UNUSED + st->writes++ % NUMBERS_REUSED;
+    do {
+        snprintf(c->number, sizeof c->number, "%u", number);
+        number += NUMBERS_REUSED;
+    } while (device_id_some(topology_number(t, c->number)));
+
+    snprintf(c->to, sizeof c->to, "%llu", (unsigned long long)t->phones[0].first);
+    return send_order(st, node, &order);
+}
+
+static int register_phone(struct scenario_step_state *st)
+{
+    const struct topology *t = &st->cluster->topology;
+    struct msg order = {.kind = MSG_OP_COMMAND, .op_command.verb = OP_VERB_REGISTER};
+    struct device_info phone;
+
+    for (struct device_id id = {1};
+         id.v <= PHONES_TRIED && topology_device(t, id, &phone) && phone.kind == DEVICE_KIND_PHONE;
+         id.v++) {
+        snprintf(order.op_command.number, sizeof order.op_command.number, "%s", phone.number);
+        const struct operator_ask *ask =
+            operator_ask_one(st->client, phone.fleet, &order, st->ops->notice_ms);
+        if (ask->err == ERR_OK && ask->answer.op_done.reason == REASON_NONE) {
+            return OUTCOME_DONE;
+        }
+    }
+    return outcome_error(OUTCOME_NO, NULL, "none of the first phones is registered and idle");
+}
+
+static int change_member(struct scenario_step_state *st, struct proc_id node, bool joins)
+{
+    const struct topology *t = &st->cluster->topology;
+    const struct members members = st->cluster_status->members;
+    const char *name = topology_name(t, node);
+
+    if ((members_of(members, node) != MEMBERSHIP_SPARE) == joins) {
+        return outcome_error(OUTCOME_NO, NULL, "%s is a %s already", name,
+                             joins ? "member" : "spare");
+    }
+
+    const char *problem = members_problem(t, members_with(members, node, MEMBERSHIP_SPARE));
+    if (!joins && problem != NULL) {
+        return outcome_error(OUTCOME_NO, NULL, "%s cannot be removed: %s", name, problem);
+    }
+    return st->ops->change_member(st->ops->context, node, joins);
+}
+
+static int order_node(struct scenario_step_state *st, const struct scenario_step *step)
+{
+    const struct topology *t = &st->cluster->topology;
+    struct proc_id node = {0};
+    TRY(target_find(step->target, t, st->cluster_status, &node));
+    if (topology_proc_of(t, node)->kind != PROC_NODE) {
+        return outcome_error(OUTCOME_CONFIG, NULL, "%s is not a node", step->target);
+    }
+    snprintf(st->detail, sizeof st->detail, "%s", topology_name(t, node));
+
+    if (step->step == SCENARIO_ADD || step->step == SCENARIO_REMOVE) {
+        return change_member(st, node, step->step == SCENARIO_ADD);
+    }
+    if (step->step == SCENARIO_WRITE) {
+        return write_entry(st, node);
+    }
+
+    const enum op_verb verb = step->step == SCENARIO_TIME_OUT ? OP_VERB_TIME_OUT : OP_VERB_SNAPSHOT;
+    return send_order(st, node, &(struct msg){.kind = MSG_OP_COMMAND, .op_command.verb = verb});
+}
+
+/* -- Messages in flight. -- */
+
+static enum sim_world_tamper tamper_of(const struct scenario_step *step)
+{
+    if (step->step == SCENARIO_DROP) {
+        return SIM_WORLD_DROP;
+    }
+    return step->step == SCENARIO_DELAY ? SIM_WORLD_DELAY : SIM_WORLD_DUPLICATE;
+}
+
+static int tamper(struct scenario_step_state *st, const struct scenario_step *step)
+{
+    struct sim_world *world = st->ops->world;
+    const struct sim_net *net = sim_world_net(world);
+    uint64_t from = 0, to = 0;
+    if (step->sides[0] != '\0') {
+        TRY(cut_parts_find(step->sides, &st->cluster->topology, st->cluster_status, &from, &to));
+    }
+
+    /* Copies get higher numbers than this, and must not be copied again. */
+    struct sim_net_flight message = {0};
+    while (sim_net_next_flight(net, message.number, &message)) {
+    }
+    const uint32_t newest = message.number;
+
+    uint32_t n = 0;
+    message.number = 0;
+    while (sim_net_next_flight(net, message.number, &message) && message.number <= newest) {
+        if (message.number == step->message ||
+            (proc_set_has(from, message.from) && proc_set_has(to, message.to))) {
+            sim_world_tamper(world, tamper_of(step), &message, scenario_entries_us(step->by));
+            n++;
+        }
+    }
+
+    if (n > 0) {
+        return OUTCOME_DONE;
+    }
+    if (step->message != 0) {
+        return outcome_error(OUTCOME_NO, NULL, "message %u is not in flight", step->message);
+    }
+    return outcome_error(OUTCOME_NO, NULL, "no message is in flight for '%s'", step->sides);
+}
+
+int scenario_order_give(struct scenario_step_state *st, const struct scenario_step *step)
+{
+    if (step->step == SCENARIO_REGISTER) {
+        return register_phone(st);
+    }
+
+    st->ops->survey(st->ops->context, st->cluster_status);
+    return step->target[0] != '\0' ? order_node(st, step) : tamper(st, step);
+}

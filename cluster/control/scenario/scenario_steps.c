@@ -1,0 +1,235 @@
+#include "cluster/control/scenario/scenario_steps.h"
+
+#include "cluster/control/scenario/scenario_entries.h"
+#include "node/base/number.h"
+
+#include <string.h>
+
+#define MAYBE    CYAML_FLAG_OPTIONAL
+#define COUNT(a) ((uint32_t)(sizeof(a) / sizeof(a)[0]))
+
+#define STEP_WORD(name, word, must, may, meaning) {#word, SCENARIO_##name},
+static const cyaml_strval_t step_words[] = {SCENARIO_STEP_MAP(STEP_WORD)};
+#undef STEP_WORD
+static const cyaml_strval_t service_words[] = {{"none", SERVICE_NONE},
+                                               {"callmanager", SERVICE_CALLMANAGER},
+                                               {"ctimanager", SERVICE_CTIMANAGER}};
+#define HOW_WORD(name, word, ...) {#word, FAULT_##name},
+static const cyaml_strval_t how_words[] = {FAULT_PROCESS_MAP(HOW_WORD)};
+#undef HOW_WORD
+static const cyaml_strval_t net_words[] = {{"visible", CUT_VISIBLE}, {"private", CUT_PRIVATE}};
+static const cyaml_strval_t write_words[] = {{"config", SCENARIO_WRITE_CONFIG},
+                                             {"forward", SCENARIO_WRITE_FORWARD}};
+
+static const cyaml_schema_field_t step_fields[] = {
+    CYAML_FIELD_STRING("at", MAYBE, struct scenario_step, at, 1),
+    CYAML_FIELD_ENUM("step", CYAML_FLAG_STRICT, struct scenario_step, step, step_words,
+                     COUNT(step_words)),
+    CYAML_FIELD_STRING("within", MAYBE, struct scenario_step, within, 1),
+    CYAML_FIELD_STRING("text", MAYBE, struct scenario_step, text, 1),
+    CYAML_FIELD_UINT("count", MAYBE, struct scenario_step, count),
+    CYAML_FIELD_STRING("target", MAYBE, struct scenario_step, target, 1),
+    CYAML_FIELD_ENUM("how", CYAML_FLAG_STRICT | MAYBE, struct scenario_step, how, how_words,
+                     COUNT(how_words)),
+    CYAML_FIELD_ENUM("service", CYAML_FLAG_STRICT | MAYBE, struct scenario_step, service,
+                     service_words, COUNT(service_words)),
+    CYAML_FIELD_STRING("sides", MAYBE, struct scenario_step, sides, 1),
+    CYAML_FIELD_ENUM("net", CYAML_FLAG_STRICT | MAYBE, struct scenario_step, net, net_words,
+                     COUNT(net_words)),
+    CYAML_FIELD_BOOL("reject", MAYBE, struct scenario_step, reject),
+    CYAML_FIELD_ENUM("write", CYAML_FLAG_STRICT | MAYBE, struct scenario_step, write, write_words,
+                     COUNT(write_words)),
+    CYAML_FIELD_BOOL("one_way", MAYBE, struct scenario_step, one_way),
+    CYAML_FIELD_UINT("message", MAYBE, struct scenario_step, message),
+    CYAML_FIELD_STRING("by", MAYBE, struct scenario_step, by, 1),
+    CYAML_FIELD_STRING("choices", MAYBE, struct scenario_step, choices, 1),
+    CYAML_FIELD_STRING("answer", MAYBE, struct scenario_step, answer, 1),
+    CYAML_FIELD_END};
+
+const cyaml_schema_value_t scenario_steps_schema = {
+    CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct scenario_step, step_fields)};
+
+static const struct {
+    enum scenario_field bit;
+    const char *key;
+} fields[] = {{SCENARIO_FIELD_COUNT, "count"},     {SCENARIO_FIELD_TARGET, "target"},
+              {SCENARIO_FIELD_HOW, "how"},         {SCENARIO_FIELD_SERVICE, "service"},
+              {SCENARIO_FIELD_SIDES, "sides"},     {SCENARIO_FIELD_NET, "net"},
+              {SCENARIO_FIELD_WRITE, "write"},     {SCENARIO_FIELD_REJECT, "reject"},
+              {SCENARIO_FIELD_ONE_WAY, "one_way"}, {SCENARIO_FIELD_MESSAGE, "message"},
+              {SCENARIO_FIELD_BY, "by"},           {SCENARIO_FIELD_CHOICES, "choices"},
+              {SCENARIO_FIELD_ANSWER, "answer"}};
+
+#define STEP_MUST(name, word, must, may, meaning) must,
+#define STEP_MAY(name, word, must, may, meaning)  (must) | (may),
+static const int musts[] = {SCENARIO_STEP_MAP(STEP_MUST)};
+static const int mays[] = {SCENARIO_STEP_MAP(STEP_MAY)};
+#undef STEP_MUST
+#undef STEP_MAY
+
+const char *scenario_steps_word(const struct scenario_step *step)
+{
+    return step_words[step->step].str;
+}
+
+const char *scenario_steps_text(const struct scenario_step *step)
+{
+    return step->text[0] != '\0' ? step->text : scenario_steps_word(step);
+}
+
+/* One step, and its place in the file. */
+struct place {
+    struct yaml_file *file;
+    const char *list;
+    uint32_t i;
+    const struct scenario_step *step;
+};
+
+/* The node of a key, or that of the whole step if it has no such key. */
+static const yaml_node_t *node_of(const struct place *p, const char *key)
+{
+    return yaml_file_at(p->file, "%s[%u].%s", p->list, p->i, key);
+}
+
+static void judge_key(const struct place *p, const char *key, bool may, bool must)
+{
+    const char *word = scenario_steps_word(p->step);
+    const bool present = node_of(p, key) != yaml_file_at(p->file, "%s[%u]", p->list, p->i);
+    if (present && !may) {
+        yaml_file_complain(p->file, node_of(p, key), NULL, "the step %s has no %s", word, key);
+    } else if (!present && must) {
+        yaml_file_complain(p->file, node_of(p, key), NULL, "the step %s needs %s", word, key);
+    }
+}
+
+static void judge_duration(const struct place *p, const char *key, const char *text)
+{
+    struct duration duration = {0};
+    const bool known = number_read_duration(text, &duration);
+    if (text[0] != '\0' && duration.us <= 0) {
+        yaml_file_complain(p->file, node_of(p, key), "for example 5s or 300ms",
+                           known ? "%s '%s' leaves no time" : "%s '%s' is not a duration", key,
+                           text);
+    }
+}
+
+static bool is_tampering(const struct scenario_step *step)
+{
+    return step->step >= SCENARIO_DROP && step->step <= SCENARIO_DUPLICATE;
+}
+
+static bool is_caption(const struct scenario_step *step)
+{
+    return step->step == SCENARIO_SAY || step->step == SCENARIO_ASK;
+}
+
+static bool has_answer(const struct scenario_step *step)
+{
+    char all[sizeof step->choices + 2 * sizeof SCENARIO_CHOICE_BAR];
+    char one[sizeof all];
+    snprintf(all, sizeof all, SCENARIO_CHOICE_BAR "%s" SCENARIO_CHOICE_BAR, step->choices);
+    snprintf(one, sizeof one, SCENARIO_CHOICE_BAR "%s" SCENARIO_CHOICE_BAR, step->answer);
+    return strstr(all, one) != NULL;
+}
+
+static void judge_fields(const struct place *p)
+{
+    const struct scenario_step *step = p->step;
+    const char *word = scenario_steps_word(step);
+    for (size_t k = 0; k < COUNT(fields); k++) {
+        judge_key(p, fields[k].key, (mays[step->step] & (int)fields[k].bit) != 0,
+                  (musts[step->step] & (int)fields[k].bit) != 0);
+    }
+
+    judge_duration(p, "within", step->within);
+    judge_duration(p, "by", step->by);
+
+    if (step->step == SCENARIO_FLAP && step->count == 0) {
+        yaml_file_complain(p->file, node_of(p, "count"), NULL,
+                           "the step %s needs a count of at least 1", word);
+    }
+    if (is_tampering(step) && (step->message != 0) == (step->sides[0] != '\0')) {
+        yaml_file_complain(p->file, node_of(p, "message"), NULL,
+                           "the step %s needs either message or sides", word);
+    }
+    if (step->answer[0] != '\0' && !has_answer(step)) {
+        yaml_file_complain(p->file, node_of(p, "answer"), NULL, "'%s' is not one of the choices",
+                           step->answer);
+    }
+}
+
+static void judge_step(const struct place *p)
+{
+    const struct scenario_step *step = p->step;
+    const yaml_node_t *whole = yaml_file_at(p->file, "%s[%u]", p->list, p->i);
+    const bool waits = !scenario_is_action(step) && !is_caption(step);
+
+    judge_key(p, "within", true, waits);
+    judge_key(p, "text", true, !scenario_is_action(step));
+    if (step->at[0] != '\0') {
+        yaml_file_complain(p->file, node_of(p, "at"), NULL, "only `actions` have a time");
+    }
+
+    if (step->step == SCENARIO_FAULTS && strcmp(p->list, "when") != 0) {
+        yaml_file_complain(p->file, whole, NULL, "the step faults belongs in `when`");
+    } else if (step->step == SCENARIO_END) {
+        yaml_file_complain(p->file, whole, NULL, "the step end belongs in `actions`");
+    }
+}
+
+static void judge_action(const struct place *p)
+{
+    const struct scenario_step *step = p->step;
+    const int64_t at_us = scenario_entries_us(step->at);
+
+    judge_key(p, "at", true, true);
+    judge_key(p, "within", false, false);
+    if (!scenario_is_action(step)) {
+        yaml_file_complain(p->file, node_of(p, "step"), "put it into `when`",
+                           "the step %s takes time, so it cannot be an action",
+                           scenario_steps_word(step));
+    }
+
+    if (step->at[0] != '\0' && (at_us <= 0 || at_us > SCENARIO_STEPS_RUN_US)) {
+        yaml_file_complain(p->file, node_of(p, "at"), "for example 2.5s",
+                           "at '%s' is not a time within the first hour", step->at);
+    } else if (p->i > 0 && at_us > 0 && at_us < scenario_entries_us(step[-1].at)) {
+        yaml_file_complain(p->file, node_of(p, "at"), "move the line up",
+                           "%s is earlier than the action before it", step->at);
+    }
+}
+
+static void judge_list(struct yaml_file *f, const char *list, const struct scenario_step *steps,
+                       uint32_t n, struct scenario_steps_needs *needs)
+{
+    if (yaml_file_at(f, "%s", list) == yaml_document_get_root_node(&f->document)) {
+        return; /* the list comes from the frame */
+    }
+
+    const bool actions = strcmp(list, "actions") == 0;
+    for (uint32_t i = 0; i < n; i++) {
+        const struct scenario_step *step = &steps[i];
+        const struct place p = {f, list, i, step};
+        if (actions) {
+            judge_action(&p);
+        } else {
+            judge_step(&p);
+        }
+        judge_fields(&p);
+
+        needs->cuts = needs->cuts || step->step == SCENARIO_CUT || step->step == SCENARIO_FLAP;
+        needs->simulation = needs->simulation || actions || is_tampering(step) ||
+                            is_caption(step) || step->step == SCENARIO_UNTIL;
+    }
+}
+
+struct scenario_steps_needs scenario_steps_judge(struct yaml_file *f, const struct scenario *s)
+{
+    struct scenario_steps_needs needs = {0};
+    judge_list(f, "given", s->given, s->given_count, &needs);
+    judge_list(f, "when", s->when, s->when_count, &needs);
+    judge_list(f, "then", s->then, s->then_count, &needs);
+    judge_list(f, "finally", s->finally, s->finally_count, &needs);
+    judge_list(f, "actions", s->actions, s->actions_count, &needs);
+    return needs;
+}

@@ -1,0 +1,23 @@
+/* scenario_steps: the schema and the validation of the steps and actions in a scenario file. */
+#ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_STEPS_H
+#define CLUSTER_CONTROL_SCENARIO_SCENARIO_STEPS_H
+
+#include "cluster/control/scenario/scenario.h"
+#include "node/config/yaml_schema.h"
+
+#define SCENARIO_STEPS_RUN_US INT64_C(3600000000) /* the latest time of an action */
+
+extern const cyaml_schema_value_t scenario_steps_schema; /* of one step */
+
+/* What the steps need of a backend. */
+struct scenario_steps_needs {
+    bool cuts, simulation;
+};
+
+/* Complain about errors that the schema cannot express. */
+struct scenario_steps_needs scenario_steps_judge(struct yaml_file *f, const struct scenario *s);
+const char *scenario_steps_word(const struct scenario_step *step);
+/* The step's text, or else its word. */
+const char *scenario_steps_text(const struct scenario_step *step);
+
+#endif

@@ -1,0 +1,203 @@
+// What the user can do to the node or the message that was clicked.
+import { useState } from "preact/hooks";
+import { Action, whyNot } from "../Action";
+import { session } from "../api";
+import { Cuts, nothingToStart } from "../Panel";
+import type { Playback } from "../playback";
+import { act } from "../simulation";
+import type { FrameProps, Message } from "../types";
+import { duration } from "../words";
+import { fateOf, inFlight, kindOf, nameOf } from "./flight";
+import { chosen, type Node, nodesOf } from "./nodes";
+
+type Props = FrameProps & { playback: Playback };
+
+const TYPES: Record<string, string> = {
+  append: "AppendEntries",
+  append_result: "AppendEntries result",
+  pre_vote: "RequestVote, as a pre-vote",
+  pre_vote_result: "RequestVote result, for a pre-vote",
+  vote: "RequestVote",
+  vote_result: "RequestVote result",
+  snapshot: "InstallSnapshot",
+  timeout_now: "TimeoutNow",
+};
+/** The names of the paper's Figure 2, where it has one. */
+const FIELDS: Record<string, string> = {
+  prev: "prevLogIndex",
+  prev_term: "prevLogTerm",
+  commit: "leaderCommit",
+  last: "lastLogIndex",
+  last_term: "lastLogTerm",
+  granted: "voteGranted",
+  rejected: "rejectedIndex",
+};
+const SNAPSHOT_FIELDS: Record<string, string> = { last: "lastIncludedIndex", last_term: "lastIncludedTerm" };
+
+function Close() {
+  return (
+    <button
+      type="button"
+      aria-label="Close"
+      onClick={() => {
+        chosen.value = {};
+      }}
+    >
+      ✕
+    </button>
+  );
+}
+
+function NodeActions({ site, playback, node }: Props & { node: Node }) {
+  const { name } = node;
+  const member = site.processes.find((m) => m.name === name);
+  if (!member) return null;
+
+  const spare = node.raft.member === "spare";
+  const stopped = node.stopped && `${name} is ${node.role}`;
+  const idle = stopped || (spare && `${name} is a spare`);
+  const noTimer = (node.role === "leader" || node.role === "standby") && `a ${node.role} has no election timer`;
+  const noCuts = !session.value?.cuts && "this needs rehome up --backend netns";
+  const number = `${site.phones[0]?.first}`;
+  const button = (label: string, words: string[], lacks?: string | false) => (
+    <Action playback={playback} label={label} words={words} lacks={lacks} />
+  );
+  return (
+    <>
+      <div class="actions">
+        {button("Kill", ["kill", name, "--how", "crash", "--no-wait"], node.role === "down" && stopped)}
+        {button(
+          node.isolated && !node.stopped ? "Reconnect" : "Restart",
+          ["start", name, "--no-wait"],
+          nothingToStart(member, playback.present),
+        )}
+        {button(
+          "Isolate",
+          ["kill", name, "--how", "unplug", "--no-wait"],
+          noCuts || stopped || (node.isolated && `${name} is isolated`),
+        )}
+        {button("Time out", ["raft", "timeout", name], idle || noTimer)}
+        {button("Write", ["forward", number, "off", "--node", name, "--no-wait"], idle)}
+        {button("Snapshot", ["raft", "snapshot", name, "--no-wait"], idle)}
+        {button(spare ? "Add" : "Remove", ["raft", spare ? "add" : "remove", name, "--no-wait"], spare && stopped)}
+      </div>
+      <Cuts
+        key={name}
+        playback={playback}
+        member={member}
+        others={site.processes.filter((m) => m !== member && m.kind === "node")}
+      />
+    </>
+  );
+}
+
+function Decoded({ site, frame, playback, message }: Props & { message: Message }) {
+  const timeout = site.election_timeout_us;
+  const delays = [timeout / 5, timeout, 3 * timeout];
+  const [delay, setDelay] = useState(delays[0] ?? 0);
+  const names = message.type === "snapshot" ? SNAPSHOT_FIELDS : FIELDS;
+  const button = (label: string, step: string, by?: number) => (
+    <button
+      type="button"
+      class="simulated"
+      disabled={!inFlight(message, frame.at_us)}
+      onClick={() => act(playback, { step, message: message.number ?? 0, ...(by && { by: `${by / 1000}ms` }) })}
+    >
+      {label}
+    </button>
+  );
+  return (
+    <>
+      <p>
+        <b>{TYPES[message.type]}</b>, {fateOf(message, frame.at_us)}
+        {message.copy_of && ", a copy"}
+      </p>
+      <p class="fields">
+        {Object.entries({ term: message.term, ...message.fields }).map(([key, value]) => (
+          <code key={key}>
+            {names[key] ?? key} <b>{key === "granted" ? `${value === 1}` : value}</b>
+          </code>
+        ))}
+      </p>
+      {playback.drives && (
+        <div class="actions">
+          {button("Drop", "drop")}
+          {button("Delay", "delay", delay)}
+          {button("Duplicate", "duplicate", delay)}
+          <select aria-label="The delay" value={delay} onChange={(e) => setDelay(+e.currentTarget.value)}>
+            {delays.map((us) => (
+              <option key={us} value={us}>
+                by {duration(us)}
+              </option>
+            ))}
+          </select>
+        </div>
+      )}
+    </>
+  );
+}
+
+export function Hands(props: Props) {
+  const { frame, playback } = props;
+  const message = playback.messages.value.find((m) => m.number === chosen.value.message && m.sent_us <= frame.at_us);
+  const node = nodesOf(playback.present ?? frame).find((one) => one.name === chosen.value.node);
+
+  if (message)
+    return (
+      <div class="hands">
+        <h2>
+          {nameOf(message)} <Close />
+        </h2>
+        <Decoded {...props} message={message} />
+      </div>
+    );
+  if (node)
+    return (
+      <div class="hands">
+        <h2>
+          {node.name} <span class={`pill ${node.tone}`}>{node.role}</span> <Close />
+        </h2>
+        {whyNot() ? (
+          <p class="soft">Nothing can be changed here: {whyNot()}.</p>
+        ) : (
+          <NodeActions {...props} node={node} />
+        )}
+      </div>
+    );
+  return (
+    <div class="hands soft">
+      {!whyNot() && <p>Click a node to kill it, time it out, or write through it.</p>}
+      {playback.traced.value && (
+        <p>
+          Click a message to read it{playback.drives && ", and to drop, delay or duplicate it"}. The ring around a node
+          is its election timer.
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** The same messages as in the ring, where they may cover each other. */
+export function InFlight({ frame, playback }: Props) {
+  const messages = playback.messages.value.filter((m) => inFlight(m, frame.at_us));
+  return (
+    <ul class="in-flight" aria-label="Messages in flight">
+      {messages.map((m) => (
+        <li key={m.number}>
+          <button
+            type="button"
+            class={kindOf(m)}
+            aria-pressed={chosen.value.message === m.number}
+            onClick={() => {
+              playback.pauseAt(frame.at_us);
+              chosen.value = { message: m.number };
+            }}
+          >
+            {nameOf(m)}
+          </button>
+        </li>
+      ))}
+      {messages.length === 0 && <li class="soft">No message is in flight.</li>}
+    </ul>
+  );
+}

@@ -1,0 +1,145 @@
+// The nodes in a ring, with their election timers, the cuts between them, and the messages on their way.
+import type { Playback } from "../playback";
+import type { Fault, FrameProps, Message } from "../types";
+import { inFlight, kindOf, lostAt, nameOf, progressOf } from "./flight";
+import { chosen, type Node, termColour } from "./nodes";
+
+const [WIDTH, HEIGHT] = [400, 316];
+/** The two directions between two nodes run this far from the middle line. */
+const LANE = 6;
+/** A lost message stays in the picture for this share of an election timeout. */
+const LINGER = 0.08;
+
+type Point = [x: number, y: number];
+
+function placeOf(nth: number, count: number, radius: number): Point {
+  const angle = (2 * Math.PI * nth) / count;
+  const [across, down] = [WIDTH / 2 - radius - 12, HEIGHT / 2 - radius - 14];
+  const lower = count <= 5 ? down / (count === 3 ? 4 : 14) : 0; // the ring's lowest point is a gap
+  return [WIDTH / 2 + across * Math.sin(angle), HEIGHT / 2 - 7 + lower - down * Math.cos(angle)];
+}
+
+/** The point at a share of the way from the rim of one node to the rim of another. */
+function along([ax, ay]: Point, [bx, by]: Point, radius: number, share: number): Point {
+  const length = Math.hypot(bx - ax, by - ay);
+  const [dx, dy] = [(bx - ax) / length, (by - ay) / length];
+  const far = radius + share * (length - 2 * radius);
+  return [ax + dx * far - dy * LANE, ay + dy * far + dx * LANE];
+}
+
+/** Makes an element of the picture work like a button. */
+const pressable = (pressed: boolean, press: () => void) => ({
+  "aria-pressed": pressed,
+  role: "button" as const,
+  tabindex: 0,
+  onClick: press,
+  onKeyDown: (e: KeyboardEvent) => e.key === "Enter" && press(),
+});
+
+function Server({ node, at: [x, y], radius, now }: { node: Node; at: Point; radius: number; now: number }) {
+  const { timer_from_us: from, timer_until_us: until } = node;
+  const left = from && until && !node.stopped ? Math.max(0, (until - now) / (until - from)) : undefined;
+  const vote = node.voted_for && `voted for ${node.voted_for === node.name ? "itself" : node.voted_for}`;
+  const pressed = chosen.value.node === node.name;
+  const small = radius < 35;
+  return (
+    <g
+      class={`node ${node.tone} ${node.role} ${node.isolated ? "isolated" : ""} ${small ? "small" : ""}`}
+      transform={`translate(${x} ${y})`}
+      aria-label={`${node.name}: ${node.role}, term ${node.raft.term}`}
+      {...pressable(pressed, () => {
+        chosen.value = pressed ? {} : { node: node.name };
+      })}
+    >
+      <circle class="body" r={radius - 4} />
+      {left !== undefined && (
+        <circle class="timer" r={radius} pathLength={1} stroke-dasharray={`${left} 1`} transform="rotate(-90)" />
+      )}
+      <text
+        class="name"
+        y={-radius / 5}
+        textLength={node.name.length > 7 ? 1.45 * radius : undefined}
+        lengthAdjust="spacingAndGlyphs"
+      >
+        {node.name}
+      </text>
+      <text class="role" y={radius / 6}>
+        {node.role}
+      </text>
+      <text class="term" y={radius / 2 + 1} style={{ fill: termColour(node.raft.term) }}>
+        term {node.raft.term}
+      </text>
+      <text class="vote" y={radius + 13}>
+        {node.isolated ? "isolated" : vote}
+      </text>
+    </g>
+  );
+}
+
+function Packet({ message, at: [x, y], choose }: { message: Message; at: Point; choose: () => void }) {
+  const kind = kindOf(message);
+  const sign = { granted: "✓", refusal: "✕", ballot: "?" }[kind];
+  const entry = message.type === "append" ? (message.fields.prev ?? 0) + 1 : "⋯";
+  const label = kind === "data" ? `${entry}` : sign;
+  const width = Math.max(18, 7 * (label?.length ?? 0) + 4);
+  return (
+    <g
+      class={`packet ${kind} ${chosen.value.message === message.number ? "chosen" : ""}`}
+      transform={`translate(${x} ${y})`}
+      onPointerDown={choose}
+    >
+      <title>{nameOf(message)}</title>
+      <circle class="reach" r={13} />
+      {kind === "data" ? <rect x={-width / 2} y={-9} width={width} height={18} rx={4} /> : <circle r={label ? 8 : 5} />}
+      <text y={4}>{label}</text>
+    </g>
+  );
+}
+
+/** The directions in which a fault cuts the visible network. */
+function cutsOf(fault: Fault): [string, string][] {
+  if (fault.kind !== "partition" && fault.kind !== "one_way") return [];
+
+  const [first, second] = fault.sides;
+  const forth = first.flatMap((a) => second.map((b): [string, string] => [a, b]));
+  return fault.kind === "one_way" ? forth : [...forth, ...forth.map(([a, b]): [string, string] => [b, a])];
+}
+
+export function Ring({ site, frame, playback, nodes }: FrameProps & { playback: Playback; nodes: Node[] }) {
+  const now = frame.at_us;
+  const radius = nodes.length > 6 ? 32 : 40;
+  const places = new Map(nodes.map((node, i) => [node.name, placeOf(i, nodes.length, radius)]));
+  const between = (from: string, to: string, share: number) => {
+    const [a, b] = [places.get(from), places.get(to)];
+    return a && b && along(a, b, radius, share);
+  };
+
+  const messages = playback.messages.value;
+  const lost = messages.filter((m) => {
+    const since = now - (lostAt(m) ?? Infinity);
+    return since >= 0 && since < LINGER * site.election_timeout_us;
+  });
+  return (
+    <svg class="ring" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-label="The nodes and their messages">
+      {frame.faults.flatMap(cutsOf).map(([from, to], i) => {
+        const [a, b] = [between(from, to, 0), between(from, to, 0.45)];
+        return a && b && <path key={i} class="severed" d={`M${a}L${b}m-4-4l8 8m0-8l-8 8`} />;
+      })}
+      {nodes.map((node) => (
+        <Server key={node.name} node={node} at={places.get(node.name) ?? [0, 0]} radius={radius} now={now} />
+      ))}
+      {lost.map((m) => {
+        const at = between(m.from, m.to, progressOf(m, now));
+        return at && <path key={m.number} class="lost" d={`M${at}m-5-5l10 10m0-10l-10 10`} />;
+      })}
+      {messages.map((m) => {
+        const at = inFlight(m, now) && between(m.from, m.to, progressOf(m, now));
+        const choose = () => {
+          playback.pauseAt(now);
+          chosen.value = { message: m.number };
+        };
+        return at && <Packet key={m.number} message={m} at={at} choose={choose} />;
+      })}
+    </svg>
+  );
+}

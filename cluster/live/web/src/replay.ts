@@ -1,0 +1,162 @@
+// A replay file: answers the page's requests from the parts that `rehome report --replay` has put
+// into the document. The frames are the server's; this only unpacks them.
+import type { Frame, Message, Session, Site, Stop, Timeline, Verdict } from "./types";
+
+interface Index {
+  from_us: number;
+  until_us: number;
+  wall_offset_us: number;
+  /** When each part of the frames begins. */
+  frames_us: number[];
+  /** The span of each part of the messages. */
+  messages_us: number;
+  site: Site;
+  course: Timeline;
+  verdict: Verdict;
+}
+
+type Row = Record<string, string | number | null>;
+
+interface Calls {
+  rows: Row[];
+  ledger: Row;
+  /** By CallReferenceID. */
+  stories: Record<string, unknown>;
+  words: unknown[];
+}
+
+/** See cluster/live/json_patch.h. */
+type Patch = [unknown] | { [key: string]: Patch | 0 };
+
+export const isReplay = document.getElementById("index-0") !== null;
+
+async function unpack<T>(name: string): Promise<T> {
+  const binary = atob(document.getElementById(name)?.textContent ?? "");
+  const bytes = Uint8Array.from(binary, (character) => character.charCodeAt(0));
+  return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate"))).json();
+}
+
+const parts = new Map<string, Promise<unknown>>();
+
+function once<T>(name: string, make: () => Promise<T>): Promise<T> {
+  if (!parts.has(name)) parts.set(name, make());
+  return parts.get(name) as Promise<T>;
+}
+
+const part = <T>(name: string) => once(name, () => unpack<T>(name));
+
+/** Returns a changed copy, which shares the unchanged parts of `old`. */
+function patched(old: unknown, patch: Patch): unknown {
+  if (Array.isArray(patch)) return patch[0];
+
+  const copy = (Array.isArray(old) ? [...old] : { ...(old as object) }) as Record<string, unknown>;
+  for (const [key, change] of Object.entries(patch)) {
+    if (change === 0) delete copy[key];
+    else copy[key] = patched(copy[key], change);
+  }
+  return copy;
+}
+
+async function framesOf(nth: number): Promise<[number, Frame][]> {
+  let frame: unknown;
+  return (await unpack<[number, Patch][]>(`frames-${nth}`)).map(([at_us, patch]) => {
+    frame = patched(frame, patch);
+    return [at_us, frame as Frame];
+  });
+}
+
+async function frameAt(index: Index, asked_us: number): Promise<Frame> {
+  const at_us = Math.min(Math.max(asked_us, index.from_us), index.until_us);
+  const nth = index.frames_us.findLastIndex((us) => us <= at_us);
+  const frames = await once(`frames-${nth}`, () => framesOf(nth));
+
+  return {
+    ...(frames.findLast(([us]) => us <= at_us)?.[1] as Frame),
+    at_us,
+    wall_us: at_us + index.wall_offset_us,
+    begin_us: index.from_us,
+    read_us: index.until_us,
+    end_us: index.until_us,
+  };
+}
+
+async function messagesIn(index: Index, from_us: number, until_us: number): Promise<Message[]> {
+  const partOf = (us: number) =>
+    Math.floor((Math.min(Math.max(us, index.from_us), index.until_us) - index.from_us) / index.messages_us);
+
+  // A message that is on its way at the end of one part is in the next part, too.
+  const all: Message[] = [];
+  for (let nth = partOf(from_us); nth <= partOf(until_us); nth++) {
+    const begins = nth === partOf(from_us) ? -Infinity : index.from_us + nth * index.messages_us;
+    all.push(...(await part<Message[]>(`messages-${nth}`)).filter((m) => m.sent_us >= begins));
+  }
+
+  const endOf = (m: Message) => Math.max(m.sent_us, m.due_us ?? 0, m.received_us ?? 0, m.delayed_until_us ?? 0);
+  return all.filter((m) => m.sent_us <= until_us && endOf(m) >= from_us);
+}
+
+async function stopAt(kind: Stop, after_us?: number, before_us = Infinity): Promise<number | null> {
+  const times = (await part<Record<Stop, number[]>>("stops-0"))[kind];
+  if (after_us !== undefined) return times.find((us) => us > after_us) ?? null;
+  return times.findLast((us) => us < before_us) ?? null;
+}
+
+interface Query {
+  at_us?: number;
+  from_us: number;
+  until_us: number;
+  after_us?: number;
+  before_us?: number;
+  kind: Stop;
+}
+
+const SESSION: Session = {
+  cluster: null,
+  cuts: false,
+  power: false,
+  machines: false,
+  power_hints: {},
+  cannot_break: "this is a replay",
+  simulated: false,
+};
+
+/** What the server would answer at `api/v1/PATH`. */
+export async function replayed(path: string, values: object): Promise<unknown> {
+  const index = await part<Index>("index-0");
+  const query = values as Query;
+
+  switch (path) {
+    case "session":
+      return SESSION;
+    case "site":
+    case "course":
+    case "verdict":
+      return index[path];
+    case "frame":
+      return frameAt(index, query.at_us ?? Infinity);
+    case "messages":
+      return { messages: await messagesIn(index, query.from_us, query.until_us) };
+    case "stop":
+      return { at_us: await stopAt(query.kind, query.after_us, query.before_us) };
+    default:
+      throw new Error("a replay does not hold this");
+  }
+}
+
+/** What `rehome WORDS --json` would print, for the commands of the Calls view. */
+export async function replayedCommand(words: string[]): Promise<unknown> {
+  const calls = await part<Calls>("calls-0");
+  const option = (name: string) => (words.includes(name) ? words[words.indexOf(name) + 1] : undefined);
+  const [call, before] = [option("--call"), option("--before")];
+
+  if (call) {
+    const row = calls.rows.find((one) => `${one.RecoveryKey}` === call);
+    if (!row) throw new Error("This replay does not hold that call.");
+    return { story: calls.stories[`${row.CallReferenceID}`] };
+  }
+  if (before) {
+    const rows = calls.rows.filter((row) => Number(row.WallUs) <= Date.parse(before) * 1000);
+    return { rows: rows.slice(-Number(option("--tail"))) };
+  }
+  return calls;
+}

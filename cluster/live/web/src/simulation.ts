@@ -1,0 +1,68 @@
+// What the user does to a simulation: actions, another lesson, and saving.
+import { signal } from "@preact/signals";
+import { get, useAnswer } from "./api";
+import { notice } from "./notice";
+import type { Playback } from "./playback";
+import { link } from "./route";
+import type { Saved, Simulation, Step } from "./types";
+
+/** The last run that was saved, and the state of the simulation then. */
+export const saved = signal<(Saved & { state: string }) | null>(null);
+export const stateOf = (playback: Playback) => `${playback.changes.value} ${playback.head.value?.at_us}`;
+
+export const useSimulation = (playback: Playback) =>
+  useAnswer(`${playback.changes.value}`, async () => (playback.simulated ? get<Simulation>("sim") : undefined)).value;
+
+/** The step of a scenario that does in a simulation what `rehome WORDS` does to real processes. */
+export function stepOf(words: string[]): Step {
+  const [command = "", first = "", second = ""] = words;
+  const option = (name: string) => (words.includes(name) ? words[words.indexOf(name) + 1] : undefined);
+  const [service, net] = [option("--service"), option("--net")];
+
+  switch (command) {
+    case "kill":
+      return { step: "break", target: first, how: option("--how") ?? "crash", ...(service && { service }) };
+    case "start":
+      return { step: "heal", target: first };
+    case "partition":
+      return { step: "cut", sides: first, one_way: words.includes("--one-way"), ...(net && { net }) };
+    case "forward":
+      return { step: "write", target: option("--node") ?? "" };
+    case "phone":
+      return { step: "register" };
+    case "raft":
+      return { step: first === "timeout" ? "time_out" : first, target: second };
+    default:
+      return { step: command };
+  }
+}
+
+/** Plays a step at the moment that is shown. What came after that moment is discarded. */
+export function act(playback: Playback, action: Step) {
+  return playback.inOrder(async () => {
+    await playback.send("act", { after_us: playback.now, action });
+    notice.value = null;
+  });
+}
+
+/** Begins again: with a lesson, or for "" with what the command line named. */
+export function openLesson(playback: Playback, lesson: string) {
+  playback.playing.value = false;
+  return playback.inOrder(async () => {
+    await playback.send("open", { lesson });
+    notice.value = null;
+    location.hash = link({ view: "raft" });
+  });
+}
+
+/** Judges the simulation and keeps it as a run, unless it has not changed since the last time. */
+export function save(playback: Playback): Promise<Saved | null | undefined> {
+  playback.playing.value = false;
+  return playback.inOrder(async () => {
+    if (saved.peek()?.state !== stateOf(playback)) {
+      const answer = await playback.send<Saved>("save", {});
+      saved.value = { ...answer, state: stateOf(playback) };
+    }
+    return saved.peek();
+  });
+}

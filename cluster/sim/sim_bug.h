@@ -1,0 +1,17 @@
+/* sim_bug: the bug of Figure 8 of the Raft paper, planted in libraft from outside: a leader commits
+ * an entry of an earlier term as soon as a majority holds it.
+ *
+ * Unlike the bugs of node/base/plant.h it is in every build, because a lesson shows it. Only the
+ * simulation contains it; no daemon does. */
+#ifndef CLUSTER_SIM_SIM_BUG_H
+#define CLUSTER_SIM_SIM_BUG_H
+
+#include "cluster/replica/replica.h"
+
+/* `tracer` is storage that must live as long as the replica. */
+void sim_bug_plant(struct replica *r, struct raft_tracer *tracer);
+/* Whether an encoded message contradicts an entry that the replica has committed, which only the
+ * bug makes possible. libraft aborts the process when it receives such a message. */
+bool sim_bug_is_fatal(const struct replica *r, const uint8_t *bytes, size_t len);
+
+#endif

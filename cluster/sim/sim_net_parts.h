@@ -1,0 +1,58 @@
+/* sim_net_parts: what the files of sim_net share. */
+#ifndef CLUSTER_SIM_SIM_NET_PARTS_H
+#define CLUSTER_SIM_SIM_NET_PARTS_H
+
+#include "cluster/sim/sim_net.h"
+
+#define PROCS    (PROCS_MAX + 1)
+#define DIALLER  0
+#define LISTENER 1
+
+/* One direction of a connection. */
+struct way {
+    int64_t last_us;                     /* when the last packet sent will arrive */
+    struct sim_packet *held, *held_last; /* queued while the path is cut */
+    int64_t held_since;
+    bool resuming; /* a retransmission is scheduled */
+};
+
+struct conn {
+    struct proc_id ends[2];
+    uint32_t link;
+    uint32_t generation; /* incremented each time the connection opens */
+    bool dialled;        /* the dialler wants the connection, and redials */
+    uint32_t dial;       /* counts dials and hang-ups; attempts with an older number are ignored */
+    bool open[2];        /* each end's own view */
+    int64_t retry_us;
+    struct way ways[2]; /* by the sending end */
+};
+
+struct path {
+    uint16_t cuts, refusals; /* each refusal is a cut, too */
+    struct sim_net_slow slow;
+};
+
+struct endpoint {
+    bool up, powered, paused;
+    bool listens[SIM_NET_LINKS];
+};
+
+struct sim_net {
+    struct sim_net_config config;
+    struct rand_state rand;
+    struct endpoint procs[PROCS];
+    struct path paths[SIM_WIRES][PROCS][PROCS];
+    struct conn *conns[SIM_NET_LINKS][PROCS][PROCS]; /* by dialler and listener; made on demand */
+    struct conn *list[SIM_NET_LINKS * 256];
+    size_t list_n;
+    struct sim_packet *spare;
+    struct sim_net_stats stats;
+    uint32_t numbered; /* libraft messages so far */
+    struct sim_net_flight last_flight;
+};
+
+struct sim_packet *sim_net_packet_new(struct sim_net *net, const struct codec_frame *frame);
+/* The heap's call for a packet that arrives. `number` is generation << 1 | receiving end. */
+sim_call sim_net_on_packet;
+
+#endif

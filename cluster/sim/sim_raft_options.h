@@ -1,0 +1,19 @@
+/* sim_raft_options: how a simulation runs and records Raft for someone who studies it. All zero is
+ * the plain simulation. */
+#ifndef CLUSTER_SIM_SIM_RAFT_OPTIONS_H
+#define CLUSTER_SIM_SIM_RAFT_OPTIONS_H
+
+#include "node/base/time.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct sim_raft_options {
+    bool trace_logs;         /* entries, indexes and votes, as real nodes do (replica_watch) */
+    bool trace_messages;     /* also every message and election timer */
+    struct duration latency; /* added to every message, so that it can be seen in flight */
+    uint32_t batch;          /* unconfirmed entries that a leader sends; 0: libraft's default */
+    bool counts_old_terms;   /* the planted bug of sim_bug */
+};
+
+#endif

@@ -1,0 +1,79 @@
+#include "proto/entry_words.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define DEVICES_LEN (ENTRY_WORDS_LEN / 2)
+
+bool entry_words_together(const struct msg_op_log_row *a, const struct msg_op_log_row *b)
+{
+    return a->index == b->index && a->of > 0 && a->command == b->command &&
+           a->origin.v == b->origin.v && a->node.v == b->node.v && device_id_some(a->device) &&
+           device_id_some(b->device);
+}
+
+/* "SEP000000000001, SEP000000000002 and 254 more" */
+static void name_devices(const struct topology *t, const struct msg_op_log_row *rows,
+                         uint32_t named, uint32_t n, char ret[DEVICES_LEN])
+{
+    ret[0] = '\0';
+    for (uint32_t i = 0; i < named; i++) {
+        struct device_info device;
+        const size_t used = strlen(ret);
+        const bool known = topology_device(t, rows[i].device, &device);
+        snprintf(ret + used, DEVICES_LEN - used, "%s%s", i > 0 ? ", " : "",
+                 known ? device.name : "?");
+    }
+
+    if (named < n) {
+        const size_t used = strlen(ret);
+        snprintf(ret + used, DEVICES_LEN - used, " and %u more", n - named);
+    }
+}
+
+void entry_words_describe(const struct topology *t, const struct msg_op_log_row *rows,
+                          uint32_t named, uint32_t n, char ret[ENTRY_WORDS_LEN])
+{
+    const struct msg_op_log_row *r = &rows[0];
+    const char *node = topology_name(t, r->node);
+    char devices[DEVICES_LEN];
+    name_devices(t, rows, named, n, devices);
+
+    switch ((enum command)r->command) {
+    case COMMAND_REGISTER:
+        snprintf(ret, ENTRY_WORDS_LEN, "%u register at %s: %s", n, node, devices);
+        return;
+    case COMMAND_UNREGISTER:
+        snprintf(ret, ENTRY_WORDS_LEN, "%u leave: %s", n, devices);
+        return;
+    case COMMAND_RELEASE:
+        snprintf(ret, ENTRY_WORDS_LEN, "%u given back: %s", n, devices);
+        return;
+    case COMMAND_IN_CALL:
+        snprintf(ret, ENTRY_WORDS_LEN, "%u in a call that goes on: %s", n, devices);
+        return;
+    case COMMAND_ROUTE_POINT_OPEN:
+        snprintf(ret, ENTRY_WORDS_LEN, "%u opened at %s: %s", n, node, devices);
+        return;
+    case COMMAND_SERVICE_UP:
+    case COMMAND_SERVICE_DOWN:
+        snprintf(ret, ENTRY_WORDS_LEN, "the %s of %s is %s",
+                 service_meaning((enum service)r->service), node,
+                 r->command == COMMAND_SERVICE_UP ? "up" : "down");
+        return;
+    case COMMAND_NODE_DOWN:
+        snprintf(ret, ENTRY_WORDS_LEN, "%s is considered dead", node);
+        return;
+    case COMMAND_FORWARD:
+        snprintf(ret, ENTRY_WORDS_LEN, "calls to %s go to %s", r->number,
+                 r->text[0] != '\0' ? r->text : r->number);
+        return;
+    case COMMAND_CONFIG:
+        snprintf(ret, ENTRY_WORDS_LEN, "configuration: %s", r->text);
+        return;
+    case COMMAND_NONE:
+    case COMMAND_COUNT:
+        break;
+    }
+    snprintf(ret, ENTRY_WORDS_LEN, "%s", "");
+}
