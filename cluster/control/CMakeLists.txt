@@ -55,7 +55,8 @@ rehome_test(explain USES fault page recording runtime config PACKAGES sqlite3 cy
     scenario/scenario_site.c scenario/scenario_steps.c)
 rehome_test(run_time USES recording SOURCES look/run_time.c)
 rehome_test(manual USES check fault config PACKAGES cyaml yaml
-    SOURCES scenario/scenario_needs.c ${PROJECT_SOURCE_DIR}/tests/unit/manual.c)
+    SOURCES scenario/scenario_entries.c scenario/scenario_file.c scenario/scenario_needs.c scenario/scenario_site.c
+    scenario/scenario_steps.c ${PROJECT_SOURCE_DIR}/tests/unit/manual.c)
 rehome_test(topology_new USES config SOURCES site/topology_new.c site/topology_text.c)
 rehome_test(topology_text USES sim config SOURCES site/topology_text.c)
 rehome_test(event_text USES base SOURCES look/event_text.c terminal/wrap.c terminal/tick.c)

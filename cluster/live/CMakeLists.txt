@@ -12,3 +12,4 @@ rehome_library(live FLOOR 7
 
 rehome_test(dashboard USES live)
 rehome_test(playback USES live)
+rehome_test(raft_logs USES live)

@@ -8,6 +8,8 @@
 
 #include <stdlib.h>
 
+#define ROOMY_NODES 5
+
 static json_t *names_of(const struct topology *t, uint64_t set)
 {
     json_t *names = json_array();
@@ -26,7 +28,11 @@ static json_t *wiring_of(const struct topology *t)
             servers |= proc_set_of(id);
         }
     }
-    wiring_lay_out(t, servers, (struct wiring_size){116, 66, 46, 40}, &w);
+
+    /* A long column of nodes gets boxes with two lines instead of three. */
+    const struct wiring_size roomy = {116, 66, 46, 40}, low = {116, 38, 46, 10};
+    const bool many = t->procs_n > ROOMY_NODES && t->procs[ROOMY_NODES].kind == PROC_NODE;
+    wiring_lay_out(t, servers, many ? low : roomy, &w);
 
     json_t *boxes = json_array();
     for (const struct wiring_box *b = w.boxes; b < w.boxes + WIRING_BOXES_MAX; b++) {

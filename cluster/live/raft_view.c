@@ -40,17 +40,16 @@ static void take_node(struct raft_view_node *node, const struct event *e)
 }
 
 /* Follow the first phone of a wave, because an entry names only its first device. */
-static bool take_request(struct raft_view_registration *r, const struct site_state *site,
+static void take_request(struct raft_view_registration *r, const struct site_state *site,
                          const struct event *e)
 {
     const bool busy = device_id_some(r->phone) && r->answered_us == 0 &&
                       !device_id_eq(r->phone, e->device) && e->at.us - r->asked_us < FOLLOW_US;
     if (busy || e->device.v > site->count[SITE_PHONES]) {
-        return false;
+        return;
     }
 
     *r = (struct raft_view_registration){.phone = e->device, .node = e->peer, .asked_us = e->at.us};
-    return true;
 }
 
 static bool take_registration(struct raft_view_registration *r, const struct site_state *site,
@@ -61,7 +60,8 @@ static bool take_registration(struct raft_view_registration *r, const struct sit
         return false;
     }
     if (e->kind == EVENT_REGISTER_SENT) {
-        return take_request(r, site, e);
+        take_request(r, site, e);
+        return false;
     }
     if (!device_id_eq(e->device, r->phone) || r->answered_us != 0) {
         return false;
@@ -85,7 +85,7 @@ static bool take_registration(struct raft_view_registration *r, const struct sit
     } else {
         return false;
     }
-    return true;
+    return e->kind != EVENT_REGISTER_REFUSED;
 }
 
 bool raft_view_take(struct raft_view *v, const struct site_state *site, const struct event *e)

@@ -94,7 +94,7 @@ page() {
 
 # bats test_tags=long
 @test "the commands in the tutorial about replication work as shown" {
-    page docs/replication.md
+    page docs/replication-terminal.md
 }
 
 # bats test_tags=long
@@ -103,7 +103,7 @@ page() {
 }
 
 @test "the commands on all other pages work as shown" {
-    others=$(find docs SECURITY.md CHANGELOG.md -name '*.md' ! -name tutorial.md ! -name faults.md ! -name chaos.md ! -name replication.md \
+    others=$(find docs SECURITY.md CHANGELOG.md -name '*.md' ! -name tutorial.md ! -name faults.md ! -name chaos.md ! -name replication-terminal.md \
         ! -name impact.md | sort)
     [ "$(wc -l <<<"$others")" -ge 20 ]
     # shellcheck disable=SC2086

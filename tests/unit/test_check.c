@@ -479,6 +479,32 @@ static void test_check__raft_3_catches_a_leader_that_lacks_an_entry(void **state
     good_run_caught("RAFT-3");
 }
 
+static void holds_entry(struct proc_id node, int64_t at_us, int64_t term, bool commits)
+{
+    struct event *e = good_run_event(EVENT_RAFT_ENTRY, node, at_us);
+    e->value = 7;
+    e->value2 = term;
+    good_run_event(EVENT_RAFT_LOG, node, at_us + 1)->value2 = commits ? 7 : 6;
+}
+
+static void test_check__raft_3_names_an_overwritten_entry_only_if_it_was_committed(void **state)
+{
+    (void)state;
+    for (int committed = 0; committed <= 1; committed++) {
+        good_run_make();
+        holds_entry(GOOD_PUB, GOOD_END - 30 * GOOD_MS, 2, committed);
+        holds_entry(GOOD_SUB2, GOOD_END - 20 * GOOD_MS, 3, true);
+        holds_entry(GOOD_PUB, GOOD_END - 10 * GOOD_MS, 3, true);
+        good_run_finish();
+
+        const struct check_result *result = good_run_judged("RAFT-3");
+        assert_int_equal(result->verdict, committed ? VERDICT_FAIL : VERDICT_PASS);
+        assert_int_equal(strstr(result->observed, "entry 7 of term 2 is lost: pub") != NULL,
+                         committed);
+        history_free(&good);
+    }
+}
+
 /* A paused leader resumes and serves in its own term after the next leader has committed more. It
  * lacks `lacks` entries from before the next term. */
 static void leader_wakes(int64_t lacks)
@@ -595,6 +621,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_check__raft_2_catches_an_applied_index_that_decreases),
     cmocka_unit_test(test_check__raft_2_allows_replaying_the_log_after_a_restart),
     cmocka_unit_test(test_check__raft_3_catches_a_leader_that_lacks_an_entry),
+    cmocka_unit_test(test_check__raft_3_names_an_overwritten_entry_only_if_it_was_committed),
     cmocka_unit_test(test_check__raft_3_allows_a_paused_leader_to_miss_later_terms),
     cmocka_unit_test(test_check__raft_3_is_inconclusive_without_a_change_of_leader),
     cmocka_unit_test(test_check__call_1_allows_silence_from_a_peer_whose_callmanager_died),

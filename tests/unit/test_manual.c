@@ -1,12 +1,14 @@
 /* Checks the tables in the docs that are generated from the code (manual.h). */
 #include "cluster/check/promise/promise.h"
 #include "cluster/control/cluster/target.h"
+#include "cluster/control/scenario/scenario_file.h"
 #include "cluster/control/scenario/scenario_needs.h"
 #include "node/config/topology_raw.h"
 #include "node/config/topology_schema.h"
 #include "tests/unit/manual.h"
 #include "tests/unit/unit.h"
 
+#include <glob.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -130,9 +132,10 @@ static void check_part(const char *page, const char *name, const char *head, voi
 
 static void put_fields(FILE *f, int fields, const char *after)
 {
-    static const char *const names[] = {"count", "target", "how",   "service",
-                                        "sides", "net",    "write", "reject"};
-    for (int i = 0; i < 8; i++) {
+    static const char *const names[] = {"count", "target",  "how",    "service", "sides",
+                                        "net",   "write",   "reject", "one_way", "message",
+                                        "by",    "choices", "answer"};
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         if ((fields & 1 << i) != 0) {
             fprintf(f, "`%s`%s ", names[i], after);
         }
@@ -231,7 +234,51 @@ static void test_manual__every_fault_and_exit_code_is_documented(void **state)
     check_part("docs/chaos.md", "codes", "| code | meaning |\n|---|---|\n", put_codes);
 }
 
+static void put_lesson(FILE *f, const struct scenario *s)
+{
+    unsigned nth = 0;
+    fprintf(f, "\n### %u. %s\n\n`--scenario %s`\n\n", s->lesson, s->title, s->name);
+
+    for (const struct scenario_step *step = s->when; step < s->when + s->when_count; step++) {
+        if (step->step == SCENARIO_SAY) {
+            fprintf(f, "%u. %s\n", ++nth, step->text);
+        } else if (step->step == SCENARIO_ASK) {
+            fprintf(f, "%u. %s <details><summary>Answer</summary>%s.</details>\n", ++nth,
+                    step->text, step->answer);
+        }
+    }
+}
+
+static void put_lessons(FILE *f)
+{
+    glob_t files;
+    struct scenario *lessons[SCENARIO_MAX + 1] = {NULL};
+    assert_int_equal(glob("deploy/lessons/*.yaml", 0, NULL, &files), 0);
+
+    for (size_t i = 0; i < files.gl_pathc; i++) {
+        struct scenario *s = NULL;
+        assert_int_equal(scenario_file_load(files.gl_pathv[i], stderr, &s), ERR_OK);
+        assert_in_range(s->lesson, 1, files.gl_pathc);
+        assert_null(lessons[s->lesson]);
+        lessons[s->lesson] = s;
+    }
+
+    for (size_t i = 1; i <= files.gl_pathc; i++) {
+        put_lesson(f, lessons[i]);
+        scenario_file_free(&lessons[i]);
+    }
+    fputs("\n", f);
+    globfree(&files);
+}
+
+static void test_manual__the_page_about_replication_has_the_text_of_every_lesson(void **state)
+{
+    (void)state;
+    check_part("docs/replication.md", "lessons", "", put_lessons);
+}
+
 static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_manual__the_page_about_replication_has_the_text_of_every_lesson),
     cmocka_unit_test(test_manual__every_scenario_keyword_is_documented),
     cmocka_unit_test(test_manual__every_fault_and_exit_code_is_documented),
     cmocka_unit_test(test_manual__every_topology_key_is_documented),

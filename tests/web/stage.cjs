@@ -1,8 +1,10 @@
 // What the browser tests share: a cluster with its own REHOME_HOME, and Debian's chromium.
-const { execFileSync } = require("node:child_process");
+const { execFileSync, spawn } = require("node:child_process");
+const { once } = require("node:events");
 const { mkdtempSync, rmSync } = require("node:fs");
 const { tmpdir } = require("node:os");
 const { join } = require("node:path");
+const { createInterface } = require("node:readline");
 const { chromium } = require("../../build/web/node_modules/playwright-core");
 
 const program = join(__dirname, "../../build/release/cluster/control/rehome");
@@ -30,14 +32,38 @@ exports.visit = async (url, play, browsing = {}) => {
   }
 };
 
-/** The same for the page of a new cluster. */
-exports.stage = async (up, play, browsing = {}) => {
+/** A new REHOME_HOME, and a function that runs `rehome WORDS --json` in it. */
+function makeHome() {
   const home = mkdtempSync(join(tmpdir(), "rehome-web-"));
   const env = { ...process.env, REHOME_HOME: home };
   const rehome = (...words) =>
     JSON.parse(
       execFileSync(program, [...words, "--json", "--quiet"], { env, stdio: "pipe", encoding: "utf8" }) || "null",
     );
+  return { home, env, rehome };
+}
+exports.makeHome = makeHome;
+
+/** As visit, for the page of `rehome open --sim WORDS`. */
+exports.classroom = async (words, play, browsing = {}) => {
+  const { home, env, rehome } = makeHome();
+  const all = ["open", "--sim", "--print", "--listen", "0", ...(typeof words === "function" ? words(home) : words)];
+  const server = spawn(program, all, { env, stdio: ["ignore", "pipe", "ignore"] });
+  const ended = once(server, "exit");
+  try {
+    const { value: url } = await createInterface(server.stdout)[Symbol.asyncIterator]().next();
+    if (!url) throw new Error(`rehome ${all.join(" ")} printed no address`);
+    await exports.visit(url, (tools) => play({ ...tools, home, rehome }), browsing);
+  } finally {
+    server.kill();
+    await ended;
+    rmSync(home, { recursive: true });
+  }
+};
+
+/** As visit, for the page of a new cluster. */
+exports.stage = async (up, play, browsing = {}) => {
+  const { home, rehome } = makeHome();
   try {
     const url = rehome("up", "--listen", "0", ...(typeof up === "function" ? up(home) : up)).page;
     await exports.visit(url, (tools) => play({ ...tools, home, rehome }), browsing);

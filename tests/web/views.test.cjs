@@ -20,7 +20,7 @@ test("the keyboard reaches every view: an election, a lagging follower, a call a
       await page.keyboard.press("2");
       rehome("kill", "leader");
       await sees(/vote in term [3-9] - yes/);
-      await page.locator(".log tr", { hasText: "down" }).locator(".missing").first().waitFor();
+      await page.locator(".log tr", { hasText: "down" }).locator(".differs .absent").waitFor({ state: "attached" });
       await page.keyboard.press("4");
       await sees("0 lost");
       while (!(await page.locator(".rows").count())) {
@@ -46,9 +46,11 @@ test("the Raft view draws only entries that exist, and Start is disabled while a
     await page.keyboard.press("2");
     await sees("committed: no later leader can replace it");
     const leader = page.locator(".log tr", { hasText: "leader" });
-    await leader.locator(".applied").first().waitFor();
-    assert.ok(rehome("status").nodes.every((node) => node.raft.commit < 14));
-    assert.equal(await leader.locator(".missing").count(), 0);
+    await leader.locator(".committed").first().waitFor();
+    const { commit } = rehome("status").nodes.find((node) => node.raft.state === "leader").raft;
+    await leader.getByText(`commit ${commit}, last ${commit}`).waitFor();
+    assert.ok(commit < 14);
+    assert.equal(await leader.locator("i:not(.absent)").count(), commit);
 
     await page.keyboard.press("1");
     await press(/^sub2:/);
@@ -63,6 +65,25 @@ test("the Raft view draws only entries that exist, and Start is disabled while a
       rehome("start", "sub2");
       await start(true).waitFor();
     }
+  }));
+
+test("on real processes the Raft view writes, times out, takes a snapshot and adds a member", () =>
+  stage(["--topology", "classroom"], async ({ page, rehome, sees, press, strike }) => {
+    await page.getByRole("link", { name: "Raft" }).click();
+    await press(/: follower, term/);
+    assert.ok(await page.getByRole("button", { name: "Isolate", exact: true }).isDisabled());
+    await press("Time out");
+    await sees("no: I hear a leader");
+    await press("Write");
+    await page.locator('.log td[title$="calls to 1001 go to 1001"]').nth(2).waitFor();
+    await press("Register a phone");
+    await sees("Phone 1001 asks sub1");
+    await sees("Registered, after");
+    await press("Snapshot");
+    await page.locator(".log .compacted").first().waitFor();
+    await strike("sub3", "Add");
+    await page.getByRole("button", { name: /^sub3: follower/ }).waitFor();
+    assert.equal(rehome("raft").nodes[3].member, "voter");
   }));
 
 test("with two controller sides a record links to its call, and its disposition is shown as text", () =>

@@ -120,9 +120,24 @@ const struct history_outage *history_fault(const struct history *h)
     return first < h->outages_n ? &h->outages[first] : NULL;
 }
 
-int64_t history_calm_since(const struct history *h)
+/* When the last effect of an operator's hand on Raft or on a phone was due; begin_us if none. */
+static int64_t last_meddling_us(const struct history *h)
 {
     int64_t last = h->begin_us;
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        if (e->kind == EVENT_RAFT_TAMPERED) {
+            last = max(last, e->at.us + e->value);
+        } else if (e->kind == EVENT_RAFT_TIMEOUT ||
+                   (e->kind == EVENT_DEVICE_LOST && e->reason == REASON_ORDERED)) {
+            last = max(last, e->at.us);
+        }
+    }
+    return last;
+}
+
+int64_t history_calm_since(const struct history *h)
+{
+    int64_t last = last_meddling_us(h);
     for (uint32_t i = 0; i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
         if (!o->injected) {

@@ -101,7 +101,9 @@ static void nodes_table(const struct view *s, const struct cluster_status_homes 
         table_cell(table, "%s", t->procs[i].name);
         table_cell(table, "%s", cluster_status_state_word(p->state));
         table_cell(table, "%s", label_role(&t->procs[i]));
-        table_cell(table, "%s", up ? raft_show_word(p) : "-");
+        const bool standby = raft_show_membership(&s->cluster_status, p) == MEMBERSHIP_STANDBY;
+        const char *role = standby ? membership_text(MEMBERSHIP_STANDBY) : raft_show_word(p);
+        table_cell(table, "%s", up ? role : "-");
         table_number(table, up, p->node.term);
         table_number(table, up, p->node.commit);
         table_number(table, up, raft_show_trails(&s->cluster_status, p));

@@ -194,7 +194,8 @@ const char *look_controller_duty(const struct cluster_status_proc *side)
     }
 }
 
-void look_events(const struct view *s, tail_event *each, void *context)
+/* Without `lines`, the events of a recorded run are not formatted, which is most of the work. */
+static void read_events(const struct view *s, bool lines, tail_event *each, void *context)
 {
     if (s->past == NULL) {
         struct tail *tail = tail_new(&s->cluster, 0);
@@ -206,13 +207,18 @@ void look_events(const struct view *s, tail_event *each, void *context)
     const struct history *h = &s->past->load.history;
     for (size_t i = 0; i < h->events_n && h->events[i].at.us <= s->cluster_status.at_us; i++) {
         char line[SPINE_LINE_MAX];
-        size_t n = spine_format(&s->cluster.topology, &h->events[i], line);
+        size_t n = lines ? spine_format(&s->cluster.topology, &h->events[i], line) : 0;
         if (n > 0 && line[n - 1] == '\n') {
             n--;
         }
         line[n] = '\0';
         each(context, &h->events[i], line);
     }
+}
+
+void look_events(const struct view *s, tail_event *each, void *context)
+{
+    read_events(s, true, each, context);
 }
 
 const char *look_stamp(const struct view *s, int64_t at_us, char *ret, size_t size)
@@ -296,8 +302,8 @@ struct story *look_story(const struct view *s, struct call_id call)
 {
     struct story *story = story_new(&s->cluster.topology, call);
     if (call_id_some(call)) {
-        look_events(s, link_event, story);
-        look_events(s, take_event, story);
+        read_events(s, false, link_event, story);
+        read_events(s, false, take_event, story);
     }
     return story;
 }

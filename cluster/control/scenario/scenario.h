@@ -126,7 +126,7 @@ enum scenario_field {
       "wait until a sentence of the Raft view contains `text` (simulation only)")                  \
     X(SAY, say, 0, 0, "pause the page, and show `text` as a step of a lesson (simulation only)")   \
     X(ASK, ask, SCENARIO_FIELDS_QUESTION, 0,                                                       \
-      "as say, for a question with `choices` that ` | ` separates, one of which is the `answer`")  \
+      "as say, for a question with `choices` that bars separate, one of which is the `answer`")    \
     X(END, end, 0, 0, "as the last of the `actions`: the run lasts until its time")
 
 #define SCENARIO_ENUM(name, word, must, may, meaning) SCENARIO_##name,

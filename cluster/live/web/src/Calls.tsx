@@ -74,7 +74,9 @@ function Rows({ rows, explain }: { rows: Row[]; explain: Explain }) {
             aria-current={`${row.RecoveryKey}` === route.value.call}
           >
             <td>
-              <a href={link({ ...route.value, call: `${row.RecoveryKey}` })}>{`${row.DateTime}`.slice(11, 23)}</a>
+              <a href={link({ ...route.value, call: `${row.RecoveryKey}` })}>
+                {new Date(Number(row.WallUs) / 1000).toISOString().slice(11, 23)}
+              </a>
             </td>
             {Object.keys(COLUMNS).map((name) => (
               <td key={name}>

@@ -106,7 +106,7 @@ export function Chart({ site, frame, playback, lanes, window: [from, until], see
   const step = 2 ** Math.floor(Math.log2(grain));
   const plot = useMemo(
     () => <Plot {...{ site, timeline, from, until, end, lanes }} />,
-    [timeline, ...[from, until, end].map((us) => Math.floor(us / step))],
+    [timeline, lanes, ...[from, until, end].map((us) => Math.floor(us / step))],
   );
   const at = playback.at.value ?? frame.at_us;
   const left = (us: number) => ({ left: `${(100 * (us - from)) / (until - from)}%` });

@@ -77,6 +77,7 @@ function Server({ box, frame, chosen, choose }: Props & { box: Box }) {
   if (!p) return null;
   const state =
     p.standing === "impaired" ? p.why : p.standing === "leader" ? `leader, term ${p.raft?.term}` : p.standing;
+  const low = box.height < 50; // it has no room for the third line
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no button
     <g
@@ -90,16 +91,18 @@ function Server({ box, frame, chosen, choose }: Props & { box: Box }) {
     >
       <rect x={box.x} y={-box.height / 2} width={box.width} height={box.height} rx={9} />
       {p.raft && <path d={`M${box.x + 10} ${-box.height / 2}h${box.width - 20}`} stroke={colourOf(index)} />}
-      <text class="name" x={box.x + box.width / 2} y={-9}>
+      <text class="name" x={box.x + box.width / 2} y={low ? -1 : -9}>
         {p.name}
       </text>
-      <text class="state" x={box.x + box.width / 2} y={8}>
+      <text class="state" x={box.x + box.width / 2} y={low ? 13 : 8}>
         {isGone(p.standing) && "✕ "}
         {state}
       </text>
-      <text x={box.x + box.width / 2} y={23}>
-        {p.serves && p.phones > 0 ? count(p.phones, "phone") : box.note}
-      </text>
+      {!low && (
+        <text x={box.x + box.width / 2} y={23}>
+          {p.serves && p.phones > 0 ? count(p.phones, "phone") : box.note}
+        </text>
+      )}
     </g>
   );
 }

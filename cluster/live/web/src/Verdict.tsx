@@ -17,6 +17,9 @@ function Checks({ verdict }: { verdict: Verdict }) {
         Verdict <span class={`pill ${verdict.verdict}`}>{verdict.verdict}</span>
       </h2>
       <p>{verdict.summary}</p>
+      {verdict.verdict === "inconclusive" && (
+        <p class="soft">No check failed. But the run did not give every required check something to judge.</p>
+      )}
       <table class="checks">
         <tbody>
           {checks.map((check, i) => (

@@ -3,8 +3,10 @@ import type { Playback } from "../playback";
 import type { Fault, FrameProps, Message } from "../types";
 import { inFlight, kindOf, lostAt, nameOf, progressOf } from "./flight";
 import { chosen, type Node, termColour } from "./nodes";
+import { useSize } from "./size";
 
-const [WIDTH, HEIGHT] = [400, 316];
+/** The picture is scaled to its element. It is this wide, and as high as the element's shape allows. */
+const [WIDTH, LOWEST, HIGHEST] = [400, 290, 420];
 /** The two directions between two nodes run this far from the middle line. */
 const LANE = 6;
 /** A lost message stays in the picture for this share of an election timeout. */
@@ -12,11 +14,11 @@ const LINGER = 0.08;
 
 type Point = [x: number, y: number];
 
-function placeOf(nth: number, count: number, radius: number): Point {
+function placeOf(nth: number, count: number, radius: number, height: number): Point {
   const angle = (2 * Math.PI * nth) / count;
-  const [across, down] = [WIDTH / 2 - radius - 12, HEIGHT / 2 - radius - 14];
+  const [across, down] = [WIDTH / 2 - radius - 12, height / 2 - radius - 14];
   const lower = count <= 5 ? down / (count === 3 ? 4 : 14) : 0; // the ring's lowest point is a gap
-  return [WIDTH / 2 + across * Math.sin(angle), HEIGHT / 2 - 7 + lower - down * Math.cos(angle)];
+  return [WIDTH / 2 + across * Math.sin(angle), height / 2 - 7 + lower - down * Math.cos(angle)];
 }
 
 /** The point at a share of the way from the rim of one node to the rim of another. */
@@ -39,9 +41,10 @@ const pressable = (pressed: boolean, press: () => void) => ({
 function Server({ node, at: [x, y], radius, now }: { node: Node; at: Point; radius: number; now: number }) {
   const { timer_from_us: from, timer_until_us: until } = node;
   const left = from && until && !node.stopped ? Math.max(0, (until - now) / (until - from)) : undefined;
-  const vote = node.voted_for && `voted for ${node.voted_for === node.name ? "itself" : node.voted_for}`;
   const pressed = chosen.value.node === node.name;
   const small = radius < 35;
+  const whom = node.voted_for === node.name ? "itself" : node.voted_for;
+  const vote = whom && `${small ? "vote:" : "voted for"} ${whom}`;
   return (
     <g
       class={`node ${node.tone} ${node.role} ${node.isolated ? "isolated" : ""} ${small ? "small" : ""}`}
@@ -107,8 +110,10 @@ function cutsOf(fault: Fault): [string, string][] {
 
 export function Ring({ site, frame, playback, nodes }: FrameProps & { playback: Playback; nodes: Node[] }) {
   const now = frame.at_us;
+  const size = useSize();
+  const height = Math.min(Math.max(LOWEST, (WIDTH * size.height) / (size.width || 1)), HIGHEST);
   const radius = nodes.length > 6 ? 32 : 40;
-  const places = new Map(nodes.map((node, i) => [node.name, placeOf(i, nodes.length, radius)]));
+  const places = new Map(nodes.map((node, i) => [node.name, placeOf(i, nodes.length, radius, height)]));
   const between = (from: string, to: string, share: number) => {
     const [a, b] = [places.get(from), places.get(to)];
     return a && b && along(a, b, radius, share);
@@ -120,26 +125,28 @@ export function Ring({ site, frame, playback, nodes }: FrameProps & { playback: 
     return since >= 0 && since < LINGER * site.election_timeout_us;
   });
   return (
-    <svg class="ring" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-label="The nodes and their messages">
-      {frame.faults.flatMap(cutsOf).map(([from, to], i) => {
-        const [a, b] = [between(from, to, 0), between(from, to, 0.45)];
-        return a && b && <path key={i} class="severed" d={`M${a}L${b}m-4-4l8 8m0-8l-8 8`} />;
-      })}
-      {nodes.map((node) => (
-        <Server key={node.name} node={node} at={places.get(node.name) ?? [0, 0]} radius={radius} now={now} />
-      ))}
-      {lost.map((m) => {
-        const at = between(m.from, m.to, progressOf(m, now));
-        return at && <path key={m.number} class="lost" d={`M${at}m-5-5l10 10m0-10l-10 10`} />;
-      })}
-      {messages.map((m) => {
-        const at = inFlight(m, now) && between(m.from, m.to, progressOf(m, now));
-        const choose = () => {
-          playback.pauseAt(now);
-          chosen.value = { message: m.number };
-        };
-        return at && <Packet key={m.number} message={m} at={at} choose={choose} />;
-      })}
-    </svg>
+    <div class="ring" ref={size.ref}>
+      <svg viewBox={`0 0 ${WIDTH} ${height}`} aria-label="The nodes and their messages">
+        {frame.faults.flatMap(cutsOf).map(([from, to], i) => {
+          const [a, b] = [between(from, to, 0), between(from, to, 0.45)];
+          return a && b && <path key={i} class="severed" d={`M${a}L${b}m-4-4l8 8m0-8l-8 8`} />;
+        })}
+        {nodes.map((node) => (
+          <Server key={node.name} node={node} at={places.get(node.name) ?? [0, 0]} radius={radius} now={now} />
+        ))}
+        {lost.map((m) => {
+          const at = between(m.from, m.to, progressOf(m, now));
+          return at && <path key={m.number} class="lost" d={`M${at}m-5-5l10 10m0-10l-10 10`} />;
+        })}
+        {messages.map((m) => {
+          const at = inFlight(m, now) && between(m.from, m.to, progressOf(m, now));
+          const choose = () => {
+            playback.pauseAt(now);
+            chosen.value = { message: m.number };
+          };
+          return at && <Packet key={m.number} message={m} at={at} choose={choose} />;
+        })}
+      </svg>
+    </div>
   );
 }

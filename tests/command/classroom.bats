@@ -1,0 +1,195 @@
+#!/usr/bin/env bats
+# The classroom without a browser: `rehome open --sim`, lessons, actions, replay files, and the same orders on real processes.
+
+bats_require_minimum_version 1.5.0
+load helper
+
+setup() {
+    rehome_find
+    body=$BATS_TEST_TMPDIR/body
+    file=$BATS_TEST_TMPDIR/mine.yaml
+    folder=$BATS_TEST_TMPDIR/run
+    sanitized=$(dirname "$REHOME")/../../../dev/cluster/control/rehome
+}
+
+teardown() {
+    [ -z "${server:-}" ] || kill "$server" 2>/dev/null || true
+    "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true
+}
+
+# serve WORD...: start `rehome open WORD...`, and set `url`, `base` and `bearer`.
+serve() {
+    "$REHOME" open --print --listen 0 "$@" >"$BATS_TEST_TMPDIR/url" 2>/dev/null 3>&- &
+    server=$!
+    as_soon_as "$server" grep -q token= "$BATS_TEST_TMPDIR/url"
+    url=$(cat "$BATS_TEST_TMPDIR/url")
+    base=${url%/#*} bearer=${url#*token=}
+    bearer="Authorization: Bearer ${bearer%%&*}"
+}
+
+# answers STATUS PATH [OPTION OF CURL...]
+answers() { [ "$(curl --noproxy '*' -s -m 60 -o "$body" -w '%{http_code}' "${@:3}" "$base/api/v1/$2")" = "$1" ] || { cat "$body"; return 1; }; }
+# orders STATUS ORDER BODY
+orders() { answers "$1" "sim/$2" -H "$bearer" -d "$3"; }
+# unpacked FILE: the text of a replay file, with its parts unpacked.
+unpacked() {
+    python3 -c '
+import base64, re, sys, zlib
+text = open(sys.argv[1]).read()
+print(re.sub(r"(?<=id=)[a-z]+-\d+>([^<]+)", lambda part: zlib.decompress(base64.b64decode(part[1])).decode(), text))' "$1"
+}
+
+# bats test_tags=computes
+@test "every lesson plays to its end with one digest in both builds, and only the planted bug fails a check" {
+    for lesson in deploy/lessons/*.yaml; do
+        name=$(basename "$lesson" .yaml)
+        run --separate-stderr "$REHOME" sim --scenario "$name" --json --quiet
+        expected='.failed == []'
+        [ "$name" != figure-8-bug ] || expected='.failures[0] | .check == "RAFT-3" and (.observed | test("^entry [0-9]+ of term .* is lost[^;]*$"))'
+        jq_true "$expected" <<<"$output"
+        [ "$("$sanitized" sim --scenario "$name" --json --quiet 2>/dev/null | jq .digest)" = "$(jq .digest <<<"$output")" ]
+    done
+}
+
+# bats test_tags=computes
+@test "a lesson ends where something that it waits for does not happen, and shows no later text" {
+    sed 's/sub2 has a majority/sub4 has a majority/' deploy/lessons/election.yaml >"$file"
+    run -1 "$REHOME" sim --scenario "$file" --report "$folder" --quiet
+    [[ "$output" == *"sub4 has a majority: it cannot be done: no sentence of the Raft view said so"* ]]
+
+    "$REHOME" report "$folder" --replay
+    unpacked "$folder/replay.html" >"$body"
+    grep -q "sub2 refuses" "$body"
+    run -1 grep -q "sub2 leads. It appends" "$body"
+}
+
+# bats test_tags=computes
+@test "sessions of random actions keep their past, stay safe, and are saved as files with the same digest" {
+    tests/classroom/random_user.py "$REHOME" 1..12
+    tests/classroom/random_user.py "$REHOME" 1..2 small --scenario subscriber-fails
+    tests/classroom/random_user.py "$sanitized" 13..14
+    tests/classroom/random_user.py "$sanitized" 15..16 --scenario figure-8-bug
+}
+
+# bats test_tags=computes
+@test "the simulation moves only for its token, refuses bad orders with a reason, and runs no command" {
+    serve --sim
+    answers 200 frame
+    now=$(jq .at_us "$body")
+    answers 401 sim/run -d '{"to": "message"}'
+    answers 404 commands -H "$bearer" -d '["kill", "sub1", "--how", "crash", "--no-wait"]'
+
+    refused() { orders 400 "$1" "$2" && jq_true ".error | contains(\"$3\")" "$body"; }
+    refused run '{' "give until_us"
+    refused open '{"lesson": "../scenarios/split-vote"}' "no such lesson"
+    refused act '{"after_us": 99000000, "action": {"step": "heal"}}' "a moment that the simulation has reached"
+    refused act '{"after_us": 5, "action": {"step": "healthy"}}' "takes time"
+    refused act '{"after_us": 5, "action": {"step": "delay", "message": 1}}' "needs by"
+    refused act '{"after_us": 5, "action": {"step": "drop", "message": 99999}}' "not in flight"
+    refused act '{"after_us": 5, "action": {"step": "break", "target": "sub9"}}' "sub9"
+    answers 400 'messages?from_us=0&until_us=99000000'
+    answers 400 'stop?kind=call&after_us=0'
+
+    answers 200 frame
+    jq_true ".at_us == $now" "$body"
+    orders 200 run '{"to": "election"}'
+    jq_true ".found == false and .frame.at_us > $now" "$body"
+    kill "$server" && wait "$server"
+
+    serve --sim --read-only
+    orders 403 run '{"to": "message"}'
+}
+
+# bats test_tags=computes
+@test "a scenario that is opened and saved untouched keeps its name and its promises" {
+    serve --sim --scenario split-vote
+    orders 200 save '{}'
+    jq_true '.verdict == "pass" and any(.checks[]; .id == "S18-SPLIT" and .verdict == "pass")' "$body"
+    [ "$(readlink "$REHOME_HOME/runs/latest")" = "$(jq -r .run "$body")" ]
+    [ "$("$REHOME" sim --scenario "$REHOME_HOME/runs/latest/scenario.yaml" --json --quiet | jq .digest)" = "$(jq .digest "$body")" ]
+}
+
+# bats test_tags=computes
+@test "mistakes in the options and in a file of actions are named" {
+    run -64 "$REHOME" open --scenario figure-8
+    [[ "$output" == *"needs --sim"* ]]
+    run -64 "$REHOME" open --sim --scenario figure8
+    [[ "$output" == *"figure-8"* ]]
+    run -64 "$REHOME" scenario run figure-8
+    [[ "$output" == *"only in the simulation"*"sim --scenario figure-8"* ]]
+
+    printf '%s\n' 'name: mine' 'title: Mine' 'topology: classroom' 'backends: [local]' 'actions:' \
+        '  - {at: 2s, step: drop}' '  - {at: 1s, step: write}' '  - {at: 2h, step: end}' >"$file"
+    run -78 "$REHOME" sim --scenario "$file" --seeds 1
+    for said in "needs either message or sides" "earlier than the action before" "write needs target" "within the first hour" \
+        "the backend local cannot play"; do
+        [[ "$output" == *"$said"* ]]
+    done
+}
+
+# bats test_tags=computes
+@test "a replay of a minute takes at most 2 MB, and a longer run needs a window" {
+    printf '%s\n' 'name: mine' 'title: Mine' 'topology: tests/sites/nine.yaml' 'seed: 1' 'exact: true' 'raft_trace: true' 'actions:' \
+        '  - {at: 20s, step: break, target: leader}' '  - {at: 30s, step: heal}' '  - {at: 60s, step: end}' >"$file"
+    "$REHOME" sim --scenario "$file" --report "$folder" --quiet
+    [ "$(stat -c %s "$("$REHOME" report "$folder" --replay)")" -le 2000000 ]
+
+    sed -i 's/at: 60s/at: 301s/; s|tests/sites/nine.yaml|classroom|' "$file"
+    "$REHOME" sim --scenario "$file" --report "$folder" --quiet
+    run -64 "$REHOME" report "$folder" --replay
+    [[ "$output" == *"at most 5 minutes"*"--fault 1"* ]]
+    run -64 "$REHOME" report "$folder" --replay --fault 2
+    [[ "$output" == *"the run has 1 fault"* ]]
+
+    unpacked "$("$REHOME" report "$folder" --replay --fault 1)" | grep -q '"from_us":18000000,"until_us":40000000'
+    unpacked "$("$REHOME" report "$folder" --replay --from fault --until fault+1s)" | grep -q '"from_us":20000000,"until_us":21000000'
+}
+
+# bats test_tags=computes
+@test "open shows the run of any folder" {
+    "$REHOME" sim --scenario subscriber-fails --topology small --seeds 1 --report "$folder" --quiet
+    serve "$folder"
+    answers 200 "site?run=${url##*run=}"
+    jq_true '.name == "small"' "$body"
+    answers 200 commands -d "[\"tcd\", \"--tail\", \"1\", \"--check\", \"--run\", \"${url##*run=}\"]"
+    jq_true '.output.ledger.ok > 0' "$body"
+}
+
+@test "real processes obey the orders of a scenario, and its replay holds no token, key or path" {
+    rehome_daemons
+    cat >"$file" <<END
+name: orders
+number: 100
+title: Orders
+backends: [local]
+topology: classroom
+target: sub2
+triggers: [{name: crash, how: crash, text: it dies}]
+given: [{step: healthy, within: 20s, text: healthy}, {step: lead, target: pub, within: 5s, text: pub leads}]
+when:
+  - {step: quorum, within: 5s, text: all have a lease}
+  - {step: register}
+  - {step: write, target: sub1}
+  - {step: time_out, target: sub2}
+  - {step: snapshot, target: sub1}
+  - {step: add, target: sub3}
+  - {step: break}
+then: [{step: heal}]
+finally: [{step: healthy, within: 20s, text: healthy}, {step: settled, within: 10s, text: settled}]
+END
+    token=$("$REHOME" up --topology classroom --listen 0 --json --quiet | jq -r '.page | sub(".*token="; "")')
+    run --separate-stderr "$REHOME" scenario run "$file" --here --json --quiet
+    jq_true 'all(.checks[]; .verdict != "fail" and .id != "STEP")' <<<"$output"
+    "$REHOME" raft log --json | jq_true 'any(.entries[].commands[]; .number == "9001")'
+    "$REHOME" raft --json | jq_true '.nodes[1].snapshot > 0 and .nodes[3].member == "voter"'
+    "$REHOME" raft trace | grep -q "sub2 times out, by order"
+
+    run -1 "$REHOME" raft timeout leader
+    [[ "$output" == *"no election timer"* ]]
+
+    unpacked "$("$REHOME" report --replay -o "$BATS_TEST_TMPDIR/replay.html")" >"$body"
+    grep -q "sub2 was killed" "$body"
+    keys=$(find "$REHOME_HOME/clusters" -path '*key*' -type f -exec cat {} + | grep -oE '[^ "]{40}')
+    [ -n "$keys" ] && [ "${#token}" = 32 ]
+    run -1 grep -cF -e "$token" -e "$keys" -e "$BATS_TEST_TMPDIR" -e "$PWD/" "$body"
+}
