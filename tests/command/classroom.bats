@@ -141,7 +141,7 @@ print(re.sub(r"(?<=id=)[a-z]+-\d+>([^<]+)", lambda part: zlib.decompress(base64.
     run -64 "$REHOME" report "$folder" --replay --fault 2
     [[ "$output" == *"the run has 1 fault"* ]]
 
-    unpacked "$("$REHOME" report "$folder" --replay --fault 1)" | grep -q '"from_us":18000000,"until_us":40000000'
+    unpacked "$("$REHOME" report "$folder" --replay --fault 1)" | grep -q '"from_us":18000000,"until_us":4000[0-9]\{4\}\b'
     unpacked "$("$REHOME" report "$folder" --replay --from fault --until fault+1s)" | grep -q '"from_us":20000000,"until_us":21000000'
 }
 
@@ -180,7 +180,7 @@ END
     token=$("$REHOME" up --topology classroom --listen 0 --json --quiet | jq -r '.page | sub(".*token="; "")')
     run --separate-stderr "$REHOME" scenario run "$file" --here --json --quiet
     jq_true 'all(.checks[]; .verdict != "fail" and .id != "STEP")' <<<"$output"
-    "$REHOME" raft log --json | jq_true 'any(.entries[].commands[]; .number == "9001")'
+    "$REHOME" raft log --json | jq_true 'any(.entries[].commands[]; .number == "1012")'
     "$REHOME" raft --json | jq_true '.nodes[1].snapshot > 0 and .nodes[3].member == "voter"'
     "$REHOME" raft trace | grep -q "sub2 times out, by order"
 

@@ -105,7 +105,7 @@ test("clicks alone cause Figure 8, after a wrong turn that is wound back, and it
     await stepUntil("event", `${third} drops 1 uncommitted entry from index ${index}`);
     await page.locator(".log del").waitFor();
     await page.locator(".log td.conflict").nth(["pub", "sub1", "sub2"].indexOf(first)).hover();
-    await sees(/Entry \d+ of term \d+ at \w+, on its disk, not known to be committed: calls to 9001/);
+    await sees(/Entry \d+ of term \d+ at \w+, on its disk, not known to be committed: calls to 1012/);
 
     await saveAndReplay(tools);
   }));
@@ -160,7 +160,7 @@ test("every lesson leads to its end, and the judge names the entry that the plan
     }
 
     await lesson.getByRole("link", { name: "Verdict" }).click();
-    await sees(/entry \d+ of term \d+ \(calls to 9001 go to 1001\) is lost: pub committed it/);
+    await sees(/entry \d+ of term \d+ \(calls to 1012 go to 1001\) is lost: pub committed it/);
   }));
 
 test("a user who takes over from Figure 8 at (c) sees the entry committed", () =>

@@ -1,11 +1,56 @@
-// node tests/web/pictures.cjs FOLDER: the pictures of the documentation, and some more, from a real run. Needs root.
-const { stage } = require("./stage.cjs");
+// node tests/web/pictures.cjs FOLDER: the pictures of the documentation, and some more, from real runs. Needs root and ImageMagick.
+const { execFileSync } = require("node:child_process");
+const { join } = require("node:path");
+const { classroom, stage } = require("./stage.cjs");
+
+const folder = process.argv[2];
+const FILM_FRAMES = 48;
+
+/** Kills sub1, and then winds through the second around its death, one frame of the film at a time. */
+async function film({ page, home, sees, press, strike }) {
+  await page.waitForTimeout(12000); // the traffic builds up
+  await strike("sub1", "Kill");
+  await sees("pgb is now the active");
+  await page.waitForTimeout(3000);
+  await page.keyboard.press("Escape");
+  await press("Previous fault");
+  await page.getByLabel("Width of the time bar").selectOption("1 s");
+  await press("Dismiss");
+
+  const bar = page.getByRole("slider");
+  const { width, height } = await bar.boundingBox();
+  const frames = [];
+  for (let i = 0; i < FILM_FRAMES; i++) {
+    await bar.click({ position: { x: (width * (i + 1)) / (FILM_FRAMES + 2), y: height / 2 } });
+    await page.mouse.move(0, 0);
+    await page.waitForTimeout(200);
+    frames.push(join(home, `${i}.png`));
+    await page.screenshot({ path: frames.at(-1) });
+  }
+
+  const timed = ["-delay", "20", ...frames, "-delay", "200", frames.at(-1)];
+  const small = ["+dither", "-remap", frames[FILM_FRAMES >> 2], "-layers", "Optimize"];
+  execFileSync("convert", [...timed, ...small, "-loop", "0", join(folder, "failover.gif")]);
+}
+
+async function figure8({ page, press }) {
+  const lesson = page.locator(".lesson");
+  await lesson.waitFor();
+  for (let nth = 2; !(await lesson.innerText()).includes("(c)"); nth++) {
+    if (await lesson.locator(".choices").count()) await lesson.locator(".choices button").first().click();
+    await press("Next");
+    await lesson.getByText(`, ${nth} of`).waitFor();
+  }
+  await page.mouse.move(0, 0);
+  await page.waitForTimeout(1100);
+  await page.screenshot({ path: join(folder, "classroom.png") });
+}
 
 const shots = async ({ page, rehome, sees, press, strike }) => {
   const shot = async (name) => {
     await page.mouse.move(0, 0);
     await page.waitForTimeout(1100); // wait for the highlight on the map of phones to fade
-    await page.screenshot({ path: `${process.argv[2]}/${name}.png` });
+    await page.screenshot({ path: join(folder, `${name}.png`) });
   };
   const view = (name) => page.getByRole("link", { name, exact: true }).click();
   if (rehome("status").nodes[1].raft.state !== "leader") rehome("raft", "transfer", "sub1");
@@ -40,4 +85,9 @@ const shots = async ({ page, rehome, sees, press, strike }) => {
   await shot("phone");
 };
 
-stage(["--topology", "balanced", "--backend", "netns"], shots, { deviceScaleFactor: 1.5 });
+(async () => {
+  const sharp = { deviceScaleFactor: 1.5 };
+  await classroom(["--scenario", "figure-8"], figure8, sharp);
+  await stage(["--topology", "balanced"], film);
+  await stage(["--topology", "balanced", "--backend", "netns"], shots, sharp);
+})();

@@ -362,6 +362,11 @@ static int outcome_of_answer(const struct operator_client *o, const struct opera
 
     enum reason reason = (enum reason)done->reason;
     bool more = done->text[0] != '\0' && strcmp(done->text, reason_meaning(reason)) != 0;
+    if (more && reason == REASON_BAD_STATE) {
+        /* The general meaning is about calls and agents, which a node's text need not be. */
+        return outcome_error(outcome_of(reason), NULL, "%s: %s (%s)", name, done->text,
+                             reason_text(reason));
+    }
     return outcome_error(outcome_of(reason), NULL, "%s: %s (%s)%s%s", name, reason_meaning(reason),
                          reason_text(reason), more ? ": " : "", more ? done->text : "");
 }

@@ -111,7 +111,8 @@ enum scenario_field {
     X(SETTLED, settled, 0, 0,                                                                      \
       "wait until all nodes hold the same state and have reported its hash")                       \
     X(TIME_OUT, time_out, SCENARIO_FIELD_TARGET, 0, "make the election timer of `target` expire")  \
-    X(WRITE, write, SCENARIO_FIELD_TARGET, 0, "ask `target` to write one entry, and go on")        \
+    X(WRITE, write, SCENARIO_FIELD_TARGET, 0,                                                      \
+      "ask `target` for one entry, which forwards one of the last phones to the first")            \
     X(REGISTER, register, 0, 0, "make the first idle phone register again")                        \
     X(ADD, add, SCENARIO_FIELD_TARGET, 0, "make the spare `target` a member")                      \
     X(REMOVE, remove, SCENARIO_FIELD_TARGET, 0, "make the member `target` a spare")                \

@@ -8,8 +8,7 @@
 #include "node/base/proc_set.h"
 
 #define PHONES_TRIED   64
-#define FIRST_UNUSED   9001 /* WRITE forwards numbers from here on that nobody dials */
-#define NUMBERS_REUSED 50   /* after so many writes, so that the registry does not fill up */
+#define NUMBERS_REUSED 50 /* after so many writes, so that the registry does not fill up */
 
 /* -- Orders to one process. -- */
 
@@ -18,20 +17,21 @@ static int send_order(struct scenario_step_state *st, struct proc_id to, const s
     return operator_send(st->client, to, order, st->ops->notice_ms, NULL);
 }
 
-/* Each write has its own words, so that its entry can be told from others, and changes no call. */
+/* Each write forwards another phone, so that its entry can be told from the others. */
 static int write_entry(struct scenario_step_state *st, struct proc_id node)
 {
     const struct topology *t = &st->cluster->topology;
+    const struct topology_phones *last = &t->phones[t->phones_n - 1];
     struct msg order = {.kind = MSG_OP_COMMAND, .op_command.verb = OP_VERB_FORWARD};
     struct msg_op_command *c = &order.op_command;
 
-    uint32_t number = FIRST_UNUSED + st->writes++ % NUMBERS_REUSED;
-    do {
-        snprintf(c->number, sizeof c->number, "%u", number);
-        number += NUMBERS_REUSED;
-    } while (device_id_some(topology_number(t, c->number)));
-
-    snprintf(c->to, sizeof c->to, "%llu", (unsigned long long)t->phones[0].first);
+    const uint32_t nth = st->writes++ % NUMBERS_REUSED % last->count;
+    const unsigned long long number = last->first + last->count - 1 - nth;
+    const unsigned long long to = t->phones[0].first;
+    snprintf(c->number, sizeof c->number, "%llu", number);
+    if (to != number) {
+        snprintf(c->to, sizeof c->to, "%llu", to);
+    }
     return send_order(st, node, &order);
 }
 
