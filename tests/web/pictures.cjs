@@ -15,13 +15,14 @@ async function film({ page, home, sees, press, strike }) {
   await page.keyboard.press("Escape");
   await press("Previous fault");
   await page.getByLabel("Width of the time bar").selectOption("1 s");
-  await press("Dismiss");
 
   const bar = page.getByRole("slider");
   const { width, height } = await bar.boundingBox();
   const frames = [];
   for (let i = 0; i < FILM_FRAMES; i++) {
-    await bar.click({ position: { x: (width * (i + 1)) / (FILM_FRAMES + 2), y: height / 2 } });
+    // The kill is at a tenth of the bar, and the phones move right after it, so the frames are densest there.
+    const share = 0.094 + 0.88 * ((i + 3) / (FILM_FRAMES + 2)) ** 3;
+    await bar.click({ position: { x: width * share, y: height / 2 } });
     await page.mouse.move(0, 0);
     await page.waitForTimeout(200);
     frames.push(join(home, `${i}.png`));
@@ -29,7 +30,7 @@ async function film({ page, home, sees, press, strike }) {
   }
 
   const timed = ["-delay", "20", ...frames, "-delay", "200", frames.at(-1)];
-  const small = ["+dither", "-remap", frames[FILM_FRAMES >> 2], "-layers", "Optimize"];
+  const small = ["+dither", "-remap", frames[FILM_FRAMES / 3], "-layers", "Optimize"];
   execFileSync("convert", [...timed, ...small, "-loop", "0", join(folder, "failover.gif")]);
 }
 

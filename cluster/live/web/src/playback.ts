@@ -37,7 +37,13 @@ export class Playback {
 
   private readonly left = signal(0);
   private readonly wound = signal<Frame | null>(null);
-  readonly frame = computed(() => (this.at.value !== null && this.wound.value) || this.head.value);
+  /** Whether the moment at which the run opens has arrived. */
+  private readonly arrived = signal(false);
+  readonly frame = computed(() => {
+    // The end of a lesson would give its answer away.
+    if (!this.arrived.value && (isReplay || this.site.value?.lesson)) return null;
+    return (this.at.value !== null && this.wound.value) || this.head.value;
+  });
   readonly window = computed((): [number, number] => {
     const { begin_us = 0, end_us = 0 } = this.head.value ?? {};
     const span = this.span.value;
@@ -236,6 +242,7 @@ export class Playback {
     this.at.value = null;
     this.playing.value = false;
     this.opened = false;
+    this.arrived.value = false;
     this.changes.value++;
   }
 
@@ -245,11 +252,15 @@ export class Playback {
     const fault = this.timeline.peek().faults.find((f) => f.from_us > head.begin_us)?.from_us;
     this.opened = true;
 
-    if (first === undefined && !this.simulated && !isReplay) return;
+    if (first === undefined && !this.simulated && !isReplay) {
+      this.arrived.value = true;
+      return;
+    }
     this.speed.value = this.traced.peek() ? this.slow : 1;
     if (first !== undefined) this.pauseAt(first);
     else if (fault !== undefined) this.pauseAt(fault - this.speed.peek() * SECOND);
     else if (isReplay) this.pauseAt(head.begin_us);
+    else this.arrived.value = true;
   }
 
   /** Keeps `into` up to date: one request at a time, and only when the key has changed. */
@@ -279,9 +290,11 @@ export class Playback {
         `${changes} ${now}`,
         0,
         () => get<Frame>("frame", { run, at_us: now }),
-        (frame) => {
-          this.wound.value = frame;
-        },
+        (frame) =>
+          batch(() => {
+            this.wound.value = frame;
+            this.arrived.value = this.opened;
+          }),
       );
     if (span === 0) return;
 
