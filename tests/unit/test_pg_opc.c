@@ -1,5 +1,6 @@
 #include "node/base/rand.h"
 #include "node/role/pg/opc.h"
+#include "node/role/pg/tcd.h"
 #include "tests/unit/pg_world.h"
 #include "tests/unit/unit.h"
 
@@ -329,6 +330,37 @@ static void test_pg_opc__no_key_is_given_to_two_rows(void **state)
     free(t);
 }
 
+/* A monitored phone calls a dialled number, and hangs up just as the call is redirected. */
+static void test_pg_opc__a_call_lost_on_its_way_does_not_take_the_key_of_its_caller(void **state)
+{
+    (void)state;
+    static struct seen seen;
+    static struct opc o;
+    struct topology *t = topology();
+    const struct device_id phone = {1};
+    const struct device_id point = topology_route_point(t, 0);
+    const struct msg_device_event events[] = {
+        {.kind = DEVICE_EVENT_ORIGINATED, .device = phone},
+        {.kind = DEVICE_EVENT_OFFERED, .device = point},
+        {.kind = DEVICE_EVENT_DISCONNECTED, .device = phone, .reason = REASON_HUNG_UP},
+        {.kind = DEVICE_EVENT_DISCONNECTED, .device = point, .reason = REASON_REDIRECTED},
+        {.kind = DEVICE_EVENT_FAILED, .device = point, .reason = REASON_HUNG_UP}};
+
+    start(&o, t, &seen);
+    opc_input(&o, &(struct msg_private_input){.seq = 1, .kind = OPC_INPUT_ACTIVATED, .id = 1});
+    for (size_t i = 0; i < sizeof events / sizeof events[0]; i++) {
+        struct msg_private_input in = {
+            .seq = o.seq + 1, .at_us = 1, .kind = OPC_INPUT_DEVICE_EVENT, .event = events[i]};
+        in.event.call.v = 77;
+        opc_input(&o, &in);
+    }
+
+    assert_int_equal(seen.rows, 2);
+    assert_int_equal(seen.last[1].disposition, TCD_ABANDONED_IN_NETWORK);
+    assert_int_not_equal(by_key(&seen.last[0], &seen.last[1]), 0);
+    free(t);
+}
+
 static void test_pg_opc__call_keys_of_different_activations_never_overlap(void **state)
 {
     (void)state;
@@ -401,6 +433,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_pg_opc__a_transferred_state_stays_equal_under_further_inputs),
     cmocka_unit_test(test_pg_opc__a_state_transfer_covers_every_field),
     cmocka_unit_test(test_pg_opc__no_key_is_given_to_two_rows),
+    cmocka_unit_test(test_pg_opc__a_call_lost_on_its_way_does_not_take_the_key_of_its_caller),
     cmocka_unit_test(test_pg_opc__call_keys_of_different_activations_never_overlap),
     cmocka_unit_test(test_pg_opc__a_busy_phone_sets_its_agent_not_ready),
 };

@@ -249,6 +249,8 @@ static void left_point(struct opc *o, struct opc_leg *leg, enum reason reason)
  * temporary one. */
 static void lost_on_the_way(struct opc *o, struct opc_call *call, enum reason reason)
 {
+    /* Leg 1 wrote no row if it was the route point's. A monitored caller's leg has written one. */
+    const uint32_t number = call->legs_made == 1 ? 1 : ++call->legs_made;
     struct opc_leg leg = {
         .call = call->id,
         .device = call->point,
@@ -257,7 +259,7 @@ static void lost_on_the_way(struct opc *o, struct opc_call *call, enum reason re
         .state = LEG_ENDED,
         .icr_call_key = call->icr_call_key,
         .parent = call->parent,
-        .leg = 1,
+        .leg = number,
         .segment = call->segment,
         .day = call->day,
         .key = call->key,
