@@ -106,15 +106,15 @@ struct sim_net_flight {
 };
 
 /* The message that the last sim_net_send sent for libraft; number 0 if it sent none. */
-struct sim_net_flight sim_net_last_flight(const struct sim_net *net);
+struct sim_net_flight sim_net_flight_last(const struct sim_net *net);
 /* Find the message in flight with the lowest number above `after`. */
-bool sim_net_next_flight(const struct sim_net *net, uint32_t after, struct sim_net_flight *ret);
+bool sim_net_flight_next(const struct sim_net *net, uint32_t after, struct sim_net_flight *ret);
 /* These change a message in flight, which TCP itself never does. A delayed message and a copy let
  * later messages overtake them. */
-void sim_net_drop(struct sim_net *net, uint32_t number);
-struct sim_net_flight sim_net_delay(struct sim_net *net, uint32_t number, int64_t by_us);
+void sim_net_flight_drop(struct sim_net *net, uint32_t number);
+struct sim_net_flight sim_net_flight_delay(struct sim_net *net, uint32_t number, int64_t by_us);
 /* Returns the copy, which arrives `by_us` after the original. */
-struct sim_net_flight sim_net_duplicate(struct sim_net *net, uint32_t number, int64_t by_us);
+struct sim_net_flight sim_net_flight_duplicate(struct sim_net *net, uint32_t number, int64_t by_us);
 
 /* -- Faults; each is undone by the same call with the opposite sign. -- */
 

@@ -22,7 +22,7 @@ static const struct sim_item *item_of(const struct sim_net *net, uint32_t number
             return &heap->items[i];
         }
     }
-    UNREACHABLE("the caller has found the message with sim_net_next_flight");
+    UNREACHABLE("the caller has found the message with sim_net_flight_next");
 }
 
 static struct sim_net_flight flight_of(const struct sim_packet *p)
@@ -31,12 +31,12 @@ static struct sim_net_flight flight_of(const struct sim_packet *p)
     return (struct sim_net_flight){p->number, c->ends[DIALLER], c->ends[LISTENER], p->due_us};
 }
 
-struct sim_net_flight sim_net_last_flight(const struct sim_net *net)
+struct sim_net_flight sim_net_flight_last(const struct sim_net *net)
 {
     return net->last_flight;
 }
 
-bool sim_net_next_flight(const struct sim_net *net, uint32_t after, struct sim_net_flight *ret)
+bool sim_net_flight_next(const struct sim_net *net, uint32_t after, struct sim_net_flight *ret)
 {
     const struct sim_heap *heap = net->config.heap;
     bool found = false;
@@ -50,20 +50,20 @@ bool sim_net_next_flight(const struct sim_net *net, uint32_t after, struct sim_n
     return found;
 }
 
-void sim_net_drop(struct sim_net *net, uint32_t number)
+void sim_net_flight_drop(struct sim_net *net, uint32_t number)
 {
     struct sim_packet *p = item_of(net, number)->data;
     p->due_us = 0;
 }
 
-struct sim_net_flight sim_net_delay(struct sim_net *net, uint32_t number, int64_t by_us)
+struct sim_net_flight sim_net_flight_delay(struct sim_net *net, uint32_t number, int64_t by_us)
 {
     struct sim_packet *p = item_of(net, number)->data;
     p->due_us += by_us;
     return flight_of(p);
 }
 
-struct sim_net_flight sim_net_duplicate(struct sim_net *net, uint32_t number, int64_t by_us)
+struct sim_net_flight sim_net_flight_duplicate(struct sim_net *net, uint32_t number, int64_t by_us)
 {
     const struct sim_item *item = item_of(net, number);
     const struct sim_packet *original = item->data;

@@ -505,7 +505,7 @@ static void send_raft(void *context, struct proc_id to, const uint8_t *bytes, si
     err_ignore(sim_net_send(p->shared->net, p->self, to, SIM_NET_RAFT, true, &frame),
                "libraft was told that it is not connected, or is going to be");
 
-    const struct sim_net_flight sent = sim_net_last_flight(p->shared->net);
+    const struct sim_net_flight sent = sim_net_flight_last(p->shared->net);
     if (p->shared->raft.trace_messages && sent.number != 0) {
         struct event e = {.kind = EVENT_RAFT_SENT,
                           .peer = to,

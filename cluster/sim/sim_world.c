@@ -620,11 +620,11 @@ void sim_world_tamper(struct sim_world *w, enum sim_world_tamper how,
     snprintf(e.text, sizeof e.text, "%s", words[how]);
 
     if (how == SIM_WORLD_DROP) {
-        sim_net_drop(net, message->number);
+        sim_net_flight_drop(net, message->number);
     } else if (how == SIM_WORLD_DELAY) {
-        e.value = sim_net_delay(net, message->number, by_us).due_us - sim_world_now(w);
+        e.value = sim_net_flight_delay(net, message->number, by_us).due_us - sim_world_now(w);
     } else {
-        const struct sim_net_flight copy = sim_net_duplicate(net, message->number, by_us);
+        const struct sim_net_flight copy = sim_net_flight_duplicate(net, message->number, by_us);
         e.value = copy.due_us - sim_world_now(w);
         e.value2 = copy.number;
     }

@@ -37,7 +37,7 @@ void sim_world_change_member(struct sim_world *w, struct proc_id node, bool vote
 
 enum sim_world_tamper { SIM_WORLD_DROP, SIM_WORLD_DELAY, SIM_WORLD_DUPLICATE };
 
-/* Change a Raft message that sim_net_next_flight has found. `by_us` is the delay of the message,
+/* Change a Raft message that sim_net_flight_next has found. `by_us` is the delay of the message,
  * or of its copy. */
 void sim_world_tamper(struct sim_world *w, enum sim_world_tamper how,
                       const struct sim_net_flight *message, int64_t by_us);

@@ -190,6 +190,6 @@ END
     unpacked "$("$REHOME" report --replay -o "$BATS_TEST_TMPDIR/replay.html")" >"$body"
     grep -q "sub2 was killed" "$body"
     keys=$(find "$REHOME_HOME/clusters" -path '*key*' -type f -exec cat {} + | grep -oE '[^ "]{40}')
-    [ -n "$keys" ] && [ "${#token}" = 32 ]
+    [[ -n "$keys" && "${#token}" = 32 ]]
     run -1 grep -cF -e "$token" -e "$keys" -e "$BATS_TEST_TMPDIR" -e "$PWD/" "$body"
 }

@@ -150,7 +150,7 @@ static int64_t required_index(const struct reached *all, size_t n, int64_t term,
 
 void check_raft_3(const struct history *h, struct check_result *ret)
 {
-    if (check_raft_lost(h, ret)) {
+    if (check_raft_lost_entry(h, ret)) {
         return;
     }
 

@@ -92,7 +92,7 @@ static void report(const struct history *h, const struct event *lost, const stru
                  (long long)event_raft_entry_term(other));
 }
 
-bool check_raft_lost(const struct history *h, struct check_result *ret)
+bool check_raft_lost_entry(const struct history *h, struct check_result *ret)
 {
     /* A missing event may have been the one that replaced an entry. */
     if (h->gaps > 0) {

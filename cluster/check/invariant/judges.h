@@ -79,6 +79,6 @@ check_judge check_proc_1;
 check_judge check_live_1;
 
 /* For check_raft_3: if two different entries were committed at one index, report the first. */
-bool check_raft_lost(const struct history *h, struct check_result *ret);
+bool check_raft_lost_entry(const struct history *h, struct check_result *ret);
 
 #endif

@@ -114,13 +114,13 @@ static int tamper(struct scenario_step_state *st, const struct scenario_step *st
 
     /* Copies get higher numbers than this, and must not be copied again. */
     struct sim_net_flight message = {0};
-    while (sim_net_next_flight(net, message.number, &message)) {
+    while (sim_net_flight_next(net, message.number, &message)) {
     }
     const uint32_t newest = message.number;
 
     uint32_t n = 0;
     message.number = 0;
-    while (sim_net_next_flight(net, message.number, &message) && message.number <= newest) {
+    while (sim_net_flight_next(net, message.number, &message) && message.number <= newest) {
         if (message.number == step->message ||
             (proc_set_has(from, message.from) && proc_set_has(to, message.to))) {
             sim_world_tamper(world, tamper_of(step), &message, scenario_entries_us(step->by));

@@ -598,6 +598,7 @@ int scenario_step_run(struct scenario_step_state *st, const struct scenario_step
     if (step->step == SCENARIO_END) {
         return OUTCOME_DONE;
     }
+
     if (scenario_is_action(step)) {
         return scenario_order_give(st, step);
     }
