@@ -28,14 +28,16 @@
 #define NEVER        INT64_MAX
 
 /* Shared between the parent and its children. */
-static struct {
+struct fetches {
     _Atomic int64_t hurry_until_us;
     struct {
         /* The start of the last fetch; NEVER: the machine did not answer. */
         _Atomic int64_t until_us;
         _Atomic int64_t stuck_us; /* when the running fetch counts as stuck; NEVER: none runs */
     } of[PROCS_MAX];
-} * shared;
+};
+
+static struct fetches *shared;
 static pid_t children[PROCS_MAX];
 static uint32_t children_n;
 
