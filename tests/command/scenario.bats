@@ -270,7 +270,7 @@ EOF
     fi
     run --separate-stderr "$REHOME" scenario run link-flaps
     [ "$status" = 77 ]
-    [[ "$stderr" == *"rehome sim --scenario link-flaps --seeds 1"* ]]
+    [[ "$stderr" == *"rehome sim --seeds 1 --scenario link-flaps"* ]]
     [[ "$stderr" != *"--backend local"* ]]
 }
 

@@ -164,7 +164,9 @@ cd "$BATS_TEST_TMPDIR" || exit
 for last; do :; done
 exec sh -c "\$last"
 END
-    chmod +x "$BATS_TEST_TMPDIR/bin/ssh"
+    # A user other than root is sent through `sudo -n NAME=VALUE COMMAND`. The fake one grants nothing.
+    printf '#!/bin/sh\nshift\nexec env "$@"\n' >"$BATS_TEST_TMPDIR/bin/sudo"
+    chmod +x "$BATS_TEST_TMPDIR"/bin/{ssh,sudo}
     sed "s/^name:.*/name: \"a';touch ouch;'\"/" deploy/topologies/vagrant.yaml >"$BATS_TEST_TMPDIR/site.yaml"
     PATH="$BATS_TEST_TMPDIR/bin:$PATH" run "$REHOME" up --backend ssh --prefix "$BATS_TEST_TMPDIR/machine" --topology "$BATS_TEST_TMPDIR/site.yaml"
     echo "$output"
