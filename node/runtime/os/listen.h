@@ -1,5 +1,5 @@
-/* listen: listening TCP sockets: pausing one, and reporting a failure to listen with the address, the
- * cause, and how to find the port's holder. */
+/* listen: listening TCP sockets: pausing one, and reporting a failure to listen with the address,
+ * the cause, and how to find the port's holder. */
 #ifndef NODE_RUNTIME_OS_LISTEN_H
 #define NODE_RUNTIME_OS_LISTEN_H
 
