@@ -309,7 +309,12 @@ static void test_raft_tcp__an_impostor_at_a_nodes_address_is_refused(void **stat
     int fd = -1;
     for (unsigned i = 0; i < 500 && refusals(c) == 0; i++) {
         cluster_until(c, NULL, 10);
-        if (fd < 0 && (fd = accept(listener, NULL, NULL)) >= 0) {
+        if (fd >= 0) {
+            continue;
+        }
+
+        fd = accept(listener, NULL, NULL);
+        if (fd >= 0) {
             assert_int_equal(send(fd, forged_answer, sizeof forged_answer, MSG_NOSIGNAL),
                              sizeof forged_answer);
         }
@@ -326,6 +331,15 @@ static void test_raft_tcp__an_impostor_at_a_nodes_address_is_refused(void **stat
     cluster_free(c);
 }
 
+/* Whether `fd` is a connection that a node has opened to another node. */
+static bool is_dialled(int fd)
+{
+    struct sockaddr_in peer = {0};
+    socklen_t len = sizeof peer;
+    return getpeername(fd, (struct sockaddr *)&peer, &len) == 0 && peer.sin_family == AF_INET &&
+           peer.sin_port == address_of(VICTIM).sin_port;
+}
+
 /* Without TCP_USER_TIMEOUT, data sent during a network cut waits for TCP's doubling retransmission
  * timer: after a cut of six seconds, for six more. */
 static void test_raft_tcp__outgoing_connections_have_a_tcp_user_timeout(void **state)
@@ -336,24 +350,66 @@ static void test_raft_tcp__outgoing_connections_have_a_tcp_user_timeout(void **s
     cluster_start_all(c);
     assert_true(cluster_until(c, cluster_services_up, 10000));
 
-    uint16_t port = ntohs(address_of(VICTIM).sin_port);
     for (int fd = 3; fd < 1024; fd++) {
-        struct sockaddr_in peer = {0};
-        socklen_t len = sizeof peer;
-        unsigned ms = 0;
-        if (getpeername(fd, (struct sockaddr *)&peer, &len) != 0 || peer.sin_family != AF_INET ||
-            ntohs(peer.sin_port) != port) {
+        if (!is_dialled(fd)) {
             continue;
         }
 
         dialled++;
-        len = sizeof ms;
+        unsigned ms = 0;
+        socklen_t len = sizeof ms;
         assert_int_equal(getsockopt(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, &ms, &len), 0);
         assert_int_equal(ms, RAFT_TCP_UNANSWERED_MS);
     }
 
     assert_true(dialled >= 4); /* opened by the leader and by candidates */
     cluster_free(c);
+}
+
+static int vote_status; /* -1 until the send has ended */
+
+static void on_vote_sent(struct raft_io_send *req, int status)
+{
+    (void)req;
+    vote_status = status;
+}
+
+static bool has_sent_vote(struct cluster *c)
+{
+    (void)c;
+    return vote_status != -1;
+}
+
+/* After a peer's restart, a vote may be the first write that fails on the old connection. */
+static void test_raft_tcp__a_vote_that_meets_a_dead_connection_is_sent_on_a_new_one(void **state)
+{
+    (void)state;
+    static const enum raft_message_type types[] = {RAFT_REQUEST_VOTE, RAFT_REQUEST_VOTE_RESULT};
+    for (size_t i = 0; i < sizeof types / sizeof types[0]; i++) {
+        struct cluster *c = running();
+        assert_true(cluster_until(c, cluster_has_leader, 5000));
+        const uint32_t from = cluster_leader(c);
+        const uint32_t to = (from + 1) % c->n;
+        for (int fd = 3; fd < 1024; fd++) {
+            if (is_dialled(fd)) {
+                assert_int_equal(shutdown(fd, SHUT_WR), 0);
+            }
+        }
+
+        char address[RAFT_ADDRESS_LEN];
+        cluster_address(to, address);
+        const struct raft_message vote = {
+            .type = types[i], .server_id = to + 1, .server_address = address};
+        struct raft_io *io = raft_disk_io(c->nodes[from].disk);
+        struct raft_io_send req = {0};
+        vote_status = -1;
+        assert_int_equal(io->send(io, &req, &vote, on_vote_sent), 0);
+
+        assert_true(cluster_until(c, has_sent_vote, 5000));
+        assert_int_equal(vote_status, 0);
+        assert_still_works(c, 1);
+        cluster_free(c);
+    }
 }
 
 static const struct CMUnitTest tests[] = {
@@ -367,6 +423,7 @@ static const struct CMUnitTest tests[] = {
         test_raft_tcp__a_flood_of_unauthenticated_connections_does_not_lock_out_a_node),
     cmocka_unit_test(test_raft_tcp__outgoing_connections_have_a_tcp_user_timeout),
     cmocka_unit_test(test_raft_tcp__an_impostor_at_a_nodes_address_is_refused),
+    cmocka_unit_test(test_raft_tcp__a_vote_that_meets_a_dead_connection_is_sent_on_a_new_one),
 };
 
 UNIT_MAIN(tests);

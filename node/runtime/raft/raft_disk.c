@@ -447,6 +447,57 @@ static int io_set_vote(struct raft_io *io, raft_id id)
     return code;
 }
 
+/* A request for a vote, or its answer. Neither points to memory of libraft. */
+struct vote {
+    struct raft_io_send ours, *theirs;
+    struct raft_disk *disk;
+    struct raft_message message;
+    bool resent;
+};
+
+/* A failed write makes libraft dial again, and it queues messages until it has a connection. */
+static void on_vote_sent(struct raft_io_send *req, int status)
+{
+    struct vote *v = req->data;
+    struct raft_disk *d = v->disk;
+    if (status == RAFT_IOERR && !v->resent && !d->closing) {
+        v->resent = true;
+        if (d->original.send(&d->io, &v->ours, &v->message, on_vote_sent) == 0) {
+            return;
+        }
+    }
+
+    struct raft_io_send *theirs = v->theirs;
+    free(v);
+    if (theirs->cb != NULL) {
+        theirs->cb(theirs, status);
+    }
+}
+
+/* Send a vote once more if its write fails; libraft would not repeat it in that election. The
+ * probes of raft_disk_redial can come too early: a dying process closes its sockets one by one. */
+static int io_send(struct raft_io *io, struct raft_io_send *req, const struct raft_message *message,
+                   raft_io_send_cb cb)
+{
+    struct raft_disk *d = disk_of(io);
+    const struct raft_greeting_peer *peer = raft_greeting_peer(&d->book, message->server_id);
+    if (peer == NULL ||
+        (message->type != RAFT_REQUEST_VOTE && message->type != RAFT_REQUEST_VOTE_RESULT)) {
+        return d->original.send(io, req, message, cb);
+    }
+
+    struct vote *v = memory_new(1, sizeof *v);
+    *v = (struct vote){.ours = {.data = v}, .theirs = req, .disk = d, .message = *message};
+    v->message.server_address = peer->address; /* the caller's text may not outlive this call */
+    req->cb = cb;
+
+    int code = d->original.send(io, &v->ours, &v->message, on_vote_sent);
+    if (code != 0) {
+        free(v);
+    }
+    return code;
+}
+
 static void on_handle_closed(uv_handle_t *handle)
 {
     struct raft_disk *d = handle->data;
@@ -474,6 +525,7 @@ static void wrap(struct raft_disk *d)
     d->io.snapshot_put = io_snapshot_put;
     d->io.set_term = io_set_term;
     d->io.set_vote = io_set_vote;
+    d->io.send = io_send;
     d->io.close = io_close;
 
     raft_uv_set_segment_size(&d->io, SEGMENT_BYTES);
