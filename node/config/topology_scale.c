@@ -61,7 +61,7 @@ static enum err scale_phones(struct raw_topology *raw, uint32_t total, FILE *com
     share(total, raw->phones_count, old, now);
 
     /* A range that grows pushes the next one up. */
-    uint64_t firsts[RANGES_MAX];
+    uint64_t firsts[RANGES_MAX] = {0};
     uint64_t next = 0;
     for (uint32_t i = 0; i < raw->phones_count; i++) {
         firsts[i] = max(raw->phones[i].first, next);

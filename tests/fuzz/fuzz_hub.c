@@ -1,5 +1,6 @@
 /* Fuzzes the sessions between two nodes over a network that drops, duplicates, reorders and
  * corrupts frames. */
+#include "node/base/memory.h"
 #include "node/hub/hub.h"
 #include "tests/fuzz/hostile.h"
 
@@ -111,8 +112,7 @@ static enum err on_send(void *context, enum link link, struct proc_id peer, bool
     }
 
     struct packet *p = &f->in_flight[f->in_flight_n++];
-    *p = (struct packet){link, to, s->self, dialled, *frame, malloc(frame->batch_len + 1)};
-    ASSERT(p->bytes != NULL);
+    *p = (struct packet){link, to, s->self, dialled, *frame, memory_bytes(frame->batch_len + 1)};
     memcpy(p->bytes, frame->batch_len > 0 ? frame->batch : p->bytes, frame->batch_len);
     p->frame.batch = p->bytes;
     return ERR_OK;
@@ -408,8 +408,7 @@ static void come_up(struct fuzzed *f)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    struct fuzzed *f = calloc(1, sizeof *f);
-    ASSERT(f != NULL);
+    struct fuzzed *f = memory_new(1, sizeof *f);
     hostile_init(&f->h, "sub1");
     begin(f, &f->ends[0], "sub1");
     begin(f, &f->ends[1], "sub2");

@@ -1,5 +1,6 @@
 /* Fuzzes the parsers that the judges use: event lines, call log lines and timestamps. */
 #include "cluster/recording/line.h"
+#include "node/base/memory.h"
 #include "tests/fuzz/hostile.h"
 
 #include <stdlib.h>
@@ -21,8 +22,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     }
     err_ignore(line_leg(&h.topology, (const char *)data, size, &leg), "it may be no leg");
 
-    char *text = malloc(size + 1);
-    ASSERT(text != NULL);
+    char *text = memory_bytes(size + 1);
     memcpy(text, data, size);
     text[size] = '\0';
     if (line_wall(text, &us) == ERR_OK) {

@@ -1,5 +1,6 @@
 /* Fuzzes the parser of scenario files. */
 #include "cluster/control/scenario/scenario_file.h"
+#include "node/base/memory.h"
 #include "tests/fuzz/tape.h"
 
 #include <stdlib.h>
@@ -7,10 +8,9 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    char *text = malloc(size + 1);
+    char *text = memory_bytes(size + 1);
     FILE *errors = fopen("/dev/null", "we");
     struct scenario *scenario = NULL;
-    ASSERT(text != NULL);
     ASSERT(errors != NULL);
     memcpy(text, data, size);
     text[size] = '\0';

@@ -2,6 +2,7 @@
  * snapshot must leave the registry empty. */
 #include "cluster/registry/registry_snapshot.h"
 #include "node/base/checksum.h"
+#include "node/base/memory.h"
 #include "tests/fuzz/hostile.h"
 
 #include <stdlib.h>
@@ -24,9 +25,8 @@ static void put64(uint8_t *at, uint64_t v)
 static uint8_t *seal(const uint8_t *data, size_t size, size_t *ret_len)
 {
     *ret_len = (HEAD + size + 7) / 8 * 8;
-    uint8_t *bytes = calloc(1, *ret_len);
+    uint8_t *bytes = memory_new(1, *ret_len);
     static const uint8_t magic[8] = {'R', 'H', 'R', 'E', 'G', '0', '0', '1'};
-    ASSERT(bytes != NULL);
 
     memcpy(bytes, magic, sizeof magic);
     put64(bytes + 8, size);

@@ -1,4 +1,5 @@
 /* Fuzzes the parser of topology files. An accepted topology must be consistent. */
+#include "node/base/memory.h"
 #include "node/config/topology_file.h"
 #include "tests/fuzz/tape.h"
 
@@ -38,9 +39,8 @@ static void check_lookups(const struct topology *t)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    char *text = malloc(size + 1);
+    char *text = memory_bytes(size + 1);
     FILE *errors = fopen("/dev/null", "we");
-    ASSERT(text != NULL);
     ASSERT(errors != NULL);
     memcpy(text, data, size);
     text[size] = '\0';

@@ -1,5 +1,6 @@
 #include "tests/fuzz/hostile.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "proto/peers.h"
 
@@ -15,8 +16,7 @@
 
 static struct msg *copy_of(const struct msg *msg)
 {
-    struct msg *copy = malloc(sizeof *copy);
-    ASSERT(copy != NULL);
+    struct msg *copy = memory_bytes(sizeof *copy);
     memcpy(copy, msg, sizeof *copy);
     return copy;
 }

@@ -1,6 +1,7 @@
 #include "tests/fuzz/memory_io.h"
 
 #include "node/base/err.h"
+#include "node/base/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -41,8 +42,7 @@ static struct memory_io *of(struct raft_io *io)
 static struct pending *add_pending(struct raft_io *io)
 {
     struct memory_io *m = of(io);
-    struct pending *b = calloc(1, sizeof *b);
-    ASSERT(b != NULL);
+    struct pending *b = memory_new(1, sizeof *b);
     *m->end = b;
     m->end = &b->next;
     return b;
@@ -210,8 +210,7 @@ static int io_random(struct raft_io *io, int min, int max)
 
 struct memory_io *memory_io_new(void)
 {
-    struct memory_io *m = calloc(1, sizeof *m);
-    ASSERT(m != NULL);
+    struct memory_io *m = memory_new(1, sizeof *m);
     m->end = &m->pending;
     m->now = 1;
     m->io = (struct raft_io){.version = 2,

@@ -2,6 +2,7 @@
  * runs the target on the files of a corpus, and on N inputs that are random or mutations of those
  * files. It prints the number of inputs. */
 #include "node/base/err.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/rand.h"
 #include "tests/fuzz/tape.h"
@@ -30,8 +31,7 @@ static unsigned kept_n;
 static void run(size_t size)
 {
     /* A copy of the exact size, so that the sanitizer detects a read past its end. */
-    uint8_t *copy = malloc(size > 0 ? size : 1);
-    ASSERT(copy != NULL);
+    uint8_t *copy = memory_bytes(size > 0 ? size : 1);
     memcpy(copy, input, size);
 
     LLVMFuzzerTestOneInput(copy, size);
@@ -42,8 +42,7 @@ static void run(size_t size)
 static void keep(size_t size)
 {
     if (kept_n < KEPT_MAX) {
-        kept[kept_n].bytes = malloc(size > 0 ? size : 1);
-        ASSERT(kept[kept_n].bytes != NULL);
+        kept[kept_n].bytes = memory_bytes(size > 0 ? size : 1);
         memcpy(kept[kept_n].bytes, input, size);
         kept[kept_n++].size = size;
     }

@@ -1,5 +1,6 @@
 #include "tests/hostile/hostile.h"
 
+#include "node/base/memory.h"
 #include "node/runtime/driver.h"
 #include "proto/peers.h"
 #include "tests/fuzz/draw.h"
@@ -140,13 +141,13 @@ static void on_tick(void *self, struct instant now)
 
 unsigned impostor_attack(struct cluster_seen *c, const char *name, int64_t ms)
 {
-    struct impostor *m = calloc(1, sizeof *m);
+    struct impostor *m = memory_new(1, sizeof *m);
     struct driver_config config = {.topology = &c->topology,
                                    .self = topology_proc_named(&c->topology, name),
                                    .state_dir = c->state,
                                    .keys_dir = c->keys_dir,
                                    .block = c->block};
-    if (m == NULL || c->state == NULL) {
+    if (c->state == NULL) {
         hostile_give_up("an impostor needs --state");
     }
 

@@ -1,5 +1,6 @@
 #include "tests/unit/pg_world.h"
 
+#include "node/base/memory.h"
 #include "proto/record.h"
 
 #include <stdio.h>
@@ -36,8 +37,7 @@ static void push(struct pg_world *w, enum link link, struct proc_id from, struct
     item->link = link;
     item->from = from;
     item->to = to;
-    item->msg = malloc(sizeof *msg);
-    ASSERT(item->msg != NULL);
+    item->msg = memory_bytes(sizeof *msg);
     memcpy(item->msg, msg, sizeof *msg);
 }
 
@@ -148,8 +148,7 @@ static void add_proc(struct topology *t, const char *name, enum proc_kind kind, 
 
 struct pg_world *pg_world_new(void)
 {
-    struct pg_world *w = calloc(1, sizeof *w);
-    ASSERT(w != NULL);
+    struct pg_world *w = memory_new(1, sizeof *w);
 
     struct topology *t = &w->topology;
     add_proc(t, "sub1", PROC_NODE, SIDE_NONE, 0);

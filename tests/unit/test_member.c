@@ -1,3 +1,4 @@
+#include "node/base/memory.h"
 #include "tests/unit/raft_cluster.h"
 #include "tests/unit/unit.h"
 
@@ -308,7 +309,7 @@ static void test_member__stale_renewals_do_not_extend_the_leaders_lease(void **s
 
     uint32_t leader = cluster_leader(c);
     struct member *m = c->nodes[leader].member;
-    struct msg *msg = calloc(1, sizeof *msg);
+    struct msg *msg = memory_new(1, sizeof *msg);
     struct instant late = instant_add(cluster_now(), m->config.topology->timers.lease_grant);
 
     for (uint32_t i = 0; i < c->n; i++) {
@@ -401,7 +402,7 @@ static void test_member__invalid_messages_are_dropped_and_counted(void **state)
     (void)state;
     struct cluster *c = serving();
     struct member *m = c->nodes[0].member;
-    struct msg *msg = calloc(1, sizeof *msg);
+    struct msg *msg = memory_new(1, sizeof *msg);
     uint64_t before = m->dropped;
 
     struct proc_id non_members[] = {{0}, {1}, {4}, {48}, {999}};

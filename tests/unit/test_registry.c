@@ -1,6 +1,7 @@
 #include "cluster/registry/registry.h"
 #include "cluster/registry/registry_row.h"
 #include "cluster/registry/registry_snapshot.h"
+#include "node/base/memory.h"
 #include "node/base/rand.h"
 #include "tests/unit/cluster_fixture.h"
 #include "tests/unit/unit.h"
@@ -78,8 +79,7 @@ static struct msg_command text(enum command kind, const char *number, const char
 
 static struct fixture *fresh(void)
 {
-    struct fixture *w = calloc(1, sizeof *w);
-    assert_non_null(w);
+    struct fixture *w = memory_new(1, sizeof *w);
     fixture_topology(&w->topology, PHONES);
     registry_init(&w->registry, &w->topology, (struct registry_watch){w, on_change});
 
@@ -367,7 +367,7 @@ static void test_registry__a_snapshot_gives_the_same_state(void **state)
     uint64_t hash = registry_hash(&w->registry);
     size_t room = registry_snapshot_room(&w->registry);
     size_t len = 0;
-    uint8_t *bytes = malloc(room);
+    uint8_t *bytes = memory_bytes(room);
     assert_int_equal(registry_snapshot_encode(&w->registry, &w->scratch, bytes, room, &len),
                      ERR_OK);
     assert_int_equal(len % 8, 0);
@@ -398,7 +398,7 @@ static void test_registry__a_damaged_snapshot_is_refused(void **state)
 
     size_t room = registry_snapshot_room(&w->registry);
     size_t len = 0;
-    uint8_t *bytes = malloc(room);
+    uint8_t *bytes = memory_bytes(room);
     assert_int_equal(registry_snapshot_encode(&w->registry, &w->scratch, bytes, room, &len),
                      ERR_OK);
     assert_int_equal(registry_snapshot_check(bytes, len), ERR_OK);

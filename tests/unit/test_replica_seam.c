@@ -202,7 +202,7 @@ static void test_replica_seam__a_failed_pre_vote_does_not_delay_the_election(voi
         sim_cluster_settles(c);
 
         uint32_t leader = sim_cluster_leader(c);
-        uint32_t rest[4];
+        uint32_t rest[4] = {0};
         uint32_t n = 0;
         for (uint32_t i = 0; i < 5; i++) {
             if (i != leader) {

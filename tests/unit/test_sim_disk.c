@@ -35,7 +35,7 @@ static struct fixture fixture_make(uint64_t seed)
 /* Append `n` entries, each of which has its own index as its data. */
 static void append(struct fixture *b, uint32_t tag, uint64_t term, uint64_t index, unsigned n)
 {
-    struct raft_entry entries[64];
+    struct raft_entry entries[64] = {0};
     uint64_t data[64];
     assert_true(n <= 64);
     for (unsigned i = 0; i < n; i++) {

@@ -93,7 +93,10 @@ static int find_file(const char *word, struct recorded_run *p)
     }
 
     snprintf(p->name, sizeof p->name, "%s", p->path);
-    *strrchr(p->name, '/') = '\0';
+    char *file = strrchr(p->name, '/');
+    ASSERT(file != NULL); /* the path is absolute */
+    *file = '\0';
+
     const char *last = strrchr(p->name, '/');
     if (last != NULL) {
         memmove(p->name, last + 1, strlen(last + 1) + 1);

@@ -54,13 +54,13 @@ int judge_copy(const char *from, const char *to)
     FILE *in = fopen(from, "re");
     FILE *out = in != NULL ? fopen(to, "we") : NULL;
 
-    bool good = out != NULL;
+    bool good = in != NULL && out != NULL;
     while (good && (n = fread(text, 1, sizeof text, in)) > 0) {
         good = fwrite(text, 1, n, out) == n;
     }
-    good = good && !ferror(in);
 
     if (in != NULL) {
+        good = good && !ferror(in);
         fclose(in);
     }
     good = (out == NULL || fclose(out) == 0) && good;

@@ -17,7 +17,8 @@ static inline FILE *memory_text(char **ret_text, size_t *ret_length)
 
 static inline void memory_end(FILE *text)
 {
-    memory_need(fclose(text) == 0);
+    const int code = fclose(text);
+    memory_need(code == 0);
 }
 
 #endif
