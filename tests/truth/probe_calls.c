@@ -102,7 +102,9 @@ static void find_users(const struct topology *t)
 struct sim_world *__wrap_sim_world_new(const struct sim_world_config *config)
 {
     ASSERT(probes.log == NULL); /* one simulation for each log */
-    probes.log = fopen(getenv("REHOME_PROBE_LOG"), "we");
+    const char *path = getenv("REHOME_PROBE_LOG");
+    ASSERT(path != NULL);
+    probes.log = fopen(path, "we");
     ASSERT(probes.log != NULL);
     probes.config = *config;
     find_users(config->topology);

@@ -1,6 +1,7 @@
 #include "tests/unit/sim_cluster.h"
 
 #include "node/base/checksum.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "tests/unit/cluster_fixture.h"
 #include "tests/unit/unit.h"
@@ -42,11 +43,7 @@ static uint64_t sum_of(const struct msg_propose *p)
 
 static void record_applied(struct sim_cluster *c, uint64_t index, const struct msg_propose *propose)
 {
-    if (c->applied_n == c->applied_room) {
-        c->applied_room = c->applied_room == 0 ? 256 : 2 * c->applied_room;
-        c->applied = realloc(c->applied, c->applied_room * sizeof *c->applied);
-        assert_non_null(c->applied);
-    }
+    c->applied = memory_grow(c->applied, c->applied_n, &c->applied_room, sizeof *c->applied);
 
     registry_apply(c->model, index, propose, &c->answer);
     c->applied[c->applied_n++] = (struct sim_applied){

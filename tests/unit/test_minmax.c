@@ -17,7 +17,7 @@ static void test_minmax__each_argument_is_evaluated_once(void **state)
     int a = 1;
     int b = 5;
 
-    assert_int_equal(max(a++, b++), 5);
+    assert_int_equal(max(a++, b++), 5); /* NOLINT(bugprone-inc-dec-in-conditions) */
 
     assert_int_equal(a, 2);
     assert_int_equal(b, 6);

@@ -60,6 +60,7 @@ static void crash_copy(const struct cluster *c, char ret_folder[200])
     assert_int_equal(mkdir(ret_folder, 0700), 0);
 
     DIR *dir = opendir(c->nodes[0].folder);
+    assert_non_null(dir);
     for (struct dirent *e = readdir(dir); e != NULL; e = readdir(dir)) {
         char from[512], to[512];
         if (e->d_name[0] == '.') {
@@ -77,6 +78,7 @@ static void find(const char *folder, const char *prefix, bool meta, char ret_pat
 {
     off_t most = -1;
     DIR *dir = opendir(folder);
+    assert_non_null(dir);
     for (struct dirent *e = readdir(dir); e != NULL; e = readdir(dir)) {
         char path[512];
         struct stat st;

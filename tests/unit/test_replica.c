@@ -128,6 +128,7 @@ static uint32_t snapshots_of(const struct cluster_node *node)
 {
     uint32_t n = 0;
     DIR *dir = opendir(node->folder);
+    assert_non_null(dir);
     for (struct dirent *e = readdir(dir); e != NULL; e = readdir(dir)) {
         n += strncmp(e->d_name, "snapshot-", 9) == 0;
     }

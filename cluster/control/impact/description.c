@@ -240,7 +240,7 @@ static void write_agents(struct writer *w)
     }
 }
 
-static const char *gets(const struct writer *w, enum figure figure)
+static const char *get_form(const struct writer *w, enum figure figure)
 {
     return w->of[figure] == 1 ? "gets" : "get";
 }
@@ -249,15 +249,15 @@ static void write_records(struct writer *w)
 {
     if (w->of[FIGURE_RECORDS_CUT] > 0) {
         fprintf(w->f, "%s %s a record that is cut short. ", COUNT(w, RECORDS_CUT, "call leg"),
-                gets(w, FIGURE_RECORDS_CUT));
+                get_form(w, FIGURE_RECORDS_CUT));
     }
     if (w->of[FIGURE_RECORDS_DOUBLED] > 0) {
         fprintf(w->f, "%s %s more than one record, because each PG side writes the part it saw. ",
-                COUNT(w, RECORDS_DOUBLED, "call leg"), gets(w, FIGURE_RECORDS_DOUBLED));
+                COUNT(w, RECORDS_DOUBLED, "call leg"), get_form(w, FIGURE_RECORDS_DOUBLED));
     }
     if (w->of[FIGURE_RECORDS_MISSING] > 0) {
         fprintf(w->f, "%s %s no record", COUNT(w, RECORDS_MISSING, "call leg"),
-                gets(w, FIGURE_RECORDS_MISSING));
+                get_form(w, FIGURE_RECORDS_MISSING));
         if (w->row->effect >= STUDY_PARTIAL) {
             fprintf(w->f, ", with a repair after %s",
                     phrase_time(w->row->typical->lost.length_us / 1000).text);

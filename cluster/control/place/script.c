@@ -61,7 +61,9 @@ static void put_script(FILE *out, const struct cluster *c, const struct script *
     }
 
     fprintf(out, "\"$@\" sh -s %s <<'REHOME-END'\n", s->verb);
-    rewind(text);
+    if (fseek(text, 0, SEEK_SET) != 0) {
+        fputs("echo 'the script cannot be read'; exit 1\n", out);
+    }
     for (int byte; (byte = getc(text)) != EOF;) {
         putc(byte, out);
     }

@@ -33,14 +33,18 @@ static void check_at_exit(void)
         (void)raise(SIGPIPE);
     }
 
-    if (fclose(stdout) == 0 && good) {
+    /* A close that succeeds may change errno. */
+    int why = errno;
+    if (fclose(stdout) != 0) {
+        why = errno;
+    } else if (good) {
         return;
     }
 
-    if (errno == 0) {
+    if (why == 0) {
         _exit(outcome_error(OUTCOME_IO, NULL, "cannot write to standard output"));
     }
-    _exit(outcome_error(OUTCOME_IO, NULL, "cannot write to standard output: %s", strerror(errno)));
+    _exit(outcome_error(OUTCOME_IO, NULL, "cannot write to standard output: %s", strerror(why)));
 }
 
 void output_begin(void)

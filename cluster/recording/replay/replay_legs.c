@@ -128,7 +128,9 @@ static struct replay_leg *find_moved_leg(struct replay_legs *l, const struct eve
 static void change(struct replay_legs *l, const struct event *e)
 {
     struct replay_leg *leg = find(l, e->device, e->call);
-    if (leg == NULL && (leg = find_moved_leg(l, e)) != NULL) {
+    struct replay_leg *moved = leg == NULL ? find_moved_leg(l, e) : NULL;
+    if (moved != NULL) {
+        leg = moved;
         leg->call = e->call;
         if (device_id_eq(l->media.device, e->device) && call_id_eq(l->media.call, e->call)) {
             leg->other = l->media.other;
