@@ -1,9 +1,12 @@
-// node tests/web/bench.cjs: the figures of the live page in docs/performance.md. It needs 2 GB of disk.
+// node tests/web/bench.cjs [live] [classroom]: the figures of the page in docs/performance.md. `live` needs 2 GB of disk.
 const { execFileSync } = require("node:child_process");
 const { mkdirSync, readFileSync } = require("node:fs");
-const { stage } = require("./stage.cjs");
+const { join } = require("node:path");
+const { pathToFileURL } = require("node:url");
+const { classroom, stage } = require("./stage.cjs");
 
 const HOUR = 3600e6;
+const TEN_MINUTES = 600e6;
 const SECONDS = 20;
 
 async function spread(what, rounds, measure) {
@@ -18,7 +21,7 @@ function watchTexts() {
   window.seen = {};
   const asked = new Set();
   new MutationObserver(() => {
-    for (const text of document.querySelector("main")?.textContent.match(/note\.n=\d+x|one cell each/g) ?? []) {
+    for (const text of document.querySelector("main")?.textContent.match(/note\.n=\d+x|one cell each|each cell shows its term/g) ?? []) {
       if (!asked.has(text))
         requestAnimationFrame(() => {
           window.seen[text] = Date.now();
@@ -28,7 +31,74 @@ function watchTexts() {
   }).observe(document, { subtree: true, childList: true, characterData: true });
 }
 
-stage(["--phones", "10000", "--agents", "1000", "--calls-per-second", "190"], async ({ page, url, home, rehome }) => {
+/** The time from the request for `url` until `text` is on the screen. The page must run watchTexts. */
+async function paintTime(page, url, text) {
+  await page.goto("about:blank");
+  await page.goto(url);
+  const shown = await page.waitForFunction((text) => window.seen[text], text, { polling: 200 });
+  return (await shown.jsonValue()) - (await page.evaluate(() => performance.timeOrigin));
+}
+
+/** In the page: the time from the next press of the mouse until another moment is on the screen. */
+function momentTime() {
+  const moment = () => document.querySelector(".moment b").textContent;
+  const before = moment();
+  let began;
+  const note = (e) => {
+    began = e.timeStamp;
+  };
+  addEventListener("pointerdown", note, { once: true, capture: true });
+
+  return new Promise((resolve) => {
+    const watcher = new MutationObserver(() => {
+      if (moment() === before) return;
+      watcher.disconnect();
+      requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - began)));
+    });
+    watcher.observe(document.body, { subtree: true, childList: true, characterData: true });
+  });
+}
+
+async function measureClassroom({ page, url, sees, press }) {
+  const order = async (path, body) => {
+    const headers = { authorization: `Bearer ${url.split("token=")[1]}` };
+    const answer = await fetch(new URL(`api/v1/sim/${path}`, url), { method: "POST", headers, body: JSON.stringify(body) });
+    if (!answer.ok) throw new Error(await answer.text());
+    return (await answer.json()).frame;
+  };
+  await sees("each cell shows its term");
+  await spread("a step to the next event", 30, async () => {
+    const shown = page.evaluate(momentTime);
+    await press("Next event");
+    return shown;
+  });
+
+  const runUntil = async (until_us) => {
+    for (let at = 0; at < until_us; ) at = (await order("run", { until_us })).at_us;
+  };
+  const actAt = async (after_us) => {
+    await runUntil(TEN_MINUTES + 10e6);
+    const began = performance.now();
+    await order("act", { after_us, action: { step: "register" } });
+    return performance.now() - began;
+  };
+  await spread("going on differently from ten minutes ago", 5, () => actAt(10e6));
+  await spread("going on differently from a second ago, after ten minutes", 5, () => actAt(TEN_MINUTES + 9e6));
+
+  const bar = page.getByRole("slider");
+  const { width } = await bar.boundingBox();
+  await spread("showing a moment up to ten minutes ago", 10, async (i) => {
+    const shown = page.evaluate(momentTime);
+    await bar.click({ position: { x: (width * (i + 0.5)) / 10, y: 20 } });
+    return shown;
+  });
+
+  await page.addInitScript(watchTexts);
+  const sample = pathToFileURL(join(__dirname, "../../docs/figure-8.html")).href;
+  await spread("first paint of the sample replay", 5, () => paintTime(page, sample, "each cell shows its term"));
+}
+
+async function measureLive({ page, url, home, rehome }) {
   const api = async (path) =>
     (await fetch(new URL(`api/v1/${path}`, url), { headers: { connection: "close" } })).json();
   const seen = async (text) =>
@@ -42,11 +112,7 @@ stage(["--phones", "10000", "--agents", "1000", "--calls-per-second", "190"], as
       .reduce((a, b) => +a + +b);
   const sql = (file, text) => execFileSync("sqlite3", [file, text]);
   await page.addInitScript(watchTexts);
-  const firstPaint = async () => {
-    await page.goto("about:blank");
-    await page.goto(url);
-    return (await seen("one cell each")) - (await page.evaluate(() => performance.timeOrigin));
-  };
+  const firstPaint = () => paintTime(page, url, "one cell each");
   await spread("first paint of the whole view", 5, firstPaint);
   await spread("an event on the screen", 30, async (i) => {
     rehome("config", "set", `note.n=${i}x`);
@@ -84,4 +150,10 @@ stage(["--phones", "10000", "--agents", "1000", "--calls-per-second", "190"], as
     await api(`frame?run=1-hour&at_us=${end.end_us - (HOUR * (i + 1)) / 30}`);
     return performance.now() - asked;
   });
-});
+}
+
+(async () => {
+  const wanted = (part) => process.argv.length === 2 || process.argv.includes(part);
+  if (wanted("classroom")) await classroom([], measureClassroom);
+  if (wanted("live")) await stage(["--phones", "10000", "--agents", "1000", "--calls-per-second", "190"], measureLive);
+})();
