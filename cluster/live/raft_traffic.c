@@ -22,6 +22,9 @@ struct traffic {
     struct message *all; /* by number, as they were sent */
     size_t n, cap;
     bool numbered; /* the run has all messages, so raft_ask and raft_vote would repeat some */
+    /* A stored run may list a change before the message that was sent in the same microsecond. */
+    struct event *changes;
+    size_t changes_n;
 };
 
 static struct message *add(struct traffic *t, const struct message *m)
@@ -30,8 +33,14 @@ static struct message *add(struct traffic *t, const struct message *m)
         t->cap = 2 * t->cap + 256;
         t->all = memory_more(t->all, t->cap, sizeof *t->all);
     }
-    t->all[t->n] = *m;
-    return &t->all[t->n++];
+
+    /* Messages of one microsecond may come in any order. */
+    size_t at = t->n++;
+    for (; at > 0 && t->all[at - 1].number > m->number; at--) {
+        t->all[at] = t->all[at - 1];
+    }
+    t->all[at] = *m;
+    return &t->all[at];
 }
 
 static int by_number(const void *key, const void *element)
@@ -99,21 +108,37 @@ static void take_ballot(struct traffic *t, const struct event *e)
     }
 }
 
+static void take_changes(struct traffic *t)
+{
+    for (size_t i = 0; i < t->changes_n; i++) {
+        struct message *m = find(t, t->changes[i].epoch);
+        if (m != NULL) {
+            take_tampered(t, m, &t->changes[i]);
+        }
+    }
+    t->changes_n = 0;
+}
+
 static bool take(void *context, int64_t id, const struct event *e)
 {
     struct traffic *t = context;
     (void)id;
 
+    if (t->changes_n > 0 && e->at.us > t->changes[0].at.us) {
+        take_changes(t);
+    }
+
     if (e->kind == EVENT_RAFT_SENT) {
         take_sent(t, e);
     } else if ((e->kind == EVENT_RAFT_ASK || e->kind == EVENT_RAFT_VOTE) && !t->numbered) {
         take_ballot(t, e);
-    } else if (e->kind == EVENT_RAFT_RECEIVED || e->kind == EVENT_RAFT_TAMPERED) {
+    } else if (e->kind == EVENT_RAFT_TAMPERED) {
+        t->changes = memory_more(t->changes, t->changes_n + 1, sizeof *t->changes);
+        t->changes[t->changes_n++] = *e;
+    } else if (e->kind == EVENT_RAFT_RECEIVED) {
         struct message *m = find(t, e->epoch);
-        if (m != NULL && e->kind == EVENT_RAFT_RECEIVED) {
+        if (m != NULL) {
             m->received_us = e->at.us;
-        } else if (m != NULL) {
-            take_tampered(t, m, e);
         }
     }
     return true;
@@ -150,6 +175,7 @@ enum err raft_traffic_json(const struct playback *t, int64_t from_us, int64_t un
     const int64_t last_us = min(until_us + RAFT_TRAFFIC_FLIGHT_US, t->head.at_us);
     const enum err err =
         playback_between(t, from_us - RAFT_TRAFFIC_FLIGHT_US, last_us, take, &traffic);
+    take_changes(&traffic);
 
     *ret_messages = json_array();
     for (size_t i = 0; i < traffic.n && json_array_size(*ret_messages) < most; i++) {
@@ -161,6 +187,7 @@ enum err raft_traffic_json(const struct playback *t, int64_t from_us, int64_t un
         }
     }
 
+    free(traffic.changes);
     free(traffic.all);
     return err;
 }

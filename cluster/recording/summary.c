@@ -133,7 +133,7 @@ static void add_outages(struct summary *s, const struct effects_outages *outages
 
     if (outages->longest_us > 0) {
         add(s, " for %s%s", outages->hit > 1 ? "up to " : "", page_time(outages->longest_us, time));
-    } else {
+    } else if (outages->stranded == 0) {
         add(s, " only during a call");
     }
     add_cause(s, outages);

@@ -364,7 +364,7 @@ static void campaign_after_loss(struct replica *r, struct instant now)
         return;
     }
 
-    r->lost_at = instant_add(now, duration_ms(LOST_RETRY_MS));
+    r->lost_at = instant_add(instant_add(now, duration_ms(LOST_RETRY_MS)), r->round_trip);
     replica_seam_campaign(r);
 }
 

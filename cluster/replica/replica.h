@@ -132,6 +132,7 @@ struct replica {
     bool ticked;                        /* the first tick has run */
     uint64_t lost_term;                 /* the term in which the leader's connection closed */
     struct instant lost_at, lost_until; /* the next and the last time to campaign after that */
+    struct duration round_trip;         /* added to the pause between those campaigns */
     uint64_t hashed;                    /* index of the last hash that was traced */
     size_t log_bytes;                   /* applied since the last snapshot */
     size_t next_len;                    /* length of `next`, the entry being assembled */

@@ -76,6 +76,7 @@ static void new_node(struct sim_life *l, const struct sim_life_config *c)
     struct replica *replica = &l->node->member.replica;
     l->options = c->raft;
     l->watch.timers = c->raft.trace_messages;
+    replica->round_trip.us = 2 * c->raft.latency.us;
     if (c->raft.batch > 0) {
         raft_set_max_inflight_entries(&replica->raft, c->raft.batch);
     }

@@ -26,8 +26,8 @@ when:
 
   - step: ask
     text: >-
-      The marks under a follower's log are what the leader knows of it: ▲ is the last entry that matches, and ▷ the next
-      that it will send. We now restart sub2; does the leader send it the whole log?
+      Under a follower's log, ▲ marks the last entry that the leader knows to match, and ▷ its guess at what to send
+      next. We now restart sub2, which has missed our three entries and a phone's; does it get the whole log?
     choices: Yes | Only the entries that it lacks
     answer: Only the entries that it lacks
   - {step: heal, target: sub2}
@@ -36,8 +36,8 @@ when:
 
   - step: say
     text: >-
-      Each message names the index and term of the entry before it, and a follower accepts it only if it has that entry.
-      So one acknowledgement proves that the two logs are equal up to there.
+      sub2 forgot its commit index, but kept its log. Each message names the index and term of the entry before it, and
+      a follower that lacks that entry refuses, so one acknowledgement proves that the logs are equal up to there.
   - {step: until, within: 2s, text: "pub has brought sub2 up to date"}
   - {step: look_on, within: 40ms, text: time passes}
 

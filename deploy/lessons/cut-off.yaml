@@ -20,8 +20,8 @@ when:
 
   - step: ask
     text: >-
-      pub still calls itself the leader, and has the entry on its disk, but its messages reach nobody. What becomes of
-      the entry?
+      pub still calls itself the leader, and has entry 15 on its disk, but its messages reach nobody. What becomes of
+      the entry if pub stays cut off for a second?
     choices: It is committed when pub returns | It is overwritten
     answer: It is overwritten
   - {step: until, within: 2s, text: "pub steps down"}
@@ -43,8 +43,8 @@ when:
 
   - step: say
     text: >-
-      pub is back, and the leader's log wins: the entry is gone. Raft broke no promise, because nobody was told that it
-      was written.
+      pub is back, and the leader's log wins: its entry 15 is gone. Raft broke no promise, because nobody was told that
+      this entry was written.
   - {step: look_on, within: 300ms, text: time passes}
 
   - step: say

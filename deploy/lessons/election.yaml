@@ -30,14 +30,15 @@ when:
 
   - step: say
     text: >-
-      sub1 noticed the closed connection first, and asks for a pre-vote. A pre-vote changes nothing, so a node that
-      cannot win disturbs nobody.
+      sub1 saw the connection to pub close, so it does not wait for its timer. It first asks whether it would get a
+      vote; this pre-vote changes nothing, so a node that cannot win disturbs nobody.
   - {step: until, within: 2s, text: "no: my log is longer"}
   - {step: look_on, within: 4ms, text: time passes}
 
   - step: say
     text: >-
-      sub2 refuses: a node never votes for a log that is older than its own. That rule keeps the committed entry safe.
+      sub2 refuses: a node never votes for a log that is behind its own, by the term of the last entry and then by
+      length. That rule keeps the committed entry safe.
   - {step: until, within: 2s, text: "sub2 asks sub1 for a vote"}
   - {step: look_on, within: 4ms, text: time passes}
 
@@ -49,10 +50,12 @@ when:
 
   - step: say
     text: >-
-      sub2 leads. It appends an entry of its own term at once, a barrier, and serves only when that is committed.
+      sub2 leads. At once it appends barriers, entries of its own term that change nothing, and it serves only when they
+      are committed.
   - {step: until, within: 2s, text: "sub2 takes requests"}
   - {step: look_on, within: 40ms, text: time passes}
 
   - step: say
     text: >-
-      sub1 has received the entry that it had missed. The diagram below the logs shows every message of this election.
+      sub1 has received the entry that it had missed. To see all votes at once, choose "the last election" in the
+      diagram below the logs.

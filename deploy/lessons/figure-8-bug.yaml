@@ -48,8 +48,8 @@ when:
 
   - step: ask
     text: >-
-      (c) pub has copied its old entry to sub2. Because of the bug it has committed the
-      entry; can it still be lost?
+      (c) pub has copied its old entry 15 to sub2, and we dropped the message with entry 16. Because of the bug, pub has
+      committed entry 15; can it still be lost?
     choices: Yes | No
     answer: Yes
   - {step: break, target: pub}
@@ -65,7 +65,8 @@ when:
 
   - step: say
     text: >-
-      sub1 overwrites the entry that pub had committed and applied. Raft's central promise is broken.
+      sub1 overwrites the entry that pub had committed and applied, which breaks Raft's central promise. The nodes call
+      it uncommitted, because only pub knew better, and pub has forgotten.
   - {step: until, within: 2s, text: "sub1 takes requests"}
   - {step: heal, target: pub}
   - {step: until, within: 2s, text: "pub drops"}

@@ -13,7 +13,7 @@ when:
   - step: say
     text: >-
       Figure 8 of the Raft paper shows that an entry on a majority of the disks can still be lost. It is played here on
-      libraft, with three nodes.
+      libraft, a Raft library in production use, with three nodes.
   - {step: write, target: pub}
   - {step: drop, sides: "pub / sub1,sub2"}
   - {step: until, within: 2s, text: "pub has entry"}
@@ -48,8 +48,8 @@ when:
 
   - step: ask
     text: >-
-      (c) pub has copied its old entry to sub2, so two of three disks hold it. Is it
-      committed?
+      (c) pub has copied its old entry 15 to sub2, so two of three disks hold it; we dropped the message with entry 16.
+      Is entry 15 committed?
     choices: Yes | No
     answer: No
   - {step: break, target: pub}
@@ -74,5 +74,5 @@ when:
 
   - step: say
     text: >-
-      (e) Had an entry of pub's new term reached sub2 in (c), it would have committed the old one too, and sub2 would
-      have refused sub1. To see that, go back to (c), take over, and press Play.
+      (e) Had entry 16 reached sub2 in (c), pub would have committed both entries, and sub2 would have refused sub1.
+      With rehome installed you can try it: take over at (c), play for a moment, kill pub and restart sub1.

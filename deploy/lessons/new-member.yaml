@@ -20,8 +20,8 @@ when:
 
   - step: ask
     text: >-
-      The striped cells of pub are now only in its snapshot. The spare sub3 is about to join, and has none of those
-      entries; what does pub send it?
+      The striped cells of pub are now only in its snapshot. The spare sub3 is about to join, and has only the first
+      entry; what does pub send it?
     choices: The entries, from a follower | The snapshot | Nothing
     answer: The snapshot
   - {step: add, target: sub3}

@@ -12,8 +12,8 @@ given:
 when:
   - step: say
     text: >-
-      The nodes must agree on which of them serves which phone. Each keeps a copy of one log, and the leader, pub,
-      decides what goes into it.
+      Three phone servers, pub, sub1 and sub2, must agree on which of them serves which phone; the two spares take no
+      part. Each keeps a copy of one log, and the leader, pub, decides what goes into it.
   - {step: until, within: 2s, text: "pub sends sub1 a heartbeat"}
   - {step: look_on, within: 5ms, text: time passes}
 
@@ -29,9 +29,9 @@ when:
     text: >-
       A phone has asked sub1 to register it. pub has appended an entry for that and is sending it to both followers;
       when does the phone get its answer?
-    choices: Now | When two of the three disks have the entry | When all three have it
-    answer: When two of the three disks have the entry
-  - {step: delay, sides: "pub / sub2", by: 60ms}
+    choices: Now | When pub knows that two disks have it | When all three disks have it
+    answer: When pub knows that two disks have it
+  - {step: delay, sides: "pub / sub2", by: 35ms}
   - {step: until, within: 2s, text: "sub1 has entry"}
   - {step: look_on, within: 3ms, text: time passes}
 
@@ -56,4 +56,4 @@ when:
 
   - step: say
     text: >-
-      sub2 has caught up, and all three logs are equal again. Point at a cell of a log to read its entry.
+      sub2 has caught up, so all three disks hold entry 15. Point at a cell of a log to read its entry.

@@ -146,6 +146,23 @@ print(re.sub(r"(?<=id=)[a-z]+-\d+>([^<]+)", lambda part: zlib.decompress(base64.
 }
 
 # bats test_tags=computes
+@test "a run that ends at its fault does not claim that the cluster has recovered" {
+    printf '%s\n' 'name: mine' 'title: Mine' 'topology: classroom' 'seed: 1' 'exact: true' 'actions:' \
+        '  - {at: 2s, step: break, target: sub1}' '  - {at: 2s, step: end}' >"$file"
+    "$REHOME" sim --scenario "$file" --report "$folder" --quiet
+    jq_true '.checks[] | select(.id == "LIVE-1") | .verdict == "inconclusive"' "$folder/verdict.json"
+    jq_true '.summary | contains("still out") and (contains("only during a call") | not)' "$folder/verdict.json"
+}
+
+# bats test_tags=computes
+@test "a replay shows a message as dropped that was dropped when it was sent" {
+    "$REHOME" sim --scenario figure-8 --report "$folder" --quiet
+    drops=$(sqlite3 "$folder/run.db" "SELECT count(*) FROM event WHERE kind = 'raft_tampered'")
+    [ "$drops" -ge 4 ]
+    [ "$(unpacked "$("$REHOME" report "$folder" --replay)" | grep -oE '"number":[0-9]+,[^{}]*"dropped_us"' | sort -u | wc -l)" = "$drops" ]
+}
+
+# bats test_tags=computes
 @test "open shows the run of any folder" {
     "$REHOME" sim --scenario subscriber-fails --topology small --seeds 1 --report "$folder" --quiet
     serve "$folder"

@@ -21,7 +21,9 @@ function watchTexts() {
   window.seen = {};
   const asked = new Set();
   new MutationObserver(() => {
-    for (const text of document.querySelector("main")?.textContent.match(/note\.n=\d+x|one cell each|each cell shows its term/g) ?? []) {
+    for (const text of document
+      .querySelector("main")
+      ?.textContent.match(/note\.n=\d+x|one cell each|each cell shows its term/g) ?? []) {
       if (!asked.has(text))
         requestAnimationFrame(() => {
           window.seen[text] = Date.now();
@@ -62,7 +64,11 @@ function momentTime() {
 async function measureClassroom({ page, url, sees, press }) {
   const order = async (path, body) => {
     const headers = { authorization: `Bearer ${url.split("token=")[1]}` };
-    const answer = await fetch(new URL(`api/v1/sim/${path}`, url), { method: "POST", headers, body: JSON.stringify(body) });
+    const answer = await fetch(new URL(`api/v1/sim/${path}`, url), {
+      method: "POST",
+      headers,
+      body: JSON.stringify(body),
+    });
     if (!answer.ok) throw new Error(await answer.text());
     return (await answer.json()).frame;
   };

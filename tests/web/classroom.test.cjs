@@ -116,7 +116,7 @@ test("a message is decoded, delayed and duplicated, and Play lets the time pass"
     const { moving } = handsOf(tools);
     const flying = page.locator(".in-flight").getByRole("button", { name: /: entry \d+/ });
 
-    await moving("Register a phone");
+    await moving("Register");
     await handsOf(tools).stepUntil("event", "appends entry");
     await sees("The phone has waited");
     await flying.first().click();

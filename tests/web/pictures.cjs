@@ -78,7 +78,7 @@ const shots = async ({ page, rehome, sees, press, strike }) => {
   await page.emulateMedia({ colorScheme: "light" });
   await press("Heal");
   await sees("came home");
-  await strike("pga", "Cut one way");
+  await strike("pga", "Cut outgoing");
   await sees(", one way");
   rehome("partition", "pub / sub2", "--no-wait");
   await shot("cut");

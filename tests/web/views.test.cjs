@@ -76,7 +76,7 @@ test("on real processes the Raft view writes, times out, takes a snapshot and ad
     await sees("no: I hear a leader");
     await press("Write");
     await page.locator('.log td[title$="calls to 1001 go to 1001"]').nth(2).waitFor();
-    await press("Register a phone");
+    await press("Register");
     await sees("Phone 1001 asks sub1");
     await sees("Registered, after");
     await press("Snapshot");
@@ -208,7 +208,7 @@ test("names that contain HTML are shown as text, and every view fits a phone scr
 test("in namespaces, a link is cut one way and healed", { skip: process.getuid() !== 0 }, () =>
   stage([...SMALL, "--backend", "netns"], async ({ page, rehome, sees, press, strike }) => {
     rehome("kill", "recorder", "--for", "100ms");
-    await strike("pga", "Cut one way");
+    await strike("pga", "Cut outgoing");
     await sees("pga was cut off from the rest, one way");
     await page.locator(".cut.one-way").nth(1).waitFor();
     await press("Heal");

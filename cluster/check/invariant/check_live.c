@@ -38,6 +38,19 @@ static uint64_t homeless(const struct history *h)
     return n;
 }
 
+/* Whether a device has yet to notice that its CallManager is gone. */
+static bool unnoticed(const struct history *h)
+{
+    for (uint32_t d = 1; d <= h->devices_n; d++) {
+        const struct proc_id server = history_server(h, (struct device_id){d}, h->end_us);
+        if (proc_id_some(server) && !history_up(h, server, SERVICE_CALLMANAGER, h->end_us) &&
+            history_busy_until(h, (struct device_id){d}, h->end_us) <= h->end_us) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether the route point's owner is running at the end. */
 static bool held(const struct history *h, struct device_id point)
 {
@@ -158,7 +171,7 @@ void check_live_1(const struct history *h, struct check_result *ret)
     }
 
     bool well = without == 0 && leader && passive == 0 && silent == 0;
-    if (!well && h->end_us < calm + bound) {
+    if (h->end_us < calm + bound && (!well || unnoticed(h))) {
         check_report(ret, VERDICT_INCONCLUSIVE,
                      "the run ended %lld ms after the last fault, before the bound of %lld ms",
                      (long long)((h->end_us - calm) / 1000), (long long)(bound / 1000));

@@ -98,7 +98,7 @@ export function Cuts({ playback, member, others, before }: CutsProps) {
         ))}
       </select>
       <Action playback={playback} label="Cut" words={cut(other)} before={before} />
-      <Action playback={playback} label="Cut one way" words={cut(other, "--one-way")} before={before} />
+      <Action playback={playback} label="Cut outgoing" words={cut(other, "--one-way")} before={before} />
       {partner && (
         <Action playback={playback} label="Cut private" words={cut(partner.name, "--net", "private")} before={before} />
       )}

@@ -162,6 +162,11 @@ function App() {
             <a href={link({})}>back to the {session.value.simulated ? "simulation" : "running cluster"}</a>
           )}
         </span>
+        {playback?.drives && (
+          <a class="button" href={link({ view: "verdict" })} title="Judge this run, and save it as a scenario">
+            Save
+          </a>
+        )}
         {playback?.drives && <Lessons playback={playback} />}
         <button type="button" aria-label="Keys" onClick={showHelp}>
           ?

@@ -6,6 +6,9 @@ import type { Playback } from "./playback";
 import { link } from "./route";
 import type { Saved, Simulation, Step } from "./types";
 
+/** These show no effect until some time has passed. */
+const SLOW_STEPS = ["add", "remove", "snapshot"];
+
 /** The last run that was saved, and the state of the simulation then. */
 export const saved = signal<(Saved & { state: string }) | null>(null);
 export const stateOf = (playback: Playback) => `${playback.changes.value} ${playback.head.value?.at_us}`;
@@ -41,7 +44,8 @@ export function stepOf(words: string[]): Step {
 export function act(playback: Playback, action: Step) {
   return playback.inOrder(async () => {
     await playback.send("act", { after_us: playback.now, action });
-    notice.value = null;
+    const waits = SLOW_STEPS.includes(action.step) && !playback.playing.peek();
+    notice.value = waits ? { text: "The order is given. Play, or step, to see what follows.", tone: "neutral" } : null;
   });
 }
 

@@ -137,6 +137,12 @@ function Decoded({ site, frame, playback, message }: Props & { message: Message 
   );
 }
 
+function Discards({ playback, frame }: Props) {
+  const later = (playback.head.value?.at_us ?? 0) - frame.at_us;
+  if (!playback.drives || later <= 0) return null;
+  return <small class="soft">An action here discards the {duration(later)} after this moment.</small>;
+}
+
 export function Hands(props: Props) {
   const { frame, playback } = props;
   const message = playback.messages.value.find((m) => m.number === chosen.value.message && m.sent_us <= frame.at_us);
@@ -149,6 +155,7 @@ export function Hands(props: Props) {
           {nameOf(message)} <Close />
         </h2>
         <Decoded {...props} message={message} />
+        <Discards {...props} />
       </div>
     );
   if (node)
@@ -162,6 +169,7 @@ export function Hands(props: Props) {
         ) : (
           <NodeActions {...props} node={node} />
         )}
+        <Discards {...props} />
       </div>
     );
   return (
@@ -177,9 +185,13 @@ export function Hands(props: Props) {
   );
 }
 
+const isRoutine = (m: Message) => ["heartbeat", "acknowledgement"].includes(kindOf(m)) || m.type.startsWith("pre_");
+
 /** The same messages as in the ring, where they may cover each other. */
 export function InFlight({ frame, playback }: Props) {
-  const messages = playback.messages.value.filter((m) => inFlight(m, frame.at_us));
+  const messages = playback.messages.value
+    .filter((m) => inFlight(m, frame.at_us))
+    .sort((a, b) => Number(isRoutine(a)) - Number(isRoutine(b)));
   return (
     <ul class="in-flight" aria-label="Messages in flight">
       {messages.map((m) => (

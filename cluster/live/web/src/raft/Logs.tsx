@@ -94,7 +94,7 @@ function Key({ nodes }: { nodes: Node[] }) {
   return (
     <p class="key cells">
       <span>
-        <i class="committed" /> committed: no later leader can replace it
+        <i class="committed" /> known to be committed
       </span>
       <span>
         <i class="stored" /> on its disk
@@ -108,7 +108,13 @@ function Key({ nodes }: { nodes: Node[] }) {
       <span>
         <b>▌</b>commit index
       </span>
-      <span>▲ match, ▷ next: as the leader knows them</span>
+      <span>▲ match, ▷ next index</span>
+      <span>
+        <i class="differs" /> first difference
+      </span>
+      <span>
+        <i class="conflict" /> conflict
+      </span>
       {nodes.every((node) => !node.log) && <span>This run has not recorded the terms of entries.</span>}
     </p>
   );

@@ -7,11 +7,11 @@ import type { Node } from "./nodes";
 
 function stagesOf(r: Registration, voters: number): [done: boolean, text: string][] {
   const majority = Math.floor(voters / 2) + 1;
-  const holds = r.term && !r.answered_us ? `, now ${r.holders.length}` : "";
+  const holds = r.term && !r.committed_us ? ` (${r.holders.length} of ${voters})` : "";
   return [
     [true, `Phone ${r.phone} asks ${r.node}`],
-    [!!r.index, r.index ? `The leader appends entry ${r.index}` : "The leader appends an entry"],
-    [!!r.committed_us || r.holders.length >= majority, `${majority} of ${voters} disks hold it${holds}`],
+    [!!r.index, `The leader appends its entry${r.index ? `, ${r.index}` : ""}`],
+    [!!r.committed_us || r.holders.length >= majority, `A majority stores that${holds}`],
     [!!r.committed_us, "The leader commits it"],
   ];
 }
@@ -29,13 +29,9 @@ export function Phone({ site, frame, playback, nodes }: FrameProps & { playback:
   return (
     <section class="phone">
       <h2>
-        A registration
+        Meanwhile, a phone
         {!whyNot() && (
-          <Action
-            playback={playback}
-            label="Register a phone"
-            words={["phone", `${site.phones[0]?.first}`, "register"]}
-          />
+          <Action playback={playback} label="Register" words={["phone", `${site.phones[0]?.first}`, "register"]} />
         )}
       </h2>
       {registration ? (

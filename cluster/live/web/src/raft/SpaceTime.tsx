@@ -73,7 +73,7 @@ export function SpaceTime({ nodes, ...props }: FrameProps & { playback: Playback
   const messages = span === 0 ? election.messages : playback.messages.value.filter((m) => m.sent_us <= now);
   const shown = nodes.filter((node) => node.role !== "spare" || messages.some((m) => m.to === node.name));
 
-  const pitch = Math.min(70, (room - AXIS - 2 * TOP) / Math.max(1, shown.length - 1));
+  const pitch = Math.min(70, Math.max(0, room - AXIS - 2 * TOP) / Math.max(1, shown.length - 1));
   const height = 2 * TOP + pitch * (shown.length - 1);
   const x = scaleLinear([from, until], [LABEL, width - 10]);
   const y = (name: string) => TOP + pitch * shown.findIndex((node) => node.name === name);
