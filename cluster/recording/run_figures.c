@@ -27,11 +27,23 @@ static bool is_shutdown(const struct history *h, const struct event *stop)
     return true;
 }
 
+static bool has_fault_at(const struct history *h, int64_t at_us)
+{
+    for (size_t i = history_from(h, at_us); i < h->events_n && h->events[i].at.us == at_us; i++) {
+        if (h->events[i].kind == EVENT_FAULT) {
+            return true;
+        }
+    }
+    return false;
+}
+
 int64_t run_figures_end(const struct history *h)
 {
     for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
         if (e->kind == EVENT_PROCESS_STOP && is_shutdown(h, e)) {
-            return e->at.us - 1 > h->begin_us ? e->at.us - 1 : h->end_us;
+            /* A simulation can end in the microsecond of a fault, which still counts. */
+            const int64_t end_us = has_fault_at(h, e->at.us) ? e->at.us : e->at.us - 1;
+            return end_us > h->begin_us ? end_us : h->end_us;
         }
     }
     return h->end_us;
@@ -96,6 +108,11 @@ void run_figures_find(const struct history *h, struct run_figures *ret)
     size_t capacity = 0;
     add_sample(ret, &capacity, h->begin_us);
     for (size_t i = 0; i < h->events_n && h->events[i].at.us <= ret->end_us; i++) {
+        if (h->events[i].kind == EVENT_PROCESS_STOP && h->events[i].at.us == ret->end_us &&
+            is_shutdown(h, &h->events[i])) {
+            continue;
+        }
+
         const uint64_t control = ret->effects.state.control;
         effects_take(&ret->effects, &h->events[i]);
         if (ret->effects.state.changed_n > 0 || ret->effects.state.control != control) {

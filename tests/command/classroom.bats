@@ -19,6 +19,7 @@ teardown() {
 
 # serve WORD...: start `rehome open WORD...`, and set `url`, `base` and `bearer`.
 serve() {
+    : >"$BATS_TEST_TMPDIR/url" # the address of an earlier server
     "$REHOME" open --print --listen 0 "$@" >"$BATS_TEST_TMPDIR/url" 2>/dev/null 3>&- &
     server=$!
     as_soon_as "$server" grep -q token= "$BATS_TEST_TMPDIR/url"
@@ -197,7 +198,7 @@ END
     token=$("$REHOME" up --topology classroom --listen 0 --json --quiet | jq -r '.page | sub(".*token="; "")')
     run --separate-stderr "$REHOME" scenario run "$file" --here --json --quiet
     jq_true 'all(.checks[]; .verdict != "fail" and .id != "STEP")' <<<"$output"
-    "$REHOME" raft log --json | jq_true 'any(.entries[].commands[]; .number == "1012")'
+    "$REHOME" raft log pub --tail 1000 --json | jq_true 'any(.entries[].commands[]; .number == "1012")'
     "$REHOME" raft --json | jq_true '.nodes[1].snapshot > 0 and .nodes[3].member == "voter"'
     "$REHOME" raft trace | grep -q "sub2 times out, by order"
 

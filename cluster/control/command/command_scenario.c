@@ -25,17 +25,22 @@ static json_t *bounds;
 static struct backend_place place;
 static bool here, brief;
 
+static int refuse_simulated(const struct scenario *s)
+{
+    if (s->backends_count != 1 || strcmp(s->backends[0], "sim") != 0) {
+        return OUTCOME_DONE;
+    }
+
+    char next[ADVICE_MAX] = "rehome sim --scenario";
+    (void)advice_add(next, sizeof next, s->lesson > 0 ? s->name : s->file);
+    return outcome_error(OUTCOME_USAGE, next, "%s is played only in the simulation", s->name);
+}
+
 /* Choose the backend: that of --backend, or else the first that the scenario lists. It is an error
  * if the scenario cannot run there. */
 static int find_backend(const struct scenario *s, const struct scenario_trigger *trigger,
                         const struct backend **ret)
 {
-    if (s->backends_count == 1 && strcmp(s->backends[0], "sim") == 0) {
-        char next[ADVICE_MAX] = "rehome sim --scenario";
-        (void)advice_add(next, sizeof next, s->lesson > 0 ? s->name : s->file);
-        return outcome_error(OUTCOME_USAGE, next, "%s is played only in the simulation", s->name);
-    }
-
     bool cuts = fault_row(trigger->how)->place == FAULT_PLACE_CUTS;
     const char *usual = cuts && strcmp(s->backends[0], "local") == 0 ? "netns" : s->backends[0];
     TRY(backend_named(label_or(backend_word, usual), ret));
@@ -69,6 +74,7 @@ static int play(const struct workdir *h, const struct scenario *s, const char *w
 
     const struct backend *backend = NULL;
     TRY(scenario_trigger(s, trigger_word, &r.trigger));
+    TRY(refuse_simulated(s));
     TRY(find_backend(s, r.trigger, &backend));
 
     r.backend = backend->word;
