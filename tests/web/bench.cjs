@@ -43,7 +43,7 @@ async function paintTime(page, url, text) {
 
 /** In the page: the time from the next press of the mouse until another moment is on the screen. */
 function momentTime() {
-  const moment = () => document.querySelector(".moment b").textContent;
+  const moment = () => [".moment b", ".last-step"].map((part) => document.querySelector(part)?.textContent).join();
   const before = moment();
   let began;
   const note = (e) => {
