@@ -1142,7 +1142,7 @@ p code {
     display: none;
   }
   .where {
-    flex-basis: 60%;
+    flex-basis: 45%;
     padding: 3px 0;
     text-align: left;
   }

@@ -49,5 +49,5 @@ when:
 
   - step: say
     text: >-
-      pub follows again. Its pre-votes went unanswered while it was cut off, so its term did not rise and it caused no
-      new election.
+      pub follows again, and has handed the write to the new leader, which made it entry 17. Its pre-votes went
+      unanswered while it was cut off, so its term did not rise and it caused no new election.
