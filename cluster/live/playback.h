@@ -42,15 +42,15 @@ struct playback {
 
 void playback_init(struct playback *t, const struct playback_config *config);
 void playback_deinit(struct playback *t);
-/* Move the head towards that time, by one slice. This function and the following ones return the errors
- * of the database. */
+/* Move the head towards that time, by one slice. This function and the following ones return the
+ * errors of the database. */
 MUST_CHECK enum err playback_read(struct playback *t, int64_t end_us);
 /* The dashboard at a moment, clamped to the range that the head has read; valid until the next
  * call. */
 MUST_CHECK enum err playback_seek(struct playback *t, int64_t at_us,
                                   const struct playback_cursor **ret_cursor);
-/* The first stop of a kind after a moment; 0 if the head has read none. After PLAYBACK_SEARCH events
- * without one, the moment that the search has reached. */
+/* The first stop of a kind after a moment; 0 if the head has read none. After PLAYBACK_SEARCH
+ * events without one, the moment that the search has reached. */
 MUST_CHECK enum err playback_next(struct playback *t, int64_t after_us, enum dashboard_stop stop,
                                   int64_t *ret_at_us);
 /* Move the head back, because the file's later events have been deleted. */

@@ -37,8 +37,9 @@ struct raft_view {
     uint32_t step_n;
 };
 
-/* `site` must have just taken the same event. Returns whether the registration has moved on; requests
- * and refusals do not count, because phones repeat them all the time while there is no leader. */
+/* `site` must have just taken the same event. Returns whether the registration has moved on;
+ * requests and refusals do not count, because phones repeat them all the time while there is no
+ * leader. */
 bool raft_view_take(struct raft_view *v, const struct site_state *site, const struct event *e);
 /* Add a sentence to the step of its moment. */
 void raft_view_note(struct raft_view *v, int64_t at_us, const char *sentence);

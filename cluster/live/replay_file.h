@@ -1,7 +1,8 @@
 /* replay_file: the live page with a part of one run, as a single HTML file that needs no server.
  *
  * The server's reducer computes every frame beforehand. The file holds them as differences from the
- * frame before, in compressed parts that the page unpacks when it needs them (web/src/replay.ts). */
+ * frame before, in compressed parts that the page unpacks when it needs them
+ * (web/src/replay.ts). */
 #ifndef CLUSTER_LIVE_REPLAY_FILE_H
 #define CLUSTER_LIVE_REPLAY_FILE_H
 

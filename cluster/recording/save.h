@@ -17,8 +17,8 @@ struct save_run {
 MUST_CHECK enum err save_history(const char *run_dir, const struct history *history,
                                  const struct save_run *run);
 
-/* Replace the events after `after_us` in an open run file with these, in one transaction. ERR_IO: the
- * file is unchanged. */
+/* Replace the events after `after_us` in an open run file with these, in one transaction. ERR_IO:
+ * the file is unchanged. */
 MUST_CHECK enum err save_events(struct runfile *file, int64_t after_us, const struct event *events,
                                 size_t n, int64_t wall_us);
 

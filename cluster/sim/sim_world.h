@@ -45,7 +45,8 @@ void sim_world_tamper(struct sim_world *w, enum sim_world_tamper how,
 void sim_world_run(struct sim_world *w, int64_t until_us);
 /* Run the simulation until the next time at which anything is due, but not beyond `until_us`. */
 void sim_world_step(struct sim_world *w, int64_t until_us);
-/* As sim_world_run, but what is due at that very microsecond comes after what the caller does next. */
+/* As sim_world_run, but what is due at that very microsecond comes after what the caller does
+ * next. */
 void sim_world_reach(struct sim_world *w, int64_t at_us);
 int64_t sim_world_now(const struct sim_world *w);
 /* Set the call rates, in thousandths of a call per second. */

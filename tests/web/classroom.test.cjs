@@ -66,7 +66,8 @@ test("clicks alone cause a split vote, and the saved file plays to the same dige
     await on((await withRole("follower"))[0], "Time out");
     const [, term] = await stepUntil("event", /vote in term (\d+) - no: I voted for myself/);
     assert.equal((await withRole("candidate")).length, 2);
-    await stepUntil("election", new RegExp(`has a majority, and leads term ${Number(term) + 1}`));
+    const [, won] = await stepUntil("election", /has a majority, and leads term (\d+)/);
+    assert.ok(Number(won) > Number(term), "the split term has no leader");
 
     await tools.page.getByLabel("Span of the diagram").selectOption("0");
     await tools.page.locator(".arrow.refusal").nth(1).waitFor({ state: "attached" });
@@ -163,7 +164,7 @@ test("every lesson leads to its end, and the judge names the entry that the plan
     await sees(/entry \d+ of term \d+ \(calls to 1012 go to 1001\) is lost: pub committed it/);
   }));
 
-test("a user who takes over from Figure 8 at (c) sees the entry committed", () =>
+test("a user who takes over from Figure 8 at (c) sees the entry committed, and sub1 lose", () =>
   classroom(["--scenario", "figure-8"], async (tools) => {
     const { page, press, sees } = tools;
     await page.getByLabel("Speed").selectOption("10");
@@ -171,11 +172,15 @@ test("a user who takes over from Figure 8 at (c) sees the entry committed", () =
       await press("Play");
       await sees(`, ${nth} of 8.`);
     }
-    await sees("Is it committed?");
+    await sees("Is entry 15 committed?");
 
     await press("Take over");
     await sees("You have taken over");
-    await handsOf(tools).stepUntil("event", "pub commits up to entry");
+    const { stepUntil, on } = handsOf(tools);
+    await stepUntil("event", "pub commits up to entry");
+    await on("pub", "Kill");
+    await on("sub1", "Restart");
+    await stepUntil("election", "sub2 has a majority");
     await saveAndReplay(tools);
   }));
 
@@ -217,8 +222,9 @@ async function windThroughFigure8(tools) {
   const { moving, stepUntil } = handsOf(tools);
   await sees("Figure 8, 1 of 8.");
   await moving("Next message");
+  await stepUntil("election", "sub1 asks sub2 for a pre-vote");
   await page.locator(".in-flight button").first().click();
-  await sees("prevLogIndex");
+  await sees("lastLogIndex");
   await stepUntil("election", "sub1 has a majority");
 
   await page.getByLabel("Speed").selectOption("10");

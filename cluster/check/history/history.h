@@ -193,7 +193,8 @@ uint32_t history_fault_index(const struct history *h);
 /* The outage that history_fault_index selects, or NULL. Timings count from its `from`. */
 const struct history_outage *history_fault(const struct history *h);
 /* When the last fault began or ended; begin_us if there was none. A long standstill of the machine
- * counts as a fault, and so do a changed Raft message, a forced timeout and an ordered registration. */
+ * counts as a fault, and so do a changed Raft message, a forced timeout and an ordered
+ * registration. */
 int64_t history_calm_since(const struct history *h);
 /* Whether the process (and the service, unless NONE) was up at `at`. */
 bool history_up(const struct history *h, struct proc_id proc, enum service service, int64_t at);

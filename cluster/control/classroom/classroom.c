@@ -54,7 +54,8 @@ static const struct sim_history *history_of(const struct session *s)
     return sim_world_recording(scenario_sim_world(s->sim));
 }
 
-/* Play the scenario from its start, until its steps and actions are over and `until_us` has come. */
+/* Play the scenario from its start, until its steps and actions are over and `until_us` has
+ * come. */
 static int replay(struct session *s, int64_t until_us)
 {
     scenario_sim_close(&s->sim);

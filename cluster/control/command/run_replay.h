@@ -1,4 +1,5 @@
-/* run_replay: `rehome report --replay`: chooses the part of a run, and collects its verdict and calls. */
+/* run_replay: `rehome report --replay`: chooses the part of a run, and collects its verdict and
+ * calls. */
 #ifndef CLUSTER_CONTROL_COMMAND_RUN_REPLAY_H
 #define CLUSTER_CONTROL_COMMAND_RUN_REPLAY_H
 

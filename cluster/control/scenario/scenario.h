@@ -50,8 +50,9 @@ enum scenario_field {
     SCENARIO_FIELD_CHOICES = 1 << 11,
     SCENARIO_FIELD_ANSWER = 1 << 12
 };
-#define SCENARIO_FIELDS_BREAK    (SCENARIO_FIELD_TARGET | SCENARIO_FIELD_HOW | SCENARIO_FIELD_SERVICE)
-#define SCENARIO_FIELDS_CUT      (SCENARIO_FIELD_NET | SCENARIO_FIELD_REJECT | SCENARIO_FIELD_ONE_WAY)
+#define SCENARIO_FIELDS_BREAK (SCENARIO_FIELD_TARGET | SCENARIO_FIELD_HOW | SCENARIO_FIELD_SERVICE)
+#define SCENARIO_FIELDS_CUT   (SCENARIO_FIELD_NET | SCENARIO_FIELD_REJECT | SCENARIO_FIELD_ONE_WAY)
+
 #define SCENARIO_FIELDS_FLAP     (SCENARIO_FIELD_SIDES | SCENARIO_FIELD_COUNT)
 #define SCENARIO_FIELDS_HEAL     (SCENARIO_FIELD_TARGET | SCENARIO_FIELD_SIDES | SCENARIO_FIELD_HOW)
 #define SCENARIO_FIELDS_MESSAGES (SCENARIO_FIELD_MESSAGE | SCENARIO_FIELD_SIDES)
@@ -275,9 +276,9 @@ void scenario_free(struct scenario_all *all);
 /* Print which files were refused and why, and return OUTCOME_CONFIG; OUTCOME_DONE if no file was
  * refused. */
 MUST_CHECK int scenario_refused(const struct scenario_all *all);
-/* Open a scenario by name or number, or a lesson by name: OUTCOME_USAGE with the nearest name, or OUTCOME_CONFIG if it
- * may be in a refused file. A word with a slash or ".yaml" names a file: OUTCOME_CONFIG if the file
- * is invalid. In every case `all` is filled and freed by the caller. */
+/* Open a scenario by name or number, or a lesson by name: OUTCOME_USAGE with the nearest name, or
+ * OUTCOME_CONFIG if it may be in a refused file. A word with a slash or ".yaml" names a file:
+ * OUTCOME_CONFIG if the file is invalid. In every case `all` is filled and freed by the caller. */
 MUST_CHECK int scenario_open(const char *word, struct scenario_all *all,
                              const struct scenario **ret);
 /* Write the scenario to a file. Prints any error. */

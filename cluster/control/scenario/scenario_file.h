@@ -20,8 +20,8 @@ struct scenario *scenario_file_frame(void);
 /* The same for a seed of `rehome sim`: an exact scenario that waits for nothing. The caller gives
  * it a site, and sets the times of its steps. */
 struct scenario *scenario_file_exact_frame(void);
-/* The same for `rehome open --sim`: a healthy cluster, and Raft messages that can be seen. Lessons take their
- * defaults from it. */
+/* The same for `rehome open --sim`: a healthy cluster, and Raft messages that can be seen. Lessons
+ * take their defaults from it. */
 struct scenario *scenario_file_classroom_frame(void);
 /* Take `local` out of the backends of such a frame, for a scenario that cuts networks. */
 void scenario_file_drop_local(struct scenario *s);

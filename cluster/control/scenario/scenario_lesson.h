@@ -1,4 +1,5 @@
-/* scenario_lesson: the steps of a lesson: its texts, and waiting for a sentence of the Raft view. */
+/* scenario_lesson: the steps of a lesson: its texts, and waiting for a sentence of the Raft
+ * view. */
 #ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_LESSON_H
 #define CLUSTER_CONTROL_SCENARIO_SCENARIO_LESSON_H
 

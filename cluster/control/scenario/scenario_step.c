@@ -545,7 +545,8 @@ static int wait_for_sentence(struct scenario_step_state *st, const struct scenar
             return OUTCOME_INTERRUPTED;
         }
         if (now_us(st) >= until) {
-            /* Not OUTCOME_TIMEOUT: the lesson must end here, because its later texts would be false. */
+            /* Not OUTCOME_TIMEOUT: the lesson must end here, because its later texts would be
+             * false. */
             return outcome_error(OUTCOME_NO, NULL, "no sentence of the Raft view said so within %s",
                                  step->within);
         }
