@@ -16,7 +16,7 @@ function handsOf({ page, press }) {
   const moving = async (name) => {
     const before = await exactly();
     await press(name);
-    await page.locator(`[role=slider]:not([aria-valuenow="${before}"])`).waitFor();
+    await page.locator(`[role=slider][aria-busy=false]:not([aria-valuenow="${before}"])`).waitFor();
   };
   const stepUntil = async (stop, text) => {
     for (let i = 0; i < STEPS_MAX; i++) {

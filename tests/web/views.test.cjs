@@ -44,7 +44,7 @@ test("the Raft view draws only entries that exist, and Start is disabled while a
     const start = (disabled) => page.getByRole("button", { name: "Start", exact: true, disabled });
     await sees("60 on sub1");
     await page.keyboard.press("2");
-    await sees("committed: no later leader can replace it");
+    await sees("known to be committed");
     const leader = page.locator(".log tr", { hasText: "leader" });
     await leader.locator(".committed").first().waitFor();
     const { commit } = rehome("status").nodes.find((node) => node.raft.state === "leader").raft;
@@ -167,6 +167,10 @@ test("a scenario is started and watched, and two runs stand side by side at thei
     await report.locator(".banner").waitFor();
     await report.close();
     await page.getByRole("link", { name: "Compare these two" }).click();
+    await page
+      .getByText(/^0 ms after the fault/)
+      .nth(1)
+      .waitFor();
     await sees("1,000 without a server");
     for (let i = 0; i < 10; i++) await page.keyboard.press("ArrowRight");
     await page.getByText("1.0 s after the fault").nth(1).waitFor();

@@ -143,6 +143,7 @@ export function Chart({ site, frame, playback, lanes, window: [from, until], see
         aria-valuemin={from}
         aria-valuemax={until}
         aria-valuenow={at}
+        aria-busy={at !== frame.at_us}
         aria-valuetext={clock(frame, at, 3)}
         onPointerDown={drag}
         onPointerMove={drag}

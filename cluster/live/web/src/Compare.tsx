@@ -60,10 +60,12 @@ export function Compare({ playback, other }: { playback: Playback; other: string
   const runs = useRuns().value?.runs;
   const origin = originOf(playback);
   const at = (playback.at.value ?? playback.head.value?.at_us ?? 0) - origin + originOf(second);
+  // The timeline may know the fault before the head has come that far.
+  const reachable = (playback.head.value?.read_us ?? 0) >= origin;
   useEffect(() => {
     playback.pauseAt(origin);
     playback.zoom((playback.site.value?.profile === "lab" ? 10 : 300) * SECOND);
-  }, [origin]);
+  }, [origin, reachable]);
   useEffect(() => second.seek(at), [at, second.head.value]);
   return (
     <div class="halves even">
