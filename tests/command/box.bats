@@ -311,6 +311,19 @@ stopped_at() { [[ "$(cat "$BATS_TEST_TMPDIR/stopped")" == "$1"* ]]; }
     stopped_at "import -n $(box virtualbox)/box.ovf"
 }
 
+@test "Ctrl-C counts as an interruption even if it ends curl before Vagrant has handled it" {
+    pretend_virtualbox 7.0.20
+    touch "$mirror/stall"
+    setsid env --default-signal=INT vagrant --no-tty up pub >"$BATS_TEST_TMPDIR/said" 2>&1 3>&- &
+    local up=$!
+    await download_has_begun
+    pkill -INT --session "$up" --exact curl
+    wait "$up" && false
+    cat "$BATS_TEST_TMPDIR/said"
+    grep "you interrupted it" "$BATS_TEST_TMPDIR/said"
+    no_box
+}
+
 @test "validate, status and destroy download nothing; nor does up for a machine that exists, which keeps its box" {
     local machine=$VAGRANT_DOTFILE_PATH/machines/pub/virtualbox
     pretend_virtualbox 7.0.20

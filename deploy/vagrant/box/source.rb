@@ -78,6 +78,10 @@ module Rehome
       rescue Vagrant::Errors::DownloaderInterrupted
         raise Interrupted
       rescue Vagrant::Errors::DownloaderError => e
+        # Ctrl-C can end curl before Vagrant's own handler has run. The code is then the number of the signal, 2.
+        # curl's own code 2 is about its initialisation or its options, and says so.
+        raise Interrupted if e.extra_data[:code] == Signal.list["INT"] && !e.extra_data[:message].to_s.b.match?(/init|option/i)
+
         reason = e.extra_data[:message].to_s.dup.force_encoding("UTF-8").scrub.strip.lines.last
         raise Error.new("#{describe(name)} could not be downloaded (#{reason}).",
                         "vagrant up tries again. If it keeps failing, #{OTHER_SOURCE}")
