@@ -201,6 +201,23 @@ static void damage_snapshots(const struct cluster_node *node, enum damage_kind h
     assert_true(n > 0);
 }
 
+/* Orders a snapshot of everything. Once all have one, none is being written and none is due. */
+static bool all_compacted(struct cluster *c)
+{
+    bool all = true;
+    for (uint32_t i = 0; i < c->n; i++) {
+        if (!c->nodes[i].running) {
+            continue;
+        }
+
+        struct replica *r = &c->nodes[i].member->replica;
+        const bool compacted = replica_snapshot(r) == replica_applied(r);
+        raft_set_snapshot_threshold(&r->raft, compacted ? r->snapshot_every : 1);
+        all = all && compacted;
+    }
+    return all && cluster_agrees(c);
+}
+
 static void test_replica__an_unreadable_snapshot_only_delays_catching_up(void **state)
 {
     (void)state;
@@ -218,6 +235,9 @@ static void test_replica__an_unreadable_snapshot_only_delays_catching_up(void **
             tag++;
             register_with_retry(c, leader, 1 + tag % PHONES, tag);
         }
+
+        /* A snapshot that was finished after the damage would be sound. */
+        assert_true(cluster_until(c, all_compacted, 5000));
 
         /* Damage both running nodes: on a starved machine the leader may change. */
         for (uint32_t i = 0; i < 3; i++) {
