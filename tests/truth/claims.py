@@ -6,7 +6,7 @@ from naive import RECOVERY, Span, gaps, length, longest
 
 TIME = r"(\d+ ms|\d+\.\d\d s|\d+ min \d\d s)"
 CAUSE = r"(?: \((.*?)\))?"
-OUT = rf"(?:was|were) out of service(?: for (?:up to )?{TIME}| only during a call)?{CAUSE}"
+OUT = rf"(?:was|were) out of service(?: for (?:up to )?{TIME}| only during a call|(?=[^.]*still out)){CAUSE}"
 STILL = r"(?:; (\d+) (?:was|were) still out at the end)?"
 
 # Every sentence of a summary must be one of these, so a new one fails until it has a check.
