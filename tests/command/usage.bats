@@ -279,6 +279,12 @@ words() {
     [ "$("$REHOME" version)" = "$("$REHOME" --version)" ]
 }
 
+@test "the command and the daemons print the newest version of the changelog" {
+    newest=$(sed -nE 's/^## ([0-9]+\.[0-9]+\.[0-9]+)$/\1/p' CHANGELOG.md | head -n 1)
+    [ "$("$REHOME" --version)" = "rehome $newest" ]
+    [ "$("$(dirname "$REHOME")/../../node/main/rehome-node" --version)" = "rehome $newest" ]
+}
+
 @test "status without a cluster exits 69 and suggests rehome up" {
     run "$REHOME" status
     [ "$status" = 69 ]
