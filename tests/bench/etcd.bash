@@ -1,5 +1,6 @@
 # etcd: three members on the loopback, with the timers of the profile lab and their data in $work.
 #
+#   etcd_fetch                                        unpack the etcd of Debian 13 into $work, on any Debian
 #   etcd_measure puts CLIENTS | gap SIGNAL ROUNDS     on a new cluster; prints JSON with the keys of `rehome bench`
 #
 # shellcheck disable=SC2154 # the caller sets work and client
@@ -9,10 +10,25 @@ source "${BASH_SOURCE[0]%/*}/../jq.bash"
 
 etcd_block=127.$((RANDOM % 100 + 100)).$((RANDOM % 250))
 etcd_pids=()
+etcd=$work/etcd-server/usr/bin/etcd
+
+# The package is not installed, because it would start a service, and Debian 12 has an older version. apt gets lists of its own.
+# shellcheck disable=SC1091 # a file of the system, and one that is checked on its own
+etcd_fetch() (
+    [ ! -x "$etcd" ] || return 0
+    source /etc/os-release && source deploy/provision/packages || return
+    local apt=$work/apt
+    local options=(-o Dir::Etc::sourcelist=/dev/null -o "Dir::Etc::sourceparts=$apt" -o "Dir::State::lists=$apt/lists" -o "Dir::Cache=$apt")
+
+    rm -rf "$apt" && mkdir -p "$apt/lists/partial" && cd "$apt" &&
+        derived /etc/apt "$VERSION_CODENAME" trixie >trixie.sources &&
+        apt-get "${options[@]}" update && apt-get "${options[@]}" download etcd-server &&
+        dpkg-deb --extract etcd-server_*.deb "$work/etcd-server"
+)
 
 etcd_start() {
     local at=http://$etcd_block
-    ETCD_UNSUPPORTED_ARCH=$(dpkg --print-architecture) etcd --name "m$1" --data-dir "$work/etcd/$1" \
+    ETCD_UNSUPPORTED_ARCH=$(dpkg --print-architecture) "$etcd" --name "m$1" --data-dir "$work/etcd/$1" \
         --election-timeout 150 --heartbeat-interval 30 --pre-vote --logger zap --log-level error \
         --listen-client-urls "$at.$1:2379" --advertise-client-urls "$at.$1:2379" \
         --listen-peer-urls "$at.$1:2380" --initial-advertise-peer-urls "$at.$1:2380" \
