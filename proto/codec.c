@@ -13,14 +13,12 @@
 #include "proto/private.pb-c.h"
 #include "proto/sdl.pb-c.h"
 #include "proto/station.pb-c.h"
+#include "proto/varint.h"
 
 #include <stdalign.h>
 #include <string.h>
 
 #define ARENA_BYTES (256 * 1024) /* a full propose needs about 100 kB of parts and bookkeeping */
-/* Packing turns a byte of a struct into at most this many: a part that is one boolean has two tags,
- * a length and the value. */
-#define GROWTH_MAX 8
 
 /* REHOME_NEXT_WIRE makes a build that poses as the next protocol version, for upgrade tests. */
 #ifdef REHOME_NEXT_WIRE
@@ -274,13 +272,39 @@ static enum err check_unknown_fields(const struct arena *arena, const ProtobufCM
 PART_MAP(PART)
 #undef PART
 
-/* `size` is that of our struct. Measuring a message takes as long as packing it, so a message that
- * must fit is not measured. */
-static enum err pack_fields(const ProtobufCMessage *message, size_t size, uint8_t *buf, size_t cap,
+/* -- PACKED_MAX_x: a bound on the packed length of a part or a kind. -- */
+
+#define TAG_MAX    2
+#define NUMBER_MAX (TAG_MAX + VARINT_BYTES_MAX)
+#define HEAD_MAX   (TAG_MAX + 3) /* with a length below 2 MiB */
+
+#define MOST(type, name, bound) MOST_##type(bound) +
+#define MOST_U32(bound)         NUMBER_MAX
+#define MOST_U64(bound)         NUMBER_MAX
+#define MOST_I64(bound)         NUMBER_MAX
+#define MOST_BOOL(bound)        NUMBER_MAX
+#define MOST_ENUM(bound)        NUMBER_MAX
+#define MOST_DEVICE(bound)      NUMBER_MAX
+#define MOST_CALL(bound)        NUMBER_MAX
+#define MOST_PROC(bound)        NUMBER_MAX
+#define MOST_AGENT(bound)       NUMBER_MAX
+#define MOST_INC(bound)         NUMBER_MAX
+#define MOST_STR(bound)         (HEAD_MAX + (bound))
+#define MOST_NUMBER(bound)      MOST_STR(NUMBER_LEN)
+#define MOST_NESTED(part)       (HEAD_MAX + PACKED_MAX_##part)
+#define MOST_REPEATED(part)     (MAX_##part * MOST_NESTED(part))
+
+#define PACKED_MAX(NAME, word, ...) PACKED_MAX_##word = FIELDS_##NAME(MOST) 0,
+enum { PART_MAP(PACKED_MAX) MSG_MAP(PACKED_MAX) };
+#undef PACKED_MAX
+
+/* Measuring a message takes as long as packing it, so one that must fit is not measured. */
+static enum err pack_fields(const ProtobufCMessage *message, size_t most, uint8_t *buf, size_t cap,
                             size_t *ret_len)
 {
-    const bool fits = size * GROWTH_MAX + FLAT_SPARE <= cap;
+    const bool fits = most <= cap;
     if (fits && flat_pack(message, buf, ret_len)) {
+        ASSERT(*ret_len <= most);
         return ERR_OK;
     }
 
@@ -293,28 +317,28 @@ static enum err pack_fields(const ProtobufCMessage *message, size_t size, uint8_
 
 /* Define pack_X and unpack_X for each kind. pack_X is not inlined, so that only the large kinds use
  * much stack. */
-#define BODY(NAME, word, Pb, links)                                                    \
-    static __attribute__((noinline)) enum err pack_##word(                             \
-        const struct msg_##word *m, uint8_t *buf, size_t cap, size_t *ret_len)         \
-    {                                                                                  \
-        struct {                                                                       \
-            Rehome__##Pb pb;                                                           \
-            FIELDS_##NAME(STORE)                                                       \
-        } store, *s = &store;                                                          \
-        Rehome__##Pb *pb = &s->pb;                                                     \
-        rehome__##word##__init(pb);                                                    \
-        FIELDS_##NAME(TO) return pack_fields(&pb->base, sizeof *m, buf, cap, ret_len); \
-    }                                                                                  \
-    static enum err unpack_##word(struct arena *arena, ProtobufCBinaryData body,       \
-                                  struct msg_##word *m)                                \
-    {                                                                                  \
-        const Rehome__##Pb *pb =                                                       \
-            unpack(&rehome__##word##__descriptor, arena, body.data, body.len);         \
-        if (pb == NULL) {                                                              \
-            return unpack_error(arena);                                                \
-        }                                                                              \
-        enum err err = check_unknown_fields(arena, &pb->base);                         \
-        FIELDS_##NAME(FROM) return err;                                                \
+#define BODY(NAME, word, Pb, links)                                                            \
+    static __attribute__((noinline)) enum err pack_##word(                                     \
+        const struct msg_##word *m, uint8_t *buf, size_t cap, size_t *ret_len)                 \
+    {                                                                                          \
+        struct {                                                                               \
+            Rehome__##Pb pb;                                                                   \
+            FIELDS_##NAME(STORE)                                                               \
+        } store, *s = &store;                                                                  \
+        Rehome__##Pb *pb = &s->pb;                                                             \
+        rehome__##word##__init(pb);                                                            \
+        FIELDS_##NAME(TO) return pack_fields(&pb->base, PACKED_MAX_##word, buf, cap, ret_len); \
+    }                                                                                          \
+    static enum err unpack_##word(struct arena *arena, ProtobufCBinaryData body,               \
+                                  struct msg_##word *m)                                        \
+    {                                                                                          \
+        const Rehome__##Pb *pb =                                                               \
+            unpack(&rehome__##word##__descriptor, arena, body.data, body.len);                 \
+        if (pb == NULL) {                                                                      \
+            return unpack_error(arena);                                                        \
+        }                                                                                      \
+        enum err err = check_unknown_fields(arena, &pb->base);                                 \
+        FIELDS_##NAME(FROM) return err;                                                        \
     }
 MSG_MAP(BODY)
 #undef BODY

@@ -50,32 +50,56 @@ static inline size_t put_value(const ProtobufCFieldDescriptor *f, const Protobuf
     }
 }
 
-/* A part's length comes before it, so the part is packed a little further on, and then moved. */
-static size_t put_part(const ProtobufCFieldDescriptor *f, const ProtobufCMessage *message,
-                       uint8_t *to)
+/* A part's length comes before it and is seldom over one byte, so only a long part is moved. */
+static size_t put_part(const ProtobufCFieldDescriptor *f, const ProtobufCMessage *part, uint8_t *to)
 {
-    if (f->label != PROTOBUF_C_LABEL_NONE) {
-        return DECLINED;
-    }
-    const ProtobufCMessage *part =
-        *(void *const *)(const void *)((const char *)message + f->offset);
-    if (part == NULL) {
-        return 0;
-    }
+    const size_t tag_len = varint_put(to, VARINT_TAG(f->id, true));
+    uint8_t *fields = to + tag_len + 1;
 
     size_t len = 0;
     for (unsigned i = 0; i < part->descriptor->n_fields; i++) {
-        const size_t n = put_value(&part->descriptor->fields[i], part, to + FLAT_SPARE + len);
+        const size_t n = put_value(&part->descriptor->fields[i], part, fields + len);
         if (n == DECLINED) {
             return DECLINED;
         }
         len += n;
     }
 
-    size_t head = varint_put(to, VARINT_TAG(f->id, true));
-    head += varint_put(to + head, len);
-    memmove(to + head, to + FLAT_SPARE, len);
-    return head + len;
+    if (len < VARINT_MORE) {
+        to[tag_len] = (uint8_t)len;
+        return tag_len + 1 + len;
+    }
+
+    uint8_t length[VARINT_BYTES_MAX];
+    const size_t length_len = varint_put(length, len);
+    memmove(to + tag_len + length_len, fields, len);
+    memcpy(to + tag_len, length, length_len);
+    return tag_len + length_len + len;
+}
+
+static size_t put_parts(const ProtobufCFieldDescriptor *f, const ProtobufCMessage *message,
+                        uint8_t *to)
+{
+    const void *member = (const char *)message + f->offset;
+    if (f->label == PROTOBUF_C_LABEL_NONE) {
+        const ProtobufCMessage *part = *(void *const *)member;
+        return part != NULL ? put_part(f, part, to) : 0;
+    }
+    if (f->label != PROTOBUF_C_LABEL_REPEATED) {
+        return DECLINED;
+    }
+
+    void *const *parts = *(void *const *const *)member;
+    const void *count = (const char *)message + f->quantifier_offset;
+    size_t len = 0;
+    for (size_t i = 0; i < *(const size_t *)count; i++) {
+        const size_t n = put_part(f, parts[i], to + len);
+        if (n == DECLINED) {
+            return DECLINED;
+        }
+        len += n;
+    }
+    return len;
 }
 
 bool flat_pack(const ProtobufCMessage *message, uint8_t *buf, size_t *ret_len)
@@ -83,7 +107,7 @@ bool flat_pack(const ProtobufCMessage *message, uint8_t *buf, size_t *ret_len)
     const ProtobufCFieldDescriptor *f = message->descriptor->fields;
     size_t len = 0;
     for (const ProtobufCFieldDescriptor *end = f + message->descriptor->n_fields; f < end; f++) {
-        const size_t n = f->type == PROTOBUF_C_TYPE_MESSAGE ? put_part(f, message, buf + len)
+        const size_t n = f->type == PROTOBUF_C_TYPE_MESSAGE ? put_parts(f, message, buf + len)
                                                             : put_value(f, message, buf + len);
         if (n == DECLINED) {
             return false;
@@ -129,7 +153,7 @@ static inline const ProtobufCFieldDescriptor *take_head(struct reading *r, uint6
     const ProtobufCFieldDescriptor *f = r->next++;
     *ret_value = varint_take(&r->in, has_length(f) ? LENGTH_BITS : 64);
     if (r->in.broken || tag != VARINT_TAG(f->id, has_length(f)) ||
-        f->label != PROTOBUF_C_LABEL_NONE || (has_length(f) && *ret_value > r->in.len - r->in.at)) {
+        (has_length(f) && *ret_value > r->in.len - r->in.at)) {
         return NULL;
     }
     return f;
@@ -151,6 +175,10 @@ static bool take_string(struct reading *r, size_t len, char **ret_text)
 static inline bool take_value(struct reading *r, const ProtobufCFieldDescriptor *f, uint64_t value)
 {
     void *member = (char *)r->message + f->offset;
+    if (f->label != PROTOBUF_C_LABEL_NONE) {
+        return false;
+    }
+
     switch ((int)f->type) {
     case PROTOBUF_C_TYPE_UINT32:
         *(uint32_t *)member = (uint32_t)value;
@@ -171,7 +199,8 @@ static inline bool take_value(struct reading *r, const ProtobufCFieldDescriptor 
     }
 }
 
-static bool take_part(struct reading *outer, const ProtobufCFieldDescriptor *field, size_t len)
+static bool take_part(struct reading *outer, const ProtobufCFieldDescriptor *field, size_t len,
+                      void **ret_part)
 {
     struct reading r = {.in = {.bytes = outer->in.bytes + outer->in.at, .len = len},
                         .allocator = outer->allocator};
@@ -188,7 +217,54 @@ static bool take_part(struct reading *outer, const ProtobufCFieldDescriptor *fie
         }
     }
 
-    *(void **)(void *)((char *)outer->message + field->offset) = r.message;
+    *ret_part = r.message;
+    return true;
+}
+
+/* If the next field is another element of `f`, read its tag and its length. */
+static inline bool take_repeat(struct varint_reader *in, const ProtobufCFieldDescriptor *f,
+                               size_t *ret_len)
+{
+    struct varint_reader ahead = *in;
+    const uint64_t tag = varint_take(&ahead, TAG_BITS);
+    const uint64_t len = varint_take(&ahead, LENGTH_BITS);
+    if (ahead.broken || tag != VARINT_TAG(f->id, true) || len > ahead.len - ahead.at) {
+        return false;
+    }
+
+    *in = ahead;
+    *ret_len = (size_t)len;
+    return true;
+}
+
+/* Read the part or parts of a field. The first one's length is already read. */
+static bool take_parts(struct reading *r, const ProtobufCFieldDescriptor *f, size_t len)
+{
+    void *member = (char *)r->message + f->offset;
+    if (f->label != PROTOBUF_C_LABEL_REPEATED) {
+        return f->label == PROTOBUF_C_LABEL_NONE && take_part(r, f, len, member);
+    }
+
+    size_t count = 0;
+    size_t skipped = len;
+    struct varint_reader ahead = r->in;
+    do {
+        ahead.at += skipped;
+        count++;
+    } while (take_repeat(&ahead, f, &skipped));
+
+    void **parts = r->allocator->alloc(r->allocator->allocator_data, count * sizeof *parts);
+    if (parts == NULL) {
+        return false;
+    }
+    *(void ***)member = parts;
+    *(size_t *)(void *)((char *)r->message + f->quantifier_offset) = count;
+
+    do {
+        if (!take_part(r, f, len, parts++)) {
+            return false;
+        }
+    } while (take_repeat(&r->in, f, &len));
     return true;
 }
 
@@ -207,7 +283,7 @@ ProtobufCMessage *flat_unpack(const ProtobufCMessageDescriptor *descriptor,
             return NULL;
         }
 
-        const bool taken = f->type == PROTOBUF_C_TYPE_MESSAGE ? take_part(&r, f, (size_t)value)
+        const bool taken = f->type == PROTOBUF_C_TYPE_MESSAGE ? take_parts(&r, f, (size_t)value)
                                                               : take_value(&r, f, value);
         if (!taken) {
             return NULL;

@@ -1,4 +1,4 @@
-/* flat: a quick way to pack and unpack the usual message, which has no repeated field. It follows
+/* flat: a quick way to pack and unpack messages of numbers, strings and parts that hold such. It follows
  * protobuf-c's descriptors and gives the same results in less time. Whatever it declines
  * goes to protobuf-c, which alone decides what is malformed. */
 #ifndef PROTO_FLAT_H
@@ -12,11 +12,10 @@ struct ProtobufCMessage;
 struct ProtobufCMessageDescriptor;
 struct ProtobufCAllocator;
 
-/* `buf` must have room for the message and FLAT_SPARE bytes. Returns false to decline. */
-#define FLAT_SPARE 16
+/* `buf` must have room for the message. Returns false to decline. */
 bool flat_pack(const struct ProtobufCMessage *message, uint8_t *buf, size_t *ret_len);
 
-/* Unpack bytes that have only known fields, once each and in order. Returns NULL to decline, and
+/* Unpack bytes that have only known fields, in order, and only lists more than once. Returns NULL to decline, and
  * frees nothing. */
 struct ProtobufCMessage *flat_unpack(const struct ProtobufCMessageDescriptor *descriptor,
                                      const struct ProtobufCAllocator *allocator, const uint8_t *buf,

@@ -5,6 +5,7 @@
 #include "proto/envelope.h"
 #include "proto/flat.h"
 #include "proto/frame.pb-c.h"
+#include "proto/member.pb-c.h"
 #include "proto/sdl.pb-c.h"
 #include "tests/unit/sample.h"
 #include "tests/unit/unit.h"
@@ -601,12 +602,14 @@ static bool flat_agrees(const ProtobufCMessageDescriptor *d, const uint8_t *body
 static void test_codec__flat_messages_are_packed_and_unpacked_as_protobuf_c_does(void **state)
 {
     (void)state;
-    /* Between them they have each type of field, a part, and tags of two bytes. */
+    /* Between them they have each type of field, a part, lists, and tags of two bytes. */
     static const struct {
         enum msg_kind kind;
         const ProtobufCMessageDescriptor *descriptor;
     } kinds[] = {{MSG_SDL_EVENT, &rehome__sdl_event__descriptor},
-                 {MSG_RECORD_TCD, &rehome__record_tcd__descriptor}};
+                 {MSG_RECORD_TCD, &rehome__record_tcd__descriptor},
+                 {MSG_PROPOSE, &rehome__propose__descriptor},
+                 {MSG_SNAPSHOT_ROWS, &rehome__snapshot_rows__descriptor}};
     struct rand_state r = {SEED};
 
     for (size_t k = 0; k < sizeof kinds / sizeof kinds[0]; k++) {
