@@ -238,15 +238,15 @@ static struct session_events down(struct session *s, struct instant now, enum re
     return (struct session_events){.down = true, .reason = reason, .heard = heard};
 }
 
-struct session_events session_append(struct session *s, struct instant now, const uint8_t *bytes,
-                                     size_t len)
+bool session_append(struct session *s, const uint8_t *bytes, size_t len)
 {
     ASSERT(len > 0);
     ASSERT(len <= s->config.frame_bytes_max);
+    return !session_is_up(s) || ring_push(s, bytes, len);
+}
 
-    if (!session_is_up(s) || ring_push(s, bytes, len)) {
-        return (struct session_events){0};
-    }
+struct session_events session_overflow(struct session *s, struct instant now)
+{
     return down(s, now, REASON_OVERFLOW);
 }
 

@@ -119,10 +119,12 @@ struct session {
 void session_init(struct session *s, const struct session_config *config, uint8_t *ring, size_t cap,
                   uint64_t seed);
 
-/* Append one message; it is dropped unless the session is UP or LOST. A full ring ends the session:
- * news.down with REASON_OVERFLOW. */
-struct session_events session_append(struct session *s, struct instant now, const uint8_t *bytes,
-                                     size_t len);
+/* Append one message; it is dropped unless the session is UP or LOST. Returns false if the ring is
+ * full, and the caller must then call session_overflow. Only that needs a reading of the clock. */
+MUST_CHECK bool session_append(struct session *s, const uint8_t *bytes, size_t len);
+
+/* End the session: news.down with REASON_OVERFLOW. */
+struct session_events session_overflow(struct session *s, struct instant now);
 
 /* Handle a received frame. For a listener, this is the only sign that the transport is up. */
 struct session_events session_receive(struct session *s, struct instant now,

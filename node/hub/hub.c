@@ -535,8 +535,9 @@ void hub_send(struct hub *hub, enum link link, struct proc_id proc, const struct
     enum err err = codec_pack(msg, hub->packed, sizeof hub->packed, &len);
     ASSERT(err == ERR_OK);
 
-    struct session_events news = session_append(&p->session, now_of(hub), hub->packed, len);
-    if (news.down) { /* deliver it after the current event, not inside it */
+    if (!session_append(&p->session, hub->packed, len)) {
+        /* The loss is delivered after the current event, not inside it. */
+        const struct session_events news = session_overflow(&p->session, now_of(hub));
         queue_down(p, news.reason, news.heard);
     }
 }

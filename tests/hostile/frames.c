@@ -201,7 +201,9 @@ static void append(struct caller *k, size_t len)
     if (!session_is_up(&k->session)) {
         hostile_give_up("%s:%u ended the session", k->target->text, k->target->port);
     }
-    (void)session_append(&k->session, loop_now(), batch_bytes, len);
+    if (!session_append(&k->session, batch_bytes, len)) {
+        (void)session_overflow(&k->session, loop_now());
+    }
     flush(k);
     while (receive(k, 0)) {
     }

@@ -143,7 +143,10 @@ static void send_message(struct pair *p, struct end *e, size_t len)
     uint32_t m[3] = {(uint32_t)len, e->era, e->sent + 1};
     memcpy(bytes, m, sizeof m);
 
-    struct session_events news = session_append(&e->s, p->now, bytes, len);
+    struct session_events news = {0};
+    if (!session_append(&e->s, bytes, len)) {
+        news = session_overflow(&e->s, p->now);
+    }
     if (e->up && !news.down) {
         e->sent++;
     }
@@ -245,7 +248,7 @@ static void test_session__messages_of_one_turn_make_one_frame(void **state)
 
     uint8_t m[12] = {12};
     for (unsigned i = 0; i < 5; i++) {
-        assert_false(session_append(&pair.a.s, pair.now, m, sizeof m).down);
+        assert_true(session_append(&pair.a.s, m, sizeof m));
     }
 
     struct session_frame f;
