@@ -258,7 +258,7 @@ static bool step(sqlite3_stmt *s)
 static bool add_event(struct runfile *r, const struct event *e)
 {
     sqlite3_stmt *s = r->add_event;
-    struct device_info room;
+    char room[CALL_ID_DIGITS + 1];
     int n = 0;
     sqlite3_bind_int64(s, ++n, e->at.us);
     sqlite3_bind_int64(s, ++n, e->wall_us);

@@ -28,11 +28,11 @@
 
 #define EVENT_COLUMN_NAMES "at_us, wall_us" EVENT_COLUMNS(EVENT_COLUMN_NAME, EVENT_COLUMN_NAME)
 
-/* The word for each noun, empty for none. It may be stored in `room`, a struct device_info. */
+/* The word for each noun, empty for none. It may be stored in `room`, a char[CALL_ID_DIGITS + 1]. */
 #define EVENT_WORD_proc(t, id, room)       (proc_id_some(id) ? topology_name(t, id) : "")
 #define EVENT_WORD_kind(t, kind, room)     event_word(kind)
-#define EVENT_WORD_device(t, id, room)     (topology_device(t, id, &(room)) ? (room).name : "")
-#define EVENT_WORD_call(t, id, room)       (call_id_some(id) ? call_id_text(id, (room).name) : "")
+#define EVENT_WORD_device(t, id, room)     topology_device_name(t, id)
+#define EVENT_WORD_call(t, id, room)       (call_id_some(id) ? call_id_text(id, room) : "")
 #define EVENT_WORD_reason(t, reason, room) ((reason) != REASON_NONE ? reason_text(reason) : "")
 #define EVENT_WORD_text(t, text, room)     (text)
 

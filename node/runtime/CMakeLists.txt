@@ -35,6 +35,7 @@ rehome_library(runtime FLOOR 5
         cti_password.c
         sip_secrets.c
         spine.c
+        spine_line.c
         wires.c
         os/ipv4.c
         os/journal.c

@@ -26,6 +26,7 @@
 
 #define WALL_DRIFT_US 10000  /* the roles are notified when the wall clock moves by this much */
 #define WALL_STEP_US  500000 /* a move this large is also traced as EVENT_CLOCK_STEPPED */
+#define WALL_REUSE_US 100    /* events this close together share a reading of the wall clock */
 
 #define ZMQ_SOCKETS_MAX 4096
 
@@ -48,6 +49,8 @@ struct driver {
     uint64_t seed, event_seq;
     struct hlc hlc;
     int64_t wall_offset_us;
+    struct instant wall_read_at; /* when an event last read the wall clock */
+    int64_t wall_read_us;
     bool wall_checked;                 /* the wall clock was checked in this turn */
     uint64_t tap_refusals;             /* refusals at the event tap that are already counted */
     void (*after_turn)(void *context); /* may be NULL */
@@ -57,6 +60,16 @@ struct driver {
 };
 
 /* -- Events. -- */
+
+/* The wall clock at `now`. A burst of events shares one reading, which costs as much as a line. */
+static int64_t wall_at(struct driver *d, struct instant now)
+{
+    if (instant_since(now, d->wall_read_at).us > WALL_REUSE_US) {
+        d->wall_read_at = now;
+        d->wall_read_us = loop_wall_us();
+    }
+    return d->wall_read_us + instant_since(now, d->wall_read_at).us;
+}
 
 static void trace(void *context, const struct event *event)
 {
@@ -68,7 +81,7 @@ static void trace(void *context, const struct event *event)
     struct event e = *event;
     ASSERT(e.kind != EVENT_NONE);
     e.at = loop_now(); /* not turn.now: libraft's callbacks can run long after it was read */
-    e.wall_us = loop_wall_us();
+    e.wall_us = wall_at(d, e.at);
     e.hlc = hlc_tick(&d->hlc, e.wall_us / 1000);
     e.proc = d->config.self;
     e.incarnation = d->incarnation;

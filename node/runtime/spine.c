@@ -1,8 +1,6 @@
 #include "node/runtime/spine.h"
 
-#include "node/base/event_columns.h"
 #include "node/base/memory.h"
-#include "node/base/utf8.h"
 #include "node/runtime/os/log.h"
 #include "node/runtime/os/zwatch.h"
 #include "node/runtime/zmq/listener.h"
@@ -14,7 +12,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 #include <zmq.h>
 
@@ -34,153 +31,6 @@ struct spine {
     size_t used;
     char buffer[BUFFER_BYTES];
 };
-
-/* -- Writing a line. -- */
-
-struct line {
-    char *text;
-    size_t n;
-};
-
-static inline void put_bytes(struct line *l, const char *bytes, size_t len)
-{
-    ASSERT(l->n + len < SPINE_LINE_MAX);
-    memcpy(l->text + l->n, bytes, len);
-    l->n += len;
-}
-
-static inline void put_text(struct line *l, const char *text)
-{
-    put_bytes(l, text, strlen(text));
-}
-
-static void put_u64(struct line *l, uint64_t v)
-{
-    char digits[20], *at = digits + sizeof digits;
-    do {
-        const unsigned two = (unsigned)(v % 100);
-        v /= 100;
-        *--at = (char)('0' + two % 10);
-        *--at = (char)('0' + two / 10);
-    } while (v != 0);
-    if (*at == '0') {
-        at++; /* the last pair of digits had a leading zero */
-    }
-    put_bytes(l, at, (size_t)(digits + sizeof digits - at));
-}
-
-static void put_i64(struct line *l, int64_t v)
-{
-    if (v < 0) {
-        l->text[l->n++] = '-';
-    }
-    put_u64(l, v < 0 ? 0 - (uint64_t)v : (uint64_t)v);
-}
-
-/* `width` digits with leading zeros. */
-static void put_padded(struct line *l, uint64_t v, unsigned width)
-{
-    for (unsigned i = width; i > 0; i--) {
-        l->text[l->n + i - 1] = (char)('0' + v % 10);
-        v /= 10;
-    }
-    l->n += width;
-}
-
-/* Write `text` with JSON escapes. An invalid UTF-8 byte becomes `?`: a text that was truncated in
- * the middle of a character must not make the line unreadable. */
-static void put_escaped(struct line *l, const char *text)
-{
-    size_t len = 0;
-    while (text[len] >= ' ' && text[len] < 0x7f && text[len] != '"' && text[len] != '\\') {
-        len++;
-    }
-    put_bytes(l, text, len);
-
-    for (const char *c = text + len; *c != '\0'; c += len) {
-        unsigned char byte = (unsigned char)*c;
-        len = utf8_length(c);
-        if (len == 0) {
-            put_text(l, "?");
-            len = 1;
-        } else if (len > 1) {
-            put_bytes(l, c, len);
-        } else if (byte == '"' || byte == '\\') {
-            l->text[l->n++] = '\\';
-            l->text[l->n++] = *c;
-        } else if (byte < 0x20 || byte == 0x7f) {
-            put_text(l, "\\u00");
-            l->text[l->n++] = "0123456789abcdef"[byte >> 4];
-            l->text[l->n++] = "0123456789abcdef"[byte & 15u];
-        } else {
-            l->text[l->n++] = *c;
-        }
-    }
-}
-
-static void put_wall(struct line *l, int64_t wall_us)
-{
-    /* The formatted date is cached: thousands of events share one second. */
-    static _Thread_local time_t second = -1;
-    static _Thread_local char date[sizeof "2026-11-23T20:15:00."];
-    if (second != wall_us / 1000000) {
-        struct tm tm;
-        second = (time_t)(wall_us / 1000000);
-        strftime(date, sizeof date, "%Y-%m-%dT%H:%M:%S.", gmtime_r(&second, &tm));
-    }
-
-    put_bytes(l, date, sizeof date - 1);
-    put_padded(l, (uint64_t)(wall_us % 1000000), 6);
-    put_text(l, "Z");
-}
-
-static inline void put_key(struct line *l, const char *key)
-{
-    put_text(l, ",\"");
-    put_text(l, key);
-    put_text(l, "\":");
-}
-
-static inline void put_word(struct line *l, const char *key, const char *word)
-{
-    if (word[0] != '\0') {
-        put_key(l, key);
-        put_text(l, "\"");
-        put_escaped(l, word);
-        put_text(l, "\"");
-    }
-}
-
-static inline void put_number(struct line *l, const char *key, int64_t value, bool always)
-{
-    if (value != 0 || always) {
-        put_key(l, key);
-        put_i64(l, value);
-    }
-}
-
-size_t spine_format(const struct topology *topology, const struct event *e,
-                    char ret_line[SPINE_LINE_MAX])
-{
-    ASSERT(e->wall_us >= 0);
-    ASSERT(memchr(e->text, '\0', sizeof e->text) != NULL);
-
-    struct line l = {.text = ret_line};
-    put_text(&l, "{\"at\":\"");
-    put_wall(&l, e->wall_us);
-    put_text(&l, "\"");
-    put_number(&l, "at_us", e->at.us, true);
-
-    struct device_info room;
-#define NUMBER(column, member, type, always) put_number(&l, #column, (int64_t)e->member, always);
-#define WORD(column, member, noun) \
-    put_word(&l, #column, EVENT_WORD_##noun(topology, e->member, room));
-    EVENT_COLUMNS(NUMBER, WORD)
-    put_text(&l, "}\n");
-    return l.n;
-}
-
-/* -- The file and the tap. -- */
 
 /* Count the subscribers. An XPUB message begins with 1 for a subscription, 0 for a cancellation. */
 static void on_subscription(void *context)

@@ -84,6 +84,23 @@ static void test_spine__zero_fields_are_left_out(void **state)
                               "\"kind\":\"lease_got\"}\n");
 }
 
+static void test_spine__numbers_of_every_length_are_written_as_printf_does(void **state)
+{
+    (void)state;
+    for (uint64_t power = 1; power <= INT64_MAX; power *= 10) {
+        const int64_t p = (int64_t)power;
+        const int64_t values[] = {p, p + 1, -p, 2 * p - 1, INT64_MAX / p, INT64_MIN / p};
+        for (size_t i = 0; i < sizeof values / sizeof values[0]; i++) {
+            char line[SPINE_LINE_MAX], want[64];
+            const struct event e = {.kind = EVENT_LEASE_GOT, .value = values[i]};
+            line[spine_format(&topology, &e, line)] = '\0';
+
+            snprintf(want, sizeof want, ",\"value\":%lld}\n", (long long)values[i]);
+            assert_non_null(strstr(line, want));
+        }
+    }
+}
+
 static void test_spine__a_line_is_read_back(void **state)
 {
     (void)state;
@@ -267,6 +284,7 @@ static void test_spine__a_subscriber_of_the_tap_receives_the_event_lines(void **
 static const struct CMUnitTest tests[] = {
     SPINE_TEST(test_spine__a_line_has_the_documented_json_format),
     SPINE_TEST(test_spine__zero_fields_are_left_out),
+    cmocka_unit_test(test_spine__numbers_of_every_length_are_written_as_printf_does),
     SPINE_TEST(test_spine__a_line_is_read_back),
     SPINE_TEST(test_spine__invalid_utf8_becomes_question_marks),
     SPINE_TEST(test_spine__an_event_after_a_torn_line_starts_on_a_new_line),
