@@ -28,7 +28,7 @@
 
 #define EVENT_COLUMN_NAMES "at_us, wall_us" EVENT_COLUMNS(EVENT_COLUMN_NAME, EVENT_COLUMN_NAME)
 
-/* The word for each noun, empty for none. It may be stored in `room`, a char[CALL_ID_DIGITS + 1]. */
+/* The word for each noun, empty for none. `room` is a char[CALL_ID_DIGITS + 1] to hold it. */
 #define EVENT_WORD_proc(t, id, room)       (proc_id_some(id) ? topology_name(t, id) : "")
 #define EVENT_WORD_kind(t, kind, room)     event_word(kind)
 #define EVENT_WORD_device(t, id, room)     topology_device_name(t, id)
