@@ -58,7 +58,7 @@ if(EXISTS ${PROJECT_SOURCE_DIR}/tests/truth)
         target_link_options(rehome-probed PRIVATE LINKER:--wrap=sim_world_${function})
     endforeach()
 
-    # The simulation's SIP phones on real sockets, for tests/chaos/sip.
+    # The simulation's SIP phones on real sockets, for tests/chaos/sip and tests/soak/run.
     add_executable(sip-phones EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/chaos/sip_phones.c)
     rehome_compile(sip-phones 8)
     rehome_link(sip-phones 8 USES base proto config runtime sim PACKAGES uv)

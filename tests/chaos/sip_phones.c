@@ -1,6 +1,7 @@
 /* sip-phones FOLDER BLOCK ADDRESS: play every SIP phone of the cluster in FOLDER on real sockets,
  * as the simulation does. BLOCK ("127.5.6") has the nodes, and the phones begin at ADDRESS. At
- * SIGTERM it prints what they did as JSON, and exits with 1 if a good phone has a complaint. */
+ * SIGTERM it prints what they did as JSON, and exits with 1 if a good phone has a complaint. With
+ * a last argument --progress, it also prints that line every second. */
 #include "cluster/sim/sim_ua.h"
 #include "node/base/memory.h"
 #include "node/config/topology_file.h"
@@ -11,6 +12,7 @@
 #include <inttypes.h>
 #include <signal.h>
 #include <stdio.h>
+#include <string.h>
 
 #define FIRST_PORT 20000
 #define PHONES     1000 /* each has a few descriptors */
@@ -183,35 +185,53 @@ static void on_term(uv_signal_t *handle, int number)
     loop_stop(&loop);
 }
 
-static int finish(void)
+static void print_counts(void)
 {
     struct sim_ua_counts n = {0};
     uint32_t good = 0, complaints = 0;
-    for (struct phone *p = phones; p < phones + phones_n; p++) {
+    for (const struct phone *p = phones; p < phones + phones_n; p++) {
         good += p->config.make.vice == SIM_UA_GOOD;
+        complaints += sim_ua_fault(p->ua)[0] != '\0';
         sim_ua_count(p->ua, &n);
-        if (sim_ua_fault(p->ua)[0] != '\0') {
-            fprintf(stderr, "sip-phones: %s %s\n",
-                    topology_device_number(&topology, p->config.device), sim_ua_fault(p->ua));
-            complaints++;
-        }
-        sim_ua_free(&p->ua);
-        wires_free(&p->wires);
     }
-    loop_deinit(&loop);
 
     printf("{\"phones\":%u,\"good\":%u,\"complaints\":%u,\"registered\":%" PRIu64
            ",\"dialled\":%" PRIu64 ",\"rang\":%" PRIu64 ",\"talked\":%" PRIu64 ",\"held\":%" PRIu64
            ",\"referred\":%" PRIu64 "}\n",
            phones_n, good, complaints, n.registered, n.dialled, n.rang, n.talked, n.held,
            n.referred);
-    return complaints > 0 ? 1 : 0;
+    fflush(stdout);
+}
+
+static void on_second(uv_timer_t *handle)
+{
+    (void)handle;
+    print_counts();
+}
+
+static int finish(void)
+{
+    int status = 0;
+    print_counts();
+
+    for (struct phone *p = phones; p < phones + phones_n; p++) {
+        if (sim_ua_fault(p->ua)[0] != '\0') {
+            fprintf(stderr, "sip-phones: %s %s\n",
+                    topology_device_number(&topology, p->config.device), sim_ua_fault(p->ua));
+            status = 1;
+        }
+        sim_ua_free(&p->ua);
+        wires_free(&p->wires);
+    }
+    loop_deinit(&loop);
+    return status;
 }
 
 int main(int argc, char **argv)
 {
-    if (argc != 4) {
-        fputs("usage: sip-phones FOLDER BLOCK ADDRESS\n", stderr);
+    const bool progress = argc == 5 && strcmp(argv[4], "--progress") == 0;
+    if (argc != 4 && !progress) {
+        fputs("usage: sip-phones FOLDER BLOCK ADDRESS [--progress]\n", stderr);
         return 64;
     }
 
@@ -225,6 +245,13 @@ int main(int argc, char **argv)
     static uv_signal_t term;
     uv_signal_init(&loop.uv, &term);
     uv_signal_start(&term, on_term, SIGTERM);
+
+    static uv_timer_t second;
+    if (progress) {
+        uv_timer_init(&loop.uv, &second);
+        uv_timer_start(&second, on_second, 1000, 1000);
+    }
+
     loop.turn = turn;
     loop_run(&loop);
     return finish();
