@@ -313,6 +313,24 @@ static void test_ctimanager__losing_the_callmanager_fails_requests_and_drops_mon
     stop(c);
 }
 
+static void test_ctimanager__requests_for_3000_waiting_callers_are_all_passed_on(void **state)
+{
+    (void)state;
+    struct cluster *c = start();
+    uint64_t provider = ready(c);
+
+    static struct msg msg;
+    for (uint64_t id = 1; id <= 3000; id++) {
+        msg.kind = MSG_CTI_REQUEST;
+        msg.cti_request = (struct msg_cti_request){
+            .provider = provider, .id = id, .device = {101}, .call = {id}, .key = KEY_ROUTE};
+        from_pg(c, &msg);
+    }
+    assert_int_equal(count(c, MSG_SDL_REQUEST), 3000);
+    assert_int_equal(count(c, MSG_CTI_RESULT), 0);
+    stop(c);
+}
+
 static void test_ctimanager__a_result_is_sent_once_with_the_pg_sides_request_id(void **state)
 {
     (void)state;
@@ -370,6 +388,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_ctimanager__full_replay_buffer_closes_the_provider),
     cmocka_unit_test(test_ctimanager__a_moved_device_goes_out_of_service_and_back_in),
     cmocka_unit_test(test_ctimanager__losing_the_callmanager_fails_requests_and_drops_monitors),
+    cmocka_unit_test(test_ctimanager__requests_for_3000_waiting_callers_are_all_passed_on),
     cmocka_unit_test(test_ctimanager__a_result_is_sent_once_with_the_pg_sides_request_id),
     cmocka_unit_test(test_ctimanager__a_crash_drops_all_providers_and_sends_nothing),
     cmocka_unit_test(test_ctimanager__a_disconnected_provider_is_closed_if_service_is_lost),

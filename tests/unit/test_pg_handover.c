@@ -106,11 +106,36 @@ static void test_pg_handover__it_is_called_off_if_the_private_link_fails(void **
     pg_world_free(w);
 }
 
+static void send_nowhere(void *context, enum link link, struct proc_id peer, const struct msg *msg)
+{
+    (void)context;
+    (void)link;
+    (void)peer;
+    (void)msg;
+}
+
+/* The gateways of Cisco's design for 2,000 agents have 3,000 channels. */
+static void test_pg_handover__the_new_side_can_ask_for_3000_waiting_callers_at_once(void **state)
+{
+    (void)state;
+    struct pg_world *w = working();
+    prepare(w);
+    pg_world_run(w, 500);
+
+    w->sides[B].world.send = send_nowhere;
+    for (uint64_t call = 1; call <= 3000; call++) {
+        const struct pim_request request = {.call = {call}, .key = KEY_ROUTE};
+        assert_int_equal(pim_ask(&w->sides[B].pg.pim, &request, pg_world_point(w), ""), ERR_OK);
+    }
+    pg_world_free(w);
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_pg_handover__the_active_side_works_until_its_peer_has_all_monitors),
     cmocka_unit_test(test_pg_handover__agents_keep_their_state_and_no_logout_is_reported),
     cmocka_unit_test(test_pg_handover__it_is_refused_without_a_partner_that_can_take_over),
     cmocka_unit_test(test_pg_handover__it_is_called_off_if_the_private_link_fails),
+    cmocka_unit_test(test_pg_handover__the_new_side_can_ask_for_3000_waiting_callers_at_once),
 };
 
 UNIT_MAIN(tests);

@@ -16,7 +16,7 @@
 #include "proto/world.h"
 
 #define CTIMANAGER_PROVIDERS_MAX 8
-#define CTIMANAGER_REQUESTS_MAX  1024 /* requests pending at the local CallManager */
+#define CTIMANAGER_REQUESTS_MAX  4096 /* pending at the local CallManager; as many as a PG has */
 #define CTIMANAGER_AHEAD_MAX     256  /* events held back until this replica has their epoch */
 
 /* How the CTI Manager asks for a change of the registry. There is no reply: it sees the result in

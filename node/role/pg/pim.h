@@ -14,8 +14,8 @@
 #include "proto/world.h"
 
 #define PIM_MONITORS_MAX   (AGENTS_MAX + DIALLED_MAX)
-#define PIM_REQUESTS_MAX   1024
-#define PIM_RESUME_BEATS   2 /* private heartbeats within which a broken link must be resumed */
+#define PIM_REQUESTS_MAX   4096 /* a side that takes over asks for every waiting caller at once */
+#define PIM_RESUME_BEATS   2    /* private heartbeats within which a broken link must be resumed */
 #define PIM_MONITORS_TRACE 256
 
 enum pim_state { PIM_DOWN, PIM_OPENING, PIM_OPEN, PIM_RESUMING };
