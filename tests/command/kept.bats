@@ -242,6 +242,18 @@ node() {
         --state "$kept/proc/$1" --keys "$kept/keys" --block "$(jq -r .block "$kept/cluster.json")"
 }
 
+@test "a wrong --block or --listen is refused before an edit is made" {
+    up
+    down
+    before=$(sums)
+    add_phones_first
+    for option in "--block none" "--listen none"; do
+        # shellcheck disable=SC2086
+        run -64 up $option
+        [ "$(sums)" = "$before" ]
+    done
+}
+
 @test "a node whose file was edited behind its back says so, and changes nothing" {
     up
     down
@@ -295,7 +307,9 @@ prepare_to_kill() {
 
 @test "a node may be killed at any step of installing the carried state, also before another edit" {
     prepare_to_kill
-    run -64 up --block none # fails after the change, and before any process starts
+    rm -f "$kept/page.json" && mkdir "$kept/page.json"
+    run -73 up # fails after the change, and before any process starts
+    rmdir "$kept/page.json"
     cp -a "$kept" "$BATS_TEST_TMPDIR/pristine"
 
     # A node renames its incarnation, four new files, and the two folders.

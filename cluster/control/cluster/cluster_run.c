@@ -294,6 +294,10 @@ static int read_all(const struct workdir *h, const struct cluster_run_options *o
                              "--power-hints applies to remote machines");
     }
 
+    if (options->page != NULL) {
+        TRY(address_check(options->page));
+    }
+
     const char *why = options->cluster != NULL ? name_folder_problem(options->cluster) : NULL;
     if (why != NULL) {
         return outcome_error(OUTCOME_USAGE, "rehome up --cluster site-1",
@@ -420,9 +424,15 @@ static int prepare(const struct cluster_run_options *options, struct cluster *c,
     TRY(code);
     TRY(workdir_room(c->folder, room_mib(&c->topology)));
 
+    /* An edit of the topology cannot be taken back, so a wrong --block must fail before it. */
+    if (place.block != NULL) {
+        TRY(backend_of(c)->reserve(c, &place, ret_fd));
+    }
     TRY(inherit(options, c, source));
-    read_old_block(c);
-    TRY(backend_of(c)->reserve(c, &place, ret_fd));
+    if (place.block == NULL) {
+        read_old_block(c);
+        TRY(backend_of(c)->reserve(c, &place, ret_fd));
+    }
     TRY(sip_address_check_ports(c));
 
     workdir_path(c, path, sizeof path, "topology.yaml");

@@ -76,6 +76,22 @@ static bool read_listen(const char *text, struct settings *s)
     return good;
 }
 
+static int take_listen(const struct address_options *wish, struct settings *s)
+{
+    if (wish->listen != NULL && !read_listen(wish->listen, s)) {
+        return outcome_error(OUTCOME_USAGE, "for example --listen 8080, or --listen 0.0.0.0:7346",
+                             "--listen '%s' is not a port, or an IPv4 address and a port",
+                             wish->listen);
+    }
+    return OUTCOME_DONE;
+}
+
+int address_check(const struct address_options *wish)
+{
+    struct settings unused = {.address = "127.0.0.1"};
+    return take_listen(wish, &unused);
+}
+
 static bool absolute_path(const char *path, char ret[SETTINGS_PATH_LEN])
 {
     char whole[PATH_MAX];
@@ -183,13 +199,8 @@ int address_make(const struct cluster *c, const struct address_options *wish, st
         TRY(describe_cluster(c, wish, ret));
     }
 
-    if (wish->listen == NULL) {
-        read_published(ret);
-    } else if (!read_listen(wish->listen, ret)) {
-        return outcome_error(OUTCOME_USAGE, "for example --listen 8080, or --listen 0.0.0.0:7346",
-                             "--listen '%s' is not a port, or an IPv4 address and a port",
-                             wish->listen);
-    } else if (ret->port == PORT && strcmp(ret->address, "0.0.0.0") == 0) {
+    TRY(take_listen(wish, ret));
+    if (wish->listen == NULL || (ret->port == PORT && strcmp(ret->address, "0.0.0.0") == 0)) {
         read_published(ret);
     }
 

@@ -27,6 +27,8 @@ struct address_options {
 
 /* Create the socket. Call before the command enters another network namespace. */
 void address_hold(void);
+/* Check the form of the options, without any effect. Prints any error. */
+MUST_CHECK int address_check(const struct address_options *wish);
 /* Create the page's settings with a new token, and start listening. The cluster's name may be
  * empty. Prints any error, as does the next function. */
 MUST_CHECK int address_make(const struct cluster *c, const struct address_options *wish,
