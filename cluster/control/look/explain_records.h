@@ -110,6 +110,7 @@
     X(13, "PeripheralCallType", "a consultation, at the consulted party")            \
     X(14, "PeripheralCallType", "a consultation that became a conference")           \
     X(15, "PeripheralCallType", "a conference, at the invited party")                \
+    X(50002, "reason code", "a logout at a PG fail-over; the agent keeps its state") \
     X(50003, "reason code", "logged out, because the phone went out of service")     \
     X(50005, "reason code", "not ready, because the phone was busy on another line") \
     X(50010, "reason code", "not ready, because two routed calls did not arrive")    \
