@@ -322,15 +322,51 @@ void site_service_review_all(struct site_state *s, int64_t at_us)
     s->numbers_stale = true;
 }
 
+/* The nodes at which a gateway's new calls enter. */
+static uint64_t nodes_of_gateway(const struct site_state *s, const struct site_device *gateway)
+{
+    if (!gateway->works || gateway->leaves) {
+        return 0;
+    }
+    return gateway->trunk ? nodes_of_trunk(s, gateway) : proc_set_of(gateway->node);
+}
+
+static uint64_t serving_routers(const struct site_state *s)
+{
+    return design_kind(s->topology, PROC_ICM) & ~site_procs_disabled(s);
+}
+
+static bool reaches_a_number(const struct site_state *s, uint64_t nodes)
+{
+    const uint64_t routers = serving_routers(s);
+    for (uint32_t i = 0; i < s->count[SITE_NUMBERS]; i++) {
+        if (number_works(s, i, nodes, routers)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+uint32_t site_service_unrouted(const struct site_state *s)
+{
+    if (s->out[SITE_NUMBERS] == s->count[SITE_NUMBERS]) {
+        return 0;
+    }
+
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < s->topology->gateways_n; i++) {
+        const uint64_t nodes = nodes_of_gateway(s, &s->devices[topology_gateway(s->topology, i).v]);
+        n += nodes != 0 && !reaches_a_number(s, nodes);
+    }
+    return n;
+}
+
 /* The nodes with a gateway that takes new calls. */
 static uint64_t trunk_nodes(const struct site_state *s)
 {
     uint64_t nodes = 0;
     for (uint32_t i = 0; i < s->topology->gateways_n; i++) {
-        const struct site_device *gateway = &s->devices[topology_gateway(s->topology, i).v];
-        if (gateway->works && !gateway->leaves) {
-            nodes |= gateway->trunk ? nodes_of_trunk(s, gateway) : proc_set_of(gateway->node);
-        }
+        nodes |= nodes_of_gateway(s, &s->devices[topology_gateway(s->topology, i).v]);
     }
     return nodes;
 }
@@ -343,7 +379,7 @@ void site_service_review_numbers(struct site_state *s, int64_t at_us)
     s->numbers_stale = false;
 
     const uint64_t trunks = trunk_nodes(s);
-    const uint64_t routers = design_kind(s->topology, PROC_ICM) & ~site_procs_disabled(s);
+    const uint64_t routers = serving_routers(s);
 
     for (uint32_t i = 0; i < s->count[SITE_NUMBERS]; i++) {
         const struct device_id id = topology_route_point(s->topology, i);

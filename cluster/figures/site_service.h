@@ -17,6 +17,8 @@ bool site_service_is_missed(const struct site_state *s, enum site_kind kind, str
 uint32_t site_service_down(const struct site_state *s, enum site_kind kind);
 /* Whether no dialled number is in service. False for a site without any. */
 bool site_service_is_closed(const struct site_state *s);
+/* How many gateways are in service but reach no dialled number, while others do. */
+uint32_t site_service_unrouted(const struct site_state *s);
 /* Whether everything is in service. */
 bool site_service_is_whole(const struct site_state *s);
 

@@ -76,6 +76,16 @@ closed() { [ "$("$REHOME" events --kind gateway_open | grep -c "device=$1\$")" =
     holds '.losses[0] | .effect == "recovers" and any(.account[]; .text | test("sends new calls to 1 other gateway"))'
 }
 
+@test "--loss takes every gateway and CVP server, also one that is like another" {
+    for loss in gateway:cube2 cvp:cvp2; do
+        impact cvp --loss "$loss"
+        holds ".losses[0] | .loss == \"$loss\" and .effect == \"recovers\""
+    done
+    for loss in gateway:cvp2 cvp:cube2 gateway:cube3 gateway:; do
+        run -64 "$REHOME" impact cvp --loss "$loss"
+    done
+}
+
 @test "the card says when the other gateways have too few channels" {
     sed '/cube2/s/channels: 30/channels: 5/' "$cvp" >"$site"
     impact "$site" --loss gateway:cube1

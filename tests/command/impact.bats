@@ -237,6 +237,33 @@ YAML
     holds ".findings | map(.change) == [\"Make sub2 a backup in group 'one'.\"]"
 }
 
+@test "callers who give up while a planned switch is prepared are not dropped by it" {
+    sed -e 's/^traffic:.*/traffic: {agent_calls_per_second: 4, talk: 60s, patience: 5s}/; s/channels: 10/channels: 40/' "$sound" >"$site"
+    echo 'monitors: {phones_per_s: 2}' >>"$site"
+    impact "$site" --loss pga:planned --quick
+    figure routing_gap_ms 1 5000
+    figure calls_dropped 0 3
+}
+
+@test "gateways that a cut parts from the active PG side are reported, though every agent works" {
+    sed -e '/first: 20001/s/group: two/group: one/; /08002/s/group: two/group: one/' "$sound" >"$site"
+    impact "$site" --profile lab --quick --loss visible:East
+    figure agents_stranded 0 0
+    holds '.losses[0] | .effect == "partial_outage" and any(.account[]; .text | test("Calls through 2 of the 4 gateways reach no agent until"))'
+    holds 'all(.losses[0].account[]; .text | test("No new call") | not)'
+    run -0 "$REHOME" impact "$site" --profile lab --quick --loss visible:East
+    [[ "$(tr '\n' ' ' <<<"$output")" == *"stops the calls through 2 gateways until the repair"* ]]
+
+    impact "$site" --profile lab --quick --loss sub2
+    figure gateways_unrouted 0 0
+}
+
+@test "a site that loses only the devices of the affected place has no finding, and says so" {
+    sed -E 's/, place: (East|West)//; /first: 20001/s/}/, place: Town}/' "$sound" >"$site"
+    run -0 "$REHOME" impact "$site" --profile lab --quick
+    [[ "$(tr '\n' ' ' <<<"$output")" == *"No findings. "*"only the devices and agents in the affected place stay down."*"wan:Town "*"part down"* ]]
+}
+
 # bats test_tags=computes
 @test "a short routing pause does not drop the callers who give up long after it" {
     sed -e 's/^traffic:.*/traffic: {agent_calls_per_second: 4, talk: 60s, patience: 20s}/; s/channels: 10/channels: 40/' "$sound" >"$site"

@@ -26,7 +26,7 @@ figures() { holds ".losses[0].figures | map_values(.median) | $1"; }
     page=$(jq -r .page "$json")
 
     grep -q 'or when a whole network between data centres is lost' "$page"
-    rows=$(tr -d '\n' <"$page" | sed 's/<tr/\n&/g' | sed 's/<\/tr>.*//' | grep '^<tr.*everything in South.*recovers')
+    rows=$(tr -d '\n' <"$page" | sed 's/<tr/\n&/g' | sed 's/<\/table>.*//' | grep '^<tr.*everything in South.*recovers')
     [[ "$rows" != *stops* ]]
 
     # A gateway that is only cut off still takes calls, and fails them.

@@ -1,6 +1,7 @@
 /* impact: what the loss of each server does to a site. */
 #include "cluster/control/command/command.h"
 #include "cluster/control/impact/impact_files.h"
+#include "cluster/control/impact/loss_entries.h"
 #include "cluster/control/impact/loss_links.h"
 #include "cluster/control/impact/phrase.h"
 #include "cluster/control/impact/progress.h"
@@ -154,7 +155,8 @@ static const struct study_row *find_loss(const struct study *s)
     }
 
     for (struct study_row *row = s->rows; row < s->rows + s->rows_n; row++) {
-        if (loss_links_rename(&row->loss, &s->site, loss)) {
+        if (loss_links_rename(&row->loss, &s->site, loss) ||
+            loss_entries_rename(&row->loss, &s->site, loss)) {
             return row;
         }
     }

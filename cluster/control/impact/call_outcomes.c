@@ -41,7 +41,7 @@ static int64_t kept_until_us(const struct history *h, const struct history_leg *
 
 static void add_leg(struct call *c, const struct history *h, const struct history_leg *leg,
                     const struct loss *loss, const struct links_apart *apart, int64_t lost_us,
-                    int64_t paused_until_us)
+                    struct routing_span paused)
 {
     struct device_info info = {0};
     (void)topology_device_place(h->topology, leg->device, &info);
@@ -54,9 +54,9 @@ static void add_leg(struct call *c, const struct history *h, const struct histor
         proc_set_has(loss_takes(loss, SERVICE_CALLMANAGER), history_leg_server(h, leg, lost_us));
     c->failed = c->failed || (!leg->open && !by_a_person(leg->reason));
     c->waited = c->waited || (info.kind == DEVICE_KIND_GATEWAY && leg->reason == REASON_ABANDONED &&
-                              leg->end_us <= paused_until_us);
+                              leg->end_us >= paused.from_us && leg->end_us <= paused.until_us);
     c->kept = c->kept || (info.trunk && !loss_pauses(loss, h->topology, info.fleet) &&
-                          kept_until_us(h, leg) > paused_until_us);
+                          kept_until_us(h, leg) > paused.until_us);
 
     const uint64_t unreached = apart->from[CUT_VISIBLE][info.fleet.v];
     c->orphaned = c->orphaned || proc_set_has(unreached, history_server(h, leg->device, lost_us));
@@ -94,7 +94,7 @@ static int by_call(const void *a, const void *b)
 }
 
 void call_outcomes_count(const struct history *h, const struct loss *loss, int64_t lost_us,
-                         int64_t paused_until_us, int64_t figures[FIGURE_COUNT])
+                         struct routing_span paused, int64_t figures[FIGURE_COUNT])
 {
     struct history_leg *up = NULL;
     size_t n = 0, cap = 0;
@@ -115,7 +115,7 @@ void call_outcomes_count(const struct history *h, const struct loss *loss, int64
     for (size_t i = 0; i < n;) {
         struct call call = {.id = up[i].call};
         for (; i < n && call_id_eq(up[i].call, call.id); i++) {
-            add_leg(&call, h, &up[i], loss, &apart, lost_us, paused_until_us);
+            add_leg(&call, h, &up[i], loss, &apart, lost_us, paused);
         }
         figures[outcome_of(&call, loss)]++;
     }

@@ -3,10 +3,11 @@
 #define CLUSTER_CONTROL_IMPACT_CALL_OUTCOMES_H
 
 #include "cluster/control/impact/figures.h"
+#include "cluster/figures/routing_pause.h"
 
 /* Adds each call to FIGURE_CALLS_GO_ON, _PRESERVED or _DROPPED. A queued call that is abandoned
- * counts as dropped only until `paused_until_us`, the end of the last routing pause. */
+ * counts as dropped only within `paused`: from the first routing pause to the end of the last. */
 void call_outcomes_count(const struct history *h, const struct loss *loss, int64_t lost_us,
-                         int64_t paused_until_us, int64_t figures[FIGURE_COUNT]);
+                         struct routing_span paused, int64_t figures[FIGURE_COUNT]);
 
 #endif

@@ -233,6 +233,10 @@ static void write_gateways(struct writer *w, int64_t gap)
         fprintf(w->f, "Calls through %s fail until the repair. ",
                 phrase_share(failing, all, "gateway").text);
     }
+    if (w->of[FIGURE_GATEWAYS_UNROUTED] > 0) {
+        fprintf(w->f, "Calls through %s reach no agent until the repair. ",
+                phrase_share(w->of[FIGURE_GATEWAYS_UNROUTED], all, "gateway").text);
+    }
     if (w->of[FIGURE_GATEWAYS_MAX] > gap + gap / 10) {
         fprintf(w->f, "Calls through %s fail for up to %s. ",
                 phrase_share(recovered(w, SITE_GATEWAYS), all, "gateway").text,
@@ -251,7 +255,8 @@ static void write_customers(struct writer *w)
         return;
     }
 
-    if (gap > 0) {
+    /* Each caller of an unrouted gateway begins a pause, so their sum says nothing. */
+    if (gap > 0 && w->of[FIGURE_GATEWAYS_UNROUTED] == 0) {
         fprintf(w->f, "No new call reaches an agent for %s%s. That affects about %s. ",
                 TIME(w, ROUTING_GAP), spread(w, FIGURE_ROUTING_GAP).text,
                 phrase_count((gap * mps + 999999) / 1000000, "call").text);

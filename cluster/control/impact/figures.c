@@ -44,7 +44,7 @@ struct part {
     int64_t uncontrolled_us, broken_us, away_us;
     bool was_whole;
     int64_t paused_us;
-    int64_t paused_until_us; /* the end of the last routing pause; 0: there was none */
+    struct routing_span pauses; /* from the first one to the end of the last; 0: there was none */
     uint32_t logouts;
     struct figures_timeline timeline;
 };
@@ -114,8 +114,11 @@ static void add_pause(struct part *part, struct routing_span pause)
         return;
     }
 
+    if (part->paused_us == 0) {
+        part->pauses.from_us = from_us;
+    }
+    part->pauses.until_us = pause.until_us;
     part->paused_us += pause.until_us - from_us;
-    part->paused_until_us = pause.until_us;
     memset(&part->timeline.works[SITE_NUMBERS][point_at(part, from_us)], 0,
            point_at(part, pause.until_us) - point_at(part, from_us) + 1);
 }
@@ -287,6 +290,7 @@ static void read_loss(struct reading *r, const struct play *p, struct figures *r
     ret->of[FIGURE_GATEWAYS_HIT] -= closed;
     ret->of[FIGURE_GATEWAYS_STRANDED] -= closed;
 
+    ret->of[FIGURE_GATEWAYS_UNROUTED] = site_service_unrouted(s);
     ret->of[FIGURE_ROUTING_GAP] = routing_gap(r);
     ret->of[FIGURE_CONTROL_GAP] =
         ms_of(r->part.uncontrolled_us, members_count(s->control) >= r->pairs);
@@ -355,8 +359,11 @@ void figures_find(const struct history *h, const struct play *p, const struct lo
     read_part(&r, h->begin_us, p->lost_us);
     read_loss(&r, p, ret);
 
-    const bool stopped = ret->of[FIGURE_ROUTING_GAP] == FIGURES_NEVER;
-    call_outcomes_count(h, loss, p->lost_us, stopped ? INT64_MAX : r.part.paused_until_us, ret->of);
+    struct routing_span paused = r.part.pauses;
+    if (ret->of[FIGURE_ROUTING_GAP] == FIGURES_NEVER) {
+        paused.until_us = INT64_MAX;
+    }
+    call_outcomes_count(h, loss, p->lost_us, paused, ret->of);
 
     if (p->end_us > p->back_us) {
         read_return(&r, p, ret);

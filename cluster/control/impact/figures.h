@@ -23,6 +23,7 @@
     FIGURES_OF(X, NUMBERS, numbers)                  \
     X(ROUTING_GAP, routing_gap_ms)                   \
     X(CONTROL_GAP, control_gap_ms)                   \
+    X(GATEWAYS_UNROUTED, gateways_unrouted)          \
     X(PHONES_SRST, phones_srst)                      \
     X(LOGGED_OUT, agents_logged_out)                 \
     X(LOGGED_OUT_BRIEFLY, agents_logged_out_briefly) \

@@ -114,6 +114,26 @@ void loss_entries_name(struct loss *loss)
              loss->kind == LOSS_CVP ? "CVP server" : "gateway", loss->entry);
 }
 
+bool loss_entries_rename(struct loss *loss, const struct topology *t, const char *id)
+{
+    const char *word = loss_word(loss->kind);
+    const size_t length = strlen(word);
+    if (!loss_entries_is(loss) || strncmp(id, word, length) != 0 || id[length] != ':') {
+        return false;
+    }
+
+    const char *name = id + length + 1;
+    if (ingress_find(t, name) == NULL || ingress_is_cvp(t, name) != (loss->kind == LOSS_CVP) ||
+        !can_be_played(t, name)) {
+        return false;
+    }
+
+    snprintf(loss->entry, sizeof loss->entry, "%s", name);
+    loss->alike = 0;
+    loss_entries_name(loss);
+    return true;
+}
+
 bool loss_entries_is(const struct loss *loss)
 {
     return loss->entry[0] != '\0';

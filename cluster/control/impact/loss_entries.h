@@ -12,6 +12,8 @@
 void loss_entries_add(struct loss_list *all, const struct topology *t);
 /* Give such a loss its id and title. */
 void loss_entries_name(struct loss *loss);
+/* If `id` names any entry of the same kind, make the loss that of this entry, and return true. */
+bool loss_entries_rename(struct loss *loss, const struct topology *t, const char *id);
 bool loss_entries_is(const struct loss *loss);
 /* Whether the loss is that of this gateway. */
 bool loss_entries_takes(const struct loss *loss, const struct topology *t, struct device_id device);

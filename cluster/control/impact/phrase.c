@@ -111,6 +111,11 @@ static struct phrase lasting_harm(const int64_t *of)
         p = phrase_of("%s%sleaves %s in SRST", p.text, p.text[0] != '\0' ? " and " : "",
                       phones.text);
     }
+    if (of[FIGURE_GATEWAYS_UNROUTED] > 0 && !stops && !by_hand) {
+        const struct phrase gateways = phrase_count(of[FIGURE_GATEWAYS_UNROUTED], "gateway");
+        p = phrase_of("%s%sstops the calls through %s", p.text, p.text[0] != '\0' ? " and " : "",
+                      gateways.text);
+    }
     return phrase_of("%s until %s", p.text, by_hand ? "the agents log in" : "the repair");
 }
 

@@ -73,7 +73,8 @@ static enum study_effect effect_of(const struct topology *t, const struct loss *
         (phones > 0 && of[FIGURE_PHONES_STRANDED] == phones)) {
         return STUDY_OUTAGE;
     }
-    if (sum_of_kinds(of, FIGURE_PHONES_STRANDED) + of[FIGURE_PHONES_SRST] > loss->rerouted) {
+    if (sum_of_kinds(of, FIGURE_PHONES_STRANDED) + of[FIGURE_PHONES_SRST] > loss->rerouted ||
+        of[FIGURE_GATEWAYS_UNROUTED] > 0) {
         return STUDY_PARTIAL;
     }
 
@@ -350,7 +351,7 @@ bool study_spreads(const struct study_row *row)
     const int64_t *of = row->median;
     return row->effect == STUDY_OUTAGE || of[FIGURE_NUMBERS_STRANDED] > 0 ||
            of[FIGURE_PHONES_STRANDED] + of[FIGURE_PHONES_SRST] > row->loss.phones ||
-           of[FIGURE_GATEWAYS_STRANDED] > row->loss.gateways ||
+           of[FIGURE_GATEWAYS_STRANDED] + of[FIGURE_GATEWAYS_UNROUTED] > row->loss.gateways ||
            of[FIGURE_AGENTS_STRANDED] > row->loss.agents;
 }
 
@@ -376,6 +377,7 @@ int64_t study_harm(const struct study_row *row)
 {
     /* A phone in SRST counts half. */
     int64_t harm = sum_of_kinds(row->median, FIGURE_PHONES_STRANDED) - row->loss.rerouted +
+                   row->median[FIGURE_GATEWAYS_UNROUTED] +
                    (row->median[FIGURE_PHONES_SRST] + 1) / 2;
     if (row->effect == STUDY_OUTAGE) {
         harm += 2 * DEVICES_MAX; /* an outage ranks above any partial outage */
@@ -390,7 +392,8 @@ struct study_routing study_routing_of(const struct study_row *row)
     if (gap == FIGURES_NEVER) {
         return (struct study_routing){false, gap};
     }
-    if (of[FIGURE_NUMBERS_STRANDED] + of[FIGURE_GATEWAYS_STRANDED] > row->loss.rerouted) {
+    if (of[FIGURE_NUMBERS_STRANDED] + of[FIGURE_GATEWAYS_STRANDED] > row->loss.rerouted ||
+        of[FIGURE_GATEWAYS_UNROUTED] > 0) {
         return (struct study_routing){true, FIGURES_NEVER};
     }
 
