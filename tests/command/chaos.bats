@@ -236,3 +236,27 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
     run -0 --separate-stderr "$REHOME" "${virtual[@]}" --seed 1 --json
     [ "$(jq -r '.checks[] | select(.id == "TCD-3") | .verdict' <<<"$output")" = "does not apply" ]
 }
+
+@test "agents and phones that a policy leaves to a person do not fail a run, unless they cannot work" {
+    play() {
+        sed "s/talk: 5s/talk: 12s/; \$a $1" "$BATS_TEST_DIRNAME/../../deploy/topologies/small.yaml" >site.yaml
+        rm -rf run
+        "$REHOME" sim --scenario ./one.yaml --topology ./site.yaml --seeds 1 --report run --quiet >/dev/null || true
+        run --separate-stderr "$REHOME" check run --json
+    }
+
+    with "at: 0s, for: 2s, fault: crash, target: sub1" >one.yaml
+    play 'policies: {login: manual}'
+    is '.verdict == "pass" and .agents.still_out == 20'
+    play 'policies: {fallback: manual}'
+    is '.verdict == "pass" and .devices.moved > 0'
+
+    # Phones that are in a call return after their desktop's last try.
+    play 'policies: {login: retry}'
+    is '.verdict == "pass" and .agents.still_out > 0'
+
+    # Agents who cannot log in are not excused.
+    sed -i '/^then:/a\  - {step: cut, sides: "fleet / pga,pgb", within: 1s, text: the desktops are cut off}' one.yaml
+    play 'policies: {login: manual}'
+    is '.verdict == "fail" and any(.checks[]; .id == "STEP" and (.observed | test("0 of 20 agents")))'
+}

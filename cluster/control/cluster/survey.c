@@ -167,6 +167,16 @@ enum err survey_calls(struct operator_client *o, struct proc_id who, struct msg_
     return err;
 }
 
+enum err survey_agents(struct operator_client *o, struct proc_id who,
+                       struct msg_op_agent **ret_rows, uint32_t *ret_n)
+{
+    struct pages p = {0};
+    enum err err = list(o, who, OP_LIST_AGENTS, false, &p);
+    *ret_rows = p.rows;
+    *ret_n = p.n;
+    return err;
+}
+
 /* Concatenate the calls of all fleets, or the agents of all active PG sides. */
 static void *list_all(struct operator_client *o, const struct cluster_status *s, enum op_list what,
                       size_t size, uint32_t *ret_n)

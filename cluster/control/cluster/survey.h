@@ -19,6 +19,9 @@ MUST_CHECK enum err survey_devices(struct operator_client *o, struct proc_id nod
                                    uint32_t *ret_n, uint64_t *ret_index, enum reason *ret_reason);
 MUST_CHECK enum err survey_calls(struct operator_client *o, struct proc_id who,
                                  struct msg_op_call **ret_rows, uint32_t *ret_n);
+/* The agents of a PG side, or of a fleet as their desktops see them. */
+MUST_CHECK enum err survey_agents(struct operator_client *o, struct proc_id who,
+                                  struct msg_op_agent **ret_rows, uint32_t *ret_n);
 /* Legs of all fleets; agents of all active PG sides. A silent process contributes none. */
 struct msg_op_call *survey_all_calls(struct operator_client *o, const struct cluster_status *s,
                                      uint32_t *ret_n);

@@ -52,11 +52,60 @@ static bool homes_of(struct scenario_step_state *st, struct cluster_status_homes
     return err == ERR_OK || missing(st, "no node reports where the devices are");
 }
 
+/* Whether a fleet plays the agent, and neither a real phone nor a CTI client has a part in it. */
+static bool is_played(const struct topology *t, const struct msg_op_agent *row)
+{
+    struct device_info phone;
+    return topology_device_place(t, row->device, &phone) && !phone.sip &&
+           !topology_driven(t, row->agent);
+}
+
+/* The fleets' agents who are logged out, although their phone and their desktop work. */
+static uint32_t agents_who_could_log_in(struct scenario_step_state *st)
+{
+    const struct topology *t = &st->cluster->topology;
+    uint32_t could = 0;
+    for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
+        struct msg_op_agent *rows = NULL;
+        uint32_t n = 0;
+        if (t->procs[id.v - 1].kind != PROC_FLEET ||
+            survey_agents(st->client, id, &rows, &n) != ERR_OK) {
+            continue;
+        }
+
+        for (uint32_t i = 0; i < n; i++) {
+            could += rows[i].state == AGENT_STATE_LOGGED_OFF && rows[i].in_service &&
+                     is_played(t, &rows[i]);
+        }
+        free(rows);
+    }
+    return could;
+}
+
+/* A scenario plays no administrator, and logs no agent in. So the step does not wait for what the
+ * policies `fallback` and `login` leave to those people. */
 static bool is_healthy(struct scenario_step_state *st)
 {
+    const struct topology *t = &st->cluster->topology;
     struct cluster_status_homes homes;
-    return homes_of(st, &homes) &&
-           cluster_status_healthy(st->cluster_status, &st->cluster->topology, &homes, st->why);
+    if (!homes_of(st, &homes)) {
+        return false;
+    }
+
+    if (t->policies.fallback == FALLBACK_MANUAL) {
+        homes.at_home = homes.registered - homes.sip_registered;
+        homes.away_busy = homes.in_call;
+    }
+
+    struct cluster_status *status = memory_bytes(sizeof *status);
+    *status = *st->cluster_status;
+    if (t->policies.login != LOGIN_AUTO) {
+        status->agents_logged_in += agents_who_could_log_in(st);
+    }
+
+    const bool healthy = cluster_status_healthy(status, t, &homes, st->why);
+    free(status);
+    return healthy;
 }
 
 struct legs {
