@@ -20,7 +20,7 @@ static bool is_shutdown(const struct history *h, const struct event *stop)
     for (HISTORY_OUTAGES(k, h, stop->at.us, stop->at.us)) {
         const struct history_outage *o = &h->outages[k];
         const bool this_one = proc_id_eq(o->proc, stop->proc) && o->service == SERVICE_NONE &&
-                              o->from <= stop->at.us && o->until > stop->at.us;
+                              !o->degraded && o->from <= stop->at.us && o->until > stop->at.us;
         if (this_one && (o->injected || o->until != HISTORY_FOREVER)) {
             return false;
         }

@@ -260,3 +260,11 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
     play 'policies: {login: manual}'
     is '.verdict == "fail" and any(.checks[]; .id == "STEP" and (.observed | test("0 of 20 agents")))'
 }
+
+@test "the shutdown of a run that ends during a cut is no outage of the phones" {
+    with "at: 0s, for: 1s, fault: crash, target: icma" >one.yaml
+    sed -i '/^finally:/,/^faults:/c\finally: [{step: cut, sides: "fleet / pga"}, {step: look_on, within: 1s, text: time passes}]\nfaults:' one.yaml
+    "$REHOME" sim --scenario ./one.yaml --seeds 1 --report run --quiet
+    run --separate-stderr "$REHOME" check run --json
+    is '(.faults | length) == 2 and .devices.out_of_service == 0 and .devices.still_out == 0'
+}
