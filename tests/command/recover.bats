@@ -73,6 +73,22 @@ recovers_and_takes_back() {
     recovers_and_takes_back
 }
 
+@test "of six nodes, recover advises to promote those that answer first, and no more than may vote" {
+    sed 's/^name: .*/name: small/; /name: sub2, role/{p; s/sub2/sub3/; s/host: 3/host: 4/p; s/sub3/sub4/; s/host: 4/host: 5/p; s/sub4/sub5/; s/host: 5/host: 6/}' \
+        deploy/topologies/small.yaml >"$file.yaml"
+    "$REHOME" up --topology "$file.yaml" --quiet
+    lose pub sub1 sub3
+    run -0 "$REHOME" raft recover sub2
+    [ "$(grep -oE '(start|promote) [a-z]+[0-9]?' <<<"${lines[-1]}" | xargs)" = \
+        "promote sub4 promote sub5 start pub promote pub start sub1 promote sub1 start sub3" ]
+
+    "$REHOME" heal --quiet
+    for node in sub4 sub5 pub sub1; do "$REHOME" raft promote "$node" --quiet; done
+    [ "$(members)" = "voter voter voter standby voter voter" ]
+    healthy
+    passes
+}
+
 @test "recover refuses while a majority answers or has its logs, and changes nothing unless the terminal agrees" {
     "$REHOME" up --topology small --quiet
     lose pub

@@ -371,21 +371,37 @@ static int ask(struct rescue *r)
     return OUTCOME_DONE;
 }
 
+/* The commands that bring back the other members. Those that answered come first, because the rest
+ * may be lost for good. */
+static void advise(const struct rescue *r, uint64_t answered, char ret[ADVICE_MAX])
+{
+    const uint64_t in_turn[] = {other_members(r) & answered, other_members(r) & ~answered};
+    uint32_t voters = 1;
+    snprintf(ret, ADVICE_MAX, "%s", is_running(r) ? "" : up_again(r));
+
+    for (size_t i = 0; i < sizeof in_turn / sizeof in_turn[0]; i++) {
+        PROC_SET_EACH (id, in_turn[i]) {
+            if (is_running(r) && !proc_set_has(answered, id)) {
+                text_add(ret, ADVICE_MAX, "%srehome start %s", ret[0] != '\0' ? "; " : "",
+                         name_of(r, id));
+            }
+            if (voters < MEMBERS_VOTERS_MAX) {
+                text_add(ret, ADVICE_MAX, "%srehome raft promote %s", ret[0] != '\0' ? "; " : "",
+                         name_of(r, id));
+                voters++;
+            }
+        }
+    }
+}
+
 static void tell_recovered(const struct rescue *r, uint64_t answered)
 {
+    char next[ADVICE_MAX];
+    advise(r, answered, next);
+
     json_t *standbys = json_array();
-    char next[ADVICE_MAX] = "";
-    if (!is_running(r)) {
-        text_add(next, sizeof next, "%s", up_again(r));
-    }
     PROC_SET_EACH (id, other_members(r)) {
         json_array_append_new(standbys, json_string(name_of(r, id)));
-        if (is_running(r) && !proc_set_has(answered, id)) {
-            text_add(next, sizeof next, "%srehome start %s", next[0] != '\0' ? "; " : "",
-                     name_of(r, id));
-        }
-        text_add(next, sizeof next, "%srehome raft promote %s", next[0] != '\0' ? "; " : "",
-                 name_of(r, id));
     }
 
     json_t *root = content_json(r, r->rebuild.era);
