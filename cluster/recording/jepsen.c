@@ -38,7 +38,7 @@ static void add(struct export *s, uint32_t device, const struct linear_op *op)
 
 /* Add the writes that the registry makes itself: it releases devices from their nodes, and opens
  * route points. Each lies between the first event of the previous change and its own first
- * event. */
+ * event. A registration whose request was trimmed is added in the same way. */
 static void add_registry_writes(struct export *s, const struct history *h, uint32_t device)
 {
     struct device_info info = {0};
@@ -53,7 +53,8 @@ static void add_registry_writes(struct export *s, const struct history *h, uint3
             continue; /* the same change, logged by another node */
         }
 
-        if (!proc_id_some(e->peer) || info.kind == DEVICE_KIND_ROUTE_POINT) {
+        if (!proc_id_some(e->peer) || info.kind == DEVICE_KIND_ROUTE_POINT ||
+            history_is_trimmed(h, e->at.us)) {
             add(s, device,
                 &(struct linear_op){.kind = LINEAR_REGISTER,
                                     .call = before != NULL ? before->at.us : h->begin_us,

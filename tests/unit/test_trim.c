@@ -8,6 +8,7 @@
 #include "cluster/control/scenario/scenario_file.h"
 #include "cluster/control/scenario/scenario_sim.h"
 #include "cluster/recording/carried.h"
+#include "cluster/recording/jepsen.h"
 #include "cluster/recording/recording.h"
 #include "cluster/recording/trimmed_findings.h"
 #include "node/base/memory.h"
@@ -119,7 +120,8 @@ static void trim_at(struct played *p, struct trimmed *t, int64_t cut_us)
     runfile_free(&r);
 }
 
-static struct played *play(uint64_t seed, enum flavour flavour, uint32_t kinds)
+/* Frees `s`. */
+static struct played *play_scenario(struct scenario *s, uint64_t seed)
 {
     static struct sim_outcome outcome;
     char path[2 * FOLDER_LEN];
@@ -127,7 +129,6 @@ static struct played *play(uint64_t seed, enum flavour flavour, uint32_t kinds)
     snprintf(p->folder, sizeof p->folder, "/tmp/test_trim.XXXXXX");
     assert_non_null(mkdtemp(p->folder));
 
-    struct scenario *s = draw(seed, flavour, kinds);
     const struct scenario_sim_options options = {
         .scenario = s, .trigger = s->triggers, .seed = seed, .folder = p->folder, .quiet = true};
     assert_int_equal(scenario_sim_run(&options, &outcome, NULL), OUTCOME_DONE);
@@ -152,6 +153,11 @@ static struct played *play(uint64_t seed, enum flavour flavour, uint32_t kinds)
     trimmed_free(&t);
     workdir_remove(p->folder);
     return p;
+}
+
+static struct played *play(uint64_t seed, enum flavour flavour, uint32_t kinds)
+{
+    return play_scenario(draw(seed, flavour, kinds), seed);
 }
 
 static void played_free(struct played *p)
@@ -228,6 +234,19 @@ static void test_trim__nor_with_islands(void **state)
     expect_nothing_invented(ISLANDS);
 }
 
+static void test_trim__nor_with_a_recovery(void **state)
+{
+    (void)state;
+    struct scenario *s = NULL;
+    assert_int_equal(scenario_file_load("tests/command/recover/long.yaml", stderr, &s), ERR_OK);
+    struct played *p = play_scenario(s, 1);
+
+    assert_int_equal(p->whole.verdict, VERDICT_PASS);
+    assert_int_equal(count_invented(p, 1), 0);
+    assert_int_equal(result_of(&p->trimmed, "REG-3")->verdict, VERDICT_PASS);
+    played_free(p);
+}
+
 static void test_trim__the_carried_events_are_few_and_the_ledger_resumes(void **state)
 {
     (void)state;
@@ -236,6 +255,34 @@ static void test_trim__the_carried_events_are_few_and_the_ledger_resumes(void **
     assert_in_range(p->carried_most, PHONES, p->whole.run.history.events_n / 5);
     assert_int_equal(result_of(&p->trimmed, "TCD-1")->verdict, VERDICT_PASS);
     assert_in_range(p->trimmed.ledger.calls, 1, p->whole.ledger.calls - 1);
+    played_free(p);
+}
+
+static void test_trim__every_get_of_an_exported_history_follows_its_put(void **state)
+{
+    (void)state;
+    static const char got[] = ":type :ok, :f :get, ";
+    struct played *p = play(1, PLAIN, 0);
+    char *text = NULL;
+    size_t length = 0;
+    FILE *f = open_memstream(&text, &length);
+    jepsen_write(f, &p->trimmed.run.history);
+    assert_int_equal(fclose(f), 0);
+
+    unsigned gets = 0;
+    for (const char *get = strstr(text, got); get != NULL; get = strstr(get + 1, got)) {
+        const char *key_and_value = get + strlen(got);
+        char put[256];
+        snprintf(put, sizeof put, ":f :put, %.*s", (int)strcspn(key_and_value, "\n"),
+                 key_and_value);
+
+        const char *found = strstr(text, put);
+        assert_true(found != NULL && found < get);
+        gets++;
+    }
+    assert_true(gets > PHONES);
+
+    free(text);
     played_free(p);
 }
 
@@ -281,7 +328,9 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_trim__nor_with_cti_clients),
     cmocka_unit_test(test_trim__nor_with_sip_phones),
     cmocka_unit_test(test_trim__nor_with_islands),
+    cmocka_unit_test(test_trim__nor_with_a_recovery),
     cmocka_unit_test(test_trim__the_carried_events_are_few_and_the_ledger_resumes),
+    cmocka_unit_test(test_trim__every_get_of_an_exported_history_follows_its_put),
     cmocka_unit_test(test_trim__planted_bugs_are_still_found),
 };
 
