@@ -31,12 +31,13 @@ when:
   - step: ask
     text: >-
       sub2 cannot tell a dead majority from one that is cut off and still at work, so only a person can decide. We now
-      run `rehome raft recover sub2`; what becomes of the committed entry that sub2 missed?
+      recover the cluster from sub2; what becomes of the committed entry that sub2 missed?
     choices: It is kept, because it was committed | It is lost
     answer: It is lost
   - {step: recover, target: sub2}
   - {step: until, within: 2s, text: "sub2 takes requests"}
-  - {step: look_on, within: 1500ms, text: the phones register again}
+  - {step: rehomed, within: 5s, text: the phones register again}
+  - {step: look_on, within: 100ms, text: time passes}
 
   - step: say
     text: >-

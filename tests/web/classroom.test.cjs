@@ -171,6 +171,29 @@ test("every lesson leads to its end, and the judge names the entry that the plan
     }
   }));
 
+test("after the recovery of the worst day the phones are served, and the long numbers of the new era fit", () =>
+  classroom(["--scenario", "worst-day"], async ({ page, press, sees }) => {
+    await page.getByLabel("Speed").selectOption("10");
+    for (let nth = 2; nth <= 4; nth++) {
+      await press("Play");
+      await sees(`, ${nth} of 6.`);
+    }
+    await sees("serves the phones again");
+
+    const labels = page.locator(".log tbody th small");
+    assert.equal(await labels.evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).length), 0);
+    const leader = page.getByRole("button", { name: /^sub2: leader/ });
+    const widthOf = (part) =>
+      leader
+        .locator(part)
+        .first()
+        .evaluate((one) => one.getBBox().width);
+    assert.ok((await widthOf(".term")) < 0.8 * (await widthOf("circle")));
+
+    await page.keyboard.press("1");
+    await sees(/^12 on sub2/, 5000);
+  }));
+
 test("a user who takes over from Figure 8 at (c) sees the entry committed, and sub1 lose", () =>
   classroom(["--scenario", "figure-8"], async (tools) => {
     const { page, press, sees } = tools;

@@ -129,10 +129,12 @@ export function Logs({ site, frame, nodes }: FrameProps & { nodes: Node[] }) {
 
   // One more column holds the mark of the next index.
   const last = Math.max(...nodes.map(lastOf)) + 1;
-  const cell = Math.max(CELL, 7 * `${last}`.length + 4);
+  const digits = `${last}`.length;
+  const cell = Math.max(CELL, 7 * digits + 4);
+  const label = Math.max(LABEL, 13 * digits + 72);
   const pinned = [view.conflict_at, view.differs_at, ...nodes.filter(hasGhosts).map((node) => node.dropped.first)];
   const columns = columnsOf(
-    Math.floor((width - LABEL) / cell),
+    Math.floor((width - label) / cell),
     last,
     pinned.flatMap((index) => index ?? []),
   );
@@ -148,10 +150,10 @@ export function Logs({ site, frame, nodes }: FrameProps & { nodes: Node[] }) {
         </small>
       </h2>
       <div ref={ref}>
-        <table class="log cells" style={{ width: `${LABEL + columns.length * cell}px` }}>
+        <table class="log cells" style={{ width: `${label + columns.length * cell}px` }}>
           <thead>
             <tr>
-              <th style={{ width: `${LABEL}px` }}>index</th>
+              <th style={{ width: `${label}px` }}>index</th>
               {columns.map((index, i) => (
                 <th key={i} class={index && index === waits ? "waits" : ""}>
                   {index ?? "…"}

@@ -69,7 +69,13 @@ function Server({ node, at: [x, y], radius, now }: { node: Node; at: Point; radi
       <text class="role" y={radius / 6}>
         {node.role}
       </text>
-      <text class="term" y={radius / 2 + 1} style={{ fill: termColour(node.raft.term) }}>
+      <text
+        class="term"
+        y={radius / 2 + 1}
+        textLength={node.raft.term > 99 ? 1.25 * radius : undefined}
+        lengthAdjust="spacingAndGlyphs"
+        style={{ fill: termColour(node.raft.term) }}
+      >
         term {node.raft.term}
       </text>
       <text class="vote" y={radius + 13}>
