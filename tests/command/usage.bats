@@ -235,7 +235,7 @@ words() {
 }
 
 @test "explain knows events, reasons, columns, invariants and exit codes" {
-    for word in owner_changed NO_QUORUM trails HOME-1 78 RecoveryKey 50002; do
+    for word in owner_changed NO_QUORUM trails HOME-1 STEP 78 RecoveryKey 50002; do
         run "$REHOME" explain "$word"
         [ "$status" = 0 ]
     done

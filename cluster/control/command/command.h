@@ -37,7 +37,7 @@
 #define COMMANDS_BREAK(X)                                                    \
     X(kill, ALIVE, "stop, crash or hang a process or a service")             \
     X(start, ASKED, "bring back a killed or hung process")                   \
-    X(partition, ALIVE, "cut the network between processes (backend netns)") \
+    X(partition, ALIVE, "cut the network between processes (netns, or ssh)") \
     X(slow, ALIVE, "add network latency or loss")                            \
     X(disk, ALIVE, "fill, slow down or damage the disk of a process")        \
     X(clock, ALIVE, "set the wall clock of a process wrong")                 \

@@ -186,7 +186,7 @@ static bool is_intact(const struct view *s, struct proc_id id)
 const struct options_spec command_start_spec = {
     .args_doc = "TARGET",
     .examples = "rehome start sub1\nrehome start sub1 --service callmanager",
-    .doc = "Brings back a killed or hung process or service.",
+    .doc = "Brings back a killed or hung process, service, gateway or CVP server.",
     .rows = {{"service", 0, SERVICES, "only this service of a node", NULL, &service_word}},
     .args_min = 1,
     .args_max = 1,

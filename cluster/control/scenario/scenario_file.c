@@ -269,10 +269,11 @@ static void judge_backends(struct yaml_file *f, const struct scenario *s,
             yaml_file_complain(f, at, nearest_likely(&near),
                                "backend '%s' is not one of local, netns, sim", s->backends[i]);
         } else if (needs.simulation && strcmp(s->backends[i], "sim") != 0) {
-            yaml_file_complain(f, at, "write `backends: [sim]`",
-                               "the backend %s cannot play this file: actions, raft_bug, and the "
-                               "steps drop, delay, duplicate and until need the simulation",
-                               s->backends[i]);
+            yaml_file_complain(
+                f, at, "write `backends: [sim]`",
+                "the backend %s cannot play this file: actions, raft_bug, and the "
+                "steps drop, delay, duplicate, until and recover need the simulation",
+                s->backends[i]);
         } else if (needs.cuts && strcmp(s->backends[i], words[0]) == 0) {
             yaml_file_complain(f, at, "take it out of this list",
                                "the backend local has no networks that could be cut");
