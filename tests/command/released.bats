@@ -174,6 +174,22 @@ says_all() {
     "$REHOME" status --json | jq_true '.disk.budget_bytes == 16000000 and .disk.failed == null'
 }
 
+@test "the SIP messages, the secrets and the CTI sessions of this format are read" {
+    mkdir -p "$REHOME_HOME"
+    tar -xJf tests/released/edges-1.tar.xz -C "$REHOME_HOME"
+
+    "$REHOME" pcap latest -o "$BATS_TEST_TMPDIR/run.pcap"
+    cmp "$REHOME_HOME/sip.pcap" "$BATS_TEST_TMPDIR/run.pcap"
+    run --separate-stderr "$REHOME" check latest --json
+    jq_true 'any(.checks[]; .id == "CLI-1" and .verdict == "pass")' <<<"$output"
+
+    "$REHOME" up --topology "$REHOME_HOME/clusters/sip/topology.yaml" --quiet
+    [ "$("$REHOME" phone 7101 account --json | jq -r .secret)" = "$(<"$REHOME_HOME/7101.secret")" ]
+    [ "$(<"$REHOME_HOME/clusters/sip/keys/cti.password")" = s3cret ]
+    "$REHOME" pcap -o "$BATS_TEST_TMPDIR/cluster.pcap"
+    cmp "$REHOME_HOME/sip.pcap" "$BATS_TEST_TMPDIR/cluster.pcap"
+}
+
 @test "the campaign and the impact result of a release are read" {
     unpack f20b508
     stored=$(jq -c .findings "$REHOME_HOME"/impact/*/impact.json)
