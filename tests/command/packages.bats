@@ -135,8 +135,8 @@ bash 999:1.0" ]
 }
 
 @test "exactly those ports of rehome that lie in the ephemeral range are reserved" {
-    ports=$(sed -nE -e 's/^    X\([A-Z]+, [a-z]+, ([0-9]+), .*/\1/p' -e 's/^#define [A-Z_]+_PORT[A-Z_]* +([0-9]+).*/\1/p' \
-        "$BATS_TEST_DIRNAME"/../../{proto/msg.h,node/base/topology.h} | awk '$1 >= 32768' | sort -nu | paste -sd,)
+    ports=$(sed -nE -e 's/^    X\([A-Z]+, [a-z]+, ([0-9]+), .*/\1/p' -e 's/^#define [A-Z0-9_]+_PORT[A-Z_]* +([0-9]+).*/\1/p' \
+        "$BATS_TEST_DIRNAME"/../../{proto/*.h,node/*/*.h,node/*/*/*.h} | awk '$1 >= 32768' | sort -nu | paste -sd,)
     [ -n "$ports" ]
     grep -qx "net.ipv4.ip_local_reserved_ports = $ports" "$BATS_TEST_DIRNAME/../../deploy/systemd/rehome.sysctl"
 }
