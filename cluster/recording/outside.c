@@ -136,8 +136,13 @@ static void apply_to_source(struct scan *s, const struct event *e)
     }
 
     struct watched *w = &s->of[e->proc.v];
-    w->last = e;
     w->missed_us = 0;
+
+    /* A process that stops may still log the end of its services, or its last commit. */
+    if (w->last == NULL || w->last->kind != EVENT_PROCESS_STOP || e->kind == EVENT_PROCESS_START ||
+        !incarnation_eq(w->last->incarnation, e->incarnation)) {
+        w->last = e;
+    }
 }
 
 static void apply_link_down(struct watched *w, uint16_t source, const struct event *e)

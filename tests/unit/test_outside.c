@@ -239,6 +239,18 @@ static void test_outside__a_process_that_closes_a_link_in_order_has_not_crashed(
     assert_int_equal(found_n, 0);
 }
 
+static void test_outside__a_stop_is_no_crash_although_the_services_end_after_it(void **state)
+{
+    (void)state;
+    add(EVENT_PROCESS_STOP, GOOD_PGA, 20);
+    add(EVENT_SERVICE_STOP, GOOD_PGA, 20);
+    add(EVENT_PROCESS_START, GOOD_PGA, 30)->incarnation.v = 2;
+    look();
+
+    assert_int_equal(found_n, 1);
+    is(0, EVENT_FAULT, "stop", 20 * S);
+}
+
 static void test_outside__an_orderly_shutdown_of_the_cluster_is_no_fault(void **state)
 {
     (void)state;
@@ -263,6 +275,7 @@ static const struct CMUnitTest tests[] = {
     OUTSIDE_TEST(test_outside__an_idle_or_partitioned_process_has_not_crashed),
     OUTSIDE_TEST(test_outside__an_injected_power_cut_is_moved_to_the_last_event_or_message),
     OUTSIDE_TEST(test_outside__a_process_that_closes_a_link_in_order_has_not_crashed),
+    OUTSIDE_TEST(test_outside__a_stop_is_no_crash_although_the_services_end_after_it),
     OUTSIDE_TEST(test_outside__an_orderly_shutdown_of_the_cluster_is_no_fault),
 };
 
