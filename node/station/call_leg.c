@@ -33,6 +33,11 @@ bool call_leg_may(const struct call_leg *leg, enum leg state)
     return (unsigned)state < LEG_COUNT && (moves[leg->state] & (1u << state)) != 0;
 }
 
+uint32_t call_leg_next_line(uint32_t last)
+{
+    return last == UINT32_MAX ? 1 : last + 1;
+}
+
 void call_leg_begin(struct call_leg *leg, struct instant now, struct proc_id server, uint32_t line,
                     bool incoming, const char *from, const char *to)
 {

@@ -38,6 +38,8 @@ bool call_leg_established(const struct call_leg *leg);
 /* Begin a leg: RINGING if `incoming`, otherwise DIALING. */
 void call_leg_begin(struct call_leg *leg, struct instant now, struct proc_id server, uint32_t line,
                     bool incoming, const char *from, const char *to);
+/* The line that follows a device's last one. It is never 0, which means "none" in messages. */
+uint32_t call_leg_next_line(uint32_t last);
 /* Whether the leg may go from its present state to `state`. */
 bool call_leg_may(const struct call_leg *leg, enum leg state);
 /* Apply a station_call: its state, call id and media peers. ENDED ends the leg. */

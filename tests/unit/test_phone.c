@@ -22,6 +22,17 @@ static void test_phone__registers_with_the_first_member_of_its_group(void **stat
     assert_int_equal(fake_world_events(&w, EVENT_REGISTERED), 1);
 }
 
+static void test_phone__its_lines_skip_zero_when_they_wrap(void **state)
+{
+    (void)state;
+    registered_at_sub1();
+
+    p.lines = UINT32_MAX;
+
+    assert_int_equal(phone_dial(&p, &env, at(10), "1002"), REASON_NONE);
+    assert_int_equal(p.legs[0].line, 1);
+}
+
 static void test_phone__does_not_wait_for_the_first_member_for_ever(void **state)
 {
     (void)state;
@@ -550,6 +561,7 @@ static void test_phone__time_on_hold_is_counted(void **state)
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_phone__registers_with_the_first_member_of_its_group),
+    cmocka_unit_test(test_phone__its_lines_skip_zero_when_they_wrap),
     cmocka_unit_test(test_phone__does_not_wait_for_the_first_member_for_ever),
     cmocka_unit_test(test_phone__after_no_quorum_it_tries_the_next_member_then_pauses),
     cmocka_unit_test(test_phone__when_throttled_it_retries_the_same_member_after_retry_ms),

@@ -499,7 +499,7 @@ enum reason gateway_call(struct gateway *g, struct station_env *env, struct inst
         return REASON_NONE;
     }
 
-    g->lines++;
+    g->lines = call_leg_next_line(g->lines);
     call_leg_begin(&c->leg, now, g->station.owner, g->lines, false, ani, number);
 
     struct msg_station_dial *m = &env->msg.station_dial;

@@ -94,7 +94,8 @@ static void dial(struct gateway *g, struct station_env *env, struct instant now,
         return;
     }
 
-    struct msg_station_dial m = {.device = g->station.device, .line = ++g->lines};
+    g->lines = call_leg_next_line(g->lines);
+    struct msg_station_dial m = {.device = g->station.device, .line = g->lines};
     memcpy(m.number, c->leg.to, sizeof m.number);
     memcpy(m.ani, c->leg.from, sizeof m.ani);
     call_leg_begin(&c->leg, now, node, m.line, false, m.ani, m.number);

@@ -233,7 +233,7 @@ static struct call_leg *leg_new(struct phone *p, struct instant now, struct proc
         return NULL;
     }
 
-    p->lines++;
+    p->lines = call_leg_next_line(p->lines);
     if (m->state == LEG_RINGING) {
         call_leg_begin(leg, now, peer, p->lines, true, m->number, p->number);
     } else {
@@ -455,7 +455,7 @@ enum reason phone_dial(struct phone *p, struct station_env *env, struct instant 
         return REASON_OUT_OF_SERVICE;
     }
 
-    p->lines++;
+    p->lines = call_leg_next_line(p->lines);
     call_leg_begin(&p->legs[0], now, p->station.owner, p->lines, false, p->number, number);
     person_dialled(&p->person, &p->station.rand, &env->topology->traffic, now);
     if (p->srst.on) {
