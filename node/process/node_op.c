@@ -409,6 +409,9 @@ static void run_service_command(struct node *n, struct proc_id peer, const struc
     struct node_operation *o = wait_for(n, peer, c->id);
     if (o == NULL) {
         done(n, peer, c->id, REASON_FULL, 0, reason_meaning(REASON_FULL));
+    } else if (!n->services[service].up && n->services[service].starts + 1 == NODE_STARTS_MAX) {
+        o->used = false;
+        done(n, peer, c->id, REASON_FULL, 0, "it was started too often; restart the node");
     } else if (!node_service_start(n, service)) {
         o->used = false;
         done(n, peer, c->id, REASON_BAD_STATE, n->services[service].incarnation.v,

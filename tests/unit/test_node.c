@@ -339,6 +339,21 @@ static void test_node__a_ctimanager_stops_and_the_callmanager_goes_on(void **sta
     alone_end(a);
 }
 
+static void test_node__a_service_that_has_used_up_its_starts_says_so(void **state)
+{
+    (void)state;
+    struct alone *a = alone_start(true);
+    struct msg_op_command c = {.verb = OP_VERB_SERVICE_STOP, .service = SERVICE_CTIMANAGER};
+    assert_int_equal(run_command(a, c)->reason, REASON_NONE);
+    a->node->services[SERVICE_CTIMANAGER].starts = NODE_STARTS_MAX - 1;
+
+    c.verb = OP_VERB_SERVICE_START;
+    const struct msg_op_done *done = run_command(a, c);
+    assert_int_equal(done->reason, REASON_FULL);
+    assert_non_null(strstr(done->text, "restart the node"));
+    alone_end(a);
+}
+
 static void test_node__a_spare_has_no_service_to_start(void **state)
 {
     (void)state;
@@ -525,6 +540,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_node__both_services_come_up_and_serve),
     cmocka_unit_test(test_node__a_callmanager_crashes_alone_and_restarts_with_a_new_incarnation),
     cmocka_unit_test(test_node__a_ctimanager_stops_and_the_callmanager_goes_on),
+    cmocka_unit_test(test_node__a_service_that_has_used_up_its_starts_says_so),
     cmocka_unit_test(test_node__a_spare_has_no_service_to_start),
     cmocka_unit_test(test_node__configuration_and_forwards_are_written_when_committed),
     cmocka_unit_test(test_node__a_write_is_answered_with_the_previous_value),
