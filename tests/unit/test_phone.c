@@ -487,6 +487,29 @@ static void test_phone__the_user_dials_talks_and_hangs_up_unprompted(void **stat
     assert_true(last.answer.us == at(900).us);
 }
 
+static void test_phone__a_user_hangs_up_after_a_sip_caller_has_transferred_the_call(void **state)
+{
+    (void)state;
+    registered_at_sub1();
+    struct msg_station_call c = {.call = CALL, .state = LEG_RINGING};
+    call(FAKE_SUB1, 10, c);
+
+    c.state = LEG_CONNECTED;
+    c.peer = PEER;
+    call(FAKE_SUB1, 11, c);
+    p.legs[0].sip_peer = true;
+    c.state = LEG_HELD;
+    call(FAKE_SUB1, 11, c);
+    assert_true(person_deadline(&p.person).us == INT64_MAX);
+
+    /* The new party was called too, and waits for the other one to hang up. */
+    call(FAKE_SUB1, 12,
+         (struct msg_station_call){.call = CALL, .state = LEG_CONNECTED, .peer = {PEER.v + 1}});
+    assert_true(person_deadline(&p.person).us != INT64_MAX);
+    phone_tick(&p, &env, person_deadline(&p.person));
+    assert_int_equal(fake_world_next_of(&w, MSG_STATION_KEY)->key.key, KEY_HANGUP);
+}
+
 static void test_phone__a_hang_up_before_the_call_id_is_sent_when_the_id_arrives(void **state)
 {
     (void)state;
@@ -585,6 +608,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_phone__a_stalled_process_counts_no_missed_keepalives),
     cmocka_unit_test(test_phone__a_reset_takes_effect_only_under_the_current_epoch),
     cmocka_unit_test(test_phone__the_user_dials_talks_and_hangs_up_unprompted),
+    cmocka_unit_test(test_phone__a_user_hangs_up_after_a_sip_caller_has_transferred_the_call),
     cmocka_unit_test(test_phone__a_hang_up_before_the_call_id_is_sent_when_the_id_arrives),
     cmocka_unit_test(test_phone__an_unknown_call_is_hung_up),
     cmocka_unit_test(test_phone__a_transfer_that_crosses_the_hang_up_begins_no_leg),

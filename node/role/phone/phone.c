@@ -282,7 +282,19 @@ static void update_person(struct phone *p, const struct station_env *env, struct
                           const struct call_leg *leg, enum leg was)
 {
     const struct topology_traffic *t = &env->topology->traffic;
-    if ((agent_id_some(p->agent) && !p->srst.on) || leg->state == was) {
+    if (agent_id_some(p->agent) && !p->srst.on) {
+        return;
+    }
+
+    /* The caller ends a call. If it leaves by a transfer, both parties were called. */
+    if (leg->incoming && leg->sip_peer) {
+        p->person.sip_caller = true;
+    } else if (p->person.sip_caller && leg->state == LEG_CONNECTED && device_id_some(leg->peer)) {
+        p->person.sip_caller = false;
+        person_connected(&p->person, &p->station.rand, t, now, false);
+    }
+
+    if (leg->state == was) {
         return;
     }
 
