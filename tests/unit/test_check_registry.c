@@ -233,6 +233,32 @@ static void test_check_registry__reg_3_allows_an_old_owner_in_a_concurrent_looku
     history_free(&good);
 }
 
+/* The registration that lies between the two lookups is trimmed too. */
+static void test_check_registry__reg_3_skips_a_lookup_whose_question_was_trimmed(void **state)
+{
+    (void)state;
+    good_run_make();
+    struct event *e = good_run_find(EVENT_LOOKED_UP, GOOD_RECORDER, GOOD_FAULT);
+    e->peer = GOOD_SUB1;
+    e->epoch = 1;
+    good_run_find(EVENT_LOOKUP_ASKED, GOOD_RECORDER, GOOD_FAULT)->kind = EVENT_LOOP_LATE;
+    const uint32_t device = e->device.v;
+    const int64_t cut_us = e->at.us;
+
+    good_run_event(EVENT_LOOKUP_ASKED, GOOD_RECORDER, cut_us + GOOD_MS)->value = 9000;
+    e = good_run_event(EVENT_LOOKED_UP, GOOD_RECORDER, cut_us + 2 * GOOD_MS);
+    e->device.v = device;
+    e->peer = GOOD_SUB2;
+    e->epoch = 2;
+    e->value = 9000;
+    e->value2 = DEVICE_STATE_REGISTERED;
+
+    good.part.cut_us = cut_us;
+    good_run_finish();
+    assert_int_equal(good_run_judged("REG-3")->verdict, VERDICT_PASS);
+    history_free(&good);
+}
+
 /* The verdict on a stale lookup by a recorder whose clock is known only to within `error_us`. */
 static enum verdict stale_lookup_with_clock_error(int64_t error_us)
 {
@@ -350,6 +376,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_check_registry__reg_3_catches_a_stale_lookup),
     cmocka_unit_test(test_check_registry__reg_3_catches_a_lookup_of_an_owner_never_written),
     cmocka_unit_test(test_check_registry__reg_3_allows_an_old_owner_in_a_concurrent_lookup),
+    cmocka_unit_test(test_check_registry__reg_3_skips_a_lookup_whose_question_was_trimmed),
     cmocka_unit_test(test_check_registry__reg_3_orders_operations_only_beyond_the_clock_error),
     cmocka_unit_test(test_check_registry__reg_3_ignores_requests_refused_without_a_quorum),
     cmocka_unit_test(test_check_registry__reg_3_is_inconclusive_without_lookups),

@@ -140,6 +140,7 @@ static void add_event(const struct history *h, struct operations *l, size_t i)
                                  .node = e->peer,
                                  .epoch = e->epoch,
                                  .state = (enum device_state)e->value2};
+        operation->sent = q != NULL;
         l->through[q != NULL && q->through <= PROCS_MAX ? q->through : 0]++;
     }
 }
@@ -263,9 +264,14 @@ static int64_t first_answer_us(const struct operation *first, const struct opera
     return at_us;
 }
 
-/* A device that was registering at the cut is judged from its next whole registration on. */
+/* An operation that began before the cut may have taken effect before others that are trimmed. A
+ * device that was registering at the cut is judged from its next whole registration on. */
 static void drop_unexplainable(const struct history *h, struct operations *l)
 {
+    if (h->part.cut_us == 0) {
+        return;
+    }
+
     size_t n = 0;
     size_t end = 0;
     for (size_t first = 0; first < l->n; first = end) {
@@ -278,10 +284,10 @@ static void drop_unexplainable(const struct history *h, struct operations *l)
         const int64_t since_us = first_answer_us(&l->all[first], &l->all[end]);
         for (size_t i = first; i < end; i++) {
             const struct operation *o = &l->all[i];
-            const bool known = o->op.kind == LINEAR_LOOKUP
-                                   ? o->op.call > since_us
-                                   : o->sent > 0 || o->op.kind != LINEAR_REGISTER;
-            if (whole || known) {
+            const bool lookup = o->op.kind == LINEAR_LOOKUP;
+            const bool began_before = o->sent == 0 && (lookup || o->op.kind == LINEAR_REGISTER);
+            const bool too_early = lookup && !whole && o->op.call <= since_us;
+            if (!began_before && !too_early) {
                 l->all[n++] = *o;
             }
         }
