@@ -366,6 +366,22 @@ static void test_ledger_pause__a_leg_between_a_hang_and_a_crash_has_a_complete_r
     assert_int_equal(found_at(leg), LEDGER_OK);
 }
 
+/* The command logs a heal after its signal, and on a busy machine the side is quicker. */
+static void test_ledger_pause__a_side_may_be_confirmed_before_its_heal_is_logged(void **state)
+{
+    (void)state;
+    second_fault("hang");
+    good_run_event(EVENT_LOOP_LATE, GOOD_PGB, T + 600 * GOOD_MS)->value = 600 * GOOD_MS;
+    good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, T + 610 * GOOD_MS)->peer = GOOD_PGB;
+    good_run_fault(EVENT_HEAL, GOOD_PGB, "hang", T + 620 * GOOD_MS);
+    good_run_fault(EVENT_FAULT, GOOD_PGB, "crash", T + 12000 * GOOD_MS);
+    good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 13000 * GOOD_MS);
+
+    uint32_t leg = leg_at(5000, 8000);
+    row_at(false, false, 8500);
+    assert_int_equal(found_at(leg), LEDGER_OK);
+}
+
 static void test_ledger_pause__a_leg_is_split_if_its_hung_side_is_replaced(void **state)
 {
     (void)state;
@@ -427,6 +443,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_ledger_pause__a_node_that_resumes_in_time_may_report_the_legs_end),
     cmocka_unit_test(test_ledger_pause__a_side_that_pauses_and_resumes_leaves_no_truncated_record),
     cmocka_unit_test(test_ledger_pause__a_leg_between_a_hang_and_a_crash_has_a_complete_record),
+    cmocka_unit_test(test_ledger_pause__a_side_may_be_confirmed_before_its_heal_is_logged),
     cmocka_unit_test(test_ledger_pause__a_leg_is_split_if_its_hung_side_is_replaced),
 };
 

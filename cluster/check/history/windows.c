@@ -18,6 +18,7 @@ struct pair_scan {
     struct proc_id granted;   /* the side that takes over, while a window is open */
     struct history_window *w; /* the open window, or NULL */
     bool paused;              /* the window was opened by a fault that the side may survive */
+    bool asleep;              /* that fault is a hang of the side itself */
     struct proc_id by;        /* the target of that fault: the side, or its CTI Manager's node */
     int64_t by_us;            /* the start of that fault */
     int64_t healed_us;        /* the end of that fault, or FOREVER */
@@ -63,6 +64,8 @@ static void note_cause(struct pair_scan *scan, const struct event *e)
     scan->by = e->peer;
     scan->by_us = e->at.us;
     scan->paused = e->kind == EVENT_FAULT && fault_survived(event_fault(e));
+    scan->asleep = scan->paused && proc_id_eq(e->peer, scan->active) &&
+                   fault_row(event_fault(e))->life == FAULT_LIFE_SLEEPS;
     scan->healed_us = HISTORY_FOREVER;
 }
 
@@ -109,13 +112,20 @@ static int64_t sleep_max_us(const struct history *h)
     return t->private_heartbeat.us * (t->private_misses - 1);
 }
 
+/* Whether the fault that opened the window ends here. A heal is logged after it took effect, so a
+ * side that hung may show earlier that it runs again. */
+static bool ends_pause(const struct pair_scan *scan, const struct event *e)
+{
+    if (e->kind == EVENT_LOOP_LATE) {
+        return scan->asleep && scan->healed_us == HISTORY_FOREVER && proc_id_eq(e->proc, scan->by);
+    }
+    return e->kind == EVENT_HEAL && fault_survived(event_fault(e)) && proc_id_eq(e->peer, scan->by);
+}
+
 static void wake(struct pair_scan *scan, const struct event *e)
 {
-    bool itself =
-        proc_id_eq(scan->by, scan->active) && fault_row(event_fault(e))->life == FAULT_LIFE_SLEEPS;
-
     scan->healed_us = e->at.us;
-    if (itself && e->at.us - scan->by_us >= sleep_max_us(scan->h)) {
+    if (scan->asleep && e->at.us - scan->by_us >= sleep_max_us(scan->h)) {
         scan->unsure = true;
     }
 }
@@ -128,7 +138,7 @@ static void while_paused(struct pair_scan *scan, const struct event *e)
     /* An event this long after the fault ended is not caused by that fault. */
     bool late = healed && e->at.us - scan->healed_us > AWAKE_US && !scan->unsure;
 
-    if (e->kind == EVENT_HEAL && fault_survived(event_fault(e)) && proc_id_eq(e->peer, scan->by)) {
+    if (ends_pause(scan, e)) {
         wake(scan, e);
     } else if (e->kind == EVENT_PG_GRANTED && proc_id_eq(e->peer, scan->active)) {
         if (healed) {
