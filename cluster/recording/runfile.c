@@ -602,6 +602,14 @@ enum err runfile_meta_set(struct runfile *r, const char *key, const char *value)
     return err;
 }
 
+enum err runfile_copy(struct runfile *r, const char *path)
+{
+    char *sql = sqlite3_mprintf("VACUUM INTO %Q", path);
+    const enum err err = sql != NULL ? run_sql(r->db, sql) : ERR_MEMORY;
+    sqlite3_free(sql);
+    return err;
+}
+
 static enum err keep_promises(struct runfile *r, const struct promise *promises, size_t n)
 {
     char *text = promises_write(promises, n);

@@ -54,6 +54,8 @@ MUST_CHECK enum err runfile_follow(struct runfile *runfile, const char *dir, uin
 /* Add one event or leg that comes from no file. */
 MUST_CHECK enum err runfile_event(struct runfile *runfile, const struct event *event);
 MUST_CHECK enum err runfile_leg(struct runfile *runfile, const struct history_leg *leg);
+/* Write a copy of the run file to a new file. */
+MUST_CHECK enum err runfile_copy(struct runfile *runfile, const char *path);
 /* Copy the call records of every icm.db below `dir`, replacing the earlier copies. A database is
  * skipped if the file icm.db.late marks it as older than the events beside it. */
 MUST_CHECK enum err runfile_records(struct runfile *runfile, const char *dir);

@@ -78,7 +78,7 @@ static void remember(struct trimmed *t, const struct check_result *r, enum verdi
     }
 
     *f = *r;
-    check_report(f, verdict, "before the trim at %s: %.440s", trimmed_stamp(t->cut_wall_us, stamp),
+    check_report(f, verdict, "before the trim at %s: %.400s", trimmed_stamp(t->cut_wall_us, stamp),
                  observed);
 }
 

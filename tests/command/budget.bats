@@ -67,8 +67,11 @@ only_that="$failed - [\"TCD-1\"] == [\"TCD-2\"]"
     }
     is_old() { "$REHOME" events --kind process_start --node fleet --json | jq_true '(.events[0].at[:19] + "Z" | fromdate) < now - 85'; }
     eventually 120 is_old
+    # It first keeps the part that fails, and goes on without that if it cannot.
+    mv "$REHOME_HOME/runs" "$REHOME_HOME/aside" && touch "$REHOME_HOME/runs"
     is_killed
     [ ! -e "$procs/trimmed.jsonl" ]
+    rm "$REHOME_HOME/runs" && mv "$REHOME_HOME/aside" "$REHOME_HOME/runs"
     judge "$only_that and .span.trimmed == false"
 
     records=$("$REHOME" tcd --json | jq '.rows[0].RecoveryKey')
@@ -88,6 +91,10 @@ only_that="$failed - [\"TCD-1\"] == [\"TCD-2\"]"
 
     judge "$only_that and .verdict == \"fail\" and .span.trimmed and .span.from < .span.detail_from"
     jq_true '.checks[] | select(.id == "TCD-2") | .observed | startswith("before the trim at")' "$out/verdict"
+    kept=$(jq -r '.checks[] | select(.id == "TCD-2") | .observed | sub(".*; see the run "; "")' "$out/verdict")
+    run -1 "$REHOME" check "$kept" --json
+    jq_true '.checks[] | select(.id == "TCD-2") | .verdict == "fail" and (.observed | contains("trim") | not)' <<<"$output"
+    [ "$(find "$REHOME_HOME/runs" -name '*-trim-*' | wc -l)" -le 2 ]
     jq_true '.ledger.calls > 0 and .ledger.wrong == []' "$out/verdict"
     grep -q "was judged and then trimmed" "$(jq -r .report "$out/verdict")"
     [ "$("$REHOME" tcd --json | jq '.rows[0].RecoveryKey')" = "$records" ]

@@ -185,6 +185,28 @@ int judge_cluster(const struct cluster *c, int64_t until_us, json_t **ret_verdic
     return code;
 }
 
+int judge_keep_part(const struct cluster *c, struct runfile *part,
+                    char ret_folder[WORKDIR_PATH_MAX])
+{
+    char path[WORKDIR_PATH_MAX + sizeof RUNFILE_NAME];
+    json_t *verdict = NULL;
+    TRY(run_folder_make(&c->workdir, "trim", ret_folder));
+
+    snprintf(path, sizeof path, "%s/" RUNFILE_NAME, ret_folder);
+    const enum err err = runfile_copy(part, path);
+    int code = err == ERR_OK ? copy_topology(c, ret_folder)
+                             : bad_run(ret_folder, "the run cannot be recorded", err);
+    if (code == OUTCOME_DONE) {
+        code = judge_recorded(c, ret_folder, &verdict);
+    }
+
+    json_decref(verdict);
+    if (code != OUTCOME_DONE) {
+        workdir_remove(ret_folder);
+    }
+    return code;
+}
+
 /* Choose a path in $REHOME_HOME/reports for the report of a read-only run; "" if that folder cannot
  * be written either. */
 static void place_elsewhere(const char *run_folder, char ret[WORKDIR_PATH_MAX])

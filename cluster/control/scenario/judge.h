@@ -28,6 +28,9 @@ MUST_CHECK int judge_recorded(const struct cluster *c, const char *run_folder,
 /* Make a run of all that a cluster has recorded until a moment, and judge it by the invariants. The
  * cluster may be running or stopped. */
 MUST_CHECK int judge_cluster(const struct cluster *c, int64_t until_us, json_t **ret_verdict);
+/* Make a run of a part that a trim has judged, with a verdict and a report. */
+MUST_CHECK int judge_keep_part(const struct cluster *c, struct runfile *part,
+                               char ret_folder[WORKDIR_PATH_MAX]);
 /* Judge a run's folder again. If the folder cannot be written, the report goes to `out`, else to
  * reports/ in $REHOME_HOME, and if that fails too, there is no report (""). */
 MUST_CHECK int judge_again(const char *run_folder, const char *out_or_null, json_t **ret_verdict);

@@ -223,6 +223,36 @@ static enum err judge_part(struct step *s, int64_t latest_us, bool records, bool
     return trimmed_findings_add(s->part, &s->c->topology, s->t, ret_sure);
 }
 
+/* A bit for each finding that is a failure. */
+static uint64_t failures_of(const struct trimmed *t)
+{
+    _Static_assert(CHECK_FINDINGS_MAX <= 64, "a bit for each");
+    uint64_t failures = 0;
+    for (size_t i = 0; i < t->findings_n; i++) {
+        failures |= (uint64_t)(t->findings[i].verdict == VERDICT_FAIL) << i;
+    }
+    return failures;
+}
+
+/* Nobody can look into a failure without its events. If they cannot be kept, the trim still goes
+ * on, because the disk may be full. */
+static void keep_evidence(struct step *s, uint64_t failures)
+{
+    char folder[WORKDIR_PATH_MAX];
+    if (failures == 0 || judge_keep_part(s->c, s->part, folder) != OUTCOME_DONE) {
+        return;
+    }
+
+    for (size_t i = 0; i < s->t->findings_n; i++) {
+        char *text = s->t->findings[i].observed;
+        const size_t used = strlen(text);
+        if ((failures >> i & 1) != 0) {
+            snprintf(text + used, CHECK_OBSERVED_LEN - used, "; see the run %.40s",
+                     strrchr(folder, '/') + 1);
+        }
+    }
+}
+
 static int cut_oldest(struct step *s)
 {
     const struct cluster *c = s->c;
@@ -248,6 +278,7 @@ static int cut_oldest(struct step *s)
                              (long long)(2 * margin_us / 1000000));
     }
 
+    const uint64_t known = failures_of(s->t);
     const enum err err = judge_part(s, latest_us, records, &sure);
     if (err != ERR_OK) {
         return unjudged(err);
@@ -256,6 +287,8 @@ static int cut_oldest(struct step *s)
         return outcome_error(OUTCOME_TIMEOUT, "rehome faults",
                              "the oldest call records cannot be judged yet, so the trim waits");
     }
+
+    keep_evidence(s, failures_of(s->t) & ~known);
     return OUTCOME_DONE;
 }
 
