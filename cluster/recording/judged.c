@@ -40,11 +40,14 @@ static void judge(struct judged *j, struct runfile *runfile, judged_older *older
 }
 
 /* A scenario step that timed out fails the run. If it timed out before the first fault
- * (`unjudged`), the run is inconclusive instead. */
+ * (`unjudged`), the run is inconclusive instead. So it is if a fault that is not the run's own may
+ * have caused that (`leftover`), unless a check fails. */
 static void add_steps(struct judged *j, const json_t *steps)
 {
     json_t *step = NULL;
     bool unjudged = json_is_true(json_object_get(steps, "unjudged"));
+    const bool excused =
+        json_is_true(json_object_get(steps, "leftover")) && j->verdict != VERDICT_FAIL;
     json_t *missed = json_object_get(steps, "missed");
     size_t i = 0;
 
@@ -62,9 +65,10 @@ static void add_steps(struct judged *j, const json_t *steps)
         *r = (struct check_result){.id = CHECK_STEP, .verdict = VERDICT_FAIL, .decides = true};
         snprintf(r->title, sizeof r->title, "%s",
                  json_string_value(json_object_get(step, "title")));
-        snprintf(r->observed, sizeof r->observed, "%s",
-                 json_string_value(json_object_get(step, "observed")));
-        j->verdict = unjudged ? VERDICT_INCONCLUSIVE : VERDICT_FAIL;
+        snprintf(r->observed, sizeof r->observed, "%s%s",
+                 json_string_value(json_object_get(step, "observed")),
+                 excused ? "; a fault from before the run was in place" : "");
+        j->verdict = unjudged || excused ? VERDICT_INCONCLUSIVE : VERDICT_FAIL;
     }
 }
 

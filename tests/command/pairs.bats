@@ -352,12 +352,12 @@ learn() {
 
 # all_pairs ORDER: each mechanism with each later one.
 all_pairs() {
-    local rows i j
+    local rows one other # not `i`, which `run -N` of bats 1.8 sets
     read -ra rows <<<"${PAIRS_KINDS:-$MECHANISMS}"
     begin
     [ "$1" = all ] || learn "${rows[@]}"
-    for ((i = 0; i < ${#rows[@]}; i++)); do
-        for ((j = i + 1; j < ${#rows[@]}; j++)); do two "${rows[i]}" "${rows[j]}" "$1"; done
+    for ((one = 0; one < ${#rows[@]}; one++)); do
+        for ((other = one + 1; other < ${#rows[@]}; other++)); do two "${rows[one]}" "${rows[other]}" "$1"; done
     done
 }
 
@@ -390,6 +390,28 @@ all_pairs() {
     [[ "$output" == *"sub2 is hung"* ]]
     rehome start sub2 --service callmanager --quiet
     is_whole
+}
+
+@test "heal starts a service on a node that is cut off" {
+    begin
+    inject service_crash
+    inject partition
+    heal 1 --no-wait
+    lists 2
+    heal
+    is_whole
+}
+
+@test "a step that times out beside a fault from before the run makes it inconclusive" {
+    local file=$BATS_TEST_TMPDIR/late.yaml
+    scenario "$NO_STEP" '{at: 0s, for: 0.1s, fault: clock, target: pga, skew: +1s}' |
+        sed 's/^then: .*/then: [{step: no_quorum, within: 100ms, text: nobody leads}]/' >"$file"
+    begin
+    exits 1 scenario run "$file" --here
+
+    inject clock
+    exits 3 scenario run "$file" --here
+    [[ "$output" == *"a fault from before the run was in place"* ]]
 }
 
 @test "injected faults and manual membership changes stay consistent" {

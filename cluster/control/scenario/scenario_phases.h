@@ -14,6 +14,7 @@ struct scenario_phases {
     bool quiet;           /* print nothing about steps that succeed */
     json_t *failed;       /* failed steps, as checks of the verdict */
     bool unjudged; /* a `given` step failed, or a step was impossible: the run proves nothing */
+    bool leftover; /* a fault from before the run was in place when it began */
 };
 
 /* Play a scenario that suits the topology (scenario.h). A step that times out is noted, and the run

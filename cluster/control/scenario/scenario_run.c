@@ -212,6 +212,15 @@ static int start_companions(struct run *r)
     return companions_start(&r->companions);
 }
 
+static bool has_faults(const struct cluster *c)
+{
+    struct faults faults;
+    (void)faults_read(c, &faults);
+    const bool any = faults.n > 0;
+    faults_free(&faults);
+    return any;
+}
+
 static int run_phases(struct run *r)
 {
     r->ops = scenario_live(&r->live);
@@ -222,6 +231,7 @@ static int run_phases(struct run *r)
                                                    .quiet = r->options->quiet};
     r->phases.quiet = r->options->quiet;
     r->phases.began_us = r->began_us;
+    r->phases.leftover = has_faults(&r->cluster);
     r->live = (struct scenario_live){.cluster = &r->cluster, .client = r->client};
 
     int code = start_traffic(r);
