@@ -62,6 +62,14 @@ if(EXISTS ${PROJECT_SOURCE_DIR}/tests/truth)
     add_executable(sip-phones EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/chaos/sip_phones.c)
     rehome_compile(sip-phones 8)
     rehome_link(sip-phones 8 USES base proto config runtime sim PACKAGES uv)
+
+    # A week in virtual time, for tests/soak/week. It links the command's objects, except its subcommands.
+    set(soak ${PROJECT_SOURCE_DIR}/tests/soak)
+    add_executable(week EXCLUDE_FROM_ALL ${soak}/week.c ${soak}/week_gauges.c ${soak}/week_limits.c)
+    rehome_compile(week 8)
+    target_link_libraries(week PRIVATE "$<FILTER:$<TARGET_OBJECTS:rehome_program_rehome>,EXCLUDE,/command/>"
+        $<TARGET_PROPERTY:rehome_program_rehome,LINK_LIBRARIES>)
+    add_dependencies(week rehome_program_rehome)
 endif()
 
 rehome_test(backup USES base proto PACKAGES jansson SOURCES cluster/backup.c)

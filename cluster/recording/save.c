@@ -129,6 +129,15 @@ static bool put_meta(struct runfile *r, const struct save_run *run)
            runfile_rehearsal_keep(r, &run->rehearsal) == ERR_OK;
 }
 
+enum err save_part(struct runfile *file, const struct history *h, int64_t wall_us)
+{
+    if (put_events(file, h->events, h->events_n, wall_us) && put_legs(file, h) &&
+        put_rows(runfile_db(file), h, wall_us)) {
+        return ERR_OK;
+    }
+    return ERR_IO;
+}
+
 enum err save_history(const char *run_dir, const struct history *h, const struct save_run *run)
 {
     char path[PATH_LEN];
@@ -142,8 +151,7 @@ enum err save_history(const char *run_dir, const struct history *h, const struct
 
     sqlite3 *db = runfile_db(r);
     bool good = sqlite3_exec(db, "BEGIN IMMEDIATE", NULL, NULL, NULL) == SQLITE_OK &&
-                put_events(r, h->events, h->events_n, run->wall_us) && put_legs(r, h) &&
-                put_rows(db, h, run->wall_us) && put_meta(r, run) &&
+                save_part(r, h, run->wall_us) == ERR_OK && put_meta(r, run) &&
                 sqlite3_exec(db, "COMMIT", NULL, NULL, NULL) == SQLITE_OK;
     runfile_free(&r);
     if (!good) {

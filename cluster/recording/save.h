@@ -17,6 +17,9 @@ struct save_run {
 MUST_CHECK enum err save_history(const char *run_dir, const struct history *history,
                                  const struct save_run *run);
 
+/* Add events, legs and rows to an open run file that has no rows yet. Errors: ERR_IO. */
+MUST_CHECK enum err save_part(struct runfile *file, const struct history *history, int64_t wall_us);
+
 /* Replace the events after `after_us` in an open run file with these, in one transaction. ERR_IO:
  * the file is unchanged. */
 MUST_CHECK enum err save_events(struct runfile *file, int64_t after_us, const struct event *events,

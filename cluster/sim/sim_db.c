@@ -53,8 +53,9 @@ struct sim_db {
     struct items ordered;         /* durable, by RecoveryKey (a duplexed controller's) */
     struct set identities, older; /* identities of stored rows, in two generations (controller) */
     struct sim_db_row *rows;
-    size_t rows_n, rows_cap;
-    struct event *outcomes; /* not yet traced */
+    size_t rows_n, rows_cap, rows_forgotten;
+    int64_t last_ordered[2]; /* the highest RecoveryKey of each parity */
+    struct event *outcomes;  /* not yet traced */
     size_t outcomes_n, outcomes_cap;
     size_t committing;
     bool ended;    /* the commit is done, and waits for sim_db_settle */
@@ -372,6 +373,7 @@ static void add_row(struct sim_db *s, struct item *item)
         *held = s->recovery_key = ordered != 0 ? ordered : s->recovery_key + 1;
     }
     if (stored && ordered != 0) {
+        s->last_ordered[ordered & 1] = max(s->last_ordered[ordered & 1], ordered);
         item->number = (uint64_t)ordered;
         replace(&s->ordered, item);
         item->bytes = NULL;
@@ -481,11 +483,8 @@ void sim_db_restore(struct sim_db *s, void (*one)(void *context, const struct ms
 
 void sim_db_last(const struct sim_db *s, int64_t ret_last[2])
 {
-    ret_last[0] = ret_last[1] = 0;
-    for (size_t i = 0; i < s->ordered.n; i++) {
-        int64_t key = (int64_t)s->ordered.at[i].number;
-        ret_last[key & 1] = key; /* ascending order, so the highest key of each parity wins */
-    }
+    ret_last[0] = s->last_ordered[0];
+    ret_last[1] = s->last_ordered[1];
 }
 
 bool sim_db_row_after(struct sim_db *s, int64_t after, const int64_t held[2], struct msg *ret_msg)
@@ -538,4 +537,35 @@ const struct sim_db_row *sim_db_rows(const struct sim_db *s, size_t *ret_n)
 {
     *ret_n = s->rows_n;
     return s->rows;
+}
+
+void sim_db_forget(struct sim_db *s, int64_t wall_us)
+{
+    size_t old = 0;
+    while (old < s->rows_n && s->rows[old].row.at_us < wall_us) {
+        old++;
+    }
+    if (old == 0) {
+        return;
+    }
+
+    trim(&s->ordered, (uint64_t)s->rows[old - 1].row.recovery_key);
+    s->rows_n -= old;
+    s->rows_forgotten += old;
+    memmove(s->rows, s->rows + old, s->rows_n * sizeof s->rows[0]);
+}
+
+size_t sim_db_rows_stored(const struct sim_db *s)
+{
+    return s->rows_forgotten + s->rows_n;
+}
+
+size_t sim_db_disk_bytes(const struct sim_db *s)
+{
+    size_t bytes = (s->identities.cap + s->older.cap) * sizeof(struct slot) +
+                   s->rows_cap * sizeof s->rows[0] + s->ordered.cap * sizeof s->ordered.at[0];
+    for (size_t i = 0; i < s->ordered.n; i++) {
+        bytes += s->ordered.at[i].len;
+    }
+    return bytes;
 }

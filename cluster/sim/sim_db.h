@@ -75,5 +75,12 @@ struct sim_db_row {
 };
 /* The rows, in the order of RecoveryKey. */
 const struct sim_db_row *sim_db_rows(const struct sim_db *s, size_t *ret_n);
+/* Drop the oldest rows, up to the first that is not dated before `wall_us`. Their keys stay taken,
+ * but the other logger can no longer fetch them. */
+void sim_db_forget(struct sim_db *s, int64_t wall_us);
+/* How many rows were stored, the forgotten ones included. */
+size_t sim_db_rows_stored(const struct sim_db *s);
+/* The memory that stands for the rows and their index on a real disk. */
+size_t sim_db_disk_bytes(const struct sim_db *s);
 
 #endif

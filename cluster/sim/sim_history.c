@@ -130,3 +130,24 @@ void sim_history_row(struct sim_history *r, const struct history_row *row)
     mix(r, (uint64_t)row->disposition << 32 | row->agent.v);
     mix_text(r, row->hash, sizeof row->hash);
 }
+
+void sim_history_forget(struct sim_history *r, int64_t before_us)
+{
+    size_t old = 0;
+    while (old < r->events_n && r->events[old].at.us < before_us) {
+        old++;
+    }
+    if (old > 0) {
+        r->events_n -= old;
+        r->events_forgotten += old;
+        memmove(r->events, r->events + old, r->events_n * sizeof r->events[0]);
+    }
+
+    size_t kept = 0;
+    for (size_t i = 0; i < r->legs_n; i++) {
+        if (r->legs[i].end_us >= before_us) {
+            r->legs[kept++] = r->legs[i];
+        }
+    }
+    r->legs_n = kept;
+}

@@ -13,6 +13,7 @@ struct sim_history {
     bool keep; /* store the events; else only count and digest them */
     struct event *events;
     size_t events_n, events_cap;
+    size_t events_forgotten; /* those that came before `events` */
     struct history_leg *legs;
     size_t legs_n, legs_cap;
     uint64_t counts[EVENT_COUNT];
@@ -26,5 +27,7 @@ void sim_history_event(struct sim_history *r, const struct event *event);
 /* `number` is the device's phone number; the leg's times are true times. */
 void sim_history_leg(struct sim_history *r, const struct leg_entry *leg, const char *number);
 void sim_history_row(struct sim_history *r, const struct history_row *row);
+/* Drop the events before a true time, and the legs that ended before it. */
+void sim_history_forget(struct sim_history *r, int64_t before_us);
 
 #endif

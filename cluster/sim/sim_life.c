@@ -151,6 +151,11 @@ const struct process *sim_life_process(const struct sim_life *l)
     return &l->process;
 }
 
+struct sim_life_parts sim_life_parts(struct sim_life *l)
+{
+    return (struct sim_life_parts){l->node, l->pg, l->icm, l->fleet};
+}
+
 void sim_life_stop(struct sim_life *l, struct instant now)
 {
     if (l->pg != NULL) {

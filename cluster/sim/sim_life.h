@@ -30,6 +30,16 @@ struct sim_life_config {
 /* Never NULL. */
 struct sim_life *sim_life_new(const struct sim_life_config *config);
 const struct process *sim_life_process(const struct sim_life *l);
+
+/* For tests that look into a process. Only the one of its kind is not NULL. */
+struct sim_life_parts {
+    struct node *node;
+    struct pg_process *pg;
+    struct icm_process *icm;
+    struct fleet *fleet;
+};
+struct sim_life_parts sim_life_parts(struct sim_life *l);
+
 /* Stop gracefully, as on SIGTERM. */
 void sim_life_stop(struct sim_life *l, struct instant now);
 /* Run main()'s final clean-up, after the last turn. */

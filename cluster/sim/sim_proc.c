@@ -149,9 +149,8 @@ static void store_trim(void *context, uint64_t outbox)
 static void store_rows(void *context, struct world_rows *ret_rows)
 {
     struct sim_proc *p = context;
-    size_t n = 0;
-    (void)sim_db_rows(p->store, &n);
-    *ret_rows = (struct world_rows){.tcd = n}; /* sim_db keeps only call records (TCD) as rows */
+    /* sim_db keeps only call records (TCD) as rows. */
+    *ret_rows = (struct world_rows){.tcd = sim_db_rows_stored(p->store)};
     sim_db_last(p->store, ret_rows->last);
 }
 
@@ -758,11 +757,6 @@ bool sim_proc_paused(const struct sim_proc *p)
     return p->alive && p->paused;
 }
 
-uint64_t sim_proc_starts(const struct sim_proc *p)
-{
-    return p->starts;
-}
-
 void sim_proc_skew(struct sim_proc *p, int64_t skew_us)
 {
     p->clock.skew_us = skew_us;
@@ -779,6 +773,11 @@ void sim_proc_replace(struct sim_proc *p)
 struct sim_disk *sim_proc_disk(struct sim_proc *p)
 {
     return p->disk;
+}
+
+struct sim_life *sim_proc_life(struct sim_proc *p)
+{
+    return p->life;
 }
 
 struct sim_db *sim_proc_store(struct sim_proc *p)

@@ -58,7 +58,6 @@ void sim_proc_replace(struct sim_proc *p);
 void sim_proc_pause(struct sim_proc *p, bool on);
 bool sim_proc_alive(const struct sim_proc *p);
 bool sim_proc_paused(const struct sim_proc *p);
-uint64_t sim_proc_starts(const struct sim_proc *p);
 
 /* Deliver a network event. Takes ownership of its packet. */
 void sim_proc_net_event(struct sim_proc *p, const struct sim_net_event *event);
@@ -76,6 +75,8 @@ void sim_proc_skew(struct sim_proc *p, int64_t skew_us);
 /* NULL if this kind of process has no Raft disk, or no store. */
 struct sim_disk *sim_proc_disk(struct sim_proc *p);
 struct sim_db *sim_proc_store(struct sim_proc *p);
+/* NULL if the process is not alive. */
+struct sim_life *sim_proc_life(struct sim_proc *p);
 /* What the process's monotonic clock shows at a true time. */
 struct instant sim_proc_clock_at(const struct sim_proc *p, int64_t true_us);
 /* The true time at which the wall clock of the process showed `wall_us`, in incarnation

@@ -31,10 +31,10 @@ struct queue {
     size_t n;
 };
 
-/* One end of a stream. It is kept until the end of the run, because the heap may refer to it. */
+/* One end of a stream. It is kept until sim_wires_forget, because the heap may refer to it. */
 struct end {
     struct end *other;
-    struct end *next;            /* of all dialling ends, for sim_wires_free */
+    struct end *next;            /* of all dialling ends, to free them */
     struct sim_wires_host *host; /* NULL: nobody has the address that was dialled */
     struct wire_path path;       /* `stream` is 0 while the process does not know it */
     bool open;                   /* in the host's kernel */
@@ -530,6 +530,25 @@ struct sim_wires *sim_wires_new(struct sim_heap *heap, struct sim_net *net, uint
     w->net = net;
     w->rand.v = seed;
     return w;
+}
+
+static bool is_over(const struct end *e)
+{
+    return !e->open && !e->scheduled && e->unsent.first == NULL &&
+           (e->host == NULL || e->host->waiting.first == NULL);
+}
+
+void sim_wires_forget(struct sim_wires *w)
+{
+    for (struct end **link = &w->ends; *link != NULL;) {
+        struct end *pair = *link;
+        if (is_over(&pair[0]) && is_over(&pair[1])) {
+            *link = pair->next;
+            free(pair);
+        } else {
+            link = &pair->next;
+        }
+    }
 }
 
 void sim_wires_free(struct sim_wires **wires)

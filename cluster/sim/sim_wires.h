@@ -35,6 +35,8 @@ typedef void sim_wires_deliver(void *context, const struct sim_wires_event *even
 struct sim_wires *sim_wires_new(struct sim_heap *heap, struct sim_net *net, uint64_t seed);
 /* Frees the hosts, too. Call it before the heap is released. */
 void sim_wires_free(struct sim_wires **wires);
+/* Free the streams that are closed at both ends, with nothing under way. */
+void sim_wires_forget(struct sim_wires *w);
 
 /* The address of a process, and of a SIP phone. */
 uint32_t sim_wires_proc_ip(struct proc_id proc);

@@ -18,6 +18,7 @@
 #define OFFSET_MAX_US INT64_C(3600000000)
 #define DRIFT_PPM_MAX 200
 #define RESTART_US    20000 /* from the stop of the nodes in a recovery until their start */
+#define SKEW_MAX_US   INT64_C(3600000000) /* of the wrong clocks that chaos draws */
 #define PAIRS_MAX     16
 #define PERIOD_US     100000 /* a starved process runs for a share of this period, as in a cgroup */
 
@@ -765,4 +766,16 @@ uint64_t sim_world_fired(const struct sim_world *w, enum fault_kind kind)
 void sim_world_history(struct sim_world *w, struct history *ret, struct history_row **ret_rows)
 {
     sim_merge_history(&w->shared, w->procs, ret, ret_rows);
+}
+
+void sim_world_forget(struct sim_world *w, int64_t before_us)
+{
+    sim_history_forget(&w->shared.history, before_us);
+    sim_wires_forget(w->shared.wires);
+
+    for (uint16_t v = 1; v <= w->config.topology->procs_n; v++) {
+        if (w->config.topology->procs[v - 1].kind == PROC_ICM) {
+            sim_db_forget(sim_proc_store(w->procs[v]), SIM_CLOCK_WALL_US + before_us - SKEW_MAX_US);
+        }
+    }
 }

@@ -71,8 +71,11 @@ struct sim_net *sim_world_net(struct sim_world *w);
 uint64_t sim_world_fired(const struct sim_world *w, enum fault_kind kind);
 
 /* The history for the checkers, before history_prepare. It points into the world; the caller frees
- * `*ret_rows`. This completes the digest: no event may follow. */
+ * `*ret_rows`. Each call adds the rows to the digest. */
 void sim_world_history(struct sim_world *w, struct history *ret_history,
                        struct history_row **ret_rows);
+/* Drop the history before a true time, so that a long run needs no more memory than a short one.
+ * Both loggers must hold the records of that time. */
+void sim_world_forget(struct sim_world *w, int64_t before_us);
 
 #endif

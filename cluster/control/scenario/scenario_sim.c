@@ -249,8 +249,9 @@ static void read_events(void *context, tail_event *each, void *each_context)
 {
     struct scenario_sim *s = context;
     const struct sim_history *r = sim_world_recording(s->world);
-    for (; s->events_read < r->events_n; s->events_read++) {
-        each(each_context, &r->events[s->events_read], "");
+    s->events_read = max(s->events_read, r->events_forgotten);
+    for (; s->events_read < r->events_forgotten + r->events_n; s->events_read++) {
+        each(each_context, &r->events[s->events_read - r->events_forgotten], "");
     }
 }
 
@@ -431,6 +432,7 @@ static int play_steps(struct scenario_sim *s)
     }
 
     /* The times of an exact scenario count from zero. */
+    sim_world_reach(s->world, s->options->begin_us);
     sim_world_start(s->world);
     if (!scenario->exact) {
         pass_ms(s, BEGIN_MS);
