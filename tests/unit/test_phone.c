@@ -502,6 +502,9 @@ static void test_phone__a_user_hangs_up_after_a_sip_caller_has_transferred_the_c
     call(FAKE_SUB1, 11, c);
     assert_true(person_deadline(&p.person).us == INT64_MAX);
 
+    call(FAKE_SUB1, 12, (struct msg_station_call){.call = CALL, .state = LEG_RINGBACK});
+    assert_int_equal(p.legs[0].state, LEG_RINGBACK);
+
     /* The new party was called too, and waits for the other one to hang up. */
     call(FAKE_SUB1, 12,
          (struct msg_station_call){.call = CALL, .state = LEG_CONNECTED, .peer = {PEER.v + 1}});

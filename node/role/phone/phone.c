@@ -286,23 +286,19 @@ static void update_person(struct phone *p, const struct station_env *env, struct
         return;
     }
 
+    if (leg->state == LEG_RINGING && was != LEG_RINGING) {
+        person_rings(&p->person, &p->station.rand, t, now);
+    } else if (leg->state == LEG_CONNECTED &&
+               !call_leg_established(&(struct call_leg){.state = was})) {
+        person_connected(&p->person, &p->station.rand, t, now, leg->incoming);
+    }
+
     /* The caller ends a call. If it leaves by a transfer, both parties were called. */
     if (leg->incoming && leg->sip_peer) {
         p->person.sip_caller = true;
     } else if (p->person.sip_caller && leg->state == LEG_CONNECTED && device_id_some(leg->peer)) {
         p->person.sip_caller = false;
         person_connected(&p->person, &p->station.rand, t, now, false);
-    }
-
-    if (leg->state == was) {
-        return;
-    }
-
-    if (leg->state == LEG_RINGING) {
-        person_rings(&p->person, &p->station.rand, t, now);
-    } else if (leg->state == LEG_CONNECTED &&
-               !call_leg_established(&(struct call_leg){.state = was})) {
-        person_connected(&p->person, &p->station.rand, t, now, leg->incoming);
     }
 }
 
