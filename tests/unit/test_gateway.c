@@ -172,6 +172,20 @@ static void test_gateway__a_preserved_channel_ends_without_sending_hangup(void *
     assert_true(last.preserved);
 }
 
+static void test_gateway__it_hangs_up_a_call_that_its_own_callmanager_preserved(void **state)
+{
+    (void)state;
+    talking();
+    call(FAKE_SUB1, 100, 1, LEG_CONNECTED, REASON_PRESERVED);
+    assert_true(channels[0].leg.preserved);
+
+    gateway_tick(&g, &env, channels[0].hangup_at);
+    const struct fake_sent *s = fake_world_next_of(&w, MSG_STATION_KEY);
+    assert_non_null(s);
+    assert_int_equal(s->key.key, KEY_HANGUP);
+    assert_int_equal(s->peer.v, FAKE_SUB1.v);
+}
+
 static void test_gateway__silence_ends_a_channel(void **state)
 {
     (void)state;
@@ -290,6 +304,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_gateway__a_caller_hangs_up_after_waiting_too_long),
     cmocka_unit_test(test_gateway__after_a_loss_it_registers_at_once_and_preserves_its_calls),
     cmocka_unit_test(test_gateway__a_preserved_channel_ends_without_sending_hangup),
+    cmocka_unit_test(test_gateway__it_hangs_up_a_call_that_its_own_callmanager_preserved),
     cmocka_unit_test(test_gateway__silence_ends_a_channel),
     cmocka_unit_test(test_gateway__drains_before_it_falls_back),
     cmocka_unit_test(test_gateway__losing_the_target_cancels_the_fall_back),

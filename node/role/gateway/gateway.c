@@ -64,6 +64,7 @@ static void clear(struct gateway *g, struct station_env *env, struct instant now
     c->hangup_at = INSTANT_NEVER;
     c->dial_at = INSTANT_NEVER;
     c->kept = false;
+    c->orphaned = false;
     if (c->leg.state != LEG_IDLE) {
         call_leg_end(&c->leg, env, now, device_of(g), reason);
     }
@@ -100,6 +101,7 @@ static void preserve(struct gateway *g, struct station_env *env, struct instant 
 void gateway_orphan(struct gateway *g, struct station_env *env, struct instant now,
                     struct gateway_channel *c, enum reason reason)
 {
+    c->orphaned = c->leg.state != LEG_IDLE;
     if (c->leg.state == LEG_IDLE || c->leg.preserved) {
         return;
     }
@@ -230,25 +232,26 @@ static void send_hangup(struct gateway *g, struct station_env *env, struct proc_
     station_env_send(env, node, device_of(g), MSG_STATION_KEY);
 }
 
-/* Whether a CallManager may have the leg. A trunk never registers again, so nothing but its HANGUP
- * ends a leg that the CallManager has preserved. */
+/* Whether a CallManager may have the leg. Nothing but a HANGUP ends a leg that the CallManager has
+ * preserved, until the gateway registers again; a trunk never does. */
 static bool is_controlled(const struct gateway *g, const struct station_env *env,
-                          const struct call_leg *leg)
+                          const struct gateway_channel *c)
 {
+    const struct call_leg *leg = &c->leg;
     if (!call_id_some(leg->call)) {
         return false;
     }
     if (g->design->trunk) {
         return station_env_up(env, leg->server);
     }
-    return !leg->preserved && g->station.state == STATION_REGISTERED;
+    return !c->orphaned && g->station.state == STATION_REGISTERED;
 }
 
 /* The caller hangs up: free the channel at once, and send HANGUP if a CallManager has the call. */
 static void hang_up(struct gateway *g, struct station_env *env, struct instant now,
                     struct gateway_channel *c, enum reason reason)
 {
-    if (is_controlled(g, env, &c->leg)) {
+    if (is_controlled(g, env, c)) {
         send_hangup(g, env, c->leg.server, c->leg.call);
     }
     end_leg(g, env, now, c, reason);

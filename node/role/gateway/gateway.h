@@ -15,6 +15,7 @@
 struct gateway_channel {
     struct call_leg leg;
     struct instant hangup_at; /* when the caller gives up waiting or ends the conversation */
+    bool orphaned;            /* its own CallManager was lost, not only the other party's */
     /* The others are those of a trunk. */
     struct instant dial_at; /* when it dials again: after no answer, or after a pause */
     bool kept;              /* the caller has no leg now, and waits at a CVP server */
