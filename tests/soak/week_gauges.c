@@ -25,7 +25,7 @@
     X(AHEAD, "CTI Manager events", EMPTY)    \
     X(SIP_SLOTS, "SIP call slots", 12)       \
     X(SIP_BLOCKS, "SIP message blocks", 100) \
-    X(OPERATIONS, "operator requests", 0)    \
+    X(OPERATIONS, "operator requests", 4)    \
     X(OPC_CALLS, "OPC calls", EMPTY)         \
     X(OPC_LEGS, "OPC legs", EMPTY)           \
     X(OPC_DATA, "OPC call variables", 150)   \
