@@ -153,7 +153,9 @@ static bool put_files(FILE *out, const struct cluster *c, const struct machines_
         workdir_path(c, path, sizeof path, "keys/" SIP_SECRETS_FILE);
         good = good && put_file(out, path, l->etc, "keys/" SIP_SECRETS_FILE, "600");
     }
-    if (p->kind == PROC_PG && c->topology.cti.on) {
+
+    const bool runs_clients = p->kind == PROC_FLEET && topology_has_own_clients(&c->topology);
+    if ((p->kind == PROC_PG && c->topology.cti.on) || runs_clients) {
         workdir_path(c, path, sizeof path, "keys/" CTI_PASSWORD_FILE);
         good = good && put_file(out, path, l->etc, "keys/" CTI_PASSWORD_FILE, "600");
     }
