@@ -6,7 +6,7 @@ require "rubygems/package"
 module Rehome
   module Kit
     # The sources of the packages. Other files in the clone are the user's: they are not sent, and cause no new build.
-    SOURCES = %w[CHANGELOG.md CMakeLists.txt CMakePresets.json LICENSE README.md cluster deploy docs node proto].freeze
+    SOURCES = %w[CHANGELOG.md CMakeLists.txt CMakePresets.json LICENSE README.md SECURITY.md cluster deploy docs node proto].freeze
 
     # File managers and Python leave these in any folder.
     LITTER = %w[.DS_Store Thumbs.db desktop.ini __pycache__].freeze

@@ -168,7 +168,7 @@ is_fine() {
     # The archive holds all sources of the packages: only tests and hidden folders are left out. tests/vagrant/run
     # builds it.
     local name
-    for name in * $(cd "$deep/rehome" && echo */ CMake* README.md CHANGELOG.md LICENSE); do
+    for name in * $(cd "$deep/rehome" && echo */ CMake* README.md CHANGELOG.md SECURITY.md LICENSE); do
         [ "$name" = tests/ ] || diff -r "$name" "$deep/rehome/$name"
     done
 }
