@@ -34,7 +34,8 @@ struct record_identity record_identity(const struct msg *r)
 {
     if (r->kind == MSG_RECORD_TCD) {
         const struct msg_record_tcd *t = &r->record_tcd;
-        return (struct record_identity){{t->peripheral, t->icr_call_key, t->leg, t->segment}};
+        return (struct record_identity){
+            {t->peripheral, (int64_t)t->icr_call_key, t->leg, t->segment}};
     }
 
     if (r->kind == MSG_RECORD_LOGOUT) {
@@ -54,7 +55,7 @@ uint64_t record_outbox(const struct msg *r)
 
 int64_t record_key(const struct msg_record_tcd *t)
 {
-    return tcd_key(t->icr_call_key, t->leg, t->segment);
+    return tcd_key((int64_t)t->icr_call_key, t->leg, t->segment);
 }
 
 void record_order(struct msg *r, struct proc_id sender, int64_t recovery_key)

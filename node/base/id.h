@@ -72,6 +72,12 @@ static inline const char *call_id_text(struct call_id id, char ret_text[CALL_ID_
     return ret_text;
 }
 
+/* Whether an ICRCallKey, or 0, fits into the key of a record. */
+static inline bool tcd_key_fits(uint64_t icr_call_key)
+{
+    return icr_call_key < UINT64_C(1) << 47;
+}
+
 /* Build the key of a call record, which is unique within its PG pair. The next two functions
  * extract the call and the leg from a key. */
 static inline int64_t tcd_key(int64_t icr_call_key, int64_t leg, int64_t segment)

@@ -42,7 +42,7 @@ static int64_t key_of(const struct pair_packed *p)
 
 static uint32_t call_key_of(const struct pair_packed *p)
 {
-    return unpack(p)->record_tcd.icr_call_key;
+    return (uint32_t)unpack(p)->record_tcd.icr_call_key;
 }
 
 static bool is_pg(struct proc_id proc)

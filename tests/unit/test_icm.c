@@ -353,7 +353,7 @@ static void test_icm__implausible_records_are_rejected(void **state)
     (void)state;
     started();
 
-    struct msg bad[13];
+    struct msg bad[14];
     uint32_t n = 0;
 
     for (; n < 10; n++) {
@@ -376,6 +376,8 @@ static void test_icm__implausible_records_are_rejected(void **state)
     bad[10].record_state.agent.v = 0;
     bad[11].record_state.peripheral = 0;
     bad[12].record_state.wall_us = 0;
+    bad[n] = a_row();
+    bad[n++].record_tcd.icr_call_key = UINT64_C(1) << 47;
 
     uint32_t before = seen.stored_n;
     for (uint32_t i = 0; i < n; i++) {

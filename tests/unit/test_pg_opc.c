@@ -325,9 +325,9 @@ static void test_pg_opc__no_key_is_given_to_two_rows(void **state)
         qsort(seen.last, 4000, sizeof seen.last[0], by_key);
         for (int i = 1; i < 4000; i++) {
             if (by_key(&seen.last[i - 1], &seen.last[i]) == 0) {
-                fail_msg("seed %u: key %u leg %u segment %u twice: dispositions %u and %u",
-                         (unsigned)seed, seen.last[i].icr_call_key, seen.last[i].leg,
-                         seen.last[i].segment, seen.last[i - 1].disposition,
+                fail_msg("seed %u: key %llu leg %u segment %u twice: dispositions %u and %u",
+                         (unsigned)seed, (unsigned long long)seen.last[i].icr_call_key,
+                         seen.last[i].leg, seen.last[i].segment, seen.last[i - 1].disposition,
                          seen.last[i].disposition);
             }
         }
@@ -368,26 +368,44 @@ static void test_pg_opc__a_call_lost_on_its_way_does_not_take_the_key_of_its_cal
     free(t);
 }
 
+/* The key of one more call. */
+static uint64_t next_key(struct opc *o)
+{
+    struct msg_private_input in = {.seq = o->seq + 1, .kind = OPC_INPUT_DEVICE_EVENT};
+    in.event.kind = DEVICE_EVENT_RINGING;
+    in.event.device.v = 1;
+    in.event.call.v = 77 + o->seq;
+    opc_input(o, &in);
+    return o->last_icr_call_key;
+}
+
 static void test_pg_opc__call_keys_of_different_activations_never_overlap(void **state)
 {
     (void)state;
+    static const uint32_t epochs[] = {1, 2, 3, 4095, 4096, 4097};
     static struct seen seen;
     static struct opc o;
     struct topology *t = topology();
-    uint32_t last = 0;
+    uint64_t keys[3 * sizeof epochs / sizeof epochs[0]];
+    size_t n = 0;
 
-    for (uint32_t epoch = 1; epoch <= 3; epoch++) {
+    for (size_t i = 0; i < sizeof epochs / sizeof epochs[0]; i++) {
         start(&o, t, &seen); /* as after a restart */
-        struct msg_private_input in = {.seq = 1, .kind = OPC_INPUT_ACTIVATED, .id = epoch};
+        struct msg_private_input in = {.seq = 1, .kind = OPC_INPUT_ACTIVATED, .id = epochs[i]};
         opc_input(&o, &in);
-        in = (struct msg_private_input){.seq = 2, .kind = OPC_INPUT_DEVICE_EVENT};
-        in.event.kind = DEVICE_EVENT_RINGING;
-        in.event.device.v = 1;
-        in.event.call.v = 77;
-        opc_input(&o, &in);
-        assert_true(o.last_icr_call_key > last);
+        keys[n++] = next_key(&o);
+        assert_true(i == 0 || keys[n - 1] > keys[n - 4]);
 
-        last = o.last_icr_call_key;
+        o.last_icr_call_key |= (1 << OPC_KEY_BITS) - 1; /* a million calls later */
+        keys[n++] = next_key(&o);
+        keys[n++] = next_key(&o);
+    }
+
+    for (size_t i = 0; i < n; i++) {
+        assert_true(keys[i] > 0);
+        for (size_t k = 0; k < i; k++) {
+            assert_int_not_equal(keys[i], keys[k]);
+        }
     }
     topology_deinit(t);
     free(t);

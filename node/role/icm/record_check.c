@@ -41,7 +41,7 @@ static const char *check_tcd(const struct topology *t, uint32_t pair,
     }
 
     struct device_info device;
-    if (m->icr_call_key == 0 || m->leg == 0) {
+    if (m->icr_call_key == 0 || !tcd_key_fits(m->icr_call_key) || m->leg == 0) {
         return "a record without a key";
     }
     if (m->disposition == 0 || m->disposition > DISPOSITION_MAX) {

@@ -129,7 +129,9 @@ static void activate(struct opc *o, uint32_t epoch, bool planned)
     opc_data_activate(o);
 
     /* Keys and request ids start at a base given by the epoch, so no activation repeats one. */
-    o->last_icr_call_key = max(o->last_icr_call_key, epoch << OPC_KEY_BITS);
+    if ((o->last_icr_call_key >> OPC_KEY_BITS & OPC_KEY_MASK) < epoch) {
+        o->last_icr_call_key = (epoch & OPC_KEY_MASK) << OPC_KEY_BITS;
+    }
     o->requests = max(o->requests, (uint64_t)epoch << 32);
 
     for (uint32_t i = 0; i < o->agents_n && !planned; i++) {

@@ -10,9 +10,8 @@
  *   leg:    QUEUED (route point) | RINGING | DIALING --> CONNECTED <--> HOLDING --> ENDED (wrap-up)
  *
  * Keys: an ICRCallKey is (epoch << 20) + a count, so that no two activations of a pair, and no side
- * that lost its memory, ever give the same key twice (TCD-1). A key has 32 bits, so this holds only
- * below epoch 4096, and for fewer than 2^20 calls in an activation (docs/protocol/call-records.md,
- * "Keys").
+ * that lost its memory, ever give the same key twice (TCD-1). Epoch and count have 20 bits each,
+ * and the count carries into the bits above both (docs/protocol/call-records.md, "Keys").
  *
  * Source: docs/protocol/private.md, docs/protocol/desktop.md, docs/protocol/call-records.md. */
 #ifndef NODE_ROLE_PG_OPC_H
@@ -28,6 +27,7 @@
 #define OPC_DATA_MAX        8192               /* calls with variables */
 #define OPC_DATA_KEEP_US    INT64_C(600000000) /* how long variables outlive their call */
 #define OPC_KEY_BITS        20
+#define OPC_KEY_MASK        ((UINT64_C(1) << OPC_KEY_BITS) - 1)
 #define OPC_REASON_RONA     32767u /* Not Ready: call not answered */
 #define OPC_REASON_BUSY     50005u /* Not Ready: busy on another line */
 #define OPC_REASON_MISSED   50010u /* Not Ready: routed calls in a row did not arrive */
@@ -58,7 +58,7 @@ struct opc_output {
     enum reason reason;
     uint32_t reason_code;
     int64_t for_us;
-    uint32_t icr_call_key; /* of the call that caused the agent's state; 0: none */
+    uint64_t icr_call_key; /* of the call that caused the agent's state; 0: none */
     const char *number, *ani;
     const struct msg_device_event *event;
     const struct msg_record_tcd *tcd;
@@ -103,7 +103,8 @@ struct opc_leg {
     enum leg state;
     bool inbound;
     bool point; /* at a route point, not at a phone */
-    uint32_t icr_call_key, parent, child, leg, segment;
+    uint64_t icr_call_key, parent, child;
+    uint32_t leg, segment;
     uint32_t day, key, key_seq, skill;
     uint32_t call_type;
     uint32_t disposition; /* 0: undecided; a transfer or conference sets it before the end */
@@ -117,7 +118,8 @@ struct opc_call {
     uint32_t next;     /* the next call in the hash bucket, or the next free slot */
     uint32_t legs;     /* first leg, live or in wrap-up */
     uint32_t live;
-    uint32_t icr_call_key, parent, legs_made, segment;
+    uint64_t icr_call_key, parent;
+    uint32_t legs_made, segment;
     uint32_t day, key, key_seq, skill;
     struct device_id point; /* the route point that it came through */
     uint64_t request;       /* id of the last route request */
@@ -145,7 +147,7 @@ struct opc {
     int64_t at_us;  /* of the last input */
     uint64_t seq;   /* of the last input */
     uint32_t epoch; /* of the last activation */
-    uint32_t last_icr_call_key;
+    uint64_t last_icr_call_key;
     uint64_t requests;
     int64_t deadline_us; /* the earliest expiry of a reservation or lingering call; or 0 */
     uint32_t agents_n, devices_n, legs_max, calls_max;

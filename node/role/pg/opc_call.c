@@ -28,6 +28,18 @@ static void write_row(struct opc *o, const struct opc_leg *leg, enum reason cut)
     opc_put(o, &(struct opc_output){.kind = OPC_TCD, .tcd = &row, .call = leg->call});
 }
 
+/* The count must not run into the epoch, whose next value has keys of its own. */
+static uint64_t key_after(uint64_t key)
+{
+    if ((key & OPC_KEY_MASK) != OPC_KEY_MASK) {
+        return key + 1;
+    }
+
+    const uint64_t first = key - OPC_KEY_MASK;
+    const uint64_t carry = UINT64_C(1) << 2 * OPC_KEY_BITS;
+    return tcd_key_fits(first + carry) ? first + carry : first % carry + 1;
+}
+
 struct opc_call *opc_call_find_or_add(struct opc *o, struct call_id id, bool snapshot)
 {
     struct opc_call *call = opc_table_call(o, id);
@@ -41,7 +53,8 @@ struct opc_call *opc_call_find_or_add(struct opc *o, struct call_id id, bool sna
         return NULL;
     }
 
-    call->icr_call_key = ++o->last_icr_call_key;
+    o->last_icr_call_key = key_after(o->last_icr_call_key);
+    call->icr_call_key = o->last_icr_call_key;
     call->segment = snapshot ? 1 : 0;
     return call;
 }

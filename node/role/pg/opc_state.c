@@ -361,6 +361,10 @@ static bool coherent(const struct opc *o)
 
 enum err opc_state_import_leg(struct opc *o, const struct msg_private_leg *m)
 {
+    if (!tcd_key_fits(m->icr_call_key)) {
+        return ERR_INVALID;
+    }
+
     if (m->last) {
         if (!coherent(o)) {
             return ERR_INVALID;

@@ -244,9 +244,9 @@ static bool tcd_row(struct logger *l, const struct msg_record_tcd *t, int64_t *r
     put_text(&r, t->partial ? "Y" : "N"); /* NewTransaction: more rows may come */
     put_null(&r);                         /* AnsweredWithinServiceLevel */
     put_text(&r, "N");                    /* BadCallTag */
-    put_int(&r, t->icr_call_key);
-    put_optional(&r, t->icr_call_key_parent);
-    put_optional(&r, t->icr_call_key_child);
+    put_int(&r, (int64_t)t->icr_call_key);
+    put_optional(&r, (int64_t)t->icr_call_key_parent);
+    put_optional(&r, (int64_t)t->icr_call_key_child);
     put_int(&r, 1);    /* MRDomainID: voice */
     put_nulls(&r, 10); /* Variable1 to Variable10 */
     tcd_call_and_agent(&r, l, t);
@@ -292,7 +292,7 @@ static bool state_row(struct logger *l, const struct msg_record_state *s)
     put_int(&r, s->state);
     put_int(&r, (int32_t)s->reason_code);
     put_null(&r); /* Direction */
-    put_optional(&r, s->icr_call_key);
+    put_optional(&r, (int64_t)s->icr_call_key);
     put_optional(&r, s->peripheral_call_key);
     put_nulls(&r, 3); /* the RouterCallKey columns: for non-voice tasks only */
     put_int(&r, 0);   /* TimeZone: UTC */
