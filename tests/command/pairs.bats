@@ -287,6 +287,7 @@ excludes() {
 has_to_wait() {
     case $(class "$1")+$(class "$2") in
         service+silent | spare+alone | spare+silent | spare+ends | spare+may_end) return 0 ;;
+        service+may_end) return 0 ;; # the node may end just as it is asked to start the service
         *) return 1 ;;
     esac
 }
