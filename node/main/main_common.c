@@ -20,6 +20,8 @@
 #include <sys/stat.h>
 #include <sysexits.h>
 
+#define MAPPED_FROM_BYTES (512 * 1024)
+
 /* The process's only driver; global so that the signal callbacks can reach it. */
 static struct driver *served;
 static uv_signal_t signals[2], clock_set;
@@ -241,8 +243,17 @@ static int make_driver(const struct main_options *options, enum proc_kind kind)
     return EX_OK;
 }
 
+/* A large table costs only the pages that are used, if it is mapped afresh. But glibc raises its
+ * threshold when one is freed, and then takes the next from the heap and clears all of it. */
+static void fix_heap_thresholds(void)
+{
+    mallopt(M_MMAP_THRESHOLD, MAPPED_FROM_BYTES);
+    mallopt(M_TRIM_THRESHOLD, 2 * MAPPED_FROM_BYTES);
+}
+
 struct driver *main_begin(int argc, char **argv, enum proc_kind kind, struct main_options *o)
 {
+    fix_heap_thresholds();
     parse_options(argc, argv, o);
     if (topology_file_load(o->topology_file, stderr, &o->topology) != ERR_OK) {
         exit(EX_CONFIG);

@@ -142,3 +142,17 @@ open_in_spine() {
     run "$REHOME" kill fleet --quiet
     [ -z "$output" ]
 }
+
+@test "a node takes no more memory after its CallManager was restarted" {
+    "$REHOME" up --topology "$BATS_TEST_DIRNAME/../soak/site.yaml" --listen 0 --quiet
+    pid=$("$REHOME" status --json | jq '.nodes[] | select(.name == "sub1") | .pid')
+    memory_kb() { awk '/^(RssAnon|VmSwap):/ { sum += $2 } END { print sum }' "/proc/$pid/status"; }
+    before=$(memory_kb)
+
+    for _ in 1 2 3 4; do
+        "$REHOME" kill sub1 --service callmanager --no-wait --quiet
+        "$REHOME" heal --no-wait --quiet
+    done
+    # Its largest table has 16 MB.
+    [ "$(memory_kb)" -lt $((before + 10000)) ]
+}
