@@ -26,6 +26,8 @@ etcd_fetch() (
         dpkg-deb --extract etcd-server_*.deb "$work/etcd-server"
 )
 
+etcd_version() { "$etcd" --version | sed -n 's/^etcd Version: /etcd /p'; }
+
 etcd_start() {
     local at=http://$etcd_block
     ETCD_UNSUPPORTED_ARCH=$(dpkg --print-architecture) "$etcd" --name "m$1" --data-dir "$work/etcd/$1" \

@@ -221,10 +221,9 @@ void check_raft_3(const struct history *h, struct check_result *ret)
         check_report(ret, VERDICT_INCONCLUSIVE,
                      "no leader began to serve after something was applied");
     } else {
-        check_report(
-            ret, VERDICT_PASS,
-            "%llu new leaders began to serve, each with everything that was applied before "
-            "the next",
-            (unsigned long long)judged);
+        check_report(ret, VERDICT_PASS,
+                     "%llu leaders began to serve, each with everything that was applied before "
+                     "the next",
+                     (unsigned long long)judged);
     }
 }
