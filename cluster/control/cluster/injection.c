@@ -168,8 +168,9 @@ static int start_service(struct operator_client *o, const struct cluster *c, str
     m->op_command.verb = OP_VERB_SERVICE_START;
     m->op_command.service = (uint32_t)service;
 
-    int code = operator_send(o, target, m, ORDER_MS, NULL);
-    if (code == OUTCOME_DONE &&
+    struct msg_op_done answer = {0};
+    int code = operator_send(o, target, m, ORDER_MS, &answer);
+    if (code == OUTCOME_DONE && answer.id == 0 &&
         (ask_status(o, target, ORDER_MS, m) != ERR_OK || !runs_service(m, service))) {
         code =
             outcome_error(OUTCOME_TIMEOUT, "rehome status", "%s did not start the service in time",
