@@ -162,7 +162,7 @@ size_t spine_format(const struct topology *topology, const struct event *e,
     ASSERT(e->wall_us >= 0);
     ASSERT(memchr(e->text, '\0', sizeof e->text) != NULL);
 
-    const char *end = ret_line + SPINE_LINE_MAX;
+    const char *end = ret_line + (SPINE_LINE_MAX - 1); /* callers may add a NUL */
     char *at = put_wall(PUT_LITERAL(ret_line, "{\"at\":\""), e->wall_us);
     at = put_number(PUT_LITERAL(at, "Z\",\"at_us\":"), e->at.us);
 

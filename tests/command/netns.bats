@@ -192,8 +192,8 @@ has_lease() {
     [ "$(jq -r '.undo' <<<"$output")" = "rehome heal 1" ]
     [[ "$stderr" == *"undo:  rehome heal 1"* ]]
     eventually 5 has_lease sub1 false
-    # The operator is not cut off, the others go on.
-    has_lease sub2 true
+    # The operator is not cut off, the others go on. If sub1 led, they first need an election.
+    eventually 5 has_lease sub2 true
     # A write reports the node that has not applied it.
     run "$REHOME" forward 1002 1050 --node sub2
     echo "$output"

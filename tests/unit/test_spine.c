@@ -87,9 +87,10 @@ static void test_spine__zero_fields_are_left_out(void **state)
 static void test_spine__numbers_of_every_length_are_written_as_printf_does(void **state)
 {
     (void)state;
-    for (uint64_t power = 1; power <= INT64_MAX; power *= 10) {
+    uint64_t power = 1;
+    for (int64_t most = INT64_MAX; most > 0; most /= 10, power *= 10) {
         const int64_t p = (int64_t)power;
-        const int64_t values[] = {p, p + 1, -p, 2 * p - 1, INT64_MAX / p, INT64_MIN / p};
+        const int64_t values[] = {p, p + 1, -p, 2 * p - 1, most, -most};
         for (size_t i = 0; i < sizeof values / sizeof values[0]; i++) {
             char line[SPINE_LINE_MAX], want[64];
             const struct event e = {.kind = EVENT_LEASE_GOT, .value = values[i]};
