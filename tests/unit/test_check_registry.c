@@ -200,6 +200,34 @@ static void test_check_registry__reg_2_lets_calls_end_without_a_lease(void **sta
     history_free(&good);
 }
 
+/* The command logs a kill before its signal. */
+static void test_check_registry__reg_2_lets_an_island_work_until_its_kill_arrives(void **state)
+{
+    (void)state;
+    enum { DYING, RESTARTED, GAVE_UP, CASES };
+    for (int c = 0; c < CASES; c++) {
+        good_run_begin("subscriber-fails");
+        good_topology.policies.partition = PARTITION_ISLANDS;
+        struct event *claim = good_run_event(EVENT_CLAIMED, GOOD_SUB1, GOOD_FAULT / 2);
+        claim->device.v = 3;
+        claim->epoch = 3;
+
+        if (c == GAVE_UP) {
+            good_run_event(EVENT_CLAIM_ENDED, GOOD_SUB1, GOOD_FAULT - GOOD_MS)->device.v = 3;
+        }
+        good_run_fault(EVENT_FAULT, GOOD_SUB1, "crash", GOOD_FAULT);
+        if (c == RESTARTED) {
+            good_run_event(EVENT_SERVICE_START, GOOD_SUB1, GOOD_FAULT + GOOD_MS);
+        }
+        takes_key(GOOD_SUB1, 3, 3, KEY_DIAL, GOOD_FAULT + 2 * GOOD_MS);
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("REG-2")->verdict,
+                         c == DYING ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
+}
+
 static void test_check_registry__reg_3_catches_a_stale_lookup(void **state)
 {
     (void)state;
@@ -373,6 +401,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_check_registry__reg_2_catches_a_key_under_an_old_epoch),
     cmocka_unit_test(test_check_registry__reg_2_catches_a_new_call_without_a_lease),
     cmocka_unit_test(test_check_registry__reg_2_lets_calls_end_without_a_lease),
+    cmocka_unit_test(test_check_registry__reg_2_lets_an_island_work_until_its_kill_arrives),
     cmocka_unit_test(test_check_registry__reg_3_catches_a_stale_lookup),
     cmocka_unit_test(test_check_registry__reg_3_catches_a_lookup_of_an_owner_never_written),
     cmocka_unit_test(test_check_registry__reg_3_allows_an_old_owner_in_a_concurrent_lookup),

@@ -281,6 +281,20 @@ static void read_event(const struct history *h, struct fence *f, size_t i)
     }
 }
 
+/* A kill is logged before its signal, so the CallManager may work a little longer. */
+static bool still_holds(const struct history *h, const struct history_claim *claim,
+                        const struct event *work)
+{
+    if (work->at.us <= claim->until) {
+        return true;
+    }
+
+    const struct event *start =
+        history_last(h, EVENT_SERVICE_START, claim->node, (size_t)(work - h->events));
+    const bool restarted = start != NULL && start->at.us > claim->until;
+    return !restarted && !history_up(h, claim->node, SERVICE_CALLMANAGER, claim->until);
+}
+
 /* In an island a node needs no lease, and a session keeps its epoch while the registry's rises.
  * What remains of REG-2 is that a node works for a device only under its own claim. */
 static void check_claimed_work(const struct history *h, struct check_result *ret)
@@ -294,7 +308,7 @@ static void check_claimed_work(const struct history *h, struct check_result *ret
         }
 
         const struct history_claim *claim = claims_under(h, e, e->proc, false);
-        if ((claim == NULL || claim->until < e->at.us) && history_covers(h, e->at.us)) {
+        if ((claim == NULL || !still_holds(h, claim, e)) && history_covers(h, e->at.us)) {
             check_report(ret, VERDICT_FAIL,
                          "%s worked for device %u under epoch %u without a claim",
                          topology_name(h->topology, e->proc), e->device.v, e->epoch);
