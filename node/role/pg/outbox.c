@@ -138,6 +138,11 @@ void outbox_ack(struct outbox *r, uint64_t number)
         r->world->trim(r->world->context, at(r, r->first - 1)->number);
     }
 
+    /* Reuse the first slots, so that the other pages of the ring stay untouched. */
+    if (r->first == r->head) {
+        r->head = r->first = r->stored = r->sent = 0;
+    }
+
     send_more(r);
 }
 

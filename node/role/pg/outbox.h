@@ -29,7 +29,7 @@ struct outbox_entry {
 struct outbox {
     const struct world *world;
     uint64_t last;   /* the last record number assigned */
-    uint64_t head;   /* count of entries ever added; the ring holds first .. head - 1 */
+    uint64_t head;   /* entries added since it was empty; it holds first .. head - 1 */
     uint64_t first;  /* the oldest unacknowledged entry */
     uint64_t stored; /* entries before this one are durable */
     uint64_t sent;   /* entries before this one were sent */

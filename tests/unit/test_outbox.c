@@ -1,0 +1,55 @@
+#include "node/role/pg/outbox.h"
+
+#include "tests/unit/unit.h"
+
+#define BURST 3
+
+static uint64_t last_sent, last_trimmed;
+
+static uint64_t on_store(void *context, const struct msg *msg)
+{
+    (void)context;
+    return msg->record_tcd.outbox;
+}
+
+static void on_send(void *context, enum link link, struct proc_id peer, const struct msg *msg)
+{
+    (void)context, (void)link, (void)peer;
+    assert_int_equal(msg->record_tcd.outbox, ++last_sent);
+}
+
+static void on_trim(void *context, uint64_t number)
+{
+    (void)context;
+    last_trimmed = number;
+}
+
+static void test_outbox__one_that_keeps_up_stays_in_its_first_slots(void **state)
+{
+    (void)state;
+    static const struct world world = {.send = on_send, .store = on_store, .trim = on_trim};
+    static struct outbox outbox;
+    static struct msg record = {.kind = MSG_RECORD_TCD};
+    outbox_init(&outbox, &world);
+    outbox_controller(&outbox, (struct proc_id){1});
+
+    for (uint64_t last = BURST; last < 100; last += BURST) {
+        for (unsigned i = 0; i < BURST; i++) {
+            outbox_add(&outbox, &record);
+        }
+        outbox_stored(&outbox, last);
+        assert_int_equal(last_sent, last);
+
+        outbox_ack(&outbox, last - 1);
+        assert_int_equal(outbox_waiting(&outbox), 1);
+        outbox_ack(&outbox, last);
+        assert_int_equal(last_trimmed, last);
+    }
+    assert_int_equal(outbox.entries[BURST].number, 0);
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_outbox__one_that_keeps_up_stays_in_its_first_slots),
+};
+
+UNIT_MAIN(tests);
