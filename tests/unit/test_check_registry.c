@@ -204,7 +204,7 @@ static void test_check_registry__reg_2_lets_calls_end_without_a_lease(void **sta
 static void test_check_registry__reg_2_lets_an_island_work_until_its_kill_arrives(void **state)
 {
     (void)state;
-    enum { DYING, RESTARTED, GAVE_UP, CASES };
+    enum { DYING, RESTARTED, GAVE_UP, NEVER_DIES, CASES };
     for (int c = 0; c < CASES; c++) {
         good_run_begin("subscriber-fails");
         good_topology.policies.partition = PARTITION_ISLANDS;
@@ -219,7 +219,8 @@ static void test_check_registry__reg_2_lets_an_island_work_until_its_kill_arrive
         if (c == RESTARTED) {
             good_run_event(EVENT_SERVICE_START, GOOD_SUB1, GOOD_FAULT + GOOD_MS);
         }
-        takes_key(GOOD_SUB1, 3, 3, KEY_DIAL, GOOD_FAULT + 2 * GOOD_MS);
+        const int64_t after_ms = c == NEVER_DIES ? 2001 : 2;
+        takes_key(GOOD_SUB1, 3, 3, KEY_DIAL, GOOD_FAULT + after_ms * GOOD_MS);
 
         good_run_finish();
         assert_int_equal(good_run_judged("REG-2")->verdict,

@@ -7,6 +7,8 @@
 
 #include <stdlib.h>
 
+#define KILL_ARRIVES_US INT64_C(2000000) /* after it is logged, even on a busy machine */
+
 /* An OWNER_CHANGED event: a device's owner as one replica applied it at one index. */
 struct owned {
     uint32_t device, epoch;
@@ -292,7 +294,8 @@ static bool still_holds(const struct history *h, const struct history_claim *cla
     const struct event *start =
         history_last(h, EVENT_SERVICE_START, claim->node, (size_t)(work - h->events));
     const bool restarted = start != NULL && start->at.us > claim->until;
-    return !restarted && !history_up(h, claim->node, SERVICE_CALLMANAGER, claim->until);
+    const bool soon = work->at.us - claim->until <= KILL_ARRIVES_US;
+    return soon && !restarted && !history_up(h, claim->node, SERVICE_CALLMANAGER, claim->until);
 }
 
 /* In an island a node needs no lease, and a session keeps its epoch while the registry's rises.

@@ -152,34 +152,6 @@ int injection_wait_answer(struct operator_client *o, const struct cluster *c, st
     return code;
 }
 
-static bool runs_service(const struct msg *status, enum service service)
-{
-    const struct msg_op_node_status *node = &status->op_node_status;
-    return service == SERVICE_CALLMANAGER ? node->callmanager : node->ctimanager;
-}
-
-/* A node answers once the registry shows the service, which it cannot while the node is cut off.
- * The service runs all the same. */
-static int start_service(struct operator_client *o, const struct cluster *c, struct proc_id target,
-                         enum service service)
-{
-    struct msg *m = memory_new(1, sizeof *m);
-    m->kind = MSG_OP_COMMAND;
-    m->op_command.verb = OP_VERB_SERVICE_START;
-    m->op_command.service = (uint32_t)service;
-
-    struct msg_op_done answer = {0};
-    int code = operator_send(o, target, m, ORDER_MS, &answer);
-    if (code == OUTCOME_DONE && answer.id == 0 &&
-        (ask_status(o, target, ORDER_MS, m) != ERR_OK || !runs_service(m, service))) {
-        code =
-            outcome_error(OUTCOME_TIMEOUT, "rehome status", "%s did not start the service in time",
-                          topology_name(&c->topology, target));
-    }
-    free(m);
-    return code;
-}
-
 int injection_start_services(struct operator_client *o, const struct cluster *c,
                              struct proc_id target, enum service service)
 {
@@ -196,10 +168,10 @@ int injection_start_services(struct operator_client *o, const struct cluster *c,
     free(m);
 
     if (p->kind == PROC_NODE && callmanager && service != SERVICE_CTIMANAGER) {
-        TRY(start_service(o, c, target, SERVICE_CALLMANAGER));
+        TRY(order_service(o, target, SERVICE_CALLMANAGER, OP_VERB_SERVICE_START));
     }
     if (p->kind == PROC_NODE && ctimanager && service != SERVICE_CALLMANAGER) {
-        TRY(start_service(o, c, target, SERVICE_CTIMANAGER));
+        TRY(order_service(o, target, SERVICE_CTIMANAGER, OP_VERB_SERVICE_START));
     }
     return OUTCOME_DONE;
 }
@@ -210,7 +182,8 @@ static bool lacks_service(struct operator_client *o, const struct cluster *c, co
     bool lacks = if_unknown;
     struct msg *m = memory_new(1, sizeof *m);
     if (ask_status(o, target_of(c, f), ORDER_MS, m) == ERR_OK) {
-        lacks = !runs_service(m, f->service);
+        lacks = f->service == SERVICE_CALLMANAGER ? !m->op_node_status.callmanager
+                                                  : !m->op_node_status.ctimanager;
     }
     free(m);
     return lacks;
