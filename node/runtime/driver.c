@@ -61,7 +61,7 @@ struct driver {
 
 /* -- Events. -- */
 
-/* The wall clock at `now`. A burst of events shares one reading, which costs as much as a line. */
+/* The wall clock at `now`. A burst of events shares one reading, to save time. */
 static int64_t wall_at(struct driver *d, struct instant now)
 {
     if (instant_since(now, d->wall_read_at).us > WALL_REUSE_US) {
