@@ -24,7 +24,7 @@
 #define NODE_OPERATIONS_MAX 64   /* operator requests that may be pending at once */
 /* The registry's hash is traced after this long without a commit. */
 #define NODE_QUIET_MS       200
-#define NODE_START_LIMIT_MS 5000 /* a started service must be in the registry within this time */
+#define NODE_START_LIMIT_MS 2000 /* the wait for the registry; less than the command waits for us */
 #define NODE_TRANSFER_TERMS 4    /* election timeouts before a leadership transfer fails */
 
 struct node_config {

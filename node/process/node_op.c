@@ -114,12 +114,12 @@ static void check_service_start(struct node *n, struct node_operation *o)
         return;
     }
 
+    /* A node that is cut off cannot tell the registry, and its service runs all the same. */
     o->used = false;
-    if (registered || n->spare) {
+    if (s->up || n->spare) {
         done(n, o->peer, o->id, REASON_NONE, s->incarnation.v, "");
     } else {
-        done(n, o->peer, o->id, REASON_TIMEOUT, s->incarnation.v,
-             "it started, and the registry does not show it yet");
+        done(n, o->peer, o->id, REASON_TIMEOUT, s->incarnation.v, "it started, and ended again");
     }
 }
 

@@ -393,14 +393,17 @@ all_pairs() {
     is_whole
 }
 
-@test "heal starts a service on a node that is cut off" {
-    begin
-    inject service_crash
-    inject partition
-    heal 1 --no-wait
-    lists 2
-    heal
-    is_whole
+@test "heal starts a service on a node that is cut off, also with slow timers" {
+    for profile in lab slow; do
+        site=(--topology small --profile "$profile")
+        up
+        inject service_crash
+        inject partition
+        heal 1 --no-wait
+        lists 2
+        rehome events --node sub2 --kind service_start --json | jq_true '[.events[] | select(.text == "callmanager")] | length == 2'
+        rehome down --destroy --no-report --quiet
+    done
 }
 
 @test "a step that times out beside a fault from before the run makes it inconclusive" {
