@@ -316,11 +316,12 @@ static bool conclude(const struct week *w)
     for (size_t i = 0; i < w->results_n; i++) {
         printf("%s%s %u", i % 8 == 0 ? "\n  " : ", ", w->last[i].id, w->passed[i]);
     }
-    printf("\n%u midnights, and %u values of RouterCallKeyDay\n", midnights, w->days);
+    printf("\nmidnights: %u; values of RouterCallKeyDay: %u\n", midnights, w->days);
     REQUIRE(midnights > 0 && w->days > midnights, "a day has no RouterCallKeyDay of its own");
 
     const bool passed = week_limits_judge();
     const bool flat = week_gauges_judge(w->hours);
+    printf("\n%u hours: %s\n", w->hours, passed && flat ? "passed" : "FAILED");
     return passed && flat;
 }
 
