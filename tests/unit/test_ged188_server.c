@@ -4,6 +4,7 @@
 #include "node/edge/ged188/ged188_agents.h"
 #include "node/edge/ged188/ged188_calls.h"
 #include "node/edge/ged188/ged188_control.h"
+#include "node/process/node.h"
 #include "tests/unit/unit.h"
 
 #include <stdio.h>
@@ -632,7 +633,26 @@ static void test_ged188_server__reconnect_ends_the_consultation_and_then_retriev
     HEARD(1, GED188_RECONNECT_CALL_CONF);
 }
 
+static uint32_t first_call_of(uint64_t process, uint64_t start)
+{
+    const uint64_t incarnation = (process * NODE_STARTS_MAX + start) & 0xffff;
+    return ged188_calls_number((struct call_id){UINT64_C(2) << 56 | incarnation << 40 | 1});
+}
+
+/* A preserved call of the last life may still be on a client's screen. */
+static void test_ged188_server__a_restart_does_not_repeat_connection_call_ids(void **state)
+{
+    (void)state;
+    for (uint64_t process = 1; process < 200; process++) {
+        for (uint64_t start = 1; start <= 4; start++) {
+            assert_int_not_equal(first_call_of(process, start), first_call_of(process, start + 1));
+            assert_int_not_equal(first_call_of(process, start), first_call_of(process + 1, 1));
+        }
+    }
+}
+
 static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_ged188_server__a_restart_does_not_repeat_connection_call_ids),
     cmocka_unit_test_setup(test_ged188_server__an_address_that_guesses_gets_one_try_in_each_pause,
                            set_up),
     cmocka_unit_test_setup(test_ged188_server__named_variables_come_back_as_they_were_set, set_up),

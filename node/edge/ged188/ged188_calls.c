@@ -12,10 +12,11 @@
 /* -- The table. -- */
 
 /* Each CallManager counts its calls from 1 at every start, so the count alone is ambiguous. As in
- * Unified CM, the node stands above it: 5 bits, then 3 of the incarnation, then 24 of the count. */
+ * Unified CM, the node stands above it: 5 bits, then 3 of the incarnation, then 24 of the count.
+ * A restart of the node raises the incarnation by a multiple of 8, so its low bits would not do. */
 uint32_t ged188_calls_number(struct call_id id)
 {
-    const uint32_t incarnation = (uint32_t)(id.v >> 40) & 7u;
+    const uint32_t incarnation = (uint32_t)(id.v >> 40 & 0xffffu) % 7;
     return (uint32_t)call_id_owner(id).v << 27 | incarnation << 24 | ((uint32_t)id.v & 0xffffffu);
 }
 
