@@ -480,6 +480,32 @@ static void test_ctimanager_watch__a_new_provider_starts_from_a_fresh_snapshot(v
     stop(c);
 }
 
+/* The call ends while no provider monitors the phone, so its held RINGING is out of date. */
+static void test_ctimanager_watch__a_new_provider_gets_no_early_events_of_the_last(void **state)
+{
+    (void)state;
+    struct cluster *c = start();
+    ready(c);
+
+    struct msg_device_event e = event_of(c, 7, DEVICE_EVENT_RINGING, CALL(1));
+    e.epoch++;
+    from_callmanager(c, &e);
+
+    uint64_t second = open_provider(c, 0, 0);
+    e.kind = DEVICE_EVENT_DISCONNECTED;
+    from_callmanager(c, &e);
+    monitor_all(c, second);
+    run(c, 1000);
+    send_end(c, 7);
+
+    c->sent_n = 0;
+    register_phone(c, 7, SUB2, 2);
+    assert_int_equal(c->sent_n, 2);
+    assert_int_equal(nth_event(c, 0)->kind, DEVICE_EVENT_OUT_OF_SERVICE);
+    assert_int_equal(nth_event(c, 1)->kind, DEVICE_EVENT_IN_SERVICE);
+    stop(c);
+}
+
 /* ---- Random losses ---- */
 
 #define DEVICES 12
@@ -664,6 +690,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_ctimanager_watch__too_many_early_events_cause_a_snapshot_request),
     cmocka_unit_test(test_ctimanager_watch__a_missing_first_snapshot_is_requested_again),
     cmocka_unit_test(test_ctimanager_watch__a_new_provider_starts_from_a_fresh_snapshot),
+    cmocka_unit_test(test_ctimanager_watch__a_new_provider_gets_no_early_events_of_the_last),
     cmocka_unit_test(test_ctimanager_watch__after_random_losses_the_events_match_the_real_legs),
 };
 

@@ -12,10 +12,23 @@ static bool watched(const struct ctimanager *m, struct device_id device)
     return false;
 }
 
+/* Events of an unwatched device are dropped, so those held back before may be of ended calls. */
+static void forget_held(struct ctimanager *m, struct device_id device)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < m->ahead_n; i++) {
+        if (!device_id_eq(m->ahead[i].device, device)) {
+            m->ahead[kept++] = m->ahead[i];
+        }
+    }
+    m->ahead_n = kept;
+}
+
 void watch_begin(struct ctimanager *m, struct device_id device)
 {
     if (!watched(m, device)) {
         cti_view_forget(&m->view, device);
+        forget_held(m, device);
         m->devices[device.v] = (struct ctimanager_device){.asked = false};
     }
 }
