@@ -6,13 +6,13 @@ steps_tree() {
     {
         git ls-files -z --cached --others --exclude-standard 2>/dev/null ||
             find . -name 'build*' -prune -o -name .git -prune -o -name node_modules -prune -o -type f -print0
-    } | sort -zu | xargs -0 sha256sum 2>/dev/null | sha256sum | cut -c 1-12
+    } | LC_ALL=C sort -zu | xargs -0 sha256sum 2>/dev/null | sha256sum | cut -c 1-12
 }
 
 # steps_begin LOGS [MEMORY]: with the folder MEMORY, a step that has passed on this tree is not run again.
 steps_begin() {
     logs=$1 memory="" tree="" table=()
-    passed=0 failed=0 skipped=0
+    passed=0 failed=0 skipped=0 unrun=0
     [ $# -gt 1 ] || return 0
 
     tree=$(steps_tree)
@@ -59,11 +59,12 @@ judge() {
     [ "$status" = 0 ] || word=FAILED
 }
 
-# run_anew NAME FUNCTION: the output goes to NAME.log, the exit status and the duration to NAME.log.end.
+# run_anew NAME COMMAND...: the output goes to NAME.log, the exit status and the duration to NAME.log.end.
 run_anew() {
     local log=$logs/${1// /-}.log started status
+    rm -f "$log.earlier"
     started=$(date +%s%N)
-    "$2" >"$log" 2>&1
+    "${@:2}" >"$log" 2>&1
     status=$?
     echo "$status $((($(date +%s%N) - started) / 100000000))" >"$log.end"
 }
@@ -77,17 +78,21 @@ remember() {
     fi
 }
 
-# run NAME FUNCTION: run a step, or take its log from an earlier pass.
-run() {
+# recall NAME: take the log of an earlier pass on this tree, or fail if there is none.
+recall() {
     local file=${1// /-}.log
-    if [ -n "$memory" ] && [ -s "$memory/$file.end" ]; then
-        cp "$memory/$file" "$memory/$file.end" "$logs/"
-        touch "$logs/$file.earlier"
-        return
-    fi
+    [ -n "$memory" ] && [ -s "$memory/$file.end" ] || return
+
+    cp "$memory/$file" "$memory/$file.end" "$logs/"
+    touch "$logs/$file.earlier"
+}
+
+# run NAME COMMAND...: run a step, unless it has passed before.
+run() {
+    ! recall "$1" || return 0
 
     run_anew "$@"
-    [ -z "$memory" ] || remember "$logs/$file"
+    [ -z "$memory" ] || remember "$logs/${1// /-}.log"
 }
 
 # tell NAME: print the result line of a finished step, and add to the totals.
@@ -112,7 +117,7 @@ tell() {
 }
 
 step() {
-    run "$1" "$2"
+    run "$@"
     tell "$1"
 }
 
@@ -122,10 +127,61 @@ prepare() {
     tell "$1"
 }
 
+# each ACTION PART...: call ACTION with the name and the command of each part, which is written NAME:COMMAND.
+each() {
+    local part words
+    for part in "${@:2}"; do
+        read -ra words <<<"${part#*:}"
+        "$1" "${part%%:*}" "${words[@]}"
+    done
+}
+
+# steps_choose NAMES PART...: divide the parts into those that are named, with dashes for spaces, and the others.
+steps_choose() {
+    local part name names known=()
+    local -A by_name=()
+    read -ra names <<<"$1"
+    chosen=() others=()
+
+    for part in "${@:2}"; do
+        name=${part%%:*}
+        name=${name// /-}
+        known+=("$name")
+        by_name[$name]=$part
+        [[ " $1 " == *" $name "* ]] || others+=("$part")
+    done
+
+    for name in "${names[@]}"; do
+        if [ -z "${by_name[$name]:-}" ]; then
+            echo "check: there is no part $name. Name any of these:" >&2
+            fmt --width 80 <<<"    ${known[*]}" >&2
+            [ -n "$memory" ] || echo "With --long there are more." >&2
+            return 1
+        fi
+        chosen+=("${by_name[$name]}")
+    done
+}
+
+# list NAME: give a part that was not chosen its row in the table.
+list() {
+    if recall "$1"; then
+        tell "$1" >/dev/null
+    else
+        table+=("$(printf '%-16s to do' "$1")")
+        unrun=$((unrun + 1))
+    fi
+}
+
+steps_run_chosen() {
+    each step "${chosen[@]}"
+    [ -z "$memory" ] || each list "${others[@]}"
+}
+
 finish() {
     if [ -n "$memory" ]; then
         printf '\n%-16s %-6s %9s   of the tree %s\n' PART RESULT TIME "$tree"
         printf '%s\n' "${table[@]}"
+        [ "$unrun" = 0 ] || echo "other parts that are still to do: $unrun"
         [ "$(steps_tree)" = "$tree" ] || echo "files changed during this run, so the table is not that of one tree"
     fi
 

@@ -17,11 +17,10 @@ rm -rf build/check && mkdir build/check
 steps_begin build/check "$@"
 part() { echo "$1" >>build/ran; . "./build/$1"; }
 builds() { part builds; }
-first() { part first; }
-second() { part second; }
+parts=("first part:part first" "second:part second")
+steps_choose "$ONLY" "${parts[@]}" || exit 64
 prepare builds builds
-step "first part" first
-step second second
+if [ -n "$ONLY" ]; then steps_run_chosen; else each step "${parts[@]}"; fi
 finish
 END
     echo 'echo built' >build/builds
@@ -100,4 +99,31 @@ ran() {
     run -0 bash check
     run -0 bash check
     ran "builds first second builds first second"
+}
+
+@test "named parts run in the order given, and the table says what is still to do" {
+    ONLY="second first-part" run -0 bash check
+    ran "builds second first"
+
+    ONLY=second run -0 bash check build/passed
+    ran "builds second"
+    [[ "$output" == *"first part       to do"*"still to do: 1"* ]]
+    [ "${lines[-1]}" = "2 passed, 0 failed, 0 skipped" ]
+}
+
+@test "the parts that passed in two clones add up to one table" {
+    cp -a . ../other
+    (cd ../other && ONLY=second bash check build/passed)
+    cp -r ../other/build/passed build/
+
+    ONLY=first-part run -0 bash check build/passed
+    ran "builds first"
+    [[ "$output" != *"to do"* ]]
+    [ "${lines[-1]}" = "4 passed, 0 failed, 0 skipped" ]
+}
+
+@test "a wrong name of a part is refused before anything runs" {
+    ONLY="second first" run -64 bash check
+    [[ "$output" == *"no part first."*"first-part second"* ]]
+    [ ! -e build/ran ]
 }
