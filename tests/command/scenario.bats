@@ -327,3 +327,19 @@ END
     [ "$status" = 3 ]
     [ "$(jq -r '.checks[] | select(.id == "STEP") | .observed' <<<"$output")" = "$why" ]
 }
+
+@test "the runner of the scenarios leaves no process and no folder when it is stopped" {
+    local homes=$BATS_TEST_TMPDIR/homes runner left
+    mkdir "$homes"
+    TMPDIR=$homes env -u REHOME_SHARE setsid "$BATS_TEST_DIRNAME/../scenario/run" >/dev/null 2>&1 3>&- &
+    runner=$!
+    as_soon_as "$runner" pgrep -f "rehome-fleet.*$homes"
+
+    kill -TERM -- "-$runner"
+    wait "$runner" || true
+
+    left=$(processes_of "$homes")
+    pkill -KILL -f "rehome-.*$homes" || true
+    [ -z "$left" ]
+    rmdir "$homes"
+}
