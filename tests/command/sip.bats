@@ -374,7 +374,8 @@ reg_expires=60
 reg_sendregister=1
 END
 
-    HOME=$folder linphonec -c "$folder/rc" -a <>"$folder/keys" >"$folder/log" 2>&1 3>&- &
+    # A pipe that nobody holds open loses its keys, so this shell opens it before the phone starts.
+    { HOME=$folder linphonec -c "$folder/rc" -a <&0 >"$folder/log" 2>&1 3>&- & } <>"$folder/keys"
     echo $! >"$folder/pid"
     linphone_type "$1" "soundcard use files"
     linphone_type "$1" "play $folder/tone.wav"
