@@ -307,3 +307,30 @@ teardown() {
     [ "$status" = 3 ]
     [[ "$output" == "verdict: inconclusive, "* ]]
 }
+
+@test "a command that is held up does not blame the processes for its own silence" {
+    strace -o /dev/null true || skip "strace cannot trace here"
+    "$REHOME" up --topology small --quiet
+
+    # Its first wait for the network ends after the time for an answer.
+    run -0 --separate-stderr strace -o "$BATS_TEST_TMPDIR/trace" -e 'trace=/^epoll_p?wait' \
+        -e 'inject=/^epoll_p?wait:delay_enter=1500000:when=1' "$REHOME" status --json
+    grep -q DELAYED "$BATS_TEST_TMPDIR/trace"
+    jq_true 'all(.nodes[], .pg[], .icm[]; .state == "up")' <<<"$output"
+}
+
+@test "a cluster whose processes are all silent is not called down" {
+    "$REHOME" up --topology small --quiet
+    for name in fleet icma pga pgb pub sub1 sub2; do
+        "$REHOME" kill "$name" --how hang --no-wait --quiet
+    done
+
+    run -69 "$REHOME" status
+    [[ "$output" == *"cluster 'small' is up, but does not answer"*"rehome heal"* ]]
+    "$REHOME" heal --quiet
+    eventually 30 "$REHOME" status
+
+    "$REHOME" down --no-report --quiet
+    run -69 "$REHOME" status
+    [[ "$output" == *"cluster 'small' is down"*"rehome up"* ]]
+}

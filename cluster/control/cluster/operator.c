@@ -183,6 +183,13 @@ static void on_tick(void *self, struct instant now)
         return;
     }
 
+    /* A busy machine can hold up the command itself, which then neither asks nor reads. That time
+     * must not count against the processes. */
+    const int64_t held_up_us = now.us - on_deadline(o).us;
+    if (held_up_us > duration_ms(LOOK_EVERY_MS).us) {
+        o->until.us += held_up_us;
+    }
+
     bool late = instant_reached(now, o->until);
     for (uint32_t i = 0; i < o->asks_n; i++) {
         struct operator_ask *a = &o->asks[i];

@@ -27,6 +27,18 @@ static int open_run(const struct options *o, struct view *ret)
     return OUTCOME_DONE;
 }
 
+static int report_silence(const struct cluster *c)
+{
+    /* `rehome up` refuses such a cluster. */
+    if (workdir_running(&c->workdir, c->name)) {
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome faults      rehome heal      rehome down",
+                             "cluster '%s' is up, but does not answer", c->name);
+    }
+
+    return outcome_error(OUTCOME_UNREACHABLE, "rehome up",
+                         "cluster '%s' is down: no process answers", c->name);
+}
+
 static int ask(struct view *s, enum look_need need)
 {
     TRY(operator_open(&s->cluster, &s->client));
@@ -34,8 +46,7 @@ static int ask(struct view *s, enum look_need need)
     break_settle(&s->cluster);
     survey_take(s->client, &s->cluster, SURVEY_WAIT_MS, &s->cluster_status);
     if (!s->cluster_status.any_answered && need >= LOOK_ALIVE) {
-        return outcome_error(OUTCOME_UNREACHABLE, "rehome up",
-                             "cluster '%s' is down: no process answers", s->cluster.name);
+        return report_silence(&s->cluster);
     }
     return OUTCOME_DONE;
 }
