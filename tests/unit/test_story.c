@@ -346,7 +346,23 @@ static void test_story__a_sip_call_begins_with_its_invite(void **state)
                                        "SIP from sub1 to 1001: 180 Ringing (INVITE)\n");
 }
 
+static void test_story__a_later_call_of_the_phone_does_not_prolong_it(void **state)
+{
+    (void)state;
+    set_up();
+    const struct event events[] = {
+        AT_PHONE(CALL_BEGIN, FLEET, .peer = SUB1, .value = 2, .text = "1009"),
+        AT_PHONE(CALL_END, FLEET, .reason = REASON_HUNG_UP),
+        {.kind = EVENT_FAULT, .proc = PUB, .peer = SUB1, .text = "crash", .value2 = FAULT_CRASH},
+        {.kind = EVENT_DEVICE_LOST, .proc = FLEET, .peer = SUB1, .device = {1}, .call = OTHER},
+    };
+
+    assert_non_null(strstr(STORY(events), "is out of the call"));
+    assert_null(strstr(printed, "crash"));
+}
+
 static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_story__a_later_call_of_the_phone_does_not_prolong_it),
     cmocka_unit_test(test_story__a_sip_call_begins_with_its_invite),
     cmocka_unit_test(test_story__a_chain_of_100_linked_calls_is_one_story),
     cmocka_unit_test(test_story__a_crash_and_the_partial_record_are_printed_with_the_cause),

@@ -202,7 +202,7 @@ static size_t last_of(struct story *s)
 {
     size_t over = 0;
     for (size_t i = 0; i < s->events_n; i++) {
-        if (call_id_some(s->events[i].call)) {
+        if (call_id_some(s->events[i].call) && story_has(s, s->events[i].call)) {
             over = i + 1;
         }
     }
