@@ -423,7 +423,42 @@ static void test_ledger_pause__wrapup_lasts_longer_if_the_desktops_side_is_silen
     }
 }
 
+/* The CTI Manager's node resumes, passes a hang-up on and stops serving, all before the command has
+ * logged the heal. A short delay of its loop is not the end of the hang. */
+static void test_ledger_pause__a_node_may_report_an_end_before_its_heal_is_logged(void **state)
+{
+    (void)state;
+    for (unsigned resumed = 0; resumed <= 1; resumed++) {
+        good_run_make();
+        good_run_fault(EVENT_FAULT, GOOD_SUB2, "hang", T);
+        const int64_t late_us = (resumed == 1 ? 3000 : 60) * GOOD_MS;
+        good_run_event(EVENT_LOOP_LATE, GOOD_SUB2, T + late_us)->value = late_us;
+        good_run_event(EVENT_PROVIDER_DOWN, GOOD_PGB, T + 3020 * GOOD_MS)->peer = GOOD_SUB2;
+        good_run_event(EVENT_PG_STANDBY, GOOD_PGB, T + 3020 * GOOD_MS);
+        good_run_fault(EVENT_HEAL, GOOD_SUB2, "hang", T + 3040 * GOOD_MS);
+        good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 7000 * GOOD_MS);
+
+        uint32_t leg = leg_at(-3000, 1500);
+        row_at(false, false, 3020);
+        assert_int_equal(found_at(leg), resumed == 1 ? LEDGER_OK : LEDGER_UNEXPLAINED);
+    }
+}
+
+static void test_ledger_pause__a_node_may_route_a_call_before_its_heal_is_logged(void **state)
+{
+    (void)state;
+    node_of_the_point_hangs(true);
+    good_run_event(EVENT_LOOP_LATE, GOOD_SUB2, T + 1950 * GOOD_MS)->value = 1950 * GOOD_MS;
+
+    uint32_t caller = caller_at(-3000, 2003, false);
+    good_legs[leg_at(1960, 2003)].answer_us = 0;
+    row_at(false, true, 2003);
+    assert_int_equal(found_at(caller), LEDGER_LEFT_OUT);
+}
+
 static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_ledger_pause__a_node_may_route_a_call_before_its_heal_is_logged),
+    cmocka_unit_test(test_ledger_pause__a_node_may_report_an_end_before_its_heal_is_logged),
     cmocka_unit_test(test_ledger_pause__wrapup_lasts_longer_if_the_desktops_side_is_silent),
     cmocka_unit_test(test_ledger_pause__a_hang_up_sent_to_a_dead_node_leaves_a_truncated_record),
     cmocka_unit_test(test_ledger_pause__a_call_dialled_during_a_hang_may_be_dropped_on_resume),

@@ -1,5 +1,6 @@
 #include "cluster/check/history/outages.h"
 
+#include "node/base/event_values.h"
 #include "node/base/memory.h"
 
 #include <stdio.h>
@@ -91,6 +92,29 @@ static void end_outage(struct finder *f, uint32_t nth, int64_t at)
     memmove(&f->open[nth], &f->open[nth + 1], (f->open_n - nth) * sizeof f->open[0]);
 }
 
+/* When the heal took effect. The command logs it after its signal, so on a busy machine a process
+ * that hung may run earlier. That process then finds its loop late by most of the hang. */
+static int64_t healed_at(const struct history *h, const struct history_outage *o,
+                         const struct event *heal)
+{
+    if (fault_row(o->fault)->life != FAULT_LIFE_SLEEPS) {
+        return heal->at.us;
+    }
+
+    const struct key_index_row row = history_events(h, EVENT_LOOP_LATE, o->proc);
+    const int64_t half_us = (heal->at.us - o->from) / 2;
+
+    for (uint32_t i = key_index_before(row, history_from(h, o->from + half_us));
+         i < row.n && h->events[row.at[i]].at.us < heal->at.us; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_LOOP_LATE && proc_id_eq(e->proc, o->proc) &&
+            event_loop_late_late(e) >= half_us) {
+            return e->at.us;
+        }
+    }
+    return heal->at.us;
+}
+
 /* End the open outage that the healed fault began; false if there is none. When two faults overlap,
  * healing one must not end the other. */
 static bool end_same(struct finder *f, const struct event *e)
@@ -99,7 +123,7 @@ static bool end_same(struct finder *f, const struct event *e)
         const struct history_outage *o = &f->h->outages[f->open[i]];
         if (proc_id_eq(o->proc, e->peer) && o->from <= e->at.us && comes_back_by_heal(o) &&
             o->fault == event_fault(e)) {
-            end_outage(f, i, e->at.us);
+            end_outage(f, i, healed_at(f->h, o, e));
             return true;
         }
     }

@@ -112,12 +112,23 @@ static int64_t sleep_max_us(const struct history *h)
     return t->private_heartbeat.us * (t->private_misses - 1);
 }
 
+static bool hang_ends_at(const struct history *h, struct proc_id proc, int64_t at)
+{
+    for (HISTORY_OUTAGES(i, h, at - 1, at)) {
+        const struct history_outage *o = &h->outages[i];
+        if (proc_id_eq(o->proc, proc) && history_hangs(o) && o->until == at) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether the fault that opened the window ends here. A heal is logged after it took effect, so a
- * side that hung may show earlier that it runs again. */
+ * process that hung may show earlier that it runs again. */
 static bool ends_pause(const struct pair_scan *scan, const struct event *e)
 {
     if (e->kind == EVENT_LOOP_LATE) {
-        return scan->asleep && scan->healed_us == HISTORY_FOREVER && proc_id_eq(e->proc, scan->by);
+        return proc_id_eq(e->proc, scan->by) && hang_ends_at(scan->h, scan->by, e->at.us);
     }
     return e->kind == EVENT_HEAL && fault_survived(event_fault(e)) && proc_id_eq(e->peer, scan->by);
 }
