@@ -75,6 +75,41 @@ static void test_pg_data__only_the_variables_of_calls_that_are_long_gone_expire(
     pg_world_free(w);
 }
 
+static void test_pg_data__a_switch_does_not_put_off_the_expiry(void **state)
+{
+    (void)state;
+    struct pg_world *w = talking();
+    const struct call_id gone = {call.v + 1};
+    assert_int_equal(set(w, A, gone), REASON_NONE);
+    assert_int_equal(set(w, A, call), REASON_NONE);
+    pg_world_run(w, OPC_DATA_KEEP_US / 2000);
+
+    pg_world_kill(w, A);
+    pg_world_run(w, OPC_DATA_KEEP_US / 2000 + 1000);
+    assert_int_equal(set(w, B, (struct call_id){call.v + 2}), REASON_NONE);
+
+    assert_true(has(w, B, call) && !has(w, B, gone));
+    pg_world_free(w);
+}
+
+static void test_pg_data__a_call_that_came_back_gets_its_full_time_again(void **state)
+{
+    (void)state;
+    struct pg_world *w = talking();
+    const struct call_id back = {call.v + 1};
+    assert_int_equal(set(w, A, back), REASON_NONE);
+    assert_int_equal(set(w, A, call), REASON_NONE);
+    pg_world_event(w, A, DEVICE_EVENT_CONNECTED, (struct device_id){2}, back.v, REASON_NONE);
+    pg_world_run(w, OPC_DATA_KEEP_US / 1000 + 1);
+
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, (struct device_id){2}, back.v, REASON_HUNG_UP);
+    pg_world_run(w, OPC_DATA_KEEP_US / 2000);
+    assert_int_equal(set(w, A, (struct call_id){call.v + 2}), REASON_NONE);
+
+    assert_true(has(w, A, back));
+    pg_world_free(w);
+}
+
 static void test_pg_data__a_full_table_drops_a_call_that_is_gone(void **state)
 {
     (void)state;
@@ -92,6 +127,8 @@ static void test_pg_data__a_full_table_drops_a_call_that_is_gone(void **state)
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_pg_data__variables_survive_a_switch_and_the_switch_back),
     cmocka_unit_test(test_pg_data__only_the_variables_of_calls_that_are_long_gone_expire),
+    cmocka_unit_test(test_pg_data__a_switch_does_not_put_off_the_expiry),
+    cmocka_unit_test(test_pg_data__a_call_that_came_back_gets_its_full_time_again),
     cmocka_unit_test(test_pg_data__a_full_table_drops_a_call_that_is_gone),
 };
 

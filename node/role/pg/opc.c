@@ -126,7 +126,9 @@ uint32_t opc_place(const struct opc *o, struct agent_id agent)
 static void activate(struct opc *o, uint32_t epoch, bool planned)
 {
     o->epoch = epoch;
-    opc_data_activate(o);
+    if (PLANTED(LOSE_VARIABLES)) {
+        o->data_n = 0;
+    }
 
     /* Keys and request ids start at a base given by the epoch, so no activation repeats one. */
     if ((o->last_icr_call_key >> OPC_KEY_BITS & OPC_KEY_MASK) < epoch) {

@@ -1,3 +1,4 @@
+#include "node/role/pg/opc_data.h"
 #include "node/role/pg/opc_parts.h"
 #include "node/role/pg/tcd.h"
 
@@ -53,6 +54,7 @@ struct opc_call *opc_call_find_or_add(struct opc *o, struct call_id id, bool sna
         return NULL;
     }
 
+    opc_data_found(o, id);
     o->last_icr_call_key = key_after(o->last_icr_call_key);
     call->icr_call_key = o->last_icr_call_key;
     call->segment = snapshot ? 1 : 0;

@@ -1,6 +1,5 @@
 #include "node/role/pg/opc_data.h"
 
-#include "node/base/plant.h"
 #include "node/role/pg/opc_parts.h"
 
 #include <string.h>
@@ -89,12 +88,10 @@ void opc_data_set(struct opc *o, const struct msg_private_input *in)
     }
 }
 
-void opc_data_activate(struct opc *o)
+void opc_data_found(struct opc *o, struct call_id call)
 {
-    if (PLANTED(LOSE_VARIABLES)) {
-        o->data_n = 0;
-    }
-    for (uint32_t i = 0; i < o->data_n; i++) {
+    const uint32_t i = place_of(o, call);
+    if (i < o->data_n) {
         o->data_keys[i].gone_us = 0;
     }
 }

@@ -12,8 +12,8 @@ const struct call_data *opc_data_of(const struct opc *o, struct call_id call);
 
 /* Apply a VARIABLE input. One that finds no room changes nothing, and yields OPC_FULL. */
 void opc_data_set(struct opc *o, const struct msg_private_input *in);
-/* A side took over, and the calls that it has not found yet may still be up. */
-void opc_data_activate(struct opc *o);
+/* The call is in the OPC, perhaps again, so its variables no longer expire. */
+void opc_data_found(struct opc *o, struct call_id call);
 
 void opc_data_export(const struct opc *o, uint32_t nth, struct msg_private_data *ret);
 /* Errors  ERR_INVALID, ERR_FULL: as for opc_state_import_leg */
