@@ -65,11 +65,22 @@ static struct routing_span span_until(const struct routing_pause *p, const struc
     return span;
 }
 
+static bool is_about_gateway(const struct site_state *s, const struct event *e)
+{
+    return e->device.v <= s->devices_n && s->devices[e->device.v].kind == SITE_GATEWAYS;
+}
+
 /* Whether the event shows a caller from outside who has not been answered. */
-static bool is_attempt(const struct site_state *s, const struct event *e)
+static bool is_attempt(const struct routing_pause *p, const struct site_state *s,
+                       const struct event *e)
 {
     if (e->kind == EVENT_CALL_BEGIN && event_call_begin_how(e) == CALL_DIALLED) {
-        return e->device.v <= s->devices_n && s->devices[e->device.v].kind == SITE_GATEWAYS;
+        return is_about_gateway(s, e);
+    }
+
+    /* A number may be back for one gateway, while the node of another still turns callers away. */
+    if (e->kind == EVENT_KEY_REFUSED && event_key_refused_key(e) == KEY_DIAL) {
+        return p->reopened && is_about_gateway(s, e);
     }
     return e->kind == EVENT_ROUTED && event_routed_how(e) != ROUTE_LABEL;
 }
@@ -77,7 +88,7 @@ static bool is_attempt(const struct site_state *s, const struct event *e)
 static void note_attempts(struct routing_pause *p, const struct site_state *s,
                           const struct event *e)
 {
-    if (is_attempt(s, e)) {
+    if (is_attempt(p, s, e)) {
         if (!p->tried) {
             p->tried = true;
             p->tried_us = e->at.us;

@@ -75,6 +75,18 @@ static enum site_status status_of(const struct site_state *s, struct proc_id id)
     return impairment(s, id) != NULL ? SITE_IMPAIRED : role_of(p, kind);
 }
 
+/* Those of `peers` whose link with `id` has stalled at either end. */
+static uint64_t stalled_among(const struct site_state *s, struct proc_id id, uint64_t peers)
+{
+    uint64_t stalled = s->procs[id.v].life.stalled & peers;
+    PROC_SET_EACH (peer, peers) {
+        if (proc_set_has(s->procs[peer.v].life.stalled, id)) {
+            stalled |= proc_set_of(peer);
+        }
+    }
+    return stalled;
+}
+
 void site_procs_review(struct site_state *s, int64_t at_us)
 {
     uint64_t awake = 0;
@@ -95,7 +107,11 @@ void site_procs_review(struct site_state *s, int64_t at_us)
         for (uint32_t i = 0; i < s->faults_n; i++) {
             reaches &= ~site_faults_cuts(s, &s->faults[i], id);
         }
-        s->procs[id.v].reaches = reaches;
+
+        /* TCP backs off during a cut, so a connection stays silent for a while after the heal. A
+         * stall begins no outage, because it may be no more than a slow answer. */
+        const uint64_t regained = reaches & ~s->procs[id.v].reaches;
+        s->procs[id.v].reaches = reaches & ~stalled_among(s, id, regained);
     }
 }
 
@@ -409,6 +425,12 @@ bool site_procs_take(struct site_state *s, const struct event *e)
     case EVENT_LINK_UP:
     case EVENT_LINK_DOWN:
         take_link(s, e);
+        return true;
+    case EVENT_LINK_STALLED:
+        s->procs[e->proc.v].life.stalled |= proc_set_of(e->peer);
+        return false;
+    case EVENT_LINK_RESUMED:
+        s->procs[e->proc.v].life.stalled &= ~proc_set_of(e->peer);
         return true;
     case EVENT_SERVICE_START:
     case EVENT_SERVICE_STOP:

@@ -230,7 +230,10 @@
     X(RAFT_ERA, raft_era,                                                                          \
       "a node starts in the era that a recovery or a restore began; value: its first index; "      \
       "value2: its first term; epoch: the one that it gave every device")                          \
-    X(RAFT_EMPTY, raft_empty, "a node starts without a log or a vote from an earlier start")
+    X(RAFT_EMPTY, raft_empty, "a node starts without a log or a vote from an earlier start")       \
+    X(LINK_STALLED, link_stalled,                                                                  \
+      "peer has not acknowledged a message for 200 ms or more; text: the link")                    \
+    X(LINK_RESUMED, link_resumed, "peer answers again after link_stalled; text: the link")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };

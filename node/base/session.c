@@ -305,7 +305,7 @@ void session_close(struct session *s, struct instant now)
 
 /* Apply the frame's acknowledgement and credit. Returns false if it acknowledges a frame that was
  * never sent. */
-static bool acknowledge(struct session *s, const struct session_frame *frame)
+static bool acknowledge(struct session *s, struct instant now, const struct session_frame *frame)
 {
     if (frame->ack > s->tx_high) {
         return false;
@@ -313,6 +313,7 @@ static bool acknowledge(struct session *s, const struct session_frame *frame)
 
     if (frame->ack >= s->tx_una) {
         ring_release(s, frame->ack);
+        s->waits_since = now;
     }
     s->peer_credit = max(frame->credit, 1u);
     return true;
@@ -324,7 +325,7 @@ static struct session_events resume(struct session *s, struct instant now,
 {
     /* The peer has already acknowledged more than this HELLO does, so the HELLO was delayed. */
     bool delayed = frame->ack + 1 < s->tx_una;
-    if (!acknowledge(s, frame)) {
+    if (!acknowledge(s, now, frame)) {
         return down(s, now, REASON_STALE_LINK);
     }
 
@@ -440,7 +441,7 @@ static void request_resend(struct session *s, struct instant now)
 static struct session_events receive_in_session(struct session *s, struct instant now,
                                                 const struct session_frame *frame)
 {
-    if (!acknowledge(s, frame)) {
+    if (!acknowledge(s, now, frame)) {
         return down(s, now, REASON_STALE_LINK);
     }
     s->last_heard = now;
@@ -593,6 +594,9 @@ bool session_next(struct session *s, struct instant now, struct session_frame *r
         ret_frame->payload = s->ring + s->send_at + sizeof slot;
         ret_frame->len = slot.len;
 
+        if (s->tx_una > s->tx_high) {
+            s->waits_since = now;
+        }
         s->tx_high = max(s->tx_high, s->tx_send);
         s->send_at = ring_after(s, s->send_at);
         s->tx_send++;

@@ -47,6 +47,7 @@
 
 #define SESSION_HELLO_RETRY_MS 250
 #define SESSION_ACK_DELAY_MS   25
+#define SESSION_STALL_MS       200 /* TCP's shortest wait before a retransmission */
 
 enum session_frame_kind { SESSION_HELLO, SESSION_DATA, SESSION_HEARTBEAT, SESSION_BYE };
 
@@ -101,6 +102,7 @@ struct session {
     bool hello_due, candidate_due, heartbeat_due;
     uint64_t bye_to; /* the peer's id of a session to send BYE for; 0: none */
     struct instant last_heard, last_sent, last_tick, hello_at, ack_at, lost_at, gap_at;
+    struct instant waits_since; /* for the acknowledgement of tx_una */
 
     uint64_t rx_next, rx_acked;
     uint64_t tx_una;  /* the first unacknowledged frame */
@@ -153,6 +155,13 @@ void session_close(struct session *s, struct instant now);
 static inline bool session_is_up(const struct session *s)
 {
     return s->state == SESSION_UP || s->state == SESSION_LOST;
+}
+
+/* Whether a frame was sent, and its acknowledgement is overdue. No deadline watches for this. */
+static inline bool session_is_stalled(const struct session *s, struct instant now)
+{
+    return s->tx_una <= s->tx_high &&
+           now.us - s->waits_since.us >= duration_ms(SESSION_STALL_MS).us;
 }
 
 /* The next two are inline shortcuts: in most turns of a process, most sessions have nothing to do.

@@ -2,6 +2,7 @@
 
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 #include "node/base/session.h"
 
 #include <stdio.h>
@@ -30,6 +31,7 @@ struct peer {
 
 struct hub {
     struct hub_config config;
+    uint64_t stalled[LINK_COUNT]; /* sets of processes, because a stall outlives its session */
     bool listens[LINK_COUNT];
     struct peer *peers[LINK_COUNT][PROC_SLOTS];
     struct peer *list[LINK_COUNT * PROC_SLOTS]; /* the same peers, as a compact list */
@@ -217,6 +219,22 @@ static void handle_news(struct peer *p, struct session_events news)
     if (news.up && !p->dead) {
         deliver_down(p);
         e->up(e->context, p->link, p->proc);
+    }
+}
+
+static void review_stall(const struct peer *p, struct instant now)
+{
+    uint64_t *known = &p->hub->stalled[p->link];
+    const bool stalled = session_is_stalled(&p->session, now);
+    if (stalled == proc_set_has(*known, p->proc)) {
+        return;
+    }
+
+    const struct hub_events *e = &p->hub->config.events;
+    const uint64_t peer = proc_set_of(p->proc);
+    if (e->stalled != NULL && peer != 0 && !p->dead && session_is_up(&p->session)) {
+        *known ^= peer;
+        e->stalled(e->context, p->link, p->proc, stalled);
     }
 }
 
@@ -559,6 +577,7 @@ void hub_turn(struct hub *hub, struct instant now)
 {
     for (size_t i = 0; i < hub->list_n; i++) {
         struct peer *p = hub->list[i];
+        review_stall(p, now);
         if (p->dead || (!p->down_pending && !p->redial && session_idle(&p->session, now))) {
             continue;
         }

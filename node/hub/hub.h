@@ -33,6 +33,9 @@ struct hub_events {
                  struct instant heard);
     /* Incoming traffic was rejected, or a peer cannot be dialled. */
     void (*rejected)(void *context, enum link link, struct proc_id peer, enum err why);
+    /* The peer has stopped acknowledging messages, or answers again, maybe in a new session.
+     * Optional. */
+    void (*stalled)(void *context, enum link link, struct proc_id peer, bool stalled);
 };
 
 /* The transport and the clock that a hub runs on. */

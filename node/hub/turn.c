@@ -61,9 +61,20 @@ static void on_rejected(void *context, enum link link, struct proc_id peer, enum
     turn_reject(context, (unsigned)link, peer, why);
 }
 
+/* The figures need only the links that carry calls. Two processes share at most one of those. */
+static void on_stalled(void *context, enum link link, struct proc_id peer, bool stalled)
+{
+    if (link == LINK_MEMBER || link == LINK_PRIVATE || link == LINK_OPERATOR) {
+        return;
+    }
+
+    const enum event_kind kind = stalled ? EVENT_LINK_STALLED : EVENT_LINK_RESUMED;
+    trace_link(context, link, (struct event){.kind = kind, .peer = peer});
+}
+
 struct hub_events turn_hub_events(struct turn *t)
 {
-    return (struct hub_events){t, on_message, on_up, on_down, on_rejected};
+    return (struct hub_events){t, on_message, on_up, on_down, on_rejected, on_stalled};
 }
 
 /* -- From the roles and the world. -- */

@@ -370,7 +370,7 @@ static void begin(struct fuzzed *f, struct end *s, const char *name)
         .seed = 7 + s->self.v,
         .hlc = &s->hlc,
         .ground = {s, on_now, on_wall, on_listen, on_dial, on_hang_up, on_send},
-        .events = {s, on_message, on_up, on_down, on_rejected},
+        .events = {s, on_message, on_up, on_down, on_rejected, NULL},
     };
     snprintf(config.name, sizeof config.name, "%s", name);
     s->hub = hub_new(&config);

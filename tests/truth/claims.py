@@ -81,7 +81,7 @@ def longest_fault(run):
 
 def check_agent_time(run, claimed, phones_hit):
     """An agent can be out only while its desktop or a phone fails, or while no call is routed."""
-    trouble = [span for span in run.possibly_out("agent") if length(span) > 2 * SAMPLING]
+    trouble = [span for span in run.possibly_out("agent") if length(span) > 2 * SAMPLING] + run.unnoticed_by_desktops()
     trouble += run.certainly_out("phone") + [span for span in run.pauses() if length(span) > LULL]
     calm = [span for span in gaps(trouble, run.begin, run.end) if length(span) > LULL]
 

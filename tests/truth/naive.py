@@ -12,12 +12,16 @@ Span = namedtuple("Span", "begin end")
 
 PROMPT = 0.05  # a later answer had to wait for something
 RECOVERY = 4.0  # how long after its end a fault may still keep somebody out of service
+BACKLOG = 1.0  # how long after a slow link is repaired a message may wait behind retransmissions
 TURN = 0.4  # from one probe of a phone to the next
 SERVED = {"phone": "unknown_number", "agent": "none"}
 NO_NEWS = {"busy", "full"}
 
 # Under these faults a server that works answers late.
 DELAYS = {"slow", "starve_cpu", "disk_slow", "disk_stall"}
+# Under these a server falls silent, and its peers notice only after TIMEOUT.
+SILENCES = {"hang", "unplug", "power", "partition", "one_way"}
+TIMEOUT = 3.0
 
 
 def length(span):
@@ -75,7 +79,8 @@ class Run:
         return [Span(leg.begin - TURN, leg.end + TURN) for leg in self.legs if leg.number == number and leg.reason != SERVED["phone"]]
 
     def is_delayed(self, probe):
-        return any(f.kind in DELAYS and f.begin <= probe.answered and probe.sent <= f.end for f in self.faults)
+        delays = [Span(f.begin, f.end + BACKLOG if f.kind == "slow" else f.end) for f in self.faults if f.kind in DELAYS]
+        return any(delay.begin <= probe.answered and probe.sent <= delay.end for delay in delays)
 
     def failed(self, kind, probe):
         if probe.reason == "timeout":  # also of a probe that the end of the run cut short
@@ -130,6 +135,11 @@ class Run:
             proofs = [Span(p.sent, p.answered) for p in served] + self.conversations(number)
             spans += gaps(proofs, self.begin, self.end)
         return spans
+
+    def unnoticed_by_desktops(self):
+        """The times in which a PG side was silent. A desktop answers its probes itself until it notices."""
+        silences = [f for f in self.faults if f.kind in SILENCES and f.target.startswith("pg")]
+        return [Span(f.begin, f.begin + TIMEOUT) for f in silences]
 
     def silent_devices(self):
         """For the gateways and the agents' phones, which make no probe calls, the times without a new call."""

@@ -24,6 +24,9 @@ PROGRAM = os.environ.get("REHOME_PROBED", f"{ROOT}/build/release/cluster/control
 # A seed takes these in turn: one fault, a few, and overlapping ones that may break the quorum.
 LOADS = (["--duration", "5s"], ["--duration", "15s"], ["--duration", "10s", "--rate", "30", "--lose-quorum"])
 
+# Always played: a connection that stays silent after a heal, a node that wakes without its lease, a caller who is turned away.
+RARE_SEEDS = {258, 452, 986, 995, 953}
+
 
 def rehome(folder, *arguments):
     environment = dict(os.environ, REHOME_HOME=f"{folder}/home", REHOME_PROBE_LOG=f"{folder}/probes")
@@ -104,7 +107,7 @@ def do(job):
 def main(seeds):
     first, last = map(int, seeds.split(".."))
     jobs = [(check_plants, None)] + [(check_impact, name) for name in losses()]
-    jobs += [(check_chaos, seed) for seed in range(first, last + 1)]
+    jobs += [(check_chaos, seed) for seed in sorted(RARE_SEEDS.union(range(first, last + 1)))]
 
     failed = 0
     with multiprocessing.Pool() as pool:

@@ -105,6 +105,35 @@ static void test_effects__phones_are_out_while_their_server_hangs_unnoticed(void
     assert_int_equal(all.devices.cause, all.at[1].fault.number);
 }
 
+static void stall(struct proc_id proc, struct proc_id peer, int64_t from, int64_t until)
+{
+    good_run_event(EVENT_LINK_STALLED, proc, from)->peer = peer;
+    good_run_event(EVENT_LINK_RESUMED, proc, until)->peer = peer;
+}
+
+static void test_effects__a_cut_lasts_until_both_ends_are_answered_again(void **state)
+{
+    (void)state;
+    cut_off(EVENT_FAULT, GOOD_SUB1, LATER);
+    cut_off(EVENT_HEAL, GOOD_SUB1, LATER + 800 * GOOD_MS);
+    stall(GOOD_FLEET, GOOD_SUB1, LATER + 200 * GOOD_MS, LATER + 1400 * GOOD_MS);
+    stall(GOOD_SUB1, GOOD_FLEET, LATER + 300 * GOOD_MS, LATER + 1500 * GOOD_MS);
+    find();
+
+    assert_int_equal(all.at[1].timings.phones_out, 1500 * GOOD_MS);
+}
+
+static void test_effects__a_slow_answer_is_no_outage(void **state)
+{
+    (void)state;
+    good_run_fault(EVENT_FAULT, GOOD_SUB1, "slow 400ms", LATER);
+    stall(GOOD_FLEET, GOOD_SUB1, LATER + 200 * GOOD_MS, LATER + 800 * GOOD_MS);
+    good_run_fault(EVENT_HEAL, GOOD_SUB1, "slow 400ms", LATER + 500 * GOOD_MS);
+    find();
+
+    assert_int_equal(all.at[1].timings.phones_out, 0);
+}
+
 static void test_effects__phones_and_callers_are_out_while_the_server_has_no_lease(void **state)
 {
     (void)state;
@@ -250,6 +279,8 @@ static const struct CMUnitTest tests[] = {
     TEST(test_effects__timings_count_from_the_fault),
     TEST(test_effects__the_time_of_a_kept_call_is_no_outage),
     TEST(test_effects__phones_are_out_while_their_server_hangs_unnoticed),
+    TEST(test_effects__a_cut_lasts_until_both_ends_are_answered_again),
+    TEST(test_effects__a_slow_answer_is_no_outage),
     TEST(test_effects__phones_and_callers_are_out_while_the_server_has_no_lease),
     TEST(test_effects__a_newer_fault_elsewhere_gets_no_blame),
     TEST(test_effects__an_earlier_harmless_fault_gets_no_blame),

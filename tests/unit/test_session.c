@@ -304,6 +304,28 @@ static void test_session__a_loss_inside_a_connection_is_repaired(void **state)
 }
 
 /* conforms: 31, 51 */
+static void test_session__a_session_stalls_until_its_oldest_frame_is_acknowledged(void **state)
+{
+    (void)state;
+    establish(4);
+    run_idle(&pair, 1000);
+
+    send_message(&pair, &pair.a, 20);
+    pump(&pair, &pair.a);
+    advance(&pair, SESSION_STALL_MS - 1);
+    assert_false(session_is_stalled(&pair.a.s, pair.now));
+
+    send_message(&pair, &pair.a, 20);
+    advance(&pair, 1);
+    assert_true(session_is_stalled(&pair.a.s, pair.now));
+    assert_false(session_is_stalled(&pair.b.s, pair.now));
+
+    run_idle(&pair, 2 * SESSION_ACK_DELAY_MS);
+    assert_false(session_is_stalled(&pair.a.s, pair.now));
+    assert_int_equal(pair.a.downs, 0);
+    pair_deinit(&pair);
+}
+
 static void test_session__the_session_goes_down_after_the_missed_heartbeats(void **state)
 {
     (void)state;
@@ -667,6 +689,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_session__messages_of_one_turn_make_one_frame),
     cmocka_unit_test(test_session__a_broken_connection_is_resumed_without_loss),
     cmocka_unit_test(test_session__a_loss_inside_a_connection_is_repaired),
+    cmocka_unit_test(test_session__a_session_stalls_until_its_oldest_frame_is_acknowledged),
     cmocka_unit_test(test_session__the_session_goes_down_after_the_missed_heartbeats),
     cmocka_unit_test(test_session__an_unanswered_hello_is_reported_once_per_silence_period),
     cmocka_unit_test(test_session__a_stall_of_this_process_does_not_count_as_peer_silence),
