@@ -303,7 +303,6 @@ static void test_session__a_loss_inside_a_connection_is_repaired(void **state)
     pair_deinit(&pair);
 }
 
-/* conforms: 31, 51 */
 static void test_session__a_session_stalls_until_its_oldest_frame_is_acknowledged(void **state)
 {
     (void)state;
@@ -326,6 +325,7 @@ static void test_session__a_session_stalls_until_its_oldest_frame_is_acknowledge
     pair_deinit(&pair);
 }
 
+/* conforms: 31, 51 */
 static void test_session__the_session_goes_down_after_the_missed_heartbeats(void **state)
 {
     (void)state;
