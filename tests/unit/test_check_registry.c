@@ -389,6 +389,40 @@ static void test_check_registry__reg_4_catches_a_hash_that_differs_after_a_resta
     good_run_caught("REG-4");
 }
 
+static void test_check_registry__reg_1_allows_for_the_events_of_a_killed_nodes_last_turn(
+    void **state)
+{
+    (void)state;
+    const int64_t at = 60000 * GOOD_MS;
+    enum { COMMITTED, NEVER_COMMITTED, LOGGED_ON, CASES };
+
+    for (int c = 0; c < CASES; c++) {
+        good_run_make();
+        good_run_fault(EVENT_FAULT, GOOD_SUB1, "crash", at + 5 * GOOD_MS);
+
+        struct event *e = good_run_event(EVENT_REGISTERED, GOOD_FLEET, at);
+        e->device.v = 3;
+        e->peer = GOOD_SUB1;
+        e->epoch = 9;
+
+        if (c != NEVER_COMMITTED) {
+            e = good_run_event(EVENT_OWNER_CHANGED, GOOD_SUB2, at + 100 * GOOD_MS);
+            e->device.v = 3;
+            e->peer = GOOD_SUB1;
+            e->epoch = 9;
+            e->value = 9000;
+        }
+        if (c == LOGGED_ON) {
+            good_run_event(EVENT_LEASE_GOT, GOOD_SUB1, at + GOOD_MS);
+        }
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("REG-1")->verdict,
+                         c == COMMITTED ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_check_registry__reg_1_catches_an_acknowledgement_without_a_commit),
     cmocka_unit_test(test_check_registry__reg_1_catches_an_acknowledgement_before_the_commit),
@@ -412,6 +446,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_check_registry__reg_3_is_inconclusive_without_lookups),
     cmocka_unit_test(test_check_registry__reg_4_catches_replicas_with_different_hashes),
     cmocka_unit_test(test_check_registry__reg_4_catches_a_hash_that_differs_after_a_restart),
+    cmocka_unit_test(test_check_registry__reg_1_allows_for_the_events_of_a_killed_nodes_last_turn),
 };
 
 UNIT_MAIN(tests);

@@ -1,5 +1,9 @@
 #include "tests/unit/ledger_fixture.h"
 
+#include "node/base/directory.h"
+
+#include <string.h>
+
 static void test_ledger_faults__a_pg_crash_in_wrapup_leaves_only_the_truncated_record(void **state)
 {
     (void)state;
@@ -355,6 +359,46 @@ static void test_ledger_faults__a_hang_up_just_before_a_crash_may_reach_only_the
     }
 }
 
+static void test_ledger_faults__a_call_may_begin_between_the_order_of_a_crash_and_the_crash(
+    void **state)
+{
+    (void)state;
+    for (int64_t crash_ms = 1; crash_ms <= 31; crash_ms += 30) {
+        good_run_begin("quorum-lost");
+        good_run_registers(GOOD_GATEWAY, GOOD_SUB2, 1, 1000 * GOOD_MS, 1);
+        good_run_registers(GOOD_ROUTE_POINT, GOOD_SUB1, 1, 1100 * GOOD_MS, 2);
+        good_run_fault(EVENT_FAULT, GOOD_SUB2, "crash callmanager", T);
+        strcpy(good_run_event(EVENT_SERVICE_CRASH, GOOD_SUB2, T + crash_ms * GOOD_MS)->text,
+               "callmanager");
+        good_run_event(EVENT_LINK_UP, GOOD_FLEET, GOOD_END)->peer = GOOD_SUB1;
+
+        uint32_t caller = caller_at(10, 60, false);
+        good_legs[caller].reason = REASON_DROPPED_IN_SETUP;
+        row_at(true, true, 40);
+        assert_int_equal(found_at(caller), crash_ms > 10 ? LEDGER_TRUNCATED : LEDGER_UNEXPLAINED);
+    }
+}
+
+static void test_ledger_faults__a_ring_at_a_sip_phones_old_node_may_leave_the_record_at_the_point(
+    void **state)
+{
+    (void)state;
+    for (int moved = 0; moved < 2; moved++) {
+        good_run_make();
+        directory_make_sip(&good_topology, (struct device_id){7}, "desk");
+
+        struct event *ring = good_run_event(EVENT_CALL_BEGIN, GOOD_SUB1, T + 3000 * GOOD_MS);
+        ring->device.v = 7;
+        ring->call.v = 0x700;
+        ring->value = CALL_RANG;
+
+        uint32_t caller = caller_at(0, 3070, false);
+        good_legs[caller].reason = moved ? REASON_NOT_OWNER : REASON_ABANDONED;
+        row_at(true, false, 3060);
+        assert_int_equal(found_at(caller), moved ? LEDGER_OK : LEDGER_DUPLICATE);
+    }
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_ledger_faults__a_hang_up_just_before_a_crash_may_reach_only_the_pg),
     cmocka_unit_test(test_ledger_faults__a_granted_side_sees_no_calls_once_its_node_is_down),
@@ -372,6 +416,10 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_ledger_faults__a_leg_whose_agent_still_consults_may_have_no_record_yet),
     cmocka_unit_test(test_ledger_faults__a_call_to_a_route_point_with_a_dead_owner_needs_no_record),
     cmocka_unit_test(test_ledger_faults__a_call_to_a_route_point_as_its_node_dies_needs_no_record),
+    cmocka_unit_test(
+        test_ledger_faults__a_call_may_begin_between_the_order_of_a_crash_and_the_crash),
+    cmocka_unit_test(
+        test_ledger_faults__a_ring_at_a_sip_phones_old_node_may_leave_the_record_at_the_point),
 };
 
 UNIT_MAIN(tests);

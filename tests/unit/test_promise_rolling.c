@@ -94,6 +94,20 @@ static void test_promise_rolling__a_gap_that_never_ends_is_measured_to_the_end(v
     history_free(&good);
 }
 
+static void test_promise_rolling__a_standstill_of_the_recorder_is_no_restart(void **state)
+{
+    (void)state;
+    make();
+    good_run_fault(EVENT_FAULT, GOOD_RECORDER, "hang", goes_at(1) + 500 * GOOD_MS);
+    good_events[good.events_n - 1].value = FAULT_PART_OUTSIDE;
+    good_run_fault(EVENT_HEAL, GOOD_RECORDER, "hang", goes_at(1) + 1700 * GOOD_MS);
+    good_run_finish();
+
+    assert_int_equal(good_run_judged("S12-ALL")->verdict, VERDICT_PASS);
+    assert_int_equal(good_run_judged("S12-ROUTED")->verdict, VERDICT_PASS);
+    history_free(&good);
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_promise_rolling__a_good_run_passes),
     cmocka_unit_test(test_promise_rolling__a_process_that_is_not_restarted_is_caught),
@@ -101,6 +115,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_promise_rolling__a_restart_without_calls_after_it_is_caught),
     cmocka_unit_test(test_promise_rolling__a_pair_that_stays_passive_is_caught),
     cmocka_unit_test(test_promise_rolling__a_gap_that_never_ends_is_measured_to_the_end),
+    cmocka_unit_test(test_promise_rolling__a_standstill_of_the_recorder_is_no_restart),
 };
 
 UNIT_MAIN(tests);

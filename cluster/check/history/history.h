@@ -78,6 +78,8 @@ struct history_outage {
     struct proc_id proc;
     enum service service; /* NONE: the process */
     int64_t from, until;
+    /* When the process itself logged its stop or crash; else `from`. An order takes time to arrive. */
+    int64_t struck;
     bool degraded; /* it kept running, but with a bad network, disk, clock or machine */
     bool injected;
     bool outside;              /* not injected by the rehome command */

@@ -63,6 +63,8 @@ static void begin_outage(struct finder *f, const struct event *e, struct proc_id
         if (e->kind == EVENT_FAULT) {
             known->fault = event_fault(e);
             memcpy(known->what, e->text, sizeof known->what);
+        } else if (known->struck == known->from) {
+            known->struck = e->at.us;
         }
         return;
     }
@@ -72,6 +74,7 @@ static void begin_outage(struct finder *f, const struct event *e, struct proc_id
                                  .service = service,
                                  .from = e->at.us,
                                  .until = HISTORY_FOREVER,
+                                 .struck = e->at.us,
                                  .degraded = network,
                                  .injected = injected,
                                  .fault = event_fault(e),

@@ -67,7 +67,25 @@ static bool applied(const struct history *h, const struct event *e, struct proc_
     return false;
 }
 
-/* Whether the node's own REGISTER_ACKED for event `ack` is missing because the node lost power
+/* Whether this outage killed its node in the turn that sent event `ack`'s acknowledgement. A turn
+ * sends its messages before it writes its events, so such a node logged nothing afterwards. */
+static bool died_in_turn(const struct history *h, const struct history_outage *o, size_t ack)
+{
+    const int64_t at = h->events[ack].at.us;
+    if (o->degraded || history_hangs(o) || o->service != SERVICE_NONE ||
+        o->from - at > KILL_ARRIVES_US) {
+        return false;
+    }
+
+    for (size_t i = ack; i < h->events_n && h->events[i].at.us <= o->from + KILL_ARRIVES_US; i++) {
+        if (proc_id_eq(h->events[i].proc, o->proc)) {
+            return h->events[i].kind == EVENT_PROCESS_START;
+        }
+    }
+    return true;
+}
+
+/* Whether the node's own REGISTER_ACKED for event `ack` is missing because the node died at once, or lost power
  * later. Its events about what it had applied are then lost too. */
 static bool lost_own_events(const struct history *h, size_t ack, struct proc_id node)
 {
@@ -82,7 +100,8 @@ static bool lost_own_events(const struct history *h, size_t ack, struct proc_id 
     }
 
     for (HISTORY_OUTAGES(i, h, e->at.us, HISTORY_FOREVER)) {
-        if (proc_id_eq(h->outages[i].proc, node) && h->outages[i].fault == FAULT_POWER) {
+        const struct history_outage *o = &h->outages[i];
+        if (proc_id_eq(o->proc, node) && (o->fault == FAULT_POWER || died_in_turn(h, o, ack))) {
             return true;
         }
     }

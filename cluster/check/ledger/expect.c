@@ -123,6 +123,13 @@ static void note_ring(const struct history *h, struct expect_leg *what, struct a
     }
 }
 
+/* Whether a node rang a phone at `at` that had just moved to another node. A PG that knew of the
+ * move did not see that ring. */
+static bool rang_at_old_node(const struct history_leg *caller, int64_t at)
+{
+    return caller->reason == REASON_NOT_OWNER && caller->end_us - at <= EXPECT_SLACK_US;
+}
+
 /* A SIP phone logs no leg, but its node logs that it called the phone. */
 static void note_sip_rings(const struct history *h, struct expect_leg *what)
 {
@@ -132,7 +139,7 @@ static void note_sip_rings(const struct history *h, struct expect_leg *what)
         const struct event *e = &h->events[row.at[i]];
         struct agent_info agent;
         if (e->kind == EVENT_CALL_BEGIN && e->value == CALL_RANG && call_id_eq(e->call, call) &&
-            sip_history_is(h, e->device) &&
+            sip_history_is(h, e->device) && !rang_at_old_node(what->leg, e->at.us) &&
             topology_agent_by_device(h->topology, e->device, &agent)) {
             note_ring(h, what, agent.id, e->at.us);
         }
@@ -211,7 +218,7 @@ static bool near_callmanager_fault(const struct history *h, const struct expect_
 
     for (HISTORY_OUTAGES(i, h, from, until)) {
         const struct history_outage *o = &h->outages[i];
-        if (expect_takes_callmanager(h, o) && o->from >= from && o->from <= until) {
+        if (expect_takes_callmanager(h, o) && o->struck >= from && o->from <= until) {
             return true;
         }
     }
@@ -259,7 +266,7 @@ static uint32_t lost_its_call(const struct history *h, const struct expect_leg *
     for (HISTORY_OUTAGES(i, h, what->begin_us, what->end_us + EXPECT_SLACK_US)) {
         const struct history_outage *o = &h->outages[i];
         bool hung = history_hangs(o);
-        bool there = hung ? o->until >= what->begin_us : o->from >= what->begin_us;
+        bool there = hung ? o->until >= what->begin_us : o->struck >= what->begin_us;
         if (expect_takes_callmanager(h, o) && proc_id_eq(o->proc, home) && there &&
             o->from <= what->end_us + EXPECT_SLACK_US) {
             cuts = max(cuts, hung ? 2U : 1U);

@@ -10,7 +10,7 @@
 
 static bool is_restart(const struct history_outage *o)
 {
-    return o->injected && !o->degraded && o->service == SERVICE_NONE;
+    return o->injected && !o->degraded && !history_hangs(o) && o->service == SERVICE_NONE;
 }
 
 static bool restarted(const struct history *h, struct proc_id proc)
