@@ -240,6 +240,20 @@ static void test_scenario2__a_side_that_returns_without_a_provider_is_caught(voi
     good_run_caught("S2-STANDBY");
 }
 
+static void test_scenario2__a_logout_by_the_shutdown_is_not_blamed_on_the_fault(void **state)
+{
+    (void)state;
+    good_switch_make(SCENARIO);
+    good_run_event(EVENT_PROCESS_STOP, GOOD_FLEET, GOOD_END);
+    struct event *logout = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGB, GOOD_END + 5000 * GOOD_MS);
+    logout->value = 5001;
+    logout->value2 = LOGOUT_PHONE_LOST;
+    good_run_finish();
+
+    assert_int_equal(good_run_judged("S2-AGENTS-IN")->verdict, VERDICT_PASS);
+    history_free(&good);
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_scenario2__a_good_run_passes),
     cmocka_unit_test(test_scenario2__a_side_failure_that_is_detected_late_is_caught),
@@ -269,6 +283,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_scenario2__a_pg_that_fails_back_is_caught),
     cmocka_unit_test(test_scenario2__a_lost_record_is_caught),
     cmocka_unit_test(test_scenario2__a_side_that_returns_without_a_provider_is_caught),
+    cmocka_unit_test(test_scenario2__a_logout_by_the_shutdown_is_not_blamed_on_the_fault),
 };
 
 UNIT_MAIN(tests);

@@ -49,6 +49,20 @@ static bool was_logged_out(const struct history *h, const struct agent_info *inf
     return false;
 }
 
+/* Whether the fleet had been stopped for good by `at`, and not by a fault. A run ends so, and on a
+ * busy machine the PG lives long enough to miss the phones. */
+static bool was_shut_down(const struct history *h, struct proc_id fleet, int64_t at)
+{
+    for (HISTORY_OUTAGES(i, h, at, at)) {
+        const struct history_outage *o = &h->outages[i];
+        if (proc_id_eq(o->proc, fleet) && !o->injected && o->from <= at &&
+            o->until == HISTORY_FOREVER) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether the fault at `from` logged the agent out. A logout does not count if the phone fell back
  * to the first member of its group before it, because a fallback also logs the agent out. */
 static bool logged_out_by_fault(const struct history *h, const struct agent_info *info,
@@ -57,7 +71,8 @@ static bool logged_out_by_fault(const struct history *h, const struct agent_info
     struct device_info phone;
     int64_t at = 0;
     if (!was_logged_out(h, info, from, &at) ||
-        !topology_device_place(h->topology, info->device, &phone)) {
+        !topology_device_place(h->topology, info->device, &phone) ||
+        was_shut_down(h, phone.fleet, at)) {
         return false;
     }
 
