@@ -78,7 +78,7 @@ struct history_outage {
     struct proc_id proc;
     enum service service; /* NONE: the process */
     int64_t from, until;
-    /* When the process itself logged its stop or crash; else `from`. An order takes time to arrive. */
+    /* When the process logged its stop or crash; else `from`. An order takes time to arrive. */
     int64_t struck;
     bool degraded; /* it kept running, but with a bad network, disk, clock or machine */
     bool injected;

@@ -85,8 +85,8 @@ static bool died_in_turn(const struct history *h, const struct history_outage *o
     return true;
 }
 
-/* Whether the node's own REGISTER_ACKED for event `ack` is missing because the node died at once, or lost power
- * later. Its events about what it had applied are then lost too. */
+/* Whether the node's own REGISTER_ACKED for event `ack` is missing because the node died at once,
+ * or lost power later. Its events about what it had applied are then lost too. */
 static bool lost_own_events(const struct history *h, size_t ack, struct proc_id node)
 {
     const struct event *e = &h->events[ack];
