@@ -123,6 +123,7 @@ set(on_scenario USES base proto runtime_raft runtime config check recording live
     SOURCES ${terminal} ${place} ${site} ${cluster} ${look} ${scenario} ${chaos})
 rehome_test(sim_seeds TIMEOUT 1200 ${on_scenario})
 rehome_test(trim TIMEOUT 1200 ${on_scenario})
+rehome_test(scenario_step ${on_scenario})
 if(REHOME_PLANTS)
     rehome_test(plants TIMEOUT 1200 ${on_scenario})
 endif()

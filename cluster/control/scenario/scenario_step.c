@@ -595,6 +595,9 @@ static int wait_for(struct scenario_step_state *st, const struct scenario_step *
     for (;;) {
         survey(st);
         bool holds = condition_holds(st, step);
+
+        /* The narration can take seconds, and an old survey is no reason to give up. */
+        const int64_t seen_us = now_us(st);
         if (st->narrate != NULL) {
             narrate_step(st->narrate);
         }
@@ -612,12 +615,11 @@ static int wait_for(struct scenario_step_state *st, const struct scenario_step *
             now_us(st) <= until) {
             (void)call_traffic_dismiss(st->client, st->cluster, st->cluster_status);
         }
-        if (now_us(st) > until) {
+        if (seen_us > until) {
             if (is_good_enough(st, step)) {
                 return OUTCOME_DONE;
             }
-            if (step->step != SCENARIO_PHONES_HOME ||
-                now_us(st) > until + within.us / HANG_UP_PART) {
+            if (step->step != SCENARIO_PHONES_HOME || seen_us > until + within.us / HANG_UP_PART) {
                 return OUTCOME_TIMEOUT;
             }
         }
