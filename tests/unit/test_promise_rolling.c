@@ -108,6 +108,15 @@ static void test_promise_rolling__a_standstill_of_the_recorder_is_no_restart(voi
     history_free(&good);
 }
 
+static void test_promise_rolling__an_ordered_hang_during_a_restart_is_caught(void **state)
+{
+    (void)state;
+    make();
+    good_run_fault(EVENT_FAULT, GOOD_ICMA, "hang", goes_at(1) + 500 * GOOD_MS);
+    good_run_fault(EVENT_HEAL, GOOD_ICMA, "hang", goes_at(1) + 1700 * GOOD_MS);
+    good_run_caught("S12-ALL");
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_promise_rolling__a_good_run_passes),
     cmocka_unit_test(test_promise_rolling__a_process_that_is_not_restarted_is_caught),
@@ -116,6 +125,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_promise_rolling__a_pair_that_stays_passive_is_caught),
     cmocka_unit_test(test_promise_rolling__a_gap_that_never_ends_is_measured_to_the_end),
     cmocka_unit_test(test_promise_rolling__a_standstill_of_the_recorder_is_no_restart),
+    cmocka_unit_test(test_promise_rolling__an_ordered_hang_during_a_restart_is_caught),
 };
 
 UNIT_MAIN(tests);

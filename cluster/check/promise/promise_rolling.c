@@ -10,7 +10,8 @@
 
 static bool is_restart(const struct history_outage *o)
 {
-    return o->injected && !o->degraded && !history_hangs(o) && o->service == SERVICE_NONE;
+    const bool stood_still = o->outside && history_hangs(o);
+    return o->injected && !o->degraded && !stood_still && o->service == SERVICE_NONE;
 }
 
 static bool restarted(const struct history *h, struct proc_id proc)
