@@ -147,6 +147,14 @@ void spine_free(struct spine **spine)
     *spine = NULL;
 }
 
+/* A node that claims a device is the only witness of that request. The other nodes may commit it
+ * although this one dies before the turn ends, and REG-3 would then find an owner without a cause. */
+static bool is_own_claim(const struct event *e)
+{
+    return e->kind == EVENT_RESTORE_SENT ||
+           (e->kind == EVENT_REGISTER_SENT && proc_id_eq(e->peer, e->proc));
+}
+
 void spine_write(struct spine *s, const struct event *event)
 {
     if (sizeof s->buffer - s->used < SPINE_LINE_MAX) {
@@ -161,6 +169,10 @@ void spine_write(struct spine *s, const struct event *event)
         zwatch_used(s->watch);
         /* A slow subscriber may miss events; it can detect that from the gap in `seq`. */
         (void)zpart_send(s->tap, line, len - 1, ZMQ_DONTWAIT);
+    }
+
+    if (is_own_claim(event)) {
+        spine_flush(s);
     }
 }
 

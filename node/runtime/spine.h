@@ -25,7 +25,8 @@ MUST_CHECK enum err spine_new(const char *dir, const struct topology *topology,
                               struct spine **ret_spine);
 void spine_free(struct spine **spine);
 
-/* The caller fills in all fields, including `seq`. */
+/* The caller fills in all fields, including `seq`. A node's own claim of a device is written at
+ * once, ahead of the request. */
 void spine_write(struct spine *spine, const struct event *event);
 void spine_flush(struct spine *spine);
 /* The number of diallers refused at the tap for lack of a known key. */

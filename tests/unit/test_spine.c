@@ -282,6 +282,25 @@ static void test_spine__a_subscriber_of_the_tap_receives_the_event_lines(void **
 
 #define SPINE_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
+static void test_spine__a_claim_of_a_node_is_in_the_file_before_the_turn_ends(void **state)
+{
+    (void)state;
+    char last[SPINE_LINE_MAX];
+    struct spine *spine = NULL;
+    assert_int_equal(spine_new(dir, &topology, NULL, NULL, &spine), ERR_OK);
+
+    const struct event of_fleet = {.kind = EVENT_REGISTER_SENT, .proc = {7}, .peer = {2}};
+    spine_write(spine, &of_fleet);
+    assert_int_equal(lines(last, sizeof last), 0);
+
+    spine_write(spine, &(struct event){.kind = EVENT_REGISTER_SENT, .proc = {2}, .peer = {2}});
+    assert_int_equal(lines(last, sizeof last), 2);
+
+    spine_write(spine, &(struct event){.kind = EVENT_RESTORE_SENT, .proc = {2}});
+    assert_int_equal(lines(last, sizeof last), 3);
+    spine_free(&spine);
+}
+
 static const struct CMUnitTest tests[] = {
     SPINE_TEST(test_spine__a_line_has_the_documented_json_format),
     SPINE_TEST(test_spine__zero_fields_are_left_out),
@@ -292,6 +311,7 @@ static const struct CMUnitTest tests[] = {
     SPINE_TEST(test_spine__the_first_event_after_a_full_disk_starts_on_a_new_line),
     SPINE_TEST(test_spine__more_than_the_buffer_holds_is_written),
     SPINE_TEST(test_spine__a_subscriber_of_the_tap_receives_the_event_lines),
+    SPINE_TEST(test_spine__a_claim_of_a_node_is_in_the_file_before_the_turn_ends),
 };
 
 UNIT_MAIN(tests);
