@@ -399,6 +399,31 @@ static void test_ledger_faults__a_ring_at_a_sip_phones_old_node_may_leave_the_re
     }
 }
 
+static void test_ledger_faults__a_node_that_missed_the_hang_up_offers_the_call_again(void **state)
+{
+    (void)state;
+    static const struct {
+        int64_t hangs_up_ms;
+        unsigned rows;
+        enum ledger_class found;
+    } cases[] = {{100, 2, LEDGER_SPLIT}, {100, 3, LEDGER_DUPLICATE}, {4000, 2, LEDGER_UNEXPLAINED}};
+
+    for (size_t c = 0; c < sizeof cases / sizeof cases[0]; c++) {
+        good_run_make();
+        good_run_fault(EVENT_FAULT, GOOD_SUB1, "partition", T);
+        good_run_fault(EVENT_HEAL, GOOD_SUB1, "partition", T + 2000 * GOOD_MS);
+
+        uint32_t caller = caller_at(-3000, cases[c].hangs_up_ms, false);
+        struct event *again = good_run_event(EVENT_ROUTE_REQUESTED, GOOD_PGB, T + 2050 * GOOD_MS);
+        again->call = good_legs[caller].call;
+        for (unsigned i = 0; i < cases[c].rows; i++) {
+            row_at(true, true, i == 0 ? 900 : 2100 + i);
+        }
+
+        assert_int_equal(found_at(caller), cases[c].found);
+    }
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_ledger_faults__a_hang_up_just_before_a_crash_may_reach_only_the_pg),
     cmocka_unit_test(test_ledger_faults__a_granted_side_sees_no_calls_once_its_node_is_down),
@@ -420,6 +445,7 @@ static const struct CMUnitTest tests[] = {
         test_ledger_faults__a_call_may_begin_between_the_order_of_a_crash_and_the_crash),
     cmocka_unit_test(
         test_ledger_faults__a_ring_at_a_sip_phones_old_node_may_leave_the_record_at_the_point),
+    cmocka_unit_test(test_ledger_faults__a_node_that_missed_the_hang_up_offers_the_call_again),
 };
 
 UNIT_MAIN(tests);

@@ -255,9 +255,23 @@ static bool end_is_open(const struct history *h, const struct expect_leg *what)
                                   what->end_us + EXPECT_SLACK_US);
 }
 
+/* Whether a PG asked for a route for the call after the caller had hung up. */
+static bool was_offered_too_late(const struct history *h, const struct history_leg *leg)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
+    for (uint32_t i = key_index_before(row, history_from(h, leg->end_us)); i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_ROUTE_REQUESTED && call_id_eq(e->call, leg->call)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* How many truncated call records the route point may get because the caller's own CallManager
  * failed: 1 if it died, 2 if it hung. A hung CallManager processes the queued dial request when it
- * resumes, offers the call again, and only then detects that the caller hung up. */
+ * resumes, offers the call again, and only then detects that the caller hung up. One that was cut off may do the same, which makes 1:
+ * expect_faults_outcomes counts the record of the cut itself. */
 static uint32_t lost_its_call(const struct history *h, const struct expect_leg *what)
 {
     struct proc_id home = history_leg_server(h, what->leg, what->begin_us);
@@ -270,6 +284,12 @@ static uint32_t lost_its_call(const struct history *h, const struct expect_leg *
         if (expect_takes_callmanager(h, o) && proc_id_eq(o->proc, home) && there &&
             o->from <= what->end_us + EXPECT_SLACK_US) {
             cuts = max(cuts, hung ? 2U : 1U);
+        }
+
+        bool missed_end = history_hits_network(o) && proc_id_eq(o->proc, home) &&
+                          o->from <= what->end_us + EXPECT_SLACK_US && what->end_us <= o->until;
+        if (missed_end && was_offered_too_late(h, what->leg)) {
+            cuts = max(cuts, 1U);
         }
     }
     return cuts;

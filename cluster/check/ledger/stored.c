@@ -53,14 +53,35 @@ static int by_call(const void *a, const void *b)
     return compare(x->event->call.v, y->event->call.v);
 }
 
+static bool has_moved(const struct history *h, struct device_id device, struct call_id from,
+                      struct call_id to)
+{
+    const struct key_index_row legs = key_index_of(&h->index.legs_by_origin, from.v);
+    for (uint32_t i = 0; i < legs.n; i++) {
+        const struct history_leg *leg = &h->legs[legs.at[i]];
+        if (device_id_eq(leg->device, device) && call_id_eq(leg->moved_from, from) &&
+            call_id_eq(leg->call, to)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A transfer or a conference moves a leg to another call, and one PG side may have missed that. */
+static bool is_same_leg(const struct history *h, const struct event *stored, struct call_id call)
+{
+    return call_id_eq(stored->call, call) || has_moved(h, stored->device, stored->call, call) ||
+           has_moved(h, stored->device, call, stored->call);
+}
+
 /* Whether a stored row was replaced by one with the same key and a lower RecoveryKey. If both PG
  * sides write the row of a failure, the one ordered first wins, even long after the other was
  * stored. */
-static bool was_replaced(const struct place *sorted, size_t n, const struct event *event,
-                         uint16_t logger)
+static bool was_replaced(const struct history *h, const struct place *sorted, size_t n,
+                         const struct event *event)
 {
     const struct history_row wanted = {.key = event->value};
-    const struct place key = {.row = &wanted, .logger = logger};
+    const struct place key = {.row = &wanted, .logger = event->proc.v};
     const struct place *found = bsearch(&key, sorted, n, sizeof sorted[0], by_key);
 
     /* bsearch finds any row of the key; go back to the first. */
@@ -69,7 +90,7 @@ static bool was_replaced(const struct place *sorted, size_t n, const struct even
     }
 
     for (; found != NULL && found < sorted + n && by_key(found, &key) == 0; found++) {
-        if (call_id_eq(found->row->call, event->call) && found->recovery_key < event->value2) {
+        if (is_same_leg(h, event, found->row->call) && found->recovery_key < event->value2) {
             return true;
         }
     }
@@ -105,7 +126,7 @@ static void find_rows(const struct history *h, struct place *places, size_t n, s
     size_t left = 0;
     for (size_t i = 0; i < s->rows_n; i++) {
         const struct stored_row *row = &s->rows[i];
-        if (row->row != NULL || !was_replaced(places, n, row->event, row->event->proc.v)) {
+        if (row->row != NULL || !was_replaced(h, places, n, row->event)) {
             s->rows[left++] = *row;
         } else {
             s->gone_n--;
