@@ -269,6 +269,26 @@ killed_at_rename() {
     timeout 60 strace -o /dev/null -e trace=/^rename -e "inject=/^rename:signal=KILL:when=$1" "${@:2}"
 }
 
+killed_at_sync() { timeout 60 strace -o /dev/null -e trace=fsync -e "inject=fsync:signal=KILL:when=$1" "${@:2}"; }
+
+@test "the nodes may be killed at any step of their first start" {
+    strace -o /dev/null true || skip "strace cannot trace here"
+    up --calls-per-second 0
+    down
+
+    for ((step = 1, finished = 0; !finished; step++)); do
+        for name in pub sub1 sub2; do
+            rm -r "$kept/proc/$name/"{raft,joined}
+            run -137 node "$name" killed_at_sync "$step"
+        done
+        [ ! -e "$kept/proc/sub2/joined" ] || finished=1
+
+        echo "killed at sync $step"
+        up --calls-per-second 0
+        down
+    done
+}
+
 # Leaves a stopped cluster with a forward and a spare, and an edited file that drops the spare.
 prepare_to_kill() {
     strace -o /dev/null true || skip "strace cannot trace here"

@@ -571,6 +571,9 @@ enum err raft_check_folder(const char *folder, char ret_text[RAFT_CHECK_TEXT_LEN
     if (err == ERR_OK) {
         err = check_stamp(&c);
     }
+    if (err == ERR_OK && c.last == 0) {
+        err = raft_metadata_undo_bootstrap(folder, ret_text, RAFT_CHECK_TEXT_LEN);
+    }
 
     free(c.segments);
     return err;

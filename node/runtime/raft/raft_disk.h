@@ -30,10 +30,11 @@ struct raft_disk_config {
 
 /* Read all files of a folder as libraft would, but refuse what libraft would overlook: a truncated
  * or damaged closed segment, a gap, a damaged open segment that goes on with valid data or ends
- * below the mark, a bad snapshot. A torn last write above the mark is fine.
+ * below the mark, a bad snapshot. A torn last write above the mark is fine. The only change
+ * on disk is that of raft_metadata_undo_bootstrap.
  *
  * ret_text  empty, or a sentence that names the file; a warning if the result is ERR_OK
- * Errors    ERR_CORRUPT, ERR_IO; nothing is ever changed on disk */
+ * Errors    ERR_CORRUPT, ERR_IO; the folder is then unchanged */
 MUST_CHECK enum err raft_disk_check(const char *folder, char ret_text[RAFT_DISK_TEXT_LEN]);
 
 /* Whether this folder has a metadata file, which holds libraft's term and vote. Also true if that

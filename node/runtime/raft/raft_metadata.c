@@ -98,3 +98,23 @@ enum err raft_metadata_check(const char *folder, bool has_log, uint64_t log_term
     }
     return ERR_OK;
 }
+
+enum err raft_metadata_undo_bootstrap(const char *folder, char *text, size_t cap)
+{
+    struct metadata first = {.name = "metadata1"};
+    struct metadata second = {.name = "metadata2"};
+    TRY(read_one(folder, &first, text, cap));
+    TRY(read_one(folder, &second, text, cap));
+
+    /* A vote, or a later term, would have been a second write. */
+    if (!first.present || first.version != 1 || first.term != 1 || second.present) {
+        return ERR_OK;
+    }
+
+    char path[4096];
+    snprintf(path, sizeof path, "%s/%s", folder, first.name);
+    if (unlink(path) != 0) {
+        return report(folder, &first, ERR_IO, "cannot be removed", text, cap);
+    }
+    return ERR_OK;
+}

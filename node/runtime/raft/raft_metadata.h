@@ -20,4 +20,8 @@
 MUST_CHECK enum err raft_metadata_check(const char *folder, bool has_log, uint64_t log_term,
                                         char *text, size_t cap);
 
+/* For a folder without a log: remove the term of a bootstrap that was cut short. libraft stores
+ * term 1 before the first entry, and never bootstraps a folder that has a term (uvBootstrap). */
+MUST_CHECK enum err raft_metadata_undo_bootstrap(const char *folder, char *text, size_t cap);
+
 #endif
