@@ -426,6 +426,16 @@ static void test_link__secret_keys_are_private(void **state)
 
 #define LINK_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
+static void test_link__a_port_can_be_opened_again_right_after_its_close(void **state)
+{
+    (void)state;
+    for (unsigned i = 0; i < 200; i++) {
+        server = listener();
+        assert_non_null(server);
+        link_close(&server);
+    }
+}
+
 static const struct CMUnitTest tests[] = {
     LINK_TEST(test_link__frames_go_both_ways_and_carry_the_keys_owner),
     LINK_TEST(test_link__a_connector_can_be_reopened_right_after_a_close),
@@ -440,6 +450,7 @@ static const struct CMUnitTest tests[] = {
     LINK_TEST(test_link__signals_do_not_lose_or_misroute_frames),
     LINK_TEST(test_link__listening_on_a_taken_address_fails),
     LINK_TEST(test_link__secret_keys_are_private),
+    LINK_TEST(test_link__a_port_can_be_opened_again_right_after_its_close),
 };
 
 UNIT_MAIN(tests);

@@ -20,6 +20,7 @@
 
 #define BACKLOG      256
 #define ENDPOINT_LEN 96
+#define RELEASE_MS   2000 /* the longest wait for a port that this process has closed */
 /* Descriptors kept free for other uses than incoming connections: the log, snapshots, dialling. */
 #define FILES_RESERVE(limit) ((limit) / 4)
 
@@ -36,6 +37,8 @@ struct listener {
     uint64_t *handshakes_at_accept;
     uint32_t fds_n;
 };
+
+static bool has_closed_one;
 
 void listener_raise_limit(void)
 {
@@ -144,6 +147,22 @@ static void destroy(struct listener *l)
     free(l);
 }
 
+/* libzmq closes a port on its own thread, some time after zmq_close. A service that restarts at
+ * once may therefore find its port still taken. */
+static bool bind_when_free(int fd, const struct sockaddr_in *address, uint32_t slack_ms)
+{
+    uint32_t left_ms = has_closed_one ? RELEASE_MS + slack_ms : 0;
+
+    while (bind(fd, (const struct sockaddr *)address, sizeof *address) != 0) {
+        if (errno != EADDRINUSE || left_ms == 0) {
+            return false;
+        }
+        uv_sleep(1);
+        left_ms--;
+    }
+    return true;
+}
+
 /* Create the listening TCP socket ourselves, so that it can be paused later. */
 static enum err listen_at(const struct listener_config *c, int *ret_fd)
 {
@@ -155,7 +174,7 @@ static enum err listen_at(const struct listener_config *c, int *ret_fd)
 
     int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
     if (fd >= 0 && setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) == 0 &&
-        bind(fd, (const struct sockaddr *)&a, sizeof a) == 0 && listen(fd, BACKLOG) == 0) {
+        bind_when_free(fd, &a, c->slack_ms) && listen(fd, BACKLOG) == 0) {
         *ret_fd = fd;
         return ERR_OK;
     }
@@ -223,6 +242,7 @@ void listener_close(struct listener **listener)
     struct listener *l = *listener;
     if (l != NULL) {
         *listener = NULL;
+        has_closed_one = true;
         zmonitor_free(&l->monitor);
         uv_close((uv_handle_t *)&l->timer, on_closed);
     }
