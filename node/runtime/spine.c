@@ -148,7 +148,7 @@ void spine_free(struct spine **spine)
 }
 
 /* A node that claims a device is the only witness of that request. The other nodes may commit it
- * although this one dies before the turn ends, and REG-3 would then find an owner without a cause. */
+ * although this one dies before the turn ends, and REG-3 would find an owner without a cause. */
 static bool is_own_claim(const struct event *e)
 {
     return e->kind == EVENT_RESTORE_SENT ||

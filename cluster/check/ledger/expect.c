@@ -270,8 +270,8 @@ static bool was_offered_too_late(const struct history *h, const struct history_l
 
 /* How many truncated call records the route point may get because the caller's own CallManager
  * failed: 1 if it died, 2 if it hung. A hung CallManager processes the queued dial request when it
- * resumes, offers the call again, and only then detects that the caller hung up. One that was cut off may do the same, which makes 1:
- * expect_faults_outcomes counts the record of the cut itself. */
+ * resumes, offers the call again, and only then detects that the caller hung up. One that was cut
+ * off may do the same, which makes 1: expect_faults_outcomes counts the record of the cut. */
 static uint32_t lost_its_call(const struct history *h, const struct expect_leg *what)
 {
     struct proc_id home = history_leg_server(h, what->leg, what->begin_us);
