@@ -423,6 +423,38 @@ static void test_check_registry__reg_1_allows_for_the_events_of_a_killed_nodes_l
     }
 }
 
+static void test_check_registry__reg_1_orders_two_machines_only_beyond_the_clock_error(void **state)
+{
+    (void)state;
+    static const struct {
+        enum event_kind early;
+        int64_t by_ms, error_us;
+        enum verdict verdict;
+    } cases[] = {
+        {EVENT_REGISTERED, 5, 0, VERDICT_FAIL},
+        {EVENT_REGISTERED, 5, 100, VERDICT_PASS}, /* by the drift since the start */
+        {EVENT_REGISTERED, 50, 100, VERDICT_FAIL},
+        {EVENT_REGISTERED, 50, 25000, VERDICT_PASS},
+        {EVENT_REGISTER_ACKED, 5, 25000, VERDICT_FAIL}, /* a node agrees with its own clock */
+    };
+
+    for (size_t c = 0; c < sizeof cases / sizeof cases[0]; c++) {
+        good_run_make();
+        good.clock_error_us[GOOD_FLEET.v] = cases[c].error_us;
+        good.clock_error_us[GOOD_SUB2.v] = cases[c].error_us;
+        for (size_t i = 0; i < good.events_n; i++) {
+            struct event *e = &good_events[i];
+            if (e->kind == cases[c].early && e->device.v == 3 && e->epoch == 2) {
+                e->at.us -= cases[c].by_ms * GOOD_MS;
+            }
+        }
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("REG-1")->verdict, cases[c].verdict);
+        history_free(&good);
+    }
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_check_registry__reg_1_catches_an_acknowledgement_without_a_commit),
     cmocka_unit_test(test_check_registry__reg_1_catches_an_acknowledgement_before_the_commit),
@@ -447,6 +479,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_check_registry__reg_4_catches_replicas_with_different_hashes),
     cmocka_unit_test(test_check_registry__reg_4_catches_a_hash_that_differs_after_a_restart),
     cmocka_unit_test(test_check_registry__reg_1_allows_for_the_events_of_a_killed_nodes_last_turn),
+    cmocka_unit_test(test_check_registry__reg_1_orders_two_machines_only_beyond_the_clock_error),
 };
 
 UNIT_MAIN(tests);

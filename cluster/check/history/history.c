@@ -24,6 +24,17 @@ bool history_covers(const struct history *h, int64_t at)
            (h->part.until_us == 0 || at < h->part.until_us);
 }
 
+/* Two quartz clocks drift apart by at most one part in this many (200 ppm). */
+#define DRIFT_PARTS 5000
+
+int64_t history_clock_error_us(const struct history *h, struct proc_id proc, int64_t at)
+{
+    if (proc.v > PROCS_MAX || h->clock_error_us[proc.v] == 0) {
+        return 0;
+    }
+    return h->clock_error_us[proc.v] + (at - h->begin_us) / DRIFT_PARTS;
+}
+
 bool history_is_trimmed(const struct history *h, int64_t at)
 {
     return h->part.cut_us != 0 && at < h->part.cut_us;

@@ -223,6 +223,8 @@ bool history_covers(const struct history *h, int64_t at);
 /* The same for a moment of a call. A call that was up at the cut is never covered. */
 bool history_covers_call(const struct history *h, struct call_id call, int64_t at);
 bool history_covers_leg(const struct history *h, const struct history_leg *leg);
+/* How far the process's times may be off at `at`, with the drift since the start. */
+int64_t history_clock_error_us(const struct history *h, struct proc_id proc, int64_t at);
 /* Whether `at` is so early that most of its events are gone. */
 bool history_is_trimmed(const struct history *h, int64_t at);
 /* Whether an SRST router made the call. No CallManager, PG or CTI client knows of such a call. */

@@ -277,11 +277,12 @@ static void judge_checkpoint(struct judge *j, const struct event *e, struct sess
         return;
     }
 
-    const int64_t *error_us = j->h->clock_error_us;
+    const int64_t error_us = history_clock_error_us(j->h, e->proc, e->at.us) +
+                             history_clock_error_us(j->h, e->peer, e->at.us);
     struct point p = {.synced = e,
                       .session = session,
                       .asked_us = e->at.us - e->value2,
-                      .skew_us = CLIENT_FACTS_SKEW_US + error_us[e->proc.v] + error_us[e->peer.v]};
+                      .skew_us = CLIENT_FACTS_SKEW_US + error_us};
     if (session->judged_us == 0) {
         session->judged_us = e->at.us + p.skew_us;
     }

@@ -113,7 +113,15 @@ static bool lost_own_events(const struct history *h, size_t ack, struct proc_id 
 static bool committed(const struct history *h, size_t ack, struct proc_id node)
 {
     const struct event *e = &h->events[ack];
-    return applied(h, e, node, e->at.us + 1) ||
+    int64_t by = e->at.us + 1;
+
+    /* The order of two machines' events is known only beyond the errors of their clocks. */
+    if (!proc_id_eq(e->proc, node)) {
+        by += history_clock_error_us(h, e->proc, e->at.us);
+        by += history_clock_error_us(h, node, e->at.us);
+    }
+
+    return applied(h, e, node, by) ||
            (lost_own_events(h, ack, node) && applied(h, e, node, HISTORY_FOREVER));
 }
 

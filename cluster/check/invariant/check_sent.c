@@ -244,9 +244,10 @@ static void judge_leg(const struct session *s, const struct history_leg *leg)
 {
     const struct history *h = s->h;
     const struct client_facts_view view = {s->served->proc, leg->device, s->first};
+    const struct proc_id fleet = h->topology->phones[leg->device.v - 1].fleet;
     const int64_t wait_us = CLIENT_FACTS_NEWS_US + CLIENT_FACTS_SKEW_US +
-                            h->clock_error_us[view.side.v] +
-                            h->clock_error_us[h->topology->phones[leg->device.v - 1].fleet.v];
+                            history_clock_error_us(h, view.side, leg->begin_us) +
+                            history_clock_error_us(h, fleet, leg->begin_us);
     const int64_t from = max(leg->begin_us, s->served->at.us + 1), up_us = from + wait_us;
 
     /* The side may hear of the end before the phone does, so the leg has to go on for a while. */

@@ -8,9 +8,6 @@
 
 #include <stdlib.h>
 
-/* Two quartz clocks drift apart by at most one part in this many (200 ppm). */
-#define DRIFT_PARTS 5000
-
 /* A LOOKUP_ASKED event. Process, incarnation and number identify it. */
 struct question {
     uint16_t proc;
@@ -83,24 +80,16 @@ static bool is_operation(const struct history *h, const struct event *e)
            !history_is_trimmed(h, e->at.us);
 }
 
-/* An operation on another machine is widened by this much, so that an error of its clock cannot
- * order two operations that overlapped. */
-static int64_t uncertainty_us(const struct history *h, const struct event *e)
-{
-    if (e->proc.v > PROCS_MAX || h->clock_error_us[e->proc.v] == 0) {
-        return 0;
-    }
-    return h->clock_error_us[e->proc.v] + (e->at.us - h->begin_us) / DRIFT_PARTS;
-}
-
+/* An operation on another machine is widened, so that an error of its clock cannot order two
+ * operations that overlapped. */
 static int64_t earliest_us(const struct history *h, const struct event *e)
 {
-    return e->at.us - uncertainty_us(h, e);
+    return e->at.us - history_clock_error_us(h, e->proc, e->at.us);
 }
 
 static int64_t latest_us(const struct history *h, const struct event *e)
 {
-    return e->at.us + uncertainty_us(h, e);
+    return e->at.us + history_clock_error_us(h, e->proc, e->at.us);
 }
 
 /* Add event `i` as a partial operation, which merge() completes. The acknowledgement of either the
