@@ -531,6 +531,8 @@ static void prepare_again(struct load *l, size_t events_n, size_t legs_n)
                             .part = h->part,
                             .findings = h->findings,
                             .findings_n = h->findings_n};
+    memcpy(again.clock_error_us, h->clock_error_us, sizeof again.clock_error_us);
+
     *h = again;
     history_prepare(h);
 }

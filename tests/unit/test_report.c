@@ -3,6 +3,7 @@
 #include "cluster/page/page.h"
 #include "cluster/page/recording_judge.h"
 #include "cluster/recording/recording.h"
+#include "cluster/recording/run_clock.h"
 #include "tests/unit/good_files.h"
 #include "tests/unit/unit.h"
 
@@ -542,6 +543,25 @@ static void test_report__the_page_stays_small_with_600_faults(void **state)
     tear_down();
 }
 
+static void test_report__a_run_with_an_end_keeps_the_errors_of_its_clocks(void **state)
+{
+    (void)state;
+    static const struct run_clocks clocks = {.n = 1, .at = {{"sub2", .known_to_us = 5000}}};
+    good_run_make();
+    good_run_find(EVENT_REGISTERED, GOOD_FLEET, GOOD_FAULT)->at.us -= 5 * GOOD_MS;
+
+    judge_run();
+    assert_string_equal(verdict_of("REG-1"), "fail");
+
+    json_decref(answer);
+    assert_int_equal(run_clock_store(dir, &good_topology, &clocks), ERR_OK);
+    assert_int_equal(recording_limit(dir, &good_topology, 0, GOOD_END), ERR_OK);
+    assert_int_equal(recording_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
+    assert_string_equal(verdict_of("REG-1"), "pass");
+
+    tear_down();
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_report__the_page_stays_small_with_600_faults),
     cmocka_unit_test(test_report__the_json_of_a_good_run_has_its_verdict_and_figures),
@@ -564,6 +584,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_report__a_run_without_events_is_inconclusive_and_still_has_a_report),
     cmocka_unit_test(test_report__html_characters_in_text_are_escaped),
     cmocka_unit_test(test_report__durations_are_formatted_in_ms_s_or_min),
+    cmocka_unit_test(test_report__a_run_with_an_end_keeps_the_errors_of_its_clocks),
 };
 
 UNIT_MAIN(tests);
