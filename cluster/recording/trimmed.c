@@ -453,7 +453,8 @@ enum err trimmed_of_run(struct runfile *r, int64_t began_us, struct trimmed **re
 void trimmed_describe(const struct trimmed *t, struct history *h)
 {
     if (t != NULL) {
-        h->part = (struct history_part){.cut_us = t->cut_us, .from_us = t->judged_us};
+        h->part = (struct history_part){
+            .cut_us = t->cut_us, .from_us = t->judged_us, .began_us = t->began_us};
         h->findings = t->findings;
         h->findings_n = t->findings_n;
     }

@@ -4,6 +4,7 @@
 #include "cluster/page/recording_judge.h"
 #include "cluster/recording/recording.h"
 #include "cluster/recording/run_clock.h"
+#include "cluster/recording/trimmed.h"
 #include "tests/unit/good_files.h"
 #include "tests/unit/unit.h"
 
@@ -562,6 +563,28 @@ static void test_report__a_run_with_an_end_keeps_the_errors_of_its_clocks(void *
     tear_down();
 }
 
+static void test_report__a_trim_does_not_change_the_error_of_a_clock(void **state)
+{
+    (void)state;
+    good_run_make();
+    good.clock_error_us[GOOD_SUB2.v] = 100;
+    good_run_finish();
+    const int64_t error_us = history_clock_error_us(&good, GOOD_SUB2, GOOD_END);
+
+    struct trimmed *t = trimmed_new();
+    t->began_us = good.begin_us;
+    t->cut_us = GOOD_FAULT;
+    history_free(&good);
+    trimmed_describe(t, &good);
+    history_prepare(&good);
+
+    assert_int_equal(history_clock_error_us(&good, GOOD_SUB2, GOOD_END), error_us);
+    assert_int_equal(history_clock_error_us(&good, GOOD_SUB2, t->began_us), 100);
+
+    history_free(&good);
+    trimmed_free(&t);
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_report__the_page_stays_small_with_600_faults),
     cmocka_unit_test(test_report__the_json_of_a_good_run_has_its_verdict_and_figures),
@@ -585,6 +608,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_report__html_characters_in_text_are_escaped),
     cmocka_unit_test(test_report__durations_are_formatted_in_ms_s_or_min),
     cmocka_unit_test(test_report__a_run_with_an_end_keeps_the_errors_of_its_clocks),
+    cmocka_unit_test(test_report__a_trim_does_not_change_the_error_of_a_clock),
 };
 
 UNIT_MAIN(tests);

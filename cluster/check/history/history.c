@@ -32,7 +32,9 @@ int64_t history_clock_error_us(const struct history *h, struct proc_id proc, int
     if (proc.v > PROCS_MAX || h->clock_error_us[proc.v] == 0) {
         return 0;
     }
-    return h->clock_error_us[proc.v] + (at - h->begin_us) / DRIFT_PARTS;
+
+    const int64_t measured_us = h->part.cut_us != 0 ? h->part.began_us : h->begin_us;
+    return h->clock_error_us[proc.v] + (at - measured_us) / DRIFT_PARTS;
 }
 
 bool history_is_trimmed(const struct history *h, int64_t at)

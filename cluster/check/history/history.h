@@ -157,6 +157,7 @@ struct history_busy {
 struct history_part {
     int64_t cut_us; /* of the events before it, only those that give the state are left */
     int64_t from_us, until_us; /* what happened in between is judged; until_us 0: up to the end */
+    int64_t began_us;          /* the start of the whole run, if it was cut */
 };
 
 struct check_result;

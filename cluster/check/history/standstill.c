@@ -179,7 +179,7 @@ struct history *standstill_cut(const struct history *h)
     cut->rows = rows;
     cut->rehearsed_us = moved(h, h->rehearsed_us);
     cut->part = (struct history_part){moved(h, h->part.cut_us), moved(h, h->part.from_us),
-                                      moved(h, h->part.until_us)};
+                                      moved(h, h->part.until_us), moved(h, h->part.began_us)};
     history_prepare(cut);
     return cut;
 }
