@@ -126,7 +126,8 @@ enum err sip_secrets_make(const char *dir, const struct topology *topology)
     FILE *f = open_memstream(&text, &length);
     memory_need(f != NULL && sodium_init() >= 0);
     write_lines(f, before);
-    memory_need(fclose(f) == 0);
+    const int closed = fclose(f);
+    memory_need(closed == 0);
     sip_secrets_free(&before);
 
     enum err err = whole_file_write(path, text, length, 0600);

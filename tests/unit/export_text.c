@@ -75,9 +75,12 @@ static void save(const char *folder, const char *name, const char *text, char re
 {
     snprintf(ret_path, PATH_MAX, "%s/%s", folder, name);
     FILE *f = fopen(ret_path, "we");
-    ASSERT(f != NULL);
-    fputs(text, f);
+    if (f == NULL) {
+        perror(ret_path);
+        abort();
+    }
 
+    fputs(text, f);
     const int closed = fclose(f);
     ASSERT(closed == 0);
 }

@@ -267,6 +267,7 @@ static void test_csv_table__a_failed_read_is_not_the_end_of_the_table(void **sta
 {
     (void)state;
     FILE *folder = fopen(".", "re");
+    assert_non_null(folder);
     const struct csv_table_reader reader = {"here", columns, 3,   csv_table_from_file,
                                             folder, take,    NULL};
 

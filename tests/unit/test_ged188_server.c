@@ -144,7 +144,8 @@ static void send_request(uint32_t stream)
 {
     uint8_t bytes[GED188_MESSAGE_MAX];
     m.invoke_id = 77;
-    send_bytes(stream, bytes, ged188_encode(&m, GED188_VERSION_MAX, bytes));
+    const size_t length = ged188_encode(&m, GED188_VERSION_MAX, bytes);
+    send_bytes(stream, bytes, length);
 }
 
 static void write_open(uint32_t stream, uint32_t services, const char *password)

@@ -127,7 +127,7 @@ static void judge_variables(const struct history *h, struct check_sent *tally,
                             const struct event *e)
 {
     const struct key_index_row row = key_index_of(&h->index.by_call, e->call.v);
-    const char *names[VARIABLES_MAX];
+    const char *names[VARIABLES_MAX] = {0};
     uint32_t names_n = 0, digest = 0;
 
     /* The last value of each variable counts. */

@@ -89,7 +89,8 @@ static void send_message(const struct ged188_client *c, const struct ged188_link
                          const struct ged188_message *m)
 {
     uint8_t bytes[GED188_MESSAGE_MAX];
-    send_bytes(c, l, bytes, ged188_encode(m, c->config.version, bytes));
+    const size_t length = ged188_encode(m, c->config.version, bytes);
+    send_bytes(c, l, bytes, length);
 }
 
 static size_t write_open(const struct ged188_client *c, uint8_t ret[GED188_MESSAGE_MAX])
