@@ -42,12 +42,14 @@ root_quiet() {
 }
 
 # With the names of this machine's network; the rest of what a container has is there as it is here.
+# A chroot would not do, because tests and podman make mount namespaces in there.
 root_enter() {
     local root=$1
     shift
     cp -L /etc/resolv.conf "$root/etc/resolv.conf"
     # shellcheck disable=SC2016 # for the shell in there
-    unshare --mount --pid --fork --kill-child sh -c 'cd "$0" && mount --rbind /dev dev && mount --rbind /sys sys &&
-        mount -t proc proc proc && mount -t tmpfs tmpfs tmp && exec chroot . "$@"' "$root" \
+    unshare --mount --pid --fork --kill-child sh -c 'cd "$0" && mount --rbind . . && cd "$PWD" &&
+        mount --rbind /dev dev && mount --rbind /sys sys && mount -t proc proc proc && mount -t tmpfs tmpfs tmp &&
+        pivot_root . mnt && umount --lazy /mnt && exec "$@"' "$root" \
         env -i HOME=/root LC_ALL=C.UTF-8 PATH=/usr/sbin:/usr/bin:/sbin:/bin "$@"
 }
