@@ -42,7 +42,7 @@ root_quiet() {
 }
 
 # With the names of this machine's network; the rest of what a container has is there as it is here.
-# A chroot would not do, because tests and podman make mount namespaces in there.
+# The folder is moved onto /, because tests and podman cannot make or enter mount namespaces in a plain chroot.
 root_enter() {
     local root=$1
     shift
@@ -50,6 +50,6 @@ root_enter() {
     # shellcheck disable=SC2016 # for the shell in there
     unshare --mount --pid --fork --kill-child sh -c 'cd "$0" && mount --rbind . . && cd "$PWD" &&
         mount --rbind /dev dev && mount --rbind /sys sys && mount -t proc proc proc && mount -t tmpfs tmpfs tmp &&
-        pivot_root . mnt && umount --lazy /mnt && exec "$@"' "$root" \
+        mount --no-mtab --move . / && exec chroot . "$@"' "$root" \
         env -i HOME=/root LC_ALL=C.UTF-8 PATH=/usr/sbin:/usr/bin:/sbin:/bin "$@"
 }
