@@ -17,8 +17,12 @@ bool endpoint_read(const char *text, uint16_t usual_port, struct endpoint *ret)
 {
     uint32_t ip = 0;
     for (int i = 0; i < 4; i++) {
+        if (i > 0 && *text++ != '.') {
+            return false;
+        }
+
         uint32_t octet = 0;
-        if ((i > 0 && *text++ != '.') || !read_part(&text, UINT8_MAX, &octet)) {
+        if (!read_part(&text, UINT8_MAX, &octet)) {
             return false;
         }
         ip = ip << 8 | octet;

@@ -231,7 +231,12 @@ static _Noreturn void become_keeper(const struct user_program_spec *spec,
     tick_catch_interrupts();
     descendants_adopt();
     close_others((const int[]){lifeline, log, fileno(p->stamped)}, 3);
-    if (!open_output(output) || (k.program = fork()) < 0) {
+    if (!open_output(output)) {
+        _exit(CANNOT_RUN);
+    }
+
+    k.program = fork();
+    if (k.program < 0) {
         _exit(CANNOT_RUN);
     }
     if (k.program == 0) {
@@ -340,7 +345,10 @@ static json_t *lines_json(FILE *stamped)
     json_t *lines = json_array();
     char line[USER_OUTPUT_LINE_LEN + 32];
 
-    rewind(stamped);
+    if (fseek(stamped, 0, SEEK_SET) != 0) {
+        return lines;
+    }
+
     while (fgets(line, sizeof line, stamped) != NULL) {
         char *text = NULL;
         const json_int_t at_us = strtoll(line, &text, 10);

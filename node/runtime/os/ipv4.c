@@ -91,6 +91,7 @@ int ipv4_dial(uint32_t ip, struct endpoint to)
 
     /* epoll reports a socket that failed to connect as hung up, so the result is not needed. */
     const struct sockaddr_in a = address_of(to);
+    /* NOLINTNEXTLINE(bugprone-unused-return-value) */
     (void)connect(fd, (const struct sockaddr *)&a, sizeof a);
     return fd;
 }
