@@ -63,6 +63,16 @@ says_all() {
     eventually 60 says_all
 }
 
+@test "every JUnit name of each release still exists" {
+    face_junit "$BATS_TEST_TMPDIR" >"$BATS_TEST_TMPDIR/junit"
+    cat tests/released/*/junit.txt >"$BATS_TEST_TMPDIR/released"
+    grep -q HOME-1 "$BATS_TEST_TMPDIR/released"
+
+    run lacks "$BATS_TEST_TMPDIR/released" "$BATS_TEST_TMPDIR/junit"
+    echo "$output"
+    [ -z "$output" ]
+}
+
 @test "every topology and scenario file of each release is still accepted" {
     for release in $RELEASES; do
         unpack "$release"
@@ -190,14 +200,17 @@ says_all() {
     cmp "$REHOME_HOME/sip.pcap" "$BATS_TEST_TMPDIR/cluster.pcap"
 }
 
-@test "the campaign and the impact result of a release are read" {
-    unpack f20b508
-    stored=$(jq -c .findings "$REHOME_HOME"/impact/*/impact.json)
-    [[ "$stored" == *controller_without_partner* ]]
-    [ "$("$REHOME" impact small --last --json | jq -c .findings)" = "$stored" ]
+@test "the campaign and the impact result of each release are read" {
+    for release in $RELEASES; do
+        [ "$release" != c608804 ] || continue # it had neither
+        unpack "$release"
+        stored=$(jq -c .findings "$REHOME_HOME"/impact/*/impact.json)
+        [[ "$stored" == *controller_without_partner* ]]
+        [ "$("$REHOME" impact small --last --json | jq -c .findings)" = "$stored" ]
 
-    sha256sum "$files"/campaign/seed-?.json >"$BATS_TEST_TMPDIR/sums"
-    run -0 --separate-stderr "$REHOME" chaos "${face_chaos[@]}" --seeds 1..2 --report "$files/campaign" --json
-    [ "$(jq .passed <<<"$output")" = 2 ]
-    sha256sum --check "$BATS_TEST_TMPDIR/sums"
+        sha256sum "$files"/campaign/seed-?.json >"$BATS_TEST_TMPDIR/sums"
+        run -0 --separate-stderr "$REHOME" chaos "${face_chaos[@]}" --seeds 1..2 --report "$files/campaign" --json
+        [ "$(jq .passed <<<"$output")" = 2 ]
+        sha256sum --check "$BATS_TEST_TMPDIR/sums"
+    done
 }

@@ -40,8 +40,8 @@ def included(name: str) -> frozenset[str]:
 
 
 def changed_sources(built: set[str], rules: list[str]) -> set[str]:
-    releases = {folder.name for folder in Path("tests/released").iterdir() if folder.is_dir()}
-    last = next((commit for commit in output("git", "rev-list", "HEAD").split() if commit[:7] in releases), None)
+    releases = tuple(folder.name for folder in Path("tests/released").iterdir() if folder.is_dir())
+    last = next((commit for commit in output("git", "rev-list", "HEAD").split() if commit.startswith(releases)), None)
     if last is None:
         return built
 

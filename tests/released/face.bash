@@ -43,8 +43,19 @@ face_later_json() {
     face_values impact <<<"$("$REHOME" impact small --quick --json 2>/dev/null)"
     face_values chaos <<<"$("$REHOME" chaos "${face_chaos[@]}" --seed 1 --json 2>/dev/null)"
     face_values campaign <<<"$("$REHOME" chaos "${face_chaos[@]}" --seeds 1..2 --report "$1/campaign" --json 2>/dev/null)"
+    face_values runs <<<"$("$REHOME" runs --json 2>/dev/null)"
+    face_values "topology import" <<<"$("$REHOME" topology import docs/example-export -o "$1/imported.yaml" --json </dev/null 2>/dev/null)"
 }
 face_chaos=(--backend sim --topology small --duration 5s)
+
+# face_junit FOLDER: the names of the suites and cases in the JUnit files of a chaos run, a campaign and a scenario.
+face_junit() {
+    "$REHOME" chaos "${face_chaos[@]}" --seed 1 --junit "$1/chaos.xml" --quiet >/dev/null
+    "$REHOME" chaos "${face_chaos[@]}" --seeds 1..2 --report "$1/junit-campaign" --junit "$1/campaign.xml" --quiet >/dev/null
+    "$REHOME" sim --scenario subscriber-fails --seeds 1 --report "$1/junit-run" --quiet >/dev/null
+    "$REHOME" check "$1/junit-run" --junit "$1/scenario.xml" >/dev/null
+    (cd "$1" && grep -oE '<test(suites?|case)( classname="[^"]*")? name="[^"]*"' {chaos,campaign,scenario}.xml) | sort -u
+}
 
 # "METHOD PATH" for each route in the table of the server's source.
 face_routes() {
