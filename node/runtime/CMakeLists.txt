@@ -37,6 +37,7 @@ rehome_library(runtime FLOOR 5
         spine.c
         spine_line.c
         wires.c
+        os/cleanup.c
         os/ipv4.c
         os/journal.c
         os/listen.c
@@ -53,12 +54,14 @@ rehome_library(runtime FLOOR 5
         store/store.c
         store/store_file.c
         store/store_pin.c
+        zmq/certificate.c
         zmq/curve_keys.c
         zmq/dialler.c
         zmq/link.c
         zmq/listener.c
         zmq/sockets.c
         zmq/zap.c
+        zmq/zcontext.c
         zmq/zmonitor.c
         zmq/zpart.c
     USES base proto database hub
@@ -79,6 +82,7 @@ rehome_test(replica_log USES runtime_raft runtime SOURCES ${PROJECT_SOURCE_DIR}/
 rehome_test(listener USES runtime PACKAGES uv zmq TIMEOUT 60)
 rehome_test(link USES runtime PACKAGES uv zmq TIMEOUT 60)
 
+rehome_test(zcontext USES runtime)
 rehome_test(journal USES runtime)
 rehome_test(curve_keys USES runtime)
 rehome_test(logger USES runtime TIMEOUT 60)

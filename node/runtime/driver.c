@@ -14,13 +14,13 @@
 #include "node/runtime/zmq/listener.h"
 #include "node/runtime/zmq/sockets.h"
 #include "node/runtime/zmq/zap.h"
+#include "node/runtime/zmq/zcontext.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/random.h>
 #include <unistd.h>
-#include <zmq.h>
 
 #define DROPPED_EVERY_MS 100 /* least interval in ms between two EVENT_MEDIA_DROPPED */
 
@@ -28,13 +28,10 @@
 #define WALL_STEP_US  500000 /* a move this large is also traced as EVENT_CLOCK_STEPPED */
 #define WALL_REUSE_US 100    /* events this close together share a reading of the wall clock */
 
-#define ZMQ_SOCKETS_MAX 4096
-
 struct driver {
     struct driver_config config;
     struct world world;
     struct loop loop;
-    void *zmq;
     struct curve_keys curve_keys;
     struct zap *zap;
     struct sockets *sockets;
@@ -418,12 +415,11 @@ static void make_hub(struct driver *d, const struct sockets_config *sockets)
 
 static enum err open_hub(struct driver *d, const char *block)
 {
-    struct sockets_config config = {
-        .topology = d->config.topology,
-        .self = d->config.self,
-        .shared = {.loop = &d->loop, .zmq = d->zmq, .curve_keys = &d->curve_keys},
-        .context = &d->turn,
-        .rejected = turn_hub_events(&d->turn).rejected};
+    struct sockets_config config = {.topology = d->config.topology,
+                                    .self = d->config.self,
+                                    .shared = {.loop = &d->loop, .curve_keys = &d->curve_keys},
+                                    .context = &d->turn,
+                                    .rejected = turn_hub_events(&d->turn).rejected};
 
     const int64_t slack_ms =
         d->config.topology->timers.raft_election.us / 1000 - LISTENER_HANDSHAKE_MS;
@@ -443,7 +439,7 @@ static enum err open_hub(struct driver *d, const char *block)
         return ERR_OK; /* an operator does not listen */
     }
 
-    TRY(zap_new(&d->loop, d->zmq, &d->curve_keys, &d->zap));
+    TRY(zap_new(&d->loop, &d->curve_keys, &d->zap));
 
     char address[LINK_ADDRESS_LEN];
     if (!sockets_address(d->sockets, LINK_OPERATOR, d->config.self, address)) {
@@ -497,10 +493,7 @@ enum err driver_new(const struct driver_config *config, struct driver **ret_driv
         err = ERR_IO;
     }
 
-    d->zmq = zmq_ctx_new();
-    if (d->zmq == NULL || zmq_ctx_set(d->zmq, ZMQ_MAX_SOCKETS, ZMQ_SOCKETS_MAX) != 0) {
-        err = ERR_IO;
-    }
+    zcontext_acquire();
     if (err == ERR_OK) {
         err = open_hub(d, config->block);
     }
@@ -531,9 +524,7 @@ void driver_free(struct driver **driver)
     zap_free(&d->zap);
 
     loop_deinit(&d->loop);
-    if (d->zmq != NULL) {
-        zmq_ctx_term(d->zmq);
-    }
+    zcontext_release();
     mailbox_free(&d->turn.local);
     free(d);
     *driver = NULL;

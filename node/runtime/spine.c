@@ -4,16 +4,17 @@
 #include "node/runtime/os/log.h"
 #include "node/runtime/os/zwatch.h"
 #include "node/runtime/zmq/listener.h"
+#include "node/runtime/zmq/zcontext.h"
 #include "node/runtime/zmq/zpart.h"
 #include "proto/msg.h"
 
+#include <czmq.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
-#include <zmq.h>
 
 #define BUFFER_BYTES (256u * 1024)
 #define TAP_HWM      20000
@@ -57,16 +58,15 @@ static void on_refused(void *context)
 
 static enum err tap_open(struct spine *s, const struct link_shared *shared, const char *address)
 {
-    int on = 1;
-    int hwm = TAP_HWM;
-    s->tap = zmq_socket(shared->zmq, ZMQ_XPUB);
-    if (s->tap == NULL || zmq_setsockopt(s->tap, ZMQ_SNDHWM, &hwm, sizeof hwm) != 0 ||
-        zmq_setsockopt(s->tap, ZMQ_XPUB_VERBOSER, &on, sizeof on) != 0) {
+    s->tap = zcontext_socket(ZMQ_XPUB);
+    if (s->tap == NULL) {
         return ERR_IO;
     }
 
+    zsock_set_sndhwm(s->tap, TAP_HWM);
+    zsock_set_xpub_verboser(s->tap, 1);
+
     const struct listener_config listener = {.loop = shared->loop,
-                                             .zmq = shared->zmq,
                                              .socket = s->tap,
                                              .curve_keys = shared->curve_keys,
                                              .address = address,
@@ -136,9 +136,7 @@ void spine_free(struct spine **spine)
     spine_flush(s);
     zwatch_free(&s->watch);
     listener_close(&s->listener);
-    if (s->tap != NULL) {
-        zmq_close(s->tap);
-    }
+    zcontext_close(&s->tap);
     if (s->fd >= 0) {
         close(s->fd);
     }

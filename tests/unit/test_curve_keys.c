@@ -1,9 +1,11 @@
 #include "node/runtime/zmq/curve_keys.h"
 
 #include "node/runtime/os/log.h"
+#include "node/runtime/os/whole_file.h"
 #include "tests/unit/small.h"
 #include "tests/unit/unit.h"
 
+#include <czmq.h>
 #include <signal.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
@@ -128,6 +130,76 @@ static void test_curve_keys__a_long_folder_path_works(void **state)
     assert_all_load(deep);
 }
 
+static void test_curve_keys__czmq_loads_our_certificates(void **state)
+{
+    (void)state;
+    assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
+    assert_int_equal(curve_keys_load(dir, "sub1", &topology, &keys), ERR_OK);
+
+    zcert_t *cert = zcert_load(file("sub1.cert"));
+    assert_non_null(cert);
+    assert_string_equal(zcert_public_txt(cert), keys.own_public);
+    assert_string_equal(zcert_secret_txt(cert), keys.own_secret);
+    assert_string_equal(zcert_meta(cert, "name"), "sub1");
+    zcert_destroy(&cert);
+}
+
+static void test_curve_keys__a_certificate_that_czmq_saved_is_kept(void **state)
+{
+    (void)state;
+    zcert_t *cert = zcert_new();
+    assert_int_equal(zcert_save(cert, file("sub1.cert")), 0);
+
+    assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
+    assert_int_equal(curve_keys_load(dir, "sub1", &topology, &keys), ERR_OK);
+    assert_string_equal(keys.own_secret, zcert_secret_txt(cert));
+    zcert_destroy(&cert);
+}
+
+static void write_secret(const char *text)
+{
+    assert_int_equal(whole_file_write(file("sub1.cert_secret"), text, strlen(text), 0600), ERR_OK);
+}
+
+static void test_curve_keys__a_certificate_that_was_saved_on_windows_is_kept(void **state)
+{
+    (void)state;
+    char text[512];
+    struct certificate pair;
+    assert_int_equal(certificate_make(&pair), ERR_OK);
+    snprintf(text, sizeof text,
+             "\xEF\xBB\xBF#   ZeroMQ CURVE\r\n\r\ncurve\r\n"
+             "    public-key = \"%s\"\r\n    secret-key = \"%s\"",
+             pair.public_key, pair.secret_key);
+    write_secret(text);
+
+    assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
+    assert_int_equal(curve_keys_load(dir, "sub1", &topology, &keys), ERR_OK);
+    assert_string_equal(keys.own_secret, pair.secret_key);
+}
+
+static void test_curve_keys__a_damaged_certificate_is_not_quoted_on_stdout(void **state)
+{
+    (void)state;
+    struct stat st;
+    write_secret("curve\n    secret-key \"no equals sign\"\n");
+
+    fflush(stdout);
+    const int kept = dup(STDOUT_FILENO);
+    const int caught = open(file("stdout"), O_WRONLY | O_CREAT, 0600);
+    assert_int_equal(dup2(caught, STDOUT_FILENO), STDOUT_FILENO);
+    const enum err err = curve_keys_make(dir, &topology);
+    fputs("{}", stdout);
+    fflush(stdout);
+    assert_int_equal(dup2(kept, STDOUT_FILENO), STDOUT_FILENO);
+
+    assert_int_equal(err, ERR_CORRUPT);
+    assert_int_equal(fstat(caught, &st), 0);
+    assert_int_equal(st.st_size, strlen("{}"));
+    close(caught);
+    close(kept);
+}
+
 #define KEYS_TEST(name) cmocka_unit_test_setup_teardown(test_curve_keys__##name, set_up, tear_down)
 
 static const struct CMUnitTest tests[] = {
@@ -137,6 +209,10 @@ static const struct CMUnitTest tests[] = {
     KEYS_TEST(a_lost_public_key_is_derived_from_the_secret_key),
     KEYS_TEST(a_truncated_secret_key_is_refused_and_not_overwritten),
     KEYS_TEST(a_long_folder_path_works),
+    KEYS_TEST(czmq_loads_our_certificates),
+    KEYS_TEST(a_certificate_that_czmq_saved_is_kept),
+    KEYS_TEST(a_certificate_that_was_saved_on_windows_is_kept),
+    KEYS_TEST(a_damaged_certificate_is_not_quoted_on_stdout),
 };
 
 UNIT_MAIN(tests);

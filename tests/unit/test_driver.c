@@ -7,6 +7,7 @@
 #include "node/runtime/os/log.h"
 #include "node/runtime/spine.h"
 #include "node/runtime/zmq/link.h"
+#include "node/runtime/zmq/zcontext.h"
 #include "tests/unit/small.h"
 #include "tests/unit/unit.h"
 
@@ -15,7 +16,6 @@
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
-#include <zmq.h>
 
 #define LINK_TESTED LINK_SDL
 #define PATIENCE_MS 25000 /* for an event that must come, however slow the machine is */
@@ -446,12 +446,12 @@ static unsigned impersonate_sub1(void)
     struct loop loop;
     unsigned stolen = 0;
     char address[48];
-    void *zmq = zmq_ctx_new();
+    zcontext_acquire();
     assert_int_equal(loop_init(&loop), ERR_OK);
     assert_int_equal(curve_keys_load(keys_dir, "pga", &topology, &keys), ERR_OK);
     snprintf(address, sizeof address, "%s.13", block);
 
-    const struct link_shared shared = {.loop = &loop, .zmq = zmq, .curve_keys = &keys};
+    const struct link_shared shared = {.loop = &loop, .curve_keys = &keys};
     const struct link_events events = {.context = &stolen, .frame = on_stolen, .status = on_status};
     struct link_socket *thief = NULL;
     assert_int_equal(link_dial(&shared, "", address, msg_link_port(LINK_TESTED),
@@ -467,7 +467,7 @@ static unsigned impersonate_sub1(void)
 
     link_close(&thief);
     loop_deinit(&loop);
-    zmq_ctx_term(zmq);
+    zcontext_release();
     return stolen;
 }
 

@@ -4,6 +4,7 @@
 #include "node/base/minmax.h"
 #include "node/runtime/os/log.h"
 #include "node/runtime/zmq/zap.h"
+#include "node/runtime/zmq/zcontext.h"
 #include "tests/unit/small.h"
 #include "tests/unit/unit.h"
 
@@ -29,7 +30,6 @@ struct seen {
 
 static struct topology topology;
 static struct loop loop;
-static void *zmq;
 static struct curve_keys server_keys, client_keys;
 static struct zap *zap;
 static char dir[64], block[32], address[48];
@@ -75,7 +75,7 @@ static struct link_events events_of(struct seen *seen)
 
 static struct link_shared shared_of(const struct curve_keys *keys)
 {
-    return (struct link_shared){.loop = &loop, .zmq = zmq, .curve_keys = keys};
+    return (struct link_shared){.loop = &loop, .curve_keys = keys};
 }
 
 static int set_up(void **state)
@@ -95,8 +95,8 @@ static int set_up(void **state)
     assert_int_equal(curve_keys_load(dir, "fleet", &topology, &client_keys), ERR_OK);
 
     assert_int_equal(loop_init(&loop), ERR_OK);
-    zmq = zmq_ctx_new();
-    assert_int_equal(zap_new(&loop, zmq, &server_keys, &zap), ERR_OK);
+    zcontext_acquire();
+    assert_int_equal(zap_new(&loop, &server_keys, &zap), ERR_OK);
     return 0;
 }
 
@@ -107,7 +107,7 @@ static int tear_down(void **state)
     link_close(&server);
     zap_free(&zap);
     loop_deinit(&loop);
-    zmq_ctx_term(zmq);
+    zcontext_release();
     small_remove(dir);
     return 0;
 }
@@ -216,10 +216,8 @@ static void test_link__an_unencrypted_client_is_refused(void **state)
     (void)state;
     server = listener();
 
-    void *plain = zmq_socket(zmq, ZMQ_DEALER);
+    void *plain = zcontext_socket(ZMQ_DEALER);
     char endpoint[64];
-    int linger = 0;
-    zmq_setsockopt(plain, ZMQ_LINGER, &linger, sizeof linger);
     snprintf(endpoint, sizeof endpoint, "tcp://%s:%d", address, PORT);
     assert_int_equal(zmq_connect(plain, endpoint), 0);
 
@@ -230,7 +228,7 @@ static void test_link__an_unencrypted_client_is_refused(void **state)
 
     wait_for(&at_server.frames, 1, 300);
     assert_int_equal(at_server.frames, 0);
-    zmq_close(plain);
+    zcontext_close(&plain);
 }
 
 static void test_link__an_oversized_frame_is_dropped_with_its_connection(void **state)

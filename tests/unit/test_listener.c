@@ -3,6 +3,7 @@
 #include "node/runtime/os/log.h"
 #include "node/runtime/zmq/link.h"
 #include "node/runtime/zmq/zap.h"
+#include "node/runtime/zmq/zcontext.h"
 #include "tests/unit/small.h"
 #include "tests/unit/unit.h"
 
@@ -12,7 +13,6 @@
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
-#include <zmq.h>
 
 #define PORT  2000
 #define FILES 400 /* the descriptor limit in the test of exhaustion */
@@ -21,7 +21,6 @@
 /* sub1 listens, and the fleet dials it. */
 static struct topology topology;
 static struct loop loop;
-static void *zmq;
 static struct curve_keys server_keys, client_keys;
 static struct zap *zap;
 static char dir[64], block[32], address[48];
@@ -60,15 +59,14 @@ static void on_refused(void *context)
 
 static void listen_here(void)
 {
-    struct link_shared shared = {
-        .loop = &loop, .zmq = zmq, .curve_keys = &server_keys, .slack_ms = slack_ms};
+    struct link_shared shared = {.loop = &loop, .curve_keys = &server_keys, .slack_ms = slack_ms};
     struct link_events events = {NULL, on_frame, NULL, on_left, on_refused};
     assert_int_equal(link_listen(&shared, address, PORT, 65536, &events, &server), ERR_OK);
 }
 
 static void dial(void)
 {
-    struct link_shared shared = {.loop = &loop, .zmq = zmq, .curve_keys = &client_keys};
+    struct link_shared shared = {.loop = &loop, .curve_keys = &client_keys};
     struct link_events events = {NULL, on_frame, on_status, NULL, NULL};
     assert_int_equal(
         link_dial(&shared, "", address, PORT, 65536, "sub1", "fleet/station", &events, &client),
@@ -91,8 +89,8 @@ static int set_up(void **state)
     assert_int_equal(curve_keys_load(dir, "fleet", &topology, &client_keys), ERR_OK);
 
     assert_int_equal(loop_init(&loop), ERR_OK);
-    zmq = zmq_ctx_new();
-    assert_int_equal(zap_new(&loop, zmq, &server_keys, &zap), ERR_OK);
+    zcontext_acquire();
+    assert_int_equal(zap_new(&loop, &server_keys, &zap), ERR_OK);
     return 0;
 }
 
@@ -103,7 +101,7 @@ static int tear_down(void **state)
     link_close(&server);
     zap_free(&zap);
     loop_deinit(&loop);
-    zmq_ctx_term(zmq);
+    zcontext_release();
     small_remove(dir);
     return 0;
 }

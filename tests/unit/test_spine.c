@@ -3,6 +3,7 @@
 #include "cluster/recording/line.h"
 #include "node/runtime/os/log.h"
 #include "node/runtime/zmq/zap.h"
+#include "node/runtime/zmq/zcontext.h"
 #include "proto/msg.h"
 #include "tests/unit/small.h"
 #include "tests/unit/unit.h"
@@ -237,7 +238,6 @@ static void test_spine__a_subscriber_of_the_tap_receives_the_event_lines(void **
     struct zap *zap = NULL;
     struct spine *spine = NULL;
     char block[32], address[48], endpoint[80], line[SPINE_LINE_MAX];
-    int linger = 0;
     int n = -1;
 
     small_block(block, sizeof block);
@@ -247,13 +247,12 @@ static void test_spine__a_subscriber_of_the_tap_receives_the_event_lines(void **
     assert_int_equal(curve_keys_load(dir, "recorder", &topology, &mine), ERR_OK);
 
     assert_int_equal(loop_init(&loop), ERR_OK);
-    void *context = zmq_ctx_new();
-    struct link_shared shared = {.loop = &loop, .zmq = context, .curve_keys = &keys};
-    assert_int_equal(zap_new(&loop, context, &keys, &zap), ERR_OK);
+    zcontext_acquire();
+    struct link_shared shared = {.loop = &loop, .curve_keys = &keys};
+    assert_int_equal(zap_new(&loop, &keys, &zap), ERR_OK);
     assert_int_equal(spine_new(dir, &topology, &shared, address, &spine), ERR_OK);
 
-    void *sub = zmq_socket(context, ZMQ_SUB);
-    zmq_setsockopt(sub, ZMQ_LINGER, &linger, sizeof linger);
+    void *sub = zcontext_socket(ZMQ_SUB);
     zmq_setsockopt(sub, ZMQ_CURVE_SERVERKEY, keys.own_public, CURVE_KEYS_TEXT_LEN - 1);
     zmq_setsockopt(sub, ZMQ_CURVE_PUBLICKEY, mine.own_public, CURVE_KEYS_TEXT_LEN - 1);
     zmq_setsockopt(sub, ZMQ_CURVE_SECRETKEY, mine.own_secret, CURVE_KEYS_TEXT_LEN - 1);
@@ -273,11 +272,11 @@ static void test_spine__a_subscriber_of_the_tap_receives_the_event_lines(void **
     line[n] = '\0';
     assert_int_equal(line_event(&topology, line, strlen(line), &(struct event){0}), ERR_OK);
 
-    zmq_close(sub);
+    zcontext_close(&sub);
     spine_free(&spine);
     zap_free(&zap);
     loop_deinit(&loop);
-    zmq_ctx_term(context);
+    zcontext_release();
 }
 
 #define SPINE_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)

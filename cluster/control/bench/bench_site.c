@@ -5,6 +5,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
+#include "node/runtime/os/cleanup.h"
 
 #include <errno.h>
 #include <unistd.h>
@@ -95,7 +96,7 @@ struct bench_site *bench_site_up(const struct bench_site_size *size)
     }
 
     current = site;
-    (void)atexit(bench_site_down);
+    cleanup_add(bench_site_down);
     outcome_need(operator_open(&site->cluster, &site->client));
     bench_site_await(site, bench_site_steady, "the nodes agree");
     return site;

@@ -5,6 +5,7 @@
 #include "cluster/control/terminal/output.h"
 #include "cluster/control/terminal/text.h"
 #include "node/base/nearest.h"
+#include "node/runtime/os/cleanup.h"
 #include "node/runtime/os/std_fds.h"
 
 #include <locale.h>
@@ -163,7 +164,7 @@ int main(int argc, char **argv)
 
     struct options o;
     options_parse(command->spec, argc - 1, argv + 1, &o);
-    memory_need(atexit(close_view) == 0);
+    cleanup_add(close_view);
     outcome_need(look_open(command->spec, &o, command->needs, &view));
     return command->run(&o, &view);
 }

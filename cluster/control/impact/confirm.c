@@ -9,6 +9,7 @@
 #include "cluster/control/terminal/tick.h"
 #include "cluster/figures/routing_pause.h"
 #include "cluster/recording/json_text.h"
+#include "node/runtime/os/cleanup.h"
 
 #include <stdlib.h>
 #include <unistd.h>
@@ -207,7 +208,7 @@ void confirm_play(struct confirm *c, const struct workdir *h, const char *path)
     live.tail = tail_new(&live.cluster, 0);
     live.play = (struct play){.pass = pass, .set = set};
     site_state_init(&live.play.site, &live.cluster.topology);
-    (void)atexit(take_down);
+    cleanup_add(take_down);
     outcome_need(operator_open(&live.cluster, &live.connection));
 
     const char *why = play_warm(&live.play, 1);

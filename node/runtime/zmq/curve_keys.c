@@ -2,7 +2,6 @@
 #include "node/runtime/cti_password.h"
 
 #include "node/runtime/os/log.h"
-#include "node/runtime/os/whole_file.h"
 #include "node/runtime/sip_secrets.h"
 
 #include <errno.h>
@@ -13,9 +12,7 @@
 #include <unistd.h>
 #include <zmq.h>
 
-#define PATH_LEN        4096
-#define LINE_LEN        256
-#define CERTIFICATE_LEN 512
+#define PATH_LEN 4096
 
 static enum err path_of(const char *dir, const char *name, const char *suffix, char *ret_path)
 {
@@ -32,65 +29,12 @@ static enum err report_unusable(const char *path, enum err err, const char *why)
     return err;
 }
 
-/* Read one key from a czmq certificate: the line `FIELD = "…"`. ret_text is empty if the file has
- * no such line.
- *
- * Errors  ERR_UNKNOWN  the file is missing, or empty (a full disk leaves it so)
- *         ERR_IO       see errno */
-static enum err read_key(const char *path, const char *field, char ret_text[CURVE_KEYS_TEXT_LEN])
-{
-    char line[LINE_LEN], prefix[32];
-    bool empty = true;
-    ret_text[0] = '\0';
-    snprintf(prefix, sizeof prefix, "%s = \"", field);
-
-    FILE *file = fopen(path, "re");
-    if (file == NULL) {
-        return errno == ENOENT ? ERR_UNKNOWN : ERR_IO;
-    }
-
-    while (fgets(line, sizeof line, file) != NULL) {
-        const char *at = strstr(line, prefix);
-        empty = false;
-        if (at != NULL && strcspn(at + strlen(prefix), "\"") == CURVE_KEYS_TEXT_LEN - 1) {
-            snprintf(ret_text, CURVE_KEYS_TEXT_LEN, "%s", at + strlen(prefix));
-        }
-    }
-
-    bool failed = ferror(file) != 0;
-    fclose(file);
-    if (failed) {
-        return ERR_IO;
-    }
-    return empty ? ERR_UNKNOWN : ERR_OK;
-}
-
-static enum err write_key(const char *path, const char *name, const char *public_key,
-                          const char *secret)
-{
-    char text[CERTIFICATE_LEN];
-    int n = snprintf(text, sizeof text,
-                     "#   ZeroMQ CURVE %s Certificate%s\n\nmetadata\n    name = \"%s\"\ncurve\n"
-                     "    public-key = \"%s\"\n",
-                     secret != NULL ? "**Secret**" : "Public",
-                     secret != NULL ? ": do not give this file to others" : "", name, public_key);
-    if (secret != NULL) {
-        n += snprintf(text + n, sizeof text - (size_t)n, "    secret-key = \"%s\"\n", secret);
-    }
-
-    return whole_file_write(path, text, (size_t)n, secret != NULL ? 0600 : 0644);
-}
-
 /* Read both keys from a secret certificate, and check that they match. ERR_UNKNOWN: the file is
  * missing or empty. */
-static enum err read_secret(const char *path, char ret_public[CURVE_KEYS_TEXT_LEN],
-                            char ret_secret[CURVE_KEYS_TEXT_LEN])
+static enum err read_secret(const char *path, struct certificate *ret_pair)
 {
     char derived[CURVE_KEYS_TEXT_LEN];
-    enum err err = read_key(path, "public-key", ret_public);
-    if (err == ERR_OK) {
-        err = read_key(path, "secret-key", ret_secret);
-    }
+    const enum err err = certificate_read(path, ret_pair);
     if (err == ERR_UNKNOWN) {
         return err;
     }
@@ -98,10 +42,11 @@ static enum err read_secret(const char *path, char ret_public[CURVE_KEYS_TEXT_LE
         return report_unusable(path, err, strerror(errno));
     }
 
-    if (ret_public[0] == '\0' && ret_secret[0] == '\0') {
+    if (ret_pair->public_key[0] == '\0' && ret_pair->secret_key[0] == '\0') {
         return report_unusable(path, ERR_CORRUPT, "no certificate");
     }
-    if (zmq_curve_public(derived, ret_secret) != 0 || strcmp(derived, ret_public) != 0) {
+    if (zmq_curve_public(derived, ret_pair->secret_key) != 0 ||
+        strcmp(derived, ret_pair->public_key) != 0) {
         return report_unusable(path, ERR_CORRUPT,
                                "it holds no secret key that matches the public one");
     }
@@ -113,7 +58,7 @@ static enum err read_secret(const char *path, char ret_public[CURVE_KEYS_TEXT_LE
 static enum err make_one(const char *dir, const char *name)
 {
     char path[PATH_LEN], secret_path[PATH_LEN];
-    char public_key[CURVE_KEYS_TEXT_LEN], secret[CURVE_KEYS_TEXT_LEN], known[CURVE_KEYS_TEXT_LEN];
+    struct certificate pair, known;
     enum err err = path_of(dir, name, "", path);
     if (err == ERR_OK) {
         err = path_of(dir, name, "_secret", secret_path);
@@ -122,12 +67,12 @@ static enum err make_one(const char *dir, const char *name)
         return report_unusable(dir, err, "its name is too long");
     }
 
-    err = read_secret(secret_path, public_key, secret);
+    err = read_secret(secret_path, &pair);
     if (err == ERR_OK) {
-        if (read_key(path, "public-key", known) == ERR_OK && known[0] != '\0') {
+        if (certificate_read(path, &known) == ERR_OK && known.public_key[0] != '\0') {
             return ERR_OK;
         }
-        if (write_key(path, name, public_key, NULL) != ERR_OK) {
+        if (certificate_write_public(path, name, &pair) != ERR_OK) {
             return report_unusable(path, ERR_IO, strerror(errno));
         }
         return ERR_OK;
@@ -136,13 +81,13 @@ static enum err make_one(const char *dir, const char *name)
         return err;
     }
 
-    if (zmq_curve_keypair(public_key, secret) != 0) {
+    if (certificate_make(&pair) != ERR_OK) {
         return report_unusable(path, ERR_IO, "libzmq makes no keys");
     }
-    if (write_key(path, name, public_key, NULL) != ERR_OK) {
+    if (certificate_write_public(path, name, &pair) != ERR_OK) {
         return report_unusable(path, ERR_IO, strerror(errno));
     }
-    if (write_key(secret_path, name, public_key, secret) != ERR_OK) {
+    if (certificate_write_secret(secret_path, name, &pair) != ERR_OK) {
         return report_unusable(secret_path, ERR_IO, strerror(errno));
     }
     return ERR_OK;
@@ -165,14 +110,17 @@ enum err curve_keys_make(const char *dir, const struct topology *topology)
 static enum err load_public(const char *dir, const char *name, struct curve_keys *keys)
 {
     char path[PATH_LEN];
+    struct certificate certificate = {0};
     struct curve_keys_known *known = &keys->known[keys->known_n];
     enum err err = path_of(dir, name, "", path);
     if (err == ERR_OK) {
-        err = read_key(path, "public-key", known->text);
+        err = certificate_read(path, &certificate);
     }
     if (err == ERR_IO || (err == ERR_UNKNOWN && access(path, F_OK) != 0)) {
         return report_unusable(path, ERR_IO, strerror(errno));
     }
+
+    memcpy(known->text, certificate.public_key, sizeof known->text);
     if (known->text[0] == '\0' || zmq_z85_decode(known->bytes, known->text) == NULL) {
         return report_unusable(path, ERR_CORRUPT, "it holds no public key");
     }
@@ -194,13 +142,17 @@ static enum err load_own(const char *dir, const char *name, struct curve_keys *k
         return report_unusable(path, ERR_PERMISSION, "it is open to others; chmod 600 closes it");
     }
 
-    enum err err = read_secret(path, keys->own_public, keys->own_secret);
+    struct certificate pair;
+    enum err err = read_secret(path, &pair);
     if (err == ERR_UNKNOWN) {
         return report_unusable(path, ERR_CORRUPT, "it is empty");
     }
     if (err != ERR_OK) {
         return err;
     }
+
+    memcpy(keys->own_public, pair.public_key, sizeof keys->own_public);
+    memcpy(keys->own_secret, pair.secret_key, sizeof keys->own_secret);
 
     const struct curve_keys_known *own = curve_keys_of(keys, name);
     if (own == NULL || strcmp(own->text, keys->own_public) != 0 ||

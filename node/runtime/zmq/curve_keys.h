@@ -8,10 +8,11 @@
 
 #include "node/base/err.h"
 #include "node/base/topology.h"
+#include "node/runtime/zmq/certificate.h"
 
 #include <stdint.h>
 
-#define CURVE_KEYS_TEXT_LEN 41 /* Z85 with its NUL */
+#define CURVE_KEYS_TEXT_LEN CERTIFICATE_KEY_LEN
 #define CURVE_KEYS_MAX      (PROCS_MAX + 1)
 #define CURVE_KEYS_OPERATOR "operator"
 

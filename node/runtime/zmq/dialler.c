@@ -3,14 +3,15 @@
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/runtime/zmq/listener.h"
+#include "node/runtime/zmq/zcontext.h"
 #include "node/runtime/zmq/zmonitor.h"
 
+#include <czmq.h>
 #include <limits.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <stdlib.h>
 #include <string.h>
-#include <zmq.h>
 
 /* Longer than libzmq's handshake timeout, which normally ends the attempt first. */
 #define HANDSHAKE_TIMEOUT_MS (LISTENER_HANDSHAKE_MS + LISTENER_HANDSHAKE_MS / 2)
@@ -32,28 +33,18 @@ struct dialler {
     uv_timer_t timer; /* its close callback frees the dialler */
 };
 
-static bool set_int(void *socket, int option, int value)
+static void set_options(void *socket, const struct dialler_config *c)
 {
-    return zmq_setsockopt(socket, option, &value, sizeof value) == 0;
-}
+    zsock_set_sndhwm(socket, c->hwm);
+    zsock_set_rcvhwm(socket, c->hwm);
+    zsock_set_maxmsgsize(socket, (int)c->bytes_max);
+    zsock_set_handshake_ivl(socket, LISTENER_HANDSHAKE_MS + (int)c->slack_ms);
+    zsock_set_reconnect_ivl(socket, NEVER_MS);
 
-static bool set_text(void *socket, int option, const char *text)
-{
-    return zmq_setsockopt(socket, option, text, strlen(text)) == 0;
-}
-
-static bool set_options(void *socket, const struct dialler_config *c)
-{
-    int64_t bytes = c->bytes_max;
-    return set_int(socket, ZMQ_LINGER, 0) && set_int(socket, ZMQ_SNDHWM, c->hwm) &&
-           set_int(socket, ZMQ_RCVHWM, c->hwm) &&
-           zmq_setsockopt(socket, ZMQ_MAXMSGSIZE, &bytes, sizeof bytes) == 0 &&
-           set_int(socket, ZMQ_HANDSHAKE_IVL, LISTENER_HANDSHAKE_MS + (int)c->slack_ms) &&
-           set_text(socket, ZMQ_CURVE_SECRETKEY, c->curve_keys->own_secret) &&
-           set_text(socket, ZMQ_CURVE_PUBLICKEY, c->curve_keys->own_public) &&
-           set_text(socket, ZMQ_CURVE_SERVERKEY, c->server_key) &&
-           set_text(socket, ZMQ_ROUTING_ID, c->routing) &&
-           set_int(socket, ZMQ_RECONNECT_IVL, NEVER_MS);
+    zsock_set_curve_secretkey(socket, c->curve_keys->own_secret);
+    zsock_set_curve_publickey(socket, c->curve_keys->own_public);
+    zsock_set_curve_serverkey(socket, c->server_key);
+    zsock_set_identity(socket, c->routing);
 }
 
 static void on_timer(uv_timer_t *timer);
@@ -75,8 +66,7 @@ static void end_attempt(struct dialler *c, enum dialler_status status)
         return; /* the callback freed this dialler */
     }
 
-    zmq_close(c->socket);
-    c->socket = NULL;
+    zcontext_close(&c->socket);
     enter_state(c, PAUSED, c->pause_ms);
     c->pause_ms = min(2 * c->pause_ms, (uint64_t)DIALLER_PAUSE_MAX_MS);
 
@@ -112,11 +102,14 @@ static enum err dial(struct dialler *c)
                        ZMQ_EVENT_HANDSHAKE_SUCCEEDED | ZMQ_EVENT_HANDSHAKE_FAILED_NO_DETAIL;
 
     c->cut = false;
-    c->socket = zmq_socket(g->zmq, ZMQ_DEALER);
+    c->socket = zcontext_socket(ZMQ_DEALER);
+    if (c->socket == NULL) {
+        return ERR_IO;
+    }
+    set_options(c->socket, g);
 
     /* Attach the monitor before connecting, so that it misses no event. */
-    if (c->socket != NULL && set_options(c->socket, g) &&
-        zmonitor_new(g->loop, g->zmq, c->socket, events, on_event, c, &c->monitor) == ERR_OK &&
+    if (zmonitor_new(g->loop, c->socket, events, on_event, c, &c->monitor) == ERR_OK &&
         zmq_connect(c->socket, g->endpoint) == 0) {
         enter_state(c, CONNECTING, DIALLER_ANSWER_MS + g->slack_ms);
         g->socket(g->context, c->socket);
@@ -124,10 +117,7 @@ static enum err dial(struct dialler *c)
     }
 
     zmonitor_free(&c->monitor);
-    if (c->socket != NULL) {
-        zmq_close(c->socket);
-        c->socket = NULL;
-    }
+    zcontext_close(&c->socket);
     return ERR_IO;
 }
 
@@ -195,8 +185,6 @@ void dialler_free(struct dialler **dialler)
     *dialler = NULL;
     c->ended = true;
     zmonitor_free(&c->monitor);
-    if (c->socket != NULL) {
-        zmq_close(c->socket);
-    }
+    zcontext_close(&c->socket);
     uv_close((uv_handle_t *)&c->timer, on_closed);
 }

@@ -28,7 +28,6 @@ enum dialler_status {
 
 struct dialler_config {
     struct loop *loop;
-    void *zmq; /* the context */
     const struct curve_keys *curve_keys;
     char endpoint[DIALLER_TEXT_LEN]; /* "tcp://…" */
     char routing[DIALLER_TEXT_LEN];  /* our routing id at the listener */

@@ -3,13 +3,14 @@
 #include "node/base/memory.h"
 #include "node/runtime/os/zwatch.h"
 #include "node/runtime/zmq/listener.h"
+#include "node/runtime/zmq/zcontext.h"
 #include "node/runtime/zmq/zpart.h"
 
+#include <czmq.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <zmq.h>
 
 #define GOODBYE_MS  100
 #define CURVE_BYTES 64 /* the most that encryption adds to a frame */
@@ -25,19 +26,12 @@ struct link_socket {
     bool *closed;              /* points to a flag of take_frames; link_close sets it */
 };
 
-static bool set_int(void *socket, int option, int value)
-{
-    return zmq_setsockopt(socket, option, &value, sizeof value) == 0;
-}
-
 /* -- Frames. -- */
 
 /* Discard the remaining parts of a message that has too many. */
 static void skip_parts(void *socket)
 {
-    int more = 1;
-    size_t size = sizeof more;
-    while (zmq_getsockopt(socket, ZMQ_RCVMORE, &more, &size) == 0 && more != 0) {
+    while (zsock_rcvmore(socket) != 0) {
         char byte;
         if (zpart_recv(socket, &byte, sizeof byte, ZMQ_DONTWAIT) < 0) {
             return;
@@ -105,11 +99,15 @@ enum err link_listen(const struct link_shared *shared, const char *address, uint
 {
     struct link_socket *s = memory_new(1, sizeof *s);
     *s = (struct link_socket){.shared = *shared, .events = *events, .listens = true};
-    s->zmq = zmq_socket(shared->zmq, ZMQ_ROUTER);
+    s->zmq = zcontext_socket(ZMQ_ROUTER);
     ASSERT(s->zmq != NULL); /* out of file descriptors or memory: the process cannot work */
 
+    zsock_set_sndhwm(s->zmq, LINK_HWM);
+    zsock_set_rcvhwm(s->zmq, LINK_HWM);
+    zsock_set_router_handover(s->zmq, 1);
+    zsock_set_router_mandatory(s->zmq, 1);
+
     const struct listener_config listener = {.loop = shared->loop,
-                                             .zmq = shared->zmq,
                                              .socket = s->zmq,
                                              .curve_keys = shared->curve_keys,
                                              .address = address,
@@ -120,11 +118,7 @@ enum err link_listen(const struct link_shared *shared, const char *address, uint
                                              .left = events->connection_closed,
                                              .refused = events->refused};
 
-    enum err err = ERR_IO;
-    if (set_int(s->zmq, ZMQ_SNDHWM, LINK_HWM) && set_int(s->zmq, ZMQ_RCVHWM, LINK_HWM) &&
-        set_int(s->zmq, ZMQ_ROUTER_HANDOVER, 1) && set_int(s->zmq, ZMQ_ROUTER_MANDATORY, 1)) {
-        err = listener_open(&listener, &s->listener);
-    }
+    const enum err err = listener_open(&listener, &s->listener);
     if (err != ERR_OK) {
         link_close(&s);
         return err;
@@ -170,7 +164,6 @@ enum err link_dial(const struct link_shared *shared, const char *from, const cha
     *s = (struct link_socket){.shared = *shared, .events = *events};
 
     struct dialler_config dialler = {.loop = shared->loop,
-                                     .zmq = shared->zmq,
                                      .curve_keys = shared->curve_keys,
                                      .hwm = LINK_HWM,
                                      .bytes_max = bytes_max + CURVE_BYTES,
@@ -230,8 +223,7 @@ bool link_acknowledged(const struct link_socket *s)
 void link_linger(struct link_socket *s)
 {
     if (s->zmq != NULL) {
-        /* If this fails, the peer only detects the close a little later. */
-        (void)set_int(s->zmq, ZMQ_LINGER, GOODBYE_MS);
+        zsock_set_linger(s->zmq, GOODBYE_MS);
     }
 }
 
@@ -251,7 +243,7 @@ void link_close(struct link_socket **socket)
     dialler_free(&s->dialler);
     listener_close(&s->listener);
     if (s->listens) {
-        zmq_close(s->zmq);
+        zcontext_close(&s->zmq);
     }
     free(s);
 }

@@ -38,7 +38,6 @@ struct link_events {
 /* What all sockets of a process share. */
 struct link_shared {
     struct loop *loop;
-    void *zmq; /* the one context */
     const struct curve_keys *curve_keys;
     uint32_t slack_ms; /* slow machines may take this much longer for a handshake */
 };

@@ -8,6 +8,7 @@
 #include "node/runtime/zmq/zmonitor.h"
 
 #include <arpa/inet.h>
+#include <czmq.h>
 #include <errno.h>
 #include <netinet/in.h>
 #include <stdio.h>
@@ -16,7 +17,6 @@
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <unistd.h>
-#include <zmq.h>
 
 #define BACKLOG      256
 #define ENDPOINT_LEN 96
@@ -59,21 +59,15 @@ uint32_t listener_descriptors(void)
     return (uint32_t)(limit.rlim_cur - FILES_RESERVE(limit.rlim_cur));
 }
 
-static bool set_int(void *socket, int option, int value)
+static void set_options(const struct listener_config *c, int fd)
 {
-    return zmq_setsockopt(socket, option, &value, sizeof value) == 0;
-}
+    zsock_set_use_fd(c->socket, fd);
+    zsock_set_maxmsgsize(c->socket, (int)c->bytes_max);
+    zsock_set_handshake_ivl(c->socket, LISTENER_HANDSHAKE_MS + (int)c->slack_ms);
 
-static bool set_options(const struct listener_config *c)
-{
-    int64_t bytes = c->bytes_max;
-    return set_int(c->socket, ZMQ_LINGER, 0) &&
-           set_int(c->socket, ZMQ_HANDSHAKE_IVL, LISTENER_HANDSHAKE_MS + (int)c->slack_ms) &&
-           set_int(c->socket, ZMQ_CURVE_SERVER, 1) &&
-           zmq_setsockopt(c->socket, ZMQ_MAXMSGSIZE, &bytes, sizeof bytes) == 0 &&
-           zmq_setsockopt(c->socket, ZMQ_CURVE_SECRETKEY, c->curve_keys->own_secret,
-                          CURVE_KEYS_TEXT_LEN - 1) == 0 &&
-           zmq_setsockopt(c->socket, ZMQ_ZAP_DOMAIN, ZAP_DOMAIN, strlen(ZAP_DOMAIN)) == 0;
+    zsock_set_curve_server(c->socket, 1);
+    zsock_set_curve_secretkey(c->socket, c->curve_keys->own_secret);
+    zsock_set_zap_domain(c->socket, ZAP_DOMAIN);
 }
 
 static void resume_accepting(uv_timer_t *timer)
@@ -191,8 +185,8 @@ static enum err bind_socket(struct listener *l)
     const struct listener_config *c = &l->config;
     TRY(listen_at(c, &l->fd));
 
-    if (set_options(c) && set_int(c->socket, ZMQ_USE_FD, l->fd) &&
-        zmq_bind(c->socket, l->endpoint) == 0) {
+    set_options(c, l->fd);
+    if (zmq_bind(c->socket, l->endpoint) == 0) {
         return ERR_OK;
     }
 
@@ -213,7 +207,7 @@ enum err listener_open(const struct listener_config *config, struct listener **r
 
     /* Attach the monitor before binding, so that it sees the first connection. */
     enum err err =
-        zmonitor_new(config->loop, config->zmq, config->socket,
+        zmonitor_new(config->loop, config->socket,
                      ZMQ_EVENT_ACCEPTED | ZMQ_EVENT_HANDSHAKE_SUCCEEDED | ZMQ_EVENT_DISCONNECTED,
                      on_event, l, &l->monitor);
     if (err == ERR_OK) {

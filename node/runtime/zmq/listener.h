@@ -26,7 +26,6 @@ uint32_t listener_descriptors(void);
 
 struct listener_config {
     struct loop *loop;
-    void *zmq;    /* the context */
     void *socket; /* borrowed; open, not bound */
     const struct curve_keys *curve_keys;
     const char *address; /* "127.7.3.5" */

@@ -3,11 +3,12 @@
 #include "node/base/memory.h"
 #include "node/runtime/os/log.h"
 #include "node/runtime/os/zwatch.h"
+#include "node/runtime/zmq/zcontext.h"
 #include "node/runtime/zmq/zpart.h"
 
+#include <czmq.h>
 #include <stdlib.h>
 #include <string.h>
-#include <zmq.h>
 
 #define PARTS_MAX     8 /* version, request, domain, address, identity, mechanism, credentials */
 #define PART_BYTES    256
@@ -49,10 +50,7 @@ static bool receive(struct zap *zap, struct request *ret_request)
             ret_request->parts[i][n] = '\0';
         }
 
-        int more = 0;
-        size_t size = sizeof more;
-        zmq_getsockopt(zap->socket, ZMQ_RCVMORE, &more, &size);
-        if (more == 0) {
+        if (zsock_rcvmore(zap->socket) == 0) {
             break;
         }
     }
@@ -118,22 +116,19 @@ static void on_readable(void *context)
     }
 }
 
-enum err zap_new(struct loop *loop, void *context, const struct curve_keys *keys,
-                 struct zap **ret_zap)
+enum err zap_new(struct loop *loop, const struct curve_keys *keys, struct zap **ret_zap)
 {
     struct zap *zap = memory_new(1, sizeof *zap);
     zap->curve_keys = keys;
 
-    zap->socket = zmq_socket(context, ZMQ_REP);
+    zap->socket = zcontext_socket(ZMQ_REP);
     if (zap->socket == NULL) {
         free(zap);
         return ERR_IO;
     }
 
-    int linger = 0;
-    zmq_setsockopt(zap->socket, ZMQ_LINGER, &linger, sizeof linger);
     if (zmq_bind(zap->socket, "inproc://zeromq.zap.01") != 0) {
-        zmq_close(zap->socket);
+        zcontext_close(&zap->socket);
         free(zap);
         return ERR_IN_USE;
     }
@@ -147,7 +142,7 @@ void zap_free(struct zap **zap)
 {
     if (*zap != NULL) {
         zwatch_free(&(*zap)->watch);
-        zmq_close((*zap)->socket);
+        zcontext_close(&(*zap)->socket);
         free(*zap);
         *zap = NULL;
     }

@@ -13,10 +13,8 @@
 
 struct zap;
 
-/* context  the ZeroMQ context; each can have only one handler
- * keys     borrowed; may be replaced in place */
-MUST_CHECK enum err zap_new(struct loop *loop, void *context, const struct curve_keys *keys,
-                            struct zap **ret_zap);
+/* A process can have only one handler. `keys` is borrowed, and may be replaced in place. */
+MUST_CHECK enum err zap_new(struct loop *loop, const struct curve_keys *keys, struct zap **ret_zap);
 void zap_free(struct zap **zap);
 uint64_t zap_refused(const struct zap *zap);
 

@@ -2,13 +2,14 @@
 
 #include "node/base/memory.h"
 #include "node/runtime/os/zwatch.h"
+#include "node/runtime/zmq/zcontext.h"
 #include "node/runtime/zmq/zpart.h"
 
+#include <czmq.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <zmq.h>
 
 #define EVENTS_TURN 1024
 
@@ -54,14 +55,13 @@ static void on_readable(void *context)
     m->freed = NULL;
 }
 
-enum err zmonitor_new(struct loop *loop, void *zmq, void *socket, int events,
+enum err zmonitor_new(struct loop *loop, void *socket, int events,
                       void (*on_event)(void *context, uint16_t event, uint32_t value),
                       void *context, struct zmonitor **ret_monitor)
 {
     /* libzmq releases an inproc name only some time after the close, so never reuse one. */
     static uint64_t next_id;
     char address[64];
-    int zero = 0;
     struct zmonitor *m = memory_new(1, sizeof *m);
     *m = (struct zmonitor){.watched = socket, .on_event = on_event, .context = context};
 
@@ -71,12 +71,16 @@ enum err zmonitor_new(struct loop *loop, void *zmq, void *socket, int events,
         return ERR_IO;
     }
 
-    m->socket = zmq_socket(zmq, ZMQ_PAIR);
+    m->socket = zcontext_socket(ZMQ_PAIR);
+    if (m->socket == NULL) {
+        zmonitor_free(&m);
+        return ERR_IO;
+    }
+
     /* No high-water mark: on a full pipe, ZeroMQ's I/O thread would block while holding a lock that
      * zmonitor_free needs. */
-    if (m->socket == NULL || zmq_setsockopt(m->socket, ZMQ_LINGER, &zero, sizeof zero) != 0 ||
-        zmq_setsockopt(m->socket, ZMQ_RCVHWM, &zero, sizeof zero) != 0 ||
-        zmq_connect(m->socket, address) != 0) {
+    zsock_set_rcvhwm(m->socket, 0);
+    if (zmq_connect(m->socket, address) != 0) {
         zmonitor_free(&m);
         return ERR_IO;
     }
@@ -100,8 +104,6 @@ void zmonitor_free(struct zmonitor **monitor)
 
     zwatch_free(&m->watch);
     zmq_socket_monitor(m->watched, NULL, 0);
-    if (m->socket != NULL) {
-        zmq_close(m->socket);
-    }
+    zcontext_close(&m->socket);
     free(m);
 }
