@@ -17,8 +17,8 @@ add_subdirectory(node/base)
 # Floor 1: the wire.
 add_subdirectory(proto)
 # Floor 2: what the nodes agree on.
-add_subdirectory(cluster/registry)
-add_subdirectory(cluster/replica)
+add_subdirectory(node/registry)
+add_subdirectory(node/replica)
 add_subdirectory(node/station)
 add_subdirectory(node/hub)
 # What SQLite answers, for all who keep something in it.

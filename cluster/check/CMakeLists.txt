@@ -63,9 +63,9 @@ rehome_library(check FLOOR 4
 # A test of judges spoils a run in which everything went well; what it promised stands in its scenario file.
 set(unit ${PROJECT_SOURCE_DIR}/tests/unit)
 function(judge_test name)
-    list(TRANSFORM ARGN PREPEND ${unit}/)
+    list(TRANSFORM ARGN PREPEND ${unit}/check/)
     rehome_test(${name} USES check fault config PACKAGES cyaml yaml
-        SOURCES ${unit}/good_run.c ${unit}/good_judged.c ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_file.c ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_site.c
+        SOURCES ${unit}/support/good_run.c ${unit}/check/good_judged.c ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_file.c ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_site.c
             ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_entries.c
             ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_steps.c
             ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_needs.c ${ARGN})
@@ -73,10 +73,10 @@ endfunction()
 rehome_test(intervals USES check)
 rehome_test(linear USES check)
 rehome_test(key_index USES check)
-rehome_test(history USES check SOURCES ${unit}/good_run.c)
-rehome_test(ledger USES check SOURCES ${unit}/good_run.c)
-rehome_test(ledger_faults USES check SOURCES ${unit}/good_run.c)
-rehome_test(ledger_pause USES check SOURCES ${unit}/good_run.c)
+rehome_test(history USES check SOURCES ${unit}/support/good_run.c)
+rehome_test(ledger USES check SOURCES ${unit}/support/good_run.c)
+rehome_test(ledger_faults USES check SOURCES ${unit}/support/good_run.c)
+rehome_test(ledger_pause USES check SOURCES ${unit}/support/good_run.c)
 judge_test(check)
 judge_test(check_client)
 judge_test(check_home)

@@ -5,24 +5,26 @@ function(room name)
 endfunction()
 
 room(terminal advice.c columns.c frame.c options.c outcome.c output.c question.c screen.c spreadsheet.c table.c tick.c wrap.c)
-room(place address.c backend.c backend_local.c backend_netns.c backend_ssh.c build_id.c clocks.c delivered.c deploy.c out_file.c fetch.c fetchers.c workdir.c
-    loopback.c machines.c owner.c page_server.c slowdown.c proc.c proc_local.c proc_remote.c run_folder.c script.c sip_address.c
-    disk_budget.c ssh_path.c
-    state_copy.c descendants.c user_output.c user_program.c)
+room(host address.c backend.c backend_local.c backend_netns.c backend_ssh.c build_id.c clocks.c delivered.c deploy.c descendants.c
+    disk_budget.c fetch.c fetchers.c loopback.c machines.c out_file.c owner.c page_server.c proc.c proc_local.c proc_remote.c
+    run_folder.c script.c sip_address.c slowdown.c ssh_path.c state_copy.c user_output.c user_program.c workdir.c)
 room(site assumed.c bundle.c cdr.c cdr_calls.c export_link.c export_tables.c import_answers.c import_assumptions.c
     import_devices.c import_files.c import_names.c import_plan.c import_text.c name_index.c site_export.c topology_new.c
     topology_notes.c topology_text.c)
-room(account baresip.c sip_account.c)
-rehome_embed(embedded baresip_start account/baresip_start)
-list(APPEND account ${embedded})
-room(cluster backup.c break.c call_traffic.c cluster_down.c cluster_run.c cut_parts.c degrade.c ended.c fault_log.c faults.c
-     injection.c kept.c kept_changes.c kept_commit.c kept_edit.c kept_logs.c kept_raft.c kept_records.c membership.c
-     narrate.c operator.c rebuild.c startup.c survey.c tail.c target.c)
-room(look browse.c event_text.c look.c watch_screen.c raft_log.c raft_show.c raft_trace.c recorded_run.c run_time.c story.c story_words.c)
-room(scenario companions.c fault_lines.c judge.c judge_print.c junit.c nemesis.c overview.c pool.c promised.c scenario.c
-    scenario_break.c scenario_checks.c scenario_entries.c scenario_file.c scenario_fit.c scenario_live.c
-    scenario_needs.c scenario_phases.c scenario_run.c scenario_show.c scenario_sim.c scenario_site.c scenario_step.c
-    policies.c scenario_steps.c scenario_order.c scenario_lesson.c scenario_write.c sim_run.c trim.c trim_reader.c)
+room(softphone baresip.c sip_account.c)
+rehome_embed(embedded baresip_start softphone/baresip_start)
+list(APPEND softphone ${embedded})
+room(operator call_traffic.c membership.c operator.c survey.c tail.c)
+room(state backup.c kept.c kept_changes.c kept_commit.c kept_edit.c kept_logs.c kept_raft.c kept_records.c)
+room(breaking break.c cut_parts.c degrade.c ended.c fault_log.c faults.c injection.c narrate.c target.c)
+room(query browse.c event_text.c look.c raft_log.c raft_show.c raft_trace.c recorded_run.c run_time.c story.c story_words.c
+    watch_screen.c)
+room(running cluster_down.c cluster_run.c rebuild.c startup.c)
+room(scenario promised.c scenario.c scenario_checks.c scenario_entries.c scenario_file.c scenario_fit.c scenario_needs.c
+    scenario_show.c scenario_site.c scenario_steps.c)
+room(verdict judge.c judge_print.c junit.c overview.c sim_run.c trim.c trim_reader.c)
+room(runner companions.c fault_lines.c nemesis.c policies.c pool.c scenario_break.c scenario_lesson.c scenario_live.c
+    scenario_order.c scenario_phases.c scenario_run.c scenario_sim.c scenario_step.c scenario_write.c)
 room(chaos campaign.c campaign_sum.c chaos_draw.c scenario_shrink.c sim_seed.c)
 room(classroom classroom.c classroom_script.c)
 room(bench bench.c bench_clients.c bench_load.c bench_machine.c bench_site.c)
@@ -42,7 +44,8 @@ room(command aftermath.c call_log.c call_records.c command_bench.c command_chaos
     own_programs.c phone_account.c verdicts.c)
 
 rehome_program(rehome
-    SOURCES ${terminal} ${place} ${site} ${account} ${cluster} ${look} ${scenario} ${chaos} ${classroom} ${bench} ${impact} ${command}
+    SOURCES ${terminal} ${host} ${site} ${softphone} ${operator} ${state} ${breaking} ${query} ${running} ${scenario}
+        ${verdict} ${runner} ${chaos} ${classroom} ${bench} ${impact} ${command}
     USES base proto runtime_raft runtime config check figures recording page live sim fault shell
     PACKAGES archive cyaml yaml jansson smartcols sqlite3 uv)
 
@@ -72,15 +75,15 @@ if(EXISTS ${PROJECT_SOURCE_DIR}/tests/truth)
     add_dependencies(week rehome_program_rehome)
 endif()
 
-rehome_test(backup USES base proto PACKAGES jansson SOURCES cluster/backup.c)
-rehome_test(loopback USES base proto SOURCES place/loopback.c)
+rehome_test(backup USES base proto PACKAGES jansson SOURCES state/backup.c)
+rehome_test(loopback USES base proto SOURCES host/loopback.c)
 rehome_test(explain USES fault page recording runtime config PACKAGES sqlite3 cyaml yaml
-    SOURCES command/explain.c terminal/columns.c scenario/promised.c place/delivered.c scenario/scenario_entries.c scenario/scenario_file.c scenario/scenario_needs.c
+    SOURCES command/explain.c terminal/columns.c scenario/promised.c host/delivered.c scenario/scenario_entries.c scenario/scenario_file.c scenario/scenario_needs.c
     scenario/scenario_site.c scenario/scenario_steps.c)
-rehome_test(run_time USES recording SOURCES look/run_time.c)
+rehome_test(run_time USES recording SOURCES query/run_time.c)
 rehome_test(manual USES check fault config PACKAGES cyaml yaml
     SOURCES scenario/scenario_entries.c scenario/scenario_file.c scenario/scenario_needs.c scenario/scenario_site.c
-    scenario/scenario_steps.c ${PROJECT_SOURCE_DIR}/tests/unit/manual.c)
+    scenario/scenario_steps.c ${PROJECT_SOURCE_DIR}/tests/unit/support/manual.c)
 rehome_test(topology_new USES config SOURCES site/topology_new.c site/topology_text.c)
 rehome_test(branches USES base SOURCES impact/branches.c impact/links.c)
 rehome_test(links USES config SOURCES impact/branches.c impact/links.c impact/loss.c impact/loss_entries.c
@@ -88,12 +91,12 @@ rehome_test(links USES config SOURCES impact/branches.c impact/links.c impact/lo
 rehome_test(topology_places USES config SOURCES site/topology_text.c)
 rehome_test(srst TIMEOUT 60 USES sim config figures)
 rehome_test(topology_text USES sim config SOURCES site/topology_text.c)
-rehome_test(event_text USES base SOURCES look/event_text.c terminal/wrap.c terminal/tick.c)
+rehome_test(event_text USES base SOURCES query/event_text.c terminal/wrap.c terminal/tick.c)
 rehome_test(wrap USES base SOURCES terminal/wrap.c)
 rehome_test(spreadsheet PACKAGES jansson SOURCES terminal/spreadsheet.c)
-rehome_test(user_output USES base SOURCES place/user_output.c)
+rehome_test(user_output USES base SOURCES host/user_output.c)
 rehome_test(frame SOURCES terminal/frame.c)
-rehome_test(pool USES base SOURCES scenario/pool.c terminal/tick.c)
+rehome_test(pool USES base SOURCES runner/pool.c terminal/tick.c)
 set(outcome terminal/advice.c terminal/wrap.c terminal/outcome.c)
 rehome_test(outcome USES base SOURCES ${outcome})
 rehome_test(bundle USES config PACKAGES archive SOURCES ${outcome} site/bundle.c)
@@ -101,26 +104,27 @@ rehome_test(cdr USES config PACKAGES archive SOURCES ${outcome} site/bundle.c si
 rehome_test(assumed USES base PACKAGES jansson SOURCES site/assumed.c)
 rehome_bench(cdr USES config PACKAGES archive SOURCES ${outcome} site/bundle.c site/cdr.c site/cdr_calls.c)
 rehome_test(import TIMEOUT 60 USES config recording runtime PACKAGES archive jansson
-    SOURCES ${outcome} ${site} ${PROJECT_SOURCE_DIR}/tests/unit/export_text.c)
+    SOURCES ${outcome} ${site} ${PROJECT_SOURCE_DIR}/tests/unit/support/export_text.c)
 rehome_test(advice USES base SOURCES terminal/advice.c)
-rehome_test(cut_parts USES base SOURCES ${outcome} cluster/cut_parts.c cluster/target.c terminal/tick.c)
-rehome_test(ssh_path SOURCES place/ssh_path.c)
-rehome_test(story USES base SOURCES look/story.c look/story_words.c)
-rehome_test(target USES base SOURCES ${outcome} cluster/target.c terminal/tick.c)
-set(on_place USES base proto runtime config recording live fault shell PACKAGES jansson SOURCES ${outcome} terminal/tick.c ${place})
-rehome_test(proc ${on_place})
-rehome_test(clocks ${on_place})
-rehome_test(backend_ssh ${on_place})
+rehome_test(cut_parts USES base SOURCES ${outcome} breaking/cut_parts.c breaking/target.c terminal/tick.c)
+rehome_test(ssh_path SOURCES host/ssh_path.c)
+rehome_test(story USES base SOURCES query/story.c query/story_words.c)
+rehome_test(target USES base SOURCES ${outcome} breaking/target.c terminal/tick.c)
+set(on_host USES base proto runtime config recording live fault shell PACKAGES jansson SOURCES ${outcome} terminal/tick.c ${host})
+rehome_test(proc ${on_host})
+rehome_test(clocks ${on_host})
+rehome_test(backend_ssh ${on_host})
 if(BUILD_TESTING)
     target_link_options(test_backend_ssh PRIVATE -Wl,--wrap=tick_now_us)
 endif()
-rehome_test(tail ${on_place} cluster/tail.c)
-rehome_test(break TIMEOUT 60 ${on_place}
-    cluster/break.c cluster/degrade.c cluster/injection.c cluster/faults.c cluster/operator.c cluster/fault_log.c
-    cluster/membership.c cluster/survey.c cluster/ended.c USES check)
-rehome_test(call_traffic ${on_place} cluster/call_traffic.c cluster/operator.c cluster/survey.c cluster/faults.c cluster/ended.c USES check)
+rehome_test(tail ${on_host} operator/tail.c)
+rehome_test(break TIMEOUT 60 ${on_host}
+    breaking/break.c breaking/degrade.c breaking/injection.c breaking/faults.c operator/operator.c breaking/fault_log.c
+    operator/membership.c operator/survey.c breaking/ended.c USES check)
+rehome_test(call_traffic ${on_host} operator/call_traffic.c operator/operator.c operator/survey.c breaking/faults.c breaking/ended.c USES check)
 set(on_scenario USES base proto runtime_raft runtime config check recording live sim fault PACKAGES archive cyaml yaml jansson smartcols sqlite3 uv
-    SOURCES ${terminal} ${place} ${site} ${cluster} ${look} ${scenario} ${chaos})
+    SOURCES ${terminal} ${host} ${site} ${operator} ${state} ${breaking} ${query} ${running} ${scenario} ${verdict} ${runner}
+    ${chaos})
 rehome_test(sim_seeds TIMEOUT 1200 ${on_scenario})
 rehome_test(trim TIMEOUT 1200 ${on_scenario})
 rehome_test(scenario_step ${on_scenario})

@@ -45,4 +45,4 @@ rehome_library(page FLOOR 6
     PACKAGES jansson)
 
 set(unit ${PROJECT_SOURCE_DIR}/tests/unit)
-rehome_test(report USES page SOURCES ${unit}/good_run.c ${unit}/good_files.c)
+rehome_test(report USES page SOURCES ${unit}/support/good_run.c ${unit}/support/good_files.c)

@@ -1,8 +1,8 @@
 #include "cluster/recording/cluster_status.h"
 
-#include "cluster/registry/registry_era.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
+#include "node/registry/registry_era.h"
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 #include "cluster/sim/sim_bug.h"
 
-#include "cluster/replica/replica_seam.h"
 #include "cluster/sim/sim_message.h"
+#include "node/replica/replica_seam.h"
 
 #include <string.h>
 

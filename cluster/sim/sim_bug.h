@@ -6,7 +6,7 @@
 #ifndef CLUSTER_SIM_SIM_BUG_H
 #define CLUSTER_SIM_SIM_BUG_H
 
-#include "cluster/replica/replica.h"
+#include "node/replica/replica.h"
 
 /* `tracer` is storage that must live as long as the replica. */
 void sim_bug_plant(struct replica *r, struct raft_tracer *tracer);

@@ -1,9 +1,9 @@
 #include "cluster/sim/sim_era.h"
 
-#include "cluster/registry/registry_snapshot.h"
-#include "cluster/replica/replica_replay.h"
 #include "node/base/memory.h"
 #include "node/base/proc_set.h"
+#include "node/registry/registry_snapshot.h"
+#include "node/replica/replica_replay.h"
 
 #include <stdio.h>
 #include <stdlib.h>

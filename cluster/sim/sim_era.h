@@ -3,9 +3,9 @@
 #ifndef CLUSTER_SIM_SIM_ERA_H
 #define CLUSTER_SIM_SIM_ERA_H
 
-#include "cluster/registry/registry_era.h"
 #include "cluster/sim/sim_disk.h"
 #include "node/base/members.h"
+#include "node/registry/registry_era.h"
 
 /* All zero: there was no recovery. */
 struct sim_era {

@@ -1,6 +1,5 @@
 #include "cluster/sim/sim_life.h"
 
-#include "cluster/replica/replica_watch.h"
 #include "cluster/sim/sim_bug.h"
 #include "cluster/sim/sim_era.h"
 #include "cluster/sim/sim_raft.h"
@@ -10,6 +9,7 @@
 #include "node/process/icm.h"
 #include "node/process/node.h"
 #include "node/process/pg.h"
+#include "node/replica/replica_watch.h"
 
 #include <stdio.h>
 #include <stdlib.h>

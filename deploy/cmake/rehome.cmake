@@ -193,6 +193,11 @@ function(rehome_unit kind what)
     install(FILES ${unit} DESTINATION ${REHOME_UNIT_DIR})
 endfunction()
 
+# The folders of tests/unit, which are named after those of the product.
+set(REHOME_TEST_FOLDERS
+    base check config control database edge fault figures hub live main page process proto recording registry replica role
+    runtime shell sim station)
+
 # One binary per module, each of its tests in a process of its own: the names are read from the source,
 # and the binary runs the one that its argument names (tests/unit/unit.h).
 function(rehome_test name)
@@ -204,7 +209,9 @@ function(rehome_test name)
     if(NOT arg_TIMEOUT)
         set(arg_TIMEOUT 30)
     endif()
-    set(source ${PROJECT_SOURCE_DIR}/tests/unit/test_${name}.c)
+    unset(source)
+    find_file(source test_${name}.c PATHS ${PROJECT_SOURCE_DIR}/tests/unit PATH_SUFFIXES ${REHOME_TEST_FOLDERS}
+              NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH NO_CACHE REQUIRED)
     set(target test_${name})
     add_executable(${target} ${source} ${arg_SOURCES})
     rehome_compile(${target} 8)
@@ -213,12 +220,12 @@ function(rehome_test name)
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
     file(STRINGS ${source} heads REGEX "^static void test_[a-z0-9_]+\\(")
     if(NOT heads)
-        message(FATAL_ERROR "tests/unit/test_${name}.c: no `static void test_${name}__…(void **` in it")
+        message(FATAL_ERROR "${source}: no `static void test_${name}__…(void **` in it")
     endif()
     foreach(head IN LISTS heads)
         string(REGEX REPLACE "^static void (test_[a-z0-9_]+).*" "\\1" test "${head}")
         if(NOT test MATCHES "^test_${name}__.")
-            message(FATAL_ERROR "tests/unit/test_${name}.c: `${test}` does not begin with test_${name}__")
+            message(FATAL_ERROR "${source}: `${test}` does not begin with test_${name}__")
         endif()
         add_test(NAME ${test} COMMAND ${target} ${test} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
         # COST starts the tests with long timeouts first, so that none of them runs alone at the end.

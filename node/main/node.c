@@ -1,6 +1,6 @@
 /* rehome-node: one Unified CM node in the real world. */
 #include "node/process/node.h"
-#include "cluster/replica/replica_watch.h"
+#include "node/replica/replica_watch.h"
 
 #include "node/base/memory.h"
 #include "node/main/main_common.h"

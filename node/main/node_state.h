@@ -3,8 +3,8 @@
 #ifndef NODE_MAIN_NODE_STATE_H
 #define NODE_MAIN_NODE_STATE_H
 
-#include "cluster/registry/registry_era.h"
 #include "node/main/main_common.h"
+#include "node/registry/registry_era.h"
 
 /* Install the carried state that lies beside the topology file, unless the folder has grown from it
  * already. Then check the folder's stamp, or write one if it has none. Errors are logged.

@@ -17,10 +17,10 @@ rehome_library(fleet FLOOR 4
     USES base proto station phone gateway agent ged188)
 
 rehome_test(fleet USES base proto station phone gateway agent fleet
-    SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/fake_world.c)
+    SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/fake_world.c)
 
 rehome_test(silence USES base proto station phone gateway agent fleet
-    SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/fake_world.c)
+    SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/fake_world.c)
 
 rehome_library(process_pg FLOOR 4
     SOURCES
@@ -48,10 +48,10 @@ rehome_library(node FLOOR 4
 rehome_test(cti_mesh USES callmanager ctimanager)
 
 rehome_test(fleet_order USES process_icm process_pg fleet callmanager ctimanager
-    SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/office.c)
+    SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/process/office.c)
 
 # The SIP edge with the real CallManager.
 foreach(test IN ITEMS sip_call sip_call_failover sip_call_media sip_trunk)
     rehome_test(${test} USES base proto registry callmanager sip
-        SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/sip_call_fixture.c)
+        SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/edge/sip_call_fixture.c)
 endforeach()

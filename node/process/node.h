@@ -13,8 +13,8 @@
 #ifndef NODE_PROCESS_NODE_H
 #define NODE_PROCESS_NODE_H
 
-#include "cluster/replica/member.h"
 #include "node/edge/sip/sip_call_hooks.h"
+#include "node/replica/member.h"
 #include "node/role/callmanager/callmanager.h"
 #include "node/role/ctimanager/ctimanager.h"
 #include "node/role/island/island.h"

@@ -1,11 +1,11 @@
 #include "node/process/node_op.h"
 
-#include "cluster/replica/replica_members.h"
-#include "cluster/replica/replica_progress.h"
 #include "node/base/config.h"
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
 #include "node/base/proc_set.h"
+#include "node/replica/replica_members.h"
+#include "node/replica/replica_progress.h"
 
 #include <stdio.h>
 #include <string.h>

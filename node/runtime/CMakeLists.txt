@@ -5,7 +5,7 @@ rehome_library(call_log FLOOR 5
     PACKAGES jansson)
 
 rehome_test(call_log USES base proto station call_log PACKAGES jansson
-    SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/fake_world.c)
+    SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/fake_world.c)
 
 # It calls whole_file, so its users name `runtime` after it: libraries of one floor cannot use each other.
 rehome_library(runtime_raft FLOOR 5
@@ -70,14 +70,14 @@ rehome_library(runtime FLOOR 5
 rehome_test(sip_secrets USES runtime config PACKAGES cyaml yaml)
 
 # These run a real cluster in one loop; so do the tests of the replica and the member.
-rehome_test(raft_disk USES runtime_raft runtime SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/raft_cluster.c TIMEOUT 60)
+rehome_test(raft_disk USES runtime_raft runtime SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/raft_cluster.c TIMEOUT 60)
 rehome_test(raft_greeting USES runtime_raft runtime)
 rehome_test(raft_install USES runtime_raft runtime TIMEOUT 60)
-rehome_test(raft_tcp USES runtime_raft runtime SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/raft_cluster.c TIMEOUT 60)
+rehome_test(raft_tcp USES runtime_raft runtime SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/raft_cluster.c TIMEOUT 60)
 rehome_test(raft_watch USES runtime_raft runtime TIMEOUT 60)
-rehome_test(replica USES runtime_raft runtime SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/raft_cluster.c TIMEOUT 60)
-rehome_test(member USES runtime_raft runtime SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/raft_cluster.c TIMEOUT 60)
-rehome_test(replica_log USES runtime_raft runtime SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/raft_cluster.c TIMEOUT 60)
+rehome_test(replica USES runtime_raft runtime SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/raft_cluster.c TIMEOUT 60)
+rehome_test(member USES runtime_raft runtime SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/raft_cluster.c TIMEOUT 60)
+rehome_test(replica_log USES runtime_raft runtime SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/raft_cluster.c TIMEOUT 60)
 
 rehome_test(listener USES runtime PACKAGES uv zmq TIMEOUT 60)
 rehome_test(link USES runtime PACKAGES uv zmq TIMEOUT 60)

@@ -1,7 +1,7 @@
 /* Packs and unpacks small messages, and prints the time per message. */
 #include "proto/codec.h"
 
-#include "tests/unit/sample.h"
+#include "tests/unit/support/sample.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -7,7 +7,7 @@
 #include "node/runtime/driver.h"
 #include "node/runtime/os/log.h"
 #include "node/runtime/zmq/link.h"
-#include "tests/unit/small.h"
+#include "tests/unit/support/small.h"
 
 #include <sys/mman.h>
 #include <sys/stat.h>

@@ -1,5 +1,5 @@
 /* Simulates replicas over sim_raft, idle and writing, and prints the speed-up over real time. */
-#include "tests/unit/sim_cluster.h"
+#include "tests/unit/support/sim_cluster.h"
 
 #include <stdio.h>
 #include <time.h>

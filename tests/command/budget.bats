@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The disk budget on real processes, and `rehome runs`. tests/unit/test_trim.c tries many more cuts in virtual time, and
+# The disk budget on real processes, and `rehome runs`. tests/unit/control/test_trim.c tries many more cuts in virtual time, and
 # tests/soak/run watches a cluster for hours.
 
 bats_require_minimum_version 1.5.0

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# rehome topology import: from Unified CM's export to a topology. tests/unit/test_import.c has the rules for single rows.
+# rehome topology import: from Unified CM's export to a topology. tests/unit/control/test_import.c has the rules for single rows.
 
 bats_require_minimum_version 1.5.0
 load helper

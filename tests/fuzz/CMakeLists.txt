@@ -19,14 +19,14 @@ rehome_fuzz(request USES live SEEDS 500)
 rehome_fuzz(sip USES sip SEEDS 500)
 rehome_fuzz(snapshot USES registry SOURCES ${hostile} SEEDS 5000)
 rehome_fuzz(topology USES config PACKAGES cyaml yaml SEEDS 500
-    CORPUS tests/unit/topology/bad deploy/topologies)
+    CORPUS tests/unit/config/topology/bad deploy/topologies)
 rehome_fuzz(scenario USES check fault config PACKAGES cyaml yaml SEEDS 1000 CORPUS deploy/scenarios tests/regress/cases
     SOURCES ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_file.c
     ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_entries.c
     ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_steps.c
     ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_site.c
     ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_needs.c)
-rehome_fuzz(backup USES base proto PACKAGES jansson SEEDS 2000 SOURCES ${PROJECT_SOURCE_DIR}/cluster/control/cluster/backup.c)
+rehome_fuzz(backup USES base proto PACKAGES jansson SEEDS 2000 SOURCES ${PROJECT_SOURCE_DIR}/cluster/control/state/backup.c)
 rehome_fuzz(sdp USES sip SEEDS 5000)
 rehome_fuzz(csv_table USES config SEEDS 5000)
 set(cdr site/bundle.c site/cdr.c site/cdr_calls.c terminal/advice.c terminal/outcome.c terminal/wrap.c)
@@ -38,4 +38,4 @@ set(import terminal/advice.c terminal/outcome.c terminal/wrap.c site/assumed.c s
     site/import_names.c site/import_plan.c site/import_text.c site/name_index.c site/site_export.c)
 list(TRANSFORM import PREPEND ${PROJECT_SOURCE_DIR}/cluster/control/)
 rehome_fuzz(export USES config PACKAGES archive jansson SEEDS 1000
-    SOURCES ${import} ${PROJECT_SOURCE_DIR}/tests/unit/export_text.c)
+    SOURCES ${import} ${PROJECT_SOURCE_DIR}/tests/unit/support/export_text.c)

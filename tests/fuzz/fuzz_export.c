@@ -1,9 +1,9 @@
-/* Fuzzes the import of Unified CM's export (tests/unit/export_text.h has the form of the input). An
- * export is refused with a reason, or gives a topology that loads. */
+/* Fuzzes the import of Unified CM's export (tests/unit/support/export_text.h has the form of the
+ * input). An export is refused with a reason, or gives a topology that loads. */
 #include "cluster/control/site/assumed.h"
 #include "node/base/memory.h"
 #include "tests/fuzz/tape.h"
-#include "tests/unit/export_text.h"
+#include "tests/unit/support/export_text.h"
 
 /* Any text may be a topology file with comments. */
 static void parse_comments(const uint8_t *data, size_t size)

@@ -1,7 +1,7 @@
 /* Fuzzes HTTP requests, through the HTTP library and the API of the live page. The API's command is
  * /dev/null, so no request starts a program. */
 #include "cluster/live/api.h"
-#include "tests/unit/small.h"
+#include "tests/unit/support/small.h"
 
 #include <string.h>
 #include <sys/socket.h>

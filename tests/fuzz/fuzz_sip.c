@@ -4,7 +4,7 @@
 #include "node/edge/sip/sip_call_hooks.h"
 #include "node/edge/sip/sip_edge.h"
 #include "tests/fuzz/tape.h"
-#include "tests/unit/cluster_fixture.h"
+#include "tests/unit/support/cluster_fixture.h"
 
 #define LOOPBACK 0x7f000001u
 #define WAIT_MS  4000

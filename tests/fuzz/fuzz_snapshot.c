@@ -1,8 +1,8 @@
 /* Fuzzes the decoder of registry snapshots with arbitrary rows under a valid checksum. A rejected
  * snapshot must leave the registry empty. */
-#include "cluster/registry/registry_snapshot.h"
 #include "node/base/checksum.h"
 #include "node/base/memory.h"
+#include "node/registry/registry_snapshot.h"
 #include "tests/fuzz/hostile.h"
 
 #include <stdlib.h>

@@ -22,7 +22,7 @@ ROWS = "tests/lint/conformance.txt"
 PAGE = "docs/conformance.md"
 TAG = re.compile(r"^\s*(?:/\*|#)\s*conforms:\s*([0-9, ]+?)\s*(?:\*/)?\s*$")
 SUBJECTS = [  # what may follow a mark: the files, the pattern of the line, and the format of its name on the page
-    (re.compile(r"^tests/unit/test_\w+\.c$"), re.compile(r"^static void (test_\w+__\w+)\(void \*\*"), "`{}`"),
+    (re.compile(r"^tests/unit/\w+/test_\w+\.c$"), re.compile(r"^static void (test_\w+__\w+)\(void \*\*"), "`{}`"),
     (re.compile(r"^tests/command/\w+\.bats$"), re.compile(r'^@test "(.+)" \{$'), "{file}: {}"),
     (re.compile(r"^cluster/check/\w+\.c$"), re.compile(r'^\s*\{"([A-Z0-9-]+)",'), "check {}"),
     (re.compile(r"^deploy/scenarios/[\w-]+\.yaml$"), re.compile(r"^\s*- \{id: ([A-Z0-9-]+),"), "check {}"),

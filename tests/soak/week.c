@@ -4,10 +4,10 @@
 #include "tests/soak/week.h"
 
 #include "cluster/control/chaos/chaos_draw.h"
-#include "cluster/control/cluster/call_traffic.h"
+#include "cluster/control/operator/call_traffic.h"
+#include "cluster/control/runner/scenario_phases.h"
+#include "cluster/control/runner/scenario_sim.h"
 #include "cluster/control/scenario/scenario_file.h"
-#include "cluster/control/scenario/scenario_phases.h"
-#include "cluster/control/scenario/scenario_sim.h"
 #include "cluster/recording/carried.h"
 #include "cluster/recording/judged.h"
 #include "cluster/recording/save.h"

@@ -1,8 +1,8 @@
 #include "cluster/control/bench/bench.h"
 
 #include "cluster/control/bench/bench_load.h"
-#include "cluster/control/cluster/tail.h"
-#include "cluster/control/place/proc.h"
+#include "cluster/control/host/proc.h"
+#include "cluster/control/operator/tail.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/recording/runfile.h"

@@ -2,7 +2,7 @@
  * events of the PG sides and the clients, which share this machine's clock. */
 #include "cluster/control/bench/bench.h"
 #include "cluster/control/bench/bench_site.h"
-#include "cluster/control/cluster/tail.h"
+#include "cluster/control/operator/tail.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/base/minmax.h"

@@ -1,7 +1,7 @@
 #include "cluster/control/bench/bench_site.h"
 
-#include "cluster/control/cluster/cluster_run.h"
-#include "cluster/control/place/proc.h"
+#include "cluster/control/host/proc.h"
+#include "cluster/control/running/cluster_run.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"

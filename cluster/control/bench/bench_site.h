@@ -3,7 +3,7 @@
 #ifndef CLUSTER_CONTROL_BENCH_BENCH_SITE_H
 #define CLUSTER_CONTROL_BENCH_BENCH_SITE_H
 
-#include "cluster/control/cluster/survey.h"
+#include "cluster/control/operator/survey.h"
 
 struct bench_site_size {
     uint32_t phones;

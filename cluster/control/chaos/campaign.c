@@ -1,11 +1,11 @@
 #include "cluster/control/chaos/campaign.h"
 
-#include "cluster/control/cluster/cluster_run.h"
-#include "cluster/control/place/out_file.h"
-#include "cluster/control/place/run_folder.h"
-#include "cluster/control/scenario/judge.h"
-#include "cluster/control/scenario/scenario_run.h"
+#include "cluster/control/host/out_file.h"
+#include "cluster/control/host/run_folder.h"
+#include "cluster/control/runner/scenario_run.h"
+#include "cluster/control/running/cluster_run.h"
 #include "cluster/control/terminal/tick.h"
+#include "cluster/control/verdict/judge.h"
 #include "cluster/recording/json_text.h"
 
 #include <errno.h>

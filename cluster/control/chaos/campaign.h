@@ -9,7 +9,7 @@
 #ifndef CLUSTER_CONTROL_CHAOS_CAMPAIGN_H
 #define CLUSTER_CONTROL_CHAOS_CAMPAIGN_H
 
-#include "cluster/control/place/workdir.h"
+#include "cluster/control/host/workdir.h"
 
 #include <jansson.h>
 

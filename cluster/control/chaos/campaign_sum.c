@@ -1,9 +1,9 @@
 #include "cluster/control/chaos/campaign_sum.h"
 
-#include "cluster/control/scenario/judge.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/wrap.h"
+#include "cluster/control/verdict/judge.h"
 #include "cluster/recording/json_text.h"
 #include "node/base/percentile.h"
 #include "node/base/plural.h"

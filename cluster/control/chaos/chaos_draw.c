@@ -1,6 +1,6 @@
 #include "cluster/control/chaos/chaos_draw.h"
 
-#include "cluster/control/cluster/cut_parts.h"
+#include "cluster/control/breaking/cut_parts.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_file.h"
 #include "cluster/control/scenario/scenario_site.h"

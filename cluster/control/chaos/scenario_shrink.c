@@ -1,6 +1,6 @@
 #include "cluster/control/chaos/scenario_shrink.h"
 
-#include "cluster/control/scenario/pool.h"
+#include "cluster/control/runner/pool.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/table.h"

@@ -1,8 +1,8 @@
 #include "cluster/control/chaos/sim_seed.h"
 
 #include "cluster/control/chaos/chaos_draw.h"
-#include "cluster/control/place/workdir.h"
-#include "cluster/control/scenario/policies.h"
+#include "cluster/control/host/workdir.h"
+#include "cluster/control/runner/policies.h"
 #include "cluster/control/scenario/scenario_file.h"
 #include "cluster/control/scenario/scenario_site.h"
 #include "cluster/control/terminal/memory.h"

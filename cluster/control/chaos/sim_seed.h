@@ -3,7 +3,7 @@
 #ifndef CLUSTER_CONTROL_CHAOS_SIM_SEED_H
 #define CLUSTER_CONTROL_CHAOS_SIM_SEED_H
 
-#include "cluster/control/scenario/scenario_sim.h"
+#include "cluster/control/runner/scenario_sim.h"
 #include "cluster/control/terminal/advice.h"
 
 #define SIM_SEED_LINE_LEN ADVICE_MAX

@@ -6,7 +6,7 @@
 #ifndef CLUSTER_CONTROL_CLASSROOM_CLASSROOM_H
 #define CLUSTER_CONTROL_CLASSROOM_CLASSROOM_H
 
-#include "cluster/control/place/workdir.h"
+#include "cluster/control/host/workdir.h"
 #include "cluster/live/simulator.h"
 
 #define CLASSROOM_EVENTS_MAX 2000000 /* all are kept in memory, with about 160 bytes each */

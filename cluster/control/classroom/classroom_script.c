@@ -1,6 +1,6 @@
 #include "cluster/control/classroom/classroom_script.h"
 
-#include "cluster/control/cluster/cluster_run.h"
+#include "cluster/control/running/cluster_run.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_file.h"
 #include "cluster/control/terminal/memory.h"

@@ -1,8 +1,8 @@
 #include "cluster/control/command/aftermath.h"
 
-#include "cluster/control/cluster/break.h"
-#include "cluster/control/cluster/narrate.h"
-#include "cluster/control/place/slowdown.h"
+#include "cluster/control/breaking/break.h"
+#include "cluster/control/breaking/narrate.h"
+#include "cluster/control/host/slowdown.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/base/plural.h"

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_CONTROL_COMMAND_AFTERMATH_H
 #define CLUSTER_CONTROL_COMMAND_AFTERMATH_H
 
-#include "cluster/control/look/look.h"
+#include "cluster/control/query/look.h"
 
 #define AFTERMATH_STEADY_MS 300 /* nothing may change for this long */
 

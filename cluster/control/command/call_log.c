@@ -1,6 +1,6 @@
 #include "cluster/control/command/call_log.h"
 
-#include "cluster/control/look/recorded_run.h"
+#include "cluster/control/query/recorded_run.h"
 #include "cluster/control/terminal/spreadsheet.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/recording/json_text.h"

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_CONTROL_COMMAND_CALL_LOG_H
 #define CLUSTER_CONTROL_COMMAND_CALL_LOG_H
 
-#include "cluster/control/look/look.h"
+#include "cluster/control/query/look.h"
 
 /* Print, as CSV, each leg that had begun by the moment of the view. One that was still up then has
  * no end. */

@@ -1,10 +1,10 @@
 #include "cluster/control/command/call_records.h"
 
-#include "cluster/control/look/label.h"
-#include "cluster/control/look/recorded_run.h"
-#include "cluster/control/scenario/judge.h"
+#include "cluster/control/query/label.h"
+#include "cluster/control/query/recorded_run.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
+#include "cluster/control/verdict/judge.h"
 #include "cluster/recording/json_text.h"
 #include "node/base/minmax.h"
 

@@ -3,7 +3,7 @@
 #ifndef CLUSTER_CONTROL_COMMAND_CALL_RECORDS_H
 #define CLUSTER_CONTROL_COMMAND_CALL_RECORDS_H
 
-#include "cluster/control/look/look.h"
+#include "cluster/control/query/look.h"
 #include "cluster/control/terminal/outcome.h"
 
 #include <jansson.h>

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_CONTROL_COMMAND_COMMAND_H
 #define CLUSTER_CONTROL_COMMAND_COMMAND_H
 
-#include "cluster/control/look/look.h"
+#include "cluster/control/query/look.h"
 
 /* X(word, what it needs, in one line). The order is that of `rehome --help`.
  *

@@ -1,6 +1,6 @@
 /* disk, clock, starve: faults that degrade one process. */
-#include "cluster/control/cluster/break.h"
-#include "cluster/control/cluster/target.h"
+#include "cluster/control/breaking/break.h"
+#include "cluster/control/breaking/target.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/degrading.h"
 

@@ -1,8 +1,8 @@
 /* phone, agent, config, forward: send one command to a process, and print how to undo it. */
-#include "cluster/control/cluster/faults.h"
+#include "cluster/control/breaking/faults.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/phone_account.h"
-#include "cluster/control/look/label.h"
+#include "cluster/control/query/label.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"

@@ -1,7 +1,7 @@
 /* events: print the events that the processes have traced. */
-#include "cluster/control/cluster/target.h"
+#include "cluster/control/breaking/target.h"
 #include "cluster/control/command/command.h"
-#include "cluster/control/look/event_text.h"
+#include "cluster/control/query/event_text.h"
 #include "cluster/control/terminal/output.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"

@@ -1,8 +1,8 @@
 /* explain, logs: commands that need no process. */
-#include "cluster/control/cluster/target.h"
+#include "cluster/control/breaking/target.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/explain.h"
-#include "cluster/control/place/backend.h"
+#include "cluster/control/host/backend.h"
 #include "cluster/control/terminal/output.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"

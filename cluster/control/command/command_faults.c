@@ -1,9 +1,9 @@
 /* faults, heal: list the active faults, and undo them. */
-#include "cluster/control/cluster/break.h"
-#include "cluster/control/cluster/ended.h"
+#include "cluster/control/breaking/break.h"
+#include "cluster/control/breaking/ended.h"
 #include "cluster/control/command/aftermath.h"
 #include "cluster/control/command/command.h"
-#include "cluster/control/place/backend.h"
+#include "cluster/control/host/backend.h"
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"

@@ -5,12 +5,12 @@
 #include "cluster/control/impact/loss_links.h"
 #include "cluster/control/impact/phrase.h"
 #include "cluster/control/impact/progress.h"
-#include "cluster/control/look/label.h"
-#include "cluster/control/scenario/judge.h"
+#include "cluster/control/query/label.h"
 #include "cluster/control/site/assumed.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
+#include "cluster/control/verdict/judge.h"
 #include "node/base/nearest.h"
 
 #include <errno.h>

@@ -1,8 +1,8 @@
 /* registrations, calls, agents: lists from the running processes, or from a recorded run. */
 #include "cluster/control/command/call_log.h"
 #include "cluster/control/command/command.h"
-#include "cluster/control/look/event_text.h"
-#include "cluster/control/look/label.h"
+#include "cluster/control/query/event_text.h"
+#include "cluster/control/query/label.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/control/terminal/wrap.h"

@@ -1,10 +1,10 @@
 /* partition, slow: cut or degrade the network between processes. */
-#include "cluster/control/cluster/break.h"
-#include "cluster/control/cluster/cut_parts.h"
+#include "cluster/control/breaking/break.h"
+#include "cluster/control/breaking/cut_parts.h"
 #include "cluster/control/command/aftermath.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/degrading.h"
-#include "cluster/control/place/backend.h"
+#include "cluster/control/host/backend.h"
 
 #include <stdlib.h>
 

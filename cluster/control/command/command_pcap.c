@@ -1,8 +1,8 @@
 /* pcap: the SIP messages of a cluster or a recorded run, as a capture. */
 #include "cluster/control/command/command.h"
-#include "cluster/control/look/recorded_run.h"
-#include "cluster/control/place/backend.h"
-#include "cluster/control/place/out_file.h"
+#include "cluster/control/host/backend.h"
+#include "cluster/control/host/out_file.h"
+#include "cluster/control/query/recorded_run.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/sip_pcap.h"

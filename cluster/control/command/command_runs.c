@@ -1,9 +1,9 @@
 /* runs: list the recorded runs with their sizes, remove old ones, and trim the running cluster. */
 #include "cluster/control/command/command.h"
-#include "cluster/control/place/disk_budget.h"
-#include "cluster/control/scenario/trim.h"
+#include "cluster/control/host/disk_budget.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/table.h"
+#include "cluster/control/verdict/trim.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/recording.h"
 #include "node/base/number.h"

@@ -1,11 +1,11 @@
 /* tcd: print the call records from the logger's database or from a recorded run; with --check, the
  * ledger that judges them; with --call, the story of one call. */
-#include "cluster/control/cluster/faults.h"
+#include "cluster/control/breaking/faults.h"
 #include "cluster/control/command/call_records.h"
 #include "cluster/control/command/command.h"
-#include "cluster/control/look/recorded_run.h"
-#include "cluster/control/look/story.h"
-#include "cluster/control/place/backend.h"
+#include "cluster/control/host/backend.h"
+#include "cluster/control/query/recorded_run.h"
+#include "cluster/control/query/story.h"
 #include "cluster/control/terminal/spreadsheet.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"

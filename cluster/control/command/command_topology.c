@@ -1,8 +1,8 @@
 /* topology: create or import a topology file, validate one, or make the keys for its processes. */
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/topology_import.h"
-#include "cluster/control/look/label.h"
-#include "cluster/control/place/workdir.h"
+#include "cluster/control/host/workdir.h"
+#include "cluster/control/query/label.h"
 #include "cluster/control/site/topology_new.h"
 #include "cluster/control/site/topology_notes.h"
 #include "cluster/control/terminal/advice.h"

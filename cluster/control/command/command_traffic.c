@@ -1,6 +1,6 @@
 /* traffic: stop or resume the calls that the fleets generate. */
-#include "cluster/control/cluster/call_traffic.h"
 #include "cluster/control/command/command.h"
+#include "cluster/control/operator/call_traffic.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
 

@@ -2,7 +2,7 @@
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/condition.h"
 #include "cluster/control/command/status_json.h"
-#include "cluster/control/place/slowdown.h"
+#include "cluster/control/host/slowdown.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/recording/json_text.h"

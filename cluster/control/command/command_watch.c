@@ -1,9 +1,9 @@
 /* watch: the terminal view of a running cluster or of a recorded run. */
 #include "cluster/control/command/command.h"
-#include "cluster/control/look/browse.h"
-#include "cluster/control/look/recorded_run.h"
-#include "cluster/control/look/watch_screen.h"
-#include "cluster/control/place/backend.h"
+#include "cluster/control/host/backend.h"
+#include "cluster/control/query/browse.h"
+#include "cluster/control/query/recorded_run.h"
+#include "cluster/control/query/watch_screen.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/screen.h"
 #include "cluster/control/terminal/tick.h"

@@ -1,6 +1,6 @@
 #include "cluster/control/command/condition.h"
 
-#include "cluster/control/look/label.h"
+#include "cluster/control/query/label.h"
 #include "cluster/control/terminal/outcome.h"
 #include "cluster/recording/json_text.h"
 #include "node/base/nearest.h"

@@ -1,6 +1,6 @@
 #include "cluster/control/command/degrading.h"
 
-#include "cluster/control/cluster/break.h"
+#include "cluster/control/breaking/break.h"
 #include "cluster/control/command/aftermath.h"
 #include "cluster/fault/delay_line.h"
 

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_CONTROL_COMMAND_DEGRADING_H
 #define CLUSTER_CONTROL_COMMAND_DEGRADING_H
 
-#include "cluster/control/look/look.h"
+#include "cluster/control/query/look.h"
 
 /* Parse the options that set a fault's strength into `ret`, and return how many were given. An
  * invalid one exits with 64. */

@@ -1,8 +1,8 @@
 #include "cluster/control/command/explain.h"
 
 #include "cluster/check/check.h"
-#include "cluster/control/cluster/target.h"
-#include "cluster/control/look/explain_records.h"
+#include "cluster/control/breaking/target.h"
+#include "cluster/control/query/explain_records.h"
 #include "cluster/control/scenario/promised.h"
 #include "cluster/control/scenario/scenario_needs.h"
 #include "cluster/control/terminal/columns.h"

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_CONTROL_COMMAND_OWN_PROGRAMS_H
 #define CLUSTER_CONTROL_COMMAND_OWN_PROGRAMS_H
 
-#include "cluster/control/scenario/companions.h"
+#include "cluster/control/runner/companions.h"
 
 #define OWN_PROGRAMS_WITH "run your program beside the cluster; its output goes into the report"
 #define OWN_PROGRAMS_JUDGE \

@@ -1,7 +1,7 @@
 #include "cluster/control/command/pg_switch.h"
 
-#include "cluster/control/cluster/survey.h"
-#include "cluster/control/cluster/target.h"
+#include "cluster/control/breaking/target.h"
+#include "cluster/control/operator/survey.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/base/design.h"

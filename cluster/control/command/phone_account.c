@@ -1,6 +1,6 @@
 #include "cluster/control/command/phone_account.h"
 
-#include "cluster/control/account/baresip.h"
+#include "cluster/control/softphone/baresip.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/recording/json_text.h"
 

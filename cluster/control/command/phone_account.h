@@ -2,7 +2,7 @@
 #ifndef CLUSTER_CONTROL_COMMAND_PHONE_ACCOUNT_H
 #define CLUSTER_CONTROL_COMMAND_PHONE_ACCOUNT_H
 
-#include "cluster/control/place/workdir.h"
+#include "cluster/control/host/workdir.h"
 #include "cluster/control/terminal/options.h"
 
 struct phone_account_options {

@@ -1,7 +1,7 @@
 #include "cluster/control/command/raft_rescue.h"
 
-#include "cluster/control/cluster/rebuild.h"
-#include "cluster/control/place/out_file.h"
+#include "cluster/control/host/out_file.h"
+#include "cluster/control/running/rebuild.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/question.h"
 #include "cluster/control/terminal/table.h"

@@ -3,7 +3,7 @@
 #ifndef CLUSTER_CONTROL_COMMAND_RAFT_RESCUE_H
 #define CLUSTER_CONTROL_COMMAND_RAFT_RESCUE_H
 
-#include "cluster/control/look/look.h"
+#include "cluster/control/query/look.h"
 
 int raft_rescue_backup(const struct options *o, const struct view *s);
 int raft_rescue_restore(const struct options *o, const struct view *s);

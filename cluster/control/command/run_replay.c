@@ -2,8 +2,8 @@
 
 #include "cluster/control/command/call_records.h"
 #include "cluster/control/command/explain.h"
-#include "cluster/control/look/recorded_run.h"
-#include "cluster/control/place/out_file.h"
+#include "cluster/control/host/out_file.h"
+#include "cluster/control/query/recorded_run.h"
 #include "cluster/live/replay_file.h"
 #include "cluster/live/run_list.h"
 #include "node/base/minmax.h"

@@ -1,10 +1,10 @@
 #include "cluster/control/command/status_json.h"
 
-#include "cluster/control/cluster/ended.h"
-#include "cluster/control/look/label.h"
-#include "cluster/control/look/raft_show.h"
-#include "cluster/control/place/disk_budget.h"
-#include "cluster/control/place/sip_address.h"
+#include "cluster/control/breaking/ended.h"
+#include "cluster/control/host/disk_budget.h"
+#include "cluster/control/host/sip_address.h"
+#include "cluster/control/query/label.h"
+#include "cluster/control/query/raft_show.h"
 #include "cluster/recording/json_text.h"
 
 /* A number that only a running process can report; null for a recorded run. */

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_CONTROL_COMMAND_STATUS_JSON_H
 #define CLUSTER_CONTROL_COMMAND_STATUS_JSON_H
 
-#include "cluster/control/look/look.h"
+#include "cluster/control/query/look.h"
 
 json_t *status_json_all(const struct view *s, const struct cluster_status_homes *homes,
                         bool healthy, const char *why);

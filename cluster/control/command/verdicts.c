@@ -1,10 +1,10 @@
 #include "cluster/control/command/verdicts.h"
 
-#include "cluster/control/look/label.h"
-#include "cluster/control/scenario/judge.h"
-#include "cluster/control/scenario/junit.h"
-#include "cluster/control/scenario/scenario_run.h"
+#include "cluster/control/query/label.h"
+#include "cluster/control/runner/scenario_run.h"
 #include "cluster/control/terminal/table.h"
+#include "cluster/control/verdict/judge.h"
+#include "cluster/control/verdict/junit.h"
 #include "cluster/figures/timings.h"
 #include "node/base/nearest.h"
 

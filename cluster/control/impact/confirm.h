@@ -2,8 +2,8 @@
 #ifndef CLUSTER_CONTROL_IMPACT_CONFIRM_H
 #define CLUSTER_CONTROL_IMPACT_CONFIRM_H
 
-#include "cluster/control/cluster/cluster_run.h"
 #include "cluster/control/impact/study.h"
+#include "cluster/control/running/cluster_run.h"
 
 struct confirm {
     const struct study_row *row; /* NULL: nothing is confirmed */

@@ -1,10 +1,10 @@
 #include "cluster/control/impact/impact_files.h"
 
-#include "cluster/control/place/build_id.h"
-#include "cluster/control/scenario/judge.h"
+#include "cluster/control/host/build_id.h"
 #include "cluster/control/site/topology_text.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/text.h"
+#include "cluster/control/verdict/judge.h"
 #include "node/base/checksum.h"
 #include "node/base/err.h"
 

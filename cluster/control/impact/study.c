@@ -2,7 +2,7 @@
 
 #include "cluster/control/impact/branches.h"
 #include "cluster/control/impact/model.h"
-#include "cluster/control/scenario/pool.h"
+#include "cluster/control/runner/pool.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/outcome.h"
 #include "cluster/control/terminal/tick.h"

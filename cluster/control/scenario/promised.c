@@ -1,6 +1,6 @@
 #include "cluster/control/scenario/promised.h"
 
-#include "cluster/control/place/delivered.h"
+#include "cluster/control/host/delivered.h"
 #include "cluster/control/scenario/scenario_file.h"
 
 #include <stdio.h>

@@ -1,9 +1,9 @@
 #include "cluster/control/scenario/scenario.h"
 
-#include "cluster/control/cluster/cluster_run.h"
-#include "cluster/control/cluster/target.h"
-#include "cluster/control/place/delivered.h"
-#include "cluster/control/place/out_file.h"
+#include "cluster/control/breaking/target.h"
+#include "cluster/control/host/delivered.h"
+#include "cluster/control/host/out_file.h"
+#include "cluster/control/running/cluster_run.h"
 #include "cluster/control/scenario/promised.h"
 #include "cluster/control/scenario/scenario_file.h"
 #include "cluster/control/scenario/scenario_fit.h"

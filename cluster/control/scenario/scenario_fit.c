@@ -1,8 +1,8 @@
 #include "cluster/control/scenario/scenario_fit.h"
 
-#include "cluster/control/cluster/cut_parts.h"
-#include "cluster/control/cluster/target.h"
-#include "cluster/control/place/delivered.h"
+#include "cluster/control/breaking/cut_parts.h"
+#include "cluster/control/breaking/target.h"
+#include "cluster/control/host/delivered.h"
 #include "cluster/control/scenario/scenario_checks.h"
 #include "cluster/control/terminal/memory.h"
 #include "node/base/ingress.h"

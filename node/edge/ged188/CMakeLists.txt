@@ -14,4 +14,4 @@ rehome_library(ged188 FLOOR 3
         ged188_tell.c
     USES proto)
 
-rehome_test(ged188 USES ged188 SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/manual.c)
+rehome_test(ged188 USES ged188 SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/manual.c)

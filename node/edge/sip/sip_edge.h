@@ -8,11 +8,11 @@
 #ifndef NODE_EDGE_SIP_SIP_EDGE_H
 #define NODE_EDGE_SIP_SIP_EDGE_H
 
-#include "cluster/registry/registry.h"
 #include "node/base/alarm.h"
 #include "node/edge/sip/sip_binding.h"
 #include "node/edge/sip/sip_digest.h"
 #include "node/edge/sip/sip_transaction.h"
+#include "node/registry/registry.h"
 #include "proto/world.h"
 
 #define SIP_ALLOW         "Allow: INVITE, ACK, CANCEL, BYE, OPTIONS, REFER, NOTIFY, REGISTER\r\n"

@@ -16,7 +16,7 @@
 #ifndef NODE_ROLE_CALLMANAGER_CALLMANAGER_H
 #define NODE_ROLE_CALLMANAGER_CALLMANAGER_H
 
-#include "cluster/registry/registry.h"
+#include "node/registry/registry.h"
 #include "node/role/callmanager/broker.h"
 #include "node/role/callmanager/call.h"
 #include "node/role/callmanager/device.h"

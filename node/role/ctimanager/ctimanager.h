@@ -9,8 +9,8 @@
 #ifndef NODE_ROLE_CTIMANAGER_CTIMANAGER_H
 #define NODE_ROLE_CTIMANAGER_CTIMANAGER_H
 
-#include "cluster/registry/registry.h"
 #include "node/base/topology.h"
+#include "node/registry/registry.h"
 #include "node/role/ctimanager/cti_view.h"
 #include "node/role/ctimanager/provider.h"
 #include "proto/world.h"

@@ -16,5 +16,5 @@ rehome_library(icm FLOOR 3
 rehome_test(icm USES icm)
 rehome_test(majority USES icm)
 rehome_test(mds USES icm
-    SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/icm_pair.c)
+    SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/role/icm_pair.c)
 rehome_test(router USES icm)

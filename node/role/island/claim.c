@@ -1,9 +1,9 @@
 #include "node/role/island/claim.h"
 
-#include "cluster/registry/registry_view.h"
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
 #include "node/base/proc_set.h"
+#include "node/registry/registry_view.h"
 #include "node/role/island/island.h"
 #include "node/role/island/restore.h"
 

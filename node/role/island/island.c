@@ -1,6 +1,6 @@
 #include "node/role/island/island.h"
 
-#include "cluster/registry/registry_view.h"
+#include "node/registry/registry_view.h"
 #include "node/role/island/restore.h"
 
 /* A node that has just started waits this many election timeouts for a quorum, so that the

@@ -16,7 +16,7 @@
 #ifndef NODE_ROLE_ISLAND_ISLAND_H
 #define NODE_ROLE_ISLAND_ISLAND_H
 
-#include "cluster/registry/registry.h"
+#include "node/registry/registry.h"
 #include "node/role/island/claim.h"
 #include "proto/world.h"
 

@@ -22,7 +22,7 @@ rehome_library(pg FLOOR 3
         tcd.c
     USES proto)
 
-set(PG_WORLD ${PROJECT_SOURCE_DIR}/tests/unit/pg_world.c)
+set(PG_WORLD ${PROJECT_SOURCE_DIR}/tests/unit/role/pg_world.c)
 rehome_test(outbox USES pg)
 rehome_test(pg_duplex USES pg SOURCES ${PG_WORLD})
 rehome_test(pg_handover USES pg SOURCES ${PG_WORLD})

@@ -1,8 +1,8 @@
 #include "node/runtime/raft/raft_check.h"
 
-#include "cluster/registry/registry_snapshot.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/registry/registry_snapshot.h"
 #include "node/runtime/raft/raft_metadata.h"
 #include "node/runtime/raft/raft_stamp.h"
 

@@ -4,7 +4,7 @@
 #ifndef NODE_RUNTIME_RAFT_RAFT_DISK_H
 #define NODE_RUNTIME_RAFT_RAFT_DISK_H
 
-#include "cluster/replica/replica.h"
+#include "node/replica/replica.h"
 #include "node/runtime/raft/raft_greeting.h"
 
 #define RAFT_DISK_TEXT_LEN 512

@@ -1,9 +1,9 @@
 #include "node/runtime/raft/raft_image.h"
 
-#include "cluster/registry/registry_snapshot.h"
 #include "node/base/checksum.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/registry/registry_snapshot.h"
 #include "node/runtime/os/whole_file.h"
 
 #include <endian.h>

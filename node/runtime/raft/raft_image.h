@@ -7,8 +7,8 @@
 #ifndef NODE_RUNTIME_RAFT_RAFT_IMAGE_H
 #define NODE_RUNTIME_RAFT_RAFT_IMAGE_H
 
-#include "cluster/registry/registry_era.h"
 #include "node/base/members.h"
+#include "node/registry/registry_era.h"
 #include "node/runtime/raft/raft_stamp.h"
 
 /* The image that the command leaves beside the topology file, for the nodes to install. */

@@ -1,7 +1,7 @@
 #include "node/runtime/raft/raft_read.h"
 
-#include "cluster/replica/replica_replay.h"
 #include "node/base/memory.h"
+#include "node/replica/replica_replay.h"
 #include "node/runtime/raft/raft_check.h"
 
 #include <raft/uv.h>

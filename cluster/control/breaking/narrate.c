@@ -1,0 +1,253 @@
+#include "cluster/control/breaking/narrate.h"
+
+#include "cluster/control/operator/tail.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/outcome.h"
+#include "cluster/control/terminal/tick.h"
+#include "cluster/figures/effects.h"
+#include "node/base/plural.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define TEXT_LEN    320
+#define WAITING_MAX 64
+#define HOLD_US     400000 /* after this delay every process has written its events */
+
+/* A line that is held back until no earlier event can still arrive. */
+struct waiting {
+    int64_t at_us;
+    char text[TEXT_LEN];
+};
+
+struct narrate {
+    const struct topology *topology;
+    struct tail *tail;
+    int64_t t0_us;
+    bool quiet;
+    struct effects effects;
+    uint64_t last_fault;     /* the id and kind of the last event of a cut that was printed */
+    struct proc_id new_home; /* the node that the last displaced device registered with */
+    uint32_t dropped;        /* legs */
+    bool noticed, node_down; /* these lines are printed once */
+    bool summarised;
+    uint32_t waiting_n;
+    struct waiting waiting[WAITING_MAX]; /* in the order of time */
+};
+
+struct narrate *narrate_new(const struct cluster *c, int64_t t0_us, bool quiet)
+{
+    struct narrate *u = memory_new(1, sizeof *u);
+    u->topology = &c->topology;
+    u->tail = tail_new(c, t0_us);
+    u->t0_us = t0_us;
+    u->quiet = quiet;
+    effects_init(&u->effects, &c->topology, 0);
+    return u;
+}
+
+void narrate_free(struct narrate **u)
+{
+    if (*u != NULL) {
+        tail_free(&(*u)->tail);
+        effects_deinit(&(*u)->effects);
+        free(*u);
+        *u = NULL;
+    }
+}
+
+/* Print what happened up to a moment. */
+static void print_until(struct narrate *u, int64_t until_us)
+{
+    uint32_t n = 0;
+    while (n < u->waiting_n && u->waiting[n].at_us <= until_us) {
+        outcome_progress("%s", u->waiting[n++].text);
+    }
+
+    u->waiting_n -= n;
+    memmove(u->waiting, u->waiting + n, u->waiting_n * sizeof u->waiting[0]);
+}
+
+__attribute__((format(printf, 3, 4))) static void put(struct narrate *u, int64_t at_us,
+                                                      const char *format, ...)
+{
+    va_list args;
+    if (u->quiet) {
+        return;
+    }
+
+    if (u->waiting_n == WAITING_MAX) {
+        print_until(u, u->waiting[0].at_us);
+    }
+    uint32_t i = u->waiting_n++;
+    for (; i > 0 && u->waiting[i - 1].at_us > at_us; i--) {
+        u->waiting[i] = u->waiting[i - 1];
+    }
+
+    u->waiting[i].at_us = at_us;
+    va_start(args, format);
+    vsnprintf(u->waiting[i].text, TEXT_LEN, format, args);
+    va_end(args);
+}
+
+__attribute__((format(printf, 4, 5))) static void add_line(struct narrate *u, int64_t at_us,
+                                                           const char *what, const char *format,
+                                                           ...)
+{
+    char text[TEXT_LEN - 32];
+    va_list args;
+    va_start(args, format);
+    vsnprintf(text, sizeof text, format, args);
+    va_end(args);
+    put(u, at_us, " +%.2f s  %-7s %s", (double)(at_us - u->t0_us) / 1e6, what, text);
+}
+
+/* The timings of the first fault that displaced an idle device; failing that, of the last fault
+ * that hit a device in a call. */
+static struct timings moves_of(const struct narrate *u)
+{
+    struct timings found = timings_none();
+    for (const struct effect *f = u->effects.at; f < u->effects.at + u->effects.n; f++) {
+        if (f->timings.idle > 0) {
+            return f->timings;
+        }
+        if (f->timings.kept_in_call > 0) {
+            found = f->timings;
+        }
+    }
+    return found;
+}
+
+/* Print how many devices moved, and how fast; only once. */
+static void summarise(struct narrate *u)
+{
+    if (u->summarised) {
+        return;
+    }
+    u->summarised = true;
+
+    const struct timings t = moves_of(u);
+    int64_t at_us = u->t0_us;
+    if (t.moved > 0) {
+        at_us = t.fault_at + t.last_rehome;
+        add_line(u, at_us, "phones",
+                 "%llu of %llu idle phones and gateways on %s   p50 %lld ms   p99 %lld ms",
+                 (unsigned long long)t.moved, (unsigned long long)t.idle,
+                 topology_name(u->topology, u->new_home), (long long)t.p50 / 1000,
+                 (long long)t.p99 / 1000);
+    }
+
+    const uint32_t kept = u->effects.kept_calls;
+    if (kept > 0 || u->dropped > 0) {
+        put(u, at_us, "           %u %s in a call and kept %s media; %u %s in setup %s dropped",
+            kept, plural_of(kept, "was", "were"), plural_of(kept, "its", "their"), u->dropped,
+            plural_of(u->dropped, "leg", "legs"), plural_of(u->dropped, "was", "were"));
+    }
+}
+
+void narrate_flush(struct narrate *u, bool with_sum)
+{
+    const struct timings t = moves_of(u);
+    if (with_sum && t.moved >= t.idle) {
+        summarise(u);
+    }
+    print_until(u, INT64_MAX);
+}
+
+/* A cut has an event for each process that it separates, and gets one line. */
+static void on_fault(struct narrate *u, const struct event *e)
+{
+    const char *what = event_word(e->kind);
+    if (!fault_has_parts(event_fault(e))) {
+        add_line(u, e->at.us, what, "%s: %s", topology_name(u->topology, e->peer), e->text);
+        return;
+    }
+
+    const uint64_t key = (uint64_t)event_fault_id(e) * EVENT_COUNT + e->kind;
+    if (key != u->last_fault) {
+        u->last_fault = key;
+        add_line(u, e->at.us, what, "%s of the network", e->text);
+    }
+}
+
+static void print_event(struct narrate *u, const struct event *e)
+{
+    const char *who = topology_name(u->topology, e->proc);
+
+    switch ((int)e->kind) {
+    case EVENT_FAULT:
+        on_fault(u, e);
+        break;
+    case EVENT_HEAL:
+        summarise(u);
+        on_fault(u, e);
+        break;
+    case EVENT_RAFT_SERVING:
+        add_line(u, e->at.us, "raft", "%s leader, term %lld", who,
+                 (long long)event_raft_serving_term(e));
+        break;
+    case EVENT_NODE_DOWN:
+        if (!u->node_down) {
+            u->node_down = true;
+            add_line(u, e->at.us, "raft", "the registry considers %s dead",
+                     topology_name(u->topology, e->peer));
+        }
+        break;
+    case EVENT_PROVIDER_DOWN:
+        add_line(u, e->at.us, "pg", "%s lost its CTI Manager (%s)", who, reason_text(e->reason));
+        break;
+    case EVENT_PG_ACTIVE:
+        add_line(u, e->at.us, "pg", "%s active, %lld %s", who,
+                 (long long)event_pg_active_monitors(e),
+                 plural_of((uint64_t)event_pg_active_monitors(e), "monitor", "monitors"));
+        break;
+    case EVENT_SERVICE_START:
+        add_line(u, e->at.us, "service", "%s of %s started", e->text, who);
+        break;
+    case EVENT_DEVICE_LOST:
+        /* A gateway without power is out of service, and has noticed nothing. */
+        if (!u->noticed && e->reason != REASON_OUT_OF_SERVICE) {
+            u->noticed = true;
+            add_line(u, e->at.us, "phones", "the first ones notice that their CallManager is gone");
+        }
+        break;
+    default:
+        break;
+    }
+}
+
+static void each_event(void *context, const struct event *e, const char *line)
+{
+    struct narrate *u = context;
+    (void)line;
+
+    if (e->kind == EVENT_REGISTERED && u->effects.by_device[e->device.v].waits) {
+        u->new_home = e->peer;
+    }
+    u->dropped += e->kind == EVENT_CALL_END && e->reason == REASON_DROPPED_IN_SETUP;
+
+    effects_take(&u->effects, e);
+    print_event(u, e);
+}
+
+void narrate_step(struct narrate *u)
+{
+    const int64_t now_us = tick_now_us();
+    tail_read(u->tail, each_event, u);
+
+    /* Summarise once all idle devices have moved and no further move was seen for a while. */
+    const struct timings t = moves_of(u);
+    if (t.idle > 0 && t.moved >= t.idle && now_us - t.fault_at - t.last_rehome > HOLD_US / 2) {
+        summarise(u);
+    }
+    print_until(u, now_us - HOLD_US);
+}
+
+void narrate_end(struct narrate *u)
+{
+    narrate_step(u);
+    summarise(u);
+    print_until(u, INT64_MAX);
+}

@@ -1,0 +1,400 @@
+#include "cluster/control/host/backend.h"
+
+#include "cluster/control/host/clocks.h"
+#include "cluster/control/host/delivered.h"
+#include "cluster/control/host/deploy.h"
+#include "cluster/control/host/fetch.h"
+#include "cluster/control/host/machines.h"
+#include "cluster/control/host/proc_remote.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/tick.h"
+#include "cluster/shell/subprocess.h"
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define BACK_MS           180000 /* until a machine that has power again can be reached */
+#define TRY_MS            1000
+#define POWER_MS          900000            /* the power program may wait for the machine to boot */
+#define TOPOLOGY_VARIABLE "REHOME_TOPOLOGY" /* read by the Vagrantfile */
+
+/* -- Setting up and removing. -- */
+
+static int permitted(const char *instead)
+{
+    (void)instead;
+    static const char *const ssh[] = {"ssh", "-V", NULL};
+    struct subprocess_output output;
+    if (subprocess_run(ssh, NULL, "", &output) != ERR_OK) {
+        return outcome_error(OUTCOME_UNREACHABLE, "apt-get install openssh-client",
+                             "ssh cannot be run here");
+    }
+    return OUTCOME_DONE;
+}
+
+static int reserve(struct cluster *c, const struct backend_place *place, int *ret_hold)
+{
+    const struct topology_networks *n = &c->topology.networks;
+    if (place->block != NULL) {
+        return outcome_error(OUTCOME_USAGE, "leave --block out",
+                             "the addresses of machines are in the topology");
+    }
+    if (n->visible_block[0] == '\0') {
+        return outcome_error(OUTCOME_CONFIG,
+                             "for example: networks: {visible: 192.168.56.0/24, private: "
+                             "192.168.57.0/24}; or --topology vagrant",
+                             "the topology '%s' does not say in which networks its machines are",
+                             c->topology.name);
+    }
+
+    snprintf(c->block, sizeof c->block, "%.*s", WORKDIR_BLOCK_LEN - 1, n->visible_block);
+    snprintf(c->private_block, sizeof c->private_block, "%.*s", WORKDIR_BLOCK_LEN - 1,
+             n->private_block);
+    *ret_hold = -1;
+    return machines_remember(c, place);
+}
+
+static int make(const struct cluster *c)
+{
+    TRY(deploy_all(c));
+    return clocks_measure(c, (struct proc_id){0}, false);
+}
+
+static int remove_deployed(const struct cluster *c, bool destroy)
+{
+    if (!machines_known(c)) {
+        return OUTCOME_DONE;
+    }
+    return deploy_remove(c, proc_set_all(&c->topology), destroy);
+}
+
+/* The machines belong to Vagrant, and backend_ssh's `remove` cleans up what was deployed on
+ * them. */
+static int remove_nothing(const struct cluster *c, bool destroy)
+{
+    (void)c;
+    (void)destroy;
+    return OUTCOME_DONE;
+}
+
+static int visit_nothing(const struct cluster *c)
+{
+    (void)c;
+    return OUTCOME_DONE;
+}
+
+/* -- What can be broken. -- */
+
+/* Set the interfaces with the process's addresses up or down. Refuses to take down the one that ssh
+ * uses; when plugging in, "-" disables that check. */
+static int plug(const struct cluster *c, struct proc_id id, bool in)
+{
+    uint32_t host = topology_proc_of(&c->topology, id)->host;
+    struct machines_job job = machines_job(
+        id,
+        "unplug() {\n"
+        "set -- $SSH_CONNECTION\n"
+        "for a in %s.%u %s.%u; do [ \"$3\" != $a ] ||"
+        " { echo \"ssh itself comes over $a; reach it over another network\"; return 1; }; done\n"
+        "for a in %s.%u %s.%u; do ip -4 -o addr show to $a/32 | while read -r _ dev _; do"
+        " ip link set \"$dev\" %s; done; done\n}\n"
+        "unplug",
+        in ? "-" : c->block, host, in ? "-" : c->private_block, host, c->block, host,
+        c->private_block, host, in ? "up" : "down");
+    return machines_do(c, job, MACHINES_ASK_MS, in ? "put the plugs in" : "pull the plugs out",
+                       NULL);
+}
+
+/* A machine is unplugged if the interface with its visible address is down. */
+static bool plugged(const struct cluster *c, struct proc_id id)
+{
+    uint32_t host = topology_proc_of(&c->topology, id)->host;
+    struct machines_job job = machines_job(
+        id,
+        "ip -4 -o addr show to %s.%u/32 | { read -r _ dev _ && [ -z \"$(ip -o link show dev "
+        "\"$dev\" up)\" ] && echo out; }",
+        c->block, host);
+
+    machines_run(c, &job, 1, MACHINES_ASK_MS);
+    bool out =
+        job.err == ERR_OK && job.output.text != NULL && strstr(job.output.text, "out") != NULL;
+    shell_output_free(&job.output);
+    return !out;
+}
+
+static int can_power(const struct cluster *c)
+{
+    char program[WORKDIR_PATH_MAX], folder[WORKDIR_PATH_MAX];
+    if (!machines_power(c, program, folder)) {
+        return outcome_error(OUTCOME_CONFIG, "rehome up --backend ssh --power PROGRAM",
+                             "no program was given to cut the machines' power");
+    }
+    return OUTCOME_DONE;
+}
+
+/* Run a script in a local shell and wait for it. `s` is NULL if the shell could not be started. */
+static enum err run_in_shell(struct shell *s, const char *script, uint32_t timeout_ms,
+                             struct shell_output *ret_output)
+{
+    if (s == NULL) {
+        return ERR_IO;
+    }
+
+    TRY(shell_send(s, script));
+    return shell_wait(s, timeout_ms, ret_output);
+}
+
+/* Run `PROGRAM off|on MACHINE` in the folder where `up` ran, with REHOME_TOPOLOGY set. On failure,
+ * print its whole output: that shows both the step and the reason. */
+static int run_power(const struct cluster *c, const char *name, const char *what)
+{
+    char program[WORKDIR_PATH_MAX], folder[WORKDIR_PATH_MAX], topology[WORKDIR_PATH_MAX];
+    struct shell_output output = {.code = -1};
+    TRY(can_power(c));
+
+    (void)machines_power(c, program, folder);
+    workdir_path(c, topology, sizeof topology, "topology.yaml");
+    const char *const argv[] = {"sh", "-s", "--", folder, topology, program, what, name, NULL};
+    struct shell *s = shell_open(argv);
+    enum err err =
+        run_in_shell(s, "( cd \"$1\" && export " TOPOLOGY_VARIABLE "=\"$2\" && shift 2 && \"$@\" )",
+                     POWER_MS, &output);
+
+    int code = OUTCOME_DONE;
+    if (err != ERR_OK) {
+        outcome_progress("%s", output.text != NULL ? output.text : err_text(err));
+        code = outcome_error(err == ERR_TIMEOUT ? OUTCOME_TIMEOUT : OUTCOME_IO, NULL,
+                             "%s %s %s failed: see above", program, what, name);
+    }
+
+    shell_output_free(&output);
+    shell_close(&s);
+    return code;
+}
+
+/* Poll a machine that has power again until ssh reaches it. */
+static int wait_back(const struct cluster *c, struct proc_id id)
+{
+    int64_t until_us = tick_now_us() + (int64_t)BACK_MS * 1000;
+    while (!tick_interrupted()) {
+        struct machines_job job = machines_job(id, "true");
+        machines_forget(c, id);
+        machines_run(c, &job, 1, MACHINES_ASK_MS);
+
+        if (job.err == ERR_OK || tick_now_us() > until_us) {
+            const int code = machines_check(c, &job, "reach it again");
+            shell_output_free(&job.output);
+            return code;
+        }
+        shell_output_free(&job.output);
+        tick_sleep_ms(TRY_MS);
+    }
+    return outcome_error(OUTCOME_INTERRUPTED, "rehome status", "interrupted before %s was back",
+                         topology_name(&c->topology, id));
+}
+
+static int power(const struct cluster *c, struct proc_id id, bool on)
+{
+    const char *name = topology_name(&c->topology, id);
+    /* Record the new state first, in case this command is killed while it switches the power. */
+    machines_set_off(c, name, !on);
+    int code = run_power(c, name, on ? "on" : "off");
+    if (code != OUTCOME_DONE) {
+        machines_set_off(c, name, on);
+        return code;
+    }
+
+    proc_remote_changed();
+    if (!on) {
+        machines_forget(c, id);
+        return OUTCOME_DONE;
+    }
+
+    TRY(wait_back(c, id));
+    return clocks_measure(c, id, true);
+}
+
+/* A script that loads all nftables rules of one machine atomically; the caller frees it. */
+static char *rules(const struct cluster *c, const struct cut *cuts, uint32_t n, struct proc_id id)
+{
+    const struct cut_networks networks = {&c->topology, {c->block, c->private_block}};
+    char *text = NULL;
+    size_t size = 0;
+    FILE *out = memory_text(&text, &size);
+
+    fprintf(out, "nft -f - <<'END'\n");
+    cut_losses(out, cuts, n, &networks, id);
+    cut_refusals(out, cuts, n, &networks, id);
+    fprintf(out, "END\n");
+    memory_end(out);
+    return text;
+}
+
+/* Machines without power are skipped. They boot without rules, and the cuts are applied again
+ * then. */
+static int cut(const struct cluster *c, const struct cut *cuts, uint32_t cuts_n)
+{
+    struct machines_job jobs[PROCS_MAX];
+    uint32_t n = 0;
+    int code = OUTCOME_DONE;
+    for (uint16_t v = 1; v <= c->topology.procs_n; v++) {
+        struct proc_id id = {v};
+        if (!machines_is_off(c, topology_name(&c->topology, id))) {
+            jobs[n++] = (struct machines_job){.to = id, .script = rules(c, cuts, cuts_n, id)};
+        }
+    }
+
+    machines_run(c, jobs, n, MACHINES_ASK_MS);
+    for (uint32_t i = 0; i < n; i++) {
+        if (code == OUTCOME_DONE) {
+            code = machines_check(c, &jobs[i], "cut the network");
+        }
+        shell_output_free(&jobs[i].output);
+    }
+    return code;
+}
+
+static int64_t counted(const struct cluster *c, const struct cut *one)
+{
+    struct machines_job jobs[PROCS_MAX];
+    int64_t sum = -1;
+    uint32_t n = 0;
+
+    /* Rejects are counted at the senders, drops at the receivers. */
+    uint64_t counts = one->from | one->to;
+    if (one->one_way) {
+        counts = one->reject ? one->from : one->to;
+    }
+
+    for (uint16_t v = 1; v <= c->topology.procs_n; v++) {
+        if ((counts >> v & 1) != 0) {
+            char table[CUT_PORT_LEN];
+            cut_table(c->topology.procs[v - 1].host, table);
+            jobs[n++] =
+                machines_job((struct proc_id){v}, "nft list counter inet %s cut%u", table, one->id);
+        }
+    }
+
+    machines_run(c, jobs, n, MACHINES_ASK_MS);
+    for (uint32_t i = 0; i < n; i++) {
+        if (jobs[i].err == ERR_OK) {
+            sum = max(sum, 0) + (int64_t)cut_counted(jobs[i].output.text);
+        }
+        shell_output_free(&jobs[i].output);
+    }
+    return sum;
+}
+
+/* -- Vagrant. -- */
+
+/* Existing machines keep the topology that they were made with. */
+static const char *topology_of_vagrant(void)
+{
+    static struct subprocess_output output;
+    char program[WORKDIR_PATH_MAX];
+    const char *const argv[] = {program, NULL};
+    if (!delivered_program("vagrant", "topology", program, sizeof program) ||
+        subprocess_run(argv, NULL, "", &output) != ERR_OK) {
+        return "vagrant";
+    }
+
+    output.text[strcspn(output.text, "\n")] = '\0';
+    return output.text[0] != '\0' ? output.text : "vagrant";
+}
+
+/* Write the output of `vagrant ssh-config` to a file, and return its path. */
+static int ask_vagrant(const struct cluster *c, const char *topology,
+                       char ret_path[WORKDIR_PATH_MAX])
+{
+    char program[WORKDIR_PATH_MAX];
+    const char *const argv[] = {"sh", "-s", "--", program, NULL};
+    struct shell_output output = {.code = -1};
+    if (!delivered_program("vagrant", "ssh-config", program, sizeof program)) {
+        return outcome_error(OUTCOME_UNREACHABLE, NULL, "vagrant/ssh-config is not installed");
+    }
+
+    workdir_path(c, ret_path, WORKDIR_PATH_MAX, "ssh");
+    TRY(workdir_make_folder(ret_path));
+    workdir_path(c, ret_path, WORKDIR_PATH_MAX, "ssh/vagrant");
+
+    /* `topology` is an absolute path, so the script may change its folder. */
+    struct shell *s = NULL;
+    if (setenv(TOPOLOGY_VARIABLE, topology, 1) == 0) {
+        s = shell_open(argv);
+    }
+    enum err err = run_in_shell(s, "( \"$1\" )", MACHINES_START_MS, &output);
+
+    int code = OUTCOME_DONE;
+    if (err != ERR_OK) {
+        char line[256];
+        code = outcome_error(OUTCOME_UNREACHABLE, "vagrant up", "vagrant ssh-config: %s",
+                             shell_first_line(&output, line, sizeof line));
+    } else if (workdir_write(ret_path, output.text, output.n) != ERR_OK) {
+        code =
+            outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", ret_path, strerror(errno));
+    }
+
+    shell_output_free(&output);
+    shell_close(&s);
+    return code;
+}
+
+static int reserve_vagrant(struct cluster *c, const struct backend_place *place, int *ret_hold)
+{
+    char config[WORKDIR_PATH_MAX];
+    char program[WORKDIR_PATH_MAX];
+    struct backend_place full = *place;
+
+    if (place->ssh_config == NULL) {
+        TRY(ask_vagrant(c, place->topology, config));
+        full.ssh_config = config;
+    }
+    if (place->power == NULL && delivered_program("vagrant", "power", program, sizeof program)) {
+        full.power = program;
+    }
+
+    return reserve(c, &full, ret_hold);
+}
+
+/* `vagrant up` starts a cluster on the machines themselves. Take that one down before deploying. */
+static int make_vagrant(const struct cluster *c)
+{
+    struct machines_layout l;
+    struct shell_output output = {.code = -1};
+    (void)machines_layout(c, &l);
+    struct machines_job job =
+        machines_job((struct proc_id){1},
+                     "[ ! -x /usr/local/bin/rehome ] || [ ! -e '%s/cluster' ] ||"
+                     " [ \"$(cat '%s/cluster')\" = '%s' ] ||"
+                     " ! /usr/local/bin/rehome down --destroy >/dev/null 2>&1 || echo down",
+                     l.etc, l.etc, l.owner);
+
+    int code = machines_do(c, job, MACHINES_COMMAND_MS, "ask for room", &output);
+    if (code == OUTCOME_DONE && output.n > 0) {
+        outcome_progress("the cluster that the machines had started themselves is taken down");
+    }
+    shell_output_free(&output);
+
+    TRY(code);
+    return make(c);
+}
+
+#define MACHINES                                                                         \
+    .permitted = permitted, .away = true, .visit = visit_nothing, .procs = &proc_remote, \
+    .plug = plug, .plugged = plugged, .power = power, .can_power = can_power,            \
+    .power_words = "The power of its machine is cut", .cut = cut, .counted = counted,    \
+    .fetch = fetch_take
+
+const struct backend backend_ssh = {
+    .word = "ssh", .reserve = reserve, .make = make, .remove = remove_deployed, MACHINES};
+const struct backend backend_vagrant = {.word = "vagrant",
+                                        .topology = topology_of_vagrant,
+                                        .reserve = reserve_vagrant,
+                                        .make = make_vagrant,
+                                        .remove = remove_nothing,
+                                        MACHINES};

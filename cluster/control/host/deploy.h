@@ -1,0 +1,17 @@
+/* deploy: puts the daemons' input files on the machines of a cluster, and removes them again. */
+#ifndef CLUSTER_CONTROL_HOST_DEPLOY_H
+#define CLUSTER_CONTROL_HOST_DEPLOY_H
+
+#include "cluster/control/host/machines.h"
+
+/* Check each machine (addresses, programs, and that no other cluster has its state there), and give
+ * it the topology, the addresses, all public keys and its own secret key; a node also gets any
+ * carried state. The machines are handled in parallel; the first error is printed. */
+MUST_CHECK int deploy_all(const struct cluster *c);
+/* Give a node's machine the carried state, if there is one. Prints any error. */
+MUST_CHECK int deploy_carried(const struct cluster *c, struct proc_id node);
+/* Undo cuts and holds at a set of processes; with `destroy`, remove what was deployed and the
+ * state. A machine that cannot be reached is named and left as it is. */
+MUST_CHECK int deploy_remove(const struct cluster *c, uint64_t procs, bool destroy);
+
+#endif

@@ -1,0 +1,368 @@
+#include "cluster/control/host/fetch.h"
+
+#include "cluster/control/host/clocks.h"
+#include "cluster/control/host/machines.h"
+#include "cluster/control/host/proc_remote.h"
+#include "cluster/recording/runfile.h"
+#include "node/base/design.h"
+#include "node/base/minmax.h"
+#include "node/runtime/call_log.h"
+#include "node/runtime/sip_log.h"
+#include "node/runtime/spine.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#define CHUNK_BYTES 4000000
+#define RECORDS     "icm.db"
+#define CURSOR_FILE "proc/%s/%s.taken"
+#define FETCH_MS    120000
+#define LEFT_BYTES  65536 /* a writer that starts looks at the end of its file */
+
+/* How far a file has been fetched. Local bytes beyond `here` are from an unfinished fetch. */
+struct cursor {
+    int64_t there; /* the offset in the machine's file */
+    int64_t here;  /* the length of the local copy at that point */
+    struct clocks_life life;
+};
+
+struct fetch {
+    const struct cluster *c;
+    struct machines_layout layout;
+    struct clocks clocks;
+    int code;
+};
+
+static struct cursor read_cursor(const struct cluster *c, const char *proc, const char *name)
+{
+    char path[WORKDIR_PATH_MAX];
+    struct cursor at = {0};
+    workdir_path(c, path, sizeof path, CURSOR_FILE, proc, name);
+
+    FILE *in = fopen(path, "re");
+    if (in != NULL) {
+        if (fscanf(in, "%" SCNd64 " %" SCNd64 " %" SCNd64 " %" SCNd64, &at.there, &at.here,
+                   &at.life.boot_us, &at.life.began_us) < 2) {
+            at = (struct cursor){0};
+        }
+        fclose(in);
+    }
+    return at;
+}
+
+static bool write_cursor(const struct cluster *c, const char *proc, const char *name,
+                         const struct cursor *at)
+{
+    char path[WORKDIR_PATH_MAX];
+    char text[96];
+    int n = snprintf(text, sizeof text, "%" PRId64 " %" PRId64 " %" PRId64 " %" PRId64 "\n",
+                     at->there, at->here, at->life.boot_us, at->life.began_us);
+    workdir_path(c, path, sizeof path, CURSOR_FILE, proc, name);
+    return workdir_write(path, text, (size_t)n) == ERR_OK;
+}
+
+/* Convert the complete lines of `text` to our clocks and append them to a file. Returns the bytes
+ * of `text` that were consumed, or -1 if the write failed. */
+static int64_t append(struct fetch *f, const char *proc, const char *path, const char *text,
+                      size_t n, struct cursor *at)
+{
+    int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+    if (fd < 0) {
+        return -1;
+    }
+
+    FILE *out = NULL;
+    if (ftruncate(fd, at->here) == 0 && lseek(fd, at->here, SEEK_SET) >= 0) {
+        out = fdopen(fd, "w");
+    }
+    if (out == NULL) {
+        close(fd);
+        return -1;
+    }
+
+    size_t used = 0;
+    for (const char *end = NULL; (end = memchr(text + used, '\n', n - used)) != NULL;) {
+        size_t length = (size_t)(end - (text + used));
+        char *line = clocks_line(&f->clocks, proc, text + used, length, &at->life);
+        if (line != NULL) {
+            fprintf(out, "%s\n", line);
+        } else {
+            fprintf(out, "%.*s\n", (int)length, text + used);
+        }
+        free(line);
+        used += length + 1;
+    }
+
+    bool good = fflush(out) == 0;
+    at->here = ftell(out);
+    if (fclose(out) != 0 || !good) {
+        return -1;
+    }
+    return (int64_t)used;
+}
+
+/* Append what a machine sent from offset `asked` of its file, which has `size` bytes. Another fetch
+ * may have stored a part of it since. The caller holds the file's lock. false: a write failed. */
+static bool store(struct fetch *f, const char *proc, const char *name, int64_t asked, int64_t size,
+                  const char *text, size_t n)
+{
+    char path[WORKDIR_PATH_MAX];
+    struct cursor at = read_cursor(f->c, proc, name);
+    if (size < asked) {
+        /* The machine's file has shrunk, so it was replaced: start again from offset 0. */
+        return at.there != asked || write_cursor(f->c, proc, name, &(struct cursor){0});
+    }
+
+    const int64_t stored = at.there - asked;
+    if (stored < 0 || stored >= (int64_t)n) {
+        return true;
+    }
+
+    /* Read the clocks only now: they are measured before a process starts, so they cover all that
+     * it has written. */
+    clocks_read(f->c, &f->clocks);
+    workdir_proc_path(f->c, proc, name, path, sizeof path);
+    const int64_t used = append(f, proc, path, text + stored, n - (size_t)stored, &at);
+    if (used <= 0) {
+        return used == 0;
+    }
+
+    at.there += used;
+    return write_cursor(f->c, proc, name, &at);
+}
+
+/* Store a machine's answer: "SIZE\n", then the file's content from offset `asked`. Returns whether
+ * there may be more to fetch. */
+static bool store_answer(struct fetch *f, const char *proc, const char *name,
+                         const struct shell_output *output, int64_t asked)
+{
+    char path[WORKDIR_PATH_MAX];
+    char *rest = NULL;
+    const int64_t size = strtoll(output->text, &rest, 10);
+    if (rest == output->text || *rest != '\n' || size == asked) {
+        return false; /* no such file yet, or nothing new */
+    }
+    rest++;
+    const size_t n = output->n - (size_t)(rest - output->text);
+
+    /* The lock is not held while a machine is asked, which may take minutes. */
+    workdir_proc_path(f->c, proc, name, path, sizeof path);
+    const int lock = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+    if (lock < 0 || flock(lock, LOCK_EX) != 0 || !store(f, proc, name, asked, size, rest, n)) {
+        f->code = outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+    }
+    if (lock >= 0) {
+        close(lock);
+    }
+
+    return size < asked || (n >= CHUNK_BYTES && memchr(rest, '\n', n) != NULL);
+}
+
+/* Report an unreachable machine once per outage, because a command that follows events fetches
+ * repeatedly. */
+static void report_unreachable(const struct fetch *f, const struct machines_job *job)
+{
+    static bool reported[PROCS_MAX + 1];
+    bool away = job->err != ERR_OK && job->err != ERR_INVALID;
+    bool was_reported = reported[job->to.v];
+    reported[job->to.v] = away;
+    if (!away || was_reported) {
+        return;
+    }
+    outcome_progress("%s cannot be reached: its output since the last fetch is not recorded",
+                     topology_name(&f->c->topology, job->to));
+}
+
+/* The script syncs the file before it reads. Otherwise a power cut could shorten the file below our
+ * offset, and we would miss the lines written after the reboot. */
+static struct machines_job lines_job(const struct fetch *f, struct proc_id id, const char *name,
+                                     int64_t there)
+{
+    return machines_job(id,
+                        "f='%s/%s/%s'\nif [ -e \"$f\" ]; then\n"
+                        "size=$(stat -c %%s \"$f\") && echo \"$size\" &&\n"
+                        "left=$((size - %" PRId64 ")) && { [ $left -le %d ] || left=%d; } &&\n"
+                        "{ [ $left -le 0 ] || { sync \"$f\" && tail -c +%" PRId64
+                        " \"$f\" | head -c $left; }; }\nfi",
+                        f->layout.state, topology_name(&f->c->topology, id), name, there,
+                        CHUNK_BYTES, CHUNK_BYTES, there + 1);
+}
+
+/* Fetch the file `name` of a set of processes, to its end. */
+static void fetch_lines(struct fetch *f, const char *name, uint64_t procs)
+{
+    const struct topology *t = &f->c->topology;
+    struct machines_job jobs[PROCS_MAX];
+    int64_t asked[PROCS_MAX];
+
+    while (procs != 0 && f->code == OUTCOME_DONE) {
+        uint32_t n = 0;
+        for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
+            if (proc_set_has(procs, id)) {
+                asked[n] = read_cursor(f->c, topology_name(t, id), name).there;
+                jobs[n] = lines_job(f, id, name, asked[n]);
+                n++;
+            }
+        }
+        machines_run(f->c, jobs, n, FETCH_MS);
+
+        procs = 0;
+        for (uint32_t i = 0; i < n; i++) {
+            struct machines_job *job = &jobs[i];
+            report_unreachable(f, job);
+            if (job->err == ERR_OK &&
+                store_answer(f, topology_name(t, job->to), name, &job->output, asked[i])) {
+                procs |= proc_set_of(job->to);
+            }
+            shell_output_free(&job->output);
+        }
+    }
+}
+
+/* Run a job and save its output as the file `name`. If the call records cannot be fetched, mark the
+ * old copy as out of date. */
+static void fetch_whole(struct fetch *f, struct machines_job job, const char *name)
+{
+    char path[WORKDIR_PATH_MAX];
+    char late[WORKDIR_PATH_MAX + sizeof RUNFILE_LATE];
+
+    machines_run(f->c, &job, 1, FETCH_MS);
+    report_unreachable(f, &job);
+
+    workdir_proc_path(f->c, topology_name(&f->c->topology, job.to), name, path, sizeof path);
+    snprintf(late, sizeof late, "%s" RUNFILE_LATE, path);
+    if (job.err != ERR_OK && strcmp(name, RECORDS) == 0 && access(path, F_OK) == 0) {
+        err_ignore(workdir_write(late, "", 0), "the old copy then passes for current");
+    } else {
+        (void)unlink(late);
+    }
+
+    if (job.err == ERR_OK && workdir_write(path, job.output.text, job.output.n) != ERR_OK) {
+        f->code = outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+    }
+    shell_output_free(&job.output);
+}
+
+static void fetch_log(struct fetch *f, struct proc_id id)
+{
+    const struct topology_proc *p = topology_proc_of(&f->c->topology, id);
+    char unit[2 * NAME_LEN];
+    proc_remote_unit(p, unit, sizeof unit);
+
+    if (f->layout.units) {
+        fetch_whole(f, machines_job(id, "journalctl -q --no-pager -o cat -u %s", unit), "log");
+    } else {
+        fetch_whole(f, machines_job(id, "cat '%s/%s/log'", f->layout.state, p->name), "log");
+    }
+}
+
+/* The controller's own program copies the database, so that the copy is a consistent snapshot. */
+static void fetch_records(struct fetch *f, struct proc_id id)
+{
+    const struct topology_proc *p = topology_proc_of(&f->c->topology, id);
+    if (p->kind == PROC_ICM) {
+        fetch_whole(f,
+                    machines_job(id,
+                                 "d=$(mktemp -d) && '%s/%s' --copy '%s/%s/" RECORDS
+                                 "' \"$d/copy\" && cat \"$d/copy\"; e=$?; rm -rf \"$d\"; (exit $e)",
+                                 f->layout.programs, proc_program(p->kind), f->layout.state,
+                                 p->name),
+                    RECORDS);
+    }
+}
+
+/* A node's two files become one here. */
+static void fetch_sip(struct fetch *f, struct proc_id id)
+{
+    const struct topology_proc *p = topology_proc_of(&f->c->topology, id);
+    if (p->kind == PROC_NODE && f->c->topology.sip_n > 0) {
+        fetch_whole(f,
+                    machines_job(id,
+                                 "for f in " SIP_LOG_OLDER_FILE " " SIP_LOG_FILE
+                                 "; do\nf='%s/%s/'$f\n[ ! -e \"$f\" ] || cat \"$f\"\ndone",
+                                 f->layout.state, p->name),
+                    SIP_LOG_FILE);
+    }
+}
+
+static void fetch_logs_and_records(struct fetch *f)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(f->c, path, sizeof path, "ssh/fetch.lock");
+    const int lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    if (lock < 0 || flock(lock, LOCK_EX) != 0) {
+        f->code = outcome_error(OUTCOME_IO, NULL, "cannot lock %s: %s", path, strerror(errno));
+    }
+
+    for (struct proc_id id = {1}; id.v <= f->c->topology.procs_n && f->code == OUTCOME_DONE;
+         id.v++) {
+        fetch_log(f, id);
+        fetch_records(f, id);
+        fetch_sip(f, id);
+    }
+
+    if (lock >= 0) {
+        close(lock);
+    }
+}
+
+int fetch_take(const struct cluster *c, bool all)
+{
+    struct fetch f = {.c = c};
+    if (!machines_layout(c, &f.layout)) {
+        return OUTCOME_DONE; /* the cluster was never started */
+    }
+
+    fetch_lines(&f, SPINE_FILE, UINT64_MAX);
+    fetch_lines(&f, CALL_LOG_FILE, design_kind(&c->topology, PROC_FLEET));
+    if (all && f.code == OUTCOME_DONE) {
+        fetch_logs_and_records(&f);
+    }
+    return f.code;
+}
+
+void fetch_free_originals(const struct cluster *c)
+{
+    const struct topology *t = &c->topology;
+    struct machines_layout layout;
+    struct machines_job jobs[PROCS_MAX];
+    if (!machines_layout(c, &layout)) {
+        return;
+    }
+
+    for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
+        const char *name = topology_name(t, id);
+        jobs[id.v - 1] = machines_job(
+            id,
+            "punch() { f='%s/%s/'$1; [ $2 -eq 0 ] || [ \"$(stat -c %%s \"$f\")\" -lt $2 ] ||\n"
+            "fallocate --punch-hole --offset 0 --length $2 \"$f\"; }\n"
+            "punch " SPINE_FILE " %" PRId64 " && punch " CALL_LOG_FILE " %" PRId64,
+            layout.state, name,
+            max(read_cursor(c, name, SPINE_FILE).there - LEFT_BYTES, INT64_C(0)),
+            max(read_cursor(c, name, CALL_LOG_FILE).there - LEFT_BYTES, INT64_C(0)));
+    }
+    machines_run(c, jobs, t->procs_n, FETCH_MS);
+
+    for (uint32_t i = 0; i < t->procs_n; i++) {
+        if (jobs[i].err != ERR_OK) {
+            outcome_progress("the machine of %s keeps its events until the next trim",
+                             t->procs[i].name);
+        }
+        shell_output_free(&jobs[i].output);
+    }
+}
+
+int fetch_events_of(const struct cluster *c, struct proc_id id)
+{
+    struct fetch f = {.c = c};
+    if (machines_layout(c, &f.layout)) {
+        fetch_lines(&f, SPINE_FILE, proc_set_of(id));
+    }
+    return f.code;
+}

@@ -1,0 +1,17 @@
+/* fetch: copies the output of remote processes into the local cluster folder, converted to our
+ * clocks, each line once. */
+#ifndef CLUSTER_CONTROL_HOST_FETCH_H
+#define CLUSTER_CONTROL_HOST_FETCH_H
+
+#include "cluster/control/host/workdir.h"
+
+/* Fetch what was added to event files and call logs since the last time; with `all`, copy logs and
+ * the databases of call records, too. A machine that cannot be reached is reported, and its data is
+ * fetched next time. Prints any other error. */
+MUST_CHECK int fetch_take(const struct cluster *c, bool all);
+/* Free the disk that the fetched events and call logs take on their machines. */
+void fetch_free_originals(const struct cluster *c);
+/* As fetch_take, for the events of one process. Several commands may fetch at once. */
+int fetch_events_of(const struct cluster *c, struct proc_id id);
+
+#endif

@@ -1,0 +1,411 @@
+#include "cluster/control/host/machines.h"
+
+#include "cluster/control/host/slowdown.h"
+#include "cluster/control/host/ssh_path.h"
+#include "cluster/control/terminal/advice.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/tick.h"
+#include "cluster/recording/json_text.h"
+#include "cluster/shell/subprocess.h"
+#include "node/base/minmax.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <jansson.h>
+#include <limits.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/random.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define SOCKET_MAX 90      /* a socket's path has at most 107 bytes, and ssh appends a suffix */
+#define AGAIN_US   3000000 /* before an unreachable machine is tried again */
+#define WORD_LEN   (WORKDIR_PATH_MAX + 64)
+#define ALIVE_S    5 /* between ssh's keepalives; it disconnects after three unanswered ones */
+#define ALIVE_MOST 3 /* caps the slowdown of ALIVE_S: a dead machine costs at most a minute */
+
+/* This command's open shells; `folder` identifies the cluster that they belong to. */
+static struct {
+    char folder[WORKDIR_PATH_MAX];
+    struct {
+        struct shell *shell;
+        int64_t failed_us; /* when the last job failed to reach the machine; 0: it did not fail */
+    } at[PROCS_MAX + 1];
+} shells;
+
+static void ssh_file_path(const struct cluster *c, const char *name, char ret[WORKDIR_PATH_MAX])
+{
+    workdir_path(c, ret, WORKDIR_PATH_MAX, "ssh/%s", name);
+}
+
+/* -- Stored settings. -- */
+
+/* Write a file in the cluster's ssh folder, and free `text`. */
+static int write_file(const struct cluster *c, const char *name, char *text)
+{
+    char path[WORKDIR_PATH_MAX];
+    memory_need(text != NULL);
+    ssh_file_path(c, name, path);
+
+    enum err err = workdir_write(path, text, strlen(text));
+    free(text);
+    if (err != ERR_OK) {
+        return outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", path, strerror(errno));
+    }
+    return OUTCOME_DONE;
+}
+
+/* ssh uses the first value that it finds for an option, so the user's configuration comes first. */
+static int write_config(const struct cluster *c, const char *own)
+{
+    char path[WORKDIR_PATH_MAX];
+    char *text = NULL;
+    size_t size = 0;
+    FILE *out = memory_text(&text, &size);
+
+    fprintf(out, "# Written by `rehome up`: ssh -F THIS-FILE sub1\n");
+    if (own != NULL) {
+        fputs("Include ", out);
+        ssh_path_include(out, own);
+        fputc('\n', out);
+    } else {
+        fprintf(out, "Include ~/.ssh/config\nInclude /etc/ssh/ssh_config\n");
+    }
+
+    for (uint32_t i = 0; i < c->topology.procs_n; i++) {
+        const struct topology_proc *p = &c->topology.procs[i];
+        fprintf(out, "Host %s\n    HostName %s.%u\n", p->name, c->topology.networks.visible_block,
+                p->host);
+    }
+
+    uint32_t slowdown = slowdown_of(&c->topology);
+    fprintf(out,
+            "Host *\n"
+            "    BatchMode yes\n"
+            "    ConnectTimeout %u\n"
+            "    ServerAliveInterval %u\n"
+            "    LogLevel ERROR\n",
+            MACHINES_CONNECT_S * slowdown, ALIVE_S * min(slowdown, (uint32_t)ALIVE_MOST));
+
+    ssh_file_path(c, "", path);
+    if (strlen(path) + NAME_LEN <= SOCKET_MAX) {
+        fputs("    ControlMaster auto\n    ControlPersist 10m\n    ControlPath \"", out);
+        if (ssh_path_control(out, path)) {
+            fputs("%n\"\n", out);
+        } else {
+            fputs("none\"\n", out);
+        }
+    }
+
+    memory_end(out);
+    return write_file(c, "config", text);
+}
+
+/* Resolve a path to an absolute one; NULL gives "". `what` names it in an error. */
+static int absolute_path(const char *path, const char *what, char ret[WORKDIR_PATH_MAX])
+{
+    char real[PATH_MAX];
+    ret[0] = '\0';
+    if (path == NULL) {
+        return OUTCOME_DONE;
+    }
+
+    if (realpath(path, real) == NULL || strlen(real) >= WORKDIR_PATH_MAX) {
+        return outcome_error(OUTCOME_USAGE, NULL, "%s %s: %s", what, path, strerror(errno));
+    }
+    snprintf(ret, WORKDIR_PATH_MAX, "%.*s", WORKDIR_PATH_MAX - 1, real);
+    return OUTCOME_DONE;
+}
+
+/* Read a string from machines.json. Returns false, and "", if the key is missing. */
+static bool read_setting(const struct cluster *c, const char *key, char ret[WORKDIR_PATH_MAX])
+{
+    char path[WORKDIR_PATH_MAX];
+    ssh_file_path(c, "machines.json", path);
+    json_t *o = json_load_file(path, 0, NULL);
+
+    const json_t *word = json_object_get(o, key);
+    json_text_bytes(word, ret, WORKDIR_PATH_MAX);
+    bool there = json_is_string(word);
+    json_decref(o);
+    return there;
+}
+
+/* The id that marks the machines' state as this cluster's: the stored one, or a new random one. */
+static void owner_of(const struct cluster *c, char ret[WORKDIR_PATH_MAX])
+{
+    uint64_t nonce = 0;
+    if (read_setting(c, "owner", ret)) {
+        return;
+    }
+
+    const ssize_t got = getrandom(&nonce, sizeof nonce, 0);
+    ASSERT(got == sizeof nonce);
+    snprintf(ret, WORKDIR_PATH_MAX, "%s-%016" PRIx64, c->name, nonce);
+}
+
+static int write_settings(const struct cluster *c, const char *prefix, const char *power,
+                          const char *here)
+{
+    char owner[WORKDIR_PATH_MAX];
+    owner_of(c, owner);
+
+    json_t *o =
+        json_pack("{s:o, s:o, s:o, s:o}", "owner", json_text_of(owner), "prefix",
+                  json_text_of(prefix), "power", json_text_of(power), "folder", json_text_of(here));
+    char *text = json_dumps(o, JSON_INDENT(1));
+    json_decref(o);
+    return write_file(c, "machines.json", text);
+}
+
+int machines_remember(const struct cluster *c, const struct backend_place *place)
+{
+    char path[WORKDIR_PATH_MAX];
+    char own[WORKDIR_PATH_MAX], power[WORKDIR_PATH_MAX], here[WORKDIR_PATH_MAX];
+    if (place->prefix != NULL && (place->prefix[0] != '/' || strchr(place->prefix, '\'') != NULL)) {
+        return outcome_error(OUTCOME_USAGE, "for example --prefix /opt/rehome",
+                             "'%s' is not the path of a folder on the machines", place->prefix);
+    }
+
+    TRY(absolute_path(place->ssh_config, "--ssh-config", own));
+    TRY(absolute_path(place->power, "--power", power));
+    TRY(absolute_path(".", "the folder", here));
+
+    ssh_file_path(c, "", path);
+    path[strlen(path) - 1] = '\0';
+    TRY(workdir_make_folder(path));
+
+    TRY(write_config(c, own[0] != '\0' ? own : NULL));
+    return write_settings(c, place->prefix != NULL ? place->prefix : "", power, here);
+}
+
+bool machines_known(const struct cluster *c)
+{
+    char path[WORKDIR_PATH_MAX];
+    ssh_file_path(c, "machines.json", path);
+    return access(path, R_OK) == 0;
+}
+
+bool machines_layout(const struct cluster *c, struct machines_layout *ret)
+{
+    char owner[WORKDIR_PATH_MAX];
+    char prefix[WORKDIR_PATH_MAX];
+    *ret = (struct machines_layout){.units = true};
+    bool there = read_setting(c, "prefix", prefix);
+    (void)read_setting(c, "owner", owner);
+
+    int len = WORKDIR_PATH_MAX - 32;
+    snprintf(ret->owner, sizeof ret->owner, "%.*s", (int)sizeof ret->owner - 1, owner);
+    for (char *p = ret->owner; (p = strpbrk(p, "'\\")) != NULL;) {
+        *p = '_'; /* scripts put the id in single quotes and pass it to echo */
+    }
+
+    ret->units = prefix[0] == '\0';
+    snprintf(ret->etc, sizeof ret->etc, "%.*s/etc/rehome", len, prefix);
+    snprintf(ret->state, sizeof ret->state, "%.*s/var/lib/rehome", len, prefix);
+    snprintf(ret->programs, sizeof ret->programs, "%.*s%s/libexec/rehome", len, prefix,
+             ret->units ? "/usr" : "");
+    return there;
+}
+
+bool machines_power(const struct cluster *c, char ret_program[WORKDIR_PATH_MAX],
+                    char ret_folder[WORKDIR_PATH_MAX])
+{
+    return read_setting(c, "power", ret_program) && read_setting(c, "folder", ret_folder) &&
+           ret_program[0] != '\0';
+}
+
+bool machines_is_off(const struct cluster *c, const char *name)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, "ssh/%s.off", name);
+    return access(path, F_OK) == 0;
+}
+
+void machines_set_off(const struct cluster *c, const char *name, bool off)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, "ssh/%s.off", name);
+    if (off) {
+        err_ignore(workdir_write(path, "", 0), "the next job then finds the machine unreachable");
+    } else {
+        (void)unlink(path);
+    }
+}
+
+bool machines_is_new(const struct cluster *c, const char *name)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, "ssh/%s.added", name);
+    return access(path, F_OK) == 0;
+}
+
+int machines_set_new(const struct cluster *c, const char *name, bool new)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, "ssh/%s.added", name);
+
+    const bool done =
+        new ? workdir_write(path, "", 0) == ERR_OK : unlink(path) == 0 || errno == ENOENT;
+    if (!done) {
+        return outcome_error(OUTCOME_IO, NULL, "cannot change %s: %s", path, strerror(errno));
+    }
+    return OUTCOME_DONE;
+}
+
+/* -- Shells. -- */
+
+/* Run a command as root, by sudo if necessary. sudo would drop SSH_CONNECTION, so it is passed
+ * on. */
+#define AS_ROOT(command)                                                 \
+    "if [ \"$(id -u)\" = 0 ]; then exec " command "; else exec sudo -n " \
+    "SSH_CONNECTION=\"$SSH_CONNECTION\" " command "; fi"
+
+struct shell *machines_program(const struct cluster *c, struct proc_id to, const char *program)
+{
+    char config[WORKDIR_PATH_MAX];
+    const char *const argv[] = {"ssh",   "-F", config, "-T", topology_name(&c->topology, to),
+                                program, NULL};
+    ssh_file_path(c, "config", config);
+    return shell_open(argv);
+}
+
+static struct shell *shell_of(const struct cluster *c, struct proc_id id)
+{
+    if (strcmp(shells.folder, c->folder) != 0) {
+        for (uint32_t v = 0; v <= PROCS_MAX; v++) {
+            shell_close(&shells.at[v].shell);
+        }
+        memset(&shells, 0, sizeof shells);
+        snprintf(shells.folder, sizeof shells.folder, "%s", c->folder);
+    }
+
+    if (shells.at[id.v].shell == NULL) {
+        shells.at[id.v].shell = machines_program(c, id, AS_ROOT("sh"));
+    }
+    return shells.at[id.v].shell;
+}
+
+void machines_forget(const struct cluster *c, struct proc_id id)
+{
+    char config[WORKDIR_PATH_MAX];
+    struct subprocess_output output;
+    const char *const argv[] = {"ssh", "-F", config, "-O", "exit", topology_name(&c->topology, id),
+                                NULL};
+    ssh_file_path(c, "config", config);
+
+    if (strcmp(shells.folder, c->folder) == 0) {
+        shell_close(&shells.at[id.v].shell);
+        shells.at[id.v].failed_us = 0;
+    }
+    err_ignore(subprocess_run(argv, NULL, "", &output), "there may be no connection");
+}
+
+bool machines_is_silent(const struct cluster *c, struct proc_id id)
+{
+    return strcmp(shells.folder, c->folder) == 0 && shells.at[id.v].failed_us != 0;
+}
+
+struct machines_job machines_job(struct proc_id to, const char *format, ...)
+{
+    struct machines_job job = {.to = to};
+    va_list args;
+    va_start(args, format);
+    memory_need(vasprintf(&job.script, format, args) >= 0);
+    va_end(args);
+    return job;
+}
+
+/* Send a job's script. A machine that just failed is skipped for AGAIN_US, as each try is slow. */
+static void job_send(const struct cluster *c, struct machines_job *job)
+{
+    struct shell *s = NULL;
+    const char *name = topology_name(&c->topology, job->to);
+    bool just_failed = machines_is_silent(c, job->to) &&
+                       tick_now_us() <= shells.at[job->to.v].failed_us + AGAIN_US;
+    job->output = (struct shell_output){.code = -1};
+    job->err = ERR_UNKNOWN;
+
+    if (!machines_is_off(c, name) && !just_failed) {
+        s = shell_of(c, job->to);
+        job->err = s == NULL ? ERR_IO : ERR_OK;
+    }
+    if (s != NULL) {
+        err_ignore(shell_send(s, job->script), "job_wait reports that the shell has ended");
+    }
+
+    free(job->script);
+    job->script = NULL;
+}
+
+static void job_wait(struct machines_job *job, int64_t until_us)
+{
+    int64_t left_ms = (until_us - tick_now_us()) / 1000;
+    if (job->err != ERR_OK) {
+        return;
+    }
+
+    job->err = shell_wait(shells.at[job->to.v].shell, (uint32_t)max(left_ms, 1), &job->output);
+
+    bool gone = job->err == ERR_IO || job->err == ERR_TIMEOUT;
+    if (gone) {
+        shells.at[job->to.v].failed_us = tick_now_us();
+        shell_close(&shells.at[job->to.v].shell);
+    } else {
+        shells.at[job->to.v].failed_us = 0;
+    }
+}
+
+void machines_run(const struct cluster *c, struct machines_job *jobs, uint32_t n,
+                  uint32_t timeout_ms)
+{
+    int64_t until_us = tick_now_us() + (int64_t)timeout_ms * 1000;
+    for (uint32_t i = 0; i < n; i++) {
+        job_send(c, &jobs[i]);
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        job_wait(&jobs[i], until_us);
+    }
+}
+
+int machines_check(const struct cluster *c, const struct machines_job *job, const char *what)
+{
+    const char *name = topology_name(&c->topology, job->to);
+    char output[WORD_LEN];
+    char config[WORKDIR_PATH_MAX];
+    char next[ADVICE_MAX] = "ssh -F";
+    ssh_file_path(c, "config", config);
+    (void)(advice_add(next, sizeof next, config) && advice_add(next, sizeof next, name));
+    shell_first_line(&job->output, output, sizeof output);
+
+    switch ((int)job->err) {
+    case ERR_OK:
+        return OUTCOME_DONE;
+    case ERR_INVALID:
+        return outcome_error(OUTCOME_IO, NULL, "cannot %s: %s: %s", what, name,
+                             output[0] != '\0' ? output : "it failed without a message");
+    case ERR_TIMEOUT:
+        return outcome_error(OUTCOME_TIMEOUT, next, "cannot %s: %s does not answer", what, name);
+    default:
+        return outcome_error(OUTCOME_UNREACHABLE, next,
+                             "cannot %s: the machine %s cannot be "
+                             "reached%s%s",
+                             what, name, output[0] != '\0' ? ": " : "", output);
+    }
+}
+
+int machines_do(const struct cluster *c, struct machines_job job, uint32_t timeout_ms,
+                const char *what, struct shell_output *ret_output)
+{
+    machines_run(c, &job, 1, timeout_ms);
+    int code = machines_check(c, &job, what);
+    if (code == OUTCOME_DONE && ret_output != NULL) {
+        *ret_output = job.output;
+    } else {
+        shell_output_free(&job.output);
+    }
+    return code;
+}

@@ -1,0 +1,47 @@
+#include "cluster/control/host/out_file.h"
+
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/outcome.h"
+#include "node/runtime/os/whole_file.h"
+
+#include <errno.h>
+#include <string.h>
+#include <sys/stat.h>
+
+FILE *out_file_begin(struct out_file *d)
+{
+    d->out = memory_text(&d->text, &d->length);
+    return d->out;
+}
+
+/* /dev/stdout, a pipe or a link is written to, and not replaced. */
+static bool write_through(const struct out_file *d, const char *path)
+{
+    FILE *f = fopen(path, "we");
+    if (f == NULL) {
+        return false;
+    }
+
+    bool written = fwrite(d->text, 1, d->length, f) == d->length;
+    return fclose(f) == 0 && written;
+}
+
+int out_file_end(struct out_file *d, const char *path)
+{
+    struct stat st;
+    memory_end(d->out);
+
+    bool written = false;
+    if (lstat(path, &st) == 0 && !S_ISREG(st.st_mode)) {
+        written = write_through(d, path);
+    } else {
+        written = whole_file_write(path, d->text, d->length, 0644) == ERR_OK;
+    }
+
+    int code = OUTCOME_DONE;
+    if (!written) {
+        code = outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+    }
+    free(d->text);
+    return code;
+}

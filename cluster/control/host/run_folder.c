@@ -1,0 +1,45 @@
+#include "cluster/control/host/run_folder.h"
+
+#include "cluster/control/host/owner.h"
+#include "cluster/control/terminal/tick.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#define ROOT_LEN (WORKDIR_PATH_MAX / 2)
+
+/* The link is replaced atomically. Errors are ignored: the link is a convenience, and a run can
+ * always be found by its name. */
+void run_folder_point(const struct workdir *h, const char *folder)
+{
+    const char *id = strrchr(folder, '/');
+    char fresh[WORKDIR_PATH_MAX];
+    char latest[WORKDIR_PATH_MAX];
+    snprintf(latest, sizeof latest, "%.*s/runs/latest", ROOT_LEN, h->root);
+    snprintf(fresh, sizeof fresh, "%.*s/runs/latest.%d", ROOT_LEN, h->root, (int)getpid());
+
+    ASSERT(id != NULL);
+    if (symlink(id + 1, fresh) == 0) {
+        owner_inherit(fresh);
+        if (rename(fresh, latest) != 0) {
+            unlink(fresh);
+        }
+    }
+}
+
+int run_folder_make(const struct workdir *h, const char *what, char ret_folder[WORKDIR_PATH_MAX])
+{
+    char stamp[32];
+    time_t now = (time_t)(tick_wall_us() / 1000000);
+    struct tm tm;
+    (void)gmtime_r(&now, &tm);
+    (void)strftime(stamp, sizeof stamp, "%Y%m%dT%H%M%SZ", &tm);
+    snprintf(ret_folder, WORKDIR_PATH_MAX, "%.*s/runs/%s-%.32s-%d", ROOT_LEN, h->root, stamp, what,
+             (int)getpid());
+
+    int code = workdir_make_folder(ret_folder);
+    owner_keep(ret_folder);
+    return code;
+}

@@ -1,0 +1,13 @@
+/* run_folder: the folder of a new recorded run below $REHOME_HOME, and the link to the newest. */
+#ifndef CLUSTER_CONTROL_HOST_RUN_FOLDER_H
+#define CLUSTER_CONTROL_HOST_RUN_FOLDER_H
+
+#include "cluster/control/host/workdir.h"
+
+/* Make runs/STAMP-WHAT-PID. Prints any error. */
+MUST_CHECK int run_folder_make(const struct workdir *h, const char *what,
+                               char ret_folder[WORKDIR_PATH_MAX]);
+/* Point runs/latest to a run that has its verdict. */
+void run_folder_point(const struct workdir *h, const char *folder);
+
+#endif

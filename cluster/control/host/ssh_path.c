@@ -1,0 +1,47 @@
+#include "cluster/control/host/ssh_path.h"
+
+#include <string.h>
+
+/* Write a character of a quoted string. */
+static void put(FILE *out, char c)
+{
+    if (c == '\\' || c == '"') {
+        fputc('\\', out);
+    }
+    fputc(c, out);
+}
+
+/* Include takes a glob pattern. Newer versions of ssh also expand % and $ in it, and no escape
+ * works for both old and new. So these, and control characters, become the wildcard `?`. */
+void ssh_path_include(FILE *out, const char *path)
+{
+    fputc('"', out);
+    for (; *path != '\0'; path++) {
+        if (*path == '%' || *path == '$' || (unsigned char)*path < ' ') {
+            fputc('?', out);
+            continue;
+        }
+        if (strchr("*?[]\\", *path) != NULL) {
+            put(out, '\\');
+        }
+        put(out, *path);
+    }
+    fputc('"', out);
+}
+
+bool ssh_path_control(FILE *out, const char *path)
+{
+    for (const char *c = path; *c != '\0'; c++) {
+        if ((unsigned char)*c < ' ' || strncmp(c, "${", 2) == 0) {
+            return false;
+        }
+    }
+
+    for (; *path != '\0'; path++) {
+        if (*path == '%') {
+            fputc('%', out);
+        }
+        put(out, *path);
+    }
+    return true;
+}

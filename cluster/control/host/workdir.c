@@ -1,0 +1,509 @@
+#include "cluster/control/host/workdir.h"
+
+#include "cluster/control/host/backend.h"
+#include "cluster/control/host/owner.h"
+#include "cluster/control/terminal/advice.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/tick.h"
+#include "cluster/live/settings.h"
+#include "cluster/recording/json_text.h"
+#include "node/base/nearest.h"
+#include "node/config/topology_file.h"
+#include "node/runtime/os/whole_file.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <ftw.h>
+#include <inttypes.h>
+#include <jansson.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#define HASH_LEN 17
+
+static int path_too_long(void)
+{
+    return outcome_error(OUTCOME_EXISTS, "set REHOME_HOME to a shorter path",
+                         "the path of the state folder is too long");
+}
+
+int workdir_find(struct workdir *ret)
+{
+    const char *own = getenv("REHOME_HOME");
+    const char *xdg = getenv("XDG_STATE_HOME");
+    const char *user = getenv("HOME");
+    int n = 0;
+    if (own != NULL && own[0] != '\0') {
+        n = snprintf(ret->root, sizeof ret->root, "%s", own);
+    } else if (xdg != NULL && xdg[0] == '/') {
+        n = snprintf(ret->root, sizeof ret->root, "%s/rehome", xdg);
+    } else {
+        n = snprintf(ret->root, sizeof ret->root, "%s/.local/state/rehome",
+                     user != NULL ? user : "");
+    }
+
+    if (n < 0 || n > WORKDIR_PATH_MAX / 2) {
+        return path_too_long();
+    }
+
+    if (ret->root[0] != '/') {
+        char cwd[WORKDIR_PATH_MAX / 2];
+        char relative[WORKDIR_PATH_MAX / 2];
+        snprintf(relative, sizeof relative, "%.*s", (int)sizeof relative - 1, ret->root);
+        if (getcwd(cwd, sizeof cwd) == NULL ||
+            strlen(cwd) + strlen(relative) > WORKDIR_PATH_MAX / 2) {
+            return path_too_long();
+        }
+        snprintf(ret->root, sizeof ret->root, "%s/%s", cwd, relative);
+    }
+    return OUTCOME_DONE;
+}
+
+static int make_folder(const char *path, mode_t mode)
+{
+    char part[WORKDIR_PATH_MAX];
+    snprintf(part, sizeof part, "%s", path);
+    for (char *p = part + 1;; p++) {
+        if (*p != '/' && *p != '\0') {
+            continue;
+        }
+
+        char kept = *p;
+        *p = '\0';
+        if (mkdir(part, mode) == 0) {
+            owner_inherit(part);
+        } else if (errno != EEXIST) {
+            return outcome_error(OUTCOME_EXISTS, "set REHOME_HOME to a writable folder",
+                                 "cannot create %s: %s", part, strerror(errno));
+        }
+
+        *p = kept;
+        if (kept == '\0') {
+            break;
+        }
+    }
+
+    if (access(path, W_OK | X_OK) != 0) {
+        return outcome_error(OUTCOME_EXISTS, "set REHOME_HOME to a writable folder",
+                             "cannot write in %s: %s", path, strerror(errno));
+    }
+    return OUTCOME_DONE;
+}
+
+int workdir_make_folder(const char *path)
+{
+    return make_folder(path, 0700);
+}
+
+int workdir_make_output(const char *path)
+{
+    return make_folder(path, 0777);
+}
+
+int workdir_room(const char *path, uint32_t need_mib)
+{
+    struct statvfs fs;
+    if (statvfs(path, &fs) != 0) {
+        return outcome_error(OUTCOME_IO, NULL, "cannot look at %s: %s", path, strerror(errno));
+    }
+
+    uint64_t blocks = geteuid() == 0 ? fs.f_bfree : fs.f_bavail;
+    uint64_t mib = (blocks * fs.f_frsize) >> 20;
+    bool known = fs.f_blocks > 0; /* ramfs and some FUSE file systems report no size */
+    if (known && mib < need_mib) {
+        return outcome_error(OUTCOME_EXISTS, "make room, or set REHOME_HOME to a larger disk",
+                             "%s has room for %" PRIu64 " MiB, and this cluster needs %u", path,
+                             mib, need_mib);
+    }
+    return OUTCOME_DONE;
+}
+
+enum err workdir_write(const char *path, const char *text, size_t length)
+{
+    return whole_file_write(path, text, length, 0600);
+}
+
+void workdir_path(const struct cluster *c, char *ret, size_t size, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    int n = snprintf(ret, size, "%s/", c->folder);
+    ASSERT(n > 0 && (size_t)n < size);
+    vsnprintf(ret + n, size - (size_t)n, format, args);
+    va_end(args);
+}
+
+void workdir_proc_path(const struct cluster *c, const char *proc, const char *rest, char *ret,
+                       size_t size)
+{
+    workdir_path(c, ret, size, "proc/%s%s%s", proc, rest[0] != '\0' ? "/" : "", rest);
+}
+
+/* The names in a folder, except hidden ones. */
+static struct workdir_names names_in(const char *path)
+{
+    struct workdir_names names = {0};
+    size_t room = 0;
+    DIR *dir = opendir(path);
+    if (dir == NULL) {
+        return names;
+    }
+
+    for (struct dirent *e = readdir(dir); e != NULL; e = readdir(dir)) {
+        if (e->d_name[0] == '.' || strlen(e->d_name) >= NAME_LEN) {
+            continue;
+        }
+        if (names.n == room) {
+            room = room * 2 + PROCS_MAX;
+            names.at = memory_more(names.at, room, sizeof *names.at);
+        }
+        snprintf(names.at[names.n++], NAME_LEN, "%.*s", NAME_LEN - 1, e->d_name);
+    }
+
+    closedir(dir);
+    return names;
+}
+
+static struct workdir_names clusters(const struct workdir *h)
+{
+    char path[WORKDIR_PATH_MAX];
+    snprintf(path, sizeof path, "%.*s/clusters", WORKDIR_PATH_MAX / 2 + 8, h->root);
+    return names_in(path);
+}
+
+struct workdir_names workdir_procs(const struct cluster *c)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, "proc");
+    return names_in(path);
+}
+
+static void folder_of(const struct workdir *h, const char *name, char *ret, size_t size)
+{
+    snprintf(ret, size, "%.*s/clusters/%.*s", WORKDIR_PATH_MAX / 2 + 8, h->root, NAME_LEN, name);
+}
+
+static void copy_string(const json_t *object, const char *key, const char *otherwise, char *ret,
+                        size_t size)
+{
+    const char *text = json_string_value(json_object_get(object, key));
+    snprintf(ret, size, "%s", text != NULL ? text : otherwise);
+}
+
+bool workdir_running(const struct workdir *h, const char *name)
+{
+    struct cluster c = {.workdir = *h};
+    char path[WORKDIR_PATH_MAX];
+    bool alive = false;
+
+    folder_of(h, name, c.folder, sizeof c.folder);
+    workdir_path(&c, path, sizeof path, "cluster.json");
+    json_t *root = json_load_file(path, 0, NULL);
+    bool up = json_is_true(json_object_get(root, "up"));
+    copy_string(root, "backend", "", c.backend, sizeof c.backend);
+    json_decref(root);
+
+    if (backend_of(&c)->away) {
+        return up; /* asking the machines of every cluster would take too long */
+    }
+
+    struct workdir_names procs = workdir_procs(&c);
+    for (uint32_t i = 0; i < procs.n && !alive; i++) {
+        struct proc_pid pid;
+        alive = proc_read(&c, procs.at[i], &pid) != PROC_STATE_DEAD;
+    }
+    free(procs.at);
+    return alive;
+}
+
+bool workdir_running_one(const struct workdir *h, char ret_name[NAME_LEN])
+{
+    struct workdir_names all = clusters(h);
+    bool found = false;
+    for (uint32_t i = 0; i < all.n && !found; i++) {
+        found = workdir_running(h, all.at[i]);
+        memcpy(ret_name, all.at[i], NAME_LEN);
+    }
+    free(all.at);
+    return found;
+}
+
+static time_t last_used(const struct workdir *h, const char *name)
+{
+    char folder[WORKDIR_PATH_MAX];
+    char path[WORKDIR_PATH_MAX + 16];
+    struct stat st;
+    folder_of(h, name, folder, sizeof folder);
+    snprintf(path, sizeof path, "%s/cluster.json", folder);
+    return stat(path, &st) == 0 ? st.st_mtime : 0;
+}
+
+/* Only the cluster's owner, or root, can read its keys and signal its processes. */
+static int check_owner(const struct cluster *c)
+{
+    struct stat st;
+    if (geteuid() != 0 && stat(c->folder, &st) == 0 && st.st_uid != geteuid()) {
+        return outcome_error(OUTCOME_PRIVILEGES, "run as its owner, or set REHOME_HOME",
+                             "cluster '%s' in %s belongs to user %u", c->name, c->workdir.root,
+                             (unsigned)st.st_uid);
+    }
+    return OUTCOME_DONE;
+}
+
+static int check_exists(const struct workdir *h, const char *name)
+{
+    struct workdir_names all = clusters(h);
+    struct nearest near = nearest_to(name);
+    for (uint32_t i = 0; i < all.n; i++) {
+        nearest_offer(&near, all.at[i]);
+    }
+
+    int code = OUTCOME_DONE;
+    if (near.best == NULL) {
+        code = outcome_error(OUTCOME_USAGE, "rehome up", "there is no cluster '%s'", name);
+    } else if (strcmp(near.best, name) != 0) {
+        code = outcome_error(OUTCOME_USAGE, NULL,
+                             "there is no cluster '%s'; the nearest name is '%s'", name, near.best);
+    }
+
+    free(all.at);
+    return code;
+}
+
+int workdir_load(const struct workdir *h, const char *name, struct cluster *ret)
+{
+    char path[WORKDIR_PATH_MAX];
+    TRY(check_exists(h, name));
+
+    topology_deinit(&ret->topology);
+    memset(ret, 0, sizeof *ret);
+    ret->workdir = *h;
+    snprintf(ret->name, sizeof ret->name, "%s", name);
+    folder_of(h, name, ret->folder, sizeof ret->folder);
+    TRY(check_owner(ret));
+
+    owner_keep(ret->folder);
+    workdir_path(ret, path, sizeof path, "cluster.json");
+    json_error_t error;
+    json_t *root = json_load_file(path, 0, &error);
+    const char *block = json_string_value(json_object_get(root, "block"));
+    if (block == NULL) {
+        json_decref(root);
+        return outcome_error(OUTCOME_DATA, "rehome down; rehome up", "%s:%d:%d: %s", path,
+                             error.line, error.column, root == NULL ? error.text : "no block");
+    }
+
+    snprintf(ret->block, sizeof ret->block, "%s", block);
+    copy_string(root, "private_block", block, ret->private_block, sizeof ret->private_block);
+    copy_string(root, "lan", "", ret->lan, sizeof ret->lan);
+    copy_string(root, "backend", "local", ret->backend, sizeof ret->backend);
+    copy_string(root, "again", "rehome up", ret->again, sizeof ret->again);
+    ret->up = json_is_true(json_object_get(root, "up"));
+    ret->disks = json_is_true(json_object_get(root, "disks"));
+    ret->began_us = json_integer_value(json_object_get(root, "began_us"));
+    ret->clock = json_integer_value(json_object_get(root, "clock"));
+    ret->wall_us = json_integer_value(json_object_get(root, "wall_us"));
+
+    char hash[HASH_LEN];
+    const char *started = json_string_value(json_object_get(root, "topology"));
+    workdir_path(ret, path, sizeof path, "topology.yaml");
+    enum err err = topology_file_load(path, stderr, &ret->topology);
+    snprintf(hash, sizeof hash, "%016" PRIx64, ret->topology.hash);
+    ret->changed =
+        err == ERR_OK && started != NULL && strcmp(started, hash) != 0 && workdir_running(h, name);
+
+    json_decref(root);
+    return err == ERR_OK ? OUTCOME_DONE : OUTCOME_CONFIG;
+}
+
+int workdir_check_still_up(const struct cluster *c)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, "cluster.json");
+    json_t *root = json_load_file(path, 0, NULL);
+    bool same = json_is_true(json_object_get(root, "up")) &&
+                json_integer_value(json_object_get(root, "began_us")) == c->began_us;
+    json_decref(root);
+
+    if (c->up && !same) {
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome status",
+                             "cluster '%s' was taken down meanwhile", c->name);
+    }
+    return OUTCOME_DONE;
+}
+
+/* Report an unreadable folder, which would otherwise look like one without clusters. */
+static int check_readable(const struct workdir *h)
+{
+    char path[WORKDIR_PATH_MAX];
+    snprintf(path, sizeof path, "%.*s/clusters", WORKDIR_PATH_MAX / 2 + 8, h->root);
+    if (access(path, R_OK | X_OK) != 0 && errno != ENOENT) {
+        return outcome_error(OUTCOME_PRIVILEGES, "run as its owner, or set REHOME_HOME",
+                             "cannot read %s: %s", path, strerror(errno));
+    }
+    return OUTCOME_DONE;
+}
+
+/* A command from a live page acts only on the life of the cluster that the page shows. */
+static int check_life_of_page(const struct cluster *c)
+{
+    const char *life = getenv(SETTINGS_LIFE);
+    if (life != NULL && strtoll(life, NULL, 10) != c->began_us) {
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome open",
+                             "cluster '%s' was restarted since this page was opened", c->name);
+    }
+    return OUTCOME_DONE;
+}
+
+int workdir_cluster(const char *name_or_null, struct cluster *ret)
+{
+    struct workdir h;
+    TRY(workdir_find(&h));
+    TRY(check_readable(&h));
+    if (name_or_null != NULL) {
+        TRY(workdir_load(&h, name_or_null, ret));
+        return check_life_of_page(ret);
+    }
+
+    /* Prefer a running cluster; among equals, the one that was used last. */
+    const char *best = NULL;
+    bool best_runs = false;
+    struct workdir_names all = clusters(&h);
+    for (uint32_t i = 0; i < all.n; i++) {
+        const char *name = all.at[i];
+        bool runs = workdir_running(&h, name);
+        if (last_used(&h, name) == 0 || (best_runs && !runs)) {
+            continue;
+        }
+        if (best == NULL || (runs && !best_runs) || last_used(&h, name) > last_used(&h, best)) {
+            best = name;
+            best_runs = runs;
+        }
+    }
+
+    int code = OUTCOME_DONE;
+    if (best != NULL) {
+        code = workdir_load(&h, best, ret);
+    } else {
+        code = outcome_error(OUTCOME_UNREACHABLE, "rehome up", "there is no cluster in %s", h.root);
+    }
+    free(all.at);
+    return code;
+}
+
+int workdir_save(const struct cluster *c, bool up)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, "cluster.json");
+    char hash[HASH_LEN];
+    snprintf(hash, sizeof hash, "%016" PRIx64, c->topology.hash);
+
+    json_t *root =
+        json_pack("{s:i, s:o, s:s, s:s, s:s, s:b, s:s, s:I, s:I, s:I, s:o}", "schema", 1, "name",
+                  json_text_of(c->name), "backend", c->backend, "block", c->block, "private_block",
+                  c->private_block, "up", (int)up, "topology", hash, "began_us",
+                  (json_int_t)c->began_us, "clock", (json_int_t)c->clock, "wall_us",
+                  (json_int_t)c->wall_us, "again", json_text_of(c->again));
+    json_object_set_new(root, "lan", json_string(c->lan));
+    json_object_set_new(root, "disks", json_boolean(up && c->disks));
+    char *text = json_dumps(root, JSON_INDENT(1));
+    json_decref(root);
+    memory_need(text != NULL);
+
+    enum err err = workdir_write(path, text, strlen(text));
+    free(text);
+    if (err != ERR_OK) {
+        return outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", path, strerror(errno));
+    }
+    return OUTCOME_DONE;
+}
+
+int64_t workdir_age_ms(const char *path)
+{
+    struct stat st;
+    if (stat(path, &st) != 0) {
+        return INT64_MAX;
+    }
+    int64_t then = (int64_t)st.st_mtim.tv_sec * 1000 + st.st_mtim.tv_nsec / 1000000;
+    return tick_wall_us() / 1000 - then;
+}
+
+/* The first path that could not be removed. Static, because nftw passes no context. */
+static struct {
+    char path[WORKDIR_PATH_MAX];
+    int error;
+} first_failure;
+
+static int remove_one(const char *path, const struct stat *st, int kind, struct FTW *walk)
+{
+    (void)st;
+    (void)kind;
+    (void)walk;
+    if (remove(path) != 0 && errno != ENOENT && first_failure.error == 0) {
+        first_failure.error = errno;
+        snprintf(first_failure.path, sizeof first_failure.path, "%s", path);
+    }
+    return 0;
+}
+
+void workdir_remove(const char *path)
+{
+    first_failure.error = 0;
+    (void)nftw(path, remove_one, 16, FTW_DEPTH | FTW_PHYS);
+}
+
+/* Rename the folder first, atomically, so that no later `up` can start from half-removed state. */
+int workdir_destroy(const struct cluster *c)
+{
+    char next[ADVICE_MAX] = "rm -r";
+    char gone[WORKDIR_PATH_MAX];
+    const char *name = strrchr(c->folder, '/') + 1;
+    int n = snprintf(gone, sizeof gone, "%.*s.%s", (int)(name - c->folder), c->folder, name);
+    ASSERT(n > 0 && (size_t)n < sizeof gone);
+
+    workdir_remove(gone); /* the remains of an earlier attempt */
+    if (rename(c->folder, gone) == 0) {
+        workdir_remove(gone);
+    } else if (first_failure.error == 0) {
+        first_failure.error = errno;
+        snprintf(first_failure.path, sizeof first_failure.path, "%s", c->folder);
+    }
+
+    if (first_failure.error == 0 || first_failure.error == ENOENT) {
+        return OUTCOME_DONE;
+    }
+    err_ignore(advice_add(next, sizeof next, gone) ? ERR_OK : ERR_FULL,
+               "ADVICE_MAX has room for any path");
+    return outcome_error(OUTCOME_IO, next, "%s cannot be removed: %s", first_failure.path,
+                         strerror(first_failure.error));
+}
+
+void workdir_sweep(const struct workdir *h)
+{
+    struct workdir_names names = clusters(h);
+    for (uint32_t i = 0; i < names.n; i++) {
+        struct cluster half = {.workdir = *h};
+        char json[WORKDIR_PATH_MAX], proc[WORKDIR_PATH_MAX];
+        folder_of(h, names.at[i], half.folder, sizeof half.folder);
+        workdir_path(&half, json, sizeof json, "cluster.json");
+        workdir_path(&half, proc, sizeof proc, "proc");
+        if (access(json, F_OK) != 0 && errno == ENOENT && access(proc, F_OK) != 0) {
+            workdir_remove(half.folder);
+        }
+    }
+    free(names.at);
+}
+
+int workdir_none_up(const struct workdir *h, const char *next)
+{
+    char name[NAME_LEN];
+    if (workdir_running_one(h, name)) {
+        return outcome_error(OUTCOME_EXISTS, next, "cluster '%s' is up already", name);
+    }
+    return OUTCOME_DONE;
+}

@@ -1,0 +1,108 @@
+/* workdir: the folder that holds all the command's state ($REHOME_HOME), and the choice of cluster.
+ *
+ *     clusters/NAME/cluster.json      backend, addresses, state; written by up and down
+ *                  topology.yaml      the effective topology
+ *                  carried            Raft's state, as the last edit or recovery left it
+ *                  before-N.backup    the registry that the restore at entry N replaced
+ *                  changing/          a change of the topology that is not finished (kept.h)
+ *                  faults.json        what is broken on purpose at the moment; faults.lock
+ *                  page.json          address and token of the live page; every `up` makes it anew
+ *                  keys/              CURVE keys, 0600
+ *                  proc/PROCESS/      its state, events.jsonl, log, pid; or fetched copies
+ *                  ssh/               how its machines are reached, if it has some
+ *     runs/ID/                        a recorded run; runs/latest points to the newest
+ *     impact/KEY/                     the last `rehome impact` of a site
+ *     reports/ID.html                 the report of a run whose own folder is read-only */
+#ifndef CLUSTER_CONTROL_HOST_WORKDIR_H
+#define CLUSTER_CONTROL_HOST_WORKDIR_H
+
+#include "cluster/control/terminal/advice.h"
+#include "cluster/control/terminal/outcome.h"
+#include "node/base/topology.h"
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#define WORKDIR_PATH_MAX  1024
+#define WORKDIR_BLOCK_LEN 16
+
+struct workdir {
+    char root[WORKDIR_PATH_MAX];
+};
+
+struct workdir_names {
+    char (*at)[NAME_LEN];
+    uint32_t n;
+};
+
+struct cluster {
+    struct workdir workdir;
+    char name[NAME_LEN];
+    char folder[WORKDIR_PATH_MAX];
+    char backend[NAME_LEN];                /* "local", "netns", "ssh", "vagrant" */
+    char block[WORKDIR_BLOCK_LEN];         /* "127.x.y": the first three numbers of every address */
+    char private_block[WORKDIR_BLOCK_LEN]; /* the same on the private network */
+    char lan[WORKDIR_BLOCK_LEN];           /* the address of `up --lan`; empty: none */
+    bool up;                /* it was started, and not taken down, when it was loaded */
+    bool disks;             /* its servers have disks of their own, which can be broken */
+    bool changed;           /* it runs with a topology other than the stored one */
+    char again[ADVICE_MAX]; /* the command that starts it as it was started */
+    int64_t began_us;       /* monotonic time of its last start; 0: not known */
+    int64_t clock;          /* identifies that monotonic clock (loop_clock) */
+    int64_t wall_us;        /* the wall clock at that start; 0: not known */
+    struct topology topology;
+};
+
+/* Find the workdir without creating it. Prints any error and returns its exit code. */
+MUST_CHECK int workdir_find(struct workdir *ret);
+/* Create a folder and its parents, mode 0700. */
+MUST_CHECK int workdir_make_folder(const char *path);
+/* The same for a folder that the user named for results: its mode follows the umask. */
+MUST_CHECK int workdir_make_output(const char *path);
+/* Check for this much free space at `path`, which must exist. */
+MUST_CHECK int workdir_room(const char *path, uint32_t need_mib);
+/* Write a whole file atomically, by rename; mode 0600. */
+MUST_CHECK enum err workdir_write(const char *path, const char *text, size_t length);
+
+/* The path of something in a cluster's folder. */
+void workdir_path(const struct cluster *c, char *ret, size_t size, const char *format, ...)
+    __attribute__((format(printf, 4, 5)));
+/* The path of `proc/NAME/rest` in a cluster's folder. */
+void workdir_proc_path(const struct cluster *c, const char *proc, const char *rest, char *ret,
+                       size_t size);
+
+/* The names of the processes that have a folder in a cluster's; the caller frees `at`. */
+struct workdir_names workdir_procs(const struct cluster *c);
+/* Whether any process of the cluster is alive; on other machines, whether the cluster has not been
+ * taken down. */
+bool workdir_running(const struct workdir *h, const char *name);
+/* The name of a running cluster, in ret_name; false if no cluster is running. */
+bool workdir_running_one(const struct workdir *h, char ret_name[NAME_LEN]);
+
+/* Load the cluster that a command means: the one named, else the one that runs, else the one that
+ * was used last. Prints any error and returns an exit code. */
+MUST_CHECK int workdir_cluster(const char *name_or_null, struct cluster *ret);
+/* Load a cluster by name; OUTCOME_USAGE with the nearest name if there is none. If its files are
+ * damaged (OUTCOME_DATA, OUTCOME_CONFIG), ret->folder is still valid. `*ret` must be zeroed or
+ * loaded; the caller releases its topology. */
+MUST_CHECK int workdir_load(const struct workdir *h, const char *name, struct cluster *ret);
+/* Check that a cluster that was up when it was loaded has not been taken down since; prints an
+ * error if it has. */
+MUST_CHECK int workdir_check_still_up(const struct cluster *c);
+MUST_CHECK int workdir_save(const struct cluster *c, bool up);
+
+/* Remove the remains of clusters whose `up` was killed before they started. The caller ensures that
+ * no other `up` is running. */
+void workdir_sweep(const struct workdir *h);
+
+/* How long ago a file was written; INT64_MAX if it is not there. */
+int64_t workdir_age_ms(const char *path);
+/* Remove a folder and all in it that can be removed. */
+void workdir_remove(const char *path);
+/* Remove the state of a cluster; prints an error if some of it cannot be removed. */
+MUST_CHECK int workdir_destroy(const struct cluster *c);
+/* Check that no cluster is up in this workdir; if one is, print an error with the advice `next`. */
+MUST_CHECK int workdir_none_up(const struct workdir *h, const char *next);
+
+#endif

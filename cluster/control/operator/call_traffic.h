@@ -1,0 +1,27 @@
+/* call_traffic: starts and stops the fleets' call traffic, and checks whether it has drained. */
+#ifndef CLUSTER_CONTROL_OPERATOR_CALL_TRAFFIC_H
+#define CLUSTER_CONTROL_OPERATOR_CALL_TRAFFIC_H
+
+#include "cluster/control/operator/survey.h"
+
+#define CALL_TRAFFIC_RESTERS_MAX 64
+
+/* Start traffic at the topology's rates, or stop it; calls that are up continue. Prints any
+ * error. */
+MUST_CHECK int call_traffic_set(struct operator_client *o, const struct cluster *c, bool on);
+/* Set the topology's last `n` agents (at most CALL_TRAFFIC_RESTERS_MAX) to not ready; for an agent
+ * in a call that takes effect afterwards. `told` has a bit for each agent to skip. Returns `told`
+ * plus the agents whose request was accepted, which requires that they are logged in. */
+MUST_CHECK uint64_t call_traffic_rest(struct operator_client *o, const struct cluster *c,
+                                      uint32_t n, uint64_t told);
+/* Whether the cluster status shows no call, no busy agent, no leg still to be logged and no record
+ * still to be delivered. Otherwise `ret_why` names what remains. */
+MUST_CHECK bool call_traffic_is_over(struct operator_client *o, const struct cluster *c,
+                                     const struct cluster_status *s,
+                                     char ret_why[CLUSTER_STATUS_WHY_LEN]);
+/* Make the active PG sides end the calls and wrap-ups of the agents that foreign CTI clients drive.
+ * One call does one step for each. Returns how many such agents were still at work. */
+uint32_t call_traffic_dismiss(struct operator_client *o, const struct cluster *c,
+                              const struct cluster_status *s);
+
+#endif

@@ -1,0 +1,287 @@
+#include "cluster/control/operator/survey.h"
+
+#include "cluster/control/host/proc.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/tick.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define PAGES_MAX    512
+#define PAGE_WAIT_MS 2000
+
+void survey_answer(struct cluster_status_proc *p, const struct msg *answer)
+{
+    p->state = CLUSTER_STATUS_UP;
+    if (answer->kind == MSG_OP_NODE_STATUS) {
+        p->node = answer->op_node_status;
+    } else if (answer->kind == MSG_OP_PG_STATUS) {
+        p->pg = answer->op_pg_status;
+    } else if (answer->kind == MSG_OP_ICM_STATUS) {
+        p->icm = answer->op_icm_status;
+    } else if (answer->kind == MSG_OP_FLEET_STATUS) {
+        p->fleet = answer->op_fleet_status;
+    }
+}
+
+/* The state of a process that runs but does not answer: starting if it is young, otherwise hung. */
+static enum cluster_status_state silent_state(const struct cluster *c, const char *name)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_proc_path(c, name, "pid", path, sizeof path);
+    return workdir_age_ms(path) < 5000 ? CLUSTER_STATUS_STARTING : CLUSTER_STATUS_HUNG;
+}
+
+void survey_take(struct operator_client *o, const struct cluster *c, uint32_t timeout_ms,
+                 struct cluster_status *ret)
+{
+    const struct topology *t = &c->topology;
+    struct operator_ask *asks = memory_new(t->procs_n, sizeof *asks);
+    uint32_t n = 0;
+    memset(ret, 0, sizeof *ret);
+    ret->at_us = tick_now_us();
+    ret->wall_us = tick_wall_us();
+
+    for (uint32_t i = 0; i < t->procs_n; i++) {
+        struct proc_pid pid;
+        enum proc_state state = proc_read(c, t->procs[i].name, &pid);
+        ret->procs[i].pid = state == PROC_STATE_DEAD ? 0 : pid.pid;
+        if (state == PROC_STATE_DEAD) {
+            ret->procs[i].state = CLUSTER_STATUS_DOWN;
+        } else if (state == PROC_STATE_STOPPED) {
+            ret->procs[i].state = CLUSTER_STATUS_HUNG;
+        } else if (t->procs[i].kind == PROC_RECORDER) {
+            ret->procs[i].state =
+                CLUSTER_STATUS_UP; /* it has no OPERATOR link, and cannot be asked */
+        } else {
+            ret->procs[i].state = CLUSTER_STATUS_STARTING;
+            asks[n].to.v = (uint16_t)(i + 1);
+            asks[n++].question.kind = MSG_OP_STATUS;
+        }
+    }
+
+    operator_ask(o, asks, n, timeout_ms);
+    for (uint32_t k = 0; k < n; k++) {
+        struct cluster_status_proc *p = &ret->procs[asks[k].to.v - 1];
+        if (asks[k].err == ERR_OK) {
+            survey_answer(p, &asks[k].answer);
+        } else {
+            p->state = asks[k].err == ERR_UNKNOWN ? CLUSTER_STATUS_DOWN
+                                                  : silent_state(c, topology_name(t, asks[k].to));
+        }
+    }
+
+    free(asks);
+    cluster_status_total(t, ret);
+}
+
+/* The rows of a paged list that have been received so far. */
+struct pages {
+    void *rows;
+    uint32_t n;
+    uint32_t cursor; /* of the next page */
+    bool last;       /* the last page has been received */
+    uint64_t index;
+    enum reason reason;
+};
+
+static enum err take_page(struct pages *p, const struct msg *m)
+{
+    if (m->kind == MSG_OP_DEVICES) {
+        const struct msg_op_devices *d = &m->op_devices;
+        p->rows = memory_append(p->rows, &p->n, d->rows, d->rows_n, sizeof d->rows[0]);
+        if (d->rows_n > 0) {
+            p->cursor = d->rows[d->rows_n - 1].device.v;
+        }
+        p->last = d->last || d->rows_n == 0;
+        p->index = d->index;
+        p->reason = (enum reason)d->reason;
+        return p->reason == REASON_NONE ? ERR_OK : ERR_REFUSED;
+    }
+
+    if (m->kind == MSG_OP_CALLS) {
+        const struct msg_op_calls *c = &m->op_calls;
+        p->rows = memory_append(p->rows, &p->n, c->rows, c->rows_n, sizeof c->rows[0]);
+        p->cursor = p->n;
+        p->last = c->last || c->rows_n == 0;
+        return ERR_OK;
+    }
+
+    if (m->kind == MSG_OP_AGENTS) {
+        const struct msg_op_agents *a = &m->op_agents;
+        p->rows = memory_append(p->rows, &p->n, a->rows, a->rows_n, sizeof a->rows[0]);
+        if (a->rows_n > 0) {
+            p->cursor = a->rows[a->rows_n - 1].agent.v;
+        }
+        p->last = a->last || a->rows_n == 0;
+        return ERR_OK;
+    }
+    return ERR_INVALID;
+}
+
+static enum err list(struct operator_client *o, struct proc_id who, enum op_list what,
+                     bool linearizable, struct pages *p)
+{
+    /* A node without a majority refuses a linearizable read only after retrying for this long. */
+    uint32_t patience_ms = (uint32_t)(operator_topology(o)->timers.node_down_after.us / 1000) *
+                           TOPOLOGY_GIVE_UP_FACTOR;
+    uint32_t wait_ms = PAGE_WAIT_MS + (linearizable ? patience_ms : 0);
+
+    enum err err = ERR_OK;
+    for (uint32_t page = 0; page < PAGES_MAX && !p->last && err == ERR_OK; page++) {
+        const struct msg question = {
+            .kind = MSG_OP_LIST,
+            .op_list = {.what = (uint32_t)what, .after = p->cursor, .linearizable = linearizable}};
+        const struct operator_ask *ask = operator_ask_one(o, who, &question, wait_ms);
+        err = ask->err != ERR_OK ? ask->err : take_page(p, &ask->answer);
+    }
+
+    if (err != ERR_OK) {
+        free(p->rows);
+        p->rows = NULL;
+        p->n = 0;
+    }
+    return err;
+}
+
+enum err survey_devices(struct operator_client *o, struct proc_id node, bool linearizable,
+                        struct msg_op_device **ret_rows, uint32_t *ret_n, uint64_t *ret_index,
+                        enum reason *ret_reason)
+{
+    struct pages p = {0};
+    enum err err = list(o, node, OP_LIST_DEVICES, linearizable, &p);
+    *ret_reason = p.reason;
+    *ret_index = p.index;
+    *ret_rows = p.rows;
+    *ret_n = p.n;
+    return err;
+}
+
+enum err survey_calls(struct operator_client *o, struct proc_id who, struct msg_op_call **ret_rows,
+                      uint32_t *ret_n)
+{
+    struct pages p = {0};
+    enum err err = list(o, who, OP_LIST_CALLS, false, &p);
+    *ret_rows = p.rows;
+    *ret_n = p.n;
+    return err;
+}
+
+enum err survey_agents(struct operator_client *o, struct proc_id who,
+                       struct msg_op_agent **ret_rows, uint32_t *ret_n)
+{
+    struct pages p = {0};
+    enum err err = list(o, who, OP_LIST_AGENTS, false, &p);
+    *ret_rows = p.rows;
+    *ret_n = p.n;
+    return err;
+}
+
+/* Concatenate the calls of all fleets, or the agents of all active PG sides. */
+static void *list_all(struct operator_client *o, const struct cluster_status *s, enum op_list what,
+                      size_t size, uint32_t *ret_n)
+{
+    const struct topology *t = operator_topology(o);
+    void *rows = NULL;
+    *ret_n = 0;
+    for (uint32_t i = 0; i < t->procs_n; i++) {
+        struct pages p = {0};
+        bool keeps = what == OP_LIST_CALLS ? t->procs[i].kind == PROC_FLEET
+                                           : t->procs[i].kind == PROC_PG && s->procs[i].pg.active;
+        if (keeps && s->procs[i].state == CLUSTER_STATUS_UP &&
+            list(o, (struct proc_id){(uint16_t)(i + 1)}, what, false, &p) == ERR_OK) {
+            rows = memory_append(rows, ret_n, p.rows, p.n, size);
+            free(p.rows);
+        }
+    }
+    return rows;
+}
+
+/* Append the legs of a node's SIP devices. */
+static struct msg_op_call *add_sip_legs(struct operator_client *o, struct proc_id node,
+                                        struct msg_op_call *rows, uint32_t *n)
+{
+    struct msg_op_call *legs = NULL;
+    uint32_t legs_n = 0;
+    uint32_t kept = 0;
+    err_ignore(survey_calls(o, node, &legs, &legs_n), "a node that does not reply adds no legs");
+
+    for (uint32_t i = 0; i < legs_n; i++) {
+        struct device_info info;
+        if (topology_device_place(operator_topology(o), legs[i].device, &info) && info.sip) {
+            legs[kept++] = legs[i];
+        }
+    }
+
+    rows = memory_append(rows, n, legs, kept, sizeof legs[0]);
+    free(legs);
+    return rows;
+}
+
+struct msg_op_call *survey_all_calls(struct operator_client *o, const struct cluster_status *s,
+                                     uint32_t *ret_n)
+{
+    const struct topology *t = operator_topology(o);
+    struct msg_op_call *rows = list_all(o, s, OP_LIST_CALLS, sizeof rows[0], ret_n);
+
+    for (uint16_t v = 1; t->sip_n > 0 && v <= t->procs_n; v++) {
+        if (s->procs[v - 1].state == CLUSTER_STATUS_UP && s->procs[v - 1].node.callmanager) {
+            rows = add_sip_legs(o, (struct proc_id){v}, rows, ret_n);
+        }
+    }
+    return rows;
+}
+
+struct msg_op_agent *survey_all_agents(struct operator_client *o, const struct cluster_status *s,
+                                       uint32_t *ret_n)
+{
+    return list_all(o, s, OP_LIST_AGENTS, sizeof(struct msg_op_agent), ret_n);
+}
+
+static void add_islands(struct operator_client *o, const struct topology *t,
+                        const struct cluster_status *s, struct pages *devices)
+{
+    for (struct proc_id node = {1}; node.v <= t->procs_n; node.v++) {
+        struct pages theirs = {0};
+        if (cluster_status_may_add(s, t, node, devices->rows, devices->n) &&
+            list(o, node, OP_LIST_DEVICES, false, &theirs) == ERR_OK && theirs.n == devices->n) {
+            cluster_status_add_island(devices->rows, theirs.rows, theirs.n, node);
+        }
+        free(theirs.rows);
+    }
+}
+
+enum err survey_homes(struct operator_client *o, const struct cluster *c,
+                      const struct cluster_status *s, struct cluster_status_homes *ret)
+{
+    const struct topology *t = &c->topology;
+    struct pages devices = {0};
+    cluster_status_no_homes(t, ret);
+    struct proc_id node = cluster_status_node(s, t);
+    if (!proc_id_some(node)) {
+        return ERR_STATE;
+    }
+
+    enum err err = list(o, node, OP_LIST_DEVICES, false, &devices);
+    if (err != ERR_OK) {
+        return err;
+    }
+
+    add_islands(o, t, s, &devices);
+    cluster_status_count_homes(s, t, devices.rows, devices.n, devices.index, NULL, ret);
+
+    if (cluster_status_away(ret) > 0 || ret->sip_registered > 0) {
+        bool busy[DEVICES_MAX + 1] = {false}; /* a fleet reports a call leg on the device */
+        uint32_t n = 0;
+        struct msg_op_call *calls = survey_all_calls(o, s, &n);
+        for (uint32_t i = 0; i < n; i++) {
+            busy[calls[i].device.v <= DEVICES_MAX ? calls[i].device.v : 0] = true;
+        }
+        cluster_status_count_homes(s, t, devices.rows, devices.n, devices.index, busy, ret);
+        cluster_status_count_sip_calls(t, calls, n, ret);
+        free(calls);
+    }
+
+    free(devices.rows);
+    return ERR_OK;
+}

@@ -1,0 +1,173 @@
+#include "cluster/control/query/event_text.h"
+
+#include "cluster/control/query/label.h"
+#include "cluster/control/terminal/text.h"
+#include "cluster/control/terminal/tick.h"
+#include "cluster/control/terminal/wrap.h"
+#include "node/base/event_values.h"
+#include "node/base/members.h"
+
+#include <stdio.h>
+
+#define LINE_LEN 512
+#define BELOW_AT 28 /* the indentation of a wrapped line */
+
+/* The forms of node/base/event_values.h. */
+enum form {
+    FORM_NUMBER,
+    FORM_AGENT,
+    FORM_AGENT_STATE,
+    FORM_BALLOT,
+    FORM_CALL,
+    FORM_DEVICE,
+    FORM_DEVICE_STATE,
+    FORM_ENDPOINT,
+    FORM_FLAG,
+    FORM_HEX,
+    FORM_KEY,
+    FORM_LEG,
+    FORM_MDS_STATE,
+    FORM_NODES,
+    FORM_ORIGIN,
+    FORM_PROGRESS,
+    FORM_RAFT_STATE,
+    FORM_ROUTE,
+    FORM_TIME
+};
+
+struct naming {
+    const char *name; /* NULL: the value has no name */
+    enum form form;
+};
+
+#define NAMING(KIND, kind, member, name, FORM) [EVENT_##KIND].member = {#name, FORM_##FORM},
+
+static const struct {
+    struct naming value, value2;
+} namings[EVENT_COUNT] = {EVENT_VALUE_MAP(NAMING)};
+
+static const char *origin_text(unsigned origin)
+{
+    static const char *const words[] = {"?", "dialled", "rang", "route_point"};
+    return origin < sizeof words / sizeof words[0] ? words[origin] : "?";
+}
+
+/* The word for a value; "?" if the value is to be written as a number. */
+static const char *word_of(const struct topology *t, enum form form, int64_t v,
+                           struct device_info *device)
+{
+    const unsigned u = v >= 0 && v <= UINT16_MAX ? (unsigned)v : UINT16_MAX;
+
+    switch (form) {
+    case FORM_NUMBER:
+    case FORM_AGENT:
+    case FORM_BALLOT:
+    case FORM_CALL:
+    case FORM_ENDPOINT:
+    case FORM_FLAG:
+    case FORM_HEX:
+    case FORM_NODES:
+    case FORM_TIME:
+        return "?";
+    case FORM_DEVICE:
+        return topology_device(t, (struct device_id){u}, device) ? device->name : "?";
+    case FORM_AGENT_STATE:
+        return agent_state_text((enum agent_state)u);
+    case FORM_DEVICE_STATE:
+        return device_state_text((enum device_state)u);
+    case FORM_KEY:
+        return key_text((enum key)u);
+    case FORM_LEG:
+        return leg_text((enum leg)u);
+    case FORM_MDS_STATE:
+        return mds_state_text((enum mds_state)u);
+    case FORM_ORIGIN:
+        return origin_text(u);
+    case FORM_PROGRESS:
+        return progress_text((enum progress)u);
+    case FORM_RAFT_STATE:
+        return raft_role_text((enum raft_role)u);
+    case FORM_ROUTE:
+        return route_text((enum route)u);
+    }
+    UNREACHABLE("all forms are above");
+}
+
+static void add_value(char *text, size_t size, const struct topology *t, struct naming naming,
+                      const char *member, int64_t v)
+{
+    const char *name = label_or(naming.name, member);
+    struct device_info device;
+    const char *word = word_of(t, naming.form, v, &device);
+    if (word[0] != '?') {
+        text_add(text, size, " %s=%s", name, word);
+        return;
+    }
+
+    /* A ballot is left out, because the event's text already has it in words. */
+    if (v == 0 || naming.form == FORM_BALLOT) {
+        return;
+    }
+
+    if (naming.form == FORM_NODES) {
+        char names[MEMBERS_NAMES_LEN];
+        text_add(text, size, " %s=%s", name, members_names(t, (uint64_t)v, names));
+    } else if (naming.form == FORM_ENDPOINT) {
+        char endpoint[ENDPOINT_TEXT_LEN];
+        text_add(text, size, " %s=%s", name, endpoint_text(endpoint_unpack(v), endpoint));
+    } else if (naming.form == FORM_TIME) {
+        text_add(text, size, " %s_ms=%lld", name, (long long)v / 1000);
+    } else if (naming.form == FORM_HEX || naming.form == FORM_CALL) {
+        text_add(text, size, " %s=%llx", name, (unsigned long long)v);
+    } else {
+        text_add(text, size, " %s=%lld", name, (long long)v);
+    }
+}
+
+const char *event_text_line(const struct topology *t, const struct event *e, char *ret, size_t size)
+{
+    struct device_info device;
+    ASSERT(e->kind < EVENT_COUNT);
+
+    snprintf(ret, size, "%-18s", event_word(e->kind));
+    if (proc_id_some(e->peer)) {
+        text_add(ret, size, " peer=%s", topology_name(t, e->peer));
+    }
+    if (topology_device(t, e->device, &device)) {
+        text_add(ret, size, " device=%s", device.name);
+    }
+    if (call_id_some(e->call)) {
+        text_add(ret, size, " call=%016llx", (unsigned long long)e->call.v);
+    }
+    if (e->epoch != 0) {
+        text_add(ret, size, " %s=%u", event_is_fault(e) ? "id" : "epoch", e->epoch);
+    }
+    if (e->reason != REASON_NONE) {
+        text_add(ret, size, " reason=%s", reason_text(e->reason));
+    }
+
+    add_value(ret, size, t, namings[e->kind].value, "value", e->value);
+    if (!event_is_fault(e)) { /* a fault's value2 is its kind, which its text names */
+        add_value(ret, size, t, namings[e->kind].value2, "value2", e->value2);
+    }
+
+    text_add(ret, size, "%s%s", e->text[0] != '\0' ? " " : "", e->text);
+    for (size_t n = strlen(ret); n > 0 && ret[n - 1] == ' '; n--) {
+        ret[n - 1] = '\0';
+    }
+    return ret;
+}
+
+void event_text_put(const struct topology *t, const struct event *e, int room)
+{
+    char stamp[TICK_STAMP_LEN];
+    char line[LINE_LEN];
+    event_text_line(t, e, line, sizeof line);
+
+    int at = printf("%s  %-8s", tick_stamp(e->wall_us, stamp), topology_name(t, e->proc));
+    if (room == WRAP_ENDLESS) {
+        printf(" %s\n", line);
+    } else {
+        wrap_put_within(stdout, line, room, BELOW_AT, at);
+    }
+}

@@ -1,0 +1,321 @@
+#include "cluster/control/query/look.h"
+
+#include "cluster/control/breaking/break.h"
+#include "cluster/control/breaking/target.h"
+#include "cluster/control/query/recorded_run.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/text.h"
+#include "cluster/control/terminal/tick.h"
+#include "cluster/recording/json_text.h"
+#include "node/base/nearest.h"
+#include "node/runtime/spine.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define SURVEY_WAIT_MS 1000
+
+static int open_run(const struct options *o, struct view *ret)
+{
+    int64_t at_us = 0;
+    TRY(recorded_run_open(o->run, &ret->past));
+    TRY(recorded_run_moment(ret->past, o->at, &at_us));
+
+    ret->cluster.topology = ret->past->topology;
+    snprintf(ret->cluster.name, sizeof ret->cluster.name, "%s", ret->past->topology.name);
+    replay_to(ret->past->replay, at_us, &ret->cluster_status);
+    return OUTCOME_DONE;
+}
+
+static int report_silence(const struct cluster *c)
+{
+    /* `rehome up` refuses such a cluster. */
+    if (workdir_running(&c->workdir, c->name)) {
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome faults      rehome heal      rehome down",
+                             "cluster '%s' is up, but does not answer", c->name);
+    }
+
+    return outcome_error(OUTCOME_UNREACHABLE, "rehome up",
+                         "cluster '%s' is down: no process answers", c->name);
+}
+
+static int ask(struct view *s, enum look_need need)
+{
+    TRY(operator_open(&s->cluster, &s->client));
+
+    break_settle(&s->cluster);
+    survey_take(s->client, &s->cluster, SURVEY_WAIT_MS, &s->cluster_status);
+    if (!s->cluster_status.any_answered && need >= LOOK_ALIVE) {
+        return report_silence(&s->cluster);
+    }
+    return OUTCOME_DONE;
+}
+
+int look_open(const struct options_spec *spec, const struct options *o, enum look_need need,
+              struct view *ret)
+{
+    if (o->run != NULL) {
+        return open_run(o, ret);
+    }
+
+    if (o->at != NULL) {
+        return outcome_error(OUTCOME_USAGE, NULL,
+                             "--at is a moment of a recorded run: name it with --run, for example "
+                             "--run latest");
+    }
+
+    if (need > LOOK_NOTHING) {
+        TRY(workdir_cluster(o->cluster, &ret->cluster));
+    }
+    if (spec->fits != NULL) {
+        TRY(spec->fits(o, &ret->cluster));
+    }
+    if (need > LOOK_FILES && (spec->files_suffice == NULL || !spec->files_suffice())) {
+        TRY(ask(ret, need));
+    }
+    return OUTCOME_DONE;
+}
+
+void look_close(struct view *s)
+{
+    operator_close(&s->client);
+    recorded_run_close(&s->past);
+}
+
+int look_node(const struct view *s, const char *word_or_null, struct proc_id *ret)
+{
+    const struct topology *t = &s->cluster.topology;
+    if (word_or_null == NULL) {
+        *ret = cluster_status_node(&s->cluster_status, t);
+        if (proc_id_some(*ret)) {
+            return OUTCOME_DONE;
+        }
+        if (s->past != NULL) {
+            return outcome_error(OUTCOME_UNREACHABLE, "choose another moment with --at",
+                                 "no node was up at that moment");
+        }
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome status", "no node answers");
+    }
+
+    struct nearest near = nearest_to(target_in_full(word_or_null, t));
+    for (uint32_t i = 0; i < t->procs_n; i++) {
+        if (t->procs[i].kind == PROC_NODE) {
+            nearest_offer(&near, t->procs[i].name);
+        }
+    }
+
+    *ret = topology_proc_named(t, near.word);
+    if (near.distance != 0) {
+        return outcome_no_such("node", &near);
+    }
+    return OUTCOME_DONE;
+}
+
+struct device_info look_device(const struct topology *t, struct device_id id, const char *none)
+{
+    struct device_info info = {0};
+    if (!topology_device(t, id, &info)) {
+        snprintf(info.name, sizeof info.name, "%s", none);
+    }
+    return info;
+}
+
+enum err look_devices(struct view *s, struct proc_id node, bool linearizable,
+                      struct msg_op_device **ret_rows, uint32_t *ret_n, uint64_t *ret_index,
+                      enum reason *ret_reason)
+{
+    if (s->past == NULL) {
+        return survey_devices(s->client, node, linearizable, ret_rows, ret_n, ret_index,
+                              ret_reason);
+    }
+
+    *ret_reason = REASON_NONE;
+    return replay_devices(s->past->replay, node, ret_rows, ret_n, ret_index);
+}
+
+void look_homes(struct view *s, struct cluster_status_homes *ret)
+{
+    if (s->past != NULL) {
+        err_ignore(replay_homes(s->past->replay, &s->cluster_status, ret),
+                   "*ret then counts no device as registered");
+    } else {
+        err_ignore(survey_homes(s->client, &s->cluster, &s->cluster_status, ret),
+                   "*ret then counts no device as registered");
+    }
+}
+
+struct msg_op_call *look_calls(struct view *s, uint32_t *ret_n)
+{
+    struct msg_op_call *rows = NULL;
+    if (s->past == NULL) {
+        return survey_all_calls(s->client, &s->cluster_status, ret_n);
+    }
+
+    replay_calls(s->past->replay, &rows, ret_n);
+    return rows;
+}
+
+struct msg_op_agent *look_agents(struct view *s, uint32_t *ret_n)
+{
+    struct msg_op_agent *rows = NULL;
+    if (s->past == NULL) {
+        return survey_all_agents(s->client, &s->cluster_status, ret_n);
+    }
+
+    replay_agents(s->past->replay, &rows, ret_n);
+    return rows;
+}
+
+void look_faults(const struct view *s, struct faults *ret)
+{
+    if (s->past == NULL) {
+        err_ignore(faults_read(&s->cluster, ret) == OUTCOME_DONE ? ERR_OK : ERR_CORRUPT,
+                   "the error was printed, and the rest can still be shown");
+        return;
+    }
+
+    const struct history *h = &s->past->load.history;
+    *ret = (struct faults){0};
+    for (HISTORY_OUTAGES(i, h, s->cluster_status.at_us, s->cluster_status.at_us)) {
+        const struct history_outage *o = &h->outages[i];
+        if (o->injected && o->from <= s->cluster_status.at_us &&
+            s->cluster_status.at_us < o->until) {
+            struct fault f = {.kind = o->fault,
+                              .service = o->service,
+                              .at_us = o->from,
+                              .wall_us = o->from + wall_offset(&s->past->load.wall, o->from)};
+            snprintf(f.target, sizeof f.target, "%s", topology_name(&s->past->topology, o->proc));
+            (void)faults_add(ret, &f);
+        }
+    }
+}
+
+const char *look_controller_duty(const struct cluster_status_proc *side)
+{
+    switch (side->icm.state) {
+    case MDS_STATE_ISOLATED_DISABLED:
+        return "does not serve";
+    case MDS_STATE_ISOLATED_ENABLED:
+        return "serves alone";
+    case MDS_STATE_PAIRED_DISABLED:
+        return "serves and follows";
+    case MDS_STATE_PAIRED_ENABLED:
+        return "serves and leads";
+    default:
+        return "";
+    }
+}
+
+/* Without `lines`, the events of a recorded run are not formatted, which is most of the work. */
+static void read_events(const struct view *s, bool lines, tail_event *each, void *context)
+{
+    if (s->past == NULL) {
+        struct tail *tail = tail_new(&s->cluster, 0);
+        tail_read(tail, each, context);
+        tail_free(&tail);
+        return;
+    }
+
+    const struct history *h = &s->past->load.history;
+    for (size_t i = 0; i < h->events_n && h->events[i].at.us <= s->cluster_status.at_us; i++) {
+        char line[SPINE_LINE_MAX];
+        size_t n = lines ? spine_format(&s->cluster.topology, &h->events[i], line) : 0;
+        if (n > 0 && line[n - 1] == '\n') {
+            n--;
+        }
+        line[n] = '\0';
+        each(context, &h->events[i], line);
+    }
+}
+
+void look_events(const struct view *s, tail_event *each, void *context)
+{
+    read_events(s, true, each, context);
+}
+
+const char *look_stamp(const struct view *s, int64_t at_us, char *ret, size_t size)
+{
+    char stamp[TICK_STAMP_LEN];
+    int64_t wall_us = s->past != NULL
+                          ? at_us + wall_offset(&s->past->load.wall, at_us)
+                          : s->cluster_status.wall_us - (s->cluster_status.at_us - at_us);
+    snprintf(ret, size, "%s", at_us == 0 ? "-" : tick_stamp(wall_us, stamp));
+    return ret;
+}
+
+json_t *look_add_moment(const struct view *s, json_t *root)
+{
+    char stamp[TICK_STAMP_LEN];
+    if (s->past != NULL) {
+        json_object_set_new(root, "run", json_text_of(s->past->path));
+        json_object_set_new(root, "at", json_string(tick_stamp(s->cluster_status.wall_us, stamp)));
+    }
+    return root;
+}
+
+const char *look_moment(const struct view *s, char *ret, size_t size)
+{
+    const struct recorded_run *p = s->past;
+    ret[0] = '\0';
+    if (p == NULL) {
+        return ret;
+    }
+
+    snprintf(ret, size, "%s at %.3f s", p->name,
+             (double)(s->cluster_status.at_us - p->begin_us) / 1e6);
+    if (p->fault != NULL) {
+        int64_t after = s->cluster_status.at_us - p->fault->from;
+        text_add(ret, size, " (fault %c %.3f s)", after < 0 ? '-' : '+',
+                 (double)llabs(after) / 1e6);
+    }
+    return ret;
+}
+
+struct device_id look_find_device(const struct topology *t, const char *word)
+{
+    struct nearest near = nearest_to(word);
+    char best[NAME_LEN];
+    struct device_id id = topology_device_named(t, word);
+    if (!device_id_some(id)) {
+        id = topology_number(t, word);
+    }
+    if (device_id_some(id)) {
+        return id;
+    }
+
+    for (uint32_t i = 1; i <= topology_devices(t); i++) {
+        struct device_info info;
+        if (topology_device(t, (struct device_id){i}, &info)) {
+            bool by_name = strncmp(word, "SEP", 3) == 0 || info.number[0] == '\0';
+            nearest_offer(&near, by_name ? info.name : info.number);
+        }
+        /* `near` keeps a pointer, and `info` does not outlive this iteration. */
+        if (near.best == info.name || near.best == info.number) {
+            snprintf(best, sizeof best, "%s", near.best);
+            near.best = best;
+        }
+    }
+    exit(outcome_no_such("device", &near));
+}
+
+static void link_event(void *context, const struct event *e, const char *line)
+{
+    (void)line;
+    story_link(context, e);
+}
+
+static void take_event(void *context, const struct event *e, const char *line)
+{
+    (void)line;
+    story_take(context, e);
+}
+
+struct story *look_story(const struct view *s, struct call_id call)
+{
+    struct story *story = story_new(&s->cluster.topology, call);
+    if (call_id_some(call)) {
+        read_events(s, false, link_event, story);
+        read_events(s, false, take_event, story);
+    }
+    return story;
+}

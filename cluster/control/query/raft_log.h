@@ -1,0 +1,14 @@
+/* raft_log: prints the Raft log of a running node, as a table or as JSON. */
+#ifndef CLUSTER_CONTROL_QUERY_RAFT_LOG_H
+#define CLUSTER_CONTROL_QUERY_RAFT_LOG_H
+
+#include "cluster/control/query/look.h"
+
+#define RAFT_LOG_TAIL_MAX 1024 /* entries that a node keeps in memory for this command */
+
+/* Print the last `tail` entries; with a device, the last that name it. Ends the command if the node
+ * does not answer. */
+void raft_log_show(const struct view *s, struct proc_id node, uint32_t tail,
+                   struct device_id device, bool json);
+
+#endif

@@ -1,0 +1,65 @@
+#include "cluster/control/query/raft_show.h"
+
+#include <stdio.h>
+
+const char *raft_show_word(const struct cluster_status_proc *p)
+{
+    return p->state == CLUSTER_STATUS_UP ? raft_role_text((enum raft_role)p->node.raft)
+                                         : "unavailable";
+}
+
+static struct proc_id id_of(const struct cluster_status *s, const struct cluster_status_proc *p)
+{
+    return (struct proc_id){(uint16_t)(p - s->procs + 1)};
+}
+
+enum membership raft_show_membership(const struct cluster_status *s,
+                                     const struct cluster_status_proc *p)
+{
+    return members_of(s->members, id_of(s, p));
+}
+
+const struct msg_op_follower *raft_show_progress(const struct cluster_status *s,
+                                                 const struct cluster_status_proc *p)
+{
+    if (!proc_id_some(s->leader)) {
+        return NULL;
+    }
+
+    const struct msg_op_node_status *leader = &s->procs[s->leader.v - 1].node;
+    for (uint32_t i = 0; i < leader->followers_n; i++) {
+        if (proc_id_eq(leader->followers[i].node, id_of(s, p))) {
+            return &leader->followers[i];
+        }
+    }
+    return NULL;
+}
+
+uint64_t raft_show_trails(const struct cluster_status *s, const struct cluster_status_proc *p)
+{
+    return cluster_status_lag(s, id_of(s, p));
+}
+
+const char *raft_show_hash(const struct cluster_status *s, const struct cluster_status_proc *p,
+                           char hash[RAFT_SHOW_HASH_LEN])
+{
+    if (s->recorded && p->node.hash == 0) {
+        return NULL;
+    }
+    snprintf(hash, RAFT_SHOW_HASH_LEN, "%016llx", (unsigned long long)p->node.hash);
+    return hash;
+}
+
+json_t *raft_show_json(const struct cluster_status *s, const struct cluster_status_proc *p)
+{
+    char hash[RAFT_SHOW_HASH_LEN];
+    const struct msg_op_follower *f = raft_show_progress(s, p);
+    return json_pack("{s:s, s:I, s:I, s:I, s:I, s:I, s:s?, s:b, s:s, s:s?, s:o?}", "state",
+                     raft_show_word(p), "term", (json_int_t)p->node.term, "commit",
+                     (json_int_t)p->node.commit, "applied", (json_int_t)p->node.applied, "trails",
+                     (json_int_t)raft_show_trails(s, p), "snapshot", (json_int_t)p->node.snapshot,
+                     "hash", raft_show_hash(s, p, hash), "lease", p->node.lease, "member",
+                     membership_text(raft_show_membership(s, p)), "served",
+                     f != NULL ? progress_text((enum progress)f->progress) : NULL, "match",
+                     f != NULL ? json_integer((json_int_t)f->match) : NULL);
+}

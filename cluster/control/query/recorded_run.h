@@ -1,0 +1,41 @@
+/* recorded_run: opens a recorded run read-only. It needs only the run file. */
+#ifndef CLUSTER_CONTROL_QUERY_RECORDED_RUN_H
+#define CLUSTER_CONTROL_QUERY_RECORDED_RUN_H
+
+#include "cluster/control/host/workdir.h"
+#include "cluster/recording/load.h"
+#include "cluster/recording/replay/replay.h"
+#include "cluster/recording/run_figures.h"
+
+struct recorded_run {
+    char path[WORKDIR_PATH_MAX]; /* of the run file */
+    char name[WORKDIR_PATH_MAX]; /* of its folder */
+    struct topology topology;
+    struct runfile *file;
+    struct load load;
+    struct replay *replay;
+    int64_t begin_us, end_us, last_us;  /* end: see run_figures_end; last: end of the recording */
+    const struct history_outage *fault; /* the first one; NULL: none */
+};
+
+/* Resolve a run's name, `latest` (also NULL), a folder or a run file to a path without symbolic
+ * links. If there is no such run: OUTCOME_USAGE, and the nearest name is printed. */
+MUST_CHECK int recorded_run_find(const char *word_or_null, char *ret_path, size_t size);
+/* The same, but always the folder. */
+MUST_CHECK int recorded_run_folder(const char *word_or_null, char *ret_folder, size_t size);
+
+/* Open a run. Errors are printed:
+ *   OUTCOME_USAGE   there is no such run
+ *   OUTCOME_DATA    it is not a run file, or is damaged or empty
+ *   OUTCOME_IO      it cannot be read
+ *   OUTCOME_CONFIG  its topology is wrong */
+MUST_CHECK int recorded_run_open(const char *run, struct recorded_run **ret_past);
+void recorded_run_close(struct recorded_run **past);
+/* Parse a moment of the run; NULL: the end. OUTCOME_USAGE if it is invalid or outside the run. */
+MUST_CHECK int recorded_run_moment(const struct recorded_run *past, const char *at_or_null,
+                                   int64_t *ret_at_us);
+/* Discard everything after a moment. The history then holds only the facts known by then, and there
+ * is no replay. */
+void recorded_run_cut(struct recorded_run *past, int64_t at_us);
+
+#endif

@@ -1,0 +1,67 @@
+#include "cluster/control/runner/fault_lines.h"
+
+#include "cluster/figures/fault_words.h"
+
+#include <stdio.h>
+
+static void take(void *context, const struct event *e, const char *line)
+{
+    (void)line;
+    effects_take(context, e);
+}
+
+void fault_lines_init(struct fault_lines *t, const struct scenario_step_state *state)
+{
+    *t = (struct fault_lines){.state = state};
+    effects_init(&t->effects, &state->cluster->topology, state->ops->now_us(state->ops->context));
+
+    if (!state->quiet) {
+        fputs("    AT FAULT          TARGET          FOR NOTICED ELECTED REHOMED SWITCH OUT CUT\n",
+              stderr);
+    }
+    fault_lines_print(t, 0);
+}
+
+static void put_seconds(int width, int decimals, int64_t us)
+{
+    if (us == TIMINGS_NONE) {
+        fprintf(stderr, "%*s", width, "-");
+    } else {
+        fprintf(stderr, "%*.*fs", width - 1, decimals, (double)us / 1e6);
+    }
+}
+
+static void put_line(const struct effects *all, const struct effect *e)
+{
+    const struct timings *t = &e->timings;
+    char whom[FAULT_WORDS_TARGET_LEN];
+    put_seconds(6, 0, t->fault_at - all->at[0].timings.fault_at);
+    fprintf(stderr, " %-14s %-13s", fault_word(e->fault.kind),
+            fault_words_target(all->state.topology, e->fault.parts, whom));
+    put_seconds(6, 1,
+                e->fault.until_us != SITE_NEVER ? e->fault.until_us - t->fault_at : TIMINGS_NONE);
+    put_seconds(8, 2, t->detect);
+    put_seconds(8, 2, t->elect);
+    put_seconds(8, 2, t->last_rehome);
+    put_seconds(7, 2, t->pg_active);
+    fprintf(stderr, " %3u %3u\n", e->logged_out, e->records_cut);
+}
+
+void fault_lines_print(struct fault_lines *t, int64_t now_us)
+{
+    const struct effects *all = &t->effects;
+    if (t->state->quiet) {
+        return;
+    }
+    t->state->ops->read_events(t->state->ops->context, take, &t->effects);
+    while (t->printed < all->n &&
+           (now_us == INT64_MAX || effects_is_over(all, &all->at[t->printed], now_us))) {
+        put_line(all, &all->at[t->printed++]);
+    }
+}
+
+void fault_lines_end(struct fault_lines *t)
+{
+    fault_lines_print(t, INT64_MAX);
+    effects_deinit(&t->effects);
+}

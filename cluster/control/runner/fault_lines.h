@@ -1,0 +1,20 @@
+/* fault_lines: prints one line for each fault with its effects, as soon as they are known. */
+#ifndef CLUSTER_CONTROL_RUNNER_FAULT_LINES_H
+#define CLUSTER_CONTROL_RUNNER_FAULT_LINES_H
+
+#include "cluster/control/runner/scenario_step.h"
+#include "cluster/figures/effects.h"
+
+struct fault_lines {
+    const struct scenario_step_state *state;
+    struct effects effects;
+    uint32_t printed; /* the number of faults whose line is printed */
+};
+
+/* Read the events since the cluster's start, unless `state->quiet` is set. */
+void fault_lines_init(struct fault_lines *t, const struct scenario_step_state *state);
+void fault_lines_print(struct fault_lines *t, int64_t now_us);
+/* Print the remaining lines as far as they are known, and free the state. */
+void fault_lines_end(struct fault_lines *t);
+
+#endif

@@ -1,0 +1,429 @@
+#include "cluster/control/runner/nemesis.h"
+
+#include "cluster/control/breaking/cut_parts.h"
+#include "cluster/control/breaking/target.h"
+#include "cluster/control/runner/fault_lines.h"
+#include "cluster/control/runner/scenario_write.h"
+#include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/figures/fault_words.h"
+#include "node/base/ingress.h"
+#include "node/base/minmax.h"
+
+#include <string.h>
+
+#define POLL_MS  20
+#define AGAIN_US 250000 /* between two tries of a waiting fault, and between two writes */
+
+struct nemesis {
+    struct scenario_step_state *st;
+    struct fault_lines ticker;
+    int64_t began_us, patience_us;
+    int64_t *next_us; /* when each fault is tried next; INT64_MAX: it is made or left out */
+    uint32_t first;   /* that is neither */
+    char why[CLUSTER_STATUS_WHY_LEN]; /* of the last error */
+};
+
+static int64_t now_us(const struct nemesis *n)
+{
+    return n->st->ops->now_us(n->st->ops->context);
+}
+
+/* -- Whether a fault may come now. -- */
+
+static uint64_t core_of(const struct scenario_fault *f)
+{
+    if (proc_id_some(f->target)) {
+        return UINT64_C(1) << f->target.v;
+    }
+    return fault_words_core(f->cut.from, f->cut.to);
+}
+
+/* The voters that cannot be counted on while the fault lasts. */
+static uint64_t silenced_by(const struct scenario_fault *f, uint64_t voters)
+{
+    if (proc_id_some(f->target)) {
+        return f->service != SERVICE_NONE || f->how == FAULT_CLOCK ? 0 : core_of(f) & voters;
+    }
+    if (f->cut.net == CUT_PRIVATE || (f->cut.to & voters) == 0) {
+        return 0;
+    }
+    return fault_words_core(f->cut.from & voters, f->cut.to & voters);
+}
+
+/* A node that is back counts when it has a lease again. */
+static bool keeps_quorum(const struct scenario_step_state *st, const struct scenario_fault *f)
+{
+    const struct topology *t = &st->cluster->topology;
+    const uint64_t voters = st->cluster_status->members.voters;
+    uint64_t well = 0;
+    for (uint16_t v = 1; v <= t->procs_n; v++) {
+        well |= (uint64_t)st->cluster_status->procs[v - 1].node.lease << v;
+    }
+    for (uint32_t i = 0; i < st->faults_n; i++) {
+        well &= ~silenced_by(&st->faults[i], voters);
+    }
+
+    const uint64_t lost = silenced_by(f, voters);
+    return lost == 0 || members_majority(st->cluster_status->members, well & ~lost);
+}
+
+/* Two faults of one process cannot be undone separately. Cuts can, but their effects would mix. */
+static bool collides(const struct scenario_step_state *st, const struct scenario_fault *f)
+{
+    for (uint32_t i = 0; i < st->faults_n; i++) {
+        const struct scenario_fault *other = &st->faults[i];
+        if (f->how == FAULT_ENTRY && other->how == FAULT_ENTRY &&
+            strcmp(f->whom, other->whom) != 0) {
+            continue;
+        }
+
+        const bool cut = !proc_id_some(f->target) || !proc_id_some(other->target);
+        if ((core_of(other) & core_of(f)) != 0 && !(cut && st->scenario->exact)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool can_leave(const struct scenario_step_state *st, struct proc_id node)
+{
+    const struct topology *t = &st->cluster->topology;
+    return !cluster_status_spare(st->cluster_status, t, node) &&
+           members_problem(t, members_with(st->cluster_status->members, node, MEMBERSHIP_SPARE)) ==
+               NULL;
+}
+
+/* Why the fault cannot come now; NULL: it can. */
+static const char *hindrance(const struct scenario_step_state *st, const struct scenario_fault *f)
+{
+    const struct scenario *s = st->scenario;
+    if (collides(st, f)) {
+        return "has another fault";
+    }
+    if (fault_row(f->how)->target == FAULT_TARGET_MEMBERS && !s->exact &&
+        !can_leave(st, f->target)) {
+        return "is not a member that the site can do without";
+    }
+    if (st->faults_n == SCENARIO_FAULTS_MAX) {
+        return "would be one fault too many at a time";
+    }
+    if (!s->lose_quorum && !keeps_quorum(st, f)) {
+        return "is needed for the quorum";
+    }
+    return NULL;
+}
+
+/* Find the target of an entry. OUTCOME_NO: it has none now; OUTCOME_CONFIG: it does not fit. */
+static int find_target(const struct scenario_step_state *st, const struct scenario_entry *e,
+                       struct scenario_fault *f)
+{
+    const struct topology *t = &st->cluster->topology;
+    if (e->sides[0] != '\0') {
+        const int code = cut_parts_find(e->sides, t, st->cluster_status, &f->cut.from, &f->cut.to);
+        return code == OUTCOME_DONE ? OUTCOME_DONE : OUTCOME_NO;
+    }
+    if (e->fault == FAULT_ENTRY) {
+        const struct topology_gateway *g = ingress_find(t, e->target);
+        if (g == NULL) {
+            return outcome_error(OUTCOME_CONFIG, NULL,
+                                 "entry at %s: %s is no gateway or CVP server", e->at, e->target);
+        }
+        f->target = g->fleet;
+        return OUTCOME_DONE;
+    }
+    if (target_find(e->target, t, st->cluster_status, &f->target) != OUTCOME_DONE) {
+        return OUTCOME_NO;
+    }
+
+    const char *lack = break_lacks(topology_proc_of(t, f->target), e->service, e->fault);
+    if (lack != NULL) {
+        return outcome_error(OUTCOME_CONFIG, NULL, "%s at %s: %s %s", fault_word(e->fault), e->at,
+                             e->target, lack);
+    }
+    return OUTCOME_DONE;
+}
+
+static bool names_a_role(const struct topology *t, const char *whom)
+{
+    char words[SCENARIO_TEXT_LEN];
+    char *rest = words;
+    snprintf(words, sizeof words, "%s", whom);
+
+    for (char *w = strtok_r(rest, " ,/", &rest); w != NULL; w = strtok_r(rest, " ,/", &rest)) {
+        if (strcmp(w, CUT_PARTS_REST) != 0 && !proc_id_some(topology_proc_named(t, w))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The fault that an entry would be now. OUTCOME_NO: it has to wait; OUTCOME_CONFIG: it never can
+ * come. */
+static int aim(const struct scenario_step_state *st, const struct scenario_entry *e,
+               struct scenario_fault *ret)
+{
+    *ret = (struct scenario_fault){.whom = scenario_entries_whom(e),
+                                   .how = e->fault,
+                                   .service = e->service,
+                                   .params = e->params,
+                                   .cut = {.net = e->fault == FAULT_PRIVATE ? CUT_PRIVATE : e->net,
+                                           .one_way = e->fault == FAULT_ONE_WAY,
+                                           .reject = e->reject}};
+
+    /* A query gives each process a turn, which can shift its timers: an exact scenario sends
+     * none that it does not need. */
+    const struct scenario *s = st->scenario;
+    if (!s->exact || !s->lose_quorum || names_a_role(&st->cluster->topology, ret->whom)) {
+        st->ops->survey(st->ops->context, st->cluster_status);
+    }
+    TRY(find_target(st, e, ret));
+
+    const char *why = hindrance(st, ret);
+    if (why != NULL) {
+        return outcome_error(OUTCOME_NO, NULL, "%s %s", ret->whom, why);
+    }
+    return OUTCOME_DONE;
+}
+
+/* -- Making and undoing. -- */
+
+/* Keep the first error of the cluster for the verdict. The faults go on. */
+static void blame(struct nemesis *n)
+{
+    if (n->st->why[0] == '\0') {
+        memcpy(n->st->why, n->why, sizeof n->why);
+    }
+}
+
+static void note_played(struct nemesis *n, const struct scenario_entry *e,
+                        const struct scenario_fault *f, int64_t at_us)
+{
+    const struct topology *t = &n->st->cluster->topology;
+    struct scenario_entry *played = &n->st->played[n->st->played_n++];
+    char parts[FAULT_WORDS_TARGET_LEN];
+    *played = *e;
+
+    if (!n->st->scenario->exact) {
+        scenario_entries_time(max(at_us - n->began_us, 0), played->at);
+    }
+    if (f->how == FAULT_ENTRY) {
+        return;
+    }
+    if (proc_id_some(f->target)) {
+        snprintf(played->target, sizeof played->target, "%s", topology_name(t, f->target));
+    } else if (strlen(fault_words_target(t, (const uint64_t[]){f->cut.from, f->cut.to}, parts)) <
+               sizeof played->sides) {
+        memcpy(played->sides, parts, strlen(parts) + 1);
+    }
+}
+
+/* When a fault that is made now ends. */
+static int64_t end_of(const struct nemesis *n, const struct scenario_entry *e)
+{
+    if (n->st->scenario->exact) {
+        return n->began_us + scenario_entries_us(e->at) + scenario_entries_us(e->lasts);
+    }
+    return now_us(n) + scenario_entries_us(e->lasts);
+}
+
+static void postpone_or_leave_out(struct nemesis *n, uint32_t i)
+{
+    const struct scenario_entry *e = &n->st->scenario->faults[i];
+    if (now_us(n) < n->began_us + scenario_entries_us(e->at) + n->patience_us) {
+        n->next_us[i] = now_us(n) + AGAIN_US;
+    } else if (!n->st->quiet) {
+        outcome_progress("left out: %s at %s: %s", fault_word(e->fault), e->at, n->why);
+    }
+}
+
+static int try_one(struct nemesis *n, uint32_t i)
+{
+    struct scenario_step_state *st = n->st;
+    const struct scenario_entry *e = &st->scenario->faults[i];
+    n->next_us[i] = INT64_MAX;
+
+    struct scenario_fault f;
+    int64_t at_us = 0;
+    int code = aim(st, e, &f);
+    if (code == OUTCOME_DONE) {
+        f.until_us = end_of(n, e);
+        code = st->ops->make(st->ops->context, &f, &at_us);
+    }
+
+    if (code == OUTCOME_NO || code == OUTCOME_EXISTS || code == OUTCOME_UNREACHABLE) {
+        postpone_or_leave_out(n, i);
+        /* An order without an answer may have been obeyed. */
+        return f.id != 0 ? st->ops->undo(st->ops->context, &f) : OUTCOME_DONE;
+    }
+
+    if (code == OUTCOME_DONE || f.id != 0) {
+        f.until_us = end_of(n, e); /* making it took time */
+        st->faults[st->faults_n++] = f;
+        note_played(n, e, &f, at_us);
+    }
+    if (code == OUTCOME_TIMEOUT) {
+        blame(n);
+        return OUTCOME_DONE;
+    }
+    return code;
+}
+
+static void undo_due(struct nemesis *n)
+{
+    struct scenario_step_state *st = n->st;
+    uint32_t left = 0;
+    for (uint32_t i = 0; i < st->faults_n; i++) {
+        const struct scenario_fault f = st->faults[i];
+        if (f.until_us == 0 || f.until_us > now_us(n)) {
+            st->faults[left++] = f;
+        } else if (st->ops->undo(st->ops->context, &f) != OUTCOME_DONE) {
+            blame(n);
+        }
+    }
+    st->faults_n = left;
+}
+
+/* The fault that is tried next; the length of the list if none is left. */
+static uint32_t next_fault(struct nemesis *n)
+{
+    const uint32_t count = n->st->scenario->faults_count;
+    while (n->first < count && n->next_us[n->first] == INT64_MAX) {
+        n->first++;
+    }
+
+    uint32_t next = n->first;
+    for (uint32_t i = n->first; i < count; i++) {
+        if (n->next_us[i] < n->next_us[next]) {
+            next = i;
+        }
+    }
+    return next;
+}
+
+/* Undo all that is due, but make one fault at most, so that no end has to wait for many. */
+static int do_what_is_due(struct nemesis *n)
+{
+    undo_due(n);
+
+    const uint32_t next = next_fault(n);
+    if (next < n->st->scenario->faults_count && n->next_us[next] <= now_us(n)) {
+        return try_one(n, next);
+    }
+    return OUTCOME_DONE;
+}
+
+/* -- Letting time pass. -- */
+
+static int play_with_writes(struct nemesis *n)
+{
+    const struct scenario_step_state *st = n->st;
+    const uint32_t others = st->faults_n; /* of earlier steps */
+    int64_t write_us = 0, end_us = INT64_MAX;
+
+    for (uint32_t writes = 0; now_us(n) < end_us;) {
+        TRY(do_what_is_due(n));
+        if (now_us(n) >= write_us) {
+            scenario_write_one(st->client, &st->cluster->topology, writes++);
+            fault_lines_print(&n->ticker, now_us(n));
+            write_us = now_us(n) + AGAIN_US;
+        }
+
+        /* Go on a little after the last fault, so that its line has its effects. */
+        if (end_us == INT64_MAX && n->first == st->scenario->faults_count &&
+            st->faults_n == others) {
+            end_us = now_us(n) + 2 * st->cluster->topology.timers.phone_keepalive.us;
+        }
+
+        st->ops->pass_ms(st->ops->context, POLL_MS);
+        if (st->ops->interrupted(st->ops->context)) {
+            return OUTCOME_INTERRUPTED;
+        }
+    }
+    return OUTCOME_DONE;
+}
+
+/* When a fault begins or ends next; INT64_MAX: never. */
+static int64_t next_change_us(struct nemesis *n)
+{
+    const struct scenario_step_state *st = n->st;
+    const uint32_t next = next_fault(n);
+    int64_t us = next < st->scenario->faults_count ? n->next_us[next] : INT64_MAX;
+
+    for (uint32_t i = 0; i < st->faults_n; i++) {
+        if (st->faults[i].until_us != 0) {
+            us = min(us, st->faults[i].until_us);
+        }
+    }
+    return us;
+}
+
+static int play_exactly(struct nemesis *n, int64_t end_us)
+{
+    const struct scenario_step_ops *ops = n->st->ops;
+    for (int64_t us = next_change_us(n); us != INT64_MAX; us = next_change_us(n)) {
+        ops->pass_until(ops->context, us);
+        if (ops->interrupted(ops->context)) {
+            return OUTCOME_INTERRUPTED;
+        }
+        TRY(do_what_is_due(n));
+        fault_lines_print(&n->ticker, now_us(n));
+    }
+
+    ops->pass_until(ops->context, end_us);
+    return ops->interrupted(ops->context) ? OUTCOME_INTERRUPTED : OUTCOME_DONE;
+}
+
+/* -- The step. -- */
+
+static int conclude(const struct nemesis *n, int code)
+{
+    struct scenario_step_state *st = n->st;
+    const uint32_t count = st->scenario->faults_count;
+    snprintf(st->detail, sizeof st->detail, "%u of %u", st->played_n, count);
+
+    if (code != OUTCOME_DONE) {
+        memcpy(st->why, n->why, sizeof n->why);
+        return code;
+    }
+    if (st->why[0] != '\0') {
+        return OUTCOME_TIMEOUT;
+    }
+
+    /* Faults that cannot wait collide often, so an exact scenario needs only one. */
+    const uint32_t needed = st->scenario->exact ? min(count, 1u) : (count + 1) / 2;
+    if (st->played_n < needed) {
+        snprintf(st->why, sizeof st->why, "only %u of %u faults found a target: %.100s",
+                 st->played_n, count, n->why);
+        return OUTCOME_NO;
+    }
+    return OUTCOME_DONE;
+}
+
+int nemesis_play(struct scenario_step_state *st, const struct scenario_step *step)
+{
+    const struct scenario *s = st->scenario;
+    struct nemesis n = {.st = st, .next_us = memory_new(s->faults_count + 1, sizeof(int64_t))};
+    st->played = memory_more(st->played, s->faults_count + 1, sizeof *st->played);
+    st->ops->survey(st->ops->context, st->cluster_status);
+    fault_lines_init(&n.ticker, st);
+
+    n.began_us = now_us(&n);
+    for (uint32_t i = 0; i < s->faults_count; i++) {
+        n.next_us[i] = n.began_us + scenario_entries_us(s->faults[i].at);
+    }
+
+    int code = OUTCOME_DONE;
+    outcome_capture(n.why, sizeof n.why);
+    if (s->exact) {
+        code = play_exactly(&n, n.began_us + scenario_entries_us(step->within));
+    } else {
+        n.patience_us = scenario_step_within(step, &st->cluster->topology).us;
+        code = play_with_writes(&n);
+    }
+    outcome_capture(NULL, 0);
+
+    fault_lines_end(&n.ticker);
+    free(n.next_us);
+    return conclude(&n, code);
+}

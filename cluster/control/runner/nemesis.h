@@ -1,0 +1,20 @@
+/* nemesis: the step that plays a scenario's list of faults, on a real or a simulated cluster, while
+ * configuration and user data are written.
+ *
+ * A fault waits while no process has its target role, while its target has another fault, and while
+ * it would leave no majority of the nodes unaffected. Later faults go ahead meanwhile.
+ *
+ * In an exact scenario nothing waits and nothing is written, because a write takes time. A fault
+ * begins and ends at its microsecond, or is left out. Cuts may overlap any other fault, and the
+ * step lasts at least its `within`. */
+#ifndef CLUSTER_CONTROL_RUNNER_NEMESIS_H
+#define CLUSTER_CONTROL_RUNNER_NEMESIS_H
+
+#include "cluster/control/runner/scenario_step.h"
+
+/* Play until the last fault is undone; a fault that has waited for the step's time is left out.
+ * OUTCOME_TIMEOUT: a process did not stop or return as expected (`why`). Else as
+ * scenario_step_run. */
+MUST_CHECK int nemesis_play(struct scenario_step_state *state, const struct scenario_step *step);
+
+#endif

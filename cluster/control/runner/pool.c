@@ -1,0 +1,215 @@
+#include "cluster/control/runner/pool.h"
+
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/tick.h"
+#include "node/base/err.h"
+#include "node/base/minmax.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+#define JOBS_MAX 256
+#define POLL_MS  200
+
+struct job {
+    pid_t pid; /* 0: none */
+    uint64_t piece;
+    int out;      /* pipe on which the child sends one byte when its result is complete */
+    int errors;   /* memory file that holds the child's stderr */
+    void *result; /* memory shared with the child */
+    int64_t until_us;
+    bool killed; /* for taking too long; not yet reaped */
+};
+
+_Noreturn static void run_child(const struct pool_work *w, const struct job *j, int out)
+{
+    (void)signal(SIGINT, SIG_DFL);
+    (void)signal(SIGTERM, SIG_DFL);
+    (void)dup2(j->errors, STDERR_FILENO);
+
+    memset(j->result, 0, w->result_size);
+    w->run(w->context, j->piece, j->result);
+    _exit(write(out, "!", 1) == 1 ? 0 : 1);
+}
+
+static bool begin(const struct pool_work *w, struct job *j, uint64_t piece)
+{
+    int ends[2];
+    j->errors = memfd_create("words", MFD_CLOEXEC);
+    if (j->errors < 0) {
+        return false;
+    }
+    if (pipe(ends) != 0) {
+        close(j->errors);
+        return false;
+    }
+
+    j->piece = piece;
+    j->killed = false;
+    j->out = ends[0];
+    j->until_us = tick_now_us() + (int64_t)w->limit_s * 1000000 * POOL_PATIENCE;
+
+    fflush(NULL);
+    j->pid = fork();
+    if (j->pid == 0) {
+        close(ends[0]);
+        run_child(w, j, ends[1]);
+    }
+
+    close(ends[1]);
+    if (j->pid < 0) {
+        j->pid = 0;
+        close(ends[0]);
+        close(j->errors);
+        return false;
+    }
+    return true;
+}
+
+/* The first line of an assertion or a sanitizer error near the end of the file; else the last
+ * line. */
+static void last_line(int fd, char ret[POOL_MESSAGE_LEN])
+{
+    char text[8192];
+    off_t size = lseek(fd, 0, SEEK_END);
+    off_t from = max(size - (off_t)sizeof text + 1, 0);
+    ssize_t n = pread(fd, text, sizeof text - 1, from);
+    ret[0] = '\0';
+    if (n <= 0) {
+        return;
+    }
+
+    text[n] = '\0';
+    char *rest = text;
+    for (char *line = strtok_r(rest, "\n", &rest); line != NULL;
+         line = strtok_r(rest, "\n", &rest)) {
+        snprintf(ret, POOL_MESSAGE_LEN, "%s", line);
+        if (strstr(line, "assertion failed") != NULL || strstr(line, "ERROR: ") != NULL) {
+            return;
+        }
+    }
+}
+
+static void reap(const struct pool_work *w, struct job *j)
+{
+    char message[POOL_MESSAGE_LEN];
+    char byte = 0;
+    int status = 0;
+    while (waitpid(j->pid, &status, 0) < 0 && errno == EINTR) {
+    }
+    bool complete = read(j->out, &byte, 1) == 1 && WIFEXITED(status) && WEXITSTATUS(status) == 0;
+
+    last_line(j->errors, message);
+    if (!complete && message[0] == '\0') {
+        if (WIFSIGNALED(status)) {
+            snprintf(message, sizeof message, "ended by signal %d", WTERMSIG(status));
+        } else {
+            snprintf(message, sizeof message, "ended by exit code %d", WEXITSTATUS(status));
+        }
+    }
+
+    close(j->out);
+    close(j->errors);
+    j->pid = 0;
+    w->done(w->context, j->piece, complete ? j->result : NULL, message);
+}
+
+/* The limit is on CPU time, so that other load on the machine does not fail a piece. A longer limit
+ * on real time catches a child that only sleeps. */
+static bool too_long(const struct pool_work *w, const struct job *j)
+{
+    clockid_t clock;
+    struct timespec used;
+    return tick_now_us() > j->until_us ||
+           (clock_getcpuclockid(j->pid, &clock) == 0 && clock_gettime(clock, &used) == 0 &&
+            used.tv_sec >= (time_t)w->limit_s);
+}
+
+static void check_job(const struct pool_work *w, struct job *j, bool readable)
+{
+    if (readable) {
+        reap(w, j);
+    } else if (!j->killed && too_long(w, j)) {
+        static const char late[] = "it took too long\n";
+        err_ignore(write(j->errors, late, sizeof late - 1) > 0 ? ERR_OK : ERR_IO,
+                   "then the signal is all there is to say");
+        (void)kill(j->pid, SIGKILL);
+        j->killed = true;
+    }
+}
+
+static void wait_for_some(const struct pool_work *w, struct job *jobs, uint32_t n)
+{
+    struct pollfd fds[JOBS_MAX];
+    for (uint32_t i = 0; i < n; i++) {
+        fds[i] = (struct pollfd){.fd = jobs[i].pid > 0 ? jobs[i].out : -1, .events = POLLIN};
+    }
+
+    if (poll(fds, n, POLL_MS) < 0) {
+        return; /* interrupted */
+    }
+
+    for (uint32_t i = 0; i < n; i++) {
+        if (jobs[i].pid > 0) {
+            check_job(w, &jobs[i], (fds[i].revents & (POLLIN | POLLHUP)) != 0);
+        }
+    }
+}
+
+static uint32_t busy(const struct job *jobs, uint32_t n)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < n; i++) {
+        count += jobs[i].pid > 0;
+    }
+    return count;
+}
+
+bool pool_run(const struct pool_work *w)
+{
+    uint32_t n = min(w->jobs, (uint32_t)JOBS_MAX);
+    ASSERT(n > 0);
+    struct job jobs[JOBS_MAX] = {0};
+    bool going = true;
+    uint64_t next = 0;
+
+    for (uint32_t i = 0; i < n; i++) {
+        jobs[i].result =
+            mmap(NULL, w->result_size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+        memory_need(jobs[i].result != MAP_FAILED);
+    }
+
+    while (busy(jobs, n) > 0 || (going && next < w->n)) {
+        for (uint32_t i = 0; i < n && going && next < w->n; i++) {
+            if (jobs[i].pid == 0) {
+                going = begin(w, &jobs[i], next);
+                if (going) {
+                    next++;
+                }
+            }
+        }
+
+        wait_for_some(w, jobs, n);
+        if (going && w->stop != NULL && w->stop(w->context)) {
+            going = false;
+            for (uint32_t i = 0; i < n; i++) {
+                if (jobs[i].pid > 0) {
+                    (void)kill(jobs[i].pid, SIGKILL);
+                }
+            }
+        }
+    }
+
+    for (uint32_t i = 0; i < n; i++) {
+        (void)munmap(jobs[i].result, w->result_size);
+    }
+    return going;
+}

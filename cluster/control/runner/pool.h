@@ -1,0 +1,32 @@
+/* pool: work in child processes, some at a time: each piece of work runs in a process of its own,
+ * so that a crash affects no other piece. */
+#ifndef CLUSTER_CONTROL_RUNNER_POOL_H
+#define CLUSTER_CONTROL_RUNNER_POOL_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#define POOL_MESSAGE_LEN 256
+#define POOL_PATIENCE    10 /* allows for other load on the processors */
+
+struct pool_work {
+    void *context;
+    uint64_t n;         /* pieces, numbered from 0 */
+    uint32_t jobs;      /* at a time */
+    uint32_t limit_s;   /* CPU time for one piece; a child is killed after that, or after
+                           POOL_PATIENCE times as much real time */
+    size_t result_size; /* bytes; what `run` fills */
+                        /* Called in the child to compute one piece. */
+    void (*run)(void *context, uint64_t piece, void *ret_result);
+    /* Called in the parent, in the order in which pieces end. `result` is NULL for a piece that did
+     * not finish; `message` is the last line that it wrote to stderr, or how it ended. */
+    void (*done)(void *context, uint64_t piece, const void *result, const char *message);
+    /* Polled to ask whether to stop. May be NULL. */
+    bool (*stop)(void *context);
+};
+
+/* Run all pieces. Returns false if `stop` ended the work, or a child could not be started. */
+bool pool_run(const struct pool_work *work);
+
+#endif

@@ -1,0 +1,128 @@
+#include "cluster/control/runner/scenario_live.h"
+
+#include "cluster/control/host/backend.h"
+#include "cluster/control/operator/membership.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/tick.h"
+#include "node/base/minmax.h"
+
+#define SURVEY_MS 500
+#define NOTICE_MS 200
+#define NAP_MS    100 /* the longest sleep between two checks for an interrupt */
+
+static int64_t now_us(void *context)
+{
+    (void)context;
+    return tick_now_us();
+}
+
+static void pass_ms(void *context, uint32_t ms)
+{
+    (void)context;
+    tick_sleep_ms(ms);
+}
+
+static void pass_until(void *context, int64_t at_us)
+{
+    (void)context;
+    for (int64_t now = tick_now_us(); now < at_us && !tick_interrupted(); now = tick_now_us()) {
+        tick_sleep_ms((uint32_t)min((at_us - now + 999) / 1000, NAP_MS));
+    }
+}
+
+static bool interrupted(void *context)
+{
+    (void)context;
+    return tick_interrupted();
+}
+
+static void survey(void *context, struct cluster_status *ret)
+{
+    const struct scenario_live *live = context;
+    survey_take(live->client, live->cluster, SURVEY_MS, ret);
+}
+
+static struct fault fault_of(const struct cluster *cluster, const struct scenario_fault *f)
+{
+    if (f->how == FAULT_ENTRY) {
+        return break_entry(cluster, f->whom);
+    }
+    if (proc_id_some(f->target) && f->how != FAULT_SLOW) {
+        return break_process(cluster, f->target, f->service, f->how);
+    }
+
+    struct cut cut = f->cut;
+    if (proc_id_some(f->target)) {
+        const uint64_t all = ((UINT64_C(1) << cluster->topology.procs_n) - 1) << 1;
+        cut.from = UINT64_C(1) << f->target.v;
+        cut.to = all & ~cut.from;
+    }
+
+    struct fault fault = break_network(&cut);
+    if (f->how == FAULT_SLOW) {
+        fault.kind = FAULT_SLOW;
+    }
+    return fault;
+}
+
+static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
+{
+    const struct scenario_live *live = context;
+    if (proc_id_some(f->target) && f->how != FAULT_SLOW) {
+        TRY(break_possible(live->cluster, f->service, f->how));
+    } else {
+        TRY(backend_cuts(live->cluster, "a scenario that cuts networks"));
+    }
+
+    struct fault fault = fault_of(live->cluster, f);
+    fault.params = f->params;
+    const int code = break_make(live->client, live->cluster, &fault);
+    f->id = fault.id;
+    *ret_t0_us = fault.at_us;
+    return code;
+}
+
+static int undo(void *context, const struct scenario_fault *f)
+{
+    const struct scenario_live *live = context;
+    return break_undo(live->client, live->cluster, f->id);
+}
+
+static int change_member(void *context, struct proc_id node, bool joins)
+{
+    const struct scenario_live *live = context;
+    const struct membership_change change = {.node = node,
+                                             .wanted = joins ? MEMBERSHIP_VOTER : MEMBERSHIP_SPARE,
+                                             .or_standby = joins,
+                                             .no_wait = true};
+
+    struct cluster_status *status = memory_new(1, sizeof *status);
+    const int code = membership_change(live->client, live->cluster, &change, status);
+    free(status);
+    return code;
+}
+
+static void read_events(void *context, tail_event *each, void *each_context)
+{
+    struct scenario_live *live = context;
+    if (live->tail == NULL) {
+        live->tail = tail_new(live->cluster, live->cluster->began_us);
+    }
+    tail_read(live->tail, each, each_context);
+}
+
+struct scenario_step_ops scenario_live(struct scenario_live *live)
+{
+    return (struct scenario_step_ops){.context = live,
+                                      .now_us = now_us,
+                                      .pass_ms = pass_ms,
+                                      .pass_until = pass_until,
+                                      .interrupted = interrupted,
+                                      .survey = survey,
+                                      .make = make,
+                                      .undo = undo,
+                                      .read_events = read_events,
+                                      .change_member = change_member,
+                                      .notice_ms = NOTICE_MS,
+                                      .writes_events = true};
+}

@@ -1,0 +1,15 @@
+/* scenario_live: runs scenario steps against a cluster of real processes. */
+#ifndef CLUSTER_CONTROL_RUNNER_SCENARIO_LIVE_H
+#define CLUSTER_CONTROL_RUNNER_SCENARIO_LIVE_H
+
+#include "cluster/control/runner/scenario_step.h"
+
+struct scenario_live {
+    const struct cluster *cluster;
+    struct operator_client *client;
+    struct tail *tail; /* NULL at first; freed by the caller */
+};
+
+struct scenario_step_ops scenario_live(struct scenario_live *live);
+
+#endif

@@ -1,0 +1,201 @@
+#include "cluster/control/runner/scenario_order.h"
+
+#include "cluster/control/breaking/cut_parts.h"
+#include "cluster/control/breaking/target.h"
+#include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/sim/sim_world.h"
+#include "node/base/design.h"
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
+
+#define PHONES_TRIED   64
+#define NUMBERS_REUSED 50 /* after so many writes, so that the registry does not fill up */
+
+/* -- Orders to one process. -- */
+
+static int send_order(struct scenario_step_state *st, struct proc_id to, const struct msg *order)
+{
+    return operator_send(st->client, to, order, st->ops->notice_ms, NULL);
+}
+
+/* Each write forwards another phone, so that its entry can be told from the others. */
+static int write_entry(struct scenario_step_state *st, struct proc_id node)
+{
+    const struct topology *t = &st->cluster->topology;
+    struct msg order = {.kind = MSG_OP_COMMAND, .op_command.verb = OP_VERB_FORWARD};
+    struct msg_op_command *c = &order.op_command;
+
+    const struct device_id phone = {t->phones_n - st->writes++ % NUMBERS_REUSED % t->phones_n};
+    const struct device_id to = {1};
+    snprintf(c->number, sizeof c->number, "%s", topology_device_number(t, phone));
+    if (!device_id_eq(to, phone)) {
+        snprintf(c->to, sizeof c->to, "%s", topology_device_number(t, to));
+    }
+    return send_order(st, node, &order);
+}
+
+static int register_phone(struct scenario_step_state *st)
+{
+    const struct topology *t = &st->cluster->topology;
+    struct msg order = {.kind = MSG_OP_COMMAND, .op_command.verb = OP_VERB_REGISTER};
+    struct device_info phone;
+
+    for (struct device_id id = {1};
+         id.v <= PHONES_TRIED && topology_device(t, id, &phone) && phone.kind == DEVICE_KIND_PHONE;
+         id.v++) {
+        if (phone.sip) {
+            continue;
+        }
+
+        snprintf(order.op_command.number, sizeof order.op_command.number, "%s", phone.number);
+        const struct operator_ask *ask =
+            operator_ask_one(st->client, phone.fleet, &order, st->ops->notice_ms);
+        if (ask->err == ERR_OK && ask->answer.op_done.reason == REASON_NONE) {
+            return OUTCOME_DONE;
+        }
+    }
+    return outcome_error(OUTCOME_NO, NULL, "none of the first phones is registered and idle");
+}
+
+static int change_member(struct scenario_step_state *st, struct proc_id node, bool joins)
+{
+    const struct topology *t = &st->cluster->topology;
+    const struct members members = st->cluster_status->members;
+    const char *name = topology_name(t, node);
+
+    if ((members_of(members, node) != MEMBERSHIP_SPARE) == joins) {
+        return outcome_error(OUTCOME_NO, NULL, "%s is a %s already", name,
+                             joins ? "member" : "spare");
+    }
+
+    const char *problem = members_change_problem(t, members, node, MEMBERSHIP_SPARE);
+    if (!joins && problem != NULL) {
+        return outcome_error(OUTCOME_NO, NULL, "%s cannot be removed: %s", name, problem);
+    }
+    return st->ops->change_member(st->ops->context, node, joins);
+}
+
+static int promote(struct scenario_step_state *st, struct proc_id node)
+{
+    if (members_of(st->cluster_status->members, node) != MEMBERSHIP_STANDBY) {
+        return outcome_error(OUTCOME_NO, NULL, "%s is not a standby",
+                             topology_name(&st->cluster->topology, node));
+    }
+    return st->ops->change_member(st->ops->context, node, true);
+}
+
+/* An unplugged node stands for a machine that the operator cannot reach either. */
+static uint64_t reached_nodes(const struct scenario_step_state *st)
+{
+    uint64_t nodes = 0;
+    PROC_SET_EACH (id, design_kind(&st->cluster->topology, PROC_NODE)) {
+        if (st->cluster_status->procs[id.v - 1].state == CLUSTER_STATUS_UP) {
+            nodes |= proc_set_of(id);
+        }
+    }
+
+    for (uint32_t i = 0; i < st->faults_n; i++) {
+        if (st->faults[i].how == FAULT_UNPLUG) {
+            nodes &= ~proc_set_of(st->faults[i].target);
+        }
+    }
+    return nodes;
+}
+
+static int recover(struct scenario_step_state *st, struct proc_id survivor)
+{
+    const char *name = topology_name(&st->cluster->topology, survivor);
+    const uint64_t reached = reached_nodes(st);
+    if (members_majority(st->cluster_status->members, reached)) {
+        return outcome_error(OUTCOME_NO, NULL, "a majority of the voters still answers");
+    }
+    if (!proc_set_has(reached, survivor)) {
+        return outcome_error(OUTCOME_NO, NULL, "%s does not answer", name);
+    }
+
+    if (!sim_world_recover(st->ops->world, survivor, reached)) {
+        return outcome_error(OUTCOME_NO, NULL, "the log of %s cannot be read", name);
+    }
+    return OUTCOME_DONE;
+}
+
+static int order_node(struct scenario_step_state *st, const struct scenario_step *step)
+{
+    const struct topology *t = &st->cluster->topology;
+    struct proc_id node = {0};
+    TRY(target_find(step->target, t, st->cluster_status, &node));
+    if (topology_proc_of(t, node)->kind != PROC_NODE) {
+        return outcome_error(OUTCOME_CONFIG, NULL, "%s is not a node", step->target);
+    }
+    snprintf(st->detail, sizeof st->detail, "%s", topology_name(t, node));
+
+    if (step->step == SCENARIO_ADD || step->step == SCENARIO_REMOVE) {
+        return change_member(st, node, step->step == SCENARIO_ADD);
+    }
+    if (step->step == SCENARIO_PROMOTE) {
+        return promote(st, node);
+    }
+    if (step->step == SCENARIO_RECOVER) {
+        return recover(st, node);
+    }
+    if (step->step == SCENARIO_WRITE) {
+        return write_entry(st, node);
+    }
+
+    const enum op_verb verb = step->step == SCENARIO_TIME_OUT ? OP_VERB_TIME_OUT : OP_VERB_SNAPSHOT;
+    return send_order(st, node, &(struct msg){.kind = MSG_OP_COMMAND, .op_command.verb = verb});
+}
+
+/* -- Messages in flight. -- */
+
+static enum sim_world_tamper tamper_of(const struct scenario_step *step)
+{
+    if (step->step == SCENARIO_DROP) {
+        return SIM_WORLD_DROP;
+    }
+    return step->step == SCENARIO_DELAY ? SIM_WORLD_DELAY : SIM_WORLD_DUPLICATE;
+}
+
+static int tamper(struct scenario_step_state *st, const struct scenario_step *step)
+{
+    struct sim_world *world = st->ops->world;
+    const struct sim_net *net = sim_world_net(world);
+    uint64_t from = 0, to = 0;
+    if (step->sides[0] != '\0') {
+        TRY(cut_parts_find(step->sides, &st->cluster->topology, st->cluster_status, &from, &to));
+    }
+
+    /* Copies get higher numbers than this, and must not be copied again. */
+    struct sim_net_flight message = {0};
+    while (sim_net_flight_next(net, message.number, &message)) {
+    }
+    const uint32_t newest = message.number;
+
+    uint32_t n = 0;
+    message.number = 0;
+    while (sim_net_flight_next(net, message.number, &message) && message.number <= newest) {
+        if (message.number == step->message ||
+            (proc_set_has(from, message.from) && proc_set_has(to, message.to))) {
+            sim_world_tamper(world, tamper_of(step), &message, scenario_entries_us(step->by));
+            n++;
+        }
+    }
+
+    if (n > 0) {
+        return OUTCOME_DONE;
+    }
+    if (step->message != 0) {
+        return outcome_error(OUTCOME_NO, NULL, "message %u is not in flight", step->message);
+    }
+    return outcome_error(OUTCOME_NO, NULL, "no message is in flight for '%s'", step->sides);
+}
+
+int scenario_order_give(struct scenario_step_state *st, const struct scenario_step *step)
+{
+    if (step->step == SCENARIO_REGISTER) {
+        return register_phone(st);
+    }
+
+    st->ops->survey(st->ops->context, st->cluster_status);
+    return step->target[0] != '\0' ? order_node(st, step) : tamper(st, step);
+}

@@ -1,0 +1,226 @@
+#include "cluster/control/runner/scenario_phases.h"
+#include "cluster/control/runner/scenario_break.h"
+#include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/control/scenario/scenario_steps.h"
+#include "cluster/control/verdict/judge.h"
+#include "cluster/recording/json_text.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static int64_t now_us(const struct scenario_phases *p)
+{
+    return p->state.ops->now_us(p->state.ops->context);
+}
+
+static void note_step(struct scenario_phases *p, const struct scenario_step *step, int code)
+{
+    bool succeeded = code == OUTCOME_DONE;
+    double at = (double)(now_us(p) - p->began_us) / 1e6;
+    if (!p->quiet) {
+        const char *more = succeeded ? p->state.detail : p->state.why;
+        outcome_progress("%6.1f s  %-4s  %s%s%s", at, succeeded ? "ok" : "FAIL",
+                         scenario_steps_text(step), more[0] != '\0' ? ": " : "", more);
+    }
+
+    if (!succeeded) {
+        char observed[SCENARIO_TEXT_LEN + CLUSTER_STATUS_WHY_LEN];
+        int64_t ms = duration_to_ms(scenario_step_within(step, &p->state.cluster->topology));
+        if (code == OUTCOME_TIMEOUT) {
+            snprintf(observed, sizeof observed, "not within %.3g s: %s", (double)ms / 1000,
+                     p->state.why);
+        } else {
+            snprintf(observed, sizeof observed, "it cannot be done: %s", p->state.why);
+        }
+        json_array_append_new(p->failed, json_pack("{s:o, s:o}", "title",
+                                                   json_text_of(scenario_steps_text(step)),
+                                                   "observed", json_text_of(observed)));
+    }
+}
+
+/* Run a step. An error that it would print becomes the reason for its failure instead. */
+static int run_step(struct scenario_phases *p, const struct scenario_step *step)
+{
+    char error[CLUSTER_STATUS_WHY_LEN] = "";
+    outcome_capture(error, sizeof error);
+    int code = scenario_step_run(&p->state, step);
+    outcome_capture(NULL, 0);
+
+    if (p->state.why[0] == '\0') {
+        snprintf(p->state.why, sizeof p->state.why, "%s", error);
+    }
+    return code;
+}
+
+static int run_steps(struct scenario_phases *p, const struct scenario_step *steps, uint32_t n);
+
+/* Break one process, heal it, and wait until the cluster has recovered. */
+static int restart_one(struct scenario_phases *p, const struct scenario_step *all, const char *name)
+{
+    struct scenario_step steps[] = {
+        {.step = SCENARIO_BREAK, .text = "one goes"},
+        {.step = SCENARIO_HEAL, .text = "it is back"},
+        {.step = SCENARIO_QUORUM, .text = "all nodes have a lease"},
+        {.step = SCENARIO_PHONES_HOME, .text = "all phones are at home"},
+        {.step = SCENARIO_PAIRED, .text = "both PG sides are whole"},
+        {.step = SCENARIO_PG_BACK, .text = "one of them is active"},
+        {.step = SCENARIO_ROUTED, .text = "calls are routed"},
+    };
+    const uint32_t n = sizeof steps / sizeof steps[0];
+
+    for (uint32_t i = 0; i < n; i++) {
+        snprintf(steps[i].within, sizeof steps[i].within, "%s", all->within);
+    }
+    snprintf(steps[0].target, sizeof steps[0].target, "%s", name);
+    return run_steps(p, steps, n);
+}
+
+static int restart_all(struct scenario_phases *p, const struct scenario_step *step)
+{
+    const struct topology *t = &p->state.cluster->topology;
+    int code = OUTCOME_DONE;
+    for (uint32_t i = 0; i < t->procs_n && code == OUTCOME_DONE && !p->unjudged; i++) {
+        enum proc_kind kind = t->procs[i].kind;
+        if (kind == PROC_NODE || kind == PROC_PG || kind == PROC_ICM) {
+            code = restart_one(p, step, t->procs[i].name);
+        }
+    }
+    return code;
+}
+
+static bool is_played(const struct scenario_phases *p, const struct scenario_step *step)
+{
+    const char *policy = partition_text(p->state.cluster->topology.policies.partition);
+    return step->under[0] == '\0' || strcmp(step->under, policy) == 0;
+}
+
+/* Run the steps of one phase. A step that times out is noted and the run continues, so that later
+ * steps show how serious it is. A step that is impossible ends the run unjudged. */
+static int run_steps(struct scenario_phases *p, const struct scenario_step *steps, uint32_t n)
+{
+    for (uint32_t i = 0; i < n; i++) {
+        if (p->state.ops->interrupted(p->state.ops->context)) {
+            return OUTCOME_INTERRUPTED;
+        }
+
+        if (!is_played(p, &steps[i])) {
+            continue;
+        }
+        if (steps[i].step == SCENARIO_RESTART) {
+            int code = restart_all(p, &steps[i]);
+            if (code != OUTCOME_DONE || p->unjudged) {
+                return code;
+            }
+            continue;
+        }
+
+        int code = run_step(p, &steps[i]);
+        if (code != OUTCOME_DONE && p->state.ops->interrupted(p->state.ops->context)) {
+            return OUTCOME_INTERRUPTED;
+        }
+
+        note_step(p, &steps[i], code);
+        if (code != OUTCOME_DONE && code != OUTCOME_TIMEOUT) {
+            p->unjudged = true;
+            return scenario_break_undo(&p->state, &(struct scenario_step){.step = SCENARIO_HEAL});
+        }
+
+        /* With a detail, the step gave up waiting for SIP phones. */
+        if (steps[i].step == SCENARIO_QUIET && code == OUTCOME_DONE && p->state.detail[0] == '\0') {
+            p->delivered_us = now_us(p);
+        }
+    }
+    return OUTCOME_DONE;
+}
+
+int scenario_phases_run(struct scenario_phases *p, const struct scenario *s,
+                        const struct scenario_trigger *trigger)
+{
+    p->failed = json_array();
+    p->state.trigger = trigger;
+    p->state.scenario = s;
+
+    int code = run_steps(p, s->given, s->given_count);
+    p->unjudged = json_array_size(p->failed) > 0;
+
+    const struct {
+        const struct scenario_step *steps;
+        uint32_t n;
+    } rest[] = {{s->when, s->when_count}, {s->then, s->then_count}, {s->finally, s->finally_count}};
+    for (size_t i = 0; i < sizeof rest / sizeof rest[0] && code == OUTCOME_DONE && !p->unjudged;
+         i++) {
+        code = run_steps(p, rest[i].steps, rest[i].n);
+    }
+    return code;
+}
+
+int scenario_phases_act(struct scenario_phases *p, const struct scenario_step *action)
+{
+    const struct scenario_step_ops *ops = p->state.ops;
+    const int64_t at_us = scenario_entries_us(action->at);
+    do {
+        ops->pass_step(ops->context, at_us);
+        if (ops->interrupted(ops->context)) {
+            return OUTCOME_INTERRUPTED;
+        }
+    } while (now_us(p) < at_us);
+
+    const int code = run_step(p, action);
+    note_step(p, action, code);
+    p->unjudged = p->unjudged || code != OUTCOME_DONE;
+    return code;
+}
+
+json_t *scenario_phases_lesson(const struct scenario_phases *p)
+{
+    if (p->state.lesson.steps == NULL) {
+        return NULL;
+    }
+    return json_pack("{s:o, s:O}", "title", json_text_of(p->state.scenario->title), "steps",
+                     p->state.lesson.steps);
+}
+
+json_t *scenario_phases_json(const struct scenario_phases *p, json_t *at_most_or_null)
+{
+    const struct scenario_step_state *st = &p->state;
+    return json_pack("{s:b, s:b, s:O, s:o*, s:O*, s:o*}", "unjudged", (int)p->unjudged, "leftover",
+                     (int)p->leftover, "missed", p->failed, "lesson", scenario_phases_lesson(p),
+                     "at_most", at_most_or_null, "left_out",
+                     st->played != NULL ? json_integer(st->scenario->faults_count - st->played_n)
+                                        : NULL);
+}
+
+int scenario_phases_keep(const struct scenario_phases *p, const char *run_folder)
+{
+    char path[SCENARIO_PATH_LEN];
+    struct scenario played = *p->state.scenario;
+    const bool has_list = p->state.played != NULL && played.actions_count == 0;
+    char *whole = has_list ? realpath(run_folder, NULL) : NULL;
+    if (whole == NULL) {
+        return OUTCOME_DONE;
+    }
+
+    played.site = (struct scenario_site){.nodes = 0};
+    played.faults = p->state.played;
+    played.faults_count = p->state.played_n;
+    snprintf(played.topology, sizeof played.topology, "%s/" SCENARIO_PLAYED_ON, whole);
+
+    snprintf(path, sizeof path, "%s/topology.yaml", run_folder);
+    int code = judge_copy(path, played.topology); /* its name cannot clash with a user's file */
+    snprintf(path, sizeof path, "%s/" SCENARIO_PLAYED, run_folder);
+    free(whole);
+
+    TRY(code);
+    return scenario_save(&played, path);
+}
+
+void scenario_phases_free(struct scenario_phases *p)
+{
+    json_decref(p->failed);
+    p->failed = NULL;
+    free(p->state.played);
+    p->state.played = NULL;
+    json_decref(p->state.lesson.steps);
+    p->state.lesson.steps = NULL;
+}

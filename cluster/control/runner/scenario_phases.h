@@ -1,0 +1,39 @@
+/* scenario_phases: runs the steps of a scenario's phases (given, when, then, finally) in order, on
+ * a real or a simulated cluster, and collects what they add to the verdict. */
+#ifndef CLUSTER_CONTROL_RUNNER_SCENARIO_PHASES_H
+#define CLUSTER_CONTROL_RUNNER_SCENARIO_PHASES_H
+
+#include "cluster/control/runner/scenario_step.h"
+
+#include <jansson.h>
+
+struct scenario_phases {
+    struct scenario_step_state state; /* filled by the caller, except for target and trigger */
+    int64_t began_us;
+    int64_t delivered_us; /* when all calls were over and all records delivered; 0: not seen */
+    bool quiet;           /* print nothing about steps that succeed */
+    json_t *failed;       /* failed steps, as checks of the verdict */
+    bool unjudged; /* a `given` step failed, or a step was impossible: the run proves nothing */
+    bool leftover; /* a fault from before the run was in place when it began */
+};
+
+/* Play a scenario that suits the topology (scenario.h). A step that times out is noted, and the run
+ * continues, so that later steps show how serious it is. A step that cannot be done is noted too,
+ * but then all faults are undone, and the run ends. OUTCOME_DONE: played to the end;
+ * OUTCOME_INTERRUPTED; any other error has been printed. */
+MUST_CHECK int scenario_phases_run(struct scenario_phases *p, const struct scenario *s,
+                                   const struct scenario_trigger *trigger);
+/* Let a simulation run until the time of one of the `actions`, and play it. If it cannot be done,
+ * state.why says why, and the run is unjudged. */
+MUST_CHECK int scenario_phases_act(struct scenario_phases *p, const struct scenario_step *action);
+/* The lesson as it was played, {title, steps}, as a new reference; NULL if there were no texts. */
+json_t *scenario_phases_lesson(const struct scenario_phases *p);
+/* How the steps went, and the bounds on the run's times, for the run file (runfile_scenario); a
+ * new reference. */
+json_t *scenario_phases_json(const struct scenario_phases *p, json_t *at_most_or_null);
+/* If the scenario played a list of faults, save the list as it was actually played, in a scenario
+ * file of the run. */
+MUST_CHECK int scenario_phases_keep(const struct scenario_phases *p, const char *run_folder);
+void scenario_phases_free(struct scenario_phases *p);
+
+#endif

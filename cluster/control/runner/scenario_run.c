@@ -1,0 +1,469 @@
+#include "cluster/control/runner/scenario_run.h"
+
+#include "cluster/control/breaking/faults.h"
+#include "cluster/control/breaking/narrate.h"
+#include "cluster/control/host/delivered.h"
+#include "cluster/control/host/out_file.h"
+#include "cluster/control/host/owner.h"
+#include "cluster/control/host/proc.h"
+#include "cluster/control/host/run_folder.h"
+#include "cluster/control/operator/call_traffic.h"
+#include "cluster/control/operator/membership.h"
+#include "cluster/control/runner/scenario_live.h"
+#include "cluster/control/runner/scenario_phases.h"
+#include "cluster/control/running/cluster_run.h"
+#include "cluster/control/site/topology_text.h"
+#include "cluster/control/terminal/advice.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/tick.h"
+#include "cluster/control/verdict/judge.h"
+#include "cluster/fault/network.h"
+#include "cluster/recording/json_text.h"
+#include "cluster/recording/recording.h"
+#include "node/base/design.h"
+#include "node/config/topology_file.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#define FLEET_STOP_MS 5000
+#define LOOKUPS_MS    3000
+
+struct run {
+    const struct scenario_run_options *options;
+    const struct workdir *workdir;
+    char folder[WORKDIR_PATH_MAX];
+    char site_file[WORKDIR_PATH_MAX + NAME_LEN]; /* "": the scenario's `site` is not used */
+    struct cluster cluster;
+    struct operator_client *client;
+    struct cluster_status cluster_status;
+    struct scenario_live live;
+    struct scenario_step_ops ops;
+    struct scenario_phases phases;
+    struct companions companions;
+    int64_t began_us, until_us; /* the period that is judged */
+    int lock;                   /* descriptor of run.lock, taken for --here; -1: none */
+};
+
+void scenario_run_cluster(int pid, char ret[NAME_LEN])
+{
+    snprintf(ret, NAME_LEN, "run-%d", pid);
+}
+
+bool scenario_run_has_disks(void)
+{
+    return geteuid() == 0 && access("/dev/fuse", W_OK) == 0 && network_permitted() == ERR_OK;
+}
+
+/* Whether the servers need disks of their own: for a disk fault, or, where possible, for a power
+ * cut in a namespace, which would otherwise lose no unsynced data. */
+static bool wants_disks(const struct scenario_run_options *o)
+{
+    bool disk = false;
+    bool power = false;
+    for (uint32_t i = 0; i < o->scenario->faults_count; i++) {
+        disk = disk || fault_row(o->scenario->faults[i].fault)->place == FAULT_PLACE_DISKS;
+        power = power || o->scenario->faults[i].fault == FAULT_POWER;
+    }
+    return disk ||
+           (power && strcmp(o->backend, backend_netns.word) == 0 && scenario_run_has_disks());
+}
+
+/* Two runs in one cluster would each be judged by the other's faults. */
+static int take_lock(struct run *r)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(&r->cluster, path, sizeof path, "run.lock");
+    r->lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    if (r->lock < 0) {
+        return outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", path, strerror(errno));
+    }
+
+    owner_inherit(path);
+    if (flock(r->lock, LOCK_EX | LOCK_NB) != 0) {
+        return outcome_error(OUTCOME_EXISTS, "wait for its verdict, or interrupt it",
+                             "a scenario or chaos is already running in cluster '%s'",
+                             r->cluster.name);
+    }
+    return OUTCOME_DONE;
+}
+
+static int start_here(struct run *r)
+{
+    TRY(workdir_cluster(r->options->cluster, &r->cluster));
+    TRY(take_lock(r)); /* scenario_run releases the lock and the client */
+
+    /* The verdict needs the call records, so do not play a whole run in vain. */
+    TRY(faults_check_readable(&r->cluster, design_kind(&r->cluster.topology, PROC_ICM)));
+    TRY(operator_open(&r->cluster, &r->client));
+
+    struct topology *now = memory_new(1, sizeof *now);
+    membership_topology(r->client, &r->cluster, now);
+    const int code = scenario_suits(r->options->scenario, now);
+    free(now);
+    return code;
+}
+
+/* Processes need a topology file, so the scenario's `site` becomes one in the folder of the run. */
+static int write_site(struct run *r)
+{
+    struct topology *t = memory_new(1, sizeof *t);
+    struct out_file file;
+    scenario_topology(&r->options->scenario->site, NULL, t);
+    topology_text_write(out_file_begin(&file), t);
+    topology_deinit(t);
+    free(t);
+
+    snprintf(r->site_file, sizeof r->site_file, "%s/site.yaml", r->folder);
+    return out_file_end(&file, r->site_file);
+}
+
+/* The file, or the name of the delivered topology, that the scenario is played on. */
+static const char *topology_of(const struct run *r)
+{
+    if (r->options->topology != NULL) {
+        return r->options->topology;
+    }
+    return r->site_file[0] != '\0' ? r->site_file : r->options->scenario->topology;
+}
+
+static int start(struct run *r)
+{
+    const struct scenario_run_options *o = r->options;
+    if (o->here) {
+        return start_here(r);
+    }
+
+    char name[NAME_LEN];
+    char instead[ADVICE_MAX] = "rehome sim --seeds 1 --scenario";
+    scenario_run_cluster((int)getpid(), name);
+    if (o->word != NULL) {
+        (void)advice_add(instead, sizeof instead, o->word);
+    }
+
+    if (o->topology != NULL) {
+        TRY(scenario_suits_file(o->scenario, o->topology));
+    } else if (scenario_has_site(o->scenario)) {
+        TRY(write_site(r));
+    }
+
+    struct cluster_run_options up = {.topology = topology_of(r),
+                                     .instead =
+                                         o->word != NULL ? instead : "rehome chaos --backend sim",
+                                     .disks = wants_disks(o),
+                                     .backend = o->backend,
+                                     .place = o->place,
+                                     .cluster = name,
+                                     .wait = true,
+                                     .quiet = o->quiet};
+    up.change.profile = o->profile;
+    up.change.partition = o->scenario->partition;
+    up.change.seed = o->seed;
+    up.change.seed_set = o->seed_set;
+
+    TRY(cluster_run_up(r->workdir, &up, &r->cluster));
+    return operator_open(&r->cluster, &r->client);
+}
+
+/* Order the recorders to make `per_s` registry lookups a second, for REG-3. If a recorder does not
+ * answer, the run continues, and the verdict reports that there were no lookups. */
+static void set_lookups(struct run *r, uint32_t per_s)
+{
+    const struct topology *t = &r->cluster.topology;
+    struct msg *m = memory_new(1, sizeof *m);
+    m->kind = MSG_OP_COMMAND;
+    m->op_command.verb = OP_VERB_LOOKUPS;
+    m->op_command.value = per_s;
+
+    for (uint32_t i = 0; i < t->procs_n; i++) {
+        struct proc_id id = {(uint16_t)(i + 1)};
+        if (t->procs[i].kind == PROC_RECORDER &&
+            operator_order_retrying(r->client, id, m, LOOKUPS_MS) != OUTCOME_DONE) {
+            outcome_progress("%s looks nothing up: REG-3 is not judged", t->procs[i].name);
+        }
+    }
+    free(m);
+}
+
+/* With --here the user may have switched the traffic off. A scenario needs the topology's traffic
+ * and stops it near its end, so the traffic is switched on before and after the steps. */
+static int start_traffic(struct run *r)
+{
+    if (!r->options->here) {
+        return OUTCOME_DONE;
+    }
+    return call_traffic_set(r->client, &r->cluster, true);
+}
+
+static int start_companions(struct run *r)
+{
+    r->companions = (struct companions){.options = &r->options->companions,
+                                        .cluster = &r->cluster,
+                                        .client = r->client,
+                                        .folder = r->folder,
+                                        .quiet = r->options->quiet};
+    return companions_start(&r->companions);
+}
+
+static bool has_faults(const struct cluster *c)
+{
+    struct faults faults;
+    (void)faults_read(c, &faults);
+    const bool any = faults.n > 0;
+    faults_free(&faults);
+    return any;
+}
+
+static int run_phases(struct run *r)
+{
+    r->ops = scenario_live(&r->live);
+    r->phases.state = (struct scenario_step_state){.ops = &r->ops,
+                                                   .cluster = &r->cluster,
+                                                   .client = r->client,
+                                                   .cluster_status = &r->cluster_status,
+                                                   .quiet = r->options->quiet};
+    r->phases.quiet = r->options->quiet;
+    r->phases.began_us = r->began_us;
+    r->phases.leftover = has_faults(&r->cluster);
+    r->live = (struct scenario_live){.cluster = &r->cluster, .client = r->client};
+
+    int code = start_traffic(r);
+    if (code == OUTCOME_DONE) {
+        code = start_companions(r);
+    }
+    if (code == OUTCOME_DONE) {
+        code = scenario_phases_run(&r->phases, r->options->scenario, r->options->trigger);
+    }
+
+    if (r->phases.state.narrate != NULL) {
+        narrate_end(r->phases.state.narrate);
+    }
+    return code;
+}
+
+/* The verdict is copied last and removed first, so a folder that has a verdict is complete. */
+static const char *const results[] = {RUNFILE_NAME, RECORDING_REPORT, RECORDING_VERDICT};
+#define RESULTS_N (sizeof results / sizeof results[0])
+
+void scenario_run_withdraw(const char *folder)
+{
+    char path[PATH_MAX];
+    for (size_t i = RESULTS_N; i-- > 0;) {
+        snprintf(path, sizeof path, "%s/%s", folder, results[i]);
+        (void)unlink(path);
+    }
+}
+
+/* Copy one file of a run. If the run has no such file, remove the copy from an earlier run. */
+static int copy_one(const char *run_folder, const char *to_folder, const char *name)
+{
+    char from[PATH_MAX], to[PATH_MAX];
+    snprintf(from, sizeof from, "%s/%s", run_folder, name);
+    snprintf(to, sizeof to, "%s/%s", to_folder, name);
+    if (access(from, F_OK) == 0) {
+        return judge_copy(from, to);
+    }
+
+    (void)unlink(to);
+    return OUTCOME_DONE;
+}
+
+int scenario_run_copy(const char *run_folder, const char *to_folder, json_t *verdict)
+{
+    static const char *const inputs[] = {SCENARIO_PLAYED, SCENARIO_PLAYED_ON};
+    TRY(workdir_make_output(to_folder));
+    for (size_t i = 0; i < sizeof inputs / sizeof inputs[0]; i++) {
+        TRY(copy_one(run_folder, to_folder, inputs[i]));
+    }
+    for (uint32_t i = 0; i < COMPANIONS_LOGS; i++) {
+        char log[NAME_LEN];
+        TRY(copy_one(run_folder, to_folder, companions_log(i, log)));
+    }
+    for (size_t i = 0; i < RESULTS_N; i++) {
+        TRY(copy_one(run_folder, to_folder, results[i]));
+    }
+
+    char path[PATH_MAX], whole[PATH_MAX];
+    snprintf(path, sizeof path, "%s/" RECORDING_REPORT, to_folder);
+    if (realpath(path, whole) != NULL) {
+        json_object_set_new(verdict, "report", json_text_of(whole));
+    }
+    return OUTCOME_DONE;
+}
+
+int scenario_run_stop_fleets(const struct cluster *c)
+{
+    const struct topology *t = &c->topology;
+    for (uint32_t i = 0; i < t->procs_n; i++) {
+        const char *name = t->procs[i].name;
+        if (t->procs[i].kind == PROC_FLEET && proc_signal(c, name, SIGTERM, NULL) &&
+            !proc_wait_gone(c, name, FLEET_STOP_MS)) {
+            return outcome_error(OUTCOME_TIMEOUT, NULL, "%s does not end", name);
+        }
+    }
+    return OUTCOME_DONE;
+}
+
+/* End the period that is judged. */
+static int end(struct run *r)
+{
+    if (!r->options->here) {
+        r->until_us = INT64_MAX;
+        return scenario_run_stop_fleets(&r->cluster);
+    }
+
+    /* Fail if the cluster was taken down and up meanwhile: the events are of another run. */
+    r->until_us = judge_until(&r->cluster);
+    return workdir_check_still_up(&r->cluster);
+}
+
+/* The site's name in the topology file, or NULL. The cluster of a run is named run-PID instead. */
+static const char *site_of(const struct run *r)
+{
+    static struct topology as_written;
+    char path[DELIVERED_PATH_MAX];
+    const struct scenario_run_options *o = r->options;
+    const char *topology = topology_of(r);
+    bool known = !o->here && delivered_find("topologies", topology, path, sizeof path) &&
+                 topology_file_load(path, NULL, &as_written) == ERR_OK;
+    return known ? as_written.name : NULL;
+}
+
+static int judge(struct run *r, json_t **ret_verdict)
+{
+    char path[WORKDIR_PATH_MAX + 32];
+    json_t *steps = scenario_phases_json(&r->phases, r->options->at_most);
+    const struct runfile_scenario rehearsal = {
+        .scenario = r->options->scenario->name,
+        .title = r->options->scenario->title,
+        .site = site_of(r),
+        .steps = steps,
+        .promises = r->options->scenario->promises,
+        .promises_n = r->options->scenario->promises_count,
+        .seed = r->options->word == NULL ? r->options->seed : r->cluster.topology.traffic.seed,
+        .from_us = r->options->here ? r->began_us : 0,
+        .delivered_us = r->phases.delivered_us};
+
+    int code = judge_record(&r->cluster, r->folder, &rehearsal, r->until_us);
+    json_decref(steps);
+    TRY(code);
+
+    TRY(companions_judge(&r->companions));
+    TRY(judge_recorded(&r->cluster, r->folder, ret_verdict));
+
+    json_object_set_new(*ret_verdict, "trigger", json_string(r->options->trigger->name));
+    json_object_set_new(*ret_verdict, "topology", json_text_of(topology_of(r)));
+    json_object_set_new(*ret_verdict, "duration_ms",
+                        json_integer((tick_now_us() - r->began_us) / 1000));
+    snprintf(path, sizeof path, "%s/verdict.json", r->folder);
+    if (json_dump_file(*ret_verdict, path, JSON_INDENT(1)) != 0) {
+        return outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+    }
+
+    TRY(scenario_phases_keep(&r->phases, r->folder));
+    if (r->options->report_folder != NULL) {
+        TRY(scenario_run_copy(r->folder, r->options->report_folder, *ret_verdict));
+    }
+    return judge_outcome(*ret_verdict);
+}
+
+/* Run the steps, with registry lookups in the background, and end the period that is judged. */
+static int play(struct run *r)
+{
+    set_lookups(r, scenario_lookups(r->options->scenario));
+    const int code = run_phases(r);
+    if (code == OUTCOME_INTERRUPTED) {
+        tick_forget_interrupt();
+    }
+    if (code == OUTCOME_DONE || r->options->here) {
+        set_lookups(r, 0);
+    }
+
+    TRY(code);
+    TRY(companions_stop(&r->companions));
+    return end(r);
+}
+
+static void print_interrupted(bool here)
+{
+    if (here) {
+        (void)outcome_error(OUTCOME_INTERRUPTED, "rehome faults    rehome heal",
+                            "interrupted; the faults are left in place");
+    } else {
+        (void)outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted; the cluster is taken down");
+    }
+}
+
+/* Take a private cluster down and free the run. Returns the error of taking it down, if any. */
+static int clean_up(struct run *r)
+{
+    operator_close(&r->client);
+    tail_free(&r->live.tail);
+    narrate_free(&r->phases.state.narrate);
+
+    int code = OUTCOME_DONE;
+    if (!r->options->here && r->cluster.name[0] != '\0' && access(r->cluster.folder, F_OK) == 0) {
+        code = cluster_down(&r->cluster, true);
+    }
+
+    if (r->lock >= 0) {
+        close(r->lock);
+    }
+    scenario_phases_free(&r->phases);
+    topology_deinit(&r->cluster.topology);
+    free(r);
+    return code;
+}
+
+int scenario_run(const struct workdir *h, const struct scenario_run_options *options,
+                 json_t **ret_verdict)
+{
+    struct run *r = memory_new(1, sizeof *r);
+    r->options = options;
+    r->workdir = h;
+    r->lock = -1;
+    r->began_us = tick_now_us();
+    tick_catch_interrupts();
+
+    int code = run_folder_make(h, options->scenario->name, r->folder);
+    if (code == OUTCOME_DONE) {
+        code = start(r);
+    }
+
+    int calls = OUTCOME_DONE;
+    if (code == OUTCOME_DONE) {
+        code = play(r);
+        calls = start_traffic(r); /* also after an error */
+    }
+
+    bool recorded = code == OUTCOME_DONE;
+    if (recorded) {
+        code = judge(r, ret_verdict);
+    }
+    if (code == OUTCOME_DONE) {
+        code = calls;
+    }
+
+    companions_deinit(&r->companions);
+    if (code == OUTCOME_INTERRUPTED) {
+        tick_forget_interrupt();
+        print_interrupted(options->here);
+        recorded = false; /* without the result of a --judge, it would be judged a pass */
+    }
+
+    if (*ret_verdict != NULL) {
+        run_folder_point(h, r->folder);
+    } else if (!recorded) {
+        workdir_remove(r->folder); /* an unfinished run is not kept */
+    }
+
+    const int down = clean_up(r);
+    return down != OUTCOME_DONE ? down : code;
+}

@@ -1,0 +1,546 @@
+#include "cluster/control/runner/scenario_sim.h"
+
+#include "cluster/control/runner/scenario_phases.h"
+#include "cluster/control/running/cluster_run.h"
+#include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/tick.h"
+#include "cluster/control/verdict/judge.h"
+#include "cluster/control/verdict/sim_run.h"
+#include "cluster/sim/sim_world.h"
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
+#include "node/config/topology_file.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define SURVEY_MS 500
+#define STEP_MS   1  /* virtual time advances in such steps while a query waits for answers */
+#define DELAY_MIN 60 /* network delay, in microseconds */
+#define DELAY_MAX 300
+#define BEGIN_MS  1
+
+struct scenario_sim {
+    const struct scenario_sim_options *options;
+    struct cluster cluster; /* its topology only */
+    struct sim_world *world;
+    struct operator_client *client;
+    struct cluster_status cluster_status;
+    struct operator_ask *all; /* a survey's queries, one a process; too large for the stack */
+    struct scenario_step_ops ops;
+    struct scenario_phases phases;
+    /* The queries that are in progress. */
+    struct operator_ask *asks;
+    uint32_t asks_n;
+    size_t events_read;
+    /* The steps may run the world up to this time; the first action follows it. A step that asks
+     * for more is interrupted. Until it has returned, only its own clock goes on. */
+    int64_t steps_until_us;
+    int64_t overtime_us; /* > 0: the steps are interrupted */
+};
+
+/* Whether the steps may run the world up to `us`. If not, it runs as far as they may. */
+static bool may_run(struct scenario_sim *s, int64_t us)
+{
+    if (us <= s->steps_until_us) {
+        return true;
+    }
+
+    sim_world_run(s->world, s->steps_until_us);
+    s->overtime_us = max(s->overtime_us, us - s->steps_until_us);
+    return false;
+}
+
+static int64_t now_us(void *context)
+{
+    const struct scenario_sim *s = context;
+    return sim_world_now(s->world) + s->overtime_us;
+}
+
+static void pass_ms(void *context, uint32_t ms)
+{
+    struct scenario_sim *s = context;
+    const int64_t until_us = now_us(s) + (int64_t)ms * 1000;
+    if (may_run(s, until_us)) {
+        sim_world_run(s->world, until_us);
+    }
+}
+
+/* -- Operator queries. -- */
+
+static void on_answer(void *context, struct proc_id from, const struct msg *msg)
+{
+    struct scenario_sim *s = context;
+    for (uint32_t i = 0; i < s->asks_n; i++) {
+        struct operator_ask *a = &s->asks[i];
+        if (a->err == ERR_STATE && operator_fits(a, from, msg)) {
+            a->answer = *msg;
+            a->err = ERR_OK;
+            return;
+        }
+    }
+}
+
+static bool all_settled(const struct scenario_sim *s)
+{
+    for (uint32_t i = 0; i < s->asks_n; i++) {
+        if (s->asks[i].err == ERR_STATE) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static void ask(void *context, struct operator_ask *asks, uint32_t n, uint32_t timeout_ms)
+{
+    struct scenario_sim *s = context;
+    int64_t until = now_us(s) + (int64_t)timeout_ms * 1000;
+    s->asks = asks;
+    s->asks_n = n;
+
+    for (uint32_t i = 0; i < n; i++) {
+        struct sim_proc *p = sim_world_proc(s->world, asks[i].to);
+        if (p == NULL || !sim_proc_alive(p) || s->overtime_us > 0) {
+            asks[i].err = ERR_UNKNOWN;
+        } else {
+            sim_proc_ask(p, &asks[i].question);
+        }
+    }
+
+    while (!all_settled(s) && now_us(s) < until) {
+        pass_ms(s, STEP_MS);
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        if (asks[i].err == ERR_STATE) {
+            asks[i].err = ERR_TIMEOUT;
+        }
+    }
+    s->asks_n = 0;
+}
+
+/* -- The operations of scenario_step_ops. -- */
+
+static void pass_until(void *context, int64_t at_us)
+{
+    struct scenario_sim *s = context;
+    if (may_run(s, at_us)) {
+        sim_world_reach(s->world, at_us);
+    }
+}
+
+static void pass_step(void *context, int64_t until_us)
+{
+    struct scenario_sim *s = context;
+    if (sim_world_now(s->world) < s->steps_until_us) {
+        sim_world_step(s->world, min(until_us, s->steps_until_us));
+    } else {
+        (void)may_run(s, until_us);
+    }
+}
+
+static bool interrupted(void *context)
+{
+    const struct scenario_sim *s = context;
+    return s->overtime_us > 0 || tick_interrupted();
+}
+
+static void survey(void *context, struct cluster_status *ret)
+{
+    struct scenario_sim *s = context;
+    const struct topology *t = &s->cluster.topology;
+    struct operator_ask *asks = s->all;
+    uint32_t n = 0;
+    memset(ret, 0, sizeof *ret);
+    ret->at_us = sim_world_now(s->world);
+    ret->wall_us = SIM_CLOCK_WALL_US + ret->at_us;
+
+    for (uint16_t v = 1; v <= t->procs_n; v++) {
+        struct sim_proc *p = sim_world_proc(s->world, (struct proc_id){v});
+        if (p == NULL) {
+            ret->procs[v - 1].state = CLUSTER_STATUS_UP; /* a recorder, which is not simulated */
+            continue;
+        }
+        ret->procs[v - 1].state = !sim_proc_alive(p) ? CLUSTER_STATUS_DOWN : CLUSTER_STATUS_HUNG;
+        if (sim_proc_alive(p) && !sim_proc_paused(p)) {
+            asks[n].to.v = v;
+            asks[n++].question.kind = MSG_OP_STATUS;
+        }
+    }
+
+    operator_ask(s->client, asks, n, SURVEY_MS);
+    for (uint32_t i = 0; i < n; i++) {
+        if (asks[i].err == ERR_OK) {
+            survey_answer(&ret->procs[asks[i].to.v - 1], &asks[i].answer);
+        }
+    }
+    cluster_status_total(t, ret);
+}
+
+static enum fault_kind kind_of(const struct scenario_fault *f)
+{
+    if (!proc_id_some(f->target) && f->how != FAULT_SLOW) {
+        return cut_kind(&f->cut);
+    }
+    return f->service != SERVICE_NONE ? fault_of_service(f->how) : f->how;
+}
+
+static struct sim_fault fault_of(const struct scenario_fault *f)
+{
+    const struct fault_params *d = &f->params;
+    struct sim_fault fault = {
+        .kind = kind_of(f),
+        .until_us = f->until_us,
+        .target = proc_id_some(f->target) ? f->target : proc_set_first(f->cut.from),
+        .service = f->service,
+        .group = f->cut.from,
+        .others = f->cut.to,
+        .reject = f->cut.reject,
+        .private = f->cut.net == CUT_PRIVATE,
+        /* A fault has at most one of these three. */
+        .amount = fault_params_value(d, FAULT_PARAMS_LATENCY) +
+                  fault_params_value(d, FAULT_PARAMS_SKEW) +
+                  fault_params_value(d, FAULT_PARAMS_CPU),
+        .jitter_us = fault_params_value(d, FAULT_PARAMS_JITTER),
+        .loss_ppm =
+            (int32_t)(fault_params_value(d, FAULT_PARAMS_LOSS) * 1000000 / FAULT_PARAMS_ALL)};
+
+    if (f->how == FAULT_ENTRY) {
+        snprintf(fault.entry, sizeof fault.entry, "%s", f->whom);
+    }
+    return fault;
+}
+
+static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
+{
+    struct scenario_sim *s = context;
+    struct sim_fault fault = fault_of(f);
+    *ret_t0_us = sim_world_now(s->world);
+    if (s->overtime_us > 0) {
+        return OUTCOME_INTERRUPTED;
+    }
+    if (sim_world_inject(s->world, &fault)) {
+        return OUTCOME_DONE;
+    }
+    return outcome_error(OUTCOME_NO, NULL, "%s cannot be broken like that now", f->whom);
+}
+
+static int undo(void *context, const struct scenario_fault *f)
+{
+    struct scenario_sim *s = context;
+    struct sim_fault fault = fault_of(f);
+    if (s->overtime_us > 0) {
+        return OUTCOME_INTERRUPTED;
+    }
+
+    sim_world_heal(s->world, &fault);
+    return OUTCOME_DONE;
+}
+
+static int change_member(void *context, struct proc_id node, bool joins)
+{
+    struct scenario_sim *s = context;
+    sim_world_change_member(s->world, node, joins);
+    return OUTCOME_DONE;
+}
+
+static void read_events(void *context, tail_event *each, void *each_context)
+{
+    struct scenario_sim *s = context;
+    const struct sim_history *r = sim_world_recording(s->world);
+    s->events_read = max(s->events_read, r->events_forgotten);
+    for (; s->events_read < r->events_forgotten + r->events_n; s->events_read++) {
+        each(each_context, &r->events[s->events_read - r->events_forgotten], "");
+    }
+}
+
+/* -- The run. -- */
+
+static int load(struct scenario_sim *s)
+{
+    const struct scenario_sim_options *o = s->options;
+    if (o->topology == NULL && scenario_has_site(o->scenario)) {
+        scenario_topology(&o->scenario->site, o->profile, &s->cluster.topology);
+        if (o->scenario->site.traffic_seed == 0) {
+            s->cluster.topology.traffic.seed = o->seed;
+        }
+        if (o->scenario->partition != NULL) {
+            s->cluster.topology.policies.partition = o->scenario->partition[0];
+        }
+        return OUTCOME_DONE;
+    }
+
+    char path[WORKDIR_PATH_MAX];
+    struct topology_change change = {.profile = o->profile,
+                                     .seed = o->seed,
+                                     .seed_set = true,
+                                     .partition = o->scenario->partition};
+    const char *name = o->topology != NULL ? o->topology : o->scenario->topology;
+    TRY(cluster_run_topology(name, path, sizeof path));
+    if (topology_file_prepare(path, &change, stderr, &s->cluster.topology, NULL, NULL) != ERR_OK) {
+        return OUTCOME_CONFIG;
+    }
+    return OUTCOME_DONE;
+}
+
+static void add_steps(const struct scenario_sim *s, struct sim_outcome *ret)
+{
+    size_t i = 0;
+    json_t *step = NULL;
+    json_array_foreach(s->phases.failed, i, step)
+    {
+        if (ret->results_n == CHECK_RESULTS_MAX) {
+            return;
+        }
+        struct check_result *r = &ret->results[ret->results_n++];
+        *r = (struct check_result){
+            .id = CHECK_STEP, .title = "every step comes in time", .verdict = VERDICT_FAIL};
+        snprintf(r->observed, sizeof r->observed, "%.120s: %.120s",
+                 json_string_value(json_object_get(step, "title")),
+                 json_string_value(json_object_get(step, "observed")));
+        ret->verdict = s->phases.unjudged ? VERDICT_INCONCLUSIVE : VERDICT_FAIL;
+    }
+}
+
+static void add_phones(const struct scenario_sim *s, const struct history *h,
+                       struct sim_outcome *ret)
+{
+    struct check_result *r = &ret->results[ret->results_n];
+    if (ret->results_n == CHECK_RESULTS_MAX ||
+        !sim_phones_judge(sim_world_phones(s->world), h, r)) {
+        return;
+    }
+
+    ret->results_n++;
+    if (r->verdict == VERDICT_FAIL) {
+        ret->verdict = VERDICT_FAIL;
+    }
+}
+
+static int keep(struct scenario_sim *s, const struct history *h, json_t **ret_verdict)
+{
+    const struct scenario_sim_options *o = s->options;
+    json_t *steps = scenario_phases_json(&s->phases, o->at_most);
+    const struct runfile_scenario rehearsal = {.scenario = o->scenario->name,
+                                               .title = o->scenario->title,
+                                               .promises = o->scenario->promises,
+                                               .promises_n = o->scenario->promises_count,
+                                               .seed = o->seed,
+                                               .steps = steps,
+                                               .delivered_us = s->phases.delivered_us};
+    const int code = sim_run_keep(o->folder, h, &rehearsal);
+    json_decref(steps);
+    TRY(code);
+    TRY(scenario_phases_keep(&s->phases, o->folder));
+
+    json_t *verdict = NULL;
+    TRY(judge_again(o->folder, NULL, &verdict));
+    json_object_set_new(verdict, "trigger", json_string(o->trigger->name));
+    json_object_set_new(verdict, "backend", json_string("sim"));
+    json_object_set_new(verdict, "duration_ms", json_integer(sim_world_now(s->world) / 1000));
+
+    if (ret_verdict != NULL) {
+        *ret_verdict = verdict;
+    } else {
+        json_decref(verdict);
+    }
+    return OUTCOME_DONE;
+}
+
+static void count(const struct sim_world *w, const struct history *h, struct sim_outcome *ret)
+{
+    const struct sim_history *r = sim_world_recording(w);
+    ret->digest = r->digest;
+    ret->events = r->total;
+    ret->legs = h->legs_n;
+    ret->sip_talks = sim_phones_counted(sim_world_phones(w)).talked;
+    ret->rows = h->rows_n;
+    ret->virtual_us = sim_world_now(w);
+
+    memcpy(ret->counts, r->counts, sizeof ret->counts);
+    for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
+        ret->fired[k] = sim_world_fired(w, k);
+    }
+}
+
+static bool has_failed(const struct sim_outcome *outcome)
+{
+    for (size_t i = 0; i < outcome->results_n; i++) {
+        if (outcome->results[i].verdict == VERDICT_FAIL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+int scenario_sim_judge(struct scenario_sim *s, struct sim_outcome *ret, json_t **ret_verdict)
+{
+    struct history h;
+    struct history_row *rows = NULL;
+    memset(ret, 0, sizeof *ret);
+    sim_world_finish(s->world);
+    sim_world_history(s->world, &h, &rows);
+    h.delivered_us = s->phases.delivered_us;
+    history_prepare(&h);
+
+    ret->results_n = check_run(&h, s->options->scenario->promises,
+                               s->options->scenario->promises_count, ret->results, &ret->verdict);
+    count(s->world, &h, ret);
+    if (s->options->scenario->partition != NULL) {
+        ret->tradeoffs[h.topology->policies.partition] =
+            tradeoff_of(h.topology, h.events, h.events_n, h.rehearsed_us);
+    }
+    add_phones(s, &h, ret);
+    add_steps(s, ret);
+
+    int code = OUTCOME_DONE;
+    if (s->options->folder != NULL && (!s->options->failed_only || has_failed(ret))) {
+        code = keep(s, &h, ret_verdict);
+    }
+
+    history_free(&h);
+    free(rows);
+    return code;
+}
+
+static int play_steps(struct scenario_sim *s)
+{
+    s->ops = (struct scenario_step_ops){.context = s,
+                                        .now_us = now_us,
+                                        .pass_ms = pass_ms,
+                                        .pass_until = pass_until,
+                                        .interrupted = interrupted,
+                                        .survey = survey,
+                                        .make = make,
+                                        .undo = undo,
+                                        .read_events = read_events,
+                                        .change_member = change_member,
+                                        .world = s->world,
+                                        .pass_step = pass_step};
+    s->phases.state = (struct scenario_step_state){.ops = &s->ops,
+                                                   .cluster = &s->cluster,
+                                                   .client = s->client,
+                                                   .cluster_status = &s->cluster_status,
+                                                   .quiet = s->options->quiet};
+    s->phases.quiet = s->options->quiet;
+
+    const struct scenario *scenario = s->options->scenario;
+    s->steps_until_us = INT64_MAX;
+    if (scenario->actions_count > 0) {
+        s->steps_until_us = scenario_entries_us(scenario->actions[0].at) - 1;
+    }
+
+    /* The times of an exact scenario count from zero. */
+    sim_world_reach(s->world, s->options->begin_us);
+    sim_world_start(s->world);
+    if (!scenario->exact) {
+        pass_ms(s, BEGIN_MS);
+    }
+
+    int code = scenario_phases_run(&s->phases, scenario, s->options->trigger);
+    if (code == OUTCOME_INTERRUPTED && !tick_interrupted()) {
+        code = OUTCOME_DONE;
+    }
+    s->steps_until_us = INT64_MAX;
+    s->overtime_us = 0;
+    return code;
+}
+
+/* An action that cannot be done ends the run, which is judged all the same. */
+static int play_actions(struct scenario_sim *s)
+{
+    const struct scenario *scenario = s->options->scenario;
+    int code = OUTCOME_DONE;
+    for (uint32_t i = 0; i < scenario->actions_count && code == OUTCOME_DONE; i++) {
+        code = scenario_phases_act(&s->phases, &scenario->actions[i]);
+    }
+    return code == OUTCOME_INTERRUPTED ? code : OUTCOME_DONE;
+}
+
+/* The seeds record nothing for the Raft view: thousands are played, and nobody looks at them. */
+static struct sim_raft_options raft_options(const struct scenario *s)
+{
+    return (struct sim_raft_options){.trace_logs = s->raft_trace || !s->exact,
+                                     .trace_messages = s->raft_trace,
+                                     .latency = {max(scenario_entries_us(s->raft_latency), 0)},
+                                     .batch = s->raft_batch,
+                                     .counts_old_terms =
+                                         s->raft_bug == SCENARIO_BUG_COUNTS_OLD_TERMS};
+}
+
+int scenario_sim_open(const struct scenario_sim_options *options, struct scenario_sim **ret)
+{
+    struct scenario_sim *s = memory_new(1, sizeof *s);
+    s->options = options;
+    *ret = s;
+    TRY(load(s));
+
+    s->world = sim_world_new(&(struct sim_world_config){
+        .topology = &s->cluster.topology,
+        .seed = options->seed,
+        .keep = true,
+        .sip_vices = options->topology == NULL && scenario_has_site(options->scenario),
+        .lookups = scenario_lookups(options->scenario),
+        .delay_min = {DELAY_MIN},
+        .delay_max = {DELAY_MAX},
+        .raft = raft_options(options->scenario),
+        .context = s,
+        .answer = on_answer});
+    s->client = operator_open_over(&s->cluster.topology, ask, s);
+    s->all = memory_new(s->cluster.topology.procs_n, sizeof *s->all);
+
+    TRY(play_steps(s));
+    return play_actions(s);
+}
+
+struct sim_world *scenario_sim_world(struct scenario_sim *s)
+{
+    return s->world;
+}
+
+struct scenario_phases *scenario_sim_phases(struct scenario_sim *s)
+{
+    return &s->phases;
+}
+
+void scenario_sim_close(struct scenario_sim **sim)
+{
+    struct scenario_sim *s = *sim;
+    if (s == NULL) {
+        return;
+    }
+
+    operator_close(&s->client);
+    scenario_phases_free(&s->phases);
+    sim_world_free(&s->world);
+    free(s->all);
+    topology_deinit(&s->cluster.topology);
+    free(s);
+    *sim = NULL;
+}
+
+int scenario_sim_run(const struct scenario_sim_options *options, struct sim_outcome *ret_outcome,
+                     json_t **ret_verdict)
+{
+    struct scenario_sim *s = NULL;
+    memset(ret_outcome, 0, sizeof *ret_outcome);
+
+    int code = scenario_sim_open(options, &s);
+    if (code == OUTCOME_DONE) {
+        code = scenario_sim_judge(s, ret_outcome, ret_verdict);
+    }
+
+    scenario_sim_close(&s);
+    return code;
+}
+
+uint64_t scenario_sim_digest(uint64_t first, const uint64_t *digests, uint64_t n)
+{
+    uint64_t digest = first;
+    for (uint64_t i = 0; i < n; i++) {
+        digest = (digest ^ digests[i]) * UINT64_C(0x9e3779b97f4a7c15);
+        digest ^= digest >> 29;
+    }
+    return digest;
+}

@@ -1,0 +1,91 @@
+/* scenario_step: what each step of a scenario waits for or does. */
+#ifndef CLUSTER_CONTROL_RUNNER_SCENARIO_STEP_H
+#define CLUSTER_CONTROL_RUNNER_SCENARIO_STEP_H
+
+#include "cluster/control/breaking/break.h"
+#include "cluster/control/breaking/narrate.h"
+#include "cluster/control/operator/survey.h"
+#include "cluster/control/operator/tail.h"
+#include "cluster/control/runner/scenario_lesson.h"
+#include "cluster/control/scenario/scenario.h"
+
+#define SCENARIO_FAULTS_MAX 16 /* at a time */
+
+/* What a step broke or cut. */
+struct scenario_fault {
+    const char *whom;      /* as written in the file: a target, or the sides of a cut */
+    struct proc_id target; /* the process it resolved to; none: a cut */
+    enum service service;
+    enum fault_kind how;
+    struct cut cut;
+    struct fault_params params;
+    int64_t until_us; /* when a fault from the list `faults` ends; 0: a step undoes it */
+    uint32_t id;      /* in the list of faults; set when the fault is made */
+};
+
+/* The operations that a step needs besides queries. scenario_live implements them for a real
+ * cluster, scenario_sim for a simulated one. */
+struct scenario_step_ops {
+    void *context;
+    int64_t (*now_us)(void *context);
+    void (*pass_ms)(void *context, uint32_t ms);      /* let time pass */
+    void (*pass_until)(void *context, int64_t at_us); /* returns early if interrupted */
+    bool (*interrupted)(void *context);
+    void (*survey)(void *context, struct cluster_status *ret);
+    /* As break_make and break_undo. */
+    int (*make)(void *context, struct scenario_fault *fault, int64_t *ret_t0_us);
+    int (*undo)(void *context, const struct scenario_fault *fault);
+    /* Deliver the events since the previous call; the first call delivers all. */
+    void (*read_events)(void *context, tail_event *each, void *each_context);
+    /* Make a node a member or a spare. Prints any error. */
+    int (*change_member)(void *context, struct proc_id node, bool joins);
+    uint32_t notice_ms; /* how long an order that does not wait listens for a refusal */
+    /* The simulation, for the steps that only it can play; NULL for real processes. */
+    struct sim_world *world;
+    /* Let time pass until the next thing happens in `world`, but not beyond `until_us`. */
+    void (*pass_step)(void *context, int64_t until_us);
+    bool writes_events; /* events are written below the cluster's folder while they happen */
+};
+
+/* The cluster that the steps act on, and the state that they share. */
+struct scenario_step_state {
+    const struct scenario_step_ops *ops;
+    const struct cluster *cluster;
+    struct operator_client *client;
+    struct cluster_status *cluster_status;
+    const struct scenario *scenario;
+    const struct scenario_trigger *trigger;
+    struct scenario_fault faults[SCENARIO_FAULTS_MAX]; /* the active ones, oldest first */
+    uint32_t faults_n;
+    struct proc_id active; /* the PG side that was active before the first of them */
+    bool pg_lost;          /* one of them took down that side or its CTI Manager */
+    uint64_t before;       /* calls that were routed, or entries committed, when the step began */
+    bool counted;          /* `before` is set */
+    uint64_t resting;      /* a bit for each agent that a REST step has made not ready */
+    uint64_t hash;         /* the state hash that all nodes agree on */
+    int64_t hash_since_us; /* since when they agree; 0: they do not */
+    /* The list `faults` as actually played, with process names and real times; NULL if no list was
+     * played. The owner of this struct frees it. */
+    struct scenario_entry *played;
+    uint32_t played_n;
+    uint32_t writes; /* by WRITE steps */
+    struct scenario_lesson lesson;
+    bool quiet;
+    struct narrate *narrate; /* prints the fault's effects; the owner of this struct frees it */
+    char why[CLUSTER_STATUS_WHY_LEN]; /* what the step still waits for */
+    char detail
+        /* what the step found or broke, for the progress line; may be "" */
+        [CLUSTER_STATUS_WHY_LEN];
+};
+
+/* How long a step may take. The file gives the time for the profile lab; in another profile it
+ * grows in proportion to the time that phones take to go home. LOOK_ON depends on the traffic, so
+ * its time is the same in all profiles. In an exact scenario LOOK_ON and FAULTS last just as long
+ * as the file says. */
+struct duration scenario_step_within(const struct scenario_step *step, const struct topology *t);
+/* Run a step, giving up after its time. OUTCOME_TIMEOUT: it timed out (`why` says what was missing,
+ * nothing is printed); OUTCOME_INTERRUPTED; any other error has been printed. */
+MUST_CHECK int scenario_step_run(struct scenario_step_state *state,
+                                 const struct scenario_step *step);
+
+#endif

@@ -1,0 +1,117 @@
+#include "cluster/control/running/cluster_down.h"
+
+#include "cluster/control/breaking/degrade.h"
+#include "cluster/control/breaking/faults.h"
+#include "cluster/control/host/backend.h"
+#include "cluster/control/host/page_server.h"
+#include "cluster/control/host/proc.h"
+#include "cluster/control/host/script.h"
+#include "cluster/control/host/slowdown.h"
+#include "cluster/control/terminal/tick.h"
+
+#include <signal.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#define STOP_WAIT_MS 3000
+
+int cluster_down_disks(const struct cluster *c, const char *verb)
+{
+    int code = script_disk(c, UINT64_MAX, verb);
+    return backend_of(c)->away ? OUTCOME_DONE : code;
+}
+
+void cluster_down_forget_pids(const struct cluster *c)
+{
+    struct workdir_names procs = workdir_procs(c);
+    for (uint32_t i = 0; i < procs.n; i++) {
+        char path[WORKDIR_PATH_MAX];
+        workdir_proc_path(c, procs.at[i], "pid", path, sizeof path);
+        unlink(path);
+    }
+    free(procs.at);
+}
+
+/* Whether the process is of this kind. A process that the topology does not list is PROC_NONE. */
+static bool stops_now(const struct cluster *c, const char *name, enum proc_kind kind)
+{
+    const struct topology_proc *p =
+        topology_proc_of(&c->topology, topology_proc_named(&c->topology, name));
+    return (p != NULL ? p->kind : PROC_NONE) == kind;
+}
+
+static void stop(const struct cluster *c, const char *name)
+{
+    if (!proc_wait_gone(c, name, STOP_WAIT_MS * slowdown_of(&c->topology))) {
+        (void)proc_signal(c, name, SIGKILL, NULL);
+        (void)proc_wait_gone(c, name, STOP_WAIT_MS * slowdown_of(&c->topology));
+    }
+}
+
+/* Stop clients before their servers. Fails with the name of a process that is still running. */
+static int stop_all(const struct cluster *c, const struct workdir_names *procs)
+{
+    static const enum proc_kind order[] = {PROC_FLEET, PROC_DESKTOP, PROC_ADMIN,    PROC_PG,
+                                           PROC_ICM,   PROC_NODE,    PROC_RECORDER, PROC_NONE};
+    for (size_t k = 0; k < sizeof order / sizeof order[0]; k++) {
+        for (uint32_t i = 0; i < procs->n; i++) {
+            if (stops_now(c, procs->at[i], order[k])) {
+                (void)proc_signal(c, procs->at[i], SIGCONT, NULL);
+                (void)proc_signal(c, procs->at[i], SIGTERM, NULL);
+            }
+        }
+        for (uint32_t i = 0; i < procs->n; i++) {
+            if (stops_now(c, procs->at[i], order[k])) {
+                stop(c, procs->at[i]);
+            }
+        }
+    }
+
+    for (uint32_t i = 0; i < procs->n; i++) {
+        struct proc_pid pid;
+        /* No pid means that its machine does not answer, which has been reported already. */
+        if (proc_read(c, procs->at[i], &pid) != PROC_STATE_DEAD && pid.pid > 0) {
+            return outcome_error(OUTCOME_IO, NULL, "%s (pid %d) cannot be stopped", procs->at[i],
+                                 (int)pid.pid);
+        }
+    }
+    return OUTCOME_DONE;
+}
+
+static int take_down(const struct cluster *c, bool destroy)
+{
+    struct workdir_names procs = workdir_procs(c);
+    page_server_stop(c);
+    /* A disk whose FUSE server has died hides the pid file of its process. */
+    (void)cluster_down_disks(c, "off");
+    degrade_clear(c);
+    int code = stop_all(c, &procs);
+    free(procs.at);
+
+    TRY(code);
+
+    TRY(cluster_down_disks(c, "unmount"));
+    cluster_down_forget_pids(c);
+    TRY(backend_remove_all(c, destroy));
+    faults_forget(c);
+
+    if (destroy) {
+        return workdir_destroy(c);
+    }
+    return c->block[0] != '\0' ? workdir_save(c, false) : OUTCOME_DONE;
+}
+
+/* Wait for the fault lock first: a command that is undoing a fault would restart a process that is
+ * stopped here. If the lock is not released in time, go on without it. */
+int cluster_down(const struct cluster *c, bool destroy)
+{
+    int lock = -1;
+    tick_catch_interrupts(); /* ^C must not leave half a cluster running */
+    err_ignore(faults_lock(c, &lock) == OUTCOME_DONE ? ERR_OK : ERR_TIMEOUT, "it was printed");
+
+    int code = take_down(c, destroy);
+    if (lock >= 0) {
+        close(lock);
+    }
+    return code;
+}

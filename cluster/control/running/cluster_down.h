@@ -1,0 +1,16 @@
+/* cluster_down: stop a whole cluster, and remove what it set up on its machines. */
+#ifndef CLUSTER_CONTROL_RUNNING_CLUSTER_DOWN_H
+#define CLUSTER_CONTROL_RUNNING_CLUSTER_DOWN_H
+
+#include "cluster/control/host/workdir.h"
+
+/* Stop every process gracefully, and kill any that remains. Clears the faults. */
+MUST_CHECK int cluster_down(const struct cluster *c, bool destroy);
+
+/* Run a verb of the disk script ("off", "unmount") for all disks. A failure on a remote machine is
+ * ignored: an unreachable machine keeps its disks, like everything else on it. */
+int cluster_down_disks(const struct cluster *c, const char *verb);
+/* Remove the pid files of all processes. */
+void cluster_down_forget_pids(const struct cluster *c);
+
+#endif

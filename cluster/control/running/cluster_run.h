@@ -1,0 +1,50 @@
+/* cluster_run: start a whole cluster, and wait until it is healthy. */
+#ifndef CLUSTER_CONTROL_RUNNING_CLUSTER_RUN_H
+#define CLUSTER_CONTROL_RUNNING_CLUSTER_RUN_H
+
+#include "cluster/control/host/address.h"
+#include "cluster/control/host/backend.h"
+#include "cluster/control/operator/survey.h"
+#include "cluster/control/running/cluster_down.h"
+#include "node/config/topology_file.h"
+
+#include <jansson.h>
+
+struct cluster_run_options {
+    const char *topology; /* a file, or the name of a bundled one; NULL: default */
+    const char *backend;  /* NULL: local */
+    struct backend_place place;
+    const char *cluster; /* name; NULL: the topology's */
+    const char *again;   /* the command that restarts it the same way; NULL: `rehome up` */
+    const char *instead; /* suggested if the user may not use the backend; NULL: `up` on local */
+    const char *bare;    /* `again` without the options that choose or change the topology */
+    struct topology_change change;
+    json_t *changes; /* an array that gets the differences from the kept cluster; may be NULL */
+    const struct address_options *page; /* NULL: it has no live page */
+    const char *lan;                    /* the address for SIP and RTP; NULL: those of the block */
+    bool disks;                         /* give the servers their own disks */
+    int64_t budget_bytes;               /* 0: that of the kept cluster, or the default */
+    bool wait;
+    bool quiet;
+};
+
+/* Make the folder, the effective topology and the keys, carry any kept state over (kept.h), reserve
+ * addresses and make the network; start everything in order; wait until it is healthy. On failure,
+ * prints the error and leaves nothing running. */
+MUST_CHECK int cluster_run_up(const struct workdir *h, const struct cluster_run_options *options,
+                              struct cluster *ret);
+/* Lock the workdir until `*ret_lock` is closed. `up` holds the lock from its check for a running
+ * cluster until its own processes run, and so does whatever else reads or replaces stored logs.
+ * Prints any error. */
+MUST_CHECK int cluster_run_lock(const struct workdir *h, int *ret_lock);
+/* Run workdir_sweep, unless an `up` is in progress. */
+void cluster_run_sweep(const struct workdir *h);
+/* Wait until the cluster is healthy: for a minute, or for the profile's `live_bound` if that is
+ * longer. Unless quiet, prints progress lines with the time since `began_us`. */
+MUST_CHECK int cluster_run_wait_healthy(struct operator_client *o, const struct cluster *c,
+                                        int64_t began_us, bool quiet);
+/* The path of a topology: a file, or one of those that are bundled with the program. Prints any
+ * error (OUTCOME_CONFIG). */
+MUST_CHECK int cluster_run_topology(const char *name, char *ret_path, size_t size);
+
+#endif

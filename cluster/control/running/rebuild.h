@@ -1,0 +1,48 @@
+/* rebuild: takes the registry out of a cluster, and begins a new era with one (docs/worst-day.md).
+ *
+ *     1. rebuild_stop   stops every node that can be reached
+ *     2. rebuild_write  replaces the carried state; this is the commit
+ *     3. rebuild_start  starts nodes; each installs the carried state (raft_era.h)
+ *
+ * No log changes before step 3, and the stopped nodes are in the list of faults. So a command that
+ * is killed can be repeated, and `rehome heal` starts the nodes with the old state or the new.
+ * Functions print their errors. */
+#ifndef CLUSTER_CONTROL_RUNNING_REBUILD_H
+#define CLUSTER_CONTROL_RUNNING_REBUILD_H
+
+#include "cluster/control/operator/survey.h"
+#include "cluster/control/state/backup.h"
+#include "cluster/control/state/kept_logs.h"
+
+struct rebuild {
+    const struct cluster *cluster;
+    struct operator_client *client; /* NULL: the cluster is down */
+    struct cluster_status status;
+    uint64_t answering;       /* the nodes that answered the last survey */
+    struct registry_era seen; /* the highest index and term that any survey has shown */
+    struct registry_era era;  /* set by rebuild_write */
+    int lock;
+};
+
+/* Lock the workdir, and survey the cluster if it runs. Call rebuild_close also after an error. */
+MUST_CHECK int rebuild_open(const struct cluster *c, struct rebuild *ret);
+void rebuild_close(struct rebuild *r);
+void rebuild_survey(struct rebuild *r);
+
+/* Fill a backup from an image of this cluster. */
+MUST_CHECK int rebuild_extract(const struct cluster *c, const struct raft_image *image,
+                               struct backup *ret);
+/* The same from a new snapshot of a node that answers; it holds only committed entries. */
+MUST_CHECK int rebuild_extract_live(struct rebuild *r, struct proc_id node, struct backup *ret);
+
+/* A hung node is killed. One whose machine does not answer is left as it is. */
+MUST_CHECK int rebuild_stop(struct rebuild *r);
+/* Begin an era above all of `logs` and `content`, with these members. The forwards and settings
+ * that the topology has no place for are taken out of `content`, and counted in `*ret_dropped`. */
+MUST_CHECK int rebuild_write(struct rebuild *r, const struct kept_logs *logs,
+                             struct members members, struct backup *content, uint32_t *ret_dropped);
+/* Start these nodes, and fail if those that run are no majority of `members`. With `wait`,
+ * return when a leader of the new era holds its lease. */
+MUST_CHECK int rebuild_start(struct rebuild *r, struct members members, uint64_t nodes, bool wait);
+
+#endif

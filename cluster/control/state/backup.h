@@ -1,0 +1,37 @@
+/* backup: what outlasts an era of the registry, and its file.
+ *
+ * That is the forwards, the settings, and the numbers above which the next era must begin. Who
+ * serves which device is not kept: a registration ends with its node's process, and the device
+ * registers again. Nothing is stored by position, so a backup outlasts edits of the topology.
+ *
+ * The file is one JSON object. Its `checksum` covers the other keys, in compact and sorted form. */
+#ifndef CLUSTER_CONTROL_STATE_BACKUP_H
+#define CLUSTER_CONTROL_STATE_BACKUP_H
+
+#include "node/registry/registry_era.h"
+
+#define BACKUP_BYTES_MAX (1 << 20) /* several times the largest that can be written */
+#define BACKUP_TAKEN_LEN 32
+#define BACKUP_WHY_LEN   256
+
+struct backup {
+    char cluster[NAME_LEN];
+    char taken[BACKUP_TAKEN_LEN]; /* RFC 3339 */
+    struct registry_era reached;
+    uint64_t starts; /* the highest incarnation of any node */
+    uint32_t forwards_n, settings_n;
+    struct registry_forward forwards[REGISTRY_FORWARDS_MAX];
+    struct registry_setting settings[REGISTRY_CONFIG_MAX];
+};
+
+/* The text of the file; the caller frees it. */
+char *backup_format(const struct backup *b);
+/* Read such a text. false: `ret_why` says what is wrong with it, as "is cut short", and `*ret` may
+ * be partly filled. */
+bool backup_parse(const char *text, size_t length, char ret_why[BACKUP_WHY_LEN],
+                  struct backup *ret);
+
+/* The number of forwards and settings that only one of the two has, or that have another value. */
+uint32_t backup_differences(const struct backup *a, const struct backup *b);
+
+#endif

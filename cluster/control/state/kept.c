@@ -1,0 +1,112 @@
+#include "cluster/control/state/kept.h"
+
+#include "cluster/control/host/machines.h"
+#include "cluster/control/state/kept_changes.h"
+#include "cluster/control/state/kept_commit.h"
+#include "cluster/control/state/kept_raft.h"
+#include "cluster/control/state/kept_records.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/tick.h"
+#include "node/base/proc_set.h"
+#include "node/config/topology_file.h"
+#include "node/runtime/os/whole_file.h"
+
+#include <errno.h>
+
+struct cluster *kept_load(const struct cluster *c)
+{
+    char unsaid[1];
+    struct cluster *last = memory_new(1, sizeof *last);
+    outcome_capture(unsaid, sizeof unsaid);
+    int code = workdir_load(&c->workdir, c->name, last);
+    outcome_capture(NULL, 0);
+
+    /* Only cluster.json is missing or damaged. Look for the state where it is about to be used. */
+    if (code == OUTCOME_DATA) {
+        char path[WORKDIR_PATH_MAX];
+        workdir_path(c, path, sizeof path, KEPT_EDIT_TOPOLOGY);
+        memcpy(last->backend, c->backend, sizeof last->backend);
+        if (topology_file_load(path, NULL, &last->topology) == ERR_OK) {
+            code = OUTCOME_DONE;
+        }
+    }
+
+    if (code != OUTCOME_DONE) {
+        kept_commit_discard(c);
+        kept_free(&last);
+    }
+    return last;
+}
+
+void kept_free(struct cluster **last)
+{
+    topology_deinit(&(*last)->topology);
+    free(*last);
+    *last = NULL;
+}
+
+/* The command keeps a shell for each position, and the positions are about to mean other
+ * machines. */
+static void close_shells(const struct cluster *last)
+{
+    if (!backend_of(last)->away) {
+        return;
+    }
+
+    PROC_SET_EACH (id, proc_set_all(&last->topology)) {
+        machines_forget(last, id);
+    }
+}
+
+/* The caller deinits `carried`, also after an error. */
+static int check_and_commit(const struct kept_edit *edit, const char *kept_text, json_t *changes,
+                            struct raft_image *carried)
+{
+    TRY(kept_raft_carry(edit, changes, carried));
+    TRY(kept_records_check(edit));
+    if (tick_interrupted()) {
+        return outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted");
+    }
+
+    TRY(kept_records_pin(edit));
+    return kept_commit_make(edit, kept_text, carried->snapshot != NULL ? carried : NULL);
+}
+
+static int follow(const struct kept_edit *edit, const char *kept_text)
+{
+    json_t *changes = kept_changes_find(edit, kept_text);
+    struct raft_image carried = {.snapshot = NULL};
+    const int code = check_and_commit(edit, kept_text, changes, &carried);
+    raft_image_deinit(&carried);
+    close_shells(edit->last);
+
+    if (code == OUTCOME_DONE && !edit->quiet) {
+        kept_changes_print(edit->last->name, changes);
+    }
+    if (code == OUTCOME_DONE && edit->changes != NULL) {
+        json_array_extend(edit->changes, changes);
+    }
+
+    json_decref(changes);
+    return code;
+}
+
+int kept_follow(const struct kept_edit *edit)
+{
+    TRY(kept_commit_resume(edit->last));
+    if (edit->topology->hash == edit->last->topology.hash) {
+        return OUTCOME_DONE;
+    }
+
+    char path[WORKDIR_PATH_MAX];
+    char *kept_text = NULL;
+    size_t length = 0;
+    workdir_path(edit->last, path, sizeof path, KEPT_EDIT_TOPOLOGY);
+    if (whole_file_read(path, &kept_text, &length) != ERR_OK) {
+        return outcome_error(OUTCOME_IO, NULL, "cannot read %s: %s", path, strerror(errno));
+    }
+
+    const int code = follow(edit, kept_text);
+    free(kept_text);
+    return code;
+}

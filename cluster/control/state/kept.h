@@ -1,0 +1,22 @@
+/* kept: lets a cluster that is down follow an edit of its topology (docs/changing.md).
+ *
+ *     kept_raft, kept_records   read the state, and refuse what cannot be carried over
+ *     kept_commit               replaces the topology and the state that depends on it, as one step
+ *     kept_changes              says what has changed
+ *
+ * The caller holds the lock of `up`. */
+#ifndef CLUSTER_CONTROL_STATE_KEPT_H
+#define CLUSTER_CONTROL_STATE_KEPT_H
+
+#include "cluster/control/state/kept_edit.h"
+
+/* The cluster that is kept in the folder of `c`; NULL if no topology can be read there. Release it
+ * with kept_free. */
+struct cluster *kept_load(const struct cluster *c);
+void kept_free(struct cluster **last);
+
+/* Finish any change that an earlier `up` began. Then make the edit's topology the cluster's, and
+ * print the differences. Prints any error; after OUTCOME_CONFIG the edit has changed nothing. */
+MUST_CHECK int kept_follow(const struct kept_edit *edit);
+
+#endif

@@ -1,0 +1,17 @@
+/* kept_changes: the differences between a kept cluster's topology and the new one, by name.
+ *
+ * They are a JSON array of {"what": "phones", "how": "added", "names": [...]}. A setting has no
+ * names. */
+#ifndef CLUSTER_CONTROL_STATE_KEPT_CHANGES_H
+#define CLUSTER_CONTROL_STATE_KEPT_CHANGES_H
+
+#include "cluster/control/state/kept_edit.h"
+
+/* `kept_text` is that of the kept topology.yaml. The caller owns the result. */
+json_t *kept_changes_find(const struct kept_edit *edit, const char *kept_text);
+/* Add a difference, unless the array `names` is empty. Takes `names`. */
+void kept_changes_add(json_t *changes, const char *what, const char *how, json_t *names);
+/* A line of progress for each difference. */
+void kept_changes_print(const char *cluster, const json_t *changes);
+
+#endif

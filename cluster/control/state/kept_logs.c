@@ -1,0 +1,209 @@
+#include "cluster/control/state/kept_logs.h"
+
+#include "cluster/control/host/state_copy.h"
+#include "cluster/control/terminal/memory.h"
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
+#include "node/base/roster.h"
+#include "node/runtime/os/state.h"
+#include "node/runtime/raft/raft_disk.h"
+#include "node/runtime/raft/raft_era.h"
+#include "node/runtime/raft/raft_install.h"
+#include "node/runtime/raft/raft_read.h"
+
+#include <errno.h>
+
+#define FOLDER "raft"
+#define JOINED "joined"
+
+struct reading {
+    const struct cluster *cluster;
+    uint64_t roster;
+    struct raft_image carried; /* of generation 0 if there is none */
+    bool carried_counts;       /* a node would start with it */
+    struct kept_logs *logs;
+};
+
+static int read_carried(struct reading *r)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(r->cluster, path, sizeof path, RAFT_IMAGE_CARRIED);
+    const enum err err = raft_image_read(path, &r->carried);
+    if (err != ERR_OK && err != ERR_UNKNOWN) {
+        return outcome_error(outcome_of_file(err), NULL, "cannot read %s: %s", path,
+                             err == ERR_IO ? strerror(errno) : err_text(err));
+    }
+
+    r->logs->generation = r->carried.stamp.generation;
+    if (r->carried.stamp.roster != r->roster) {
+        raft_image_deinit(&r->carried);
+    }
+
+    struct registry *registry = memory_new(1, sizeof *registry);
+    registry_init(registry, &r->cluster->topology, (struct registry_watch){.changed = NULL});
+    if (r->carried.snapshot != NULL && raft_image_restore(&r->carried, registry) == ERR_OK) {
+        r->logs->carried = (struct registry_era){.index = r->carried.index,
+                                                 .term = r->carried.term,
+                                                 .epoch = registry_era_epoch(registry)};
+    }
+    free(registry);
+    return OUTCOME_DONE;
+}
+
+/* Keep the image if it is the most up-to-date so far, by the rule of Raft's elections. The caller
+ * deinits what `image` holds afterwards. */
+static void offer(struct kept_logs *logs, struct raft_image *image)
+{
+    const struct raft_image best = logs->newest;
+    logs->term = max(logs->term, image->term);
+
+    if (image->term > best.term || (image->term == best.term && image->index > best.index)) {
+        logs->newest = *image;
+        *image = best;
+    }
+}
+
+static int read_log(struct reading *r, struct proc_id id, const char *copy, const char *folder)
+{
+    char text[RAFT_READ_TEXT_LEN];
+    struct raft_read log;
+    const enum err err = raft_read_folder(folder, &r->cluster->topology, text, &log);
+    if (err == ERR_UNKNOWN) {
+        r->logs->empty |= proc_set_of(id);
+        return OUTCOME_DONE;
+    }
+    if (err != ERR_OK) {
+        /* The text begins with the path of the copy, which would mislead. */
+        const size_t skip = min(strlen(copy) + 1, strlen(text));
+        return outcome_error(OUTCOME_DATA, NULL, "%s", text + skip);
+    }
+
+    r->logs->read |= proc_set_of(id);
+    r->logs->term = max(r->logs->term, log.current_term);
+    r->logs->ends[id.v] = log.image.index;
+    offer(r->logs, &log.image);
+    raft_image_deinit(&log.image);
+    return OUTCOME_DONE;
+}
+
+/* The node would start with the carried state. An emptied one may have acknowledged entries since,
+ * so it is no part of a majority. */
+static int count_carried(struct reading *r, struct proc_id id, bool has_vote)
+{
+    r->carried_counts = true;
+    if (has_vote) {
+        r->logs->read |= proc_set_of(id);
+        r->logs->ends[id.v] = r->carried.index;
+    } else {
+        r->logs->empty |= proc_set_of(id);
+    }
+    return OUTCOME_DONE;
+}
+
+/* Decide as the node would at its start (node/main/node_state.c). */
+static int read_node(struct reading *r, struct proc_id id)
+{
+    static const char *const files[] = {JOINED,
+                                        RAFT_ERA_MARKER "*",
+                                        FOLDER "/*",
+                                        FOLDER RAFT_INSTALL_NEW "/*",
+                                        FOLDER RAFT_INSTALL_OLD "/*",
+                                        NULL};
+    char copy[WORKDIR_PATH_MAX];
+    char folder[WORKDIR_PATH_MAX + sizeof FOLDER];
+    TRY(state_copy_take(r->cluster, id, files, copy));
+    snprintf(folder, sizeof folder, "%s/" FOLDER, copy);
+    if (raft_install_resume(folder) != ERR_OK) {
+        return outcome_error(OUTCOME_IO, NULL, "cannot write in %s: %s", copy, strerror(errno));
+    }
+
+    const bool has_vote = raft_disk_has_vote(folder);
+    const struct raft_era_node node = {.topology = &r->cluster->topology,
+                                       .self = id,
+                                       .state_dir = copy,
+                                       .folder = folder,
+                                       .joined = state_marker_exists(copy, JOINED)};
+    if (raft_era_is_due(&node, &r->carried)) {
+        return count_carried(r, id, has_vote);
+    }
+    if (!has_vote && node.joined) {
+        return outcome_error(OUTCOME_DATA, NULL, "its log is gone");
+    }
+
+    struct raft_stamp stamp = {.roster = r->roster};
+    const enum err err = has_vote ? raft_stamp_read(folder, &stamp) : ERR_UNKNOWN;
+    if (err != ERR_OK && err != ERR_UNKNOWN) {
+        return outcome_error(OUTCOME_DATA, NULL, FOLDER "/" RAFT_STAMP_FILE ": %s", err_text(err));
+    }
+    r->logs->generation = max(r->logs->generation, stamp.generation);
+
+    if (r->carried.epoch == 0 && stamp.generation < r->carried.stamp.generation) {
+        return count_carried(r, id, has_vote);
+    }
+    if (!has_vote) {
+        r->logs->empty |= proc_set_of(id);
+        return OUTCOME_DONE;
+    }
+    if (stamp.roster != r->roster) {
+        return outcome_error(OUTCOME_DATA, NULL, "its log was not written under the kept topology");
+    }
+    return read_log(r, id, copy, folder);
+}
+
+static uint64_t nodes_of(const struct topology *t)
+{
+    uint64_t nodes = 0;
+    PROC_SET_EACH (id, proc_set_all(t)) {
+        if (topology_proc_of(t, id)->kind == PROC_NODE) {
+            nodes |= proc_set_of(id);
+        }
+    }
+    return nodes;
+}
+
+int kept_logs_read(const struct cluster *c, struct kept_logs **ret)
+{
+    return kept_logs_read_some(c, nodes_of(&c->topology), ret);
+}
+
+int kept_logs_read_some(const struct cluster *c, uint64_t nodes, struct kept_logs **ret)
+{
+    struct reading r = {
+        .cluster = c, .roster = roster_hash(&c->topology), .logs = memory_new(1, sizeof *r.logs)};
+    const int code = read_carried(&r);
+    if (code != OUTCOME_DONE) {
+        kept_logs_free(&r.logs);
+        return code;
+    }
+
+    PROC_SET_EACH (id, nodes) {
+        outcome_capture(r.logs->why[id.v], KEPT_LOGS_WHY_LEN);
+        err_ignore(read_node(&r, id) == OUTCOME_DONE ? ERR_OK : ERR_IO, "`why` has the error");
+        outcome_capture(NULL, 0);
+    }
+    state_copy_remove(c);
+
+    /* A node that was removed earlier is in no log's registry any more. */
+    const uint64_t starts = r.carried.starts;
+    if (r.carried_counts) {
+        offer(r.logs, &r.carried);
+    }
+    r.logs->newest.starts = max(r.logs->newest.starts, starts);
+
+    raft_image_deinit(&r.carried);
+    *ret = r.logs;
+    return OUTCOME_DONE;
+}
+
+void kept_logs_free(struct kept_logs **logs)
+{
+    raft_image_deinit(&(*logs)->newest);
+    free(*logs);
+    *logs = NULL;
+}
+
+bool kept_logs_complete(const struct kept_logs *logs, const struct topology *t)
+{
+    return members_majority(logs->newest.members, logs->read) ||
+           (logs->read | logs->empty) == nodes_of(t);
+}

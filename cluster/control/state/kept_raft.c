@@ -1,0 +1,236 @@
+#include "cluster/control/state/kept_raft.h"
+
+#include "cluster/control/host/machines.h"
+#include "cluster/control/state/kept_changes.h"
+#include "cluster/control/state/kept_logs.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/text.h"
+#include "node/base/proc_set.h"
+#include "node/base/roster.h"
+#include "node/registry/registry_carry.h"
+
+/* -- Whether the logs must be read. -- */
+
+static bool same_groups(const struct topology *a, const struct topology *b)
+{
+    if (a->groups_n != b->groups_n) {
+        return false;
+    }
+
+    for (uint32_t i = 0; i < a->groups_n; i++) {
+        const struct topology_group *x = &a->groups[i];
+        const struct topology_group *y = &b->groups[i];
+        if (x->members_n != y->members_n ||
+            memcmp(x->members, y->members, x->members_n * sizeof x->members[0]) != 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Whether two topologies of one roster ask for the same members, and need the same ones. */
+static bool same_demands(const struct topology *a, const struct topology *b)
+{
+    if (a->procs_n != b->procs_n) {
+        return false;
+    }
+
+    for (uint32_t i = 0; i < a->procs_n; i++) {
+        const struct topology_proc *x = &a->procs[i];
+        const struct topology_proc *y = &b->procs[i];
+        if (x->spare != y->spare || x->pair != y->pair ||
+            !proc_id_eq(x->ctimanager_node, y->ctimanager_node)) {
+            return false;
+        }
+    }
+    return same_groups(a, b);
+}
+
+static int refuse_unread(const struct kept_edit *edit, const struct kept_logs *logs)
+{
+    const struct topology *kept = &edit->last->topology;
+    char reasons[4 * KEPT_LOGS_WHY_LEN] = "";
+    PROC_SET_EACH (id, proc_set_all(kept)) {
+        if (logs->why[id.v][0] != '\0') {
+            text_add(reasons, sizeof reasons, "%s%s: %s", reasons[0] != '\0' ? "; " : "",
+                     topology_name(kept, id), logs->why[id.v]);
+        }
+    }
+
+    return kept_edit_refuse(edit, NULL,
+                            "the Raft logs of a majority of its voters are needed, and too few "
+                            "can be read (%s)",
+                            reasons);
+}
+
+/* -- The members. -- */
+
+static int refuse_voter(const struct kept_edit *edit, const char *name, const char *fate)
+{
+    char remove[ADVICE_MAX] = "rehome raft remove";
+    (void)advice_add(remove, sizeof remove, name);
+    return kept_edit_refuse(edit, remove, "%s is a Raft voter, and %s", name, fate);
+}
+
+/* The stored members that stay, under their new ids. */
+static int keep_members(const struct kept_edit *edit, struct members stored, struct members *ret)
+{
+    const struct cluster *c = edit->last;
+    *ret = (struct members){0};
+
+    PROC_SET_EACH (id, stored.voters | stored.standbys) {
+        const char *name = topology_name(&c->topology, id);
+        const struct proc_id same = roster_proc(&c->topology, id, edit->topology);
+        const struct topology_proc *is = topology_proc_of(edit->topology, same);
+        if (is != NULL && (!is->spare || topology_proc_of(&c->topology, id)->spare)) {
+            *ret = members_with(*ret, same, members_of(stored, id));
+            continue;
+        }
+
+        /* A node that was added but never deployed has not voted, and its machine may not exist. */
+        const bool never_ran = backend_of(c)->away && machines_is_new(c, name);
+        if (proc_set_has(stored.voters, id) && !never_ran) {
+            return refuse_voter(edit, name,
+                                is == NULL ? "no node has that name any more"
+                                           : "now has `member: false`");
+        }
+    }
+    return OUTCOME_DONE;
+}
+
+/* Add the nodes that the edit declares members, as at a first start. A node that `raft remove`
+ * made a spare stays one as long as its line is the same. */
+static struct members add_members(const struct kept_edit *edit, struct members m)
+{
+    const struct topology *kept = &edit->last->topology;
+    PROC_SET_EACH (id, proc_set_all(edit->topology)) {
+        const struct topology_proc *is = topology_proc_of(edit->topology, id);
+        const struct topology_proc *was =
+            topology_proc_of(kept, roster_proc(edit->topology, id, kept));
+        const bool declared = is->kind == PROC_NODE && !is->spare && (was == NULL || was->spare);
+
+        if (declared && members_of(m, id) == MEMBERSHIP_SPARE) {
+            const bool votes = members_count(m.voters) < MEMBERS_VOTERS_MAX;
+            m = members_with(m, id, votes ? MEMBERSHIP_VOTER : MEMBERSHIP_STANDBY);
+        }
+    }
+    return m;
+}
+
+static int refuse_members(const struct kept_edit *edit, struct members m, const char *problem)
+{
+    char names[MEMBERS_NAMES_LEN];
+    return kept_edit_refuse(edit, "rehome raft members", "with the Raft members %s, %s",
+                            members_names(edit->topology, m.voters | m.standbys, names), problem);
+}
+
+/* The names of the nodes in `set` of `t` that are not in `other_set` of `other`. */
+static json_t *names_only_in(const struct topology *t, uint64_t set, const struct topology *other,
+                             uint64_t other_set)
+{
+    json_t *names = json_array();
+    PROC_SET_EACH (id, set) {
+        if (!proc_set_has(other_set, roster_proc(t, id, other))) {
+            json_array_append_new(names, json_string(topology_name(t, id)));
+        }
+    }
+    return names;
+}
+
+static void note_members(const struct kept_edit *edit, const char *what, uint64_t was, uint64_t is,
+                         json_t *changes)
+{
+    const struct topology *kept = &edit->last->topology;
+    kept_changes_add(changes, what, "added", names_only_in(edit->topology, is, kept, was));
+    kept_changes_add(changes, what, "removed", names_only_in(kept, was, edit->topology, is));
+}
+
+/* -- The registry. -- */
+
+static void note_forwards(const struct registry *was, const struct registry *is, json_t *changes)
+{
+    json_t *numbers = json_array();
+    struct device_info info;
+    for (struct device_id id = {1}; topology_device(was->topology, id, &info); id.v++) {
+        if (registry_forward(was, info.number) != NULL &&
+            registry_forward(is, info.number) == NULL) {
+            json_array_append_new(numbers, json_string(info.number));
+        }
+    }
+    kept_changes_add(changes, "forwards", "removed", numbers);
+}
+
+static int carry_registry(const struct kept_edit *edit, const struct raft_image *stored,
+                          json_t *changes, struct raft_image *carried)
+{
+    struct registry *was = memory_new(1, sizeof *was);
+    struct registry *is = memory_new(1, sizeof *is);
+    registry_init(was, &edit->last->topology, (struct registry_watch){.changed = NULL});
+    registry_init(is, edit->topology, (struct registry_watch){.changed = NULL});
+
+    const enum err err = raft_image_restore(stored, was);
+    if (err == ERR_OK) {
+        registry_carry_over(was, carried->index, is);
+        raft_image_take(carried, is);
+        note_forwards(was, is, changes);
+    }
+
+    free(was);
+    free(is);
+    if (err != ERR_OK) {
+        return outcome_error(OUTCOME_DATA, NULL, "the carried state in %s cannot be decoded: %s",
+                             edit->last->folder, err_text(err));
+    }
+    return OUTCOME_DONE;
+}
+
+static int carry(const struct kept_edit *edit, const struct kept_logs *logs, bool same_roster,
+                 json_t *changes, struct raft_image *ret)
+{
+    const struct raft_image *stored = &logs->newest;
+    if (!kept_logs_complete(logs, &edit->last->topology)) {
+        return refuse_unread(edit, logs);
+    }
+    if (stored->snapshot == NULL) {
+        return OUTCOME_DONE; /* no node has ever run: this is a first start */
+    }
+
+    struct members members;
+    TRY(keep_members(edit, stored->members, &members));
+    members = add_members(edit, members);
+    const char *problem = members_problem(edit->topology, members);
+    if (problem != NULL) {
+        return refuse_members(edit, members, problem);
+    }
+    if (same_roster && members_eq(members, stored->members)) {
+        return OUTCOME_DONE;
+    }
+
+    note_members(edit, "voters", stored->members.voters, members.voters, changes);
+    note_members(edit, "standbys", stored->members.standbys, members.standbys, changes);
+
+    /* The change is one more entry, in a term of its own. */
+    *ret = (struct raft_image){
+        .stamp = {.roster = roster_hash(edit->topology), .generation = logs->generation + 1},
+        .term = logs->term + 1,
+        .index = stored->index + 1,
+        .starts = stored->starts,
+        .members = members};
+    return carry_registry(edit, stored, changes, ret);
+}
+
+int kept_raft_carry(const struct kept_edit *edit, json_t *changes, struct raft_image *ret_carried)
+{
+    const struct topology *kept = &edit->last->topology;
+    const bool same_roster = roster_hash(kept) == roster_hash(edit->topology);
+    if (same_roster && same_demands(kept, edit->topology)) {
+        return OUTCOME_DONE;
+    }
+
+    struct kept_logs *logs = NULL;
+    TRY(kept_logs_read(edit->last, &logs));
+
+    const int code = carry(edit, logs, same_roster, changes, ret_carried);
+    kept_logs_free(&logs);
+    return code;
+}

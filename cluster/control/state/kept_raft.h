@@ -1,0 +1,16 @@
+/* kept_raft: the state of Raft after an edit of the topology: its members and its registry. */
+#ifndef CLUSTER_CONTROL_STATE_KEPT_RAFT_H
+#define CLUSTER_CONTROL_STATE_KEPT_RAFT_H
+
+#include "cluster/control/state/kept_edit.h"
+#include "node/runtime/raft/raft_image.h"
+
+/* Make the image that the nodes must install, or refuse the edit. Changes no file, and prints any
+ * error.
+ *
+ * changes      gets the changes of the members, and the forwards that go
+ * ret_carried  unchanged if the stored state fits the new topology as it is */
+MUST_CHECK int kept_raft_carry(const struct kept_edit *edit, json_t *changes,
+                               struct raft_image *ret_carried);
+
+#endif

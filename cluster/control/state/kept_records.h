@@ -1,0 +1,14 @@
+/* kept_records: keeps the records of PG and controller sides right across an edit of the topology.
+ * Functions print their errors. */
+#ifndef CLUSTER_CONTROL_STATE_KEPT_RECORDS_H
+#define CLUSTER_CONTROL_STATE_KEPT_RECORDS_H
+
+#include "cluster/control/state/kept_edit.h"
+
+/* Refuse to remove a side that holds records, or to give it another side or pair. Changes
+ * nothing. */
+MUST_CHECK int kept_records_check(const struct kept_edit *edit);
+/* If the edit changes what the ids in a record mean, pin the stored ones (store_pin.h). */
+MUST_CHECK int kept_records_pin(const struct kept_edit *edit);
+
+#endif

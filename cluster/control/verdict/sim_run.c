@@ -1,0 +1,68 @@
+#include "cluster/control/verdict/sim_run.h"
+
+#include "cluster/control/host/workdir.h"
+#include "cluster/control/site/topology_text.h"
+#include "cluster/control/terminal/outcome.h"
+#include "cluster/page/recording_judge.h"
+#include "cluster/recording/runfile.h"
+#include "cluster/recording/save.h"
+#include "cluster/sim/sim_clock.h"
+#include "node/config/topology_file.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+static int write_topology(const char *path, const struct topology *t)
+{
+    FILE *f = fopen(path, "we");
+    if (f != NULL) {
+        topology_text_write(f, t);
+    }
+    if (f == NULL || fclose(f) != 0) {
+        return outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+    }
+    return OUTCOME_DONE;
+}
+
+/* Judge with the topology reloaded from its file, exactly as a real run is judged. */
+static int judge(const char *folder, const char *topology_file)
+{
+    static struct topology t;
+    enum verdict verdict = VERDICT_INCONCLUSIVE;
+    enum err err = topology_file_load(topology_file, stderr, &t);
+    if (err == ERR_OK) {
+        err = recording_judge(folder, &t, NULL, NULL, &verdict, NULL);
+    }
+    if (err != ERR_OK) {
+        return outcome_error(OUTCOME_IO, NULL, "%s: it cannot be judged: %s", folder,
+                             err_text(err));
+    }
+    return OUTCOME_DONE;
+}
+
+int sim_run_keep(const char *folder, const struct history *h,
+                 const struct runfile_scenario *rehearsal)
+{
+    char path[WORKDIR_PATH_MAX];
+    char run[WORKDIR_PATH_MAX];
+    TRY(workdir_make_folder(folder));
+
+    snprintf(run, sizeof run, "%.*s/" RUNFILE_NAME, WORKDIR_PATH_MAX - 16, folder);
+    if (unlink(run) != 0 && errno != ENOENT) {
+        return outcome_error(OUTCOME_IO, NULL, "cannot replace %s: %s", run, strerror(errno));
+    }
+
+    snprintf(path, sizeof path, "%.*s/topology.yaml", WORKDIR_PATH_MAX - 16, folder);
+    TRY(write_topology(path, h->topology));
+
+    const struct save_run what = {
+        .topology_file = path, .rehearsal = *rehearsal, .wall_us = SIM_CLOCK_WALL_US};
+    enum err err = save_history(folder, h, &what);
+    if (err != ERR_OK) {
+        return outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", run, err_text(err));
+    }
+    return judge(folder, path);
+}

@@ -1,0 +1,306 @@
+#include "node/replica/member_queue.h"
+
+#include "node/base/minmax.h"
+#include "node/replica/member_lead.h"
+
+#include <string.h>
+
+#define BATCHES_MAX 16 /* in flight at once */
+
+static struct member_item *item_at(struct member *m, uint64_t position)
+{
+    return &m->queue[position % MEMBER_QUEUE_MAX];
+}
+
+static bool in_flight(const struct member *m)
+{
+    return m->answered < m->sent;
+}
+
+enum err member_queue_add(struct member *m, struct instant now, const struct msg_command *command,
+                          uint64_t tag, bool internal)
+{
+    if (m->tail - m->head == MEMBER_QUEUE_MAX) {
+        return ERR_FULL;
+    }
+
+    *item_at(m, m->tail++) =
+        (struct member_item){.command = *command, .tag = tag, .since = now, .internal = internal};
+    return ERR_OK;
+}
+
+/* Finish the oldest batch. Without an `answer`, its commands get ROLLED_BACK (outcome unknown) if
+ * they were ever sent, and NO_QUORUM otherwise. */
+static void end_batch(struct member *m, const struct msg_proposed *answer)
+{
+    const bool was_sent = m->answered < m->left;
+    const struct msg_command_result unanswered = {.reason = was_sent ? REASON_ROLLED_BACK
+                                                                     : REASON_NO_QUORUM};
+    for (uint32_t i = 0; i < m->oldest_n; i++) {
+        struct member_item *item = item_at(m, m->answered++);
+        if (answer != NULL) {
+            item->result = answer->results[i];
+            item->index = answer->index;
+        } else {
+            item->result = unanswered;
+            item->index = 0;
+        }
+    }
+
+    if (in_flight(m)) {
+        m->seq++;
+        m->oldest_n = MAX_command;
+    } else {
+        m->sent_to = (struct proc_id){0};
+    }
+}
+
+/* The registry remembers only the last batch of each node, and answers STALE_LINK to an earlier one
+ * whether it was applied or not. Such an answer from the leader is ignored. The local log
+ * (`own_log`) yields every answer in order, so it decides. */
+void member_queue_answer(struct member *m, const struct msg_proposed *proposed, bool own_log)
+{
+    if (!proc_id_eq(proposed->origin, m->config.self) ||
+        !incarnation_eq(proposed->incarnation, m->config.incarnation)) {
+        return;
+    }
+
+    while (own_log && m->answered + m->oldest_n < m->sent && m->seq < proposed->seq) {
+        end_batch(m, NULL);
+    }
+
+    if (!in_flight(m) || proposed->seq != m->seq || proposed->results_n != m->oldest_n) {
+        return;
+    }
+
+    const bool overtaken =
+        m->answered + m->oldest_n < m->sent && proposed->results[0].reason == REASON_STALE_LINK;
+    if (own_log || !overtaken) {
+        end_batch(m, overtaken ? NULL : proposed);
+    }
+}
+
+void member_queue_resend(struct member *m, struct instant at)
+{
+    m->sent_to = (struct proc_id){0};
+    m->retry_at = at;
+    m->read_asked = false;
+    m->read_retry_at = at;
+}
+
+/* -- Delivering. -- */
+
+static void deliver_internal(struct member *m, struct instant now, const struct member_item *item)
+{
+    if (item->command.kind == COMMAND_NODE_DOWN) {
+        member_lead_down_done(m, item->command.node);
+        return;
+    }
+
+    ASSERT(item->command.service < SERVICE_COUNT);
+    struct member_service_state *s = &m->services[item->command.service];
+    s->asked = false;
+    s->retry_at = now;
+    if (item->result.reason != REASON_NONE) {
+        s->retry_at = instant_add(now, m->config.topology->timers.lease_renew);
+    }
+}
+
+static void deliver_reads(struct member *m, struct instant now)
+{
+    uint64_t applied = replica_applied(&m->replica);
+    for (uint32_t i = 0; i < m->reads_n;) {
+        struct member_read_item read = m->reads[i];
+        bool late = instant_since(now, read.since).us > m->give_up.us;
+        if (!late && (read.index == 0 || read.index > applied)) {
+            i++;
+            continue;
+        }
+
+        bool ready = read.index != 0 && read.index <= applied;
+        memmove(&m->reads[i], &m->reads[i + 1], (m->reads_n - i - 1) * sizeof m->reads[0]);
+        m->reads_n--;
+        if (ready) {
+            m->config.hooks.read(m->config.hooks.context, now, read.tag, REASON_NONE, read.index);
+        } else {
+            m->config.hooks.read(m->config.hooks.context, now, read.tag, REASON_NO_QUORUM, 0);
+        }
+    }
+}
+
+void member_queue_deliver(struct member *m, struct instant now)
+{
+    while (m->head < m->answered) {
+        struct member_item item = *item_at(m, m->head);
+        /* A result waits until the local registry has applied it, but no longer than `give_up`: a
+         * replica that is far behind catches up later. */
+        bool late = instant_since(now, item.since).us > m->give_up.us;
+        if (item.index > replica_applied(&m->replica) && !late) {
+            break;
+        }
+
+        m->head++;
+        if (item.internal) {
+            deliver_internal(m, now, &item);
+        } else {
+            m->config.hooks.result(m->config.hooks.context, now, item.tag, &item.result,
+                                   item.index);
+        }
+    }
+
+    /* Reuse the first slots, so that the other pages of the ring stay untouched. */
+    if (m->head == m->tail) {
+        m->head = m->answered = m->left = m->sent = m->tail = 0;
+    }
+
+    deliver_reads(m, now);
+}
+
+/* -- Sending. -- */
+
+static void begin_batch(struct member *m, struct instant now, uint64_t commands_max)
+{
+    m->seq++;
+    m->oldest_n = (uint32_t)min(m->tail - m->sent, commands_max);
+    m->sent += m->oldest_n;
+    m->sent_to = (struct proc_id){0};
+    m->retry_at = now;
+}
+
+static bool reachable(const struct member *m, struct proc_id leader)
+{
+    return proc_id_some(leader) &&
+           (proc_id_eq(leader, m->config.self) || m->peers[leader.v - 1].up);
+}
+
+static uint64_t batches_n(const struct member *m)
+{
+    return (m->sent - m->answered + MAX_command - 1) / MAX_command;
+}
+
+/* Send the nth batch in flight; 0 is the oldest. */
+static void send_batch(struct member *m, struct instant now, struct proc_id leader, uint64_t nth)
+{
+    struct msg_propose *p = &m->batch.propose;
+    const uint64_t end = m->answered + m->oldest_n + nth * MAX_command;
+
+    m->batch.kind = MSG_PROPOSE;
+    m->batch.correlation = 0;
+    p->origin = m->config.self;
+    p->incarnation = m->config.incarnation;
+    p->seq = m->seq + nth;
+    p->commands_n = nth == 0 ? m->oldest_n : MAX_command;
+    for (uint32_t i = 0; i < p->commands_n; i++) {
+        p->commands[i] = item_at(m, end - p->commands_n + i)->command;
+    }
+
+    m->sent_to = leader;
+    m->left = max(m->left, end);
+    m->retry_at = instant_add(now, m->config.topology->timers.raft_election);
+
+    if (proc_id_eq(leader, m->config.self)) {
+        member_lead_propose(m, leader, &m->batch);
+    } else {
+        world_send(m->config.world, LINK_MEMBER, leader, &m->batch);
+    }
+}
+
+static void send_reads(struct member *m, struct instant now, struct proc_id leader)
+{
+    bool any = false;
+    if (m->read_asked && instant_reached(now, m->read_retry_at)) {
+        m->read_asked = false;
+    }
+
+    for (uint32_t i = 0; i < m->reads_n && !m->read_asked; i++) {
+        if (m->reads[i].index == 0) {
+            m->reads[i].seq = m->read_seq + 1;
+            any = true;
+        }
+    }
+    if (!any) {
+        return;
+    }
+
+    m->read_seq++;
+    m->read_asked = true;
+    m->read_retry_at = instant_add(now, m->config.topology->timers.raft_election);
+    if (proc_id_eq(leader, m->config.self)) {
+        member_lead_read(m, leader, m->read_seq);
+        return;
+    }
+
+    m->out.kind = MSG_READ_INDEX;
+    m->out.correlation = 0;
+    m->out.read_index.seq = m->read_seq;
+    world_send(m->config.world, LINK_MEMBER, leader, &m->out);
+}
+
+void member_queue_send(struct member *m, struct instant now)
+{
+    struct proc_id leader = replica_leader(&m->replica);
+    if (!in_flight(m) && m->sent < m->tail) {
+        begin_batch(m, now, MAX_command);
+    }
+
+    if (!reachable(m, leader)) {
+        return;
+    }
+
+    bool leader_changed = proc_id_some(m->sent_to) && !proc_id_eq(m->sent_to, leader);
+    const bool due = leader_changed || instant_reached(now, m->retry_at);
+    for (uint64_t nth = 0; due && nth < batches_n(m); nth++) {
+        send_batch(m, now, leader, nth);
+    }
+
+    /* Pipeline full batches: they cannot grow by waiting for the previous answer. */
+    while (proc_id_some(m->sent_to) && m->tail - m->sent >= MAX_command &&
+           batches_n(m) < BATCHES_MAX) {
+        m->sent += MAX_command;
+        send_batch(m, now, leader, batches_n(m) - 1);
+    }
+
+    if (m->reads_n > 0) {
+        send_reads(m, now, leader);
+    }
+}
+
+void member_queue_read_answer(struct member *m, const struct msg_read_index_answer *answer)
+{
+    if (!m->read_asked || answer->seq != m->read_seq) {
+        return;
+    }
+    if (answer->reason != REASON_NONE || answer->index == 0) {
+        return; /* retried at read_retry_at */
+    }
+
+    m->read_asked = false;
+    for (uint32_t i = 0; i < m->reads_n; i++) {
+        if (m->reads[i].seq == answer->seq && m->reads[i].index == 0) {
+            m->reads[i].index = answer->index;
+        }
+    }
+}
+
+/* -- Giving up. -- */
+
+void member_queue_tick(struct member *m, struct instant now)
+{
+    while (m->answered < m->tail &&
+           instant_since(now, item_at(m, m->answered)->since).us > m->give_up.us) {
+        if (!in_flight(m)) {
+            begin_batch(m, now, 1);
+        }
+        end_batch(m, NULL);
+    }
+}
+
+struct instant member_queue_deadline(const struct member *m)
+{
+    if (!reachable(m, replica_leader(&m->replica))) {
+        return INSTANT_NEVER; /* nothing can be sent until a link comes up or the leader changes */
+    }
+
+    const struct instant at = in_flight(m) ? m->retry_at : INSTANT_NEVER;
+    return m->reads_n > 0 && m->read_asked ? instant_min(at, m->read_retry_at) : at;
+}

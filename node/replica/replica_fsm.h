@@ -1,0 +1,12 @@
+/* replica_fsm: the state machine that libraft drives: entries into the registry, snapshots of it.
+ * For replica.c only. */
+#ifndef NODE_REPLICA_REPLICA_FSM_H
+#define NODE_REPLICA_REPLICA_FSM_H
+
+#include "node/replica/replica.h"
+
+struct raft_fsm replica_fsm_make(struct replica *r);
+/* Encode the next slice of a large snapshot. After the last slice, write the snapshot to disk. */
+void replica_fsm_slice(struct replica *r);
+
+#endif

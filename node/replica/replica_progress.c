@@ -1,0 +1,198 @@
+#include "node/replica/replica_progress.h"
+
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
+#include "node/replica/replica_members.h"
+#include "node/replica/replica_seam.h"
+
+#define LOST_LOG_ELECTIONS 4 /* election timeouts until a follower's log counts as lost */
+#define IN_FLIGHT          2 /* entries that a follower lacks without being behind */
+#define KNOWN_VERSION      2201
+
+_Static_assert(MAX_op_follower >= NODES_MAX - 1, "every follower has a row");
+
+/* libraft has no getter for a follower's replication mode (probe, pipeline, snapshot) or its
+ * next index. In KNOWN_VERSION they are the first fields of a private struct of this size. We only
+ * read them, for display. */
+struct private_progress {
+    unsigned short state;
+    uint64_t next_index;
+    uint64_t rest[5];
+};
+
+static enum progress progress_at(const struct replica *r, unsigned i)
+{
+    if (RAFT_VERSION_NUMBER != KNOWN_VERSION) {
+        return PROGRESS_UNKNOWN;
+    }
+
+    const struct private_progress *all = (const void *)r->raft.leader_state.progress;
+    return (enum progress)(PROGRESS_PROBE + all[i].state);
+}
+
+uint32_t replica_progress_list(const struct replica *r, struct msg_op_follower ret[MAX_op_follower])
+{
+    uint32_t n = 0;
+    for (unsigned i = 0; r->running && i < r->raft.configuration.n && n < MAX_op_follower; i++) {
+        const struct raft_server *s = &r->raft.configuration.servers[i];
+        raft_index match = 0;
+        if (s->id != r->raft.id && s->id <= PROCS_MAX && s->role != RAFT_SPARE &&
+            raft_match_index(&r->raft, s->id, &match) == 0) {
+            ret[n++] = (struct msg_op_follower){
+                .node = {(uint16_t)s->id}, .progress = progress_at(r, i), .match = match};
+        }
+    }
+    return n;
+}
+
+uint64_t replica_progress_next(const struct replica *r, struct proc_id follower)
+{
+    if (RAFT_VERSION_NUMBER != KNOWN_VERSION || r->raft.state != RAFT_LEADER) {
+        return 0;
+    }
+
+    const struct private_progress *all = (const void *)r->raft.leader_state.progress;
+    for (unsigned i = 0; i < r->raft.configuration.n; i++) {
+        if (r->raft.configuration.servers[i].id == follower.v) {
+            return all[i].next_index;
+        }
+    }
+    return 0;
+}
+
+static uint64_t now_ms(const struct replica *r)
+{
+    return r->config.io->time(r->config.io);
+}
+
+static bool is_responsive(const struct replica *r, const struct replica_follower *f)
+{
+    return f->term == replica_term(r) && f->heard != 0 &&
+           now_ms(r) - f->heard < r->raft.election_timeout;
+}
+
+uint64_t replica_progress_heard(const struct replica *r)
+{
+    uint64_t heard = proc_set_of(r->config.self);
+    for (uint16_t v = 1; v <= PROCS_MAX; v++) {
+        if (is_responsive(r, &r->followers[v - 1])) {
+            heard |= UINT64_C(1) << v;
+        }
+    }
+    return heard;
+}
+
+struct proc_id replica_progress_best(const struct replica *r)
+{
+    const uint64_t able = replica_progress_heard(r) & replica_members(r).voters;
+    struct msg_op_follower all[MAX_op_follower];
+    const uint32_t n = replica_progress_list(r, all);
+
+    struct msg_op_follower best = {0};
+    for (uint32_t i = 0; i < n; i++) {
+        if (proc_set_has(able, all[i].node) && all[i].match > best.match) {
+            best = all[i];
+        }
+    }
+    return best.node;
+}
+
+/* A follower's record, reset in each new term. NULL if this node does not lead or `id` is
+ * invalid. */
+static struct replica_follower *follower_of(struct replica *r, raft_id id)
+{
+    if (r->raft.state != RAFT_LEADER || id == 0 || id > PROCS_MAX) {
+        return NULL;
+    }
+
+    struct replica_follower *f = &r->followers[id - 1];
+    if (f->term != replica_term(r)) {
+        *f = (struct replica_follower){.term = replica_term(r)};
+    }
+    return f;
+}
+
+/* A follower whose log was damaged or replaced reports a lower index than before. libraft 0.22.1
+ * treats these answers as delayed, and sends it no entries for the rest of the term
+ * (progressMaybeDecrement and progressMaybeUpdate, src/progress.c). Raising the term in the answer
+ * forces an election, after which the leader probes every follower again. Answers can really be
+ * delayed, for example after a pause, so wait LOST_LOG_ELECTIONS timeouts first. */
+static void detect_lost_log(const struct replica *r, struct replica_follower *f,
+                            struct raft_append_entries_result *m)
+{
+    if (m->last_log_index >= f->stored) {
+        f->stored = m->last_log_index;
+        f->less_since = 0;
+    } else if (f->less_since == 0) {
+        f->less_since = f->heard;
+    } else if (f->heard - f->less_since >=
+               (uint64_t)LOST_LOG_ELECTIONS * r->raft.election_timeout) {
+        m->term++;
+    }
+}
+
+void replica_progress_receive(struct replica *r, struct raft_message *message)
+{
+    struct raft_append_entries_result *m = &message->append_entries_result;
+    struct replica_follower *f = follower_of(r, message->server_id);
+    if (message->type != RAFT_APPEND_ENTRIES_RESULT || f == NULL || m->term != f->term) {
+        return;
+    }
+
+    /* A follower that returns after a silence starts a catch-up, which is traced when it ends. */
+    uint64_t has = m->last_log_index;
+    if (f->heard != 0) {
+        has = min(has, f->stored);
+    }
+    if (!is_responsive(r, f) && f->lacked == 0 && has + IN_FLIGHT < replica_committed(r)) {
+        f->lacked = replica_committed(r) - has;
+        f->behind_since = now_ms(r);
+    }
+
+    f->heard = now_ms(r);
+    detect_lost_log(r, f, m);
+}
+
+void replica_progress_awaits(struct replica *r, struct proc_id node, uint64_t index)
+{
+    struct replica_follower *f = follower_of(r, node.v);
+    if (f != NULL) {
+        f->awaits = index;
+    }
+}
+
+static void trace(const struct replica *r, enum event_kind kind, struct proc_id peer,
+                  uint64_t value, uint64_t value2)
+{
+    world_trace(r->config.world, &(struct event){.kind = kind,
+                                                 .peer = peer,
+                                                 .value = (int64_t)value,
+                                                 .value2 = (int64_t)value2});
+}
+
+void replica_progress_poll(struct replica *r)
+{
+    struct msg_op_follower all[MAX_op_follower];
+    const uint32_t n = replica_progress_list(r, all);
+    for (uint32_t i = 0; i < n; i++) {
+        const struct msg_op_follower *row = &all[i];
+        struct replica_follower *f = follower_of(r, row->node.v);
+
+        if (f->progress != row->progress) {
+            f->progress = (enum progress)row->progress;
+            trace(r, EVENT_RAFT_PROGRESS, row->node, row->progress,
+                  row->match > 0 ? replica_last(r) - row->match : 0);
+        }
+
+        if (f->lacked != 0 && row->match >= replica_committed(r)) {
+            trace(r, EVENT_RAFT_CAUGHT_UP, row->node, f->lacked,
+                  (now_ms(r) - f->behind_since) * 1000);
+            f->lacked = 0;
+        }
+
+        if (f->awaits != 0 && row->match >= f->awaits) {
+            replica_seam_heartbeat(r, row->node, row->match);
+            f->awaits = 0;
+        }
+    }
+}

@@ -1,0 +1,22 @@
+/* replica_seam: intercepts libraft's incoming and outgoing messages, and works around bugs of
+ * libraft 0.22.1. For this folder only. */
+#ifndef NODE_REPLICA_REPLICA_SEAM_H
+#define NODE_REPLICA_REPLICA_SEAM_H
+
+#include "node/replica/replica.h"
+
+/* Put the seam between libraft and the raft_io of the replica's configuration: once, after
+ * raft_init. */
+void replica_seam_join(struct replica *r);
+/* Make a follower forget its leader until it hears one, so that it grants pre-votes. */
+void replica_seam_forget_leader(struct replica *r);
+/* Expire the election timeout now: a follower or a candidate asks for pre-votes. */
+void replica_seam_campaign(struct replica *r);
+/* Send a leader's extra heartbeat to a follower whose log agrees up to `match`. */
+void replica_seam_heartbeat(struct replica *r, struct proc_id to, uint64_t match);
+/* The term of an entry; 0 if it is compacted or beyond the end of the log. */
+uint64_t replica_seam_term_at(const struct replica *r, uint64_t index);
+/* The term of the last entry of libraft's in-memory log; 0: the log is empty. */
+uint64_t replica_seam_last_term(const struct replica *r);
+
+#endif

@@ -1,2 +1,0 @@
-#include <raft.h>
-#include <raft/uv.h> /* PLANTED: <raft/uv.h> is not for cluster/replica */

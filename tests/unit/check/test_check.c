@@ -1,0 +1,685 @@
+#include "cluster/check/check.h"
+
+#include "tests/unit/support/good_run.h"
+#include "tests/unit/unit.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static struct check_result results[CHECK_RESULTS_MAX];
+static size_t results_n;
+static enum verdict whole;
+
+/* The site of the good run has one controller side and one logger.
+ * test_check_mds.c has runs with two. */
+static enum verdict due(const struct check_result *result, enum verdict usual)
+{
+    if (strcmp(result->id, "MDS-1") == 0 || strcmp(result->id, "TCD-3") == 0) {
+        return VERDICT_DOES_NOT_APPLY;
+    }
+    return usual;
+}
+
+static void test_check__a_good_run_passes_every_check(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_run_finish();
+    results_n = good_run_results(results, &whole);
+    assert_true(results_n > 16);
+    bool all = true;
+    for (size_t i = 0; i < results_n; i++) {
+        if (results[i].verdict != due(&results[i], VERDICT_PASS)) {
+            print_message("%s: %s: %s\n", results[i].id, check_verdict_text(results[i].verdict),
+                          results[i].observed);
+            all = false;
+        }
+    }
+    assert_true(all);
+    assert_int_equal(whole, VERDICT_PASS);
+    history_free(&good);
+}
+
+static void test_check__an_empty_run_is_inconclusive_in_every_check(void **state)
+{
+    (void)state;
+    good_run_make();
+    good.events_n = 0;
+    good.legs_n = 0;
+    good.rows_n = 0;
+
+    good_run_finish();
+    results_n = good_run_results(results, &whole);
+    for (size_t i = 0; i < results_n; i++) {
+        if (results[i].verdict != due(&results[i], VERDICT_INCONCLUSIVE)) {
+            fail_msg("%s says %s of nothing: %s", results[i].id,
+                     check_verdict_text(results[i].verdict), results[i].observed);
+        }
+        assert_true(results[i].observed[0] != '\0');
+    }
+    assert_int_equal(whole, VERDICT_INCONCLUSIVE);
+    history_free(&good);
+}
+
+static void test_check__an_incomplete_recording_is_inconclusive(void **state)
+{
+    (void)state;
+    good_run_make();
+    good.gaps = 1;
+    good_run_finish();
+    results_n = good_run_results(results, &whole);
+    assert_int_equal(whole, VERDICT_INCONCLUSIVE);
+    assert_string_equal(results[0].id, "RECORD");
+    history_free(&good);
+}
+
+static void test_check__missing_call_log_lines_make_tcd_1_inconclusive(void **state)
+{
+    (void)state;
+    good_run_make();
+    good.lines_gone = 1;
+    good_legs[GOOD_LEG_DONE] = good_legs[--good.legs_n];
+    good_run_finish();
+    results_n = good_run_results(results, &whole);
+    assert_int_equal(whole, VERDICT_INCONCLUSIVE);
+    assert_int_equal(good_run_judged("TCD-1")->verdict, VERDICT_INCONCLUSIVE);
+    history_free(&good);
+}
+
+static void test_check__call_1_catches_a_gap(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_legs[GOOD_LEG_KEPT].gap_us = 900 * GOOD_MS;
+    good_run_caught("CALL-1");
+}
+
+static void test_check__call_1_forgives_silence_after_the_other_party_hung_up(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_legs[GOOD_LEG_KEPT + 1].gap_us = 2050 * GOOD_MS;
+    good_legs[GOOD_LEG_KEPT + 1].end_us += 2000 * GOOD_MS;
+    good_legs[GOOD_LEG_KEPT + 1].reason = REASON_MEDIA_LOST;
+
+    good_run_finish();
+    assert_int_equal(good_run_judged("CALL-1")->verdict, VERDICT_PASS);
+    history_free(&good);
+}
+
+/* The caller's CallManager died before it learned of the answer, so the caller never sent media. */
+static void test_check__call_1_forgives_a_caller_who_was_never_connected(void **state)
+{
+    (void)state;
+    for (unsigned answered = 0; answered <= 1; answered++) {
+        good_run_make();
+        struct history_leg *kept = &good_legs[GOOD_LEG_KEPT];
+        struct history_leg *other = &good_legs[GOOD_LEG_KEPT + 1];
+        kept->gap_us = 2000 * GOOD_MS;
+        kept->received = 0;
+        kept->end_us = other->end_us;
+        if (answered == 0) {
+            other->answer_us = 0;
+        }
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("CALL-1")->verdict,
+                         answered == 1 ? VERDICT_FAIL : VERDICT_PASS);
+        history_free(&good);
+    }
+}
+
+/* The CallManager died in the middle of a conference, so the third party never joined the call. */
+static void test_check__call_1_allows_silence_after_an_unfinished_conference(void **state)
+{
+    (void)state;
+    for (unsigned came = 0; came <= 1; came++) {
+        good_run_make();
+        struct history_leg *talk = &good_legs[GOOD_LEG_DONE];
+        talk->gap_us = 900 * GOOD_MS;
+
+        struct history_leg *back = &good_legs[good.legs_n++];
+        *back = *talk;
+        back->call.v = 0x777;
+        back->reason = REASON_CONFERENCED;
+        back->gap_us = 0;
+        back->end_us = talk->end_us - 1000 * GOOD_MS;
+
+        struct history_leg *third = &good_legs[good.legs_n++];
+        *third = *back;
+        third->device.v = 18;
+        third->call = came == 1 ? talk->call : back->call;
+        third->moved_from = came == 1 ? back->call : (struct call_id){0};
+        third->reason = REASON_HUNG_UP;
+        third->end_us = talk->end_us;
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("CALL-1")->verdict,
+                         came == 1 ? VERDICT_FAIL : VERDICT_PASS);
+        history_free(&good);
+    }
+}
+
+/* The leg transferred the caller away, and its CallManager died before it could stop the leg's
+ * media. Only the case SENT has all of that. */
+static void test_check__call_1_allows_silence_after_an_unfinished_transfer(void **state)
+{
+    (void)state;
+    enum { NO_KEY, OTHER_KEY, KEY_LATER, BACK, RETRIEVED, SENT, CASES };
+    for (unsigned c = 0; c < CASES; c++) {
+        good_run_make();
+        struct history_leg *talk = &good_legs[GOOD_LEG_DONE];
+        struct history_leg *other = &good_legs[GOOD_LEG_DONE + 1];
+        assert_true(call_id_eq(talk->call, other->call));
+        int64_t stopped = talk->end_us - 2000 * GOOD_MS;
+        talk->gap_us = 2000 * GOOD_MS;
+
+        struct event *key = good_run_event(EVENT_KEY_TAKEN, GOOD_SUB1,
+                                           stopped + (c == KEY_LATER ? 100 : -100) * GOOD_MS);
+        key->device = talk->device;
+        key->call = talk->call;
+        key->call.v += c == NO_KEY;
+        key->value = c == OTHER_KEY ? KEY_ANSWER : KEY_TRANSFER_BLIND;
+
+        struct event *end = good_run_event(EVENT_MEDIA_END, GOOD_FLEET, stopped);
+        end->device = other->device;
+        end->call = talk->call;
+
+        if (c == RETRIEVED) {
+            struct event *again =
+                good_run_event(EVENT_KEY_TAKEN, GOOD_SUB1, stopped + 200 * GOOD_MS);
+            again->device = talk->device;
+            again->call = talk->call;
+            again->value = KEY_RETRIEVE;
+        }
+        if (c == BACK) {
+            struct event *begin = good_run_event(EVENT_MEDIA_BEGIN, GOOD_FLEET, stopped + 1);
+            begin->device = other->device;
+            begin->call = talk->call;
+            begin->value = talk->device.v;
+        }
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("CALL-1")->verdict,
+                         c == SENT ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
+}
+
+static void test_check__call_1_sees_a_hang_up_that_is_not_in_the_call_log_yet(void **state)
+{
+    (void)state;
+    good_run_make();
+    struct history_leg *kept = &good_legs[GOOD_LEG_KEPT];
+    struct history_leg *other = &good_legs[GOOD_LEG_KEPT + 1];
+    other->gap_us = 2050 * GOOD_MS;
+    other->end_us += 2000 * GOOD_MS;
+    struct event *e = good_run_event(EVENT_CALL_END, GOOD_FLEET, kept->end_us);
+    e->device = kept->device;
+    e->call = kept->call;
+    kept->open = true; /* it hung up, and its line is not in the log yet */
+    good_run_finish();
+    assert_int_equal(good_run_judged("CALL-1")->verdict, VERDICT_PASS);
+    history_free(&good);
+}
+
+static void test_check__call_2_catches_a_hold_in_a_preserved_call(void **state)
+{
+    (void)state;
+    good_run_make();
+    struct event *e = good_run_event(EVENT_CALL_STATE, GOOD_FLEET, GOOD_FAULT + 2001 * GOOD_MS);
+    e->device = good_legs[GOOD_LEG_KEPT].device;
+    e->call = good_legs[GOOD_LEG_KEPT].call;
+    e->value = LEG_HOLDING;
+
+    good_run_caught("CALL-2");
+}
+
+static void test_check__cti_1_catches_an_event_that_is_applied_twice(void **state)
+{
+    (void)state;
+    good_run_make();
+    struct event *e = good_run_event(EVENT_CTI_APPLIED, GOOD_PGB, 60000 * GOOD_MS);
+    e->value = 40;
+    e->value2 = 102;
+
+    good_run_caught("CTI-1");
+}
+
+static void test_check__cti_1_catches_events_applied_past_a_sequence_gap(void **state)
+{
+    (void)state;
+    good_run_make();
+    struct event *gap = good_run_event(EVENT_CTI_GAP, GOOD_PGB, 60000 * GOOD_MS);
+    gap->value = 41;
+    gap->value2 = 43;
+    struct event *e = good_run_event(EVENT_CTI_APPLIED, GOOD_PGB, 60001 * GOOD_MS);
+    e->value = 43;
+    e->value2 = 102;
+
+    good_run_caught("CTI-1");
+}
+
+static void test_check__cti_2_catches_a_foreign_cti_manager(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_run_event(EVENT_PROVIDER_UP, GOOD_PGA, GOOD_FAULT + 1000 * GOOD_MS)->peer = GOOD_SUB2;
+    good_run_caught("CTI-2");
+}
+
+static void test_check__tcd_1_catches_a_lost_row(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_rows[GOOD_ROW_DONE] = good_rows[--good.rows_n];
+    good_run_caught("TCD-1");
+}
+
+static void test_check__tcd_2_catches_an_amended_row(void **state)
+{
+    (void)state;
+    good_run_make();
+    snprintf(good_rows[GOOD_ROW_KEPT].hash, sizeof good_rows[0].hash, "amended");
+    good_run_caught("TCD-2");
+}
+
+static void test_check__agt_1_catches_a_call_for_an_agent_without_a_phone(void **state)
+{
+    (void)state;
+    good_run_make();
+    struct event *e = good_run_event(EVENT_ROUTED, GOOD_ICMA, GOOD_FAULT + 5000 * GOOD_MS);
+    e->value = 5001;
+    e->value2 = ROUTE_LABEL;
+    e->device.v = 1;
+
+    good_run_caught("AGT-1");
+}
+
+static void test_check__agt_1_catches_a_logout_without_cause(void **state)
+{
+    (void)state;
+    good_run_make();
+    struct event *e = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGB, 65000 * GOOD_MS);
+    e->value = 5003;
+    e->value2 = 50003;
+
+    good_run_caught("AGT-1");
+}
+
+/* No logout is possible while no PG side is active, so its cause may lie before that period. */
+static void test_check__agt_1_allows_a_logout_delayed_while_no_pg_side_was_active(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_run_event(EVENT_PG_STANDBY, GOOD_PGB, 36000 * GOOD_MS);
+    struct event *tried = good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, 37000 * GOOD_MS);
+    tried->peer = GOOD_PGA;
+    good_run_event(EVENT_PG_STANDBY, GOOD_PGA, 60000 * GOOD_MS);
+    struct event *e = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGB, 65000 * GOOD_MS);
+    e->value = 5003;
+    e->value2 = 50003;
+    good_run_activates(GOOD_PGB, GOOD_SUB2, 3, 65500 * GOOD_MS);
+
+    good_run_finish();
+    const struct check_result *r = good_run_judged("AGT-1");
+    if (r->verdict != VERDICT_PASS) {
+        fail_msg("%s", r->observed);
+    }
+    history_free(&good);
+}
+
+/* The registry changed the owner of 5003's phone long before the logout. That is a cause only if
+ * its epoch is newer than the login's. */
+static void test_check__agt_1_accepts_an_owner_change_as_the_cause_of_a_logout(void **state)
+{
+    (void)state;
+    for (uint32_t taken = 0; taken < 2; taken++) { /* 0: the change precedes the login */
+        good_run_make();
+        struct event *out = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGB, 65000 * GOOD_MS);
+        out->value = 5003;
+        out->value2 = 50003;
+        out->epoch = 7;
+        struct event *e = good_run_event(EVENT_OWNER_CHANGED, GOOD_SUB2, 40000 * GOOD_MS);
+        e->device.v = 3;
+        e->epoch = 7 + taken;
+        if (taken == 0) {
+            good_run_caught("AGT-1");
+        } else {
+            good_run_finish();
+            assert_int_equal(good_run_judged("AGT-1")->verdict, VERDICT_PASS);
+            history_free(&good);
+        }
+    }
+}
+
+/* 5003's phone is lost, but a request that it had long given up arrives. The registry then lists
+ * the phone as registered, and the router cannot know better. */
+static void test_check__agt_1_allows_a_call_to_a_lost_phone_listed_as_registered(void **state)
+{
+    (void)state;
+    for (uint32_t late = 0; late < 2; late++) {
+        good_run_make();
+        struct event *lost = good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, 60000 * GOOD_MS);
+        lost->device.v = 3;
+        lost->peer = GOOD_SUB1;
+        struct event *e = good_run_event(EVENT_OWNER_CHANGED, GOOD_PUB, 60500 * GOOD_MS);
+        e->device.v = 3;
+        e->peer = late == 1 ? GOOD_SUB1 : (struct proc_id){0};
+        e->epoch = 9;
+        good_run_routed(5003, GOOD_PGB, 0x555, 64000 * GOOD_MS);
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("AGT-1")->verdict,
+                         late == 1 ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
+}
+
+/* The node of pgb's CTI Manager had not applied the registration under which 5003 logged in. */
+static void test_check__agt_1_allows_a_logout_caused_by_a_lagging_replica(void **state)
+{
+    (void)state;
+    static const int64_t ms[] = {40000, 40000, 64999}; /* applied: not at all, long ago, just now */
+    for (uint32_t heard = 0; heard < 3; heard++) {
+        good_run_make();
+        struct event *out = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGB, 65000 * GOOD_MS);
+        out->value = 5003;
+        out->value2 = 50003;
+        out->epoch = 7;
+        struct event *e = good_run_event(EVENT_OWNER_CHANGED, GOOD_SUB2, ms[heard] * GOOD_MS);
+        e->device.v = 3;
+        e->epoch = heard == 0 ? 6 : 7;
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("AGT-1")->verdict,
+                         heard == 1 ? VERDICT_FAIL : VERDICT_PASS);
+        history_free(&good);
+    }
+}
+
+static void test_check__agt_1_accepts_a_move_since_the_login_as_a_logout_cause(void **state)
+{
+    (void)state;
+    good_run_make();
+    struct event *e = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGB, 65000 * GOOD_MS);
+    e->value = 5003;
+    e->value2 = 50003;
+    e->epoch = 1;
+
+    good_run_finish();
+    assert_int_equal(good_run_judged("AGT-1")->verdict, VERDICT_PASS);
+    history_free(&good);
+
+    good_run_make();
+    e = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGB, 65000 * GOOD_MS);
+    e->value = 5003;
+    e->value2 = 50003;
+    e->epoch = 3;
+
+    good_run_caught("AGT-1");
+}
+
+static void test_check__raft_1_catches_two_leaders_in_a_term(void **state)
+{
+    (void)state;
+    good_run_make();
+    struct event *e = good_run_event(EVENT_RAFT_STATE, GOOD_PUB, 60000 * GOOD_MS);
+    e->value = RAFT_STATE_LEADER;
+    e->value2 = 3;
+
+    good_run_caught("RAFT-1");
+}
+
+static void test_check__raft_1_catches_a_node_that_serves_without_leading(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_run_find(EVENT_RAFT_SERVING, GOOD_SUB2, 0)->value2 = 4;
+    good_run_caught("RAFT-1");
+}
+
+static void test_check__raft_2_catches_a_term_that_goes_back_over_a_restart(void **state)
+{
+    (void)state;
+    good_run_make();
+    struct event *e = good_run_event(EVENT_RAFT_STATE, GOOD_SUB1, GOOD_RETURN + 60 * GOOD_MS);
+    e->value = RAFT_STATE_FOLLOWER;
+    e->value2 = 1;
+
+    good_run_caught("RAFT-2");
+}
+
+static void test_check__raft_2_catches_an_applied_index_that_decreases(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_run_find(EVENT_STATE_HASH, GOOD_PUB, 60000 * GOOD_MS)->value = 12;
+    good_run_caught("RAFT-2");
+}
+
+static void test_check__raft_2_allows_replaying_the_log_after_a_restart(void **state)
+{
+    (void)state;
+    good_run_make();
+    struct event *e = good_run_event(EVENT_STATE_HASH, GOOD_SUB1, GOOD_RETURN + 60 * GOOD_MS);
+    e->value = 8;
+    e->value2 = 8 * 7919;
+
+    good_run_finish();
+    assert_int_equal(good_run_judged("RAFT-2")->verdict, VERDICT_PASS);
+    history_free(&good);
+}
+
+static void test_check__raft_3_catches_a_leader_that_lacks_an_entry(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_run_find(EVENT_RAFT_SERVING, GOOD_SUB2, 0)->value = 30;
+    good_run_caught("RAFT-3");
+}
+
+static void holds_entry(struct proc_id node, int64_t at_us, int64_t term, bool commits)
+{
+    struct event *e = good_run_event(EVENT_RAFT_ENTRY, node, at_us);
+    e->value = 7;
+    e->value2 = term;
+    good_run_event(EVENT_RAFT_LOG, node, at_us + 1)->value2 = commits ? 7 : 6;
+}
+
+static void test_check__raft_3_names_an_overwritten_entry_only_if_it_was_committed(void **state)
+{
+    (void)state;
+    for (int committed = 0; committed <= 1; committed++) {
+        good_run_make();
+        holds_entry(GOOD_PUB, GOOD_END - 30 * GOOD_MS, 2, committed);
+        holds_entry(GOOD_SUB2, GOOD_END - 20 * GOOD_MS, 3, true);
+        holds_entry(GOOD_PUB, GOOD_END - 10 * GOOD_MS, 3, true);
+        good_run_finish();
+
+        const struct check_result *result = good_run_judged("RAFT-3");
+        assert_int_equal(result->verdict, committed ? VERDICT_FAIL : VERDICT_PASS);
+        assert_int_equal(strstr(result->observed, "entry 7 of term 2 is lost: pub") != NULL,
+                         committed);
+        history_free(&good);
+    }
+}
+
+/* A paused leader resumes and serves in its own term after the next leader has committed more. It
+ * lacks `lacks` entries from before the next term. */
+static void leader_wakes(int64_t lacks)
+{
+    good_run_make();
+    int64_t applied = good_run_find(EVENT_RAFT_SERVING, GOOD_SUB2, GOOD_FAULT)->value - lacks;
+    const struct event *leads = good_run_find(EVENT_RAFT_STATE, GOOD_SUB2, GOOD_FAULT);
+    struct event *e = good_run_event(EVENT_RAFT_STATE, GOOD_PUB, leads->at.us - 1 * GOOD_MS);
+    e->value = RAFT_STATE_LEADER;
+    e->value2 = leads->value2;
+    good_run_find(EVENT_RAFT_STATE, GOOD_SUB2, GOOD_FAULT)->value2++;
+    good_run_find(EVENT_RAFT_SERVING, GOOD_SUB2, GOOD_FAULT)->value2++;
+    e = good_run_event(EVENT_RAFT_SERVING, GOOD_PUB, GOOD_END - 1 * GOOD_MS);
+    e->value = applied;
+    e->value2 = leads->value2 - 1;
+}
+
+static void test_check__raft_3_allows_a_paused_leader_to_miss_later_terms(void **state)
+{
+    (void)state;
+    leader_wakes(0);
+    good_run_finish();
+    assert_int_equal(good_run_judged("RAFT-3")->verdict, VERDICT_PASS);
+    history_free(&good);
+
+    leader_wakes(10);
+    good_run_caught("RAFT-3");
+}
+
+static void test_check__raft_3_is_inconclusive_without_a_change_of_leader(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_run_find(EVENT_RAFT_SERVING, GOOD_SUB2, 0)->kind = EVENT_LINK_UP;
+    good_run_finish();
+    assert_int_equal(good_run_judged("RAFT-3")->verdict, VERDICT_INCONCLUSIVE);
+    history_free(&good);
+}
+
+/* A leg is connected to phone 1010, whose CallManager dies before 1010 starts its media (UNTOLD).
+ * The gap counts if 1010 did start (TOLD), if the leg ended before any fault (ALL_WELL), or if it
+ * was connected seconds before the fault (TOO_EARLY). */
+static void test_check__call_1_allows_silence_from_a_peer_whose_callmanager_died(void **state)
+{
+    (void)state;
+    enum { UNTOLD, TOLD, ALL_WELL, TOO_EARLY };
+    for (unsigned what = UNTOLD; what <= TOO_EARLY; what++) {
+        good_run_make();
+        struct history_leg *leg = &good_legs[what == ALL_WELL ? GOOD_LEG_DONE : GOOD_LEG_KEPT];
+        int64_t at =
+            what == ALL_WELL || what == TOO_EARLY ? leg->answer_us + 1 : GOOD_FAULT + GOOD_MS;
+        for (unsigned end = 0; end <= (what == TOLD ? 1 : 0); end++) {
+            struct event *begin = good_run_event(EVENT_MEDIA_BEGIN, GOOD_FLEET, at + end);
+            begin->device.v = end == 0 ? leg->device.v : 10;
+            begin->call.v = end == 0 ? leg->call.v : 0x777;
+            begin->value = end == 0 ? 10 : leg->device.v;
+        }
+        leg->gap_us = what == UNTOLD || what == TOLD ? 2000 * GOOD_MS : leg->end_us - at;
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("CALL-1")->verdict,
+                         what == UNTOLD ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
+}
+
+/* Judges write their sentences in the plural, and check_report corrects them. */
+static void test_check__a_noun_after_a_count_of_one_is_made_singular(void **state)
+{
+    (void)state;
+    static const char *const sentences[][2] = {
+        {"1 terms with a leader, one each", "1 term with a leader, one each"},
+        {"1 calls were routed", "1 call was routed"},
+        {"1 entries are left, 1 rows have none", "1 entry is left, 1 row has none"},
+        {"11 calls, 21 rows, 1 of 1 agents after 1 ms",
+         "11 calls, 21 rows, 1 of 1 agent after 1 ms"},
+        {"0.1 calls; 1 status", "0.1 calls; 1 status"},
+    };
+    for (size_t i = 0; i < sizeof sentences / sizeof sentences[0]; i++) {
+        struct check_result r = {.id = "X"};
+        check_report(&r, VERDICT_PASS, "%s", sentences[i][0]);
+        assert_string_equal(r.observed, sentences[i][1]);
+    }
+}
+
+/* A good run with a recovery near its end, and one more registration under this epoch. */
+static void recover_and_register(uint32_t epoch)
+{
+    good_run_make();
+    struct event *e = good_run_event(EVENT_RAFT_ERA, GOOD_SUB2, 65000 * GOOD_MS);
+    e->value = 2000000;
+    e->value2 = 2000;
+    e->epoch = 200000;
+
+    good_run_registers(GOOD_PHONES, GOOD_SUB2, epoch, 66000 * GOOD_MS, 2000002);
+}
+
+static void test_check__raft_2_excuses_only_the_first_term_of_a_node_that_starts_empty(void **state)
+{
+    (void)state;
+    for (int reports = 1; reports <= 2; reports++) {
+        good_run_make();
+        (void)good_run_event(EVENT_RAFT_EMPTY, GOOD_SUB1, GOOD_RETURN + 59 * GOOD_MS);
+        for (int i = 0; i < reports; i++) {
+            struct event *e =
+                good_run_event(EVENT_RAFT_STATE, GOOD_SUB1, GOOD_RETURN + 60 * GOOD_MS + i);
+            e->value = RAFT_STATE_FOLLOWER;
+            e->value2 = 2 - i;
+        }
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("RAFT-2")->verdict,
+                         reports == 1 ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
+}
+
+static void test_check__reg_1_catches_a_registration_of_an_era_that_is_over(void **state)
+{
+    (void)state;
+    recover_and_register(200001);
+    good_run_finish();
+    assert_int_equal(good_run_judged("REG-1")->verdict, VERDICT_PASS);
+    history_free(&good);
+
+    recover_and_register(50);
+    good_run_caught("REG-1");
+}
+
+static void test_check__reg_1_catches_an_uncommitted_registration_after_a_recovery(void **state)
+{
+    (void)state;
+    recover_and_register(200001);
+    good_run_find(EVENT_REGISTER_ACKED, GOOD_SUB2, 65000 * GOOD_MS)->epoch++;
+    good_run_caught("REG-1");
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_check__a_noun_after_a_count_of_one_is_made_singular),
+    cmocka_unit_test(test_check__a_good_run_passes_every_check),
+    cmocka_unit_test(test_check__an_empty_run_is_inconclusive_in_every_check),
+    cmocka_unit_test(test_check__an_incomplete_recording_is_inconclusive),
+    cmocka_unit_test(test_check__missing_call_log_lines_make_tcd_1_inconclusive),
+    cmocka_unit_test(test_check__call_1_catches_a_gap),
+    cmocka_unit_test(test_check__call_1_forgives_silence_after_the_other_party_hung_up),
+    cmocka_unit_test(test_check__call_1_forgives_a_caller_who_was_never_connected),
+    cmocka_unit_test(test_check__call_1_allows_silence_after_an_unfinished_conference),
+    cmocka_unit_test(test_check__call_1_allows_silence_after_an_unfinished_transfer),
+    cmocka_unit_test(test_check__call_1_sees_a_hang_up_that_is_not_in_the_call_log_yet),
+    cmocka_unit_test(test_check__call_2_catches_a_hold_in_a_preserved_call),
+    cmocka_unit_test(test_check__cti_1_catches_an_event_that_is_applied_twice),
+    cmocka_unit_test(test_check__cti_1_catches_events_applied_past_a_sequence_gap),
+    cmocka_unit_test(test_check__cti_2_catches_a_foreign_cti_manager),
+    cmocka_unit_test(test_check__tcd_1_catches_a_lost_row),
+    cmocka_unit_test(test_check__tcd_2_catches_an_amended_row),
+    cmocka_unit_test(test_check__agt_1_catches_a_call_for_an_agent_without_a_phone),
+    cmocka_unit_test(test_check__agt_1_catches_a_logout_without_cause),
+    cmocka_unit_test(test_check__agt_1_allows_a_logout_delayed_while_no_pg_side_was_active),
+    cmocka_unit_test(test_check__agt_1_accepts_an_owner_change_as_the_cause_of_a_logout),
+    cmocka_unit_test(test_check__agt_1_allows_a_call_to_a_lost_phone_listed_as_registered),
+    cmocka_unit_test(test_check__agt_1_allows_a_logout_caused_by_a_lagging_replica),
+    cmocka_unit_test(test_check__agt_1_accepts_a_move_since_the_login_as_a_logout_cause),
+    cmocka_unit_test(test_check__raft_1_catches_two_leaders_in_a_term),
+    cmocka_unit_test(test_check__raft_1_catches_a_node_that_serves_without_leading),
+    cmocka_unit_test(test_check__raft_2_catches_a_term_that_goes_back_over_a_restart),
+    cmocka_unit_test(test_check__raft_2_catches_an_applied_index_that_decreases),
+    cmocka_unit_test(test_check__raft_2_allows_replaying_the_log_after_a_restart),
+    cmocka_unit_test(test_check__raft_3_catches_a_leader_that_lacks_an_entry),
+    cmocka_unit_test(test_check__raft_3_names_an_overwritten_entry_only_if_it_was_committed),
+    cmocka_unit_test(test_check__raft_3_allows_a_paused_leader_to_miss_later_terms),
+    cmocka_unit_test(test_check__raft_3_is_inconclusive_without_a_change_of_leader),
+    cmocka_unit_test(test_check__call_1_allows_silence_from_a_peer_whose_callmanager_died),
+    cmocka_unit_test(test_check__raft_2_excuses_only_the_first_term_of_a_node_that_starts_empty),
+    cmocka_unit_test(test_check__reg_1_catches_a_registration_of_an_era_that_is_over),
+    cmocka_unit_test(test_check__reg_1_catches_an_uncommitted_registration_after_a_recovery),
+};
+
+UNIT_MAIN(tests);

@@ -1,0 +1,133 @@
+#include "cluster/check/check.h"
+
+#include "node/base/directory.h"
+#include "tests/unit/support/good_run.h"
+#include "tests/unit/unit.h"
+
+#include <string.h>
+
+#define IDLE_PHONE  20
+#define AGENT_PHONE 10
+
+static void expect(const char *id, enum verdict verdict, const char *part)
+{
+    const struct check_result *r = good_run_judged(id);
+    if (r->verdict != verdict || strstr(r->observed, part) == NULL) {
+        fail_msg("%s: %s: %s", id, check_verdict_text(r->verdict), r->observed);
+    }
+}
+
+static void make_sip(uint32_t phone)
+{
+    directory_make_sip(&good_topology, (struct device_id){phone}, "desk");
+}
+
+/* Remove the events that a fleet logged for the device, or all of them. */
+static void silence(uint32_t device, bool all)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < good.events_n; i++) {
+        const struct event *e = &good_events[i];
+        if (e->device.v != device || (!all && !proc_id_eq(e->proc, GOOD_FLEET))) {
+            good_events[n++] = *e;
+        }
+    }
+    good.events_n = n;
+}
+
+static void test_check_sip__only_a_sip_phone_may_never_register(void **state)
+{
+    (void)state;
+    for (int sip = 0; sip < 2; sip++) {
+        good_run_make();
+        silence(IDLE_PHONE, true);
+        if (sip) {
+            make_sip(IDLE_PHONE);
+        }
+
+        good_run_finish();
+        expect("HOME-1", sip ? VERDICT_PASS : VERDICT_FAIL, "");
+        expect("LIVE-1", sip ? VERDICT_PASS : VERDICT_FAIL, "");
+        history_free(&good);
+    }
+}
+
+static void test_check_sip__home_1_reports_when_sip_phones_came_back(void **state)
+{
+    (void)state;
+    good_run_make();
+    silence(IDLE_PHONE, false);
+    make_sip(IDLE_PHONE);
+
+    good_run_finish();
+    expect("HOME-1", VERDICT_PASS, "1 of 1 SIP phones came back within");
+    history_free(&good);
+}
+
+static void test_check_sip__reg_1_wants_an_owner_for_every_200(void **state)
+{
+    (void)state;
+    for (uint32_t epoch = 1; epoch <= 2; epoch++) {
+        good_run_make();
+        make_sip(IDLE_PHONE);
+        struct event *e = good_run_event(EVENT_SIP_SENT, GOOD_SUB2, GOOD_FAULT - GOOD_MS);
+        e->device.v = IDLE_PHONE;
+        e->peer = GOOD_SUB1;
+        e->epoch = epoch;
+
+        good_run_finish();
+        expect("REG-1", epoch == 1 ? VERDICT_PASS : VERDICT_FAIL, "");
+        history_free(&good);
+    }
+}
+
+static void test_check_sip__only_a_sip_agent_may_have_a_record_without_a_leg(void **state)
+{
+    (void)state;
+    for (int sip = 0; sip < 2; sip++) {
+        good_run_make();
+        const struct history_leg unseen = {.device = {AGENT_PHONE},
+                                           .agent = {5000 + AGENT_PHONE},
+                                           .call = {9999},
+                                           .number = "1010"};
+        (void)good_run_row(&unseen, 9999, 10000 * GOOD_MS);
+        if (sip) {
+            make_sip(AGENT_PHONE);
+        }
+
+        good_run_finish();
+        expect("TCD-1", sip ? VERDICT_PASS : VERDICT_FAIL, sip ? "0 unexplained" : "1 unexplained");
+        history_free(&good);
+    }
+}
+
+static void test_check_sip__only_a_sip_peer_may_fall_silent(void **state)
+{
+    (void)state;
+    for (int sip = 0; sip < 2; sip++) {
+        good_run_make();
+        struct history_leg *leg = &good_legs[GOOD_LEG_DONE];
+        struct event *e = good_run_event(EVENT_MEDIA_BEGIN, GOOD_FLEET, leg->answer_us);
+        e->device = leg->device;
+        e->call = leg->call;
+        e->value = IDLE_PHONE;
+        leg->gap_us = 2000 * GOOD_MS;
+        if (sip) {
+            make_sip(IDLE_PHONE);
+        }
+
+        good_run_finish();
+        expect("CALL-1", sip ? VERDICT_PASS : VERDICT_FAIL, "");
+        history_free(&good);
+    }
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_check_sip__only_a_sip_phone_may_never_register),
+    cmocka_unit_test(test_check_sip__home_1_reports_when_sip_phones_came_back),
+    cmocka_unit_test(test_check_sip__reg_1_wants_an_owner_for_every_200),
+    cmocka_unit_test(test_check_sip__only_a_sip_agent_may_have_a_record_without_a_leg),
+    cmocka_unit_test(test_check_sip__only_a_sip_peer_may_fall_silent),
+};
+
+UNIT_MAIN(tests);

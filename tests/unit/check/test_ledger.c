@@ -1,0 +1,680 @@
+#include "tests/unit/check/ledger_fixture.h"
+
+static void test_ledger__each_leg_of_a_good_run_gets_its_expected_class(void **state)
+{
+    (void)state;
+    good_run_make();
+    reconcile();
+    assert_true(ledger.conclusive);
+    assert_int_equal(entry_of(GOOD_LEG_KEPT)->found, LEDGER_TRUNCATED);
+    assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_OK);
+    assert_int_equal(ledger.by_class[LEDGER_TRUNCATED], 2);
+    assert_int_equal(ledger.by_class[LEDGER_OK], 3);
+    assert_int_equal(ledger.by_class[LEDGER_UNSEEN], 1);
+    assert_int_equal(ledger.by_class[LEDGER_LOST], 0);
+    assert_int_equal(ledger.by_class[LEDGER_UNEXPLAINED], 0);
+    release();
+}
+
+static void test_ledger__a_missing_record_is_lost(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_rows[GOOD_ROW_DONE] = good_rows[--good.rows_n];
+    reconcile();
+    assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_LOST);
+    release();
+}
+
+static void test_ledger__a_record_missing_after_the_failure_is_lost(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_rows[GOOD_ROW_KEPT] = good_rows[--good.rows_n];
+    reconcile();
+    assert_int_equal(entry_of(GOOD_LEG_KEPT)->found, LEDGER_LOST);
+    release();
+}
+
+static void test_ledger__a_second_record_of_an_undisturbed_leg_is_a_duplicate(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_rows[good.rows_n] = good_rows[GOOD_ROW_DONE];
+    good_rows[good.rows_n++].key++;
+    reconcile();
+    assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_DUPLICATE);
+    release();
+}
+
+static void test_ledger__a_record_that_matches_no_leg_is_unexplained(void **state)
+{
+    (void)state;
+    good_run_make();
+    struct history_row *row = &good_rows[good.rows_n++];
+    *row = good_rows[GOOD_ROW_DONE];
+    row->call.v = 0xdead;
+    snprintf(row->instrument, sizeof row->instrument, "1019");
+
+    reconcile();
+    assert_int_equal(ledger.by_class[LEDGER_UNEXPLAINED], 1);
+    release();
+}
+
+static void test_ledger__a_truncated_record_without_a_failure_is_unexplained(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_rows[GOOD_ROW_DONE].partial = true;
+    reconcile();
+    assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_UNEXPLAINED);
+    release();
+}
+
+static void test_ledger__a_leg_that_the_new_pg_side_sees_again_is_split(void **state)
+{
+    (void)state;
+    good_run_make();
+    /* The phone is registered at sub2, which stays up, so only the PG stops tracking the call. */
+    for (size_t i = 0; i < good.events_n; i++) {
+        struct event *e = &good_events[i];
+        if (e->kind == EVENT_REGISTERED && e->device.v == 1 && e->epoch == 1) {
+            e->peer = GOOD_SUB2;
+        }
+        if (e->kind == EVENT_DEVICE_LOST && e->device.v == 1) {
+            e->kind = EVENT_LINK_UP;
+        }
+    }
+
+    struct history_row *row = &good_rows[good.rows_n++];
+    *row = good_rows[GOOD_ROW_KEPT];
+    row->key = 77 << 16 | 1;
+    row->partial = false;
+    row->at_us = 29000 * GOOD_MS;
+
+    reconcile();
+    assert_int_equal(entry_of(GOOD_LEG_KEPT)->predicted, LEDGER_SPLIT);
+    assert_int_equal(entry_of(GOOD_LEG_KEPT)->found, LEDGER_SPLIT);
+    release();
+}
+
+static void test_ledger__a_leg_that_ends_while_monitors_open_may_have_a_record(void **state)
+{
+    (void)state;
+    good_run_make();
+    /* The call at 1005 began after the fault, and ended while the new side opened its monitors. Its
+     * phone was monitored early, so the call has a call record. */
+    struct event *granted = good_run_find(EVENT_PG_GRANTED, GOOD_ICMA, GOOD_FAULT);
+    assert_non_null(granted);
+    granted->at.us = GOOD_FAULT + 200 * GOOD_MS;
+
+    struct history_row *row = &good_rows[good.rows_n++];
+    *row = good_rows[GOOD_ROW_DONE];
+    row->key = 55 << 16;
+    row->recovery_key = 9055;
+    row->call.v = 0x105;
+    row->at_us = GOOD_FAULT + 2000 * GOOD_MS;
+    snprintf(row->instrument, sizeof row->instrument, "1005");
+
+    reconcile();
+    assert_int_equal(ledger.by_class[LEDGER_UNSEEN], 0);
+    assert_int_equal(ledger.by_class[LEDGER_OK], 4);
+    assert_int_equal(ledger.by_class[LEDGER_UNEXPLAINED], 0);
+    release();
+}
+
+static void test_ledger__the_second_record_of_a_split_leg_must_not_be_missing(void **state)
+{
+    (void)state;
+    good_run_make();
+    for (size_t i = 0; i < good.events_n; i++) {
+        struct event *e = &good_events[i];
+        if (e->kind == EVENT_REGISTERED && e->device.v == 1 && e->epoch == 1) {
+            e->peer = GOOD_SUB2;
+        }
+        if (e->kind == EVENT_DEVICE_LOST && e->device.v == 1) {
+            e->kind = EVENT_LINK_UP;
+        }
+    }
+
+    reconcile();
+    assert_int_equal(entry_of(GOOD_LEG_KEPT)->found, LEDGER_LOST);
+    release();
+}
+
+static void test_ledger__a_call_abandoned_in_the_queue_needs_its_record(void **state)
+{
+    (void)state;
+    good_run_make();
+    struct history_leg *leg = &good_legs[good.legs_n++];
+    *leg = (struct history_leg){.device = {GOOD_GATEWAY},
+                                .call = {0x900},
+                                .begin_us = 8000 * GOOD_MS,
+                                .end_us = 11000 * GOOD_MS,
+                                .reason = REASON_ABANDONED};
+    snprintf(leg->to, sizeof leg->to, "80001");
+
+    reconcile();
+    assert_int_equal(ledger.by_class[LEDGER_LOST], 1);
+    release();
+
+    good_run_make();
+    good_legs[good.legs_n++] = *leg;
+    good_rows[good.rows_n++] = (struct history_row){
+        .call = {0x900}, .key = 99 << 16, .at_us = 11000 * GOOD_MS, .disposition = 2};
+
+    reconcile();
+    assert_int_equal(ledger.by_class[LEDGER_LOST], 0);
+    assert_int_equal(ledger.by_class[LEDGER_OK], 4);
+    release();
+}
+
+/* Remove the call record of the leg that ended before the fault, as if it never reached the
+ * logger. */
+static void never_came(void)
+{
+    const struct history_row *row = &good_rows[GOOD_ROW_DONE];
+    for (size_t i = 0; i < good.events_n; i++) {
+        struct event *e = &good_events[i];
+        if (e->kind == EVENT_TCD_STORED && e->value2 == row->recovery_key) {
+            e->kind = EVENT_LINK_UP;
+        }
+    }
+    good_rows[GOOD_ROW_DONE] = good_rows[--good.rows_n];
+}
+
+static void test_ledger__a_leg_that_is_still_up_is_not_judged(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_legs[GOOD_LEG_DONE].open = true;
+    never_came();
+    reconcile();
+    assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_LEFT_OUT);
+    release();
+}
+
+static void ended_a_second_before_the_end(void)
+{
+    good_run_make();
+    good_legs[GOOD_LEG_DONE].begin_us = GOOD_END - 9000 * GOOD_MS;
+    good_legs[GOOD_LEG_DONE].end_us = GOOD_END - 1000 * GOOD_MS;
+}
+
+static void test_ledger__a_record_that_may_still_be_in_transit_is_not_judged(void **state)
+{
+    (void)state;
+    ended_a_second_before_the_end();
+    never_came();
+    reconcile();
+    assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_LEFT_OUT);
+    release();
+}
+
+static void test_ledger__a_stored_record_that_is_missing_is_lost_even_if_recent(void **state)
+{
+    (void)state;
+    ended_a_second_before_the_end();
+    good_rows[GOOD_ROW_DONE] = good_rows[--good.rows_n];
+    reconcile();
+    assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_LOST);
+    assert_int_equal(ledger.by_class[LEDGER_LOST], 1);
+    release();
+}
+
+static void test_ledger__a_recent_missing_record_is_lost_once_all_records_are_delivered(
+    void **state)
+{
+    (void)state;
+    ended_a_second_before_the_end();
+    never_came();
+    good.delivered_us = GOOD_END - 500 * GOOD_MS;
+    reconcile();
+    assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_LOST);
+    release();
+}
+
+static void test_ledger__idle_time_before_the_verdict_counts_towards_a_records_deadline(
+    void **state)
+{
+    (void)state;
+    ended_a_second_before_the_end();
+    never_came();
+    good.asked_us = GOOD_END + 60000 * GOOD_MS;
+    reconcile();
+    assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_LOST);
+    release();
+}
+
+static void test_ledger__a_transferred_leg_is_found_by_phone_and_time(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_rows[GOOD_ROW_DONE].call.v = 0x777;
+    reconcile();
+    assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_OK);
+    release();
+}
+
+static void test_ledger__a_killed_fleet_makes_the_ledger_inconclusive(void **state)
+{
+    (void)state;
+    good_run_make();
+    struct event *e = good_run_event(EVENT_FAULT, GOOD_GUEST, 50000 * GOOD_MS);
+    e->peer = GOOD_FLEET;
+    snprintf(e->text, sizeof e->text, "crash");
+
+    reconcile();
+    assert_false(ledger.conclusive);
+    release();
+}
+
+static void test_ledger__a_call_answered_after_a_pg_switch_has_one_queue_record(void **state)
+{
+    (void)state;
+    static const enum ledger_class by_rows[] = {LEDGER_LOST, LEDGER_TRUNCATED, LEDGER_DUPLICATE};
+    for (unsigned rows = 0; rows <= 2; rows++) {
+        switched();
+        uint32_t caller = caller_at(-3000, 9000, true);
+        leg_at(5000, 9000);
+        row_at(false, false, 9500);
+        for (unsigned i = 0; i < rows; i++) {
+            row_at(true, i == 0, 500);
+        }
+
+        assert_int_equal(found_at(caller), by_rows[rows]);
+    }
+}
+
+/* The caller hangs up just as the controller routes the call. The agent's phone still rings and
+ * gets a call record, so the route point's record is optional. */
+static void test_ledger__a_call_abandoned_as_it_is_routed_needs_no_route_point_record(void **state)
+{
+    (void)state;
+    static const struct {
+        uint32_t given; /* the agent that the call is routed to; 0: it is queued */
+        int64_t rings_ms;
+        unsigned rows;
+        enum ledger_class found;
+    } cases[] = {
+        {5007, -9995, 0, LEDGER_LEFT_OUT},  {5007, -9995, 1, LEDGER_OK},
+        {5007, -9995, 2, LEDGER_DUPLICATE}, {5007, -8000, 0, LEDGER_LOST},
+        {0, -9995, 0, LEDGER_LOST},         {5006, -9995, 0, LEDGER_LOST},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        good_run_make();
+
+        uint32_t caller = caller_at(-15000, -10000, false);
+        struct event *routed = good_run_event(EVENT_ROUTED, GOOD_ICMA, T - 10001 * GOOD_MS);
+        routed->call.v = 0x700;
+        routed->value = cases[i].given;
+        routed->value2 = cases[i].given != 0 ? ROUTE_LABEL : ROUTE_QUEUED;
+        leg_at(cases[i].rings_ms, cases[i].rings_ms + 1);
+        row_at(false, false, cases[i].rings_ms + 1);
+        for (unsigned row = 0; row < cases[i].rows; row++) {
+            row_at(true, false, -10000);
+        }
+
+        assert_int_equal(found_at(caller), cases[i].found);
+    }
+}
+
+static void test_ledger__a_caller_is_judged_only_after_the_call_log_delay(void **state)
+{
+    (void)state;
+    switched();
+    int64_t end_ms = (GOOD_END - T) / GOOD_MS;
+    uint32_t caller = caller_at(-3000, end_ms - 5000, false);
+    assert_int_equal(found_at(caller), LEDGER_LEFT_OUT);
+
+    switched();
+    caller = caller_at(-3000, end_ms - 8000, false);
+    assert_int_equal(found_at(caller), LEDGER_LOST);
+}
+
+static void test_ledger__a_call_answered_before_the_switch_has_no_route_point_record(void **state)
+{
+    (void)state;
+    switched();
+    uint32_t caller = caller_at(-9000, 9000, true);
+    leg_at(-6000, 9000);
+    row_at(false, true, 500);
+    row_at(false, false, 9500);
+
+    assert_int_equal(found_at(caller), LEDGER_LEFT_OUT);
+
+    switched();
+    caller = caller_at(-9000, 9000, true);
+    leg_at(-6000, 9000);
+    row_at(false, true, 500);
+    row_at(false, false, 9500);
+    row_at(true, true, 500);
+
+    assert_int_equal(found_at(caller), LEDGER_DUPLICATE);
+}
+
+static void test_ledger__a_call_abandoned_after_a_pg_switch_has_two_records(void **state)
+{
+    (void)state;
+    switched();
+    uint32_t caller = caller_at(-3000, 9000, false);
+    row_at(true, true, 500);
+    assert_int_equal(found_at(caller), LEDGER_LOST);
+
+    switched();
+    caller = caller_at(-3000, 9000, false);
+    row_at(true, true, 500);
+    row_at(true, false, 9000);
+
+    assert_int_equal(found_at(caller), LEDGER_SPLIT);
+}
+
+static void test_ledger__each_pg_switch_that_a_leg_outlives_adds_a_truncated_record(void **state)
+{
+    (void)state;
+    static const enum ledger_class by_partials[] = {
+        [1] = LEDGER_LOST, [2] = LEDGER_SPLIT, [3] = LEDGER_DUPLICATE};
+    for (unsigned partial = 1; partial <= 3; partial++) {
+        switched();
+        good_run_event(EVENT_PROCESS_START, GOOD_PGB, T + 1500 * GOOD_MS);
+        good_run_event(EVENT_PG_SYNCED, GOOD_PGB, T + 2000 * GOOD_MS)->peer = GOOD_PGA;
+        good_run_fault(EVENT_FAULT, GOOD_PGA, "crash", T + 4000 * GOOD_MS);
+        good_run_activates(GOOD_PGB, GOOD_SUB2, 4, T + 5000 * GOOD_MS);
+
+        uint32_t leg = leg_at(-3000, 9000);
+        for (unsigned i = 0; i < partial; i++) {
+            row_at(false, true, 990 + 4000 * i);
+        }
+        row_at(false, false, 10000);
+
+        assert_int_equal(found_at(leg), by_partials[partial]);
+    }
+}
+
+static void test_ledger__a_leg_known_only_to_dead_pg_sides_needs_no_record(void **state)
+{
+    (void)state;
+    enum {
+        PEER_KNEW,
+        PEER_DIED_TOO,
+        KILLED_WHEN_HUNG,
+        PEER_WAS_NOT_SYNCED,
+        PEER_HAD_SLEPT,
+        PEER_GOT_IT_AGAIN,
+        CASES
+    };
+
+    for (unsigned c = 0; c < CASES; c++) {
+        second_fault(c == KILLED_WHEN_HUNG ? "hang" : "crash");
+        if (c == KILLED_WHEN_HUNG) {
+            good_run_fault(EVENT_FAULT, GOOD_PGB, "crash", T + 50 * GOOD_MS);
+        }
+        if (c == PEER_DIED_TOO || c == KILLED_WHEN_HUNG) {
+            good_run_fault(EVENT_FAULT, GOOD_PGA, "crash", T + 100 * GOOD_MS);
+            good_run_event(EVENT_PROCESS_START, GOOD_PGA, T + 3000 * GOOD_MS);
+        } else if (c == PEER_WAS_NOT_SYNCED) {
+            struct event *down = good_run_event(EVENT_LINK_DOWN, GOOD_PGA, T - 50 * GOOD_MS);
+            snprintf(down->text, sizeof down->text, "private");
+        } else if (c == PEER_HAD_SLEPT || c == PEER_GOT_IT_AGAIN) {
+            good_run_fault(EVENT_FAULT, GOOD_PGA, "hang", T - 9000 * GOOD_MS);
+            good_run_fault(EVENT_HEAL, GOOD_PGA, "hang", T - 8000 * GOOD_MS);
+        }
+
+        if (c == PEER_GOT_IT_AGAIN) {
+            good_run_event(EVENT_PG_SYNCED, GOOD_PGA, T - 7900 * GOOD_MS)->peer = GOOD_PGB;
+        }
+        good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 4000 * GOOD_MS);
+        uint32_t leg = leg_at(-3000, 2000);
+        bool known = c == PEER_KNEW || c == PEER_GOT_IT_AGAIN;
+
+        assert_int_equal(found_at(leg), known ? LEDGER_LOST : LEDGER_UNSEEN);
+    }
+}
+
+static void test_ledger__a_pg_failure_during_wrapup_leaves_a_complete_record(void **state)
+{
+    (void)state;
+    for (unsigned partial = 0; partial <= 1; partial++) {
+        switched();
+        uint32_t leg = leg_at(-9000, -1200);
+        row_at(false, partial == 1, 500);
+
+        assert_int_equal(found_at(leg), partial == 1 ? LEDGER_UNEXPLAINED : LEDGER_OK);
+    }
+}
+
+static void test_ledger__a_record_is_left_out_while_its_call_log_line_is_pending(void **state)
+{
+    (void)state;
+    enum { IN_FLIGHT, JUST_OVER, LONG_OVER, NEVER_SEEN, CASES };
+    static const enum ledger_class classes[CASES] = {LEDGER_LEFT_OUT, LEDGER_LEFT_OUT,
+                                                     LEDGER_UNEXPLAINED, LEDGER_UNEXPLAINED};
+    for (unsigned c = 0; c < CASES; c++) {
+        switched();
+        row_at(false, true, 500);
+        if (c != NEVER_SEEN) {
+            struct event *begin = good_run_event(EVENT_CALL_BEGIN, GOOD_FLEET, T - 3000 * GOOD_MS);
+            begin->device.v = 7;
+            begin->call.v = 0x700;
+        }
+        if (c == JUST_OVER || c == LONG_OVER) {
+            int64_t end = c == JUST_OVER ? GOOD_END - 3000 * GOOD_MS : T + 2000 * GOOD_MS;
+            struct event *over = good_run_event(EVENT_CALL_END, GOOD_FLEET, end);
+            over->device.v = 7;
+            over->call.v = 0x700;
+        }
+
+        assert_int_equal(found_at(UINT32_MAX), classes[c]);
+    }
+}
+
+/* A partition affects each process differently, so the leg may or may not have a truncated call
+ * record. It must still have some record, and at most one complete record. */
+static void test_ledger__a_partition_makes_a_truncated_record_optional(void **state)
+{
+    (void)state;
+    static const struct {
+        unsigned partial, whole;
+        enum ledger_class found;
+    } cases[] = {{0, 0, LEDGER_LOST},  {0, 1, LEDGER_OK},          {1, 0, LEDGER_TRUNCATED},
+                 {1, 1, LEDGER_SPLIT}, {0, 2, LEDGER_UNEXPLAINED}, {2, 1, LEDGER_DUPLICATE}};
+    for (size_t c = 0; c < sizeof cases / sizeof cases[0]; c++) {
+        second_fault("partition");
+        good_run_fault(EVENT_HEAL, GOOD_PGB, "partition", T + 4000 * GOOD_MS);
+
+        uint32_t leg = leg_at(-3000, 9000);
+        for (unsigned i = 0; i < cases[c].partial + cases[c].whole; i++) {
+            row_at(false, i < cases[c].partial, 9500 + 500 * (int64_t)i);
+        }
+        assert_int_equal(found_at(leg), cases[c].found);
+    }
+}
+
+/* pgb is partitioned and does not learn that pga took over. Both PG sides write a call record if
+ * the leg ends before pgb goes to standby or is granted control again. A side that went to standby
+ * earlier, or was replaced while it hung, writes none. */
+static void test_ledger__two_active_pg_sides_each_write_a_complete_record(void **state)
+{
+    (void)state;
+    enum { UNHEARD, GRANTED_AGAIN, LET_GO_BEFORE, HUNG, CASES };
+    for (unsigned c = 0; c < CASES; c++) {
+        second_fault("partition");
+        good_run_fault(EVENT_HEAL, GOOD_PGB, "partition", T + 8000 * GOOD_MS);
+        if (c == HUNG) {
+            good_run_fault(EVENT_FAULT, GOOD_PGB, "hang", T + 200 * GOOD_MS);
+            good_run_fault(EVENT_HEAL, GOOD_PGB, "hang", T + 5000 * GOOD_MS);
+        }
+        if (c == GRANTED_AGAIN) {
+            struct event *e = good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, T + 5999 * GOOD_MS);
+            e->peer = GOOD_PGB;
+            e->value = 4;
+        }
+        int64_t lets_go = T + (c == LET_GO_BEFORE ? 900 : 6000) * GOOD_MS;
+        good_run_event(EVENT_PG_STANDBY, GOOD_PGB, lets_go);
+        good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 1000 * GOOD_MS);
+
+        uint32_t leg = leg_at(-3000, 3000);
+        row_at(false, false, 3500);
+        row_at(false, false, 6000);
+        bool saw = c == UNHEARD || c == GRANTED_AGAIN;
+
+        assert_int_equal(found_at(leg), saw ? LEDGER_SPLIT : LEDGER_UNEXPLAINED);
+    }
+}
+
+/* pga took over from the partitioned pgb, dies, and is granted control again. pgb has learned of
+ * neither grant. */
+static void test_ledger__a_partitioned_pg_side_keeps_writing_after_two_takeovers(void **state)
+{
+    (void)state;
+    second_fault("partition");
+    good_run_fault(EVENT_HEAL, GOOD_PGB, "partition", T + 8000 * GOOD_MS);
+    good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 1000 * GOOD_MS);
+    good_run_fault(EVENT_FAULT, GOOD_PGA, "crash", T + 2000 * GOOD_MS);
+    good_run_event(EVENT_PROCESS_START, GOOD_PGA, T + 2500 * GOOD_MS);
+    good_run_activates(GOOD_PGA, GOOD_SUB1, 4, T + 3000 * GOOD_MS);
+    good_run_event(EVENT_PG_STANDBY, GOOD_PGB, T + 8500 * GOOD_MS);
+
+    uint32_t leg = leg_at(4000, 6000);
+    row_at(false, false, 6500);
+    row_at(false, false, 6600);
+    assert_int_equal(found_at(leg), LEDGER_SPLIT);
+}
+
+/* A partitioned phone logs the end of its leg late, so the real end may lie in the period when both
+ * PG sides were active. Without the partition, it cannot. */
+static void test_ledger__a_partitioned_phones_late_end_allows_two_records(void **state)
+{
+    (void)state;
+    for (unsigned cut_off = 0; cut_off < 2; cut_off++) {
+        second_fault("partition");
+        if (cut_off == 1) {
+            good_run_fault(EVENT_FAULT, GOOD_FLEET, "partition", T);
+            good_run_fault(EVENT_HEAL, GOOD_FLEET, "partition", T + 8000 * GOOD_MS);
+        }
+        good_run_fault(EVENT_HEAL, GOOD_PGB, "partition", T + 8000 * GOOD_MS);
+        good_run_event(EVENT_PG_STANDBY, GOOD_PGB, T + 6000 * GOOD_MS);
+        good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 1000 * GOOD_MS);
+
+        uint32_t leg = leg_at(3000, 9000);
+        row_at(false, false, 4000);
+        row_at(false, false, 4100);
+        assert_int_equal(found_at(leg), cut_off == 1 ? LEDGER_SPLIT : LEDGER_UNEXPLAINED);
+    }
+}
+
+/* The leg moved to another call during a partition. The PG sees one call end and another begin. */
+static void test_ledger__a_call_move_that_the_pg_missed_leaves_two_complete_records(void **state)
+{
+    (void)state;
+    for (unsigned c = 0; c < 4; c++) {
+        bool joined = (c & 1) != 0;
+        bool cut = (c & 2) != 0;
+        good_run_make();
+        if (cut) {
+            good_run_fault(EVENT_FAULT, GOOD_SUB1, "partition", T - 1000 * GOOD_MS);
+            good_run_fault(EVENT_HEAL, GOOD_SUB1, "partition", T);
+        }
+
+        uint32_t leg = leg_at(-3000, 3000);
+        good_legs[leg].moved_from.v = joined ? 0x701 : 0;
+        row_at(false, false, 200);
+        row_at(false, false, 3500);
+        good_rows[good.rows_n - 2].call.v = joined ? 0x701 : 0x700;
+
+        enum ledger_class found = found_at(leg);
+        assert_true(joined && cut ? found == LEDGER_SPLIT : found > LEDGER_UNSEEN);
+    }
+}
+
+/* The call's CallManager was partitioned from the phone, so the PG tracked a leg that never
+ * rang. */
+static void test_ledger__a_record_of_a_leg_that_never_rang_needs_a_fault_to_explain_it(void **state)
+{
+    (void)state;
+    for (unsigned cut = 0; cut <= 1; cut++) {
+        good_run_make();
+        if (cut == 1) {
+            good_run_fault(EVENT_FAULT, GOOD_SUB2, "partition", T - 500 * GOOD_MS);
+            good_run_fault(EVENT_HEAL, GOOD_SUB2, "partition", T + 4000 * GOOD_MS);
+        }
+        good_run_event(EVENT_ROUTED, GOOD_PGB, T)->call.v = 0x700;
+        row_at(false, true, 1000);
+
+        assert_int_equal(found_at(UINT32_MAX), cut == 1 ? LEDGER_LEFT_OUT : LEDGER_UNEXPLAINED);
+    }
+}
+
+/* The call is transferred away and back to the same agent. The first leg's late call record must
+ * not go to the second leg. */
+static void test_ledger__a_call_transferred_back_has_a_record_for_each_leg(void **state)
+{
+    (void)state;
+    good_run_make();
+    uint32_t first = leg_at(0, 2000);
+    uint32_t second = leg_at(4500, 9500);
+    row_at(false, false, 5900);
+    row_at(false, false, 13000);
+
+    reconcile();
+    assert_int_equal(entry_of(first)->found, LEDGER_OK);
+    assert_int_equal(entry_of(second)->found, LEDGER_OK);
+    release();
+}
+
+/* A call comes back to an agent who is still in wrap-up of its first leg when the PG switches. Two
+ * call records are written then, both nearer to the end of the first leg than of the second. */
+static void test_ledger__a_truncated_record_goes_to_the_leg_that_was_up_at_its_time(void **state)
+{
+    (void)state;
+    switched();
+    uint32_t first = leg_at(-4000, -1200);
+    uint32_t second = leg_at(-900, 9000);
+    row_at(false, false, 10);
+    row_at(false, true, 11);
+    row_at(false, false, 9500);
+
+    reconcile();
+    assert_int_equal(entry_of(first)->found, LEDGER_OK);
+    assert_int_equal(entry_of(second)->found, LEDGER_SPLIT);
+    release();
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_ledger__a_partition_makes_a_truncated_record_optional),
+    cmocka_unit_test(test_ledger__two_active_pg_sides_each_write_a_complete_record),
+    cmocka_unit_test(test_ledger__a_partitioned_pg_side_keeps_writing_after_two_takeovers),
+    cmocka_unit_test(test_ledger__a_partitioned_phones_late_end_allows_two_records),
+    cmocka_unit_test(test_ledger__a_call_move_that_the_pg_missed_leaves_two_complete_records),
+    cmocka_unit_test(test_ledger__a_record_of_a_leg_that_never_rang_needs_a_fault_to_explain_it),
+    cmocka_unit_test(test_ledger__a_call_transferred_back_has_a_record_for_each_leg),
+    cmocka_unit_test(test_ledger__a_truncated_record_goes_to_the_leg_that_was_up_at_its_time),
+    cmocka_unit_test(test_ledger__each_leg_of_a_good_run_gets_its_expected_class),
+    cmocka_unit_test(test_ledger__a_missing_record_is_lost),
+    cmocka_unit_test(test_ledger__a_record_missing_after_the_failure_is_lost),
+    cmocka_unit_test(test_ledger__a_second_record_of_an_undisturbed_leg_is_a_duplicate),
+    cmocka_unit_test(test_ledger__a_record_that_matches_no_leg_is_unexplained),
+    cmocka_unit_test(test_ledger__a_truncated_record_without_a_failure_is_unexplained),
+    cmocka_unit_test(test_ledger__a_leg_that_the_new_pg_side_sees_again_is_split),
+    cmocka_unit_test(test_ledger__a_leg_that_ends_while_monitors_open_may_have_a_record),
+    cmocka_unit_test(test_ledger__the_second_record_of_a_split_leg_must_not_be_missing),
+    cmocka_unit_test(test_ledger__a_call_abandoned_in_the_queue_needs_its_record),
+    cmocka_unit_test(test_ledger__a_leg_that_is_still_up_is_not_judged),
+    cmocka_unit_test(test_ledger__a_record_that_may_still_be_in_transit_is_not_judged),
+    cmocka_unit_test(test_ledger__a_stored_record_that_is_missing_is_lost_even_if_recent),
+    cmocka_unit_test(test_ledger__a_recent_missing_record_is_lost_once_all_records_are_delivered),
+    cmocka_unit_test(test_ledger__idle_time_before_the_verdict_counts_towards_a_records_deadline),
+    cmocka_unit_test(test_ledger__a_transferred_leg_is_found_by_phone_and_time),
+    cmocka_unit_test(test_ledger__a_killed_fleet_makes_the_ledger_inconclusive),
+    cmocka_unit_test(test_ledger__a_call_answered_after_a_pg_switch_has_one_queue_record),
+    cmocka_unit_test(test_ledger__a_call_abandoned_as_it_is_routed_needs_no_route_point_record),
+    cmocka_unit_test(test_ledger__a_caller_is_judged_only_after_the_call_log_delay),
+    cmocka_unit_test(test_ledger__a_call_answered_before_the_switch_has_no_route_point_record),
+    cmocka_unit_test(test_ledger__a_call_abandoned_after_a_pg_switch_has_two_records),
+    cmocka_unit_test(test_ledger__each_pg_switch_that_a_leg_outlives_adds_a_truncated_record),
+    cmocka_unit_test(test_ledger__a_leg_known_only_to_dead_pg_sides_needs_no_record),
+    cmocka_unit_test(test_ledger__a_pg_failure_during_wrapup_leaves_a_complete_record),
+    cmocka_unit_test(test_ledger__a_record_is_left_out_while_its_call_log_line_is_pending),
+};
+
+UNIT_MAIN(tests);

@@ -1,0 +1,414 @@
+#include "tests/unit/check/spoil.h"
+#include "tests/unit/support/good_run.h"
+#include "tests/unit/unit.h"
+
+static void test_scenario1__an_idle_phone_on_the_wrong_node_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_an_idle_phone_on_the_wrong_node();
+    good_run_caught("S1-PHONES");
+}
+
+static void test_scenario1__a_slow_gateway_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_slow_gateway();
+    good_run_caught("S1-GATEWAYS");
+}
+
+static void test_scenario1__a_lost_phone_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_lost_phone();
+    good_run_caught("S1-NONE-LOST");
+}
+
+static void test_scenario1__a_registration_with_the_publisher_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_registration_with_the_publisher();
+    good_run_caught("S1-PUBLISHER");
+}
+
+static void test_scenario1__a_phone_that_leaves_its_call_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_phone_that_leaves_its_call();
+    good_run_caught("S1-IN-CALL");
+}
+
+static void test_scenario1__a_media_gap_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_media_gap();
+    good_run_caught("S1-MEDIA");
+}
+
+static void test_scenario1__a_feature_that_works_on_a_preserved_call_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_feature_that_worked();
+    good_run_caught("S1-FEATURES");
+}
+
+static void test_scenario1__a_phone_that_does_not_rehome_after_its_call_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_phone_that_does_not_follow_after_its_call();
+    good_run_caught("S1-AFTER-HANGUP");
+}
+
+static void test_scenario1__a_call_in_setup_that_survives_the_fault_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_call_in_setup_that_lives_on();
+    good_run_caught("S1-SETUP");
+}
+
+static void test_scenario1__a_record_that_comes_late_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_record_that_comes_late();
+    good_run_caught("S1-TCD-AT-FAULT");
+}
+
+static void test_scenario1__a_cut_record_with_the_full_talk_time_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_record_that_knows_the_whole_call();
+    good_run_caught("S1-TCD-AT-FAULT");
+}
+
+static void test_scenario1__wrapup_in_a_cut_record_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_wrapup_in_a_cut_record();
+    good_run_caught("S1-WRAPUP");
+}
+
+static void test_scenario1__an_amended_record_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_an_amended_record();
+    good_run_caught("S1-UNCHANGED");
+}
+
+static void test_scenario1__a_linked_second_record_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_linked_second_record();
+    good_run_caught("S1-SECOND-ROW");
+}
+
+static void test_scenario1__a_side_that_turns_to_the_other_cti_manager_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_side_that_turns_to_the_other_cti_manager();
+    good_run_caught("S1-PG-A");
+}
+
+static void test_scenario1__a_side_that_is_active_too_early_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_side_that_is_active_too_early();
+    good_run_caught("S1-PG-B");
+}
+
+static void test_scenario1__calls_that_are_not_routed_are_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_calls_that_are_not_routed();
+    good_run_caught("S1-ROUTED-AGAIN");
+}
+
+static void test_scenario1__an_agent_who_stays_logged_in_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_an_agent_who_stays_logged_in();
+    good_run_caught("S1-AGENTS-OUT");
+}
+
+static void test_scenario1__an_agent_who_cannot_log_in_again_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_an_agent_who_cannot_come_back();
+    good_run_caught("S1-AGENTS-BACK");
+}
+
+static void test_scenario1__an_idle_phone_that_does_not_fall_back_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_an_idle_phone_that_stays_away();
+    good_run_caught("S1-HOME-IDLE");
+}
+
+static void test_scenario1__a_busy_phone_that_does_not_fall_back_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_busy_phone_that_stays_away();
+    good_run_caught("S1-HOME-BUSY");
+}
+
+/* The recording ends before the deadline for going home. Phones that are home by then count; if
+ * most are still away, the verdict is inconclusive. */
+static void test_scenario1__phones_that_are_home_before_the_recording_ends_are_counted(void **state)
+{
+    (void)state;
+    for (unsigned away = 0; away < 2; away++) {
+        int64_t end = GOOD_RETURN + (away == 0 ? 8000 : 3260) * GOOD_MS;
+        good_run_make();
+
+        for (size_t i = 0; i < good.events_n; i++) {
+            if (good_events[i].at.us > end) {
+                good_events[i--] = good_events[--good.events_n];
+            }
+        }
+
+        good_run_finish();
+        enum verdict known = away == 0 ? VERDICT_PASS : VERDICT_INCONCLUSIVE;
+        assert_int_equal(good_run_judged("S1-HOME-IDLE")->verdict, known);
+        assert_int_equal(good_run_judged("S1-HOME-BUSY")->verdict, known);
+        history_free(&good);
+    }
+}
+
+/* The recording ends when one agent has logged in again, and nine still have time to. */
+static void test_scenario1__one_of_ten_agents_logged_in_again_is_inconclusive(void **state)
+{
+    (void)state;
+    good_run_make();
+
+    for (size_t i = 0; i < good.events_n; i++) {
+        if (good_events[i].at.us > GOOD_FAULT + 3500 * GOOD_MS ||
+            (good_events[i].kind == EVENT_AGENT_STATE && good_events[i].value > 5002 &&
+             good_events[i].at.us > GOOD_FAULT)) {
+            good_events[i--] = good_events[--good.events_n];
+        }
+    }
+
+    good_run_finish();
+    assert_int_equal(good_run_judged("S1-AGENTS-BACK")->verdict, VERDICT_INCONCLUSIVE);
+    history_free(&good);
+}
+
+static void test_scenario1__a_gateway_that_falls_back_during_a_call_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_gateway_that_falls_back_during_a_call();
+    good_run_caught("S1-HOME-GATEWAYS");
+}
+
+/* The gateway goes home in stages, and began to drain for the first stage before its own node was
+ * back. */
+static void test_scenario1__a_gateway_may_start_to_drain_before_the_node_returns(void **state)
+{
+    (void)state;
+    for (unsigned stayed = 0; stayed < 2; stayed++) { /* 1: it abandons the fall-back */
+        good_run_make();
+
+        struct event *drain = good_run_find(EVENT_DRAIN, GOOD_FLEET, GOOD_RETURN);
+        assert_non_null(drain);
+        drain->at.us = GOOD_RETURN - 1000 * GOOD_MS;
+        struct device_id gateway = drain->device;
+        if (stayed == 1) {
+            good_run_event(EVENT_FALLBACK_ENDED, GOOD_FLEET, GOOD_RETURN)->device = gateway;
+        }
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("S1-HOME-GATEWAYS")->verdict,
+                         stayed == 1 ? VERDICT_FAIL : VERDICT_PASS);
+        history_free(&good);
+    }
+}
+
+static void test_scenario1__two_gateways_that_drain_at_once_are_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_two_gateways_that_drain_at_once();
+    good_run_caught("S1-HOME-GATEWAYS");
+}
+
+static void test_scenario1__a_gateway_that_falls_back_without_draining_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_gateway_that_does_not_drain();
+    good_run_caught("S1-HOME-GATEWAYS");
+}
+
+static void test_scenario1__a_pg_that_fails_back_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_pg_that_fails_back();
+    good_run_caught("S1-PG-STAYS");
+}
+
+static void test_scenario1__a_node_with_a_different_registry_hash_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_node_with_another_registry();
+    good_run_caught("S1-SAME-HASH");
+}
+
+static void test_scenario1__a_lost_acknowledgement_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_lost_acknowledgement();
+    good_run_caught("S1-ACKNOWLEDGED");
+}
+
+static void test_scenario1__a_lost_record_is_caught(void **state)
+{
+    (void)state;
+    good_run_make();
+    spoil_a_lost_record();
+    good_run_caught("S1-LEDGER");
+}
+
+static void test_scenario1__silence_after_the_other_party_hung_up_is_no_media_gap(void **state)
+{
+    (void)state;
+    good_run_make();
+
+    struct history_leg *kept = &good_legs[GOOD_LEG_KEPT];
+    kept->gap_us = 1500 * GOOD_MS;
+    kept[1].end_us = kept->end_us - 1400 * GOOD_MS;
+
+    good_run_finish();
+    assert_int_equal(good_run_judged("S1-MEDIA")->verdict, VERDICT_PASS);
+    history_free(&good);
+}
+
+/* The cluster had a fault before the scenario began. With `rehearsed_us` set, only later faults
+ * count as the scenario's. */
+static void test_scenario1__faults_from_before_the_scenario_began_are_ignored(void **state)
+{
+    (void)state;
+    static const char *const known[] = {"S1-PHONES", "S1-GATEWAYS", "S1-NONE-LOST", "S1-PG-B",
+                                        "S1-ROUTED-AGAIN"};
+    for (unsigned start_known = 0; start_known < 2; start_known++) {
+        unsigned passed = 0;
+        unsigned n = sizeof known / sizeof known[0];
+
+        good_run_make();
+        good_run_fault(EVENT_FAULT, GOOD_SUB2, "crash", 10000 * GOOD_MS);
+        good_run_event(EVENT_PROCESS_START, GOOD_SUB2, 11000 * GOOD_MS);
+        good.rehearsed_us = start_known == 1 ? 15000 * GOOD_MS : 0;
+        good_run_finish();
+
+        for (unsigned i = 0; i < n; i++) {
+            passed += good_run_judged(known[i])->verdict == VERDICT_PASS;
+        }
+        assert_true(start_known == 1 ? passed == n : passed < n);
+        history_free(&good);
+    }
+}
+
+/* A fleet that hung before the scenario began is a reliable witness of the media afterwards. */
+static void test_scenario1__a_fleet_that_hung_before_the_scenario_began_is_still_trusted(
+    void **state)
+{
+    (void)state;
+    static const enum verdict expected[] = {VERDICT_INCONCLUSIVE, VERDICT_PASS, VERDICT_FAIL};
+    /* The cases: the scenario's start is unknown; it is known; it is known and the media pause. */
+    for (unsigned i = 0; i < 3; i++) {
+
+        good_run_make();
+        if (i == 2) {
+            spoil_a_media_gap();
+        }
+        good_run_fault(EVENT_FAULT, GOOD_FLEET, "hang", 10000 * GOOD_MS);
+        good_run_fault(EVENT_HEAL, GOOD_FLEET, "hang", 11000 * GOOD_MS);
+        good.rehearsed_us = i > 0 ? 15000 * GOOD_MS : 0;
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("CALL-1")->verdict, expected[i]);
+        history_free(&good);
+    }
+}
+
+/* pgb becomes active again under a new epoch, which is no change of side. */
+static void test_scenario1__the_active_side_of_each_pg_pair_is_tracked_separately(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_topology.procs[good_topology.procs_n++] =
+        (struct topology_proc){.name = "pg2a",
+                               .kind = PROC_PG,
+                               .side = SIDE_A,
+                               .pair = 5001,
+                               .ctimanager_node = GOOD_SUB2};
+    const struct proc_id pg2a = {(uint16_t)good_topology.procs_n};
+    good_run_event(EVENT_PG_ACTIVE, pg2a, GOOD_RETURN - 1000 * GOOD_MS)->value = 1;
+    good_run_event(EVENT_PG_ACTIVE, GOOD_PGB, 60000 * GOOD_MS)->value = 3;
+
+    good_run_finish();
+    assert_int_equal(good_run_judged("S1-PG-STAYS")->verdict, VERDICT_PASS);
+    history_free(&good);
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_scenario1__a_fleet_that_hung_before_the_scenario_began_is_still_trusted),
+    cmocka_unit_test(test_scenario1__faults_from_before_the_scenario_began_are_ignored),
+    cmocka_unit_test(test_scenario1__an_idle_phone_on_the_wrong_node_is_caught),
+    cmocka_unit_test(test_scenario1__a_slow_gateway_is_caught),
+    cmocka_unit_test(test_scenario1__a_lost_phone_is_caught),
+    cmocka_unit_test(test_scenario1__a_registration_with_the_publisher_is_caught),
+    cmocka_unit_test(test_scenario1__a_phone_that_leaves_its_call_is_caught),
+    cmocka_unit_test(test_scenario1__a_media_gap_is_caught),
+    cmocka_unit_test(test_scenario1__a_feature_that_works_on_a_preserved_call_is_caught),
+    cmocka_unit_test(test_scenario1__a_phone_that_does_not_rehome_after_its_call_is_caught),
+    cmocka_unit_test(test_scenario1__a_call_in_setup_that_survives_the_fault_is_caught),
+    cmocka_unit_test(test_scenario1__a_record_that_comes_late_is_caught),
+    cmocka_unit_test(test_scenario1__a_cut_record_with_the_full_talk_time_is_caught),
+    cmocka_unit_test(test_scenario1__wrapup_in_a_cut_record_is_caught),
+    cmocka_unit_test(test_scenario1__an_amended_record_is_caught),
+    cmocka_unit_test(test_scenario1__a_linked_second_record_is_caught),
+    cmocka_unit_test(test_scenario1__a_side_that_turns_to_the_other_cti_manager_is_caught),
+    cmocka_unit_test(test_scenario1__a_side_that_is_active_too_early_is_caught),
+    cmocka_unit_test(test_scenario1__calls_that_are_not_routed_are_caught),
+    cmocka_unit_test(test_scenario1__an_agent_who_stays_logged_in_is_caught),
+    cmocka_unit_test(test_scenario1__an_agent_who_cannot_log_in_again_is_caught),
+    cmocka_unit_test(test_scenario1__an_idle_phone_that_does_not_fall_back_is_caught),
+    cmocka_unit_test(test_scenario1__a_busy_phone_that_does_not_fall_back_is_caught),
+    cmocka_unit_test(test_scenario1__phones_that_are_home_before_the_recording_ends_are_counted),
+    cmocka_unit_test(test_scenario1__one_of_ten_agents_logged_in_again_is_inconclusive),
+    cmocka_unit_test(test_scenario1__a_gateway_that_falls_back_during_a_call_is_caught),
+    cmocka_unit_test(test_scenario1__a_gateway_may_start_to_drain_before_the_node_returns),
+    cmocka_unit_test(test_scenario1__two_gateways_that_drain_at_once_are_caught),
+    cmocka_unit_test(test_scenario1__a_gateway_that_falls_back_without_draining_is_caught),
+    cmocka_unit_test(test_scenario1__a_pg_that_fails_back_is_caught),
+    cmocka_unit_test(test_scenario1__a_node_with_a_different_registry_hash_is_caught),
+    cmocka_unit_test(test_scenario1__a_lost_acknowledgement_is_caught),
+    cmocka_unit_test(test_scenario1__a_lost_record_is_caught),
+    cmocka_unit_test(test_scenario1__silence_after_the_other_party_hung_up_is_no_media_gap),
+    cmocka_unit_test(test_scenario1__the_active_side_of_each_pg_pair_is_tracked_separately),
+};
+
+UNIT_MAIN(tests);

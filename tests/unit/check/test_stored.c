@@ -1,0 +1,134 @@
+#include "cluster/check/ledger/stored.h"
+#include "tests/unit/check/good_icm.h"
+#include "tests/unit/unit.h"
+
+static struct stored stored;
+
+static void compare(void)
+{
+    good_run_finish();
+    stored_find(&good, &stored);
+}
+
+static void release(void)
+{
+    stored_free(&stored);
+    history_free(&good);
+}
+
+static void test_stored__a_missing_row_is_found_by_call_and_phone(void **state)
+{
+    (void)state;
+    good_run_make();
+    const struct history_leg leg = good_legs[GOOD_LEG_DONE];
+    compare();
+    assert_int_equal(stored.gone_n, 0);
+    assert_int_equal(stored.rows_n, good.rows_n);
+    assert_false(stored_lost(&stored, leg.call, leg.device));
+    release();
+
+    good_run_make();
+    good_rows[GOOD_ROW_DONE] = good_rows[--good.rows_n];
+    compare();
+    assert_int_equal(stored.gone_n, 1);
+    assert_true(stored_lost(&stored, leg.call, leg.device));
+    assert_false(stored_lost(&stored, leg.call, (struct device_id){GOOD_GATEWAY}));
+    assert_false(stored_lost(&stored, good_legs[GOOD_LEG_KEPT].call, leg.device));
+    release();
+}
+
+static void test_stored__a_row_dated_outside_the_run_is_not_missing(void **state)
+{
+    (void)state;
+    good_run_make();
+    good.rows_all_n = good.rows_n--;
+    compare();
+    assert_int_equal(stored.gone_n, 0);
+    release();
+}
+
+static void test_stored__no_row_is_missing_if_the_database_was_not_read(void **state)
+{
+    (void)state;
+    good_run_make();
+    good.rows_n = 0;
+    good.rows_known = false;
+    compare();
+    assert_int_equal(stored.gone_n, 0);
+    release();
+}
+
+static void test_stored__a_recovery_key_used_twice_is_counted(void **state)
+{
+    (void)state;
+    good_run_make();
+    struct event *again = good_run_event(EVENT_TCD_STORED, GOOD_ICMA, GOOD_END);
+    again->value2 = good_rows[GOOD_ROW_DONE].recovery_key;
+    compare();
+    assert_int_equal(stored.twice, 1);
+    release();
+}
+
+/* Both PG sides wrote the row of a failure, and icmb stored one of them before it received the
+ * other. `ordered` is that row's RecoveryKey minus that of the row that stayed. */
+static void store_other_row(struct history_leg *leg, struct call_id call, int64_t ordered)
+{
+    good_icm_row(leg, 1, 30000 * GOOD_MS);
+    const struct history_row *row = &good_rows[good.rows_n - 1];
+
+    struct event *e = good_run_event(EVENT_TCD_STORED, GOOD_ICMB, 29000 * GOOD_MS);
+    e->call = call;
+    e->device = leg->device;
+    e->value = row->key;
+    e->value2 = row->recovery_key + ordered;
+}
+
+static void replace_row(int64_t ordered)
+{
+    good_icm_begin("controller-fails");
+    struct history_leg *leg = good_run_talk(5001, 0x101, 15000 * GOOD_MS, 28000 * GOOD_MS);
+    store_other_row(leg, leg->call, ordered);
+    compare();
+}
+
+static void test_stored__a_row_replaced_by_a_lower_recovery_key_is_not_missing(void **state)
+{
+    (void)state;
+    replace_row(5);
+    assert_int_equal(stored.gone_n, 0);
+    release();
+
+    replace_row(-5);
+    assert_int_equal(stored.gone_n, 1);
+    release();
+}
+
+static void test_stored__a_row_may_be_replaced_by_that_of_the_call_which_its_leg_moved_to(
+    void **state)
+{
+    (void)state;
+    const struct call_id consultation = {0x102};
+    for (unsigned moved = 0; moved <= 1; moved++) {
+        good_icm_begin("controller-fails");
+        struct history_leg *leg = good_run_talk(5001, 0x101, 15000 * GOOD_MS, 28000 * GOOD_MS);
+        if (moved) {
+            leg->moved_from = consultation;
+        }
+        store_other_row(leg, consultation, 5);
+
+        compare();
+        assert_int_equal(stored.gone_n, moved ? 0 : 1);
+        release();
+    }
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_stored__a_missing_row_is_found_by_call_and_phone),
+    cmocka_unit_test(test_stored__a_row_dated_outside_the_run_is_not_missing),
+    cmocka_unit_test(test_stored__no_row_is_missing_if_the_database_was_not_read),
+    cmocka_unit_test(test_stored__a_recovery_key_used_twice_is_counted),
+    cmocka_unit_test(test_stored__a_row_replaced_by_a_lower_recovery_key_is_not_missing),
+    cmocka_unit_test(test_stored__a_row_may_be_replaced_by_that_of_the_call_which_its_leg_moved_to),
+};
+
+UNIT_MAIN(tests);

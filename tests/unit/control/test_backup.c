@@ -1,0 +1,107 @@
+#include "cluster/control/state/backup.h"
+
+#include "tests/unit/unit.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static struct backup one, other;
+static char why[BACKUP_WHY_LEN];
+
+static void make_small(void)
+{
+    one = (struct backup){.cluster = "site",
+                          .taken = "2026-03-02T09:00:00.000Z",
+                          .reached = {.index = 118, .term = 3, .epoch = 7},
+                          .starts = 2,
+                          .forwards_n = 2,
+                          .settings_n = 1,
+                          .forwards = {{"1001", "1002"}, {"1003", "1004"}},
+                          .settings = {{"note.day", "\"M\xc3\xb6ndag\" \\"}}};
+}
+
+static void test_backup__the_largest_registry_is_read_as_it_was_written(void **state)
+{
+    (void)state;
+    make_small();
+    one.forwards_n = REGISTRY_FORWARDS_MAX;
+    one.settings_n = REGISTRY_CONFIG_MAX;
+    for (uint32_t i = 0; i < one.forwards_n; i++) {
+        snprintf(one.forwards[i].number, NUMBER_LEN, "%0*u", NUMBER_LEN - 1, i);
+        memset(one.forwards[i].to, '9', NUMBER_LEN - 1);
+    }
+    for (uint32_t i = 1; i < one.settings_n; i++) {
+        snprintf(one.settings[i].key, CONFIG_KEY_LEN, "note.%u", i);
+        memset(one.settings[i].value, '"', REGISTRY_TEXT_LEN - 1);
+    }
+
+    char *text = backup_format(&one);
+    assert_in_range(strlen(text), 1, BACKUP_BYTES_MAX);
+    assert_true(backup_parse(text, strlen(text), why, &other));
+    assert_memory_equal(&one, &other, sizeof one);
+    free(text);
+}
+
+static void test_backup__every_truncation_is_named(void **state)
+{
+    (void)state;
+    make_small();
+    char *text = backup_format(&one);
+
+    for (size_t length = 1; length < strlen(text); length++) {
+        assert_false(backup_parse(text, length, why, &other));
+        assert_non_null(strstr(why, "is cut short"));
+    }
+    free(text);
+}
+
+static void test_backup__no_flipped_bit_goes_unnoticed(void **state)
+{
+    (void)state;
+    make_small();
+    char *text = backup_format(&one);
+    const size_t length = strlen(text);
+
+    for (size_t bit = 0; bit < 8 * length; bit++) {
+        text[bit / 8] = (char)(text[bit / 8] ^ 1 << bit % 8);
+        assert_false(backup_parse(text, length, why, &other));
+        text[bit / 8] = (char)(text[bit / 8] ^ 1 << bit % 8);
+    }
+    free(text);
+}
+
+static void test_backup__an_epoch_without_room_for_another_era_is_refused(void **state)
+{
+    (void)state;
+    make_small();
+    one.reached.epoch = REGISTRY_ERA_EPOCH_MAX + 1;
+    char *text = backup_format(&one);
+
+    assert_false(backup_parse(text, strlen(text), why, &other));
+    assert_non_null(strstr(why, "out of range"));
+    free(text);
+}
+
+static void test_backup__a_changed_an_added_and_a_removed_row_count_once_each(void **state)
+{
+    (void)state;
+    make_small();
+    other = one;
+    assert_int_equal(backup_differences(&one, &other), 0);
+
+    other.forwards[0].to[0] = '7';
+    other.forwards[other.forwards_n++] = (struct registry_forward){"1005", "1006"};
+    other.settings_n = 0;
+    assert_int_equal(backup_differences(&one, &other), 3);
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_backup__the_largest_registry_is_read_as_it_was_written),
+    cmocka_unit_test(test_backup__every_truncation_is_named),
+    cmocka_unit_test(test_backup__no_flipped_bit_goes_unnoticed),
+    cmocka_unit_test(test_backup__an_epoch_without_room_for_another_era_is_refused),
+    cmocka_unit_test(test_backup__a_changed_an_added_and_a_removed_row_count_once_each),
+};
+
+UNIT_MAIN(tests);

@@ -1,0 +1,40 @@
+#include "cluster/control/operator/call_traffic.h"
+#include "tests/unit/unit.h"
+
+static void loses_orders(void *context, struct operator_ask *asks, uint32_t n, uint32_t timeout)
+{
+    int *to_lose = context;
+    (void)timeout;
+    assert_int_equal(n, 1);
+    asks->err = (*to_lose)-- > 0 ? ERR_TIMEOUT : ERR_OK;
+    asks->answer = (struct msg){.kind = MSG_OP_DONE};
+}
+
+static int turn_off(int to_lose)
+{
+    static const struct cluster c = {
+        .topology = {.procs_n = 1, .procs = {{.kind = PROC_FLEET, .name = "fleet"}}}};
+    struct operator_client *client = operator_open_over(&c.topology, loses_orders, &to_lose);
+    int code = call_traffic_set(client, &c, false);
+    operator_close(&client);
+    return code;
+}
+
+static void test_call_traffic__a_lost_order_is_resent(void **state)
+{
+    (void)state;
+    assert_int_equal(turn_off(2), OUTCOME_DONE);
+}
+
+static void test_call_traffic__the_order_times_out_if_the_fleet_never_answers(void **state)
+{
+    (void)state;
+    assert_int_equal(turn_off(1000), OUTCOME_TIMEOUT);
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_call_traffic__a_lost_order_is_resent),
+    cmocka_unit_test(test_call_traffic__the_order_times_out_if_the_fleet_never_answers),
+};
+
+UNIT_MAIN(tests);

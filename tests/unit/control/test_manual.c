@@ -1,0 +1,303 @@
+/* Checks the tables in the docs that are generated from the code (manual.h). */
+#include "cluster/check/promise/promise.h"
+#include "cluster/control/breaking/target.h"
+#include "cluster/control/scenario/scenario_file.h"
+#include "cluster/control/scenario/scenario_needs.h"
+#include "node/config/topology_raw.h"
+#include "node/config/topology_schema.h"
+#include "tests/unit/support/manual.h"
+#include "tests/unit/unit.h"
+
+#include <glob.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define SCENARIOS "docs/scenarios.md"
+
+struct file_key {
+    const char *where, *key, *meaning;
+};
+
+#define KEY(where, key, meaning) {where, key, meaning},
+static const struct file_key topology_schema[] = {TOPOLOGY_KEY_MAP(KEY)};
+#define TOPOLOGY_KEYS (sizeof topology_schema / sizeof topology_schema[0])
+
+static const char *meaning_of(const char *where, const char *key)
+{
+    for (size_t i = 0; i < TOPOLOGY_KEYS; i++) {
+        if (strcmp(topology_schema[i].where, where) == 0 &&
+            strcmp(topology_schema[i].key, key) == 0) {
+            return topology_schema[i].meaning;
+        }
+    }
+    fail_msg("%s.%s has no row in TOPOLOGY_KEY_MAP", where, key);
+    return "";
+}
+
+static void put_words(FILE *f, const cyaml_schema_value_t *v)
+{
+    for (uint32_t i = 0; i < v->enumeration.count; i++) {
+        fprintf(f, "%s`%s`", i > 0 ? ", " : "", v->enumeration.strings[i].str);
+    }
+}
+
+static void put_takes(FILE *f, const cyaml_schema_value_t *v)
+{
+    if (v->type == CYAML_SEQUENCE) {
+        fprintf(f, "up to %u", v->sequence.max);
+        v = v->sequence.entry;
+        if (v->type == CYAML_ENUM) {
+            fputs(" of ", f);
+        } else if (v->type != CYAML_MAPPING) {
+            fputs(", each ", f);
+        }
+    }
+
+    switch ((int)v->type) {
+    case CYAML_ENUM:
+        put_words(f, v);
+        return;
+    case CYAML_UINT:
+        fputs("a number", f);
+        return;
+    case CYAML_BOOL:
+        fputs("`true`, `false`", f);
+        return;
+    case CYAML_STRING:
+        fputs("a word", f);
+        return;
+    default:
+        return;
+    }
+}
+
+static const cyaml_schema_field_t *fields_of(const cyaml_schema_value_t *v)
+{
+    if (v->type == CYAML_SEQUENCE) {
+        v = v->sequence.entry;
+    }
+    return v->type == CYAML_MAPPING ? v->mapping.fields : NULL;
+}
+
+/* Write a table row for each key of a mapping, recursively. Returns the number of rows. */
+static uint32_t put_rows(FILE *f, const char *where, const cyaml_schema_field_t *fields)
+{
+    uint32_t n = 0;
+    for (const cyaml_schema_field_t *k = fields; k->key != NULL; k++, n++) {
+        bool optional = (k->value.flags & CYAML_FLAG_OPTIONAL) != 0;
+        const cyaml_schema_field_t *inner = fields_of(&k->value);
+        fprintf(f, inner != NULL ? "| **`%s`** | " : "| `%s` | ", k->key);
+        put_takes(f, &k->value);
+        fprintf(f, " | %s%s |\n", meaning_of(where, k->key),
+                optional && where[0] == '\0' ? "; may be left out" : "");
+        if (inner != NULL) {
+            n += put_rows(f, k->key, inner);
+        }
+    }
+    return n;
+}
+
+static void test_manual__every_topology_key_is_documented(void **state)
+{
+    (void)state;
+    char *text = NULL;
+    size_t length = 0;
+    FILE *f = open_memstream(&text, &length);
+    assert_non_null(f);
+
+    fputs("| key | takes | meaning |\n|---|---|---|\n", f);
+    uint32_t n = put_rows(f, "", topology_raw_schema.mapping.fields);
+    assert_int_equal(fclose(f), 0);
+
+    assert_int_equal(n, TOPOLOGY_KEYS);
+    manual_check("docs/topology.md", "keys", text);
+    free(text);
+}
+
+/* Generate a table with `put`, and compare it with the part `name` of a page. */
+static void check_part(const char *page, const char *name, const char *head, void (*put)(FILE *f))
+{
+    char *text = NULL;
+    size_t length = 0;
+    FILE *f = open_memstream(&text, &length);
+    assert_non_null(f);
+
+    fputs(head, f);
+    put(f);
+    assert_int_equal(fclose(f), 0);
+
+    manual_check(page, name, text);
+    free(text);
+}
+
+static void put_fields(FILE *f, int fields, const char *after)
+{
+    static const char *const names[] = {"count", "target",  "how",    "service", "sides",
+                                        "net",   "write",   "reject", "one_way", "message",
+                                        "by",    "choices", "answer"};
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        if ((fields & 1 << i) != 0) {
+            fprintf(f, "`%s`%s ", names[i], after);
+        }
+    }
+}
+
+static void put_steps(FILE *f)
+{
+#define STEP(name, word, must, may, meaning) \
+    fputs("| `" #word "` | ", f);            \
+    put_fields(f, must, "");                 \
+    put_fields(f, may, "?");                 \
+    fputs("| " meaning " |\n", f);
+    SCENARIO_STEP_MAP(STEP)
+#undef STEP
+}
+
+static void put_roles(FILE *f)
+{
+#define ROLE(name, word, meaning) fputs("| `" word "` | " meaning " |\n", f);
+    TARGET_ROLE_MAP(ROLE)
+#undef ROLE
+}
+
+static void put_needs(FILE *f)
+{
+    size_t n = 0;
+    const struct scenario_need *needs = scenario_needs(&n);
+    for (size_t i = 0; i < n; i++) {
+        fprintf(f, "| `%s` | %s |\n", needs[i].word, needs[i].meaning);
+    }
+}
+
+static void put_judges(FILE *f)
+{
+    size_t n = 0;
+    const struct promise_judge *judges = promise_judges(&n);
+    for (size_t i = 0; i < n; i++) {
+        fprintf(f, "| `%s` | %s%s | %s |\n", judges[i].word,
+                (judges[i].bounds & PROMISE_TIME) != 0 ? "`at_most` " : "",
+                (judges[i].bounds & PROMISE_SHARE) != 0 ? "`at_least`" : "", judges[i].meaning);
+    }
+}
+
+static void put_conditions(FILE *f)
+{
+    size_t n = 0;
+    const struct promise_condition *conditions = promise_conditions(&n);
+    for (size_t i = 0; i < n; i++) {
+        fprintf(f, "| `%s` | %s |\n", conditions[i].word, conditions[i].meaning);
+    }
+}
+
+static void test_manual__every_scenario_keyword_is_documented(void **state)
+{
+    (void)state;
+    check_part(SCENARIOS, "steps", "| step | says | what it does |\n|---|---|---|\n", put_steps);
+    check_part(SCENARIOS, "roles", "| target | who it is |\n|---|---|\n", put_roles);
+    check_part(SCENARIOS, "needs", "| need | the site has it if |\n|---|---|\n", put_needs);
+    check_part(SCENARIOS, "judges", "| judge | takes | what must be so |\n|---|---|---|\n",
+               put_judges);
+    check_part(SCENARIOS, "conditions", "| when | |\n|---|---|\n", put_conditions);
+}
+
+static void put_faults(FILE *f)
+{
+    static const char *const needs[] = {[FAULT_PLACE_ANY] = "",
+                                        [FAULT_PLACE_CUTS] = "not `local` ",
+                                        [FAULT_PLACE_DISKS] = "`--disks` ",
+                                        [FAULT_PLACE_ROOT] = "root "};
+    for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
+        const struct fault_row *row = fault_row(k);
+        fprintf(f, "| `%s` | `%s` %s", row->word, fault_has_parts(k) ? "sides" : "target",
+                row->target == FAULT_TARGET_SERVICE ? "`service` " : "");
+        for (enum fault_params_part p = 0; p < FAULT_PARAMS_PARTS; p++) {
+            if ((fault_params_parts(k) >> p & 1) != 0) {
+                fprintf(f, "`%s` ", fault_params_word(p));
+            }
+        }
+        fprintf(f, "| %s| %s |\n", needs[row->place], row->meaning);
+    }
+}
+
+static void put_codes(FILE *f)
+{
+#define CODE(name, code, text) fputs("| " #code " | " text " |\n", f);
+    OUTCOME_MAP(CODE)
+#undef CODE
+}
+
+static void test_manual__every_fault_and_exit_code_is_documented(void **state)
+{
+    (void)state;
+    check_part("docs/faults.md", "faults",
+               "| fault | says | needs | what happens |\n|---|---|---|---|\n", put_faults);
+    check_part("docs/chaos.md", "codes", "| code | meaning |\n|---|---|\n", put_codes);
+}
+
+static void put_texts(FILE *f, const struct scenario *s, const char *policy)
+{
+    unsigned nth = 0;
+    for (const struct scenario_step *step = s->when; step < s->when + s->when_count; step++) {
+        if (step->under[0] != '\0' && strcmp(step->under, policy) != 0) {
+            continue;
+        }
+
+        if (step->step == SCENARIO_SAY) {
+            fprintf(f, "%u. %s\n", ++nth, step->text);
+        } else if (step->step == SCENARIO_ASK) {
+            fprintf(f, "%u. %s <details><summary>Answer</summary>%s.</details>\n", ++nth,
+                    step->text, step->answer);
+        }
+    }
+}
+
+static void put_lesson(FILE *f, const struct scenario *s)
+{
+    fprintf(f, "\n### %u. %s\n\n`--scenario %s`\n", s->lesson, s->title, s->name);
+    if (s->partition_count == 0) {
+        fputs("\n", f);
+        put_texts(f, s, "");
+    }
+
+    for (uint32_t i = 0; i < s->partition_count; i++) {
+        fprintf(f, "\nUnder `partition: %s`:\n\n", partition_text(s->partition[i]));
+        put_texts(f, s, partition_text(s->partition[i]));
+    }
+}
+
+static void put_lessons(FILE *f)
+{
+    glob_t files;
+    struct scenario *lessons[SCENARIO_MAX + 1] = {NULL};
+    assert_int_equal(glob("deploy/lessons/*.yaml", 0, NULL, &files), 0);
+
+    for (size_t i = 0; i < files.gl_pathc; i++) {
+        struct scenario *s = NULL;
+        assert_int_equal(scenario_file_load(files.gl_pathv[i], stderr, &s), ERR_OK);
+        assert_in_range(s->lesson, 1, files.gl_pathc);
+        assert_null(lessons[s->lesson]);
+        lessons[s->lesson] = s;
+    }
+
+    for (size_t i = 1; i <= files.gl_pathc; i++) {
+        put_lesson(f, lessons[i]);
+        scenario_file_free(&lessons[i]);
+    }
+    fputs("\n", f);
+    globfree(&files);
+}
+
+static void test_manual__the_page_about_replication_has_the_text_of_every_lesson(void **state)
+{
+    (void)state;
+    check_part("docs/replication.md", "lessons", "", put_lessons);
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_manual__the_page_about_replication_has_the_text_of_every_lesson),
+    cmocka_unit_test(test_manual__every_scenario_keyword_is_documented),
+    cmocka_unit_test(test_manual__every_fault_and_exit_code_is_documented),
+    cmocka_unit_test(test_manual__every_topology_key_is_documented),
+};
+
+UNIT_MAIN(tests);

@@ -1,0 +1,388 @@
+/* Each check must fail when its bug is planted, and not fail without the bug. A change to the
+ * generator changes what every seed draws, so each test searches for a failing seed from 1 on. */
+#include "cluster/control/chaos/chaos_draw.h"
+#include "cluster/control/runner/scenario_sim.h"
+#include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/control/scenario/scenario_file.h"
+#include "cluster/sim/sim_topology.h"
+#include "node/base/minmax.h"
+#include "node/base/plant.h"
+
+#include "tests/unit/unit.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define ISLAND_US       4000000 /* long enough for phones to leave a silent node */
+#define SEEDS_MAX       1000    /* every planted bug must be caught within this many seeds */
+#define SEED_PHONES_MAX 40      /* larger sites are slower and find no more bugs */
+
+#define OUT_US INT64_C(7000000) /* an outage that is longer than the bound of HOME-1 */
+
+#define BIT(kind) CHAOS_DRAW_KIND(FAULT_##kind)
+
+static enum verdict verdict_of(const struct scenario *s, uint64_t seed, enum plant plant,
+                               const char *judge)
+{
+    static struct sim_outcome outcome;
+    const struct scenario_sim_options options = {
+        .scenario = s, .trigger = &s->triggers[0], .seed = seed, .quiet = true};
+
+    plant_set(plant);
+    assert_int_equal(scenario_sim_run(&options, &outcome, NULL), OUTCOME_DONE);
+    plant_set(PLANT_NONE);
+
+    for (size_t i = 0; i < outcome.results_n; i++) {
+        if (strcmp(outcome.results[i].id, judge) == 0) {
+            return outcome.results[i].verdict;
+        }
+    }
+    fail_msg("there is no judge %s", judge);
+    return VERDICT_INCONCLUSIVE;
+}
+
+/* Shrink a drawn scenario's site so that it plays quickly, and extend its faults to `least_us`
+ * where there is time. Returns false if the site has too many processes. */
+static bool adapt(struct scenario *s, int64_t least_us)
+{
+    struct scenario_site *site = &s->site;
+    if (site->nodes > SIM_TOPOLOGY_NODES_MIN || site->pg_pairs > 1 || site->fleets > 1) {
+        return false;
+    }
+    site->phones = min(site->phones, (uint32_t)SEED_PHONES_MAX);
+    site->agents = min(site->agents, site->phones / 2);
+
+    for (uint32_t i = 0; i < s->faults_count; i++) {
+        struct scenario_entry *e = &s->faults[i];
+        const int64_t left_us = scenario_entries_us(s->when[0].within) - scenario_entries_us(e->at);
+        const int64_t lasts_us = max(scenario_entries_us(e->lasts), least_us);
+        scenario_entries_exact_time(min(lasts_us, left_us), e->lasts);
+    }
+    return true;
+}
+
+/* kinds     the faults that give the bug an opportunity
+ * least_us  how long each of them lasts at least */
+static void expect_caught_by_long(enum plant plant, uint32_t kinds, int64_t least_us)
+{
+    const char *judge = plant_judge(plant);
+    for (uint64_t seed = 1; seed <= SEEDS_MAX; seed++) {
+        struct scenario *s = chaos_draw_with_site(seed, "lab", kinds);
+        const bool caught = adapt(s, least_us) && verdict_of(s, seed, plant, judge) == VERDICT_FAIL;
+        const bool real = caught && verdict_of(s, seed, PLANT_NONE, judge) == VERDICT_FAIL;
+        scenario_file_free(&s);
+
+        if (real) {
+            fail_msg("%s fails at seed %llu without a plant, which is a real bug", judge,
+                     (unsigned long long)seed);
+        }
+        if (caught) {
+            print_message("%s: %s at seed %llu\n", plant_text(plant), judge,
+                          (unsigned long long)seed);
+            return;
+        }
+    }
+
+    fail_msg("%s (%s) was not caught by %s within %d seeds", plant_text(plant),
+             plant_meaning(plant), judge, SEEDS_MAX);
+}
+
+static void expect_caught(enum plant plant, uint32_t kinds)
+{
+    expect_caught_by_long(plant, kinds, 0);
+}
+
+static void test_plants__reg_1_catches_ack_early(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_ACK_EARLY, 0);
+}
+
+static void test_plants__reg_1_catches_sip_ack_early(void **state)
+{
+    (void)state;
+    struct scenario *s = chaos_draw_with_site(1, "lab", 0);
+    s->site.phones = s->site.sip_phones = SIM_TOPOLOGY_PHONES_MIN;
+    s->site.agents = s->site.pg_pairs;
+
+    assert_int_equal(verdict_of(s, 1, PLANT_SIP_ACK_EARLY, "REG-1"), VERDICT_FAIL);
+    assert_int_equal(verdict_of(s, 1, PLANT_NONE, "REG-1"), VERDICT_PASS);
+    scenario_file_free(&s);
+}
+
+static void expect_caught_by_clients(enum plant plant)
+{
+    bool caught = false;
+    for (uint64_t seed = 1; seed <= SEEDS_MAX && !caught; seed++) {
+        struct scenario *s = chaos_draw_with_site(seed, "lab", BIT(CRASH));
+        chaos_draw_cti(seed, s);
+
+        caught = adapt(s, 0) && verdict_of(s, seed, plant, "CLI-1") == VERDICT_FAIL;
+        assert_true(!caught || verdict_of(s, seed, PLANT_NONE, "CLI-1") == VERDICT_PASS);
+        scenario_file_free(&s);
+    }
+    assert_true(caught);
+}
+
+static void test_plants__cli_1_catches_untold_state(void **state)
+{
+    (void)state;
+    expect_caught_by_clients(PLANT_UNTOLD_STATE);
+}
+
+static void test_plants__cli_1_catches_untold_call(void **state)
+{
+    (void)state;
+    expect_caught_by_clients(PLANT_UNTOLD_CALL);
+}
+
+static void test_plants__the_simulation_catches_sip_no_fallback(void **state)
+{
+    (void)state;
+    bool caught = false;
+    for (uint64_t seed = 1; seed <= SEEDS_MAX && !caught; seed++) {
+        struct scenario *s = chaos_draw_with_site(seed, "lab", BIT(CRASH));
+        const bool small = adapt(s, OUT_US);
+        chaos_draw_sip(seed, s);
+
+        caught = small && verdict_of(s, seed, PLANT_SIP_NO_FALLBACK, "SIP-SIM") == VERDICT_FAIL;
+        assert_true(!caught || verdict_of(s, seed, PLANT_NONE, "SIP-SIM") == VERDICT_PASS);
+        scenario_file_free(&s);
+    }
+    assert_true(caught);
+}
+
+static void test_plants__reg_2_catches_old_epoch(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_OLD_EPOCH, BIT(HANG));
+}
+
+static void test_plants__reg_2_catches_no_lease(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_NO_LEASE, BIT(UNPLUG) | BIT(PARTITION));
+}
+
+static void test_plants__reg_3_catches_stale_read(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_STALE_READ, BIT(HANG) | BIT(PARTITION));
+}
+
+static void test_plants__reg_4_catches_skip_command(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_SKIP_COMMAND, 0);
+}
+
+static void test_plants__home_1_catches_stay_put(void **state)
+{
+    (void)state;
+    expect_caught_by_long(PLANT_STAY_PUT, BIT(CRASH), OUT_US);
+}
+
+static void test_plants__home_1_catches_no_fallback(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_NO_FALLBACK, BIT(CRASH));
+}
+
+static void test_plants__home_2_catches_no_watch(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_NO_WATCH, BIT(CRASH));
+}
+
+static void test_plants__home_2_catches_deaf(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_DEAF, 0);
+}
+
+static void test_plants__call_1_catches_mute(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_MUTE, BIT(CRASH));
+}
+
+static void test_plants__call_2_catches_features(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_FEATURES, BIT(CRASH));
+}
+
+static void test_plants__cti_1_catches_twice(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_TWICE, 0);
+}
+
+static void test_plants__cti_1_catches_pass_over(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_PASS_OVER, 0);
+}
+
+static void test_plants__cti_2_catches_cross_connect(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_CROSS_CONNECT, 0);
+}
+
+static void test_plants__pg_1_catches_two_active(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_TWO_ACTIVE, BIT(PRIVATE));
+}
+
+static void test_plants__pg_2_catches_fail_back(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_FAIL_BACK, BIT(CRASH));
+}
+
+static void test_plants__mds_1_catches_minority(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_MINORITY, BIT(CRASH) | BIT(UNPLUG));
+}
+
+static void test_plants__tcd_1_catches_row_twice(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_ROW_TWICE, 0);
+}
+
+static void test_plants__tcd_1_catches_row_lost(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_ROW_LOST, 0);
+}
+
+static void test_plants__tcd_2_catches_amend(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_AMEND, 0);
+}
+
+static void test_plants__agt_1_catches_route_to_nobody(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_ROUTE_TO_NOBODY, BIT(CRASH));
+}
+
+static void test_plants__agt_1_catches_log_out(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_LOG_OUT, BIT(CRASH));
+}
+
+static void test_plants__raft_1_catches_usurp(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_USURP, BIT(HANG));
+}
+
+static void test_plants__raft_2_catches_forget_term(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_FORGET_TERM, BIT(CRASH));
+}
+
+static void test_plants__raft_3_catches_serve_early(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_SERVE_EARLY, BIT(CRASH));
+}
+
+static void test_plants__live_1_catches_leave_points(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_LEAVE_POINTS, BIT(CRASH));
+}
+
+static void test_plants__cli_1_catches_untold_begin(void **state)
+{
+    (void)state;
+    expect_caught_by_clients(PLANT_UNTOLD_BEGIN);
+}
+
+static void test_plants__cli_1_catches_lose_variables(void **state)
+{
+    (void)state;
+    expect_caught_by_clients(PLANT_LOSE_VARIABLES);
+}
+
+static void expect_caught_in_islands(enum plant plant)
+{
+    const char *judge = plant_judge(plant);
+    bool caught = false;
+    for (uint64_t seed = 1; seed <= SEEDS_MAX && !caught; seed++) {
+        struct scenario *s = chaos_draw_with_site(seed, "lab", BIT(HANG) | BIT(PARTITION));
+        s->site.islands = true;
+
+        caught = adapt(s, ISLAND_US) && verdict_of(s, seed, plant, judge) == VERDICT_FAIL;
+        assert_true(!caught || verdict_of(s, seed, PLANT_NONE, judge) == VERDICT_PASS);
+        scenario_file_free(&s);
+    }
+    assert_true(caught);
+}
+
+static void test_plants__isl_1_catches_two_owners(void **state)
+{
+    (void)state;
+    expect_caught_in_islands(PLANT_TWO_OWNERS);
+}
+
+static void test_plants__isl_2_catches_no_restore(void **state)
+{
+    (void)state;
+    expect_caught_in_islands(PLANT_NO_RESTORE);
+}
+
+static void test_plants__isl_3_catches_newer_wins(void **state)
+{
+    (void)state;
+    expect_caught_in_islands(PLANT_NEWER_WINS);
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_plants__cli_1_catches_untold_begin),
+    cmocka_unit_test(test_plants__cli_1_catches_lose_variables),
+    cmocka_unit_test(test_plants__reg_1_catches_ack_early),
+    cmocka_unit_test(test_plants__reg_1_catches_sip_ack_early),
+    cmocka_unit_test(test_plants__cli_1_catches_untold_state),
+    cmocka_unit_test(test_plants__cli_1_catches_untold_call),
+    cmocka_unit_test(test_plants__the_simulation_catches_sip_no_fallback),
+    cmocka_unit_test(test_plants__isl_1_catches_two_owners),
+    cmocka_unit_test(test_plants__isl_2_catches_no_restore),
+    cmocka_unit_test(test_plants__isl_3_catches_newer_wins),
+    cmocka_unit_test(test_plants__reg_2_catches_old_epoch),
+    cmocka_unit_test(test_plants__reg_2_catches_no_lease),
+    cmocka_unit_test(test_plants__reg_3_catches_stale_read),
+    cmocka_unit_test(test_plants__reg_4_catches_skip_command),
+    cmocka_unit_test(test_plants__home_1_catches_stay_put),
+    cmocka_unit_test(test_plants__home_1_catches_no_fallback),
+    cmocka_unit_test(test_plants__home_2_catches_no_watch),
+    cmocka_unit_test(test_plants__home_2_catches_deaf),
+    cmocka_unit_test(test_plants__call_1_catches_mute),
+    cmocka_unit_test(test_plants__call_2_catches_features),
+    cmocka_unit_test(test_plants__cti_1_catches_twice),
+    cmocka_unit_test(test_plants__cti_1_catches_pass_over),
+    cmocka_unit_test(test_plants__cti_2_catches_cross_connect),
+    cmocka_unit_test(test_plants__pg_1_catches_two_active),
+    cmocka_unit_test(test_plants__pg_2_catches_fail_back),
+    cmocka_unit_test(test_plants__mds_1_catches_minority),
+    cmocka_unit_test(test_plants__tcd_1_catches_row_twice),
+    cmocka_unit_test(test_plants__tcd_1_catches_row_lost),
+    cmocka_unit_test(test_plants__tcd_2_catches_amend),
+    cmocka_unit_test(test_plants__agt_1_catches_route_to_nobody),
+    cmocka_unit_test(test_plants__agt_1_catches_log_out),
+    cmocka_unit_test(test_plants__raft_1_catches_usurp),
+    cmocka_unit_test(test_plants__raft_2_catches_forget_term),
+    cmocka_unit_test(test_plants__raft_3_catches_serve_early),
+    cmocka_unit_test(test_plants__live_1_catches_leave_points),
+};
+
+UNIT_MAIN(tests);

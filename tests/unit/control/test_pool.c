@@ -1,0 +1,101 @@
+#include "cluster/control/runner/pool.h"
+
+#include "tests/unit/unit.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+struct seen {
+    bool finished;
+    uint64_t result;
+    char message[POOL_MESSAGE_LEN];
+};
+
+enum { WORKS, SLEEPS, SPINS, ABORTS, PIECES };
+
+static volatile bool for_ever = true;
+
+static void on_run(void *context, uint64_t piece, void *ret_result)
+{
+    (void)context;
+    switch (piece) {
+    case SLEEPS:
+        usleep(1500000);
+        break;
+    case SPINS:
+        while (for_ever) {
+        }
+        break;
+    case ABORTS:
+        fprintf(stderr, "once\nlast words\n");
+        abort();
+    default:
+        break;
+    }
+    *(uint64_t *)ret_result = 100 + piece;
+}
+
+static void on_done(void *context, uint64_t piece, const void *result, const char *message)
+{
+    struct seen *s = (struct seen *)context + piece;
+    s->finished = result != NULL;
+    if (s->finished) {
+        memcpy(&s->result, result, sizeof s->result);
+    }
+    snprintf(s->message, sizeof s->message, "%s", message);
+}
+
+static void test_pool__a_crash_or_timeout_of_one_piece_does_not_affect_the_others(void **state)
+{
+    (void)state;
+    struct seen seen[PIECES] = {0};
+    assert_true(pool_run(&(struct pool_work){.context = seen,
+                                             .n = PIECES,
+                                             .jobs = 2,
+                                             .limit_s = 1,
+                                             .result_size = sizeof(uint64_t),
+                                             .run = on_run,
+                                             .done = on_done}));
+
+    assert_true(seen[WORKS].finished);
+    assert_int_equal(seen[WORKS].result, 100 + WORKS);
+
+    /* The sleeper outlived its limit of 1 s, but the limit is on CPU time. */
+    assert_true(seen[SLEEPS].finished);
+    assert_int_equal(seen[SLEEPS].result, 100 + SLEEPS);
+
+    assert_false(seen[SPINS].finished);
+    assert_string_equal(seen[SPINS].message, "it took too long");
+    assert_false(seen[ABORTS].finished);
+    assert_string_equal(seen[ABORTS].message, "last words");
+}
+
+static bool on_stop(void *context)
+{
+    (void)context;
+    return true;
+}
+
+static void test_pool__a_stop_request_kills_the_children_and_returns(void **state)
+{
+    (void)state;
+    struct seen seen[PIECES] = {0};
+    assert_false(pool_run(&(struct pool_work){.context = seen,
+                                              .n = PIECES,
+                                              .jobs = 2,
+                                              .limit_s = 60,
+                                              .result_size = sizeof(uint64_t),
+                                              .run = on_run,
+                                              .done = on_done,
+                                              .stop = on_stop}));
+    assert_false(seen[SPINS].finished);
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_pool__a_crash_or_timeout_of_one_piece_does_not_affect_the_others),
+    cmocka_unit_test(test_pool__a_stop_request_kills_the_children_and_returns),
+};
+
+UNIT_MAIN(tests);

@@ -1,0 +1,73 @@
+#include "cluster/control/runner/scenario_step.h"
+
+#include "cluster/control/terminal/outcome.h"
+#include "tests/unit/unit.h"
+
+#define SECOND INT64_C(1000000)
+
+/* A cluster that elects a leader at `elected_us`, and a command that is busy for `busy_us` after
+ * each survey, as when it narrates a flood of events. */
+struct fake {
+    int64_t now_us, elected_us, busy_us;
+};
+
+static int64_t now_us(void *context)
+{
+    const struct fake *f = context;
+    return f->now_us;
+}
+
+static void pass_ms(void *context, uint32_t ms)
+{
+    struct fake *f = context;
+    f->now_us += duration_ms(ms).us;
+}
+
+static bool interrupted(void *context)
+{
+    struct fake *f = context;
+    f->now_us += f->busy_us;
+    return false;
+}
+
+static void survey(void *context, struct cluster_status *ret)
+{
+    const struct fake *f = context;
+    ret->leader.v = f->now_us >= f->elected_us ? 1 : 0;
+}
+
+static int wait_for_leader(struct fake f)
+{
+    static struct cluster cluster;
+    static struct cluster_status status;
+    assert_int_equal(topology_profile("lab", &cluster.topology.timers), ERR_OK);
+
+    const struct scenario_step_ops ops = {.context = &f,
+                                          .now_us = now_us,
+                                          .pass_ms = pass_ms,
+                                          .interrupted = interrupted,
+                                          .survey = survey};
+    struct scenario_step_state st = {.ops = &ops, .cluster = &cluster, .cluster_status = &status};
+    const struct scenario_step step = {.step = SCENARIO_QUORUM, .within = "5s"};
+    return scenario_step_run(&st, &step);
+}
+
+static void test_scenario_step__a_late_cluster_times_out(void **state)
+{
+    (void)state;
+    assert_int_equal(wait_for_leader((struct fake){.elected_us = 6 * SECOND}), OUTCOME_TIMEOUT);
+}
+
+static void test_scenario_step__a_busy_command_looks_again_before_it_gives_up(void **state)
+{
+    (void)state;
+    const struct fake f = {.elected_us = SECOND, .busy_us = 6 * SECOND};
+    assert_int_equal(wait_for_leader(f), OUTCOME_DONE);
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_scenario_step__a_late_cluster_times_out),
+    cmocka_unit_test(test_scenario_step__a_busy_command_looks_again_before_it_gives_up),
+};
+
+UNIT_MAIN(tests);

@@ -1,0 +1,170 @@
+/* Calls of SIP phones when a node dies. */
+#include "tests/unit/edge/sip_call_fixture.h"
+
+static void test_sip_call_failover__the_survivor_gets_no_message_and_loses_its_features(
+    void **state)
+{
+    (void)state;
+    for (uint16_t dead = 2; dead <= 3; dead++) {
+        site_open();
+        struct ua *a = ua_phone(1, 2, false);
+        struct ua *b = ua_phone(2, 3, false);
+        ua_talk(a, b);
+        struct ua *survivor = dead == 2 ? b : a;
+
+        site_crash(dead);
+        site_run(10000);
+        ua_expect_nothing(survivor);
+        assert_non_null(site_event(EVENT_CALL_PRESERVED, survivor->device));
+
+        ua_request(survivor, "INVITE", "", ua_sdp(survivor, 4000, "sendonly"));
+        ua_expect(survivor, "500");
+        ua_request(survivor, "REFER", "Refer-To: <sip:1003@test>\r\n", "");
+        ua_expect(survivor, "500");
+        ua_request(survivor, "BYE", "", "");
+        ua_expect(survivor, "200");
+        assert_null(site_leg(survivor->node, survivor->device));
+        site_close();
+    }
+}
+
+static void test_sip_call_failover__a_dialog_of_a_dead_node_gets_500_and_its_bye_200(void **state)
+{
+    (void)state;
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, false);
+    ua_talk(a, b);
+    site_crash(2);
+    a->node = 3;
+
+    ua_request(a, "INVITE", "", ua_sdp(a, 4000, "sendonly"));
+    ua_expect(a, "500");
+    ua_request(a, "BYE", "", "");
+    ua_expect(a, "200");
+    ua_expect_nothing(b);
+    site_close();
+}
+
+static void test_sip_call_failover__no_session_timer_is_granted(void **state)
+{
+    (void)state;
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, false);
+    ua_dial(a, "1002", "Supported: timer\r\nSession-Expires: 90\r\n", ua_sdp(a, 4000, "sendrecv"));
+    ua_expect(a, "100");
+    ua_expect(a, "180");
+    ua_expect(b, "INVITE");
+    assert_false(ua_got(b, "Session-Expires"));
+
+    ua_respond(b, 200, ua_sdp(b, 5000, "sendrecv"));
+    ua_expect(a, "200");
+    assert_false(ua_got(a, "Session-Expires"));
+    site_close();
+}
+
+static void test_sip_call_failover__a_preserved_leg_is_freed_at_its_limit_without_a_bye(
+    void **state)
+{
+    (void)state;
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, false);
+    ua_talk(a, b);
+    site_crash(2);
+    b->mute = true;
+
+    site_run(SIP_CALL_PRESERVED_MS - 1000);
+    assert_non_null(site_leg(3, 2));
+    site_run(1000);
+    assert_null(site_leg(3, 2));
+    ua_expect_nothing(b);
+    site_close();
+}
+
+static void test_sip_call_failover__a_dialog_that_its_phone_has_forgotten_ends(void **state)
+{
+    (void)state;
+    site_open();
+    struct ua *a = ua_phone(1, 2, true);
+    struct ua *b = ua_phone(2, 2, true);
+    ua_talk(a, b);
+    b->mute = true;
+
+    site_run(SIP_CALL_PROBE_MS);
+    ua_expect(a, "OPTIONS");
+    ua_respond(a, 200, "");
+    site_run(SIP_CALL_PROBE_MS);
+    assert_non_null(site_leg(2, 1));
+    assert_non_null(site_leg(2, 2));
+    ua_expect(a, "OPTIONS");
+    ua_respond(a, 481, "");
+
+    assert_null(site_leg(2, 1));
+    ua_expect(b, "BYE");
+    ua_expect_nothing(a);
+    site_close();
+}
+
+static void test_sip_call_failover__a_phone_that_dials_has_left_its_preserved_call(void **state)
+{
+    (void)state;
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, false);
+    ua_talk(a, b);
+    site_crash(2);
+
+    ua_talk(b, ua_phone(1, 3, false));
+    assert_false(site_leg(3, 2)->preserved);
+    site_close();
+}
+
+static void test_sip_call_failover__a_call_in_setup_is_dropped(void **state)
+{
+    (void)state;
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, false);
+    ua_dial(a, "1002", "", ua_sdp(a, 4000, "sendrecv"));
+    ua_expect(a, "100");
+    ua_expect(a, "180");
+    ua_expect(b, "INVITE");
+    ua_respond(b, 180, "");
+
+    site_crash(2);
+    ua_expect(b, "CANCEL");
+    assert_int_equal(site_event(EVENT_CALL_END, 2)->reason, REASON_DROPPED_IN_SETUP);
+    site_close();
+}
+
+static void test_sip_call_failover__a_phone_that_moves_in_a_call_causes_no_bye(void **state)
+{
+    (void)state;
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, false);
+    ua_talk(a, b);
+
+    ua_phone(1, 3, false);
+    site_run(1000);
+    assert_int_equal(site->hooks[2].calls->counts[1], 0);
+    assert_true(site_leg(3, 2)->preserved);
+    ua_expect_nothing(a);
+    ua_expect_nothing(b);
+    site_close();
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_sip_call_failover__the_survivor_gets_no_message_and_loses_its_features),
+    cmocka_unit_test(test_sip_call_failover__a_dialog_of_a_dead_node_gets_500_and_its_bye_200),
+    cmocka_unit_test(test_sip_call_failover__no_session_timer_is_granted),
+    cmocka_unit_test(test_sip_call_failover__a_preserved_leg_is_freed_at_its_limit_without_a_bye),
+    cmocka_unit_test(test_sip_call_failover__a_dialog_that_its_phone_has_forgotten_ends),
+    cmocka_unit_test(test_sip_call_failover__a_phone_that_dials_has_left_its_preserved_call),
+    cmocka_unit_test(test_sip_call_failover__a_call_in_setup_is_dropped),
+    cmocka_unit_test(test_sip_call_failover__a_phone_that_moves_in_a_call_causes_no_bye),
+};
+
+UNIT_MAIN(tests);

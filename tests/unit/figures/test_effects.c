@@ -1,0 +1,296 @@
+#include "cluster/figures/effects.h"
+
+#include "cluster/figures/fault_words.h"
+#include "tests/unit/support/good_run.h"
+#include "tests/unit/unit.h"
+
+#include <stdio.h>
+
+#define LATER (50000 * GOOD_MS) /* everything is at home again */
+
+static struct effects all;
+
+static int set_up(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_run_add_details();
+    good_run_add_calls();
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    (void)state;
+    effects_deinit(&all);
+    history_free(&good);
+    return 0;
+}
+
+static void find(void)
+{
+    good_run_finish();
+    effects_init(&all, &good_topology, 0);
+    for (size_t i = 0; i < good.events_n; i++) {
+        effects_take(&all, &good_events[i]);
+    }
+    effects_finish(&all, good.end_us);
+}
+
+static void cut_off(enum event_kind kind, struct proc_id who, int64_t at)
+{
+    for (uint16_t v = 1; v <= GOOD_RECORDER.v; v++) {
+        good_run_fault(kind, (struct proc_id){v}, "partition", at);
+        good_events[good.events_n - 1].value = v == who.v ? FAULT_PART_TARGET : FAULT_PART_OTHER;
+    }
+}
+
+static void lose_idle_phone(uint32_t device, int64_t at)
+{
+    struct event *lost = good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, at);
+    lost->device.v = device;
+    lost->peer = GOOD_SUB1;
+}
+
+static void elect(struct proc_id node, int64_t at)
+{
+    good_run_event(EVENT_RAFT_STATE, node, at)->value = RAFT_STATE_LEADER;
+}
+
+static void test_effects__timings_count_from_the_fault(void **state)
+{
+    (void)state;
+    find();
+
+    const struct timings t = effects_from_first(&all);
+    assert_int_equal(t.fault_at, GOOD_FAULT);
+    assert_int_equal(t.detect, 5 * GOOD_MS + 1);
+    assert_int_equal(t.elect, 95 * GOOD_MS);
+    assert_int_equal(t.first_rehome, 136 * GOOD_MS);
+    assert_int_equal(t.p50, 206 * GOOD_MS);
+    assert_int_equal(t.p99, 276 * GOOD_MS);
+    assert_int_equal(t.last_rehome, 276 * GOOD_MS);
+    assert_int_equal(t.pg_active, 1900 * GOOD_MS);
+    assert_int_equal(t.steady, 1900 * GOOD_MS);
+    assert_int_equal(t.moved, GOOD_PHONES + GOOD_GATEWAYS - 1);
+    assert_int_equal(t.kept_in_call, 1);
+    assert_int_equal(t.lost, 0);
+}
+
+static void test_effects__the_time_of_a_kept_call_is_no_outage(void **state)
+{
+    (void)state;
+    find();
+
+    /* Phone 1 talks for eight seconds after the fault, and registers 102 ms after its call. */
+    assert_int_equal(all.devices.hit, GOOD_PHONES + GOOD_GATEWAYS);
+    assert_int_equal(all.kept_calls, 1);
+    assert_int_equal(all.devices.longest_us, 276 * GOOD_MS);
+    assert_int_equal(all.logouts.hit, 10);
+
+    /* Agents 5001 and 5005 count from the end of their calls. */
+    assert_int_equal(all.logouts.total_us, (8 * 3000 + 1000 + 1400) * GOOD_MS);
+}
+
+static void test_effects__phones_are_out_while_their_server_hangs_unnoticed(void **state)
+{
+    (void)state;
+    good_run_fault(EVENT_FAULT, GOOD_SUB1, "hang", LATER);
+    good_run_fault(EVENT_HEAL, GOOD_SUB1, "hang", LATER + 900 * GOOD_MS);
+    find();
+
+    assert_int_equal(all.at[1].timings.moved, 0);
+    assert_int_equal(all.at[1].timings.phones_out, 900 * GOOD_MS);
+    assert_int_equal(all.at[1].timings.steady, 900 * GOOD_MS);
+    assert_int_equal(all.devices.cause, all.at[1].fault.number);
+}
+
+static void stall(struct proc_id proc, struct proc_id peer, int64_t from, int64_t until)
+{
+    good_run_event(EVENT_LINK_STALLED, proc, from)->peer = peer;
+    good_run_event(EVENT_LINK_RESUMED, proc, until)->peer = peer;
+}
+
+static void test_effects__a_cut_lasts_until_both_ends_are_answered_again(void **state)
+{
+    (void)state;
+    cut_off(EVENT_FAULT, GOOD_SUB1, LATER);
+    cut_off(EVENT_HEAL, GOOD_SUB1, LATER + 800 * GOOD_MS);
+    stall(GOOD_FLEET, GOOD_SUB1, LATER + 200 * GOOD_MS, LATER + 1400 * GOOD_MS);
+    stall(GOOD_SUB1, GOOD_FLEET, LATER + 300 * GOOD_MS, LATER + 1500 * GOOD_MS);
+    find();
+
+    assert_int_equal(all.at[1].timings.phones_out, 1500 * GOOD_MS);
+}
+
+static void test_effects__a_slow_answer_is_no_outage(void **state)
+{
+    (void)state;
+    good_run_fault(EVENT_FAULT, GOOD_SUB1, "slow 400ms", LATER);
+    stall(GOOD_FLEET, GOOD_SUB1, LATER + 200 * GOOD_MS, LATER + 800 * GOOD_MS);
+    good_run_fault(EVENT_HEAL, GOOD_SUB1, "slow 400ms", LATER + 500 * GOOD_MS);
+    find();
+
+    assert_int_equal(all.at[1].timings.phones_out, 0);
+}
+
+static void test_effects__phones_and_callers_are_out_while_the_server_has_no_lease(void **state)
+{
+    (void)state;
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", LATER);
+    good_run_fault(EVENT_FAULT, GOOD_PGA, "disk_slow 10ms", LATER + 1);
+    good_run_event(EVENT_LEASE_LOST, GOOD_SUB1, LATER + 400 * GOOD_MS);
+    good_run_event(EVENT_LEASE_GOT, GOOD_SUB1, LATER + 6400 * GOOD_MS);
+    find();
+
+    assert_int_equal(all.devices.longest_us, 6000 * GOOD_MS);
+    assert_int_equal(all.devices.cause, all.at[1].fault.number);
+    assert_int_equal(all.callers.longest_us, 6000 * GOOD_MS);
+}
+
+static void test_effects__a_newer_fault_elsewhere_gets_no_blame(void **state)
+{
+    (void)state;
+    cut_off(EVENT_FAULT, GOOD_ICMA, GOOD_FAULT + 1);
+    good_run_fault(EVENT_FAULT, GOOD_PGA, "disk_slow 10ms", GOOD_FAULT + 2);
+    good_run_fault(EVENT_FAULT, GOOD_SUB1, "clock +3s", GOOD_FAULT + 3);
+    find();
+
+    assert_int_equal(all.n, 4);
+    assert_true(all.at[0].timings.moved > 0);
+    assert_true(all.at[0].timings.pg_active > 0);
+    for (uint32_t i = 1; i < all.n; i++) {
+        assert_int_equal(all.at[i].timings.steady, 0);
+    }
+}
+
+static void test_effects__an_earlier_harmless_fault_gets_no_blame(void **state)
+{
+    (void)state;
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "hang", GOOD_FAULT - 2000 * GOOD_MS);
+    good_run_fault(EVENT_HEAL, GOOD_PUB, "hang", GOOD_FAULT - 1000 * GOOD_MS);
+    find();
+
+    assert_int_equal(all.at[0].timings.phones_out, 0);
+    assert_int_equal(all.devices.cause, all.at[1].fault.number);
+    assert_int_equal(all.agents.cause, all.at[1].fault.number);
+    assert_int_equal(all.callers.cause, all.at[1].fault.number);
+}
+
+static void test_effects__each_of_two_cuts_without_ids_has_its_own_end(void **state)
+{
+    (void)state;
+    cut_off(EVENT_FAULT, GOOD_PUB, LATER);
+    cut_off(EVENT_FAULT, GOOD_ICMA, LATER + 1000 * GOOD_MS);
+    cut_off(EVENT_HEAL, GOOD_ICMA, LATER + 2000 * GOOD_MS);
+    cut_off(EVENT_HEAL, GOOD_PUB, LATER + 3000 * GOOD_MS);
+    find();
+
+    char target[FAULT_WORDS_TARGET_LEN];
+    assert_string_equal(fault_words_target(&good_topology, all.at[1].fault.parts, target),
+                        "pub / rest");
+    assert_int_equal(all.at[1].fault.until_us, LATER + 3000 * GOOD_MS);
+    assert_int_equal(all.at[2].fault.until_us, LATER + 2000 * GOOD_MS);
+}
+
+static void test_effects__steady_includes_a_phone_that_a_later_fault_moved(void **state)
+{
+    (void)state;
+    good_run_fault(EVENT_FAULT, GOOD_SUB1, "slow 80ms", LATER);
+    lose_idle_phone(3, LATER + 10 * GOOD_MS);
+    good_run_registers(3, GOOD_SUB2, 9, LATER + 1000 * GOOD_MS, 900);
+    find();
+
+    assert_int_equal(effects_from_first(&all).steady, LATER + 1002 * GOOD_MS - GOOD_FAULT);
+    assert_int_equal(effects_worst(&all).steady, 1900 * GOOD_MS);
+}
+
+static void test_effects__steady_includes_a_later_election_only_if_a_fault_caused_it(void **state)
+{
+    (void)state;
+    elect(GOOD_PUB, LATER);
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", LATER + 1000 * GOOD_MS);
+    elect(GOOD_SUB1, LATER + 1200 * GOOD_MS);
+    good_run_fault(EVENT_HEAL, GOOD_PUB, "crash", LATER + 2000 * GOOD_MS);
+    elect(GOOD_SUB2, LATER + 9000 * GOOD_MS);
+    find();
+
+    assert_int_equal(effects_from_first(&all).steady, LATER + 1200 * GOOD_MS - GOOD_FAULT);
+}
+
+static void test_effects__a_phone_that_never_comes_back_leaves_the_run_unsteady(void **state)
+{
+    (void)state;
+    good_run_fault(EVENT_FAULT, GOOD_SUB1, "hang", GOOD_END - 2);
+    lose_idle_phone(1, GOOD_END - 1);
+    find();
+
+    const struct timings worst = effects_worst(&all);
+    assert_int_equal(worst.lost, 1);
+    assert_true(worst.steady == TIMINGS_NONE);
+    assert_true(effects_from_first(&all).steady == TIMINGS_NONE);
+    assert_int_equal(worst.pg_active, all.at[0].timings.pg_active);
+    assert_int_equal(all.devices.stranded, GOOD_PHONES + GOOD_GATEWAYS);
+}
+
+static void test_effects__a_leader_without_a_successor_leaves_the_run_unsteady(void **state)
+{
+    (void)state;
+    elect(GOOD_PUB, LATER);
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", LATER + 1000 * GOOD_MS);
+    find();
+
+    assert_true(effects_from_first(&all).steady == TIMINGS_NONE);
+}
+
+static void test_effects__a_standstill_of_the_recorder_is_no_fault(void **state)
+{
+    (void)state;
+    good_run_fault(EVENT_FAULT, GOOD_RECORDER, "hang", LATER);
+    good_events[good.events_n - 1].value = FAULT_PART_OUTSIDE;
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "hang", GOOD_FAULT - 1000 * GOOD_MS);
+    good_events[good.events_n - 1].value = FAULT_PART_OUTSIDE;
+    find();
+
+    assert_int_equal(all.n, 2);
+    assert_int_equal(all.ordered_n, 1);
+    assert_int_equal(effects_from_first(&all).fault_at, GOOD_FAULT);
+}
+
+static void test_effects__a_node_that_is_removed_by_hand_is_one_fault(void **state)
+{
+    (void)state;
+    static const char *const services[] = {"ctimanager", "callmanager"};
+    for (size_t i = 0; i < 2; i++) {
+        struct event *stop = good_run_event(EVENT_SERVICE_STOP, GOOD_SUB1, LATER + (int64_t)i);
+        stop->reason = REASON_NOT_MEMBER;
+        snprintf(stop->text, sizeof stop->text, "%s", services[i]);
+    }
+    find();
+
+    assert_int_equal(all.ordered_n, 2);
+    assert_int_equal(all.at[1].fault.kind, FAULT_REMOVE);
+    assert_int_equal(all.devices.cause, all.at[1].fault.number);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+static const struct CMUnitTest tests[] = {
+    TEST(test_effects__timings_count_from_the_fault),
+    TEST(test_effects__the_time_of_a_kept_call_is_no_outage),
+    TEST(test_effects__phones_are_out_while_their_server_hangs_unnoticed),
+    TEST(test_effects__a_cut_lasts_until_both_ends_are_answered_again),
+    TEST(test_effects__a_slow_answer_is_no_outage),
+    TEST(test_effects__phones_and_callers_are_out_while_the_server_has_no_lease),
+    TEST(test_effects__a_newer_fault_elsewhere_gets_no_blame),
+    TEST(test_effects__an_earlier_harmless_fault_gets_no_blame),
+    TEST(test_effects__each_of_two_cuts_without_ids_has_its_own_end),
+    TEST(test_effects__steady_includes_a_phone_that_a_later_fault_moved),
+    TEST(test_effects__steady_includes_a_later_election_only_if_a_fault_caused_it),
+    TEST(test_effects__a_phone_that_never_comes_back_leaves_the_run_unsteady),
+    TEST(test_effects__a_leader_without_a_successor_leaves_the_run_unsteady),
+    TEST(test_effects__a_node_that_is_removed_by_hand_is_one_fault),
+    TEST(test_effects__a_standstill_of_the_recorder_is_no_fault),
+};
+
+UNIT_MAIN(tests);

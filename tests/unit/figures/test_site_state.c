@@ -1,0 +1,286 @@
+#include "cluster/figures/site_state.h"
+
+#include "node/base/directory.h"
+#include "tests/unit/support/small.h"
+#include "tests/unit/unit.h"
+
+enum { PUB = 1, SUB1, SUB2, PGA, PGB, ICMA, FLEET, GUEST = PROCS_MAX + 1 };
+
+static struct topology topology;
+static int64_t now_us;
+static struct site_state s;
+
+static void happens(uint16_t proc, struct event e)
+{
+    if (e.at.us == 0) {
+        e.at.us = ++now_us;
+    }
+    e.proc.v = proc;
+    e.incarnation.v = 1;
+    e.seq = s.procs[proc].seq + 1;
+    site_state_take(&s, &e);
+}
+
+static void cut(enum event_kind kind, uint32_t id, uint16_t from, uint16_t to)
+{
+    now_us += 1000000;
+    struct event e = {.kind = kind,
+                      .at.us = now_us,
+                      .peer.v = from,
+                      .epoch = id,
+                      .value = FAULT_PART_TARGET,
+                      .value2 = FAULT_PARTITION,
+                      .text = "partition"};
+    happens(GUEST, e);
+
+    e.peer.v = to;
+    e.value = FAULT_PART_OTHER;
+    happens(GUEST, e);
+}
+
+static void start_node(uint16_t node)
+{
+    happens(node, (struct event){.kind = EVENT_PROCESS_START});
+    happens(node, (struct event){.kind = EVENT_SERVICE_START, .text = "callmanager"});
+    happens(node, (struct event){.kind = EVENT_SERVICE_START, .text = "ctimanager"});
+    happens(node, (struct event){.kind = EVENT_LEASE_GOT});
+}
+
+static void register_phone(uint32_t device, uint16_t node, uint32_t epoch)
+{
+    happens(FLEET,
+            (struct event){
+                .kind = EVENT_REGISTERED, .device.v = device, .peer.v = node, .epoch = epoch});
+}
+
+static void set_agent(uint16_t side, enum agent_state to)
+{
+    happens(side, (struct event){
+                      .kind = EVENT_AGENT_STATE, .device.v = 1, .value2 = to, .text = "50003"});
+}
+
+/* Ten phones at sub1; an agent at the first, under pga. */
+static int set_up(void **state)
+{
+    (void)state;
+    small_topology(&topology);
+    directory_add_agents(
+        &topology, (struct topology_agent){.id = {5001}, .phone = {1}, .pair = 5000}, 1, false);
+    site_state_init(&s, &topology);
+
+    for (uint16_t v = PUB; v <= (uint16_t)SUB2; v++) {
+        start_node(v);
+    }
+    for (uint16_t v = PGA; v <= (uint16_t)FLEET; v++) {
+        happens(v, (struct event){.kind = EVENT_PROCESS_START});
+    }
+    for (uint32_t v = 1; v <= 10; v++) {
+        register_phone(v, SUB1, 1);
+    }
+
+    happens(PGA, (struct event){.kind = EVENT_PROVIDER_UP});
+    happens(PGB, (struct event){.kind = EVENT_PROVIDER_UP});
+    happens(PGA, (struct event){.kind = EVENT_PG_ACTIVE});
+    set_agent(PGA, AGENT_STATE_READY);
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    (void)state;
+    site_state_deinit(&s);
+    return 0;
+}
+
+static void test_site_state__a_heal_ends_the_cut_with_its_id(void **state)
+{
+    (void)state;
+    cut(EVENT_FAULT, 7, SUB1, SUB2);
+    cut(EVENT_FAULT, 8, SUB1, SUB2);
+    cut(EVENT_HEAL, 8, SUB1, SUB2);
+
+    assert_int_equal(s.faults_n, 1);
+    assert_int_equal(s.faults[0].id, 7);
+}
+
+static void own_phone(uint16_t node, uint32_t epoch)
+{
+    happens(PUB, (struct event){.kind = EVENT_OWNER_CHANGED,
+                                .device.v = 2,
+                                .peer.v = node,
+                                .epoch = epoch,
+                                .value2 = DEVICE_STATE_REGISTERED});
+}
+
+static void test_site_state__a_sip_phone_follows_the_registry_and_is_never_out(void **state)
+{
+    (void)state;
+    site_state_deinit(&s);
+    directory_make_sip(&topology, (struct device_id){2}, "desk");
+    site_state_init(&s, &topology);
+    start_node(SUB1);
+    start_node(SUB2);
+    const uint32_t others = topology.phones_n - 1;
+    assert_int_equal(s.absent[SITE_PHONES], 1);
+    assert_int_equal(s.out[SITE_PHONES], others);
+
+    own_phone(SUB1, 1);
+    assert_int_equal(s.procs[SUB1].phones_served, 1);
+    assert_int_equal(s.absent[SITE_PHONES], 0);
+
+    happens(SUB1, (struct event){.kind = EVENT_SERVICE_CRASH, .text = "callmanager"});
+    own_phone(SUB1, 1); /* another node logs the old change late */
+    assert_int_equal(s.absent[SITE_PHONES], 1);
+    assert_int_equal(s.out[SITE_PHONES], others);
+
+    own_phone(SUB2, 2);
+    assert_int_equal(s.procs[SUB2].phones_served, 1);
+    assert_int_equal(s.away, others + topology.gateways_n);
+}
+
+static void test_site_state__without_ids_a_heal_ends_the_cut_with_its_parts(void **state)
+{
+    (void)state;
+    cut(EVENT_FAULT, 0, SUB1, SUB2);
+    cut(EVENT_FAULT, 0, SUB1, PGA);
+    cut(EVENT_HEAL, 0, SUB1, PGA);
+
+    assert_int_equal(s.faults_n, 1);
+    assert_int_equal(s.faults[0].parts[1], 1 << SUB2);
+}
+
+static void test_site_state__faults_beyond_the_limit_are_counted(void **state)
+{
+    (void)state;
+    for (uint32_t id = 1; id <= SITE_FAULTS_MAX + 1; id++) {
+        assert_int_equal(s.faults_more, 0);
+        cut(EVENT_FAULT, id, SUB1, SUB2);
+    }
+
+    assert_true(s.faults_more > 0);
+}
+
+static void test_site_state__a_crash_event_that_arrives_after_the_restart_kills_nothing(
+    void **state)
+{
+    (void)state;
+    struct event crash = {
+        .kind = EVENT_FAULT, .at.us = ++now_us, .peer.v = ICMA, .value2 = FAULT_CRASH};
+    happens(ICMA, (struct event){.kind = EVENT_PROCESS_START});
+
+    happens(GUEST, crash);
+    assert_int_equal(s.procs[ICMA].status, SITE_UP);
+
+    crash.at.us = 0;
+    happens(GUEST, crash);
+    assert_int_equal(s.procs[ICMA].status, SITE_DOWN);
+}
+
+static void test_site_state__a_start_event_that_arrives_after_the_crash_revives_nothing(
+    void **state)
+{
+    (void)state;
+    const struct event start = {.kind = EVENT_PROCESS_START, .at.us = ++now_us};
+    happens(GUEST, (struct event){.kind = EVENT_FAULT, .peer.v = ICMA, .value2 = FAULT_CRASH});
+
+    happens(ICMA, start);
+    assert_int_equal(s.procs[ICMA].status, SITE_DOWN);
+
+    happens(ICMA, (struct event){.kind = EVENT_PROCESS_START});
+    assert_int_equal(s.procs[ICMA].status, SITE_UP);
+}
+
+static void test_site_state__phones_end_with_their_fleet(void **state)
+{
+    (void)state;
+    assert_int_equal(s.procs[SUB1].phones, 10);
+    assert_int_equal(s.procs[SUB1].phones_served, 10);
+
+    happens(FLEET, (struct event){.kind = EVENT_PROCESS_STOP});
+
+    assert_int_equal(s.procs[SUB1].phones, 0);
+    assert_int_equal(s.procs[SUB1].phones_served, 0);
+    assert_int_equal(s.changed_n, 10);
+}
+
+static void test_site_state__only_a_cut_between_phones_and_their_node_puts_them_out(void **state)
+{
+    (void)state;
+    cut(EVENT_FAULT, 1, SUB1, SUB2);
+    assert_int_equal(s.out[SITE_PHONES], 0);
+
+    cut(EVENT_FAULT, 2, FLEET, SUB1);
+    assert_int_equal(s.out[SITE_PHONES], 10);
+    assert_int_equal(s.out[SITE_AGENTS], 1);
+
+    cut(EVENT_HEAL, 2, FLEET, SUB1);
+    assert_int_equal(s.out[SITE_PHONES], 0);
+    assert_int_equal(s.out[SITE_AGENTS], 0);
+}
+
+static void test_site_state__a_restarted_node_serves_only_phones_that_register_again(void **state)
+{
+    (void)state;
+    happens(GUEST, (struct event){.kind = EVENT_FAULT, .peer.v = SUB1, .value2 = FAULT_POWER});
+    start_node(SUB1);
+    assert_int_equal(s.out[SITE_PHONES], 10);
+
+    register_phone(4, SUB1, 3);
+    assert_int_equal(s.out[SITE_PHONES], 9);
+}
+
+static void test_site_state__a_phone_is_out_when_its_own_node_learns_of_a_newer_epoch(void **state)
+{
+    (void)state;
+    const struct event taken = {.kind = EVENT_OWNER_CHANGED, .device.v = 2, .epoch = 2};
+
+    happens(SUB2, taken);
+    assert_int_equal(s.out[SITE_PHONES], 0);
+
+    happens(SUB1, taken);
+    assert_int_equal(s.out[SITE_PHONES], 1);
+}
+
+static void test_site_state__an_agent_gets_calls_but_is_out_until_its_desktop_opens(void **state)
+{
+    (void)state;
+    happens(FLEET, (struct event){.kind = EVENT_DESKTOP_OPEN, .device.v = 1, .peer.v = PGA});
+    assert_int_equal(s.out[SITE_AGENTS], 0);
+
+    happens(GUEST, (struct event){.kind = EVENT_FAULT, .peer.v = PGA, .value2 = FAULT_HANG});
+    happens(PGB, (struct event){.kind = EVENT_PG_ACTIVE});
+    assert_true(s.devices[1].agent.routable);
+    assert_int_equal(s.out[SITE_AGENTS], 1);
+
+    happens(FLEET, (struct event){.kind = EVENT_DESKTOP_OPEN, .device.v = 1, .peer.v = PGB});
+    assert_int_equal(s.out[SITE_AGENTS], 0);
+}
+
+static void test_site_state__a_side_that_the_desktop_does_not_use_logs_nobody_out(void **state)
+{
+    (void)state;
+    set_agent(PGB, AGENT_STATE_LOGGED_OFF);
+    assert_int_equal(s.logged_in, 1);
+
+    set_agent(PGA, AGENT_STATE_LOGGED_OFF);
+    assert_int_equal(s.logged_in, 0);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+static const struct CMUnitTest tests[] = {
+    TEST(test_site_state__a_sip_phone_follows_the_registry_and_is_never_out),
+    TEST(test_site_state__a_heal_ends_the_cut_with_its_id),
+    TEST(test_site_state__without_ids_a_heal_ends_the_cut_with_its_parts),
+    TEST(test_site_state__faults_beyond_the_limit_are_counted),
+    TEST(test_site_state__a_crash_event_that_arrives_after_the_restart_kills_nothing),
+    TEST(test_site_state__a_start_event_that_arrives_after_the_crash_revives_nothing),
+    TEST(test_site_state__phones_end_with_their_fleet),
+    TEST(test_site_state__only_a_cut_between_phones_and_their_node_puts_them_out),
+    TEST(test_site_state__a_restarted_node_serves_only_phones_that_register_again),
+    TEST(test_site_state__a_phone_is_out_when_its_own_node_learns_of_a_newer_epoch),
+    TEST(test_site_state__an_agent_gets_calls_but_is_out_until_its_desktop_opens),
+    TEST(test_site_state__a_side_that_the_desktop_does_not_use_logs_nobody_out),
+};
+
+UNIT_MAIN(tests);

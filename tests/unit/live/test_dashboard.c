@@ -1,0 +1,108 @@
+#include "cluster/live/dashboard.h"
+
+#include "tests/unit/support/small.h"
+#include "tests/unit/unit.h"
+
+enum { PUB = 1, SUB1, SUB2, PGA, PGB, ICMA, FLEET, GUEST = PROCS_MAX + 1 };
+
+static struct topology topology;
+static int64_t now_us;
+static struct dashboard *d;
+
+static void happens(uint16_t proc, struct event e)
+{
+    if (e.at.us == 0) {
+        e.at.us = ++now_us;
+    }
+    e.proc.v = proc;
+    e.incarnation.v = 1;
+    e.seq = d->site.procs[proc].seq + 1;
+    dashboard_take(d, &e);
+}
+
+static void cut(enum event_kind kind, uint32_t id, uint16_t from, uint16_t to)
+{
+    now_us += 1000000;
+    struct event e = {.kind = kind,
+                      .at.us = now_us,
+                      .peer.v = from,
+                      .epoch = id,
+                      .value = FAULT_PART_TARGET,
+                      .value2 = FAULT_PARTITION,
+                      .text = "partition"};
+    happens(GUEST, e);
+
+    e.peer.v = to;
+    e.value = FAULT_PART_OTHER;
+    happens(GUEST, e);
+}
+
+static int set_up(void **state)
+{
+    (void)state;
+    small_topology(&topology);
+    topology.groups[0] = (struct topology_group){"home", 2, {{SUB1}, {SUB2}}};
+    d = dashboard_new(&topology);
+
+    for (uint16_t v = PUB; v <= (uint16_t)FLEET; v++) {
+        happens(v, (struct event){.kind = EVENT_PROCESS_START});
+    }
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    (void)state;
+    dashboard_free(&d);
+    return 0;
+}
+
+static const char *newest(void)
+{
+    return d->news.items[d->news.n - 1].text;
+}
+
+static void test_dashboard__a_cut_and_its_heal_are_one_item_each(void **state)
+{
+    (void)state;
+    const uint32_t before = d->news.n;
+
+    cut(EVENT_FAULT, 1, SUB1, PGA);
+    assert_string_equal(newest(), "sub1 was cut off from pga");
+
+    cut(EVENT_HEAL, 1, SUB1, PGA);
+    assert_string_equal(newest(), "the fault at sub1 / pga was undone");
+    assert_int_equal(d->news.n, before + 2);
+}
+
+static void test_dashboard__the_oldest_items_are_dropped(void **state)
+{
+    (void)state;
+    for (uint32_t id = 1; id <= NEWS_MAX + 1; id++) {
+        cut(EVENT_FAULT, id, SUB1, SUB2);
+    }
+
+    assert_int_equal(d->news.n, NEWS_MAX);
+    assert_string_equal(d->news.items[0].text, "sub1 was cut off from sub2");
+}
+
+static void test_dashboard__phones_that_move_together_are_one_item(void **state)
+{
+    (void)state;
+    for (uint32_t v = 1; v <= 7; v++) {
+        happens(FLEET, (struct event){
+                           .kind = EVENT_REGISTERED, .device.v = v, .peer.v = SUB2, .epoch = 2});
+    }
+
+    assert_string_equal(newest(), "7 phones moved to the backup sub2");
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+static const struct CMUnitTest tests[] = {
+    TEST(test_dashboard__a_cut_and_its_heal_are_one_item_each),
+    TEST(test_dashboard__the_oldest_items_are_dropped),
+    TEST(test_dashboard__phones_that_move_together_are_one_item),
+};
+
+UNIT_MAIN(tests);

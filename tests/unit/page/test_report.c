@@ -1,0 +1,614 @@
+#include "cluster/page/report.h"
+
+#include "cluster/page/page.h"
+#include "cluster/page/recording_judge.h"
+#include "cluster/recording/recording.h"
+#include "cluster/recording/run_clock.h"
+#include "cluster/recording/trimmed.h"
+#include "tests/unit/support/good_files.h"
+#include "tests/unit/unit.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static char dir[GOOD_PATH];
+static json_t *answer;
+static enum verdict verdict;
+static const json_t *missed; /* the scenario steps that timed out, if any */
+
+static void judge_run(void)
+{
+    const struct runfile_scenario rehearsal = {.scenario = "subscriber-fails",
+                                               .title = "A subscriber & its phones",
+                                               .seed = 7,
+                                               .steps = missed};
+    good_run_finish();
+    good_files_folder(dir);
+    good_files_database(dir);
+    good_files_write(dir, 0, INT64_MAX);
+
+    assert_int_equal(recording_collect(dir, dir, &good_topology, &rehearsal), ERR_OK);
+    /* A running cluster is collected repeatedly; the second call must add nothing. */
+    assert_int_equal(recording_collect(dir, dir, &good_topology, &rehearsal), ERR_OK);
+    assert_int_equal(recording_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
+}
+
+static void tear_down(void)
+{
+    json_decref(answer);
+    history_free(&good);
+    good_files_remove(dir);
+}
+
+static char *read_report(void)
+{
+    char path[GOOD_PATH + 32];
+    snprintf(path, sizeof path, "%s/report.html", dir);
+    FILE *f = fopen(path, "r");
+    assert_non_null(f);
+    char *text = calloc(1, 1 << 20);
+    assert_non_null(text);
+    assert_true(fread(text, 1, (1 << 20) - 1, f) > 0);
+    fclose(f);
+    return text;
+}
+
+static int64_t number(const char *group, const char *key)
+{
+    const json_t *value = json_object_get(json_object_get(answer, group), key);
+    assert_true(json_is_integer(value));
+    return json_integer_value(value);
+}
+
+static void test_report__the_json_of_a_good_run_has_its_verdict_and_figures(void **state)
+{
+    (void)state;
+    good_run_make();
+    judge_run();
+
+    assert_int_equal(verdict, VERDICT_PASS);
+    assert_int_equal(json_integer_value(json_object_get(answer, "schema")), 1);
+    assert_string_equal(json_string_value(json_object_get(answer, "scenario")), "subscriber-fails");
+    assert_string_equal(json_string_value(json_object_get(answer, "verdict")), "pass");
+    assert_int_equal(json_integer_value(json_object_get(answer, "seed")), 7);
+
+    assert_int_equal(number("timings", "elect_ms"), 95);
+    assert_int_equal(number("timings", "last_rehome_ms"), 276);
+    assert_int_equal(number("devices", "lost"), 0);
+    assert_int_equal(number("devices", "kept_in_call"), 1);
+    assert_int_equal(number("calls", "preserved"), 2);
+    assert_int_equal(number("ledger", "calls"), 6);
+    assert_int_equal(number("ledger", "truncated"), 2);
+    assert_int_equal(json_array_size(json_object_get(json_object_get(answer, "ledger"), "wrong")),
+                     0);
+
+    const json_t *checks = json_object_get(answer, "checks");
+    assert_true(json_array_size(checks) > 16);
+    const json_t *first = json_array_get(checks, 0);
+    assert_string_equal(json_string_value(json_object_get(first, "id")), "REG-1");
+    assert_true(json_is_string(json_object_get(first, "observed")));
+
+    tear_down();
+}
+
+/* The sequence numbers restart in each incarnation, so they cannot order the stop and the start. */
+static void test_report__a_process_that_restarts_within_one_microsecond_is_up(void **state)
+{
+    (void)state;
+    const int64_t at = GOOD_RETURN + 5000 * GOOD_MS;
+    good_run_make();
+    struct event *leads = good_run_event(EVENT_RAFT_STATE, GOOD_PUB, at - GOOD_MS);
+    leads->value = RAFT_STATE_LEADER;
+    leads->value2 = 4;
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "stop", at);
+    good_run_fault(EVENT_HEAL, GOOD_PUB, "stop", at);
+    good_run_event(EVENT_PROCESS_STOP, GOOD_PUB, at);
+    good_run_event(EVENT_PROCESS_START, GOOD_PUB, at);
+
+    for (size_t i = 0; i < good.events_n; i++) {
+        struct event *e = &good_events[i];
+        bool later = e->at.us > at || (e->at.us == at && e->kind == EVENT_PROCESS_START);
+        if (proc_id_eq(e->proc, GOOD_PUB) && later) {
+            e->incarnation.v++;
+        }
+    }
+
+    judge_run();
+
+    const json_t *checks = json_object_get(answer, "checks");
+    const char *live_verdict = NULL;
+    for (size_t i = 0; i < json_array_size(checks); i++) {
+        const json_t *check = json_array_get(checks, i);
+        if (strcmp(json_string_value(json_object_get(check, "id")), "LIVE-1") == 0) {
+            live_verdict = json_string_value(json_object_get(check, "verdict"));
+        }
+    }
+    assert_string_equal(live_verdict, "pass");
+
+    tear_down();
+}
+
+static void test_report__the_page_has_no_scripts_or_external_resources(void **state)
+{
+    (void)state;
+    static const char *const never[] = {"http:", "https:",  "src=",  "@import",
+                                        "url(",  "<script", "<link", "javascript"};
+    good_run_make();
+    judge_run();
+
+    char *text = read_report();
+    for (size_t i = 0; i < sizeof never / sizeof never[0]; i++) {
+        assert_null(strstr(text, never[i]));
+    }
+    assert_non_null(strstr(text, "</html>"));
+
+    free(text);
+    tear_down();
+}
+
+static void test_report__the_page_shows_every_check_the_fault_and_the_records(void **state)
+{
+    (void)state;
+    good_run_make();
+    judge_run();
+
+    char *text = read_report();
+    const json_t *checks = json_object_get(answer, "checks");
+    for (size_t i = 0; i < json_array_size(checks); i++) {
+        const json_t *check = json_array_get(checks, i);
+        assert_non_null(strstr(text, json_string_value(json_object_get(check, "id"))));
+    }
+
+    assert_non_null(strstr(text, "sub1: crash"));
+    assert_non_null(strstr(text, "truncated"));
+    assert_non_null(strstr(text, "9001 (partial)"));
+
+    free(text);
+    tear_down();
+}
+
+/* The y coordinate of a label in the chart of the whole run; its x goes to `ret_x`. */
+static int label_at(const char *text, const char *label, int *ret_x)
+{
+    char want[64];
+    int y = 0;
+    snprintf(want, sizeof want, ">%s</text>", label);
+    const char *at = strstr(text, want);
+    assert_non_null(at);
+    while (strncmp(at, "<text", 5) != 0) {
+        at--;
+    }
+
+    assert_int_equal(sscanf(strstr(at, " x="), " x=%d y=%d", ret_x, &y), 2);
+    return y;
+}
+
+/* Three faults within a second need three lanes. The fourth label is far away, and uses the
+ * lowest. */
+static void test_report__timeline_labels_do_not_overlap(void **state)
+{
+    (void)state;
+    int x[4];
+    good_run_make();
+    good_run_fault(EVENT_FAULT, GOOD_SUB2, "crash", GOOD_FAULT + 300 * GOOD_MS);
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "hang", GOOD_FAULT + 900 * GOOD_MS);
+    judge_run();
+
+    char *text = read_report();
+    int high = label_at(text, "sub1: crash", &x[0]);
+    int middle = label_at(text, "sub2: crash", &x[1]);
+    int low = label_at(text, "pub: hang", &x[2]);
+    assert_true(x[0] < x[1] && x[1] < x[2] && x[2] < x[0] + 60);
+    assert_true(middle <= low - 12 && high <= middle - 12);
+    assert_int_equal(label_at(text, "sub1 back", &x[3]), low);
+    assert_non_null(strstr(text, "<h1>A subscriber &amp; its phones</h1>"));
+
+    free(text);
+    tear_down();
+}
+
+/* Both faults are near the right edge, where a text is left of its line. */
+static void test_report__the_first_fault_always_has_a_label(void **state)
+{
+    (void)state;
+    int x;
+    good_run_begin("");
+    good_run_fault(EVENT_FAULT, GOOD_SUB1, "crash", GOOD_END - 8000 * GOOD_MS);
+    good_run_fault(EVENT_FAULT, GOOD_SUB2, "crash", GOOD_END - 4000 * GOOD_MS);
+    good_run_event(EVENT_RAFT_SNAPSHOT, GOOD_PUB, GOOD_END);
+    judge_run();
+
+    char *text = read_report();
+    label_at(text, "sub1: crash", &x);
+    assert_true(x > 800);
+    label_at(text, "sub2: crash", &x);
+    assert_true(x > 900);
+
+    free(text);
+    tear_down();
+}
+
+static void test_report__verdict_anatomy_and_timeline_come_first(void **state)
+{
+    (void)state;
+    static const char *const order[] = {"class=\"banner pass\"", "Anatomy of the failover",
+                                        "Which nodes served the phones", "class=cards",
+                                        "What was promised"};
+    good_run_make();
+    judge_run();
+
+    char *text = read_report();
+    const char *at = text;
+    for (size_t i = 0; i < sizeof order / sizeof order[0]; i++) {
+        at = strstr(at, order[i]);
+        assert_non_null(at);
+    }
+
+    tear_down();
+    free(text);
+}
+
+static void test_report__the_anatomy_shows_the_time_of_the_election(void **state)
+{
+    (void)state;
+    good_run_make();
+    judge_run();
+
+    char *text = read_report();
+    const char *elected =
+        strstr(text, "<dt>the registry has a new leader<dd class=track><i style=\"left:");
+    assert_non_null(elected);
+    const char *when = strstr(elected, "<dd class=done>95 ms");
+    assert_non_null(when);
+    assert_true(when < strstr(elected, "<dt>the first phone"));
+
+    tear_down();
+    free(text);
+}
+
+static const char *summary(void)
+{
+    return json_string_value(json_object_get(answer, "summary"));
+}
+
+static void test_report__the_summary_states_the_fault_and_its_effects(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_run_add_details();
+    good_run_add_calls();
+    judge_run();
+
+    assert_string_equal(summary(),
+                        "sub1 was killed. 22 phones and gateways were out of service for up to 276 "
+                        "ms; 1 kept its call. 10 agents were out of service for up to 3.00 s; 10 "
+                        "were logged out. For 5.00 s no caller reached an agent. 1 leg that no PG "
+                        "saw has no record; no other call record is missing or duplicated.");
+    assert_int_equal(number("timings", "phones_out_ms"), 276);
+    assert_int_equal(number("agents", "longest_out_ms"), 3000);
+
+    char *text = read_report();
+    assert_non_null(strstr(text, summary()));
+    tear_down();
+    free(text);
+}
+
+static void test_report__a_missed_scenario_step_decides_the_verdict(void **state)
+{
+    (void)state;
+    for (int unjudged = 0; unjudged < 2; unjudged++) {
+        json_t *steps = json_pack("{s:b, s:[{s:s, s:s}]}", "unjudged", unjudged, "missed", "title",
+                                  "all are home", "observed", "not within 5 s");
+        good_run_make();
+        missed = steps;
+        judge_run();
+        missed = NULL;
+        json_decref(steps);
+
+        assert_int_equal(verdict, unjudged ? VERDICT_INCONCLUSIVE : VERDICT_FAIL);
+        const json_t *checks = json_object_get(answer, "checks");
+        const json_t *last = json_array_get(checks, json_array_size(checks) - 1);
+        assert_string_equal(json_string_value(json_object_get(last, "id")), "STEP");
+        assert_true(json_is_true(json_object_get(last, "decides")));
+
+        tear_down();
+    }
+}
+
+static void test_report__a_lost_call_record_fails_the_run(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_rows[GOOD_ROW_DONE] = good_rows[--good.rows_n];
+    judge_run();
+
+    assert_int_equal(verdict, VERDICT_FAIL);
+    char *text = read_report();
+    assert_non_null(strstr(text, "banner fail"));
+    assert_int_equal(number("ledger", "lost"), 1);
+    assert_non_null(strstr(summary(), "1 call record is missing, duplicated or wrong."));
+
+    const json_t *list = json_object_get(json_object_get(answer, "ledger"), "wrong");
+    assert_int_equal(json_array_size(list), 1);
+    const json_t *wrong = json_array_get(list, 0);
+    const struct history_leg *leg = &good_legs[GOOD_LEG_DONE];
+    assert_string_equal(json_string_value(json_object_get(wrong, "class")), "lost");
+    assert_string_equal(json_string_value(json_object_get(wrong, "number")), leg->number);
+    assert_int_equal(strtoull(json_string_value(json_object_get(wrong, "call")), NULL, 16),
+                     leg->call.v);
+    assert_string_equal(json_string_value(json_array_get(json_object_get(wrong, "expected"), 0)),
+                        "ok");
+    assert_int_equal(json_array_size(json_object_get(wrong, "recovery_keys")), 0);
+
+    free(text);
+    tear_down();
+}
+
+static void test_report__the_ledger_is_inconclusive_if_the_fleet_was_killed(void **state)
+{
+    (void)state;
+    good_run_make();
+    judge_run();
+
+    const json_t *ledger = json_object_get(answer, "ledger");
+    assert_true(json_is_null(json_object_get(ledger, "inconclusive")));
+    tear_down();
+
+    good_run_make();
+    good_run_fault(EVENT_FAULT, GOOD_FLEET, "crash", GOOD_FAULT + GOOD_MS);
+    judge_run();
+
+    ledger = json_object_get(answer, "ledger");
+    assert_string_equal(json_string_value(json_object_get(ledger, "inconclusive")),
+                        "the fleet was killed, and it is the only witness");
+    tear_down();
+}
+
+/* The verdict of a check in the JSON of the last judged run. */
+static const char *verdict_of(const char *id)
+{
+    const json_t *checks = json_object_get(answer, "checks");
+    for (size_t i = 0; i < json_array_size(checks); i++) {
+        const json_t *check = json_array_get(checks, i);
+        if (strcmp(json_string_value(json_object_get(check, "id")), id) == 0) {
+            return json_string_value(json_object_get(check, "verdict"));
+        }
+    }
+    return "";
+}
+
+static void test_report__events_after_the_end_of_a_run_are_not_judged(void **state)
+{
+    (void)state;
+    static const struct proc_id nodes[] = {{1}, {2}, {3}, {4}, {5}};
+    good_run_make();
+    for (size_t i = 0; i < sizeof nodes / sizeof nodes[0]; i++) {
+        (void)good_run_event(EVENT_PROCESS_STOP, nodes[i], GOOD_END + 1000 * GOOD_MS);
+    }
+
+    judge_run();
+    assert_string_equal(verdict_of("LIVE-1"), "fail");
+
+    json_decref(answer);
+    assert_int_equal(recording_limit(dir, &good_topology, 0, GOOD_END), ERR_OK);
+    assert_int_equal(recording_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
+    assert_string_equal(verdict_of("LIVE-1"), "pass");
+    assert_int_equal(verdict, VERDICT_PASS);
+
+    tear_down();
+}
+
+static void test_report__an_open_call_counts_without_a_line_in_the_call_log(void **state)
+{
+    (void)state;
+    good_run_make();
+    struct history_leg kept = good_legs[GOOD_LEG_KEPT];
+    struct event *begin = good_run_event(EVENT_CALL_BEGIN, GOOD_FLEET, kept.begin_us);
+    begin->device = kept.device;
+    begin->call = kept.call;
+    begin->value = kept.incoming ? CALL_RANG : CALL_DIALLED;
+    (void)good_run_event(EVENT_LOOP_LATE, GOOD_FLEET, kept.end_us - 2 * GOOD_MS);
+    good_legs[GOOD_LEG_KEPT] = good_legs[--good.legs_n]; /* the fleet has not written it yet */
+
+    judge_run();
+    json_decref(answer);
+
+    int64_t bound = good_topology.timers.home_bound.us;
+    assert_true(GOOD_FAULT + bound < kept.end_us - GOOD_MS);
+    assert_int_equal(recording_limit(dir, &good_topology, 0, kept.end_us - GOOD_MS), ERR_OK);
+    assert_int_equal(recording_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
+    assert_string_equal(verdict_of("HOME-1"), "pass");
+
+    tear_down();
+}
+
+static void test_report__a_kill_by_another_tool_is_judged_as_a_fault(void **state)
+{
+    (void)state;
+    good_run_make();
+    struct event *fault = good_run_find(EVENT_FAULT, GOOD_GUEST, 0);
+    assert_non_null(fault);
+    fault->kind = EVENT_LINK_DOWN; /* the kill is not logged; only a peer's lost link shows it */
+    fault->proc = GOOD_PUB;
+
+    judge_run();
+    assert_string_equal(verdict_of("TCD-1"), "pass");
+    assert_string_equal(verdict_of("HOME-1"), "pass");
+    assert_string_equal(verdict_of("HOME-2"), "pass");
+    assert_string_equal(verdict_of("PG-2"), "pass");
+    assert_string_equal(verdict_of("PROC-1"), "fail");
+
+    tear_down();
+}
+
+static void test_report__events_before_the_start_of_a_run_are_not_judged(void **state)
+{
+    (void)state;
+    good_run_make();
+    judge_run();
+
+    assert_true(number("devices", "moved") > 0);
+    assert_true(number("ledger", "calls") > 0);
+
+    json_decref(answer);
+    int64_t from_us = GOOD_END + GOOD_MS; /* the cluster was started again then */
+    assert_int_equal(recording_limit(dir, &good_topology, from_us, INT64_MAX), ERR_OK);
+    assert_int_equal(recording_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
+    assert_int_equal(number("devices", "moved"), 0);
+    assert_int_equal(number("ledger", "calls"), 0);
+    assert_string_equal(verdict_of("LIVE-1"), "inconclusive");
+
+    tear_down();
+}
+
+static void test_report__the_media_gap_of_a_leg_that_outlasts_the_run_is_not_judged(void **state)
+{
+    (void)state;
+    good_run_make();
+    struct history_leg *leg = &good_legs[GOOD_LEG_KEPT];
+    leg->gap_us = 2000 * GOOD_MS;
+
+    judge_run();
+    assert_string_equal(verdict_of("CALL-1"), "fail");
+
+    json_decref(answer);
+    assert_int_equal(recording_limit(dir, &good_topology, 0, leg->end_us - GOOD_MS), ERR_OK);
+    assert_int_equal(recording_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
+    assert_string_equal(verdict_of("CALL-1"), "pass");
+
+    tear_down();
+}
+
+static void test_report__a_run_without_events_is_inconclusive_and_still_has_a_report(void **state)
+{
+    (void)state;
+    good_run_make();
+    good.events_n = 0;
+    good.legs_n = 0;
+    good.rows_n = 0;
+
+    judge_run();
+    assert_int_equal(verdict, VERDICT_INCONCLUSIVE);
+    assert_true(json_is_null(json_object_get(json_object_get(answer, "timings"), "elect_ms")));
+    char *text = read_report();
+    assert_non_null(strstr(text, "banner inconclusive"));
+
+    free(text);
+    tear_down();
+}
+
+static void test_report__html_characters_in_text_are_escaped(void **state)
+{
+    (void)state;
+    char *text = NULL;
+    size_t n = 0;
+    FILE *f = open_memstream(&text, &n);
+    assert_non_null(f);
+
+    page_text(f, "<b a='\"'>&\x01");
+    fclose(f);
+
+    assert_string_equal(text, "&lt;b a=&#39;&quot;&#39;&gt;&amp;");
+    free(text);
+}
+
+static void test_report__durations_are_formatted_in_ms_s_or_min(void **state)
+{
+    (void)state;
+    char text[PAGE_TIME_LEN];
+    assert_string_equal(page_time(-1, text), "–");
+    assert_string_equal(page_time(412000, text), "412 ms");
+    assert_string_equal(page_time(1900000, text), "1.90 s");
+    assert_string_equal(page_time(125000000, text), "2 min 05 s");
+}
+
+/* Faults without room for a label or a table row are counted instead. */
+static void test_report__the_page_stays_small_with_600_faults(void **state)
+{
+    (void)state;
+    good_run_make();
+    for (int64_t i = 0; i < 600; i++) {
+        int64_t at = GOOD_RETURN + (10000 + 40 * i) * GOOD_MS;
+        good_run_fault(EVENT_FAULT, GOOD_RECORDER, "disk_slow", at);
+        good_run_fault(EVENT_HEAL, GOOD_RECORDER, "disk_slow", at + 20 * GOOD_MS);
+    }
+
+    judge_run();
+    char *text = read_report();
+    assert_true(strlen(text) < 200000);
+    assert_non_null(strstr(text, "disk_slow and "));
+    assert_non_null(strstr(text, " more like these."));
+
+    free(text);
+    tear_down();
+}
+
+static void test_report__a_run_with_an_end_keeps_the_errors_of_its_clocks(void **state)
+{
+    (void)state;
+    static const struct run_clocks clocks = {.n = 1, .at = {{"sub2", .known_to_us = 5000}}};
+    good_run_make();
+    good_run_find(EVENT_REGISTERED, GOOD_FLEET, GOOD_FAULT)->at.us -= 5 * GOOD_MS;
+
+    judge_run();
+    assert_string_equal(verdict_of("REG-1"), "fail");
+
+    json_decref(answer);
+    assert_int_equal(run_clock_store(dir, &good_topology, &clocks), ERR_OK);
+    assert_int_equal(recording_limit(dir, &good_topology, 0, GOOD_END), ERR_OK);
+    assert_int_equal(recording_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
+    assert_string_equal(verdict_of("REG-1"), "pass");
+
+    tear_down();
+}
+
+static void test_report__a_trim_does_not_change_the_error_of_a_clock(void **state)
+{
+    (void)state;
+    good_run_make();
+    good.clock_error_us[GOOD_SUB2.v] = 100;
+    good_run_finish();
+    const int64_t error_us = history_clock_error_us(&good, GOOD_SUB2, GOOD_END);
+
+    struct trimmed *t = trimmed_new();
+    t->began_us = good.begin_us;
+    t->cut_us = GOOD_FAULT;
+    history_free(&good);
+    trimmed_describe(t, &good);
+    history_prepare(&good);
+
+    assert_int_equal(history_clock_error_us(&good, GOOD_SUB2, GOOD_END), error_us);
+    assert_int_equal(history_clock_error_us(&good, GOOD_SUB2, t->began_us), 100);
+
+    history_free(&good);
+    trimmed_free(&t);
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_report__the_page_stays_small_with_600_faults),
+    cmocka_unit_test(test_report__the_json_of_a_good_run_has_its_verdict_and_figures),
+    cmocka_unit_test(test_report__a_process_that_restarts_within_one_microsecond_is_up),
+    cmocka_unit_test(test_report__the_page_has_no_scripts_or_external_resources),
+    cmocka_unit_test(test_report__the_page_shows_every_check_the_fault_and_the_records),
+    cmocka_unit_test(test_report__timeline_labels_do_not_overlap),
+    cmocka_unit_test(test_report__the_first_fault_always_has_a_label),
+    cmocka_unit_test(test_report__verdict_anatomy_and_timeline_come_first),
+    cmocka_unit_test(test_report__the_anatomy_shows_the_time_of_the_election),
+    cmocka_unit_test(test_report__the_summary_states_the_fault_and_its_effects),
+    cmocka_unit_test(test_report__a_missed_scenario_step_decides_the_verdict),
+    cmocka_unit_test(test_report__a_lost_call_record_fails_the_run),
+    cmocka_unit_test(test_report__the_ledger_is_inconclusive_if_the_fleet_was_killed),
+    cmocka_unit_test(test_report__events_after_the_end_of_a_run_are_not_judged),
+    cmocka_unit_test(test_report__an_open_call_counts_without_a_line_in_the_call_log),
+    cmocka_unit_test(test_report__a_kill_by_another_tool_is_judged_as_a_fault),
+    cmocka_unit_test(test_report__events_before_the_start_of_a_run_are_not_judged),
+    cmocka_unit_test(test_report__the_media_gap_of_a_leg_that_outlasts_the_run_is_not_judged),
+    cmocka_unit_test(test_report__a_run_without_events_is_inconclusive_and_still_has_a_report),
+    cmocka_unit_test(test_report__html_characters_in_text_are_escaped),
+    cmocka_unit_test(test_report__durations_are_formatted_in_ms_s_or_min),
+    cmocka_unit_test(test_report__a_run_with_an_end_keeps_the_errors_of_its_clocks),
+    cmocka_unit_test(test_report__a_trim_does_not_change_the_error_of_a_clock),
+};
+
+UNIT_MAIN(tests);

@@ -1,0 +1,186 @@
+/* Membership changes, including the cases that libraft gets wrong without our workarounds. */
+#include "node/replica/replica_members.h"
+#include "tests/unit/support/sim_cluster.h"
+#include "tests/unit/unit.h"
+
+/* A cluster of `n` nodes, led by node 0. */
+static struct sim_cluster *cluster(uint32_t n)
+{
+    struct sim_cluster *c = sim_cluster_serving(n, 1);
+    sim_cluster_lead(c, 0);
+    return c;
+}
+
+static enum reason step(struct sim_cluster *c, uint32_t i, enum membership wanted)
+{
+    const char *why = NULL;
+    const uint32_t leader = sim_cluster_leader(c);
+    if (leader == c->n) {
+        return REASON_BUSY;
+    }
+    return replica_members_step(c->nodes[leader].replica, c->nodes[i].id, wanted, &why);
+}
+
+static enum reason change(struct sim_cluster *c, uint32_t i, enum membership wanted)
+{
+    enum reason reason = REASON_BUSY;
+    for (int tries = 0; tries < 20 && reason == REASON_BUSY; tries++) {
+        reason = step(c, i, wanted);
+        sim_cluster_run(c, 100);
+    }
+    return reason;
+}
+
+static enum membership seen_by(const struct sim_cluster *c, uint32_t by, uint32_t i)
+{
+    return members_of(replica_members(c->nodes[by].replica), c->nodes[i].id);
+}
+
+/* From now on, the messages of node 0 reach only `to`. */
+static void reach_only(struct sim_cluster *c, uint32_t to)
+{
+    for (uint32_t i = 1; i < c->n; i++) {
+        sim_cluster_mute(c, 0, i, i != to);
+    }
+}
+
+static void test_replica_members__a_leader_can_be_removed_and_rejoin_with_an_empty_disk(
+    void **state)
+{
+    (void)state;
+    struct sim_cluster *c = cluster(3);
+    sim_cluster_write(c, 5);
+
+    assert_int_equal(change(c, 0, MEMBERSHIP_SPARE), REASON_NONE);
+    const uint64_t term = replica_term(c->nodes[1].replica);
+
+    sim_cluster_kill(c, 0, true, true);
+    sim_disk_free(&c->nodes[0].disk);
+    c->nodes[0].disk = sim_disk_new(1);
+    assert_int_equal(sim_cluster_start(c, 0), ERR_OK);
+    sim_cluster_write(c, 5);
+
+    assert_int_equal(change(c, 0, MEMBERSHIP_VOTER), REASON_NONE);
+    sim_cluster_settles(c);
+    assert_int_equal(replica_term(c->nodes[0].replica), term);
+
+    sim_cluster_free(c);
+}
+
+static void test_replica_members__a_change_that_would_stop_the_cluster_is_refused(void **state)
+{
+    (void)state;
+    struct sim_cluster *c = cluster(3);
+    sim_cluster_kill(c, 2, true, true);
+    sim_cluster_run(c, 500);
+
+    assert_int_equal(change(c, 1, MEMBERSHIP_STANDBY), REASON_NO_QUORUM);
+    assert_int_equal(change(c, 2, MEMBERSHIP_STANDBY), REASON_NONE);
+    assert_int_equal(change(c, 1, MEMBERSHIP_STANDBY), REASON_BAD_REQUEST);
+    assert_int_equal(change(c, 2, MEMBERSHIP_VOTER), REASON_BUSY);
+    assert_int_equal(seen_by(c, 0, 2), MEMBERSHIP_STANDBY);
+
+    sim_cluster_write(c, 1);
+    sim_cluster_free(c);
+}
+
+static void test_replica_members__a_follower_that_catches_up_sees_a_change_as_committed(
+    void **state)
+{
+    (void)state;
+    struct sim_cluster *c = cluster(5);
+    sim_cluster_kill(c, 1, true, true);
+    sim_cluster_write(c, 3);
+
+    assert_int_equal(change(c, 4, MEMBERSHIP_STANDBY), REASON_NONE);
+    assert_int_equal(sim_cluster_start(c, 1), ERR_OK);
+    sim_cluster_settles(c);
+
+    assert_int_equal(replica_members_committed(c->nodes[1].replica),
+                     replica_members_committed(c->nodes[0].replica));
+    sim_cluster_free(c);
+}
+
+static void test_replica_members__a_standby_that_missed_its_promotion_votes(void **state)
+{
+    (void)state;
+    struct sim_cluster *c = cluster(4);
+    assert_int_equal(change(c, 3, MEMBERSHIP_STANDBY), REASON_NONE);
+
+    sim_cluster_mute(c, 0, 3, true);
+    assert_int_equal(change(c, 3, MEMBERSHIP_VOTER), REASON_NONE);
+    assert_int_equal(seen_by(c, 3, 3), MEMBERSHIP_STANDBY);
+
+    sim_cluster_kill(c, 0, true, false);
+    assert_true(sim_cluster_until(c, sim_cluster_has_leader, 3000));
+    sim_cluster_free(c);
+}
+
+static void test_replica_members__a_demotion_that_reaches_only_its_node_blocks_no_election(
+    void **state)
+{
+    (void)state;
+    struct sim_cluster *c = cluster(4);
+
+    reach_only(c, 3);
+    assert_int_equal(step(c, 3, MEMBERSHIP_STANDBY), REASON_BUSY);
+    sim_cluster_run(c, 50);
+
+    sim_cluster_kill(c, 0, true, false);
+    assert_true(sim_cluster_until(c, sim_cluster_has_leader, 3000));
+    sim_cluster_free(c);
+}
+
+static void test_replica_members__a_second_change_commits_the_first_at_a_follower(void **state)
+{
+    (void)state;
+    struct sim_cluster *c = cluster(5);
+    const struct replica *leader = c->nodes[0].replica;
+
+    assert_int_equal(step(c, 4, MEMBERSHIP_STANDBY), REASON_BUSY);
+    while (replica_members_committed(leader) == 0) {
+        assert_true(sim_cluster_step(c, INSTANT_NEVER));
+    }
+
+    /* The leader knows that the first change is committed before its followers do. */
+    const uint64_t first = replica_members_committed(leader);
+    reach_only(c, 1);
+    sim_cluster_mute(c, 1, 0, true);
+    assert_int_equal(step(c, 4, MEMBERSHIP_SPARE), REASON_BUSY);
+    sim_cluster_run(c, 50);
+
+    assert_int_equal(seen_by(c, 1, 4), MEMBERSHIP_SPARE);
+    assert_int_equal(c->nodes[1].replica->raft.configuration_committed_index, first);
+    sim_cluster_free(c);
+}
+
+static void test_replica_members__a_false_dismissal_expires_while_the_leader_sends_entries(
+    void **state)
+{
+    (void)state;
+    struct sim_cluster *c = cluster(3);
+
+    replica_members_dismiss(c->nodes[1].replica, c->nodes[2].id, UINT64_MAX);
+    assert_int_equal(replica_members_own(c->nodes[1].replica), MEMBERSHIP_VOTER);
+
+    replica_members_dismiss(c->nodes[1].replica, c->nodes[0].id, UINT64_MAX);
+    assert_int_equal(replica_members_own(c->nodes[1].replica), MEMBERSHIP_SPARE);
+
+    sim_cluster_run(c, 500);
+    assert_int_equal(replica_members_own(c->nodes[1].replica), MEMBERSHIP_VOTER);
+    sim_cluster_free(c);
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(
+        test_replica_members__a_false_dismissal_expires_while_the_leader_sends_entries),
+    cmocka_unit_test(test_replica_members__a_leader_can_be_removed_and_rejoin_with_an_empty_disk),
+    cmocka_unit_test(test_replica_members__a_change_that_would_stop_the_cluster_is_refused),
+    cmocka_unit_test(test_replica_members__a_follower_that_catches_up_sees_a_change_as_committed),
+    cmocka_unit_test(test_replica_members__a_standby_that_missed_its_promotion_votes),
+    cmocka_unit_test(
+        test_replica_members__a_demotion_that_reaches_only_its_node_blocks_no_election),
+    cmocka_unit_test(test_replica_members__a_second_change_commits_the_first_at_a_follower),
+};
+
+UNIT_MAIN(tests);

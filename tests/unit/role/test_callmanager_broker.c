@@ -1,0 +1,172 @@
+/* broker: the events, snapshots and session reports that a CTI Manager gets over the mesh. */
+#include "tests/unit/support/callmanager_fixture.h"
+
+static void ask_snapshot(struct cluster *c, uint16_t node, uint32_t device)
+{
+    static struct msg m;
+    m.kind = MSG_SDL_SNAPSHOT;
+    m.sdl_snapshot = (struct msg_sdl_snapshot){.origin = {node}, .device = {device}};
+    callmanager_message(&c->nodes[node].cm, c->now, LINK_LOCAL, (struct proc_id){node}, &m);
+    settle(c);
+}
+
+/* Phones 1 and 2 at node 1, 11 and 12 at node 2. */
+static struct cluster *two_nodes(void)
+{
+    struct cluster *c = cluster_new();
+    put(c, 1, 1);
+    put(c, 1, 2);
+    put(c, 2, 11);
+    put(c, 2, 12);
+    return c;
+}
+
+static void test_callmanager_broker__a_new_session_is_reported_only_to_a_subscriber(void **state)
+{
+    (void)state;
+    struct cluster *c = two_nodes();
+
+    watch(c, 1);
+    assert_int_equal(count(c, MSG_SDL_SESSION), 2); /* the two existing sessions */
+
+    sdl(c, 1, 2, false);
+    assert_false(last(c, MSG_SDL_SESSION)->sdl_session.up);
+
+    sdl(c, 1, 2, true);
+    settle(c);
+    assert_int_equal(count(c, MSG_SDL_SESSION), 4);
+    assert_int_equal(last(c, MSG_SDL_SESSION)->sdl_session.node.v, 2);
+    assert_true(last(c, MSG_SDL_SESSION)->sdl_session.up);
+    for (uint32_t i = 0; i < c->log_n; i++) {
+        assert_true(c->log[i].msg.kind != MSG_SDL_SESSION || c->log[i].from == 1);
+    }
+
+    /* Events from node 2 arrive again. */
+    talk(c, 11, 12);
+    assert_non_null(heard(c, 12, DEVICE_EVENT_CONNECTED));
+    cluster_free(c);
+}
+
+static void test_callmanager_broker__the_subscription_precedes_a_snapshot_request(void **state)
+{
+    (void)state;
+    struct cluster *c = two_nodes();
+    watch(c, 1);
+    sdl(c, 1, 2, false);
+    sdl(c, 1, 2, true);
+
+    /* The CTI Manager requests a snapshot before any mesh message is delivered. */
+    static struct msg m;
+    m.kind = MSG_SDL_SNAPSHOT;
+    m.sdl_snapshot = (struct msg_sdl_snapshot){.device = {11}};
+    callmanager_message(&c->nodes[1].cm, c->now, LINK_LOCAL, (struct proc_id){1}, &m);
+
+    uint32_t subscribe = UINT32_MAX, request = UINT32_MAX;
+    for (uint32_t i = 0; i < c->letters_n; i++) {
+        if (c->letters[i].to == 2 && c->letters[i].msg.kind == MSG_SDL_SUBSCRIBE) {
+            subscribe = i;
+        } else if (c->letters[i].to == 2 && c->letters[i].msg.kind == MSG_SDL_SNAPSHOT) {
+            request = i;
+        }
+    }
+    assert_true(subscribe < request);
+    assert_true(request != UINT32_MAX);
+
+    settle(c);
+    assert_non_null(heard(c, 11, DEVICE_EVENT_SNAPSHOT_END));
+    cluster_free(c);
+}
+
+static void test_callmanager_broker__an_unreachable_owner_sends_no_snapshot(void **state)
+{
+    (void)state;
+    struct cluster *c = two_nodes();
+    watch(c, 1);
+    talk(c, 11, 12);
+    sdl(c, 1, 2, false);
+    settle(c);
+
+    ask_snapshot(c, 1, 11);
+    assert_null(heard(c, 11, DEVICE_EVENT_SNAPSHOT));
+    assert_null(heard(c, 11, DEVICE_EVENT_SNAPSHOT_END));
+
+    /* A phone without an owner gets no snapshot either. */
+    ask_snapshot(c, 1, 30);
+    assert_null(heard(c, 30, DEVICE_EVENT_SNAPSHOT_END));
+
+    sdl(c, 1, 2, true);
+    settle(c);
+    ask_snapshot(c, 1, 11);
+    assert_int_equal(heard(c, 11, DEVICE_EVENT_SNAPSHOT)->state, LEG_CONNECTED);
+    assert_non_null(heard(c, 11, DEVICE_EVENT_SNAPSHOT_END));
+    cluster_free(c);
+}
+
+static void test_callmanager_broker__a_former_owner_sends_no_snapshot(void **state)
+{
+    (void)state;
+    struct cluster *c = two_nodes();
+    watch(c, 1);
+
+    /* The request reaches node 2 after the phone has moved to node 3. */
+    put(c, 3, 11);
+    static struct msg m;
+    m.kind = MSG_SDL_SNAPSHOT;
+    m.sdl_snapshot = (struct msg_sdl_snapshot){.origin = {1}, .device = {11}};
+    callmanager_message(&c->nodes[2].cm, c->now, LINK_SDL, (struct proc_id){1}, &m);
+    settle(c);
+
+    assert_null(heard(c, 11, DEVICE_EVENT_SNAPSHOT_END));
+    cluster_free(c);
+}
+
+/* Node 2's CallManager restarts before the registry records its loss. */
+static void test_callmanager_broker__a_restarted_owner_sends_no_snapshot(void **state)
+{
+    (void)state;
+    struct cluster *c = two_nodes();
+    watch(c, 1);
+    talk(c, 11, 12);
+    c->log_n = 0;
+
+    struct callmanager *next = &c->nodes[2].cm;
+    callmanager_reset(next);
+    callmanager_start(next, c->now, (struct incarnation){5000});
+    callmanager_link_up(next, c->now, LINK_SDL, (struct proc_id){1});
+
+    static struct msg m;
+    m.kind = MSG_SDL_SNAPSHOT;
+    m.sdl_snapshot = (struct msg_sdl_snapshot){.origin = {1}, .device = {11}};
+    callmanager_message(next, c->now, LINK_SDL, (struct proc_id){1}, &m);
+    settle(c);
+
+    assert_null(heard(c, 11, DEVICE_EVENT_SNAPSHOT_END));
+    cluster_free(c);
+}
+
+static void test_callmanager_broker__a_snapshot_goes_to_the_sender_of_the_request(void **state)
+{
+    (void)state;
+    struct cluster *c = two_nodes();
+    watch(c, 3);
+
+    static struct msg m;
+    m.kind = MSG_SDL_SNAPSHOT;
+    m.sdl_snapshot = (struct msg_sdl_snapshot){.origin = {3}, .device = {11}};
+    callmanager_message(&c->nodes[2].cm, c->now, LINK_SDL, (struct proc_id){1}, &m);
+
+    assert_int_equal(c->letters_n, 1);
+    assert_int_equal(c->letters[0].to, 1);
+    cluster_free(c);
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_callmanager_broker__a_new_session_is_reported_only_to_a_subscriber),
+    cmocka_unit_test(test_callmanager_broker__the_subscription_precedes_a_snapshot_request),
+    cmocka_unit_test(test_callmanager_broker__an_unreachable_owner_sends_no_snapshot),
+    cmocka_unit_test(test_callmanager_broker__a_former_owner_sends_no_snapshot),
+    cmocka_unit_test(test_callmanager_broker__a_restarted_owner_sends_no_snapshot),
+    cmocka_unit_test(test_callmanager_broker__a_snapshot_goes_to_the_sender_of_the_request),
+};
+
+UNIT_MAIN(tests);

@@ -1,0 +1,93 @@
+#include "tests/unit/role/pg_world.h"
+#include "tests/unit/unit.h"
+
+#define A    0
+#define CALL UINT64_C(0x0100010000000001)
+
+static const struct device_id phone = {1};
+
+static struct pg_world *ready(void)
+{
+    struct pg_world *w = pg_world_new();
+    pg_world_start(w, A);
+    pg_world_run(w, 500);
+    for (uint32_t i = 0; i < PG_WORLD_AGENTS; i++) {
+        pg_world_open(w, A, i);
+        pg_world_ask(w, A, i, AGENT_REQUEST_LOGIN);
+        pg_world_ask(w, A, i, AGENT_REQUEST_READY);
+    }
+    return w;
+}
+
+static const struct msg_record_tcd *only_row(const struct pg_world *w)
+{
+    assert_int_equal(w->sides[A].rows_n, 1);
+    return &w->sides[A].rows[0];
+}
+
+static void announce(struct pg_world *w)
+{
+    w->last_route = (struct msg_route_request){.call = {CALL}};
+    pg_world_label(w, A, 0);
+}
+
+static void test_pg_route__a_call_that_another_pair_announced_is_a_routed_call(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    announce(w);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_RESERVED);
+    pg_world_event(w, A, DEVICE_EVENT_RINGING, phone, CALL, REASON_NONE);
+    pg_world_event(w, A, DEVICE_EVENT_CONNECTED, phone, CALL, REASON_NONE);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_HUNG_UP);
+    pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
+
+    assert_int_equal(only_row(w)->call_type, 2);
+    assert_int_equal(only_row(w)->disposition, 13);
+    assert_int_equal(only_row(w)->key, 200);
+    pg_world_free(w);
+}
+
+static void test_pg_route__an_announced_call_that_never_rings_frees_the_agent_and_has_no_row(
+    void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    announce(w);
+    pg_world_run(w, 8000);
+
+    assert_int_equal(w->agents[0].state, AGENT_STATE_READY);
+    assert_int_equal(w->sides[A].rows_n, 0);
+    assert_int_equal(w->sides[A].pg.opc.calls_n, 0);
+    pg_world_free(w);
+}
+
+static void test_pg_route__a_call_for_an_agent_of_another_pair_is_sent_on_and_has_no_row(
+    void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+    w->topology.agents[2].pair++;
+
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+    pg_world_label(w, A, 2);
+    assert_string_equal(w->sides[A].requests[w->sides[A].requests_n - 1].number, "1003");
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_REDIRECTED);
+    pg_world_run(w, 8000);
+
+    assert_int_equal(w->routes, 1);
+    assert_int_equal(w->sides[A].rows_n, 0);
+    assert_int_equal(w->sides[A].pg.opc.calls_n, 0);
+    pg_world_free(w);
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_pg_route__a_call_that_another_pair_announced_is_a_routed_call),
+    cmocka_unit_test(
+        test_pg_route__an_announced_call_that_never_rings_frees_the_agent_and_has_no_row),
+    cmocka_unit_test(test_pg_route__a_call_for_an_agent_of_another_pair_is_sent_on_and_has_no_row),
+};
+
+UNIT_MAIN(tests);

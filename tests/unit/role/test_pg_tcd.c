@@ -1,0 +1,763 @@
+#include "node/base/directory.h"
+#include "tests/unit/role/pg_world.h"
+#include "tests/unit/unit.h"
+
+#include <stdio.h>
+
+#define A    0
+#define CALL UINT64_C(0x0100010000000001)
+
+static const struct device_id phone = {1};
+
+/* A device event at the phone of agent `nth`. `old_call` is the call that the leg belonged to until
+ * now; 0: the same call. */
+struct phone_event {
+    enum device_event kind;
+    uint32_t nth;
+    uint64_t call, old_call;
+    enum reason reason;
+    const char *from, *to;
+};
+
+static void send_event(struct pg_world *w, const struct phone_event *h)
+{
+    struct msg msg = {.kind = MSG_CTI_EVENT};
+    msg.cti_event.provider = w->sides[A].provider;
+    msg.cti_event.seq = ++w->sides[A].seq;
+
+    struct msg_device_event *e = &msg.cti_event.event;
+    *e = (struct msg_device_event){.device = {1 + h->nth},
+                                   .epoch = 1,
+                                   .call = {h->call},
+                                   .kind = h->kind,
+                                   .reason = h->reason,
+                                   .old_call = {h->old_call}};
+    snprintf(e->from, sizeof e->from, "%s", h->from != NULL ? h->from : "5551234");
+    snprintf(e->to, sizeof e->to, "%s", h->to != NULL ? h->to : "80001");
+
+    pg_message(&w->sides[A].pg, w->now, LINK_JTAPI, w->sides[A].cti, &msg);
+    pg_world_run(w, 0);
+}
+
+/* The variable arguments are the call id, then designated initializers for further fields. */
+#define SEND_EVENT(w, event_kind, agent_index, ...) \
+    send_event((w), &(struct phone_event){          \
+                        .kind = (event_kind), .nth = (agent_index), .call = __VA_ARGS__})
+
+static struct pg_world *ready(void)
+{
+    struct pg_world *w = pg_world_new();
+    pg_world_start(w, A);
+    pg_world_run(w, 500);
+    for (uint32_t i = 0; i < PG_WORLD_AGENTS; i++) {
+        pg_world_open(w, A, i);
+        pg_world_ask(w, A, i, AGENT_REQUEST_LOGIN);
+        pg_world_ask(w, A, i, AGENT_REQUEST_READY);
+    }
+    return w;
+}
+
+static const struct msg_record_tcd *only_row(const struct pg_world *w)
+{
+    assert_int_equal(w->sides[A].rows_n, 1);
+    return &w->sides[A].rows[0];
+}
+
+static void test_pg_tcd__routed_call_is_one_row_with_its_times_and_wrapup(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    pg_world_routed_call(w, A, 0, CALL);
+    pg_world_run(w, 1000);
+    pg_world_event(w, A, DEVICE_EVENT_HELD, phone, CALL, REASON_NONE);
+    pg_world_run(w, 500);
+    pg_world_event(w, A, DEVICE_EVENT_RETRIEVED, phone, CALL, REASON_NONE);
+    pg_world_run(w, 1000);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_HUNG_UP);
+    assert_int_equal(w->sides[A].rows_n, 0);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_WORK_READY);
+
+    pg_world_wrapup(w, A, 0, CALL, "sold");
+    pg_world_run(w, 700);
+    pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
+    const struct msg_record_tcd *row = only_row(w);
+    assert_int_equal(row->disposition, 13);
+    assert_int_equal(row->call_type, 2);
+    assert_int_equal(row->agent.v, 5001);
+    assert_int_equal(row->skill, 42);
+    assert_int_equal(row->day, 7);
+    assert_int_not_equal(row->key, 0);
+    assert_int_equal(row->ring_ms, 300);
+    assert_int_equal(row->talk_ms, 2000);
+    assert_int_equal(row->hold_ms, 500);
+    assert_int_equal(row->work_ms, 700);
+    assert_int_equal(row->duration_ms, row->ring_ms + row->talk_ms + row->hold_ms + row->work_ms +
+                                           row->queue_ms + row->delay_ms);
+    assert_string_equal(row->wrapup, "sold");
+    assert_false(row->partial);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_READY);
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__a_policy_gives_cut_rows_the_partial_disposition(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+    w->topology.policies.cut_row = CUT_ROW_PARTIAL;
+
+    pg_world_routed_call(w, A, 0, CALL);
+    pg_world_cti(w, A, false);
+    pg_world_run(w, 1000);
+    assert_int_equal(only_row(w)->disposition, 53);
+    assert_true(only_row(w)->partial);
+    pg_world_free(w);
+}
+
+/* conforms: 42 */
+static void test_pg_tcd__wrapup_data_of_a_cut_call_is_in_no_row(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    pg_world_routed_call(w, A, 0, CALL);
+    pg_world_wrapup(w, A, 0, CALL, "before");
+    pg_world_run(w, 1000);
+    pg_world_cti(w, A, false);
+    pg_world_run(w, 1000);
+
+    const struct msg_record_tcd first = *only_row(w);
+    assert_true(first.partial);
+    assert_int_equal(first.disposition, 27);
+    assert_int_equal(first.talk_ms / 100, 12); /* until the provider counted as lost */
+    assert_string_equal(first.wrapup, "");
+
+    pg_world_cti(w, A, true);
+    pg_world_run(w, 3000);
+    pg_world_open(w, A, 0);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_HUNG_UP);
+    pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
+    pg_world_wrapup(w, A, 0, CALL, "too late");
+
+    assert_int_equal(w->sides[A].rows_n, 2);
+    assert_memory_equal(&w->sides[A].rows[0], &first, sizeof first);
+    assert_int_equal(w->sides[A].rows[1].segment, 1);
+    assert_string_equal(w->sides[A].rows[1].wrapup, "");
+    assert_int_equal(pg_world_count(&w->sides[A], EVENT_WRAPUP_ENTERED), 2);
+    pg_world_free(w);
+}
+
+/* conforms: 53 */
+static void test_pg_tcd__leg_in_wrapup_at_a_failure_gets_a_row_without_wrapup_data(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    pg_world_routed_call(w, A, 0, CALL);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_HUNG_UP);
+    pg_world_wrapup(w, A, 0, CALL, "half");
+    pg_world_cti(w, A, false);
+    pg_world_run(w, 1000);
+
+    const struct msg_record_tcd *row = only_row(w);
+    assert_int_equal(row->disposition, 13);
+    assert_false(row->partial);
+    assert_string_equal(row->wrapup, "");
+
+    pg_world_cti(w, A, true);
+    pg_world_run(w, 3000);
+    assert_int_equal(w->sides[A].rows_n, 1);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_READY);
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__call_abandoned_in_the_queue_gets_a_row(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+    pg_world_run(w, 800);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_ABANDONED);
+    const struct msg_record_tcd *row = only_row(w);
+    assert_int_equal(row->disposition, 2);
+    assert_int_equal(row->queue_ms, 800);
+    assert_int_equal(row->abandon_ms, 800);
+    assert_int_equal(row->work_ms, 0);
+    assert_int_equal(w->sides[A].pg.opc.calls_n, 0);
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__a_refusal_that_overtakes_the_redirection_leaves_one_row(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+    pg_world_label(w, A, 0);
+    pg_world_event(w, A, DEVICE_EVENT_RINGING, phone, CALL, REASON_NONE);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_HUNG_UP);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_REDIRECTED);
+    pg_world_event(w, A, DEVICE_EVENT_FAILED, pg_world_point(w), CALL, REASON_HUNG_UP);
+
+    assert_int_equal(only_row(w)->disposition, 3);
+    assert_int_equal(w->sides[A].pg.opc.calls_n, 0);
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__the_failure_may_overtake_the_refusal_of_a_sip_phone(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+    directory_make_sip(&w->topology, phone, "desk");
+
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+    pg_world_label(w, A, 0);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_REDIRECTED);
+    pg_world_event(w, A, DEVICE_EVENT_FAILED, pg_world_point(w), CALL, REASON_HUNG_UP);
+    pg_world_event(w, A, DEVICE_EVENT_RINGING, phone, CALL, REASON_NONE);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_HUNG_UP);
+
+    assert_int_equal(only_row(w)->disposition, 3);
+    assert_int_equal(w->sides[A].pg.opc.calls_n, 0);
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__ring_no_answer_sets_the_agent_not_ready(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+    pg_world_label(w, A, 0);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_REDIRECTED);
+    pg_world_event(w, A, DEVICE_EVENT_RINGING, phone, CALL, REASON_NONE);
+    pg_world_run(w, 12000);
+    pg_world_event(w, A, DEVICE_EVENT_FAILED, pg_world_point(w), CALL, REASON_NO_ANSWER);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_NO_ANSWER);
+    assert_int_equal(only_row(w)->disposition, 19);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_NOT_READY);
+    assert_int_equal(w->sides[A].pg.opc.agents[0].reason_code, 32767);
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__not_ready_requested_during_a_call_is_traced_and_applied_after_it(
+    void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+    const struct pg_world_side *s = &w->sides[A];
+
+    pg_world_ask(w, A, 1, AGENT_REQUEST_NOT_READY);
+    assert_int_equal(pg_world_count(s, EVENT_AGENT_AFTER), 0);
+
+    pg_world_routed_call(w, A, 0, CALL);
+    pg_world_ask(w, A, 0, AGENT_REQUEST_NOT_READY);
+    pg_world_ask(w, A, 0, AGENT_REQUEST_NOT_READY);
+    assert_int_equal(pg_world_count(s, EVENT_AGENT_AFTER), 1);
+    const struct event *e = &s->events[s->events_n - 1];
+    assert_int_equal(e->kind, EVENT_AGENT_AFTER);
+    assert_int_equal(e->device.v, phone.v);
+    assert_int_equal(e->value, s->pg.opc.agents[0].info.id.v);
+    assert_int_equal(e->value2, AGENT_STATE_NOT_READY);
+
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_HUNG_UP);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_WORK_NOT_READY);
+    pg_world_free(w);
+}
+
+/* conforms: 41, 47 */
+static void test_pg_tcd__phone_out_of_service_cuts_its_call_and_logs_out(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    pg_world_routed_call(w, A, 0, CALL);
+    pg_world_run(w, 400);
+    pg_world_device(w, false, phone, 1);
+    assert_true(only_row(w)->partial);
+    assert_int_equal(only_row(w)->fail_cause, REASON_NODE_LOST);
+    assert_int_equal(w->sides[A].logouts_n, 1);
+    assert_int_equal(w->sides[A].logouts[0].reason_code, 50003);
+
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_HUNG_UP);
+    assert_int_equal(w->sides[A].rows_n, 1);
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__leg_from_before_the_login_has_no_wrapup(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+    pg_world_label(w, A, 0);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_REDIRECTED);
+    pg_world_device(w, true, phone, 2); /* a new epoch: the phone re-registered */
+    assert_int_equal(w->agents[0].state, AGENT_STATE_LOGGED_OFF);
+
+    pg_world_event(w, A, DEVICE_EVENT_RINGING, phone, CALL, REASON_NONE);
+    pg_world_ask(w, A, 0, AGENT_REQUEST_LOGIN);
+    pg_world_event(w, A, DEVICE_EVENT_CONNECTED, phone, CALL, REASON_NONE);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_TALKING);
+
+    pg_world_run(w, 1000);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_HUNG_UP);
+    assert_int_equal(only_row(w)->disposition, 13);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_NOT_READY);
+    pg_world_free(w);
+}
+
+#define CONSULT (CALL + 1)
+
+/* Agent 0 has the caller on hold and talks to agent 1. */
+static struct pg_world *consulting(void)
+{
+    struct pg_world *w = ready();
+    pg_world_routed_call(w, A, 0, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_HELD, 0, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_ORIGINATED, 0, CONSULT, .from = "1001", .to = "1002");
+    SEND_EVENT(w, DEVICE_EVENT_RINGING, 1, CONSULT, .from = "1001", .to = "1002");
+    SEND_EVENT(w, DEVICE_EVENT_CONNECTED, 1, CONSULT, .from = "1001", .to = "1002");
+    SEND_EVENT(w, DEVICE_EVENT_CONNECTED, 0, CONSULT, .from = "1001", .to = "1002");
+    pg_world_run(w, 500);
+    return w;
+}
+
+static void test_pg_tcd__announced_transfer_is_a_row_for_each_leg(void **state)
+{
+    (void)state;
+    struct pg_world *w = consulting();
+
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CONSULT, .reason = REASON_TRANSFERRED);
+    SEND_EVENT(w, DEVICE_EVENT_TRANSFERRED, 0, CALL, .old_call = CONSULT);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_TRANSFERRED);
+    SEND_EVENT(w, DEVICE_EVENT_CONNECTED, 1, CALL, .old_call = CONSULT);
+    pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 1, CALL, .reason = REASON_HUNG_UP);
+    pg_world_ask(w, A, 1, AGENT_REQUEST_WRAPUP_DONE);
+
+    const struct msg_record_tcd *rows = w->sides[A].rows;
+    assert_int_equal(w->sides[A].rows_n, 3);
+    assert_int_equal(rows[0].call_type, 12);
+    assert_int_equal(rows[0].disposition, 29);
+    assert_int_equal(rows[0].key, 0); /* the consultation was not routed */
+    assert_int_equal(rows[1].call_type, 2);
+    assert_int_equal(rows[1].disposition, 29);
+    assert_int_equal(rows[2].call_type, 4);
+    assert_int_equal(rows[2].disposition, 14);
+    assert_true(rows[2].call.v == CALL);
+
+    /* The consultation is the child of the caller's call. */
+    assert_int_equal(rows[1].icr_call_key_child, rows[0].icr_call_key);
+    assert_int_equal(rows[0].icr_call_key_parent, rows[1].icr_call_key);
+    assert_int_equal(rows[2].icr_call_key, rows[0].icr_call_key);
+    assert_int_equal(rows[2].icr_call_key_parent, rows[1].icr_call_key);
+
+    /* Both agents' legs have the same RouterCallKey, with consecutive sequence numbers. */
+    assert_int_not_equal(rows[1].key, 0);
+    assert_int_equal(rows[2].day, rows[1].day);
+    assert_int_equal(rows[2].key, rows[1].key);
+    assert_int_equal(rows[2].key_seq, rows[1].key_seq + 1);
+    assert_int_equal(w->sides[A].pg.opc.legs_n, 0);
+    assert_int_equal(w->sides[A].pg.opc.calls_n, 0);
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__leg_with_a_router_key_keeps_it_in_a_transfer(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    pg_world_routed_call(w, A, 0, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_HELD, 0, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_ORIGINATED, 0, CONSULT, .from = "1001", .to = "80001");
+    pg_world_routed_call(w, A, 1, CONSULT);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CONSULT, .reason = REASON_TRANSFERRED);
+    SEND_EVENT(w, DEVICE_EVENT_TRANSFERRED, 0, CALL, .old_call = CONSULT);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_TRANSFERRED);
+    SEND_EVENT(w, DEVICE_EVENT_CONNECTED, 1, CALL, .old_call = CONSULT);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 1, CALL, .reason = REASON_HUNG_UP);
+    pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
+    pg_world_ask(w, A, 1, AGENT_REQUEST_WRAPUP_DONE);
+
+    const struct msg_record_tcd *rows = w->sides[A].rows;
+    assert_int_equal(w->sides[A].rows_n, 3);
+    assert_int_equal(rows[1].agent.v, 5001);
+    assert_int_equal(rows[2].agent.v, 5002);
+    /* the RouterCallKey of the routed consultation */
+    assert_int_equal(rows[2].key, rows[1].key + 1);
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__blind_transfer_is_a_row_for_each_leg(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    pg_world_routed_call(w, A, 0, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_TRANSFERRED, 0, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_TRANSFERRED);
+    SEND_EVENT(w, DEVICE_EVENT_RINGING, 1, CALL, .to = "1002");
+    SEND_EVENT(w, DEVICE_EVENT_CONNECTED, 1, CALL, .to = "1002");
+    pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 1, CALL, .reason = REASON_HUNG_UP);
+    pg_world_ask(w, A, 1, AGENT_REQUEST_WRAPUP_DONE);
+
+    const struct msg_record_tcd *rows = w->sides[A].rows;
+    assert_int_equal(w->sides[A].rows_n, 2);
+    assert_int_equal(rows[0].disposition, 28);
+    assert_int_equal(rows[0].call_type, 2);
+    assert_int_equal(rows[1].disposition, 14);
+    assert_int_equal(rows[1].call_type, 4);
+    assert_int_equal(rows[1].icr_call_key, rows[0].icr_call_key);
+    assert_int_not_equal(rows[1].leg, rows[0].leg);
+    assert_int_not_equal(rows[0].key, 0);
+    assert_int_equal(rows[1].key, rows[0].key);
+    assert_int_equal(rows[1].key_seq, rows[0].key_seq + 1);
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__conference_is_a_row_for_each_leg(void **state)
+{
+    (void)state;
+    struct pg_world *w = consulting();
+
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CONSULT, .reason = REASON_CONFERENCED);
+    SEND_EVENT(w, DEVICE_EVENT_CONFERENCED, 0, CALL, .old_call = CONSULT);
+    SEND_EVENT(w, DEVICE_EVENT_CONFERENCED, 1, CALL, .old_call = CONSULT);
+    pg_world_run(w, 300);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_HUNG_UP);
+    pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 1, CALL, .reason = REASON_HUNG_UP);
+    pg_world_ask(w, A, 1, AGENT_REQUEST_WRAPUP_DONE);
+
+    const struct msg_record_tcd *rows = w->sides[A].rows;
+    assert_int_equal(w->sides[A].rows_n, 3);
+    assert_int_equal(rows[0].call_type, 14);
+    assert_int_equal(rows[0].disposition, 30);
+    assert_int_equal(rows[1].call_type, 2);
+    assert_int_equal(rows[1].disposition, 30);
+    assert_int_equal(rows[1].hold_ms, 500);
+    assert_int_equal(rows[2].call_type, 15);
+    assert_int_equal(rows[2].disposition, 30);
+    assert_int_equal(rows[2].key, rows[1].key);
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__consultation_without_a_transfer_gives_two_rows(void **state)
+{
+    (void)state;
+    struct pg_world *w = consulting();
+
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 1, CONSULT, .reason = REASON_HUNG_UP);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CONSULT, .reason = REASON_HUNG_UP);
+    pg_world_ask(w, A, 1, AGENT_REQUEST_WRAPUP_DONE);
+    const struct msg_record_tcd *rows = w->sides[A].rows;
+    assert_int_equal(w->sides[A].rows_n, 2);
+    assert_int_equal(rows[0].call_type, 12);
+    assert_int_equal(rows[1].call_type, 13);
+    for (int i = 0; i < 2; i++) {
+        assert_int_equal(rows[i].disposition, 14);
+        assert_int_equal(rows[i].key, 0);
+        assert_int_equal(rows[i].icr_call_key_parent, rows[0].icr_call_key - 1);
+    }
+    pg_world_free(w);
+}
+
+/* The caller hangs up while the agent consults, and then a failure cuts the consultation. */
+static void test_pg_tcd__ended_call_is_wrapped_up_after_its_consultation_is_cut(void **state)
+{
+    (void)state;
+    struct pg_world *w = consulting();
+
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_HUNG_UP);
+    assert_int_equal(w->sides[A].rows_n, 0);
+
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CONSULT, .reason = REASON_DROPPED_IN_SETUP);
+    const struct msg_record_tcd *rows = w->sides[A].rows;
+    assert_int_equal(w->sides[A].rows_n, 1);
+    assert_int_equal(rows[0].disposition, 27);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_WORK_READY);
+
+    pg_world_wrapup(w, A, 0, CALL, "sold");
+    pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_READY);
+    assert_int_equal(w->sides[A].rows_n, 2);
+    assert_int_equal(rows[1].disposition, 13);
+    assert_string_equal(rows[1].wrapup, "sold");
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__call_type_depends_on_direction_and_other_party(void **state)
+{
+    (void)state;
+    static const struct {
+        bool inbound;
+        const char *from, *to;
+        uint32_t call_type;
+    } cases[] = {
+        {false, "1001", "1002", 10}, {false, "1001", "80001", 10}, {false, "1001", "4711", 9},
+        {true, "1002", "1001", 10},  {true, "5551234", "1001", 6},
+    };
+    struct pg_world *w = ready();
+
+    for (uint32_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        const enum device_event begin =
+            cases[i].inbound ? DEVICE_EVENT_RINGING : DEVICE_EVENT_ORIGINATED;
+
+        SEND_EVENT(w, begin, 0, CALL + i, .from = cases[i].from, .to = cases[i].to);
+        pg_world_run(w, 100);
+        SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL + i, .reason = REASON_HUNG_UP);
+        assert_int_equal(w->sides[A].rows_n, i + 1);
+        const struct msg_record_tcd *row = &w->sides[A].rows[i];
+        assert_int_equal(row->call_type, cases[i].call_type);
+        assert_int_equal(row->disposition, cases[i].inbound ? 3 : 10);
+        assert_int_equal(row->abandon_ms, cases[i].inbound ? 100 : 0);
+        assert_int_equal(row->key, 0);
+    }
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__answered_call_that_was_not_routed_has_disposition_14(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    SEND_EVENT(w, DEVICE_EVENT_RINGING, 0, CALL, .to = "1001");
+    SEND_EVENT(w, DEVICE_EVENT_CONNECTED, 0, CALL, .to = "1001");
+    pg_world_run(w, 100);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_HUNG_UP);
+    pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
+    assert_int_equal(only_row(w)->disposition, 14);
+    assert_int_equal(only_row(w)->talk_ms, 100);
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__call_ended_by_the_system_at_the_route_point_has_disposition_26(
+    void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_NO_AGENT);
+    assert_int_equal(only_row(w)->disposition, 26);
+    assert_false(only_row(w)->partial);
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__two_calls_in_a_row_that_do_not_arrive_set_the_agent_not_ready(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+    pg_world_label(w, A, 0);
+    pg_world_run(w, 7100);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_READY);
+
+    pg_world_label(w, A, 0);
+    pg_world_run(w, 7100);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_NOT_READY);
+    assert_int_equal(w->sides[A].pg.opc.agents[0].reason_code, 50010);
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__call_that_arrives_resets_the_count_of_missed_calls(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    for (uint64_t call = CALL; call < CALL + 2; call++) {
+        pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), call, REASON_NONE);
+
+        pg_world_label(w, A, 0);
+        pg_world_run(w, 7100);
+        assert_int_equal(w->agents[0].state, AGENT_STATE_READY);
+
+        pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), call, REASON_ABANDONED);
+        SEND_EVENT(w, DEVICE_EVENT_RINGING, 0, call + 10);
+        SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, call + 10, .reason = REASON_HUNG_UP);
+        assert_int_equal(w->agents[0].state, AGENT_STATE_READY);
+    }
+    pg_world_free(w);
+}
+
+/* The route point's node restarted before it was declared down, and no longer has the call. */
+static void test_pg_tcd__call_that_vanished_at_the_route_point_is_cut(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_NO_CALL);
+    assert_true(only_row(w)->partial);
+    assert_int_equal(only_row(w)->fail_cause, REASON_NO_CALL);
+    assert_int_equal(w->sides[A].pg.opc.calls_n, 0);
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__call_that_never_arrives_is_a_row_and_frees_the_agent(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+    pg_world_label(w, A, 0);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_RESERVED);
+
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_REDIRECTED);
+    pg_world_run(w, 7100);
+    assert_int_equal(only_row(w)->disposition, 1);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_READY);
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__expired_reservation_frees_the_agent_and_requests_a_new_route(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+    uint64_t first = w->last_route.request;
+    pg_world_label(w, A, 0);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_RESERVED);
+
+    pg_world_run(w, 6900);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_RESERVED);
+
+    pg_world_run(w, 200);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_READY);
+    assert_int_equal(w->routes, 2);
+    assert_true(w->last_route.call.v == CALL);
+    assert_true(w->last_route.request != first);
+    assert_int_equal(w->sides[A].rows_n, 0);
+    pg_world_free(w);
+}
+
+/* The side loses its provider, and is active again a little later. */
+static void interrupt(struct pg_world *w)
+{
+    pg_world_cti(w, A, false);
+    pg_world_run(w, 1000);
+    pg_world_cti(w, A, true);
+    pg_world_run(w, 3000);
+    assert_true(pg_world_is_active(w, A));
+}
+
+static void test_pg_tcd__leg_found_in_a_snapshot_is_cut_again_by_the_next_failure(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    pg_world_routed_call(w, A, 0, CALL);
+    interrupt(w);
+    interrupt(w);
+    const struct msg_record_tcd *rows = w->sides[A].rows;
+    assert_int_equal(w->sides[A].rows_n, 2);
+    assert_true(rows[1].call.v == CALL);
+    assert_true(rows[1].partial);
+    assert_int_equal(rows[1].disposition, 27);
+    assert_int_equal(rows[1].segment, 1);
+    assert_int_not_equal(rows[1].icr_call_key, rows[0].icr_call_key);
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__call_cut_at_the_route_point_is_routed_again(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+    interrupt(w);
+    assert_true(only_row(w)->partial);
+    assert_int_equal(w->routes, 2);
+
+    pg_world_open(w, A, 0);
+    pg_world_label(w, A, 0);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_REDIRECTED);
+    SEND_EVENT(w, DEVICE_EVENT_RINGING, 0, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_CONNECTED, 0, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_HUNG_UP);
+    pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
+
+    assert_int_equal(w->sides[A].rows_n, 2);
+    const struct msg_record_tcd *second = &w->sides[A].rows[1];
+    assert_false(second->partial);
+    assert_int_equal(second->agent.v, 5001);
+    assert_int_equal(second->segment, 1);
+    assert_int_equal(second->key, 202); /* of the second request */
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__reason_code_of_an_agent_is_kept(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+    struct pg_world_side *s = &w->sides[A];
+
+    struct msg msg = {.kind = MSG_DESKTOP_REQUEST};
+    msg.desktop_request = (struct msg_desktop_request){
+        .agent = {5001}, .request = AGENT_REQUEST_NOT_READY, .reason_code = 17};
+    pg_message(&s->pg, w->now, LINK_DESKTOP, PG_WORLD_FLEET, &msg);
+    assert_int_equal(s->pg.opc.agents[0].reason_code, 17);
+
+    msg.desktop_request.request = AGENT_REQUEST_LOGOUT;
+    msg.desktop_request.reason_code = 18;
+    pg_message(&s->pg, w->now, LINK_DESKTOP, PG_WORLD_FLEET, &msg);
+    assert_int_equal(s->logouts_n, 1);
+    assert_int_equal(s->logouts[0].reason_code, 18);
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__reason_code_given_during_a_call_applies_after_it(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+    struct pg *pg = &w->sides[A].pg;
+    pg_world_routed_call(w, A, 0, CALL);
+
+    assert_int_equal(
+        pg_client_request(pg, w->now, (struct agent_id){5001}, AGENT_REQUEST_NOT_READY, 17),
+        REASON_NONE);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_HUNG_UP);
+    pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
+
+    assert_int_equal(pg->opc.agents[0].state, AGENT_STATE_NOT_READY);
+    assert_int_equal(pg->opc.agents[0].reason_code, 17);
+    pg_world_free(w);
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_pg_tcd__reason_code_given_during_a_call_applies_after_it),
+    cmocka_unit_test(test_pg_tcd__routed_call_is_one_row_with_its_times_and_wrapup),
+    cmocka_unit_test(test_pg_tcd__a_policy_gives_cut_rows_the_partial_disposition),
+    cmocka_unit_test(test_pg_tcd__wrapup_data_of_a_cut_call_is_in_no_row),
+    cmocka_unit_test(test_pg_tcd__leg_in_wrapup_at_a_failure_gets_a_row_without_wrapup_data),
+    cmocka_unit_test(test_pg_tcd__call_abandoned_in_the_queue_gets_a_row),
+    cmocka_unit_test(test_pg_tcd__a_refusal_that_overtakes_the_redirection_leaves_one_row),
+    cmocka_unit_test(test_pg_tcd__the_failure_may_overtake_the_refusal_of_a_sip_phone),
+    cmocka_unit_test(test_pg_tcd__ring_no_answer_sets_the_agent_not_ready),
+    cmocka_unit_test(test_pg_tcd__not_ready_requested_during_a_call_is_traced_and_applied_after_it),
+    cmocka_unit_test(test_pg_tcd__phone_out_of_service_cuts_its_call_and_logs_out),
+    cmocka_unit_test(test_pg_tcd__leg_from_before_the_login_has_no_wrapup),
+    cmocka_unit_test(test_pg_tcd__announced_transfer_is_a_row_for_each_leg),
+    cmocka_unit_test(test_pg_tcd__leg_with_a_router_key_keeps_it_in_a_transfer),
+    cmocka_unit_test(test_pg_tcd__blind_transfer_is_a_row_for_each_leg),
+    cmocka_unit_test(test_pg_tcd__conference_is_a_row_for_each_leg),
+    cmocka_unit_test(test_pg_tcd__consultation_without_a_transfer_gives_two_rows),
+    cmocka_unit_test(test_pg_tcd__ended_call_is_wrapped_up_after_its_consultation_is_cut),
+    cmocka_unit_test(test_pg_tcd__call_type_depends_on_direction_and_other_party),
+    cmocka_unit_test(test_pg_tcd__answered_call_that_was_not_routed_has_disposition_14),
+    cmocka_unit_test(test_pg_tcd__call_ended_by_the_system_at_the_route_point_has_disposition_26),
+    cmocka_unit_test(test_pg_tcd__two_calls_in_a_row_that_do_not_arrive_set_the_agent_not_ready),
+    cmocka_unit_test(test_pg_tcd__call_that_arrives_resets_the_count_of_missed_calls),
+    cmocka_unit_test(test_pg_tcd__call_that_vanished_at_the_route_point_is_cut),
+    cmocka_unit_test(test_pg_tcd__call_that_never_arrives_is_a_row_and_frees_the_agent),
+    cmocka_unit_test(test_pg_tcd__expired_reservation_frees_the_agent_and_requests_a_new_route),
+    cmocka_unit_test(test_pg_tcd__leg_found_in_a_snapshot_is_cut_again_by_the_next_failure),
+    cmocka_unit_test(test_pg_tcd__call_cut_at_the_route_point_is_routed_again),
+    cmocka_unit_test(test_pg_tcd__reason_code_of_an_agent_is_kept),
+};
+
+UNIT_MAIN(tests);
