@@ -442,11 +442,6 @@ bool member_is_spare(const struct member *m)
     return replica_members_own(&m->replica) == MEMBERSHIP_SPARE;
 }
 
-const struct registry *member_registry(const struct member *m)
-{
-    return m->config.registry;
-}
-
 const struct replica *member_replica(const struct member *m)
 {
     return &m->replica;

@@ -180,7 +180,6 @@ void member_read_log(struct member *m, uint64_t after, uint32_t skip, struct msg
 bool member_has_lease(const struct member *m, struct instant now);
 /* Whether this node was never added to the cluster, or was removed. */
 bool member_is_spare(const struct member *m);
-const struct registry *member_registry(const struct member *m);
 const struct replica *member_replica(const struct member *m);
 
 #endif

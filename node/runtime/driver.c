@@ -555,11 +555,6 @@ struct incarnation driver_incarnation(const struct driver *d)
     return d->incarnation;
 }
 
-uint64_t driver_seed(const struct driver *d)
-{
-    return d->seed;
-}
-
 bool driver_address(const struct driver *d, struct proc_id proc, char *ret_address, size_t cap)
 {
     char address[LINK_ADDRESS_LEN];

@@ -48,8 +48,6 @@ uv_loop_t *driver_loop(struct driver *driver);
 const struct curve_keys *driver_keys(const struct driver *driver);
 /* How often this process has started, this start included. */
 struct incarnation driver_incarnation(const struct driver *driver);
-/* A seed for the roles' random numbers; logged. */
-uint64_t driver_seed(const struct driver *driver);
 /* "127.7.3.12", on the visible network; false if the process has no address. */
 bool driver_address(const struct driver *driver, struct proc_id proc, char *ret_address,
                     size_t cap);

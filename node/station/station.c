@@ -55,14 +55,6 @@ static const uint8_t moves[STATION_STATES][INPUTS] = {
     [STATION_PRESERVED] = {[INPUT_CALL_OVER] = TO(UNREGISTERED)},
 };
 
-#define TEXT(prefix, name, word, meaning) [prefix##_##name] = #word,
-static const char *const state_words[STATION_STATES] = {STATION_STATE_MAP(TEXT)};
-
-const char *station_state_text(enum station_state state)
-{
-    return (unsigned)state < STATION_STATES ? state_words[state] : "?";
-}
-
 static void fsm_move(struct station *s, enum input input)
 {
     uint8_t to = moves[s->state][input];

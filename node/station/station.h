@@ -62,8 +62,6 @@ struct station {
     struct rand_state rand;
 };
 
-const char *station_state_text(enum station_state state);
-
 /* Nothing is sent before station_start. */
 void station_init(struct station *s, const struct station_env *env, struct device_id device,
                   uint32_t group);

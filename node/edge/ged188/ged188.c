@@ -150,12 +150,6 @@ const char *ged188_text(const struct ged188_message *m, enum ged188_tag tag)
     return ged188_find(m, tag, &item) ? item.bytes : NULL;
 }
 
-uint32_t ged188_number(const struct ged188_message *m, enum ged188_tag tag, uint32_t otherwise)
-{
-    struct ged188_item item;
-    return ged188_find(m, tag, &item) ? item.number : otherwise;
-}
-
 static uint32_t count(const struct ged188_message *m, uint32_t tag)
 {
     uint32_t n = 0;

@@ -54,9 +54,8 @@ void ged188_add_bytes(struct ged188_message *m, enum ged188_tag tag, const void 
 bool ged188_next(const struct ged188_message *m, uint32_t *at, struct ged188_item *ret);
 /* The first floating field with this tag. Returns false if there is none. */
 bool ged188_find(const struct ged188_message *m, enum ged188_tag tag, struct ged188_item *ret);
-/* The same as a string, or NULL; and as a number, or `otherwise`. */
+/* The same as a string, or NULL. */
 const char *ged188_text(const struct ged188_message *m, enum ged188_tag tag);
-uint32_t ged188_number(const struct ged188_message *m, enum ged188_tag tag, uint32_t otherwise);
 
 /* Write a message for a session of `version`, and return its length. Fields of later versions are
  * left out, and those that count floating fields (NumParties, ...) are filled in. Returns 0 if that
