@@ -4,7 +4,7 @@
 A comment `conforms: 5, 23` on the line above a test declares that it covers these rows of the checklist (conformance.txt):
 
     /* conforms: 42 */                                  # conforms: 44
-    static void test_pg_tcd__…(void **state)            @test "…" {
+    TEST(test_pg_tcd__…)                                @test "…" {
 
     /* conforms: 17 */                                  # conforms: 5
     {"REG-4", "…", …},       (cluster/check)            - {id: S1-PHONES, …   (deploy/scenarios)
@@ -22,8 +22,8 @@ ROWS = "tests/lint/conformance.txt"
 PAGE = "docs/conformance.md"
 TAG = re.compile(r"^\s*(?:/\*|#)\s*conforms:\s*([0-9, ]+?)\s*(?:\*/)?\s*$")
 SUBJECTS = [  # what may follow a mark: the files, the pattern of the line, and the format of its name on the page
-    (re.compile(r"^tests/unit/\w+/test_\w+\.c$"), re.compile(r"^static void (test_\w+__\w+)\(void \*\*"), "`{}`"),
-    (re.compile(r"^tests/command/\w+\.bats$"), re.compile(r'^@test "(.+)" \{$'), "{file}: {}"),
+    (re.compile(r"^tests/unit/\w+/test_\w+\.c$"), re.compile(r"^TEST(?:_WITH)?\(\s*(test_\w+__\w+)"), "`{}`"),
+    (re.compile(r"^tests/command/\w+\.bats$"), re.compile(r'^@test "(.+)" \{$', re.MULTILINE), "{file}: {}"),
     (re.compile(r"^cluster/check/\w+\.c$"), re.compile(r'^\s*\{"([A-Z0-9-]+)",'), "check {}"),
     (re.compile(r"^deploy/scenarios/[\w-]+\.yaml$"), re.compile(r"^\s*- \{id: ([A-Z0-9-]+),"), "check {}"),
 ]
@@ -68,12 +68,11 @@ def read_tags(root, rows, found):
             tag = TAG.match(line)
             if not tag:
                 continue
-            name = subject[0].match(lines[at]) if subject and at < len(lines) else None
+            # The name of a unit test may be wrapped to the next line.
+            name = subject[0].match("\n".join(lines[at:at + 2])) if subject else None
             if not name:
                 found.add(path, at, "a tag without a test or a check on the next line")
                 continue
-            if path.startswith("tests/unit/") and sum(name[1].split("__")[1] in line for line in lines) < 2:
-                found.add(path, at, f"{name[1]} is in no list of tests")
             for number in map(int, re.findall(r"\d+", tag[1])):
                 if number in shown:
                     shown[number].append(subject[1].format(name[1], file=os.path.basename(path)))

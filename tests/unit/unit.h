@@ -1,5 +1,5 @@
-/* unit: cmocka with its own includes, and a main that runs all tests of a module or the one that it
- * is told. */
+/* unit: cmocka with its own includes, and the macros that declare a test. unit.c has the main
+ * function, which runs all tests of a module or the one that its argument names. */
 #ifndef TESTS_UNIT_UNIT_H
 #define TESTS_UNIT_UNIT_H
 
@@ -21,16 +21,20 @@
 #define assert_int_equal(a, b) assert_true((long long)(a) == (long long)(b))
 #endif
 
-/* A main() over the array `tests` of struct CMUnitTest. With an argument it runs that test only:
- * so does ctest, once for each, which gives every test a process and a timeout of its own. */
-#define UNIT_MAIN(tests)                                  \
-    int main(int argc, char **argv)                       \
-    {                                                     \
-        if (argc > 1) {                                   \
-            cmocka_set_test_filter(argv[1]);              \
-        }                                                 \
-        return cmocka_run_group_tests(tests, NULL, NULL); \
-    }                                                     \
-    int main(int argc, char **argv)
+#define UNIT_TESTS_MAX 256 /* in one file */
+
+void unit_add(struct CMUnitTest test);
+
+/* Declare and register a test; its body follows. CMake reads the name from the source. */
+#define TEST(name) TEST_WITH(name, NULL, NULL)
+
+/* The same between two fixtures of cmocka. Either may be NULL. The body may use their `state`. */
+#define TEST_WITH(name, set_up, tear_down)                                                     \
+    static void name(void **state);                                                            \
+    __attribute__((constructor)) static void name##__add(void)                                 \
+    {                                                                                          \
+        unit_add((struct CMUnitTest)cmocka_unit_test_setup_teardown(name, set_up, tear_down)); \
+    }                                                                                          \
+    static void name(void **state __attribute__((unused)))
 
 #endif

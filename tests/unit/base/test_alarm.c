@@ -12,9 +12,8 @@ static struct instant at(int64_t us)
     return (struct instant){us};
 }
 
-static void test_alarm__nothing_is_armed_at_first(void **state)
+TEST(test_alarm__nothing_is_armed_at_first)
 {
-    (void)state;
     struct alarm a;
     uint32_t id = 0;
     assert_true(sizeof memory >= alarm_size(N));
@@ -24,9 +23,8 @@ static void test_alarm__nothing_is_armed_at_first(void **state)
     assert_false(alarm_due(&a, at(INT64_MAX), &id));
 }
 
-static void test_alarm__equal_deadlines_come_in_order_of_number(void **state)
+TEST(test_alarm__equal_deadlines_come_in_order_of_number)
 {
-    (void)state;
     struct alarm a;
     alarm_init(&a, N, memory);
     for (uint32_t i = N; i-- > 0;) {
@@ -42,9 +40,8 @@ static void test_alarm__equal_deadlines_come_in_order_of_number(void **state)
 }
 
 /* The heap is compared with a linear scan of a plain array. */
-static void test_alarm__the_earliest_deadline_is_first_after_random_changes(void **state)
+TEST(test_alarm__the_earliest_deadline_is_first_after_random_changes)
 {
-    (void)state;
     struct alarm a;
     struct rand_state r = {.v = 1};
     struct instant plain[N];
@@ -73,11 +70,3 @@ static void test_alarm__the_earliest_deadline_is_first_after_random_changes(void
         assert_true(alarm_next(&a).us == first.us);
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_alarm__nothing_is_armed_at_first),
-    cmocka_unit_test(test_alarm__equal_deadlines_come_in_order_of_number),
-    cmocka_unit_test(test_alarm__the_earliest_deadline_is_first_after_random_changes),
-};
-
-UNIT_MAIN(tests);

@@ -4,9 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-static void test_call_data__a_new_value_replaces_the_old_one_in_its_place(void **state)
+TEST(test_call_data__a_new_value_replaces_the_old_one_in_its_place)
 {
-    (void)state;
     struct call_data d = {""};
 
     assert_true(call_data_set(&d, &(struct call_variable){"a", "long value"}));
@@ -17,9 +16,8 @@ static void test_call_data__a_new_value_replaces_the_old_one_in_its_place(void *
     assert_true(call_data_is_valid(&d));
 }
 
-static void test_call_data__a_variable_without_room_changes_nothing(void **state)
+TEST(test_call_data__a_variable_without_room_changes_nothing)
 {
-    (void)state;
     struct call_data d = {""}, before;
     struct call_variable v = {"", ""};
     memset(v.value, 'x', sizeof v.value - 1);
@@ -34,20 +32,11 @@ static void test_call_data__a_variable_without_room_changes_nothing(void **state
     assert_string_equal(d.text, before.text);
 }
 
-static void test_call_data__a_malformed_text_is_not_valid(void **state)
+TEST(test_call_data__a_malformed_text_is_not_valid)
 {
-    (void)state;
     static const struct call_data bad[] = {{"010"}, {"0102ab"}, {"0g00"}, {"0101ab0"}, {"ff00"}};
 
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         assert_false(call_data_is_valid(&bad[i]));
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_call_data__a_new_value_replaces_the_old_one_in_its_place),
-    cmocka_unit_test(test_call_data__a_variable_without_room_changes_nothing),
-    cmocka_unit_test(test_call_data__a_malformed_text_is_not_valid),
-};
-
-UNIT_MAIN(tests);

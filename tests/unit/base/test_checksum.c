@@ -2,9 +2,8 @@
 
 #include "tests/unit/unit.h"
 
-static void test_checksum__a_changed_byte_changes_the_sum(void **state)
+TEST(test_checksum__a_changed_byte_changes_the_sum)
 {
-    (void)state;
     char text[] = "0203e9000000003d";
     uint64_t before = checksum_bytes(CHECKSUM_BEGIN, text, sizeof text - 1);
 
@@ -15,9 +14,8 @@ static void test_checksum__a_changed_byte_changes_the_sum(void **state)
     }
 }
 
-static void test_checksum__values_are_separated(void **state)
+TEST(test_checksum__values_are_separated)
 {
-    (void)state;
     uint64_t a = checksum_bytes(checksum_bytes(CHECKSUM_BEGIN, "ab", 2), "c", 1);
     uint64_t b = checksum_bytes(checksum_bytes(CHECKSUM_BEGIN, "a", 1), "bc", 2);
 
@@ -25,26 +23,15 @@ static void test_checksum__values_are_separated(void **state)
     assert_true(checksum_bytes(CHECKSUM_BEGIN, NULL, 0) != CHECKSUM_BEGIN);
 }
 
-static void test_checksum__a_number_is_summed_as_its_decimal_digits(void **state)
+TEST(test_checksum__a_number_is_summed_as_its_decimal_digits)
 {
-    (void)state;
     assert_true(checksum_number(CHECKSUM_BEGIN, -42) == checksum_bytes(CHECKSUM_BEGIN, "-42", 3));
 }
 
 /* The test vectors of the FNV reference implementation. */
-static void test_checksum__plain_fnv1a_matches_the_test_vectors(void **state)
+TEST(test_checksum__plain_fnv1a_matches_the_test_vectors)
 {
-    (void)state;
     assert_true(checksum_fnv1a(CHECKSUM_BEGIN, NULL, 0) == UINT64_C(0xcbf29ce484222325));
     assert_true(checksum_fnv1a(CHECKSUM_BEGIN, "a", 1) == UINT64_C(0xaf63dc4c8601ec8c));
     assert_true(checksum_fnv1a(CHECKSUM_BEGIN, "foobar", 6) == UINT64_C(0x85944171f73967e8));
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_checksum__a_changed_byte_changes_the_sum),
-    cmocka_unit_test(test_checksum__values_are_separated),
-    cmocka_unit_test(test_checksum__a_number_is_summed_as_its_decimal_digits),
-    cmocka_unit_test(test_checksum__plain_fnv1a_matches_the_test_vectors),
-};
-
-UNIT_MAIN(tests);

@@ -19,9 +19,8 @@ static int make(void **state)
     return 0;
 }
 
-static void test_config__known_keys_with_valid_values_are_accepted(void **state)
+TEST_WITH(test_config__known_keys_with_valid_values_are_accepted, make, NULL)
 {
-    (void)state;
     static const char *const good[] = {
         "fallback=graceful", "fallback=auto",       "fallback=manual",
         "fallback=",         "recovery.80001=1010", "recovery.80001=80001",
@@ -32,9 +31,8 @@ static void test_config__known_keys_with_valid_values_are_accepted(void **state)
     }
 }
 
-static void test_config__unknown_keys_and_invalid_values_are_refused_with_a_reason(void **state)
+TEST_WITH(test_config__unknown_keys_and_invalid_values_are_refused_with_a_reason, make, NULL)
 {
-    (void)state;
     static const struct {
         const char *text, *word;
     } bad[] = {{"nonsense=1", "nothing in the cluster"},
@@ -57,11 +55,3 @@ static void test_config__unknown_keys_and_invalid_values_are_refused_with_a_reas
         assert_non_null(strstr(complaint, bad[i].word));
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test_setup(test_config__known_keys_with_valid_values_are_accepted, make),
-    cmocka_unit_test_setup(test_config__unknown_keys_and_invalid_values_are_refused_with_a_reason,
-                           make),
-};
-
-UNIT_MAIN(tests);

@@ -2,9 +2,8 @@
 
 #include "tests/unit/unit.h"
 
-static void test_endpoint__a_text_without_a_port_gets_the_usual_one(void **state)
+TEST(test_endpoint__a_text_without_a_port_gets_the_usual_one)
 {
-    (void)state;
     struct endpoint e;
     char text[ENDPOINT_TEXT_LEN];
 
@@ -19,9 +18,8 @@ static void test_endpoint__a_text_without_a_port_gets_the_usual_one(void **state
     assert_string_equal(endpoint_text(e, text), "127.0.0.1");
 }
 
-static void test_endpoint__other_texts_are_refused(void **state)
+TEST(test_endpoint__other_texts_are_refused)
 {
-    (void)state;
     static const char *const bad[] = {"",          "1.2.3",    "1.2.3.",    "1.2.3.4.5",
                                       "1.2.3.256", "1.2.3.4:", "1.2.3.4:0", "1.2.3.4:65536",
                                       "1.2.3.4 ",  "a.b.c.d",  "::1",       "1.2.3.99999999999"};
@@ -30,10 +28,3 @@ static void test_endpoint__other_texts_are_refused(void **state)
         assert_false(endpoint_read(bad[i], 5060, &e));
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_endpoint__a_text_without_a_port_gets_the_usual_one),
-    cmocka_unit_test(test_endpoint__other_texts_are_refused),
-};
-
-UNIT_MAIN(tests);

@@ -8,9 +8,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-static void test_err__every_error_has_a_text_of_its_own(void **state)
+TEST(test_err__every_error_has_a_text_of_its_own)
 {
-    (void)state;
     for (int a = 0; a < ERR_COUNT; a++) {
         assert_non_null(err_text((enum err)a));
         for (int b = 0; b < a; b++) {
@@ -19,9 +18,8 @@ static void test_err__every_error_has_a_text_of_its_own(void **state)
     }
 }
 
-static void test_err__a_text_is_lower_case_and_has_no_full_stop(void **state)
+TEST(test_err__a_text_is_lower_case_and_has_no_full_stop)
 {
-    (void)state;
     for (int e = 0; e < ERR_COUNT; e++) {
         const char *text = err_text((enum err)e);
         size_t length = strlen(text);
@@ -31,16 +29,14 @@ static void test_err__a_text_is_lower_case_and_has_no_full_stop(void **state)
     }
 }
 
-static void test_err__ok_is_zero(void **state)
+TEST(test_err__ok_is_zero)
 {
-    (void)state;
     assert_int_equal(ERR_OK, 0);
     assert_string_equal(err_text(ERR_OK), "ok");
 }
 
-static void test_err__a_number_outside_the_list_is_unknown(void **state)
+TEST(test_err__a_number_outside_the_list_is_unknown)
 {
-    (void)state;
     assert_string_equal(err_text(ERR_COUNT), "an unknown error");
     assert_string_equal(err_text((enum err)4711), "an unknown error");
 }
@@ -92,9 +88,8 @@ static void pass_assertions(void)
     ASSERT_SLOW(2 + 2 == 4);
 }
 
-static void test_err__a_failed_assertion_prints_its_location_and_aborts(void **state)
+TEST(test_err__a_failed_assertion_prints_its_location_and_aborts)
 {
-    (void)state;
     char output[512];
     int status = in_a_child(fail_an_assertion, output, sizeof output);
 
@@ -104,9 +99,8 @@ static void test_err__a_failed_assertion_prints_its_location_and_aborts(void **s
     assert_non_null(strstr(output, "assertion failed: 1 + 1 == 3"));
 }
 
-static void test_err__unreachable_prints_its_reason_and_aborts(void **state)
+TEST(test_err__unreachable_prints_its_reason_and_aborts)
 {
-    (void)state;
     char output[512];
     int status = in_a_child(reach_the_unreachable, output, sizeof output);
 
@@ -114,9 +108,8 @@ static void test_err__unreachable_prints_its_reason_and_aborts(void **state)
     assert_non_null(strstr(output, "unreachable: all kinds are above"));
 }
 
-static void test_err__an_assertion_that_holds_is_silent(void **state)
+TEST(test_err__an_assertion_that_holds_is_silent)
 {
-    (void)state;
     char output[512];
     int status = in_a_child(pass_assertions, output, sizeof output);
 
@@ -138,9 +131,8 @@ static enum err three_steps(int *steps, enum err second)
     return step(steps, ERR_OK);
 }
 
-static void test_err__try_returns_the_first_error_and_skips_the_rest(void **state)
+TEST(test_err__try_returns_the_first_error_and_skips_the_rest)
 {
-    (void)state;
     int steps = 0;
     assert_int_equal(three_steps(&steps, ERR_IO), ERR_IO);
     assert_int_equal(steps, 2);
@@ -149,16 +141,3 @@ static void test_err__try_returns_the_first_error_and_skips_the_rest(void **stat
     assert_int_equal(three_steps(&steps, ERR_OK), ERR_OK);
     assert_int_equal(steps, 3);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_err__every_error_has_a_text_of_its_own),
-    cmocka_unit_test(test_err__a_text_is_lower_case_and_has_no_full_stop),
-    cmocka_unit_test(test_err__ok_is_zero),
-    cmocka_unit_test(test_err__try_returns_the_first_error_and_skips_the_rest),
-    cmocka_unit_test(test_err__a_number_outside_the_list_is_unknown),
-    cmocka_unit_test(test_err__a_failed_assertion_prints_its_location_and_aborts),
-    cmocka_unit_test(test_err__unreachable_prints_its_reason_and_aborts),
-    cmocka_unit_test(test_err__an_assertion_that_holds_is_silent),
-};
-
-UNIT_MAIN(tests);

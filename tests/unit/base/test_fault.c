@@ -5,9 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-static void test_fault__the_event_text_parses_back_to_the_fault_and_service(void **state)
+TEST(test_fault__the_event_text_parses_back_to_the_fault_and_service)
 {
-    (void)state;
     for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
         char text[EVENT_TEXT_LEN];
         bool of_service = fault_row(k)->target == FAULT_TARGET_SERVICE;
@@ -19,9 +18,8 @@ static void test_fault__the_event_text_parses_back_to_the_fault_and_service(void
 }
 
 /* Versions up to commit c608804 wrote fault events with only a text, and no fault number. */
-static void test_fault__texts_of_old_runs_are_understood(void **state)
+TEST(test_fault__texts_of_old_runs_are_understood)
 {
-    (void)state;
     static const struct {
         const char *text;
         enum fault_kind kind;
@@ -45,9 +43,8 @@ static void test_fault__texts_of_old_runs_are_understood(void **state)
     }
 }
 
-static void test_fault__the_fault_number_takes_precedence_over_the_text(void **state)
+TEST(test_fault__the_fault_number_takes_precedence_over_the_text)
 {
-    (void)state;
     struct event e = {.kind = EVENT_FAULT, .value2 = FAULT_HANG, .text = "crash"};
     event_complete(&e);
     assert_int_equal(event_fault(&e), FAULT_HANG);
@@ -60,9 +57,8 @@ static void test_fault__the_fault_number_takes_precedence_over_the_text(void **s
     assert_int_equal(event_fault(&e), FAULT_NONE);
 }
 
-static void test_fault__a_service_can_crash_and_stop_alone(void **state)
+TEST(test_fault__a_service_can_crash_and_stop_alone)
 {
-    (void)state;
     assert_int_equal(fault_of_service(FAULT_CRASH), FAULT_SERVICE_CRASH);
     assert_int_equal(fault_of_service(FAULT_STOP), FAULT_SERVICE_STOP);
     assert_int_equal(fault_of_service(FAULT_HANG), FAULT_NONE);
@@ -71,22 +67,11 @@ static void test_fault__a_service_can_crash_and_stop_alone(void **state)
 }
 
 /* Run files store these numbers. */
-static void test_fault__fault_numbers_are_stable(void **state)
+TEST(test_fault__fault_numbers_are_stable)
 {
-    (void)state;
     assert_int_equal(FAULT_CRASH, 1);
     assert_int_equal(FAULT_HANG, 4);
     assert_int_equal(FAULT_UNPLUG, 7);
     assert_int_equal(FAULT_CLOCK, 16);
     assert_int_equal(FAULT_ROT, 20);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_fault__the_event_text_parses_back_to_the_fault_and_service),
-    cmocka_unit_test(test_fault__texts_of_old_runs_are_understood),
-    cmocka_unit_test(test_fault__the_fault_number_takes_precedence_over_the_text),
-    cmocka_unit_test(test_fault__a_service_can_crash_and_stop_alone),
-    cmocka_unit_test(test_fault__fault_numbers_are_stable),
-};
-
-UNIT_MAIN(tests);

@@ -11,16 +11,14 @@ static uint32_t sum_of_rows(const struct lookup *l, uint32_t hash)
     return sum;
 }
 
-static void test_lookup__an_empty_index_finds_nothing(void **state)
+TEST(test_lookup__an_empty_index_finds_nothing)
 {
-    (void)state;
     const struct lookup l = {0};
     assert_int_equal(sum_of_rows(&l, 7), 0);
 }
 
-static void test_lookup__every_row_is_found_after_the_index_has_grown(void **state)
+TEST(test_lookup__every_row_is_found_after_the_index_has_grown)
 {
-    (void)state;
     struct lookup l = {0};
     for (uint32_t row = 1; row <= 5000; row++) {
         lookup_add(&l, lookup_hash_number(row), row);
@@ -33,9 +31,8 @@ static void test_lookup__every_row_is_found_after_the_index_has_grown(void **sta
     lookup_deinit(&l);
 }
 
-static void test_lookup__all_rows_with_one_hash_are_returned(void **state)
+TEST(test_lookup__all_rows_with_one_hash_are_returned)
 {
-    (void)state;
     struct lookup l = {0};
     lookup_add(&l, 15, 1);
     lookup_add(&l, 31, 10); /* wants the same slot, the last */
@@ -46,18 +43,8 @@ static void test_lookup__all_rows_with_one_hash_are_returned(void **state)
     lookup_deinit(&l);
 }
 
-static void test_lookup__the_hash_of_a_text_ignores_case(void **state)
+TEST(test_lookup__the_hash_of_a_text_ignores_case)
 {
-    (void)state;
     assert_int_equal(lookup_hash("SEP00aB"), lookup_hash("sep00Ab"));
     assert_int_not_equal(lookup_hash("1001"), lookup_hash("01001"));
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_lookup__an_empty_index_finds_nothing),
-    cmocka_unit_test(test_lookup__every_row_is_found_after_the_index_has_grown),
-    cmocka_unit_test(test_lookup__all_rows_with_one_hash_are_returned),
-    cmocka_unit_test(test_lookup__the_hash_of_a_text_ignores_case),
-};
-
-UNIT_MAIN(tests);

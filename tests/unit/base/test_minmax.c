@@ -2,18 +2,16 @@
 
 #include "tests/unit/unit.h"
 
-static void test_minmax__no_value_is_narrowed(void **state)
+TEST(test_minmax__no_value_is_narrowed)
 {
-    (void)state;
     assert_true(min(INT64_MIN, 0) == INT64_MIN);
     assert_true(max(UINT64_MAX, 1u) == UINT64_MAX);
     assert_true(max(0.25, 0) > 0.2);
     assert_int_equal(min((uint8_t)200, 300), 200);
 }
 
-static void test_minmax__each_argument_is_evaluated_once(void **state)
+TEST(test_minmax__each_argument_is_evaluated_once)
 {
-    (void)state;
     int a = 1;
     int b = 5;
 
@@ -22,10 +20,3 @@ static void test_minmax__each_argument_is_evaluated_once(void **state)
     assert_int_equal(a, 2);
     assert_int_equal(b, 6);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_minmax__no_value_is_narrowed),
-    cmocka_unit_test(test_minmax__each_argument_is_evaluated_once),
-};
-
-UNIT_MAIN(tests);

@@ -4,9 +4,8 @@
 
 #include <stddef.h>
 
-static void test_name__a_host_name_is_a_word_a_full_name_or_an_address(void **state)
+TEST(test_name__a_host_name_is_a_word_a_full_name_or_an_address)
 {
-    (void)state;
     static const char *const good[] = {"sub1", "CUCM-SUB1",        "pg_a",
                                        "Z",    "cm-1.example.com", "10.1.2.3"};
     static const char *const bad[] = {"",   "1sub", "-a", "_a", "a b",  "a/b",
@@ -20,9 +19,8 @@ static void test_name__a_host_name_is_a_word_a_full_name_or_an_address(void **st
     }
 }
 
-static void test_name__host_names_and_reserved_words_ignore_case(void **state)
+TEST(test_name__host_names_and_reserved_words_ignore_case)
 {
-    (void)state;
     assert_true(name_is_same_host("CUCM-Sub1", "cucm-sub1"));
     assert_false(name_is_same_host("sub1", "sub"));
     assert_false(name_is_same_host("sub", "sub1"));
@@ -32,9 +30,8 @@ static void test_name__host_names_and_reserved_words_ignore_case(void **state)
     assert_false(name_is_reserved("leaders"));
 }
 
-static void test_name__a_device_name_is_plain_text_that_begins_with_a_letter_or_digit(void **state)
+TEST(test_name__a_device_name_is_plain_text_that_begins_with_a_letter_or_digit)
 {
-    (void)state;
     assert_true(name_is_device("SEP000000000001"));
     assert_true(name_is_device("S0/SU0/DS1-0@gw1.example.com"));
     assert_true(name_is_device("10.1.2.3"));
@@ -46,9 +43,8 @@ static void test_name__a_device_name_is_plain_text_that_begins_with_a_letter_or_
     assert_false(name_is_device("a\"b"));
 }
 
-static void test_name__a_folder_name_is_short_text_without_slash_or_leading_dot(void **state)
+TEST(test_name__a_folder_name_is_short_text_without_slash_or_leading_dot)
 {
-    (void)state;
     static const char *const good[] = {
         "my site", "B\xc3\xbcro", "\xe4\xb8\xad\xe6\x96\x87", "\xf0\x9f\x93\x9e", "a..b", "-x"};
     static const char *const bad[] = {"",
@@ -73,12 +69,3 @@ static void test_name__a_folder_name_is_short_text_without_slash_or_leading_dot(
     }
     assert_null(name_folder_problem("a name of thirty-one characters"));
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_name__a_host_name_is_a_word_a_full_name_or_an_address),
-    cmocka_unit_test(test_name__host_names_and_reserved_words_ignore_case),
-    cmocka_unit_test(test_name__a_device_name_is_plain_text_that_begins_with_a_letter_or_digit),
-    cmocka_unit_test(test_name__a_folder_name_is_short_text_without_slash_or_leading_dot),
-};
-
-UNIT_MAIN(tests);

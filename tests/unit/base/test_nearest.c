@@ -2,9 +2,8 @@
 
 #include "tests/unit/unit.h"
 
-static void test_nearest__the_distance_counts_inserted_deleted_and_changed_characters(void **state)
+TEST(test_nearest__the_distance_counts_inserted_deleted_and_changed_characters)
 {
-    (void)state;
     assert_int_equal(nearest_distance("sub1", "sub1"), 0);
     assert_int_equal(nearest_distance("subscribr", "subscriber"), 1);
     assert_int_equal(nearest_distance("", "abc"), 3);
@@ -12,15 +11,13 @@ static void test_nearest__the_distance_counts_inserted_deleted_and_changed_chara
     assert_int_equal(nearest_distance("kitten", "sitting"), 3);
 }
 
-static void test_nearest__a_swap_of_adjacent_characters_is_one_edit(void **state)
+TEST(test_nearest__a_swap_of_adjacent_characters_is_one_edit)
 {
-    (void)state;
     assert_int_equal(nearest_distance("sbu1", "sub1"), 1);
 }
 
-static void test_nearest__only_a_typo_or_a_long_enough_prefix_is_suggested(void **state)
+TEST(test_nearest__only_a_typo_or_a_long_enough_prefix_is_suggested)
 {
-    (void)state;
     struct nearest n = nearest_to("subscribr");
     assert_null(nearest_likely(&n));
     nearest_offer(&n, "publisher");
@@ -38,9 +35,8 @@ static void test_nearest__only_a_typo_or_a_long_enough_prefix_is_suggested(void 
     assert_string_equal(n.best, "subscriber");
 }
 
-static void test_nearest__a_name_that_differs_only_in_case_is_the_nearest(void **state)
+TEST(test_nearest__a_name_that_differs_only_in_case_is_the_nearest)
 {
-    (void)state;
     struct nearest n = nearest_to("cucm-sub1");
     nearest_offer(&n, "ccm-pub1");
     nearest_offer(&n, "CUCM-SUB1");
@@ -48,12 +44,3 @@ static void test_nearest__a_name_that_differs_only_in_case_is_the_nearest(void *
     assert_string_equal(nearest_likely(&n), "CUCM-SUB1");
     assert_int_not_equal(n.distance, 0);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_nearest__a_name_that_differs_only_in_case_is_the_nearest),
-    cmocka_unit_test(test_nearest__the_distance_counts_inserted_deleted_and_changed_characters),
-    cmocka_unit_test(test_nearest__a_swap_of_adjacent_characters_is_one_edit),
-    cmocka_unit_test(test_nearest__only_a_typo_or_a_long_enough_prefix_is_suggested),
-};
-
-UNIT_MAIN(tests);

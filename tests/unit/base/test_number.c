@@ -2,9 +2,8 @@
 
 #include "tests/unit/unit.h"
 
-static void test_number__leading_zeros_are_ignored(void **state)
+TEST(test_number__leading_zeros_are_ignored)
 {
-    (void)state;
     uint64_t v = 0;
     struct duration d = {0};
     uint32_t mps = 0;
@@ -19,9 +18,8 @@ static void test_number__leading_zeros_are_ignored(void **state)
     assert_int_equal(mps, 8500);
 }
 
-static void test_number__malformed_or_too_large_whole_numbers_are_refused(void **state)
+TEST(test_number__malformed_or_too_large_whole_numbers_are_refused)
 {
-    (void)state;
     static const char *const bad[] = {"", "-1", "+1", " 1", "1 ", "0x10", "1e3", "1.0", "1,000"};
     uint64_t v = 7;
 
@@ -38,9 +36,8 @@ static void test_number__malformed_or_too_large_whole_numbers_are_refused(void *
     assert_true(v == UINT64_MAX);
 }
 
-static void test_number__a_duration_is_at_most_one_year(void **state)
+TEST(test_number__a_duration_is_at_most_one_year)
 {
-    (void)state;
     struct duration d = {0};
     assert_true(number_read_duration("31536000s", &d));
     assert_false(number_read_duration("31536001s", &d));
@@ -48,18 +45,16 @@ static void test_number__a_duration_is_at_most_one_year(void **state)
     assert_false(number_read_duration("5 s", &d));
 }
 
-static void test_number__a_phone_number_must_not_have_a_leading_zero(void **state)
+TEST(test_number__a_phone_number_must_not_have_a_leading_zero)
 {
-    (void)state;
     assert_true(number_is_counted("1001"));
     assert_false(number_is_counted("01001"));
     assert_false(number_is_counted("0"));
     assert_false(number_is_counted(""));
 }
 
-static void test_number__counting_on_keeps_a_plus_and_leading_zeros(void **state)
+TEST(test_number__counting_on_keeps_a_plus_and_leading_zeros)
 {
-    (void)state;
     static const struct {
         const char *first;
         uint32_t steps;
@@ -83,9 +78,8 @@ static void test_number__counting_on_keeps_a_plus_and_leading_zeros(void **state
     }
 }
 
-static void test_number__counting_on_needs_digits_and_room(void **state)
+TEST(test_number__counting_on_needs_digits_and_room)
 {
-    (void)state;
     char last[4];
     uint32_t steps = 0;
     assert_false(number_count_on("12#", 1, last, sizeof last));
@@ -97,9 +91,8 @@ static void test_number__counting_on_needs_digits_and_room(void **state)
     assert_false(number_steps("+1001", "1002", &steps));
 }
 
-static void test_number__only_a_pattern_may_have_an_x(void **state)
+TEST(test_number__only_a_pattern_may_have_an_x)
 {
-    (void)state;
     assert_true(number_is_dialable("+442079460000", false));
     assert_true(number_is_dialable("*55#", false));
     assert_true(number_is_dialable("8XXX", true));
@@ -109,15 +102,3 @@ static void test_number__only_a_pattern_may_have_an_x(void **state)
     assert_false(number_is_dialable("44+1", true));
     assert_false(number_is_dialable("", true));
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_number__leading_zeros_are_ignored),
-    cmocka_unit_test(test_number__malformed_or_too_large_whole_numbers_are_refused),
-    cmocka_unit_test(test_number__a_duration_is_at_most_one_year),
-    cmocka_unit_test(test_number__a_phone_number_must_not_have_a_leading_zero),
-    cmocka_unit_test(test_number__counting_on_keeps_a_plus_and_leading_zeros),
-    cmocka_unit_test(test_number__counting_on_needs_digits_and_room),
-    cmocka_unit_test(test_number__only_a_pattern_may_have_an_x),
-};
-
-UNIT_MAIN(tests);

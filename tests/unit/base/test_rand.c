@@ -5,9 +5,8 @@
 #define DRAWS 10000
 
 /* The first numbers of SplitMix64 for seed 1234567, from the reference implementation. */
-static void test_rand__numbers_are_those_of_splitmix64(void **state)
+TEST(test_rand__numbers_are_those_of_splitmix64)
 {
-    (void)state;
     static const uint64_t expected[] = {
         6457827717110365317u, 3203168211198807973u,  9817491932198370423u,
         4593380528125082431u, 16408922859458223821u,
@@ -19,9 +18,8 @@ static void test_rand__numbers_are_those_of_splitmix64(void **state)
     }
 }
 
-static void test_rand__the_same_seed_gives_the_same_numbers(void **state)
+TEST(test_rand__the_same_seed_gives_the_same_numbers)
 {
-    (void)state;
     struct rand_state a = {.v = 7};
     struct rand_state b = {.v = 7};
     for (int i = 0; i < DRAWS; i++) {
@@ -29,17 +27,15 @@ static void test_rand__the_same_seed_gives_the_same_numbers(void **state)
     }
 }
 
-static void test_rand__another_seed_gives_other_numbers(void **state)
+TEST(test_rand__another_seed_gives_other_numbers)
 {
-    (void)state;
     struct rand_state a = {.v = 7};
     struct rand_state b = {.v = 8};
     assert_true(rand_next(&a) != rand_next(&b));
 }
 
-static void test_rand__below_stays_in_range_and_yields_every_value(void **state)
+TEST(test_rand__below_stays_in_range_and_yields_every_value)
 {
-    (void)state;
     struct rand_state r = {.v = 1};
     int seen[10] = {0};
 
@@ -54,16 +50,14 @@ static void test_rand__below_stays_in_range_and_yields_every_value(void **state)
     }
 }
 
-static void test_rand__below_one_is_zero(void **state)
+TEST(test_rand__below_one_is_zero)
 {
-    (void)state;
     struct rand_state r = {.v = 1};
     assert_true(rand_below(&r, 1) == 0);
 }
 
-static void test_rand__between_includes_both_ends(void **state)
+TEST(test_rand__between_includes_both_ends)
 {
-    (void)state;
     struct rand_state r = {.v = 1};
     int low = 0;
     int high = 0;
@@ -79,21 +73,8 @@ static void test_rand__between_includes_both_ends(void **state)
     assert_true(high > 0);
 }
 
-static void test_rand__between_equal_ends_is_that_value(void **state)
+TEST(test_rand__between_equal_ends_is_that_value)
 {
-    (void)state;
     struct rand_state r = {.v = 1};
     assert_true(rand_between(&r, 5, 5) == 5);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_rand__numbers_are_those_of_splitmix64),
-    cmocka_unit_test(test_rand__the_same_seed_gives_the_same_numbers),
-    cmocka_unit_test(test_rand__another_seed_gives_other_numbers),
-    cmocka_unit_test(test_rand__below_stays_in_range_and_yields_every_value),
-    cmocka_unit_test(test_rand__below_one_is_zero),
-    cmocka_unit_test(test_rand__between_includes_both_ends),
-    cmocka_unit_test(test_rand__between_equal_ends_is_that_value),
-};
-
-UNIT_MAIN(tests);

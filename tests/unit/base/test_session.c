@@ -226,9 +226,8 @@ static void establish(uint64_t seed)
     assert_true(pair.a.up && pair.b.up);
 }
 
-static void test_session__a_handshake_brings_both_ends_up(void **state)
+TEST(test_session__a_handshake_brings_both_ends_up)
 {
-    (void)state;
     establish(1);
     assert_true(pair.a.s.peer_id == pair.b.s.id && pair.b.s.peer_id == pair.a.s.id);
 
@@ -241,9 +240,8 @@ static void test_session__a_handshake_brings_both_ends_up(void **state)
     pair_deinit(&pair);
 }
 
-static void test_session__messages_of_one_turn_make_one_frame(void **state)
+TEST(test_session__messages_of_one_turn_make_one_frame)
 {
-    (void)state;
     establish(1);
 
     uint8_t m[12] = {12};
@@ -258,9 +256,8 @@ static void test_session__messages_of_one_turn_make_one_frame(void **state)
     pair_deinit(&pair);
 }
 
-static void test_session__a_broken_connection_is_resumed_without_loss(void **state)
+TEST(test_session__a_broken_connection_is_resumed_without_loss)
 {
-    (void)state;
     establish(2);
 
     for (unsigned i = 0; i < 6; i++) {
@@ -284,9 +281,8 @@ static void test_session__a_broken_connection_is_resumed_without_loss(void **sta
     pair_deinit(&pair);
 }
 
-static void test_session__a_loss_inside_a_connection_is_repaired(void **state)
+TEST(test_session__a_loss_inside_a_connection_is_repaired)
 {
-    (void)state;
     establish(3);
 
     send_message(&pair, &pair.b, 20);
@@ -303,9 +299,8 @@ static void test_session__a_loss_inside_a_connection_is_repaired(void **state)
     pair_deinit(&pair);
 }
 
-static void test_session__a_session_stalls_until_its_oldest_frame_is_acknowledged(void **state)
+TEST(test_session__a_session_stalls_until_its_oldest_frame_is_acknowledged)
 {
-    (void)state;
     establish(4);
     run_idle(&pair, 1000);
 
@@ -326,9 +321,8 @@ static void test_session__a_session_stalls_until_its_oldest_frame_is_acknowledge
 }
 
 /* conforms: 31, 51 */
-static void test_session__the_session_goes_down_after_the_missed_heartbeats(void **state)
+TEST(test_session__the_session_goes_down_after_the_missed_heartbeats)
 {
-    (void)state;
     establish(4);
     run_idle(&pair, 1000);
     assert_int_equal(pair.a.downs, 0);
@@ -357,9 +351,8 @@ static void test_session__the_session_goes_down_after_the_missed_heartbeats(void
     pair_deinit(&pair);
 }
 
-static void test_session__an_unanswered_hello_is_reported_once_per_silence_period(void **state)
+TEST(test_session__an_unanswered_hello_is_reported_once_per_silence_period)
 {
-    (void)state;
     establish(5);
     disconnect(&pair);
     handle_news(&pair.a, session_transport_refused(&pair.a.s, pair.now));
@@ -381,9 +374,8 @@ static void test_session__an_unanswered_hello_is_reported_once_per_silence_perio
     pair_deinit(&pair);
 }
 
-static void test_session__a_stall_of_this_process_does_not_count_as_peer_silence(void **state)
+TEST(test_session__a_stall_of_this_process_does_not_count_as_peer_silence)
 {
-    (void)state;
     establish(5);
     run_idle(&pair, 500);
 
@@ -396,9 +388,8 @@ static void test_session__a_stall_of_this_process_does_not_count_as_peer_silence
     pair_deinit(&pair);
 }
 
-static void test_session__a_refused_connection_ends_the_session_at_once(void **state)
+TEST(test_session__a_refused_connection_ends_the_session_at_once)
 {
-    (void)state;
     establish(6);
 
     disconnect(&pair);
@@ -413,9 +404,8 @@ static void test_session__a_refused_connection_ends_the_session_at_once(void **s
     pair_deinit(&pair);
 }
 
-static void test_session__a_listener_keeps_a_lost_session_for_the_grace_period(void **state)
+TEST(test_session__a_listener_keeps_a_lost_session_for_the_grace_period)
 {
-    (void)state;
     establish(7);
     disconnect(&pair);
     wire_clear(&pair.a.out);
@@ -429,9 +419,8 @@ static void test_session__a_listener_keeps_a_lost_session_for_the_grace_period(v
     pair_deinit(&pair);
 }
 
-static void test_session__a_restarted_peer_gets_a_new_session(void **state)
+TEST(test_session__a_restarted_peer_gets_a_new_session)
 {
-    (void)state;
     for (unsigned which = 0; which < 2; which++) {
         establish(8 + which);
         send_message(&pair, &pair.a, 20);
@@ -459,9 +448,8 @@ static void test_session__a_restarted_peer_gets_a_new_session(void **state)
     }
 }
 
-static void test_session__a_delayed_hello_does_not_end_a_session(void **state)
+TEST(test_session__a_delayed_hello_does_not_end_a_session)
 {
-    (void)state;
     pair_init(&pair, 10);
     reconnect(&pair);
     deliver_at(&pair, &pair.a, &pair.b, 0, true); /* HELLO, kept for later */
@@ -483,9 +471,8 @@ static void test_session__a_delayed_hello_does_not_end_a_session(void **state)
     pair_deinit(&pair);
 }
 
-static void test_session__a_full_ring_takes_both_ends_down(void **state)
+TEST(test_session__a_full_ring_takes_both_ends_down)
 {
-    (void)state;
     establish(11);
 
     unsigned sent = 0;
@@ -506,9 +493,8 @@ static void test_session__a_full_ring_takes_both_ends_down(void **state)
     pair_deinit(&pair);
 }
 
-static void test_session__credit_limits_the_frames_in_flight(void **state)
+TEST(test_session__credit_limits_the_frames_in_flight)
 {
-    (void)state;
     establish(12);
 
     for (unsigned i = 0; i < 40; i++) {
@@ -521,9 +507,8 @@ static void test_session__credit_limits_the_frames_in_flight(void **state)
     pair_deinit(&pair);
 }
 
-static void test_session__a_peer_with_another_topology_is_rejected(void **state)
+TEST(test_session__a_peer_with_another_topology_is_rejected)
 {
-    (void)state;
     pair_init(&pair, 13);
     pair.a.s.config.topology = 78;
 
@@ -536,9 +521,8 @@ static void test_session__a_peer_with_another_topology_is_rejected(void **state)
     pair_deinit(&pair);
 }
 
-static void test_session__closing_ends_the_session_at_the_peer(void **state)
+TEST(test_session__closing_ends_the_session_at_the_peer)
 {
-    (void)state;
     establish(14);
 
     session_close(&pair.a.s, pair.now);
@@ -550,9 +534,8 @@ static void test_session__closing_ends_the_session_at_the_peer(void **state)
     pair_deinit(&pair);
 }
 
-static void test_session__garbage_frames_are_harmless(void **state)
+TEST(test_session__garbage_frames_are_harmless)
 {
-    (void)state;
     establish(15);
 
     struct rand_state r = {4711};
@@ -646,9 +629,8 @@ static void random_step(struct pair *p)
     }
 }
 
-static void test_session__messages_arrive_once_and_in_order_or_the_session_ends(void **state)
+TEST(test_session__messages_arrive_once_and_in_order_or_the_session_ends)
 {
-    (void)state;
     unsigned resumed = 0;
     unsigned downs = 0;
     unsigned frames = 0;
@@ -683,26 +665,3 @@ static void test_session__messages_arrive_once_and_in_order_or_the_session_ends(
     assert_true(resumed > SEEDS);
     assert_true(downs > SEEDS);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_session__a_handshake_brings_both_ends_up),
-    cmocka_unit_test(test_session__messages_of_one_turn_make_one_frame),
-    cmocka_unit_test(test_session__a_broken_connection_is_resumed_without_loss),
-    cmocka_unit_test(test_session__a_loss_inside_a_connection_is_repaired),
-    cmocka_unit_test(test_session__a_session_stalls_until_its_oldest_frame_is_acknowledged),
-    cmocka_unit_test(test_session__the_session_goes_down_after_the_missed_heartbeats),
-    cmocka_unit_test(test_session__an_unanswered_hello_is_reported_once_per_silence_period),
-    cmocka_unit_test(test_session__a_stall_of_this_process_does_not_count_as_peer_silence),
-    cmocka_unit_test(test_session__a_refused_connection_ends_the_session_at_once),
-    cmocka_unit_test(test_session__a_listener_keeps_a_lost_session_for_the_grace_period),
-    cmocka_unit_test(test_session__a_restarted_peer_gets_a_new_session),
-    cmocka_unit_test(test_session__a_delayed_hello_does_not_end_a_session),
-    cmocka_unit_test(test_session__a_full_ring_takes_both_ends_down),
-    cmocka_unit_test(test_session__credit_limits_the_frames_in_flight),
-    cmocka_unit_test(test_session__a_peer_with_another_topology_is_rejected),
-    cmocka_unit_test(test_session__closing_ends_the_session_at_the_peer),
-    cmocka_unit_test(test_session__garbage_frames_are_harmless),
-    cmocka_unit_test(test_session__messages_arrive_once_and_in_order_or_the_session_ends),
-};
-
-UNIT_MAIN(tests);

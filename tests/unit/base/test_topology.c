@@ -48,9 +48,8 @@ static void make(void)
         false);
 }
 
-static void test_topology__devices_are_phones_gateways_and_route_points(void **state)
+TEST(test_topology__devices_are_phones_gateways_and_route_points)
 {
-    (void)state;
     make();
     static const enum device_kind kinds[] = {DEVICE_KIND_PHONE, DEVICE_KIND_GATEWAY,
                                              DEVICE_KIND_ROUTE_POINT};
@@ -71,9 +70,8 @@ static void test_topology__devices_are_phones_gateways_and_route_points(void **s
     assert_false(topology_device(&t, (struct device_id){UINT32_MAX}, &info));
 }
 
-static void test_topology__every_device_is_found_by_its_name_and_number(void **state)
+TEST(test_topology__every_device_is_found_by_its_name_and_number)
 {
-    (void)state;
     make();
     for (uint32_t v = 1; v <= topology_devices(&t); v++) {
         struct device_info info;
@@ -88,9 +86,8 @@ static void test_topology__every_device_is_found_by_its_name_and_number(void **s
     assert_int_equal(topology_route_point(&t, 1).v, 19);
 }
 
-static void test_topology__a_device_has_the_name_number_and_group_of_its_range(void **state)
+TEST(test_topology__a_device_has_the_name_number_and_group_of_its_range)
 {
-    (void)state;
     make();
     struct device_info info;
 
@@ -110,9 +107,8 @@ static void test_topology__a_device_has_the_name_number_and_group_of_its_range(v
     assert_int_equal(info.fleet.v, 0);
 }
 
-static void test_topology__unknown_names_and_numbers_are_not_found(void **state)
+TEST(test_topology__unknown_names_and_numbers_are_not_found)
 {
-    (void)state;
     make();
     static const char *const names[] = {"",
                                         "SEP",
@@ -151,9 +147,8 @@ static void test_topology__unknown_names_and_numbers_are_not_found(void **state)
     }
 }
 
-static void test_topology__agents_are_found_by_index_id_and_phone(void **state)
+TEST(test_topology__agents_are_found_by_index_id_and_phone)
 {
-    (void)state;
     make();
     struct agent_info info, same;
 
@@ -174,9 +169,8 @@ static void test_topology__agents_are_found_by_index_id_and_phone(void **state)
     assert_false(topology_agent_by_device(&t, (struct device_id){0}, &info));
 }
 
-static void test_topology__agents_get_skills_in_rotation_or_all_the_same_one(void **state)
+TEST(test_topology__agents_get_skills_in_rotation_or_all_the_same_one)
 {
-    (void)state;
     make();
     static const uint32_t skills[] = {1, 2, 0, 1, 2};
     for (uint32_t nth = 0; nth < 5; nth++) {
@@ -187,9 +181,8 @@ static void test_topology__agents_get_skills_in_rotation_or_all_the_same_one(voi
     }
 }
 
-static void test_topology__processes_have_numbers_names_and_ranks(void **state)
+TEST(test_topology__processes_have_numbers_names_and_ranks)
 {
-    (void)state;
     make();
     for (uint16_t v = 1; v <= 3; v++) {
         struct proc_id id = {v};
@@ -212,9 +205,8 @@ static void test_topology__processes_have_numbers_names_and_ranks(void **state)
     assert_int_equal(topology_publisher(&t).v, 0);
 }
 
-static void test_topology__profiles_are_known_by_name_and_complete(void **state)
+TEST(test_topology__profiles_are_known_by_name_and_complete)
 {
-    (void)state;
     static const char *const names[] = {"lab", "srnd", "slow"};
     struct topology_timers timers;
 
@@ -238,9 +230,8 @@ static void test_topology__profiles_are_known_by_name_and_complete(void **state)
     assert_memory_equal(&before, &timers, sizeof timers);
 }
 
-static void test_topology__an_empty_topology_has_no_devices_agents_or_processes(void **state)
+TEST(test_topology__an_empty_topology_has_no_devices_agents_or_processes)
 {
-    (void)state;
     topology_deinit(&t);
     memset(&t, 0, sizeof t);
     struct device_info device;
@@ -254,17 +245,3 @@ static void test_topology__an_empty_topology_has_no_devices_agents_or_processes(
     assert_int_equal(topology_device_named(&t, "SEP000000000001").v, 0);
     assert_int_equal(topology_proc_named(&t, "pub").v, 0);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_topology__devices_are_phones_gateways_and_route_points),
-    cmocka_unit_test(test_topology__every_device_is_found_by_its_name_and_number),
-    cmocka_unit_test(test_topology__a_device_has_the_name_number_and_group_of_its_range),
-    cmocka_unit_test(test_topology__unknown_names_and_numbers_are_not_found),
-    cmocka_unit_test(test_topology__agents_are_found_by_index_id_and_phone),
-    cmocka_unit_test(test_topology__agents_get_skills_in_rotation_or_all_the_same_one),
-    cmocka_unit_test(test_topology__processes_have_numbers_names_and_ranks),
-    cmocka_unit_test(test_topology__profiles_are_known_by_name_and_complete),
-    cmocka_unit_test(test_topology__an_empty_topology_has_no_devices_agents_or_processes),
-};
-
-UNIT_MAIN(tests);

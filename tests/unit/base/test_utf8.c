@@ -19,27 +19,24 @@ static bool is_text(const char *text)
     return true;
 }
 
-static void test_utf8__valid_text_is_unchanged(void **state)
+TEST(test_utf8__valid_text_is_unchanged)
 {
-    (void)state;
     static const char whole[] = "Gr\xc3\xb6\xc3\x9f"
                                 "e \xe2\x82\xac \xf0\x9f\x98\x80 /a b";
     char fit[sizeof whole * UTF8_FIT_FACTOR];
     assert_string_equal(utf8_escape(whole, fit, sizeof fit), whole);
 }
 
-static void test_utf8__an_invalid_byte_becomes_a_private_use_character(void **state)
+TEST(test_utf8__an_invalid_byte_becomes_a_private_use_character)
 {
-    (void)state;
     char fit[LONG];
     assert_string_equal(utf8_escape("caf\xe9/", fit, sizeof fit), "caf\xee\xbf\xa9/");
     assert_string_equal(utf8_escape("cut \xc3", fit, sizeof fit), "cut \xee\xbf\x83");
 }
 
 /* Random bytes, biased towards those that form valid characters or stand-ins. */
-static void test_utf8__any_bytes_round_trip_through_valid_text(void **state)
+TEST(test_utf8__any_bytes_round_trip_through_valid_text)
 {
-    (void)state;
     static const unsigned char likely[] = {0xee, 0xbe, 0xbf, 0x80, 0xa9,
                                            0xc3, 0xb6, 0xe2, 0xf0, 'a'};
     struct rand_state r = {.v = 18};
@@ -59,9 +56,8 @@ static void test_utf8__any_bytes_round_trip_through_valid_text(void **state)
     }
 }
 
-static void test_utf8__truncation_never_splits_a_character(void **state)
+TEST(test_utf8__truncation_never_splits_a_character)
 {
-    (void)state;
     for (size_t size = 1; size < 12; size++) {
         char fit[12];
         utf8_escape("\xc3\xb6\xe9\xe2\x82\xac\xc3\xb6", fit, size);
@@ -69,12 +65,3 @@ static void test_utf8__truncation_never_splits_a_character(void **state)
         assert_true(is_text(fit));
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_utf8__valid_text_is_unchanged),
-    cmocka_unit_test(test_utf8__an_invalid_byte_becomes_a_private_use_character),
-    cmocka_unit_test(test_utf8__any_bytes_round_trip_through_valid_text),
-    cmocka_unit_test(test_utf8__truncation_never_splits_a_character),
-};
-
-UNIT_MAIN(tests);

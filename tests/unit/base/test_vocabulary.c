@@ -29,9 +29,8 @@ static const struct list lists[] = {VOCABULARY_MAP(LIST)};
 
 #define LISTS_N (sizeof lists / sizeof lists[0])
 
-static void test_vocabulary__the_words_of_a_list_are_unique_and_lower_snake_case(void **state)
+TEST(test_vocabulary__the_words_of_a_list_are_unique_and_lower_snake_case)
 {
-    (void)state;
     for (size_t i = 0; i < LISTS_N; i++) {
         for (unsigned v = 0; v < lists[i].count; v++) {
             const char *word = lists[i].text(v);
@@ -48,9 +47,8 @@ static void test_vocabulary__the_words_of_a_list_are_unique_and_lower_snake_case
     }
 }
 
-static void test_vocabulary__every_word_has_a_meaning(void **state)
+TEST(test_vocabulary__every_word_has_a_meaning)
 {
-    (void)state;
     for (size_t i = 0; i < LISTS_N; i++) {
         for (unsigned v = 0; v < lists[i].count; v++) {
             const char *meaning = lists[i].meaning(v);
@@ -60,9 +58,8 @@ static void test_vocabulary__every_word_has_a_meaning(void **state)
     }
 }
 
-static void test_vocabulary__a_value_out_of_range_has_a_placeholder_text(void **state)
+TEST(test_vocabulary__a_value_out_of_range_has_a_placeholder_text)
 {
-    (void)state;
     for (size_t i = 0; i < LISTS_N; i++) {
         assert_string_equal(lists[i].text(lists[i].count), "?");
         assert_string_equal(lists[i].meaning(lists[i].count), "unknown");
@@ -71,9 +68,8 @@ static void test_vocabulary__a_value_out_of_range_has_a_placeholder_text(void **
     }
 }
 
-static void test_vocabulary__zero_means_none(void **state)
+TEST(test_vocabulary__zero_means_none)
 {
-    (void)state;
     /* So a zeroed message or record carries no reason, key or event. */
     assert_string_equal(reason_text(REASON_NONE), "none");
     assert_string_equal(key_text(KEY_NONE), "none");
@@ -86,9 +82,8 @@ static void test_vocabulary__zero_means_none(void **state)
     assert_int_equal(OP_VERB_NONE, 0);
 }
 
-static void test_vocabulary__states_of_agents_are_numbered_as_in_the_records(void **state)
+TEST(test_vocabulary__states_of_agents_are_numbered_as_in_the_records)
 {
-    (void)state;
     /* The values of Cisco's column Agent_State_Trace.AgentState. */
     assert_int_equal(AGENT_STATE_LOGGED_OFF, 0);
     assert_int_equal(AGENT_STATE_NOT_READY, 2);
@@ -100,13 +95,3 @@ static void test_vocabulary__states_of_agents_are_numbered_as_in_the_records(voi
     assert_int_equal(AGENT_STATE_HELD, 10);
     assert_int_equal(AGENT_STATE_UNKNOWN, 14);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_vocabulary__the_words_of_a_list_are_unique_and_lower_snake_case),
-    cmocka_unit_test(test_vocabulary__every_word_has_a_meaning),
-    cmocka_unit_test(test_vocabulary__a_value_out_of_range_has_a_placeholder_text),
-    cmocka_unit_test(test_vocabulary__zero_means_none),
-    cmocka_unit_test(test_vocabulary__states_of_agents_are_numbered_as_in_the_records),
-};
-
-UNIT_MAIN(tests);

@@ -9,9 +9,8 @@
 
 static struct wall w;
 
-static void test_wall__without_a_step_there_is_one_offset(void **state)
+TEST(test_wall__without_a_step_there_is_one_offset)
 {
-    (void)state;
     memset(&w, 0, sizeof w);
     assert_int_equal(wall_offset(&w, 5 * S), 0);
     assert_false(wall_note(&w, 10 * S, DAY + 10 * S));
@@ -22,9 +21,8 @@ static void test_wall__without_a_step_there_is_one_offset(void **state)
     assert_int_equal(wall_to_monotonic(&w, DAY + 7 * S), 7 * S);
 }
 
-static void test_wall__each_moment_has_the_offset_that_was_in_force_then(void **state)
+TEST(test_wall__each_moment_has_the_offset_that_was_in_force_then)
 {
-    (void)state;
     memset(&w, 0, sizeof w);
     assert_false(wall_note(&w, 10 * S, DAY + 10 * S));
     assert_true(wall_note(&w, 20 * S, DAY + 50 * S)); /* forward by 30 s */
@@ -38,9 +36,8 @@ static void test_wall__each_moment_has_the_offset_that_was_in_force_then(void **
     assert_int_equal(wall_to_monotonic(&w, DAY + 5 * S), 5 * S);
 }
 
-static void test_wall__a_skipped_wall_time_maps_to_its_step(void **state)
+TEST(test_wall__a_skipped_wall_time_maps_to_its_step)
 {
-    (void)state;
     memset(&w, 0, sizeof w);
     assert_false(wall_note(&w, 10 * S, DAY + 10 * S));
     assert_true(wall_note(&w, 20 * S, DAY + 50 * S));
@@ -50,9 +47,8 @@ static void test_wall__a_skipped_wall_time_maps_to_its_step(void **state)
     assert_int_equal(wall_to_monotonic(&w, DAY + 19 * S), 19 * S);
 }
 
-static void test_wall__the_oldest_steps_are_dropped_when_the_table_is_full(void **state)
+TEST(test_wall__the_oldest_steps_are_dropped_when_the_table_is_full)
 {
-    (void)state;
     memset(&w, 0, sizeof w);
     for (int64_t i = 0; i < WALL_STEPS_MAX + 3; i++) {
         assert_int_equal(wall_note(&w, i * S, DAY + 2 * i * S), i > 0);
@@ -62,12 +58,3 @@ static void test_wall__the_oldest_steps_are_dropped_when_the_table_is_full(void 
     assert_int_equal(wall_offset(&w, 0), DAY + 3 * S);
     assert_int_equal(wall_offset(&w, 100 * S), DAY + 100 * S);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_wall__without_a_step_there_is_one_offset),
-    cmocka_unit_test(test_wall__each_moment_has_the_offset_that_was_in_force_then),
-    cmocka_unit_test(test_wall__a_skipped_wall_time_maps_to_its_step),
-    cmocka_unit_test(test_wall__the_oldest_steps_are_dropped_when_the_table_is_full),
-};
-
-UNIT_MAIN(tests);

@@ -20,9 +20,8 @@ static enum verdict due(const struct check_result *result, enum verdict usual)
     return usual;
 }
 
-static void test_check__a_good_run_passes_every_check(void **state)
+TEST(test_check__a_good_run_passes_every_check)
 {
-    (void)state;
     good_run_make();
     good_run_finish();
     results_n = good_run_results(results, &whole);
@@ -40,9 +39,8 @@ static void test_check__a_good_run_passes_every_check(void **state)
     history_free(&good);
 }
 
-static void test_check__an_empty_run_is_inconclusive_in_every_check(void **state)
+TEST(test_check__an_empty_run_is_inconclusive_in_every_check)
 {
-    (void)state;
     good_run_make();
     good.events_n = 0;
     good.legs_n = 0;
@@ -61,9 +59,8 @@ static void test_check__an_empty_run_is_inconclusive_in_every_check(void **state
     history_free(&good);
 }
 
-static void test_check__an_incomplete_recording_is_inconclusive(void **state)
+TEST(test_check__an_incomplete_recording_is_inconclusive)
 {
-    (void)state;
     good_run_make();
     good.gaps = 1;
     good_run_finish();
@@ -73,9 +70,8 @@ static void test_check__an_incomplete_recording_is_inconclusive(void **state)
     history_free(&good);
 }
 
-static void test_check__missing_call_log_lines_make_tcd_1_inconclusive(void **state)
+TEST(test_check__missing_call_log_lines_make_tcd_1_inconclusive)
 {
-    (void)state;
     good_run_make();
     good.lines_gone = 1;
     good_legs[GOOD_LEG_DONE] = good_legs[--good.legs_n];
@@ -86,17 +82,15 @@ static void test_check__missing_call_log_lines_make_tcd_1_inconclusive(void **st
     history_free(&good);
 }
 
-static void test_check__call_1_catches_a_gap(void **state)
+TEST(test_check__call_1_catches_a_gap)
 {
-    (void)state;
     good_run_make();
     good_legs[GOOD_LEG_KEPT].gap_us = 900 * GOOD_MS;
     good_run_caught("CALL-1");
 }
 
-static void test_check__call_1_forgives_silence_after_the_other_party_hung_up(void **state)
+TEST(test_check__call_1_forgives_silence_after_the_other_party_hung_up)
 {
-    (void)state;
     good_run_make();
     good_legs[GOOD_LEG_KEPT + 1].gap_us = 2050 * GOOD_MS;
     good_legs[GOOD_LEG_KEPT + 1].end_us += 2000 * GOOD_MS;
@@ -108,9 +102,8 @@ static void test_check__call_1_forgives_silence_after_the_other_party_hung_up(vo
 }
 
 /* The caller's CallManager died before it learned of the answer, so the caller never sent media. */
-static void test_check__call_1_forgives_a_caller_who_was_never_connected(void **state)
+TEST(test_check__call_1_forgives_a_caller_who_was_never_connected)
 {
-    (void)state;
     for (unsigned answered = 0; answered <= 1; answered++) {
         good_run_make();
         struct history_leg *kept = &good_legs[GOOD_LEG_KEPT];
@@ -130,9 +123,8 @@ static void test_check__call_1_forgives_a_caller_who_was_never_connected(void **
 }
 
 /* The CallManager died in the middle of a conference, so the third party never joined the call. */
-static void test_check__call_1_allows_silence_after_an_unfinished_conference(void **state)
+TEST(test_check__call_1_allows_silence_after_an_unfinished_conference)
 {
-    (void)state;
     for (unsigned came = 0; came <= 1; came++) {
         good_run_make();
         struct history_leg *talk = &good_legs[GOOD_LEG_DONE];
@@ -162,9 +154,8 @@ static void test_check__call_1_allows_silence_after_an_unfinished_conference(voi
 
 /* The leg transferred the caller away, and its CallManager died before it could stop the leg's
  * media. Only the case SENT has all of that. */
-static void test_check__call_1_allows_silence_after_an_unfinished_transfer(void **state)
+TEST(test_check__call_1_allows_silence_after_an_unfinished_transfer)
 {
-    (void)state;
     enum { NO_KEY, OTHER_KEY, KEY_LATER, BACK, RETRIEVED, SENT, CASES };
     for (unsigned c = 0; c < CASES; c++) {
         good_run_make();
@@ -206,9 +197,8 @@ static void test_check__call_1_allows_silence_after_an_unfinished_transfer(void 
     }
 }
 
-static void test_check__call_1_sees_a_hang_up_that_is_not_in_the_call_log_yet(void **state)
+TEST(test_check__call_1_sees_a_hang_up_that_is_not_in_the_call_log_yet)
 {
-    (void)state;
     good_run_make();
     struct history_leg *kept = &good_legs[GOOD_LEG_KEPT];
     struct history_leg *other = &good_legs[GOOD_LEG_KEPT + 1];
@@ -223,9 +213,8 @@ static void test_check__call_1_sees_a_hang_up_that_is_not_in_the_call_log_yet(vo
     history_free(&good);
 }
 
-static void test_check__call_2_catches_a_hold_in_a_preserved_call(void **state)
+TEST(test_check__call_2_catches_a_hold_in_a_preserved_call)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_CALL_STATE, GOOD_FLEET, GOOD_FAULT + 2001 * GOOD_MS);
     e->device = good_legs[GOOD_LEG_KEPT].device;
@@ -235,9 +224,8 @@ static void test_check__call_2_catches_a_hold_in_a_preserved_call(void **state)
     good_run_caught("CALL-2");
 }
 
-static void test_check__cti_1_catches_an_event_that_is_applied_twice(void **state)
+TEST(test_check__cti_1_catches_an_event_that_is_applied_twice)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_CTI_APPLIED, GOOD_PGB, 60000 * GOOD_MS);
     e->value = 40;
@@ -246,9 +234,8 @@ static void test_check__cti_1_catches_an_event_that_is_applied_twice(void **stat
     good_run_caught("CTI-1");
 }
 
-static void test_check__cti_1_catches_events_applied_past_a_sequence_gap(void **state)
+TEST(test_check__cti_1_catches_events_applied_past_a_sequence_gap)
 {
-    (void)state;
     good_run_make();
     struct event *gap = good_run_event(EVENT_CTI_GAP, GOOD_PGB, 60000 * GOOD_MS);
     gap->value = 41;
@@ -260,33 +247,29 @@ static void test_check__cti_1_catches_events_applied_past_a_sequence_gap(void **
     good_run_caught("CTI-1");
 }
 
-static void test_check__cti_2_catches_a_foreign_cti_manager(void **state)
+TEST(test_check__cti_2_catches_a_foreign_cti_manager)
 {
-    (void)state;
     good_run_make();
     good_run_event(EVENT_PROVIDER_UP, GOOD_PGA, GOOD_FAULT + 1000 * GOOD_MS)->peer = GOOD_SUB2;
     good_run_caught("CTI-2");
 }
 
-static void test_check__tcd_1_catches_a_lost_row(void **state)
+TEST(test_check__tcd_1_catches_a_lost_row)
 {
-    (void)state;
     good_run_make();
     good_rows[GOOD_ROW_DONE] = good_rows[--good.rows_n];
     good_run_caught("TCD-1");
 }
 
-static void test_check__tcd_2_catches_an_amended_row(void **state)
+TEST(test_check__tcd_2_catches_an_amended_row)
 {
-    (void)state;
     good_run_make();
     snprintf(good_rows[GOOD_ROW_KEPT].hash, sizeof good_rows[0].hash, "amended");
     good_run_caught("TCD-2");
 }
 
-static void test_check__agt_1_catches_a_call_for_an_agent_without_a_phone(void **state)
+TEST(test_check__agt_1_catches_a_call_for_an_agent_without_a_phone)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_ROUTED, GOOD_ICMA, GOOD_FAULT + 5000 * GOOD_MS);
     e->value = 5001;
@@ -296,9 +279,8 @@ static void test_check__agt_1_catches_a_call_for_an_agent_without_a_phone(void *
     good_run_caught("AGT-1");
 }
 
-static void test_check__agt_1_catches_a_logout_without_cause(void **state)
+TEST(test_check__agt_1_catches_a_logout_without_cause)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGB, 65000 * GOOD_MS);
     e->value = 5003;
@@ -308,9 +290,8 @@ static void test_check__agt_1_catches_a_logout_without_cause(void **state)
 }
 
 /* No logout is possible while no PG side is active, so its cause may lie before that period. */
-static void test_check__agt_1_allows_a_logout_delayed_while_no_pg_side_was_active(void **state)
+TEST(test_check__agt_1_allows_a_logout_delayed_while_no_pg_side_was_active)
 {
-    (void)state;
     good_run_make();
     good_run_event(EVENT_PG_STANDBY, GOOD_PGB, 36000 * GOOD_MS);
     struct event *tried = good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, 37000 * GOOD_MS);
@@ -331,9 +312,8 @@ static void test_check__agt_1_allows_a_logout_delayed_while_no_pg_side_was_activ
 
 /* The registry changed the owner of 5003's phone long before the logout. That is a cause only if
  * its epoch is newer than the login's. */
-static void test_check__agt_1_accepts_an_owner_change_as_the_cause_of_a_logout(void **state)
+TEST(test_check__agt_1_accepts_an_owner_change_as_the_cause_of_a_logout)
 {
-    (void)state;
     for (uint32_t taken = 0; taken < 2; taken++) { /* 0: the change precedes the login */
         good_run_make();
         struct event *out = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGB, 65000 * GOOD_MS);
@@ -355,9 +335,8 @@ static void test_check__agt_1_accepts_an_owner_change_as_the_cause_of_a_logout(v
 
 /* 5003's phone is lost, but a request that it had long given up arrives. The registry then lists
  * the phone as registered, and the router cannot know better. */
-static void test_check__agt_1_allows_a_call_to_a_lost_phone_listed_as_registered(void **state)
+TEST(test_check__agt_1_allows_a_call_to_a_lost_phone_listed_as_registered)
 {
-    (void)state;
     for (uint32_t late = 0; late < 2; late++) {
         good_run_make();
         struct event *lost = good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, 60000 * GOOD_MS);
@@ -377,9 +356,8 @@ static void test_check__agt_1_allows_a_call_to_a_lost_phone_listed_as_registered
 }
 
 /* The node of pgb's CTI Manager had not applied the registration under which 5003 logged in. */
-static void test_check__agt_1_allows_a_logout_caused_by_a_lagging_replica(void **state)
+TEST(test_check__agt_1_allows_a_logout_caused_by_a_lagging_replica)
 {
-    (void)state;
     static const int64_t ms[] = {40000, 40000, 64999}; /* applied: not at all, long ago, just now */
     for (uint32_t heard = 0; heard < 3; heard++) {
         good_run_make();
@@ -398,9 +376,8 @@ static void test_check__agt_1_allows_a_logout_caused_by_a_lagging_replica(void *
     }
 }
 
-static void test_check__agt_1_accepts_a_move_since_the_login_as_a_logout_cause(void **state)
+TEST(test_check__agt_1_accepts_a_move_since_the_login_as_a_logout_cause)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGB, 65000 * GOOD_MS);
     e->value = 5003;
@@ -420,9 +397,8 @@ static void test_check__agt_1_accepts_a_move_since_the_login_as_a_logout_cause(v
     good_run_caught("AGT-1");
 }
 
-static void test_check__raft_1_catches_two_leaders_in_a_term(void **state)
+TEST(test_check__raft_1_catches_two_leaders_in_a_term)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_RAFT_STATE, GOOD_PUB, 60000 * GOOD_MS);
     e->value = RAFT_STATE_LEADER;
@@ -431,17 +407,15 @@ static void test_check__raft_1_catches_two_leaders_in_a_term(void **state)
     good_run_caught("RAFT-1");
 }
 
-static void test_check__raft_1_catches_a_node_that_serves_without_leading(void **state)
+TEST(test_check__raft_1_catches_a_node_that_serves_without_leading)
 {
-    (void)state;
     good_run_make();
     good_run_find(EVENT_RAFT_SERVING, GOOD_SUB2, 0)->value2 = 4;
     good_run_caught("RAFT-1");
 }
 
-static void test_check__raft_2_catches_a_term_that_goes_back_over_a_restart(void **state)
+TEST(test_check__raft_2_catches_a_term_that_goes_back_over_a_restart)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_RAFT_STATE, GOOD_SUB1, GOOD_RETURN + 60 * GOOD_MS);
     e->value = RAFT_STATE_FOLLOWER;
@@ -450,17 +424,15 @@ static void test_check__raft_2_catches_a_term_that_goes_back_over_a_restart(void
     good_run_caught("RAFT-2");
 }
 
-static void test_check__raft_2_catches_an_applied_index_that_decreases(void **state)
+TEST(test_check__raft_2_catches_an_applied_index_that_decreases)
 {
-    (void)state;
     good_run_make();
     good_run_find(EVENT_STATE_HASH, GOOD_PUB, 60000 * GOOD_MS)->value = 12;
     good_run_caught("RAFT-2");
 }
 
-static void test_check__raft_2_allows_replaying_the_log_after_a_restart(void **state)
+TEST(test_check__raft_2_allows_replaying_the_log_after_a_restart)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_STATE_HASH, GOOD_SUB1, GOOD_RETURN + 60 * GOOD_MS);
     e->value = 8;
@@ -471,9 +443,8 @@ static void test_check__raft_2_allows_replaying_the_log_after_a_restart(void **s
     history_free(&good);
 }
 
-static void test_check__raft_3_catches_a_leader_that_lacks_an_entry(void **state)
+TEST(test_check__raft_3_catches_a_leader_that_lacks_an_entry)
 {
-    (void)state;
     good_run_make();
     good_run_find(EVENT_RAFT_SERVING, GOOD_SUB2, 0)->value = 30;
     good_run_caught("RAFT-3");
@@ -487,9 +458,8 @@ static void holds_entry(struct proc_id node, int64_t at_us, int64_t term, bool c
     good_run_event(EVENT_RAFT_LOG, node, at_us + 1)->value2 = commits ? 7 : 6;
 }
 
-static void test_check__raft_3_names_an_overwritten_entry_only_if_it_was_committed(void **state)
+TEST(test_check__raft_3_names_an_overwritten_entry_only_if_it_was_committed)
 {
-    (void)state;
     for (int committed = 0; committed <= 1; committed++) {
         good_run_make();
         holds_entry(GOOD_PUB, GOOD_END - 30 * GOOD_MS, 2, committed);
@@ -522,9 +492,8 @@ static void leader_wakes(int64_t lacks)
     e->value2 = leads->value2 - 1;
 }
 
-static void test_check__raft_3_allows_a_paused_leader_to_miss_later_terms(void **state)
+TEST(test_check__raft_3_allows_a_paused_leader_to_miss_later_terms)
 {
-    (void)state;
     leader_wakes(0);
     good_run_finish();
     assert_int_equal(good_run_judged("RAFT-3")->verdict, VERDICT_PASS);
@@ -534,9 +503,8 @@ static void test_check__raft_3_allows_a_paused_leader_to_miss_later_terms(void *
     good_run_caught("RAFT-3");
 }
 
-static void test_check__raft_3_is_inconclusive_without_a_change_of_leader(void **state)
+TEST(test_check__raft_3_is_inconclusive_without_a_change_of_leader)
 {
-    (void)state;
     good_run_make();
     good_run_find(EVENT_RAFT_SERVING, GOOD_SUB2, 0)->kind = EVENT_LINK_UP;
     good_run_finish();
@@ -547,9 +515,8 @@ static void test_check__raft_3_is_inconclusive_without_a_change_of_leader(void *
 /* A leg is connected to phone 1010, whose CallManager dies before 1010 starts its media (UNTOLD).
  * The gap counts if 1010 did start (TOLD), if the leg ended before any fault (ALL_WELL), or if it
  * was connected seconds before the fault (TOO_EARLY). */
-static void test_check__call_1_allows_silence_from_a_peer_whose_callmanager_died(void **state)
+TEST(test_check__call_1_allows_silence_from_a_peer_whose_callmanager_died)
 {
-    (void)state;
     enum { UNTOLD, TOLD, ALL_WELL, TOO_EARLY };
     for (unsigned what = UNTOLD; what <= TOO_EARLY; what++) {
         good_run_make();
@@ -572,9 +539,8 @@ static void test_check__call_1_allows_silence_from_a_peer_whose_callmanager_died
 }
 
 /* Judges write their sentences in the plural, and check_report corrects them. */
-static void test_check__a_noun_after_a_count_of_one_is_made_singular(void **state)
+TEST(test_check__a_noun_after_a_count_of_one_is_made_singular)
 {
-    (void)state;
     static const char *const sentences[][2] = {
         {"1 terms with a leader, one each", "1 term with a leader, one each"},
         {"1 calls were routed", "1 call was routed"},
@@ -602,9 +568,8 @@ static void recover_and_register(uint32_t epoch)
     good_run_registers(GOOD_PHONES, GOOD_SUB2, epoch, 66000 * GOOD_MS, 2000002);
 }
 
-static void test_check__raft_2_excuses_only_the_first_term_of_a_node_that_starts_empty(void **state)
+TEST(test_check__raft_2_excuses_only_the_first_term_of_a_node_that_starts_empty)
 {
-    (void)state;
     for (int reports = 1; reports <= 2; reports++) {
         good_run_make();
         (void)good_run_event(EVENT_RAFT_EMPTY, GOOD_SUB1, GOOD_RETURN + 59 * GOOD_MS);
@@ -622,9 +587,8 @@ static void test_check__raft_2_excuses_only_the_first_term_of_a_node_that_starts
     }
 }
 
-static void test_check__reg_1_catches_a_registration_of_an_era_that_is_over(void **state)
+TEST(test_check__reg_1_catches_a_registration_of_an_era_that_is_over)
 {
-    (void)state;
     recover_and_register(200001);
     good_run_finish();
     assert_int_equal(good_run_judged("REG-1")->verdict, VERDICT_PASS);
@@ -634,52 +598,9 @@ static void test_check__reg_1_catches_a_registration_of_an_era_that_is_over(void
     good_run_caught("REG-1");
 }
 
-static void test_check__reg_1_catches_an_uncommitted_registration_after_a_recovery(void **state)
+TEST(test_check__reg_1_catches_an_uncommitted_registration_after_a_recovery)
 {
-    (void)state;
     recover_and_register(200001);
     good_run_find(EVENT_REGISTER_ACKED, GOOD_SUB2, 65000 * GOOD_MS)->epoch++;
     good_run_caught("REG-1");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_check__a_noun_after_a_count_of_one_is_made_singular),
-    cmocka_unit_test(test_check__a_good_run_passes_every_check),
-    cmocka_unit_test(test_check__an_empty_run_is_inconclusive_in_every_check),
-    cmocka_unit_test(test_check__an_incomplete_recording_is_inconclusive),
-    cmocka_unit_test(test_check__missing_call_log_lines_make_tcd_1_inconclusive),
-    cmocka_unit_test(test_check__call_1_catches_a_gap),
-    cmocka_unit_test(test_check__call_1_forgives_silence_after_the_other_party_hung_up),
-    cmocka_unit_test(test_check__call_1_forgives_a_caller_who_was_never_connected),
-    cmocka_unit_test(test_check__call_1_allows_silence_after_an_unfinished_conference),
-    cmocka_unit_test(test_check__call_1_allows_silence_after_an_unfinished_transfer),
-    cmocka_unit_test(test_check__call_1_sees_a_hang_up_that_is_not_in_the_call_log_yet),
-    cmocka_unit_test(test_check__call_2_catches_a_hold_in_a_preserved_call),
-    cmocka_unit_test(test_check__cti_1_catches_an_event_that_is_applied_twice),
-    cmocka_unit_test(test_check__cti_1_catches_events_applied_past_a_sequence_gap),
-    cmocka_unit_test(test_check__cti_2_catches_a_foreign_cti_manager),
-    cmocka_unit_test(test_check__tcd_1_catches_a_lost_row),
-    cmocka_unit_test(test_check__tcd_2_catches_an_amended_row),
-    cmocka_unit_test(test_check__agt_1_catches_a_call_for_an_agent_without_a_phone),
-    cmocka_unit_test(test_check__agt_1_catches_a_logout_without_cause),
-    cmocka_unit_test(test_check__agt_1_allows_a_logout_delayed_while_no_pg_side_was_active),
-    cmocka_unit_test(test_check__agt_1_accepts_an_owner_change_as_the_cause_of_a_logout),
-    cmocka_unit_test(test_check__agt_1_allows_a_call_to_a_lost_phone_listed_as_registered),
-    cmocka_unit_test(test_check__agt_1_allows_a_logout_caused_by_a_lagging_replica),
-    cmocka_unit_test(test_check__agt_1_accepts_a_move_since_the_login_as_a_logout_cause),
-    cmocka_unit_test(test_check__raft_1_catches_two_leaders_in_a_term),
-    cmocka_unit_test(test_check__raft_1_catches_a_node_that_serves_without_leading),
-    cmocka_unit_test(test_check__raft_2_catches_a_term_that_goes_back_over_a_restart),
-    cmocka_unit_test(test_check__raft_2_catches_an_applied_index_that_decreases),
-    cmocka_unit_test(test_check__raft_2_allows_replaying_the_log_after_a_restart),
-    cmocka_unit_test(test_check__raft_3_catches_a_leader_that_lacks_an_entry),
-    cmocka_unit_test(test_check__raft_3_names_an_overwritten_entry_only_if_it_was_committed),
-    cmocka_unit_test(test_check__raft_3_allows_a_paused_leader_to_miss_later_terms),
-    cmocka_unit_test(test_check__raft_3_is_inconclusive_without_a_change_of_leader),
-    cmocka_unit_test(test_check__call_1_allows_silence_from_a_peer_whose_callmanager_died),
-    cmocka_unit_test(test_check__raft_2_excuses_only_the_first_term_of_a_node_that_starts_empty),
-    cmocka_unit_test(test_check__reg_1_catches_a_registration_of_an_era_that_is_over),
-    cmocka_unit_test(test_check__reg_1_catches_an_uncommitted_registration_after_a_recovery),
-};
-
-UNIT_MAIN(tests);

@@ -53,18 +53,16 @@ static void expect(enum verdict verdict, const char *part)
     history_free(&good);
 }
 
-static void test_check_client__a_run_without_a_checkpoint_is_inconclusive(void **state)
+TEST(test_check_client__a_run_without_a_checkpoint_is_inconclusive)
 {
-    (void)state;
     good_run_make();
     good_topology.cti.on = good_topology.cti.own_clients.desktops = true;
 
     expect(VERDICT_INCONCLUSIVE, "0 checkpoints");
 }
 
-static void test_check_client__a_stale_state_fails_only_at_a_checkpoint(void **state)
+TEST(test_check_client__a_stale_state_fails_only_at_a_checkpoint)
 {
-    (void)state;
     begin();
     side_has(AGENT_STATE_NOT_READY, OPENED + 1000 * GOOD_MS);
     expect(VERDICT_PASS, "1 checkpoint,");
@@ -75,9 +73,8 @@ static void test_check_client__a_stale_state_fails_only_at_a_checkpoint(void **s
     expect(VERDICT_FAIL, "did not have the agent as AVAILABLE");
 }
 
-static void test_check_client__a_change_that_was_undone_must_be_heard_too(void **state)
+TEST(test_check_client__a_change_that_was_undone_must_be_heard_too)
 {
-    (void)state;
     for (int heard = 0; heard < 2; heard++) {
         begin();
         side_has(AGENT_STATE_NOT_READY, OPENED + 1000 * GOOD_MS);
@@ -93,9 +90,8 @@ static void test_check_client__a_change_that_was_undone_must_be_heard_too(void *
     }
 }
 
-static void test_check_client__it_knows_a_call_exactly_if_the_phone_has_one(void **state)
+TEST(test_check_client__it_knows_a_call_exactly_if_the_phone_has_one)
 {
-    (void)state;
     static const char *const observed[2][2] = {{"0 calls", "a call that is over"},
                                                {"does not know the call", "1 call"}};
 
@@ -114,9 +110,8 @@ static void test_check_client__it_knows_a_call_exactly_if_the_phone_has_one(void
     }
 }
 
-static void test_check_client__a_healed_cut_excuses_a_side_until_its_link_times_out(void **state)
+TEST(test_check_client__a_healed_cut_excuses_a_side_until_its_link_times_out)
 {
-    (void)state;
     for (int timed_out = 0; timed_out < 2; timed_out++) {
         begin();
         const int64_t healed_us = timed_out ? OPENED - 2000 * GOOD_MS : OPENED - GOOD_MS;
@@ -130,9 +125,8 @@ static void test_check_client__a_healed_cut_excuses_a_side_until_its_link_times_
     }
 }
 
-static void test_check_client__a_side_that_woke_is_excused_until_it_has_a_controller(void **state)
+TEST(test_check_client__a_side_that_woke_is_excused_until_it_has_a_controller)
 {
-    (void)state;
     for (int slept = 0; slept < 2; slept++) {
         begin();
         if (slept) {
@@ -149,9 +143,8 @@ static void test_check_client__a_side_that_woke_is_excused_until_it_has_a_contro
     }
 }
 
-static void test_check_client__a_message_that_breaks_the_protocol_fails(void **state)
+TEST(test_check_client__a_message_that_breaks_the_protocol_fails)
 {
-    (void)state;
     begin();
     (void)client(EVENT_OWN_CLIENT_WRONGED, OPENED + 1000 * GOOD_MS, 30);
 
@@ -185,17 +178,15 @@ static void serve(uint32_t call_mask, uint32_t agent_mask)
     side_has(AGENT_STATE_READY, OPENED - 5000 * GOOD_MS + 1);
 }
 
-static void test_check_client__a_server_that_sent_nothing_is_not_judged(void **state)
+TEST(test_check_client__a_server_that_sent_nothing_is_not_judged)
 {
-    (void)state;
     serve(0, 0);
 
     expect(VERDICT_DOES_NOT_APPLY, "no client was sent anything");
 }
 
-static void test_check_client__a_session_is_sent_each_true_change_that_it_asks_for(void **state)
+TEST(test_check_client__a_session_is_sent_each_true_change_that_it_asks_for)
 {
-    (void)state;
     serve(0, 1u << NOT_READY);
     side_has(AGENT_STATE_NOT_READY, OPENED - 1);
     expect(VERDICT_FAIL, "not sent the change to NOT_READY");
@@ -210,9 +201,8 @@ static void test_check_client__a_session_is_sent_each_true_change_that_it_asks_f
     }
 }
 
-static void test_check_client__a_client_that_leaves_is_owed_nothing_more(void **state)
+TEST(test_check_client__a_client_that_leaves_is_owed_nothing_more)
 {
-    (void)state;
     serve(UINT32_MAX, UINT32_MAX);
     (void)good_run_event(EVENT_CLIENT_CLOSED, GOOD_PGA, OPENED - 4000 * GOOD_MS);
 
@@ -222,9 +212,8 @@ static void test_check_client__a_client_that_leaves_is_owed_nothing_more(void **
     expect(VERDICT_DOES_NOT_APPLY, "no client");
 }
 
-static void test_check_client__a_session_is_sent_the_beginning_and_the_end_of_a_call(void **state)
+TEST(test_check_client__a_session_is_sent_the_beginning_and_the_end_of_a_call)
 {
-    (void)state;
     static const char *const observed[] = {"the call that is up", "the end of a call",
                                            "1 call and"};
 
@@ -241,9 +230,8 @@ static void test_check_client__a_session_is_sent_the_beginning_and_the_end_of_a_
     }
 }
 
-static void test_check_client__an_event_has_the_last_value_of_each_variable(void **state)
+TEST(test_check_client__an_event_has_the_last_value_of_each_variable)
 {
-    (void)state;
     for (uint32_t digest = 5; digest <= 6; digest++) {
         serve(0, 0);
         for (uint32_t i = 0; i < 3; i++) {
@@ -258,20 +246,3 @@ static void test_check_client__an_event_has_the_last_value_of_each_variable(void
                digest == 5 ? "1 set of" : "not those that were set");
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_check_client__a_server_that_sent_nothing_is_not_judged),
-    cmocka_unit_test(test_check_client__a_session_is_sent_each_true_change_that_it_asks_for),
-    cmocka_unit_test(test_check_client__a_client_that_leaves_is_owed_nothing_more),
-    cmocka_unit_test(test_check_client__a_session_is_sent_the_beginning_and_the_end_of_a_call),
-    cmocka_unit_test(test_check_client__an_event_has_the_last_value_of_each_variable),
-    cmocka_unit_test(test_check_client__a_run_without_a_checkpoint_is_inconclusive),
-    cmocka_unit_test(test_check_client__a_stale_state_fails_only_at_a_checkpoint),
-    cmocka_unit_test(test_check_client__a_change_that_was_undone_must_be_heard_too),
-    cmocka_unit_test(test_check_client__it_knows_a_call_exactly_if_the_phone_has_one),
-    cmocka_unit_test(test_check_client__a_healed_cut_excuses_a_side_until_its_link_times_out),
-    cmocka_unit_test(test_check_client__a_side_that_woke_is_excused_until_it_has_a_controller),
-    cmocka_unit_test(test_check_client__a_message_that_breaks_the_protocol_fails),
-};
-
-UNIT_MAIN(tests);

@@ -5,9 +5,8 @@
 
 #include <stdio.h>
 
-static void test_check_home__home_1_catches_a_phone_that_fails_over_too_late(void **state)
+TEST(test_check_home__home_1_catches_a_phone_that_fails_over_too_late)
 {
-    (void)state;
     good_run_make();
     for (size_t i = 0; i < good.events_n; i++) {
         if (good_events[i].kind == EVENT_REGISTERED && good_events[i].device.v == 9 &&
@@ -20,9 +19,8 @@ static void test_check_home__home_1_catches_a_phone_that_fails_over_too_late(voi
 }
 
 /* Without a majority no node may accept the phone's registration. */
-static void test_check_home__home_1_lets_a_phone_wait_for_a_majority(void **state)
+TEST(test_check_home__home_1_lets_a_phone_wait_for_a_majority)
 {
-    (void)state;
     good_run_make();
     for (size_t i = 0; i < good.events_n; i++) {
         if (good_events[i].kind == EVENT_REGISTERED && good_events[i].device.v == 9 &&
@@ -43,9 +41,8 @@ static void test_check_home__home_1_lets_a_phone_wait_for_a_majority(void **stat
 
 /* sub1 hangs too briefly for its phones to notice, and dies a moment later. Each outage is judged
  * alone. */
-static void test_check_home__home_1_keeps_two_outages_apart(void **state)
+TEST(test_check_home__home_1_keeps_two_outages_apart)
 {
-    (void)state;
     good_run_make();
     good_run_fault(EVENT_FAULT, GOOD_SUB1, "hang", GOOD_FAULT - 1000 * GOOD_MS);
     good_run_fault(EVENT_HEAL, GOOD_SUB1, "hang", GOOD_FAULT - 700 * GOOD_MS);
@@ -59,9 +56,8 @@ static void test_check_home__home_1_keeps_two_outages_apart(void **state)
 
 /* The phone detects the loss of its node late. If it is in a call by then, it may finish the call
  * first; if it is idle, it must move within the bound. */
-static void test_check_home__home_1_lets_a_phone_finish_its_call_after_a_late_loss(void **state)
+TEST(test_check_home__home_1_lets_a_phone_finish_its_call_after_a_late_loss)
 {
-    (void)state;
     for (unsigned busy = 0; busy <= 1; busy++) {
         good_run_make();
         for (size_t i = 0; i < good.events_n; i++) {
@@ -93,9 +89,8 @@ static void stays_away(uint32_t device)
     }
 }
 
-static void test_check_home__home_1_catches_a_phone_that_never_goes_home(void **state)
+TEST(test_check_home__home_1_catches_a_phone_that_never_goes_home)
 {
-    (void)state;
     good_run_make();
     stays_away(9);
     good_run_caught("HOME-1");
@@ -103,9 +98,8 @@ static void test_check_home__home_1_catches_a_phone_that_never_goes_home(void **
 
 /* The last fault is not a node's, and the run ends before the devices have to be at home. It passes
  * if all are at home, and is inconclusive if one is not. */
-static void test_check_home__home_1_passes_before_the_bound_if_all_devices_are_home(void **state)
+TEST(test_check_home__home_1_passes_before_the_bound_if_all_devices_are_home)
 {
-    (void)state;
     for (unsigned away = 0; away < 2; away++) {
         good_run_make();
         if (away == 1) {
@@ -124,9 +118,8 @@ static void test_check_home__home_1_passes_before_the_bound_if_all_devices_are_h
 }
 
 /* Gateways go home one at a time, each after its calls have ended, whatever their group. */
-static void test_check_home__home_1_lets_a_gateway_wait_while_another_drains(void **state)
+TEST(test_check_home__home_1_lets_a_gateway_wait_while_another_drains)
 {
-    (void)state;
     for (int busy = 0; busy < 3; busy++) {
         good_run_make();
         stays_away(GOOD_GATEWAY);
@@ -153,9 +146,8 @@ static void test_check_home__home_1_lets_a_gateway_wait_while_another_drains(voi
 }
 
 /* A gateway accepts calls while it waits for its turn, and its drain then waits for them. */
-static void test_check_home__home_1_lets_a_gateway_wait_for_a_call_at_another_gateway(void **state)
+TEST(test_check_home__home_1_lets_a_gateway_wait_for_a_call_at_another_gateway)
 {
-    (void)state;
     for (int drains = 0; drains < 2; drains++) {
         good_run_make();
         stays_away(GOOD_GATEWAY);
@@ -179,9 +171,8 @@ static void test_check_home__home_1_lets_a_gateway_wait_for_a_call_at_another_ga
     }
 }
 
-static void test_check_home__home_2_catches_a_move_without_cause(void **state)
+TEST(test_check_home__home_2_catches_a_move_without_cause)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_REGISTERED, GOOD_FLEET, 65000 * GOOD_MS);
     e->device.v = 3;
@@ -192,9 +183,8 @@ static void test_check_home__home_2_catches_a_move_without_cause(void **state)
 }
 
 /* The side is unplugged too briefly for any peer to detect it. */
-static void test_check_home__live_1_lets_a_briefly_unplugged_pg_side_stay_active(void **state)
+TEST(test_check_home__live_1_lets_a_briefly_unplugged_pg_side_stay_active)
 {
-    (void)state;
     good_run_make();
     good_run_fault(EVENT_FAULT, GOOD_PGB, "unplug", 50000 * GOOD_MS);
     good_run_fault(EVENT_HEAL, GOOD_PGB, "unplug", 50300 * GOOD_MS);
@@ -206,9 +196,8 @@ static void test_check_home__live_1_lets_a_briefly_unplugged_pg_side_stay_active
     history_free(&good);
 }
 
-static void test_check_home__live_1_catches_a_cluster_without_an_active_side(void **state)
+TEST(test_check_home__live_1_catches_a_cluster_without_an_active_side)
 {
-    (void)state;
     good_run_make();
     good_run_find(EVENT_PG_ACTIVE, GOOD_PGB, 0)->kind = EVENT_PG_STANDBY;
     good_run_caught("LIVE-1");
@@ -216,9 +205,8 @@ static void test_check_home__live_1_catches_a_cluster_without_an_active_side(voi
 
 /* Both sides hang in turn, and a controller that missed the switch grants the first side its old
  * epoch again. That side is then active without logging PG_ACTIVE again. */
-static void test_check_home__live_1_counts_a_side_regranted_its_old_epoch_as_active(void **state)
+TEST(test_check_home__live_1_counts_a_side_regranted_its_old_epoch_as_active)
 {
-    (void)state;
     const int64_t t = 50000 * GOOD_MS;
     for (unsigned granted = 0; granted < 2; granted++) {
         good_run_make();
@@ -244,9 +232,8 @@ static void test_check_home__live_1_counts_a_side_regranted_its_old_epoch_as_act
 
 /* The side that was granted its old epoch again stands down a moment later. The pair still has an
  * active side only if the successor never stood down. */
-static void test_check_home__live_1_counts_the_successor_of_a_stale_side_as_active(void **state)
+TEST(test_check_home__live_1_counts_the_successor_of_a_stale_side_as_active)
 {
-    (void)state;
     const int64_t t = 50000 * GOOD_MS;
     for (unsigned acts = 0; acts < 2; acts++) {
         good_run_make();
@@ -269,9 +256,8 @@ static void test_check_home__live_1_counts_the_successor_of_a_stale_side_as_acti
     }
 }
 
-static void test_check_home__healing_one_fault_does_not_end_an_overlapping_outage(void **state)
+TEST(test_check_home__healing_one_fault_does_not_end_an_overlapping_outage)
 {
-    (void)state;
     good_run_make();
     good_run_fault(EVENT_FAULT, GOOD_SUB2, "partition", 40000 * GOOD_MS);
     good_run_fault(EVENT_FAULT, GOOD_SUB2, "partition", 41000 * GOOD_MS);
@@ -297,9 +283,8 @@ static void test_check_home__healing_one_fault_does_not_end_an_overlapping_outag
     history_free(&good);
 }
 
-static void test_check_home__live_1_catches_a_route_point_without_an_owner(void **state)
+TEST(test_check_home__live_1_catches_a_route_point_without_an_owner)
 {
-    (void)state;
     good_run_make();
     for (size_t i = 0; i < good.events_n; i++) {
         struct event *e = &good_events[i];
@@ -311,9 +296,8 @@ static void test_check_home__live_1_catches_a_route_point_without_an_owner(void 
     good_run_caught("LIVE-1");
 }
 
-static void test_check_home__live_1_catches_a_phone_that_is_unregistered_at_the_end(void **state)
+TEST(test_check_home__live_1_catches_a_phone_that_is_unregistered_at_the_end)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, 60000 * GOOD_MS);
     e->device.v = 3;
@@ -324,9 +308,8 @@ static void test_check_home__live_1_catches_a_phone_that_is_unregistered_at_the_
 
 /* sub1 learns late that it won an old term, and a moment later follows the leader of a newer
  * term. */
-static void test_check_home__live_1_takes_the_leader_from_the_highest_term(void **state)
+TEST(test_check_home__live_1_takes_the_leader_from_the_highest_term)
 {
-    (void)state;
     good_run_make();
     for (unsigned i = 0; i < 2; i++) {
         struct event *e =
@@ -343,9 +326,8 @@ static void test_check_home__live_1_takes_the_leader_from_the_highest_term(void 
     history_free(&good);
 }
 
-static void test_check_home__live_1_catches_a_cluster_without_a_leader(void **state)
+TEST(test_check_home__live_1_catches_a_cluster_without_a_leader)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_RAFT_STATE, GOOD_SUB2, 44000 * GOOD_MS);
     e->value = RAFT_STATE_FOLLOWER;
@@ -354,9 +336,8 @@ static void test_check_home__live_1_catches_a_cluster_without_a_leader(void **st
     good_run_caught("LIVE-1");
 }
 
-static void test_check_home__live_1_is_inconclusive_if_the_run_ends_before_the_bound(void **state)
+TEST(test_check_home__live_1_is_inconclusive_if_the_run_ends_before_the_bound)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, 60000 * GOOD_MS);
     e->device.v = 3;
@@ -370,9 +351,8 @@ static void test_check_home__live_1_is_inconclusive_if_the_run_ends_before_the_b
     history_free(&good);
 }
 
-static void test_check_home__home_1_exempts_devices_whose_backup_node_is_cut_off(void **state)
+TEST(test_check_home__home_1_exempts_devices_whose_backup_node_is_cut_off)
 {
-    (void)state;
     good_run_make();
     for (size_t i = 0; i < good.events_n; i++) {
         if (good_events[i].kind == EVENT_REGISTERED && good_events[i].device.v == 9 &&
@@ -393,9 +373,8 @@ static void test_check_home__home_1_exempts_devices_whose_backup_node_is_cut_off
 }
 
 /* sub1 restarts with a new incarnation, and no event recorded its crash. */
-static void test_check_home__home_2_infers_a_crash_from_a_new_incarnation(void **state)
+TEST(test_check_home__home_2_infers_a_crash_from_a_new_incarnation)
 {
-    (void)state;
     for (unsigned crashed = 0; crashed < 2; crashed++) {
         good_run_make();
         good_run_find(EVENT_FAULT, GOOD_GUEST, 0)->kind = EVENT_LINK_UP;
@@ -410,9 +389,8 @@ static void test_check_home__home_2_infers_a_crash_from_a_new_incarnation(void *
     }
 }
 
-static void test_check_home__home_2_catches_a_move_long_after_the_fault_was_over(void **state)
+TEST(test_check_home__home_2_catches_a_move_long_after_the_fault_was_over)
 {
-    (void)state;
     good_run_make();
     good_run_event(EVENT_LEASE_LOST, GOOD_SUB1, 50000 * GOOD_MS);
     good_run_event(EVENT_LEASE_GOT, GOOD_SUB1, 50500 * GOOD_MS);
@@ -425,9 +403,8 @@ static void test_check_home__home_2_catches_a_move_long_after_the_fault_was_over
 }
 
 /* The registry took the phone from its node long before that node learned of it. */
-static void test_check_home__home_2_accepts_a_release_by_the_registry_as_a_cause(void **state)
+TEST(test_check_home__home_2_accepts_a_release_by_the_registry_as_a_cause)
 {
-    (void)state;
     for (unsigned before = 0; before <= 1; before++) { /* 1: before the phone registered there */
         good_run_make();
         struct event *taken = good_run_event(EVENT_OWNER_CHANGED, GOOD_PUB, 55000 * GOOD_MS);
@@ -445,9 +422,8 @@ static void test_check_home__home_2_accepts_a_release_by_the_registry_as_a_cause
     }
 }
 
-static void test_check_home__home_2_catches_a_fallback_before_the_watch_time_is_over(void **state)
+TEST(test_check_home__home_2_catches_a_fallback_before_the_watch_time_is_over)
 {
-    (void)state;
     good_run_make();
     for (size_t i = 0; i < good.events_n; i++) {
         if (good_events[i].kind == EVENT_REGISTERED && good_events[i].device.v == 9 &&
@@ -458,32 +434,3 @@ static void test_check_home__home_2_catches_a_fallback_before_the_watch_time_is_
 
     good_run_caught("HOME-2");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_check_home__home_1_catches_a_phone_that_fails_over_too_late),
-    cmocka_unit_test(test_check_home__home_1_lets_a_phone_wait_for_a_majority),
-    cmocka_unit_test(test_check_home__home_1_keeps_two_outages_apart),
-    cmocka_unit_test(test_check_home__home_1_lets_a_phone_finish_its_call_after_a_late_loss),
-    cmocka_unit_test(test_check_home__home_1_catches_a_phone_that_never_goes_home),
-    cmocka_unit_test(test_check_home__home_1_passes_before_the_bound_if_all_devices_are_home),
-    cmocka_unit_test(test_check_home__home_1_lets_a_gateway_wait_while_another_drains),
-    cmocka_unit_test(test_check_home__home_1_lets_a_gateway_wait_for_a_call_at_another_gateway),
-    cmocka_unit_test(test_check_home__home_2_catches_a_move_without_cause),
-    cmocka_unit_test(test_check_home__live_1_lets_a_briefly_unplugged_pg_side_stay_active),
-    cmocka_unit_test(test_check_home__live_1_catches_a_cluster_without_an_active_side),
-    cmocka_unit_test(test_check_home__live_1_counts_a_side_regranted_its_old_epoch_as_active),
-    cmocka_unit_test(test_check_home__live_1_counts_the_successor_of_a_stale_side_as_active),
-    cmocka_unit_test(test_check_home__healing_one_fault_does_not_end_an_overlapping_outage),
-    cmocka_unit_test(test_check_home__live_1_catches_a_route_point_without_an_owner),
-    cmocka_unit_test(test_check_home__live_1_catches_a_phone_that_is_unregistered_at_the_end),
-    cmocka_unit_test(test_check_home__live_1_takes_the_leader_from_the_highest_term),
-    cmocka_unit_test(test_check_home__live_1_catches_a_cluster_without_a_leader),
-    cmocka_unit_test(test_check_home__live_1_is_inconclusive_if_the_run_ends_before_the_bound),
-    cmocka_unit_test(test_check_home__home_1_exempts_devices_whose_backup_node_is_cut_off),
-    cmocka_unit_test(test_check_home__home_2_infers_a_crash_from_a_new_incarnation),
-    cmocka_unit_test(test_check_home__home_2_catches_a_move_long_after_the_fault_was_over),
-    cmocka_unit_test(test_check_home__home_2_accepts_a_release_by_the_registry_as_a_cause),
-    cmocka_unit_test(test_check_home__home_2_catches_a_fallback_before_the_watch_time_is_over),
-};
-
-UNIT_MAIN(tests);

@@ -36,18 +36,16 @@ static void expect(enum verdict verdict)
     history_free(&good);
 }
 
-static void test_check_mds__a_side_that_stops_when_it_loses_the_majority_passes(void **state)
+TEST(test_check_mds__a_side_that_stops_when_it_loses_the_majority_passes)
 {
-    (void)state;
     loses_pga(GOOD_ICMB);
     good_icm_becomes(GOOD_ICMB, MDS_STATE_ISOLATED_DISABLED, LOST + GOOD_MS);
     path(EVENT_LINK_UP, GOOD_ICMB, GOOD_PGA, GOOD_RETURN);
     expect(VERDICT_PASS);
 }
 
-static void test_check_mds__a_side_that_goes_on_without_the_majority_is_caught(void **state)
+TEST(test_check_mds__a_side_that_goes_on_without_the_majority_is_caught)
 {
-    (void)state;
     loses_pga(GOOD_ICMB);
     routes_later(GOOD_ICMB);
     good_run_caught("MDS-1");
@@ -57,9 +55,8 @@ static void test_check_mds__a_side_that_goes_on_without_the_majority_is_caught(v
     good_run_caught("MDS-1");
 }
 
-static void test_check_mds__half_of_the_pg_sides_is_a_majority_for_side_a(void **state)
+TEST(test_check_mds__half_of_the_pg_sides_is_a_majority_for_side_a)
 {
-    (void)state;
     loses_pga(GOOD_ICMA);
     routes_later(GOOD_ICMA);
     expect(VERDICT_PASS);
@@ -70,18 +67,16 @@ static void test_check_mds__half_of_the_pg_sides_is_a_majority_for_side_a(void *
     good_run_caught("MDS-1");
 }
 
-static void test_check_mds__with_pg_counts_once_one_path_counts_for_the_pair(void **state)
+TEST(test_check_mds__with_pg_counts_once_one_path_counts_for_the_pair)
 {
-    (void)state;
     loses_pga(GOOD_ICMB);
     good_topology.policies.pg_counts_once = true;
     routes_later(GOOD_ICMB);
     expect(VERDICT_PASS);
 }
 
-static void test_check_mds__a_side_that_is_paused_before_it_can_stop_passes(void **state)
+TEST(test_check_mds__a_side_that_is_paused_before_it_can_stop_passes)
 {
-    (void)state;
     loses_pga(GOOD_ICMB);
     good_run_fault(EVENT_FAULT, GOOD_ICMB, "hang", LOST + 1);
     good_run_fault(EVENT_HEAL, GOOD_ICMB, "hang", GOOD_RETURN);
@@ -89,39 +84,23 @@ static void test_check_mds__a_side_that_is_paused_before_it_can_stop_passes(void
     expect(VERDICT_PASS);
 }
 
-static void test_check_mds__a_violation_in_an_incomplete_recording_is_inconclusive(void **state)
+TEST(test_check_mds__a_violation_in_an_incomplete_recording_is_inconclusive)
 {
-    (void)state;
     loses_pga(GOOD_ICMB);
     routes_later(GOOD_ICMB);
     good.gaps = 1;
     expect(VERDICT_INCONCLUSIVE);
 }
 
-static void test_check_mds__an_empty_run_is_inconclusive(void **state)
+TEST(test_check_mds__an_empty_run_is_inconclusive)
 {
-    (void)state;
     good_icm_begin("controller-fails");
     good.events_n = 0;
     expect(VERDICT_INCONCLUSIVE);
 }
 
-static void test_check_mds__mds_1_does_not_apply_to_a_simplex_controller(void **state)
+TEST(test_check_mds__mds_1_does_not_apply_to_a_simplex_controller)
 {
-    (void)state;
     good_run_make();
     expect(VERDICT_DOES_NOT_APPLY);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_check_mds__a_side_that_stops_when_it_loses_the_majority_passes),
-    cmocka_unit_test(test_check_mds__a_side_that_goes_on_without_the_majority_is_caught),
-    cmocka_unit_test(test_check_mds__half_of_the_pg_sides_is_a_majority_for_side_a),
-    cmocka_unit_test(test_check_mds__with_pg_counts_once_one_path_counts_for_the_pair),
-    cmocka_unit_test(test_check_mds__a_side_that_is_paused_before_it_can_stop_passes),
-    cmocka_unit_test(test_check_mds__a_violation_in_an_incomplete_recording_is_inconclusive),
-    cmocka_unit_test(test_check_mds__an_empty_run_is_inconclusive),
-    cmocka_unit_test(test_check_mds__mds_1_does_not_apply_to_a_simplex_controller),
-};
-
-UNIT_MAIN(tests);

@@ -6,9 +6,8 @@
 #include <stdio.h>
 
 /* conforms: 40 */
-static void test_check_pg__pg_1_catches_two_sides_under_one_epoch(void **state)
+TEST(test_check_pg__pg_1_catches_two_sides_under_one_epoch)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, 60000 * GOOD_MS);
     e->peer = GOOD_PGA;
@@ -17,9 +16,8 @@ static void test_check_pg__pg_1_catches_two_sides_under_one_epoch(void **state)
     good_run_caught("PG-1");
 }
 
-static void test_check_pg__pg_2_catches_a_fail_back(void **state)
+TEST(test_check_pg__pg_2_catches_a_fail_back)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_PG_ACTIVE, GOOD_PGA, 60000 * GOOD_MS);
     e->value = 3;
@@ -28,9 +26,8 @@ static void test_check_pg__pg_2_catches_a_fail_back(void **state)
     good_run_caught("PG-2");
 }
 
-static void test_check_pg__pg_2_allows_a_planned_switch_only_while_it_is_ordered(void **state)
+TEST(test_check_pg__pg_2_allows_a_planned_switch_only_while_it_is_ordered)
 {
-    (void)state;
     for (unsigned orders = 0; orders < 3; orders++) {
         good_run_make();
         for (unsigned i = 0; i < orders; i++) { /* the second one calls the switch off */
@@ -51,9 +48,8 @@ static void test_check_pg__pg_2_allows_a_planned_switch_only_while_it_is_ordered
 
 /* A side may stand down or be replaced for lack of a controller only while its link is still
  * down. */
-static void test_check_pg__pg_2_allows_a_switch_while_the_controller_link_is_down(void **state)
+TEST(test_check_pg__pg_2_allows_a_switch_while_the_controller_link_is_down)
 {
-    (void)state;
     for (unsigned c = 0; c < 4; c++) {
         unsigned back = c & 1;
         good_run_make();
@@ -83,9 +79,8 @@ static void test_check_pg__pg_2_allows_a_switch_while_the_controller_link_is_dow
 }
 
 /* pgb has lost its link to one controller side, or to both, when pga is granted. */
-static void test_check_pg__pg_2_requires_the_loss_of_both_controller_links(void **state)
+TEST(test_check_pg__pg_2_requires_the_loss_of_both_controller_links)
 {
-    (void)state;
     for (unsigned both = 0; both < 2; both++) {
         good_run_make();
         struct topology_proc *icmb = &good_topology.procs[good_topology.procs_n++];
@@ -113,9 +108,8 @@ static void test_check_pg__pg_2_requires_the_loss_of_both_controller_links(void 
 
 /* pgb's path to the controller is down from 58.0 s to 58.5 s, and the grant to pga is on disk at
  * 59.0 s. The grant is justified only if it was decided while the path was down at either end. */
-static void test_check_pg__pg_2_judges_a_grant_by_the_time_of_its_decision(void **state)
+TEST(test_check_pg__pg_2_judges_a_grant_by_the_time_of_its_decision)
 {
-    (void)state;
     static const struct {
         int64_t took_ms;
         bool controller_sees_it_late;
@@ -153,9 +147,8 @@ static void test_check_pg__pg_2_judges_a_grant_by_the_time_of_its_decision(void 
 
 /* The controller stored a grant and died before sending it, so after its restart it grants the
  * active side a new epoch. A controller that stayed up, or was only cut off, has no such reason. */
-static void test_check_pg__pg_2_allows_a_switch_after_a_controller_restart(void **state)
+TEST(test_check_pg__pg_2_allows_a_switch_after_a_controller_restart)
 {
-    (void)state;
     enum { STAYED, CUT_OFF, DIED };
     for (unsigned what = STAYED; what <= DIED; what++) {
         good_run_make();
@@ -185,9 +178,8 @@ static void test_check_pg__pg_2_allows_a_switch_after_a_controller_restart(void 
 
 /* A grant by weight is justified only if both PG sides had lost the private link, and the grant
  * gives that reason. */
-static void test_check_pg__pg_2_allows_a_switch_by_weight_without_a_private_link(void **state)
+TEST(test_check_pg__pg_2_allows_a_switch_by_weight_without_a_private_link)
 {
-    (void)state;
     enum { WEIGHED, ONE_END, TOGETHER, SILENT };
     for (unsigned what = WEIGHED; what <= SILENT; what++) {
         good_run_make();
@@ -219,9 +211,8 @@ static void test_check_pg__pg_2_allows_a_switch_by_weight_without_a_private_link
 /* pga is granted, cut off and replaced. It becomes active before it learns of that, and then stands
  * down. PG-2 accepts this, also if pgb was granted twice meanwhile; but not if pga was never cut
  * off, was cut off long ago, or stays active. */
-static void test_check_pg__pg_2_allows_a_cut_off_side_a_brief_stale_activation(void **state)
+TEST(test_check_pg__pg_2_allows_a_cut_off_side_a_brief_stale_activation)
 {
-    (void)state;
     enum { CUT_OFF, GRANTED_TWICE, NOT_CUT, LONG_AGO, GOES_ON, CASES };
     for (unsigned what = 0; what < CASES; what++) {
         good_run_make();
@@ -254,9 +245,8 @@ static void test_check_pg__pg_2_allows_a_cut_off_side_a_brief_stale_activation(v
 
 /* The active PG side hangs together with the controller side that granted it. The other controller
  * side never saw that epoch, and grants the other PG side an older one. */
-static void test_check_pg__pg_2_allows_an_older_epoch_if_the_active_side_hangs(void **state)
+TEST(test_check_pg__pg_2_allows_an_older_epoch_if_the_active_side_hangs)
 {
-    (void)state;
     for (unsigned hangs = 0; hangs < 2; hangs++) {
         good_run_make();
         good_run_activates(GOOD_PGB, GOOD_SUB2, 4, 50000 * GOOD_MS);
@@ -271,18 +261,3 @@ static void test_check_pg__pg_2_allows_an_older_epoch_if_the_active_side_hangs(v
         history_free(&good);
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_check_pg__pg_1_catches_two_sides_under_one_epoch),
-    cmocka_unit_test(test_check_pg__pg_2_catches_a_fail_back),
-    cmocka_unit_test(test_check_pg__pg_2_allows_a_planned_switch_only_while_it_is_ordered),
-    cmocka_unit_test(test_check_pg__pg_2_allows_a_switch_while_the_controller_link_is_down),
-    cmocka_unit_test(test_check_pg__pg_2_requires_the_loss_of_both_controller_links),
-    cmocka_unit_test(test_check_pg__pg_2_judges_a_grant_by_the_time_of_its_decision),
-    cmocka_unit_test(test_check_pg__pg_2_allows_a_switch_after_a_controller_restart),
-    cmocka_unit_test(test_check_pg__pg_2_allows_a_switch_by_weight_without_a_private_link),
-    cmocka_unit_test(test_check_pg__pg_2_allows_a_cut_off_side_a_brief_stale_activation),
-    cmocka_unit_test(test_check_pg__pg_2_allows_an_older_epoch_if_the_active_side_hangs),
-};
-
-UNIT_MAIN(tests);

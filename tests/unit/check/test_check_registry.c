@@ -5,9 +5,8 @@
 
 #include <string.h>
 
-static void test_check_registry__reg_1_catches_an_acknowledgement_without_a_commit(void **state)
+TEST(test_check_registry__reg_1_catches_an_acknowledgement_without_a_commit)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_REGISTERED, GOOD_FLEET, 60000 * GOOD_MS);
     e->device.v = 3;
@@ -17,9 +16,8 @@ static void test_check_registry__reg_1_catches_an_acknowledgement_without_a_comm
     good_run_caught("REG-1");
 }
 
-static void test_check_registry__reg_1_catches_an_acknowledgement_before_the_commit(void **state)
+TEST(test_check_registry__reg_1_catches_an_acknowledgement_before_the_commit)
 {
-    (void)state;
     good_run_make();
     for (size_t i = 0; i < good.events_n; i++) {
         if (good_events[i].kind == EVENT_OWNER_CHANGED && good_events[i].device.v == 3 &&
@@ -49,9 +47,8 @@ static void late_without_sub1(const char *how)
     }
 }
 
-static void test_check_registry__reg_1_allows_for_events_lost_in_a_power_failure(void **state)
+TEST(test_check_registry__reg_1_allows_for_events_lost_in_a_power_failure)
 {
-    (void)state;
     late_without_sub1("power");
     good_run_finish();
     assert_int_equal(good_run_judged("REG-1")->verdict, VERDICT_PASS);
@@ -61,9 +58,8 @@ static void test_check_registry__reg_1_allows_for_events_lost_in_a_power_failure
     good_run_caught("REG-1");
 }
 
-static void test_check_registry__reg_1_catches_an_epoch_that_falls_in_the_registry(void **state)
+TEST(test_check_registry__reg_1_catches_an_epoch_that_falls_in_the_registry)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_OWNER_CHANGED, GOOD_SUB2, 60000 * GOOD_MS);
     e->device.v = 3;
@@ -74,9 +70,8 @@ static void test_check_registry__reg_1_catches_an_epoch_that_falls_in_the_regist
     good_run_caught("S1-ACKNOWLEDGED");
 }
 
-static void test_check_registry__reg_1_allows_two_changes_in_one_entry(void **state)
+TEST(test_check_registry__reg_1_allows_two_changes_in_one_entry)
 {
-    (void)state;
     good_run_make();
     for (uint16_t v = 1; v <= 3; v++) {
         for (uint32_t epoch = 4; epoch <= 5; epoch++) {
@@ -94,9 +89,8 @@ static void test_check_registry__reg_1_allows_two_changes_in_one_entry(void **st
     history_free(&good);
 }
 
-static void test_check_registry__reg_2_catches_an_old_epoch(void **state)
+TEST(test_check_registry__reg_2_catches_an_old_epoch)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_REGISTER_ACKED, GOOD_SUB2, 60000 * GOOD_MS);
     e->device.v = 3;
@@ -105,17 +99,15 @@ static void test_check_registry__reg_2_catches_an_old_epoch(void **state)
     good_run_caught("REG-2");
 }
 
-static void test_check_registry__reg_2_catches_new_work_without_a_lease(void **state)
+TEST(test_check_registry__reg_2_catches_new_work_without_a_lease)
 {
-    (void)state;
     good_run_make();
     good_run_event(EVENT_LEASE_LOST, GOOD_SUB1, 700 * GOOD_MS);
     good_run_caught("REG-2");
 }
 
-static void test_check_registry__reg_2_allows_finishing_work_begun_under_a_lease(void **state)
+TEST(test_check_registry__reg_2_allows_finishing_work_begun_under_a_lease)
 {
-    (void)state;
     good_run_make();
     const struct event *sent = good_run_find(EVENT_REGISTER_SENT, GOOD_FLEET, GOOD_FAULT);
     const struct event *acked = good_run_find(EVENT_REGISTER_ACKED, GOOD_SUB2, GOOD_FAULT);
@@ -139,9 +131,8 @@ static void test_check_registry__reg_2_allows_finishing_work_begun_under_a_lease
 
 /* The node acknowledges a request from before it lost its lease, although the device has retried
  * since. */
-static void test_check_registry__reg_2_matches_an_ack_to_its_request_by_counter(void **state)
+TEST(test_check_registry__reg_2_matches_an_ack_to_its_request_by_counter)
 {
-    (void)state;
     good_run_make();
     const struct event *acked = good_run_find(EVENT_REGISTER_ACKED, GOOD_SUB2, GOOD_FAULT);
     struct event first = *acked;
@@ -172,26 +163,23 @@ static struct event *takes_key(struct proc_id node, uint32_t device, uint32_t ep
     return e;
 }
 
-static void test_check_registry__reg_2_catches_a_key_under_an_old_epoch(void **state)
+TEST(test_check_registry__reg_2_catches_a_key_under_an_old_epoch)
 {
-    (void)state;
     good_run_make();
     takes_key(GOOD_SUB2, 3, 2, KEY_HOLD, 60000 * GOOD_MS);
     good_run_caught("REG-2");
 }
 
-static void test_check_registry__reg_2_catches_a_new_call_without_a_lease(void **state)
+TEST(test_check_registry__reg_2_catches_a_new_call_without_a_lease)
 {
-    (void)state;
     good_run_make();
     good_run_event(EVENT_LEASE_LOST, GOOD_SUB1, 60000 * GOOD_MS);
     takes_key(GOOD_SUB1, 3, 3, KEY_DIAL, 60500 * GOOD_MS);
     good_run_caught("REG-2");
 }
 
-static void test_check_registry__reg_2_lets_calls_end_without_a_lease(void **state)
+TEST(test_check_registry__reg_2_lets_calls_end_without_a_lease)
 {
-    (void)state;
     good_run_make();
     good_run_event(EVENT_LEASE_LOST, GOOD_SUB1, 60000 * GOOD_MS);
     takes_key(GOOD_SUB1, 3, 3, KEY_HANGUP, 60500 * GOOD_MS);
@@ -201,9 +189,8 @@ static void test_check_registry__reg_2_lets_calls_end_without_a_lease(void **sta
 }
 
 /* The command logs a kill before its signal. */
-static void test_check_registry__reg_2_lets_an_island_work_until_its_kill_arrives(void **state)
+TEST(test_check_registry__reg_2_lets_an_island_work_until_its_kill_arrives)
 {
-    (void)state;
     enum { DYING, RESTARTED, GAVE_UP, NEVER_DIES, CASES };
     for (int c = 0; c < CASES; c++) {
         good_run_begin("subscriber-fails");
@@ -229,9 +216,8 @@ static void test_check_registry__reg_2_lets_an_island_work_until_its_kill_arrive
     }
 }
 
-static void test_check_registry__reg_3_catches_a_stale_lookup(void **state)
+TEST(test_check_registry__reg_3_catches_a_stale_lookup)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_find(EVENT_LOOKED_UP, GOOD_RECORDER, GOOD_FAULT);
     e->peer = GOOD_SUB1;
@@ -240,17 +226,15 @@ static void test_check_registry__reg_3_catches_a_stale_lookup(void **state)
     good_run_caught("REG-3");
 }
 
-static void test_check_registry__reg_3_catches_a_lookup_of_an_owner_never_written(void **state)
+TEST(test_check_registry__reg_3_catches_a_lookup_of_an_owner_never_written)
 {
-    (void)state;
     good_run_make();
     good_run_find(EVENT_LOOKED_UP, GOOD_RECORDER, 60000 * GOOD_MS)->peer = GOOD_PUB;
     good_run_caught("REG-3");
 }
 
-static void test_check_registry__reg_3_allows_an_old_owner_in_a_concurrent_lookup(void **state)
+TEST(test_check_registry__reg_3_allows_an_old_owner_in_a_concurrent_lookup)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_find(EVENT_LOOKED_UP, GOOD_RECORDER, GOOD_FAULT);
     e->peer = GOOD_SUB1;
@@ -263,9 +247,8 @@ static void test_check_registry__reg_3_allows_an_old_owner_in_a_concurrent_looku
 }
 
 /* The registration that lies between the two lookups is trimmed too. */
-static void test_check_registry__reg_3_skips_a_lookup_whose_question_was_trimmed(void **state)
+TEST(test_check_registry__reg_3_skips_a_lookup_whose_question_was_trimmed)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_find(EVENT_LOOKED_UP, GOOD_RECORDER, GOOD_FAULT);
     e->peer = GOOD_SUB1;
@@ -304,9 +287,8 @@ static enum verdict stale_lookup_with_clock_error(int64_t error_us)
     return verdict;
 }
 
-static void test_check_registry__reg_3_orders_operations_only_beyond_the_clock_error(void **state)
+TEST(test_check_registry__reg_3_orders_operations_only_beyond_the_clock_error)
 {
-    (void)state;
     good_run_make();
     const int64_t asked_us = good_run_find(EVENT_LOOKUP_ASKED, GOOD_RECORDER, GOOD_FAULT)->at.us;
 
@@ -317,9 +299,8 @@ static void test_check_registry__reg_3_orders_operations_only_beyond_the_clock_e
 /* A phone retries 70 times. Case 0: each request is refused for lack of a quorum, so it had no
  * effect. A request that was rolled back (1) or sent twice (2) may have had one, and 70 of those
  * exceed the search's limit. */
-static void test_check_registry__reg_3_ignores_requests_refused_without_a_quorum(void **state)
+TEST(test_check_registry__reg_3_ignores_requests_refused_without_a_quorum)
 {
-    (void)state;
     for (unsigned c = 0; c < 3; c++) {
         good_run_make();
         uint32_t device = good_run_find(EVENT_LOOKED_UP, GOOD_RECORDER, GOOD_FAULT)->device.v;
@@ -347,9 +328,8 @@ static void test_check_registry__reg_3_ignores_requests_refused_without_a_quorum
     }
 }
 
-static void test_check_registry__reg_3_is_inconclusive_without_lookups(void **state)
+TEST(test_check_registry__reg_3_is_inconclusive_without_lookups)
 {
-    (void)state;
     good_run_make();
     for (size_t i = 0; i < good.events_n; i++) {
         if (good_events[i].kind == EVENT_LOOKED_UP) {
@@ -368,17 +348,15 @@ static void test_check_registry__reg_3_is_inconclusive_without_lookups(void **st
     history_free(&good);
 }
 
-static void test_check_registry__reg_4_catches_replicas_with_different_hashes(void **state)
+TEST(test_check_registry__reg_4_catches_replicas_with_different_hashes)
 {
-    (void)state;
     good_run_make();
     good_run_find(EVENT_STATE_HASH, GOOD_SUB2, 0)->value2++;
     good_run_caught("REG-4");
 }
 
-static void test_check_registry__reg_4_catches_a_hash_that_differs_after_a_restart(void **state)
+TEST(test_check_registry__reg_4_catches_a_hash_that_differs_after_a_restart)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_STATE_HASH, GOOD_SUB1, GOOD_RETURN + 200 * GOOD_MS);
     const struct event *before = good_run_find(EVENT_STATE_HASH, GOOD_SUB1, 0);
@@ -389,10 +367,8 @@ static void test_check_registry__reg_4_catches_a_hash_that_differs_after_a_resta
     good_run_caught("REG-4");
 }
 
-static void test_check_registry__reg_1_allows_for_the_events_of_a_killed_nodes_last_turn(
-    void **state)
+TEST(test_check_registry__reg_1_allows_for_the_events_of_a_killed_nodes_last_turn)
 {
-    (void)state;
     const int64_t at = 60000 * GOOD_MS;
     enum { COMMITTED, NEVER_COMMITTED, LOGGED_ON, CASES };
 
@@ -423,9 +399,8 @@ static void test_check_registry__reg_1_allows_for_the_events_of_a_killed_nodes_l
     }
 }
 
-static void test_check_registry__reg_1_orders_two_machines_only_beyond_the_clock_error(void **state)
+TEST(test_check_registry__reg_1_orders_two_machines_only_beyond_the_clock_error)
 {
-    (void)state;
     static const struct {
         enum event_kind early;
         int64_t by_ms, error_us;
@@ -454,32 +429,3 @@ static void test_check_registry__reg_1_orders_two_machines_only_beyond_the_clock
         history_free(&good);
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_check_registry__reg_1_catches_an_acknowledgement_without_a_commit),
-    cmocka_unit_test(test_check_registry__reg_1_catches_an_acknowledgement_before_the_commit),
-    cmocka_unit_test(test_check_registry__reg_1_allows_for_events_lost_in_a_power_failure),
-    cmocka_unit_test(test_check_registry__reg_1_catches_an_epoch_that_falls_in_the_registry),
-    cmocka_unit_test(test_check_registry__reg_1_allows_two_changes_in_one_entry),
-    cmocka_unit_test(test_check_registry__reg_2_catches_an_old_epoch),
-    cmocka_unit_test(test_check_registry__reg_2_catches_new_work_without_a_lease),
-    cmocka_unit_test(test_check_registry__reg_2_allows_finishing_work_begun_under_a_lease),
-    cmocka_unit_test(test_check_registry__reg_2_matches_an_ack_to_its_request_by_counter),
-    cmocka_unit_test(test_check_registry__reg_2_catches_a_key_under_an_old_epoch),
-    cmocka_unit_test(test_check_registry__reg_2_catches_a_new_call_without_a_lease),
-    cmocka_unit_test(test_check_registry__reg_2_lets_calls_end_without_a_lease),
-    cmocka_unit_test(test_check_registry__reg_2_lets_an_island_work_until_its_kill_arrives),
-    cmocka_unit_test(test_check_registry__reg_3_catches_a_stale_lookup),
-    cmocka_unit_test(test_check_registry__reg_3_catches_a_lookup_of_an_owner_never_written),
-    cmocka_unit_test(test_check_registry__reg_3_allows_an_old_owner_in_a_concurrent_lookup),
-    cmocka_unit_test(test_check_registry__reg_3_skips_a_lookup_whose_question_was_trimmed),
-    cmocka_unit_test(test_check_registry__reg_3_orders_operations_only_beyond_the_clock_error),
-    cmocka_unit_test(test_check_registry__reg_3_ignores_requests_refused_without_a_quorum),
-    cmocka_unit_test(test_check_registry__reg_3_is_inconclusive_without_lookups),
-    cmocka_unit_test(test_check_registry__reg_4_catches_replicas_with_different_hashes),
-    cmocka_unit_test(test_check_registry__reg_4_catches_a_hash_that_differs_after_a_restart),
-    cmocka_unit_test(test_check_registry__reg_1_allows_for_the_events_of_a_killed_nodes_last_turn),
-    cmocka_unit_test(test_check_registry__reg_1_orders_two_machines_only_beyond_the_clock_error),
-};
-
-UNIT_MAIN(tests);

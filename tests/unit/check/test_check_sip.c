@@ -35,9 +35,8 @@ static void silence(uint32_t device, bool all)
     good.events_n = n;
 }
 
-static void test_check_sip__only_a_sip_phone_may_never_register(void **state)
+TEST(test_check_sip__only_a_sip_phone_may_never_register)
 {
-    (void)state;
     for (int sip = 0; sip < 2; sip++) {
         good_run_make();
         silence(IDLE_PHONE, true);
@@ -52,9 +51,8 @@ static void test_check_sip__only_a_sip_phone_may_never_register(void **state)
     }
 }
 
-static void test_check_sip__home_1_reports_when_sip_phones_came_back(void **state)
+TEST(test_check_sip__home_1_reports_when_sip_phones_came_back)
 {
-    (void)state;
     good_run_make();
     silence(IDLE_PHONE, false);
     make_sip(IDLE_PHONE);
@@ -64,9 +62,8 @@ static void test_check_sip__home_1_reports_when_sip_phones_came_back(void **stat
     history_free(&good);
 }
 
-static void test_check_sip__reg_1_wants_an_owner_for_every_200(void **state)
+TEST(test_check_sip__reg_1_wants_an_owner_for_every_200)
 {
-    (void)state;
     for (uint32_t epoch = 1; epoch <= 2; epoch++) {
         good_run_make();
         make_sip(IDLE_PHONE);
@@ -81,9 +78,8 @@ static void test_check_sip__reg_1_wants_an_owner_for_every_200(void **state)
     }
 }
 
-static void test_check_sip__only_a_sip_agent_may_have_a_record_without_a_leg(void **state)
+TEST(test_check_sip__only_a_sip_agent_may_have_a_record_without_a_leg)
 {
-    (void)state;
     for (int sip = 0; sip < 2; sip++) {
         good_run_make();
         const struct history_leg unseen = {.device = {AGENT_PHONE},
@@ -101,9 +97,8 @@ static void test_check_sip__only_a_sip_agent_may_have_a_record_without_a_leg(voi
     }
 }
 
-static void test_check_sip__only_a_sip_peer_may_fall_silent(void **state)
+TEST(test_check_sip__only_a_sip_peer_may_fall_silent)
 {
-    (void)state;
     for (int sip = 0; sip < 2; sip++) {
         good_run_make();
         struct history_leg *leg = &good_legs[GOOD_LEG_DONE];
@@ -121,13 +116,3 @@ static void test_check_sip__only_a_sip_peer_may_fall_silent(void **state)
         history_free(&good);
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_check_sip__only_a_sip_phone_may_never_register),
-    cmocka_unit_test(test_check_sip__home_1_reports_when_sip_phones_came_back),
-    cmocka_unit_test(test_check_sip__reg_1_wants_an_owner_for_every_200),
-    cmocka_unit_test(test_check_sip__only_a_sip_agent_may_have_a_record_without_a_leg),
-    cmocka_unit_test(test_check_sip__only_a_sip_peer_may_fall_silent),
-};
-
-UNIT_MAIN(tests);

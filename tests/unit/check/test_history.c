@@ -5,9 +5,8 @@
 
 #define SWITCHES 200
 
-static void test_history__each_of_200_pg_switches_has_a_period_without_an_active_side(void **state)
+TEST(test_history__each_of_200_pg_switches_has_a_period_without_an_active_side)
 {
-    (void)state;
     switches_make(SWITCHES);
     good_run_finish();
     assert_int_equal(good.windows_n, SWITCHES + 1);
@@ -21,9 +20,8 @@ static void test_history__each_of_200_pg_switches_has_a_period_without_an_active
     history_free(&good);
 }
 
-static void test_history__each_of_1800_faults_has_its_outage(void **state)
+TEST(test_history__each_of_1800_faults_has_its_outage)
 {
-    (void)state;
     const uint32_t faults = 1800;
     good_run_begin(NULL);
     for (uint32_t i = 0; i < faults; i++) {
@@ -37,10 +35,3 @@ static void test_history__each_of_1800_faults_has_its_outage(void **state)
     assert_int_equal(good.outages[faults - 1].until, SWITCHES_AT(faults - 1) + 1000 * GOOD_MS);
     history_free(&good);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_history__each_of_200_pg_switches_has_a_period_without_an_active_side),
-    cmocka_unit_test(test_history__each_of_1800_faults_has_its_outage),
-};
-
-UNIT_MAIN(tests);

@@ -6,9 +6,8 @@
 #define N 70
 
 /* Against a look at all of them. */
-static void test_intervals__the_next_that_lasts_is_found(void **state)
+TEST(test_intervals__the_next_that_lasts_is_found)
 {
-    (void)state;
     struct rand_state rand = {.v = 18};
     int64_t until[N] = {0};
     for (uint32_t n = 0; n <= N; n++) {
@@ -30,9 +29,3 @@ static void test_intervals__the_next_that_lasts_is_found(void **state)
         intervals_free(&lasting);
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_intervals__the_next_that_lasts_is_found),
-};
-
-UNIT_MAIN(tests);

@@ -11,9 +11,8 @@ static uint64_t key_of(const void *list, size_t i)
 }
 
 /* Compares the index with a linear scan of random lists. */
-static void test_key_index__a_row_lists_every_item_of_a_key_in_order(void **state)
+TEST(test_key_index__a_row_lists_every_item_of_a_key_in_order)
 {
-    (void)state;
     struct rand_state rand = {.v = 18};
     uint64_t list[N];
     for (unsigned round = 0; round < 20; round++) {
@@ -42,18 +41,10 @@ static void test_key_index__a_row_lists_every_item_of_a_key_in_order(void **stat
     }
 }
 
-static void test_key_index__an_empty_list_has_no_rows(void **state)
+TEST(test_key_index__an_empty_list_has_no_rows)
 {
-    (void)state;
     struct key_index index;
     key_index_make(NULL, 0, key_of, &index);
     assert_int_equal(key_index_of(&index, 7).n, 0);
     key_index_free(&index);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_key_index__a_row_lists_every_item_of_a_key_in_order),
-    cmocka_unit_test(test_key_index__an_empty_list_has_no_rows),
-};
-
-UNIT_MAIN(tests);

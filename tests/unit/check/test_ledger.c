@@ -1,8 +1,7 @@
 #include "tests/unit/check/ledger_fixture.h"
 
-static void test_ledger__each_leg_of_a_good_run_gets_its_expected_class(void **state)
+TEST(test_ledger__each_leg_of_a_good_run_gets_its_expected_class)
 {
-    (void)state;
     good_run_make();
     reconcile();
     assert_true(ledger.conclusive);
@@ -16,9 +15,8 @@ static void test_ledger__each_leg_of_a_good_run_gets_its_expected_class(void **s
     release();
 }
 
-static void test_ledger__a_missing_record_is_lost(void **state)
+TEST(test_ledger__a_missing_record_is_lost)
 {
-    (void)state;
     good_run_make();
     good_rows[GOOD_ROW_DONE] = good_rows[--good.rows_n];
     reconcile();
@@ -26,9 +24,8 @@ static void test_ledger__a_missing_record_is_lost(void **state)
     release();
 }
 
-static void test_ledger__a_record_missing_after_the_failure_is_lost(void **state)
+TEST(test_ledger__a_record_missing_after_the_failure_is_lost)
 {
-    (void)state;
     good_run_make();
     good_rows[GOOD_ROW_KEPT] = good_rows[--good.rows_n];
     reconcile();
@@ -36,9 +33,8 @@ static void test_ledger__a_record_missing_after_the_failure_is_lost(void **state
     release();
 }
 
-static void test_ledger__a_second_record_of_an_undisturbed_leg_is_a_duplicate(void **state)
+TEST(test_ledger__a_second_record_of_an_undisturbed_leg_is_a_duplicate)
 {
-    (void)state;
     good_run_make();
     good_rows[good.rows_n] = good_rows[GOOD_ROW_DONE];
     good_rows[good.rows_n++].key++;
@@ -47,9 +43,8 @@ static void test_ledger__a_second_record_of_an_undisturbed_leg_is_a_duplicate(vo
     release();
 }
 
-static void test_ledger__a_record_that_matches_no_leg_is_unexplained(void **state)
+TEST(test_ledger__a_record_that_matches_no_leg_is_unexplained)
 {
-    (void)state;
     good_run_make();
     struct history_row *row = &good_rows[good.rows_n++];
     *row = good_rows[GOOD_ROW_DONE];
@@ -61,9 +56,8 @@ static void test_ledger__a_record_that_matches_no_leg_is_unexplained(void **stat
     release();
 }
 
-static void test_ledger__a_truncated_record_without_a_failure_is_unexplained(void **state)
+TEST(test_ledger__a_truncated_record_without_a_failure_is_unexplained)
 {
-    (void)state;
     good_run_make();
     good_rows[GOOD_ROW_DONE].partial = true;
     reconcile();
@@ -71,9 +65,8 @@ static void test_ledger__a_truncated_record_without_a_failure_is_unexplained(voi
     release();
 }
 
-static void test_ledger__a_leg_that_the_new_pg_side_sees_again_is_split(void **state)
+TEST(test_ledger__a_leg_that_the_new_pg_side_sees_again_is_split)
 {
-    (void)state;
     good_run_make();
     /* The phone is registered at sub2, which stays up, so only the PG stops tracking the call. */
     for (size_t i = 0; i < good.events_n; i++) {
@@ -98,9 +91,8 @@ static void test_ledger__a_leg_that_the_new_pg_side_sees_again_is_split(void **s
     release();
 }
 
-static void test_ledger__a_leg_that_ends_while_monitors_open_may_have_a_record(void **state)
+TEST(test_ledger__a_leg_that_ends_while_monitors_open_may_have_a_record)
 {
-    (void)state;
     good_run_make();
     /* The call at 1005 began after the fault, and ended while the new side opened its monitors. Its
      * phone was monitored early, so the call has a call record. */
@@ -123,9 +115,8 @@ static void test_ledger__a_leg_that_ends_while_monitors_open_may_have_a_record(v
     release();
 }
 
-static void test_ledger__the_second_record_of_a_split_leg_must_not_be_missing(void **state)
+TEST(test_ledger__the_second_record_of_a_split_leg_must_not_be_missing)
 {
-    (void)state;
     good_run_make();
     for (size_t i = 0; i < good.events_n; i++) {
         struct event *e = &good_events[i];
@@ -142,9 +133,8 @@ static void test_ledger__the_second_record_of_a_split_leg_must_not_be_missing(vo
     release();
 }
 
-static void test_ledger__a_call_abandoned_in_the_queue_needs_its_record(void **state)
+TEST(test_ledger__a_call_abandoned_in_the_queue_needs_its_record)
 {
-    (void)state;
     good_run_make();
     struct history_leg *leg = &good_legs[good.legs_n++];
     *leg = (struct history_leg){.device = {GOOD_GATEWAY},
@@ -183,9 +173,8 @@ static void never_came(void)
     good_rows[GOOD_ROW_DONE] = good_rows[--good.rows_n];
 }
 
-static void test_ledger__a_leg_that_is_still_up_is_not_judged(void **state)
+TEST(test_ledger__a_leg_that_is_still_up_is_not_judged)
 {
-    (void)state;
     good_run_make();
     good_legs[GOOD_LEG_DONE].open = true;
     never_came();
@@ -201,9 +190,8 @@ static void ended_a_second_before_the_end(void)
     good_legs[GOOD_LEG_DONE].end_us = GOOD_END - 1000 * GOOD_MS;
 }
 
-static void test_ledger__a_record_that_may_still_be_in_transit_is_not_judged(void **state)
+TEST(test_ledger__a_record_that_may_still_be_in_transit_is_not_judged)
 {
-    (void)state;
     ended_a_second_before_the_end();
     never_came();
     reconcile();
@@ -211,9 +199,8 @@ static void test_ledger__a_record_that_may_still_be_in_transit_is_not_judged(voi
     release();
 }
 
-static void test_ledger__a_stored_record_that_is_missing_is_lost_even_if_recent(void **state)
+TEST(test_ledger__a_stored_record_that_is_missing_is_lost_even_if_recent)
 {
-    (void)state;
     ended_a_second_before_the_end();
     good_rows[GOOD_ROW_DONE] = good_rows[--good.rows_n];
     reconcile();
@@ -222,10 +209,8 @@ static void test_ledger__a_stored_record_that_is_missing_is_lost_even_if_recent(
     release();
 }
 
-static void test_ledger__a_recent_missing_record_is_lost_once_all_records_are_delivered(
-    void **state)
+TEST(test_ledger__a_recent_missing_record_is_lost_once_all_records_are_delivered)
 {
-    (void)state;
     ended_a_second_before_the_end();
     never_came();
     good.delivered_us = GOOD_END - 500 * GOOD_MS;
@@ -234,10 +219,8 @@ static void test_ledger__a_recent_missing_record_is_lost_once_all_records_are_de
     release();
 }
 
-static void test_ledger__idle_time_before_the_verdict_counts_towards_a_records_deadline(
-    void **state)
+TEST(test_ledger__idle_time_before_the_verdict_counts_towards_a_records_deadline)
 {
-    (void)state;
     ended_a_second_before_the_end();
     never_came();
     good.asked_us = GOOD_END + 60000 * GOOD_MS;
@@ -246,9 +229,8 @@ static void test_ledger__idle_time_before_the_verdict_counts_towards_a_records_d
     release();
 }
 
-static void test_ledger__a_transferred_leg_is_found_by_phone_and_time(void **state)
+TEST(test_ledger__a_transferred_leg_is_found_by_phone_and_time)
 {
-    (void)state;
     good_run_make();
     good_rows[GOOD_ROW_DONE].call.v = 0x777;
     reconcile();
@@ -256,9 +238,8 @@ static void test_ledger__a_transferred_leg_is_found_by_phone_and_time(void **sta
     release();
 }
 
-static void test_ledger__a_killed_fleet_makes_the_ledger_inconclusive(void **state)
+TEST(test_ledger__a_killed_fleet_makes_the_ledger_inconclusive)
 {
-    (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_FAULT, GOOD_GUEST, 50000 * GOOD_MS);
     e->peer = GOOD_FLEET;
@@ -269,9 +250,8 @@ static void test_ledger__a_killed_fleet_makes_the_ledger_inconclusive(void **sta
     release();
 }
 
-static void test_ledger__a_call_answered_after_a_pg_switch_has_one_queue_record(void **state)
+TEST(test_ledger__a_call_answered_after_a_pg_switch_has_one_queue_record)
 {
-    (void)state;
     static const enum ledger_class by_rows[] = {LEDGER_LOST, LEDGER_TRUNCATED, LEDGER_DUPLICATE};
     for (unsigned rows = 0; rows <= 2; rows++) {
         switched();
@@ -288,9 +268,8 @@ static void test_ledger__a_call_answered_after_a_pg_switch_has_one_queue_record(
 
 /* The caller hangs up just as the controller routes the call. The agent's phone still rings and
  * gets a call record, so the route point's record is optional. */
-static void test_ledger__a_call_abandoned_as_it_is_routed_needs_no_route_point_record(void **state)
+TEST(test_ledger__a_call_abandoned_as_it_is_routed_needs_no_route_point_record)
 {
-    (void)state;
     static const struct {
         uint32_t given; /* the agent that the call is routed to; 0: it is queued */
         int64_t rings_ms;
@@ -319,9 +298,8 @@ static void test_ledger__a_call_abandoned_as_it_is_routed_needs_no_route_point_r
     }
 }
 
-static void test_ledger__a_caller_is_judged_only_after_the_call_log_delay(void **state)
+TEST(test_ledger__a_caller_is_judged_only_after_the_call_log_delay)
 {
-    (void)state;
     switched();
     int64_t end_ms = (GOOD_END - T) / GOOD_MS;
     uint32_t caller = caller_at(-3000, end_ms - 5000, false);
@@ -332,9 +310,8 @@ static void test_ledger__a_caller_is_judged_only_after_the_call_log_delay(void *
     assert_int_equal(found_at(caller), LEDGER_LOST);
 }
 
-static void test_ledger__a_call_answered_before_the_switch_has_no_route_point_record(void **state)
+TEST(test_ledger__a_call_answered_before_the_switch_has_no_route_point_record)
 {
-    (void)state;
     switched();
     uint32_t caller = caller_at(-9000, 9000, true);
     leg_at(-6000, 9000);
@@ -353,9 +330,8 @@ static void test_ledger__a_call_answered_before_the_switch_has_no_route_point_re
     assert_int_equal(found_at(caller), LEDGER_DUPLICATE);
 }
 
-static void test_ledger__a_call_abandoned_after_a_pg_switch_has_two_records(void **state)
+TEST(test_ledger__a_call_abandoned_after_a_pg_switch_has_two_records)
 {
-    (void)state;
     switched();
     uint32_t caller = caller_at(-3000, 9000, false);
     row_at(true, true, 500);
@@ -369,9 +345,8 @@ static void test_ledger__a_call_abandoned_after_a_pg_switch_has_two_records(void
     assert_int_equal(found_at(caller), LEDGER_SPLIT);
 }
 
-static void test_ledger__each_pg_switch_that_a_leg_outlives_adds_a_truncated_record(void **state)
+TEST(test_ledger__each_pg_switch_that_a_leg_outlives_adds_a_truncated_record)
 {
-    (void)state;
     static const enum ledger_class by_partials[] = {
         [1] = LEDGER_LOST, [2] = LEDGER_SPLIT, [3] = LEDGER_DUPLICATE};
     for (unsigned partial = 1; partial <= 3; partial++) {
@@ -391,9 +366,8 @@ static void test_ledger__each_pg_switch_that_a_leg_outlives_adds_a_truncated_rec
     }
 }
 
-static void test_ledger__a_leg_known_only_to_dead_pg_sides_needs_no_record(void **state)
+TEST(test_ledger__a_leg_known_only_to_dead_pg_sides_needs_no_record)
 {
-    (void)state;
     enum {
         PEER_KNEW,
         PEER_DIED_TOO,
@@ -431,9 +405,8 @@ static void test_ledger__a_leg_known_only_to_dead_pg_sides_needs_no_record(void 
     }
 }
 
-static void test_ledger__a_pg_failure_during_wrapup_leaves_a_complete_record(void **state)
+TEST(test_ledger__a_pg_failure_during_wrapup_leaves_a_complete_record)
 {
-    (void)state;
     for (unsigned partial = 0; partial <= 1; partial++) {
         switched();
         uint32_t leg = leg_at(-9000, -1200);
@@ -443,9 +416,8 @@ static void test_ledger__a_pg_failure_during_wrapup_leaves_a_complete_record(voi
     }
 }
 
-static void test_ledger__a_record_is_left_out_while_its_call_log_line_is_pending(void **state)
+TEST(test_ledger__a_record_is_left_out_while_its_call_log_line_is_pending)
 {
-    (void)state;
     enum { IN_FLIGHT, JUST_OVER, LONG_OVER, NEVER_SEEN, CASES };
     static const enum ledger_class classes[CASES] = {LEDGER_LEFT_OUT, LEDGER_LEFT_OUT,
                                                      LEDGER_UNEXPLAINED, LEDGER_UNEXPLAINED};
@@ -470,9 +442,8 @@ static void test_ledger__a_record_is_left_out_while_its_call_log_line_is_pending
 
 /* A partition affects each process differently, so the leg may or may not have a truncated call
  * record. It must still have some record, and at most one complete record. */
-static void test_ledger__a_partition_makes_a_truncated_record_optional(void **state)
+TEST(test_ledger__a_partition_makes_a_truncated_record_optional)
 {
-    (void)state;
     static const struct {
         unsigned partial, whole;
         enum ledger_class found;
@@ -493,9 +464,8 @@ static void test_ledger__a_partition_makes_a_truncated_record_optional(void **st
 /* pgb is partitioned and does not learn that pga took over. Both PG sides write a call record if
  * the leg ends before pgb goes to standby or is granted control again. A side that went to standby
  * earlier, or was replaced while it hung, writes none. */
-static void test_ledger__two_active_pg_sides_each_write_a_complete_record(void **state)
+TEST(test_ledger__two_active_pg_sides_each_write_a_complete_record)
 {
-    (void)state;
     enum { UNHEARD, GRANTED_AGAIN, LET_GO_BEFORE, HUNG, CASES };
     for (unsigned c = 0; c < CASES; c++) {
         second_fault("partition");
@@ -524,9 +494,8 @@ static void test_ledger__two_active_pg_sides_each_write_a_complete_record(void *
 
 /* pga took over from the partitioned pgb, dies, and is granted control again. pgb has learned of
  * neither grant. */
-static void test_ledger__a_partitioned_pg_side_keeps_writing_after_two_takeovers(void **state)
+TEST(test_ledger__a_partitioned_pg_side_keeps_writing_after_two_takeovers)
 {
-    (void)state;
     second_fault("partition");
     good_run_fault(EVENT_HEAL, GOOD_PGB, "partition", T + 8000 * GOOD_MS);
     good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 1000 * GOOD_MS);
@@ -543,9 +512,8 @@ static void test_ledger__a_partitioned_pg_side_keeps_writing_after_two_takeovers
 
 /* A partitioned phone logs the end of its leg late, so the real end may lie in the period when both
  * PG sides were active. Without the partition, it cannot. */
-static void test_ledger__a_partitioned_phones_late_end_allows_two_records(void **state)
+TEST(test_ledger__a_partitioned_phones_late_end_allows_two_records)
 {
-    (void)state;
     for (unsigned cut_off = 0; cut_off < 2; cut_off++) {
         second_fault("partition");
         if (cut_off == 1) {
@@ -564,9 +532,8 @@ static void test_ledger__a_partitioned_phones_late_end_allows_two_records(void *
 }
 
 /* The leg moved to another call during a partition. The PG sees one call end and another begin. */
-static void test_ledger__a_call_move_that_the_pg_missed_leaves_two_complete_records(void **state)
+TEST(test_ledger__a_call_move_that_the_pg_missed_leaves_two_complete_records)
 {
-    (void)state;
     for (unsigned c = 0; c < 4; c++) {
         bool joined = (c & 1) != 0;
         bool cut = (c & 2) != 0;
@@ -589,9 +556,8 @@ static void test_ledger__a_call_move_that_the_pg_missed_leaves_two_complete_reco
 
 /* The call's CallManager was partitioned from the phone, so the PG tracked a leg that never
  * rang. */
-static void test_ledger__a_record_of_a_leg_that_never_rang_needs_a_fault_to_explain_it(void **state)
+TEST(test_ledger__a_record_of_a_leg_that_never_rang_needs_a_fault_to_explain_it)
 {
-    (void)state;
     for (unsigned cut = 0; cut <= 1; cut++) {
         good_run_make();
         if (cut == 1) {
@@ -607,9 +573,8 @@ static void test_ledger__a_record_of_a_leg_that_never_rang_needs_a_fault_to_expl
 
 /* The call is transferred away and back to the same agent. The first leg's late call record must
  * not go to the second leg. */
-static void test_ledger__a_call_transferred_back_has_a_record_for_each_leg(void **state)
+TEST(test_ledger__a_call_transferred_back_has_a_record_for_each_leg)
 {
-    (void)state;
     good_run_make();
     uint32_t first = leg_at(0, 2000);
     uint32_t second = leg_at(4500, 9500);
@@ -624,9 +589,8 @@ static void test_ledger__a_call_transferred_back_has_a_record_for_each_leg(void 
 
 /* A call comes back to an agent who is still in wrap-up of its first leg when the PG switches. Two
  * call records are written then, both nearer to the end of the first leg than of the second. */
-static void test_ledger__a_truncated_record_goes_to_the_leg_that_was_up_at_its_time(void **state)
+TEST(test_ledger__a_truncated_record_goes_to_the_leg_that_was_up_at_its_time)
 {
-    (void)state;
     switched();
     uint32_t first = leg_at(-4000, -1200);
     uint32_t second = leg_at(-900, 9000);
@@ -639,42 +603,3 @@ static void test_ledger__a_truncated_record_goes_to_the_leg_that_was_up_at_its_t
     assert_int_equal(entry_of(second)->found, LEDGER_SPLIT);
     release();
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_ledger__a_partition_makes_a_truncated_record_optional),
-    cmocka_unit_test(test_ledger__two_active_pg_sides_each_write_a_complete_record),
-    cmocka_unit_test(test_ledger__a_partitioned_pg_side_keeps_writing_after_two_takeovers),
-    cmocka_unit_test(test_ledger__a_partitioned_phones_late_end_allows_two_records),
-    cmocka_unit_test(test_ledger__a_call_move_that_the_pg_missed_leaves_two_complete_records),
-    cmocka_unit_test(test_ledger__a_record_of_a_leg_that_never_rang_needs_a_fault_to_explain_it),
-    cmocka_unit_test(test_ledger__a_call_transferred_back_has_a_record_for_each_leg),
-    cmocka_unit_test(test_ledger__a_truncated_record_goes_to_the_leg_that_was_up_at_its_time),
-    cmocka_unit_test(test_ledger__each_leg_of_a_good_run_gets_its_expected_class),
-    cmocka_unit_test(test_ledger__a_missing_record_is_lost),
-    cmocka_unit_test(test_ledger__a_record_missing_after_the_failure_is_lost),
-    cmocka_unit_test(test_ledger__a_second_record_of_an_undisturbed_leg_is_a_duplicate),
-    cmocka_unit_test(test_ledger__a_record_that_matches_no_leg_is_unexplained),
-    cmocka_unit_test(test_ledger__a_truncated_record_without_a_failure_is_unexplained),
-    cmocka_unit_test(test_ledger__a_leg_that_the_new_pg_side_sees_again_is_split),
-    cmocka_unit_test(test_ledger__a_leg_that_ends_while_monitors_open_may_have_a_record),
-    cmocka_unit_test(test_ledger__the_second_record_of_a_split_leg_must_not_be_missing),
-    cmocka_unit_test(test_ledger__a_call_abandoned_in_the_queue_needs_its_record),
-    cmocka_unit_test(test_ledger__a_leg_that_is_still_up_is_not_judged),
-    cmocka_unit_test(test_ledger__a_record_that_may_still_be_in_transit_is_not_judged),
-    cmocka_unit_test(test_ledger__a_stored_record_that_is_missing_is_lost_even_if_recent),
-    cmocka_unit_test(test_ledger__a_recent_missing_record_is_lost_once_all_records_are_delivered),
-    cmocka_unit_test(test_ledger__idle_time_before_the_verdict_counts_towards_a_records_deadline),
-    cmocka_unit_test(test_ledger__a_transferred_leg_is_found_by_phone_and_time),
-    cmocka_unit_test(test_ledger__a_killed_fleet_makes_the_ledger_inconclusive),
-    cmocka_unit_test(test_ledger__a_call_answered_after_a_pg_switch_has_one_queue_record),
-    cmocka_unit_test(test_ledger__a_call_abandoned_as_it_is_routed_needs_no_route_point_record),
-    cmocka_unit_test(test_ledger__a_caller_is_judged_only_after_the_call_log_delay),
-    cmocka_unit_test(test_ledger__a_call_answered_before_the_switch_has_no_route_point_record),
-    cmocka_unit_test(test_ledger__a_call_abandoned_after_a_pg_switch_has_two_records),
-    cmocka_unit_test(test_ledger__each_pg_switch_that_a_leg_outlives_adds_a_truncated_record),
-    cmocka_unit_test(test_ledger__a_leg_known_only_to_dead_pg_sides_needs_no_record),
-    cmocka_unit_test(test_ledger__a_pg_failure_during_wrapup_leaves_a_complete_record),
-    cmocka_unit_test(test_ledger__a_record_is_left_out_while_its_call_log_line_is_pending),
-};
-
-UNIT_MAIN(tests);

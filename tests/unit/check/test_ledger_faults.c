@@ -4,9 +4,8 @@
 
 #include <string.h>
 
-static void test_ledger_faults__a_pg_crash_in_wrapup_leaves_only_the_truncated_record(void **state)
+TEST(test_ledger_faults__a_pg_crash_in_wrapup_leaves_only_the_truncated_record)
 {
-    (void)state;
     switched(); /* truncates the record at T; the last PG side dies during wrap-up */
     good_run_fault(EVENT_FAULT, GOOD_PGA, "power", T + 10500 * GOOD_MS);
     uint32_t leg = leg_at(-3000, 9000);
@@ -14,10 +13,8 @@ static void test_ledger_faults__a_pg_crash_in_wrapup_leaves_only_the_truncated_r
     assert_int_equal(found_at(leg), LEDGER_TRUNCATED);
 }
 
-static void test_ledger_faults__a_call_to_a_route_point_with_a_dead_owner_needs_no_record(
-    void **state)
+TEST(test_ledger_faults__a_call_to_a_route_point_with_a_dead_owner_needs_no_record)
 {
-    (void)state;
     enum { NOBODY, LEADER, OWNER, KNOWS };
     for (unsigned c = 0; c < 4 * KNOWS; c++) {
         bool dead = (c & 1) != 0;
@@ -51,9 +48,8 @@ static void test_ledger_faults__a_call_to_a_route_point_with_a_dead_owner_needs_
  * Manager dies. That allows three truncated call records: one for the first crash, one for the PG
  * switch, and one from the new side, which finds the call at the route point just before it is
  * dropped. */
-static void test_ledger_faults__two_node_crashes_allow_three_truncated_records(void **state)
+TEST(test_ledger_faults__two_node_crashes_allow_three_truncated_records)
 {
-    (void)state;
     for (unsigned rows = 2; rows <= 4; rows++) {
         good_run_make();
         good_run_event(EVENT_PG_SYNCED, GOOD_PGA, 40000 * GOOD_MS)->peer = GOOD_PGB;
@@ -82,10 +78,8 @@ static void test_ledger_faults__two_node_crashes_allow_three_truncated_records(v
     }
 }
 
-static void test_ledger_faults__a_call_during_a_hang_may_get_a_truncated_record_after_it(
-    void **state)
+TEST(test_ledger_faults__a_call_during_a_hang_may_get_a_truncated_record_after_it)
 {
-    (void)state;
     good_run_make();
     good_run_fault(EVENT_FAULT, GOOD_SUB2, "hang", T);
     good_run_fault(EVENT_HEAL, GOOD_SUB2, "hang", T + 9000 * GOOD_MS);
@@ -97,10 +91,8 @@ static void test_ledger_faults__a_call_during_a_hang_may_get_a_truncated_record_
 
 /* The caller's node hangs. The PG writes a truncated call record when the node is declared dead,
  * and another when the node resumes and offers the call again. */
-static void test_ledger_faults__a_hang_of_the_callers_node_allows_two_truncated_records(
-    void **state)
+TEST(test_ledger_faults__a_hang_of_the_callers_node_allows_two_truncated_records)
 {
-    (void)state;
     static const enum ledger_class by_rows[] = {
         [1] = LEDGER_TRUNCATED, [2] = LEDGER_SPLIT, [3] = LEDGER_DUPLICATE};
     for (unsigned rows = 1; rows <= 3; rows++) {
@@ -118,10 +110,8 @@ static void test_ledger_faults__a_hang_of_the_callers_node_allows_two_truncated_
     }
 }
 
-static void test_ledger_faults__a_phone_that_rang_twice_in_one_call_has_a_record_for_each(
-    void **state)
+TEST(test_ledger_faults__a_phone_that_rang_twice_in_one_call_has_a_record_for_each)
 {
-    (void)state;
     second_fault("partition");
     good_run_fault(EVENT_HEAL, GOOD_PGB, "partition", T + 8000 * GOOD_MS);
     /* The second ring reaches the phone only after the PG has seen it end. */
@@ -136,9 +126,8 @@ static void test_ledger_faults__a_phone_that_rang_twice_in_one_call_has_a_record
     release();
 }
 
-static void test_ledger_faults__a_phone_that_rings_too_late_may_have_the_only_record(void **state)
+TEST(test_ledger_faults__a_phone_that_rings_too_late_may_have_the_only_record)
 {
-    (void)state;
     for (unsigned late = 0; late <= 1; late++) { /* 0: the phone never rings */
         second_fault("partition");
         good_run_fault(EVENT_HEAL, GOOD_PGB, "partition", T + 8000 * GOOD_MS);
@@ -155,9 +144,8 @@ static void test_ledger_faults__a_phone_that_rings_too_late_may_have_the_only_re
 /* The active PG side fails just before the leg's end reaches it, and the switch is shorter than
  * EXPECT_SLACK_US. A truncated call record is then allowed, but not if the leg ended a second
  * earlier. */
-static void test_ledger_faults__a_leg_that_ends_at_a_short_pg_switch_may_be_truncated(void **state)
+TEST(test_ledger_faults__a_leg_that_ends_at_a_short_pg_switch_may_be_truncated)
 {
-    (void)state;
     for (unsigned c = 0; c < 4; c++) {
         bool before = (c & 1) != 0;
         bool partial = (c & 2) != 0;
@@ -175,10 +163,8 @@ static void test_ledger_faults__a_leg_that_ends_at_a_short_pg_switch_may_be_trun
 /* The fleet is partitioned, so the agent's phone does not ring and the caller's hang-up is not
  * delivered. A routed call has its call record at the agent; a call that was not routed needs one
  * at the route point. */
-static void test_ledger_faults__a_call_routed_to_a_partitioned_phone_has_no_queue_record(
-    void **state)
+TEST(test_ledger_faults__a_call_routed_to_a_partitioned_phone_has_no_queue_record)
 {
-    (void)state;
     for (unsigned given = 0; given < 2; given++) {
         good_run_make();
         good_run_fault(EVENT_FAULT, GOOD_FLEET, "partition", T);
@@ -198,9 +184,8 @@ static void test_ledger_faults__a_call_routed_to_a_partitioned_phone_has_no_queu
 
 /* The phone never learned that it was moved to another call, so the call record has another call
  * id. */
-static void test_ledger_faults__a_record_delayed_by_a_partition_still_matches_its_leg(void **state)
+TEST(test_ledger_faults__a_record_delayed_by_a_partition_still_matches_its_leg)
 {
-    (void)state;
     for (unsigned cut = 0; cut <= 2; cut++) { /* partition: none, a node, the controller */
         good_run_make();
         if (cut > 0) {
@@ -230,9 +215,8 @@ static void test_ledger_faults__a_record_delayed_by_a_partition_still_matches_it
 
 /* The registry lists the phone at a node whose acknowledgement never arrived, and that node offers
  * the call a second time. */
-static void test_ledger_faults__an_offer_that_never_reached_the_phone_is_no_duplicate(void **state)
+TEST(test_ledger_faults__an_offer_that_never_reached_the_phone_is_no_duplicate)
 {
-    (void)state;
     for (unsigned missed_ack = 0; missed_ack <= 1; missed_ack++) {
         good_run_make();
         uint32_t leg = leg_at(-3000, 1000);
@@ -256,10 +240,8 @@ static void test_ledger_faults__an_offer_that_never_reached_the_phone_is_no_dupl
 }
 
 /* The caller hung up while the agent consulted. Wrap-up begins when the consultation ends. */
-static void test_ledger_faults__a_leg_whose_agent_still_consults_may_have_no_record_yet(
-    void **state)
+TEST(test_ledger_faults__a_leg_whose_agent_still_consults_may_have_no_record_yet)
 {
-    (void)state;
     const int64_t end_ms = (GOOD_END - T) / GOOD_MS;
     for (unsigned consults = 0; consults <= 1; consults++) {
         good_run_make();
@@ -272,10 +254,8 @@ static void test_ledger_faults__a_leg_whose_agent_still_consults_may_have_no_rec
 }
 
 /* A set of outcomes has bits for only EXPECT_PARTIALS_MAX truncated records. */
-static void test_ledger_faults__the_count_of_truncated_records_saturates_at_the_maximum(
-    void **state)
+TEST(test_ledger_faults__the_count_of_truncated_records_saturates_at_the_maximum)
 {
-    (void)state;
     for (uint32_t partial = EXPECT_PARTIALS_MAX; partial < 40; partial++) {
         assert_int_equal(EXPECT_BIT(partial, 0), EXPECT_BIT(EXPECT_PARTIALS_MAX, 0));
         assert_int_equal(EXPECT_BIT(partial, 1), EXPECT_BIT(EXPECT_PARTIALS_MAX, 1));
@@ -291,9 +271,8 @@ static void granted_at(struct proc_id side, int64_t epoch, int64_t at_ms)
 
 /* pga is granted, but its CTI Manager's node loses power before it becomes active. pga detects that
  * only when the node is back. */
-static void test_ledger_faults__a_granted_side_sees_no_calls_once_its_node_is_down(void **state)
+TEST(test_ledger_faults__a_granted_side_sees_no_calls_once_its_node_is_down)
 {
-    (void)state;
     for (unsigned blind = 0; blind <= 1; blind++) {
         second_fault("crash");
         good_run_event(EVENT_PROCESS_START, GOOD_PGB, T + 2000 * GOOD_MS);
@@ -315,10 +294,8 @@ static void test_ledger_faults__a_granted_side_sees_no_calls_once_its_node_is_do
 /* A caller dials a route point whose node dies a moment later, so no PG side tracks the call. The
  * missing call record counts as lost if a different node died, or if the caller had waited for two
  * seconds. A much earlier hang does not explain it either. */
-static void test_ledger_faults__a_call_to_a_route_point_as_its_node_dies_needs_no_record(
-    void **state)
+TEST(test_ledger_faults__a_call_to_a_route_point_as_its_node_dies_needs_no_record)
 {
-    (void)state;
     enum { ITS_NODE, ANOTHER, LATER, OTHER_TROUBLE, CASES };
     for (unsigned c = 0; c < CASES; c++) {
         good_run_begin("quorum-lost");
@@ -341,9 +318,8 @@ static void test_ledger_faults__a_call_to_a_route_point_as_its_node_dies_needs_n
     }
 }
 
-static void test_ledger_faults__a_hang_up_just_before_a_crash_may_reach_only_the_pg(void **state)
+TEST(test_ledger_faults__a_hang_up_just_before_a_crash_may_reach_only_the_pg)
 {
-    (void)state;
     for (int64_t before_ms = 1; before_ms <= 5001; before_ms += 5000) {
         good_run_make();
         struct history_leg *caller = &good_legs[GOOD_LEG_KEPT + 1];
@@ -359,10 +335,8 @@ static void test_ledger_faults__a_hang_up_just_before_a_crash_may_reach_only_the
     }
 }
 
-static void test_ledger_faults__a_call_may_begin_between_the_order_of_a_crash_and_the_crash(
-    void **state)
+TEST(test_ledger_faults__a_call_may_begin_between_the_order_of_a_crash_and_the_crash)
 {
-    (void)state;
     for (int64_t crash_ms = 1; crash_ms <= 31; crash_ms += 30) {
         good_run_begin("quorum-lost");
         good_run_registers(GOOD_GATEWAY, GOOD_SUB2, 1, 1000 * GOOD_MS, 1);
@@ -379,10 +353,8 @@ static void test_ledger_faults__a_call_may_begin_between_the_order_of_a_crash_an
     }
 }
 
-static void test_ledger_faults__a_ring_at_a_sip_phones_old_node_may_leave_the_record_at_the_point(
-    void **state)
+TEST(test_ledger_faults__a_ring_at_a_sip_phones_old_node_may_leave_the_record_at_the_point)
 {
-    (void)state;
     for (int moved = 0; moved < 2; moved++) {
         good_run_make();
         directory_make_sip(&good_topology, (struct device_id){7}, "desk");
@@ -399,9 +371,8 @@ static void test_ledger_faults__a_ring_at_a_sip_phones_old_node_may_leave_the_re
     }
 }
 
-static void test_ledger_faults__a_node_that_missed_the_hang_up_offers_the_call_again(void **state)
+TEST(test_ledger_faults__a_node_that_missed_the_hang_up_offers_the_call_again)
 {
-    (void)state;
     static const struct {
         int64_t hangs_up_ms;
         unsigned rows;
@@ -423,29 +394,3 @@ static void test_ledger_faults__a_node_that_missed_the_hang_up_offers_the_call_a
         assert_int_equal(found_at(caller), cases[c].found);
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_ledger_faults__a_hang_up_just_before_a_crash_may_reach_only_the_pg),
-    cmocka_unit_test(test_ledger_faults__a_granted_side_sees_no_calls_once_its_node_is_down),
-    cmocka_unit_test(test_ledger_faults__the_count_of_truncated_records_saturates_at_the_maximum),
-    cmocka_unit_test(test_ledger_faults__a_pg_crash_in_wrapup_leaves_only_the_truncated_record),
-    cmocka_unit_test(test_ledger_faults__two_node_crashes_allow_three_truncated_records),
-    cmocka_unit_test(test_ledger_faults__a_call_during_a_hang_may_get_a_truncated_record_after_it),
-    cmocka_unit_test(test_ledger_faults__a_hang_of_the_callers_node_allows_two_truncated_records),
-    cmocka_unit_test(test_ledger_faults__a_phone_that_rang_twice_in_one_call_has_a_record_for_each),
-    cmocka_unit_test(test_ledger_faults__a_phone_that_rings_too_late_may_have_the_only_record),
-    cmocka_unit_test(test_ledger_faults__a_leg_that_ends_at_a_short_pg_switch_may_be_truncated),
-    cmocka_unit_test(test_ledger_faults__a_call_routed_to_a_partitioned_phone_has_no_queue_record),
-    cmocka_unit_test(test_ledger_faults__a_record_delayed_by_a_partition_still_matches_its_leg),
-    cmocka_unit_test(test_ledger_faults__an_offer_that_never_reached_the_phone_is_no_duplicate),
-    cmocka_unit_test(test_ledger_faults__a_leg_whose_agent_still_consults_may_have_no_record_yet),
-    cmocka_unit_test(test_ledger_faults__a_call_to_a_route_point_with_a_dead_owner_needs_no_record),
-    cmocka_unit_test(test_ledger_faults__a_call_to_a_route_point_as_its_node_dies_needs_no_record),
-    cmocka_unit_test(
-        test_ledger_faults__a_call_may_begin_between_the_order_of_a_crash_and_the_crash),
-    cmocka_unit_test(
-        test_ledger_faults__a_ring_at_a_sip_phones_old_node_may_leave_the_record_at_the_point),
-    cmocka_unit_test(test_ledger_faults__a_node_that_missed_the_hang_up_offers_the_call_again),
-};
-
-UNIT_MAIN(tests);

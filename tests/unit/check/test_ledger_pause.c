@@ -3,9 +3,8 @@
 
 /* The caller's CallManager died, and the caller hung up before noticing. The PG sees only the
  * node's death. If another node had died, the PG would have seen the hang-up. */
-static void test_ledger_pause__a_hang_up_sent_to_a_dead_node_leaves_a_truncated_record(void **state)
+TEST(test_ledger_pause__a_hang_up_sent_to_a_dead_node_leaves_a_truncated_record)
 {
-    (void)state;
     for (unsigned c = 0; c < 4; c++) {
         bool partial = (c & 1) != 0;
         bool elsewhere = (c & 2) != 0;
@@ -25,9 +24,8 @@ static void test_ledger_pause__a_hang_up_sent_to_a_dead_node_leaves_a_truncated_
 
 /* The caller dialled while the CallManager hung. On resuming, it offers the call and drops it. A
  * CallManager that had resumed before the call has no reason to drop it. */
-static void test_ledger_pause__a_call_dialled_during_a_hang_may_be_dropped_on_resume(void **state)
+TEST(test_ledger_pause__a_call_dialled_during_a_hang_may_be_dropped_on_resume)
 {
-    (void)state;
     for (unsigned well = 0; well <= 1; well++) {
         good_run_make();
         struct event *home = good_run_event(EVENT_REGISTERED, GOOD_FLEET, T - 7000 * GOOD_MS);
@@ -46,10 +44,8 @@ static void test_ledger_pause__a_call_dialled_during_a_hang_may_be_dropped_on_re
 }
 
 /* The agent's phone is at a node that hung, so it rings only after the caller has left. */
-static void test_ledger_pause__a_ring_after_the_caller_left_keeps_the_route_point_record(
-    void **state)
+TEST(test_ledger_pause__a_ring_after_the_caller_left_keeps_the_route_point_record)
 {
-    (void)state;
     for (unsigned late = 0; late <= 1; late++) {
         good_run_make();
         uint32_t caller = caller_at(-3000, 1000, false);
@@ -63,9 +59,8 @@ static void test_ledger_pause__a_ring_after_the_caller_left_keeps_the_route_poin
 /* The node with the phone's CallManager and the active PG side's CTI Manager lost power, and that
  * PG side died before detecting it. Only a synchronized standby side could have written the call
  * record. */
-static void test_ledger_pause__a_leg_has_no_record_if_the_only_synced_pg_side_died(void **state)
+TEST(test_ledger_pause__a_leg_has_no_record_if_the_only_synced_pg_side_died)
 {
-    (void)state;
     for (unsigned synced = 0; synced <= 1; synced++) {
         good_run_make();
         if (synced == 1) {
@@ -89,9 +84,8 @@ static void test_ledger_pause__a_leg_has_no_record_if_the_only_synced_pg_side_di
 
 /* A partition kept the leg's begin from the PG, and the phone lost its CallManager before the
  * partition ended. No PG side ever learns of the preserved call. */
-static void test_ledger_pause__a_call_preserved_before_the_pg_saw_it_leaves_no_record(void **state)
+TEST(test_ledger_pause__a_call_preserved_before_the_pg_saw_it_leaves_no_record)
 {
-    (void)state;
     for (unsigned heard = 0; heard <= 1; heard++) {
         good_run_make();
         good_run_fault(EVENT_FAULT, GOOD_SUB2, "partition", T - 500 * GOOD_MS);
@@ -109,9 +103,8 @@ static void test_ledger_pause__a_call_preserved_before_the_pg_saw_it_leaves_no_r
 
 /* The call begins and ends while a node hangs. The node's queued events are lost if it is
  * partitioned when it resumes, but not if the partition comes much later. */
-static void test_ledger_pause__a_call_in_a_hang_needs_no_record_if_a_partition_follows(void **state)
+TEST(test_ledger_pause__a_call_in_a_hang_needs_no_record_if_a_partition_follows)
 {
-    (void)state;
     for (unsigned far = 0; far <= 1; far++) {
         good_run_make();
         good_run_fault(EVENT_FAULT, GOOD_SUB2, "hang", T - 2000 * GOOD_MS);
@@ -127,9 +120,8 @@ static void test_ledger_pause__a_call_in_a_hang_needs_no_record_if_a_partition_f
 
 /* A partition delays the report of the leg's end until a second partition begins. Each explains a
  * truncated record. */
-static void test_ledger_pause__later_faults_may_truncate_a_leg_whose_end_is_delayed(void **state)
+TEST(test_ledger_pause__later_faults_may_truncate_a_leg_whose_end_is_delayed)
 {
-    (void)state;
     for (unsigned far = 0; far <= 1; far++) {
         good_run_make();
         good_run_fault(EVENT_FAULT, GOOD_SUB2, "partition", T - 2000 * GOOD_MS);
@@ -147,10 +139,8 @@ static void test_ledger_pause__later_faults_may_truncate_a_leg_whose_end_is_dela
 
 /* The active side's disk is full when the call record is due. The record is lost with the side only
  * if the side dies before its retry. */
-static void test_ledger_pause__a_record_blocked_by_a_full_disk_may_die_with_its_pg_side(
-    void **state)
+TEST(test_ledger_pause__a_record_blocked_by_a_full_disk_may_die_with_its_pg_side)
 {
-    (void)state;
     for (unsigned later = 0; later <= 1; later++) {
         good_run_make();
         good_run_event(EVENT_PG_SYNCED, GOOD_PGA, 40000 * GOOD_MS)->peer = GOOD_PGB;
@@ -186,10 +176,8 @@ static void node_of_the_point_hangs(bool taken)
 /* The route point's node hung, and routes the caller on as it resumes, before it learns that it
  * lost the route point. A call that went on during the hang needs a truncated record, unless the
  * node kept the route point. */
-static void test_ledger_pause__a_call_routed_as_its_node_resumes_needs_no_truncated_record(
-    void **state)
+TEST(test_ledger_pause__a_call_routed_as_its_node_resumes_needs_no_truncated_record)
 {
-    (void)state;
     for (unsigned c = 0; c < 4; c++) {
         bool early = (c & 1) != 0;
         bool taken = (c & 2) != 0;
@@ -207,10 +195,8 @@ static void test_ledger_pause__a_call_routed_as_its_node_resumes_needs_no_trunca
 /* The caller hangs up while the route point's node hangs. The node may process the hang-up before
  * it learns that it lost the route point. A caller who hangs up later must have a truncated call
  * record. */
-static void test_ledger_pause__a_call_abandoned_at_a_hung_node_may_have_a_complete_record(
-    void **state)
+TEST(test_ledger_pause__a_call_abandoned_at_a_hung_node_may_have_a_complete_record)
 {
-    (void)state;
     for (unsigned c = 0; c < 4; c++) {
         bool after = (c & 1) != 0;
         bool partial = (c & 2) != 0;
@@ -225,9 +211,8 @@ static void test_ledger_pause__a_call_abandoned_at_a_hung_node_may_have_a_comple
 
 /* The node of the PG's CTI Manager hung, and a leg began and ended meanwhile. On resuming, the node
  * may deliver none of the leg's events, its begin, or all: at most one call record. */
-static void test_ledger_pause__a_leg_within_a_cti_manager_hang_has_at_most_one_record(void **state)
+TEST(test_ledger_pause__a_leg_within_a_cti_manager_hang_has_at_most_one_record)
 {
-    (void)state;
     for (unsigned rows = 0; rows <= 2; rows++) {
         for (unsigned partial = 0; partial <= rows; partial++) {
             good_run_make();
@@ -250,10 +235,8 @@ static void test_ledger_pause__a_leg_within_a_cti_manager_hang_has_at_most_one_r
 /* A partition makes the registry release the route point, and the call is dropped at the next
  * owner. Or the caller's node is declared dead, offers the call again before it learns of that, and
  * then drops it. Either explains a second truncated record. */
-static void test_ledger_pause__a_route_point_that_moves_explains_one_more_truncated_record(
-    void **state)
+TEST(test_ledger_pause__a_route_point_that_moves_explains_one_more_truncated_record)
 {
-    (void)state;
     for (unsigned c = 0; c < 8; c++) {
         bool moves = (c & 1) != 0;
         bool drops = (c & 2) != 0;
@@ -285,10 +268,8 @@ static void test_ledger_pause__a_route_point_that_moves_explains_one_more_trunca
 
 /* The active PG side hung for longer than its partner takes to declare it dead. Without a new grant
  * it only buffers its input, which is lost when it dies. */
-static void test_ledger_pause__a_resumed_side_that_dies_without_a_grant_writes_no_record(
-    void **state)
+TEST(test_ledger_pause__a_resumed_side_that_dies_without_a_grant_writes_no_record)
 {
-    (void)state;
     for (unsigned granted = 0; granted <= 1; granted++) {
         second_fault("hang");
         good_run_fault(EVENT_HEAL, GOOD_PGB, "hang", T + 600 * GOOD_MS);
@@ -307,9 +288,8 @@ static void test_ledger_pause__a_resumed_side_that_dies_without_a_grant_writes_n
 
 /* The call's node hung, and resumed before the phone lost it, so it could report the leg's end. If
  * the phone lost it first, the node never saw the end. */
-static void test_ledger_pause__a_node_that_resumes_in_time_may_report_the_legs_end(void **state)
+TEST(test_ledger_pause__a_node_that_resumes_in_time_may_report_the_legs_end)
 {
-    (void)state;
     for (unsigned c = 0; c < 4; c++) {
         bool partial = (c & 1) != 0;
         bool lost_first = (c & 2) != 0;
@@ -333,10 +313,8 @@ static void test_ledger_pause__a_node_that_resumes_in_time_may_report_the_legs_e
     }
 }
 
-static void test_ledger_pause__a_side_that_pauses_and_resumes_leaves_no_truncated_record(
-    void **state)
+TEST(test_ledger_pause__a_side_that_pauses_and_resumes_leaves_no_truncated_record)
 {
-    (void)state;
     for (unsigned partial = 0; partial <= 1; partial++) {
         for (unsigned granted = 0; granted <= 1; granted++) {
             second_fault("hang");
@@ -352,9 +330,8 @@ static void test_ledger_pause__a_side_that_pauses_and_resumes_leaves_no_truncate
     }
 }
 
-static void test_ledger_pause__a_leg_between_a_hang_and_a_crash_has_a_complete_record(void **state)
+TEST(test_ledger_pause__a_leg_between_a_hang_and_a_crash_has_a_complete_record)
 {
-    (void)state;
     second_fault("hang");
     good_run_fault(EVENT_HEAL, GOOD_PGB, "hang", T + 600 * GOOD_MS);
     good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, T + 610 * GOOD_MS)->peer = GOOD_PGB;
@@ -367,9 +344,8 @@ static void test_ledger_pause__a_leg_between_a_hang_and_a_crash_has_a_complete_r
 }
 
 /* The command logs a heal after its signal, and on a busy machine the side is quicker. */
-static void test_ledger_pause__a_side_may_be_confirmed_before_its_heal_is_logged(void **state)
+TEST(test_ledger_pause__a_side_may_be_confirmed_before_its_heal_is_logged)
 {
-    (void)state;
     second_fault("hang");
     good_run_event(EVENT_LOOP_LATE, GOOD_PGB, T + 600 * GOOD_MS)->value = 600 * GOOD_MS;
     good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, T + 610 * GOOD_MS)->peer = GOOD_PGB;
@@ -382,9 +358,8 @@ static void test_ledger_pause__a_side_may_be_confirmed_before_its_heal_is_logged
     assert_int_equal(found_at(leg), LEDGER_OK);
 }
 
-static void test_ledger_pause__a_leg_is_split_if_its_hung_side_is_replaced(void **state)
+TEST(test_ledger_pause__a_leg_is_split_if_its_hung_side_is_replaced)
 {
-    (void)state;
     for (unsigned rows = 1; rows <= 2; rows++) {
         second_fault("hang");
         good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 1000 * GOOD_MS);
@@ -403,9 +378,8 @@ static void test_ledger_pause__a_leg_is_split_if_its_hung_side_is_replaced(void 
 
 /* The agent's desktop is connected to a side that hangs or lost power. The wrap-up cannot end at
  * the other side, which then dies without writing the call record. */
-static void test_ledger_pause__wrapup_lasts_longer_if_the_desktops_side_is_silent(void **state)
+TEST(test_ledger_pause__wrapup_lasts_longer_if_the_desktops_side_is_silent)
 {
-    (void)state;
     for (unsigned c = 0; c < 4; c++) {
         bool silent = (c & 1) != 0;
         const char *what = (c & 2) != 0 ? "power" : "hang";
@@ -425,9 +399,8 @@ static void test_ledger_pause__wrapup_lasts_longer_if_the_desktops_side_is_silen
 
 /* The CTI Manager's node resumes, passes a hang-up on and stops serving, all before the command has
  * logged the heal. A short delay of its loop is not the end of the hang. */
-static void test_ledger_pause__a_node_may_report_an_end_before_its_heal_is_logged(void **state)
+TEST(test_ledger_pause__a_node_may_report_an_end_before_its_heal_is_logged)
 {
-    (void)state;
     for (unsigned resumed = 0; resumed <= 1; resumed++) {
         good_run_make();
         good_run_fault(EVENT_FAULT, GOOD_SUB2, "hang", T);
@@ -444,9 +417,8 @@ static void test_ledger_pause__a_node_may_report_an_end_before_its_heal_is_logge
     }
 }
 
-static void test_ledger_pause__a_node_may_route_a_call_before_its_heal_is_logged(void **state)
+TEST(test_ledger_pause__a_node_may_route_a_call_before_its_heal_is_logged)
 {
-    (void)state;
     node_of_the_point_hangs(true);
     good_run_event(EVENT_LOOP_LATE, GOOD_SUB2, T + 1950 * GOOD_MS)->value = 1950 * GOOD_MS;
 
@@ -455,31 +427,3 @@ static void test_ledger_pause__a_node_may_route_a_call_before_its_heal_is_logged
     row_at(false, true, 2003);
     assert_int_equal(found_at(caller), LEDGER_LEFT_OUT);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_ledger_pause__a_node_may_route_a_call_before_its_heal_is_logged),
-    cmocka_unit_test(test_ledger_pause__a_node_may_report_an_end_before_its_heal_is_logged),
-    cmocka_unit_test(test_ledger_pause__wrapup_lasts_longer_if_the_desktops_side_is_silent),
-    cmocka_unit_test(test_ledger_pause__a_hang_up_sent_to_a_dead_node_leaves_a_truncated_record),
-    cmocka_unit_test(test_ledger_pause__a_call_dialled_during_a_hang_may_be_dropped_on_resume),
-    cmocka_unit_test(test_ledger_pause__a_ring_after_the_caller_left_keeps_the_route_point_record),
-    cmocka_unit_test(test_ledger_pause__a_leg_has_no_record_if_the_only_synced_pg_side_died),
-    cmocka_unit_test(test_ledger_pause__a_record_blocked_by_a_full_disk_may_die_with_its_pg_side),
-    cmocka_unit_test(test_ledger_pause__a_call_preserved_before_the_pg_saw_it_leaves_no_record),
-    cmocka_unit_test(test_ledger_pause__a_call_in_a_hang_needs_no_record_if_a_partition_follows),
-    cmocka_unit_test(test_ledger_pause__later_faults_may_truncate_a_leg_whose_end_is_delayed),
-    cmocka_unit_test(
-        test_ledger_pause__a_call_routed_as_its_node_resumes_needs_no_truncated_record),
-    cmocka_unit_test(test_ledger_pause__a_call_abandoned_at_a_hung_node_may_have_a_complete_record),
-    cmocka_unit_test(test_ledger_pause__a_leg_within_a_cti_manager_hang_has_at_most_one_record),
-    cmocka_unit_test(
-        test_ledger_pause__a_route_point_that_moves_explains_one_more_truncated_record),
-    cmocka_unit_test(test_ledger_pause__a_resumed_side_that_dies_without_a_grant_writes_no_record),
-    cmocka_unit_test(test_ledger_pause__a_node_that_resumes_in_time_may_report_the_legs_end),
-    cmocka_unit_test(test_ledger_pause__a_side_that_pauses_and_resumes_leaves_no_truncated_record),
-    cmocka_unit_test(test_ledger_pause__a_leg_between_a_hang_and_a_crash_has_a_complete_record),
-    cmocka_unit_test(test_ledger_pause__a_side_may_be_confirmed_before_its_heal_is_logged),
-    cmocka_unit_test(test_ledger_pause__a_leg_is_split_if_its_hung_side_is_replaced),
-};
-
-UNIT_MAIN(tests);

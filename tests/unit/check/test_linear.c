@@ -49,9 +49,8 @@ static enum linear_verdict judged(bool route_point)
     return verdict;
 }
 
-static void test_linear__a_sequential_history_is_linearizable(void **state)
+TEST(test_linear__a_sequential_history_is_linearizable)
 {
-    (void)state;
     begin();
     registers(SUB1, 1, 0, 10);
     finds(SUB1, 1, 20, 30);
@@ -61,16 +60,14 @@ static void test_linear__a_sequential_history_is_linearizable(void **state)
     assert_int_equal(judged(false), LINEAR_YES);
 }
 
-static void test_linear__an_empty_history_is_linearizable(void **state)
+TEST(test_linear__an_empty_history_is_linearizable)
 {
-    (void)state;
     begin();
     assert_int_equal(judged(false), LINEAR_YES);
 }
 
-static void test_linear__a_stale_lookup_is_caught(void **state)
+TEST(test_linear__a_stale_lookup_is_caught)
 {
-    (void)state;
     begin();
     registers(SUB1, 1, 0, 10);
     registers(SUB2, 2, 20, 30);
@@ -80,9 +77,8 @@ static void test_linear__a_stale_lookup_is_caught(void **state)
     assert_int_equal(where, 2);
 }
 
-static void test_linear__lookups_during_a_registration_may_see_the_old_or_new_row(void **state)
+TEST(test_linear__lookups_during_a_registration_may_see_the_old_or_new_row)
 {
-    (void)state;
     begin();
     registers(SUB1, 1, 0, 10);
     registers(SUB2, 2, 20, 60);
@@ -92,9 +88,8 @@ static void test_linear__lookups_during_a_registration_may_see_the_old_or_new_ro
     assert_int_equal(judged(false), LINEAR_YES);
 }
 
-static void test_linear__a_lookup_may_not_see_an_older_row_than_an_earlier_lookup(void **state)
+TEST(test_linear__a_lookup_may_not_see_an_older_row_than_an_earlier_lookup)
 {
-    (void)state;
     begin();
     registers(SUB1, 1, 0, 10);
     registers(SUB2, 2, 20, 60);
@@ -104,9 +99,8 @@ static void test_linear__a_lookup_may_not_see_an_older_row_than_an_earlier_looku
     assert_int_equal(judged(false), LINEAR_NO);
 }
 
-static void test_linear__an_acknowledged_registration_that_is_undone_is_caught(void **state)
+TEST(test_linear__an_acknowledged_registration_that_is_undone_is_caught)
 {
-    (void)state;
     begin();
     registers(SUB1, 1, 0, 10);
     registers(SUB2, 2, 20, 30);
@@ -115,27 +109,24 @@ static void test_linear__an_acknowledged_registration_that_is_undone_is_caught(v
     assert_int_equal(judged(false), LINEAR_NO);
 }
 
-static void test_linear__an_owner_without_a_registration_is_caught(void **state)
+TEST(test_linear__an_owner_without_a_registration_is_caught)
 {
-    (void)state;
     begin();
     registers(SUB1, 1, 0, 10);
     finds(SUB2, 3, 20, 30);
     assert_int_equal(judged(false), LINEAR_NO);
 }
 
-static void test_linear__an_epoch_given_twice_is_caught(void **state)
+TEST(test_linear__an_epoch_given_twice_is_caught)
 {
-    (void)state;
     begin();
     registers(SUB1, 4, 0, 10);
     registers(SUB2, 4, 20, 30);
     assert_int_equal(judged(false), LINEAR_NO);
 }
 
-static void test_linear__an_unanswered_registration_may_have_happened_late(void **state)
+TEST(test_linear__an_unanswered_registration_may_have_happened_late)
 {
-    (void)state;
     begin();
     registers(SUB1, 1, 0, 10);
     registers(SUB2, 0, 20, LINEAR_NEVER);
@@ -145,9 +136,8 @@ static void test_linear__an_unanswered_registration_may_have_happened_late(void 
     assert_int_equal(judged(false), LINEAR_YES);
 }
 
-static void test_linear__an_unanswered_registration_may_never_have_happened(void **state)
+TEST(test_linear__an_unanswered_registration_may_never_have_happened)
 {
-    (void)state;
     begin();
     registers(SUB1, 1, 0, 10);
     registers(SUB2, 0, 20, LINEAR_NEVER);
@@ -157,9 +147,8 @@ static void test_linear__an_unanswered_registration_may_never_have_happened(void
     assert_int_equal(judged(false), LINEAR_YES);
 }
 
-static void test_linear__an_unanswered_registration_happens_once(void **state)
+TEST(test_linear__an_unanswered_registration_happens_once)
 {
-    (void)state;
     begin();
     registers(SUB1, 1, 0, 10);
     registers(SUB2, 0, 20, LINEAR_NEVER);
@@ -169,9 +158,8 @@ static void test_linear__an_unanswered_registration_happens_once(void **state)
     assert_int_equal(judged(false), LINEAR_NO);
 }
 
-static void test_linear__an_older_counter_has_no_effect(void **state)
+TEST(test_linear__an_older_counter_has_no_effect)
 {
-    (void)state;
     begin();
     registers(SUB1, 1, 0, 10);
     registers(SUB2, 0, 20, LINEAR_NEVER);
@@ -181,9 +169,8 @@ static void test_linear__an_older_counter_has_no_effect(void **state)
     assert_int_equal(judged(false), LINEAR_NO);
 }
 
-static void test_linear__a_release_and_a_preserved_call_need_no_operation(void **state)
+TEST(test_linear__a_release_and_a_preserved_call_need_no_operation)
 {
-    (void)state;
     begin();
     registers(SUB1, 1, 0, 10);
     finds(NOONE, 2, 20, 30);
@@ -193,9 +180,8 @@ static void test_linear__a_release_and_a_preserved_call_need_no_operation(void *
     assert_int_equal(judged(false), LINEAR_YES);
 }
 
-static void test_linear__a_preserved_call_does_not_end_without_a_registration(void **state)
+TEST(test_linear__a_preserved_call_does_not_end_without_a_registration)
 {
-    (void)state;
     begin();
     registers(SUB1, 1, 0, 10);
     finds(NOONE, 2, 20, 30)->state = DEVICE_STATE_IN_CALL;
@@ -204,9 +190,8 @@ static void test_linear__a_preserved_call_does_not_end_without_a_registration(vo
     assert_int_equal(judged(false), LINEAR_NO);
 }
 
-static void test_linear__only_a_route_point_moves_without_a_registration(void **state)
+TEST(test_linear__only_a_route_point_moves_without_a_registration)
 {
-    (void)state;
     begin();
     finds(SUB1, 1, 0, 10);
     finds(SUB2, 3, 20, 30);
@@ -214,9 +199,8 @@ static void test_linear__only_a_route_point_moves_without_a_registration(void **
     assert_int_equal(judged(true), LINEAR_YES);
 }
 
-static void test_linear__a_route_point_may_be_opened_and_lost_between_lookups(void **state)
+TEST(test_linear__a_route_point_may_be_opened_and_lost_between_lookups)
 {
-    (void)state;
     begin();
     finds(SUB1, 1, 0, 10);
     finds(NOONE, 4, 20, 30);
@@ -229,9 +213,8 @@ static void test_linear__a_route_point_may_be_opened_and_lost_between_lookups(vo
     assert_int_equal(judged(false), LINEAR_NO);
 }
 
-static void test_linear__too_many_pending_operations_exceed_the_search(void **state)
+TEST(test_linear__too_many_pending_operations_exceed_the_search)
 {
-    (void)state;
     begin();
     registers(SUB1, 1, 0, 10);
     for (int64_t i = 0; i <= LINEAR_PENDING_MAX; i++) {
@@ -242,9 +225,8 @@ static void test_linear__too_many_pending_operations_exceed_the_search(void **st
     assert_int_equal(judged(false), LINEAR_BEYOND);
 }
 
-static void test_linear__unanswered_retries_are_dropped_once_a_later_one_succeeds(void **state)
+TEST(test_linear__unanswered_retries_are_dropped_once_a_later_one_succeeds)
 {
-    (void)state;
     begin();
     for (int64_t round = 0; round < 6; round++) {
         for (int64_t i = 0; i < 30; i++) {
@@ -328,9 +310,8 @@ static bool any_order(uint32_t left, struct truth t, int by_itself)
 }
 
 /* Random small histories, most of them nearly valid, judged by linear_check and by brute force. */
-static void test_linear__agrees_with_trying_every_order(void **state)
+TEST(test_linear__agrees_with_trying_every_order)
 {
-    (void)state;
     struct rand_state r = {20250101};
     uint32_t yes = 0;
     uint32_t no = 0;
@@ -384,9 +365,8 @@ static void test_linear__agrees_with_trying_every_order(void **state)
     assert_true(no > 2000);
 }
 
-static void test_linear__an_epoch_may_leap_at_a_recovery_and_only_there(void **state)
+TEST(test_linear__an_epoch_may_leap_at_a_recovery_and_only_there)
 {
-    (void)state;
     begin();
     registers(SUB1, 1, 0, 10);
     registers(SUB2, 200001, 40, 50);
@@ -398,28 +378,3 @@ static void test_linear__an_epoch_may_leap_at_a_recovery_and_only_there(void **s
     finds(SUB1, 1, 60, 70);
     assert_int_equal(judged(false), LINEAR_NO);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_linear__a_sequential_history_is_linearizable),
-    cmocka_unit_test(test_linear__an_empty_history_is_linearizable),
-    cmocka_unit_test(test_linear__a_stale_lookup_is_caught),
-    cmocka_unit_test(test_linear__lookups_during_a_registration_may_see_the_old_or_new_row),
-    cmocka_unit_test(test_linear__a_lookup_may_not_see_an_older_row_than_an_earlier_lookup),
-    cmocka_unit_test(test_linear__an_acknowledged_registration_that_is_undone_is_caught),
-    cmocka_unit_test(test_linear__an_owner_without_a_registration_is_caught),
-    cmocka_unit_test(test_linear__an_epoch_given_twice_is_caught),
-    cmocka_unit_test(test_linear__an_unanswered_registration_may_have_happened_late),
-    cmocka_unit_test(test_linear__an_unanswered_registration_may_never_have_happened),
-    cmocka_unit_test(test_linear__an_unanswered_registration_happens_once),
-    cmocka_unit_test(test_linear__an_older_counter_has_no_effect),
-    cmocka_unit_test(test_linear__a_release_and_a_preserved_call_need_no_operation),
-    cmocka_unit_test(test_linear__a_preserved_call_does_not_end_without_a_registration),
-    cmocka_unit_test(test_linear__only_a_route_point_moves_without_a_registration),
-    cmocka_unit_test(test_linear__a_route_point_may_be_opened_and_lost_between_lookups),
-    cmocka_unit_test(test_linear__too_many_pending_operations_exceed_the_search),
-    cmocka_unit_test(test_linear__unanswered_retries_are_dropped_once_a_later_one_succeeds),
-    cmocka_unit_test(test_linear__agrees_with_trying_every_order),
-    cmocka_unit_test(test_linear__an_epoch_may_leap_at_a_recovery_and_only_there),
-};
-
-UNIT_MAIN(tests);

@@ -33,9 +33,8 @@ static const struct check_result *call_over(uint32_t switches, uint32_t cut_rows
     return good_run_judged("TCD-1");
 }
 
-static void test_long_run__a_call_has_one_cut_record_for_each_switch_that_it_outlived(void **state)
+TEST(test_long_run__a_call_has_one_cut_record_for_each_switch_that_it_outlived)
 {
-    (void)state;
     struct ledger l;
     assert_int_equal(call_over(15, 15, &l)->verdict, VERDICT_PASS);
     assert_int_equal(l.entries[0].found, LEDGER_SPLIT);
@@ -47,9 +46,8 @@ static void test_long_run__a_call_has_one_cut_record_for_each_switch_that_it_out
     history_free(&good);
 }
 
-static void test_long_run__a_long_call_with_missing_records_counts_as_lost(void **state)
+TEST(test_long_run__a_long_call_with_missing_records_counts_as_lost)
 {
-    (void)state;
     struct ledger l;
     assert_int_equal(call_over(15, 13, &l)->verdict, VERDICT_FAIL);
     assert_int_equal(l.entries[0].found, LEDGER_LOST);
@@ -57,9 +55,8 @@ static void test_long_run__a_long_call_with_missing_records_counts_as_lost(void 
     history_free(&good);
 }
 
-static void test_long_run__a_call_that_is_cut_too_often_to_count_is_not_judged(void **state)
+TEST(test_long_run__a_call_that_is_cut_too_often_to_count_is_not_judged)
 {
-    (void)state;
     struct ledger l;
     const struct check_result *result = call_over(EXPECT_PARTIALS_MAX + 5, 20, &l);
     assert_int_equal(result->verdict, VERDICT_INCONCLUSIVE);
@@ -68,9 +65,8 @@ static void test_long_run__a_call_that_is_cut_too_often_to_count_is_not_judged(v
     history_free(&good);
 }
 
-static void test_long_run__two_active_sides_are_caught_after_many_epochs(void **state)
+TEST(test_long_run__two_active_sides_are_caught_after_many_epochs)
 {
-    (void)state;
     const int64_t epochs = 700;
     good_run_begin(NULL);
 
@@ -84,9 +80,8 @@ static void test_long_run__two_active_sides_are_caught_after_many_epochs(void **
     good_run_caught("PG-1");
 }
 
-static void test_long_run__an_event_applied_twice_is_caught_after_many_providers(void **state)
+TEST(test_long_run__an_event_applied_twice_is_caught_after_many_providers)
 {
-    (void)state;
     good_run_begin(NULL);
 
     for (int64_t provider = 1; provider <= 400; provider++) {
@@ -100,13 +95,3 @@ static void test_long_run__an_event_applied_twice_is_caught_after_many_providers
 
     good_run_caught("CTI-1");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_long_run__a_call_has_one_cut_record_for_each_switch_that_it_outlived),
-    cmocka_unit_test(test_long_run__a_long_call_with_missing_records_counts_as_lost),
-    cmocka_unit_test(test_long_run__a_call_that_is_cut_too_often_to_count_is_not_judged),
-    cmocka_unit_test(test_long_run__two_active_sides_are_caught_after_many_epochs),
-    cmocka_unit_test(test_long_run__an_event_applied_twice_is_caught_after_many_providers),
-};
-
-UNIT_MAIN(tests);

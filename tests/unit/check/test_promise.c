@@ -34,9 +34,8 @@ static void must_keep_something(const struct scenario *s)
     assert_true(musts > 0);
 }
 
-static void test_promise__every_shipped_scenario_has_a_required_promise(void **state)
+TEST(test_promise__every_shipped_scenario_has_a_required_promise)
 {
-    (void)state;
     each_file(FILES, 16, must_keep_something);
 }
 
@@ -52,9 +51,8 @@ static void mark_judges(const struct scenario *s)
     }
 }
 
-static void test_promise__every_judge_is_used_by_a_shipped_scenario(void **state)
+TEST(test_promise__every_judge_is_used_by_a_shipped_scenario)
 {
-    (void)state;
     size_t n = 0;
     const struct promise_judge *judges = promise_judges(&n);
     assert_true(n > 0 && n < sizeof used);
@@ -104,10 +102,8 @@ static void expect_complaint(const char *promises, const char *place, const char
     free(messages);
 }
 
-static void test_promise__an_unknown_judge_is_refused_with_its_position_and_a_suggestion(
-    void **state)
+TEST(test_promise__an_unknown_judge_is_refused_with_its_position_and_a_suggestion)
 {
-    (void)state;
     expect_complaint("  - {id: A, judge: idle_phone_rehome, text: a}\n",
                      "mine.yaml:13:20: ", "there is no judge 'idle_phone_rehome'");
     expect_complaint("  - {id: A, judge: idle_phone_rehome, text: a}\n",
@@ -116,9 +112,8 @@ static void test_promise__an_unknown_judge_is_refused_with_its_position_and_a_su
                      "mine.yaml:13:20: ", "did you mean 'TCD-1'?");
 }
 
-static void test_promise__a_malformed_or_duplicate_id_is_refused(void **state)
+TEST(test_promise__a_malformed_or_duplicate_id_is_refused)
 {
-    (void)state;
     expect_complaint("  - {id: my phones, judge: TCD-1, text: a}\n",
                      "mine.yaml:13:10: ", "capital letters");
     expect_complaint("  - {id: TCD-1, judge: TCD-1, text: a}\n",
@@ -127,18 +122,16 @@ static void test_promise__a_malformed_or_duplicate_id_is_refused(void **state)
                      "mine.yaml:14:10: ", "there are two promises 'A'");
 }
 
-static void test_promise__an_unknown_condition_is_refused(void **state)
+TEST(test_promise__an_unknown_condition_is_refused)
 {
-    (void)state;
     expect_complaint("  - {id: A, judge: pg_switches, text: a, when: pg_lost_ctimanger}\n",
                      "mine.yaml:13:48: ", "there is no condition 'pg_lost_ctimanger'");
     expect_complaint("  - {id: A, judge: pg_switches, text: a, when: pg_lost_ctimanger}\n",
                      "mine.yaml:13:48: ", "did you mean 'pg_lost_ctimanager'?");
 }
 
-static void test_promise__a_bound_that_the_judge_cannot_use_is_refused(void **state)
+TEST(test_promise__a_bound_that_the_judge_cannot_use_is_refused)
 {
-    (void)state;
     expect_complaint("  - {id: A, judge: pg_switches, text: a, at_most: soon}\n",
                      "mine.yaml:13:51: ", "at_most 'soon' is not a time");
     expect_complaint("  - {id: A, judge: pg_switches, text: a, at_most: 0s}\n",
@@ -176,9 +169,8 @@ static const struct check_result *judged(const char *judge, bool must, enum verd
     return &results[n - 1];
 }
 
-static void test_promise__a_promise_that_names_an_invariant_copies_its_result(void **state)
+TEST(test_promise__a_promise_that_names_an_invariant_copies_its_result)
 {
-    (void)state;
     enum verdict whole;
     good_run_make();
     snprintf(good_rows[GOOD_ROW_DONE].hash, sizeof good_rows[0].hash, "amended");
@@ -205,9 +197,8 @@ static enum verdict with_one_late(const char *at_most, const char *at_least)
     return judged_by(&p, &whole)->verdict;
 }
 
-static void test_promise__at_most_and_at_least_replace_the_judges_defaults(void **state)
+TEST(test_promise__at_most_and_at_least_replace_the_judges_defaults)
 {
-    (void)state;
     int64_t latest = 0;
     int64_t before = 0;
     char between[PROMISE_BOUND_LEN];
@@ -238,9 +229,8 @@ static void test_promise__at_most_and_at_least_replace_the_judges_defaults(void 
     history_free(&good);
 }
 
-static void test_promise__the_bounds_are_appended_to_the_observation(void **state)
+TEST(test_promise__the_bounds_are_appended_to_the_observation)
 {
-    (void)state;
     enum verdict whole;
     const struct promise p = {.id = "MINE",
                               .judge = "idle_phones_rehome",
@@ -255,9 +245,8 @@ static void test_promise__the_bounds_are_appended_to_the_observation(void **stat
 }
 
 /* The fault takes down sub1, and with it the active side's CTI Manager, but not the side itself. */
-static void test_promise__a_promise_whose_condition_is_false_does_not_apply(void **state)
+TEST(test_promise__a_promise_whose_condition_is_false_does_not_apply)
 {
-    (void)state;
     enum verdict whole;
     struct promise p = {.id = "MINE", .judge = "no_leader", .text = "mine", .must = true};
     good_run_make();
@@ -274,9 +263,8 @@ static void test_promise__a_promise_whose_condition_is_false_does_not_apply(void
     history_free(&good);
 }
 
-static void test_promise__each_condition_holds_for_its_fault_only(void **state)
+TEST(test_promise__each_condition_holds_for_its_fault_only)
 {
-    (void)state;
     good_run_make();
     good_run_finish();
     assert_true(incident_callmanager_lost(&good));
@@ -293,9 +281,8 @@ static void test_promise__each_condition_holds_for_its_fault_only(void **state)
     history_free(&good);
 }
 
-static void test_promise__a_promise_with_an_unknown_judge_is_inconclusive(void **state)
+TEST(test_promise__a_promise_with_an_unknown_judge_is_inconclusive)
 {
-    (void)state;
     enum verdict whole;
     good_run_make();
     good_run_finish();
@@ -305,20 +292,3 @@ static void test_promise__a_promise_with_an_unknown_judge_is_inconclusive(void *
     assert_int_equal(whole, VERDICT_INCONCLUSIVE);
     history_free(&good);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_promise__every_shipped_scenario_has_a_required_promise),
-    cmocka_unit_test(test_promise__every_judge_is_used_by_a_shipped_scenario),
-    cmocka_unit_test(test_promise__an_unknown_judge_is_refused_with_its_position_and_a_suggestion),
-    cmocka_unit_test(test_promise__a_malformed_or_duplicate_id_is_refused),
-    cmocka_unit_test(test_promise__an_unknown_condition_is_refused),
-    cmocka_unit_test(test_promise__a_bound_that_the_judge_cannot_use_is_refused),
-    cmocka_unit_test(test_promise__at_most_and_at_least_replace_the_judges_defaults),
-    cmocka_unit_test(test_promise__the_bounds_are_appended_to_the_observation),
-    cmocka_unit_test(test_promise__a_promise_whose_condition_is_false_does_not_apply),
-    cmocka_unit_test(test_promise__each_condition_holds_for_its_fault_only),
-    cmocka_unit_test(test_promise__a_promise_that_names_an_invariant_copies_its_result),
-    cmocka_unit_test(test_promise__a_promise_with_an_unknown_judge_is_inconclusive),
-};
-
-UNIT_MAIN(tests);

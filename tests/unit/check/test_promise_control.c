@@ -42,10 +42,9 @@ static void make(void)
     good_run_event(EVENT_LINK_UP, GOOD_FLEET, GOOD_END)->peer = GOOD_SUB1;
 }
 
-static void test_promise_control__a_good_run_passes(void **state)
+TEST(test_promise_control__a_good_run_passes)
 {
     static const char *const ids[] = {"S5-NO-CONTROL", "S5-BACK", "S5-ROUTED"};
-    (void)state;
     make();
     good_run_finish();
     for (size_t i = 0; i < sizeof ids / sizeof ids[0]; i++) {
@@ -57,33 +56,29 @@ static void test_promise_control__a_good_run_passes(void **state)
     history_free(&good);
 }
 
-static void test_promise_control__an_active_side_during_the_gap_is_caught(void **state)
+TEST(test_promise_control__an_active_side_during_the_gap_is_caught)
 {
-    (void)state;
     make();
     good_run_event(EVENT_PG_ACTIVE, GOOD_PGA, GOOD_FAULT + 2000 * GOOD_MS)->value = 2;
     good_run_caught("S5-NO-CONTROL");
 }
 
-static void test_promise_control__a_call_routed_during_the_gap_is_caught(void **state)
+TEST(test_promise_control__a_call_routed_during_the_gap_is_caught)
 {
-    (void)state;
     make();
     good_run_routed(5003, GOOD_PGA, 0x103, SECOND + 2000 * GOOD_MS);
     good_run_caught("S5-NO-CONTROL");
 }
 
-static void test_promise_control__a_late_activation_after_the_gap_is_caught(void **state)
+TEST(test_promise_control__a_late_activation_after_the_gap_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_PG_ACTIVE, GOOD_PGB, SECOND_END)->at.us = SECOND_END + 11000 * GOOD_MS;
     good_run_caught("S5-BACK");
 }
 
-static void test_promise_control__a_pass_needs_the_return_of_a_pg_and_of_a_cti_manager(void **state)
+TEST(test_promise_control__a_pass_needs_the_return_of_a_pg_and_of_a_cti_manager)
 {
-    (void)state;
     make();
     for (size_t i = 0; i < good.events_n; i++) {
         if (good_events[i].at.us >= SECOND && good_events[i].kind == EVENT_FAULT) {
@@ -97,17 +92,15 @@ static void test_promise_control__a_pass_needs_the_return_of_a_pg_and_of_a_cti_m
     history_free(&good);
 }
 
-static void test_promise_control__no_routed_call_after_a_gap_is_caught(void **state)
+TEST(test_promise_control__no_routed_call_after_a_gap_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_ROUTED, GOOD_ICMA, SECOND_END)->value2 = ROUTE_NONE;
     good_run_caught("S5-ROUTED");
 }
 
-static void test_promise_control__more_than_16_gaps_are_inconclusive(void **state)
+TEST(test_promise_control__more_than_16_gaps_are_inconclusive)
 {
-    (void)state;
     good_run_begin("no-control");
     for (int64_t i = 0; i < 17; i++) {
         int64_t at = GOOD_FAULT + i * 2000 * GOOD_MS;
@@ -124,9 +117,8 @@ static void test_promise_control__more_than_16_gaps_are_inconclusive(void **stat
     history_free(&good);
 }
 
-static void test_promise_control__a_call_routed_by_another_pg_pair_does_not_count(void **state)
+TEST(test_promise_control__a_call_routed_by_another_pg_pair_does_not_count)
 {
-    (void)state;
     make();
     directory_add_agents(&good_topology,
                          (struct topology_agent){.id = {5011}, .phone = {11}, .pair = 5001}, 1,
@@ -134,16 +126,3 @@ static void test_promise_control__a_call_routed_by_another_pg_pair_does_not_coun
     good_run_find(EVENT_ROUTED, GOOD_ICMA, SECOND_END)->value = 5011;
     good_run_caught("S5-ROUTED");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_promise_control__more_than_16_gaps_are_inconclusive),
-    cmocka_unit_test(test_promise_control__a_good_run_passes),
-    cmocka_unit_test(test_promise_control__an_active_side_during_the_gap_is_caught),
-    cmocka_unit_test(test_promise_control__a_call_routed_during_the_gap_is_caught),
-    cmocka_unit_test(test_promise_control__a_late_activation_after_the_gap_is_caught),
-    cmocka_unit_test(test_promise_control__a_pass_needs_the_return_of_a_pg_and_of_a_cti_manager),
-    cmocka_unit_test(test_promise_control__no_routed_call_after_a_gap_is_caught),
-    cmocka_unit_test(test_promise_control__a_call_routed_by_another_pg_pair_does_not_count),
-};
-
-UNIT_MAIN(tests);

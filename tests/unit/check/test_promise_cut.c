@@ -55,42 +55,37 @@ static void all_pass(const char *const *ids, size_t n)
     history_free(&good);
 }
 
-static void test_promise_cut__a_good_run_passes(void **state)
+TEST(test_promise_cut__a_good_run_passes)
 {
     static const char *const ids[] = {"S9-NOTICED", "S9-KEEPS",   "S9-HEAVIER", "S9-ONE-ACTIVE",
                                       "S9-ROUTED",  "S9-STANDBY", "S9-PG-STAYS"};
-    (void)state;
     make();
     all_pass(ids, sizeof ids / sizeof ids[0]);
 }
 
-static void test_promise_cut__a_side_that_does_not_detect_the_cut_is_caught(void **state)
+TEST(test_promise_cut__a_side_that_does_not_detect_the_cut_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_LINK_DOWN, GOOD_PGB, SECOND)->kind = EVENT_LINK_UP;
     good_run_caught("S9-NOTICED");
 }
 
-static void test_promise_cut__a_switch_between_sides_of_equal_weight_is_caught(void **state)
+TEST(test_promise_cut__a_switch_between_sides_of_equal_weight_is_caught)
 {
-    (void)state;
     make();
     good_run_event(EVENT_PG_ACTIVE, GOOD_PGB, GOOD_FAULT + 2000 * GOOD_MS)->value = 2;
     good_run_caught("S9-KEEPS");
 }
 
-static void test_promise_cut__a_heavier_side_that_does_not_take_over_is_caught(void **state)
+TEST(test_promise_cut__a_heavier_side_that_does_not_take_over_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_PG_ACTIVE, GOOD_PGB, SECOND)->at.us = SECOND_END + 100 * GOOD_MS;
     good_run_caught("S9-HEAVIER");
 }
 
-static void test_promise_cut__a_grant_under_an_older_epoch_is_caught(void **state)
+TEST(test_promise_cut__a_grant_under_an_older_epoch_is_caught)
 {
-    (void)state;
     make();
     struct event *e = good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, SECOND + 4000 * GOOD_MS);
     e->peer = GOOD_PGA;
@@ -99,33 +94,29 @@ static void test_promise_cut__a_grant_under_an_older_epoch_is_caught(void **stat
     good_run_caught("S9-ONE-ACTIVE");
 }
 
-static void test_promise_cut__two_sides_of_one_epoch_are_caught(void **state)
+TEST(test_promise_cut__two_sides_of_one_epoch_are_caught)
 {
-    (void)state;
     make();
     good_run_event(EVENT_PG_ACTIVE, GOOD_PGA, SECOND + 4000 * GOOD_MS)->value = 2;
     good_run_caught("S9-ONE-ACTIVE");
 }
 
-static void test_promise_cut__a_cut_without_calls_is_caught(void **state)
+TEST(test_promise_cut__a_cut_without_calls_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_ROUTED, GOOD_ICMA, SECOND)->value2 = ROUTE_NONE;
     good_run_caught("S9-ROUTED");
 }
 
-static void test_promise_cut__a_standby_that_never_syncs_is_caught(void **state)
+TEST(test_promise_cut__a_standby_that_never_syncs_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_PG_SYNCED, GOOD_PGA, SECOND_END)->kind = EVENT_LINK_UP;
     good_run_caught("S9-STANDBY");
 }
 
-static void test_promise_cut__a_pg_that_fails_back_is_caught(void **state)
+TEST(test_promise_cut__a_pg_that_fails_back_is_caught)
 {
-    (void)state;
     make();
     good_run_event(EVENT_PG_ACTIVE, GOOD_PGA, SECOND_END + 5000 * GOOD_MS)->value = 3;
     good_run_caught("S9-PG-STAYS");
@@ -142,33 +133,29 @@ static void make_visible(void)
     good_run_event(EVENT_LINK_UP, GOOD_FLEET, GOOD_END)->peer = GOOD_SUB1;
 }
 
-static void test_promise_cut__a_takeover_after_a_visible_network_cut_passes(void **state)
+TEST(test_promise_cut__a_takeover_after_a_visible_network_cut_passes)
 {
     static const char *const ids[] = {"S10-LETS-GO", "S10-TAKEN", "S10-ONE-ACTIVE"};
-    (void)state;
     make_visible();
     all_pass(ids, sizeof ids / sizeof ids[0]);
 }
 
-static void test_promise_cut__a_cut_off_side_that_stays_active_is_caught(void **state)
+TEST(test_promise_cut__a_cut_off_side_that_stays_active_is_caught)
 {
-    (void)state;
     make_visible();
     good_run_find(EVENT_PG_STANDBY, GOOD_PGA, GOOD_FAULT)->kind = EVENT_LINK_UP;
     good_run_caught("S10-LETS-GO");
 }
 
-static void test_promise_cut__a_side_active_without_all_monitors_is_caught(void **state)
+TEST(test_promise_cut__a_side_active_without_all_monitors_is_caught)
 {
-    (void)state;
     make_visible();
     good_run_find(EVENT_PG_ACTIVE, GOOD_PGB, GOOD_FAULT)->value2 = 10;
     good_run_caught("S10-TAKEN");
 }
 
-static void test_promise_cut__more_than_32_cuts_are_inconclusive(void **state)
+TEST(test_promise_cut__more_than_32_cuts_are_inconclusive)
 {
-    (void)state;
     good_run_begin("private-cut");
     for (int64_t i = 0; i < 33; i++) {
         cut(EVENT_FAULT, "partition private", GOOD_FAULT + i * 1000 * GOOD_MS);
@@ -181,21 +168,3 @@ static void test_promise_cut__more_than_32_cuts_are_inconclusive(void **state)
     assert_non_null(strstr(r->observed, "more than 32 cuts"));
     history_free(&good);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_promise_cut__more_than_32_cuts_are_inconclusive),
-    cmocka_unit_test(test_promise_cut__a_good_run_passes),
-    cmocka_unit_test(test_promise_cut__a_side_that_does_not_detect_the_cut_is_caught),
-    cmocka_unit_test(test_promise_cut__a_switch_between_sides_of_equal_weight_is_caught),
-    cmocka_unit_test(test_promise_cut__a_heavier_side_that_does_not_take_over_is_caught),
-    cmocka_unit_test(test_promise_cut__a_grant_under_an_older_epoch_is_caught),
-    cmocka_unit_test(test_promise_cut__two_sides_of_one_epoch_are_caught),
-    cmocka_unit_test(test_promise_cut__a_cut_without_calls_is_caught),
-    cmocka_unit_test(test_promise_cut__a_standby_that_never_syncs_is_caught),
-    cmocka_unit_test(test_promise_cut__a_pg_that_fails_back_is_caught),
-    cmocka_unit_test(test_promise_cut__a_takeover_after_a_visible_network_cut_passes),
-    cmocka_unit_test(test_promise_cut__a_cut_off_side_that_stays_active_is_caught),
-    cmocka_unit_test(test_promise_cut__a_side_active_without_all_monitors_is_caught),
-};
-
-UNIT_MAIN(tests);

@@ -33,11 +33,10 @@ static void make(void)
     good_run_event(EVENT_LINK_UP, GOOD_FLEET, GOOD_END)->peer = GOOD_SUB1;
 }
 
-static void test_promise_flap__a_good_run_passes(void **state)
+TEST(test_promise_flap__a_good_run_passes)
 {
     static const char *const ids[] = {"S16-FLAPS",  "S16-MOVES",   "S16-TAKEN",   "S16-ONE-ACTIVE",
                                       "S16-ROUTED", "S16-STANDBY", "S16-PG-STAYS"};
-    (void)state;
     make();
     good_run_finish();
     for (size_t i = 0; i < sizeof ids / sizeof ids[0]; i++) {
@@ -49,9 +48,8 @@ static void test_promise_flap__a_good_run_passes(void **state)
     history_free(&good);
 }
 
-static void test_promise_flap__a_single_cut_is_inconclusive(void **state)
+TEST(test_promise_flap__a_single_cut_is_inconclusive)
 {
-    (void)state;
     make();
     for (size_t i = 0; i < good.events_n; i++) {
         if (good_events[i].kind == EVENT_FAULT && good_events[i].at.us > GOOD_FAULT) {
@@ -64,9 +62,8 @@ static void test_promise_flap__a_single_cut_is_inconclusive(void **state)
     history_free(&good);
 }
 
-static void test_promise_flap__a_side_that_detects_under_half_of_the_cuts_is_caught(void **state)
+TEST(test_promise_flap__a_side_that_detects_under_half_of_the_cuts_is_caught)
 {
-    (void)state;
     make();
     for (int i = 0; i < FLAPS / 2 + 1; i++) {
         good_run_find(EVENT_LINK_DOWN, GOOD_PGA, GOOD_FAULT)->kind = EVENT_LINK_UP;
@@ -74,56 +71,38 @@ static void test_promise_flap__a_side_that_detects_under_half_of_the_cuts_is_cau
     good_run_caught("S16-FLAPS");
 }
 
-static void test_promise_flap__a_pair_that_switches_at_every_flap_is_caught(void **state)
+TEST(test_promise_flap__a_pair_that_switches_at_every_flap_is_caught)
 {
-    (void)state;
     make();
     good_run_activates(GOOD_PGA, GOOD_SUB1, 3, GOOD_FAULT + PERIOD + 1500 * GOOD_MS);
     good_run_activates(GOOD_PGB, GOOD_SUB2, 4, GOOD_FAULT + 2 * PERIOD + 500 * GOOD_MS);
     good_run_caught("S16-MOVES");
 }
 
-static void test_promise_flap__a_side_without_all_monitors_is_caught(void **state)
+TEST(test_promise_flap__a_side_without_all_monitors_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_PG_ACTIVE, GOOD_PGB, GOOD_FAULT)->value2 = 10;
     good_run_caught("S16-TAKEN");
 }
 
-static void test_promise_flap__a_takeover_only_after_the_last_flap_is_caught(void **state)
+TEST(test_promise_flap__a_takeover_only_after_the_last_flap_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_PG_ACTIVE, GOOD_PGB, GOOD_FAULT)->at.us = LAST_HEAL;
     good_run_caught("S16-TAKEN");
 }
 
-static void test_promise_flap__no_routed_call_after_the_last_flap_is_caught(void **state)
+TEST(test_promise_flap__no_routed_call_after_the_last_flap_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_ROUTED, GOOD_ICMA, LAST_HEAL)->value2 = ROUTE_NONE;
     good_run_caught("S16-ROUTED");
 }
 
-static void test_promise_flap__a_side_that_fails_back_afterwards_is_caught(void **state)
+TEST(test_promise_flap__a_side_that_fails_back_afterwards_is_caught)
 {
-    (void)state;
     make();
     good_run_event(EVENT_PG_ACTIVE, GOOD_PGA, LAST_HEAL + 5000 * GOOD_MS)->value = 3;
     good_run_caught("S16-PG-STAYS");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_promise_flap__a_good_run_passes),
-    cmocka_unit_test(test_promise_flap__a_single_cut_is_inconclusive),
-    cmocka_unit_test(test_promise_flap__a_side_that_detects_under_half_of_the_cuts_is_caught),
-    cmocka_unit_test(test_promise_flap__a_pair_that_switches_at_every_flap_is_caught),
-    cmocka_unit_test(test_promise_flap__a_side_without_all_monitors_is_caught),
-    cmocka_unit_test(test_promise_flap__a_takeover_only_after_the_last_flap_is_caught),
-    cmocka_unit_test(test_promise_flap__no_routed_call_after_the_last_flap_is_caught),
-    cmocka_unit_test(test_promise_flap__a_side_that_fails_back_afterwards_is_caught),
-};
-
-UNIT_MAIN(tests);

@@ -60,34 +60,30 @@ static struct history_leg *make(void)
     return refused;
 }
 
-static void test_promise_gone__a_good_run_passes(void **state)
+TEST(test_promise_gone__a_good_run_passes)
 {
     static const char *const ids[] = {"S14-NO-ROUTE", "S14-WAIT", "S14-PG",
                                       "S14-OUTBOX",   "S14-PAIR", "S14-ROUTED"};
-    (void)state;
     make();
     good_icm_all_pass(ids, sizeof ids / sizeof ids[0]);
 }
 
-static void test_promise_gone__a_call_routed_without_a_controller_is_caught(void **state)
+TEST(test_promise_gone__a_call_routed_without_a_controller_is_caught)
 {
-    (void)state;
     make();
     good_run_routed(5003, GOOD_PGA, 0x113, GOOD_FAULT + 3000 * GOOD_MS);
     good_run_caught("S14-NO-ROUTE");
 }
 
-static void test_promise_gone__a_controller_that_never_serves_again_is_caught(void **state)
+TEST(test_promise_gone__a_controller_that_never_serves_again_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_MDS_STATE, GOOD_ICMA, GOOD_RETURN)->value = MDS_STATE_ISOLATED_DISABLED;
     good_run_caught("S14-NO-ROUTE");
 }
 
-static void test_promise_gone__a_run_with_a_surviving_side_is_inconclusive(void **state)
+TEST(test_promise_gone__a_run_with_a_surviving_side_is_inconclusive)
 {
-    (void)state;
     make();
     for (size_t i = 0; i < good.events_n; i++) {
         if (good_events[i].kind == EVENT_FAULT && good_events[i].peer.v == GOOD_ICMB.v) {
@@ -100,64 +96,43 @@ static void test_promise_gone__a_run_with_a_surviving_side_is_inconclusive(void 
     history_free(&good);
 }
 
-static void test_promise_gone__a_caller_who_is_turned_away_early_is_caught(void **state)
+TEST(test_promise_gone__a_caller_who_is_turned_away_early_is_caught)
 {
-    (void)state;
     make()->end_us = REFUSED_BEGIN + 2000 * GOOD_MS;
     good_run_caught("S14-WAIT");
 }
 
-static void test_promise_gone__a_caller_who_is_dropped_is_caught(void **state)
+TEST(test_promise_gone__a_caller_who_is_dropped_is_caught)
 {
-    (void)state;
     make()->reason = REASON_UNREGISTERED;
     good_run_caught("S14-WAIT");
 }
 
-static void test_promise_gone__a_record_that_is_not_delivered_is_caught(void **state)
+TEST(test_promise_gone__a_record_that_is_not_delivered_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_TCD_STORED, GOOD_ICMA, SERVES)->value++;
     good_run_find(EVENT_TCD_STORED, GOOD_ICMB, SERVES)->value++;
     good_run_caught("S14-OUTBOX");
 }
 
-static void test_promise_gone__a_side_that_does_not_pair_again_is_caught(void **state)
+TEST(test_promise_gone__a_side_that_does_not_pair_again_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_MDS_STATE, GOOD_ICMB, SERVES)->value = MDS_STATE_ISOLATED_DISABLED;
     good_run_caught("S14-PAIR");
 }
 
-static void test_promise_gone__a_logger_that_does_not_recover_rows_is_caught(void **state)
+TEST(test_promise_gone__a_logger_that_does_not_recover_rows_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_RECOVERED, GOOD_ICMB, SERVES)->kind = EVENT_LINK_UP;
     good_run_caught("S14-PAIR");
 }
 
-static void test_promise_gone__a_waiting_caller_who_is_routed_too_late_is_caught(void **state)
+TEST(test_promise_gone__a_waiting_caller_who_is_routed_too_late_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_ROUTED, GOOD_ICMA, SERVES)->at.us += 11000 * GOOD_MS;
     good_run_caught("S14-ROUTED");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_promise_gone__a_good_run_passes),
-    cmocka_unit_test(test_promise_gone__a_call_routed_without_a_controller_is_caught),
-    cmocka_unit_test(test_promise_gone__a_controller_that_never_serves_again_is_caught),
-    cmocka_unit_test(test_promise_gone__a_run_with_a_surviving_side_is_inconclusive),
-    cmocka_unit_test(test_promise_gone__a_caller_who_is_turned_away_early_is_caught),
-    cmocka_unit_test(test_promise_gone__a_caller_who_is_dropped_is_caught),
-    cmocka_unit_test(test_promise_gone__a_record_that_is_not_delivered_is_caught),
-    cmocka_unit_test(test_promise_gone__a_side_that_does_not_pair_again_is_caught),
-    cmocka_unit_test(test_promise_gone__a_logger_that_does_not_recover_rows_is_caught),
-    cmocka_unit_test(test_promise_gone__a_waiting_caller_who_is_routed_too_late_is_caught),
-};
-
-UNIT_MAIN(tests);

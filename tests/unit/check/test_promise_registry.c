@@ -57,9 +57,8 @@ static void without_publisher(void)
     good_run_event(EVENT_LINK_UP, GOOD_FLEET, GOOD_END)->peer = GOOD_SUB1;
 }
 
-static void test_promise_registry__a_good_run_without_publisher_passes(void **state)
+TEST(test_promise_registry__a_good_run_without_publisher_passes)
 {
-    (void)state;
     without_publisher();
     good_run_finish();
     passes("S7-LEADER");
@@ -70,41 +69,36 @@ static void test_promise_registry__a_good_run_without_publisher_passes(void **st
     history_free(&good);
 }
 
-static void test_promise_registry__a_config_write_without_the_publisher_is_caught(void **state)
+TEST(test_promise_registry__a_config_write_without_the_publisher_is_caught)
 {
-    (void)state;
     without_publisher();
     logs(EVENT_CONFIG_WRITTEN, GOOD_SUB2, GOOD_FAULT + 2000 * GOOD_MS, "key=value", REASON_NONE);
     good_run_caught("S7-CONFIG");
 }
 
-static void test_promise_registry__user_data_that_is_refused_is_caught(void **state)
+TEST(test_promise_registry__user_data_that_is_refused_is_caught)
 {
-    (void)state;
     without_publisher();
     logs(EVENT_WRITE_REFUSED, GOOD_SUB2, GOOD_FAULT + 2000 * GOOD_MS, "1020=", REASON_NO_QUORUM);
     good_run_caught("S7-USER-DATA");
 }
 
-static void test_promise_registry__a_registration_that_is_refused_is_caught(void **state)
+TEST(test_promise_registry__a_registration_that_is_refused_is_caught)
 {
-    (void)state;
     without_publisher();
     logs(EVENT_REGISTER_REFUSED, GOOD_FLEET, GOOD_FAULT + 2000 * GOOD_MS, "", REASON_NO_QUORUM);
     good_run_caught("S7-REGISTER");
 }
 
-static void test_promise_registry__replacing_a_healthy_leader_is_caught(void **state)
+TEST(test_promise_registry__replacing_a_healthy_leader_is_caught)
 {
-    (void)state;
     without_publisher();
     leads(GOOD_SUB2, 3, GOOD_FAULT + 300 * GOOD_MS);
     good_run_caught("S7-LEADER");
 }
 
-static void test_promise_registry__a_dead_leader_needs_a_successor(void **state)
+TEST(test_promise_registry__a_dead_leader_needs_a_successor)
 {
-    (void)state;
     without_publisher();
     leads(GOOD_PUB, 3, GOOD_FAULT - 5000 * GOOD_MS);
     good_run_caught("S7-LEADER");
@@ -117,10 +111,8 @@ static void test_promise_registry__a_dead_leader_needs_a_successor(void **state)
     history_free(&good);
 }
 
-static void test_promise_registry__a_phone_that_moves_before_the_second_fault_is_caught(
-    void **state)
+TEST(test_promise_registry__a_phone_that_moves_before_the_second_fault_is_caught)
 {
-    (void)state;
     without_publisher();
     good_run_registers(8, GOOD_SUB2, 2, GOOD_FAULT + 3000 * GOOD_MS, 50);
     good_run_caught("S7-PHONES");
@@ -155,9 +147,8 @@ static void quorum_again(void)
     good_run_registers(12, GOOD_SUB1, 2, GOOD_RETURN + 400 * GOOD_MS, 50);
 }
 
-static void test_promise_registry__a_good_run_without_quorum_passes(void **state)
+TEST(test_promise_registry__a_good_run_without_quorum_passes)
 {
-    (void)state;
     without_quorum();
     quorum_again();
     good_run_finish();
@@ -171,18 +162,16 @@ static void test_promise_registry__a_good_run_without_quorum_passes(void **state
     history_free(&good);
 }
 
-static void test_promise_registry__a_lease_kept_without_quorum_is_caught(void **state)
+TEST(test_promise_registry__a_lease_kept_without_quorum_is_caught)
 {
-    (void)state;
     without_quorum();
     quorum_again();
     good_run_find(EVENT_LEASE_LOST, GOOD_SUB1, 0)->kind = EVENT_LINK_UP;
     good_run_caught("S8-NO-LEADER");
 }
 
-static void test_promise_registry__a_leader_without_quorum_is_caught(void **state)
+TEST(test_promise_registry__a_leader_without_quorum_is_caught)
 {
-    (void)state;
     without_quorum();
     quorum_again();
     leads(GOOD_SUB1, 4, LOST + 1000 * GOOD_MS);
@@ -190,9 +179,8 @@ static void test_promise_registry__a_leader_without_quorum_is_caught(void **stat
 }
 
 /* sub2's vote was in flight when sub2 died. */
-static void test_promise_registry__a_leader_elected_as_quorum_is_lost_may_serve(void **state)
+TEST(test_promise_registry__a_leader_elected_as_quorum_is_lost_may_serve)
 {
-    (void)state;
     without_quorum();
     quorum_again();
     leads(GOOD_SUB1, 4, GOOD_FAULT + 20 * GOOD_MS);
@@ -201,27 +189,24 @@ static void test_promise_registry__a_leader_elected_as_quorum_is_lost_may_serve(
     history_free(&good);
 }
 
-static void test_promise_registry__a_registration_without_quorum_is_caught(void **state)
+TEST(test_promise_registry__a_registration_without_quorum_is_caught)
 {
-    (void)state;
     without_quorum();
     quorum_again();
     good_run_registers(13, GOOD_SUB1, 2, LOST + 2000 * GOOD_MS, 49);
     good_run_caught("S8-REGISTER");
 }
 
-static void test_promise_registry__a_new_call_without_quorum_is_caught(void **state)
+TEST(test_promise_registry__a_new_call_without_quorum_is_caught)
 {
-    (void)state;
     without_quorum();
     quorum_again();
     good_run_talk(5001, 0x101, LOST + 1000 * GOOD_MS, LOST + 6000 * GOOD_MS);
     good_run_caught("S8-NEW-CALLS");
 }
 
-static void test_promise_registry__a_broken_call_on_a_surviving_node_is_caught(void **state)
+TEST(test_promise_registry__a_broken_call_on_a_surviving_node_is_caught)
 {
-    (void)state;
     without_quorum();
     quorum_again();
     good_run_registers(GOOD_GATEWAY, GOOD_SUB1, 1, 2000 * GOOD_MS, 30);
@@ -281,9 +266,8 @@ static void test_promise_registry__a_broken_call_on_a_surviving_node_is_caught(v
 
 /* A transfer to a phone of the dead node ends the call with a regular refusal. The same end is a
  * violation without a transfer, or after all nodes have returned. */
-static void test_promise_registry__a_call_transferred_to_a_dead_nodes_phone_may_end(void **state)
+TEST(test_promise_registry__a_call_transferred_to_a_dead_nodes_phone_may_end)
 {
-    (void)state;
     enum { NOT_SENT, SENT, SENT_LATER, CASES };
     for (unsigned sent = NOT_SENT; sent < CASES; sent++) {
         int64_t end = (sent == SENT_LATER ? 45000 : 24000) * GOOD_MS;
@@ -302,40 +286,16 @@ static void test_promise_registry__a_call_transferred_to_a_dead_nodes_phone_may_
     }
 }
 
-static void test_promise_registry__user_data_without_quorum_is_caught(void **state)
+TEST(test_promise_registry__user_data_without_quorum_is_caught)
 {
-    (void)state;
     without_quorum();
     quorum_again();
     logs(EVENT_CONFIG_WRITTEN, GOOD_SUB1, LOST + 2000 * GOOD_MS, "1020=", REASON_NONE);
     good_run_caught("S8-USER-DATA");
 }
 
-static void test_promise_registry__a_return_without_a_leader_is_caught(void **state)
+TEST(test_promise_registry__a_return_without_a_leader_is_caught)
 {
-    (void)state;
     without_quorum();
     good_run_caught("S8-RETURN");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_promise_registry__a_good_run_without_publisher_passes),
-    cmocka_unit_test(test_promise_registry__a_config_write_without_the_publisher_is_caught),
-    cmocka_unit_test(test_promise_registry__user_data_that_is_refused_is_caught),
-    cmocka_unit_test(test_promise_registry__a_registration_that_is_refused_is_caught),
-    cmocka_unit_test(test_promise_registry__replacing_a_healthy_leader_is_caught),
-    cmocka_unit_test(test_promise_registry__a_dead_leader_needs_a_successor),
-    cmocka_unit_test(test_promise_registry__a_phone_that_moves_before_the_second_fault_is_caught),
-    cmocka_unit_test(test_promise_registry__a_good_run_without_quorum_passes),
-    cmocka_unit_test(test_promise_registry__a_lease_kept_without_quorum_is_caught),
-    cmocka_unit_test(test_promise_registry__a_leader_without_quorum_is_caught),
-    cmocka_unit_test(test_promise_registry__a_leader_elected_as_quorum_is_lost_may_serve),
-    cmocka_unit_test(test_promise_registry__a_registration_without_quorum_is_caught),
-    cmocka_unit_test(test_promise_registry__a_new_call_without_quorum_is_caught),
-    cmocka_unit_test(test_promise_registry__a_broken_call_on_a_surviving_node_is_caught),
-    cmocka_unit_test(test_promise_registry__a_call_transferred_to_a_dead_nodes_phone_may_end),
-    cmocka_unit_test(test_promise_registry__user_data_without_quorum_is_caught),
-    cmocka_unit_test(test_promise_registry__a_return_without_a_leader_is_caught),
-};
-
-UNIT_MAIN(tests);

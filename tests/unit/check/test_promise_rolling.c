@@ -32,10 +32,9 @@ static void make(void)
     good_run_event(EVENT_LINK_UP, GOOD_FLEET, GOOD_END)->peer = GOOD_SUB1;
 }
 
-static void test_promise_rolling__a_good_run_passes(void **state)
+TEST(test_promise_rolling__a_good_run_passes)
 {
     static const char *const ids[] = {"S12-ALL", "S12-CONTROL", "S12-ROUTED"};
-    (void)state;
     make();
     good_run_finish();
     for (size_t i = 0; i < sizeof ids / sizeof ids[0]; i++) {
@@ -47,42 +46,37 @@ static void test_promise_rolling__a_good_run_passes(void **state)
     history_free(&good);
 }
 
-static void test_promise_rolling__a_process_that_is_not_restarted_is_caught(void **state)
+TEST(test_promise_rolling__a_process_that_is_not_restarted_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_FAULT, GOOD_GUEST, goes_at(5))->kind = EVENT_LINK_UP;
     good_run_find(EVENT_PROCESS_STOP, GOOD_ICMA, goes_at(5))->kind = EVENT_LINK_UP;
     good_run_caught("S12-ALL");
 }
 
-static void test_promise_rolling__overlapping_restarts_are_caught(void **state)
+TEST(test_promise_rolling__overlapping_restarts_are_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_PROCESS_START, order[1], goes_at(1))->at.us = goes_at(2) + 500 * GOOD_MS;
     good_run_caught("S12-ALL");
 }
 
-static void test_promise_rolling__a_restart_without_calls_after_it_is_caught(void **state)
+TEST(test_promise_rolling__a_restart_without_calls_after_it_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_ROUTED, GOOD_ICMA, goes_at(3))->value2 = ROUTE_NONE;
     good_run_caught("S12-ROUTED");
 }
 
-static void test_promise_rolling__a_pair_that_stays_passive_is_caught(void **state)
+TEST(test_promise_rolling__a_pair_that_stays_passive_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_PG_ACTIVE, GOOD_PGB, goes_at(2))->at.us = goes_at(2) + 10500 * GOOD_MS;
     good_run_caught("S12-CONTROL");
 }
 
-static void test_promise_rolling__a_gap_that_never_ends_is_measured_to_the_end(void **state)
+TEST(test_promise_rolling__a_gap_that_never_ends_is_measured_to_the_end)
 {
-    (void)state;
     make();
     good_run_find(EVENT_PG_ACTIVE, GOOD_PGA, goes_at(4))->kind = EVENT_LINK_UP;
 
@@ -94,9 +88,8 @@ static void test_promise_rolling__a_gap_that_never_ends_is_measured_to_the_end(v
     history_free(&good);
 }
 
-static void test_promise_rolling__a_standstill_of_the_recorder_is_no_restart(void **state)
+TEST(test_promise_rolling__a_standstill_of_the_recorder_is_no_restart)
 {
-    (void)state;
     make();
     good_run_fault(EVENT_FAULT, GOOD_RECORDER, "hang", goes_at(1) + 500 * GOOD_MS);
     good_events[good.events_n - 1].value = FAULT_PART_OUTSIDE;
@@ -108,24 +101,10 @@ static void test_promise_rolling__a_standstill_of_the_recorder_is_no_restart(voi
     history_free(&good);
 }
 
-static void test_promise_rolling__an_ordered_hang_during_a_restart_is_caught(void **state)
+TEST(test_promise_rolling__an_ordered_hang_during_a_restart_is_caught)
 {
-    (void)state;
     make();
     good_run_fault(EVENT_FAULT, GOOD_ICMA, "hang", goes_at(1) + 500 * GOOD_MS);
     good_run_fault(EVENT_HEAL, GOOD_ICMA, "hang", goes_at(1) + 1700 * GOOD_MS);
     good_run_caught("S12-ALL");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_promise_rolling__a_good_run_passes),
-    cmocka_unit_test(test_promise_rolling__a_process_that_is_not_restarted_is_caught),
-    cmocka_unit_test(test_promise_rolling__overlapping_restarts_are_caught),
-    cmocka_unit_test(test_promise_rolling__a_restart_without_calls_after_it_is_caught),
-    cmocka_unit_test(test_promise_rolling__a_pair_that_stays_passive_is_caught),
-    cmocka_unit_test(test_promise_rolling__a_gap_that_never_ends_is_measured_to_the_end),
-    cmocka_unit_test(test_promise_rolling__a_standstill_of_the_recorder_is_no_restart),
-    cmocka_unit_test(test_promise_rolling__an_ordered_hang_during_a_restart_is_caught),
-};
-
-UNIT_MAIN(tests);

@@ -63,90 +63,79 @@ static void make(void)
     good_run_event(EVENT_LINK_UP, GOOD_FLEET, GOOD_END)->peer = GOOD_SUB1;
 }
 
-static void test_promise_split__a_good_run_passes(void **state)
+TEST(test_promise_split__a_good_run_passes)
 {
     static const char *const ids[] = {"S15-ALONE",  "S15-ONE",     "S15-PG",
                                       "S15-ROUTED", "S15-RECORDS", "S15-RETURN"};
-    (void)state;
     make();
     good_icm_all_pass(ids, sizeof ids / sizeof ids[0]);
 }
 
-static void test_promise_split__a_side_without_the_majority_that_serves_is_caught(void **state)
+TEST(test_promise_split__a_side_without_the_majority_that_serves_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_LINK_DOWN, GOOD_PGB, GOOD_FAULT)->kind = EVENT_LINK_UP;
     good_run_caught("S15-ALONE"); /* one of two PG sides reaches icma, so icma must serve */
 }
 
-static void test_promise_split__a_side_that_takes_over_late_is_caught(void **state)
+TEST(test_promise_split__a_side_that_takes_over_late_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_MDS_STATE, GOOD_ICMA, SECOND)->at.us = SECOND + 1100 * GOOD_MS;
     good_run_caught("S15-ALONE");
 }
 
-static void test_promise_split__a_minority_side_that_does_not_stop_is_caught(void **state)
+TEST(test_promise_split__a_minority_side_that_does_not_stop_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_MDS_STATE, GOOD_ICMB, SECOND)->value = MDS_STATE_ISOLATED_ENABLED;
     good_run_caught("S15-ALONE");
 }
 
-static void test_promise_split__two_sides_that_serve_alone_are_caught(void **state)
+TEST(test_promise_split__two_sides_that_serve_alone_are_caught)
 {
-    (void)state;
     make();
     good_icm_becomes(GOOD_ICMA, MDS_STATE_ISOLATED_ENABLED, FIRST_END + 299 * GOOD_MS);
     good_run_caught("S15-ONE");
 }
 
-static void test_promise_split__a_pg_side_that_goes_to_standby_is_caught(void **state)
+TEST(test_promise_split__a_pg_side_that_goes_to_standby_is_caught)
 {
-    (void)state;
     make();
     good_run_event(EVENT_PG_STANDBY, GOOD_PGA, SECOND + 600 * GOOD_MS);
     good_run_caught("S15-PG");
 }
 
-static void test_promise_split__a_route_that_is_answered_too_late_is_caught(void **state)
+TEST(test_promise_split__a_route_that_is_answered_too_late_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_ROUTED, GOOD_ICMA, SECOND)->at.us += 2100 * GOOD_MS;
     good_run_caught("S15-ROUTED");
 }
 
-static void test_promise_split__a_record_that_is_lost_is_caught(void **state)
+TEST(test_promise_split__a_record_that_is_lost_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_TCD_WRITTEN, GOOD_PGA, FIRST)->value++;
     good_run_caught("S15-RECORDS");
 }
 
-static void test_promise_split__a_side_that_does_not_rejoin_the_pair_is_caught(void **state)
+TEST(test_promise_split__a_side_that_does_not_rejoin_the_pair_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_MDS_STATE, GOOD_ICMA, FIRST_END)->value = MDS_STATE_ISOLATED_ENABLED;
     good_run_caught("S15-RETURN");
 }
 
-static void test_promise_split__a_logger_that_does_not_recover_rows_is_caught(void **state)
+TEST(test_promise_split__a_logger_that_does_not_recover_rows_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_RECOVERED, GOOD_ICMB, SECOND_END)->kind = EVENT_LINK_UP;
     good_run_caught("S15-RETURN");
 }
 
-static void test_promise_split__more_than_8_cuts_are_inconclusive(void **state)
+TEST(test_promise_split__more_than_8_cuts_are_inconclusive)
 {
-    (void)state;
     make();
     for (int64_t i = 1; i <= 7; i++) {
         int64_t at = SECOND_END + i * 2000 * GOOD_MS;
@@ -161,9 +150,8 @@ static void test_promise_split__more_than_8_cuts_are_inconclusive(void **state)
 }
 
 /* In the second cut only pga reaches icma: one of four PG sides, but one of two pairs. */
-static void test_promise_split__with_pg_counts_once_the_majority_is_of_pairs(void **state)
+TEST(test_promise_split__with_pg_counts_once_the_majority_is_of_pairs)
 {
-    (void)state;
     for (unsigned once = 0; once <= 1; once++) {
         make();
         good_topology.policies.pg_counts_once = once == 1;
@@ -179,20 +167,3 @@ static void test_promise_split__with_pg_counts_once_the_majority_is_of_pairs(voi
         history_free(&good);
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_promise_split__more_than_8_cuts_are_inconclusive),
-    cmocka_unit_test(test_promise_split__a_good_run_passes),
-    cmocka_unit_test(test_promise_split__a_side_without_the_majority_that_serves_is_caught),
-    cmocka_unit_test(test_promise_split__a_side_that_takes_over_late_is_caught),
-    cmocka_unit_test(test_promise_split__a_minority_side_that_does_not_stop_is_caught),
-    cmocka_unit_test(test_promise_split__two_sides_that_serve_alone_are_caught),
-    cmocka_unit_test(test_promise_split__a_pg_side_that_goes_to_standby_is_caught),
-    cmocka_unit_test(test_promise_split__a_route_that_is_answered_too_late_is_caught),
-    cmocka_unit_test(test_promise_split__a_record_that_is_lost_is_caught),
-    cmocka_unit_test(test_promise_split__a_side_that_does_not_rejoin_the_pair_is_caught),
-    cmocka_unit_test(test_promise_split__a_logger_that_does_not_recover_rows_is_caught),
-    cmocka_unit_test(test_promise_split__with_pg_counts_once_the_majority_is_of_pairs),
-};
-
-UNIT_MAIN(tests);

@@ -2,169 +2,148 @@
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
 
-static void test_scenario1__an_idle_phone_on_the_wrong_node_is_caught(void **state)
+TEST(test_scenario1__an_idle_phone_on_the_wrong_node_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_an_idle_phone_on_the_wrong_node();
     good_run_caught("S1-PHONES");
 }
 
-static void test_scenario1__a_slow_gateway_is_caught(void **state)
+TEST(test_scenario1__a_slow_gateway_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_slow_gateway();
     good_run_caught("S1-GATEWAYS");
 }
 
-static void test_scenario1__a_lost_phone_is_caught(void **state)
+TEST(test_scenario1__a_lost_phone_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_lost_phone();
     good_run_caught("S1-NONE-LOST");
 }
 
-static void test_scenario1__a_registration_with_the_publisher_is_caught(void **state)
+TEST(test_scenario1__a_registration_with_the_publisher_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_registration_with_the_publisher();
     good_run_caught("S1-PUBLISHER");
 }
 
-static void test_scenario1__a_phone_that_leaves_its_call_is_caught(void **state)
+TEST(test_scenario1__a_phone_that_leaves_its_call_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_phone_that_leaves_its_call();
     good_run_caught("S1-IN-CALL");
 }
 
-static void test_scenario1__a_media_gap_is_caught(void **state)
+TEST(test_scenario1__a_media_gap_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_media_gap();
     good_run_caught("S1-MEDIA");
 }
 
-static void test_scenario1__a_feature_that_works_on_a_preserved_call_is_caught(void **state)
+TEST(test_scenario1__a_feature_that_works_on_a_preserved_call_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_feature_that_worked();
     good_run_caught("S1-FEATURES");
 }
 
-static void test_scenario1__a_phone_that_does_not_rehome_after_its_call_is_caught(void **state)
+TEST(test_scenario1__a_phone_that_does_not_rehome_after_its_call_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_phone_that_does_not_follow_after_its_call();
     good_run_caught("S1-AFTER-HANGUP");
 }
 
-static void test_scenario1__a_call_in_setup_that_survives_the_fault_is_caught(void **state)
+TEST(test_scenario1__a_call_in_setup_that_survives_the_fault_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_call_in_setup_that_lives_on();
     good_run_caught("S1-SETUP");
 }
 
-static void test_scenario1__a_record_that_comes_late_is_caught(void **state)
+TEST(test_scenario1__a_record_that_comes_late_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_record_that_comes_late();
     good_run_caught("S1-TCD-AT-FAULT");
 }
 
-static void test_scenario1__a_cut_record_with_the_full_talk_time_is_caught(void **state)
+TEST(test_scenario1__a_cut_record_with_the_full_talk_time_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_record_that_knows_the_whole_call();
     good_run_caught("S1-TCD-AT-FAULT");
 }
 
-static void test_scenario1__wrapup_in_a_cut_record_is_caught(void **state)
+TEST(test_scenario1__wrapup_in_a_cut_record_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_wrapup_in_a_cut_record();
     good_run_caught("S1-WRAPUP");
 }
 
-static void test_scenario1__an_amended_record_is_caught(void **state)
+TEST(test_scenario1__an_amended_record_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_an_amended_record();
     good_run_caught("S1-UNCHANGED");
 }
 
-static void test_scenario1__a_linked_second_record_is_caught(void **state)
+TEST(test_scenario1__a_linked_second_record_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_linked_second_record();
     good_run_caught("S1-SECOND-ROW");
 }
 
-static void test_scenario1__a_side_that_turns_to_the_other_cti_manager_is_caught(void **state)
+TEST(test_scenario1__a_side_that_turns_to_the_other_cti_manager_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_side_that_turns_to_the_other_cti_manager();
     good_run_caught("S1-PG-A");
 }
 
-static void test_scenario1__a_side_that_is_active_too_early_is_caught(void **state)
+TEST(test_scenario1__a_side_that_is_active_too_early_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_side_that_is_active_too_early();
     good_run_caught("S1-PG-B");
 }
 
-static void test_scenario1__calls_that_are_not_routed_are_caught(void **state)
+TEST(test_scenario1__calls_that_are_not_routed_are_caught)
 {
-    (void)state;
     good_run_make();
     spoil_calls_that_are_not_routed();
     good_run_caught("S1-ROUTED-AGAIN");
 }
 
-static void test_scenario1__an_agent_who_stays_logged_in_is_caught(void **state)
+TEST(test_scenario1__an_agent_who_stays_logged_in_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_an_agent_who_stays_logged_in();
     good_run_caught("S1-AGENTS-OUT");
 }
 
-static void test_scenario1__an_agent_who_cannot_log_in_again_is_caught(void **state)
+TEST(test_scenario1__an_agent_who_cannot_log_in_again_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_an_agent_who_cannot_come_back();
     good_run_caught("S1-AGENTS-BACK");
 }
 
-static void test_scenario1__an_idle_phone_that_does_not_fall_back_is_caught(void **state)
+TEST(test_scenario1__an_idle_phone_that_does_not_fall_back_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_an_idle_phone_that_stays_away();
     good_run_caught("S1-HOME-IDLE");
 }
 
-static void test_scenario1__a_busy_phone_that_does_not_fall_back_is_caught(void **state)
+TEST(test_scenario1__a_busy_phone_that_does_not_fall_back_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_busy_phone_that_stays_away();
     good_run_caught("S1-HOME-BUSY");
@@ -172,9 +151,8 @@ static void test_scenario1__a_busy_phone_that_does_not_fall_back_is_caught(void 
 
 /* The recording ends before the deadline for going home. Phones that are home by then count; if
  * most are still away, the verdict is inconclusive. */
-static void test_scenario1__phones_that_are_home_before_the_recording_ends_are_counted(void **state)
+TEST(test_scenario1__phones_that_are_home_before_the_recording_ends_are_counted)
 {
-    (void)state;
     for (unsigned away = 0; away < 2; away++) {
         int64_t end = GOOD_RETURN + (away == 0 ? 8000 : 3260) * GOOD_MS;
         good_run_make();
@@ -194,9 +172,8 @@ static void test_scenario1__phones_that_are_home_before_the_recording_ends_are_c
 }
 
 /* The recording ends when one agent has logged in again, and nine still have time to. */
-static void test_scenario1__one_of_ten_agents_logged_in_again_is_inconclusive(void **state)
+TEST(test_scenario1__one_of_ten_agents_logged_in_again_is_inconclusive)
 {
-    (void)state;
     good_run_make();
 
     for (size_t i = 0; i < good.events_n; i++) {
@@ -212,9 +189,8 @@ static void test_scenario1__one_of_ten_agents_logged_in_again_is_inconclusive(vo
     history_free(&good);
 }
 
-static void test_scenario1__a_gateway_that_falls_back_during_a_call_is_caught(void **state)
+TEST(test_scenario1__a_gateway_that_falls_back_during_a_call_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_gateway_that_falls_back_during_a_call();
     good_run_caught("S1-HOME-GATEWAYS");
@@ -222,9 +198,8 @@ static void test_scenario1__a_gateway_that_falls_back_during_a_call_is_caught(vo
 
 /* The gateway goes home in stages, and began to drain for the first stage before its own node was
  * back. */
-static void test_scenario1__a_gateway_may_start_to_drain_before_the_node_returns(void **state)
+TEST(test_scenario1__a_gateway_may_start_to_drain_before_the_node_returns)
 {
-    (void)state;
     for (unsigned stayed = 0; stayed < 2; stayed++) { /* 1: it abandons the fall-back */
         good_run_make();
 
@@ -243,57 +218,50 @@ static void test_scenario1__a_gateway_may_start_to_drain_before_the_node_returns
     }
 }
 
-static void test_scenario1__two_gateways_that_drain_at_once_are_caught(void **state)
+TEST(test_scenario1__two_gateways_that_drain_at_once_are_caught)
 {
-    (void)state;
     good_run_make();
     spoil_two_gateways_that_drain_at_once();
     good_run_caught("S1-HOME-GATEWAYS");
 }
 
-static void test_scenario1__a_gateway_that_falls_back_without_draining_is_caught(void **state)
+TEST(test_scenario1__a_gateway_that_falls_back_without_draining_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_gateway_that_does_not_drain();
     good_run_caught("S1-HOME-GATEWAYS");
 }
 
-static void test_scenario1__a_pg_that_fails_back_is_caught(void **state)
+TEST(test_scenario1__a_pg_that_fails_back_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_pg_that_fails_back();
     good_run_caught("S1-PG-STAYS");
 }
 
-static void test_scenario1__a_node_with_a_different_registry_hash_is_caught(void **state)
+TEST(test_scenario1__a_node_with_a_different_registry_hash_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_node_with_another_registry();
     good_run_caught("S1-SAME-HASH");
 }
 
-static void test_scenario1__a_lost_acknowledgement_is_caught(void **state)
+TEST(test_scenario1__a_lost_acknowledgement_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_lost_acknowledgement();
     good_run_caught("S1-ACKNOWLEDGED");
 }
 
-static void test_scenario1__a_lost_record_is_caught(void **state)
+TEST(test_scenario1__a_lost_record_is_caught)
 {
-    (void)state;
     good_run_make();
     spoil_a_lost_record();
     good_run_caught("S1-LEDGER");
 }
 
-static void test_scenario1__silence_after_the_other_party_hung_up_is_no_media_gap(void **state)
+TEST(test_scenario1__silence_after_the_other_party_hung_up_is_no_media_gap)
 {
-    (void)state;
     good_run_make();
 
     struct history_leg *kept = &good_legs[GOOD_LEG_KEPT];
@@ -307,9 +275,8 @@ static void test_scenario1__silence_after_the_other_party_hung_up_is_no_media_ga
 
 /* The cluster had a fault before the scenario began. With `rehearsed_us` set, only later faults
  * count as the scenario's. */
-static void test_scenario1__faults_from_before_the_scenario_began_are_ignored(void **state)
+TEST(test_scenario1__faults_from_before_the_scenario_began_are_ignored)
 {
-    (void)state;
     static const char *const known[] = {"S1-PHONES", "S1-GATEWAYS", "S1-NONE-LOST", "S1-PG-B",
                                         "S1-ROUTED-AGAIN"};
     for (unsigned start_known = 0; start_known < 2; start_known++) {
@@ -331,10 +298,8 @@ static void test_scenario1__faults_from_before_the_scenario_began_are_ignored(vo
 }
 
 /* A fleet that hung before the scenario began is a reliable witness of the media afterwards. */
-static void test_scenario1__a_fleet_that_hung_before_the_scenario_began_is_still_trusted(
-    void **state)
+TEST(test_scenario1__a_fleet_that_hung_before_the_scenario_began_is_still_trusted)
 {
-    (void)state;
     static const enum verdict expected[] = {VERDICT_INCONCLUSIVE, VERDICT_PASS, VERDICT_FAIL};
     /* The cases: the scenario's start is unknown; it is known; it is known and the media pause. */
     for (unsigned i = 0; i < 3; i++) {
@@ -354,9 +319,8 @@ static void test_scenario1__a_fleet_that_hung_before_the_scenario_began_is_still
 }
 
 /* pgb becomes active again under a new epoch, which is no change of side. */
-static void test_scenario1__the_active_side_of_each_pg_pair_is_tracked_separately(void **state)
+TEST(test_scenario1__the_active_side_of_each_pg_pair_is_tracked_separately)
 {
-    (void)state;
     good_run_make();
     good_topology.procs[good_topology.procs_n++] =
         (struct topology_proc){.name = "pg2a",
@@ -372,43 +336,3 @@ static void test_scenario1__the_active_side_of_each_pg_pair_is_tracked_separatel
     assert_int_equal(good_run_judged("S1-PG-STAYS")->verdict, VERDICT_PASS);
     history_free(&good);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_scenario1__a_fleet_that_hung_before_the_scenario_began_is_still_trusted),
-    cmocka_unit_test(test_scenario1__faults_from_before_the_scenario_began_are_ignored),
-    cmocka_unit_test(test_scenario1__an_idle_phone_on_the_wrong_node_is_caught),
-    cmocka_unit_test(test_scenario1__a_slow_gateway_is_caught),
-    cmocka_unit_test(test_scenario1__a_lost_phone_is_caught),
-    cmocka_unit_test(test_scenario1__a_registration_with_the_publisher_is_caught),
-    cmocka_unit_test(test_scenario1__a_phone_that_leaves_its_call_is_caught),
-    cmocka_unit_test(test_scenario1__a_media_gap_is_caught),
-    cmocka_unit_test(test_scenario1__a_feature_that_works_on_a_preserved_call_is_caught),
-    cmocka_unit_test(test_scenario1__a_phone_that_does_not_rehome_after_its_call_is_caught),
-    cmocka_unit_test(test_scenario1__a_call_in_setup_that_survives_the_fault_is_caught),
-    cmocka_unit_test(test_scenario1__a_record_that_comes_late_is_caught),
-    cmocka_unit_test(test_scenario1__a_cut_record_with_the_full_talk_time_is_caught),
-    cmocka_unit_test(test_scenario1__wrapup_in_a_cut_record_is_caught),
-    cmocka_unit_test(test_scenario1__an_amended_record_is_caught),
-    cmocka_unit_test(test_scenario1__a_linked_second_record_is_caught),
-    cmocka_unit_test(test_scenario1__a_side_that_turns_to_the_other_cti_manager_is_caught),
-    cmocka_unit_test(test_scenario1__a_side_that_is_active_too_early_is_caught),
-    cmocka_unit_test(test_scenario1__calls_that_are_not_routed_are_caught),
-    cmocka_unit_test(test_scenario1__an_agent_who_stays_logged_in_is_caught),
-    cmocka_unit_test(test_scenario1__an_agent_who_cannot_log_in_again_is_caught),
-    cmocka_unit_test(test_scenario1__an_idle_phone_that_does_not_fall_back_is_caught),
-    cmocka_unit_test(test_scenario1__a_busy_phone_that_does_not_fall_back_is_caught),
-    cmocka_unit_test(test_scenario1__phones_that_are_home_before_the_recording_ends_are_counted),
-    cmocka_unit_test(test_scenario1__one_of_ten_agents_logged_in_again_is_inconclusive),
-    cmocka_unit_test(test_scenario1__a_gateway_that_falls_back_during_a_call_is_caught),
-    cmocka_unit_test(test_scenario1__a_gateway_may_start_to_drain_before_the_node_returns),
-    cmocka_unit_test(test_scenario1__two_gateways_that_drain_at_once_are_caught),
-    cmocka_unit_test(test_scenario1__a_gateway_that_falls_back_without_draining_is_caught),
-    cmocka_unit_test(test_scenario1__a_pg_that_fails_back_is_caught),
-    cmocka_unit_test(test_scenario1__a_node_with_a_different_registry_hash_is_caught),
-    cmocka_unit_test(test_scenario1__a_lost_acknowledgement_is_caught),
-    cmocka_unit_test(test_scenario1__a_lost_record_is_caught),
-    cmocka_unit_test(test_scenario1__silence_after_the_other_party_hung_up_is_no_media_gap),
-    cmocka_unit_test(test_scenario1__the_active_side_of_each_pg_pair_is_tracked_separately),
-};
-
-UNIT_MAIN(tests);

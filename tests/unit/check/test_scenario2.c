@@ -3,32 +3,27 @@
 
 #define SCENARIO "pg-side-fails"
 
-static void test_scenario2__a_good_run_passes(void **state)
+TEST(test_scenario2__a_good_run_passes)
 {
-    (void)state;
     good_switch_passes(SCENARIO);
 }
 
-static void test_scenario2__a_side_failure_that_is_detected_late_is_caught(void **state)
+TEST(test_scenario2__a_side_failure_that_is_detected_late_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_run_find(EVENT_LINK_DOWN, GOOD_PGB, 0)->at.us = GOOD_FAULT + 1400 * GOOD_MS;
     good_run_caught("S2-NOTICED");
 }
 
-static void test_scenario2__a_side_failure_that_is_never_detected_is_caught(void **state)
+TEST(test_scenario2__a_side_failure_that_is_never_detected_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_run_find(EVENT_LINK_DOWN, GOOD_PGB, 0)->kind = EVENT_LINK_UP;
     good_run_caught("S2-NOTICED");
 }
 
-static void test_scenario2__a_gateway_that_was_already_falling_back_does_not_count_as_moved(
-    void **state)
+TEST(test_scenario2__a_gateway_that_was_already_falling_back_does_not_count_as_moved)
 {
-    (void)state;
     good_switch_make(SCENARIO);
 
     for (size_t i = 0; i < good.events_n; i++) {
@@ -44,129 +39,113 @@ static void test_scenario2__a_gateway_that_was_already_falling_back_does_not_cou
     history_free(&good);
 }
 
-static void test_scenario2__a_side_that_is_active_too_early_is_caught(void **state)
+TEST(test_scenario2__a_side_that_is_active_too_early_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_too_few_monitors();
     good_run_caught("S2-PG-B");
 }
 
-static void test_scenario2__a_phone_that_moves_is_caught(void **state)
+TEST(test_scenario2__a_phone_that_moves_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_phone_moves();
     good_run_caught("S2-PHONES");
 }
 
-static void test_scenario2__a_media_gap_is_caught(void **state)
+TEST(test_scenario2__a_media_gap_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_media_pauses();
     good_run_caught("S2-MEDIA");
 }
 
-static void test_scenario2__a_call_that_loses_its_callmanager_is_caught(void **state)
+TEST(test_scenario2__a_call_that_loses_its_callmanager_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_call_is_preserved();
     good_run_caught("S2-MEDIA");
 }
 
-static void test_scenario2__a_refused_feature_key_is_caught(void **state)
+TEST(test_scenario2__a_refused_feature_key_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_key_is_refused();
     good_run_caught("S2-FEATURES");
 }
 
-static void test_scenario2__a_record_that_comes_late_is_caught(void **state)
+TEST(test_scenario2__a_record_that_comes_late_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_record_is_late();
     good_run_caught("S2-TCD-AT-FAULT");
 }
 
-static void test_scenario2__a_third_record_is_caught(void **state)
+TEST(test_scenario2__a_third_record_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_third_record();
     good_run_caught("S2-SECOND-ROW");
 }
 
-static void test_scenario2__an_amended_record_is_caught(void **state)
+TEST(test_scenario2__an_amended_record_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_record_is_amended();
     good_run_caught("S2-UNCHANGED");
 }
 
-static void test_scenario2__wrapup_in_a_cut_record_is_caught(void **state)
+TEST(test_scenario2__wrapup_in_a_cut_record_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_data_is_kept();
     good_run_caught("S2-DATA-LOST");
 }
 
-static void test_scenario2__a_wrapup_that_outlives_the_switch_is_caught(void **state)
+TEST(test_scenario2__a_wrapup_that_outlives_the_switch_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_wrapup_is_kept();
     good_run_caught("S2-DATA-LOST");
 }
 
-static void test_scenario2__a_side_that_gets_no_routes_is_caught(void **state)
+TEST(test_scenario2__a_side_that_gets_no_routes_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_no_route();
     good_run_caught("S2-ROUTED-AGAIN");
 }
 
-static void test_scenario2__a_logout_is_caught(void **state)
+TEST(test_scenario2__a_logout_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_logout();
     good_run_caught("S2-AGENTS-IN");
 }
 
-static void test_scenario2__a_ready_agent_who_becomes_not_ready_is_caught(void **state)
+TEST(test_scenario2__a_ready_agent_who_becomes_not_ready_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_ready_becomes_not_ready();
     good_run_caught("S2-AGENTS-KEPT");
 }
 
-static void test_scenario2__a_not_ready_agent_who_becomes_ready_is_caught(void **state)
+TEST(test_scenario2__a_not_ready_agent_who_becomes_ready_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_not_ready_becomes_ready();
     good_run_caught("S2-AGENTS-KEPT");
 }
 
-static void test_scenario2__a_call_routed_to_a_not_ready_agent_is_caught(void **state)
+TEST(test_scenario2__a_call_routed_to_a_not_ready_agent_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_call_for_not_ready_agent();
     good_run_caught("S2-AGENTS-KEPT");
 }
 
-static void test_scenario2__without_not_ready_agents_the_agent_check_is_inconclusive(void **state)
+TEST(test_scenario2__without_not_ready_agents_the_agent_check_is_inconclusive)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_all_agents_ready();
     good_run_finish();
@@ -174,18 +153,16 @@ static void test_scenario2__without_not_ready_agents_the_agent_check_is_inconclu
     history_free(&good);
 }
 
-static void test_scenario2__a_wrong_agent_state_after_the_call_is_caught(void **state)
+TEST(test_scenario2__a_wrong_agent_state_after_the_call_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_wrong_after_call();
     good_run_caught("S2-AGENTS-KEPT");
 }
 
 /* The agent asks either before the fault or after the switch. */
-static void test_scenario2__not_ready_requested_during_a_call_must_apply_after_it(void **state)
+TEST(test_scenario2__not_ready_requested_during_a_call_must_apply_after_it)
 {
-    (void)state;
     const int64_t asked[] = {GOOD_FAULT - 500 * GOOD_MS, GOOD_TAKEN + 500 * GOOD_MS};
     for (size_t i = 0; i < 2; i++) {
         good_switch_make(SCENARIO);
@@ -200,49 +177,43 @@ static void test_scenario2__not_ready_requested_during_a_call_must_apply_after_i
     }
 }
 
-static void test_scenario2__a_side_that_returns_without_the_state_is_caught(void **state)
+TEST(test_scenario2__a_side_that_returns_without_the_state_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_no_state();
     good_run_caught("S2-STANDBY");
 }
 
-static void test_scenario2__a_side_that_returns_and_takes_over_is_caught(void **state)
+TEST(test_scenario2__a_side_that_returns_and_takes_over_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_fails_back();
     good_run_caught("S2-STANDBY");
 }
 
-static void test_scenario2__a_pg_that_fails_back_is_caught(void **state)
+TEST(test_scenario2__a_pg_that_fails_back_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_fails_back();
     good_run_caught("S2-PG-STAYS");
 }
 
-static void test_scenario2__a_lost_record_is_caught(void **state)
+TEST(test_scenario2__a_lost_record_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_record_is_lost();
     good_run_caught("S2-LEDGER");
 }
 
-static void test_scenario2__a_side_that_returns_without_a_provider_is_caught(void **state)
+TEST(test_scenario2__a_side_that_returns_without_a_provider_is_caught)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_switch_no_provider();
     good_run_caught("S2-STANDBY");
 }
 
-static void test_scenario2__a_logout_by_the_shutdown_is_not_blamed_on_the_fault(void **state)
+TEST(test_scenario2__a_logout_by_the_shutdown_is_not_blamed_on_the_fault)
 {
-    (void)state;
     good_switch_make(SCENARIO);
     good_run_event(EVENT_PROCESS_STOP, GOOD_FLEET, GOOD_END);
     struct event *logout = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGB, GOOD_END + 5000 * GOOD_MS);
@@ -253,37 +224,3 @@ static void test_scenario2__a_logout_by_the_shutdown_is_not_blamed_on_the_fault(
     assert_int_equal(good_run_judged("S2-AGENTS-IN")->verdict, VERDICT_PASS);
     history_free(&good);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_scenario2__a_good_run_passes),
-    cmocka_unit_test(test_scenario2__a_side_failure_that_is_detected_late_is_caught),
-    cmocka_unit_test(test_scenario2__a_side_failure_that_is_never_detected_is_caught),
-    cmocka_unit_test(
-        test_scenario2__a_gateway_that_was_already_falling_back_does_not_count_as_moved),
-    cmocka_unit_test(test_scenario2__a_side_that_is_active_too_early_is_caught),
-    cmocka_unit_test(test_scenario2__a_phone_that_moves_is_caught),
-    cmocka_unit_test(test_scenario2__a_media_gap_is_caught),
-    cmocka_unit_test(test_scenario2__a_call_that_loses_its_callmanager_is_caught),
-    cmocka_unit_test(test_scenario2__a_refused_feature_key_is_caught),
-    cmocka_unit_test(test_scenario2__a_record_that_comes_late_is_caught),
-    cmocka_unit_test(test_scenario2__a_third_record_is_caught),
-    cmocka_unit_test(test_scenario2__an_amended_record_is_caught),
-    cmocka_unit_test(test_scenario2__wrapup_in_a_cut_record_is_caught),
-    cmocka_unit_test(test_scenario2__a_wrapup_that_outlives_the_switch_is_caught),
-    cmocka_unit_test(test_scenario2__a_side_that_gets_no_routes_is_caught),
-    cmocka_unit_test(test_scenario2__a_logout_is_caught),
-    cmocka_unit_test(test_scenario2__a_ready_agent_who_becomes_not_ready_is_caught),
-    cmocka_unit_test(test_scenario2__a_not_ready_agent_who_becomes_ready_is_caught),
-    cmocka_unit_test(test_scenario2__a_call_routed_to_a_not_ready_agent_is_caught),
-    cmocka_unit_test(test_scenario2__without_not_ready_agents_the_agent_check_is_inconclusive),
-    cmocka_unit_test(test_scenario2__a_wrong_agent_state_after_the_call_is_caught),
-    cmocka_unit_test(test_scenario2__not_ready_requested_during_a_call_must_apply_after_it),
-    cmocka_unit_test(test_scenario2__a_side_that_returns_without_the_state_is_caught),
-    cmocka_unit_test(test_scenario2__a_side_that_returns_and_takes_over_is_caught),
-    cmocka_unit_test(test_scenario2__a_pg_that_fails_back_is_caught),
-    cmocka_unit_test(test_scenario2__a_lost_record_is_caught),
-    cmocka_unit_test(test_scenario2__a_side_that_returns_without_a_provider_is_caught),
-    cmocka_unit_test(test_scenario2__a_logout_by_the_shutdown_is_not_blamed_on_the_fault),
-};
-
-UNIT_MAIN(tests);

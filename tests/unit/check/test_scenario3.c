@@ -8,129 +8,113 @@ static void make(void)
     good_scenario = "callmanager-fails";
 }
 
-static void test_scenario3__an_idle_phone_on_the_wrong_node_is_caught(void **state)
+TEST(test_scenario3__an_idle_phone_on_the_wrong_node_is_caught)
 {
-    (void)state;
     make();
     spoil_an_idle_phone_on_the_wrong_node();
     good_run_caught("S3-PHONES");
 }
 
-static void test_scenario3__a_slow_gateway_is_caught(void **state)
+TEST(test_scenario3__a_slow_gateway_is_caught)
 {
-    (void)state;
     make();
     spoil_a_slow_gateway();
     good_run_caught("S3-GATEWAYS");
 }
 
-static void test_scenario3__a_lost_phone_is_caught(void **state)
+TEST(test_scenario3__a_lost_phone_is_caught)
 {
-    (void)state;
     make();
     spoil_a_lost_phone();
     good_run_caught("S3-NONE-LOST");
 }
 
-static void test_scenario3__a_phone_that_leaves_its_call_is_caught(void **state)
+TEST(test_scenario3__a_phone_that_leaves_its_call_is_caught)
 {
-    (void)state;
     make();
     spoil_a_phone_that_leaves_its_call();
     good_run_caught("S3-IN-CALL");
 }
 
-static void test_scenario3__a_media_gap_is_caught(void **state)
+TEST(test_scenario3__a_media_gap_is_caught)
 {
-    (void)state;
     make();
     spoil_a_media_gap();
     good_run_caught("S3-MEDIA");
 }
 
-static void test_scenario3__a_feature_that_works_on_a_preserved_call_is_caught(void **state)
+TEST(test_scenario3__a_feature_that_works_on_a_preserved_call_is_caught)
 {
-    (void)state;
     make();
     spoil_a_feature_that_worked();
     good_run_caught("S3-FEATURES");
 }
 
-static void test_scenario3__a_phone_that_does_not_rehome_after_its_call_is_caught(void **state)
+TEST(test_scenario3__a_phone_that_does_not_rehome_after_its_call_is_caught)
 {
-    (void)state;
     make();
     spoil_a_phone_that_does_not_follow_after_its_call();
     good_run_caught("S3-AFTER-HANGUP");
 }
 
-static void test_scenario3__a_call_in_setup_that_survives_the_fault_is_caught(void **state)
+TEST(test_scenario3__a_call_in_setup_that_survives_the_fault_is_caught)
 {
-    (void)state;
     make();
     spoil_a_call_in_setup_that_lives_on();
     good_run_caught("S3-SETUP");
 }
 
-static void test_scenario3__a_record_that_comes_late_is_caught(void **state)
+TEST(test_scenario3__a_record_that_comes_late_is_caught)
 {
-    (void)state;
     make();
     spoil_a_record_that_comes_late();
     good_run_caught("S3-TCD-AT-FAULT");
 }
 
-static void test_scenario3__a_cut_record_with_the_full_talk_time_is_caught(void **state)
+TEST(test_scenario3__a_cut_record_with_the_full_talk_time_is_caught)
 {
-    (void)state;
     make();
     spoil_a_record_that_knows_the_whole_call();
     good_run_caught("S3-TCD-AT-FAULT");
 }
 
-static void test_scenario3__wrapup_in_a_cut_record_is_caught(void **state)
+TEST(test_scenario3__wrapup_in_a_cut_record_is_caught)
 {
-    (void)state;
     make();
     spoil_wrapup_in_a_cut_record();
     good_run_caught("S3-WRAPUP");
 }
 
-static void test_scenario3__an_amended_record_is_caught(void **state)
+TEST(test_scenario3__an_amended_record_is_caught)
 {
-    (void)state;
     make();
     spoil_an_amended_record();
     good_run_caught("S3-UNCHANGED");
 }
 
-static void test_scenario3__a_linked_second_record_is_caught(void **state)
+TEST(test_scenario3__a_linked_second_record_is_caught)
 {
-    (void)state;
     make();
     spoil_a_linked_second_record();
     good_run_caught("S3-SECOND-ROW");
 }
 
-static void test_scenario3__a_side_that_is_active_too_early_is_caught(void **state)
+TEST(test_scenario3__a_side_that_is_active_too_early_is_caught)
 {
-    (void)state;
     make();
     spoil_a_side_that_is_active_too_early();
     good_run_caught("S3-PG");
 }
 
-static void test_scenario3__calls_that_are_not_routed_are_caught(void **state)
+TEST(test_scenario3__calls_that_are_not_routed_are_caught)
 {
-    (void)state;
     make();
     spoil_calls_that_are_not_routed();
     good_run_caught("S3-ROUTED");
 }
 
-static void test_scenario3__an_agent_who_stays_logged_in_is_caught(void **state)
+TEST(test_scenario3__an_agent_who_stays_logged_in_is_caught)
 {
-    (void)state;
     make();
     spoil_an_agent_who_stays_logged_in();
     good_run_caught("S3-AGENTS-OUT");
@@ -139,9 +123,8 @@ static void test_scenario3__an_agent_who_stays_logged_in_is_caught(void **state)
 /* The phone changed its owner just before the fault, and learns of it only afterwards. The check
  * passes if its agent was logged out for that change, and fails if the agent was never logged
  * out. */
-static void test_scenario3__a_logout_for_a_fallback_just_before_the_fault_counts(void **state)
+TEST(test_scenario3__a_logout_for_a_fallback_just_before_the_fault_counts)
 {
-    (void)state;
     for (unsigned out = 0; out < 2; out++) {
         make();
         spoil_an_agent_who_stays_logged_in();
@@ -166,81 +149,71 @@ static void test_scenario3__a_logout_for_a_fallback_just_before_the_fault_counts
     }
 }
 
-static void test_scenario3__an_agent_who_cannot_log_in_again_is_caught(void **state)
+TEST(test_scenario3__an_agent_who_cannot_log_in_again_is_caught)
 {
-    (void)state;
     make();
     spoil_an_agent_who_cannot_come_back();
     good_run_caught("S3-AGENTS-BACK");
 }
 
-static void test_scenario3__an_idle_phone_that_does_not_fall_back_is_caught(void **state)
+TEST(test_scenario3__an_idle_phone_that_does_not_fall_back_is_caught)
 {
-    (void)state;
     make();
     spoil_an_idle_phone_that_stays_away();
     good_run_caught("S3-HOME-IDLE");
 }
 
-static void test_scenario3__a_busy_phone_that_does_not_fall_back_is_caught(void **state)
+TEST(test_scenario3__a_busy_phone_that_does_not_fall_back_is_caught)
 {
-    (void)state;
     make();
     spoil_a_busy_phone_that_stays_away();
     good_run_caught("S3-HOME-BUSY");
 }
 
-static void test_scenario3__a_gateway_that_falls_back_during_a_call_is_caught(void **state)
+TEST(test_scenario3__a_gateway_that_falls_back_during_a_call_is_caught)
 {
-    (void)state;
     make();
     spoil_a_gateway_that_falls_back_during_a_call();
     good_run_caught("S3-HOME-GATEWAYS");
 }
 
-static void test_scenario3__two_gateways_that_drain_at_once_are_caught(void **state)
+TEST(test_scenario3__two_gateways_that_drain_at_once_are_caught)
 {
-    (void)state;
     make();
     spoil_two_gateways_that_drain_at_once();
     good_run_caught("S3-HOME-GATEWAYS");
 }
 
-static void test_scenario3__a_gateway_that_falls_back_without_draining_is_caught(void **state)
+TEST(test_scenario3__a_gateway_that_falls_back_without_draining_is_caught)
 {
-    (void)state;
     make();
     spoil_a_gateway_that_does_not_drain();
     good_run_caught("S3-HOME-GATEWAYS");
 }
 
-static void test_scenario3__a_pg_that_fails_back_is_caught(void **state)
+TEST(test_scenario3__a_pg_that_fails_back_is_caught)
 {
-    (void)state;
     make();
     spoil_a_pg_that_fails_back();
     good_run_caught("S3-PG-STAYS");
 }
 
-static void test_scenario3__a_node_with_a_different_registry_hash_is_caught(void **state)
+TEST(test_scenario3__a_node_with_a_different_registry_hash_is_caught)
 {
-    (void)state;
     make();
     spoil_a_node_with_another_registry();
     good_run_caught("S3-SAME-HASH");
 }
 
-static void test_scenario3__a_lost_acknowledgement_is_caught(void **state)
+TEST(test_scenario3__a_lost_acknowledgement_is_caught)
 {
-    (void)state;
     make();
     spoil_a_lost_acknowledgement();
     good_run_caught("S3-ACKNOWLEDGED");
 }
 
-static void test_scenario3__a_lost_record_is_caught(void **state)
+TEST(test_scenario3__a_lost_record_is_caught)
 {
-    (void)state;
     make();
     spoil_a_lost_record();
     good_run_caught("S3-LEDGER");
@@ -271,9 +244,8 @@ static void make_split(void)
     }
 }
 
-static void test_scenario3__a_good_run_passes(void **state)
+TEST(test_scenario3__a_good_run_passes)
 {
-    (void)state;
     static const char *const ids[] = {"S3-PHONES",    "S3-GATEWAYS",   "S3-PG",
                                       "S3-ROUTED",    "S3-AGENTS-OUT", "S3-TCD-AT-FAULT",
                                       "S3-SECOND-ROW"};
@@ -291,25 +263,22 @@ static void test_scenario3__a_good_run_passes(void **state)
     }
 }
 
-static void test_scenario3__a_pg_that_switches_without_cause_is_caught(void **state)
+TEST(test_scenario3__a_pg_that_switches_without_cause_is_caught)
 {
-    (void)state;
     make_split();
     good_run_event(EVENT_PG_ACTIVE, GOOD_PGB, GOOD_FAULT + 2000 * GOOD_MS)->value = 2;
     good_run_caught("S3-PG");
 }
 
-static void test_scenario3__a_pg_that_loses_its_provider_without_cause_is_caught(void **state)
+TEST(test_scenario3__a_pg_that_loses_its_provider_without_cause_is_caught)
 {
-    (void)state;
     make_split();
     good_run_event(EVENT_PROVIDER_DOWN, GOOD_PGA, GOOD_FAULT + 100 * GOOD_MS)->peer = GOOD_PUB;
     good_run_caught("S3-PG");
 }
 
-static void test_scenario3__a_second_record_without_a_switch_is_caught(void **state)
+TEST(test_scenario3__a_second_record_without_a_switch_is_caught)
 {
-    (void)state;
     make_split();
 
     struct history_row *row = &good_rows[good.rows_n++];
@@ -334,19 +303,16 @@ static void spoil_a_phone_of_another_subscriber(void)
     }
 }
 
-static void test_scenario3__an_agent_of_another_subscriber_who_is_logged_out_is_caught(void **state)
+TEST(test_scenario3__an_agent_of_another_subscriber_who_is_logged_out_is_caught)
 {
-    (void)state;
     spoil_a_phone_of_another_subscriber();
     good_run_caught("S3-AGENTS-OTHERS");
 }
 
 /* A logout is allowed if the phone falls back to its home node at that moment, but not if the phone
  * registers again because it lost its node. */
-static void test_scenario3__an_agent_whose_phone_falls_back_at_the_fault_may_be_logged_out(
-    void **state)
+TEST(test_scenario3__an_agent_whose_phone_falls_back_at_the_fault_may_be_logged_out)
 {
-    (void)state;
     for (unsigned lost = 0; lost < 2; lost++) {
         spoil_a_phone_of_another_subscriber();
 
@@ -367,42 +333,3 @@ static void test_scenario3__an_agent_whose_phone_falls_back_at_the_fault_may_be_
         history_free(&good);
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_scenario3__an_idle_phone_on_the_wrong_node_is_caught),
-    cmocka_unit_test(test_scenario3__a_slow_gateway_is_caught),
-    cmocka_unit_test(test_scenario3__a_lost_phone_is_caught),
-    cmocka_unit_test(test_scenario3__a_phone_that_leaves_its_call_is_caught),
-    cmocka_unit_test(test_scenario3__a_media_gap_is_caught),
-    cmocka_unit_test(test_scenario3__a_feature_that_works_on_a_preserved_call_is_caught),
-    cmocka_unit_test(test_scenario3__a_phone_that_does_not_rehome_after_its_call_is_caught),
-    cmocka_unit_test(test_scenario3__a_call_in_setup_that_survives_the_fault_is_caught),
-    cmocka_unit_test(test_scenario3__a_record_that_comes_late_is_caught),
-    cmocka_unit_test(test_scenario3__a_cut_record_with_the_full_talk_time_is_caught),
-    cmocka_unit_test(test_scenario3__wrapup_in_a_cut_record_is_caught),
-    cmocka_unit_test(test_scenario3__an_amended_record_is_caught),
-    cmocka_unit_test(test_scenario3__a_linked_second_record_is_caught),
-    cmocka_unit_test(test_scenario3__a_side_that_is_active_too_early_is_caught),
-    cmocka_unit_test(test_scenario3__calls_that_are_not_routed_are_caught),
-    cmocka_unit_test(test_scenario3__an_agent_who_stays_logged_in_is_caught),
-    cmocka_unit_test(test_scenario3__a_logout_for_a_fallback_just_before_the_fault_counts),
-    cmocka_unit_test(test_scenario3__an_agent_who_cannot_log_in_again_is_caught),
-    cmocka_unit_test(test_scenario3__an_idle_phone_that_does_not_fall_back_is_caught),
-    cmocka_unit_test(test_scenario3__a_busy_phone_that_does_not_fall_back_is_caught),
-    cmocka_unit_test(test_scenario3__a_gateway_that_falls_back_during_a_call_is_caught),
-    cmocka_unit_test(test_scenario3__two_gateways_that_drain_at_once_are_caught),
-    cmocka_unit_test(test_scenario3__a_gateway_that_falls_back_without_draining_is_caught),
-    cmocka_unit_test(test_scenario3__a_pg_that_fails_back_is_caught),
-    cmocka_unit_test(test_scenario3__a_node_with_a_different_registry_hash_is_caught),
-    cmocka_unit_test(test_scenario3__a_lost_acknowledgement_is_caught),
-    cmocka_unit_test(test_scenario3__a_lost_record_is_caught),
-    cmocka_unit_test(test_scenario3__a_good_run_passes),
-    cmocka_unit_test(test_scenario3__a_pg_that_switches_without_cause_is_caught),
-    cmocka_unit_test(test_scenario3__a_pg_that_loses_its_provider_without_cause_is_caught),
-    cmocka_unit_test(test_scenario3__a_second_record_without_a_switch_is_caught),
-    cmocka_unit_test(test_scenario3__an_agent_of_another_subscriber_who_is_logged_out_is_caught),
-    cmocka_unit_test(
-        test_scenario3__an_agent_whose_phone_falls_back_at_the_fault_may_be_logged_out),
-};
-
-UNIT_MAIN(tests);

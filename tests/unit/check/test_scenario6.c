@@ -40,10 +40,9 @@ static void make_moves(uint32_t except)
     }
 }
 
-static void test_scenario6__the_tertiary_takes_the_phones_of_both_failed_nodes(void **state)
+TEST(test_scenario6__the_tertiary_takes_the_phones_of_both_failed_nodes)
 {
     static const char *const ids[] = {"S6-PHONES", "S6-GATEWAYS", "S6-HOME-IDLE"};
-    (void)state;
     make();
     make_moves(0);
     good_run_finish();
@@ -56,27 +55,17 @@ static void test_scenario6__the_tertiary_takes_the_phones_of_both_failed_nodes(v
     history_free(&good);
 }
 
-static void test_scenario6__a_phone_that_moved_only_to_the_dying_backup_is_caught(void **state)
+TEST(test_scenario6__a_phone_that_moved_only_to_the_dying_backup_is_caught)
 {
-    (void)state;
     make();
     make_moves(7);
     move(7, GOOD_SUB2, MADE - 20 * GOOD_MS, 50);
     good_run_caught("S6-PHONES");
 }
 
-static void test_scenario6__a_phone_that_stays_on_the_failed_backup_is_caught(void **state)
+TEST(test_scenario6__a_phone_that_stays_on_the_failed_backup_is_caught)
 {
-    (void)state;
     make();
     make_moves(8);
     good_run_caught("S6-PHONES");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_scenario6__the_tertiary_takes_the_phones_of_both_failed_nodes),
-    cmocka_unit_test(test_scenario6__a_phone_that_moved_only_to_the_dying_backup_is_caught),
-    cmocka_unit_test(test_scenario6__a_phone_that_stays_on_the_failed_backup_is_caught),
-};
-
-UNIT_MAIN(tests);

@@ -34,65 +34,57 @@ static void make(void)
     good_run_event(EVENT_LINK_UP, GOOD_FLEET, GOOD_END)->peer = GOOD_SUB1;
 }
 
-static void test_scenario_controller__a_good_run_passes(void **state)
+TEST(test_scenario_controller__a_good_run_passes)
 {
-    (void)state;
     make();
     history_row_mark_copies(good_rows, good.rows_n);
     good_run_keeps_promises();
 }
 
-static void test_scenario_controller__a_side_that_takes_over_late_is_caught(void **state)
+TEST(test_scenario_controller__a_side_that_takes_over_late_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_MDS_STATE, GOOD_ICMB, GOOD_FAULT)->at.us = GOOD_FAULT + 1100 * GOOD_MS;
     good_run_caught("CC-ALONE");
 }
 
-static void test_scenario_controller__a_side_that_never_serves_is_caught(void **state)
+TEST(test_scenario_controller__a_side_that_never_serves_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_MDS_STATE, GOOD_ICMB, GOOD_FAULT)->value = MDS_STATE_ISOLATED_DISABLED;
     good_run_caught("CC-ALONE");
 }
 
-static void test_scenario_controller__a_pg_side_that_gives_up_is_caught(void **state)
+TEST(test_scenario_controller__a_pg_side_that_gives_up_is_caught)
 {
-    (void)state;
     make();
     good_run_event(EVENT_PG_STANDBY, GOOD_PGA, GOOD_FAULT + 100 * GOOD_MS);
     good_run_caught("CC-PG");
 }
 
-static void test_scenario_controller__a_request_without_an_answer_is_caught(void **state)
+TEST(test_scenario_controller__a_request_without_an_answer_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_ROUTED, GOOD_ICMA, GOOD_FAULT)->at.us += 2000 * GOOD_MS;
     good_run_caught("CC-ROUTED");
 }
 
-static void test_scenario_controller__a_media_gap_is_caught(void **state)
+TEST(test_scenario_controller__a_media_gap_is_caught)
 {
-    (void)state;
     make();
     good_legs[0].gap_us = 800 * GOOD_MS;
     good_run_caught("CC-MEDIA");
 }
 
-static void test_scenario_controller__a_phone_that_moves_is_caught(void **state)
+TEST(test_scenario_controller__a_phone_that_moves_is_caught)
 {
-    (void)state;
     make();
     good_run_registers(7, GOOD_SUB2, 2, GOOD_FAULT + 500 * GOOD_MS, 100);
     good_run_caught("CC-PHONES");
 }
 
-static void test_scenario_controller__a_logout_is_caught(void **state)
+TEST(test_scenario_controller__a_logout_is_caught)
 {
-    (void)state;
     make();
     struct event *e = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGA, GOOD_FAULT + 100 * GOOD_MS);
     e->value = 5003;
@@ -100,25 +92,22 @@ static void test_scenario_controller__a_logout_is_caught(void **state)
     good_run_caught("CC-AGENTS");
 }
 
-static void test_scenario_controller__a_cut_record_is_caught(void **state)
+TEST(test_scenario_controller__a_cut_record_is_caught)
 {
-    (void)state;
     make();
     good_rows[0].partial = true;
     good_run_caught("CC-WHOLE");
 }
 
-static void test_scenario_controller__a_side_that_returns_without_the_state_is_caught(void **state)
+TEST(test_scenario_controller__a_side_that_returns_without_the_state_is_caught)
 {
-    (void)state;
     make();
     good_run_find(EVENT_MDS_STATE, GOOD_ICMA, GOOD_RETURN)->value = MDS_STATE_ISOLATED_ENABLED;
     good_run_caught("CC-RETURN");
 }
 
-static void test_scenario_controller__a_record_that_one_database_lacks_is_caught(void **state)
+TEST(test_scenario_controller__a_record_that_one_database_lacks_is_caught)
 {
-    (void)state;
     make();
     good_rows[1] = good_rows[--good.rows_n];
     good_run_caught("CC-LOGGERS");
@@ -128,45 +117,23 @@ static void test_scenario_controller__a_record_that_one_database_lacks_is_caught
     good_run_caught("TCD-3");
 }
 
-static void test_scenario_controller__a_record_that_differs_is_caught(void **state)
+TEST(test_scenario_controller__a_record_that_differs_is_caught)
 {
-    (void)state;
     make();
     good_rows[1].talk_s++;
     good_run_caught("CC-LOGGERS");
 }
 
-static void test_scenario_controller__an_amended_record_is_caught(void **state)
+TEST(test_scenario_controller__an_amended_record_is_caught)
 {
-    (void)state;
     make();
     snprintf(good_rows[1].hash, sizeof good_rows[1].hash, "amended");
     good_run_caught("CC-UNCHANGED");
 }
 
-static void test_scenario_controller__a_lost_record_is_caught(void **state)
+TEST(test_scenario_controller__a_lost_record_is_caught)
 {
-    (void)state;
     make();
     good.rows_n -= 2;
     good_run_caught("CC-LEDGER");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_scenario_controller__a_good_run_passes),
-    cmocka_unit_test(test_scenario_controller__a_side_that_takes_over_late_is_caught),
-    cmocka_unit_test(test_scenario_controller__a_side_that_never_serves_is_caught),
-    cmocka_unit_test(test_scenario_controller__a_pg_side_that_gives_up_is_caught),
-    cmocka_unit_test(test_scenario_controller__a_request_without_an_answer_is_caught),
-    cmocka_unit_test(test_scenario_controller__a_media_gap_is_caught),
-    cmocka_unit_test(test_scenario_controller__a_phone_that_moves_is_caught),
-    cmocka_unit_test(test_scenario_controller__a_logout_is_caught),
-    cmocka_unit_test(test_scenario_controller__a_cut_record_is_caught),
-    cmocka_unit_test(test_scenario_controller__a_side_that_returns_without_the_state_is_caught),
-    cmocka_unit_test(test_scenario_controller__a_record_that_one_database_lacks_is_caught),
-    cmocka_unit_test(test_scenario_controller__a_record_that_differs_is_caught),
-    cmocka_unit_test(test_scenario_controller__an_amended_record_is_caught),
-    cmocka_unit_test(test_scenario_controller__a_lost_record_is_caught),
-};
-
-UNIT_MAIN(tests);

@@ -14,9 +14,8 @@ static void late(struct proc_id proc, int64_t at_us, int64_t late_us, int64_t st
     e->value2 = still_us;
 }
 
-static void test_standstill__overlapping_stalls_of_several_processes_count_once(void **state)
+TEST(test_standstill__overlapping_stalls_of_several_processes_count_once)
 {
-    (void)state;
     good_run_make();
     late(GOOD_FLEET, 10000 * GOOD_MS, 700 * GOOD_MS, 700 * GOOD_MS);
     late(GOOD_PGA, 10100 * GOOD_MS, 700 * GOOD_MS, 700 * GOOD_MS);
@@ -33,9 +32,8 @@ static void test_standstill__overlapping_stalls_of_several_processes_count_once(
 
 /* A process that an injected hang stopped logs LOOP_LATE when it resumes. That is no standstill of
  * the machine. */
-static void test_standstill__an_injected_hang_is_not_a_machine_stall(void **state)
+TEST(test_standstill__an_injected_hang_is_not_a_machine_stall)
 {
-    (void)state;
     good_run_make();
     good_run_fault(EVENT_FAULT, GOOD_SUB2, "hang", 10000 * GOOD_MS);
     good_run_fault(EVENT_HEAL, GOOD_SUB2, "hang", 12000 * GOOD_MS);
@@ -58,9 +56,8 @@ static void slow_phone(void)
     }
 }
 
-static void test_standstill__a_machine_stall_does_not_count_against_a_time_limit(void **state)
+TEST(test_standstill__a_machine_stall_does_not_count_against_a_time_limit)
 {
-    (void)state;
     slow_phone();
     late(GOOD_PUB, GOOD_FAULT + 8500 * GOOD_MS, 8200 * GOOD_MS, 8200 * GOOD_MS);
     good_run_finish();
@@ -72,9 +69,8 @@ static void test_standstill__a_machine_stall_does_not_count_against_a_time_limit
     history_free(&good);
 }
 
-static void test_standstill__a_short_stall_does_not_excuse_a_longer_delay(void **state)
+TEST(test_standstill__a_short_stall_does_not_excuse_a_longer_delay)
 {
-    (void)state;
     slow_phone();
     late(GOOD_PUB, GOOD_FAULT + 1000 * GOOD_MS, 700 * GOOD_MS, 700 * GOOD_MS);
     good_run_finish();
@@ -89,9 +85,8 @@ static struct history_leg *with_gap(int64_t gap_us)
     return &good_legs[GOOD_LEG_DONE];
 }
 
-static void test_standstill__a_machine_stall_is_subtracted_from_a_media_gap(void **state)
+TEST(test_standstill__a_machine_stall_is_subtracted_from_a_media_gap)
 {
-    (void)state;
     for (unsigned still = 0; still <= 1; still++) {
         const struct history_leg *leg = with_gap(759 * GOOD_MS);
         late(GOOD_FLEET, (leg->answer_us + leg->end_us) / 2, 700 * GOOD_MS * still,
@@ -106,9 +101,8 @@ static void test_standstill__a_machine_stall_is_subtracted_from_a_media_gap(void
 }
 
 /* The kernel reports how many datagrams it dropped, but not of which calls. */
-static void test_standstill__datagrams_dropped_by_the_kernel_make_a_gap_inconclusive(void **state)
+TEST(test_standstill__datagrams_dropped_by_the_kernel_make_a_gap_inconclusive)
 {
-    (void)state;
     static const int64_t gaps[] = {759 * GOOD_MS, 60 * GOOD_MS};
     for (size_t i = 0; i < 2; i++) {
         const struct history_leg *leg = with_gap(gaps[i]);
@@ -124,9 +118,8 @@ static void test_standstill__datagrams_dropped_by_the_kernel_make_a_gap_inconclu
 
 /* A standstill may cause a Raft election. That must not count as a slow recovery from a much
  * earlier fault. */
-static void test_standstill__recovery_time_counts_from_a_stall_after_the_fault(void **state)
+TEST(test_standstill__recovery_time_counts_from_a_stall_after_the_fault)
 {
-    (void)state;
     for (unsigned still = 0; still <= 1; still++) {
         int64_t at = GOOD_RETURN + 20000 * GOOD_MS;
         good_run_make();
@@ -137,15 +130,3 @@ static void test_standstill__recovery_time_counts_from_a_stall_after_the_fault(v
         history_free(&good);
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_standstill__recovery_time_counts_from_a_stall_after_the_fault),
-    cmocka_unit_test(test_standstill__overlapping_stalls_of_several_processes_count_once),
-    cmocka_unit_test(test_standstill__an_injected_hang_is_not_a_machine_stall),
-    cmocka_unit_test(test_standstill__a_machine_stall_does_not_count_against_a_time_limit),
-    cmocka_unit_test(test_standstill__a_short_stall_does_not_excuse_a_longer_delay),
-    cmocka_unit_test(test_standstill__a_machine_stall_is_subtracted_from_a_media_gap),
-    cmocka_unit_test(test_standstill__datagrams_dropped_by_the_kernel_make_a_gap_inconclusive),
-};
-
-UNIT_MAIN(tests);

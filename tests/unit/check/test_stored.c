@@ -16,9 +16,8 @@ static void release(void)
     history_free(&good);
 }
 
-static void test_stored__a_missing_row_is_found_by_call_and_phone(void **state)
+TEST(test_stored__a_missing_row_is_found_by_call_and_phone)
 {
-    (void)state;
     good_run_make();
     const struct history_leg leg = good_legs[GOOD_LEG_DONE];
     compare();
@@ -37,9 +36,8 @@ static void test_stored__a_missing_row_is_found_by_call_and_phone(void **state)
     release();
 }
 
-static void test_stored__a_row_dated_outside_the_run_is_not_missing(void **state)
+TEST(test_stored__a_row_dated_outside_the_run_is_not_missing)
 {
-    (void)state;
     good_run_make();
     good.rows_all_n = good.rows_n--;
     compare();
@@ -47,9 +45,8 @@ static void test_stored__a_row_dated_outside_the_run_is_not_missing(void **state
     release();
 }
 
-static void test_stored__no_row_is_missing_if_the_database_was_not_read(void **state)
+TEST(test_stored__no_row_is_missing_if_the_database_was_not_read)
 {
-    (void)state;
     good_run_make();
     good.rows_n = 0;
     good.rows_known = false;
@@ -58,9 +55,8 @@ static void test_stored__no_row_is_missing_if_the_database_was_not_read(void **s
     release();
 }
 
-static void test_stored__a_recovery_key_used_twice_is_counted(void **state)
+TEST(test_stored__a_recovery_key_used_twice_is_counted)
 {
-    (void)state;
     good_run_make();
     struct event *again = good_run_event(EVENT_TCD_STORED, GOOD_ICMA, GOOD_END);
     again->value2 = good_rows[GOOD_ROW_DONE].recovery_key;
@@ -91,9 +87,8 @@ static void replace_row(int64_t ordered)
     compare();
 }
 
-static void test_stored__a_row_replaced_by_a_lower_recovery_key_is_not_missing(void **state)
+TEST(test_stored__a_row_replaced_by_a_lower_recovery_key_is_not_missing)
 {
-    (void)state;
     replace_row(5);
     assert_int_equal(stored.gone_n, 0);
     release();
@@ -103,10 +98,8 @@ static void test_stored__a_row_replaced_by_a_lower_recovery_key_is_not_missing(v
     release();
 }
 
-static void test_stored__a_row_may_be_replaced_by_that_of_the_call_which_its_leg_moved_to(
-    void **state)
+TEST(test_stored__a_row_may_be_replaced_by_that_of_the_call_which_its_leg_moved_to)
 {
-    (void)state;
     const struct call_id consultation = {0x102};
     for (unsigned moved = 0; moved <= 1; moved++) {
         good_icm_begin("controller-fails");
@@ -121,14 +114,3 @@ static void test_stored__a_row_may_be_replaced_by_that_of_the_call_which_its_leg
         release();
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_stored__a_missing_row_is_found_by_call_and_phone),
-    cmocka_unit_test(test_stored__a_row_dated_outside_the_run_is_not_missing),
-    cmocka_unit_test(test_stored__no_row_is_missing_if_the_database_was_not_read),
-    cmocka_unit_test(test_stored__a_recovery_key_used_twice_is_counted),
-    cmocka_unit_test(test_stored__a_row_replaced_by_a_lower_recovery_key_is_not_missing),
-    cmocka_unit_test(test_stored__a_row_may_be_replaced_by_that_of_the_call_which_its_leg_moved_to),
-};
-
-UNIT_MAIN(tests);

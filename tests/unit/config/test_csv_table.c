@@ -100,61 +100,53 @@ static char *padded(const char *before, char filler, size_t n, const char *after
     return text;
 }
 
-static void test_csv_table__columns_are_found_by_heading(void **state)
+TEST(test_csv_table__columns_are_found_by_heading)
 {
-    (void)state;
     expect("PIN, device pool ,\"DEVICE NAME \"\nsecret,P1, \" a \" \n", "2:a|P1 ");
     expect("Device Name,Device Pool,Device Pool\na,first,second", "2:a|first ");
 }
 
-static void test_csv_table__any_separator_and_line_end_gives_the_same_rows(void **state)
+TEST(test_csv_table__any_separator_and_line_end_gives_the_same_rows)
 {
-    (void)state;
     expect("Device Name;Device Pool\r\na,b;P\r\n\r\nc;Q\r\n", "2:a,b|P 4:c|Q ");
     expect("Device Name\tDevice Pool\ra,b\tP\r\rc\tQ", "2:a,b|P 4:c|Q ");
     expect("Device Name\tDevice Pool\n\tP\n", "2:|P ");
     expect("sep=|\nDevice Name|Device Pool\na,b|P\n", "3:a,b|P ");
 }
 
-static void test_csv_table__titles_and_blank_rows_are_skipped(void **state)
+TEST(test_csv_table__titles_and_blank_rows_are_skipped)
 {
-    (void)state;
     expect("sep=;\n\"Phones, 5\" wide;;\n;;\nDevice Name;Device Pool\n;\n \na;P\n", "7:a|P ");
     expect("", "");
     expect("\xEF\xBB\xBF\r\n,,\n", "");
     expect("Device Name,Device Pool", "");
 }
 
-static void test_csv_table__quoted_cells_keep_separators_and_line_ends(void **state)
+TEST(test_csv_table__quoted_cells_keep_separators_and_line_ends)
 {
-    (void)state;
     expect("Device Name,Device Pool\n\"a,\"\"b\"\"\r\n\r\nc\",P\n5\" d,Q\n",
            "2:a,\"b\"\n\nc|P 5:5\" d|Q ");
 }
 
-static void test_csv_table__a_formula_that_keeps_zeros_is_unwrapped(void **state)
+TEST(test_csv_table__a_formula_that_keeps_zeros_is_unwrapped)
 {
-    (void)state;
     expect("Device Name,Device Pool\n=\"0800\",\"=\"\"+44\"\"\"\n", "2:0800|+44 ");
 }
 
-static void test_csv_table__short_and_overlong_rows_keep_their_leading_cells(void **state)
+TEST(test_csv_table__short_and_overlong_rows_keep_their_leading_cells)
 {
-    (void)state;
     expect("Device Name,Device Pool\na,P,<x,y>\nb\n", "2:a|P+ 3:b| ");
     expect("Device Name,Device Pool,,\na,P,<x,y>\nb,Q,,\n", "2:a|P+ 3:b|Q ");
 }
 
-static void test_csv_table__a_family_is_in_the_order_of_its_numbers(void **state)
+TEST(test_csv_table__a_family_is_in_the_order_of_its_numbers)
 {
-    (void)state;
     expect("Line 10,Line 2,Line CSS 1,Device Name,Device Pool,Line 2,Line 1\nj,b,x,a,P,y\n",
            "2:a|P||b|j ");
 }
 
-static void test_csv_table__a_row_may_have_150000_cells(void **state)
+TEST(test_csv_table__a_row_may_have_150000_cells)
 {
-    (void)state;
     char *text = NULL;
     size_t size = 0;
     FILE *f = open_memstream(&text, &size);
@@ -173,18 +165,16 @@ static void test_csv_table__a_row_may_have_150000_cells(void **state)
     free(text);
 }
 
-static void test_csv_table__utf8_and_windows_1252_give_utf8(void **state)
+TEST(test_csv_table__utf8_and_windows_1252_give_utf8)
 {
-    (void)state;
     expect("\xEF\xBB\xBF"
            "Device Name,Device Pool\nZ\xC3\xBCrich,\xE2\x82\xAC\n",
            "2:Z\xC3\xBCrich|\xE2\x82\xAC ");
     expect("Device Name,Device Pool\nZ\xFCrich,\x80\n", "2:Z\xC3\xBCrich|\xE2\x82\xAC ");
 }
 
-static void test_csv_table__utf16_is_read_in_both_orders_with_and_without_a_mark(void **state)
+TEST(test_csv_table__utf16_is_read_in_both_orders_with_and_without_a_mark)
 {
-    (void)state;
     static const uint16_t units[] = u"\uFEFFDevice Name\tDevice Pool\r\n\u00FC\t\U0001F4DE\r\n";
     const size_t n = sizeof units / sizeof *units - 1;
 
@@ -199,9 +189,8 @@ static void test_csv_table__utf16_is_read_in_both_orders_with_and_without_a_mark
     }
 }
 
-static void test_csv_table__a_line_end_may_straddle_two_blocks(void **state)
+TEST(test_csv_table__a_line_end_may_straddle_two_blocks)
 {
-    (void)state;
     for (size_t n = 470; n < 490; n++) {
         char *text = padded("a,P,", 'x', n, "\r\nb,Q\r\n");
         expect(text, "2:a|P 3:b|Q ");
@@ -209,9 +198,8 @@ static void test_csv_table__a_line_end_may_straddle_two_blocks(void **state)
     }
 }
 
-static void test_csv_table__a_file_of_another_kind_is_named(void **state)
+TEST(test_csv_table__a_file_of_another_kind_is_named)
 {
-    (void)state;
     expect_refusal("PK\x03\x04secret", "phone.csv is an Excel workbook (.xlsx) or a zip");
     expect_refusal("\xD0\xCF\x11\xE0secret", "phone.csv is an Excel workbook (.xls)");
     expect_refusal("\x1F\x8Bsecret", "phone.csv is compressed with gzip");
@@ -220,26 +208,23 @@ static void test_csv_table__a_file_of_another_kind_is_named(void **state)
     assert_non_null(strstr(why, "phone.csv is not text"));
 }
 
-static void test_csv_table__a_missing_column_is_named(void **state)
+TEST(test_csv_table__a_missing_column_is_named)
 {
-    (void)state;
     expect_refusal("Title\nDevice Name;Pool\nsecret;secret\n",
                    "phone.csv:2: the heading lacks the column `Device Pool`");
     expect_refusal("secret,secret\n",
                    "phone.csv: no line is a heading with the columns `Device Name`, `Device Pool`");
 }
 
-static void test_csv_table__a_stray_quote_does_not_swallow_rows(void **state)
+TEST(test_csv_table__a_stray_quote_does_not_swallow_rows)
 {
-    (void)state;
     expect_refusal("Device Name,Device Pool\na,\"secret\nb,Q\n", ":2: a quote is never closed");
     expect_refusal("Device Name,Device Pool\na,\"secret\" desk\nb,\"Q\"\n", ":2: a quoted cell");
     expect_refusal("Device Name,Device Pool\na,\"secret\nb,\"Q\"\n", ":2: a quoted cell");
 }
 
-static void test_csv_table__cells_and_rows_have_limits(void **state)
+TEST(test_csv_table__cells_and_rows_have_limits)
 {
-    (void)state;
     char *unwanted = padded("a,P,", 'x', CSV_TABLE_CELL_MAX + 1, "\n");
     char *wanted = padded("a,", 'x', CSV_TABLE_CELL_MAX + 1, "\n");
     char *row = padded("a,P,", 'x', CSV_TABLE_ROW_MAX, "\n");
@@ -253,9 +238,8 @@ static void test_csv_table__cells_and_rows_have_limits(void **state)
     free(row);
 }
 
-static void test_csv_table__an_error_of_the_caller_ends_the_reading(void **state)
+TEST(test_csv_table__an_error_of_the_caller_ends_the_reading)
 {
-    (void)state;
     const char *text = "Device Name,Device Pool\nstop,P\nb,Q\n";
 
     assert_int_equal(read_in_steps(text, strlen(text), SIZE_MAX), ERR_FULL);
@@ -263,9 +247,8 @@ static void test_csv_table__an_error_of_the_caller_ends_the_reading(void **state
     assert_string_equal(why, "");
 }
 
-static void test_csv_table__a_failed_read_is_not_the_end_of_the_table(void **state)
+TEST(test_csv_table__a_failed_read_is_not_the_end_of_the_table)
 {
-    (void)state;
     FILE *folder = fopen(".", "re");
     assert_non_null(folder);
     const struct csv_table_reader reader = {"here", columns, 3,   csv_table_from_file,
@@ -276,9 +259,8 @@ static void test_csv_table__a_failed_read_is_not_the_end_of_the_table(void **sta
     fclose(folder);
 }
 
-static void test_csv_table__rounded_numbers_are_recognized(void **state)
+TEST(test_csv_table__rounded_numbers_are_recognized)
 {
-    (void)state;
     assert_true(csv_table_rounded("4.42079E+11"));
     assert_true(csv_table_rounded("4,42079e+11"));
     assert_true(csv_table_rounded("1E+12"));
@@ -287,26 +269,3 @@ static void test_csv_table__rounded_numbers_are_recognized(void **state)
     assert_false(csv_table_rounded("4.4E+"));
     assert_false(csv_table_rounded(""));
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_csv_table__columns_are_found_by_heading),
-    cmocka_unit_test(test_csv_table__any_separator_and_line_end_gives_the_same_rows),
-    cmocka_unit_test(test_csv_table__titles_and_blank_rows_are_skipped),
-    cmocka_unit_test(test_csv_table__quoted_cells_keep_separators_and_line_ends),
-    cmocka_unit_test(test_csv_table__a_formula_that_keeps_zeros_is_unwrapped),
-    cmocka_unit_test(test_csv_table__short_and_overlong_rows_keep_their_leading_cells),
-    cmocka_unit_test(test_csv_table__a_family_is_in_the_order_of_its_numbers),
-    cmocka_unit_test(test_csv_table__a_row_may_have_150000_cells),
-    cmocka_unit_test(test_csv_table__utf8_and_windows_1252_give_utf8),
-    cmocka_unit_test(test_csv_table__utf16_is_read_in_both_orders_with_and_without_a_mark),
-    cmocka_unit_test(test_csv_table__a_line_end_may_straddle_two_blocks),
-    cmocka_unit_test(test_csv_table__a_file_of_another_kind_is_named),
-    cmocka_unit_test(test_csv_table__a_missing_column_is_named),
-    cmocka_unit_test(test_csv_table__a_stray_quote_does_not_swallow_rows),
-    cmocka_unit_test(test_csv_table__cells_and_rows_have_limits),
-    cmocka_unit_test(test_csv_table__an_error_of_the_caller_ends_the_reading),
-    cmocka_unit_test(test_csv_table__a_failed_read_is_not_the_end_of_the_table),
-    cmocka_unit_test(test_csv_table__rounded_numbers_are_recognized),
-};
-
-UNIT_MAIN(tests);

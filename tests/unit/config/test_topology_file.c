@@ -33,9 +33,8 @@ static enum err prepare(const char *path, const struct topology_change *change, 
     return err;
 }
 
-static void test_topology_file__the_default_file_describes_the_designed_cluster(void **state)
+TEST(test_topology_file__the_default_file_describes_the_designed_cluster)
 {
-    (void)state;
     assert_int_equal(topology_file_load(DEFAULT, stderr, &topology), ERR_OK);
 
     assert_string_equal(topology.name, "default");
@@ -58,9 +57,8 @@ static void test_topology_file__the_default_file_describes_the_designed_cluster(
     assert_string_equal(agent.number, "1012");
 }
 
-static void test_topology_file__every_shipped_topology_loads(void **state)
+TEST(test_topology_file__every_shipped_topology_loads)
 {
-    (void)state;
     DIR *dir = opendir(GOOD);
     assert_non_null(dir);
     unsigned seen = 0;
@@ -108,9 +106,8 @@ static void expect_complaint(const char *yaml)
     assert_true(line >= 1 && column >= 1);
 }
 
-static void test_topology_file__every_bad_file_is_refused_with_line_and_column(void **state)
+TEST(test_topology_file__every_bad_file_is_refused_with_line_and_column)
 {
-    (void)state;
     DIR *dir = opendir(BAD);
     assert_non_null(dir);
     unsigned seen = 0;
@@ -126,9 +123,8 @@ static void test_topology_file__every_bad_file_is_refused_with_line_and_column(v
     assert_true(seen >= 30);
 }
 
-static void test_topology_file__the_caret_points_at_the_wrong_value(void **state)
+TEST(test_topology_file__the_caret_points_at_the_wrong_value)
 {
-    (void)state;
     char errors[ERRORS_MAX];
     const struct topology_change none = {.name = NULL};
     assert_int_equal(prepare(BAD "/wrong-role.yaml", &none, errors), ERR_INVALID);
@@ -161,9 +157,8 @@ static void expect_error_at(const char *bytes, size_t n, const char *want)
     }
 }
 
-static void test_topology_file__invalid_encoding_is_reported_with_line_and_column(void **state)
+TEST(test_topology_file__invalid_encoding_is_reported_with_line_and_column)
 {
-    (void)state;
     static const char latin1[] = "name: a\n# \xc3\xa9\nschema: \xe9t\xe9\n";
     static const char nul[] = "name: a\n\nschema: \0\n";
     static const char cut_off[] = "name: a\nschema: \xe2\x82";
@@ -175,9 +170,8 @@ static void test_topology_file__invalid_encoding_is_reported_with_line_and_colum
     expect_error_at(broken, sizeof broken - 1, ":1:8: not YAML: invalid");
 }
 
-static void test_topology_file__a_file_over_the_size_limit_is_refused(void **state)
+TEST(test_topology_file__a_file_over_the_size_limit_is_refused)
 {
-    (void)state;
     size_t n = YAML_FILE_BYTES_MAX + 1;
     char *bytes = malloc(n);
     assert_non_null(bytes);
@@ -197,16 +191,14 @@ static void test_topology_file__a_file_over_the_size_limit_is_refused(void **sta
     free(bytes);
 }
 
-static void test_topology_file__a_byte_order_mark_is_ignored(void **state)
+TEST(test_topology_file__a_byte_order_mark_is_ignored)
 {
-    (void)state;
     static const char marked[] = "\xef\xbb\xbfname: a\nshcema: 1\n";
     expect_error_at(marked, sizeof marked - 1, ":2:1: unknown key 'shcema'");
 }
 
-static void test_topology_file__an_error_quotes_its_line_in_utf16_and_cr_files(void **state)
+TEST(test_topology_file__an_error_quotes_its_line_in_utf16_and_cr_files)
 {
-    (void)state;
     static const char wide[] = "\xff\xfen\0a\0m\0e\0:\0 \0\xfc\0\r\0\n\0x\0:\0 \0\x31\0\r\0\n\0";
     static const char old[] = "name: a\rx: 1\r";
     const char want[] =
@@ -221,9 +213,8 @@ static void test_topology_file__an_error_quotes_its_line_in_utf16_and_cr_files(v
     expect_error_at(old, sizeof old - 1, want);
 }
 
-static void test_topology_file__an_error_replaces_terminal_escape_characters(void **state)
+TEST(test_topology_file__an_error_replaces_terminal_escape_characters)
 {
-    (void)state;
     static const char escapes[] = "name: a\n\"\\e[2J\\u009b2J\": \x1b[2J\n";
     static const char written[] = "name: a\n\"\\e[2J\\u009b2J\": 1\n";
 
@@ -249,9 +240,8 @@ static const char odd_site[] =
     "agents: [{first: 1, count: 2, phone: 1001, skill: null, spread: True, pair: 5000}]\n"
     "traffic: {hold_percent: 020, talk: 010s}\n";
 
-static void test_topology_file__numbers_are_decimal_and_yaml_keywords_are_plain_names(void **state)
+TEST(test_topology_file__numbers_are_decimal_and_yaml_keywords_are_plain_names)
 {
-    (void)state;
     assert_int_equal(topology_file_parse("a.yaml", odd_site, stderr, &topology), ERR_OK);
 
     const struct topology_proc *pub = &topology.procs[0];
@@ -273,9 +263,8 @@ static void test_topology_file__numbers_are_decimal_and_yaml_keywords_are_plain_
     assert_string_equal(topology.skills[0].name, "null");
 }
 
-static void test_topology_file__a_dialled_number_keeps_its_zeros(void **state)
+TEST(test_topology_file__a_dialled_number_keeps_its_zeros)
 {
-    (void)state;
     struct device_info info;
     assert_int_equal(topology_file_parse("a.yaml", odd_site, stderr, &topology), ERR_OK);
 
@@ -289,9 +278,8 @@ static void test_topology_file__a_dialled_number_keeps_its_zeros(void **state)
     assert_int_equal(topology_number(&topology, "01002").v, 0);
 }
 
-static void test_topology_file__the_name_must_suit_a_folder_only_on_request(void **state)
+TEST(test_topology_file__the_name_must_suit_a_folder_only_on_request)
 {
-    (void)state;
     char path[] = "/tmp/test_topology_file.XXXXXX";
     char errors[ERRORS_MAX];
     const struct topology_change own = {.name_is_folder = true};
@@ -313,18 +301,16 @@ static void test_topology_file__the_name_must_suit_a_folder_only_on_request(void
     assert_non_null(strstr(errors, ":1:7: the name of the cluster contains a /"));
 }
 
-static void test_topology_file__a_missing_file_is_an_io_error(void **state)
+TEST(test_topology_file__a_missing_file_is_an_io_error)
 {
-    (void)state;
     char errors[ERRORS_MAX];
     const struct topology_change none = {.name = NULL};
     assert_int_equal(prepare("/nowhere/x.yaml", &none, errors), ERR_IO);
     assert_string_equal(errors, "/nowhere/x.yaml: No such file or directory\n");
 }
 
-static void test_topology_file__options_change_phones_agents_calls_and_profile(void **state)
+TEST(test_topology_file__options_change_phones_agents_calls_and_profile)
 {
-    (void)state;
     char errors[ERRORS_MAX];
     const struct topology_change change = {.name = "mine",
                                            .profile = "srnd",
@@ -350,18 +336,16 @@ static void test_topology_file__options_change_phones_agents_calls_and_profile(v
     assert_true(device_id_some(last.device));
 }
 
-static void test_topology_file__scaling_phones_down_drops_the_agents_without_one(void **state)
+TEST(test_topology_file__scaling_phones_down_drops_the_agents_without_one)
 {
-    (void)state;
     char errors[ERRORS_MAX];
     const struct topology_change change = {.phones = 40, .phones_set = true};
     assert_int_equal(prepare(DEFAULT, &change, errors), ERR_OK);
     assert_int_equal(topology_agents_total(&topology), 40);
 }
 
-static void test_topology_file__agents_stay_on_their_phone_range_when_it_moves(void **state)
+TEST(test_topology_file__agents_stay_on_their_phone_range_when_it_moves)
 {
-    (void)state;
     struct raw_phones phones[] = {{.first = "1001", .count = 10},
                                   {.first = "1011", .count = 10},
                                   {.first = "1021", .count = 10}};
@@ -382,18 +366,16 @@ static void test_topology_file__agents_stay_on_their_phone_range_when_it_moves(v
     assert_string_equal(agents[2].phone, "1041");
 }
 
-static void test_topology_file__too_many_agents_are_refused(void **state)
+TEST(test_topology_file__too_many_agents_are_refused)
 {
-    (void)state;
     char errors[ERRORS_MAX];
     const struct topology_change change = {.agents = 1001, .agents_set = true};
     assert_int_equal(prepare(DEFAULT, &change, errors), ERR_INVALID);
     assert_non_null(strstr(errors, "--agents 1001"));
 }
 
-static void test_topology_file__the_effective_file_loads_as_the_same_topology(void **state)
+TEST(test_topology_file__the_effective_file_loads_as_the_same_topology)
 {
-    (void)state;
     static struct topology again;
     char *text = NULL;
     size_t length = 0;
@@ -437,9 +419,8 @@ static void load_srnd(const char *more)
     assert_int_equal(err, ERR_OK);
 }
 
-static void test_topology_file__recovery_bounds_grow_with_size_and_monitor_rates(void **state)
+TEST(test_topology_file__recovery_bounds_grow_with_size_and_monitor_rates)
 {
-    (void)state;
     struct topology_timers srnd;
     assert_int_equal(topology_profile("srnd", &srnd), ERR_OK);
 
@@ -454,36 +435,10 @@ static void test_topology_file__recovery_bounds_grow_with_size_and_monitor_rates
     assert_int_equal(topology.timers.live_bound.us - srnd.live_bound.us, 10140000 + 12000000);
 }
 
-static void test_topology_file__different_content_has_a_different_hash(void **state)
+TEST(test_topology_file__different_content_has_a_different_hash)
 {
-    (void)state;
     assert_int_equal(topology_file_load(DEFAULT, stderr, &topology), ERR_OK);
     uint64_t before = topology.hash;
     assert_int_equal(topology_file_load(GOOD "/balanced.yaml", stderr, &topology), ERR_OK);
     assert_true(before != topology.hash);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_topology_file__the_default_file_describes_the_designed_cluster),
-    cmocka_unit_test(test_topology_file__every_shipped_topology_loads),
-    cmocka_unit_test(test_topology_file__every_bad_file_is_refused_with_line_and_column),
-    cmocka_unit_test(test_topology_file__the_caret_points_at_the_wrong_value),
-    cmocka_unit_test(test_topology_file__invalid_encoding_is_reported_with_line_and_column),
-    cmocka_unit_test(test_topology_file__a_file_over_the_size_limit_is_refused),
-    cmocka_unit_test(test_topology_file__a_byte_order_mark_is_ignored),
-    cmocka_unit_test(test_topology_file__an_error_quotes_its_line_in_utf16_and_cr_files),
-    cmocka_unit_test(test_topology_file__an_error_replaces_terminal_escape_characters),
-    cmocka_unit_test(test_topology_file__numbers_are_decimal_and_yaml_keywords_are_plain_names),
-    cmocka_unit_test(test_topology_file__a_dialled_number_keeps_its_zeros),
-    cmocka_unit_test(test_topology_file__the_name_must_suit_a_folder_only_on_request),
-    cmocka_unit_test(test_topology_file__a_missing_file_is_an_io_error),
-    cmocka_unit_test(test_topology_file__options_change_phones_agents_calls_and_profile),
-    cmocka_unit_test(test_topology_file__scaling_phones_down_drops_the_agents_without_one),
-    cmocka_unit_test(test_topology_file__agents_stay_on_their_phone_range_when_it_moves),
-    cmocka_unit_test(test_topology_file__too_many_agents_are_refused),
-    cmocka_unit_test(test_topology_file__the_effective_file_loads_as_the_same_topology),
-    cmocka_unit_test(test_topology_file__recovery_bounds_grow_with_size_and_monitor_rates),
-    cmocka_unit_test(test_topology_file__different_content_has_a_different_hash),
-};
-
-UNIT_MAIN(tests);

@@ -49,9 +49,8 @@ static uint16_t router_of(const struct topology *of, const char *number)
     return topology_srst_place(of, topology_number(of, number));
 }
 
-static void test_topology_places__a_count_makes_branches_with_devices_and_links(void **state)
+TEST(test_topology_places__a_count_makes_branches_with_devices_and_links)
 {
-    (void)state;
     assert_int_equal(load(shops), ERR_OK);
 
     assert_int_equal(t.phones_n, 4 + 80 * 25);
@@ -68,9 +67,8 @@ static void test_topology_places__a_count_makes_branches_with_devices_and_links(
     assert_int_equal(router_of(&t, "1001"), 0);
 }
 
-static void test_topology_places__the_timers_of_a_router_apply_to_srnd_alone(void **state)
+TEST(test_topology_places__the_timers_of_a_router_apply_to_srnd_alone)
 {
-    (void)state;
     assert_int_equal(load(shops), ERR_OK);
     const struct topology_srst_times usual = topology_srst_times(&t, router_of(&t, "5000"));
     const struct topology_srst_times own = topology_srst_times(&t, router_of(&t, "2001"));
@@ -85,9 +83,8 @@ static void test_topology_places__the_timers_of_a_router_apply_to_srnd_alone(voi
     assert_int_equal(topology_srst_longest(&t).monitor.us, t.timers.fallback_watch.us);
 }
 
-static void test_topology_places__routers_and_links_survive_a_copy_and_a_round_trip(void **state)
+TEST(test_topology_places__routers_and_links_survive_a_copy_and_a_round_trip)
 {
-    (void)state;
     struct topology copy;
     assert_int_equal(load(shops), ERR_OK);
     directory_copy(&t, &copy);
@@ -103,9 +100,8 @@ static void test_topology_places__routers_and_links_survive_a_copy_and_a_round_t
     free(text);
 }
 
-static void test_topology_places__a_wrong_entry_is_refused_with_its_reason(void **state)
+TEST(test_topology_places__a_wrong_entry_is_refused_with_its_reason)
 {
-    (void)state;
     static const char *const wrong[][2] = {
         {"links: [{name: a, between: [East, Wset]}]", "did you mean 'West'"},
         {"links: [{name: a, between: [East, east]}]", "nothing stands in a place 'east'"},
@@ -135,12 +131,3 @@ static void test_topology_places__a_wrong_entry_is_refused_with_its_reason(void 
         }
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_topology_places__a_count_makes_branches_with_devices_and_links),
-    cmocka_unit_test(test_topology_places__the_timers_of_a_router_apply_to_srnd_alone),
-    cmocka_unit_test(test_topology_places__routers_and_links_survive_a_copy_and_a_round_trip),
-    cmocka_unit_test(test_topology_places__a_wrong_entry_is_refused_with_its_reason),
-};
-
-UNIT_MAIN(tests);

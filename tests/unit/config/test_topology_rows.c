@@ -115,10 +115,9 @@ static char *rows_of(const char *pattern, uint32_t n)
     return text;
 }
 
-static void test_topology_rows__a_server_may_have_a_full_name_or_an_address_and_no_services(
-    void **state)
+TEST_WITH(test_topology_rows__a_server_may_have_a_full_name_or_an_address_and_no_services, set_up,
+          NULL)
 {
-    (void)state;
     assert_int_equal(load("", "", &topology), ERR_OK);
 
     assert_int_equal(topology_proc_named(&topology, "cm-pub.example.com").v, 1);
@@ -127,9 +126,8 @@ static void test_topology_rows__a_server_may_have_a_full_name_or_an_address_and_
     assert_int_equal(topology_rank(&topology, 0, topology_proc_named(&topology, "10.1.2.3")), 0);
 }
 
-static void test_topology_rows__a_range_keeps_a_plus_and_leading_zeros(void **state)
+TEST_WITH(test_topology_rows__a_range_keeps_a_plus_and_leading_zeros, set_up, NULL)
 {
-    (void)state;
     assert_int_equal(load("phones:\n"
                           "  - {first: +442079460099, count: 2, group: east, fleet: floor}\n"
                           "  - {first: 0099, count: 2, group: east, fleet: floor, name: desk9}\n"
@@ -145,9 +143,8 @@ static void test_topology_rows__a_range_keeps_a_plus_and_leading_zeros(void **st
     assert_string_equal(agent.number, "0100");
 }
 
-static void test_topology_rows__a_table_beside_the_file_lists_devices_and_agents(void **state)
+TEST_WITH(test_topology_rows__a_table_beside_the_file_lists_devices_and_agents, set_up, NULL)
 {
-    (void)state;
     struct device_info info;
     struct agent_info agent;
     assert_int_equal(load("devices: rows.csv\n", table, &topology), ERR_OK);
@@ -165,18 +162,16 @@ static void test_topology_rows__a_table_beside_the_file_lists_devices_and_agents
     assert_string_equal(topology_place(&topology, &info), "Main");
 }
 
-static void test_topology_rows__the_effective_file_needs_no_table_beside_it(void **state)
+TEST_WITH(test_topology_rows__the_effective_file_needs_no_table_beside_it, set_up, NULL)
 {
-    (void)state;
     assert_int_equal(load("devices: rows.csv\n", table, &topology), ERR_OK);
 
     assert_int_equal(topology_file_parse("/nowhere/a.yaml", effective, stderr, &other), ERR_OK);
     same_topology(&other, &topology);
 }
 
-static void test_topology_rows__a_table_from_a_spreadsheet_gives_the_same_topology(void **state)
+TEST_WITH(test_topology_rows__a_table_from_a_spreadsheet_gives_the_same_topology, set_up, NULL)
 {
-    (void)state;
     static const char saved[] = "\xef\xbb\xbfOur phones;;\r\n"
                                 "Owner;Number;Kind;Group;Name\r\n"
                                 "a secret;=\"0800123\";phone;east;CSFdesk\r\n";
@@ -189,9 +184,8 @@ static void test_topology_rows__a_table_from_a_spreadsheet_gives_the_same_topolo
     assert_null(strstr(effective, "secret"));
 }
 
-static void test_topology_rows__a_wrong_row_is_reported_with_file_and_line(void **state)
+TEST_WITH(test_topology_rows__a_wrong_row_is_reported_with_file_and_line, set_up, NULL)
 {
-    (void)state;
     static const char *const cases[][2] = {
         {HEADING "phone,a,1,eats\n", "rows.csv:2: there is no group 'eats'\n      | did you mean"},
         {HEADING "phone,a,1,east\n\nphone,b,1,east\n", "rows.csv:4: 1 is the number of a phone"},
@@ -211,9 +205,8 @@ static void test_topology_rows__a_wrong_row_is_reported_with_file_and_line(void 
     expect_error("devices: .\n", "", "it is not a plain file");
 }
 
-static void test_topology_rows__each_table_takes_its_limit_and_no_more(void **state)
+TEST_WITH(test_topology_rows__each_table_takes_its_limit_and_no_more, set_up, NULL)
 {
-    (void)state;
     static const struct {
         const char *row;
         uint32_t limit;
@@ -238,9 +231,8 @@ static void test_topology_rows__each_table_takes_its_limit_and_no_more(void **st
     }
 }
 
-static void test_topology_rows__a_phone_of_a_kept_cluster_keeps_its_name(void **state)
+TEST_WITH(test_topology_rows__a_phone_of_a_kept_cluster_keeps_its_name, set_up, NULL)
 {
-    (void)state;
     assert_int_equal(
         load("phones: [{first: 1001, count: 4, group: east, fleet: floor}]\n", "", &other), ERR_OK);
     change.kept = &other;
@@ -261,9 +253,8 @@ static void test_topology_rows__a_phone_of_a_kept_cluster_keeps_its_name(void **
     same_topology(&other, &topology);
 }
 
-static void test_topology_rows__an_unchanged_file_of_a_kept_cluster_has_the_same_hash(void **state)
+TEST_WITH(test_topology_rows__an_unchanged_file_of_a_kept_cluster_has_the_same_hash, set_up, NULL)
 {
-    (void)state;
     static const char phones[] = "phones: [{first: 1001, count: 4, group: east, fleet: floor}]\n";
     assert_int_equal(load(phones, "", &other), ERR_OK);
     change.kept = &other;
@@ -273,9 +264,8 @@ static void test_topology_rows__an_unchanged_file_of_a_kept_cluster_has_the_same
     assert_int_equal(topology.hash, other.hash);
 }
 
-static void test_topology_rows__a_range_avoids_the_names_that_the_table_uses(void **state)
+TEST_WITH(test_topology_rows__a_range_avoids_the_names_that_the_table_uses, set_up, NULL)
 {
-    (void)state;
     assert_int_equal(
         load("phones: [{first: 1001, count: 1, group: east, fleet: floor}]\ndevices: rows.csv\n",
              HEADING "phone,SEP000000000001,2001,east\n", &topology),
@@ -285,9 +275,8 @@ static void test_topology_rows__a_range_avoids_the_names_that_the_table_uses(voi
     assert_string_equal(name_of(&topology, "1001"), "SEP000000000002");
 }
 
-static void test_topology_rows__the_timers_of_the_site_apply_to_srnd_alone(void **state)
+TEST_WITH(test_topology_rows__the_timers_of_the_site_apply_to_srnd_alone, set_up, NULL)
 {
-    (void)state;
     static const char timers[] = "srnd_timers: {phone_keepalive: 120s, fallback_watch: 0s}\n";
     assert_int_equal(load(timers, "", &other), ERR_OK);
     change.profile = "srnd";
@@ -300,9 +289,8 @@ static void test_topology_rows__the_timers_of_the_site_apply_to_srnd_alone(void 
     expect_error("srnd_timers: {phone_keepalive: 0s}\n", "", "is not a duration from 1s");
 }
 
-static void test_topology_rows__every_timer_can_be_set_within_its_limits(void **state)
+TEST_WITH(test_topology_rows__every_timer_can_be_set_within_its_limits, set_up, NULL)
 {
-    (void)state;
     change.profile = "srnd";
     for (enum timer_key key = 0; key < TIMER_KEYS; key++) {
         const struct timer_keys_row *row = timer_keys_row(key);
@@ -324,9 +312,8 @@ static void test_topology_rows__every_timer_can_be_set_within_its_limits(void **
     expect_error("srnd_timers: {private_heartbeat: 1s}\n", "", "at least twice as long");
 }
 
-static void test_topology_rows__a_range_or_a_row_gives_the_protocol_of_a_phone(void **state)
+TEST_WITH(test_topology_rows__a_range_or_a_row_gives_the_protocol_of_a_phone, set_up, NULL)
 {
-    (void)state;
     static const char range[] = "phones: [{first: 1001, count: 2, group: east, protocol: sip}]\n"
                                 "devices: rows.csv\n";
     change.profile = "srnd";
@@ -345,9 +332,8 @@ static void test_topology_rows__a_range_or_a_row_gives_the_protocol_of_a_phone(v
                  "has timers of its own");
 }
 
-static void test_topology_rows__a_pg_pair_has_at_most_two_desktop_servers(void **state)
+TEST_WITH(test_topology_rows__a_pg_pair_has_at_most_two_desktop_servers, set_up, NULL)
 {
-    (void)state;
     expect_error("desktop_servers: [{name: f1, host: 7, pair: 5001}]\n", "",
                  "no Peripheral Gateway pair 5001");
     expect_error(
@@ -357,9 +343,8 @@ static void test_topology_rows__a_pg_pair_has_at_most_two_desktop_servers(void *
     expect_error("admin_servers: [{name: aw, host: 7}]\n", "", "only desktop servers use");
 }
 
-static void test_topology_rows__sip_devices_are_in_no_fleet_and_leave_no_secret(void **state)
+TEST_WITH(test_topology_rows__sip_devices_are_in_no_fleet_and_leave_no_secret, set_up, NULL)
 {
-    (void)state;
     struct device_info info;
     change = (struct topology_change){.phones = 13, .phones_set = true};
     assert_int_equal(
@@ -390,9 +375,8 @@ static void test_topology_rows__sip_devices_are_in_no_fleet_and_leave_no_secret(
     "phones: [{first: 1001, count: 3, group: east}]\n" \
     "agents: [{first: 51, count: 3, phone: 1001, skill: sales, pair: 5000}]\n"
 
-static void test_topology_rows__a_cti_server_drives_agents_and_leaves_no_password(void **state)
+TEST_WITH(test_topology_rows__a_cti_server_drives_agents_and_leaves_no_password, set_up, NULL)
 {
-    (void)state;
     assert_int_equal(load(CTI_SITE
                           "cti_server: {password: s3cret, drives: [{first: 52, count: 1}]}\n",
                           "", &topology),
@@ -408,26 +392,23 @@ static void test_topology_rows__a_cti_server_drives_agents_and_leaves_no_passwor
     assert_true(other.hash == topology.hash && topology_driven(&other, (struct agent_id){52}));
 }
 
-static void test_topology_rows__a_cti_server_with_only_a_password_stays_in_the_file(void **state)
+TEST_WITH(test_topology_rows__a_cti_server_with_only_a_password_stays_in_the_file, set_up, NULL)
 {
-    (void)state;
     assert_int_equal(load("cti_server: {password: s3cret}\n", "", &topology), ERR_OK);
 
     assert_int_equal(topology_file_parse("a.yaml", effective, stderr, &other), ERR_OK);
     assert_true(other.cti.on && other.hash == topology.hash);
 }
 
-static void test_topology_rows__a_wrong_cti_server_is_refused(void **state)
+TEST_WITH(test_topology_rows__a_wrong_cti_server_is_refused, set_up, NULL)
 {
-    (void)state;
     expect_error(CTI_SITE "cti_server: {drives: [{first: 52, count: 3}]}\n", "", "no agent 54");
     expect_error(CTI_SITE "cti_server: {drives: [{first: 52, count: 0}]}\n", "", "has no agent");
     expect_error("cti_server: {password: a b}\n", "", "not allowed");
 }
 
-static void test_topology_rows__a_wrong_sip_device_is_refused(void **state)
+TEST_WITH(test_topology_rows__a_wrong_sip_device_is_refused, set_up, NULL)
 {
-    (void)state;
     static const char *const cases[][2] = {
         {"phones: [{group: east, sip: {}}]\n", "either `first` and `count`, or `number`"},
         {"phones: [{first: 1, group: east}]\n", "either `first` and `count`, or `number`"},
@@ -448,9 +429,8 @@ static void test_topology_rows__a_wrong_sip_device_is_refused(void **state)
 
 #define CUBE(name, more) "  - {name: " name ", channels: 9, group: east, " more "}\n"
 
-static void test_topology_rows__gateways_may_be_trunks_and_share_cvp_servers(void **state)
+TEST_WITH(test_topology_rows__gateways_may_be_trunks_and_share_cvp_servers, set_up, NULL)
 {
-    (void)state;
     assert_int_equal(load("devices: rows.csv\ngateways:\n" CUBE("a", "cvp: [one, two]")
                               CUBE("b", "cvp: [two]") CUBE("c", "trunk: false"),
                           HEADING "trunk,d,,east,,,30,,,\n", &topology),
@@ -464,9 +444,8 @@ static void test_topology_rows__gateways_may_be_trunks_and_share_cvp_servers(voi
     assert_int_equal(ingress_channels_without(&topology, "two"), 48);
 }
 
-static void test_topology_rows__a_cvp_server_has_a_name_and_a_place_of_its_own(void **state)
+TEST_WITH(test_topology_rows__a_cvp_server_has_a_name_and_a_place_of_its_own, set_up, NULL)
 {
-    (void)state;
     expect_error("gateways:\n" CUBE("a", "cvp: [x, x]"), "", "'x' is in this list twice");
     expect_error("gateways:\n" CUBE("a", "cvp: [a]"), "", "name of a process or a gateway");
     expect_error("gateways:\n" CUBE("a", "cvp: [pga]"), "", "name of a process or a gateway");
@@ -478,40 +457,3 @@ static void test_topology_rows__a_cvp_server_has_a_name_and_a_place_of_its_own(v
                  "a real SIP trunk cannot have");
     expect_error("gateways:\n" CUBE("a", "cvp: [v, w, x, y, z]"), "", "4");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test_setup(test_topology_rows__a_cti_server_drives_agents_and_leaves_no_password,
-                           set_up),
-    cmocka_unit_test_setup(test_topology_rows__a_cti_server_with_only_a_password_stays_in_the_file,
-                           set_up),
-    cmocka_unit_test_setup(test_topology_rows__a_wrong_cti_server_is_refused, set_up),
-    cmocka_unit_test_setup(test_topology_rows__sip_devices_are_in_no_fleet_and_leave_no_secret,
-                           set_up),
-    cmocka_unit_test_setup(test_topology_rows__a_wrong_sip_device_is_refused, set_up),
-    cmocka_unit_test_setup(
-        test_topology_rows__a_server_may_have_a_full_name_or_an_address_and_no_services, set_up),
-    cmocka_unit_test_setup(test_topology_rows__a_range_keeps_a_plus_and_leading_zeros, set_up),
-    cmocka_unit_test_setup(test_topology_rows__a_table_beside_the_file_lists_devices_and_agents,
-                           set_up),
-    cmocka_unit_test_setup(test_topology_rows__the_effective_file_needs_no_table_beside_it, set_up),
-    cmocka_unit_test_setup(test_topology_rows__a_table_from_a_spreadsheet_gives_the_same_topology,
-                           set_up),
-    cmocka_unit_test_setup(test_topology_rows__a_wrong_row_is_reported_with_file_and_line, set_up),
-    cmocka_unit_test_setup(test_topology_rows__each_table_takes_its_limit_and_no_more, set_up),
-    cmocka_unit_test_setup(test_topology_rows__a_phone_of_a_kept_cluster_keeps_its_name, set_up),
-    cmocka_unit_test_setup(
-        test_topology_rows__an_unchanged_file_of_a_kept_cluster_has_the_same_hash, set_up),
-    cmocka_unit_test_setup(test_topology_rows__a_range_avoids_the_names_that_the_table_uses,
-                           set_up),
-    cmocka_unit_test_setup(test_topology_rows__the_timers_of_the_site_apply_to_srnd_alone, set_up),
-    cmocka_unit_test_setup(test_topology_rows__every_timer_can_be_set_within_its_limits, set_up),
-    cmocka_unit_test_setup(test_topology_rows__a_range_or_a_row_gives_the_protocol_of_a_phone,
-                           set_up),
-    cmocka_unit_test_setup(test_topology_rows__a_pg_pair_has_at_most_two_desktop_servers, set_up),
-    cmocka_unit_test_setup(test_topology_rows__gateways_may_be_trunks_and_share_cvp_servers,
-                           set_up),
-    cmocka_unit_test_setup(test_topology_rows__a_cvp_server_has_a_name_and_a_place_of_its_own,
-                           set_up),
-};
-
-UNIT_MAIN(tests);

@@ -12,9 +12,8 @@ static const char *typed_when_called(const char *called, const char *text)
     return advice_typed(text, typed);
 }
 
-static void test_advice__commands_begin_as_the_user_called_the_program(void **state)
+TEST(test_advice__commands_begin_as_the_user_called_the_program)
 {
-    (void)state;
     assert_string_equal(typed_when_called("./rehome", "rehome status      rehome down"),
                         "./rehome status      ./rehome down");
     assert_string_equal(
@@ -22,16 +21,14 @@ static void test_advice__commands_begin_as_the_user_called_the_program(void **st
         "mend it; or: '../my work/rehome' down\n'../my work/rehome' up");
 }
 
-static void test_advice__an_empty_text_stays_empty(void **state)
+TEST(test_advice__an_empty_text_stays_empty)
 {
-    (void)state;
     typed_when_called("./rehome", "rehome status");
     assert_string_equal(typed_when_called("./rehome", ""), "");
 }
 
-static void test_advice__rehome_as_an_argument_is_not_replaced(void **state)
+TEST(test_advice__rehome_as_an_argument_is_not_replaced)
 {
-    (void)state;
     assert_string_equal(typed_when_called("./rehome", "rehome up --topology '/a rehome b.yaml'"),
                         "./rehome up --topology '/a rehome b.yaml'");
     assert_string_equal(typed_when_called("./rehome", "rehome up --topology '/it'\\'' rehome b'"),
@@ -45,25 +42,22 @@ static void test_advice__rehome_as_an_argument_is_not_replaced(void **state)
                         "./rehome down, ./rehome up or ./rehome sim");
 }
 
-static void test_advice__rehome_called_overrides_argv0_and_is_then_unset(void **state)
+TEST(test_advice__rehome_called_overrides_argv0_and_is_then_unset)
 {
-    (void)state;
     setenv("REHOME_CALLED", "./rehome", 1);
     assert_string_equal(typed_when_called("/some/build/rehome", "rehome up"), "./rehome up");
     assert_null(getenv("REHOME_CALLED"));
 }
 
-static void test_advice__a_program_on_the_path_is_called_by_its_name(void **state)
+TEST(test_advice__a_program_on_the_path_is_called_by_its_name)
 {
-    (void)state;
     setenv("PATH", "/usr/bin:/opt/bin", 1);
     assert_string_equal(typed_when_called("/opt/bin/rehome", "rehome up"), "rehome up");
 }
 
 /* bash itself parses each quoted word and prints it back. */
-static void test_advice__bash_reads_each_quoted_word_back_unchanged(void **state)
+TEST(test_advice__bash_reads_each_quoted_word_back_unchanged)
 {
-    (void)state;
     static const char *const words[] = {"plain.yaml",
                                         "",
                                         "two words",
@@ -102,9 +96,8 @@ static void test_advice__bash_reads_each_quoted_word_back_unchanged(void **state
     }
 }
 
-static void test_advice__a_word_is_added_whole_or_not_at_all(void **state)
+TEST(test_advice__a_word_is_added_whole_or_not_at_all)
 {
-    (void)state;
     char command[12] = "rehome up";
 
     assert_false(advice_add(command, sizeof command, "-q"));
@@ -112,15 +105,3 @@ static void test_advice__a_word_is_added_whole_or_not_at_all(void **state)
     assert_true(advice_add(command, sizeof command, "q"));
     assert_string_equal(command, "rehome up q");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_advice__commands_begin_as_the_user_called_the_program),
-    cmocka_unit_test(test_advice__an_empty_text_stays_empty),
-    cmocka_unit_test(test_advice__rehome_as_an_argument_is_not_replaced),
-    cmocka_unit_test(test_advice__rehome_called_overrides_argv0_and_is_then_unset),
-    cmocka_unit_test(test_advice__a_program_on_the_path_is_called_by_its_name),
-    cmocka_unit_test(test_advice__bash_reads_each_quoted_word_back_unchanged),
-    cmocka_unit_test(test_advice__a_word_is_added_whole_or_not_at_all),
-};
-
-UNIT_MAIN(tests);

@@ -25,9 +25,8 @@ static void expect_sentences(const char *text, const char *as_json)
     json_decref(sentences);
 }
 
-static void test_assumed__a_long_sentence_is_wrapped_and_read_back(void **state)
+TEST(test_assumed__a_long_sentence_is_wrapped_and_read_back)
 {
-    (void)state;
     char sentence[600] = "";
     for (size_t n = 0; n < 500; n = strlen(sentence)) {
         snprintf(sentence + n, sizeof sentence - n, "%sword%zu", n > 0 ? " " : "", n);
@@ -45,29 +44,19 @@ static void test_assumed__a_long_sentence_is_wrapped_and_read_back(void **state)
     free(comment);
 }
 
-static void test_assumed__no_character_ends_the_comment(void **state)
+TEST(test_assumed__no_character_ends_the_comment)
 {
-    (void)state;
     char *comment =
         comment_of("a\nb: 1\rc\xc2\x85g\xe2\x80\xa8h\xe2\x80\xa9i\x1b[0m\xffj \xc3\xa9");
     assert_string_equal(comment, "# assumed: a b: 1 c g h i [0m?j \xc3\xa9\n");
     free(comment);
 }
 
-static void test_assumed__only_marked_comments_are_read_as_an_editor_leaves_them(void **state)
+TEST(test_assumed__only_marked_comments_are_read_as_an_editor_leaves_them)
 {
-    (void)state;
     expect_sentences("\xef\xbb\xbf# assumed: One\r\n#   more.\r\n# Other.\r\n#   Other.\r\n"
                      "name: x # assumed: no\r\n  # assumed:Two \t words\n\n#   Other.\n"
                      "# assumed:\n# assumed: The\x1bvery last",
                      "[\"One more.\",\"Two words\",\"The very last\"]");
     expect_sentences("", "[]");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_assumed__a_long_sentence_is_wrapped_and_read_back),
-    cmocka_unit_test(test_assumed__no_character_ends_the_comment),
-    cmocka_unit_test(test_assumed__only_marked_comments_are_read_as_an_editor_leaves_them),
-};
-
-UNIT_MAIN(tests);

@@ -33,9 +33,8 @@ static void put_silent_ssh(const char *folder)
     assert_int_equal(setenv("PATH", path, 1), 0);
 }
 
-static void test_backend_ssh__power_on_times_out_if_the_machine_never_answers(void **state)
+TEST(test_backend_ssh__power_on_times_out_if_the_machine_never_answers)
 {
-    (void)state;
     static struct cluster c = {.name = "test",
                                .backend = "ssh",
                                .topology = {.procs_n = 1,
@@ -51,9 +50,3 @@ static void test_backend_ssh__power_on_times_out_if_the_machine_never_answers(vo
     assert_int_equal(backend_ssh.power(&c, (struct proc_id){1}, true), OUTCOME_TIMEOUT);
     workdir_remove(folder);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_backend_ssh__power_on_times_out_if_the_machine_never_answers),
-};
-
-UNIT_MAIN(tests);

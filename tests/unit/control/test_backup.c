@@ -21,9 +21,8 @@ static void make_small(void)
                           .settings = {{"note.day", "\"M\xc3\xb6ndag\" \\"}}};
 }
 
-static void test_backup__the_largest_registry_is_read_as_it_was_written(void **state)
+TEST(test_backup__the_largest_registry_is_read_as_it_was_written)
 {
-    (void)state;
     make_small();
     one.forwards_n = REGISTRY_FORWARDS_MAX;
     one.settings_n = REGISTRY_CONFIG_MAX;
@@ -43,9 +42,8 @@ static void test_backup__the_largest_registry_is_read_as_it_was_written(void **s
     free(text);
 }
 
-static void test_backup__every_truncation_is_named(void **state)
+TEST(test_backup__every_truncation_is_named)
 {
-    (void)state;
     make_small();
     char *text = backup_format(&one);
 
@@ -56,9 +54,8 @@ static void test_backup__every_truncation_is_named(void **state)
     free(text);
 }
 
-static void test_backup__no_flipped_bit_goes_unnoticed(void **state)
+TEST(test_backup__no_flipped_bit_goes_unnoticed)
 {
-    (void)state;
     make_small();
     char *text = backup_format(&one);
     const size_t length = strlen(text);
@@ -71,9 +68,8 @@ static void test_backup__no_flipped_bit_goes_unnoticed(void **state)
     free(text);
 }
 
-static void test_backup__an_epoch_without_room_for_another_era_is_refused(void **state)
+TEST(test_backup__an_epoch_without_room_for_another_era_is_refused)
 {
-    (void)state;
     make_small();
     one.reached.epoch = REGISTRY_ERA_EPOCH_MAX + 1;
     char *text = backup_format(&one);
@@ -83,9 +79,8 @@ static void test_backup__an_epoch_without_room_for_another_era_is_refused(void *
     free(text);
 }
 
-static void test_backup__a_changed_an_added_and_a_removed_row_count_once_each(void **state)
+TEST(test_backup__a_changed_an_added_and_a_removed_row_count_once_each)
 {
-    (void)state;
     make_small();
     other = one;
     assert_int_equal(backup_differences(&one, &other), 0);
@@ -95,13 +90,3 @@ static void test_backup__a_changed_an_added_and_a_removed_row_count_once_each(vo
     other.settings_n = 0;
     assert_int_equal(backup_differences(&one, &other), 3);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_backup__the_largest_registry_is_read_as_it_was_written),
-    cmocka_unit_test(test_backup__every_truncation_is_named),
-    cmocka_unit_test(test_backup__no_flipped_bit_goes_unnoticed),
-    cmocka_unit_test(test_backup__an_epoch_without_room_for_another_era_is_refused),
-    cmocka_unit_test(test_backup__a_changed_an_added_and_a_removed_row_count_once_each),
-};
-
-UNIT_MAIN(tests);

@@ -46,9 +46,8 @@ static const char *fleet_place(struct device_id phone)
     return topology_proc_of(&t, t.phones[phone.v - 1].fleet)->place;
 }
 
-static void test_branches__a_site_without_places_of_devices_stays_as_it_is(void **state)
+TEST(test_branches__a_site_without_places_of_devices_stays_as_it_is)
 {
-    (void)state;
     make();
 
     assert_int_equal(branches_separate(&t), 0);
@@ -57,9 +56,8 @@ static void test_branches__a_site_without_places_of_devices_stays_as_it_is(void 
     assert_int_equal(t.phones[0].fleet.v, FLEET);
 }
 
-static void test_branches__each_place_gets_one_fleet(void **state)
+TEST(test_branches__each_place_gets_one_fleet)
 {
-    (void)state;
     make();
     const struct device_id home = add_phones("Main", 1);
     const struct device_id leeds = add_phones("Leeds", 2);
@@ -74,9 +72,8 @@ static void test_branches__each_place_gets_one_fleet(void **state)
     assert_string_equal(fleet_place(east), "East");
 }
 
-static void test_branches__the_smallest_of_many_branches_share_a_fleet_without_a_place(void **state)
+TEST(test_branches__the_smallest_of_many_branches_share_a_fleet_without_a_place)
 {
-    (void)state;
     make();
     const struct device_id east = add_phones("East", 1);
     const struct device_id smallest = {t.phones_n + 1};
@@ -89,9 +86,8 @@ static void test_branches__the_smallest_of_many_branches_share_a_fleet_without_a
     assert_string_equal(fleet_place((struct device_id){t.phones_n}), "Branch 80");
 }
 
-static void test_branches__a_small_branch_with_a_whole_skill_group_is_simulated(void **state)
+TEST(test_branches__a_small_branch_with_a_whole_skill_group_is_simulated)
 {
-    (void)state;
     make();
     const struct device_id desk = add_phones("Help desk", 1);
     add_branches(80);
@@ -102,12 +98,3 @@ static void test_branches__a_small_branch_with_a_whole_skill_group_is_simulated(
 
     assert_string_equal(fleet_place(desk), "Help desk");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_branches__a_site_without_places_of_devices_stays_as_it_is),
-    cmocka_unit_test(test_branches__each_place_gets_one_fleet),
-    cmocka_unit_test(test_branches__the_smallest_of_many_branches_share_a_fleet_without_a_place),
-    cmocka_unit_test(test_branches__a_small_branch_with_a_whole_skill_group_is_simulated),
-};
-
-UNIT_MAIN(tests);

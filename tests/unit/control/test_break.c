@@ -197,9 +197,8 @@ static int run(struct stage *s, struct rand_state *r)
     return WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status);
 }
 
-static void test_break__a_command_killed_at_any_step_leaves_no_half_done_fault(void **state)
+TEST(test_break__a_command_killed_at_any_step_leaves_no_half_done_fault)
 {
-    (void)state;
     struct rand_state r = {18};
     struct stage s;
     uint32_t killed = 0;
@@ -225,9 +224,8 @@ static enum proc_state state_of(const struct stage *s, uint32_t i)
     return proc_read(&s->c, s->c.topology.procs[i].name, &pid);
 }
 
-static void test_break__a_fault_that_cannot_be_saved_is_not_injected(void **state)
+TEST(test_break__a_fault_that_cannot_be_saved_is_not_injected)
 {
-    (void)state;
     struct stage s;
     set_up(&s);
 
@@ -248,9 +246,8 @@ static void test_break__a_fault_that_cannot_be_saved_is_not_injected(void **stat
     tear_down(&s);
 }
 
-static void test_break__undoing_an_old_fault_id_leaves_a_newer_fault_active(void **state)
+TEST(test_break__undoing_an_old_fault_id_leaves_a_newer_fault_active)
 {
-    (void)state;
     struct stage s;
     set_up(&s);
     struct fault old = break_process(&s.c, (struct proc_id){1}, SERVICE_NONE, FAULT_HANG);
@@ -272,9 +269,8 @@ static void test_break__undoing_an_old_fault_id_leaves_a_newer_fault_active(void
     tear_down(&s);
 }
 
-static void test_break__a_partial_line_in_the_fault_log_is_overwritten(void **state)
+TEST(test_break__a_partial_line_in_the_fault_log_is_overwritten)
 {
-    (void)state;
     struct stage s;
     char path[WORKDIR_PATH_MAX];
     set_up(&s);
@@ -294,9 +290,8 @@ static void test_break__a_partial_line_in_the_fault_log_is_overwritten(void **st
     tear_down(&s);
 }
 
-static void test_break__a_list_of_1000_faults_is_saved_and_read(void **state)
+TEST(test_break__a_list_of_1000_faults_is_saved_and_read)
 {
-    (void)state;
     struct stage s;
     struct faults many = {.last_id = 1000}, read;
     set_up(&s);
@@ -317,9 +312,8 @@ static void test_break__a_list_of_1000_faults_is_saved_and_read(void **state)
 }
 
 /* The list that version 0.1.0 wrote has no `step` fields. */
-static void test_break__the_fault_list_of_version_0_1_0_is_read(void **state)
+TEST(test_break__the_fault_list_of_version_0_1_0_is_read)
 {
-    (void)state;
     static struct cluster c;
     static const char names[][NAME_LEN] = {"sub1", "sub2", "pga", "pgb"};
     struct faults f;
@@ -344,9 +338,8 @@ static void test_break__the_fault_list_of_version_0_1_0_is_read(void **state)
     faults_free(&f);
 }
 
-static void test_break__a_damaged_fault_list_is_an_error(void **state)
+TEST(test_break__a_damaged_fault_list_is_an_error)
 {
-    (void)state;
     struct stage s;
     char path[WORKDIR_PATH_MAX];
     set_up(&s);
@@ -359,15 +352,3 @@ static void test_break__a_damaged_fault_list_is_an_error(void **state)
     assert_int_equal(state_of(&s, 0), PROC_STATE_ALIVE);
     tear_down(&s);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_break__a_command_killed_at_any_step_leaves_no_half_done_fault),
-    cmocka_unit_test(test_break__a_fault_that_cannot_be_saved_is_not_injected),
-    cmocka_unit_test(test_break__undoing_an_old_fault_id_leaves_a_newer_fault_active),
-    cmocka_unit_test(test_break__a_partial_line_in_the_fault_log_is_overwritten),
-    cmocka_unit_test(test_break__a_list_of_1000_faults_is_saved_and_read),
-    cmocka_unit_test(test_break__the_fault_list_of_version_0_1_0_is_read),
-    cmocka_unit_test(test_break__a_damaged_fault_list_is_an_error),
-};
-
-UNIT_MAIN(tests);

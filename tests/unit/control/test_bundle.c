@@ -83,9 +83,8 @@ static struct packed_file load(const char *name, char ret[static 4096])
     return (struct packed_file){name, ret, size};
 }
 
-static void test_bundle__every_kind_of_archive_gives_the_same_members(void **state)
+TEST_WITH(test_bundle__every_kind_of_archive_gives_the_same_members, set_up, tear_down)
 {
-    (void)state;
     const char *const kinds[][2] = {{"pax", NULL}, {"pax", "gzip"}, {"pax", "xz"}, {"zip", NULL}};
 
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
@@ -94,9 +93,8 @@ static void test_bundle__every_kind_of_archive_gives_the_same_members(void **sta
     }
 }
 
-static void test_bundle__a_folder_is_walked_by_name_with_its_subfolders(void **state)
+TEST_WITH(test_bundle__a_folder_is_walked_by_name_with_its_subfolders, set_up, tear_down)
 {
-    (void)state;
     assert_int_equal(mkdir(at("b"), 0700), 0);
     assert_int_equal(mkfifo(at("pipe"), 0600), 0);
     packed_plain(at("c"), "three");
@@ -108,9 +106,8 @@ static void test_bundle__a_folder_is_walked_by_name_with_its_subfolders(void **s
     expect("", "a= inner=two c=three ");
 }
 
-static void test_bundle__a_single_file_is_its_own_member(void **state)
+TEST_WITH(test_bundle__a_single_file_is_its_own_member, set_up, tear_down)
 {
-    (void)state;
     packed_plain(at("unwanted"), "plain");
     packed_plain(at("empty"), "");
     gzip("a.csv.gz", "packed");
@@ -120,9 +117,8 @@ static void test_bundle__a_single_file_is_its_own_member(void **state)
     expect("a.csv.gz", "a.csv!=packed ");
 }
 
-static void test_bundle__inner_archives_are_opened_on_request(void **state)
+TEST_WITH(test_bundle__inner_archives_are_opened_on_request, set_up, tear_down)
 {
-    (void)state;
     char bytes[3][4096];
     packed_archive(at("day.tar.gz"), "pax", "gzip", export);
     packed_archive(at("day.zip"), "zip", NULL, (struct packed_file[]){{"z", "zipped", 0}, {0}});
@@ -136,9 +132,8 @@ static void test_bundle__inner_archives_are_opened_on_request(void **state)
     assert_string_equal(seen, "a.csv=one b.csv= c.csv=three z=zipped d=four ");
 }
 
-static void test_bundle__an_archive_that_is_cut_short_is_bad_data(void **state)
+TEST_WITH(test_bundle__an_archive_that_is_cut_short_is_bad_data, set_up, tear_down)
 {
-    (void)state;
     const struct packed_file files[] = {{"a", "one", 0}, {"b", "two", 0}, {0}};
     const struct {
         const char *format;
@@ -155,9 +150,8 @@ static void test_bundle__an_archive_that_is_cut_short_is_bad_data(void **state)
     }
 }
 
-static void test_bundle__a_workbook_is_named(void **state)
+TEST_WITH(test_bundle__a_workbook_is_named, set_up, tear_down)
 {
-    (void)state;
     const struct packed_file parts[] = {{"[Content_Types].xml", "<Types/>", 0}, {0}};
     packed_archive(at("phones.xlsx"), "zip", NULL, parts);
 
@@ -165,48 +159,25 @@ static void test_bundle__a_workbook_is_named(void **state)
     assert_non_null(strstr(error, "phones.xlsx is an Excel workbook"));
 }
 
-static void test_bundle__a_missing_file_is_an_error_of_input(void **state)
+TEST_WITH(test_bundle__a_missing_file_is_an_error_of_input, set_up, tear_down)
 {
-    (void)state;
     assert_int_equal(walk("nowhere", false), OUTCOME_IO);
     assert_non_null(strstr(error, "nowhere: No such file"));
 }
 
-static void test_bundle__a_loop_of_links_ends(void **state)
+TEST_WITH(test_bundle__a_loop_of_links_ends, set_up, tear_down)
 {
-    (void)state;
     assert_int_equal(symlink(".", at("loop")), 0);
 
     assert_int_equal(walk("", false), OUTCOME_DATA);
     assert_non_null(strstr(error, "more than 16 folders or archives deep"));
 }
 
-static void test_bundle__the_visitor_can_end_the_walk(void **state)
+TEST_WITH(test_bundle__the_visitor_can_end_the_walk, set_up, tear_down)
 {
-    (void)state;
     packed_plain(at("stop"), "here");
     packed_plain(at("z"), "never");
 
     assert_int_equal(walk("", false), OUTCOME_NO);
     assert_string_equal(seen, "stop=here ");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test_setup_teardown(test_bundle__every_kind_of_archive_gives_the_same_members,
-                                    set_up, tear_down),
-    cmocka_unit_test_setup_teardown(test_bundle__a_folder_is_walked_by_name_with_its_subfolders,
-                                    set_up, tear_down),
-    cmocka_unit_test_setup_teardown(test_bundle__a_single_file_is_its_own_member, set_up,
-                                    tear_down),
-    cmocka_unit_test_setup_teardown(test_bundle__inner_archives_are_opened_on_request, set_up,
-                                    tear_down),
-    cmocka_unit_test_setup_teardown(test_bundle__an_archive_that_is_cut_short_is_bad_data, set_up,
-                                    tear_down),
-    cmocka_unit_test_setup_teardown(test_bundle__a_workbook_is_named, set_up, tear_down),
-    cmocka_unit_test_setup_teardown(test_bundle__a_missing_file_is_an_error_of_input, set_up,
-                                    tear_down),
-    cmocka_unit_test_setup_teardown(test_bundle__a_loop_of_links_ends, set_up, tear_down),
-    cmocka_unit_test_setup_teardown(test_bundle__the_visitor_can_end_the_walk, set_up, tear_down),
-};
-
-UNIT_MAIN(tests);

@@ -20,21 +20,12 @@ static int turn_off(int to_lose)
     return code;
 }
 
-static void test_call_traffic__a_lost_order_is_resent(void **state)
+TEST(test_call_traffic__a_lost_order_is_resent)
 {
-    (void)state;
     assert_int_equal(turn_off(2), OUTCOME_DONE);
 }
 
-static void test_call_traffic__the_order_times_out_if_the_fleet_never_answers(void **state)
+TEST(test_call_traffic__the_order_times_out_if_the_fleet_never_answers)
 {
-    (void)state;
     assert_int_equal(turn_off(1000), OUTCOME_TIMEOUT);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_call_traffic__a_lost_order_is_resent),
-    cmocka_unit_test(test_call_traffic__the_order_times_out_if_the_fleet_never_answers),
-};
-
-UNIT_MAIN(tests);

@@ -85,9 +85,8 @@ static void expect_refusal(const char *content, const char *expected)
     assert_null(strstr(error, "5550100"));
 }
 
-static void test_cdr__the_hour_with_most_answered_calls_sets_rates_and_times(void **state)
+TEST_WITH(test_cdr__the_hour_with_most_answered_calls_sets_rates_and_times, set_up, tear_down)
 {
-    (void)state;
     begin();
     for (unsigned i = 0; i < 200; i++) {
         add(1, i, NINE - HOUR + i, i < 100 ? 1 : UNANSWERED, 9, "AGENT");
@@ -111,9 +110,8 @@ static void test_cdr__the_hour_with_most_answered_calls_sets_rates_and_times(voi
                         "records of 1 file.");
 }
 
-static void test_cdr__the_earliest_of_equal_hours_wins(void **state)
+TEST_WITH(test_cdr__the_earliest_of_equal_hours_wins, set_up, tear_down)
 {
-    (void)state;
     begin();
     add(1, 1, NINE + HOUR, 1, 9, "DESK");
     add(1, 2, NINE + HOUR - 1, 1, 9, "DESK");
@@ -125,9 +123,8 @@ static void test_cdr__the_earliest_of_equal_hours_wins(void **state)
     assert_int_equal(result.agent_calls_mps, 0);
 }
 
-static void test_cdr__the_records_of_a_transfer_are_one_call_in_any_files(void **state)
+TEST_WITH(test_cdr__the_records_of_a_transfer_are_one_call_in_any_files, set_up, tear_down)
 {
-    (void)state;
     begin();
     add(1, 7, NINE + HOUR + 20, 0, 100, "AGENT");
     packed_plain(at("cdr_a"), text);
@@ -145,9 +142,8 @@ static void test_cdr__the_records_of_a_transfer_are_one_call_in_any_files(void *
     assert_int_equal(result.talk_ms, 126000);
 }
 
-static void test_cdr__a_call_that_only_rang_at_an_agent_is_not_an_agents(void **state)
+TEST_WITH(test_cdr__a_call_that_only_rang_at_an_agent_is_not_an_agents, set_up, tear_down)
 {
-    (void)state;
     begin();
     add(1, 7, NINE, UNANSWERED, 10, "AGENT");
     add(1, 7, NINE + 10, 2, 30, "VOICEMAIL");
@@ -159,9 +155,8 @@ static void test_cdr__a_call_that_only_rang_at_an_agent_is_not_an_agents(void **
     assert_int_equal(result.ring_ms, 12000);
 }
 
-static void test_cdr__a_number_of_another_node_cluster_or_day_is_another_call(void **state)
+TEST_WITH(test_cdr__a_number_of_another_node_cluster_or_day_is_another_call, set_up, tear_down)
 {
-    (void)state;
     begin();
     add(1, 7, NINE, 1, 9, "DESK");
     add(2, 7, NINE, 1, 9, "DESK");
@@ -174,9 +169,8 @@ static void test_cdr__a_number_of_another_node_cluster_or_day_is_another_call(vo
     assert_int_equal(result.talk_ms, 9000);
 }
 
-static void test_cdr__copies_of_a_file_count_once(void **state)
+TEST_WITH(test_cdr__copies_of_a_file_count_once, set_up, tear_down)
 {
-    (void)state;
     begin();
     add(1, 1, NINE, 1, 9, "DESK");
     add(1, 1, NINE, 1, 9, "DESK"); /* the same times, but a record of its own */
@@ -193,9 +187,8 @@ static void test_cdr__copies_of_a_file_count_once(void **state)
     assert_non_null(strstr(sentence, "3 repeated records left out"));
 }
 
-static void test_cdr__joined_files_may_repeat_headings_and_hold_quality_records(void **state)
+TEST_WITH(test_cdr__joined_files_may_repeat_headings_and_hold_quality_records, set_up, tear_down)
 {
-    (void)state;
     begin();
     add(1, 1, NINE, 1, 9, "DESK");
     text_add(text, sizeof text, "\xEF\xBB\xBF" HEADING "2,1,1,x,y\n1,1,3,0,,0,0\n");
@@ -207,9 +200,8 @@ static void test_cdr__joined_files_may_repeat_headings_and_hold_quality_records(
     assert_int_equal(result.skipped, 2);
 }
 
-static void test_cdr__open_files_and_other_files_are_left_out(void **state)
+TEST_WITH(test_cdr__open_files_and_other_files_are_left_out, set_up, tear_down)
 {
-    (void)state;
     begin();
     add(1, 1, NINE, 1, 9, "DESK");
     packed_plain(at("monday.txt"), text);
@@ -226,9 +218,8 @@ static void test_cdr__open_files_and_other_files_are_left_out(void **state)
     assert_non_null(strstr(error, "cdr_b: no line is a heading"));
 }
 
-static void test_cdr__a_clock_that_was_set_back_makes_no_negative_time(void **state)
+TEST_WITH(test_cdr__a_clock_that_was_set_back_makes_no_negative_time, set_up, tear_down)
 {
-    (void)state;
     begin();
     text_add(text, sizeof text, "1,1,7,%u,,%u,%u\n", NINE, NINE - 5, NINE - 9);
 
@@ -238,9 +229,8 @@ static void test_cdr__a_clock_that_was_set_back_makes_no_negative_time(void **st
     assert_int_equal(result.talk_ms, 0);
 }
 
-static void test_cdr__the_sentence_says_where_the_figures_mislead(void **state)
+TEST_WITH(test_cdr__the_sentence_says_where_the_figures_mislead, set_up, tear_down)
 {
-    (void)state;
     begin();
     add(1, 1, NINE, 1, 300, "AGENT");
     add(1, 2, NINE + 590, 1, 20, "DESK");
@@ -251,9 +241,8 @@ static void test_cdr__the_sentence_says_where_the_figures_mislead(void **state)
     assert_non_null(strstr(sentence, "span only 10 minutes"));
 }
 
-static void test_cdr__a_bad_record_is_reported_with_file_and_line(void **state)
+TEST_WITH(test_cdr__a_bad_record_is_reported_with_file_and_line, set_up, tear_down)
 {
-    (void)state;
     expect_refusal(HEADING "1,1,7,1772442000,5550100", "calls:3: dateTimeConnect is missing");
     expect_refusal(HEADING "1,1,7,1.77E+09,5550100,0,0",
                    "calls:3: dateTimeOrigination was rounded");
@@ -261,37 +250,9 @@ static void test_cdr__a_bad_record_is_reported_with_file_and_line(void **state)
     expect_refusal(HEADING "1,1,+5550100,1,,0,0", "calls:3: globalCallID_callId is not a whole");
 }
 
-static void test_cdr__records_without_an_answered_call_give_no_hour(void **state)
+TEST_WITH(test_cdr__records_without_an_answered_call_give_no_hour, set_up, tear_down)
 {
-    (void)state;
     expect_refusal(HEADING, "has no call records");
     expect_refusal(HEADING "1,1,7,1772442000,5550100,0,1772442009", "was answered");
     assert_int_equal(read_at("nowhere"), OUTCOME_IO);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test_setup_teardown(
-        test_cdr__the_hour_with_most_answered_calls_sets_rates_and_times, set_up, tear_down),
-    cmocka_unit_test_setup_teardown(test_cdr__the_earliest_of_equal_hours_wins, set_up, tear_down),
-    cmocka_unit_test_setup_teardown(test_cdr__the_records_of_a_transfer_are_one_call_in_any_files,
-                                    set_up, tear_down),
-    cmocka_unit_test_setup_teardown(test_cdr__a_call_that_only_rang_at_an_agent_is_not_an_agents,
-                                    set_up, tear_down),
-    cmocka_unit_test_setup_teardown(
-        test_cdr__a_number_of_another_node_cluster_or_day_is_another_call, set_up, tear_down),
-    cmocka_unit_test_setup_teardown(test_cdr__copies_of_a_file_count_once, set_up, tear_down),
-    cmocka_unit_test_setup_teardown(
-        test_cdr__joined_files_may_repeat_headings_and_hold_quality_records, set_up, tear_down),
-    cmocka_unit_test_setup_teardown(test_cdr__open_files_and_other_files_are_left_out, set_up,
-                                    tear_down),
-    cmocka_unit_test_setup_teardown(test_cdr__a_clock_that_was_set_back_makes_no_negative_time,
-                                    set_up, tear_down),
-    cmocka_unit_test_setup_teardown(test_cdr__the_sentence_says_where_the_figures_mislead, set_up,
-                                    tear_down),
-    cmocka_unit_test_setup_teardown(test_cdr__a_bad_record_is_reported_with_file_and_line, set_up,
-                                    tear_down),
-    cmocka_unit_test_setup_teardown(test_cdr__records_without_an_answered_call_give_no_hour, set_up,
-                                    tear_down),
-};
-
-UNIT_MAIN(tests);

@@ -18,9 +18,8 @@ static struct clocks two_boots(void)
                {.name = "sub2", .boot_us = WALL, .shift_us = 3}}};
 }
 
-static void test_clocks__the_offset_is_taken_at_the_middle_of_the_round_trip(void **state)
+TEST(test_clocks__the_offset_is_taken_at_the_middle_of_the_round_trip)
 {
-    (void)state;
     /* The machine read 5,000 at our 1,000,100, give or take half of the 200 us round trip. */
     struct clocks_one one = clocks_sample(1000000, 1000200, 5000, WALL + 5000, WALL - 995000);
     assert_int_equal(one.shift_us, 1000100 - 5000);
@@ -30,17 +29,15 @@ static void test_clocks__the_offset_is_taken_at_the_middle_of_the_round_trip(voi
     assert_int_equal(one.wall_shift_us, 0);
 }
 
-static void test_clocks__an_offset_within_the_uncertainty_counts_as_zero(void **state)
+TEST(test_clocks__an_offset_within_the_uncertainty_counts_as_zero)
 {
-    (void)state;
     assert_int_equal(clocks_sample(1000, 1200, 1000, 0, 0).shift_us, 0);
     assert_int_equal(clocks_sample(1000, 1200, 1200, 0, 0).shift_us, 0);
     assert_int_equal(clocks_sample(1000, 1200, 999, 0, 0).shift_us, 101);
 }
 
-static void test_clocks__the_sample_with_the_fastest_round_trip_is_kept(void **state)
+TEST(test_clocks__the_sample_with_the_fastest_round_trip_is_kept)
 {
-    (void)state;
     struct clocks_one best = {.samples = 0};
     const struct clocks_one slow = clocks_sample(0, 1000, 100000, 0, 0);
     const struct clocks_one quick = clocks_sample(2000, 2010, 101800, 0, 0);
@@ -52,18 +49,16 @@ static void test_clocks__the_sample_with_the_fastest_round_trip_is_kept(void **s
     assert_int_equal(best.samples, 3);
 }
 
-static void test_clocks__each_boot_of_a_machine_has_its_own_offset(void **state)
+TEST(test_clocks__each_boot_of_a_machine_has_its_own_offset)
 {
-    (void)state;
     const struct clocks c = two_boots();
     assert_int_equal(clocks_of(&c, "sub1", WALL - 50000100)->shift_us, 1000);
     assert_int_equal(clocks_of(&c, "sub1", WALL + 100)->shift_us, 70000000);
     assert_null(clocks_of(&c, "pga", WALL));
 }
 
-static void test_clocks__an_entry_is_replaced_only_after_our_own_reboot(void **state)
+TEST(test_clocks__an_entry_is_replaced_only_after_our_own_reboot)
 {
-    (void)state;
     struct clocks c = two_boots();
     struct clocks_one again = c.at[1];
     again.boot_us += 1000;
@@ -87,9 +82,8 @@ static void test_clocks__an_entry_is_replaced_only_after_our_own_reboot(void **s
     assert_int_equal(c.at[0].shift_us, 1000);
 }
 
-static void test_clocks__converting_a_line_changes_only_its_timestamps(void **state)
+TEST(test_clocks__converting_a_line_changes_only_its_timestamps)
 {
-    (void)state;
     const struct clocks c = two_boots();
     const char *line = "{\"at\":\"2026-11-23T20:15:09.000001Z\",\"at_us\":9000001,\"seq\":7}";
 
@@ -111,9 +105,8 @@ static void test_clocks__converting_a_line_changes_only_its_timestamps(void **st
     free(text);
 }
 
-static void test_clocks__a_line_that_needs_no_conversion_is_left_alone(void **state)
+TEST(test_clocks__a_line_that_needs_no_conversion_is_left_alone)
 {
-    (void)state;
     struct clocks c = two_boots();
     const char *line = "{\"at\":\"2026-11-23T20:15:09.000001Z\",\"at_us\":9000001,\"seq\":7}";
     assert_null(
@@ -124,9 +117,8 @@ static void test_clocks__a_line_that_needs_no_conversion_is_left_alone(void **st
     assert_null(clocks_line(&c, "sub2", line, strlen(line), &(struct clocks_life){0}));
 }
 
-static void test_clocks__a_start_after_a_container_restart_is_marked_as_a_boot(void **state)
+TEST(test_clocks__a_start_after_a_container_restart_is_marked_as_a_boot)
 {
-    (void)state;
     struct clocks c = {.n = 1, .at = {{.name = "pga", .restarted_us = 9000002}}};
     const char *line =
         "{\"at\":\"2026-11-23T20:15:09.000001Z\",\"at_us\":9000001,\"kind\":\"process_start\"}";
@@ -153,9 +145,8 @@ static bool is_marked(const struct clocks *c, int boot_s, int at_s, struct clock
     return marked;
 }
 
-static void test_clocks__only_the_first_start_after_each_reboot_is_marked(void **state)
+TEST(test_clocks__only_the_first_start_after_each_reboot_is_marked)
 {
-    (void)state;
     static const struct clocks c = {.n = 3,
                                     .at = {{.name = "pga", .boot_us = 1000000},
                                            {.name = "pga", .boot_us = 20000000},
@@ -167,9 +158,8 @@ static void test_clocks__only_the_first_start_after_each_reboot_is_marked(void *
     assert_true(is_marked(&c, 40, 2, &life));
 }
 
-static void test_clocks__only_the_first_start_after_each_container_restart_is_marked(void **state)
+TEST(test_clocks__only_the_first_start_after_each_container_restart_is_marked)
 {
-    (void)state;
     struct clocks c = {.n = 1,
                        .at = {{.name = "pga", .boot_us = 1000000, .restarted_us = 5000000}}};
     struct clocks_life life = {0};
@@ -181,9 +171,8 @@ static void test_clocks__only_the_first_start_after_each_container_restart_is_ma
     assert_true(is_marked(&c, 1, 13, &life));
 }
 
-static void test_clocks__a_remote_uptime_converts_to_a_time_within_the_bounds(void **state)
+TEST(test_clocks__a_remote_uptime_converts_to_a_time_within_the_bounds)
 {
-    (void)state;
     const struct clocks c = two_boots();
     /* The conversion uses the boot whose result lies within the bounds. */
     assert_int_equal(clocks_from_uptime(&c, "sub1", "81.25", 81000000, 82000000), 81251000);
@@ -195,9 +184,8 @@ static void test_clocks__a_remote_uptime_converts_to_a_time_within_the_bounds(vo
     assert_int_equal(clocks_from_uptime(&c, "sub1", "", 81000000, 82000000), 81000000);
 }
 
-static void test_clocks__a_full_table_refuses_a_new_boot(void **state)
+TEST(test_clocks__a_full_table_refuses_a_new_boot)
 {
-    (void)state;
     struct clocks c = {.n = 0};
     struct clocks_one one = {.name = "sub1"};
     for (uint32_t i = 0; i < CLOCKS_MAX; i++) {
@@ -210,9 +198,8 @@ static void test_clocks__a_full_table_refuses_a_new_boot(void **state)
     assert_false(clocks_add(&c, &one));
 }
 
-static void test_clocks__a_wall_clock_set_back_does_not_select_an_earlier_boot(void **state)
+TEST(test_clocks__a_wall_clock_set_back_does_not_select_an_earlier_boot)
 {
-    (void)state;
     static const struct clocks two = {.n = 2,
                                       .at = {{.name = "pga", .boot_us = 1000000, .shift_us = 1},
                                              {.name = "pga", .boot_us = 60000000, .shift_us = 2}}};
@@ -226,21 +213,3 @@ static void test_clocks__a_wall_clock_set_back_does_not_select_an_earlier_boot(v
     assert_non_null(strstr(line, "\"at_us\":2000002"));
     free(line);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_clocks__a_wall_clock_set_back_does_not_select_an_earlier_boot),
-    cmocka_unit_test(test_clocks__a_full_table_refuses_a_new_boot),
-    cmocka_unit_test(test_clocks__the_offset_is_taken_at_the_middle_of_the_round_trip),
-    cmocka_unit_test(test_clocks__an_offset_within_the_uncertainty_counts_as_zero),
-    cmocka_unit_test(test_clocks__the_sample_with_the_fastest_round_trip_is_kept),
-    cmocka_unit_test(test_clocks__each_boot_of_a_machine_has_its_own_offset),
-    cmocka_unit_test(test_clocks__an_entry_is_replaced_only_after_our_own_reboot),
-    cmocka_unit_test(test_clocks__a_start_after_a_container_restart_is_marked_as_a_boot),
-    cmocka_unit_test(test_clocks__only_the_first_start_after_each_reboot_is_marked),
-    cmocka_unit_test(test_clocks__only_the_first_start_after_each_container_restart_is_marked),
-    cmocka_unit_test(test_clocks__a_remote_uptime_converts_to_a_time_within_the_bounds),
-    cmocka_unit_test(test_clocks__converting_a_line_changes_only_its_timestamps),
-    cmocka_unit_test(test_clocks__a_line_that_needs_no_conversion_is_left_alone),
-};
-
-UNIT_MAIN(tests);

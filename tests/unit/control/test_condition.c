@@ -29,36 +29,25 @@ static void expect(int code, const char *const *texts)
 }
 #define EXPECT(code, ...) expect(code, (const char *const[]){__VA_ARGS__, NULL})
 
-static void test_condition__true_conditions_return_done(void **state)
+TEST(test_condition__true_conditions_return_done)
 {
-    (void)state;
     EXPECT(OUTCOME_DONE, "healthy", "healthy ", "devices.registered == 1004",
            ".devices.registered>=1004 ", "devices.registered != 3", "devices.registered < 1004.5",
            "faults.length == 0", "nodes.sub1.state == up", "nodes[0].state != \"down\"",
            "nodes.0.pid == null", "nodes.0.pid != 7");
 }
 
-static void test_condition__false_conditions_return_no(void **state)
+TEST(test_condition__false_conditions_return_no)
 {
-    (void)state;
     EXPECT(OUTCOME_NO, "healthy == false", "nodes.sub1.state != 'up'", "devices.registered > 1004",
            "devices.registered != 1004", "faults.0.how == crash", "nodes.sub1.pid > 0",
            "nodes.sub1.pid <= 0");
 }
 
-static void test_condition__bad_syntax_unknown_keys_and_wrong_types_are_usage_errors(void **state)
+TEST(test_condition__bad_syntax_unknown_keys_and_wrong_types_are_usage_errors)
 {
-    (void)state;
     EXPECT(OUTCOME_USAGE, "", "healthy ==", "healthy = true", "healthy now", "nodes.9.state != up",
            "nodes.0.state != down && healthy", "devices.registerd == 1", "devices.registered",
            "devices.registered == many", "nodes.sub9.state == up", "nodes.sub1.state > up",
            "healthy.really");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_condition__true_conditions_return_done),
-    cmocka_unit_test(test_condition__false_conditions_return_no),
-    cmocka_unit_test(test_condition__bad_syntax_unknown_keys_and_wrong_types_are_usage_errors),
-};
-
-UNIT_MAIN(tests);

@@ -24,9 +24,8 @@ static int find(const char *text)
     return cut_parts_find(text, &topology, &cluster_status, &from, &to);
 }
 
-static void test_cut_parts__names_and_roles_are_parsed_with_or_without_blanks(void **state)
+TEST(test_cut_parts__names_and_roles_are_parsed_with_or_without_blanks)
 {
-    (void)state;
     assert_int_equal(find("leader,pga / pub , pgb"), OUTCOME_DONE);
     assert_int_equal(from, SUB1 | PGA);
     assert_int_equal(to, PUB | PGB);
@@ -36,9 +35,8 @@ static void test_cut_parts__names_and_roles_are_parsed_with_or_without_blanks(vo
     assert_int_equal(to, PUB);
 }
 
-static void test_cut_parts__rest_is_every_process_not_in_the_other_part(void **state)
+TEST(test_cut_parts__rest_is_every_process_not_in_the_other_part)
 {
-    (void)state;
     assert_int_equal(find("sub1 / rest"), OUTCOME_DONE);
     assert_int_equal(from, SUB1);
     assert_int_equal(to, PUB | PGA | PGB);
@@ -48,9 +46,8 @@ static void test_cut_parts__rest_is_every_process_not_in_the_other_part(void **s
     assert_int_equal(to, PUB | PGA);
 }
 
-static void test_cut_parts__empty_overlapping_or_malformed_parts_are_refused(void **state)
+TEST(test_cut_parts__empty_overlapping_or_malformed_parts_are_refused)
 {
-    (void)state;
     static const char *const bad[] = {
         "sub1", "sub1 / leader",           "sub1 /",      "/ sub1",      "rest / rest", "a / b / c",
         "",     "pub,sub1,pga,pgb / rest", "sub1 / sup2", "sub1,, / pub"};
@@ -60,9 +57,8 @@ static void test_cut_parts__empty_overlapping_or_malformed_parts_are_refused(voi
     }
 }
 
-static void test_cut_parts__an_unfilled_role_is_not_a_usage_error(void **state)
+TEST(test_cut_parts__an_unfilled_role_is_not_a_usage_error)
 {
-    (void)state;
     assert_int_equal(find("pg:active / pub"), OUTCOME_UNREACHABLE);
     assert_int_equal(cut_parts_known("pg:active / pub", &topology), OUTCOME_DONE);
     assert_int_equal(cut_parts_known("pg:activ / pub", &topology), OUTCOME_USAGE);
@@ -77,12 +73,3 @@ static void test_cut_parts__an_unfilled_role_is_not_a_usage_error(void **state)
     assert_string_equal(w.why, "there is no process or role 'subl'");
     assert_string_equal(w.near, "sub1");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_cut_parts__names_and_roles_are_parsed_with_or_without_blanks),
-    cmocka_unit_test(test_cut_parts__rest_is_every_process_not_in_the_other_part),
-    cmocka_unit_test(test_cut_parts__empty_overlapping_or_malformed_parts_are_refused),
-    cmocka_unit_test(test_cut_parts__an_unfilled_role_is_not_a_usage_error),
-};
-
-UNIT_MAIN(tests);

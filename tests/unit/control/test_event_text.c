@@ -14,9 +14,8 @@ static const char *line_of(struct event e)
     return event_text_line(&topology, &e, text, sizeof text);
 }
 
-static void test_event_text__values_are_labelled_and_enums_are_printed_by_name(void **state)
+TEST(test_event_text__values_are_labelled_and_enums_are_printed_by_name)
 {
-    (void)state;
     assert_string_equal(
         line_of((struct event){.kind = EVENT_RAFT_STATE, .value = RAFT_STATE_LEADER, .value2 = 3}),
         "raft_state         state=leader term=3");
@@ -35,9 +34,8 @@ static void test_event_text__values_are_labelled_and_enums_are_printed_by_name(v
                         "media_begin        with=SEP000000000003");
 }
 
-static void test_event_text__an_enum_value_of_zero_is_printed(void **state)
+TEST(test_event_text__an_enum_value_of_zero_is_printed)
 {
-    (void)state;
     assert_string_equal(line_of((struct event){.kind = EVENT_OWNER_CHANGED,
                                                .epoch = 2,
                                                .value = 17,
@@ -45,9 +43,8 @@ static void test_event_text__an_enum_value_of_zero_is_printed(void **state)
                         "owner_changed      epoch=2 index=17 state=unregistered");
 }
 
-static void test_event_text__an_enum_value_out_of_range_is_printed_as_a_number(void **state)
+TEST(test_event_text__an_enum_value_out_of_range_is_printed_as_a_number)
 {
-    (void)state;
     static const int64_t strange[] = {-1, 4711, INT64_MAX, INT64_MIN};
     for (size_t i = 0; i < sizeof strange / sizeof strange[0]; i++) {
         char wanted[64];
@@ -57,21 +54,11 @@ static void test_event_text__an_enum_value_out_of_range_is_printed_as_a_number(v
     }
 }
 
-static void test_event_text__a_kind_without_named_values_prints_only_nonzero_raw_ones(void **state)
+TEST(test_event_text__a_kind_without_named_values_prints_only_nonzero_raw_ones)
 {
-    (void)state;
     assert_string_equal(line_of((struct event){.kind = EVENT_LEASE_GOT}), "lease_got");
     assert_string_equal(
         line_of((struct event){
             .kind = EVENT_FAULT, .peer = {2}, .text = "crash", .value = 9, .value2 = 1}),
         "fault              peer=sub1 value=9 crash");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_event_text__values_are_labelled_and_enums_are_printed_by_name),
-    cmocka_unit_test(test_event_text__an_enum_value_of_zero_is_printed),
-    cmocka_unit_test(test_event_text__an_enum_value_out_of_range_is_printed_as_a_number),
-    cmocka_unit_test(test_event_text__a_kind_without_named_values_prints_only_nonzero_raw_ones),
-};
-
-UNIT_MAIN(tests);

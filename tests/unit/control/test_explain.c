@@ -20,9 +20,8 @@
 static struct explain_found found[EXPLAIN_FOUND_MAX];
 static struct nearest near;
 
-static void test_explain__every_event_is_known(void **state)
+TEST(test_explain__every_event_is_known)
 {
-    (void)state;
     for (unsigned k = EVENT_NONE + 1; k < EVENT_COUNT; k++) {
         const char *word = event_word((enum event_kind)k);
         uint32_t n = explain_find(word, found, &near);
@@ -52,9 +51,8 @@ static bool explained(const char *word, const char *kind, const char *text)
     return false;
 }
 
-static void test_explain__every_word_of_the_vocabulary_is_known(void **state)
+TEST(test_explain__every_word_of_the_vocabulary_is_known)
 {
-    (void)state;
 #define ALL(type, prefix)                                                                      \
     for (unsigned v = 0; v < prefix##_COUNT; v++) {                                            \
         assert_true(explained(type##_text((enum type)v), NULL, type##_meaning((enum type)v))); \
@@ -63,9 +61,8 @@ static void test_explain__every_word_of_the_vocabulary_is_known(void **state)
 #undef ALL
 }
 
-static void test_explain__every_word_of_the_glossary_is_known(void **state)
+TEST(test_explain__every_word_of_the_glossary_is_known)
 {
-    (void)state;
     assert_non_null(glossary_rows[0].word);
     for (const struct glossary_row *row = glossary_rows; row->word != NULL; row++) {
         if (!explained(row->word, "glossary", row->text)) {
@@ -74,17 +71,15 @@ static void test_explain__every_word_of_the_glossary_is_known(void **state)
     }
 }
 
-static void test_explain__every_column_is_known(void **state)
+TEST(test_explain__every_column_is_known)
 {
-    (void)state;
     for (unsigned c = COLUMN_END + 1; c < COLUMN_COUNT; c++) {
         assert_true(explained(columns_head((enum column)c), "column", NULL));
     }
 }
 
-static void test_explain__every_column_of_the_records_is_known(void **state)
+TEST(test_explain__every_column_of_the_records_is_known)
 {
-    (void)state;
     static struct topology topology;
     static const char *const tables[] = {"SELECT * FROM Termination_Call_Detail",
                                          "SELECT * FROM Agent_Logout",
@@ -117,25 +112,22 @@ static void test_explain__every_column_of_the_records_is_known(void **state)
     small_remove(dir);
 }
 
-static void test_explain__every_exit_code_is_known(void **state)
+TEST(test_explain__every_exit_code_is_known)
 {
-    (void)state;
 #define CODE(name, number, text) assert_true(explained(#number, "exit code", text));
     OUTCOME_MAP(CODE)
 #undef CODE
 }
 
-static void test_explain__every_fault_is_known(void **state)
+TEST(test_explain__every_fault_is_known)
 {
-    (void)state;
     for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
         assert_true(explained(fault_word(k), NULL, fault_row(k)->meaning));
     }
 }
 
-static void test_explain__every_check_is_known(void **state)
+TEST(test_explain__every_check_is_known)
 {
-    (void)state;
     size_t n = 0;
     const struct check *checks = check_invariants(&n);
     for (size_t i = 0; i < n; i++) {
@@ -163,9 +155,8 @@ static void test_explain__every_check_is_known(void **state)
     }
 }
 
-static void test_explain__every_ledger_class_verdict_process_state_and_link_is_known(void **state)
+TEST(test_explain__every_ledger_class_verdict_process_state_and_link_is_known)
 {
-    (void)state;
     for (unsigned c = 0; c < LEDGER_LEFT_OUT; c++) {
         assert_true(
             explained(ledger_class_text((enum ledger_class)c), "class of the ledger", NULL));
@@ -182,9 +173,8 @@ static void test_explain__every_ledger_class_verdict_process_state_and_link_is_k
     }
 }
 
-static void test_explain__a_word_may_mean_several_things(void **state)
+TEST(test_explain__a_word_may_mean_several_things)
 {
-    (void)state;
     uint32_t n = explain_find("hold", found, &near);
     assert_int_equal(n, 1);
     n = explain_find("ready", found, &near);
@@ -194,34 +184,15 @@ static void test_explain__a_word_may_mean_several_things(void **state)
     assert_string_not_equal(found[0].kind, found[1].kind);
 }
 
-static void test_explain__case_does_not_matter(void **state)
+TEST(test_explain__case_does_not_matter)
 {
-    (void)state;
     assert_true(explain_find("no_quorum", found, &near) >= 1);
     assert_true(explain_find("NO_QUORUM", found, &near) >= 1);
     assert_true(explain_find("home-1", found, &near) >= 1);
 }
 
-static void test_explain__an_unknown_word_suggests_the_nearest_one(void **state)
+TEST(test_explain__an_unknown_word_suggests_the_nearest_one)
 {
-    (void)state;
     assert_int_equal(explain_find("raft_servin", found, &near), 0);
     assert_string_equal(near.best, "raft_serving");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_explain__every_event_is_known),
-    cmocka_unit_test(test_explain__a_word_may_mean_several_things),
-    cmocka_unit_test(test_explain__every_word_of_the_vocabulary_is_known),
-    cmocka_unit_test(test_explain__every_word_of_the_glossary_is_known),
-    cmocka_unit_test(test_explain__every_column_is_known),
-    cmocka_unit_test(test_explain__every_column_of_the_records_is_known),
-    cmocka_unit_test(test_explain__every_exit_code_is_known),
-    cmocka_unit_test(test_explain__every_fault_is_known),
-    cmocka_unit_test(test_explain__every_check_is_known),
-    cmocka_unit_test(test_explain__every_ledger_class_verdict_process_state_and_link_is_known),
-    cmocka_unit_test(test_explain__case_does_not_matter),
-    cmocka_unit_test(test_explain__an_unknown_word_suggests_the_nearest_one),
-};
-
-UNIT_MAIN(tests);

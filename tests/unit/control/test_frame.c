@@ -30,9 +30,8 @@ static void begin(uint32_t columns, uint32_t rows, bool unicode)
     frame_begin(&f, columns, rows, false, unicode);
 }
 
-static void test_frame__a_line_is_cut_at_the_edge(void **state)
+TEST(test_frame__a_line_is_cut_at_the_edge)
 {
-    (void)state;
     begin(10, 5, true);
 
     frame_put(&f, FRAME_PLAIN, "%s", "0123456");
@@ -46,9 +45,8 @@ static void test_frame__a_line_is_cut_at_the_edge(void **state)
     assert_string_equal(seen(), "0123456789\nx\n");
 }
 
-static void test_frame__it_never_has_more_lines_than_the_terminal(void **state)
+TEST(test_frame__it_never_has_more_lines_than_the_terminal)
 {
-    (void)state;
     begin(10, 3, true);
     for (int i = 0; i < 9; i++) {
         frame_put(&f, FRAME_PLAIN, "%d", i);
@@ -61,9 +59,8 @@ static void test_frame__it_never_has_more_lines_than_the_terminal(void **state)
     assert_int_equal(frame_left(&f), 0);
 }
 
-static void test_frame__characters_are_counted_not_bytes(void **state)
+TEST(test_frame__characters_are_counted_not_bytes)
 {
-    (void)state;
     begin(4, 2, true);
     frame_put(&f, FRAME_PLAIN, "%s", "müßig");
     frame_line_end(&f);
@@ -75,9 +72,8 @@ static void test_frame__characters_are_counted_not_bytes(void **state)
     assert_string_equal(seen(), "m??i\n");
 }
 
-static void test_frame__control_characters_in_text_become_question_marks(void **state)
+TEST(test_frame__control_characters_in_text_become_question_marks)
 {
-    (void)state;
     begin(40, 2, true);
     frame_put(&f, FRAME_PLAIN, "%s", "a\033[2Jb\nc");
     frame_line_end(&f);
@@ -85,9 +81,8 @@ static void test_frame__control_characters_in_text_become_question_marks(void **
     assert_string_equal(seen(), "a?[2Jb?c\n");
 }
 
-static void test_frame__bars_are_in_proportion(void **state)
+TEST(test_frame__bars_are_in_proportion)
 {
-    (void)state;
     begin(40, 9, true);
     frame_bar(&f, FRAME_PLAIN, 4, 0, 100);
     frame_line_end(&f);
@@ -110,9 +105,8 @@ static void test_frame__bars_are_in_proportion(void **state)
     assert_string_equal(seen(), "#\n##\n");
 }
 
-static void test_frame__output_beyond_the_buffer_is_dropped(void **state)
+TEST(test_frame__output_beyond_the_buffer_is_dropped)
 {
-    (void)state;
     begin(400, 1000, true);
     for (int i = 0; i < 1000; i++) {
         frame_bar(&f, FRAME_BAD, 400, 1, 1);
@@ -123,9 +117,8 @@ static void test_frame__output_beyond_the_buffer_is_dropped(void **state)
     assert_true(f.n < sizeof f.text);
 }
 
-static void test_frame__a_terminal_of_size_zero_shows_nothing(void **state)
+TEST(test_frame__a_terminal_of_size_zero_shows_nothing)
 {
-    (void)state;
     begin(0, 0, true);
     frame_put(&f, FRAME_PLAIN, "x");
     frame_tab(&f, 5);
@@ -134,15 +127,3 @@ static void test_frame__a_terminal_of_size_zero_shows_nothing(void **state)
     frame_end(&f);
     assert_string_equal(seen(), "");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_frame__a_line_is_cut_at_the_edge),
-    cmocka_unit_test(test_frame__it_never_has_more_lines_than_the_terminal),
-    cmocka_unit_test(test_frame__characters_are_counted_not_bytes),
-    cmocka_unit_test(test_frame__control_characters_in_text_become_question_marks),
-    cmocka_unit_test(test_frame__bars_are_in_proportion),
-    cmocka_unit_test(test_frame__output_beyond_the_buffer_is_dropped),
-    cmocka_unit_test(test_frame__a_terminal_of_size_zero_shows_nothing),
-};
-
-UNIT_MAIN(tests);

@@ -63,9 +63,8 @@ static bool is_assumed(const char *part)
     return found;
 }
 
-static void test_import__a_site_without_a_pg_user_is_plain_unified_cm(void **state)
+TEST_WITH(test_import__a_site_without_a_pg_user_is_plain_unified_cm, NULL, reset)
 {
-    (void)state;
     import(PHONES "one,P,1001,recorder\n" POINTS "rp,p,8000,ivr\n" TWO_POOLS);
 
     expect_in(x.topology, "{name: hq-pub.example.com, role: publisher, host: 1, services: []}");
@@ -76,9 +75,8 @@ static void test_import__a_site_without_a_pg_user_is_plain_unified_cm(void **sta
     assert_string_equal(strchr(x.devices, '\n') + 1, "phone,one,1001,ab,,fleet,,,,\n");
 }
 
-static void test_import__the_pg_is_guessed_unless_it_is_answered(void **state)
+TEST_WITH(test_import__the_pg_is_guessed_unless_it_is_answered, NULL, reset)
 {
-    (void)state;
     const char *const text =
         TWO_POOLS PHONES "one,p,1,cce\ntwo,q,2,cce\nthree,q,3,cce\nport,p,4,ivr,CTI Port\n" POINTS
                          "rp,p,80,cce\nmenu,p,81,ivr\n";
@@ -101,9 +99,8 @@ static void test_import__the_pg_is_guessed_unless_it_is_answered(void **state)
     assert_false(is_assumed("publisher") || is_assumed("logs in") || is_assumed("uses the CTI"));
 }
 
-static void test_import__several_pg_users_must_be_named_and_get_a_pair_each(void **state)
+TEST_WITH(test_import__several_pg_users_must_be_named_and_get_a_pair_each, NULL, reset)
 {
-    (void)state;
     const char *const text = TWO_POOLS PHONES "one,p,1,pg1\ntwo,q,2,pg2\n" POINTS "rp,p,80,pg1\n";
     expect_refusal(text, "could be those of PGs: pg1, pg2");
 
@@ -115,9 +112,8 @@ static void test_import__several_pg_users_must_be_named_and_get_a_pair_each(void
     assert_true(is_assumed("pg2a and pg2b through one made-up route point"));
 }
 
-static void test_import__a_wrong_answer_is_refused_with_the_choices(void **state)
+TEST_WITH(test_import__a_wrong_answer_is_refused_with_the_choices, NULL, reset)
 {
-    (void)state;
     static const struct {
         const char *answers[IMPORT_QUESTIONS];
         const char *why;
@@ -137,9 +133,8 @@ static void test_import__a_wrong_answer_is_refused_with_the_choices(void **state
     }
 }
 
-static void test_import__a_shared_number_stays_with_a_route_point_or_an_agent(void **state)
+TEST_WITH(test_import__a_shared_number_stays_with_a_route_point_or_an_agent, NULL, reset)
 {
-    (void)state;
     import(TWO_POOLS PHONES "desk,p,\\+4420\nagent,p,\\+4420,pg\nclash,p,0800\nbare,p,NULL\n"
                             "taken,p,99000001\nlong,p,123456789012\n" POINTS
                             "rp,p,0800,pg,8XX\nwild,p,8[1-3],pg\n");
@@ -152,9 +147,8 @@ static void test_import__a_shared_number_stays_with_a_route_point_or_an_agent(vo
     assert_true(is_assumed("1 route point has a made-up number"));
 }
 
-static void test_import__a_sip_phone_keeps_its_protocol(void **state)
+TEST_WITH(test_import__a_sip_phone_keeps_its_protocol, NULL, reset)
 {
-    (void)state;
     import(TWO_POOLS "=== phone.csv\nDevice Name,Device Pool,Directory Number 1,Device Protocol\n"
                      "one,p,1,SCCP\ntwo,p,2,SIP\n");
     expect_in(x.devices,
@@ -162,9 +156,8 @@ static void test_import__a_sip_phone_keeps_its_protocol(void **state)
     assert_true(is_assumed("1 SIP phone has Cisco's default keepalive"));
 }
 
-static void test_import__only_the_name_and_pool_of_a_shifted_row_are_trusted(void **state)
+TEST_WITH(test_import__only_the_name_and_pool_of_a_shifted_row_are_trusted, NULL, reset)
 {
-    (void)state;
     import(TWO_POOLS PHONES
            "one,p,4711,,,Smith,<a,b>\ntwo,p,2,,,,NULL,\nmodel,,,,Universal Device Template\n");
     assert_string_equal(strchr(x.devices, '\n') + 1,
@@ -176,9 +169,8 @@ static void test_import__only_the_name_and_pool_of_a_shifted_row_are_trusted(voi
     assert_null(strstr(x.why, "Smith"));
 }
 
-static void test_import__a_place_is_the_physical_location_or_else_a_location(void **state)
+TEST_WITH(test_import__a_place_is_the_physical_location_or_else_a_location, NULL, reset)
 {
-    (void)state;
     import(TWO_GROUPS POOLS "p,ab,\"Leeds, UK\",York\nq,ab,NULL,York\nr,ab,,Hub_None\n" PHONES
                             "a,p,1,,,Hull\nb,q,2,,,Hub_None\nc,q,3,,,Hull\nd,r,4\ne,r,5,,,YORK\n");
     expect_in(x.devices, "phone,a,1,ab,\"Leeds, UK\",fleet,,,,\nphone,b,2,ab,York,fleet,,,,\n"
@@ -186,9 +178,8 @@ static void test_import__a_place_is_the_physical_location_or_else_a_location(voi
                          "phone,e,5,ab,York,fleet,,,,\n");
 }
 
-static void test_import__the_monitor_duration_is_that_of_the_pools_only_if_they_agree(void **state)
+TEST_WITH(test_import__the_monitor_duration_is_that_of_the_pools_only_if_they_agree, NULL, reset)
 {
-    (void)state;
 #define SITE \
     TWO_GROUPS POOLS "p,ab,,,45\nq,ab,,,-1\n" ENTERPRISE "ConnectionMonitorDuration,90\n" PHONES
     import(SITE "a,p,1\n");
@@ -204,9 +195,8 @@ static void test_import__the_monitor_duration_is_that_of_the_pools_only_if_they_
     assert_true(is_assumed("is one day"));
 }
 
-static void test_import__no_name_breaks_out_of_its_scalar_comment_or_cell(void **state)
+TEST_WITH(test_import__no_name_breaks_out_of_its_scalar_comment_or_cell, NULL, reset)
 {
-    (void)state;
     import(MANAGERS "\"a, role: x}\",1\nleader,2\nfleet,3\n" GROUPS
                     "\"=g\"\"]}\nx: \\\",1,2\n" POOLS
                     "p,\"=g\"\"]}\nx: \\\",@SUM(1);=2,,,\"s\nprofile: slow\"\n" PHONES
@@ -219,9 +209,8 @@ static void test_import__no_name_breaks_out_of_its_scalar_comment_or_cell(void *
     assert_true(is_assumed("6 names were changed"));
 }
 
-static void test_import__an_anonymous_site_has_no_name_or_number_of_the_export(void **state)
+TEST_WITH(test_import__an_anonymous_site_has_no_name_or_number_of_the_export, NULL, reset)
 {
-    (void)state;
     x.anonymous = true;
     import(MANAGERS "zz1,zz2\nzz3,zz4\n" GROUPS "zz5,zz4,zz2\n" POOLS "zz6,zz5,zz7,,,zz8\n" PHONES
                     "zz9,zz6,99000001,zzpg\n" POINTS "zza,zz6,4711,zzpg\n" ENTERPRISE
@@ -237,9 +226,8 @@ static void test_import__an_anonymous_site_has_no_name_or_number_of_the_export(v
                         "phone,phone1,99000002,group1,place1,fleet,,900001,agents,5000\n");
 }
 
-static void test_import__a_mistake_is_named_with_file_and_line(void **state)
+TEST_WITH(test_import__a_mistake_is_named_with_file_and_line, NULL, reset)
 {
-    (void)state;
 #define ONE PHONES "one,p\n"
     static const char *const wrong[][2] = {
         {TWO_POOLS, "phone.csv: the export lacks this table"},
@@ -283,9 +271,8 @@ static bool import_rows(const char *head, const char *before, const char *after,
     return imported;
 }
 
-static void test_import__a_site_may_reach_each_limit_but_not_exceed_it(void **state)
+TEST_WITH(test_import__a_site_may_reach_each_limit_but_not_exceed_it, NULL, reset)
 {
-    (void)state;
     static const struct {
         const char *head, *before, *after;
         uint32_t most;
@@ -309,9 +296,8 @@ static void test_import__a_site_may_reach_each_limit_but_not_exceed_it(void **st
     }
 }
 
-static void test_import__an_srst_reference_gives_the_place_a_router(void **state)
+TEST_WITH(test_import__an_srst_reference_gives_the_place_a_router, NULL, reset)
 {
-    (void)state;
     import(TWO_GROUPS POOLS "hq,ab,Main,,-1,Disable\n"
                             "port,ab,Port,,300,R1\n"
                             "lobby,ab,Port,,300,Disable\n"
@@ -327,28 +313,3 @@ static void test_import__an_srst_reference_gives_the_place_a_router(void **state
     assert_true(is_assumed("although 1 has no SRST reference"));
     assert_false(is_assumed("in a pool that sets its own"));
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test_teardown(test_import__an_srst_reference_gives_the_place_a_router, reset),
-    cmocka_unit_test_teardown(test_import__a_site_without_a_pg_user_is_plain_unified_cm, reset),
-    cmocka_unit_test_teardown(test_import__the_pg_is_guessed_unless_it_is_answered, reset),
-    cmocka_unit_test_teardown(test_import__several_pg_users_must_be_named_and_get_a_pair_each,
-                              reset),
-    cmocka_unit_test_teardown(test_import__a_wrong_answer_is_refused_with_the_choices, reset),
-    cmocka_unit_test_teardown(test_import__a_shared_number_stays_with_a_route_point_or_an_agent,
-                              reset),
-    cmocka_unit_test_teardown(test_import__only_the_name_and_pool_of_a_shifted_row_are_trusted,
-                              reset),
-    cmocka_unit_test_teardown(test_import__a_sip_phone_keeps_its_protocol, reset),
-    cmocka_unit_test_teardown(test_import__a_place_is_the_physical_location_or_else_a_location,
-                              reset),
-    cmocka_unit_test_teardown(
-        test_import__the_monitor_duration_is_that_of_the_pools_only_if_they_agree, reset),
-    cmocka_unit_test_teardown(test_import__no_name_breaks_out_of_its_scalar_comment_or_cell, reset),
-    cmocka_unit_test_teardown(test_import__an_anonymous_site_has_no_name_or_number_of_the_export,
-                              reset),
-    cmocka_unit_test_teardown(test_import__a_mistake_is_named_with_file_and_line, reset),
-    cmocka_unit_test_teardown(test_import__a_site_may_reach_each_limit_but_not_exceed_it, reset),
-};
-
-UNIT_MAIN(tests);

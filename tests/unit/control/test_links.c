@@ -80,9 +80,8 @@ static struct proc_id fleet_of(const char *number)
     return t.phones[topology_number(&t, number).v - 1].fleet;
 }
 
-static void test_links__each_network_between_data_centres_is_lost_alone(void **state)
+TEST(test_links__each_network_between_data_centres_is_lost_alone)
 {
-    (void)state;
     load("");
 
     assert_true(parts("visible:East", "e", "w") && parts("visible:East", "pgb", "icma"));
@@ -98,9 +97,8 @@ static void test_links__each_network_between_data_centres_is_lost_alone(void **s
     assert_null(find("visible:City"));
 }
 
-static void test_links__a_longer_way_is_no_backup(void **state)
+TEST(test_links__a_longer_way_is_no_backup)
 {
-    (void)state;
     load("branches: [{name: City, links: [East, West]}, {name: Town, links: [East, West]}]\n"
          "links: [{name: dc, between: [East, West]}]\n");
 
@@ -112,9 +110,8 @@ static void test_links__a_longer_way_is_no_backup(void **state)
     assert_false(parts("link:dc", "city", "e") || parts("link:dc", "city", "w"));
 }
 
-static void test_links__desktops_reach_a_pg_side_through_the_other_data_centre(void **state)
+TEST(test_links__desktops_reach_a_pg_side_through_the_other_data_centre)
 {
-    (void)state;
     load("branches: [{name: City, links: [East, West]}, {name: Town, links: [West]}]\n"
          "links: [{name: dc, between: [East, West]}]\n");
 
@@ -122,9 +119,8 @@ static void test_links__desktops_reach_a_pg_side_through_the_other_data_centre(v
     assert_true(parts("link:dc", "town", "pga"));
 }
 
-static void test_links__a_data_centre_forwards_for_its_branches(void **state)
+TEST(test_links__a_data_centre_forwards_for_its_branches)
 {
-    (void)state;
     load("branches: [{name: City, links: [East]}, {name: Town, links: [West]}]\n"
          "links: [{name: dc, between: [East, West], carries: visible}]\n");
 
@@ -132,9 +128,8 @@ static void test_links__a_data_centre_forwards_for_its_branches(void **state)
     assert_false(parts("link:dc", "city", "e") || unpairs("link:dc", "pga", "pgb"));
 }
 
-static void test_links__a_lost_data_centre_takes_the_ways_through_it(void **state)
+TEST(test_links__a_lost_data_centre_takes_the_ways_through_it)
 {
-    (void)state;
     load("branches: [{name: City, links: [East, West]}, {name: Town, links: [East]}]\n");
 
     static const char *const ids[] = {"place:East", "wan:East", "visible:East", "visible:West"};
@@ -148,9 +143,8 @@ static void test_links__a_lost_data_centre_takes_the_ways_through_it(void **stat
     assert_int_equal(find("place:West")->beyond | find("wan:West")->beyond, 0);
 }
 
-static void test_links__a_parallel_link_is_a_backup(void **state)
+TEST(test_links__a_parallel_link_is_a_backup)
 {
-    (void)state;
     load("links: [{name: a, between: [East, West]}, {name: b, between: [West, East], carries: "
          "visible}]\n");
 
@@ -160,9 +154,8 @@ static void test_links__a_parallel_link_is_a_backup(void **state)
     assert_false(find("link:b")->alias || find("visible:East")->alias);
 }
 
-static void test_links__a_cable_is_listed_once_under_the_name_of_its_link(void **state)
+TEST(test_links__a_cable_is_listed_once_under_the_name_of_its_link)
 {
-    (void)state;
     load("links: [{name: dsl, between: [Town, West]}, {name: fibre, between: [East, West], "
          "carries: private}]\n");
 
@@ -178,9 +171,8 @@ static void test_links__a_cable_is_listed_once_under_the_name_of_its_link(void *
     }
 }
 
-static void test_links__one_branch_stands_for_its_twins_and_takes_their_names(void **state)
+TEST(test_links__one_branch_stands_for_its_twins_and_takes_their_names)
 {
-    (void)state;
     load("branches:\n"
          "  - {name: shop, count: 80, first: 5000, phones: 5, group: ab, links: [East, West]}\n"
          "  - {name: safe, first: 6000, phones: 5, group: ab, links: [East, West], srst: true}\n"
@@ -199,9 +191,8 @@ static void test_links__one_branch_stands_for_its_twins_and_takes_their_names(vo
     assert_string_equal(find("wan:shop9")->title, "the link to shop9 (one of 80 equal branches)");
 }
 
-static void test_links__twins_without_a_fleet_of_their_own_keep_their_links(void **state)
+TEST(test_links__twins_without_a_fleet_of_their_own_keep_their_links)
 {
-    (void)state;
     load("branches:\n"
          "  - {name: east, count: 3, first: 5000, phones: 5, group: ab, links: [East]}\n"
          "  - {name: west, count: 3, first: 6000, phones: 5, group: ab, links: [West]}\n"
@@ -216,17 +207,3 @@ static void test_links__twins_without_a_fleet_of_their_own_keep_their_links(void
     assert_int_equal(branches_separate(&t), 0);
     assert_int_equal(t.procs_n, procs);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_links__each_network_between_data_centres_is_lost_alone),
-    cmocka_unit_test(test_links__a_longer_way_is_no_backup),
-    cmocka_unit_test(test_links__desktops_reach_a_pg_side_through_the_other_data_centre),
-    cmocka_unit_test(test_links__a_data_centre_forwards_for_its_branches),
-    cmocka_unit_test(test_links__a_lost_data_centre_takes_the_ways_through_it),
-    cmocka_unit_test(test_links__a_parallel_link_is_a_backup),
-    cmocka_unit_test(test_links__a_cable_is_listed_once_under_the_name_of_its_link),
-    cmocka_unit_test(test_links__one_branch_stands_for_its_twins_and_takes_their_names),
-    cmocka_unit_test(test_links__twins_without_a_fleet_of_their_own_keep_their_links),
-};
-
-UNIT_MAIN(tests);

@@ -15,9 +15,8 @@
 static const struct topology topology = {.procs_n = 1, .procs = {{.name = "pub", .host = 7}}};
 static char taken[LOOPBACK_PORT_LEN];
 
-static void test_loopback__a_reserved_block_is_not_given_out_again(void **state)
+TEST(test_loopback__a_reserved_block_is_not_given_out_again)
 {
-    (void)state;
     char first[LOOPBACK_LEN];
     char second[LOOPBACK_LEN];
     int a = -1;
@@ -32,9 +31,8 @@ static void test_loopback__a_reserved_block_is_not_given_out_again(void **state)
     close(b);
 }
 
-static void test_loopback__a_released_block_can_be_reserved_again(void **state)
+TEST(test_loopback__a_released_block_can_be_reserved_again)
 {
-    (void)state;
     char first[LOOPBACK_LEN];
     char again[LOOPBACK_LEN];
     int fd = -1;
@@ -46,9 +44,8 @@ static void test_loopback__a_released_block_can_be_reserved_again(void **state)
     close(fd);
 }
 
-static void test_loopback__a_block_not_of_the_form_127_x_y_is_invalid(void **state)
+TEST(test_loopback__a_block_not_of_the_form_127_x_y_is_invalid)
 {
-    (void)state;
     static const char *const bad[] = {"127.1", "10.1.2", "127.1.2.3", "127.256.1", "127.a.b", ""};
     char block[LOOPBACK_LEN];
     int fd = -1;
@@ -57,9 +54,8 @@ static void test_loopback__a_block_not_of_the_form_127_x_y_is_invalid(void **sta
     }
 }
 
-static void test_loopback__a_port_in_use_is_reported_with_its_address(void **state)
+TEST(test_loopback__a_port_in_use_is_reported_with_its_address)
 {
-    (void)state;
     char block[LOOPBACK_LEN];
     char other[LOOPBACK_LEN];
     int fd = -1;
@@ -99,9 +95,8 @@ static bool enter_new_namespace(void)
     return true;
 }
 
-static void test_loopback__a_wildcard_listener_rules_out_every_block(void **state)
+TEST(test_loopback__a_wildcard_listener_rules_out_every_block)
 {
-    (void)state;
     char block[LOOPBACK_LEN];
     int fd = -1;
     if (!enter_new_namespace()) {
@@ -122,13 +117,3 @@ static void test_loopback__a_wildcard_listener_rules_out_every_block(void **stat
     assert_int_equal(loopback_reserve(&topology, NULL, 99, block, &fd, taken), ERR_OK);
     close(fd);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_loopback__a_reserved_block_is_not_given_out_again),
-    cmocka_unit_test(test_loopback__a_released_block_can_be_reserved_again),
-    cmocka_unit_test(test_loopback__a_block_not_of_the_form_127_x_y_is_invalid),
-    cmocka_unit_test(test_loopback__a_port_in_use_is_reported_with_its_address),
-    cmocka_unit_test(test_loopback__a_wildcard_listener_rules_out_every_block),
-};
-
-UNIT_MAIN(tests);

@@ -97,9 +97,8 @@ static uint32_t put_rows(FILE *f, const char *where, const cyaml_schema_field_t 
     return n;
 }
 
-static void test_manual__every_topology_key_is_documented(void **state)
+TEST(test_manual__every_topology_key_is_documented)
 {
-    (void)state;
     char *text = NULL;
     size_t length = 0;
     FILE *f = open_memstream(&text, &length);
@@ -189,9 +188,8 @@ static void put_conditions(FILE *f)
     }
 }
 
-static void test_manual__every_scenario_keyword_is_documented(void **state)
+TEST(test_manual__every_scenario_keyword_is_documented)
 {
-    (void)state;
     check_part(SCENARIOS, "steps", "| step | says | what it does |\n|---|---|---|\n", put_steps);
     check_part(SCENARIOS, "roles", "| target | who it is |\n|---|---|\n", put_roles);
     check_part(SCENARIOS, "needs", "| need | the site has it if |\n|---|---|\n", put_needs);
@@ -226,9 +224,8 @@ static void put_codes(FILE *f)
 #undef CODE
 }
 
-static void test_manual__every_fault_and_exit_code_is_documented(void **state)
+TEST(test_manual__every_fault_and_exit_code_is_documented)
 {
-    (void)state;
     check_part("docs/faults.md", "faults",
                "| fault | says | needs | what happens |\n|---|---|---|---|\n", put_faults);
     check_part("docs/chaos.md", "codes", "| code | meaning |\n|---|---|\n", put_codes);
@@ -287,17 +284,7 @@ static void put_lessons(FILE *f)
     globfree(&files);
 }
 
-static void test_manual__the_page_about_replication_has_the_text_of_every_lesson(void **state)
+TEST(test_manual__the_page_about_replication_has_the_text_of_every_lesson)
 {
-    (void)state;
     check_part("docs/replication.md", "lessons", "", put_lessons);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_manual__the_page_about_replication_has_the_text_of_every_lesson),
-    cmocka_unit_test(test_manual__every_scenario_keyword_is_documented),
-    cmocka_unit_test(test_manual__every_fault_and_exit_code_is_documented),
-    cmocka_unit_test(test_manual__every_topology_key_is_documented),
-};
-
-UNIT_MAIN(tests);

@@ -3,9 +3,8 @@
 
 #include <string.h>
 
-static void test_outcome__each_reason_maps_to_its_exit_code(void **state)
+TEST(test_outcome__each_reason_maps_to_its_exit_code)
 {
-    (void)state;
     static const struct {
         enum reason reason;
         enum outcome outcome;
@@ -32,9 +31,8 @@ static void test_outcome__each_reason_maps_to_its_exit_code(void **state)
     }
 }
 
-static void test_outcome__the_exit_code_of_every_reason_has_a_description(void **state)
+TEST(test_outcome__the_exit_code_of_every_reason_has_a_description)
 {
-    (void)state;
     for (int reason = 0; reason < REASON_COUNT; reason++) {
         int code = (int)outcome_of((enum reason)reason);
         assert_non_null(outcome_meaning(code));
@@ -43,10 +41,3 @@ static void test_outcome__the_exit_code_of_every_reason_has_a_description(void *
 
     assert_null(outcome_meaning(2));
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_outcome__each_reason_maps_to_its_exit_code),
-    cmocka_unit_test(test_outcome__the_exit_code_of_every_reason_has_a_description),
-};
-
-UNIT_MAIN(tests);

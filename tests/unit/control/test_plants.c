@@ -92,15 +92,13 @@ static void expect_caught(enum plant plant, uint32_t kinds)
     expect_caught_by_long(plant, kinds, 0);
 }
 
-static void test_plants__reg_1_catches_ack_early(void **state)
+TEST(test_plants__reg_1_catches_ack_early)
 {
-    (void)state;
     expect_caught(PLANT_ACK_EARLY, 0);
 }
 
-static void test_plants__reg_1_catches_sip_ack_early(void **state)
+TEST(test_plants__reg_1_catches_sip_ack_early)
 {
-    (void)state;
     struct scenario *s = chaos_draw_with_site(1, "lab", 0);
     s->site.phones = s->site.sip_phones = SIM_TOPOLOGY_PHONES_MIN;
     s->site.agents = s->site.pg_pairs;
@@ -124,21 +122,18 @@ static void expect_caught_by_clients(enum plant plant)
     assert_true(caught);
 }
 
-static void test_plants__cli_1_catches_untold_state(void **state)
+TEST(test_plants__cli_1_catches_untold_state)
 {
-    (void)state;
     expect_caught_by_clients(PLANT_UNTOLD_STATE);
 }
 
-static void test_plants__cli_1_catches_untold_call(void **state)
+TEST(test_plants__cli_1_catches_untold_call)
 {
-    (void)state;
     expect_caught_by_clients(PLANT_UNTOLD_CALL);
 }
 
-static void test_plants__the_simulation_catches_sip_no_fallback(void **state)
+TEST(test_plants__the_simulation_catches_sip_no_fallback)
 {
-    (void)state;
     bool caught = false;
     for (uint64_t seed = 1; seed <= SEEDS_MAX && !caught; seed++) {
         struct scenario *s = chaos_draw_with_site(seed, "lab", BIT(CRASH));
@@ -152,165 +147,138 @@ static void test_plants__the_simulation_catches_sip_no_fallback(void **state)
     assert_true(caught);
 }
 
-static void test_plants__reg_2_catches_old_epoch(void **state)
+TEST(test_plants__reg_2_catches_old_epoch)
 {
-    (void)state;
     expect_caught(PLANT_OLD_EPOCH, BIT(HANG));
 }
 
-static void test_plants__reg_2_catches_no_lease(void **state)
+TEST(test_plants__reg_2_catches_no_lease)
 {
-    (void)state;
     expect_caught(PLANT_NO_LEASE, BIT(UNPLUG) | BIT(PARTITION));
 }
 
-static void test_plants__reg_3_catches_stale_read(void **state)
+TEST(test_plants__reg_3_catches_stale_read)
 {
-    (void)state;
     expect_caught(PLANT_STALE_READ, BIT(HANG) | BIT(PARTITION));
 }
 
-static void test_plants__reg_4_catches_skip_command(void **state)
+TEST(test_plants__reg_4_catches_skip_command)
 {
-    (void)state;
     expect_caught(PLANT_SKIP_COMMAND, 0);
 }
 
-static void test_plants__home_1_catches_stay_put(void **state)
+TEST(test_plants__home_1_catches_stay_put)
 {
-    (void)state;
     expect_caught_by_long(PLANT_STAY_PUT, BIT(CRASH), OUT_US);
 }
 
-static void test_plants__home_1_catches_no_fallback(void **state)
+TEST(test_plants__home_1_catches_no_fallback)
 {
-    (void)state;
     expect_caught(PLANT_NO_FALLBACK, BIT(CRASH));
 }
 
-static void test_plants__home_2_catches_no_watch(void **state)
+TEST(test_plants__home_2_catches_no_watch)
 {
-    (void)state;
     expect_caught(PLANT_NO_WATCH, BIT(CRASH));
 }
 
-static void test_plants__home_2_catches_deaf(void **state)
+TEST(test_plants__home_2_catches_deaf)
 {
-    (void)state;
     expect_caught(PLANT_DEAF, 0);
 }
 
-static void test_plants__call_1_catches_mute(void **state)
+TEST(test_plants__call_1_catches_mute)
 {
-    (void)state;
     expect_caught(PLANT_MUTE, BIT(CRASH));
 }
 
-static void test_plants__call_2_catches_features(void **state)
+TEST(test_plants__call_2_catches_features)
 {
-    (void)state;
     expect_caught(PLANT_FEATURES, BIT(CRASH));
 }
 
-static void test_plants__cti_1_catches_twice(void **state)
+TEST(test_plants__cti_1_catches_twice)
 {
-    (void)state;
     expect_caught(PLANT_TWICE, 0);
 }
 
-static void test_plants__cti_1_catches_pass_over(void **state)
+TEST(test_plants__cti_1_catches_pass_over)
 {
-    (void)state;
     expect_caught(PLANT_PASS_OVER, 0);
 }
 
-static void test_plants__cti_2_catches_cross_connect(void **state)
+TEST(test_plants__cti_2_catches_cross_connect)
 {
-    (void)state;
     expect_caught(PLANT_CROSS_CONNECT, 0);
 }
 
-static void test_plants__pg_1_catches_two_active(void **state)
+TEST(test_plants__pg_1_catches_two_active)
 {
-    (void)state;
     expect_caught(PLANT_TWO_ACTIVE, BIT(PRIVATE));
 }
 
-static void test_plants__pg_2_catches_fail_back(void **state)
+TEST(test_plants__pg_2_catches_fail_back)
 {
-    (void)state;
     expect_caught(PLANT_FAIL_BACK, BIT(CRASH));
 }
 
-static void test_plants__mds_1_catches_minority(void **state)
+TEST(test_plants__mds_1_catches_minority)
 {
-    (void)state;
     expect_caught(PLANT_MINORITY, BIT(CRASH) | BIT(UNPLUG));
 }
 
-static void test_plants__tcd_1_catches_row_twice(void **state)
+TEST(test_plants__tcd_1_catches_row_twice)
 {
-    (void)state;
     expect_caught(PLANT_ROW_TWICE, 0);
 }
 
-static void test_plants__tcd_1_catches_row_lost(void **state)
+TEST(test_plants__tcd_1_catches_row_lost)
 {
-    (void)state;
     expect_caught(PLANT_ROW_LOST, 0);
 }
 
-static void test_plants__tcd_2_catches_amend(void **state)
+TEST(test_plants__tcd_2_catches_amend)
 {
-    (void)state;
     expect_caught(PLANT_AMEND, 0);
 }
 
-static void test_plants__agt_1_catches_route_to_nobody(void **state)
+TEST(test_plants__agt_1_catches_route_to_nobody)
 {
-    (void)state;
     expect_caught(PLANT_ROUTE_TO_NOBODY, BIT(CRASH));
 }
 
-static void test_plants__agt_1_catches_log_out(void **state)
+TEST(test_plants__agt_1_catches_log_out)
 {
-    (void)state;
     expect_caught(PLANT_LOG_OUT, BIT(CRASH));
 }
 
-static void test_plants__raft_1_catches_usurp(void **state)
+TEST(test_plants__raft_1_catches_usurp)
 {
-    (void)state;
     expect_caught(PLANT_USURP, BIT(HANG));
 }
 
-static void test_plants__raft_2_catches_forget_term(void **state)
+TEST(test_plants__raft_2_catches_forget_term)
 {
-    (void)state;
     expect_caught(PLANT_FORGET_TERM, BIT(CRASH));
 }
 
-static void test_plants__raft_3_catches_serve_early(void **state)
+TEST(test_plants__raft_3_catches_serve_early)
 {
-    (void)state;
     expect_caught(PLANT_SERVE_EARLY, BIT(CRASH));
 }
 
-static void test_plants__live_1_catches_leave_points(void **state)
+TEST(test_plants__live_1_catches_leave_points)
 {
-    (void)state;
     expect_caught(PLANT_LEAVE_POINTS, BIT(CRASH));
 }
 
-static void test_plants__cli_1_catches_untold_begin(void **state)
+TEST(test_plants__cli_1_catches_untold_begin)
 {
-    (void)state;
     expect_caught_by_clients(PLANT_UNTOLD_BEGIN);
 }
 
-static void test_plants__cli_1_catches_lose_variables(void **state)
+TEST(test_plants__cli_1_catches_lose_variables)
 {
-    (void)state;
     expect_caught_by_clients(PLANT_LOSE_VARIABLES);
 }
 
@@ -329,60 +297,17 @@ static void expect_caught_in_islands(enum plant plant)
     assert_true(caught);
 }
 
-static void test_plants__isl_1_catches_two_owners(void **state)
+TEST(test_plants__isl_1_catches_two_owners)
 {
-    (void)state;
     expect_caught_in_islands(PLANT_TWO_OWNERS);
 }
 
-static void test_plants__isl_2_catches_no_restore(void **state)
+TEST(test_plants__isl_2_catches_no_restore)
 {
-    (void)state;
     expect_caught_in_islands(PLANT_NO_RESTORE);
 }
 
-static void test_plants__isl_3_catches_newer_wins(void **state)
+TEST(test_plants__isl_3_catches_newer_wins)
 {
-    (void)state;
     expect_caught_in_islands(PLANT_NEWER_WINS);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_plants__cli_1_catches_untold_begin),
-    cmocka_unit_test(test_plants__cli_1_catches_lose_variables),
-    cmocka_unit_test(test_plants__reg_1_catches_ack_early),
-    cmocka_unit_test(test_plants__reg_1_catches_sip_ack_early),
-    cmocka_unit_test(test_plants__cli_1_catches_untold_state),
-    cmocka_unit_test(test_plants__cli_1_catches_untold_call),
-    cmocka_unit_test(test_plants__the_simulation_catches_sip_no_fallback),
-    cmocka_unit_test(test_plants__isl_1_catches_two_owners),
-    cmocka_unit_test(test_plants__isl_2_catches_no_restore),
-    cmocka_unit_test(test_plants__isl_3_catches_newer_wins),
-    cmocka_unit_test(test_plants__reg_2_catches_old_epoch),
-    cmocka_unit_test(test_plants__reg_2_catches_no_lease),
-    cmocka_unit_test(test_plants__reg_3_catches_stale_read),
-    cmocka_unit_test(test_plants__reg_4_catches_skip_command),
-    cmocka_unit_test(test_plants__home_1_catches_stay_put),
-    cmocka_unit_test(test_plants__home_1_catches_no_fallback),
-    cmocka_unit_test(test_plants__home_2_catches_no_watch),
-    cmocka_unit_test(test_plants__home_2_catches_deaf),
-    cmocka_unit_test(test_plants__call_1_catches_mute),
-    cmocka_unit_test(test_plants__call_2_catches_features),
-    cmocka_unit_test(test_plants__cti_1_catches_twice),
-    cmocka_unit_test(test_plants__cti_1_catches_pass_over),
-    cmocka_unit_test(test_plants__cti_2_catches_cross_connect),
-    cmocka_unit_test(test_plants__pg_1_catches_two_active),
-    cmocka_unit_test(test_plants__pg_2_catches_fail_back),
-    cmocka_unit_test(test_plants__mds_1_catches_minority),
-    cmocka_unit_test(test_plants__tcd_1_catches_row_twice),
-    cmocka_unit_test(test_plants__tcd_1_catches_row_lost),
-    cmocka_unit_test(test_plants__tcd_2_catches_amend),
-    cmocka_unit_test(test_plants__agt_1_catches_route_to_nobody),
-    cmocka_unit_test(test_plants__agt_1_catches_log_out),
-    cmocka_unit_test(test_plants__raft_1_catches_usurp),
-    cmocka_unit_test(test_plants__raft_2_catches_forget_term),
-    cmocka_unit_test(test_plants__raft_3_catches_serve_early),
-    cmocka_unit_test(test_plants__live_1_catches_leave_points),
-};
-
-UNIT_MAIN(tests);

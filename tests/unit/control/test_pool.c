@@ -47,9 +47,8 @@ static void on_done(void *context, uint64_t piece, const void *result, const cha
     snprintf(s->message, sizeof s->message, "%s", message);
 }
 
-static void test_pool__a_crash_or_timeout_of_one_piece_does_not_affect_the_others(void **state)
+TEST(test_pool__a_crash_or_timeout_of_one_piece_does_not_affect_the_others)
 {
-    (void)state;
     struct seen seen[PIECES] = {0};
     assert_true(pool_run(&(struct pool_work){.context = seen,
                                              .n = PIECES,
@@ -78,9 +77,8 @@ static bool on_stop(void *context)
     return true;
 }
 
-static void test_pool__a_stop_request_kills_the_children_and_returns(void **state)
+TEST(test_pool__a_stop_request_kills_the_children_and_returns)
 {
-    (void)state;
     struct seen seen[PIECES] = {0};
     assert_false(pool_run(&(struct pool_work){.context = seen,
                                               .n = PIECES,
@@ -92,10 +90,3 @@ static void test_pool__a_stop_request_kills_the_children_and_returns(void **stat
                                               .stop = on_stop}));
     assert_false(seen[SPINS].finished);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_pool__a_crash_or_timeout_of_one_piece_does_not_affect_the_others),
-    cmocka_unit_test(test_pool__a_stop_request_kills_the_children_and_returns),
-};
-
-UNIT_MAIN(tests);

@@ -73,9 +73,8 @@ static void kill_and_reap(pid_t pid)
     waitpid(pid, NULL, 0);
 }
 
-static void test_proc__a_process_is_seen_as_alive_stopped_and_dead(void **state)
+TEST(test_proc__a_process_is_seen_as_alive_stopped_and_dead)
 {
-    (void)state;
     pid_t pid = child(false);
     struct proc_pid p = await_state(pid, 'S');
     assert_int_equal(proc_local_state(&p), PROC_STATE_ALIVE);
@@ -88,9 +87,8 @@ static void test_proc__a_process_is_seen_as_alive_stopped_and_dead(void **state)
     assert_int_equal(proc_local_state(&p), PROC_STATE_DEAD);
 }
 
-static void test_proc__a_zombie_with_a_running_thread_counts_as_alive(void **state)
+TEST(test_proc__a_zombie_with_a_running_thread_counts_as_alive)
 {
-    (void)state;
     pid_t pid = child(true);
     struct proc_pid p = await_state(pid, 'Z');
     assert_int_equal(proc_local_state(&p), PROC_STATE_ALIVE);
@@ -99,20 +97,11 @@ static void test_proc__a_zombie_with_a_running_thread_counts_as_alive(void **sta
     assert_int_equal(proc_local_state(&p), PROC_STATE_DEAD);
 }
 
-static void test_proc__a_reused_pid_counts_as_dead(void **state)
+TEST(test_proc__a_reused_pid_counts_as_dead)
 {
-    (void)state;
     pid_t pid = child(false);
     struct proc_pid p = await_state(pid, 'S');
     p.started++;
     assert_int_equal(proc_local_state(&p), PROC_STATE_DEAD);
     kill_and_reap(pid);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_proc__a_process_is_seen_as_alive_stopped_and_dead),
-    cmocka_unit_test(test_proc__a_zombie_with_a_running_thread_counts_as_alive),
-    cmocka_unit_test(test_proc__a_reused_pid_counts_as_dead),
-};
-
-UNIT_MAIN(tests);

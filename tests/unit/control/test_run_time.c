@@ -12,9 +12,8 @@ static void expect_time(const char *text, enum run_time_origin origin, int64_t u
     assert_int_equal(moment.us, us);
 }
 
-static void test_run_time__offsets_count_from_begin_fault_or_end(void **state)
+TEST(test_run_time__offsets_count_from_begin_fault_or_end)
 {
-    (void)state;
     expect_time("12.5s", RUN_TIME_BEGIN, 12500000);
     expect_time("+12.5s", RUN_TIME_BEGIN, 12500000);
     expect_time("300ms", RUN_TIME_BEGIN, 300000);
@@ -31,9 +30,8 @@ static void test_run_time__offsets_count_from_begin_fault_or_end(void **state)
     expect_time("end-1m", RUN_TIME_END, -60000000);
 }
 
-static void test_run_time__wall_clock_times_honour_their_zone_and_default_to_utc(void **state)
+TEST(test_run_time__wall_clock_times_honour_their_zone_and_default_to_utc)
 {
-    (void)state;
     expect_time("1970-01-01T00:00:10Z", RUN_TIME_WALL, 10000000);
     expect_time("1970-01-01T00:00:10.25Z", RUN_TIME_WALL, 10250000);
     expect_time("1970-01-01T00:00:10", RUN_TIME_WALL, 10000000);
@@ -41,9 +39,8 @@ static void test_run_time__wall_clock_times_honour_their_zone_and_default_to_utc
     expect_time("1969-12-31T23:30:10.5-00:30", RUN_TIME_WALL, 10500000);
 }
 
-static void test_run_time__malformed_times_are_refused(void **state)
+TEST(test_run_time__malformed_times_are_refused)
 {
-    (void)state;
     static const char *const bad[] = {"",
                                       "+",
                                       "s",
@@ -67,21 +64,11 @@ static void test_run_time__malformed_times_are_refused(void **state)
     }
 }
 
-static void test_run_time__a_misspelt_origin_suggests_the_nearest_one(void **state)
+TEST(test_run_time__a_misspelt_origin_suggests_the_nearest_one)
 {
-    (void)state;
     assert_int_equal(run_time_parse("falt+3s", &moment, &likely), ERR_UNKNOWN);
     assert_string_equal(likely, "fault");
 
     assert_int_equal(run_time_parse("yesterday", &moment, &likely), ERR_UNKNOWN);
     assert_null(likely);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_run_time__offsets_count_from_begin_fault_or_end),
-    cmocka_unit_test(test_run_time__wall_clock_times_honour_their_zone_and_default_to_utc),
-    cmocka_unit_test(test_run_time__malformed_times_are_refused),
-    cmocka_unit_test(test_run_time__a_misspelt_origin_suggests_the_nearest_one),
-};
-
-UNIT_MAIN(tests);

@@ -52,22 +52,13 @@ static int wait_for_leader(struct fake f)
     return scenario_step_run(&st, &step);
 }
 
-static void test_scenario_step__a_late_cluster_times_out(void **state)
+TEST(test_scenario_step__a_late_cluster_times_out)
 {
-    (void)state;
     assert_int_equal(wait_for_leader((struct fake){.elected_us = 6 * SECOND}), OUTCOME_TIMEOUT);
 }
 
-static void test_scenario_step__a_busy_command_looks_again_before_it_gives_up(void **state)
+TEST(test_scenario_step__a_busy_command_looks_again_before_it_gives_up)
 {
-    (void)state;
     const struct fake f = {.elected_us = SECOND, .busy_us = 6 * SECOND};
     assert_int_equal(wait_for_leader(f), OUTCOME_DONE);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_scenario_step__a_late_cluster_times_out),
-    cmocka_unit_test(test_scenario_step__a_busy_command_looks_again_before_it_gives_up),
-};
-
-UNIT_MAIN(tests);

@@ -66,27 +66,23 @@ static void replay(size_t part)
     globfree(&cases);
 }
 
-static void test_sim_seeds__regression_cases_pass_part_1(void **state)
+TEST(test_sim_seeds__regression_cases_pass_part_1)
 {
-    (void)state;
     replay(0);
 }
 
-static void test_sim_seeds__regression_cases_pass_part_2(void **state)
+TEST(test_sim_seeds__regression_cases_pass_part_2)
 {
-    (void)state;
     replay(1);
 }
 
-static void test_sim_seeds__regression_cases_pass_part_3(void **state)
+TEST(test_sim_seeds__regression_cases_pass_part_3)
 {
-    (void)state;
     replay(2);
 }
 
-static void test_sim_seeds__nothing_fails_without_faults(void **state)
+TEST(test_sim_seeds__nothing_fails_without_faults)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 4; seed++) {
         struct scenario *s = chaos_draw_with_site(seed, "lab", 0);
         assert_int_equal(s->faults_count, 0);
@@ -98,9 +94,8 @@ static void test_sim_seeds__nothing_fails_without_faults(void **state)
     }
 }
 
-static void test_sim_seeds__a_seed_and_its_printed_file_give_the_same_digest(void **state)
+TEST(test_sim_seeds__a_seed_and_its_printed_file_give_the_same_digest)
 {
-    (void)state;
     struct scenario *first = chaos_draw_with_site(7, "lab", CHAOS_DRAW_SEED_KINDS);
     struct scenario *second = chaos_draw_with_site(7, "lab", CHAOS_DRAW_SEED_KINDS);
     struct scenario *read = printed_and_read(second);
@@ -142,9 +137,8 @@ static void note_fault(const struct scenario *s, uint32_t i, struct seen *seen)
                 scenario_entries_us(s->when[0].within));
 }
 
-static void test_sim_seeds__seeds_draw_valid_files_with_all_sorts_of_sites_and_faults(void **state)
+TEST(test_sim_seeds__seeds_draw_valid_files_with_all_sorts_of_sites_and_faults)
 {
-    (void)state;
     struct seen seen = {0};
     for (uint64_t seed = 1; seed <= 300; seed++) {
         struct scenario *drawn = chaos_draw_with_site(seed, NULL, CHAOS_DRAW_SEED_KINDS);
@@ -168,9 +162,8 @@ static void test_sim_seeds__seeds_draw_valid_files_with_all_sorts_of_sites_and_f
     assert_true(seen.three_at_once > 0);
 }
 
-static void test_sim_seeds__every_kind_of_fault_happens(void **state)
+TEST(test_sim_seeds__every_kind_of_fault_happens)
 {
-    (void)state;
     for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
         /* Only the first fault matters here, on a small site. */
         struct scenario *s = chaos_draw_with_site(100 + (uint64_t)k, "lab", CHAOS_DRAW_KIND(k));
@@ -188,15 +181,3 @@ static void test_sim_seeds__every_kind_of_fault_happens(void **state)
         }
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_sim_seeds__regression_cases_pass_part_1),
-    cmocka_unit_test(test_sim_seeds__regression_cases_pass_part_2),
-    cmocka_unit_test(test_sim_seeds__regression_cases_pass_part_3),
-    cmocka_unit_test(test_sim_seeds__nothing_fails_without_faults),
-    cmocka_unit_test(test_sim_seeds__a_seed_and_its_printed_file_give_the_same_digest),
-    cmocka_unit_test(test_sim_seeds__seeds_draw_valid_files_with_all_sorts_of_sites_and_faults),
-    cmocka_unit_test(test_sim_seeds__every_kind_of_fault_happens),
-};
-
-UNIT_MAIN(tests);

@@ -23,9 +23,8 @@ static void check_text(const char *text, const char *wanted)
     check_row(json_pack("{s:s}", "a", text), wanted);
 }
 
-static void test_spreadsheet__no_text_becomes_a_formula(void **state)
+TEST(test_spreadsheet__no_text_becomes_a_formula)
 {
-    (void)state;
     check_text("=1+1", "'=1+1,\n");
     check_text("+4930", "'+4930,\n");
     check_text("-1", "'-1,\n");
@@ -35,24 +34,14 @@ static void test_spreadsheet__no_text_becomes_a_formula(void **state)
     check_text("a=1", "a=1,\n");
 }
 
-static void test_spreadsheet__a_text_stays_in_its_cell_and_its_line(void **state)
+TEST(test_spreadsheet__a_text_stays_in_its_cell_and_its_line)
 {
-    (void)state;
     check_text("a,\"b\"", "\"a,\"\"b\"\"\",\n");
     check_text("a\nb", "a b,\n");
 }
 
-static void test_spreadsheet__numbers_are_plain_and_null_is_empty(void **state)
+TEST(test_spreadsheet__numbers_are_plain_and_null_is_empty)
 {
-    (void)state;
     check_row(json_pack("{s:i, s:b}", "a", -60, "b", 1), "-60,true\n");
     check_row(json_pack("{s:n, s:s}", "a", "b", ""), ",\n");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_spreadsheet__no_text_becomes_a_formula),
-    cmocka_unit_test(test_spreadsheet__a_text_stays_in_its_cell_and_its_line),
-    cmocka_unit_test(test_spreadsheet__numbers_are_plain_and_null_is_empty),
-};
-
-UNIT_MAIN(tests);

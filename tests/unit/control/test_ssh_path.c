@@ -45,9 +45,8 @@ static void skip_without_ssh(void)
     }
 }
 
-static void test_ssh_path__a_file_of_any_name_is_included(void **state)
+TEST(test_ssh_path__a_file_of_any_name_is_included)
 {
-    (void)state;
     skip_without_ssh();
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         struct place p = {0};
@@ -75,9 +74,8 @@ static void test_ssh_path__a_file_of_any_name_is_included(void **state)
     }
 }
 
-static void test_ssh_path__ssh_reads_an_escaped_control_path_back_unchanged(void **state)
+TEST(test_ssh_path__ssh_reads_an_escaped_control_path_back_unchanged)
 {
-    (void)state;
     skip_without_ssh();
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         struct place p = {0};
@@ -100,10 +98,3 @@ static void test_ssh_path__ssh_reads_an_escaped_control_path_back_unchanged(void
         rmdir(p.folder);
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_ssh_path__a_file_of_any_name_is_included),
-    cmocka_unit_test(test_ssh_path__ssh_reads_an_escaped_control_path_back_unchanged),
-};
-
-UNIT_MAIN(tests);

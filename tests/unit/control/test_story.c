@@ -70,9 +70,8 @@ static const char *story_of(struct call_id call, const struct event *events, siz
 
 #define STORY(events) story_of(CALL, events, sizeof(events) / sizeof((events)[0]), NULL)
 
-static void test_story__a_crash_and_the_partial_record_are_printed_with_the_cause(void **state)
+TEST(test_story__a_crash_and_the_partial_record_are_printed_with_the_cause)
 {
-    (void)state;
     set_up();
     const struct event events[] = {
         {.kind = EVENT_ROUTE_REQUESTED, .proc = PGA, .call = CALL, .text = "80001"},
@@ -130,9 +129,8 @@ static void test_story__a_crash_and_the_partial_record_are_printed_with_the_caus
         "1001 registers at sub2\n");
 }
 
-static void test_story__a_callmanager_lost_after_the_call_is_left_out(void **state)
+TEST(test_story__a_callmanager_lost_after_the_call_is_left_out)
 {
-    (void)state;
     set_up();
     const struct event events[] = {
         AT_PHONE(CALL_BEGIN, FLEET, .peer = SUB1, .value = 2, .text = "1009"),
@@ -164,9 +162,8 @@ static void test_story__a_callmanager_lost_after_the_call_is_left_out(void **sta
                                        "1001 registers at sub2\n");
 }
 
-static void test_story__calls_joined_by_a_transfer_are_one_story(void **state)
+TEST(test_story__calls_joined_by_a_transfer_are_one_story)
 {
-    (void)state;
     set_up();
     const struct event events[] = {
         {.kind = EVENT_CALL_BEGIN,
@@ -217,9 +214,8 @@ static struct event agent_state(uint32_t agent, enum agent_state state, const ch
     return e;
 }
 
-static void test_story__an_agent_is_followed_until_the_record_is_written(void **state)
+TEST(test_story__an_agent_is_followed_until_the_record_is_written)
 {
-    (void)state;
     set_up();
     const struct event events[] = {
         agent_state(5001, AGENT_STATE_READY, "0"),
@@ -269,18 +265,16 @@ static void test_story__an_agent_is_followed_until_the_record_is_written(void **
                         "row 9\n");
 }
 
-static void test_story__a_record_without_events_is_printed(void **state)
+TEST(test_story__a_record_without_events_is_printed)
 {
-    (void)state;
     set_up();
     assert_string_equal(story_of(CALL, NULL, 0, "3 s (queue 3)"), "row 177: 3 s (queue 3)\n");
     assert_string_equal(story_of(CALL, NULL, 0, NULL), "");
 }
 
 /* A damaged file may hold any number in an event. */
-static void test_story__event_values_out_of_range_do_not_crash(void **state)
+TEST(test_story__event_values_out_of_range_do_not_crash)
 {
-    (void)state;
     set_up();
     static const int64_t strange[] = {-1, 4711, INT64_MAX, INT64_MIN};
     for (int kind = EVENT_NONE + 1; kind < EVENT_COUNT; kind++) {
@@ -298,9 +292,8 @@ static void test_story__event_values_out_of_range_do_not_crash(void **state)
     }
 }
 
-static void test_story__a_chain_of_100_linked_calls_is_one_story(void **state)
+TEST(test_story__a_chain_of_100_linked_calls_is_one_story)
 {
-    (void)state;
     const uint64_t calls = 100;
     set_up();
     struct story *s = story_new(&topology, CALL);
@@ -326,9 +319,8 @@ static void test_story__a_chain_of_100_linked_calls_is_one_story(void **state)
     story_free(&s);
 }
 
-static void test_story__a_sip_call_begins_with_its_invite(void **state)
+TEST(test_story__a_sip_call_begins_with_its_invite)
 {
-    (void)state;
     set_up();
     const struct event events[] = {
         {.kind = EVENT_SIP_RECEIVED, .proc = SUB1, .device = {1}, .text = "INVITE"},
@@ -346,9 +338,8 @@ static void test_story__a_sip_call_begins_with_its_invite(void **state)
                                        "SIP from sub1 to 1001: 180 Ringing (INVITE)\n");
 }
 
-static void test_story__a_later_call_of_the_phone_does_not_prolong_it(void **state)
+TEST(test_story__a_later_call_of_the_phone_does_not_prolong_it)
 {
-    (void)state;
     set_up();
     const struct event events[] = {
         AT_PHONE(CALL_BEGIN, FLEET, .peer = SUB1, .value = 2, .text = "1009"),
@@ -360,17 +351,3 @@ static void test_story__a_later_call_of_the_phone_does_not_prolong_it(void **sta
     assert_non_null(strstr(STORY(events), "is out of the call"));
     assert_null(strstr(printed, "crash"));
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_story__a_later_call_of_the_phone_does_not_prolong_it),
-    cmocka_unit_test(test_story__a_sip_call_begins_with_its_invite),
-    cmocka_unit_test(test_story__a_chain_of_100_linked_calls_is_one_story),
-    cmocka_unit_test(test_story__a_crash_and_the_partial_record_are_printed_with_the_cause),
-    cmocka_unit_test(test_story__a_callmanager_lost_after_the_call_is_left_out),
-    cmocka_unit_test(test_story__calls_joined_by_a_transfer_are_one_story),
-    cmocka_unit_test(test_story__an_agent_is_followed_until_the_record_is_written),
-    cmocka_unit_test(test_story__a_record_without_events_is_printed),
-    cmocka_unit_test(test_story__event_values_out_of_range_do_not_crash),
-};
-
-UNIT_MAIN(tests);

@@ -58,9 +58,8 @@ static uint32_t events_from(const struct cluster *c, int64_t from_us)
     return n;
 }
 
-static void test_tail__recent_events_are_found_without_reading_the_whole_file(void **state)
+TEST(test_tail__recent_events_are_found_without_reading_the_whole_file)
 {
-    (void)state;
     static struct cluster c;
     char folder[] = "/tmp/rehome-test-XXXXXX";
     assert_non_null(mkdtemp(folder));
@@ -84,9 +83,3 @@ static void test_tail__recent_events_are_found_without_reading_the_whole_file(vo
     snprintf(command, sizeof command, "rm -r '%s'", folder);
     assert_int_equal(system(command), 0);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_tail__recent_events_are_found_without_reading_the_whole_file),
-};
-
-UNIT_MAIN(tests);

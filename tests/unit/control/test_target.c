@@ -38,9 +38,8 @@ static uint16_t find_role(const char *role)
     return target_find(role, &topology, &cluster_status, &id) == OUTCOME_DONE ? id.v : 0;
 }
 
-static void test_target__pg_ctimanager_is_the_node_of_the_active_pg_side(void **state)
+TEST(test_target__pg_ctimanager_is_the_node_of_the_active_pg_side)
 {
-    (void)state;
     reset_status();
     assert_int_equal(find_role("pg:ctimanager"), SUB1);
 
@@ -52,9 +51,8 @@ static void test_target__pg_ctimanager_is_the_node_of_the_active_pg_side(void **
     assert_int_equal(find_role("pg:ctimanager"), 0);
 }
 
-static void test_target__phones_callmanager_is_the_node_with_the_most_phones(void **state)
+TEST(test_target__phones_callmanager_is_the_node_with_the_most_phones)
 {
-    (void)state;
     reset_status();
     assert_int_equal(find_role("phones:callmanager"), SUB1);
 
@@ -68,26 +66,15 @@ static void test_target__phones_callmanager_is_the_node_with_the_most_phones(voi
     assert_int_equal(find_role("phones:callmanager"), SUB1);
 }
 
-static void test_target__phones_callmanager_is_not_found_if_no_phone_is_registered(void **state)
+TEST(test_target__phones_callmanager_is_not_found_if_no_phone_is_registered)
 {
-    (void)state;
     reset_status();
     cluster_status.procs[SUB1 - 1].node.phones = 0;
     assert_int_equal(find_role("phones:callmanager"), 0);
 }
 
-static void test_target__an_unknown_role_is_refused(void **state)
+TEST(test_target__an_unknown_role_is_refused)
 {
-    (void)state;
     reset_status();
     assert_int_equal(target_known("pg:ctimanagr", &topology), OUTCOME_USAGE);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_target__pg_ctimanager_is_the_node_of_the_active_pg_side),
-    cmocka_unit_test(test_target__phones_callmanager_is_the_node_with_the_most_phones),
-    cmocka_unit_test(test_target__phones_callmanager_is_not_found_if_no_phone_is_registered),
-    cmocka_unit_test(test_target__an_unknown_role_is_refused),
-};
-
-UNIT_MAIN(tests);

@@ -34,9 +34,8 @@ static void read_back(const struct site_answers *site)
     free(text);
 }
 
-static void test_topology_new__every_site_size_gives_a_valid_file(void **state)
+TEST(test_topology_new__every_site_size_gives_a_valid_file)
 {
-    (void)state;
     static const char *const phones[] = {"1", "2", "7", "350", "50000"};
     static const char *const agents[] = {"1", "2", "7", "350", "5000"};
     char servers[SITE_ANSWER_LEN] = "CUCM-PUB";
@@ -55,9 +54,8 @@ static void test_topology_new__every_site_size_gives_a_valid_file(void **state)
     }
 }
 
-static void test_topology_new__names_groups_and_cti_managers_follow_the_answers(void **state)
+TEST(test_topology_new__names_groups_and_cti_managers_follow_the_answers)
 {
-    (void)state;
     struct site_answers site =
         site_of((const char *[SITE_QUESTIONS]){"Störung: 1", "P S1 S2", NULL, "350", "s2,P"});
     read_back(&site);
@@ -73,9 +71,8 @@ static void test_topology_new__names_groups_and_cti_managers_follow_the_answers(
     assert_string_equal(topology_name(&read, topology_proc_of(&read, b)->ctimanager_node), "P");
 }
 
-static void test_topology_new__an_invalid_answer_is_refused_with_a_reason(void **state)
+TEST(test_topology_new__an_invalid_answer_is_refused_with_a_reason)
 {
-    (void)state;
     static const struct {
         enum site_question q;
         const char *answer, *why;
@@ -105,11 +102,3 @@ static void test_topology_new__an_invalid_answer_is_refused_with_a_reason(void *
         }
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_topology_new__every_site_size_gives_a_valid_file),
-    cmocka_unit_test(test_topology_new__names_groups_and_cti_managers_follow_the_answers),
-    cmocka_unit_test(test_topology_new__an_invalid_answer_is_refused_with_a_reason),
-};
-
-UNIT_MAIN(tests);

@@ -38,9 +38,8 @@ static void check(const struct sim_topology_size *size)
     free(text);
 }
 
-static void test_topology_text__random_simulated_topologies_survive_a_round_trip(void **state)
+TEST(test_topology_text__random_simulated_topologies_survive_a_round_trip)
 {
-    (void)state;
     struct rand_state rand = {1};
     for (int i = 0; i < 200; i++) {
         struct sim_topology_size size;
@@ -49,17 +48,15 @@ static void test_topology_text__random_simulated_topologies_survive_a_round_trip
     }
 }
 
-static void test_topology_text__the_default_simulated_topology_survives_a_round_trip(void **state)
+TEST(test_topology_text__the_default_simulated_topology_survives_a_round_trip)
 {
-    (void)state;
     struct sim_topology_size size;
     sim_topology_default(100, "lab", &size);
     check(&size);
 }
 
-static void test_topology_text__policies_are_written_and_read(void **state)
+TEST(test_topology_text__policies_are_written_and_read)
 {
-    (void)state;
     struct sim_topology_size size;
     sim_topology_default(20, "lab", &size);
 
@@ -74,9 +71,8 @@ static void test_topology_text__policies_are_written_and_read(void **state)
     }
 }
 
-static void test_topology_text__names_with_special_characters_survive_a_round_trip(void **state)
+TEST(test_topology_text__names_with_special_characters_survive_a_round_trip)
 {
-    (void)state;
     static const char *const names[] = {"a: b #c", "\"quoted\\\"", " B\xc3\xbcro ", "- x\ty", "{",
                                         "~"};
     struct sim_topology_size size;
@@ -87,12 +83,3 @@ static void test_topology_text__names_with_special_characters_survive_a_round_tr
         check(&size);
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_topology_text__random_simulated_topologies_survive_a_round_trip),
-    cmocka_unit_test(test_topology_text__the_default_simulated_topology_survives_a_round_trip),
-    cmocka_unit_test(test_topology_text__policies_are_written_and_read),
-    cmocka_unit_test(test_topology_text__names_with_special_characters_survive_a_round_trip),
-};
-
-UNIT_MAIN(tests);

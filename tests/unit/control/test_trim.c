@@ -210,33 +210,28 @@ static void expect_nothing_invented(enum flavour flavour)
     assert_int_equal(invented, 0);
 }
 
-static void test_trim__cuts_among_faults_make_no_check_fail(void **state)
+TEST(test_trim__cuts_among_faults_make_no_check_fail)
 {
-    (void)state;
     expect_nothing_invented(PLAIN);
 }
 
-static void test_trim__nor_with_cti_clients(void **state)
+TEST(test_trim__nor_with_cti_clients)
 {
-    (void)state;
     expect_nothing_invented(CTI);
 }
 
-static void test_trim__nor_with_sip_phones(void **state)
+TEST(test_trim__nor_with_sip_phones)
 {
-    (void)state;
     expect_nothing_invented(SIP);
 }
 
-static void test_trim__nor_with_islands(void **state)
+TEST(test_trim__nor_with_islands)
 {
-    (void)state;
     expect_nothing_invented(ISLANDS);
 }
 
-static void test_trim__nor_with_a_recovery(void **state)
+TEST(test_trim__nor_with_a_recovery)
 {
-    (void)state;
     struct scenario *s = NULL;
     assert_int_equal(scenario_file_load("tests/command/recover/long.yaml", stderr, &s), ERR_OK);
     struct played *p = play_scenario(s, 1);
@@ -247,9 +242,8 @@ static void test_trim__nor_with_a_recovery(void **state)
     played_free(p);
 }
 
-static void test_trim__the_carried_events_are_few_and_the_ledger_resumes(void **state)
+TEST(test_trim__the_carried_events_are_few_and_the_ledger_resumes)
 {
-    (void)state;
     struct played *p = play(1, PLAIN, 0);
 
     assert_in_range(p->carried_most, PHONES, p->whole.run.history.events_n / 5);
@@ -258,9 +252,8 @@ static void test_trim__the_carried_events_are_few_and_the_ledger_resumes(void **
     played_free(p);
 }
 
-static void test_trim__every_get_of_an_exported_history_follows_its_put(void **state)
+TEST(test_trim__every_get_of_an_exported_history_follows_its_put)
 {
-    (void)state;
     static const char got[] = ":type :ok, :f :get, ";
     struct played *p = play(1, PLAIN, 0);
     char *text = NULL;
@@ -310,9 +303,8 @@ static void expect_remembered(enum plant plant, uint32_t kinds)
 }
 #endif
 
-static void test_trim__planted_bugs_are_still_found(void **state)
+TEST(test_trim__planted_bugs_are_still_found)
 {
-    (void)state;
 #ifdef REHOME_PLANTS
     expect_remembered(PLANT_ACK_EARLY, 0);
     expect_remembered(PLANT_ROW_LOST, 0);
@@ -322,16 +314,3 @@ static void test_trim__planted_bugs_are_still_found(void **state)
     skip();
 #endif
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_trim__cuts_among_faults_make_no_check_fail),
-    cmocka_unit_test(test_trim__nor_with_cti_clients),
-    cmocka_unit_test(test_trim__nor_with_sip_phones),
-    cmocka_unit_test(test_trim__nor_with_islands),
-    cmocka_unit_test(test_trim__nor_with_a_recovery),
-    cmocka_unit_test(test_trim__the_carried_events_are_few_and_the_ledger_resumes),
-    cmocka_unit_test(test_trim__every_get_of_an_exported_history_follows_its_put),
-    cmocka_unit_test(test_trim__planted_bugs_are_still_found),
-};
-
-UNIT_MAIN(tests);

@@ -9,9 +9,8 @@ static void take(struct user_output *o, const char *text, int64_t at_us)
     user_output_take(o, text, strlen(text), at_us);
 }
 
-static void test_user_output__lines_are_plain_text_with_their_times(void **state)
+TEST(test_user_output__lines_are_plain_text_with_their_times)
 {
-    (void)state;
     char *got = NULL;
     size_t size = 0;
     struct user_output o = {.out = open_memstream(&got, &size)};
@@ -26,9 +25,8 @@ static void test_user_output__lines_are_plain_text_with_their_times(void **state
     free(got);
 }
 
-static void test_user_output__a_flood_is_cut_but_keeps_its_last_line(void **state)
+TEST(test_user_output__a_flood_is_cut_but_keeps_its_last_line)
 {
-    (void)state;
     char *got = NULL;
     size_t size = 0;
     struct user_output o = {.out = open_memstream(&got, &size)};
@@ -47,10 +45,3 @@ static void test_user_output__a_flood_is_cut_but_keeps_its_last_line(void **stat
     assert_string_equal(got + size - 3, "zz\n");
     free(got);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_user_output__lines_are_plain_text_with_their_times),
-    cmocka_unit_test(test_user_output__a_flood_is_cut_but_keeps_its_last_line),
-};
-
-UNIT_MAIN(tests);

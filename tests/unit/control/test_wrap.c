@@ -24,40 +24,35 @@ static int utf8(void **state)
     return setlocale(LC_CTYPE, "C.UTF-8") != NULL ? 0 : -1;
 }
 
-static void test_wrap__lines_end_at_blanks_and_keep_their_indent(void **state)
+TEST(test_wrap__lines_end_at_blanks_and_keep_their_indent)
 {
-    (void)state;
     check_filled("one two three", 8, 0, "one two\nthree\n");
     check_filled("one two three", 10, 2, "one two\n  three\n");
     check_filled("one\ntwo", 80, 4, "one\n    two\n");
 }
 
-static void test_wrap__a_phrase_after_several_blanks_stays_on_one_line(void **state)
+TEST(test_wrap__a_phrase_after_several_blanks_stays_on_one_line)
 {
-    (void)state;
     check_filled("one   p50 1 ms   p99 2 ms", 18, 2, "one   p50 1 ms\n  p99 2 ms\n");
     /* A phrase that is too long for any line is wrapped word by word. */
     check_filled("one  two three four", 10, 0, "one  two\nthree four\n");
 }
 
-static void test_wrap__a_text_can_be_cut_at_a_column(void **state)
+TEST_WITH(test_wrap__a_text_can_be_cut_at_a_column, utf8, NULL)
 {
-    (void)state;
     assert_int_equal(wrap_bytes("St\xc3\xb6rung", 3), 4);
     /* A double-width character is not split. */
     assert_int_equal(wrap_bytes("\xe5\xae\xa2\xe6\x9c\x8d", 3), 3);
     assert_int_equal(wrap_bytes("one", 9), 3);
 }
 
-static void test_wrap__a_word_is_never_broken(void **state)
+TEST(test_wrap__a_word_is_never_broken)
 {
-    (void)state;
     check_filled("a /path/that/is/long b", 8, 0, "a\n/path/that/is/long\nb\n");
 }
 
-static void test_wrap__width_is_counted_in_columns_not_bytes(void **state)
+TEST_WITH(test_wrap__width_is_counted_in_columns_not_bytes, utf8, NULL)
 {
-    (void)state;
     check_filled("\xc3\xa4\xc3\xb6\xc3\xbc \xc3\x9f", 5, 0, "\xc3\xa4\xc3\xb6\xc3\xbc \xc3\x9f\n");
     assert_int_equal(wrap_width("St\xc3\xb6rung"), 7);
     assert_int_equal(wrap_width("\xe5\xae\xa2\xe6\x9c\x8d"), 4); /* two double-width characters */
@@ -66,22 +61,10 @@ static void test_wrap__width_is_counted_in_columns_not_bytes(void **state)
                      5);
 }
 
-static void test_wrap__a_stream_that_is_no_terminal_has_unlimited_width(void **state)
+TEST(test_wrap__a_stream_that_is_no_terminal_has_unlimited_width)
 {
-    (void)state;
     FILE *out = tmpfile();
     assert_non_null(out);
     assert_int_equal(wrap_room(out), WRAP_ENDLESS);
     fclose(out);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_wrap__lines_end_at_blanks_and_keep_their_indent),
-    cmocka_unit_test(test_wrap__a_phrase_after_several_blanks_stays_on_one_line),
-    cmocka_unit_test_setup(test_wrap__a_text_can_be_cut_at_a_column, utf8),
-    cmocka_unit_test(test_wrap__a_word_is_never_broken),
-    cmocka_unit_test_setup(test_wrap__width_is_counted_in_columns_not_bytes, utf8),
-    cmocka_unit_test(test_wrap__a_stream_that_is_no_terminal_has_unlimited_width),
-};
-
-UNIT_MAIN(tests);

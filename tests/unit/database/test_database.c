@@ -44,9 +44,8 @@ static void fill(void)
     sqlite3_close(db);
 }
 
-static void test_database__only_corrupt_and_notadb_count_as_damage(void **state)
+TEST_WITH(test_database__only_corrupt_and_notadb_count_as_damage, setup, teardown)
 {
-    (void)state;
     assert_int_equal(database_err(SQLITE_OK), ERR_OK);
     assert_int_equal(database_err(SQLITE_ROW), ERR_OK);
     assert_int_equal(database_err(SQLITE_DONE), ERR_OK);
@@ -61,9 +60,8 @@ static void test_database__only_corrupt_and_notadb_count_as_damage(void **state)
     }
 }
 
-static void test_database__pages_that_contradict_each_other_are_damage(void **state)
+TEST_WITH(test_database__pages_that_contradict_each_other_are_damage, setup, teardown)
 {
-    (void)state;
     const uint8_t junk[16] = {0xff, 0xff, 0xff, 0xff, 0xff, 0xff};
     char why[128];
     fill();
@@ -83,9 +81,8 @@ static void test_database__pages_that_contradict_each_other_are_damage(void **st
     sqlite3_close(db);
 }
 
-static void test_database__a_lock_does_not_count_as_damage(void **state)
+TEST_WITH(test_database__a_lock_does_not_count_as_damage, setup, teardown)
 {
-    (void)state;
     char why[128];
     fill();
     sqlite3 *theirs = open_db(NULL);
@@ -127,9 +124,8 @@ static int failing_open(sqlite3_vfs *vfs, const char *name, sqlite3_file *file, 
     return code;
 }
 
-static void test_database__a_read_error_does_not_count_as_damage(void **state)
+TEST_WITH(test_database__a_read_error_does_not_count_as_damage, setup, teardown)
 {
-    (void)state;
     char why[128];
     fill();
 
@@ -145,14 +141,3 @@ static void test_database__a_read_error_does_not_count_as_damage(void **state)
     sqlite3_close(db);
     sqlite3_vfs_unregister(&failing);
 }
-
-#define TEST(name) cmocka_unit_test_setup_teardown(test_database__##name, setup, teardown)
-
-static const struct CMUnitTest tests[] = {
-    TEST(only_corrupt_and_notadb_count_as_damage),
-    TEST(pages_that_contradict_each_other_are_damage),
-    TEST(a_lock_does_not_count_as_damage),
-    TEST(a_read_error_does_not_count_as_damage),
-};
-
-UNIT_MAIN(tests);

@@ -54,9 +54,8 @@ static enum ged188_status decode(const char *text, uint32_t version, struct ged1
 #define OPEN_REST \
     " 00000014 ffffffff 00000010 00000005 000003ff 00000000 00000000 00000000 00000000 "
 
-static void test_ged188__an_open_req_is_read_in_the_version_that_it_names(void **state)
+TEST(test_ged188__an_open_req_is_read_in_the_version_that_it_names)
 {
-    (void)state;
     static const char *const requests[] = {
         "00000034 00000003 00000007 00000013" OPEN_REST "01 02 6100  02 02 7077",
         "00000038 00000003 00000007 00000014" OPEN_REST "0001 0002 6100  0002 0002 7077"};
@@ -74,9 +73,8 @@ static void test_ged188__an_open_req_is_read_in_the_version_that_it_names(void *
     }
 }
 
-static void test_ged188__open_conf_grows_in_versions_19_and_24(void **state)
+TEST(test_ged188__open_conf_grows_in_versions_19_and_24)
 {
-    (void)state;
     struct ged188_message m;
     ged188_init(&m, GED188_OPEN_CONF);
     m.invoke_id = 7;
@@ -96,9 +94,8 @@ static void test_ged188__open_conf_grows_in_versions_19_and_24(void **state)
 #undef FIXED
 }
 
-static void test_ged188__an_agent_state_event_leaves_out_fields_of_later_versions(void **state)
+TEST(test_ged188__an_agent_state_event_leaves_out_fields_of_later_versions)
 {
-    (void)state;
     struct ged188_message m;
     ged188_init(&m, GED188_AGENT_STATE_EVENT);
     m.peripheral_id = 5000;
@@ -119,9 +116,8 @@ static void test_ged188__an_agent_state_event_leaves_out_fields_of_later_version
 #undef FIXED
 }
 
-static void test_ged188__query_agent_state_conf_counts_its_skill_groups(void **state)
+TEST(test_ged188__query_agent_state_conf_counts_its_skill_groups)
 {
-    (void)state;
     struct ged188_message m;
     ged188_init(&m, GED188_QUERY_AGENT_STATE_CONF);
     m.invoke_id = 7;
@@ -134,9 +130,8 @@ static void test_ged188__query_agent_state_conf_counts_its_skill_groups(void **s
 #undef FIXED
 }
 
-static void test_ged188__set_agent_state_has_a_field_of_one_byte(void **state)
+TEST(test_ged188__set_agent_state_has_a_field_of_one_byte)
 {
-    (void)state;
     struct ged188_message m;
     ged188_init(&m, GED188_SET_AGENT_STATE_REQ);
     m.invoke_id = 7;
@@ -152,9 +147,8 @@ static void test_ged188__set_agent_state_has_a_field_of_one_byte(void **state)
         "0000001b 00000026 00000007 00001388 0002 0000 0000 0009 01 00000002 0006 0002 3100");
 }
 
-static void test_ged188__events_and_requests_order_a_connection_differently(void **state)
+TEST(test_ged188__events_and_requests_order_a_connection_differently)
 {
-    (void)state;
     struct ged188_message m;
     ged188_init(&m, GED188_END_CALL_EVENT);
     m.peripheral_id = 5000;
@@ -167,9 +161,8 @@ static void test_ged188__events_and_requests_order_a_connection_differently(void
     expect_bytes(&m, 15, "00000012 0000002a 00000000 00001388 0a0b0c0d 0001 19 02 3100");
 }
 
-static void test_ged188__standby_active_event_exists_from_version_24(void **state)
+TEST(test_ged188__standby_active_event_exists_from_version_24)
 {
-    (void)state;
     struct ged188_message m;
     uint8_t bytes[GED188_MESSAGE_MAX];
     ged188_init(&m, GED188_STANDBY_ACTIVE_EVENT);
@@ -178,9 +171,8 @@ static void test_ged188__standby_active_event_exists_from_version_24(void **stat
     assert_int_equal(ged188_encode(&m, 23, bytes), 0);
 }
 
-static void test_ged188__each_malformed_message_gets_its_status(void **state)
+TEST(test_ged188__each_malformed_message_gets_its_status)
 {
-    (void)state;
 #define SNAPSHOT " 00000054 00000007 00001388 ffff "
     static const struct {
         uint32_t status, version;
@@ -214,9 +206,8 @@ static void test_ged188__each_malformed_message_gets_its_status(void **state)
     }
 }
 
-static void test_ged188__a_long_text_is_cut_to_its_field(void **state)
+TEST(test_ged188__a_long_text_is_cut_to_its_field)
 {
-    (void)state;
     struct ged188_message m;
     ged188_init(&m, GED188_OPEN_CONF);
     ged188_add_text(&m, GED188_TAG_AGENT_ID, "123456789012345");
@@ -224,9 +215,8 @@ static void test_ged188__a_long_text_is_cut_to_its_field(void **state)
     assert_string_equal(ged188_text(&m, GED188_TAG_AGENT_ID), "12345678901");
 }
 
-static void test_ged188__a_stream_gives_the_same_messages_however_it_is_cut(void **state)
+TEST(test_ged188__a_stream_gives_the_same_messages_however_it_is_cut)
 {
-    (void)state;
     static struct ged188_reader reader;
     static const size_t lengths[] = {12, 8, 16,
                                      8}; /* of the last, which is oversized, the header */
@@ -325,25 +315,8 @@ static void check_part(const char *name, void (*put)(FILE *f))
     free(text);
 }
 
-static void test_ged188__the_reference_page_has_every_layout(void **state)
+TEST(test_ged188__the_reference_page_has_every_layout)
 {
-    (void)state;
     check_part("messages", put_messages);
     check_part("tags", put_tags);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_ged188__an_open_req_is_read_in_the_version_that_it_names),
-    cmocka_unit_test(test_ged188__open_conf_grows_in_versions_19_and_24),
-    cmocka_unit_test(test_ged188__an_agent_state_event_leaves_out_fields_of_later_versions),
-    cmocka_unit_test(test_ged188__query_agent_state_conf_counts_its_skill_groups),
-    cmocka_unit_test(test_ged188__set_agent_state_has_a_field_of_one_byte),
-    cmocka_unit_test(test_ged188__events_and_requests_order_a_connection_differently),
-    cmocka_unit_test(test_ged188__standby_active_event_exists_from_version_24),
-    cmocka_unit_test(test_ged188__each_malformed_message_gets_its_status),
-    cmocka_unit_test(test_ged188__a_long_text_is_cut_to_its_field),
-    cmocka_unit_test(test_ged188__a_stream_gives_the_same_messages_however_it_is_cut),
-    cmocka_unit_test(test_ged188__the_reference_page_has_every_layout),
-};
-
-UNIT_MAIN(tests);

@@ -217,9 +217,8 @@ static void ask_state(uint32_t stream, const char *number, enum ged188_agent_sta
     send_request(stream);
 }
 
-static void test_ged188_server__a_wrong_open_request_is_refused_and_closed(void **state)
+TEST_WITH(test_ged188_server__a_wrong_open_request_is_refused_and_closed, set_up, NULL)
 {
-    (void)state;
     static const char *const passwords[] = {"", "s3cre", "s3crets", "S3cret"};
     for (uint32_t i = 0; i < 4; i++) {
         write_open(10 + i, BRIDGE, passwords[i]);
@@ -247,9 +246,8 @@ static void test_ged188_server__a_wrong_open_request_is_refused_and_closed(void 
     refused(4, GED188_E_SESSION_NOT_OPEN);
 }
 
-static void test_ged188_server__an_oversized_message_ends_the_session(void **state)
+TEST_WITH(test_ged188_server__an_oversized_message_ends_the_session, set_up, NULL)
 {
-    (void)state;
     open_as(1, BRIDGE, "");
 
     send_bytes(1, "\x7f\0\0\0\0\0\0\5", GED188_HEADER_LEN);
@@ -257,9 +255,8 @@ static void test_ged188_server__an_oversized_message_ends_the_session(void **sta
     refused(1, GED188_E_INVALID_MESSAGE_LENGTH);
 }
 
-static void test_ged188_server__only_a_silent_session_times_out(void **state)
+TEST_WITH(test_ged188_server__only_a_silent_session_times_out, set_up, NULL)
 {
-    (void)state;
     open_as(1, BRIDGE, "");
     open_as(2, BRIDGE, "");
     write_open(3, BRIDGE, "");
@@ -275,9 +272,8 @@ static void test_ged188_server__only_a_silent_session_times_out(void **state)
     assert_true(seen.streams[2].closed && !seen.streams[1].closed);
 }
 
-static void test_ged188_server__the_standby_keeps_only_active_standby_clients(void **state)
+TEST_WITH(test_ged188_server__the_standby_keeps_only_active_standby_clients, set_up, NULL)
 {
-    (void)state;
     open_as(1, BRIDGE, "");
     ged188_server_side(&server, false);
     HEARD(1, GED188_FAILURE_EVENT);
@@ -295,9 +291,8 @@ static void test_ged188_server__the_standby_keeps_only_active_standby_clients(vo
           GED188_AGENT_STATE_EVENT, GED188_AGENT_STATE_EVENT, GED188_BEGIN_CALL_EVENT);
 }
 
-static void test_ged188_server__a_routed_call_reaches_bridges_and_its_own_desktop(void **state)
+TEST_WITH(test_ged188_server__a_routed_call_reaches_bridges_and_its_own_desktop, set_up, NULL)
 {
-    (void)state;
     open_as(1, BRIDGE, "");
     open_as(2, DESKTOP, "1001");
     open_as(3, DESKTOP, "1002");
@@ -316,9 +311,8 @@ static void test_ged188_server__a_routed_call_reaches_bridges_and_its_own_deskto
     HEARD(3, 0);
 }
 
-static void test_ged188_server__a_diverted_call_that_never_arrives_ends(void **state)
+TEST_WITH(test_ged188_server__a_diverted_call_that_never_arrives_ends, set_up, NULL)
 {
-    (void)state;
     happen(DEVICE_EVENT_OFFERED, "800", REASON_NONE);
     happen(DEVICE_EVENT_DISCONNECTED, "800", REASON_REDIRECTED);
     open_as(1, BRIDGE, "");
@@ -328,9 +322,8 @@ static void test_ged188_server__a_diverted_call_that_never_arrives_ends(void **s
     HEARD(1, GED188_CALL_CLEARED_EVENT, GED188_END_CALL_EVENT);
 }
 
-static void test_ged188_server__a_monitor_hears_its_device_within_its_masks(void **state)
+TEST_WITH(test_ged188_server__a_monitor_hears_its_device_within_its_masks, set_up, NULL)
 {
-    (void)state;
     open_as(1, GED188_SERVICE_PERIPHERAL_MONITOR, "");
     ged188_init(&m, GED188_MONITOR_START_REQ);
     m.agent_state_mask = ged188_agent_mask(GED188_AGENT_AVAILABLE);
@@ -352,9 +345,8 @@ static void test_ged188_server__a_monitor_hears_its_device_within_its_masks(void
     HEARD(1, GED188_MONITOR_STOP_CONF);
 }
 
-static void test_ged188_server__a_second_desktop_replaces_the_first(void **state)
+TEST_WITH(test_ged188_server__a_second_desktop_replaces_the_first, set_up, NULL)
 {
-    (void)state;
     open_as(1, DESKTOP, "1001");
     open_as(2, DESKTOP, "1001");
 
@@ -364,9 +356,8 @@ static void test_ged188_server__a_second_desktop_replaces_the_first(void **state
     HEARD(2, GED188_AGENT_STATE_EVENT);
 }
 
-static void test_ged188_server__a_client_drives_only_the_agents_that_it_may(void **state)
+TEST_WITH(test_ged188_server__a_client_drives_only_the_agents_that_it_may, set_up, NULL)
 {
-    (void)state;
     open_as(1, BRIDGE, "");
     open_as(2, DESKTOP, "1001");
     open_as(3, GED188_SERVICE_ALL_EVENTS, "");
@@ -384,9 +375,8 @@ static void test_ged188_server__a_client_drives_only_the_agents_that_it_may(void
     HEARD(3, GED188_FAILURE_CONF);
 }
 
-static void test_ged188_server__a_key_is_answered_by_its_result_or_a_timeout(void **state)
+TEST_WITH(test_ged188_server__a_key_is_answered_by_its_result_or_a_timeout, set_up, NULL)
 {
-    (void)state;
     happen(DEVICE_EVENT_RINGING, "1001", REASON_NONE);
     open_as(1, DESKTOP, "1001");
 
@@ -404,9 +394,8 @@ static void test_ged188_server__a_key_is_answered_by_its_result_or_a_timeout(voi
     HEARD(1, GED188_CONTROL_FAILURE_CONF);
 }
 
-static void test_ged188_server__variables_stay_with_the_call_that_a_client_made(void **state)
+TEST_WITH(test_ged188_server__variables_stay_with_the_call_that_a_client_made, set_up, NULL)
 {
-    (void)state;
     open_as(1, BRIDGE, "");
     ged188_init(&m, GED188_MAKE_CALL_REQ);
     ged188_add_text(&m, GED188_TAG_AGENT_INSTRUMENT, "1001");
@@ -428,9 +417,8 @@ static void test_ged188_server__variables_stay_with_the_call_that_a_client_made(
     assert_string_equal(ged188_text(&last, GED188_TAG_CALL_VARIABLE_10), "ten");
 }
 
-static void test_ged188_server__wrapup_data_are_taken_after_the_call(void **state)
+TEST_WITH(test_ged188_server__wrapup_data_are_taken_after_the_call, set_up, NULL)
 {
-    (void)state;
     happen(DEVICE_EVENT_CONNECTED, "1001", REASON_NONE);
     happen(DEVICE_EVENT_DISCONNECTED, "1001", REASON_HUNG_UP);
     set_agent(0, AGENT_STATE_WORK_READY);
@@ -445,9 +433,8 @@ static void test_ged188_server__wrapup_data_are_taken_after_the_call(void **stat
     assert_string_equal(seen.wrapup.text, "sold");
 }
 
-static void test_ged188_server__full_tables_refuse_only_the_newcomer(void **state)
+TEST_WITH(test_ged188_server__full_tables_refuse_only_the_newcomer, set_up, NULL)
 {
-    (void)state;
     for (uint32_t i = 1; i <= GED188_WATCHERS_MAX; i++) {
         open_as(i, BRIDGE, "");
     }
@@ -494,9 +481,8 @@ static void write_random(struct rand_state *rand, const struct ged188_layout *la
     }
 }
 
-static void test_ged188_server__any_requests_and_events_yield_readable_messages(void **state)
+TEST_WITH(test_ged188_server__any_requests_and_events_yield_readable_messages, set_up, NULL)
 {
-    (void)state;
     static const char *const devices[] = {"1001", "1002", "1003", "800"};
     struct rand_state rand = {1};
     uint32_t messages = 0;
@@ -527,9 +513,8 @@ static void test_ged188_server__any_requests_and_events_yield_readable_messages(
     assert_true(messages > 50000 && !seen.streams[1].closed);
 }
 
-static void test_ged188_server__an_address_that_guesses_gets_one_try_in_each_pause(void **state)
+TEST_WITH(test_ged188_server__an_address_that_guesses_gets_one_try_in_each_pause, set_up, NULL)
 {
-    (void)state;
     uint32_t stream = 1;
     for (; stream <= GED188_GUESSES_FREE; stream++) {
         write_open(stream, BRIDGE, "guess");
@@ -561,9 +546,8 @@ static void set_named(enum ged188_tag tag, const char *bytes, size_t length)
     send_request(1);
 }
 
-static void test_ged188_server__named_variables_come_back_as_they_were_set(void **state)
+TEST_WITH(test_ged188_server__named_variables_come_back_as_they_were_set, set_up, NULL)
 {
-    (void)state;
     static const char variable[] = "user.name\0J\xc3\xb6rg", element[] = "\0user.list\0first";
     happen(DEVICE_EVENT_CONNECTED, "1001", REASON_NONE);
     open_as(1, BRIDGE, "");
@@ -580,9 +564,8 @@ static void test_ged188_server__named_variables_come_back_as_they_were_set(void 
     assert_memory_equal(item.bytes, element, sizeof element);
 }
 
-static void test_ged188_server__bad_or_too_many_variables_change_nothing(void **state)
+TEST_WITH(test_ged188_server__bad_or_too_many_variables_change_nothing, set_up, NULL)
 {
-    (void)state;
     happen(DEVICE_EVENT_CONNECTED, "1001", REASON_NONE);
     open_as(1, BRIDGE, "");
 
@@ -606,9 +589,8 @@ static void test_ged188_server__bad_or_too_many_variables_change_nothing(void **
     assert_false(seen.streams[1].closed);
 }
 
-static void test_ged188_server__reconnect_ends_the_consultation_and_then_retrieves(void **state)
+TEST_WITH(test_ged188_server__reconnect_ends_the_consultation_and_then_retrieves, set_up, NULL)
 {
-    (void)state;
     const struct msg_device_event consult = {
         .device.v = 1, .call.v = call.v + 1, .kind = DEVICE_EVENT_CONNECTED};
     happen(DEVICE_EVENT_CONNECTED, "1001", REASON_NONE);
@@ -641,9 +623,8 @@ static uint32_t first_call_of(uint64_t process, uint64_t start)
 }
 
 /* A preserved call of the last life may still be on a client's screen. */
-static void test_ged188_server__a_restart_does_not_repeat_connection_call_ids(void **state)
+TEST(test_ged188_server__a_restart_does_not_repeat_connection_call_ids)
 {
-    (void)state;
     for (uint64_t process = 1; process < 200; process++) {
         for (uint64_t start = 1; start <= 4; start++) {
             assert_int_not_equal(first_call_of(process, start), first_call_of(process, start + 1));
@@ -651,34 +632,3 @@ static void test_ged188_server__a_restart_does_not_repeat_connection_call_ids(vo
         }
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_ged188_server__a_restart_does_not_repeat_connection_call_ids),
-    cmocka_unit_test_setup(test_ged188_server__an_address_that_guesses_gets_one_try_in_each_pause,
-                           set_up),
-    cmocka_unit_test_setup(test_ged188_server__named_variables_come_back_as_they_were_set, set_up),
-    cmocka_unit_test_setup(test_ged188_server__bad_or_too_many_variables_change_nothing, set_up),
-    cmocka_unit_test_setup(test_ged188_server__reconnect_ends_the_consultation_and_then_retrieves,
-                           set_up),
-    cmocka_unit_test_setup(test_ged188_server__any_requests_and_events_yield_readable_messages,
-                           set_up),
-    cmocka_unit_test_setup(test_ged188_server__a_wrong_open_request_is_refused_and_closed, set_up),
-    cmocka_unit_test_setup(test_ged188_server__an_oversized_message_ends_the_session, set_up),
-    cmocka_unit_test_setup(test_ged188_server__only_a_silent_session_times_out, set_up),
-    cmocka_unit_test_setup(test_ged188_server__the_standby_keeps_only_active_standby_clients,
-                           set_up),
-    cmocka_unit_test_setup(test_ged188_server__a_routed_call_reaches_bridges_and_its_own_desktop,
-                           set_up),
-    cmocka_unit_test_setup(test_ged188_server__a_diverted_call_that_never_arrives_ends, set_up),
-    cmocka_unit_test_setup(test_ged188_server__a_monitor_hears_its_device_within_its_masks, set_up),
-    cmocka_unit_test_setup(test_ged188_server__a_second_desktop_replaces_the_first, set_up),
-    cmocka_unit_test_setup(test_ged188_server__a_client_drives_only_the_agents_that_it_may, set_up),
-    cmocka_unit_test_setup(test_ged188_server__a_key_is_answered_by_its_result_or_a_timeout,
-                           set_up),
-    cmocka_unit_test_setup(test_ged188_server__variables_stay_with_the_call_that_a_client_made,
-                           set_up),
-    cmocka_unit_test_setup(test_ged188_server__wrapup_data_are_taken_after_the_call, set_up),
-    cmocka_unit_test_setup(test_ged188_server__full_tables_refuse_only_the_newcomer, set_up),
-};
-
-UNIT_MAIN(tests);

@@ -21,9 +21,8 @@ static void check_fails(struct ua *u, const char *number, const char *status)
     ua_ack_refusal(u);
 }
 
-static void test_sip_call__two_phones_on_two_nodes_talk_and_hang_up(void **state)
+TEST(test_sip_call__two_phones_on_two_nodes_talk_and_hang_up)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -48,9 +47,8 @@ static void test_sip_call__two_phones_on_two_nodes_talk_and_hang_up(void **state
     site_close();
 }
 
-static void test_sip_call__a_leg_has_the_events_of_a_phone_in_a_fleet(void **state)
+TEST(test_sip_call__a_leg_has_the_events_of_a_phone_in_a_fleet)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -72,9 +70,8 @@ static void test_sip_call__a_leg_has_the_events_of_a_phone_in_a_fleet(void **sta
     site_close();
 }
 
-static void test_sip_call__a_phone_of_a_fleet_calls_a_sip_phone(void **state)
+TEST(test_sip_call__a_phone_of_a_fleet_calls_a_sip_phone)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     put(site->c, 3, FLEET_PHONE);
@@ -87,9 +84,8 @@ static void test_sip_call__a_phone_of_a_fleet_calls_a_sip_phone(void **state)
     site_close();
 }
 
-static void test_sip_call__a_call_to_a_dialled_number_waits_and_is_routed(void **state)
+TEST(test_sip_call__a_call_to_a_dialled_number_waits_and_is_routed)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     put(site->c, 3, FLEET_PHONE);
@@ -111,9 +107,8 @@ static void test_sip_call__a_call_to_a_dialled_number_waits_and_is_routed(void *
     site_close();
 }
 
-static void test_sip_call__a_call_that_fails_gets_the_status_of_its_reason(void **state)
+TEST(test_sip_call__a_call_that_fails_gets_the_status_of_its_reason)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -128,9 +123,8 @@ static void test_sip_call__a_call_that_fails_gets_the_status_of_its_reason(void 
     site_close();
 }
 
-static void test_sip_call__an_invite_that_cannot_be_served_is_refused_before_it_dials(void **state)
+TEST(test_sip_call__an_invite_that_cannot_be_served_is_refused_before_it_dials)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     ua_dial(a, "bob", "", ua_sdp(a, 4000, "sendrecv"));
@@ -143,9 +137,8 @@ static void test_sip_call__an_invite_that_cannot_be_served_is_refused_before_it_
     site_close();
 }
 
-static void test_sip_call__a_number_may_have_escapes_and_parameters(void **state)
+TEST(test_sip_call__a_number_may_have_escapes_and_parameters)
 {
-    (void)state;
     site_open();
     char number[NUMBER_LEN];
     assert_true(sip_dialog_number(sip_text_of("%2b49*1%23;phone-context=x"), number));
@@ -156,9 +149,8 @@ static void test_sip_call__a_number_may_have_escapes_and_parameters(void **state
     site_close();
 }
 
-static void test_sip_call__the_callers_cancel_reaches_the_called_phone(void **state)
+TEST(test_sip_call__the_callers_cancel_reaches_the_called_phone)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -177,9 +169,8 @@ static void test_sip_call__the_callers_cancel_reaches_the_called_phone(void **st
     site_close();
 }
 
-static void test_sip_call__an_answer_that_crosses_the_cancel_gets_ack_and_bye(void **state)
+TEST(test_sip_call__an_answer_that_crosses_the_cancel_gets_ack_and_bye)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -198,9 +189,8 @@ static void test_sip_call__an_answer_that_crosses_the_cancel_gets_ack_and_bye(vo
     site_close();
 }
 
-static void test_sip_call__an_unanswered_call_is_cancelled_after_the_ring_timeout(void **state)
+TEST(test_sip_call__an_unanswered_call_is_cancelled_after_the_ring_timeout)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -217,9 +207,8 @@ static void test_sip_call__an_unanswered_call_is_cancelled_after_the_ring_timeou
     site_close();
 }
 
-static void test_sip_call__a_rejected_call_is_busy_for_the_caller(void **state)
+TEST(test_sip_call__a_rejected_call_is_busy_for_the_caller)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -235,9 +224,8 @@ static void test_sip_call__a_rejected_call_is_busy_for_the_caller(void **state)
     site_close();
 }
 
-static void test_sip_call__an_answer_without_pcmu_ends_the_call(void **state)
+TEST(test_sip_call__an_answer_without_pcmu_ends_the_call)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -254,9 +242,8 @@ static void test_sip_call__an_answer_without_pcmu_ends_the_call(void **state)
     site_close();
 }
 
-static void test_sip_call__a_bye_waits_for_the_ack(void **state)
+TEST(test_sip_call__a_bye_waits_for_the_ack)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -275,9 +262,8 @@ static void test_sip_call__a_bye_waits_for_the_ack(void **state)
     site_close();
 }
 
-static void test_sip_call__a_call_without_its_ack_is_ended(void **state)
+TEST(test_sip_call__a_call_without_its_ack_is_ended)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -294,9 +280,8 @@ static void test_sip_call__a_call_without_its_ack_is_ended(void **state)
     site_close();
 }
 
-static void test_sip_call__requests_go_over_the_connection_and_never_to_the_contact(void **state)
+TEST(test_sip_call__requests_go_over_the_connection_and_never_to_the_contact)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, true);
     struct ua *b = ua_phone(2, 2, true);
@@ -308,9 +293,8 @@ static void test_sip_call__requests_go_over_the_connection_and_never_to_the_cont
     site_close();
 }
 
-static void test_sip_call__a_closed_connection_ends_a_call_in_setup(void **state)
+TEST(test_sip_call__a_closed_connection_ends_a_call_in_setup)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, true);
     struct ua *b = ua_phone(2, 3, false);
@@ -327,9 +311,8 @@ static void test_sip_call__a_closed_connection_ends_a_call_in_setup(void **state
     site_close();
 }
 
-static void test_sip_call__other_methods_are_answered_and_leave_the_call_alone(void **state)
+TEST(test_sip_call__other_methods_are_answered_and_leave_the_call_alone)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -349,9 +332,8 @@ static void test_sip_call__other_methods_are_answered_and_leave_the_call_alone(v
     site_close();
 }
 
-static void test_sip_call__a_request_out_of_order_or_with_a_wrong_tag_changes_nothing(void **state)
+TEST(test_sip_call__a_request_out_of_order_or_with_a_wrong_tag_changes_nothing)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -368,9 +350,8 @@ static void test_sip_call__a_request_out_of_order_or_with_a_wrong_tag_changes_no
     site_close();
 }
 
-static void test_sip_call__cti_may_only_hang_up_or_transfer_a_sip_phone(void **state)
+TEST(test_sip_call__cti_may_only_hang_up_or_transfer_a_sip_phone)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -471,9 +452,8 @@ static void end_all(struct ua **uas, size_t n)
     site_run(4 * SIP_TIMEOUT_MS); /* transactions and registrations expire */
 }
 
-static void test_sip_call__phones_that_act_at_random_leave_no_call_behind(void **state)
+TEST(test_sip_call__phones_that_act_at_random_leave_no_call_behind)
 {
-    (void)state;
     uint32_t answered = 0;
     for (uint64_t seed = 1; seed <= WALKS; seed++) {
         struct rand_state r = {seed};
@@ -504,28 +484,3 @@ static void test_sip_call__phones_that_act_at_random_leave_no_call_behind(void *
     }
     assert_true(answered > WALKS);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_sip_call__two_phones_on_two_nodes_talk_and_hang_up),
-    cmocka_unit_test(test_sip_call__a_leg_has_the_events_of_a_phone_in_a_fleet),
-    cmocka_unit_test(test_sip_call__a_phone_of_a_fleet_calls_a_sip_phone),
-    cmocka_unit_test(test_sip_call__a_call_to_a_dialled_number_waits_and_is_routed),
-    cmocka_unit_test(test_sip_call__a_call_that_fails_gets_the_status_of_its_reason),
-    cmocka_unit_test(test_sip_call__an_invite_that_cannot_be_served_is_refused_before_it_dials),
-    cmocka_unit_test(test_sip_call__a_number_may_have_escapes_and_parameters),
-    cmocka_unit_test(test_sip_call__the_callers_cancel_reaches_the_called_phone),
-    cmocka_unit_test(test_sip_call__an_answer_that_crosses_the_cancel_gets_ack_and_bye),
-    cmocka_unit_test(test_sip_call__an_unanswered_call_is_cancelled_after_the_ring_timeout),
-    cmocka_unit_test(test_sip_call__a_rejected_call_is_busy_for_the_caller),
-    cmocka_unit_test(test_sip_call__an_answer_without_pcmu_ends_the_call),
-    cmocka_unit_test(test_sip_call__a_bye_waits_for_the_ack),
-    cmocka_unit_test(test_sip_call__a_call_without_its_ack_is_ended),
-    cmocka_unit_test(test_sip_call__requests_go_over_the_connection_and_never_to_the_contact),
-    cmocka_unit_test(test_sip_call__a_closed_connection_ends_a_call_in_setup),
-    cmocka_unit_test(test_sip_call__other_methods_are_answered_and_leave_the_call_alone),
-    cmocka_unit_test(test_sip_call__a_request_out_of_order_or_with_a_wrong_tag_changes_nothing),
-    cmocka_unit_test(test_sip_call__cti_may_only_hang_up_or_transfer_a_sip_phone),
-    cmocka_unit_test(test_sip_call__phones_that_act_at_random_leave_no_call_behind),
-};
-
-UNIT_MAIN(tests);

@@ -1,10 +1,8 @@
 /* Calls of SIP phones when a node dies. */
 #include "tests/unit/edge/sip_call_fixture.h"
 
-static void test_sip_call_failover__the_survivor_gets_no_message_and_loses_its_features(
-    void **state)
+TEST(test_sip_call_failover__the_survivor_gets_no_message_and_loses_its_features)
 {
-    (void)state;
     for (uint16_t dead = 2; dead <= 3; dead++) {
         site_open();
         struct ua *a = ua_phone(1, 2, false);
@@ -28,9 +26,8 @@ static void test_sip_call_failover__the_survivor_gets_no_message_and_loses_its_f
     }
 }
 
-static void test_sip_call_failover__a_dialog_of_a_dead_node_gets_500_and_its_bye_200(void **state)
+TEST(test_sip_call_failover__a_dialog_of_a_dead_node_gets_500_and_its_bye_200)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -46,9 +43,8 @@ static void test_sip_call_failover__a_dialog_of_a_dead_node_gets_500_and_its_bye
     site_close();
 }
 
-static void test_sip_call_failover__no_session_timer_is_granted(void **state)
+TEST(test_sip_call_failover__no_session_timer_is_granted)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -64,10 +60,8 @@ static void test_sip_call_failover__no_session_timer_is_granted(void **state)
     site_close();
 }
 
-static void test_sip_call_failover__a_preserved_leg_is_freed_at_its_limit_without_a_bye(
-    void **state)
+TEST(test_sip_call_failover__a_preserved_leg_is_freed_at_its_limit_without_a_bye)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -83,9 +77,8 @@ static void test_sip_call_failover__a_preserved_leg_is_freed_at_its_limit_withou
     site_close();
 }
 
-static void test_sip_call_failover__a_dialog_that_its_phone_has_forgotten_ends(void **state)
+TEST(test_sip_call_failover__a_dialog_that_its_phone_has_forgotten_ends)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, true);
     struct ua *b = ua_phone(2, 2, true);
@@ -107,9 +100,8 @@ static void test_sip_call_failover__a_dialog_that_its_phone_has_forgotten_ends(v
     site_close();
 }
 
-static void test_sip_call_failover__a_phone_that_dials_has_left_its_preserved_call(void **state)
+TEST(test_sip_call_failover__a_phone_that_dials_has_left_its_preserved_call)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -121,9 +113,8 @@ static void test_sip_call_failover__a_phone_that_dials_has_left_its_preserved_ca
     site_close();
 }
 
-static void test_sip_call_failover__a_call_in_setup_is_dropped(void **state)
+TEST(test_sip_call_failover__a_call_in_setup_is_dropped)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -139,9 +130,8 @@ static void test_sip_call_failover__a_call_in_setup_is_dropped(void **state)
     site_close();
 }
 
-static void test_sip_call_failover__a_phone_that_moves_in_a_call_causes_no_bye(void **state)
+TEST(test_sip_call_failover__a_phone_that_moves_in_a_call_causes_no_bye)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -155,16 +145,3 @@ static void test_sip_call_failover__a_phone_that_moves_in_a_call_causes_no_bye(v
     ua_expect_nothing(b);
     site_close();
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_sip_call_failover__the_survivor_gets_no_message_and_loses_its_features),
-    cmocka_unit_test(test_sip_call_failover__a_dialog_of_a_dead_node_gets_500_and_its_bye_200),
-    cmocka_unit_test(test_sip_call_failover__no_session_timer_is_granted),
-    cmocka_unit_test(test_sip_call_failover__a_preserved_leg_is_freed_at_its_limit_without_a_bye),
-    cmocka_unit_test(test_sip_call_failover__a_dialog_that_its_phone_has_forgotten_ends),
-    cmocka_unit_test(test_sip_call_failover__a_phone_that_dials_has_left_its_preserved_call),
-    cmocka_unit_test(test_sip_call_failover__a_call_in_setup_is_dropped),
-    cmocka_unit_test(test_sip_call_failover__a_phone_that_moves_in_a_call_causes_no_bye),
-};
-
-UNIT_MAIN(tests);

@@ -12,9 +12,8 @@ static void check_notify(struct ua *u, const char *status, const char *subscript
     ua_respond(u, 200, "");
 }
 
-static void test_sip_call_media__an_invite_without_an_offer_gets_one_in_the_200(void **state)
+TEST(test_sip_call_media__an_invite_without_an_offer_gets_one_in_the_200)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -31,9 +30,8 @@ static void test_sip_call_media__an_invite_without_an_offer_gets_one_in_the_200(
     site_close();
 }
 
-static void test_sip_call_media__a_new_address_reaches_the_other_party(void **state)
+TEST(test_sip_call_media__a_new_address_reaches_the_other_party)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -50,9 +48,8 @@ static void test_sip_call_media__a_new_address_reaches_the_other_party(void **st
     site_close();
 }
 
-static void test_sip_call_media__hold_and_resume_reach_the_other_party(void **state)
+TEST(test_sip_call_media__hold_and_resume_reach_the_other_party)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -72,10 +69,8 @@ static void test_sip_call_media__hold_and_resume_reach_the_other_party(void **st
     site_close();
 }
 
-static void test_sip_call_media__a_held_phone_that_holds_is_holding_when_the_other_resumes(
-    void **state)
+TEST(test_sip_call_media__a_held_phone_that_holds_is_holding_when_the_other_resumes)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -91,10 +86,8 @@ static void test_sip_call_media__a_held_phone_that_holds_is_holding_when_the_oth
     site_close();
 }
 
-static void test_sip_call_media__a_reinvite_that_crosses_ours_gets_491_and_ours_is_repeated(
-    void **state)
+TEST(test_sip_call_media__a_reinvite_that_crosses_ours_gets_491_and_ours_is_repeated)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -117,9 +110,8 @@ static void test_sip_call_media__a_reinvite_that_crosses_ours_gets_491_and_ours_
     site_close();
 }
 
-static void test_sip_call_media__a_refused_reinvite_keeps_the_call_unless_it_is_481(void **state)
+TEST(test_sip_call_media__a_refused_reinvite_keeps_the_call_unless_it_is_481)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -138,9 +130,8 @@ static void test_sip_call_media__a_refused_reinvite_keeps_the_call_unless_it_is_
     site_close();
 }
 
-static void test_sip_call_media__a_phone_follows_a_transfer_by_the_other_party(void **state)
+TEST(test_sip_call_media__a_phone_follows_a_transfer_by_the_other_party)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     put(site->c, 3, FLEET_PHONE);
@@ -163,10 +154,8 @@ static void test_sip_call_media__a_phone_follows_a_transfer_by_the_other_party(v
     site_close();
 }
 
-static void test_sip_call_media__in_a_conference_a_phone_keeps_its_peer_until_that_leaves(
-    void **state)
+TEST(test_sip_call_media__in_a_conference_a_phone_keeps_its_peer_until_that_leaves)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     put(site->c, 3, FLEET_PHONE);
@@ -189,9 +178,8 @@ static void test_sip_call_media__in_a_conference_a_phone_keeps_its_peer_until_th
     site_close();
 }
 
-static void test_sip_call_media__refer_sends_the_other_party_to_the_number(void **state)
+TEST(test_sip_call_media__refer_sends_the_other_party_to_the_number)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -213,9 +201,8 @@ static void test_sip_call_media__refer_sends_the_other_party_to_the_number(void 
     site_close();
 }
 
-static void test_sip_call_media__a_refer_that_fails_leaves_the_call_up(void **state)
+TEST(test_sip_call_media__a_refer_that_fails_leaves_the_call_up)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -236,9 +223,8 @@ static void test_sip_call_media__a_refer_that_fails_leaves_the_call_up(void **st
     site_close();
 }
 
-static void test_sip_call_media__a_transferred_call_may_ring_its_phone_again(void **state)
+TEST(test_sip_call_media__a_transferred_call_may_ring_its_phone_again)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 3, false);
@@ -250,21 +236,3 @@ static void test_sip_call_media__a_transferred_call_may_ring_its_phone_again(voi
     assert_int_equal(ua_expect(a, "INVITE")->to.tag.n, 0);
     site_close();
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_sip_call_media__an_invite_without_an_offer_gets_one_in_the_200),
-    cmocka_unit_test(test_sip_call_media__a_new_address_reaches_the_other_party),
-    cmocka_unit_test(test_sip_call_media__hold_and_resume_reach_the_other_party),
-    cmocka_unit_test(
-        test_sip_call_media__a_held_phone_that_holds_is_holding_when_the_other_resumes),
-    cmocka_unit_test(
-        test_sip_call_media__a_reinvite_that_crosses_ours_gets_491_and_ours_is_repeated),
-    cmocka_unit_test(test_sip_call_media__a_refused_reinvite_keeps_the_call_unless_it_is_481),
-    cmocka_unit_test(test_sip_call_media__a_phone_follows_a_transfer_by_the_other_party),
-    cmocka_unit_test(test_sip_call_media__in_a_conference_a_phone_keeps_its_peer_until_that_leaves),
-    cmocka_unit_test(test_sip_call_media__refer_sends_the_other_party_to_the_number),
-    cmocka_unit_test(test_sip_call_media__a_refer_that_fails_leaves_the_call_up),
-    cmocka_unit_test(test_sip_call_media__a_transferred_call_may_ring_its_phone_again),
-};
-
-UNIT_MAIN(tests);

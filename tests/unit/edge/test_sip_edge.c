@@ -218,9 +218,8 @@ static void connect_to(uint16_t node, uint32_t slot)
 
 /* ---- Registration ---- */
 
-static void test_sip_edge__the_200_waits_for_the_commit_and_a_refresh_does_not(void **state)
+TEST_WITH(test_sip_edge__the_200_waits_for_the_commit_and_a_refresh_does_not, set_up, tear_down)
 {
-    (void)state;
     assert_int_equal(log_in(1, CONTACT ";expires=3600\r\n"), 0);
     exchange();
     assert_int_equal(c->proposals_n, 1);
@@ -236,9 +235,8 @@ static void test_sip_edge__the_200_waits_for_the_commit_and_a_refresh_does_not(v
     assert_int_equal(c->traced[EVENT_SIP_RECEIVED], 1);
 }
 
-static void test_sip_edge__expiry_unregister_and_a_closed_stream_release_the_phone(void **state)
+TEST_WITH(test_sip_edge__expiry_unregister_and_a_closed_stream_release_the_phone, set_up, tear_down)
 {
-    (void)state;
     enrol(1, ONE_FLOW);
     live(12000);
     assert_int_equal(owner(), 1);
@@ -261,9 +259,8 @@ static void test_sip_edge__expiry_unregister_and_a_closed_stream_release_the_pho
     assert_int_equal(edges[1].store->used, 0);
 }
 
-static void test_sip_edge__without_a_lease_it_waits_briefly_and_then_answers_503(void **state)
+TEST_WITH(test_sip_edge__without_a_lease_it_waits_briefly_and_then_answers_503, set_up, tear_down)
 {
-    (void)state;
     assert_int_equal(say(1, PING END), 200);
     c->nodes[1].lease = false;
     assert_int_equal(say(1, PING END), 503);
@@ -276,9 +273,8 @@ static void test_sip_edge__without_a_lease_it_waits_briefly_and_then_answers_503
     assert_int_equal(owner(), 0);
 }
 
-static void test_sip_edge__questions_change_nothing(void **state)
+TEST_WITH(test_sip_edge__questions_change_nothing, set_up, tear_down)
 {
-    (void)state;
     enrol(1, ONE_FLOW);
     for (uint16_t node = 1; node <= 2; node++) {
         assert_int_equal(log_in(node, CONTACT ";expires=0;cisco-keep-alive\r\n"), 200);
@@ -290,16 +286,14 @@ static void test_sip_edge__questions_change_nothing(void **state)
     assert_int_equal(owner(), 1);
 }
 
-static void test_sip_edge__a_node_outside_the_group_refuses(void **state)
+TEST_WITH(test_sip_edge__a_node_outside_the_group_refuses, set_up, tear_down)
 {
-    (void)state;
     c->topology.groups[0].members_n = 2;
     assert_int_equal(log_in(3, ONE_FLOW), 403);
 }
 
-static void test_sip_edge__the_standby_claims_at_once_and_gives_the_phone_back(void **state)
+TEST_WITH(test_sip_edge__the_standby_claims_at_once_and_gives_the_phone_back, set_up, tear_down)
 {
-    (void)state;
     log_in(2, FLOW(2));
     live(100);
     enrol(1, FLOW(1));
@@ -319,9 +313,8 @@ static void test_sip_edge__the_standby_claims_at_once_and_gives_the_phone_back(v
     assert_int_equal(sip_binding_epoch(&edges[2], desk), 0);
 }
 
-static void test_sip_edge__a_phone_in_a_call_is_not_taken_back(void **state)
+TEST_WITH(test_sip_edge__a_phone_in_a_call_is_not_taken_back, set_up, tear_down)
 {
-    (void)state;
     put(c, 2, 2);
     enrol(2, ONE_FLOW);
     dial(c, 2, 1, "1001", "");
@@ -334,9 +327,9 @@ static void test_sip_edge__a_phone_in_a_call_is_not_taken_back(void **state)
     assert_int_equal(owner(), 1);
 }
 
-static void test_sip_edge__an_invite_at_another_node_waits_until_that_owns_the_phone(void **state)
+TEST_WITH(test_sip_edge__an_invite_at_another_node_waits_until_that_owns_the_phone, set_up,
+          tear_down)
 {
-    (void)state;
     enrol(1, ONE_FLOW);
     get_nonce(2);
     assert_int_equal(sign(2, "INVITE", ONE_FLOW, "desk", "s3cret"), 0);
@@ -350,9 +343,8 @@ static void test_sip_edge__an_invite_at_another_node_waits_until_that_owns_the_p
 
 /* ---- Authentication ---- */
 
-static void test_sip_edge__the_digest_is_that_of_rfc_2617(void **state)
+TEST_WITH(test_sip_edge__the_digest_is_that_of_rfc_2617, set_up, tear_down)
 {
-    (void)state;
     const struct sip_credentials example = {
         .user = sip_text_of("Mufasa"),
         .realm = sip_text_of("testrealm@host.com"),
@@ -365,9 +357,8 @@ static void test_sip_edge__the_digest_is_that_of_rfc_2617(void **state)
     assert_true(sip_digest_matches(&example, "Circle Of Life", sip_text_of("GET")));
 }
 
-static void test_sip_edge__credentials_with_a_long_gap_are_not_parsed(void **state)
+TEST_WITH(test_sip_edge__credentials_with_a_long_gap_are_not_parsed, set_up, tear_down)
 {
-    (void)state;
     for (int gap = 32; gap <= 33; gap++) {
         struct sip_credentials credentials;
         snprintf(asked, sizeof asked, "Digest username=a,%*srealm=b,nonce=c,uri=d,response=e",
@@ -377,9 +368,8 @@ static void test_sip_edge__credentials_with_a_long_gap_are_not_parsed(void **sta
     }
 }
 
-static void test_sip_edge__a_used_foreign_or_old_nonce_is_stale(void **state)
+TEST_WITH(test_sip_edge__a_used_foreign_or_old_nonce_is_stale, set_up, tear_down)
 {
-    (void)state;
     enrol(1, ONE_FLOW);
     assert_int_equal(say(1, asked), 200);
     path.peer.port++;
@@ -397,9 +387,8 @@ static void test_sip_edge__a_used_foreign_or_old_nonce_is_stale(void **state)
     assert_int_equal(sign(1, "REGISTER", "", "desk", "s3cret"), 401);
 }
 
-static void test_sip_edge__failed_logins_lock_out_all_but_the_registered_phone(void **state)
+TEST_WITH(test_sip_edge__failed_logins_lock_out_all_but_the_registered_phone, set_up, tear_down)
 {
-    (void)state;
     enrol(1, ONE_FLOW);
     path.peer.port++;
     assert_int_equal(sign(1, "REGISTER", "", "nobody", ""), 403);
@@ -417,9 +406,8 @@ static void test_sip_edge__failed_logins_lock_out_all_but_the_registered_phone(v
 
 /* ---- Bad input ---- */
 
-static void test_sip_edge__malformed_messages_get_400_or_are_counted(void **state)
+TEST_WITH(test_sip_edge__malformed_messages_get_400_or_are_counted, set_up, tear_down)
 {
-    (void)state;
     static const struct {
         const char *text;
         long status;
@@ -448,9 +436,8 @@ static void test_sip_edge__malformed_messages_get_400_or_are_counted(void **stat
     assert_int_equal(c->traced[EVENT_MESSAGE_REJECTED], 1);
 }
 
-static void test_sip_edge__compact_and_folded_headers_are_read(void **state)
+TEST_WITH(test_sip_edge__compact_and_folded_headers_are_read, set_up, tear_down)
 {
-    (void)state;
     assert_int_equal(say(1, "OPTIONS sip:a SIP/2.0\r\n"
                             "v: SIP/2.0/UDP h;branch=z9hG4bK1;rport,\r\n SIP/2.0/TCP g\r\n"
                             "f: \"A, <b>; c\"\r\n\t<sip:1@a>;tag=f\r\nT : sip:2@a\r\ni:c\r\n"
@@ -460,9 +447,8 @@ static void test_sip_edge__compact_and_folded_headers_are_read(void **state)
     assert_non_null(strstr(sent, "Call-ID: c\r\nCSeq: 7 OPTIONS\r\n"));
 }
 
-static void test_sip_edge__a_stream_may_be_cut_anywhere(void **state)
+TEST_WITH(test_sip_edge__a_stream_may_be_cut_anywhere, set_up, tear_down)
 {
-    (void)state;
     static const char bytes[] = PING "l: 2\r\n\r\nab\r\n\r\n" PING END;
     connect_to(1, 1);
 
@@ -475,9 +461,8 @@ static void test_sip_edge__a_stream_may_be_cut_anywhere(void **state)
     assert_int_equal(closed_n + edges[1].store->used, 0);
 }
 
-static void test_sip_edge__streams_that_exceed_a_limit_are_closed(void **state)
+TEST_WITH(test_sip_edge__streams_that_exceed_a_limit_are_closed, set_up, tear_down)
 {
-    (void)state;
     connect_to(1, 1);
     assert_int_equal(say(1, PING "Content-Length: 9000\r\n\r\n"), 400);
     assert_int_equal(closed_n, 1);
@@ -495,9 +480,8 @@ static void test_sip_edge__streams_that_exceed_a_limit_are_closed(void **state)
     assert_int_equal(owner(), 1);
 }
 
-static void test_sip_edge__a_flood_starves_no_other_peer(void **state)
+TEST_WITH(test_sip_edge__a_flood_starves_no_other_peer, set_up, tear_down)
 {
-    (void)state;
     enrol(1, ONE_FLOW);
     path.peer.port = 1;
     for (int i = 0; i < 2 * SIP_GUARD_ADDRESS_BURST; i++) {
@@ -543,9 +527,8 @@ static void respond(const char *request, uint32_t code)
     sip_edge_bytes(&edges[1], c->now, &path, w.bytes, w.n);
 }
 
-static void test_sip_edge__a_request_is_repeated_until_it_times_out(void **state)
+TEST_WITH(test_sip_edge__a_request_is_repeated_until_it_times_out, set_up, tear_down)
 {
-    (void)state;
     send_request(SIP_METHOD_BYE);
     live(SIP_TIMEOUT_MS - 10);
     assert_int_equal(sent_n, 11);
@@ -556,9 +539,8 @@ static void test_sip_edge__a_request_is_repeated_until_it_times_out(void **state
     assert_int_equal(edges[1].store->used, 0);
 }
 
-static void test_sip_edge__the_200_to_a_cancel_does_not_answer_the_invite(void **state)
+TEST_WITH(test_sip_edge__the_200_to_a_cancel_does_not_answer_the_invite, set_up, tear_down)
 {
-    (void)state;
     sip_transaction_cancel(&edges[1], send_request(SIP_METHOD_INVITE));
     assert_int_equal(sent_n, 1);
     memcpy(asked, sent, sizeof asked);
@@ -575,9 +557,8 @@ static void test_sip_edge__the_200_to_a_cancel_does_not_answer_the_invite(void *
     assert_int_equal(responses_n, 2);
 }
 
-static void test_sip_edge__a_200_to_an_invite_is_repeated_until_its_ack(void **state)
+TEST_WITH(test_sip_edge__a_200_to_an_invite_is_repeated_until_its_ack, set_up, tear_down)
 {
-    (void)state;
     enrol(1, ONE_FLOW);
     sign(1, "INVITE", ONE_FLOW, "desk", "s3cret");
     sip_transaction_reply(&edges[1], accepted, 180, NULL);
@@ -600,9 +581,8 @@ static void test_sip_edge__a_200_to_an_invite_is_repeated_until_its_ack(void **s
     assert_int_equal(timeouts_n, 0);
 }
 
-static void test_sip_edge__a_full_table_refuses_a_transaction(void **state)
+TEST_WITH(test_sip_edge__a_full_table_refuses_a_transaction, set_up, tear_down)
 {
-    (void)state;
     for (int i = 0; i < SIP_TRANSACTIONS_MAX; i++) {
         assert_true(send_request(SIP_METHOD_BYE).v != 0);
     }
@@ -611,31 +591,3 @@ static void test_sip_edge__a_full_table_refuses_a_transaction(void **state)
     respond(sent, 200);
     assert_true(send_request(SIP_METHOD_BYE).v != 0);
 }
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-static const struct CMUnitTest tests[] = {
-    TEST(test_sip_edge__the_200_waits_for_the_commit_and_a_refresh_does_not),
-    TEST(test_sip_edge__expiry_unregister_and_a_closed_stream_release_the_phone),
-    TEST(test_sip_edge__without_a_lease_it_waits_briefly_and_then_answers_503),
-    TEST(test_sip_edge__questions_change_nothing),
-    TEST(test_sip_edge__a_node_outside_the_group_refuses),
-    TEST(test_sip_edge__the_standby_claims_at_once_and_gives_the_phone_back),
-    TEST(test_sip_edge__a_phone_in_a_call_is_not_taken_back),
-    TEST(test_sip_edge__an_invite_at_another_node_waits_until_that_owns_the_phone),
-    TEST(test_sip_edge__the_digest_is_that_of_rfc_2617),
-    TEST(test_sip_edge__credentials_with_a_long_gap_are_not_parsed),
-    TEST(test_sip_edge__a_used_foreign_or_old_nonce_is_stale),
-    TEST(test_sip_edge__failed_logins_lock_out_all_but_the_registered_phone),
-    TEST(test_sip_edge__malformed_messages_get_400_or_are_counted),
-    TEST(test_sip_edge__compact_and_folded_headers_are_read),
-    TEST(test_sip_edge__a_stream_may_be_cut_anywhere),
-    TEST(test_sip_edge__streams_that_exceed_a_limit_are_closed),
-    TEST(test_sip_edge__a_flood_starves_no_other_peer),
-    TEST(test_sip_edge__a_request_is_repeated_until_it_times_out),
-    TEST(test_sip_edge__the_200_to_a_cancel_does_not_answer_the_invite),
-    TEST(test_sip_edge__a_200_to_an_invite_is_repeated_until_its_ack),
-    TEST(test_sip_edge__a_full_table_refuses_a_transaction),
-};
-
-UNIT_MAIN(tests);

@@ -9,9 +9,8 @@ static bool read_text(const char *text, struct sip_sdp *ret)
     return sip_sdp_read(text, strlen(text), ret);
 }
 
-static void test_sip_sdp__a_stream_overrides_the_session(void **state)
+TEST(test_sip_sdp__a_stream_overrides_the_session)
 {
-    (void)state;
     struct sip_sdp sdp;
     assert_true(read_text("v=0\nc=IN IP4 10.0.0.1\na=sendonly\nm=audio 4000 RTP/AVP 8 0\n", &sdp));
     assert_true(sip_sdp_same(sdp.stream, (struct sip_sdp_stream){{0x0a000001, 4000}, true, false}));
@@ -22,17 +21,15 @@ static void test_sip_sdp__a_stream_overrides_the_session(void **state)
     assert_true(sip_sdp_same(sdp.stream, (struct sip_sdp_stream){{0x0a000002, 4000}, false, true}));
 }
 
-static void test_sip_sdp__the_address_zero_is_a_hold(void **state)
+TEST(test_sip_sdp__the_address_zero_is_a_hold)
 {
-    (void)state;
     struct sip_sdp sdp;
     assert_true(read_text("c=IN IP4 0.0.0.0\r\nm=audio 4000 RTP/AVP 0\r\n", &sdp));
     assert_true(sip_sdp_same(sdp.stream, (struct sip_sdp_stream){.sends = true}));
 }
 
-static void test_sip_sdp__only_pcmu_over_plain_rtp_and_ipv4_is_taken(void **state)
+TEST(test_sip_sdp__only_pcmu_over_plain_rtp_and_ipv4_is_taken)
 {
-    (void)state;
     static const char *const texts[] = {"",
                                         "m=audio 4000 RTP/AVP 0",
                                         "c=IN IP6 ::1\nm=audio 4000 RTP/AVP 0",
@@ -48,9 +45,8 @@ static void test_sip_sdp__only_pcmu_over_plain_rtp_and_ipv4_is_taken(void **stat
     }
 }
 
-static void test_sip_sdp__other_streams_are_declined_in_their_places(void **state)
+TEST(test_sip_sdp__other_streams_are_declined_in_their_places)
 {
-    (void)state;
     struct sip_sdp sdp;
     char text[SIP_SDP_TEXT_LEN];
     assert_true(read_text("c=IN IP4 10.0.0.1\nm=video 1 RTP/AVP 96 97\nm=audio 4000 RTP/AVP 0\n"
@@ -62,12 +58,3 @@ static void test_sip_sdp__other_streams_are_declined_in_their_places(void **stat
                               "t=0 0\r\nm=video 0 RTP/AVP 96\r\nm=audio 4000 RTP/AVP 0\r\n"
                               "a=rtpmap:0 PCMU/8000\r\na=sendrecv\r\nm=text 0 RTP/AVP 98\r\n");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_sip_sdp__a_stream_overrides_the_session),
-    cmocka_unit_test(test_sip_sdp__the_address_zero_is_a_hold),
-    cmocka_unit_test(test_sip_sdp__only_pcmu_over_plain_rtp_and_ipv4_is_taken),
-    cmocka_unit_test(test_sip_sdp__other_streams_are_declined_in_their_places),
-};
-
-UNIT_MAIN(tests);

@@ -1,9 +1,8 @@
 /* SIP trunks: calls through any node, channels, and OPTIONS. */
 #include "tests/unit/edge/sip_call_fixture.h"
 
-static void test_sip_trunk__a_trunk_calls_without_a_login_and_names_the_caller(void **state)
+TEST(test_sip_trunk__a_trunk_calls_without_a_login_and_names_the_caller)
 {
-    (void)state;
     site_open();
     struct ua *b = ua_phone(2, 3, false);
     ua_talk(ua_trunk(2), b);
@@ -13,9 +12,8 @@ static void test_sip_trunk__a_trunk_calls_without_a_login_and_names_the_caller(v
     site_close();
 }
 
-static void test_sip_trunk__a_call_through_one_node_leaves_those_on_another_alone(void **state)
+TEST(test_sip_trunk__a_call_through_one_node_leaves_those_on_another_alone)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 2, false);
@@ -34,9 +32,8 @@ static void test_sip_trunk__a_call_through_one_node_leaves_those_on_another_alon
     site_close();
 }
 
-static void test_sip_trunk__a_call_beyond_its_channels_gets_503(void **state)
+TEST(test_sip_trunk__a_call_beyond_its_channels_gets_503)
 {
-    (void)state;
     site_open();
     struct ua *trunk = ua_trunk(2);
     ua_talk(trunk, ua_phone(1, 2, false));
@@ -47,9 +44,8 @@ static void test_sip_trunk__a_call_beyond_its_channels_gets_503(void **state)
     site_close();
 }
 
-static void test_sip_trunk__another_port_is_not_the_trunk(void **state)
+TEST(test_sip_trunk__another_port_is_not_the_trunk)
 {
-    (void)state;
     site_open();
     struct ua *trunk = ua_trunk(2);
     trunk->at.port++;
@@ -60,9 +56,8 @@ static void test_sip_trunk__another_port_is_not_the_trunk(void **state)
     site_close();
 }
 
-static void test_sip_trunk__requests_follow_the_record_route(void **state)
+TEST(test_sip_trunk__requests_follow_the_record_route)
 {
-    (void)state;
     site_open();
     struct ua *b = ua_phone(2, 2, false);
     struct ua *trunk = ua_trunk(2);
@@ -80,9 +75,8 @@ static void test_sip_trunk__requests_follow_the_record_route(void **state)
     site_close();
 }
 
-static void test_sip_trunk__a_silent_trunk_loses_only_its_calls_in_setup(void **state)
+TEST(test_sip_trunk__a_silent_trunk_loses_only_its_calls_in_setup)
 {
-    (void)state;
     site_open();
     struct ua *a = ua_phone(1, 2, false);
     struct ua *b = ua_phone(2, 2, false);
@@ -104,9 +98,8 @@ static void test_sip_trunk__a_silent_trunk_loses_only_its_calls_in_setup(void **
     site_close();
 }
 
-static void test_sip_trunk__a_trunk_that_ignores_options_may_call(void **state)
+TEST(test_sip_trunk__a_trunk_that_ignores_options_may_call)
 {
-    (void)state;
     site_open();
     struct ua *trunk = ua_trunk(2);
     trunk->mute = true;
@@ -117,15 +110,3 @@ static void test_sip_trunk__a_trunk_that_ignores_options_may_call(void **state)
     assert_null(site_event(EVENT_SIP_TRUNK, GATEWAY));
     site_close();
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_sip_trunk__a_trunk_calls_without_a_login_and_names_the_caller),
-    cmocka_unit_test(test_sip_trunk__a_call_through_one_node_leaves_those_on_another_alone),
-    cmocka_unit_test(test_sip_trunk__a_call_beyond_its_channels_gets_503),
-    cmocka_unit_test(test_sip_trunk__another_port_is_not_the_trunk),
-    cmocka_unit_test(test_sip_trunk__requests_follow_the_record_route),
-    cmocka_unit_test(test_sip_trunk__a_silent_trunk_loses_only_its_calls_in_setup),
-    cmocka_unit_test(test_sip_trunk__a_trunk_that_ignores_options_may_call),
-};
-
-UNIT_MAIN(tests);

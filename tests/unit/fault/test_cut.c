@@ -60,16 +60,14 @@ static const char *refusals(const struct cut *cuts, uint32_t n, uint16_t sender)
     return text;
 }
 
-static void test_cut__without_cuts_nothing_is_dropped_or_refused(void **state)
+TEST(test_cut__without_cuts_nothing_is_dropped_or_refused)
 {
-    (void)state;
     assert_string_equal(drops(NULL, 0), EMPTY_SWITCH);
     assert_string_equal(refusals(NULL, 0, 1), EMPTY_SENDER("rehome1"));
 }
 
-static void test_cut__both_directions_are_dropped_and_share_one_counter(void **state)
+TEST(test_cut__both_directions_are_dropped_and_share_one_counter)
 {
-    (void)state;
     const struct cut cut = {.id = 3, .from = SUB1, .to = PUB | PGA};
     assert_string_equal(drops(&cut, 1), EMPTY_SWITCH
                         "add counter netdev rehome cut3\n"
@@ -83,9 +81,8 @@ static void test_cut__both_directions_are_dropped_and_share_one_counter(void **s
                         "daddr ip { 10.77.0.2 } counter name cut3 drop\n");
 }
 
-static void test_cut__one_way_loses_only_what_the_first_side_sends(void **state)
+TEST(test_cut__one_way_loses_only_what_the_first_side_sends)
 {
-    (void)state;
     const struct cut cut = {.id = 1, .from = PGA, .to = PGB, .net = CUT_PRIVATE, .one_way = true};
     assert_string_equal(drops(&cut, 1),
                         EMPTY_SWITCH "add counter netdev rehome cut1\n"
@@ -95,9 +92,8 @@ static void test_cut__one_way_loses_only_what_the_first_side_sends(void **state)
                                      "daddr ip { 10.78.0.12 } counter name cut1 drop\n");
 }
 
-static void test_cut__the_switch_rules_hold_all_drop_cuts_and_no_reject_cut(void **state)
+TEST(test_cut__the_switch_rules_hold_all_drop_cuts_and_no_reject_cut)
 {
-    (void)state;
     const struct cut cuts[] = {{.id = 1, .from = PUB, .to = SUB1, .one_way = true},
                                {.id = 2, .from = PUB, .to = PGA, .reject = true},
                                {.id = 5, .from = PGA, .to = PGB, .one_way = true}};
@@ -108,9 +104,8 @@ static void test_cut__the_switch_rules_hold_all_drop_cuts_and_no_reject_cut(void
     assert_non_null(strstr(all, "counter name cut5 drop"));
 }
 
-static void test_cut__each_sender_rejects_its_packets_to_the_other_side(void **state)
+TEST(test_cut__each_sender_rejects_its_packets_to_the_other_side)
 {
-    (void)state;
     const struct cut cut = {.id = 2, .from = PUB, .to = PGA, .reject = true};
     assert_string_equal(
         refusals(&cut, 1, 1),
@@ -125,17 +120,15 @@ static void test_cut__each_sender_rejects_its_packets_to_the_other_side(void **s
     assert_string_equal(refusals(&cut, 1, 2), EMPTY_SENDER("rehome2"));
 }
 
-static void test_cut__a_one_way_reject_has_rules_only_at_the_sending_side(void **state)
+TEST(test_cut__a_one_way_reject_has_rules_only_at_the_sending_side)
 {
-    (void)state;
     const struct cut cut = {.id = 2, .from = PUB, .to = PGA, .reject = true, .one_way = true};
     assert_non_null(strstr(refusals(&cut, 1, 1), "reject"));
     assert_string_equal(refusals(&cut, 1, 3), EMPTY_SENDER("rehome11"));
 }
 
-static void test_cut__the_event_text_names_direction_and_network(void **state)
+TEST(test_cut__the_event_text_names_direction_and_network)
 {
-    (void)state;
     const struct {
         struct cut cut;
         const char *word;
@@ -150,9 +143,8 @@ static void test_cut__the_event_text_names_direction_and_network(void **state)
     }
 }
 
-static void test_cut__the_text_lists_both_sides_and_is_truncated_to_fit(void **state)
+TEST(test_cut__the_text_lists_both_sides_and_is_truncated_to_fit)
 {
-    (void)state;
     const struct cut cut = {.from = PUB | SUB1, .to = PGA | PGB};
     char sides[64];
     cut_text(&cut, &topology, sides, sizeof sides);
@@ -166,17 +158,15 @@ static void test_cut__the_text_lists_both_sides_and_is_truncated_to_fit(void **s
     }
 }
 
-static void test_cut__the_longest_port_name_fits_an_interface_name(void **state)
+TEST(test_cut__the_longest_port_name_fits_an_interface_name)
 {
-    (void)state;
     char port[CUT_PORT_LEN];
     cut_port(CUT_VISIBLE, 254, port);
     assert_string_equal(port, "visible254");
 }
 
-static void test_cut__the_packet_count_is_parsed_from_nft_output(void **state)
+TEST(test_cut__the_packet_count_is_parsed_from_nft_output)
 {
-    (void)state;
     assert_int_equal(cut_counted("table netdev rehome {\n\tcounter cut3 {\n\t\tpackets 12 bytes "
                                  "624\n\t}\n}\n"),
                      12);
@@ -188,9 +178,8 @@ static void test_cut__the_packet_count_is_parsed_from_nft_output(void **state)
     "add chain inet " table " losses { type filter hook input priority 0; policy accept; }\n" \
     "flush chain inet " table " losses\n"
 
-static void test_cut__without_a_switch_the_receiver_drops_by_address(void **state)
+TEST(test_cut__without_a_switch_the_receiver_drops_by_address)
 {
-    (void)state;
     const struct cut both = {.id = 3, .from = SUB1, .to = PUB | PGA};
     const struct cut one_way = {
         .id = 4, .from = PGA, .to = PGB, .net = CUT_PRIVATE, .one_way = true};
@@ -212,9 +201,8 @@ static void test_cut__without_a_switch_the_receiver_drops_by_address(void **stat
     assert_string_equal(losses(cuts + 1, 1, 3), EMPTY_RECEIVER("rehome11"));
 }
 
-static void test_cut__a_private_cut_separates_only_the_two_sides_of_a_pair(void **state)
+TEST(test_cut__a_private_cut_separates_only_the_two_sides_of_a_pair)
 {
-    (void)state;
     static const struct topology t = {
         .procs_n = 6,
         .procs = {{.name = "pub", .kind = PROC_NODE, .host = 1},
@@ -242,20 +230,3 @@ static void test_cut__a_private_cut_separates_only_the_two_sides_of_a_pair(void 
         assert_true(cut_separates(&cut, &t));
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_cut__a_private_cut_separates_only_the_two_sides_of_a_pair),
-    cmocka_unit_test(test_cut__without_a_switch_the_receiver_drops_by_address),
-    cmocka_unit_test(test_cut__without_cuts_nothing_is_dropped_or_refused),
-    cmocka_unit_test(test_cut__both_directions_are_dropped_and_share_one_counter),
-    cmocka_unit_test(test_cut__one_way_loses_only_what_the_first_side_sends),
-    cmocka_unit_test(test_cut__the_switch_rules_hold_all_drop_cuts_and_no_reject_cut),
-    cmocka_unit_test(test_cut__each_sender_rejects_its_packets_to_the_other_side),
-    cmocka_unit_test(test_cut__a_one_way_reject_has_rules_only_at_the_sending_side),
-    cmocka_unit_test(test_cut__the_event_text_names_direction_and_network),
-    cmocka_unit_test(test_cut__the_text_lists_both_sides_and_is_truncated_to_fit),
-    cmocka_unit_test(test_cut__the_longest_port_name_fits_an_interface_name),
-    cmocka_unit_test(test_cut__the_packet_count_is_parsed_from_nft_output),
-};
-
-UNIT_MAIN(tests);

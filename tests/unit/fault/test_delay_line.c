@@ -26,9 +26,8 @@ static uint32_t fill(struct delay_line *l, uint32_t n)
     return taken;
 }
 
-static void test_delay_line__jitter_is_spread_around_the_latency(void **state)
+TEST(test_delay_line__jitter_is_spread_around_the_latency)
 {
-    (void)state;
     struct delay_line l = {.latency_us = 80000, .jitter_us = 20000};
     assert_int_equal(fill(&l, 1000), 1000);
     assert_int_equal(drain(&l, 59999), 0);
@@ -37,18 +36,16 @@ static void test_delay_line__jitter_is_spread_around_the_latency(void **state)
     assert_int_equal(drain(&l, 100000), 1000 - early);
 }
 
-static void test_delay_line__frames_leave_at_the_rate(void **state)
+TEST(test_delay_line__frames_leave_at_the_rate)
 {
-    (void)state;
     struct delay_line l = {.rate = 1000000};
     assert_int_equal(fill(&l, 100), 100);
     assert_int_equal(drain(&l, 30000), 30);
     assert_int_equal(drain(&l, 100000), 70);
 }
 
-static void test_delay_line__with_a_rate_jitter_keeps_the_order(void **state)
+TEST(test_delay_line__with_a_rate_jitter_keeps_the_order)
 {
-    (void)state;
     struct delay_line l = {.latency_us = 80000, .jitter_us = 20000, .rate = 1000000};
     for (uint8_t i = 0; i < 100; i++) {
         assert_true(delay_line_put(&l, 0, &i, 1));
@@ -61,30 +58,18 @@ static void test_delay_line__with_a_rate_jitter_keeps_the_order(void **state)
     }
 }
 
-static void test_delay_line__jitter_is_capped_at_the_limit_of_netem(void **state)
+TEST(test_delay_line__jitter_is_capped_at_the_limit_of_netem)
 {
-    (void)state;
     struct delay_line l = {.latency_us = 10000000, .jitter_us = 60000000};
     assert_int_equal(fill(&l, 1000), 1000);
     assert_int_equal(drain(&l, 10000000 - 2147484), 0);
     assert_int_equal(drain(&l, 10000000 + 2147483), 1000);
 }
 
-static void test_delay_line__frames_are_lost_at_the_loss_rate_and_when_it_is_full(void **state)
+TEST(test_delay_line__frames_are_lost_at_the_loss_rate_and_when_it_is_full)
 {
-    (void)state;
     struct delay_line l = {.loss = 10000};
     assert_in_range(fill(&l, 5000), 4400, 4600);
     assert_in_range(fill(&l, DELAY_LINE_FRAMES), 5400, 5600);
     assert_int_equal(drain(&l, 0), DELAY_LINE_FRAMES);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_delay_line__jitter_is_spread_around_the_latency),
-    cmocka_unit_test(test_delay_line__frames_leave_at_the_rate),
-    cmocka_unit_test(test_delay_line__with_a_rate_jitter_keeps_the_order),
-    cmocka_unit_test(test_delay_line__jitter_is_capped_at_the_limit_of_netem),
-    cmocka_unit_test(test_delay_line__frames_are_lost_at_the_loss_rate_and_when_it_is_full),
-};
-
-UNIT_MAIN(tests);

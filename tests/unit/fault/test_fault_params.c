@@ -2,9 +2,8 @@
 
 #include "tests/unit/unit.h"
 
-static void test_fault_params__each_parameter_is_parsed_in_its_unit(void **state)
+TEST(test_fault_params__each_parameter_is_parsed_in_its_unit)
 {
-    (void)state;
     static const struct {
         enum fault_params_part part;
         const char *text;
@@ -26,9 +25,8 @@ static void test_fault_params__each_parameter_is_parsed_in_its_unit(void **state
     }
 }
 
-static void test_fault_params__an_invalid_value_is_refused_and_sets_nothing(void **state)
+TEST(test_fault_params__an_invalid_value_is_refused_and_sets_nothing)
 {
-    (void)state;
     static const struct {
         enum fault_params_part part;
         const char *text;
@@ -46,10 +44,3 @@ static void test_fault_params__an_invalid_value_is_refused_and_sets_nothing(void
         assert_string_equal(fault_params_text(&d, text), "");
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_fault_params__each_parameter_is_parsed_in_its_unit),
-    cmocka_unit_test(test_fault_params__an_invalid_value_is_refused_and_sets_nothing),
-};
-
-UNIT_MAIN(tests);

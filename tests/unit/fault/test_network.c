@@ -90,9 +90,8 @@ static int probe_until_reachable(const char *who, const char *address)
     return rc;
 }
 
-static void test_network__each_state_folder_has_its_own_namespace_prefix(void **state)
+TEST(test_network__each_state_folder_has_its_own_namespace_prefix)
 {
-    (void)state;
     struct network a = {0};
     struct network b = {0};
     struct network again = {0};
@@ -105,17 +104,15 @@ static void test_network__each_state_folder_has_its_own_namespace_prefix(void **
     assert_int_equal(strncmp(a.prefix, "rehome-small-", 13), 0);
 }
 
-static void test_network__a_missing_program_is_named_in_the_error(void **state)
+TEST(test_network__a_missing_program_is_named_in_the_error)
 {
-    (void)state;
     const char *const argv[] = {"no-such-program", NULL};
     assert_int_equal(subprocess_run(argv, NULL, "", &output), ERR_UNKNOWN);
     assert_non_null(strstr(output.text, "no-such-program"));
 }
 
-static void test_network__a_subprocess_gets_its_stdin_and_its_output_is_captured(void **state)
+TEST(test_network__a_subprocess_gets_its_stdin_and_its_output_is_captured)
 {
-    (void)state;
     const char *const cat[] = {"cat", NULL};
     const char *const bad[] = {"sh", "-c", "echo why >&2; exit 3", NULL};
     assert_int_equal(subprocess_run(cat, NULL, "some text", &output), ERR_OK);
@@ -125,16 +122,14 @@ static void test_network__a_subprocess_gets_its_stdin_and_its_output_is_captured
     assert_string_equal(output.text, "why\n");
 }
 
-static void test_network__removing_nothing_is_no_error(void **state)
+TEST(test_network__removing_nothing_is_no_error)
 {
-    (void)state;
     network_of("none", "/nowhere", &topology, &network);
     assert_int_equal(network_remove(&network, &output), ERR_OK);
 }
 
-static void test_network__processes_reach_each_other_on_two_networks(void **state)
+TEST(test_network__processes_reach_each_other_on_two_networks)
 {
-    (void)state;
     if (!set_up()) {
         skip();
     }
@@ -149,9 +144,8 @@ static void test_network__processes_reach_each_other_on_two_networks(void **stat
     assert_int_equal(from_switch, 0);
 }
 
-static void test_network__a_cut_drops_and_counts_packets_until_it_is_healed(void **state)
+TEST(test_network__a_cut_drops_and_counts_packets_until_it_is_healed)
 {
-    (void)state;
     const struct cut cut = {.id = 1, .from = 1u << 1, .to = 1u << 2};
     if (!set_up()) {
         skip();
@@ -176,9 +170,8 @@ static void test_network__a_cut_drops_and_counts_packets_until_it_is_healed(void
     assert_int_equal(after, 0);
 }
 
-static void test_network__an_unplugged_process_is_cut_off_on_both_networks(void **state)
+TEST(test_network__an_unplugged_process_is_cut_off_on_both_networks)
 {
-    (void)state;
     const struct proc_id pga = {1};
     if (!set_up()) {
         skip();
@@ -200,9 +193,8 @@ static void test_network__an_unplugged_process_is_cut_off_on_both_networks(void 
     assert_int_equal(after, 0);
 }
 
-static void test_network__kill_ends_the_process_in_a_namespace(void **state)
+TEST(test_network__kill_ends_the_process_in_a_namespace)
 {
-    (void)state;
     if (!set_up()) {
         skip();
     }
@@ -228,16 +220,3 @@ static void test_network__kill_ends_the_process_in_a_namespace(void **state)
     assert_int_equal(killed, 1);
     assert_true(WIFSIGNALED(status));
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_network__each_state_folder_has_its_own_namespace_prefix),
-    cmocka_unit_test(test_network__a_missing_program_is_named_in_the_error),
-    cmocka_unit_test(test_network__a_subprocess_gets_its_stdin_and_its_output_is_captured),
-    cmocka_unit_test(test_network__removing_nothing_is_no_error),
-    cmocka_unit_test(test_network__processes_reach_each_other_on_two_networks),
-    cmocka_unit_test(test_network__a_cut_drops_and_counts_packets_until_it_is_healed),
-    cmocka_unit_test(test_network__an_unplugged_process_is_cut_off_on_both_networks),
-    cmocka_unit_test(test_network__kill_ends_the_process_in_a_namespace),
-};
-
-UNIT_MAIN(tests);

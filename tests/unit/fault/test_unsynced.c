@@ -31,9 +31,8 @@ static void write_or_sync(struct unsynced *u, struct file *f, struct rand_state 
     }
 }
 
-static void test_unsynced__a_power_cut_restores_each_file_to_its_last_sync(void **state)
+TEST(test_unsynced__a_power_cut_restores_each_file_to_its_last_sync)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 200; seed++) {
         struct rand_state r = {seed};
         struct unsynced u = {NULL};
@@ -52,9 +51,3 @@ static void test_unsynced__a_power_cut_restores_each_file_to_its_last_sync(void 
         }
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_unsynced__a_power_cut_restores_each_file_to_its_last_sync),
-};
-
-UNIT_MAIN(tests);

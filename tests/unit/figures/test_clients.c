@@ -40,9 +40,8 @@ static int open_at_a(void **state)
     return 0;
 }
 
-static void test_clients__an_absence_counts_from_the_failure_of_the_side(void **state)
+TEST_WITH(test_clients__an_absence_counts_from_the_failure_of_the_side, open_at_a, NULL)
 {
-    (void)state;
     take(EVENT_CLIENTS_TOLD, A, 50, BEGIN_CALL, 0);
     set_side(A, SITE_HUNG, 100);
     take(EVENT_CLIENT_REFUSED, B, 130, 2, 0);
@@ -65,9 +64,8 @@ static void test_clients__an_absence_counts_from_the_failure_of_the_side(void **
     assert_int_equal(all.stranded, 0);
 }
 
-static void test_clients__a_restarted_side_does_not_bring_a_client_back(void **state)
+TEST_WITH(test_clients__a_restarted_side_does_not_bring_a_client_back, open_at_a, NULL)
 {
-    (void)state;
     set_side(A, SITE_DOWN, 100);
     take(EVENT_PROCESS_START, A, 200, 0, 0);
     set_side(A, SITE_ACTIVE, 300);
@@ -76,9 +74,8 @@ static void test_clients__a_restarted_side_does_not_bring_a_client_back(void **s
     assert_true(clients_longest(&all) == TIMINGS_NONE);
 }
 
-static void test_clients__one_that_hangs_up_is_not_absent_but_one_that_is_dropped_is(void **state)
+TEST_WITH(test_clients__one_that_hangs_up_is_not_absent_but_one_that_is_dropped_is, open_at_a, NULL)
 {
-    (void)state;
     take(EVENT_CLIENT_CLOSED, A, 100, 1, 0);
     take(EVENT_CLIENT_OPENED, A, 110, 3, 24);
     take(EVENT_CLIENT_CLOSED, A, 120, 3, HUNG_UP);
@@ -89,9 +86,8 @@ static void test_clients__one_that_hangs_up_is_not_absent_but_one_that_is_droppe
     assert_int_equal(all.stranded, 1);
 }
 
-static void test_clients__a_session_at_the_standby_serves_once_that_is_active(void **state)
+TEST_WITH(test_clients__a_session_at_the_standby_serves_once_that_is_active, open_at_a, NULL)
 {
-    (void)state;
     set_side(B, SITE_STANDBY, 20);
     take(EVENT_CLIENT_OPENED, B, 30, 2, 24);
     set_side(A, SITE_DOWN, 100);
@@ -100,9 +96,8 @@ static void test_clients__a_session_at_the_standby_serves_once_that_is_active(vo
     assert_int_equal(clients_longest(&all), 70);
 }
 
-static void test_clients__a_cut_of_its_fleet_is_an_absence_even_if_the_session_lasts(void **state)
+TEST_WITH(test_clients__a_cut_of_its_fleet_is_an_absence_even_if_the_session_lasts, open_at_a, NULL)
 {
-    (void)state;
     site.procs[site.procs_n++] = (struct topology_proc){.kind = PROC_FLEET, .host = 42};
     take(EVENT_CLIENT_OPENED, A, 20, endpoint_pack((struct endpoint){0x0a4d002a, 1}), 24);
 
@@ -115,16 +110,3 @@ static void test_clients__a_cut_of_its_fleet_is_an_absence_even_if_the_session_l
 
     assert_int_equal(clients_longest(&all), 300);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test_setup(test_clients__a_cut_of_its_fleet_is_an_absence_even_if_the_session_lasts,
-                           open_at_a),
-    cmocka_unit_test_setup(test_clients__an_absence_counts_from_the_failure_of_the_side, open_at_a),
-    cmocka_unit_test_setup(test_clients__a_restarted_side_does_not_bring_a_client_back, open_at_a),
-    cmocka_unit_test_setup(test_clients__one_that_hangs_up_is_not_absent_but_one_that_is_dropped_is,
-                           open_at_a),
-    cmocka_unit_test_setup(test_clients__a_session_at_the_standby_serves_once_that_is_active,
-                           open_at_a),
-};
-
-UNIT_MAIN(tests);

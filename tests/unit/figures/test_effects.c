@@ -57,9 +57,8 @@ static void elect(struct proc_id node, int64_t at)
     good_run_event(EVENT_RAFT_STATE, node, at)->value = RAFT_STATE_LEADER;
 }
 
-static void test_effects__timings_count_from_the_fault(void **state)
+TEST_WITH(test_effects__timings_count_from_the_fault, set_up, tear_down)
 {
-    (void)state;
     find();
 
     const struct timings t = effects_from_first(&all);
@@ -77,9 +76,8 @@ static void test_effects__timings_count_from_the_fault(void **state)
     assert_int_equal(t.lost, 0);
 }
 
-static void test_effects__the_time_of_a_kept_call_is_no_outage(void **state)
+TEST_WITH(test_effects__the_time_of_a_kept_call_is_no_outage, set_up, tear_down)
 {
-    (void)state;
     find();
 
     /* Phone 1 talks for eight seconds after the fault, and registers 102 ms after its call. */
@@ -92,9 +90,8 @@ static void test_effects__the_time_of_a_kept_call_is_no_outage(void **state)
     assert_int_equal(all.logouts.total_us, (8 * 3000 + 1000 + 1400) * GOOD_MS);
 }
 
-static void test_effects__phones_are_out_while_their_server_hangs_unnoticed(void **state)
+TEST_WITH(test_effects__phones_are_out_while_their_server_hangs_unnoticed, set_up, tear_down)
 {
-    (void)state;
     good_run_fault(EVENT_FAULT, GOOD_SUB1, "hang", LATER);
     good_run_fault(EVENT_HEAL, GOOD_SUB1, "hang", LATER + 900 * GOOD_MS);
     find();
@@ -111,9 +108,8 @@ static void stall(struct proc_id proc, struct proc_id peer, int64_t from, int64_
     good_run_event(EVENT_LINK_RESUMED, proc, until)->peer = peer;
 }
 
-static void test_effects__a_cut_lasts_until_both_ends_are_answered_again(void **state)
+TEST_WITH(test_effects__a_cut_lasts_until_both_ends_are_answered_again, set_up, tear_down)
 {
-    (void)state;
     cut_off(EVENT_FAULT, GOOD_SUB1, LATER);
     cut_off(EVENT_HEAL, GOOD_SUB1, LATER + 800 * GOOD_MS);
     stall(GOOD_FLEET, GOOD_SUB1, LATER + 200 * GOOD_MS, LATER + 1400 * GOOD_MS);
@@ -123,9 +119,8 @@ static void test_effects__a_cut_lasts_until_both_ends_are_answered_again(void **
     assert_int_equal(all.at[1].timings.phones_out, 1500 * GOOD_MS);
 }
 
-static void test_effects__a_slow_answer_is_no_outage(void **state)
+TEST_WITH(test_effects__a_slow_answer_is_no_outage, set_up, tear_down)
 {
-    (void)state;
     good_run_fault(EVENT_FAULT, GOOD_SUB1, "slow 400ms", LATER);
     stall(GOOD_FLEET, GOOD_SUB1, LATER + 200 * GOOD_MS, LATER + 800 * GOOD_MS);
     good_run_fault(EVENT_HEAL, GOOD_SUB1, "slow 400ms", LATER + 500 * GOOD_MS);
@@ -134,9 +129,8 @@ static void test_effects__a_slow_answer_is_no_outage(void **state)
     assert_int_equal(all.at[1].timings.phones_out, 0);
 }
 
-static void test_effects__phones_and_callers_are_out_while_the_server_has_no_lease(void **state)
+TEST_WITH(test_effects__phones_and_callers_are_out_while_the_server_has_no_lease, set_up, tear_down)
 {
-    (void)state;
     good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", LATER);
     good_run_fault(EVENT_FAULT, GOOD_PGA, "disk_slow 10ms", LATER + 1);
     good_run_event(EVENT_LEASE_LOST, GOOD_SUB1, LATER + 400 * GOOD_MS);
@@ -148,9 +142,8 @@ static void test_effects__phones_and_callers_are_out_while_the_server_has_no_lea
     assert_int_equal(all.callers.longest_us, 6000 * GOOD_MS);
 }
 
-static void test_effects__a_newer_fault_elsewhere_gets_no_blame(void **state)
+TEST_WITH(test_effects__a_newer_fault_elsewhere_gets_no_blame, set_up, tear_down)
 {
-    (void)state;
     cut_off(EVENT_FAULT, GOOD_ICMA, GOOD_FAULT + 1);
     good_run_fault(EVENT_FAULT, GOOD_PGA, "disk_slow 10ms", GOOD_FAULT + 2);
     good_run_fault(EVENT_FAULT, GOOD_SUB1, "clock +3s", GOOD_FAULT + 3);
@@ -164,9 +157,8 @@ static void test_effects__a_newer_fault_elsewhere_gets_no_blame(void **state)
     }
 }
 
-static void test_effects__an_earlier_harmless_fault_gets_no_blame(void **state)
+TEST_WITH(test_effects__an_earlier_harmless_fault_gets_no_blame, set_up, tear_down)
 {
-    (void)state;
     good_run_fault(EVENT_FAULT, GOOD_PUB, "hang", GOOD_FAULT - 2000 * GOOD_MS);
     good_run_fault(EVENT_HEAL, GOOD_PUB, "hang", GOOD_FAULT - 1000 * GOOD_MS);
     find();
@@ -177,9 +169,8 @@ static void test_effects__an_earlier_harmless_fault_gets_no_blame(void **state)
     assert_int_equal(all.callers.cause, all.at[1].fault.number);
 }
 
-static void test_effects__each_of_two_cuts_without_ids_has_its_own_end(void **state)
+TEST_WITH(test_effects__each_of_two_cuts_without_ids_has_its_own_end, set_up, tear_down)
 {
-    (void)state;
     cut_off(EVENT_FAULT, GOOD_PUB, LATER);
     cut_off(EVENT_FAULT, GOOD_ICMA, LATER + 1000 * GOOD_MS);
     cut_off(EVENT_HEAL, GOOD_ICMA, LATER + 2000 * GOOD_MS);
@@ -193,9 +184,8 @@ static void test_effects__each_of_two_cuts_without_ids_has_its_own_end(void **st
     assert_int_equal(all.at[2].fault.until_us, LATER + 2000 * GOOD_MS);
 }
 
-static void test_effects__steady_includes_a_phone_that_a_later_fault_moved(void **state)
+TEST_WITH(test_effects__steady_includes_a_phone_that_a_later_fault_moved, set_up, tear_down)
 {
-    (void)state;
     good_run_fault(EVENT_FAULT, GOOD_SUB1, "slow 80ms", LATER);
     lose_idle_phone(3, LATER + 10 * GOOD_MS);
     good_run_registers(3, GOOD_SUB2, 9, LATER + 1000 * GOOD_MS, 900);
@@ -205,9 +195,9 @@ static void test_effects__steady_includes_a_phone_that_a_later_fault_moved(void 
     assert_int_equal(effects_worst(&all).steady, 1900 * GOOD_MS);
 }
 
-static void test_effects__steady_includes_a_later_election_only_if_a_fault_caused_it(void **state)
+TEST_WITH(test_effects__steady_includes_a_later_election_only_if_a_fault_caused_it, set_up,
+          tear_down)
 {
-    (void)state;
     elect(GOOD_PUB, LATER);
     good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", LATER + 1000 * GOOD_MS);
     elect(GOOD_SUB1, LATER + 1200 * GOOD_MS);
@@ -218,9 +208,8 @@ static void test_effects__steady_includes_a_later_election_only_if_a_fault_cause
     assert_int_equal(effects_from_first(&all).steady, LATER + 1200 * GOOD_MS - GOOD_FAULT);
 }
 
-static void test_effects__a_phone_that_never_comes_back_leaves_the_run_unsteady(void **state)
+TEST_WITH(test_effects__a_phone_that_never_comes_back_leaves_the_run_unsteady, set_up, tear_down)
 {
-    (void)state;
     good_run_fault(EVENT_FAULT, GOOD_SUB1, "hang", GOOD_END - 2);
     lose_idle_phone(1, GOOD_END - 1);
     find();
@@ -233,9 +222,8 @@ static void test_effects__a_phone_that_never_comes_back_leaves_the_run_unsteady(
     assert_int_equal(all.devices.stranded, GOOD_PHONES + GOOD_GATEWAYS);
 }
 
-static void test_effects__a_leader_without_a_successor_leaves_the_run_unsteady(void **state)
+TEST_WITH(test_effects__a_leader_without_a_successor_leaves_the_run_unsteady, set_up, tear_down)
 {
-    (void)state;
     elect(GOOD_PUB, LATER);
     good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", LATER + 1000 * GOOD_MS);
     find();
@@ -243,9 +231,8 @@ static void test_effects__a_leader_without_a_successor_leaves_the_run_unsteady(v
     assert_true(effects_from_first(&all).steady == TIMINGS_NONE);
 }
 
-static void test_effects__a_standstill_of_the_recorder_is_no_fault(void **state)
+TEST_WITH(test_effects__a_standstill_of_the_recorder_is_no_fault, set_up, tear_down)
 {
-    (void)state;
     good_run_fault(EVENT_FAULT, GOOD_RECORDER, "hang", LATER);
     good_events[good.events_n - 1].value = FAULT_PART_OUTSIDE;
     good_run_fault(EVENT_FAULT, GOOD_PUB, "hang", GOOD_FAULT - 1000 * GOOD_MS);
@@ -257,9 +244,8 @@ static void test_effects__a_standstill_of_the_recorder_is_no_fault(void **state)
     assert_int_equal(effects_from_first(&all).fault_at, GOOD_FAULT);
 }
 
-static void test_effects__a_node_that_is_removed_by_hand_is_one_fault(void **state)
+TEST_WITH(test_effects__a_node_that_is_removed_by_hand_is_one_fault, set_up, tear_down)
 {
-    (void)state;
     static const char *const services[] = {"ctimanager", "callmanager"};
     for (size_t i = 0; i < 2; i++) {
         struct event *stop = good_run_event(EVENT_SERVICE_STOP, GOOD_SUB1, LATER + (int64_t)i);
@@ -272,25 +258,3 @@ static void test_effects__a_node_that_is_removed_by_hand_is_one_fault(void **sta
     assert_int_equal(all.at[1].fault.kind, FAULT_REMOVE);
     assert_int_equal(all.devices.cause, all.at[1].fault.number);
 }
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-static const struct CMUnitTest tests[] = {
-    TEST(test_effects__timings_count_from_the_fault),
-    TEST(test_effects__the_time_of_a_kept_call_is_no_outage),
-    TEST(test_effects__phones_are_out_while_their_server_hangs_unnoticed),
-    TEST(test_effects__a_cut_lasts_until_both_ends_are_answered_again),
-    TEST(test_effects__a_slow_answer_is_no_outage),
-    TEST(test_effects__phones_and_callers_are_out_while_the_server_has_no_lease),
-    TEST(test_effects__a_newer_fault_elsewhere_gets_no_blame),
-    TEST(test_effects__an_earlier_harmless_fault_gets_no_blame),
-    TEST(test_effects__each_of_two_cuts_without_ids_has_its_own_end),
-    TEST(test_effects__steady_includes_a_phone_that_a_later_fault_moved),
-    TEST(test_effects__steady_includes_a_later_election_only_if_a_fault_caused_it),
-    TEST(test_effects__a_phone_that_never_comes_back_leaves_the_run_unsteady),
-    TEST(test_effects__a_leader_without_a_successor_leaves_the_run_unsteady),
-    TEST(test_effects__a_node_that_is_removed_by_hand_is_one_fault),
-    TEST(test_effects__a_standstill_of_the_recorder_is_no_fault),
-};
-
-UNIT_MAIN(tests);

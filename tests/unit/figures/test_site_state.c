@@ -92,9 +92,8 @@ static int tear_down(void **state)
     return 0;
 }
 
-static void test_site_state__a_heal_ends_the_cut_with_its_id(void **state)
+TEST_WITH(test_site_state__a_heal_ends_the_cut_with_its_id, set_up, tear_down)
 {
-    (void)state;
     cut(EVENT_FAULT, 7, SUB1, SUB2);
     cut(EVENT_FAULT, 8, SUB1, SUB2);
     cut(EVENT_HEAL, 8, SUB1, SUB2);
@@ -112,9 +111,8 @@ static void own_phone(uint16_t node, uint32_t epoch)
                                 .value2 = DEVICE_STATE_REGISTERED});
 }
 
-static void test_site_state__a_sip_phone_follows_the_registry_and_is_never_out(void **state)
+TEST_WITH(test_site_state__a_sip_phone_follows_the_registry_and_is_never_out, set_up, tear_down)
 {
-    (void)state;
     site_state_deinit(&s);
     directory_make_sip(&topology, (struct device_id){2}, "desk");
     site_state_init(&s, &topology);
@@ -138,9 +136,8 @@ static void test_site_state__a_sip_phone_follows_the_registry_and_is_never_out(v
     assert_int_equal(s.away, others + topology.gateways_n);
 }
 
-static void test_site_state__without_ids_a_heal_ends_the_cut_with_its_parts(void **state)
+TEST_WITH(test_site_state__without_ids_a_heal_ends_the_cut_with_its_parts, set_up, tear_down)
 {
-    (void)state;
     cut(EVENT_FAULT, 0, SUB1, SUB2);
     cut(EVENT_FAULT, 0, SUB1, PGA);
     cut(EVENT_HEAL, 0, SUB1, PGA);
@@ -149,9 +146,8 @@ static void test_site_state__without_ids_a_heal_ends_the_cut_with_its_parts(void
     assert_int_equal(s.faults[0].parts[1], 1 << SUB2);
 }
 
-static void test_site_state__faults_beyond_the_limit_are_counted(void **state)
+TEST_WITH(test_site_state__faults_beyond_the_limit_are_counted, set_up, tear_down)
 {
-    (void)state;
     for (uint32_t id = 1; id <= SITE_FAULTS_MAX + 1; id++) {
         assert_int_equal(s.faults_more, 0);
         cut(EVENT_FAULT, id, SUB1, SUB2);
@@ -160,10 +156,9 @@ static void test_site_state__faults_beyond_the_limit_are_counted(void **state)
     assert_true(s.faults_more > 0);
 }
 
-static void test_site_state__a_crash_event_that_arrives_after_the_restart_kills_nothing(
-    void **state)
+TEST_WITH(test_site_state__a_crash_event_that_arrives_after_the_restart_kills_nothing, set_up,
+          tear_down)
 {
-    (void)state;
     struct event crash = {
         .kind = EVENT_FAULT, .at.us = ++now_us, .peer.v = ICMA, .value2 = FAULT_CRASH};
     happens(ICMA, (struct event){.kind = EVENT_PROCESS_START});
@@ -176,10 +171,9 @@ static void test_site_state__a_crash_event_that_arrives_after_the_restart_kills_
     assert_int_equal(s.procs[ICMA].status, SITE_DOWN);
 }
 
-static void test_site_state__a_start_event_that_arrives_after_the_crash_revives_nothing(
-    void **state)
+TEST_WITH(test_site_state__a_start_event_that_arrives_after_the_crash_revives_nothing, set_up,
+          tear_down)
 {
-    (void)state;
     const struct event start = {.kind = EVENT_PROCESS_START, .at.us = ++now_us};
     happens(GUEST, (struct event){.kind = EVENT_FAULT, .peer.v = ICMA, .value2 = FAULT_CRASH});
 
@@ -190,9 +184,8 @@ static void test_site_state__a_start_event_that_arrives_after_the_crash_revives_
     assert_int_equal(s.procs[ICMA].status, SITE_UP);
 }
 
-static void test_site_state__phones_end_with_their_fleet(void **state)
+TEST_WITH(test_site_state__phones_end_with_their_fleet, set_up, tear_down)
 {
-    (void)state;
     assert_int_equal(s.procs[SUB1].phones, 10);
     assert_int_equal(s.procs[SUB1].phones_served, 10);
 
@@ -203,9 +196,9 @@ static void test_site_state__phones_end_with_their_fleet(void **state)
     assert_int_equal(s.changed_n, 10);
 }
 
-static void test_site_state__only_a_cut_between_phones_and_their_node_puts_them_out(void **state)
+TEST_WITH(test_site_state__only_a_cut_between_phones_and_their_node_puts_them_out, set_up,
+          tear_down)
 {
-    (void)state;
     cut(EVENT_FAULT, 1, SUB1, SUB2);
     assert_int_equal(s.out[SITE_PHONES], 0);
 
@@ -218,9 +211,9 @@ static void test_site_state__only_a_cut_between_phones_and_their_node_puts_them_
     assert_int_equal(s.out[SITE_AGENTS], 0);
 }
 
-static void test_site_state__a_restarted_node_serves_only_phones_that_register_again(void **state)
+TEST_WITH(test_site_state__a_restarted_node_serves_only_phones_that_register_again, set_up,
+          tear_down)
 {
-    (void)state;
     happens(GUEST, (struct event){.kind = EVENT_FAULT, .peer.v = SUB1, .value2 = FAULT_POWER});
     start_node(SUB1);
     assert_int_equal(s.out[SITE_PHONES], 10);
@@ -229,9 +222,9 @@ static void test_site_state__a_restarted_node_serves_only_phones_that_register_a
     assert_int_equal(s.out[SITE_PHONES], 9);
 }
 
-static void test_site_state__a_phone_is_out_when_its_own_node_learns_of_a_newer_epoch(void **state)
+TEST_WITH(test_site_state__a_phone_is_out_when_its_own_node_learns_of_a_newer_epoch, set_up,
+          tear_down)
 {
-    (void)state;
     const struct event taken = {.kind = EVENT_OWNER_CHANGED, .device.v = 2, .epoch = 2};
 
     happens(SUB2, taken);
@@ -241,9 +234,9 @@ static void test_site_state__a_phone_is_out_when_its_own_node_learns_of_a_newer_
     assert_int_equal(s.out[SITE_PHONES], 1);
 }
 
-static void test_site_state__an_agent_gets_calls_but_is_out_until_its_desktop_opens(void **state)
+TEST_WITH(test_site_state__an_agent_gets_calls_but_is_out_until_its_desktop_opens, set_up,
+          tear_down)
 {
-    (void)state;
     happens(FLEET, (struct event){.kind = EVENT_DESKTOP_OPEN, .device.v = 1, .peer.v = PGA});
     assert_int_equal(s.out[SITE_AGENTS], 0);
 
@@ -256,31 +249,11 @@ static void test_site_state__an_agent_gets_calls_but_is_out_until_its_desktop_op
     assert_int_equal(s.out[SITE_AGENTS], 0);
 }
 
-static void test_site_state__a_side_that_the_desktop_does_not_use_logs_nobody_out(void **state)
+TEST_WITH(test_site_state__a_side_that_the_desktop_does_not_use_logs_nobody_out, set_up, tear_down)
 {
-    (void)state;
     set_agent(PGB, AGENT_STATE_LOGGED_OFF);
     assert_int_equal(s.logged_in, 1);
 
     set_agent(PGA, AGENT_STATE_LOGGED_OFF);
     assert_int_equal(s.logged_in, 0);
 }
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-static const struct CMUnitTest tests[] = {
-    TEST(test_site_state__a_sip_phone_follows_the_registry_and_is_never_out),
-    TEST(test_site_state__a_heal_ends_the_cut_with_its_id),
-    TEST(test_site_state__without_ids_a_heal_ends_the_cut_with_its_parts),
-    TEST(test_site_state__faults_beyond_the_limit_are_counted),
-    TEST(test_site_state__a_crash_event_that_arrives_after_the_restart_kills_nothing),
-    TEST(test_site_state__a_start_event_that_arrives_after_the_crash_revives_nothing),
-    TEST(test_site_state__phones_end_with_their_fleet),
-    TEST(test_site_state__only_a_cut_between_phones_and_their_node_puts_them_out),
-    TEST(test_site_state__a_restarted_node_serves_only_phones_that_register_again),
-    TEST(test_site_state__a_phone_is_out_when_its_own_node_learns_of_a_newer_epoch),
-    TEST(test_site_state__an_agent_gets_calls_but_is_out_until_its_desktop_opens),
-    TEST(test_site_state__a_side_that_the_desktop_does_not_use_logs_nobody_out),
-};
-
-UNIT_MAIN(tests);

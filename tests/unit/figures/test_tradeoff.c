@@ -68,9 +68,8 @@ static enum verdict judged(const char *word)
     return result.verdict;
 }
 
-static void test_tradeoff__only_a_dial_without_a_quorum_is_a_refused_call(void **state)
+TEST_WITH(test_tradeoff__only_a_dial_without_a_quorum_is_a_refused_call, set_up, tear_down)
 {
-    (void)state;
     refuse_both();
     add(EVENT_KEY_REFUSED, GOOD_SUB2, 1, REASON_NO_QUORUM, ALONE)->value = KEY_HOLD;
     add(EVENT_KEY_REFUSED, GOOD_SUB2, 1, REASON_BUSY, ALONE)->value = KEY_DIAL;
@@ -80,9 +79,8 @@ static void test_tradeoff__only_a_dial_without_a_quorum_is_a_refused_call(void *
     assert_int_equal(counted(TRADEOFF_CALLS_REFUSED, HEAL), 0);
 }
 
-static void test_tradeoff__a_route_point_or_a_committed_claim_is_not_provisional(void **state)
+TEST_WITH(test_tradeoff__a_route_point_or_a_committed_claim_is_not_provisional, set_up, tear_down)
 {
-    (void)state;
     add(EVENT_CLAIMED, GOOD_SUB2, 1, REASON_NONE, ALONE)->value2 = 1;
     add(EVENT_CLAIMED, GOOD_SUB2, GOOD_GATEWAY, REASON_NONE, ALONE)->value2 = 1;
     add(EVENT_CLAIMED, GOOD_SUB2, GOOD_ROUTE_POINT, REASON_NONE, ALONE)->value2 = 1;
@@ -92,9 +90,8 @@ static void test_tradeoff__a_route_point_or_a_committed_claim_is_not_provisional
     assert_int_equal(counted(TRADEOFF_PROVISIONAL, 0), 2);
 }
 
-static void test_tradeoff__a_duplicate_that_both_nodes_log_counts_once(void **state)
+TEST_WITH(test_tradeoff__a_duplicate_that_both_nodes_log_counts_once, set_up, tear_down)
 {
-    (void)state;
     duplicate(GOOD_SUB1, GOOD_SUB2, 5, 6, HEAL);
     duplicate(GOOD_SUB2, GOOD_SUB1, 6, 5, HEAL + 1);
     duplicate(GOOD_SUB1, GOOD_SUB2, 7, 8, 2 * HEAL);
@@ -105,9 +102,8 @@ static void test_tradeoff__a_duplicate_that_both_nodes_log_counts_once(void **st
     assert_int_equal(counted(TRADEOFF_RESETS, 0), 1);
 }
 
-static void test_tradeoff__a_minority_that_refuses_does_not_serve(void **state)
+TEST_WITH(test_tradeoff__a_minority_that_refuses_does_not_serve, set_up, tear_down)
 {
-    (void)state;
     refuse_both();
     take_both(HEAL + GOOD_MS);
     good_run_finish();
@@ -116,9 +112,8 @@ static void test_tradeoff__a_minority_that_refuses_does_not_serve(void **state)
     assert_int_equal(judged("minority_serves"), VERDICT_FAIL);
 }
 
-static void test_tradeoff__a_minority_that_serves_does_not_refuse(void **state)
+TEST_WITH(test_tradeoff__a_minority_that_serves_does_not_refuse, set_up, tear_down)
 {
-    (void)state;
     take_both(ALONE);
     good_run_finish();
 
@@ -126,9 +121,8 @@ static void test_tradeoff__a_minority_that_serves_does_not_refuse(void **state)
     assert_int_equal(judged("minority_serves"), VERDICT_PASS);
 }
 
-static void test_tradeoff__a_minority_that_nobody_asks_proves_nothing(void **state)
+TEST_WITH(test_tradeoff__a_minority_that_nobody_asks_proves_nothing, set_up, tear_down)
 {
-    (void)state;
     good_run_finish();
 
     assert_int_equal(judged("minority_refuses"), VERDICT_INCONCLUSIVE);
@@ -136,9 +130,8 @@ static void test_tradeoff__a_minority_that_nobody_asks_proves_nothing(void **sta
     assert_int_equal(judged("duplicates_reset"), VERDICT_FAIL);
 }
 
-static void test_tradeoff__a_reset_device_may_finish_its_call_before_it_registers(void **state)
+TEST_WITH(test_tradeoff__a_reset_device_may_finish_its_call_before_it_registers, set_up, tear_down)
 {
-    (void)state;
     add(EVENT_RESET_SENT, GOOD_SUB2, 3, REASON_DUPLICATE, HEAL);
     add(EVENT_CALL_END, GOOD_FLEET, 3, REASON_NONE, 3 * HEAL);
     add(EVENT_REGISTER_ACKED, GOOD_SUB2, 3, REASON_NONE, 3 * HEAL + GOOD_MS);
@@ -147,26 +140,12 @@ static void test_tradeoff__a_reset_device_may_finish_its_call_before_it_register
     assert_int_equal(judged("duplicates_reset"), VERDICT_PASS);
 }
 
-static void test_tradeoff__an_idle_device_that_stays_away_after_its_reset_is_caught(void **state)
+TEST_WITH(test_tradeoff__an_idle_device_that_stays_away_after_its_reset_is_caught, set_up,
+          tear_down)
 {
-    (void)state;
     add(EVENT_RESET_SENT, GOOD_SUB2, 3, REASON_DUPLICATE, HEAL);
     add(EVENT_REGISTER_ACKED, GOOD_SUB2, 3, REASON_NONE, 3 * HEAL);
     good_run_finish();
 
     assert_int_equal(judged("duplicates_reset"), VERDICT_FAIL);
 }
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-static const struct CMUnitTest tests[] = {
-    TEST(test_tradeoff__only_a_dial_without_a_quorum_is_a_refused_call),
-    TEST(test_tradeoff__a_route_point_or_a_committed_claim_is_not_provisional),
-    TEST(test_tradeoff__a_duplicate_that_both_nodes_log_counts_once),
-    TEST(test_tradeoff__a_minority_that_refuses_does_not_serve),
-    TEST(test_tradeoff__a_minority_that_serves_does_not_refuse),
-    TEST(test_tradeoff__a_minority_that_nobody_asks_proves_nothing),
-    TEST(test_tradeoff__a_reset_device_may_finish_its_call_before_it_registers),
-    TEST(test_tradeoff__an_idle_device_that_stays_away_after_its_reset_is_caught),
-};
-
-UNIT_MAIN(tests);

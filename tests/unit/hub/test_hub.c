@@ -86,26 +86,23 @@ static struct hub *greeted(int64_t ms)
     return hub;
 }
 
-static void test_hub__an_operator_on_a_slow_machine_gets_a_session(void **state)
+TEST(test_hub__an_operator_on_a_slow_machine_gets_a_session)
 {
-    (void)state;
     struct hub *hub = greeted(3000);
     receive_frame(hub, (struct codec_frame){.kind = CODEC_FRAME_HEARTBEAT});
     assert_int_equal(ups, 1);
     hub_free(&hub);
 }
 
-static void test_hub__an_operator_that_never_confirms_the_session_loses_its_slot(void **state)
+TEST(test_hub__an_operator_that_never_confirms_the_session_loses_its_slot)
 {
-    (void)state;
     struct hub *hub = greeted(21000);
     assert_int_equal(hub_guest(hub, "second").v, PROCS_MAX + 1);
     hub_free(&hub);
 }
 
-static void test_hub__each_bad_item_of_a_full_batch_is_rejected_once(void **state)
+TEST(test_hub__each_bad_item_of_a_full_batch_is_rejected_once)
 {
-    (void)state;
     static const uint8_t bad_item[] = {0x0a, 1, 0xff}; /* tag, length, and a truncated varint */
     uint8_t batch[CODEC_ITEMS_MAX * sizeof bad_item];
     for (size_t i = 0; i < sizeof batch; i++) {
@@ -124,11 +121,3 @@ static void test_hub__each_bad_item_of_a_full_batch_is_rejected_once(void **stat
     assert_int_equal(rejections, CODEC_ITEMS_MAX + 1);
     hub_free(&hub);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_hub__an_operator_on_a_slow_machine_gets_a_session),
-    cmocka_unit_test(test_hub__an_operator_that_never_confirms_the_session_loses_its_slot),
-    cmocka_unit_test(test_hub__each_bad_item_of_a_full_batch_is_rejected_once),
-};
-
-UNIT_MAIN(tests);

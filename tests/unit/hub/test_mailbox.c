@@ -15,9 +15,8 @@ static void put(struct mailbox *m, uint64_t number)
 }
 
 /* Puts more messages than the initial buffer holds, and puts further ones while taking. */
-static void test_mailbox__messages_are_taken_once_and_in_order_while_it_grows(void **state)
+TEST(test_mailbox__messages_are_taken_once_and_in_order_while_it_grows)
 {
-    (void)state;
     struct mailbox m = {0};
     uint64_t sent = 0;
     uint64_t taken = 0;
@@ -48,9 +47,8 @@ static void test_mailbox__messages_are_taken_once_and_in_order_while_it_grows(vo
     mailbox_free(&m);
 }
 
-static void test_mailbox__every_local_message_kind_fits(void **state)
+TEST(test_mailbox__every_local_message_kind_fits)
 {
-    (void)state;
     struct mailbox m = {0};
     uint32_t kinds = 0;
 
@@ -70,9 +68,8 @@ static void test_mailbox__every_local_message_kind_fits(void **state)
     mailbox_free(&m);
 }
 
-static void test_mailbox__a_message_keeps_its_link(void **state)
+TEST(test_mailbox__a_message_keeps_its_link)
 {
-    (void)state;
     struct mailbox m = {0};
     sample_msg(MSG_STATION_DIAL, &msg);
     mailbox_put(&m, LINK_STATION, &msg);
@@ -85,11 +82,3 @@ static void test_mailbox__a_message_keeps_its_link(void **state)
     assert_int_equal(taken_on, LINK_LOCAL);
     mailbox_free(&m);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_mailbox__a_message_keeps_its_link),
-    cmocka_unit_test(test_mailbox__messages_are_taken_once_and_in_order_while_it_grows),
-    cmocka_unit_test(test_mailbox__every_local_message_kind_fits),
-};
-
-UNIT_MAIN(tests);

@@ -62,9 +62,8 @@ static const char *newest(void)
     return d->news.items[d->news.n - 1].text;
 }
 
-static void test_dashboard__a_cut_and_its_heal_are_one_item_each(void **state)
+TEST_WITH(test_dashboard__a_cut_and_its_heal_are_one_item_each, set_up, tear_down)
 {
-    (void)state;
     const uint32_t before = d->news.n;
 
     cut(EVENT_FAULT, 1, SUB1, PGA);
@@ -75,9 +74,8 @@ static void test_dashboard__a_cut_and_its_heal_are_one_item_each(void **state)
     assert_int_equal(d->news.n, before + 2);
 }
 
-static void test_dashboard__the_oldest_items_are_dropped(void **state)
+TEST_WITH(test_dashboard__the_oldest_items_are_dropped, set_up, tear_down)
 {
-    (void)state;
     for (uint32_t id = 1; id <= NEWS_MAX + 1; id++) {
         cut(EVENT_FAULT, id, SUB1, SUB2);
     }
@@ -86,9 +84,8 @@ static void test_dashboard__the_oldest_items_are_dropped(void **state)
     assert_string_equal(d->news.items[0].text, "sub1 was cut off from sub2");
 }
 
-static void test_dashboard__phones_that_move_together_are_one_item(void **state)
+TEST_WITH(test_dashboard__phones_that_move_together_are_one_item, set_up, tear_down)
 {
-    (void)state;
     for (uint32_t v = 1; v <= 7; v++) {
         happens(FLEET, (struct event){
                            .kind = EVENT_REGISTERED, .device.v = v, .peer.v = SUB2, .epoch = 2});
@@ -96,13 +93,3 @@ static void test_dashboard__phones_that_move_together_are_one_item(void **state)
 
     assert_string_equal(newest(), "7 phones moved to the backup sub2");
 }
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-static const struct CMUnitTest tests[] = {
-    TEST(test_dashboard__a_cut_and_its_heal_are_one_item_each),
-    TEST(test_dashboard__the_oldest_items_are_dropped),
-    TEST(test_dashboard__phones_that_move_together_are_one_item),
-};
-
-UNIT_MAIN(tests);

@@ -25,9 +25,8 @@ static void expect(struct playback *t, int64_t at_us, uint32_t written)
 
 /* Some events share a timestamp, and some are written early, late or very late. The checkpoints are
  * thinned out twice. */
-static void test_playback__a_seek_applies_each_earlier_event_exactly_once(void **state)
+TEST(test_playback__a_seek_applies_each_earlier_event_exactly_once)
 {
-    (void)state;
     struct rand_state rand = {.v = 24};
     struct runfile *file = NULL;
     struct playback t;
@@ -64,9 +63,3 @@ static void test_playback__a_seek_applies_each_earlier_event_exactly_once(void *
     playback_deinit(&t);
     runfile_free(&file);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_playback__a_seek_applies_each_earlier_event_exactly_once),
-};
-
-UNIT_MAIN(tests);

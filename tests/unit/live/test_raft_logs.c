@@ -54,9 +54,8 @@ static bool has_content(int64_t index, int64_t term)
     return false;
 }
 
-static void test_raft_logs__a_short_log_differs_but_does_not_conflict(void **state)
+TEST_WITH(test_raft_logs__a_short_log_differs_but_does_not_conflict, set_up, tear_down)
 {
-    (void)state;
     assert_int_equal(raft_logs_compare(&logs, &site).any, 0);
 
     appends(PUB, 5, 2);
@@ -69,9 +68,8 @@ static void test_raft_logs__a_short_log_differs_but_does_not_conflict(void **sta
     assert_int_equal(raft_logs_compare(&logs, &site).conflict, 4);
 }
 
-static void test_raft_logs__a_conflict_keeps_its_content_while_the_logs_go_on(void **state)
+TEST_WITH(test_raft_logs__a_conflict_keeps_its_content_while_the_logs_go_on, set_up, tear_down)
 {
-    (void)state;
     appends(PUB, 2, 2);
     for (int64_t index = 2; index <= 1000; index++) {
         appends(SUB1, index, 3);
@@ -84,9 +82,8 @@ static void test_raft_logs__a_conflict_keeps_its_content_while_the_logs_go_on(vo
     assert_false(has_content(500, 3));
 }
 
-static void test_raft_logs__overwritten_entries_are_remembered(void **state)
+TEST_WITH(test_raft_logs__overwritten_entries_are_remembered, set_up, tear_down)
 {
-    (void)state;
     appends(PUB, 3, 2);
     appends(PUB, 5, 4);
     raft_logs_take(&logs, &site,
@@ -100,9 +97,8 @@ static void test_raft_logs__overwritten_entries_are_remembered(void **state)
 }
 
 /* The model is an array of terms. Some entries are skipped, and some replace earlier ones. */
-static void test_raft_logs__every_known_term_equals_that_of_a_plain_array(void **state)
+TEST_WITH(test_raft_logs__every_known_term_equals_that_of_a_plain_array, set_up, tear_down)
 {
-    (void)state;
     enum { ROUNDS = 2000, JUMP = 4 };
     static int64_t terms[ROUNDS * JUMP + 2] = {0, 1};
     struct rand_state rand = {.v = 35};
@@ -125,14 +121,3 @@ static void test_raft_logs__every_known_term_equals_that_of_a_plain_array(void *
     }
     assert_true(logs.nodes[PUB].log.first > 1);
 }
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-static const struct CMUnitTest tests[] = {
-    TEST(test_raft_logs__a_short_log_differs_but_does_not_conflict),
-    TEST(test_raft_logs__a_conflict_keeps_its_content_while_the_logs_go_on),
-    TEST(test_raft_logs__overwritten_entries_are_remembered),
-    TEST(test_raft_logs__every_known_term_equals_that_of_a_plain_array),
-};
-
-UNIT_MAIN(tests);

@@ -255,9 +255,8 @@ static void register_device(struct alone *a, uint32_t device)
     await(a, MSG_STATION_REGISTERED, before + 1);
 }
 
-static void test_node__both_services_come_up_and_serve(void **state)
+TEST(test_node__both_services_come_up_and_serve)
 {
-    (void)state;
     struct alone *a = alone_start(true);
     a->process.link_up(a->node, clock_now(), LINK_STATION, (struct proc_id){FLEET});
     register_device(a, 1);
@@ -280,9 +279,8 @@ static void test_node__both_services_come_up_and_serve(void **state)
 }
 
 /* conforms: 1 */
-static void test_node__a_callmanager_crashes_alone_and_restarts_with_a_new_incarnation(void **state)
+TEST(test_node__a_callmanager_crashes_alone_and_restarts_with_a_new_incarnation)
 {
-    (void)state;
     struct alone *a = alone_start(true);
     a->process.link_up(a->node, clock_now(), LINK_STATION, (struct proc_id){FLEET});
     register_device(a, 1);
@@ -315,9 +313,8 @@ static void test_node__a_callmanager_crashes_alone_and_restarts_with_a_new_incar
 }
 
 /* conforms: 1 */
-static void test_node__a_ctimanager_stops_and_the_callmanager_goes_on(void **state)
+TEST(test_node__a_ctimanager_stops_and_the_callmanager_goes_on)
 {
-    (void)state;
     struct alone *a = alone_start(true);
     for (int i = 0; i < 20; i++) {
         turn(a);
@@ -339,9 +336,8 @@ static void test_node__a_ctimanager_stops_and_the_callmanager_goes_on(void **sta
     alone_end(a);
 }
 
-static void test_node__a_service_that_has_used_up_its_starts_says_so(void **state)
+TEST(test_node__a_service_that_has_used_up_its_starts_says_so)
 {
-    (void)state;
     struct alone *a = alone_start(true);
     struct msg_op_command c = {.verb = OP_VERB_SERVICE_STOP, .service = SERVICE_CTIMANAGER};
     assert_int_equal(run_command(a, c)->reason, REASON_NONE);
@@ -354,9 +350,8 @@ static void test_node__a_service_that_has_used_up_its_starts_says_so(void **stat
     alone_end(a);
 }
 
-static void test_node__a_spare_has_no_service_to_start(void **state)
+TEST(test_node__a_spare_has_no_service_to_start)
 {
-    (void)state;
     struct alone *a = alone_start(true);
     a->node->spare = true;
 
@@ -365,9 +360,8 @@ static void test_node__a_spare_has_no_service_to_start(void **state)
     alone_end(a);
 }
 
-static void test_node__configuration_and_forwards_are_written_when_committed(void **state)
+TEST(test_node__configuration_and_forwards_are_written_when_committed)
 {
-    (void)state;
     struct alone *a = alone_start(true);
 
     struct msg_op_command c = {.verb = OP_VERB_CONFIG_SET, .text = "recovery.8000=1001"};
@@ -385,9 +379,8 @@ static void test_node__configuration_and_forwards_are_written_when_committed(voi
     alone_end(a);
 }
 
-static void test_node__a_write_is_answered_with_the_previous_value(void **state)
+TEST(test_node__a_write_is_answered_with_the_previous_value)
 {
-    (void)state;
     struct alone *a = alone_start(true);
 
     struct msg_op_command c = {.verb = OP_VERB_CONFIG_SET, .text = "recovery.8000=1001"};
@@ -405,9 +398,8 @@ static void test_node__a_write_is_answered_with_the_previous_value(void **state)
 }
 
 /* conforms: 18 */
-static void test_node__a_subscriber_does_not_write_configuration(void **state)
+TEST(test_node__a_subscriber_does_not_write_configuration)
 {
-    (void)state;
     struct alone *a = alone_start(false);
 
     struct msg_op_command c = {.verb = OP_VERB_CONFIG_SET, .text = "key=value"};
@@ -416,9 +408,8 @@ static void test_node__a_subscriber_does_not_write_configuration(void **state)
     alone_end(a);
 }
 
-static void test_node__devices_are_listed_in_pages_linearizably(void **state)
+TEST(test_node__devices_are_listed_in_pages_linearizably)
 {
-    (void)state;
     struct alone *a = alone_start(true);
 
     static struct msg m;
@@ -444,9 +435,8 @@ static void test_node__devices_are_listed_in_pages_linearizably(void **state)
     alone_end(a);
 }
 
-static void test_node__a_quiet_node_traces_its_state_hash_once(void **state)
+TEST(test_node__a_quiet_node_traces_its_state_hash_once)
 {
-    (void)state;
     struct alone *a = alone_start(true);
 
     struct instant end = instant_add(clock_now(), duration_ms(3 * NODE_QUIET_MS));
@@ -464,9 +454,8 @@ static void test_node__a_quiet_node_traces_its_state_hash_once(void **state)
     alone_end(a);
 }
 
-static void test_node__the_status_reports_the_index_of_the_last_snapshot(void **state)
+TEST(test_node__the_status_reports_the_index_of_the_last_snapshot)
 {
-    (void)state;
     struct alone *a = alone_start(true);
     assert_int_equal(status(a)->snapshot, 0);
 
@@ -484,9 +473,8 @@ static void test_node__the_status_reports_the_index_of_the_last_snapshot(void **
     alone_end(a);
 }
 
-static void test_node__reading_the_raft_log_returns_its_newest_entry(void **state)
+TEST(test_node__reading_the_raft_log_returns_its_newest_entry)
 {
-    (void)state;
     struct alone *a = alone_start(true);
     static struct msg m;
     struct msg_op_command c = {.verb = OP_VERB_CONFIG_SET, .text = "recovery.8000=1001"};
@@ -508,9 +496,8 @@ static void test_node__reading_the_raft_log_returns_its_newest_entry(void **stat
     alone_end(a);
 }
 
-static void test_node__a_leadership_transfer_to_a_non_voter_is_refused(void **state)
+TEST(test_node__a_leadership_transfer_to_a_non_voter_is_refused)
 {
-    (void)state;
     struct alone *a = alone_start(true);
 
     static struct msg m;
@@ -526,31 +513,11 @@ static void test_node__a_leadership_transfer_to_a_non_voter_is_refused(void **st
     alone_end(a);
 }
 
-static void test_node__shutdown_sets_the_ended_flag_for_the_driver(void **state)
+TEST(test_node__shutdown_sets_the_ended_flag_for_the_driver)
 {
-    (void)state;
     struct alone *a = alone_start(true);
     assert_int_equal(run_command(a, (struct msg_op_command){.verb = OP_VERB_SHUTDOWN})->reason,
                      REASON_NONE);
     assert_true(a->node->ended);
     alone_end(a);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_node__both_services_come_up_and_serve),
-    cmocka_unit_test(test_node__a_callmanager_crashes_alone_and_restarts_with_a_new_incarnation),
-    cmocka_unit_test(test_node__a_ctimanager_stops_and_the_callmanager_goes_on),
-    cmocka_unit_test(test_node__a_service_that_has_used_up_its_starts_says_so),
-    cmocka_unit_test(test_node__a_spare_has_no_service_to_start),
-    cmocka_unit_test(test_node__configuration_and_forwards_are_written_when_committed),
-    cmocka_unit_test(test_node__a_write_is_answered_with_the_previous_value),
-    cmocka_unit_test(test_node__a_subscriber_does_not_write_configuration),
-    cmocka_unit_test(test_node__devices_are_listed_in_pages_linearizably),
-    cmocka_unit_test(test_node__a_quiet_node_traces_its_state_hash_once),
-    cmocka_unit_test(test_node__the_status_reports_the_index_of_the_last_snapshot),
-    cmocka_unit_test(test_node__reading_the_raft_log_returns_its_newest_entry),
-    cmocka_unit_test(test_node__a_leadership_transfer_to_a_non_voter_is_refused),
-    cmocka_unit_test(test_node__shutdown_sets_the_ended_flag_for_the_driver),
-};
-
-UNIT_MAIN(tests);

@@ -61,9 +61,8 @@ static int64_t number(const char *group, const char *key)
     return json_integer_value(value);
 }
 
-static void test_report__the_json_of_a_good_run_has_its_verdict_and_figures(void **state)
+TEST(test_report__the_json_of_a_good_run_has_its_verdict_and_figures)
 {
-    (void)state;
     good_run_make();
     judge_run();
 
@@ -93,9 +92,8 @@ static void test_report__the_json_of_a_good_run_has_its_verdict_and_figures(void
 }
 
 /* The sequence numbers restart in each incarnation, so they cannot order the stop and the start. */
-static void test_report__a_process_that_restarts_within_one_microsecond_is_up(void **state)
+TEST(test_report__a_process_that_restarts_within_one_microsecond_is_up)
 {
-    (void)state;
     const int64_t at = GOOD_RETURN + 5000 * GOOD_MS;
     good_run_make();
     struct event *leads = good_run_event(EVENT_RAFT_STATE, GOOD_PUB, at - GOOD_MS);
@@ -129,9 +127,8 @@ static void test_report__a_process_that_restarts_within_one_microsecond_is_up(vo
     tear_down();
 }
 
-static void test_report__the_page_has_no_scripts_or_external_resources(void **state)
+TEST(test_report__the_page_has_no_scripts_or_external_resources)
 {
-    (void)state;
     static const char *const never[] = {"http:", "https:",  "src=",  "@import",
                                         "url(",  "<script", "<link", "javascript"};
     good_run_make();
@@ -147,9 +144,8 @@ static void test_report__the_page_has_no_scripts_or_external_resources(void **st
     tear_down();
 }
 
-static void test_report__the_page_shows_every_check_the_fault_and_the_records(void **state)
+TEST(test_report__the_page_shows_every_check_the_fault_and_the_records)
 {
-    (void)state;
     good_run_make();
     judge_run();
 
@@ -186,9 +182,8 @@ static int label_at(const char *text, const char *label, int *ret_x)
 
 /* Three faults within a second need three lanes. The fourth label is far away, and uses the
  * lowest. */
-static void test_report__timeline_labels_do_not_overlap(void **state)
+TEST(test_report__timeline_labels_do_not_overlap)
 {
-    (void)state;
     int x[4];
     good_run_make();
     good_run_fault(EVENT_FAULT, GOOD_SUB2, "crash", GOOD_FAULT + 300 * GOOD_MS);
@@ -209,9 +204,8 @@ static void test_report__timeline_labels_do_not_overlap(void **state)
 }
 
 /* Both faults are near the right edge, where a text is left of its line. */
-static void test_report__the_first_fault_always_has_a_label(void **state)
+TEST(test_report__the_first_fault_always_has_a_label)
 {
-    (void)state;
     int x;
     good_run_begin("");
     good_run_fault(EVENT_FAULT, GOOD_SUB1, "crash", GOOD_END - 8000 * GOOD_MS);
@@ -229,9 +223,8 @@ static void test_report__the_first_fault_always_has_a_label(void **state)
     tear_down();
 }
 
-static void test_report__verdict_anatomy_and_timeline_come_first(void **state)
+TEST(test_report__verdict_anatomy_and_timeline_come_first)
 {
-    (void)state;
     static const char *const order[] = {"class=\"banner pass\"", "Anatomy of the failover",
                                         "Which nodes served the phones", "class=cards",
                                         "What was promised"};
@@ -249,9 +242,8 @@ static void test_report__verdict_anatomy_and_timeline_come_first(void **state)
     free(text);
 }
 
-static void test_report__the_anatomy_shows_the_time_of_the_election(void **state)
+TEST(test_report__the_anatomy_shows_the_time_of_the_election)
 {
-    (void)state;
     good_run_make();
     judge_run();
 
@@ -272,9 +264,8 @@ static const char *summary(void)
     return json_string_value(json_object_get(answer, "summary"));
 }
 
-static void test_report__the_summary_states_the_fault_and_its_effects(void **state)
+TEST(test_report__the_summary_states_the_fault_and_its_effects)
 {
-    (void)state;
     good_run_make();
     good_run_add_details();
     good_run_add_calls();
@@ -294,9 +285,8 @@ static void test_report__the_summary_states_the_fault_and_its_effects(void **sta
     free(text);
 }
 
-static void test_report__a_missed_scenario_step_decides_the_verdict(void **state)
+TEST(test_report__a_missed_scenario_step_decides_the_verdict)
 {
-    (void)state;
     for (int unjudged = 0; unjudged < 2; unjudged++) {
         json_t *steps = json_pack("{s:b, s:[{s:s, s:s}]}", "unjudged", unjudged, "missed", "title",
                                   "all are home", "observed", "not within 5 s");
@@ -316,9 +306,8 @@ static void test_report__a_missed_scenario_step_decides_the_verdict(void **state
     }
 }
 
-static void test_report__a_lost_call_record_fails_the_run(void **state)
+TEST(test_report__a_lost_call_record_fails_the_run)
 {
-    (void)state;
     good_run_make();
     good_rows[GOOD_ROW_DONE] = good_rows[--good.rows_n];
     judge_run();
@@ -345,9 +334,8 @@ static void test_report__a_lost_call_record_fails_the_run(void **state)
     tear_down();
 }
 
-static void test_report__the_ledger_is_inconclusive_if_the_fleet_was_killed(void **state)
+TEST(test_report__the_ledger_is_inconclusive_if_the_fleet_was_killed)
 {
-    (void)state;
     good_run_make();
     judge_run();
 
@@ -378,9 +366,8 @@ static const char *verdict_of(const char *id)
     return "";
 }
 
-static void test_report__events_after_the_end_of_a_run_are_not_judged(void **state)
+TEST(test_report__events_after_the_end_of_a_run_are_not_judged)
 {
-    (void)state;
     static const struct proc_id nodes[] = {{1}, {2}, {3}, {4}, {5}};
     good_run_make();
     for (size_t i = 0; i < sizeof nodes / sizeof nodes[0]; i++) {
@@ -399,9 +386,8 @@ static void test_report__events_after_the_end_of_a_run_are_not_judged(void **sta
     tear_down();
 }
 
-static void test_report__an_open_call_counts_without_a_line_in_the_call_log(void **state)
+TEST(test_report__an_open_call_counts_without_a_line_in_the_call_log)
 {
-    (void)state;
     good_run_make();
     struct history_leg kept = good_legs[GOOD_LEG_KEPT];
     struct event *begin = good_run_event(EVENT_CALL_BEGIN, GOOD_FLEET, kept.begin_us);
@@ -423,9 +409,8 @@ static void test_report__an_open_call_counts_without_a_line_in_the_call_log(void
     tear_down();
 }
 
-static void test_report__a_kill_by_another_tool_is_judged_as_a_fault(void **state)
+TEST(test_report__a_kill_by_another_tool_is_judged_as_a_fault)
 {
-    (void)state;
     good_run_make();
     struct event *fault = good_run_find(EVENT_FAULT, GOOD_GUEST, 0);
     assert_non_null(fault);
@@ -442,9 +427,8 @@ static void test_report__a_kill_by_another_tool_is_judged_as_a_fault(void **stat
     tear_down();
 }
 
-static void test_report__events_before_the_start_of_a_run_are_not_judged(void **state)
+TEST(test_report__events_before_the_start_of_a_run_are_not_judged)
 {
-    (void)state;
     good_run_make();
     judge_run();
 
@@ -462,9 +446,8 @@ static void test_report__events_before_the_start_of_a_run_are_not_judged(void **
     tear_down();
 }
 
-static void test_report__the_media_gap_of_a_leg_that_outlasts_the_run_is_not_judged(void **state)
+TEST(test_report__the_media_gap_of_a_leg_that_outlasts_the_run_is_not_judged)
 {
-    (void)state;
     good_run_make();
     struct history_leg *leg = &good_legs[GOOD_LEG_KEPT];
     leg->gap_us = 2000 * GOOD_MS;
@@ -480,9 +463,8 @@ static void test_report__the_media_gap_of_a_leg_that_outlasts_the_run_is_not_jud
     tear_down();
 }
 
-static void test_report__a_run_without_events_is_inconclusive_and_still_has_a_report(void **state)
+TEST(test_report__a_run_without_events_is_inconclusive_and_still_has_a_report)
 {
-    (void)state;
     good_run_make();
     good.events_n = 0;
     good.legs_n = 0;
@@ -498,9 +480,8 @@ static void test_report__a_run_without_events_is_inconclusive_and_still_has_a_re
     tear_down();
 }
 
-static void test_report__html_characters_in_text_are_escaped(void **state)
+TEST(test_report__html_characters_in_text_are_escaped)
 {
-    (void)state;
     char *text = NULL;
     size_t n = 0;
     FILE *f = open_memstream(&text, &n);
@@ -513,9 +494,8 @@ static void test_report__html_characters_in_text_are_escaped(void **state)
     free(text);
 }
 
-static void test_report__durations_are_formatted_in_ms_s_or_min(void **state)
+TEST(test_report__durations_are_formatted_in_ms_s_or_min)
 {
-    (void)state;
     char text[PAGE_TIME_LEN];
     assert_string_equal(page_time(-1, text), "–");
     assert_string_equal(page_time(412000, text), "412 ms");
@@ -524,9 +504,8 @@ static void test_report__durations_are_formatted_in_ms_s_or_min(void **state)
 }
 
 /* Faults without room for a label or a table row are counted instead. */
-static void test_report__the_page_stays_small_with_600_faults(void **state)
+TEST(test_report__the_page_stays_small_with_600_faults)
 {
-    (void)state;
     good_run_make();
     for (int64_t i = 0; i < 600; i++) {
         int64_t at = GOOD_RETURN + (10000 + 40 * i) * GOOD_MS;
@@ -544,9 +523,8 @@ static void test_report__the_page_stays_small_with_600_faults(void **state)
     tear_down();
 }
 
-static void test_report__a_run_with_an_end_keeps_the_errors_of_its_clocks(void **state)
+TEST(test_report__a_run_with_an_end_keeps_the_errors_of_its_clocks)
 {
-    (void)state;
     static const struct run_clocks clocks = {.n = 1, .at = {{"sub2", .known_to_us = 5000}}};
     good_run_make();
     good_run_find(EVENT_REGISTERED, GOOD_FLEET, GOOD_FAULT)->at.us -= 5 * GOOD_MS;
@@ -563,9 +541,8 @@ static void test_report__a_run_with_an_end_keeps_the_errors_of_its_clocks(void *
     tear_down();
 }
 
-static void test_report__a_trim_does_not_change_the_error_of_a_clock(void **state)
+TEST(test_report__a_trim_does_not_change_the_error_of_a_clock)
 {
-    (void)state;
     good_run_make();
     good.clock_error_us[GOOD_SUB2.v] = 100;
     good_run_finish();
@@ -584,31 +561,3 @@ static void test_report__a_trim_does_not_change_the_error_of_a_clock(void **stat
     history_free(&good);
     trimmed_free(&t);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_report__the_page_stays_small_with_600_faults),
-    cmocka_unit_test(test_report__the_json_of_a_good_run_has_its_verdict_and_figures),
-    cmocka_unit_test(test_report__a_process_that_restarts_within_one_microsecond_is_up),
-    cmocka_unit_test(test_report__the_page_has_no_scripts_or_external_resources),
-    cmocka_unit_test(test_report__the_page_shows_every_check_the_fault_and_the_records),
-    cmocka_unit_test(test_report__timeline_labels_do_not_overlap),
-    cmocka_unit_test(test_report__the_first_fault_always_has_a_label),
-    cmocka_unit_test(test_report__verdict_anatomy_and_timeline_come_first),
-    cmocka_unit_test(test_report__the_anatomy_shows_the_time_of_the_election),
-    cmocka_unit_test(test_report__the_summary_states_the_fault_and_its_effects),
-    cmocka_unit_test(test_report__a_missed_scenario_step_decides_the_verdict),
-    cmocka_unit_test(test_report__a_lost_call_record_fails_the_run),
-    cmocka_unit_test(test_report__the_ledger_is_inconclusive_if_the_fleet_was_killed),
-    cmocka_unit_test(test_report__events_after_the_end_of_a_run_are_not_judged),
-    cmocka_unit_test(test_report__an_open_call_counts_without_a_line_in_the_call_log),
-    cmocka_unit_test(test_report__a_kill_by_another_tool_is_judged_as_a_fault),
-    cmocka_unit_test(test_report__events_before_the_start_of_a_run_are_not_judged),
-    cmocka_unit_test(test_report__the_media_gap_of_a_leg_that_outlasts_the_run_is_not_judged),
-    cmocka_unit_test(test_report__a_run_without_events_is_inconclusive_and_still_has_a_report),
-    cmocka_unit_test(test_report__html_characters_in_text_are_escaped),
-    cmocka_unit_test(test_report__durations_are_formatted_in_ms_s_or_min),
-    cmocka_unit_test(test_report__a_run_with_an_end_keeps_the_errors_of_its_clocks),
-    cmocka_unit_test(test_report__a_trim_does_not_change_the_error_of_a_clock),
-};
-
-UNIT_MAIN(tests);

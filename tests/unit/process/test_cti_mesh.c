@@ -320,9 +320,8 @@ static void random_key(struct bed *b, struct rand_state *r)
                 number);
 }
 
-static void test_cti_mesh__the_pg_view_is_correct_after_a_lost_session_returns(void **state)
+TEST(test_cti_mesh__the_pg_view_is_correct_after_a_lost_session_returns)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 30; seed++) {
         struct rand_state r = {seed};
         struct bed *b = bed_start();
@@ -349,9 +348,8 @@ static void test_cti_mesh__the_pg_view_is_correct_after_a_lost_session_returns(v
     }
 }
 
-static void test_cti_mesh__a_session_lost_again_during_the_resync_is_recovered(void **state)
+TEST(test_cti_mesh__a_session_lost_again_during_the_resync_is_recovered)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 30; seed++) {
         struct rand_state r = {seed};
         struct bed *b = bed_start();
@@ -396,9 +394,8 @@ static void test_cti_mesh__a_session_lost_again_during_the_resync_is_recovered(v
     }
 }
 
-static void test_cti_mesh__a_crash_removes_the_calls_of_that_node_from_the_pg_view(void **state)
+TEST(test_cti_mesh__a_crash_removes_the_calls_of_that_node_from_the_pg_view)
 {
-    (void)state;
     struct bed *b = bed_start();
     (void)talk(b->c, 1, 2);
     bed_settle(b);
@@ -424,11 +421,3 @@ static void test_cti_mesh__a_crash_removes_the_calls_of_that_node_from_the_pg_vi
     check_truth(b);
     bed_free(b);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_cti_mesh__the_pg_view_is_correct_after_a_lost_session_returns),
-    cmocka_unit_test(test_cti_mesh__a_session_lost_again_during_the_resync_is_recovered),
-    cmocka_unit_test(test_cti_mesh__a_crash_removes_the_calls_of_that_node_from_the_pg_view),
-};
-
-UNIT_MAIN(tests);

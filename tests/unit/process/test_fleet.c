@@ -259,9 +259,8 @@ static uint32_t served_by(struct proc_id node)
     return n;
 }
 
-static void test_fleet__all_devices_register_and_calls_flow(void **state)
+TEST(test_fleet__all_devices_register_and_calls_flow)
 {
-    (void)state;
     start(7);
     assert_int_equal(served_by(FAKE_SUB1), PHONES);
     run(30000);
@@ -278,9 +277,8 @@ static void test_fleet__all_devices_register_and_calls_flow(void **state)
     assert_true(c.fleet->env.rejected == 0);
 }
 
-static void test_fleet__idle_phones_fail_over_at_once_and_busy_ones_after_their_call(void **state)
+TEST(test_fleet__idle_phones_fail_over_at_once_and_busy_ones_after_their_call)
 {
-    (void)state;
     start(7);
     run(20000);
 
@@ -297,9 +295,8 @@ static void test_fleet__idle_phones_fail_over_at_once_and_busy_ones_after_their_
     assert_true(c.preserved > 0);
 }
 
-static void test_fleet__phones_fall_back_to_their_primary_after_the_watch_period(void **state)
+TEST(test_fleet__phones_fall_back_to_their_primary_after_the_watch_period)
 {
-    (void)state;
     start(7);
     kill_node(FAKE_SUB1);
     run(1000);
@@ -326,17 +323,15 @@ static uint64_t digest_of(uint64_t seed)
     return c.w.digest;
 }
 
-static void test_fleet__the_same_seed_has_the_same_effects(void **state)
+TEST(test_fleet__the_same_seed_has_the_same_effects)
 {
-    (void)state;
     uint64_t first = digest_of(7);
     assert_true(digest_of(7) == first);
     assert_true(digest_of(8) != first);
 }
 
-static void test_fleet__keepalives_go_out_in_few_bursts(void **state)
+TEST(test_fleet__keepalives_go_out_in_few_bursts)
 {
-    (void)state;
     start(7);
     command((struct msg_op_command){.verb = OP_VERB_TRAFFIC, .to = "0"});
     run(30000);
@@ -354,9 +349,8 @@ static void test_fleet__keepalives_go_out_in_few_bursts(void **state)
     assert_int_equal(served_by(FAKE_SUB1), PHONES);
 }
 
-static void test_fleet__every_device_sends_standby_keepalives_at_their_interval(void **state)
+TEST(test_fleet__every_device_sends_standby_keepalives_at_their_interval)
 {
-    (void)state;
     start(7);
     run(1000);
 
@@ -367,9 +361,8 @@ static void test_fleet__every_device_sends_standby_keepalives_at_their_interval(
     assert_int_equal(c.standby_keepalives[FAKE_SUB2.v], 3 * (PHONES + 2));
 }
 
-static void test_fleet__an_operators_key_press_is_answered_with_its_effect(void **state)
+TEST(test_fleet__an_operators_key_press_is_answered_with_its_effect)
 {
-    (void)state;
     start(7);
     command((struct msg_op_command){.verb = OP_VERB_TRAFFIC, .to = "0"});
 
@@ -422,9 +415,8 @@ static void last_report(uint32_t number, struct call_id call)
     c.process.media(c.process.self, c.now, &report);
 }
 
-static void test_fleet__a_log_entry_waits_a_limited_time_for_its_last_media_report(void **state)
+TEST(test_fleet__a_log_entry_waits_a_limited_time_for_its_last_media_report)
 {
-    (void)state;
     struct call_id call = finished_call(1101);
     run(1499);
     assert_int_equal(c.records, 0);
@@ -436,9 +428,8 @@ static void test_fleet__a_log_entry_waits_a_limited_time_for_its_last_media_repo
     assert_int_equal(c.records, 2);
 }
 
-static void test_fleet__the_log_entry_of_an_agent_waits_longer_for_wrapup_data(void **state)
+TEST(test_fleet__the_log_entry_of_an_agent_waits_longer_for_wrapup_data)
 {
-    (void)state;
     for (unsigned entered = 0; entered <= 1; entered++) {
         struct call_id call = finished_call(1001);
         last_report(1001, call);
@@ -456,9 +447,8 @@ static void test_fleet__the_log_entry_of_an_agent_waits_longer_for_wrapup_data(v
     }
 }
 
-static void test_fleet__open_legs_are_logged_at_a_clean_stop(void **state)
+TEST(test_fleet__open_legs_are_logged_at_a_clean_stop)
 {
-    (void)state;
     start(7);
     run(20000);
 
@@ -470,9 +460,8 @@ static void test_fleet__open_legs_are_logged_at_a_clean_stop(void **state)
     assert_int_equal(c.bad_records, 0);
 }
 
-static void test_fleet__ten_thousand_phones_fit_into_few_megabytes(void **state)
+TEST(test_fleet__ten_thousand_phones_fit_into_few_megabytes)
 {
-    (void)state;
     struct topology *t = malloc(sizeof *t);
     assert_non_null(t);
     fake_world_topology(t, 10000, 0);
@@ -481,9 +470,8 @@ static void test_fleet__ten_thousand_phones_fit_into_few_megabytes(void **state)
     free(t);
 }
 
-static void test_fleet__the_desktop_of_an_agent_with_a_sip_phone_is_in_the_first_fleet(void **state)
+TEST(test_fleet__the_desktop_of_an_agent_with_a_sip_phone_is_in_the_first_fleet)
 {
-    (void)state;
     const struct device_id phone = {1};
     topology_deinit(&c.topology);
     fake_world_topology(&c.topology, PHONES, AGENTS);
@@ -509,20 +497,3 @@ static void test_fleet__the_desktop_of_an_agent_with_a_sip_phone_is_in_the_first
     assert_int_equal(login->request.device.v, phone.v);
     free(memory);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_fleet__all_devices_register_and_calls_flow),
-    cmocka_unit_test(test_fleet__idle_phones_fail_over_at_once_and_busy_ones_after_their_call),
-    cmocka_unit_test(test_fleet__phones_fall_back_to_their_primary_after_the_watch_period),
-    cmocka_unit_test(test_fleet__the_same_seed_has_the_same_effects),
-    cmocka_unit_test(test_fleet__keepalives_go_out_in_few_bursts),
-    cmocka_unit_test(test_fleet__an_operators_key_press_is_answered_with_its_effect),
-    cmocka_unit_test(test_fleet__open_legs_are_logged_at_a_clean_stop),
-    cmocka_unit_test(test_fleet__ten_thousand_phones_fit_into_few_megabytes),
-    cmocka_unit_test(test_fleet__every_device_sends_standby_keepalives_at_their_interval),
-    cmocka_unit_test(test_fleet__a_log_entry_waits_a_limited_time_for_its_last_media_report),
-    cmocka_unit_test(test_fleet__the_log_entry_of_an_agent_waits_longer_for_wrapup_data),
-    cmocka_unit_test(test_fleet__the_desktop_of_an_agent_with_a_sip_phone_is_in_the_first_fleet),
-};
-
-UNIT_MAIN(tests);

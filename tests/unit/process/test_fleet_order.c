@@ -160,9 +160,8 @@ static const struct expected agents[AGENT_SETUPS][AGENT_REQUEST_COUNT] = {
                         [AGENT_REQUEST_WRAPUP_DONE] = DONE(NOT_READY)},
 };
 
-static void test_fleet_order__agent_requests_give_the_expected_result_in_each_state(void **state)
+TEST(test_fleet_order__agent_requests_give_the_expected_result_in_each_state)
 {
-    (void)state;
     for (int at = 0; at < AGENT_SETUPS; at++) {
         for (int request = 1; request < AGENT_REQUEST_COUNT; request++) {
             const struct expected *e = &agents[at][request];
@@ -183,9 +182,8 @@ static void test_fleet_order__agent_requests_give_the_expected_result_in_each_st
     }
 }
 
-static void test_fleet_order__not_ready_requested_during_a_call_takes_effect_after_it(void **state)
+TEST(test_fleet_order__not_ready_requested_during_a_call_takes_effect_after_it)
 {
-    (void)state;
     static const enum agent_setup calls[] = {RESERVED, TALKING, HELD, INITIATED};
     for (size_t i = 0; i < sizeof calls / sizeof calls[0]; i++) {
         struct office *o = agent_in(calls[i]);
@@ -210,9 +208,8 @@ static void test_fleet_order__not_ready_requested_during_a_call_takes_effect_aft
     }
 }
 
-static void test_fleet_order__a_refused_logout_changes_nothing(void **state)
+TEST(test_fleet_order__a_refused_logout_changes_nothing)
 {
-    (void)state;
     struct office *o = agent_in(TALKING);
     assert_int_equal(office_ask(o, 5001, AGENT_REQUEST_LOGOUT).reason, REASON_BAD_STATE);
 
@@ -224,9 +221,8 @@ static void test_fleet_order__a_refused_logout_changes_nothing(void **state)
     office_free(o);
 }
 
-static void test_fleet_order__a_command_waits_until_the_desktop_is_open(void **state)
+TEST(test_fleet_order__a_command_waits_until_the_desktop_is_open)
 {
-    (void)state;
     struct office *o = agent_in(CLOSED);
     struct msg_op_command c = {
         .verb = OP_VERB_AGENT, .agent = {5001}, .request = AGENT_REQUEST_NOT_READY};
@@ -241,9 +237,8 @@ static void test_fleet_order__a_command_waits_until_the_desktop_is_open(void **s
     office_free(o);
 }
 
-static void test_fleet_order__a_request_lost_with_the_desktop_link_is_sent_again(void **state)
+TEST(test_fleet_order__a_request_lost_with_the_desktop_link_is_sent_again)
 {
-    (void)state;
     struct office *o = agent_in(READY);
     struct msg_op_command c = {
         .verb = OP_VERB_AGENT, .agent = {5001}, .request = AGENT_REQUEST_NOT_READY};
@@ -261,9 +256,8 @@ static void test_fleet_order__a_request_lost_with_the_desktop_link_is_sent_again
     office_free(o);
 }
 
-static void test_fleet_order__a_command_without_effect_times_out(void **state)
+TEST(test_fleet_order__a_command_without_effect_times_out)
 {
-    (void)state;
     for (int64_t ms = 4999; ms <= 5000; ms++) {
         struct office *o = agent_in(READY);
         const struct msg_op_command c = {
@@ -274,9 +268,8 @@ static void test_fleet_order__a_command_without_effect_times_out(void **state)
     }
 }
 
-static void test_fleet_order__a_no_wait_command_is_answered_at_once(void **state)
+TEST(test_fleet_order__a_no_wait_command_is_answered_at_once)
 {
-    (void)state;
     struct office *o = agent_in(TALKING);
     struct msg_op_command c = {.verb = OP_VERB_AGENT,
                                .agent = {5001},
@@ -388,9 +381,8 @@ static const enum reason phones[PHONE_STATES][KEYS_N] = {
     [IN_PRESERVED_CALL] = {REASON_BUSY, OK, LIVE, LIVE, LIVE, LIVE, LIVE, LIVE, LIVE, OK},
 };
 
-static void test_fleet_order__each_phone_key_has_the_expected_result_in_every_state(void **state)
+TEST(test_fleet_order__each_phone_key_has_the_expected_result_in_every_state)
 {
-    (void)state;
     for (int at = 0; at < PHONE_STATES; at++) {
         for (size_t k = 0; k < KEYS_N; k++) {
             struct office *o = phone_in((enum phone_state)at);
@@ -414,9 +406,8 @@ static void test_fleet_order__each_phone_key_has_the_expected_result_in_every_st
     }
 }
 
-static void test_fleet_order__a_key_press_is_answered_only_after_its_effect(void **state)
+TEST(test_fleet_order__a_key_press_is_answered_only_after_its_effect)
 {
-    (void)state;
     static const struct {
         enum phone_state at;
         enum key key;
@@ -438,9 +429,8 @@ static void test_fleet_order__a_key_press_is_answered_only_after_its_effect(void
     }
 }
 
-static void test_fleet_order__an_unreachable_number_is_refused_with_its_reason(void **state)
+TEST(test_fleet_order__an_unreachable_number_is_refused_with_its_reason)
 {
-    (void)state;
     static const struct {
         enum phone_state at;
         enum key key;
@@ -461,28 +451,11 @@ static void test_fleet_order__an_unreachable_number_is_refused_with_its_reason(v
     }
 }
 
-static void test_fleet_order__a_refused_key_does_not_start_manual_control(void **state)
+TEST(test_fleet_order__a_refused_key_does_not_start_manual_control)
 {
-    (void)state;
     struct office *o = phone_in(RINGBACK);
     assert_int_equal(office_key(o, 1008, KEY_HOLD, "").reason, REASON_BAD_STATE);
     assert_false(office_phone(o, 1008)->person.by_hand);
     assert_true(office_phone(o, 1007)->person.by_hand);
     office_free(o);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_fleet_order__agent_requests_give_the_expected_result_in_each_state),
-    cmocka_unit_test(test_fleet_order__not_ready_requested_during_a_call_takes_effect_after_it),
-    cmocka_unit_test(test_fleet_order__a_refused_logout_changes_nothing),
-    cmocka_unit_test(test_fleet_order__a_command_waits_until_the_desktop_is_open),
-    cmocka_unit_test(test_fleet_order__a_request_lost_with_the_desktop_link_is_sent_again),
-    cmocka_unit_test(test_fleet_order__a_no_wait_command_is_answered_at_once),
-    cmocka_unit_test(test_fleet_order__each_phone_key_has_the_expected_result_in_every_state),
-    cmocka_unit_test(test_fleet_order__a_key_press_is_answered_only_after_its_effect),
-    cmocka_unit_test(test_fleet_order__an_unreachable_number_is_refused_with_its_reason),
-    cmocka_unit_test(test_fleet_order__a_refused_key_does_not_start_manual_control),
-    cmocka_unit_test(test_fleet_order__a_command_without_effect_times_out),
-};
-
-UNIT_MAIN(tests);

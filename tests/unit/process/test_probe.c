@@ -126,9 +126,8 @@ static void answer_lookup(uint32_t question, enum reason reason)
     process.message(process.self, ms(1), LINK_OPERATOR, sent_to[question], &m);
 }
 
-static void test_probe__is_idle_until_a_rate_is_set(void **state)
+TEST(test_probe__is_idle_until_a_rate_is_set)
 {
-    (void)state;
     start_recorder();
     assert_int_equal(process.deadline(process.self).us, INSTANT_NEVER.us);
     assert_int_equal(connected_n, 0);
@@ -143,9 +142,8 @@ static void test_probe__is_idle_until_a_rate_is_set(void **state)
     assert_int_equal(process.deadline(process.self).us, INSTANT_NEVER.us);
 }
 
-static void test_probe__asks_every_node_about_one_device_range_before_the_next_range(void **state)
+TEST(test_probe__asks_every_node_about_one_device_range_before_the_next_range)
 {
-    (void)state;
     start_recorder();
     assert_int_equal(send_command(OP_VERB_LOOKUPS, 10), REASON_NONE);
     links_up();
@@ -167,9 +165,8 @@ static void test_probe__asks_every_node_about_one_device_range_before_the_next_r
     assert_int_not_equal(sent[2].op_list.after, sent[3].op_list.after);
 }
 
-static void test_probe__traces_each_lookup_and_its_answer(void **state)
+TEST(test_probe__traces_each_lookup_and_its_answer)
 {
-    (void)state;
     start_recorder();
     assert_int_equal(send_command(OP_VERB_LOOKUPS, 10), REASON_NONE);
     links_up();
@@ -194,9 +191,8 @@ static void test_probe__traces_each_lookup_and_its_answer(void **state)
     assert_int_equal(events_n, 3);
 }
 
-static void test_probe__a_refused_lookup_is_counted_and_traces_no_result(void **state)
+TEST(test_probe__a_refused_lookup_is_counted_and_traces_no_result)
 {
-    (void)state;
     start_recorder();
     assert_int_equal(send_command(OP_VERB_LOOKUPS, 10), REASON_NONE);
     links_up();
@@ -207,9 +203,8 @@ static void test_probe__a_refused_lookup_is_counted_and_traces_no_result(void **
     assert_int_equal(recorder.probe.refused, 1);
 }
 
-static void test_probe__skips_nodes_that_are_down_or_have_a_pending_lookup(void **state)
+TEST(test_probe__skips_nodes_that_are_down_or_have_a_pending_lookup)
 {
-    (void)state;
     start_recorder();
     assert_int_equal(send_command(OP_VERB_LOOKUPS, 10), REASON_NONE);
     links_up();
@@ -224,9 +219,8 @@ static void test_probe__skips_nodes_that_are_down_or_have_a_pending_lookup(void 
     assert_true(sent_n > 2); /* after the timeout, the nodes are asked again */
 }
 
-static void test_probe__an_invalid_command_is_refused(void **state)
+TEST(test_probe__an_invalid_command_is_refused)
 {
-    (void)state;
     start_recorder();
     assert_int_equal(send_command(OP_VERB_LOOKUPS, PROBE_RATE_MAX + 1), REASON_BAD_REQUEST);
     assert_int_equal(send_command(OP_VERB_PHONE, 0), REASON_BAD_REQUEST);
@@ -235,14 +229,3 @@ static void test_probe__an_invalid_command_is_refused(void **state)
     assert_int_equal(send_command(OP_VERB_SHUTDOWN, 0), REASON_NONE);
     assert_true(recorder.ended);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_probe__is_idle_until_a_rate_is_set),
-    cmocka_unit_test(test_probe__asks_every_node_about_one_device_range_before_the_next_range),
-    cmocka_unit_test(test_probe__traces_each_lookup_and_its_answer),
-    cmocka_unit_test(test_probe__a_refused_lookup_is_counted_and_traces_no_result),
-    cmocka_unit_test(test_probe__skips_nodes_that_are_down_or_have_a_pending_lookup),
-    cmocka_unit_test(test_probe__an_invalid_command_is_refused),
-};
-
-UNIT_MAIN(tests);

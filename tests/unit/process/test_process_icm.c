@@ -16,9 +16,8 @@ static void started(void)
     process.start(process.self, (struct instant){.us = 1});
 }
 
-static void test_process_icm__op_status_is_answered(void **state)
+TEST(test_process_icm__op_status_is_answered)
 {
-    (void)state;
     started();
 
     struct msg msg = {.kind = MSG_OP_STATUS};
@@ -29,9 +28,8 @@ static void test_process_icm__op_status_is_answered(void **state)
     assert_int_equal(last_sent(MSG_OP_ICM_STATUS)->msg.op_icm_status.tcd_rows, 77);
 }
 
-static void test_process_icm__shutdown_is_accepted_and_other_commands_are_refused(void **state)
+TEST(test_process_icm__shutdown_is_accepted_and_other_commands_are_refused)
 {
-    (void)state;
     started();
 
     struct msg msg = {.kind = MSG_OP_COMMAND};
@@ -45,10 +43,3 @@ static void test_process_icm__shutdown_is_accepted_and_other_commands_are_refuse
     assert_int_equal(last_sent(MSG_OP_DONE)->msg.op_done.reason, REASON_NONE);
     assert_true(icm.ended);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_process_icm__op_status_is_answered),
-    cmocka_unit_test(test_process_icm__shutdown_is_accepted_and_other_commands_are_refused),
-};
-
-UNIT_MAIN(tests);

@@ -62,9 +62,8 @@ static bool golden(const char *name, char ret_hex[GOLDEN_LINE_MAX])
 }
 
 /* A kind that has gained fields has several lines. The older ones must still mean the same. */
-static void test_codec__every_golden_line_is_read_and_written_unchanged(void **state)
+TEST(test_codec__every_golden_line_is_read_and_written_unchanged)
 {
-    (void)state;
     char name[GOLDEN_LINE_MAX];
     char want[GOLDEN_LINE_MAX];
     char got[GOLDEN_LINE_MAX];
@@ -87,9 +86,8 @@ static void test_codec__every_golden_line_is_read_and_written_unchanged(void **s
     fclose(f);
 }
 
-static void test_codec__every_kind_has_its_golden_bytes(void **state)
+TEST(test_codec__every_kind_has_its_golden_bytes)
 {
-    (void)state;
     unsigned wrong = 0;
     for (unsigned kind = MSG_NONE + 1; kind < MSG_COUNT; kind++) {
         char want[GOLDEN_LINE_MAX] = "";
@@ -112,9 +110,8 @@ static void test_codec__every_kind_has_its_golden_bytes(void **state)
     }
 }
 
-static void test_codec__every_kind_survives_a_round_trip(void **state)
+TEST(test_codec__every_kind_survives_a_round_trip)
 {
-    (void)state;
     for (unsigned kind = MSG_NONE + 1; kind < MSG_COUNT; kind++) {
         size_t len = 0;
         size_t len2 = 0;
@@ -131,9 +128,8 @@ static void test_codec__every_kind_survives_a_round_trip(void **state)
     }
 }
 
-static void test_codec__a_kind_is_accepted_only_on_its_links(void **state)
+TEST(test_codec__a_kind_is_accepted_only_on_its_links)
 {
-    (void)state;
     for (unsigned kind = MSG_NONE + 1; kind < MSG_COUNT; kind++) {
         size_t len = 0;
         sample_msg((enum msg_kind)kind, &msg);
@@ -145,9 +141,8 @@ static void test_codec__a_kind_is_accepted_only_on_its_links(void **state)
     }
 }
 
-static void test_codec__the_largest_message_fits(void **state)
+TEST(test_codec__the_largest_message_fits)
 {
-    (void)state;
     sample_msg(MSG_PROPOSE, &msg);
     msg.propose.commands_n = MAX_command;
     for (uint32_t i = 0; i < MAX_command; i++) {
@@ -174,9 +169,8 @@ static void test_codec__the_largest_message_fits(void **state)
     assert_string_equal(back.propose.commands[MAX_command - 1].text, msg.propose.commands[0].text);
 }
 
-static void test_codec__a_buffer_that_is_too_small_gives_err_full(void **state)
+TEST(test_codec__a_buffer_that_is_too_small_gives_err_full)
 {
-    (void)state;
     size_t len = 0;
     sample_msg(MSG_STATION_CALL, &msg);
     assert_int_equal(codec_pack(&msg, bytes, sizeof bytes, &len), ERR_OK);
@@ -205,9 +199,8 @@ static size_t item(uint32_t kind, const uint8_t *body, size_t len, uint8_t *ret_
     return total;
 }
 
-static void test_codec__unknown_kinds_give_err_unknown(void **state)
+TEST(test_codec__unknown_kinds_give_err_unknown)
 {
-    (void)state;
     const uint32_t kinds[] = {0, MSG_COUNT, MSG_COUNT + 1, UINT32_MAX};
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         size_t len = item(kinds[i], NULL, 0, bytes);
@@ -215,9 +208,8 @@ static void test_codec__unknown_kinds_give_err_unknown(void **state)
     }
 }
 
-static void test_codec__unknown_fields_are_refused(void **state)
+TEST(test_codec__unknown_fields_are_refused)
 {
-    (void)state;
     const uint8_t body[] = {0xf8, 0x06, 0x01}; /* field 111 */
     size_t len = item(MSG_STATION_KEEPALIVE, body, sizeof body, bytes);
     assert_int_equal(codec_unpack_message(bytes, len, &back), ERR_UNKNOWN);
@@ -229,9 +221,8 @@ static void test_codec__unknown_fields_are_refused(void **state)
 
 /* Unknown fields from the next version are skipped in a body, in a nested part and in the item
  * itself. The known fields keep their values. */
-static void test_codec__fields_of_the_next_version_are_skipped(void **state)
+TEST(test_codec__fields_of_the_next_version_are_skipped)
 {
-    (void)state;
     const uint8_t body[] = {0x08, 0x2a, 0xf8, 0x06, 0x01}; /* field 111 */
     size_t len = item(MSG_STATION_KEEPALIVE, body, sizeof body, bytes);
     assert_int_equal(codec_unpack(LINK_STATION, false, bytes, len, &back), ERR_UNKNOWN);
@@ -260,9 +251,8 @@ static void test_codec__fields_of_the_next_version_are_skipped(void **state)
     assert_int_equal(codec_unpack(LINK_STATION, true, bytes, len, &back), ERR_UNKNOWN);
 }
 
-static void test_codec__values_out_of_bounds_are_refused(void **state)
+TEST(test_codec__values_out_of_bounds_are_refused)
 {
-    (void)state;
     Rehome__SdlRequestResult result;
     rehome__sdl_request_result__init(&result);
     result.reason = REASON_COUNT;
@@ -290,9 +280,8 @@ static enum err number_of(const char *number)
     return codec_unpack_message(bytes, len, &back);
 }
 
-static void test_codec__strings_must_fit_and_be_utf8_without_control_characters(void **state)
+TEST(test_codec__strings_must_fit_and_be_utf8_without_control_characters)
 {
-    (void)state;
     assert_int_equal(number_of("12345678901234567890123"), ERR_OK); /* NUMBER_LEN - 1 */
     assert_int_equal(number_of("123456789012345678901234"), ERR_INVALID);
     assert_int_equal(number_of("Z\xc3\xbcrich \xe2\x82\xac"), ERR_OK);
@@ -304,9 +293,8 @@ static void test_codec__strings_must_fit_and_be_utf8_without_control_characters(
     assert_int_equal(number_of("\xf4\x90\x80\x80"), ERR_INVALID);
 }
 
-static void test_codec__too_many_parts_are_refused(void **state)
+TEST(test_codec__too_many_parts_are_refused)
 {
-    (void)state;
     static const uint32_t counts[] = {MAX_device_ref, MAX_device_ref + 1, 20000};
     static const enum err want[] = {ERR_OK, ERR_TOO_BIG, ERR_TOO_BIG};
     for (size_t c = 0; c < 3; c++) {
@@ -320,9 +308,8 @@ static void test_codec__too_many_parts_are_refused(void **state)
     }
 }
 
-static void test_codec__an_oversized_item_is_refused_before_parsing(void **state)
+TEST(test_codec__an_oversized_item_is_refused_before_parsing)
 {
-    (void)state;
     assert_int_equal(codec_unpack_message(bytes, CODEC_ITEM_MAX + 1, &back), ERR_TOO_BIG);
 }
 
@@ -342,9 +329,8 @@ static struct codec_frame frame_sample(const uint8_t *batch, size_t len)
                                 .batch_len = len};
 }
 
-static void test_codec__a_frame_without_a_batch_has_an_empty_one(void **state)
+TEST(test_codec__a_frame_without_a_batch_has_an_empty_one)
 {
-    (void)state;
     static uint8_t room[65536 + CODEC_ROOM_MORE];
     struct codec_frame frame = frame_sample(NULL, 0);
     codec_frame_pack(&frame, again);
@@ -357,9 +343,8 @@ static void test_codec__a_frame_without_a_batch_has_an_empty_one(void **state)
     assert_int_equal(got.batch_len, 0);
 }
 
-static void test_codec__a_frame_carries_a_batch_in_order(void **state)
+TEST(test_codec__a_frame_carries_a_batch_in_order)
 {
-    (void)state;
     static uint8_t room[65536 + CODEC_ROOM_MORE];
     size_t used = 0;
     for (unsigned i = 0; i < 3; i++) {
@@ -396,9 +381,8 @@ static void test_codec__a_frame_carries_a_batch_in_order(void **state)
     assert_int_equal(codec_batch_next(&batch, &at, &len), ERR_UNKNOWN);
 }
 
-static void test_codec__a_frame_too_big_for_its_link_or_of_unknown_kind_is_refused(void **state)
+TEST(test_codec__a_frame_too_big_for_its_link_or_of_unknown_kind_is_refused)
 {
-    (void)state;
     static uint8_t room[1048576 + CODEC_ROOM_MORE];
     struct codec_scratch r = {room, sizeof room};
     struct codec_frame got;
@@ -418,9 +402,8 @@ static void test_codec__a_frame_too_big_for_its_link_or_of_unknown_kind_is_refus
     assert_int_equal(codec_frame_unpack(LINK_SDL, big, total, r, &got), ERR_UNKNOWN);
 }
 
-static void test_codec__adjacent_protocol_versions_understand_each_other(void **state)
+TEST(test_codec__adjacent_protocol_versions_understand_each_other)
 {
-    (void)state;
     static const struct {
         uint32_t spoken, version;
         bool understood;
@@ -435,9 +418,8 @@ static void test_codec__adjacent_protocol_versions_understand_each_other(void **
     }
 }
 
-static void test_codec__a_frame_of_the_next_version_is_understood(void **state)
+TEST(test_codec__a_frame_of_the_next_version_is_understood)
 {
-    (void)state;
     static uint8_t room[65536 + CODEC_ROOM_MORE];
     const struct codec_scratch r = {room, sizeof room};
     const uint8_t field[] = {0xf8, 0x06, 0x01}; /* field 111 */
@@ -493,9 +475,8 @@ static size_t mutate(struct rand_state *r, uint8_t *b, size_t len, size_t cap)
     return len;
 }
 
-static void test_codec__garbage_never_crashes_or_decodes_out_of_bounds(void **state)
+TEST(test_codec__garbage_never_crashes_or_decodes_out_of_bounds)
 {
-    (void)state;
     static uint8_t room[65536 + CODEC_ROOM_MORE];
     struct rand_state r = {SEED};
     unsigned accepted = 0;
@@ -531,9 +512,8 @@ static void test_codec__garbage_never_crashes_or_decodes_out_of_bounds(void **st
     assert_true(accepted > 0);
 }
 
-static void test_codec__an_envelope_is_written_and_read_as_protobuf_c_does(void **state)
+TEST(test_codec__an_envelope_is_written_and_read_as_protobuf_c_does)
 {
-    (void)state;
     struct rand_state r = {SEED};
     uint8_t body[300] = {0};
     unsigned read = 0;
@@ -599,9 +579,8 @@ static bool flat_agrees(const ProtobufCMessageDescriptor *d, const uint8_t *body
     return true;
 }
 
-static void test_codec__flat_messages_are_packed_and_unpacked_as_protobuf_c_does(void **state)
+TEST(test_codec__flat_messages_are_packed_and_unpacked_as_protobuf_c_does)
 {
-    (void)state;
     /* Between them they have each type of field, a part, lists, and tags of two bytes. */
     static const struct {
         enum msg_kind kind;
@@ -629,29 +608,3 @@ static void test_codec__flat_messages_are_packed_and_unpacked_as_protobuf_c_does
         assert_in_range(taken, 1, MUTATIONS - 1);
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_codec__every_golden_line_is_read_and_written_unchanged),
-    cmocka_unit_test(test_codec__every_kind_has_its_golden_bytes),
-    cmocka_unit_test(test_codec__every_kind_survives_a_round_trip),
-    cmocka_unit_test(test_codec__a_kind_is_accepted_only_on_its_links),
-    cmocka_unit_test(test_codec__the_largest_message_fits),
-    cmocka_unit_test(test_codec__a_buffer_that_is_too_small_gives_err_full),
-    cmocka_unit_test(test_codec__unknown_kinds_give_err_unknown),
-    cmocka_unit_test(test_codec__unknown_fields_are_refused),
-    cmocka_unit_test(test_codec__fields_of_the_next_version_are_skipped),
-    cmocka_unit_test(test_codec__values_out_of_bounds_are_refused),
-    cmocka_unit_test(test_codec__strings_must_fit_and_be_utf8_without_control_characters),
-    cmocka_unit_test(test_codec__too_many_parts_are_refused),
-    cmocka_unit_test(test_codec__an_oversized_item_is_refused_before_parsing),
-    cmocka_unit_test(test_codec__a_frame_without_a_batch_has_an_empty_one),
-    cmocka_unit_test(test_codec__a_frame_carries_a_batch_in_order),
-    cmocka_unit_test(test_codec__a_frame_too_big_for_its_link_or_of_unknown_kind_is_refused),
-    cmocka_unit_test(test_codec__adjacent_protocol_versions_understand_each_other),
-    cmocka_unit_test(test_codec__a_frame_of_the_next_version_is_understood),
-    cmocka_unit_test(test_codec__an_envelope_is_written_and_read_as_protobuf_c_does),
-    cmocka_unit_test(test_codec__flat_messages_are_packed_and_unpacked_as_protobuf_c_does),
-    cmocka_unit_test(test_codec__garbage_never_crashes_or_decodes_out_of_bounds),
-};
-
-UNIT_MAIN(tests);

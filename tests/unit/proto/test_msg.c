@@ -4,9 +4,8 @@
 #include <ctype.h>
 #include <string.h>
 
-static void test_msg__names_are_unique_and_lower_snake_case(void **state)
+TEST(test_msg__names_are_unique_and_lower_snake_case)
 {
-    (void)state;
     for (unsigned kind = MSG_NONE; kind < MSG_COUNT; kind++) {
         const char *name = msg_name((enum msg_kind)kind);
         assert_true(islower((unsigned char)name[0]));
@@ -21,9 +20,8 @@ static void test_msg__names_are_unique_and_lower_snake_case(void **state)
     assert_string_equal(msg_name(MSG_STATION_REGISTER), "station_register");
 }
 
-static void test_msg__an_invalid_kind_has_no_name_and_no_link(void **state)
+TEST(test_msg__an_invalid_kind_has_no_name_and_no_link)
 {
-    (void)state;
     static const unsigned kinds[] = {MSG_COUNT, MSG_COUNT + 1, UINT32_MAX};
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         assert_string_equal(msg_name((enum msg_kind)kinds[i]), "?");
@@ -45,9 +43,8 @@ static const struct {
     {"op_", LINK_OPERATOR},     {"lease_", LINK_MEMBER},     {"snapshot_", LINK_LOCAL},
 };
 
-static void test_msg__a_kind_uses_the_link_that_its_name_prefix_implies(void **state)
+TEST(test_msg__a_kind_uses_the_link_that_its_name_prefix_implies)
 {
-    (void)state;
     for (unsigned kind = MSG_NONE + 1; kind < MSG_COUNT; kind++) {
         const char *name = msg_name((enum msg_kind)kind);
         unsigned links = 0;
@@ -75,9 +72,8 @@ static void test_msg__a_kind_uses_the_link_that_its_name_prefix_implies(void **s
     }
 }
 
-static void test_msg__links_have_unique_names_and_ports_and_a_frame_limit(void **state)
+TEST(test_msg__links_have_unique_names_and_ports_and_a_frame_limit)
 {
-    (void)state;
     for (int link = 0; link < LINK_COUNT; link++) {
         assert_true(strlen(msg_link_name((enum link)link)) > 0);
         assert_true(msg_link_frame_max((enum link)link) >= 65536);
@@ -92,12 +88,3 @@ static void test_msg__links_have_unique_names_and_ports_and_a_frame_limit(void *
         assert_true((msg_link_port((enum link)link) == 0) == (link == LINK_LOCAL));
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_msg__names_are_unique_and_lower_snake_case),
-    cmocka_unit_test(test_msg__an_invalid_kind_has_no_name_and_no_link),
-    cmocka_unit_test(test_msg__a_kind_uses_the_link_that_its_name_prefix_implies),
-    cmocka_unit_test(test_msg__links_have_unique_names_and_ports_and_a_frame_limit),
-};
-
-UNIT_MAIN(tests);

@@ -22,9 +22,8 @@ static bool may(const struct topology *t, enum link link, uint16_t dialler, uint
     return peers_may_dial(t, link, (struct proc_id){dialler}, (struct proc_id){listener});
 }
 
-static void test_peers__the_links_of_the_protocol_are_allowed(void **state)
+TEST(test_peers__the_links_of_the_protocol_are_allowed)
 {
-    (void)state;
     static struct topology t;
     fill(&t);
 
@@ -39,9 +38,8 @@ static void test_peers__the_links_of_the_protocol_are_allowed(void **state)
     assert_true(may(&t, LINK_OPERATOR, RECORDER, FLEET));
 }
 
-static void test_peers__no_other_link_is_allowed(void **state)
+TEST(test_peers__no_other_link_is_allowed)
 {
-    (void)state;
     static struct topology t;
     unsigned allowed = 0;
     fill(&t);
@@ -59,18 +57,16 @@ static void test_peers__no_other_link_is_allowed(void **state)
     assert_int_equal(allowed, 30);
 }
 
-static void test_peers__a_pg_side_has_one_cti_manager(void **state)
+TEST(test_peers__a_pg_side_has_one_cti_manager)
 {
-    (void)state;
     static struct topology t;
     fill(&t);
     assert_false(may(&t, LINK_JTAPI, PGA, SUB2));
     assert_false(may(&t, LINK_JTAPI, FLEET, SUB1));
 }
 
-static void test_peers__a_node_without_a_callmanager_has_no_station_or_sdl_links(void **state)
+TEST(test_peers__a_node_without_a_callmanager_has_no_station_or_sdl_links)
 {
-    (void)state;
     static struct topology t;
     fill(&t);
     t.procs[PUB - 1].callmanager = false;
@@ -80,12 +76,3 @@ static void test_peers__a_node_without_a_callmanager_has_no_station_or_sdl_links
     assert_false(may(&t, LINK_SDL, PUB, SUB1));
     assert_true(may(&t, LINK_MEMBER, PUB, SUB1));
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_peers__the_links_of_the_protocol_are_allowed),
-    cmocka_unit_test(test_peers__no_other_link_is_allowed),
-    cmocka_unit_test(test_peers__a_pg_side_has_one_cti_manager),
-    cmocka_unit_test(test_peers__a_node_without_a_callmanager_has_no_station_or_sdl_links),
-};
-
-UNIT_MAIN(tests);

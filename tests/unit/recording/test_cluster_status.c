@@ -48,39 +48,34 @@ static bool healthy(void)
     return cluster_status_healthy(&cluster_status, &topology, &homes, why);
 }
 
-static void test_cluster_status__a_cluster_without_faults_is_healthy(void **state)
+TEST_WITH(test_cluster_status__a_cluster_without_faults_is_healthy, healthy_cluster, NULL)
 {
-    (void)state;
     assert_true(healthy());
     assert_string_equal(why, "");
 }
 
-static void test_cluster_status__a_dead_node_is_named(void **state)
+TEST_WITH(test_cluster_status__a_dead_node_is_named, healthy_cluster, NULL)
 {
-    (void)state;
     proc("sub2")->state = CLUSTER_STATUS_DOWN;
     assert_false(healthy());
     assert_string_equal(why, "sub2 is down");
 }
 
-static void test_cluster_status__a_cluster_is_healthy_without_its_recorder(void **state)
+TEST_WITH(test_cluster_status__a_cluster_is_healthy_without_its_recorder, healthy_cluster, NULL)
 {
-    (void)state;
     proc("recorder")->state = CLUSTER_STATUS_DOWN;
     assert_true(healthy());
 }
 
-static void test_cluster_status__a_crashed_service_is_named(void **state)
+TEST_WITH(test_cluster_status__a_crashed_service_is_named, healthy_cluster, NULL)
 {
-    (void)state;
     proc("sub1")->node.callmanager = false;
     assert_false(healthy());
     assert_string_equal(why, "the CallManager of sub1 is down");
 }
 
-static void test_cluster_status__every_process_that_is_not_up_is_named(void **state)
+TEST_WITH(test_cluster_status__every_process_that_is_not_up_is_named, healthy_cluster, NULL)
 {
-    (void)state;
     proc("sub2")->state = CLUSTER_STATUS_HUNG;
     proc("icma")->state = CLUSTER_STATUS_DOWN;
     proc("recorder")->state = CLUSTER_STATUS_DOWN;
@@ -88,50 +83,45 @@ static void test_cluster_status__every_process_that_is_not_up_is_named(void **st
     assert_string_equal(why, "sub2 is hung, icma is down");
 }
 
-static void test_cluster_status__no_leader_is_not_healthy(void **state)
+TEST_WITH(test_cluster_status__no_leader_is_not_healthy, healthy_cluster, NULL)
 {
-    (void)state;
     cluster_status.leader.v = 0;
     assert_false(healthy());
     assert_string_equal(why, "there is no Raft leader");
 }
 
-static void test_cluster_status__two_standby_sides_are_not_healthy(void **state)
+TEST_WITH(test_cluster_status__two_standby_sides_are_not_healthy, healthy_cluster, NULL)
 {
-    (void)state;
     proc("pga")->pg.active = false;
     assert_false(healthy());
     assert_string_equal(why, "no side of PG pair 5000 is active");
 }
 
-static void test_cluster_status__missing_monitors_are_not_healthy(void **state)
+TEST_WITH(test_cluster_status__missing_monitors_are_not_healthy, healthy_cluster, NULL)
 {
-    (void)state;
     proc("pga")->pg.monitors = 23;
     assert_false(healthy());
     assert_string_equal(why, "pga has 23 of 24 monitors");
 }
 
-static void test_cluster_status__only_devices_in_a_call_may_be_on_a_backup_node(void **state)
+TEST_WITH(test_cluster_status__only_devices_in_a_call_may_be_on_a_backup_node, healthy_cluster,
+          NULL)
 {
-    (void)state;
     homes.at_home = 60;
     assert_false(healthy());
     homes.away_busy = 4;
     assert_true(healthy());
 }
 
-static void test_cluster_status__agents_must_be_logged_in(void **state)
+TEST_WITH(test_cluster_status__agents_must_be_logged_in, healthy_cluster, NULL)
 {
-    (void)state;
     cluster_status.agents_logged_in = 19;
     assert_false(healthy());
     assert_string_equal(why, "19 of 20 agents are logged in");
 }
 
-static void test_cluster_status__sip_phones_and_their_agents_may_be_absent(void **state)
+TEST_WITH(test_cluster_status__sip_phones_and_their_agents_may_be_absent, healthy_cluster, NULL)
 {
-    (void)state;
     static struct msg_op_device rows[64];
     const struct device_id absent = topology.agents[0].phone;
     const struct device_id elsewhere = topology.agents[1].phone;
@@ -161,9 +151,8 @@ static void test_cluster_status__sip_phones_and_their_agents_may_be_absent(void 
     assert_false(healthy());
 }
 
-static void test_cluster_status__a_leader_of_an_earlier_era_is_named(void **state)
+TEST_WITH(test_cluster_status__a_leader_of_an_earlier_era_is_named, healthy_cluster, NULL)
 {
-    (void)state;
     proc("sub1")->node.raft = RAFT_STATE_LEADER;
     proc("sub1")->node.applied = 14;
     proc("sub2")->node.applied = 15;
@@ -173,26 +162,3 @@ static void test_cluster_status__a_leader_of_an_earlier_era_is_named(void **stat
     assert_false(healthy());
     assert_non_null(strstr(why, "sub1 leads members from before a recovery"));
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test_setup(test_cluster_status__sip_phones_and_their_agents_may_be_absent,
-                           healthy_cluster),
-    cmocka_unit_test_setup(test_cluster_status__a_cluster_without_faults_is_healthy,
-                           healthy_cluster),
-    cmocka_unit_test_setup(test_cluster_status__a_dead_node_is_named, healthy_cluster),
-    cmocka_unit_test_setup(test_cluster_status__a_cluster_is_healthy_without_its_recorder,
-                           healthy_cluster),
-    cmocka_unit_test_setup(test_cluster_status__a_crashed_service_is_named, healthy_cluster),
-    cmocka_unit_test_setup(test_cluster_status__every_process_that_is_not_up_is_named,
-                           healthy_cluster),
-    cmocka_unit_test_setup(test_cluster_status__no_leader_is_not_healthy, healthy_cluster),
-    cmocka_unit_test_setup(test_cluster_status__two_standby_sides_are_not_healthy, healthy_cluster),
-    cmocka_unit_test_setup(test_cluster_status__missing_monitors_are_not_healthy, healthy_cluster),
-    cmocka_unit_test_setup(test_cluster_status__only_devices_in_a_call_may_be_on_a_backup_node,
-                           healthy_cluster),
-    cmocka_unit_test_setup(test_cluster_status__agents_must_be_logged_in, healthy_cluster),
-    cmocka_unit_test_setup(test_cluster_status__a_leader_of_an_earlier_era_is_named,
-                           healthy_cluster),
-};
-
-UNIT_MAIN(tests);

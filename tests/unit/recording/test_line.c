@@ -6,9 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
-static void test_line__a_timestamp_survives_formatting_and_parsing(void **state)
+TEST(test_line__a_timestamp_survives_formatting_and_parsing)
 {
-    (void)state;
     static const int64_t times[] = {-1,
                                     -1000000,
                                     -1500000,
@@ -27,9 +26,8 @@ static void test_line__a_timestamp_survives_formatting_and_parsing(void **state)
     }
 }
 
-static void test_line__a_malformed_or_impossible_date_is_refused(void **state)
+TEST(test_line__a_malformed_or_impossible_date_is_refused)
 {
-    (void)state;
     static const char *const bad[] = {"",
                                       "today",
                                       "2026-11-23",
@@ -60,9 +58,8 @@ static enum err event(const char *at_us, struct event *ret)
     return line_event(&good_topology, text, (size_t)n, ret);
 }
 
-static void test_line__an_event_with_an_invalid_at_us_is_refused(void **state)
+TEST(test_line__an_event_with_an_invalid_at_us_is_refused)
 {
-    (void)state;
     static const char *const bad[] = {
         "-1", "9007199254740993", "9223372036854775807", "\"1\"", "1.5", "null"};
     struct event e = {0};
@@ -87,9 +84,8 @@ static enum err leg(const char *gap_ms, struct history_leg *ret)
     return line_leg(&good_topology, text, (size_t)n, ret);
 }
 
-static void test_line__a_media_gap_out_of_range_is_refused(void **state)
+TEST(test_line__a_media_gap_out_of_range_is_refused)
 {
-    (void)state;
     struct history_leg l = {0};
     good_run_make();
 
@@ -100,12 +96,3 @@ static void test_line__a_media_gap_out_of_range_is_refused(void **state)
     assert_int_equal(leg("-1", &l), ERR_INVALID);
     assert_int_equal(l.gap_us, 20000);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_line__a_timestamp_survives_formatting_and_parsing),
-    cmocka_unit_test(test_line__a_malformed_or_impossible_date_is_refused),
-    cmocka_unit_test(test_line__an_event_with_an_invalid_at_us_is_refused),
-    cmocka_unit_test(test_line__a_media_gap_out_of_range_is_refused),
-};
-
-UNIT_MAIN(tests);

@@ -46,9 +46,8 @@ static int tear_down(void **state)
     return 0;
 }
 
-static void test_lives__events_of_an_earlier_boot_predate_the_run(void **state)
+TEST_WITH(test_lives__events_of_an_earlier_boot_predate_the_run, set_up, tear_down)
 {
-    (void)state;
     add(GOOD_FLEET, 1, 11, 500000, 0);
     add(GOOD_FLEET, 2, 22, 60, 120); /* the machine booted a minute before */
     add(GOOD_GUEST, 11, 0, 500010, 10);
@@ -65,9 +64,8 @@ static void test_lives__events_of_an_earlier_boot_predate_the_run(void **state)
     assert_null(lives_of(&lives, GOOD_FLEET, (struct incarnation){3}));
 }
 
-static void test_lives__a_wall_clock_step_does_not_shift_event_times(void **state)
+TEST_WITH(test_lives__a_wall_clock_step_does_not_shift_event_times, set_up, tear_down)
 {
-    (void)state;
     add(GOOD_FLEET, 1, 22, 60, 60);
     add(GOOD_PGA, 1, 22, 60, 60);
     add(GOOD_PGA, 2, 22, 90, 120);   /* the wall clock stepped 30 s forward */
@@ -81,9 +79,8 @@ static void test_lives__a_wall_clock_step_does_not_shift_event_times(void **stat
     }
 }
 
-static void test_lives__an_unmeasured_machine_is_aligned_by_its_wall_clock(void **state)
+TEST_WITH(test_lives__an_unmeasured_machine_is_aligned_by_its_wall_clock, set_up, tear_down)
 {
-    (void)state;
     add(GOOD_FLEET, 1, 22, 60, 60);
     add(GOOD_PUB, 1, 33, 7000, 61);
 
@@ -95,9 +92,8 @@ static void test_lives__an_unmeasured_machine_is_aligned_by_its_wall_clock(void 
     assert_int_equal(lives_moment(&lives, NULL, WALL - 40 * S, 100 * S), 60 * S);
 }
 
-static void test_lives__events_without_clock_numbers_are_aligned_by_wall_clock(void **state)
+TEST_WITH(test_lives__events_without_clock_numbers_are_aligned_by_wall_clock, set_up, tear_down)
 {
-    (void)state;
     add(GOOD_FLEET, 1, 0, 60, 60);
     add(GOOD_PUB, 1, 0, 7000, 61);
     add(GOOD_SUB1, 1, 0, 63, 66); /* an offset of 3 s still counts as the same clock */
@@ -108,14 +104,3 @@ static void test_lives__events_without_clock_numbers_are_aligned_by_wall_clock(v
     assert_int_equal(events[1].at.us, 61 * S);
     assert_int_equal(events[2].at.us, 63 * S);
 }
-
-#define LIVES_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-static const struct CMUnitTest tests[] = {
-    LIVES_TEST(test_lives__events_of_an_earlier_boot_predate_the_run),
-    LIVES_TEST(test_lives__a_wall_clock_step_does_not_shift_event_times),
-    LIVES_TEST(test_lives__an_unmeasured_machine_is_aligned_by_its_wall_clock),
-    LIVES_TEST(test_lives__events_without_clock_numbers_are_aligned_by_wall_clock),
-};
-
-UNIT_MAIN(tests);

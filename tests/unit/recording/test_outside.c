@@ -69,9 +69,8 @@ static void is(size_t nth, enum event_kind kind, const char *what, int64_t at_us
     assert_int_equal(found[nth].at.us, at_us);
 }
 
-static void test_outside__an_unordered_restart_is_a_crash_dated_at_the_link_loss(void **state)
+TEST_WITH(test_outside__an_unordered_restart_is_a_crash_dated_at_the_link_loss, set_up, tear_down)
 {
-    (void)state;
     add(EVENT_LINK_DOWN, GOOD_ICMA, 20)->peer = GOOD_PGA;
     add(EVENT_PROCESS_START, GOOD_PGA, 30)->incarnation.v = 2;
     add(EVENT_LINK_UP, GOOD_ICMA, 31)->peer = GOOD_PGA;
@@ -80,9 +79,8 @@ static void test_outside__an_unordered_restart_is_a_crash_dated_at_the_link_loss
     is(0, EVENT_FAULT, "crash", 20 * S - 1);
 }
 
-static void test_outside__a_process_that_loses_its_links_for_good_has_crashed(void **state)
+TEST_WITH(test_outside__a_process_that_loses_its_links_for_good_has_crashed, set_up, tear_down)
 {
-    (void)state;
     add(EVENT_LINK_DOWN, GOOD_ICMA, 20)->peer = GOOD_PGA;
     add(EVENT_MONITORS, GOOD_ICMA, 40);
     look();
@@ -90,9 +88,8 @@ static void test_outside__a_process_that_loses_its_links_for_good_has_crashed(vo
     is(0, EVENT_FAULT, "crash", 20 * S - 1);
 }
 
-static void test_outside__a_rebooted_or_unreachable_machine_counts_as_a_power_cut(void **state)
+TEST_WITH(test_outside__a_rebooted_or_unreachable_machine_counts_as_a_power_cut, set_up, tear_down)
 {
-    (void)state;
     add(EVENT_LINK_DOWN, GOOD_ICMA, 20)->peer = GOOD_PGA;
     struct event *again = add(EVENT_PROCESS_START, GOOD_PGA, 30);
     again->incarnation.v = 2;
@@ -124,9 +121,8 @@ static void back(const char *how, int64_t at_s)
 
 /* A machine that loses power closes no connections, so its peers time out one by one, much
  * later. */
-static void test_outside__a_power_cut_is_dated_at_the_last_message_to_any_peer(void **state)
+TEST_WITH(test_outside__a_power_cut_is_dated_at_the_last_message_to_any_peer, set_up, tear_down)
 {
-    (void)state;
     lost(GOOD_ICMA, REASON_TIMEOUT, 30, 18);
     lost(GOOD_SUB1, REASON_TIMEOUT, 40, 27);
     lost(GOOD_PGB, REASON_TIMEOUT, 41, 30);
@@ -137,9 +133,9 @@ static void test_outside__a_power_cut_is_dated_at_the_last_message_to_any_peer(v
     is(0, EVENT_FAULT, "power", 13 * S);
 }
 
-static void test_outside__a_restart_before_any_timeout_is_dated_at_the_last_message(void **state)
+TEST_WITH(test_outside__a_restart_before_any_timeout_is_dated_at_the_last_message, set_up,
+          tear_down)
 {
-    (void)state;
     static const char *const ends[][2] = {{OUTSIDE_BOOT, "power"}, {"", "crash"}};
     for (size_t i = 0; i < 2; i++) {
         free(found);
@@ -155,9 +151,8 @@ static void test_outside__a_restart_before_any_timeout_is_dated_at_the_last_mess
     }
 }
 
-static void test_outside__an_injected_fault_is_not_inferred_a_second_time(void **state)
+TEST_WITH(test_outside__an_injected_fault_is_not_inferred_a_second_time, set_up, tear_down)
 {
-    (void)state;
     ordered(EVENT_FAULT, GOOD_PGA, "stop", 12); /* pga stops 7 s later */
     add(EVENT_PROCESS_STOP, GOOD_PGA, 19);
     add(EVENT_LINK_DOWN, GOOD_ICMA, 20)->peer = GOOD_PGA;
@@ -169,9 +164,8 @@ static void test_outside__an_injected_fault_is_not_inferred_a_second_time(void *
     assert_int_equal(found_n, 0);
 }
 
-static void test_outside__an_injected_crash_explains_only_one_restart(void **state)
+TEST_WITH(test_outside__an_injected_crash_explains_only_one_restart, set_up, tear_down)
 {
-    (void)state;
     ordered(EVENT_FAULT, GOOD_PGA, "crash", 12);
     add(EVENT_PROCESS_START, GOOD_PGA, 15)->incarnation.v = 2;
     add(EVENT_PROCESS_START, GOOD_PGA, 30)->incarnation.v = 3;
@@ -180,9 +174,8 @@ static void test_outside__an_injected_crash_explains_only_one_restart(void **sta
     is(0, EVENT_FAULT, "crash", 15 * S);
 }
 
-static void test_outside__an_event_loop_that_is_seconds_late_counts_as_a_hang(void **state)
+TEST_WITH(test_outside__an_event_loop_that_is_seconds_late_counts_as_a_hang, set_up, tear_down)
 {
-    (void)state;
     add(EVENT_LOOP_LATE, GOOD_PGA, 20)->value = 4 * S;
     add(EVENT_LOOP_LATE, GOOD_PGA, 30)->value = S / 10; /* a busy machine */
     look();
@@ -191,9 +184,8 @@ static void test_outside__an_event_loop_that_is_seconds_late_counts_as_a_hang(vo
     is(1, EVENT_HEAL, "hang", 20 * S);
 }
 
-static void test_outside__an_idle_or_partitioned_process_has_not_crashed(void **state)
+TEST_WITH(test_outside__an_idle_or_partitioned_process_has_not_crashed, set_up, tear_down)
 {
-    (void)state;
     add(EVENT_LINK_UP, GOOD_SUB1, 11)->peer = GOOD_PGA;
     add(EVENT_LINK_DOWN, GOOD_ICMA, 20)->peer = GOOD_PGA;
     add(EVENT_MONITORS, GOOD_SUB1, 40); /* sub1 still has its session with pga */
@@ -207,9 +199,9 @@ static void test_outside__an_idle_or_partitioned_process_has_not_crashed(void **
     assert_int_equal(found_n, 0);
 }
 
-static void test_outside__an_injected_power_cut_is_moved_to_the_last_event_or_message(void **state)
+TEST_WITH(test_outside__an_injected_power_cut_is_moved_to_the_last_event_or_message, set_up,
+          tear_down)
 {
-    (void)state;
     const struct event *cut = &events[n];
     ordered(EVENT_FAULT, GOOD_PGA, "power", 11);
     assert_false(outside_date_power_cuts(events, n));
@@ -228,9 +220,8 @@ static void test_outside__an_injected_power_cut_is_moved_to_the_last_event_or_me
 }
 
 /* STALE_LINK is an orderly close: the peer is alive. */
-static void test_outside__a_process_that_closes_a_link_in_order_has_not_crashed(void **state)
+TEST_WITH(test_outside__a_process_that_closes_a_link_in_order_has_not_crashed, set_up, tear_down)
 {
-    (void)state;
     struct event *e = add(EVENT_LINK_DOWN, GOOD_ICMA, 20);
     e->peer = GOOD_PGA;
     e->reason = REASON_STALE_LINK;
@@ -239,9 +230,8 @@ static void test_outside__a_process_that_closes_a_link_in_order_has_not_crashed(
     assert_int_equal(found_n, 0);
 }
 
-static void test_outside__a_stop_is_no_crash_although_the_services_end_after_it(void **state)
+TEST_WITH(test_outside__a_stop_is_no_crash_although_the_services_end_after_it, set_up, tear_down)
 {
-    (void)state;
     add(EVENT_PROCESS_STOP, GOOD_PGA, 20);
     add(EVENT_SERVICE_STOP, GOOD_PGA, 20);
     add(EVENT_PROCESS_START, GOOD_PGA, 30)->incarnation.v = 2;
@@ -251,32 +241,11 @@ static void test_outside__a_stop_is_no_crash_although_the_services_end_after_it(
     is(0, EVENT_FAULT, "stop", 20 * S);
 }
 
-static void test_outside__an_orderly_shutdown_of_the_cluster_is_no_fault(void **state)
+TEST_WITH(test_outside__an_orderly_shutdown_of_the_cluster_is_no_fault, set_up, tear_down)
 {
-    (void)state;
     add(EVENT_PROCESS_STOP, GOOD_PGA, 20);
     add(EVENT_LINK_DOWN, GOOD_ICMA, 20)->peer = GOOD_PGA;
     add(EVENT_PROCESS_STOP, GOOD_ICMA, 21);
     look();
     assert_int_equal(found_n, 0);
 }
-
-#define OUTSIDE_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-static const struct CMUnitTest tests[] = {
-    OUTSIDE_TEST(test_outside__an_unordered_restart_is_a_crash_dated_at_the_link_loss),
-    OUTSIDE_TEST(test_outside__a_process_that_loses_its_links_for_good_has_crashed),
-    OUTSIDE_TEST(test_outside__a_rebooted_or_unreachable_machine_counts_as_a_power_cut),
-    OUTSIDE_TEST(test_outside__a_power_cut_is_dated_at_the_last_message_to_any_peer),
-    OUTSIDE_TEST(test_outside__a_restart_before_any_timeout_is_dated_at_the_last_message),
-    OUTSIDE_TEST(test_outside__an_injected_fault_is_not_inferred_a_second_time),
-    OUTSIDE_TEST(test_outside__an_injected_crash_explains_only_one_restart),
-    OUTSIDE_TEST(test_outside__an_event_loop_that_is_seconds_late_counts_as_a_hang),
-    OUTSIDE_TEST(test_outside__an_idle_or_partitioned_process_has_not_crashed),
-    OUTSIDE_TEST(test_outside__an_injected_power_cut_is_moved_to_the_last_event_or_message),
-    OUTSIDE_TEST(test_outside__a_process_that_closes_a_link_in_order_has_not_crashed),
-    OUTSIDE_TEST(test_outside__a_stop_is_no_crash_although_the_services_end_after_it),
-    OUTSIDE_TEST(test_outside__an_orderly_shutdown_of_the_cluster_is_no_fault),
-};
-
-UNIT_MAIN(tests);

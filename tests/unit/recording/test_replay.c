@@ -97,9 +97,8 @@ static void becomes(uint32_t device, uint64_t call, enum leg state, int64_t at)
     leg(EVENT_CALL_STATE, device, call, at)->value = state;
 }
 
-static void test_replay__before_the_fault_all_devices_are_on_their_primary_node(void **state)
+TEST_WITH(test_replay__before_the_fault_all_devices_are_on_their_primary_node, set_up, tear_down)
 {
-    (void)state;
     seek(GOOD_FAULT - 1);
     char why[CLUSTER_STATUS_WHY_LEN];
 
@@ -128,9 +127,8 @@ static void test_replay__before_the_fault_all_devices_are_on_their_primary_node(
     assert_true(healthy);
 }
 
-static void test_replay__a_killed_node_is_down_and_has_no_status(void **state)
+TEST_WITH(test_replay__a_killed_node_is_down_and_has_no_status, set_up, tear_down)
 {
-    (void)state;
     char why[CLUSTER_STATUS_WHY_LEN];
     seek(GOOD_FAULT + 1);
 
@@ -146,9 +144,8 @@ static void test_replay__a_killed_node_is_down_and_has_no_status(void **state)
 }
 
 /* conforms: 57 */
-static void test_replay__during_a_failover_only_some_phones_have_moved(void **state)
+TEST_WITH(test_replay__during_a_failover_only_some_phones_have_moved, set_up, tear_down)
 {
-    (void)state;
     /* Device d registers 120 + 7 d ms after the fault; the first one is in a call. */
     seek(GOOD_FAULT + 120 * GOOD_MS + 7 * 12 * GOOD_MS);
 
@@ -164,9 +161,8 @@ static void test_replay__during_a_failover_only_some_phones_have_moved(void **st
     assert_int_equal(devices[12].since_us, 1013 * GOOD_MS);
 }
 
-static void test_replay__a_node_shows_the_registry_at_its_applied_index(void **state)
+TEST_WITH(test_replay__a_node_shows_the_registry_at_its_applied_index, set_up, tear_down)
 {
-    (void)state;
     /* sub1 has restarted and applies the log again; no other node logs these entries a second
      * time. */
     const int64_t shown = 10 + GOOD_PHONES + GOOD_GATEWAYS + 5; /* up to the fifth move */
@@ -182,9 +178,8 @@ static void test_replay__a_node_shows_the_registry_at_its_applied_index(void **s
     assert_true(cluster_status_lag(&cluster_status, GOOD_SUB1) > 0);
 }
 
-static void test_replay__the_state_hash_is_shown_only_for_the_applied_index(void **state)
+TEST_WITH(test_replay__the_state_hash_is_shown_only_for_the_applied_index, set_up, tear_down)
 {
-    (void)state;
     seek(2000 * GOOD_MS);
     assert_int_equal(proc(GOOD_PUB)->node.hash, proc(GOOD_PUB)->node.applied * 7919);
 
@@ -192,9 +187,8 @@ static void test_replay__the_state_hash_is_shown_only_for_the_applied_index(void
     assert_int_equal(proc(GOOD_PUB)->node.hash, 0);
 }
 
-static void test_replay__a_process_without_links_or_further_events_is_down(void **state)
+TEST_WITH(test_replay__a_process_without_links_or_further_events_is_down, set_up, tear_down)
 {
-    (void)state;
     good_run_event(EVENT_LINK_DOWN, GOOD_PGA, 50000 * GOOD_MS)->peer = GOOD_PGB;
     good_run_event(EVENT_LINK_DOWN, GOOD_ICMA, 50000 * GOOD_MS)->peer = GOOD_PGB;
     struct event *again = good_run_event(EVENT_PROCESS_START, GOOD_PGB, 55000 * GOOD_MS);
@@ -211,18 +205,16 @@ static void test_replay__a_process_without_links_or_further_events_is_down(void 
     assert_false(proc(GOOD_PGB)->pg.active);
 }
 
-static void test_replay__a_process_that_loses_a_link_but_logs_on_is_up(void **state)
+TEST_WITH(test_replay__a_process_that_loses_a_link_but_logs_on_is_up, set_up, tear_down)
 {
-    (void)state;
     good_run_event(EVENT_LINK_DOWN, GOOD_FLEET, 15000 * GOOD_MS)->peer = GOOD_PGA;
 
     seek(15000 * GOOD_MS);
     assert_int_equal(proc(GOOD_PGA)->state, CLUSTER_STATUS_UP);
 }
 
-static void test_replay__a_hung_process_is_hung_until_it_is_healed(void **state)
+TEST_WITH(test_replay__a_hung_process_is_hung_until_it_is_healed, set_up, tear_down)
 {
-    (void)state;
     struct event *hang = good_run_event(EVENT_FAULT, GOOD_GUEST, 50000 * GOOD_MS);
     hang->peer = GOOD_SUB2;
     text(hang, "hang");
@@ -236,9 +228,8 @@ static void test_replay__a_hung_process_is_hung_until_it_is_healed(void **state)
     assert_int_equal(proc(GOOD_SUB2)->state, CLUSTER_STATUS_UP);
 }
 
-static void test_replay__a_service_crash_leaves_its_process_up(void **state)
+TEST_WITH(test_replay__a_service_crash_leaves_its_process_up, set_up, tear_down)
 {
-    (void)state;
     text(good_run_event(EVENT_SERVICE_CRASH, GOOD_SUB1, 15000 * GOOD_MS), "callmanager");
 
     seek(15000 * GOOD_MS);
@@ -248,9 +239,8 @@ static void test_replay__a_service_crash_leaves_its_process_up(void **state)
     assert_int_equal(proc(GOOD_SUB1)->node.phones, 0);
 }
 
-static void test_replay__agents_are_logged_out_and_in_again(void **state)
+TEST_WITH(test_replay__agents_are_logged_out_and_in_again, set_up, tear_down)
 {
-    (void)state;
     seek(GOOD_FAULT - 1);
     replay_agents(replay, &agents, &n);
     assert_int_equal(n, 10);
@@ -275,9 +265,8 @@ static void test_replay__agents_are_logged_out_and_in_again(void **state)
     assert_int_equal(n, 10);
 }
 
-static void test_replay__a_call_goes_from_dialling_to_its_end(void **state)
+TEST_WITH(test_replay__a_call_goes_from_dialling_to_its_end, set_up, tear_down)
 {
-    (void)state;
     dials(2, 0x900, "1003", 50000 * GOOD_MS);
     rings(3, 0x900, "1002", 50010 * GOOD_MS);
     becomes(2, 0x900, LEG_CONNECTED, 51000 * GOOD_MS);
@@ -325,9 +314,8 @@ static void test_replay__a_call_goes_from_dialling_to_its_end(void **state)
     assert_int_equal(calls[0].state, LEG_DIALING);
 }
 
-static void test_replay__a_caller_waits_in_the_queue(void **state)
+TEST_WITH(test_replay__a_caller_waits_in_the_queue, set_up, tear_down)
 {
-    (void)state;
     dials(GOOD_GATEWAY, 0x901, "80001", 50000 * GOOD_MS);
     good_run_event(EVENT_ROUTE_REQUESTED, GOOD_PGB, 50001 * GOOD_MS)->call.v = 0x901;
 
@@ -358,9 +346,8 @@ static void test_replay__a_caller_waits_in_the_queue(void **state)
     assert_int_equal(proc(GOOD_ICMA)->icm.queued, 0);
 }
 
-static void test_replay__a_transferred_leg_is_one_leg(void **state)
+TEST_WITH(test_replay__a_transferred_leg_is_one_leg, set_up, tear_down)
 {
-    (void)state;
     rings(5, 0x902, "1002", 50000 * GOOD_MS);
     becomes(5, 0x902, LEG_CONNECTED, 50100 * GOOD_MS);
     leg(EVENT_MEDIA_BEGIN, 5, 0x903, 51000 * GOOD_MS)->value = 7;
@@ -381,9 +368,8 @@ static void test_replay__a_transferred_leg_is_one_leg(void **state)
     assert_int_equal(n, 0);
 }
 
-static void test_replay__the_calls_of_a_killed_fleet_disappear(void **state)
+TEST_WITH(test_replay__the_calls_of_a_killed_fleet_disappear, set_up, tear_down)
 {
-    (void)state;
     dials(2, 0x904, "1003", 50000 * GOOD_MS);
     struct event *kill = good_run_event(EVENT_FAULT, GOOD_GUEST, 51000 * GOOD_MS);
     kill->peer = GOOD_FLEET;
@@ -404,18 +390,16 @@ static void test_replay__the_calls_of_a_killed_fleet_disappear(void **state)
     assert_int_equal(n, 0);
 }
 
-static void test_replay__a_run_ends_before_its_processes_are_stopped(void **state)
+TEST_WITH(test_replay__a_run_ends_before_its_processes_are_stopped, set_up, tear_down)
 {
-    (void)state;
     good_run_event(EVENT_PROCESS_STOP, GOOD_FLEET, GOOD_END - 1000 * GOOD_MS);
     good_run_finish();
 
     assert_int_equal(run_figures_end(&good), GOOD_END - 1000 * GOOD_MS - 1);
 }
 
-static void test_replay__a_stop_that_is_a_fault_does_not_end_the_run(void **state)
+TEST_WITH(test_replay__a_stop_that_is_a_fault_does_not_end_the_run, set_up, tear_down)
 {
-    (void)state;
     struct event *stop = good_run_event(EVENT_FAULT, GOOD_GUEST, 60000 * GOOD_MS);
     stop->peer = GOOD_PUB;
     text(stop, "stop");
@@ -428,26 +412,3 @@ static void test_replay__a_stop_that_is_a_fault_does_not_end_the_run(void **stat
     good_run_finish();
     assert_int_equal(run_figures_end(&good), GOOD_END);
 }
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-static const struct CMUnitTest tests[] = {
-    TEST(test_replay__before_the_fault_all_devices_are_on_their_primary_node),
-    TEST(test_replay__a_killed_node_is_down_and_has_no_status),
-    TEST(test_replay__during_a_failover_only_some_phones_have_moved),
-    TEST(test_replay__a_node_shows_the_registry_at_its_applied_index),
-    TEST(test_replay__the_state_hash_is_shown_only_for_the_applied_index),
-    TEST(test_replay__a_process_without_links_or_further_events_is_down),
-    TEST(test_replay__a_process_that_loses_a_link_but_logs_on_is_up),
-    TEST(test_replay__a_hung_process_is_hung_until_it_is_healed),
-    TEST(test_replay__a_service_crash_leaves_its_process_up),
-    TEST(test_replay__agents_are_logged_out_and_in_again),
-    TEST(test_replay__a_call_goes_from_dialling_to_its_end),
-    TEST(test_replay__a_caller_waits_in_the_queue),
-    TEST(test_replay__a_transferred_leg_is_one_leg),
-    TEST(test_replay__the_calls_of_a_killed_fleet_disappear),
-    TEST(test_replay__a_run_ends_before_its_processes_are_stopped),
-    TEST(test_replay__a_stop_that_is_a_fault_does_not_end_the_run),
-};
-
-UNIT_MAIN(tests);

@@ -52,9 +52,8 @@ static void append(const char *name, const char *text)
     fclose(f);
 }
 
-static void test_runfile__events_of_all_processes_are_loaded_in_time_order(void **state)
+TEST(test_runfile__events_of_all_processes_are_loaded_in_time_order)
 {
-    (void)state;
     set_up();
     good_files_database(dir);
     good_files_write(dir, 0, INT64_MAX);
@@ -92,9 +91,8 @@ static void test_runfile__events_of_all_processes_are_loaded_in_time_order(void 
     tear_down();
 }
 
-static void test_runfile__an_amended_row_has_another_checksum(void **state)
+TEST(test_runfile__an_amended_row_has_another_checksum)
 {
-    (void)state;
     char before[EVENT_TEXT_LEN];
     set_up();
     good_files_database(dir);
@@ -116,9 +114,8 @@ static void test_runfile__an_amended_row_has_another_checksum(void **state)
     tear_down();
 }
 
-static void test_runfile__a_second_follow_reads_only_new_lines(void **state)
+TEST(test_runfile__a_second_follow_reads_only_new_lines)
 {
-    (void)state;
     set_up();
     good_files_write(dir, 0, GOOD_FAULT);
 
@@ -135,9 +132,8 @@ static void test_runfile__a_second_follow_reads_only_new_lines(void **state)
     tear_down();
 }
 
-static void test_runfile__a_partial_line_is_read_once_it_is_complete(void **state)
+TEST(test_runfile__a_partial_line_is_read_once_it_is_complete)
 {
-    (void)state;
     set_up();
     good_files_write(dir, 0, GOOD_FAULT);
     err_ignore(follow() > 0 ? ERR_OK : ERR_STATE, "only what follows counts here");
@@ -153,9 +149,8 @@ static void test_runfile__a_partial_line_is_read_once_it_is_complete(void **stat
     tear_down();
 }
 
-static void test_runfile__a_line_torn_by_a_crash_is_counted_and_skipped(void **state)
+TEST(test_runfile__a_line_torn_by_a_crash_is_counted_and_skipped)
 {
-    (void)state;
     set_up();
     good_files_write(dir, 0, GOOD_FAULT);
     err_ignore(follow() > 0 ? ERR_OK : ERR_STATE, "only what follows counts here");
@@ -170,9 +165,8 @@ static void test_runfile__a_line_torn_by_a_crash_is_counted_and_skipped(void **s
     tear_down();
 }
 
-static void test_runfile__a_missing_sequence_number_counts_as_a_gap(void **state)
+TEST(test_runfile__a_missing_sequence_number_counts_as_a_gap)
 {
-    (void)state;
     set_up();
     good_files_write(dir, 0, GOOD_FAULT);
     append("pub/events.jsonl",
@@ -187,9 +181,8 @@ static void test_runfile__a_missing_sequence_number_counts_as_a_gap(void **state
     tear_down();
 }
 
-static void test_runfile__missing_lines_of_a_call_log_are_counted(void **state)
+TEST(test_runfile__missing_lines_of_a_call_log_are_counted)
 {
-    (void)state;
     static const char form[] =
         "{\"incarnation\":%d,\"seq\":%d,\"device\":\"SEP000000001001\",\"begin_us\":5,"
         "\"begin\":\"2026-01-01T00:00:00.000005Z\"}\n";
@@ -216,9 +209,8 @@ static void test_runfile__missing_lines_of_a_call_log_are_counted(void **state)
     tear_down();
 }
 
-static void test_runfile__without_a_record_database_the_rows_are_not_known(void **state)
+TEST(test_runfile__without_a_record_database_the_rows_are_not_known)
 {
-    (void)state;
     set_up();
     good_files_write(dir, 0, INT64_MAX);
 
@@ -230,9 +222,8 @@ static void test_runfile__without_a_record_database_the_rows_are_not_known(void 
     tear_down();
 }
 
-static void test_runfile__a_record_database_marked_late_is_not_copied(void **state)
+TEST(test_runfile__a_record_database_marked_late_is_not_copied)
 {
-    (void)state;
     char late[GOOD_PATH + 64];
     set_up();
     good_files_database(dir);
@@ -252,9 +243,8 @@ static void test_runfile__a_record_database_marked_late_is_not_copied(void **sta
     tear_down();
 }
 
-static void test_runfile__times_of_another_machine_are_converted_to_the_fleet_clock(void **state)
+TEST(test_runfile__times_of_another_machine_are_converted_to_the_fleet_clock)
 {
-    (void)state;
     set_up();
     for (size_t i = 0; i < good.events_n; i++) {
         if (proc_id_eq(good_events[i].proc, GOOD_PUB)) {
@@ -271,9 +261,8 @@ static void test_runfile__times_of_another_machine_are_converted_to_the_fleet_cl
     tear_down();
 }
 
-static void test_runfile__a_meta_value_is_stored_and_read_back(void **state)
+TEST(test_runfile__a_meta_value_is_stored_and_read_back)
 {
-    (void)state;
     char value[RUNFILE_META_LEN];
     set_up();
 
@@ -284,9 +273,8 @@ static void test_runfile__a_meta_value_is_stored_and_read_back(void **state)
     tear_down();
 }
 
-static void test_runfile__a_file_that_is_no_database_is_refused(void **state)
+TEST(test_runfile__a_file_that_is_no_database_is_refused)
 {
-    (void)state;
     char path[GOOD_PATH + 16];
     struct runfile *other = NULL;
     set_up();
@@ -310,9 +298,8 @@ static void write_file(const char *path, const char *text)
     fclose(f);
 }
 
-static void test_runfile__the_topology_is_kept_with_the_run(void **state)
+TEST(test_runfile__the_topology_is_kept_with_the_run)
 {
-    (void)state;
     char path[GOOD_PATH + 32];
     set_up();
     snprintf(path, sizeof path, "%s/topology.yaml", dir);
@@ -333,9 +320,8 @@ static void test_runfile__the_topology_is_kept_with_the_run(void **state)
     tear_down();
 }
 
-static void test_runfile__a_read_only_open_changes_and_creates_no_file(void **state)
+TEST(test_runfile__a_read_only_open_changes_and_creates_no_file)
 {
-    (void)state;
     char path[GOOD_PATH + 32];
     struct runfile *look = NULL;
     set_up();
@@ -359,9 +345,8 @@ static void test_runfile__a_read_only_open_changes_and_creates_no_file(void **st
     tear_down();
 }
 
-static void test_runfile__a_read_only_open_of_a_bad_file_returns_the_matching_error(void **state)
+TEST(test_runfile__a_read_only_open_of_a_bad_file_returns_the_matching_error)
 {
-    (void)state;
     char path[GOOD_PATH + 32];
     struct runfile *look = NULL;
     sqlite3 *db = NULL;
@@ -386,9 +371,8 @@ static void test_runfile__a_read_only_open_of_a_bad_file_returns_the_matching_er
     tear_down();
 }
 
-static void test_runfile__a_line_of_a_mebibyte_or_more_is_counted_and_skipped(void **state)
+TEST(test_runfile__a_line_of_a_mebibyte_or_more_is_counted_and_skipped)
 {
-    (void)state;
     static const size_t lengths[] = {1u << 20, 3u << 20};
     static char line[(3u << 20) + 1];
     set_up();
@@ -408,24 +392,3 @@ static void test_runfile__a_line_of_a_mebibyte_or_more_is_counted_and_skipped(vo
 
     tear_down();
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_runfile__the_topology_is_kept_with_the_run),
-    cmocka_unit_test(test_runfile__a_read_only_open_changes_and_creates_no_file),
-    cmocka_unit_test(test_runfile__a_read_only_open_of_a_bad_file_returns_the_matching_error),
-    cmocka_unit_test(test_runfile__events_of_all_processes_are_loaded_in_time_order),
-    cmocka_unit_test(test_runfile__an_amended_row_has_another_checksum),
-    cmocka_unit_test(test_runfile__a_second_follow_reads_only_new_lines),
-    cmocka_unit_test(test_runfile__a_partial_line_is_read_once_it_is_complete),
-    cmocka_unit_test(test_runfile__a_line_torn_by_a_crash_is_counted_and_skipped),
-    cmocka_unit_test(test_runfile__a_missing_sequence_number_counts_as_a_gap),
-    cmocka_unit_test(test_runfile__missing_lines_of_a_call_log_are_counted),
-    cmocka_unit_test(test_runfile__without_a_record_database_the_rows_are_not_known),
-    cmocka_unit_test(test_runfile__a_record_database_marked_late_is_not_copied),
-    cmocka_unit_test(test_runfile__times_of_another_machine_are_converted_to_the_fleet_clock),
-    cmocka_unit_test(test_runfile__a_meta_value_is_stored_and_read_back),
-    cmocka_unit_test(test_runfile__a_file_that_is_no_database_is_refused),
-    cmocka_unit_test(test_runfile__a_line_of_a_mebibyte_or_more_is_counted_and_skipped),
-};
-
-UNIT_MAIN(tests);

@@ -76,10 +76,9 @@ static void check_message(size_t nth, const char *text)
     assert_memory_equal(capture.at[nth].bytes, text, strlen(text));
 }
 
-static void test_sip_capture__every_byte_comes_back(void **state)
+TEST_WITH(test_sip_capture__every_byte_comes_back, set_up, tear_down)
 {
     char bytes[256];
-    (void)state;
     for (size_t i = 0; i < sizeof bytes; i++) {
         bytes[i] = (char)i;
     }
@@ -92,9 +91,8 @@ static void test_sip_capture__every_byte_comes_back(void **state)
     assert_int_equal(capture.at[0].from.port, 5062);
 }
 
-static void test_sip_capture__credentials_are_blanked_in_every_form(void **state)
+TEST_WITH(test_sip_capture__credentials_are_blanked_in_every_form, set_up, tear_down)
 {
-    (void)state;
     keep("Authorization: Digest username=\"desk\",response=\"0af\", uri=\"sip:a;lr\"\r\nTo: b\r\n");
     keep("proxy-authorization :Digest nc=1,\r\n\tRESPONSE = 0af\r\nTo: b\r\n c\r\n");
     keep("Authorization: Basic czNjcmV0\n");
@@ -109,9 +107,8 @@ static void test_sip_capture__credentials_are_blanked_in_every_form(void **state
     check_message(3, "BYE sip:a:xxxxxx@b:5060 SIP/2.0\r\nTo: <sip:b:5060>;x=a@b\r\nf: SIPS:a:xx@b");
 }
 
-static void test_sip_capture__a_storm_is_counted_instead_of_kept(void **state)
+TEST_WITH(test_sip_capture__a_storm_is_counted_instead_of_kept, set_up, tear_down)
 {
-    (void)state;
     for (int i = 0; i < SIP_LOG_PER_SECOND + 7; i++) {
         keep("REGISTER");
     }
@@ -124,11 +121,10 @@ static void test_sip_capture__a_storm_is_counted_instead_of_kept(void **state)
     check_message(SIP_LOG_PER_SECOND, "INVITE");
 }
 
-static void test_sip_capture__only_the_newest_two_files_are_kept(void **state)
+TEST_WITH(test_sip_capture__only_the_newest_two_files_are_kept, set_up, tear_down)
 {
     static char text[SIP_LOG_TEXT_MAX + 1];
     const size_t per_file = SIP_LOG_FILE_MAX / SIP_LOG_TEXT_MAX;
-    (void)state;
     memset(text, 'a', sizeof text);
     for (size_t i = 0; i < 3 * per_file; i++) {
         now_us += 1000000;
@@ -142,9 +138,8 @@ static void test_sip_capture__only_the_newest_two_files_are_kept(void **state)
     check_message(capture.n - 1, "BYE");
 }
 
-static void test_sip_capture__a_torn_line_costs_only_its_message(void **state)
+TEST_WITH(test_sip_capture__a_torn_line_costs_only_its_message, set_up, tear_down)
 {
-    (void)state;
     keep("INVITE");
     assert_int_equal(truncate(folder_file(&cluster, "proc/sub1/" SIP_LOG_FILE), 20), 0);
     start_node(2);
@@ -156,14 +151,13 @@ static void test_sip_capture__a_torn_line_costs_only_its_message(void **state)
     check_message(0, "BYE");
 }
 
-static void test_sip_capture__a_run_has_no_messages_of_earlier_runs(void **state)
+TEST_WITH(test_sip_capture__a_run_has_no_messages_of_earlier_runs, set_up, tear_down)
 {
     struct event start = {.kind = EVENT_PROCESS_START,
                           .proc = topology_proc_named(&topology, "sub1"),
                           .incarnation = {2}};
     const struct history history = {.topology = &topology, .events = &start, .events_n = 1};
     struct runfile *run = NULL;
-    (void)state;
     keep("INVITE");
     start_node(2);
     keep("BYE");
@@ -178,16 +172,3 @@ static void test_sip_capture__a_run_has_no_messages_of_earlier_runs(void **state
     check_message(0, "BYE");
     runfile_free(&run);
 }
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-static const struct CMUnitTest tests[] = {
-    TEST(test_sip_capture__every_byte_comes_back),
-    TEST(test_sip_capture__credentials_are_blanked_in_every_form),
-    TEST(test_sip_capture__a_storm_is_counted_instead_of_kept),
-    TEST(test_sip_capture__only_the_newest_two_files_are_kept),
-    TEST(test_sip_capture__a_torn_line_costs_only_its_message),
-    TEST(test_sip_capture__a_run_has_no_messages_of_earlier_runs),
-};
-
-UNIT_MAIN(tests);

@@ -121,7 +121,7 @@ static const struct registry_device *device(struct fixture *w, uint32_t id)
     return registry_device(&w->registry, (struct device_id){id});
 }
 
-static void test_registry__a_change_of_owner_raises_the_epoch(void **state)
+TEST_WITH(test_registry__a_change_of_owner_raises_the_epoch, setup, teardown)
 {
     struct fixture *w = *state;
     expect(apply(w, 1, reg(5, 1, CM(1), 10)), REASON_NONE, 1);
@@ -139,7 +139,7 @@ static void test_registry__a_change_of_owner_raises_the_epoch(void **state)
                                (struct incarnation){CM(1)}, 1));
 }
 
-static void test_registry__a_repeated_registration_keeps_its_epoch(void **state)
+TEST_WITH(test_registry__a_repeated_registration_keeps_its_epoch, setup, teardown)
 {
     struct fixture *w = *state;
     expect(apply(w, 1, reg(5, 1, CM(1), 10)), REASON_NONE, 1);
@@ -151,7 +151,7 @@ static void test_registry__a_repeated_registration_keeps_its_epoch(void **state)
     expect(apply(w, 1, reg(5, 1, CM(1), 11)), REASON_NONE, 2);
 }
 
-static void test_registry__a_registration_with_an_old_counter_is_refused(void **state)
+TEST_WITH(test_registry__a_registration_with_an_old_counter_is_refused, setup, teardown)
 {
     struct fixture *w = *state;
     expect(apply(w, 2, reg(5, 2, CM(2), 11)), REASON_NONE, 1);
@@ -169,7 +169,7 @@ static struct msg_command restore(uint32_t device, uint16_t node, uint64_t count
     return command;
 }
 
-static void test_registry__a_restore_takes_the_same_counter_only_without_an_owner(void **state)
+TEST_WITH(test_registry__a_restore_takes_the_same_counter_only_without_an_owner, setup, teardown)
 {
     struct fixture *w = *state;
     expect(apply(w, 2, reg(5, 2, CM(2), 11)), REASON_NONE, 1);
@@ -184,7 +184,8 @@ static void test_registry__a_restore_takes_the_same_counter_only_without_an_owne
     assert_int_equal(device(w, 5)->owner.v, 1);
 }
 
-static void test_registry__only_the_current_running_callmanager_can_register_a_device(void **state)
+TEST_WITH(test_registry__only_the_current_running_callmanager_can_register_a_device, setup,
+          teardown)
 {
     struct fixture *w = *state;
     expect(apply(w, 1, reg(5, 1, CM(1) - 1, 10)), REASON_NOT_OWNER, 0);
@@ -198,7 +199,7 @@ static void test_registry__only_the_current_running_callmanager_can_register_a_d
     expect(apply(w, 2, reg(ROUTE_POINT + 1, 2, CM(2), 10)), REASON_UNKNOWN_DEVICE, 0);
 }
 
-static void test_registry__a_restarted_callmanager_owns_nothing_from_before(void **state)
+TEST_WITH(test_registry__a_restarted_callmanager_owns_nothing_from_before, setup, teardown)
 {
     struct fixture *w = *state;
     apply(w, 1, reg(5, 1, CM(1), 10));
@@ -216,7 +217,7 @@ static void test_registry__a_restarted_callmanager_owns_nothing_from_before(void
     expect(apply(w, 1, reg(5, 1, CM(1) + 1, 11)), REASON_NONE, 3);
 }
 
-static void test_registry__a_node_restart_marks_its_old_services_down(void **state)
+TEST_WITH(test_registry__a_node_restart_marks_its_old_services_down, setup, teardown)
 {
     struct fixture *w = *state;
     apply(w, 1, reg(5, 1, CM(1), 10));
@@ -231,7 +232,7 @@ static void test_registry__a_node_restart_marks_its_old_services_down(void **sta
     assert_int_equal(registry_first_living(&w->registry, 0).v, 2);
 }
 
-static void test_registry__node_down_applies_only_to_the_named_incarnation(void **state)
+TEST_WITH(test_registry__node_down_applies_only_to_the_named_incarnation, setup, teardown)
 {
     struct fixture *w = *state;
     apply(w, 1, reg(5, 1, CM(1), 10));
@@ -250,7 +251,8 @@ static void test_registry__node_down_applies_only_to_the_named_incarnation(void 
     expect(apply(w, 1, reg(5, 1, CM(1), 11)), REASON_NONE, 3);
 }
 
-static void test_registry__the_in_call_state_is_accepted_only_after_the_owner_is_lost(void **state)
+TEST_WITH(test_registry__the_in_call_state_is_accepted_only_after_the_owner_is_lost, setup,
+          teardown)
 {
     struct fixture *w = *state;
     apply(w, 1, reg(5, 1, CM(1), 10));
@@ -265,7 +267,7 @@ static void test_registry__the_in_call_state_is_accepted_only_after_the_owner_is
     assert_int_equal(device(w, 5)->state, DEVICE_STATE_REGISTERED);
 }
 
-static void test_registry__only_the_owner_can_release_a_device(void **state)
+TEST_WITH(test_registry__only_the_owner_can_release_a_device, setup, teardown)
 {
     struct fixture *w = *state;
     apply(w, 1, reg(5, 1, CM(1), 10));
@@ -277,7 +279,7 @@ static void test_registry__only_the_owner_can_release_a_device(void **state)
 }
 
 /* conforms: 15 */
-static void test_registry__a_route_point_moves_only_when_its_owner_is_gone(void **state)
+TEST_WITH(test_registry__a_route_point_moves_only_when_its_owner_is_gone, setup, teardown)
 {
     struct fixture *w = *state;
     struct msg_command open = {.kind = COMMAND_ROUTE_POINT_OPEN,
@@ -297,7 +299,7 @@ static void test_registry__a_route_point_moves_only_when_its_owner_is_gone(void 
     assert_int_equal(device(w, ROUTE_POINT)->owner.v, 2);
 }
 
-static void test_registry__only_the_publisher_can_write_the_configuration(void **state)
+TEST_WITH(test_registry__only_the_publisher_can_write_the_configuration, setup, teardown)
 {
     struct fixture *w = *state;
     expect(apply(w, 2, text(COMMAND_CONFIG, "", "moh=on")), REASON_NOT_PUBLISHER, 0);
@@ -312,7 +314,7 @@ static void test_registry__only_the_publisher_can_write_the_configuration(void *
 }
 
 /* conforms: 18 */
-static void test_registry__any_node_can_write_a_call_forward(void **state)
+TEST_WITH(test_registry__any_node_can_write_a_call_forward, setup, teardown)
 {
     struct fixture *w = *state;
     expect(apply(w, 3, text(COMMAND_FORWARD, "1003", "1004")), REASON_NONE, 0);
@@ -326,7 +328,7 @@ static void test_registry__any_node_can_write_a_call_forward(void **state)
     assert_string_equal(registry_forward(&w->registry, "1001"), "1002");
 }
 
-static void test_registry__a_batch_is_applied_once(void **state)
+TEST_WITH(test_registry__a_batch_is_applied_once, setup, teardown)
 {
     struct fixture *w = *state;
     expect(apply(w, 1, reg(5, 1, CM(1), 10)), REASON_NONE, 1);
@@ -346,7 +348,7 @@ static void test_registry__a_batch_is_applied_once(void **state)
     expect(w->proposed.results[0], REASON_STALE_LINK, 0);
 }
 
-static void test_registry__equal_states_have_equal_hashes_whatever_their_history(void **state)
+TEST_WITH(test_registry__equal_states_have_equal_hashes_whatever_their_history, setup, teardown)
 {
     struct fixture *a = *state;
     struct fixture *b = fresh();
@@ -384,7 +386,7 @@ static void churn(struct fixture *w, uint64_t seed, uint32_t rounds)
     }
 }
 
-static void test_registry__a_snapshot_gives_the_same_state(void **state)
+TEST_WITH(test_registry__a_snapshot_gives_the_same_state, setup, teardown)
 {
     struct fixture *w = *state;
     churn(w, 1, 5000);
@@ -420,7 +422,7 @@ static void test_registry__a_snapshot_gives_the_same_state(void **state)
     free(bytes);
 }
 
-static void test_registry__a_damaged_snapshot_is_refused(void **state)
+TEST_WITH(test_registry__a_damaged_snapshot_is_refused, setup, teardown)
 {
     struct fixture *w = *state;
     apply(w, 1, reg(5, 1, CM(1), 10));
@@ -450,7 +452,7 @@ static void test_registry__a_damaged_snapshot_is_refused(void **state)
     free(bytes);
 }
 
-static void test_registry__it_is_carried_to_another_topology_by_name(void **state)
+TEST_WITH(test_registry__it_is_carried_to_another_topology_by_name, setup, teardown)
 {
     struct fixture *w = *state;
     apply(w, 2, reg(GATEWAY, 2, CM(2), 900));
@@ -485,28 +487,3 @@ static void test_registry__it_is_carried_to_another_topology_by_name(void **stat
     topology_deinit(&to->topology);
     free(to);
 }
-
-#define TEST(name) cmocka_unit_test_setup_teardown(test_registry__##name, setup, teardown)
-
-static const struct CMUnitTest tests[] = {
-    TEST(a_change_of_owner_raises_the_epoch),
-    TEST(it_is_carried_to_another_topology_by_name),
-    TEST(a_repeated_registration_keeps_its_epoch),
-    TEST(a_registration_with_an_old_counter_is_refused),
-    TEST(a_restore_takes_the_same_counter_only_without_an_owner),
-    TEST(only_the_current_running_callmanager_can_register_a_device),
-    TEST(a_restarted_callmanager_owns_nothing_from_before),
-    TEST(a_node_restart_marks_its_old_services_down),
-    TEST(node_down_applies_only_to_the_named_incarnation),
-    TEST(the_in_call_state_is_accepted_only_after_the_owner_is_lost),
-    TEST(only_the_owner_can_release_a_device),
-    TEST(a_route_point_moves_only_when_its_owner_is_gone),
-    TEST(only_the_publisher_can_write_the_configuration),
-    TEST(any_node_can_write_a_call_forward),
-    TEST(a_batch_is_applied_once),
-    TEST(equal_states_have_equal_hashes_whatever_their_history),
-    TEST(a_snapshot_gives_the_same_state),
-    TEST(a_damaged_snapshot_is_refused),
-};
-
-UNIT_MAIN(tests);

@@ -56,9 +56,8 @@ static void register_all(struct cluster *c, uint32_t node, uint64_t counter)
                   (int)duration_to_ms(instant_since(cluster_now(), begin)));
 }
 
-static void test_member__a_flood_of_registrations_is_answered_once_each(void **state)
+TEST(test_member__a_flood_of_registrations_is_answered_once_each)
 {
-    (void)state;
     struct cluster *c = serving_patiently();
     uint32_t leader = cluster_leader(c);
     uint32_t other = (leader + 1) % 3;
@@ -80,9 +79,8 @@ static void test_member__a_flood_of_registrations_is_answered_once_each(void **s
     cluster_free(c);
 }
 
-static void test_member__a_flood_survives_the_death_of_the_leader(void **state)
+TEST(test_member__a_flood_survives_the_death_of_the_leader)
 {
-    (void)state;
     struct cluster *c = serving();
     uint32_t leader = cluster_leader(c);
     uint32_t other = (leader + 1) % 3;
@@ -118,9 +116,8 @@ static bool has_snapshot(struct cluster *c)
     return replica_snapshot(&c->nodes[at_node].member->replica) > 0;
 }
 
-static void test_member__a_large_snapshot_is_consistent_despite_concurrent_writes(void **state)
+TEST(test_member__a_large_snapshot_is_consistent_despite_concurrent_writes)
 {
-    (void)state;
     struct cluster *c = serving();
     const uint32_t node = (cluster_leader(c) + 1) % 3;
 
@@ -161,9 +158,8 @@ static bool none_leased(struct cluster *c)
     return true;
 }
 
-static void test_member__without_a_majority_no_node_has_a_lease(void **state)
+TEST(test_member__without_a_majority_no_node_has_a_lease)
 {
-    (void)state;
     struct cluster *c = serving();
     assert_true(cluster_until(c, all_leased, 1000));
     assert_false(cluster_until(c, none_leased, 1000));
@@ -227,9 +223,8 @@ static bool node_is_down_without_hesitation(struct cluster *c)
     return node_is_down(c);
 }
 
-static void test_member__a_silent_node_is_declared_down(void **state)
+TEST(test_member__a_silent_node_is_declared_down)
 {
-    (void)state;
     struct cluster *c = serving_patiently();
     uint32_t victim = (cluster_leader(c) + 1) % 3;
 
@@ -253,9 +248,8 @@ static void test_member__a_silent_node_is_declared_down(void **state)
 }
 
 /* After a stall, the messages that waited may be handled before the late tick. */
-static void test_member__a_stall_does_not_date_a_sign_of_life_in_the_future(void **state)
+TEST(test_member__a_stall_does_not_date_a_sign_of_life_in_the_future)
 {
-    (void)state;
     struct cluster *c = serving_patiently();
     struct member *m = c->nodes[cluster_leader(c)].member;
     struct proc_id peer = c->nodes[(cluster_leader(c) + 1) % 3].id;
@@ -282,9 +276,8 @@ static bool another_leads(struct cluster *c)
     return cluster_has_leader(c) && !proc_id_eq(c->nodes[cluster_leader(c)].id, down_node);
 }
 
-static void test_member__an_unreachable_leader_hands_over(void **state)
+TEST(test_member__an_unreachable_leader_hands_over)
 {
-    (void)state;
     struct cluster *c = serving();
     uint32_t leader = cluster_leader(c);
 
@@ -301,9 +294,8 @@ static void test_member__an_unreachable_leader_hands_over(void **state)
 }
 
 /* Old renewals can arrive late: after a stopped process resumes, or after a network cut heals. */
-static void test_member__stale_renewals_do_not_extend_the_leaders_lease(void **state)
+TEST(test_member__stale_renewals_do_not_extend_the_leaders_lease)
 {
-    (void)state;
     struct cluster *c = serving();
     assert_true(cluster_until(c, all_leased, 1000));
 
@@ -331,9 +323,8 @@ static void test_member__stale_renewals_do_not_extend_the_leaders_lease(void **s
     cluster_free(c);
 }
 
-static void test_member__a_node_that_was_cut_off_announces_itself_again(void **state)
+TEST(test_member__a_node_that_was_cut_off_announces_itself_again)
 {
-    (void)state;
     struct cluster *c = serving();
     uint32_t leader = cluster_leader(c), victim = (leader + 1) % 3;
 
@@ -355,9 +346,8 @@ static bool service_is_down(struct cluster *c)
            registry_owner(r, (struct device_id){5}).v == 0;
 }
 
-static void test_member__a_crashed_service_is_marked_down_in_the_registry(void **state)
+TEST(test_member__a_crashed_service_is_marked_down_in_the_registry)
 {
-    (void)state;
     struct cluster *c = serving();
     uint32_t node = (cluster_leader(c) + 1) % 3;
 
@@ -372,9 +362,8 @@ static void test_member__a_crashed_service_is_marked_down_in_the_registry(void *
     cluster_free(c);
 }
 
-static void test_member__a_linearizable_read_sees_every_acknowledged_write(void **state)
+TEST(test_member__a_linearizable_read_sees_every_acknowledged_write)
 {
-    (void)state;
     struct cluster *c = serving();
     uint32_t writer = cluster_leader(c);
     for (uint32_t reader = 0; reader < 3; reader++) {
@@ -397,9 +386,8 @@ static void test_member__a_linearizable_read_sees_every_acknowledged_write(void 
     cluster_free(c);
 }
 
-static void test_member__invalid_messages_are_dropped_and_counted(void **state)
+TEST(test_member__invalid_messages_are_dropped_and_counted)
 {
-    (void)state;
     struct cluster *c = serving();
     struct member *m = c->nodes[0].member;
     struct msg *msg = memory_new(1, sizeof *msg);
@@ -425,20 +413,3 @@ static void test_member__invalid_messages_are_dropped_and_counted(void **state)
     free(msg);
     cluster_free(c);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_member__a_large_snapshot_is_consistent_despite_concurrent_writes),
-    cmocka_unit_test(test_member__a_flood_of_registrations_is_answered_once_each),
-    cmocka_unit_test(test_member__a_flood_survives_the_death_of_the_leader),
-    cmocka_unit_test(test_member__without_a_majority_no_node_has_a_lease),
-    cmocka_unit_test(test_member__a_silent_node_is_declared_down),
-    cmocka_unit_test(test_member__a_stall_does_not_date_a_sign_of_life_in_the_future),
-    cmocka_unit_test(test_member__an_unreachable_leader_hands_over),
-    cmocka_unit_test(test_member__stale_renewals_do_not_extend_the_leaders_lease),
-    cmocka_unit_test(test_member__a_node_that_was_cut_off_announces_itself_again),
-    cmocka_unit_test(test_member__a_crashed_service_is_marked_down_in_the_registry),
-    cmocka_unit_test(test_member__a_linearizable_read_sees_every_acknowledged_write),
-    cmocka_unit_test(test_member__invalid_messages_are_dropped_and_counted),
-};
-
-UNIT_MAIN(tests);

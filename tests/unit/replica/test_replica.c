@@ -47,9 +47,8 @@ static void register_with_retry(struct cluster *c, uint32_t node, uint32_t devic
     assert_int_equal(reason, REASON_NONE);
 }
 
-static void test_replica__three_nodes_elect_and_agree(void **state)
+TEST(test_replica__three_nodes_elect_and_agree)
 {
-    (void)state;
     struct cluster *c = serving(3);
 
     for (uint32_t i = 0; i < 3; i++) {
@@ -71,9 +70,8 @@ static void test_replica__three_nodes_elect_and_agree(void **state)
     cluster_free(c);
 }
 
-static void test_replica__a_killed_leader_is_replaced_at_once(void **state)
+TEST(test_replica__a_killed_leader_is_replaced_at_once)
 {
-    (void)state;
     struct cluster *c = serving(3);
     for (uint32_t round = 0; round < 3; round++) {
         uint32_t old = cluster_leader(c);
@@ -96,9 +94,8 @@ static void test_replica__a_killed_leader_is_replaced_at_once(void **state)
     cluster_free(c);
 }
 
-static void test_replica__the_registry_survives_a_restart_of_all_nodes(void **state)
+TEST(test_replica__the_registry_survives_a_restart_of_all_nodes)
 {
-    (void)state;
     struct cluster *c = serving(3);
 
     for (uint32_t d = 1; d <= 50; d++) {
@@ -136,9 +133,8 @@ static uint32_t snapshots_of(const struct cluster_node *node)
     return n;
 }
 
-static void test_replica__a_lagging_node_catches_up_from_a_snapshot(void **state)
+TEST(test_replica__a_lagging_node_catches_up_from_a_snapshot)
 {
-    (void)state;
     struct cluster *c = serving(3);
     uint32_t leader = cluster_leader(c);
     uint32_t late = (leader + 1) % 3;
@@ -218,9 +214,8 @@ static bool all_compacted(struct cluster *c)
     return all && cluster_agrees(c);
 }
 
-static void test_replica__an_unreadable_snapshot_only_delays_catching_up(void **state)
+TEST(test_replica__an_unreadable_snapshot_only_delays_catching_up)
 {
-    (void)state;
     struct cluster *c = cluster_new(3, PHONES);
     c->topology.raft = (struct topology_raft){.snapshot_every = 100, .snapshot_keeps = 8};
     cluster_start_all(c);
@@ -263,9 +258,8 @@ static void test_replica__an_unreadable_snapshot_only_delays_catching_up(void **
     cluster_free(c);
 }
 
-static void test_replica__a_single_node_serves_and_survives_a_restart(void **state)
+TEST(test_replica__a_single_node_serves_and_survives_a_restart)
 {
-    (void)state;
     struct cluster *c = serving(1);
     assert_int_equal(register_and_wait(c, 0, 5, 1).reason, REASON_NONE);
 
@@ -289,9 +283,8 @@ static bool all_caught_up(struct cluster *c)
 
 /* As after a damaged log was moved away, or the disk was replaced. The leader still believes that
  * the node has the old entries. */
-static void test_replica__a_node_without_its_log_gets_it_from_the_leader(void **state)
+TEST(test_replica__a_node_without_its_log_gets_it_from_the_leader)
 {
-    (void)state;
     struct cluster *c = serving(3);
 
     for (uint32_t i = 0; i < 10; i++) {
@@ -313,15 +306,3 @@ static void test_replica__a_node_without_its_log_gets_it_from_the_leader(void **
     register_with_retry(c, victim, 5, 1);
     cluster_free(c);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_replica__three_nodes_elect_and_agree),
-    cmocka_unit_test(test_replica__a_killed_leader_is_replaced_at_once),
-    cmocka_unit_test(test_replica__the_registry_survives_a_restart_of_all_nodes),
-    cmocka_unit_test(test_replica__a_lagging_node_catches_up_from_a_snapshot),
-    cmocka_unit_test(test_replica__an_unreadable_snapshot_only_delays_catching_up),
-    cmocka_unit_test(test_replica__a_node_without_its_log_gets_it_from_the_leader),
-    cmocka_unit_test(test_replica__a_single_node_serves_and_survives_a_restart),
-};
-
-UNIT_MAIN(tests);

@@ -98,9 +98,8 @@ static void assert_same_log(uint32_t a, uint32_t b)
     assert_int_equal(k, rows_n[b]);
 }
 
-static void test_replica_log__rows_show_which_node_registered_each_device(void **state)
+TEST(test_replica_log__rows_show_which_node_registered_each_device)
 {
-    (void)state;
     struct cluster *c = serving(3, 100);
 
     register_and_wait(c, 1, 10, 10, 1);
@@ -130,9 +129,8 @@ static void test_replica_log__rows_show_which_node_registered_each_device(void *
     cluster_free(c);
 }
 
-static void test_replica_log__all_nodes_have_the_same_log_after_leader_changes(void **state)
+TEST(test_replica_log__all_nodes_have_the_same_log_after_leader_changes)
 {
-    (void)state;
     struct cluster *c = serving(3, 100);
 
     for (uint32_t round = 1; round <= 3; round++) {
@@ -160,9 +158,8 @@ static void test_replica_log__all_nodes_have_the_same_log_after_leader_changes(v
     cluster_free(c);
 }
 
-static void test_replica_log__a_large_entry_is_read_in_pages(void **state)
+TEST(test_replica_log__a_large_entry_is_read_in_pages)
 {
-    (void)state;
     struct cluster *c = serving(1, 400);
     register_and_wait(c, 0, 1, 400, 1);
 
@@ -185,9 +182,8 @@ static void test_replica_log__a_large_entry_is_read_in_pages(void **state)
     cluster_free(c);
 }
 
-static void test_replica_log__the_log_is_unchanged_after_a_restart(void **state)
+TEST(test_replica_log__the_log_is_unchanged_after_a_restart)
 {
-    (void)state;
     struct cluster *c = serving(1, 100);
     register_and_wait(c, 0, 1, 60, 1);
 
@@ -205,9 +201,8 @@ static void test_replica_log__the_log_is_unchanged_after_a_restart(void **state)
     cluster_free(c);
 }
 
-static void test_replica_log__entries_covered_by_a_snapshot_are_dropped(void **state)
+TEST(test_replica_log__entries_covered_by_a_snapshot_are_dropped)
 {
-    (void)state;
     struct cluster *c = serving(3, 100);
     uint32_t leader = cluster_leader(c);
     uint32_t late = (leader + 1) % 3;
@@ -236,9 +231,8 @@ static void test_replica_log__entries_covered_by_a_snapshot_are_dropped(void **s
     cluster_free(c);
 }
 
-static void test_replica_log__the_content_of_old_entries_is_evicted(void **state)
+TEST(test_replica_log__the_content_of_old_entries_is_evicted)
 {
-    (void)state;
     struct cluster *c = serving(1, 256);
 
     /* Each entry has about 3 KiB; together they exceed the buffer for contents. */
@@ -263,9 +257,8 @@ static bool led_by_target(struct cluster *c)
     return cluster_leader(c) == target;
 }
 
-static void test_replica_log__leadership_is_transferred_to_the_named_voter(void **state)
+TEST(test_replica_log__leadership_is_transferred_to_the_named_voter)
 {
-    (void)state;
     struct cluster *c = serving(3, 100);
     for (uint32_t round = 1; round <= 3; round++) {
         uint32_t leader = cluster_leader(c);
@@ -288,15 +281,3 @@ static void test_replica_log__leadership_is_transferred_to_the_named_voter(void 
     }
     cluster_free(c);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_replica_log__rows_show_which_node_registered_each_device),
-    cmocka_unit_test(test_replica_log__all_nodes_have_the_same_log_after_leader_changes),
-    cmocka_unit_test(test_replica_log__a_large_entry_is_read_in_pages),
-    cmocka_unit_test(test_replica_log__the_log_is_unchanged_after_a_restart),
-    cmocka_unit_test(test_replica_log__entries_covered_by_a_snapshot_are_dropped),
-    cmocka_unit_test(test_replica_log__the_content_of_old_entries_is_evicted),
-    cmocka_unit_test(test_replica_log__leadership_is_transferred_to_the_named_voter),
-};
-
-UNIT_MAIN(tests);

@@ -44,10 +44,8 @@ static void reach_only(struct sim_cluster *c, uint32_t to)
     }
 }
 
-static void test_replica_members__a_leader_can_be_removed_and_rejoin_with_an_empty_disk(
-    void **state)
+TEST(test_replica_members__a_leader_can_be_removed_and_rejoin_with_an_empty_disk)
 {
-    (void)state;
     struct sim_cluster *c = cluster(3);
     sim_cluster_write(c, 5);
 
@@ -67,9 +65,8 @@ static void test_replica_members__a_leader_can_be_removed_and_rejoin_with_an_emp
     sim_cluster_free(c);
 }
 
-static void test_replica_members__a_change_that_would_stop_the_cluster_is_refused(void **state)
+TEST(test_replica_members__a_change_that_would_stop_the_cluster_is_refused)
 {
-    (void)state;
     struct sim_cluster *c = cluster(3);
     sim_cluster_kill(c, 2, true, true);
     sim_cluster_run(c, 500);
@@ -84,10 +81,8 @@ static void test_replica_members__a_change_that_would_stop_the_cluster_is_refuse
     sim_cluster_free(c);
 }
 
-static void test_replica_members__a_follower_that_catches_up_sees_a_change_as_committed(
-    void **state)
+TEST(test_replica_members__a_follower_that_catches_up_sees_a_change_as_committed)
 {
-    (void)state;
     struct sim_cluster *c = cluster(5);
     sim_cluster_kill(c, 1, true, true);
     sim_cluster_write(c, 3);
@@ -101,9 +96,8 @@ static void test_replica_members__a_follower_that_catches_up_sees_a_change_as_co
     sim_cluster_free(c);
 }
 
-static void test_replica_members__a_standby_that_missed_its_promotion_votes(void **state)
+TEST(test_replica_members__a_standby_that_missed_its_promotion_votes)
 {
-    (void)state;
     struct sim_cluster *c = cluster(4);
     assert_int_equal(change(c, 3, MEMBERSHIP_STANDBY), REASON_NONE);
 
@@ -116,10 +110,8 @@ static void test_replica_members__a_standby_that_missed_its_promotion_votes(void
     sim_cluster_free(c);
 }
 
-static void test_replica_members__a_demotion_that_reaches_only_its_node_blocks_no_election(
-    void **state)
+TEST(test_replica_members__a_demotion_that_reaches_only_its_node_blocks_no_election)
 {
-    (void)state;
     struct sim_cluster *c = cluster(4);
 
     reach_only(c, 3);
@@ -131,9 +123,8 @@ static void test_replica_members__a_demotion_that_reaches_only_its_node_blocks_n
     sim_cluster_free(c);
 }
 
-static void test_replica_members__a_second_change_commits_the_first_at_a_follower(void **state)
+TEST(test_replica_members__a_second_change_commits_the_first_at_a_follower)
 {
-    (void)state;
     struct sim_cluster *c = cluster(5);
     const struct replica *leader = c->nodes[0].replica;
 
@@ -154,10 +145,8 @@ static void test_replica_members__a_second_change_commits_the_first_at_a_followe
     sim_cluster_free(c);
 }
 
-static void test_replica_members__a_false_dismissal_expires_while_the_leader_sends_entries(
-    void **state)
+TEST(test_replica_members__a_false_dismissal_expires_while_the_leader_sends_entries)
 {
-    (void)state;
     struct sim_cluster *c = cluster(3);
 
     replica_members_dismiss(c->nodes[1].replica, c->nodes[2].id, UINT64_MAX);
@@ -170,17 +159,3 @@ static void test_replica_members__a_false_dismissal_expires_while_the_leader_sen
     assert_int_equal(replica_members_own(c->nodes[1].replica), MEMBERSHIP_VOTER);
     sim_cluster_free(c);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(
-        test_replica_members__a_false_dismissal_expires_while_the_leader_sends_entries),
-    cmocka_unit_test(test_replica_members__a_leader_can_be_removed_and_rejoin_with_an_empty_disk),
-    cmocka_unit_test(test_replica_members__a_change_that_would_stop_the_cluster_is_refused),
-    cmocka_unit_test(test_replica_members__a_follower_that_catches_up_sees_a_change_as_committed),
-    cmocka_unit_test(test_replica_members__a_standby_that_missed_its_promotion_votes),
-    cmocka_unit_test(
-        test_replica_members__a_demotion_that_reaches_only_its_node_blocks_no_election),
-    cmocka_unit_test(test_replica_members__a_second_change_commits_the_first_at_a_follower),
-};
-
-UNIT_MAIN(tests);

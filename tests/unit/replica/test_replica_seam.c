@@ -54,9 +54,8 @@ static struct raft_append_entries_result refusal(struct sim_cluster *c,
     return answer;
 }
 
-static void test_replica_seam__a_refusal_of_a_stale_term_reports_log_index_zero(void **state)
+TEST(test_replica_seam__a_refusal_of_a_stale_term_reports_log_index_zero)
 {
-    (void)state;
     struct sim_cluster *c = sim_cluster_serving(3, 29);
     sim_cluster_write(c, 10);
 
@@ -75,9 +74,8 @@ static void test_replica_seam__a_refusal_of_a_stale_term_reports_log_index_zero(
 
 /* A leader that does not know a follower's position backs up, in the end to the first entry. Its
  * messages may also arrive late or twice. */
-static void test_replica_seam__entries_from_before_a_snapshot_are_skipped(void **state)
+TEST(test_replica_seam__entries_from_before_a_snapshot_are_skipped)
 {
-    (void)state;
     static uint8_t data[8];
     struct raft_entry entries[3000];
     struct sim_cluster *c = sim_cluster_serving(3, 43);
@@ -121,9 +119,8 @@ static void test_replica_seam__entries_from_before_a_snapshot_are_skipped(void *
     sim_cluster_free(c);
 }
 
-static void test_replica_seam__a_snapshot_that_changes_while_it_is_read_keeps_its_term(void **state)
+TEST(test_replica_seam__a_snapshot_that_changes_while_it_is_read_keeps_its_term)
 {
-    (void)state;
     struct sim_cluster *c = sim_cluster_serving(3, 31);
     uint32_t old = sim_cluster_leader(c);
     uint32_t leader = (old + 1) % 3;
@@ -156,9 +153,8 @@ static void test_replica_seam__a_snapshot_that_changes_while_it_is_read_keeps_it
     sim_cluster_free(c);
 }
 
-static void test_replica_seam__nodes_with_different_logs_and_terms_elect_a_leader(void **state)
+TEST(test_replica_seam__nodes_with_different_logs_and_terms_elect_a_leader)
 {
-    (void)state;
     struct sim_cluster *c = sim_cluster_serving(3, 41);
     sim_cluster_write(c, 10);
     sim_cluster_settles(c);
@@ -193,9 +189,8 @@ static void test_replica_seam__nodes_with_different_logs_and_terms_elect_a_leade
 /* Of five nodes, the leader and one follower die. A majority needs all three survivors, and only
  * the last of them has the whole log. The first asks for pre-votes as soon as it detects the loss.
  * It must fail without raising the term, so that the last is elected. */
-static void test_replica_seam__a_failed_pre_vote_does_not_delay_the_election(void **state)
+TEST(test_replica_seam__a_failed_pre_vote_does_not_delay_the_election)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 20; seed++) {
         struct sim_cluster *c = sim_cluster_serving(5, seed);
         sim_cluster_write(c, 10);
@@ -231,10 +226,8 @@ static void test_replica_seam__a_failed_pre_vote_does_not_delay_the_election(voi
 
 /* Entries of a newer term reach a node whose disk has just failed, so storing the term fails. By
  * then libraft has either rejected the entries (`fits` 0), or is about to store them. */
-static void test_replica_seam__a_disk_error_during_append_entries_stops_the_node_cleanly(
-    void **state)
+TEST(test_replica_seam__a_disk_error_during_append_entries_stops_the_node_cleanly)
 {
-    (void)state;
     for (uint32_t fits = 0; fits < 2; fits++) {
         struct sim_cluster *c = sim_cluster_serving(3, 43);
         uint32_t leader = sim_cluster_leader(c);
@@ -291,10 +284,8 @@ static void all_disks(struct sim_cluster *c, struct sim_disk_faults faults)
     }
 }
 
-static void test_replica_seam__a_leader_elected_on_full_disks_drops_requests_on_step_down(
-    void **state)
+TEST(test_replica_seam__a_leader_elected_on_full_disks_drops_requests_on_step_down)
 {
-    (void)state;
     struct sim_cluster *c = sim_cluster_serving(3, 37);
     uint32_t old = sim_cluster_leader(c);
     uint32_t one = (old + 1) % 3;
@@ -335,15 +326,3 @@ static void test_replica_seam__a_leader_elected_on_full_disks_drops_requests_on_
 
     sim_cluster_free(c);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_replica_seam__a_refusal_of_a_stale_term_reports_log_index_zero),
-    cmocka_unit_test(test_replica_seam__entries_from_before_a_snapshot_are_skipped),
-    cmocka_unit_test(test_replica_seam__a_snapshot_that_changes_while_it_is_read_keeps_its_term),
-    cmocka_unit_test(test_replica_seam__nodes_with_different_logs_and_terms_elect_a_leader),
-    cmocka_unit_test(test_replica_seam__a_failed_pre_vote_does_not_delay_the_election),
-    cmocka_unit_test(test_replica_seam__a_disk_error_during_append_entries_stops_the_node_cleanly),
-    cmocka_unit_test(test_replica_seam__a_leader_elected_on_full_disks_drops_requests_on_step_down),
-};
-
-UNIT_MAIN(tests);

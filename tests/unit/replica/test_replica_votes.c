@@ -17,9 +17,8 @@ static enum progress progress_of(const struct sim_cluster *c, uint32_t i)
     return (enum progress)all[i - 1].progress;
 }
 
-static void test_replica_votes__a_repeated_pre_vote_refusal_is_traced_once(void **state)
+TEST(test_replica_votes__a_repeated_pre_vote_refusal_is_traced_once)
 {
-    (void)state;
     struct sim_cluster *c = cluster();
     const uint32_t before = c->nodes[1].traced[EVENT_RAFT_VOTE];
 
@@ -32,9 +31,8 @@ static void test_replica_votes__a_repeated_pre_vote_refusal_is_traced_once(void 
     sim_cluster_free(c);
 }
 
-static void test_replica_votes__a_candidate_with_a_shorter_log_is_refused(void **state)
+TEST(test_replica_votes__a_candidate_with_a_shorter_log_is_refused)
 {
-    (void)state;
     struct sim_cluster *c = cluster();
 
     sim_cluster_mute(c, 0, 2, true);
@@ -47,10 +45,8 @@ static void test_replica_votes__a_candidate_with_a_shorter_log_is_refused(void *
     sim_cluster_free(c);
 }
 
-static void test_replica_votes__a_deposed_leader_gets_no_vote_and_its_tail_is_truncated(
-    void **state)
+TEST(test_replica_votes__a_deposed_leader_gets_no_vote_and_its_tail_is_truncated)
 {
-    (void)state;
     struct sim_cluster *c = cluster();
 
     sim_cluster_cut(c, 0, 1, true);
@@ -73,10 +69,8 @@ static void test_replica_votes__a_deposed_leader_gets_no_vote_and_its_tail_is_tr
     sim_cluster_free(c);
 }
 
-static void test_replica_votes__a_slow_follower_stays_in_the_pipeline_and_a_dead_one_is_probed(
-    void **state)
+TEST(test_replica_votes__a_slow_follower_stays_in_the_pipeline_and_a_dead_one_is_probed)
 {
-    (void)state;
     struct sim_cluster *c = cluster();
     c->delay_max = duration_ms(40);
 
@@ -93,13 +87,3 @@ static void test_replica_votes__a_slow_follower_stays_in_the_pipeline_and_a_dead
     assert_int_equal(c->nodes[0].last[EVENT_RAFT_CAUGHT_UP].value, 10);
     sim_cluster_free(c);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_replica_votes__a_repeated_pre_vote_refusal_is_traced_once),
-    cmocka_unit_test(test_replica_votes__a_candidate_with_a_shorter_log_is_refused),
-    cmocka_unit_test(test_replica_votes__a_deposed_leader_gets_no_vote_and_its_tail_is_truncated),
-    cmocka_unit_test(
-        test_replica_votes__a_slow_follower_stays_in_the_pipeline_and_a_dead_one_is_probed),
-};
-
-UNIT_MAIN(tests);

@@ -111,9 +111,8 @@ static void phone(int64_t ms, struct call_id call, enum leg state, bool incoming
     agent_phone(&a, &agent_env, at(ms), call, state, incoming, state == LEG_ENDED);
 }
 
-static void test_agent__opens_the_desktop_logs_in_and_goes_ready(void **state)
+TEST(test_agent__opens_the_desktop_logs_in_and_goes_ready)
 {
-    (void)state;
     setup();
 
     link(FAKE_PGA, 1, true);
@@ -135,9 +134,8 @@ static void test_agent__opens_the_desktop_logs_in_and_goes_ready(void **state)
 }
 
 /* conforms: 52 */
-static void test_agent__tries_the_other_side_when_this_one_is_not_active(void **state)
+TEST(test_agent__tries_the_other_side_when_this_one_is_not_active)
 {
-    (void)state;
     setup();
     link(FAKE_PGA, 1, true);
     link(FAKE_PGB, 1, true);
@@ -150,9 +148,8 @@ static void test_agent__tries_the_other_side_when_this_one_is_not_active(void **
 }
 
 /* conforms: 49, 50 */
-static void test_agent__moves_to_the_other_side_when_closed_and_keeps_its_state(void **state)
+TEST(test_agent__moves_to_the_other_side_when_closed_and_keeps_its_state)
 {
-    (void)state;
     working();
 
     m.kind = MSG_DESKTOP_CLOSED;
@@ -168,9 +165,8 @@ static void test_agent__moves_to_the_other_side_when_closed_and_keeps_its_state(
 }
 
 /* conforms: 49, 51 */
-static void test_agent__moves_to_the_other_side_when_the_link_is_down(void **state)
+TEST(test_agent__moves_to_the_other_side_when_the_link_is_down)
 {
-    (void)state;
     working();
 
     link(FAKE_PGA, 100, false);
@@ -179,9 +175,8 @@ static void test_agent__moves_to_the_other_side_when_the_link_is_down(void **sta
     assert_int_equal(s->peer.v, FAKE_PGB.v);
 }
 
-static void test_agent__after_a_lost_phone_it_logs_in_once_the_phone_is_in_service(void **state)
+TEST(test_agent__after_a_lost_phone_it_logs_in_once_the_phone_is_in_service)
 {
-    (void)state;
     working();
 
     report_state(FAKE_PGA, 100, AGENT_STATE_LOGGED_OFF, 50003, false);
@@ -194,9 +189,8 @@ static void test_agent__after_a_lost_phone_it_logs_in_once_the_phone_is_in_servi
     assert_int_equal(s->request.request, AGENT_REQUEST_LOGIN);
 }
 
-static void test_agent__under_manual_login_it_stays_logged_out_after_a_lost_phone(void **state)
+TEST(test_agent__under_manual_login_it_stays_logged_out_after_a_lost_phone)
 {
-    (void)state;
     working();
     topology.policies.login = LOGIN_MANUAL;
 
@@ -211,9 +205,8 @@ static void test_agent__under_manual_login_it_stays_logged_out_after_a_lost_phon
 }
 
 /* The other PG side logged the agent out, and reports the reason code in desktop_opened. */
-static void test_agent__manual_login_also_applies_to_a_logout_at_the_other_side(void **state)
+TEST(test_agent__manual_login_also_applies_to_a_logout_at_the_other_side)
 {
-    (void)state;
     working();
     topology.policies.login = LOGIN_MANUAL;
 
@@ -238,9 +231,8 @@ static void lose_phone_under_retry(int64_t back_ms)
     report_state(FAKE_PGA, back_ms, AGENT_STATE_LOGGED_OFF, 50003, true);
 }
 
-static void test_agent__under_retry_it_logs_in_only_at_the_next_try(void **state)
+TEST(test_agent__under_retry_it_logs_in_only_at_the_next_try)
 {
-    (void)state;
     lose_phone_under_retry(4200);
     assert_null(run_until(6099, MSG_DESKTOP_REQUEST));
     assert_int_equal(run_until(6100, MSG_DESKTOP_REQUEST)->request.request, AGENT_REQUEST_LOGIN);
@@ -249,16 +241,14 @@ static void test_agent__under_retry_it_logs_in_only_at_the_next_try(void **state
     assert_int_equal(run_until(6400, MSG_DESKTOP_REQUEST)->request.request, AGENT_REQUEST_READY);
 }
 
-static void test_agent__under_retry_it_stays_logged_out_after_the_last_try(void **state)
+TEST(test_agent__under_retry_it_stays_logged_out_after_the_last_try)
 {
-    (void)state;
     lose_phone_under_retry(6200);
     assert_null(run_until(60000, MSG_DESKTOP_REQUEST));
 }
 
-static void test_agent__after_a_planned_switch_it_waits_at_the_other_side(void **state)
+TEST(test_agent__after_a_planned_switch_it_waits_at_the_other_side)
 {
-    (void)state;
     working();
     m.kind = MSG_DESKTOP_CLOSED;
     m.desktop_closed = (struct msg_desktop_closed){.agent = a.id, .reason = REASON_PLANNED};
@@ -269,9 +259,8 @@ static void test_agent__after_a_planned_switch_it_waits_at_the_other_side(void *
     assert_int_equal(run_until(120, MSG_DESKTOP_OPEN)->peer.v, FAKE_PGB.v);
 }
 
-static void test_agent__it_prefers_the_desktop_server_in_its_own_place(void **state)
+TEST(test_agent__it_prefers_the_desktop_server_in_its_own_place)
 {
-    (void)state;
     setup();
     const struct proc_id east = {(uint16_t)(topology.procs_n + 1)};
     const struct proc_id west = {(uint16_t)(topology.procs_n + 2)};
@@ -296,9 +285,8 @@ static void test_agent__it_prefers_the_desktop_server_in_its_own_place(void **st
     assert_int_equal(run_until(1900, MSG_DESKTOP_OPEN)->peer.v, east.v);
 }
 
-static void test_agent__a_refused_login_is_retried(void **state)
+TEST(test_agent__a_refused_login_is_retried)
 {
-    (void)state;
     setup();
     link(FAKE_PGA, 1, true);
     opened(FAKE_PGA, 2, REASON_NONE, AGENT_STATE_LOGGED_OFF, true);
@@ -311,9 +299,8 @@ static void test_agent__a_refused_login_is_retried(void **state)
     assert_non_null(run_until(2000, MSG_DESKTOP_REQUEST));
 }
 
-static void test_agent__goes_ready_at_once_if_the_state_precedes_the_login_result(void **state)
+TEST(test_agent__goes_ready_at_once_if_the_state_precedes_the_login_result)
 {
-    (void)state;
     setup();
     link(FAKE_PGA, 1, true);
     opened(FAKE_PGA, 2, REASON_NONE, AGENT_STATE_LOGGED_OFF, true);
@@ -329,9 +316,8 @@ static void test_agent__goes_ready_at_once_if_the_state_precedes_the_login_resul
     assert_int_equal(s->request.request, AGENT_REQUEST_READY);
 }
 
-static void test_agent__answers_talks_hangs_up_and_enters_wrapup(void **state)
+TEST(test_agent__answers_talks_hangs_up_and_enters_wrapup)
 {
-    (void)state;
     working();
 
     phone(100, CALL, LEG_RINGING, true);
@@ -357,9 +343,8 @@ static void test_agent__answers_talks_hangs_up_and_enters_wrapup(void **state)
     assert_int_equal(fake_world_events(&w, EVENT_WRAPUP_ENTERED), 1);
 }
 
-static void test_agent__holds_and_retrieves_the_call(void **state)
+TEST(test_agent__holds_and_retrieves_the_call)
 {
-    (void)state;
     working();
     topology.traffic.hold_percent = 100;
     phone(100, CALL, LEG_CONNECTED, true);
@@ -394,9 +379,8 @@ static void test_agent__holds_and_retrieves_the_call(void **state)
     assert_false(call_id_some(a.call));
 }
 
-static void test_agent__completes_a_transfer_when_the_colleague_answers(void **state)
+TEST(test_agent__completes_a_transfer_when_the_colleague_answers)
 {
-    (void)state;
     working();
     phone(100, CALL, LEG_CONNECTED, true);
     a.plan = AGENT_PLAN_TRANSFER;
@@ -418,9 +402,8 @@ static void test_agent__completes_a_transfer_when_the_colleague_answers(void **s
     assert_true(call_id_eq(a.last, CALL));
 }
 
-static void test_agent__retrieves_the_caller_when_the_colleague_does_not_answer(void **state)
+TEST(test_agent__retrieves_the_caller_when_the_colleague_does_not_answer)
 {
-    (void)state;
     working();
     phone(100, CALL, LEG_CONNECTED, true);
     a.plan = AGENT_PLAN_CONFERENCE;
@@ -441,9 +424,8 @@ static void test_agent__retrieves_the_caller_when_the_colleague_does_not_answer(
                 (keys_n > 0 && keys[0] == KEY_RETRIEVE));
 }
 
-static void test_agent__presses_no_key_in_a_preserved_call(void **state)
+TEST(test_agent__presses_no_key_in_a_preserved_call)
 {
-    (void)state;
     working();
     phone(100, CALL, LEG_CONNECTED, true);
 
@@ -457,9 +439,8 @@ static void test_agent__presses_no_key_in_a_preserved_call(void **state)
     assert_int_equal(keys_n, 1);
 }
 
-static void test_agent__stays_in_the_state_that_an_operator_requested(void **state)
+TEST(test_agent__stays_in_the_state_that_an_operator_requested)
 {
-    (void)state;
     working();
 
     bool asked = false;
@@ -479,27 +460,3 @@ static void test_agent__stays_in_the_state_that_an_operator_requested(void **sta
     assert_int_equal(agent_request(&a, &agent_env, at(90000), AGENT_REQUEST_WRAPUP_DONE, &asked),
                      REASON_BAD_STATE);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_agent__opens_the_desktop_logs_in_and_goes_ready),
-    cmocka_unit_test(test_agent__tries_the_other_side_when_this_one_is_not_active),
-    cmocka_unit_test(test_agent__moves_to_the_other_side_when_closed_and_keeps_its_state),
-    cmocka_unit_test(test_agent__moves_to_the_other_side_when_the_link_is_down),
-    cmocka_unit_test(test_agent__after_a_lost_phone_it_logs_in_once_the_phone_is_in_service),
-    cmocka_unit_test(test_agent__under_manual_login_it_stays_logged_out_after_a_lost_phone),
-    cmocka_unit_test(test_agent__manual_login_also_applies_to_a_logout_at_the_other_side),
-    cmocka_unit_test(test_agent__under_retry_it_logs_in_only_at_the_next_try),
-    cmocka_unit_test(test_agent__under_retry_it_stays_logged_out_after_the_last_try),
-    cmocka_unit_test(test_agent__after_a_planned_switch_it_waits_at_the_other_side),
-    cmocka_unit_test(test_agent__it_prefers_the_desktop_server_in_its_own_place),
-    cmocka_unit_test(test_agent__a_refused_login_is_retried),
-    cmocka_unit_test(test_agent__goes_ready_at_once_if_the_state_precedes_the_login_result),
-    cmocka_unit_test(test_agent__answers_talks_hangs_up_and_enters_wrapup),
-    cmocka_unit_test(test_agent__holds_and_retrieves_the_call),
-    cmocka_unit_test(test_agent__completes_a_transfer_when_the_colleague_answers),
-    cmocka_unit_test(test_agent__retrieves_the_caller_when_the_colleague_does_not_answer),
-    cmocka_unit_test(test_agent__presses_no_key_in_a_preserved_call),
-    cmocka_unit_test(test_agent__stays_in_the_state_that_an_operator_requested),
-};
-
-UNIT_MAIN(tests);

@@ -21,9 +21,8 @@ static struct cluster *two_nodes(void)
     return c;
 }
 
-static void test_callmanager_broker__a_new_session_is_reported_only_to_a_subscriber(void **state)
+TEST(test_callmanager_broker__a_new_session_is_reported_only_to_a_subscriber)
 {
-    (void)state;
     struct cluster *c = two_nodes();
 
     watch(c, 1);
@@ -47,9 +46,8 @@ static void test_callmanager_broker__a_new_session_is_reported_only_to_a_subscri
     cluster_free(c);
 }
 
-static void test_callmanager_broker__the_subscription_precedes_a_snapshot_request(void **state)
+TEST(test_callmanager_broker__the_subscription_precedes_a_snapshot_request)
 {
-    (void)state;
     struct cluster *c = two_nodes();
     watch(c, 1);
     sdl(c, 1, 2, false);
@@ -77,9 +75,8 @@ static void test_callmanager_broker__the_subscription_precedes_a_snapshot_reques
     cluster_free(c);
 }
 
-static void test_callmanager_broker__an_unreachable_owner_sends_no_snapshot(void **state)
+TEST(test_callmanager_broker__an_unreachable_owner_sends_no_snapshot)
 {
-    (void)state;
     struct cluster *c = two_nodes();
     watch(c, 1);
     talk(c, 11, 12);
@@ -102,9 +99,8 @@ static void test_callmanager_broker__an_unreachable_owner_sends_no_snapshot(void
     cluster_free(c);
 }
 
-static void test_callmanager_broker__a_former_owner_sends_no_snapshot(void **state)
+TEST(test_callmanager_broker__a_former_owner_sends_no_snapshot)
 {
-    (void)state;
     struct cluster *c = two_nodes();
     watch(c, 1);
 
@@ -121,9 +117,8 @@ static void test_callmanager_broker__a_former_owner_sends_no_snapshot(void **sta
 }
 
 /* Node 2's CallManager restarts before the registry records its loss. */
-static void test_callmanager_broker__a_restarted_owner_sends_no_snapshot(void **state)
+TEST(test_callmanager_broker__a_restarted_owner_sends_no_snapshot)
 {
-    (void)state;
     struct cluster *c = two_nodes();
     watch(c, 1);
     talk(c, 11, 12);
@@ -144,9 +139,8 @@ static void test_callmanager_broker__a_restarted_owner_sends_no_snapshot(void **
     cluster_free(c);
 }
 
-static void test_callmanager_broker__a_snapshot_goes_to_the_sender_of_the_request(void **state)
+TEST(test_callmanager_broker__a_snapshot_goes_to_the_sender_of_the_request)
 {
-    (void)state;
     struct cluster *c = two_nodes();
     watch(c, 3);
 
@@ -159,14 +153,3 @@ static void test_callmanager_broker__a_snapshot_goes_to_the_sender_of_the_reques
     assert_int_equal(c->letters[0].to, 1);
     cluster_free(c);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_callmanager_broker__a_new_session_is_reported_only_to_a_subscriber),
-    cmocka_unit_test(test_callmanager_broker__the_subscription_precedes_a_snapshot_request),
-    cmocka_unit_test(test_callmanager_broker__an_unreachable_owner_sends_no_snapshot),
-    cmocka_unit_test(test_callmanager_broker__a_former_owner_sends_no_snapshot),
-    cmocka_unit_test(test_callmanager_broker__a_restarted_owner_sends_no_snapshot),
-    cmocka_unit_test(test_callmanager_broker__a_snapshot_goes_to_the_sender_of_the_request),
-};
-
-UNIT_MAIN(tests);

@@ -9,9 +9,8 @@ static struct cluster *phones(uint32_t n)
     return c;
 }
 
-static void test_callmanager_call__a_call_is_dialled_answered_and_hung_up(void **state)
+TEST(test_callmanager_call__a_call_is_dialled_answered_and_hung_up)
 {
-    (void)state;
     struct cluster *c = phones(2);
     watch(c, 1);
 
@@ -39,9 +38,8 @@ static void test_callmanager_call__a_call_is_dialled_answered_and_hung_up(void *
     cluster_free(c);
 }
 
-static void test_callmanager_call__a_phone_in_a_call_is_busy(void **state)
+TEST(test_callmanager_call__a_phone_in_a_call_is_busy)
 {
-    (void)state;
     struct cluster *c = phones(3);
     talk(c, 1, 2);
 
@@ -54,9 +52,8 @@ static void test_callmanager_call__a_phone_in_a_call_is_busy(void **state)
     cluster_free(c);
 }
 
-static void test_callmanager_call__an_unknown_or_unregistered_number_ends_the_call(void **state)
+TEST(test_callmanager_call__an_unknown_or_unregistered_number_ends_the_call)
 {
-    (void)state;
     struct cluster *c = phones(1);
 
     dial(c, 1, 1, "4711", "");
@@ -71,9 +68,8 @@ static void test_callmanager_call__an_unknown_or_unregistered_number_ends_the_ca
     cluster_free(c);
 }
 
-static void test_callmanager_call__a_forwarded_number_rings_the_forward_target(void **state)
+TEST(test_callmanager_call__a_forwarded_number_rings_the_forward_target)
 {
-    (void)state;
     struct cluster *c = phones(3);
     struct msg_command f = {.kind = COMMAND_FORWARD, .number = "1002", .text = "1003"};
     assert_int_equal(commit(c, 1, &f).reason, REASON_NONE);
@@ -83,9 +79,8 @@ static void test_callmanager_call__a_forwarded_number_rings_the_forward_target(v
     cluster_free(c);
 }
 
-static void test_callmanager_call__a_forwarding_loop_ends_with_busy(void **state)
+TEST(test_callmanager_call__a_forwarding_loop_ends_with_busy)
 {
-    (void)state;
     struct cluster *c = phones(3);
     struct msg_command f = {.kind = COMMAND_FORWARD, .number = "1002", .text = "1003"};
     struct msg_command g = {.kind = COMMAND_FORWARD, .number = "1003", .text = "1002"};
@@ -97,9 +92,8 @@ static void test_callmanager_call__a_forwarding_loop_ends_with_busy(void **state
     cluster_free(c);
 }
 
-static void test_callmanager_call__an_unanswered_call_ends_after_the_ring_timeout(void **state)
+TEST(test_callmanager_call__an_unanswered_call_ends_after_the_ring_timeout)
 {
-    (void)state;
     struct cluster *c = phones(2);
     dial(c, 1, 1, "1002", "");
 
@@ -110,9 +104,8 @@ static void test_callmanager_call__an_unanswered_call_ends_after_the_ring_timeou
     cluster_free(c);
 }
 
-static void test_callmanager_call__a_hang_up_before_the_answer_abandons_the_call(void **state)
+TEST(test_callmanager_call__a_hang_up_before_the_answer_abandons_the_call)
 {
-    (void)state;
     struct cluster *c = phones(2);
     dial(c, 1, 1, "1002", "");
 
@@ -122,9 +115,8 @@ static void test_callmanager_call__a_hang_up_before_the_answer_abandons_the_call
     cluster_free(c);
 }
 
-static void test_callmanager_call__hold_and_retrieve_keep_the_media_peers(void **state)
+TEST(test_callmanager_call__hold_and_retrieve_keep_the_media_peers)
 {
-    (void)state;
     struct cluster *c = phones(2);
     watch(c, 1);
     struct call_id call = talk(c, 1, 2);
@@ -144,9 +136,8 @@ static void test_callmanager_call__hold_and_retrieve_keep_the_media_peers(void *
     cluster_free(c);
 }
 
-static void test_callmanager_call__a_consultative_transfer_connects_the_other_parties(void **state)
+TEST(test_callmanager_call__a_consultative_transfer_connects_the_other_parties)
 {
-    (void)state;
     struct cluster *c = phones(3);
     watch(c, 1);
     struct call_id first = talk(c, 1, 2);
@@ -176,9 +167,8 @@ static void test_callmanager_call__a_consultative_transfer_connects_the_other_pa
     cluster_free(c);
 }
 
-static void test_callmanager_call__a_transfer_can_be_completed_while_the_target_rings(void **state)
+TEST(test_callmanager_call__a_transfer_can_be_completed_while_the_target_rings)
 {
-    (void)state;
     struct cluster *c = phones(3);
     struct call_id first = talk(c, 1, 2);
     assert_int_equal(press(c, 2, first, KEY_TRANSFER, "1003"), REASON_NONE);
@@ -191,9 +181,8 @@ static void test_callmanager_call__a_transfer_can_be_completed_while_the_target_
     cluster_free(c);
 }
 
-static void test_callmanager_call__a_failed_consultation_keeps_the_first_call_on_hold(void **state)
+TEST(test_callmanager_call__a_failed_consultation_keeps_the_first_call_on_hold)
 {
-    (void)state;
     struct cluster *c = phones(2);
     struct call_id first = talk(c, 1, 2);
 
@@ -206,9 +195,8 @@ static void test_callmanager_call__a_failed_consultation_keeps_the_first_call_on
     cluster_free(c);
 }
 
-static void test_callmanager_call__a_blind_transfer_keeps_the_call_id(void **state)
+TEST(test_callmanager_call__a_blind_transfer_keeps_the_call_id)
 {
-    (void)state;
     struct cluster *c = phones(3);
     watch(c, 1);
     struct call_id first = talk(c, 1, 2);
@@ -228,9 +216,8 @@ static void test_callmanager_call__a_blind_transfer_keeps_the_call_id(void **sta
     cluster_free(c);
 }
 
-static void test_callmanager_call__a_conference_has_three_legs_in_the_first_call(void **state)
+TEST(test_callmanager_call__a_conference_has_three_legs_in_the_first_call)
 {
-    (void)state;
     struct cluster *c = phones(3);
     watch(c, 1);
     struct call_id first = talk(c, 1, 2);
@@ -259,9 +246,8 @@ static void test_callmanager_call__a_conference_has_three_legs_in_the_first_call
     cluster_free(c);
 }
 
-static void test_callmanager_call__a_key_for_an_unknown_call_or_wrong_state_is_refused(void **state)
+TEST(test_callmanager_call__a_key_for_an_unknown_call_or_wrong_state_is_refused)
 {
-    (void)state;
     struct cluster *c = phones(2);
     struct call_id call = talk(c, 1, 2);
 
@@ -272,9 +258,8 @@ static void test_callmanager_call__a_key_for_an_unknown_call_or_wrong_state_is_r
     cluster_free(c);
 }
 
-static void test_callmanager_call__a_gateway_has_as_many_calls_as_channels(void **state)
+TEST(test_callmanager_call__a_gateway_has_as_many_calls_as_channels)
 {
-    (void)state;
     struct cluster *c = phones(9);
     put(c, 1, GATEWAY);
 
@@ -292,9 +277,8 @@ static void test_callmanager_call__a_gateway_has_as_many_calls_as_channels(void 
     cluster_free(c);
 }
 
-static void test_callmanager_call__a_route_request_sends_a_queued_call_to_a_phone(void **state)
+TEST(test_callmanager_call__a_route_request_sends_a_queued_call_to_a_phone)
 {
-    (void)state;
     struct cluster *c = phones(2);
     put(c, 1, GATEWAY);
     watch(c, 1);
@@ -320,9 +304,8 @@ static void test_callmanager_call__a_route_request_sends_a_queued_call_to_a_phon
     cluster_free(c);
 }
 
-static void test_callmanager_call__no_answer_is_reported_to_the_route_point(void **state)
+TEST(test_callmanager_call__no_answer_is_reported_to_the_route_point)
 {
-    (void)state;
     struct cluster *c = phones(2);
     watch(c, 1);
     hold_route_point(c, 1);
@@ -336,9 +319,8 @@ static void test_callmanager_call__no_answer_is_reported_to_the_route_point(void
     cluster_free(c);
 }
 
-static void test_callmanager_call__a_route_timeout_ends_a_call_unless_it_was_queued(void **state)
+TEST(test_callmanager_call__a_route_timeout_ends_a_call_unless_it_was_queued)
 {
-    (void)state;
     struct cluster *c = phones(2);
     watch(c, 1);
     hold_route_point(c, 1);
@@ -357,9 +339,8 @@ static void test_callmanager_call__a_route_timeout_ends_a_call_unless_it_was_que
     cluster_free(c);
 }
 
-static void test_callmanager_call__a_hang_up_in_the_queue_is_reported_as_abandoned(void **state)
+TEST(test_callmanager_call__a_hang_up_in_the_queue_is_reported_as_abandoned)
 {
-    (void)state;
     struct cluster *c = phones(1);
     watch(c, 1);
     hold_route_point(c, 1);
@@ -372,9 +353,8 @@ static void test_callmanager_call__a_hang_up_in_the_queue_is_reported_as_abandon
 }
 
 /* conforms: 27 */
-static void test_callmanager_call__an_ownerless_route_point_uses_its_recovery_number(void **state)
+TEST(test_callmanager_call__an_ownerless_route_point_uses_its_recovery_number)
 {
-    (void)state;
     struct cluster *c = phones(2);
     struct msg_command f = {.kind = COMMAND_CONFIG, .text = "recovery.8000=1002"};
     assert_int_equal(commit(c, 1, &f).reason, REASON_NONE);
@@ -385,9 +365,8 @@ static void test_callmanager_call__an_ownerless_route_point_uses_its_recovery_nu
 }
 
 /* conforms: 27 */
-static void test_callmanager_call__a_route_timeout_uses_the_recovery_number(void **state)
+TEST(test_callmanager_call__a_route_timeout_uses_the_recovery_number)
 {
-    (void)state;
     enum { RINGS, BUSY, CASES };
     for (unsigned what = RINGS; what < CASES; what++) {
         struct cluster *c = phones(4);
@@ -416,9 +395,8 @@ static void test_callmanager_call__a_route_timeout_uses_the_recovery_number(void
     }
 }
 
-static void test_callmanager_call__cti_dials_and_answers_for_a_phone(void **state)
+TEST(test_callmanager_call__cti_dials_and_answers_for_a_phone)
 {
-    (void)state;
     struct cluster *c = phones(2);
     watch(c, 2);
 
@@ -432,9 +410,8 @@ static void test_callmanager_call__cti_dials_and_answers_for_a_phone(void **stat
     cluster_free(c);
 }
 
-static void test_callmanager_call__a_full_call_table_refuses_calls_until_there_is_room(void **state)
+TEST(test_callmanager_call__a_full_call_table_refuses_calls_until_there_is_room)
 {
-    (void)state;
     struct cluster *c = phones(2);
 
     c->nodes[1].cm.calls_n = CALLS_MAX;
@@ -446,9 +423,8 @@ static void test_callmanager_call__a_full_call_table_refuses_calls_until_there_i
     cluster_free(c);
 }
 
-static void test_callmanager_call__a_full_party_table_refuses_calls_until_it_has_room(void **state)
+TEST(test_callmanager_call__a_full_party_table_refuses_calls_until_it_has_room)
 {
-    (void)state;
     struct cluster *c = phones(3);
     struct callmanager *cm = &c->nodes[1].cm;
     const struct device_id filler = {3};
@@ -469,9 +445,8 @@ static void test_callmanager_call__a_full_party_table_refuses_calls_until_it_has
     cluster_free(c);
 }
 
-static void test_callmanager_call__legs_are_listed_in_pages(void **state)
+TEST(test_callmanager_call__legs_are_listed_in_pages)
 {
-    (void)state;
     struct cluster *c = phones(4);
     talk(c, 1, 2);
     talk(c, 3, 4);
@@ -489,33 +464,3 @@ static void test_callmanager_call__legs_are_listed_in_pages(void **state)
     assert_int_equal(rows[0].device.v, 4);
     cluster_free(c);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_callmanager_call__a_call_is_dialled_answered_and_hung_up),
-    cmocka_unit_test(test_callmanager_call__a_phone_in_a_call_is_busy),
-    cmocka_unit_test(test_callmanager_call__an_unknown_or_unregistered_number_ends_the_call),
-    cmocka_unit_test(test_callmanager_call__a_forwarded_number_rings_the_forward_target),
-    cmocka_unit_test(test_callmanager_call__a_forwarding_loop_ends_with_busy),
-    cmocka_unit_test(test_callmanager_call__an_unanswered_call_ends_after_the_ring_timeout),
-    cmocka_unit_test(test_callmanager_call__a_hang_up_before_the_answer_abandons_the_call),
-    cmocka_unit_test(test_callmanager_call__hold_and_retrieve_keep_the_media_peers),
-    cmocka_unit_test(test_callmanager_call__a_consultative_transfer_connects_the_other_parties),
-    cmocka_unit_test(test_callmanager_call__a_transfer_can_be_completed_while_the_target_rings),
-    cmocka_unit_test(test_callmanager_call__a_failed_consultation_keeps_the_first_call_on_hold),
-    cmocka_unit_test(test_callmanager_call__a_blind_transfer_keeps_the_call_id),
-    cmocka_unit_test(test_callmanager_call__a_conference_has_three_legs_in_the_first_call),
-    cmocka_unit_test(test_callmanager_call__a_key_for_an_unknown_call_or_wrong_state_is_refused),
-    cmocka_unit_test(test_callmanager_call__a_gateway_has_as_many_calls_as_channels),
-    cmocka_unit_test(test_callmanager_call__a_route_request_sends_a_queued_call_to_a_phone),
-    cmocka_unit_test(test_callmanager_call__no_answer_is_reported_to_the_route_point),
-    cmocka_unit_test(test_callmanager_call__a_route_timeout_ends_a_call_unless_it_was_queued),
-    cmocka_unit_test(test_callmanager_call__a_hang_up_in_the_queue_is_reported_as_abandoned),
-    cmocka_unit_test(test_callmanager_call__an_ownerless_route_point_uses_its_recovery_number),
-    cmocka_unit_test(test_callmanager_call__a_route_timeout_uses_the_recovery_number),
-    cmocka_unit_test(test_callmanager_call__cti_dials_and_answers_for_a_phone),
-    cmocka_unit_test(test_callmanager_call__a_full_call_table_refuses_calls_until_there_is_room),
-    cmocka_unit_test(test_callmanager_call__a_full_party_table_refuses_calls_until_it_has_room),
-    cmocka_unit_test(test_callmanager_call__legs_are_listed_in_pages),
-};
-
-UNIT_MAIN(tests);

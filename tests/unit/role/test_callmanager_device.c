@@ -28,9 +28,8 @@ static enum reason fallback(struct cluster *c, uint32_t device, uint16_t target)
     return (enum reason)last(c, MSG_STATION_FALLBACK_ANSWER)->station_fallback_answer.reason;
 }
 
-static void test_callmanager_device__registration_is_answered_only_after_its_commit(void **state)
+TEST(test_callmanager_device__registration_is_answered_only_after_its_commit)
 {
-    (void)state;
     struct cluster *c = cluster_new();
 
     ask(c, 1, 1);
@@ -45,9 +44,8 @@ static void test_callmanager_device__registration_is_answered_only_after_its_com
     cluster_free(c);
 }
 
-static void test_callmanager_device__without_a_lease_only_keepalives_are_accepted(void **state)
+TEST(test_callmanager_device__without_a_lease_only_keepalives_are_accepted)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     put(c, 1, 1);
     c->nodes[1].lease = false;
@@ -64,9 +62,8 @@ static void test_callmanager_device__without_a_lease_only_keepalives_are_accepte
     cluster_free(c);
 }
 
-static void test_callmanager_device__a_failed_proposal_is_refused_with_its_reason(void **state)
+TEST(test_callmanager_device__a_failed_proposal_is_refused_with_its_reason)
 {
-    (void)state;
     struct cluster *c = cluster_new();
 
     ask(c, 1, 1);
@@ -85,9 +82,8 @@ static void test_callmanager_device__a_failed_proposal_is_refused_with_its_reaso
     cluster_free(c);
 }
 
-static void test_callmanager_device__no_device_is_served_before_service_up_commits(void **state)
+TEST(test_callmanager_device__no_device_is_served_before_service_up_commits)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     crash(c, 1);
     struct fixture_node *s = &c->nodes[1];
@@ -104,9 +100,8 @@ static void test_callmanager_device__no_device_is_served_before_service_up_commi
     cluster_free(c);
 }
 
-static void test_callmanager_device__a_keepalive_under_an_old_epoch_gets_a_reset(void **state)
+TEST(test_callmanager_device__a_keepalive_under_an_old_epoch_gets_a_reset)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     put(c, 1, 1);
     uint32_t old = c->epochs[1];
@@ -121,9 +116,8 @@ static void test_callmanager_device__a_keepalive_under_an_old_epoch_gets_a_reset
     cluster_free(c);
 }
 
-static void test_callmanager_device__a_new_epoch_fences_before_the_change_is_notified(void **state)
+TEST(test_callmanager_device__a_new_epoch_fences_before_the_change_is_notified)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     put(c, 1, 1);
     put(c, 1, 2);
@@ -149,9 +143,8 @@ static void test_callmanager_device__a_new_epoch_fences_before_the_change_is_not
 }
 
 /* conforms: 4 */
-static void test_callmanager_device__any_node_acknowledges_a_standby_keepalive(void **state)
+TEST(test_callmanager_device__any_node_acknowledges_a_standby_keepalive)
 {
-    (void)state;
     struct cluster *c = cluster_new();
 
     keepalive(c, 2, 1, 0);
@@ -160,9 +153,8 @@ static void test_callmanager_device__any_node_acknowledges_a_standby_keepalive(v
     cluster_free(c);
 }
 
-static void test_callmanager_device__a_duplicate_registration_is_acknowledged_again(void **state)
+TEST(test_callmanager_device__a_duplicate_registration_is_acknowledged_again)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     put(c, 1, 1);
 
@@ -173,9 +165,8 @@ static void test_callmanager_device__a_duplicate_registration_is_acknowledged_ag
     cluster_free(c);
 }
 
-static void test_callmanager_device__an_older_counter_is_refused(void **state)
+TEST(test_callmanager_device__an_older_counter_is_refused)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     c->counter = 10;
     put(c, 1, 1);
@@ -192,9 +183,8 @@ static void test_callmanager_device__an_older_counter_is_refused(void **state)
     cluster_free(c);
 }
 
-static void test_callmanager_device__a_device_outside_the_senders_fleet_is_refused(void **state)
+TEST(test_callmanager_device__a_device_outside_the_senders_fleet_is_refused)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     static struct msg m;
     m.kind = MSG_STATION_REGISTER;
@@ -213,9 +203,8 @@ static void test_callmanager_device__a_device_outside_the_senders_fleet_is_refus
 }
 
 /* conforms: 11 */
-static void test_callmanager_device__registrations_above_the_rate_are_throttled(void **state)
+TEST(test_callmanager_device__registrations_above_the_rate_are_throttled)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     c->topology.timers.registrations_per_s = 10;
     for (uint32_t d = 1; d <= 10; d++) {
@@ -236,9 +225,8 @@ static void test_callmanager_device__registrations_above_the_rate_are_throttled(
 }
 
 /* All phones register at once, as after the loss of a node, and retry after each `retry_ms`. */
-static void test_callmanager_device__throttled_phones_register_in_order_of_arrival(void **state)
+TEST(test_callmanager_device__throttled_phones_register_in_order_of_arrival)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     int64_t due[PHONES + 1];
     c->topology.timers.registrations_per_s = 1;
@@ -276,9 +264,8 @@ static void test_callmanager_device__throttled_phones_register_in_order_of_arriv
     cluster_free(c);
 }
 
-static void test_callmanager_device__registrations_over_the_proposal_limit_are_queued(void **state)
+TEST(test_callmanager_device__registrations_over_the_proposal_limit_are_queued)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     c->nodes[1].cm.proposed_n = DEVICE_PROPOSED_MAX - 2; /* leave room for only two */
 
@@ -293,9 +280,8 @@ static void test_callmanager_device__registrations_over_the_proposal_limit_are_q
     cluster_free(c);
 }
 
-static void test_callmanager_device__the_old_owner_drops_its_session(void **state)
+TEST(test_callmanager_device__the_old_owner_drops_its_session)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     put(c, 2, 1);
     uint32_t old = c->epochs[1];
@@ -309,9 +295,8 @@ static void test_callmanager_device__the_old_owner_drops_its_session(void **stat
     cluster_free(c);
 }
 
-static void test_callmanager_device__a_device_registered_without_a_session_is_released(void **state)
+TEST(test_callmanager_device__a_device_registered_without_a_session_is_released)
 {
-    (void)state;
     struct cluster *c = cluster_new();
 
     ask(c, 1, 1);
@@ -323,9 +308,8 @@ static void test_callmanager_device__a_device_registered_without_a_session_is_re
     cluster_free(c);
 }
 
-static void test_callmanager_device__missed_keepalives_release_a_device(void **state)
+TEST(test_callmanager_device__missed_keepalives_release_a_device)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     put(c, 1, 1);
     put(c, 1, 2);
@@ -340,9 +324,8 @@ static void test_callmanager_device__missed_keepalives_release_a_device(void **s
     cluster_free(c);
 }
 
-static void test_callmanager_device__a_stalled_loop_counts_no_missed_keepalives(void **state)
+TEST(test_callmanager_device__a_stalled_loop_counts_no_missed_keepalives)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     put(c, 1, 1);
 
@@ -352,9 +335,8 @@ static void test_callmanager_device__a_stalled_loop_counts_no_missed_keepalives(
     cluster_free(c);
 }
 
-static void test_callmanager_device__unregister_clears_the_owner_in_the_registry(void **state)
+TEST(test_callmanager_device__unregister_clears_the_owner_in_the_registry)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     put(c, 1, 1);
 
@@ -370,9 +352,8 @@ static void test_callmanager_device__unregister_clears_the_owner_in_the_registry
 }
 
 /* conforms: 12 */
-static void test_callmanager_device__fallback_queue_limits_concurrent_fall_backs(void **state)
+TEST(test_callmanager_device__fallback_queue_limits_concurrent_fall_backs)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     c->topology.timers.fallback_queue = 2;
     for (uint32_t d = 1; d <= 3; d++) {
@@ -390,10 +371,8 @@ static void test_callmanager_device__fallback_queue_limits_concurrent_fall_backs
     cluster_free(c);
 }
 
-static void test_callmanager_device__a_site_with_many_gateways_lets_several_move_at_once(
-    void **state)
+TEST(test_callmanager_device__a_site_with_many_gateways_lets_several_move_at_once)
 {
-    (void)state;
     for (uint32_t gateways = 64; gateways <= 65; gateways++) {
         struct cluster *c = cluster_with_gateways(gateways);
         for (uint32_t d = PHONES + 1; d <= PHONES + 3; d++) {
@@ -410,9 +389,8 @@ static void test_callmanager_device__a_site_with_many_gateways_lets_several_move
 
 /* The topology sets the fall-back policy, and a setting in the registry overrides it. */
 /* conforms: 13 */
-static void test_callmanager_device__fall_back_follows_the_configured_policy(void **state)
+TEST(test_callmanager_device__fall_back_follows_the_configured_policy)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     c->topology.timers.fallback_queue = 1;
     c->topology.policies.fallback = FALLBACK_MANUAL;
@@ -434,9 +412,8 @@ static void test_callmanager_device__fall_back_follows_the_configured_policy(voi
     cluster_free(c);
 }
 
-static void test_callmanager_device__an_expired_fall_back_frees_its_slot(void **state)
+TEST(test_callmanager_device__an_expired_fall_back_frees_its_slot)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     c->topology.timers.fallback_queue = 1;
     put(c, 2, 1);
@@ -452,9 +429,8 @@ static void test_callmanager_device__an_expired_fall_back_frees_its_slot(void **
 
 /* In every timer profile, the old owner does not ring a phone while its registration at the
  * fall-back target may be pending. Once the fall-back has expired, the phone rings. */
-static void test_callmanager_device__a_moving_phone_rings_only_after_its_move_expires(void **state)
+TEST(test_callmanager_device__a_moving_phone_rings_only_after_its_move_expires)
 {
-    (void)state;
     const char *const profiles[] = {"lab", "srnd", "slow"};
     for (size_t i = 0; i < sizeof profiles / sizeof profiles[0]; i++) {
         struct cluster *c = cluster_new();
@@ -476,9 +452,8 @@ static void test_callmanager_device__a_moving_phone_rings_only_after_its_move_ex
     }
 }
 
-static void test_callmanager_device__a_draining_gateway_takes_no_new_call(void **state)
+TEST(test_callmanager_device__a_draining_gateway_takes_no_new_call)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     put(c, 2, GATEWAY);
     put(c, 2, 1);
@@ -493,9 +468,8 @@ static void test_callmanager_device__a_draining_gateway_takes_no_new_call(void *
     cluster_free(c);
 }
 
-static void test_callmanager_device__a_preserved_report_waits_until_the_owner_is_down(void **state)
+TEST(test_callmanager_device__a_preserved_report_waits_until_the_owner_is_down)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     put(c, 1, 1);
 
@@ -513,9 +487,8 @@ static void test_callmanager_device__a_preserved_report_waits_until_the_owner_is
     cluster_free(c);
 }
 
-static void test_callmanager_device__a_crash_drops_all_sessions_and_calls(void **state)
+TEST(test_callmanager_device__a_crash_drops_all_sessions_and_calls)
 {
-    (void)state;
     struct cluster *c = cluster_new();
     put(c, 1, 1);
     put(c, 1, 2);
@@ -532,40 +505,7 @@ static void test_callmanager_device__a_crash_drops_all_sessions_and_calls(void *
     cluster_free(c);
 }
 
-static void test_callmanager_device__the_callmanager_struct_stays_below_ten_megabytes(void **state)
+TEST(test_callmanager_device__the_callmanager_struct_stays_below_ten_megabytes)
 {
-    (void)state;
     assert_true(sizeof(struct callmanager) < 10000000);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_callmanager_device__registration_is_answered_only_after_its_commit),
-    cmocka_unit_test(test_callmanager_device__without_a_lease_only_keepalives_are_accepted),
-    cmocka_unit_test(test_callmanager_device__a_failed_proposal_is_refused_with_its_reason),
-    cmocka_unit_test(test_callmanager_device__no_device_is_served_before_service_up_commits),
-    cmocka_unit_test(test_callmanager_device__a_keepalive_under_an_old_epoch_gets_a_reset),
-    cmocka_unit_test(test_callmanager_device__a_new_epoch_fences_before_the_change_is_notified),
-    cmocka_unit_test(test_callmanager_device__any_node_acknowledges_a_standby_keepalive),
-    cmocka_unit_test(test_callmanager_device__a_duplicate_registration_is_acknowledged_again),
-    cmocka_unit_test(test_callmanager_device__an_older_counter_is_refused),
-    cmocka_unit_test(test_callmanager_device__a_device_outside_the_senders_fleet_is_refused),
-    cmocka_unit_test(test_callmanager_device__registrations_above_the_rate_are_throttled),
-    cmocka_unit_test(test_callmanager_device__throttled_phones_register_in_order_of_arrival),
-    cmocka_unit_test(test_callmanager_device__the_old_owner_drops_its_session),
-    cmocka_unit_test(test_callmanager_device__a_device_registered_without_a_session_is_released),
-    cmocka_unit_test(test_callmanager_device__missed_keepalives_release_a_device),
-    cmocka_unit_test(test_callmanager_device__a_stalled_loop_counts_no_missed_keepalives),
-    cmocka_unit_test(test_callmanager_device__unregister_clears_the_owner_in_the_registry),
-    cmocka_unit_test(test_callmanager_device__a_site_with_many_gateways_lets_several_move_at_once),
-    cmocka_unit_test(test_callmanager_device__fallback_queue_limits_concurrent_fall_backs),
-    cmocka_unit_test(test_callmanager_device__fall_back_follows_the_configured_policy),
-    cmocka_unit_test(test_callmanager_device__an_expired_fall_back_frees_its_slot),
-    cmocka_unit_test(test_callmanager_device__a_moving_phone_rings_only_after_its_move_expires),
-    cmocka_unit_test(test_callmanager_device__a_draining_gateway_takes_no_new_call),
-    cmocka_unit_test(test_callmanager_device__a_preserved_report_waits_until_the_owner_is_down),
-    cmocka_unit_test(test_callmanager_device__a_crash_drops_all_sessions_and_calls),
-    cmocka_unit_test(test_callmanager_device__the_callmanager_struct_stays_below_ten_megabytes),
-    cmocka_unit_test(test_callmanager_device__registrations_over_the_proposal_limit_are_queued),
-};
-
-UNIT_MAIN(tests);

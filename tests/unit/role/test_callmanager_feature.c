@@ -35,9 +35,8 @@ static uint32_t count_events(const struct cluster *c, uint32_t device, enum devi
     return n;
 }
 
-static void test_callmanager_feature__a_holder_stays_holding_when_another_party_leaves(void **state)
+TEST(test_callmanager_feature__a_holder_stays_holding_when_another_party_leaves)
 {
-    (void)state;
     for (int spread = 0; spread <= 1; spread++) {
         /* Try every combination of one party that holds and another that hangs up. */
         for (uint32_t holder = 1; holder <= 3; holder++) {
@@ -69,9 +68,8 @@ static void test_callmanager_feature__a_holder_stays_holding_when_another_party_
     }
 }
 
-static void test_callmanager_feature__a_holder_who_hangs_up_leaves_the_others_talking(void **state)
+TEST(test_callmanager_feature__a_holder_who_hangs_up_leaves_the_others_talking)
 {
-    (void)state;
     for (int spread = 0; spread <= 1; spread++) {
         struct cluster *c = phones(spread != 0);
         struct call_id call = conference(c);
@@ -84,9 +82,8 @@ static void test_callmanager_feature__a_holder_who_hangs_up_leaves_the_others_ta
     }
 }
 
-static void test_callmanager_feature__two_holders_retrieve_independently(void **state)
+TEST(test_callmanager_feature__two_holders_retrieve_independently)
 {
-    (void)state;
     for (int spread = 0; spread <= 1; spread++) {
         struct cluster *c = phones(spread != 0);
         struct call_id call = conference(c);
@@ -111,9 +108,8 @@ static void test_callmanager_feature__two_holders_retrieve_independently(void **
     }
 }
 
-static void test_callmanager_feature__a_retrieve_leaves_the_other_holder_holding(void **state)
+TEST(test_callmanager_feature__a_retrieve_leaves_the_other_holder_holding)
 {
-    (void)state;
     struct cluster *c = phones(false);
     struct call_id call = conference(c);
     assert_int_equal(press(c, 1, call, KEY_HOLD, ""), REASON_NONE);
@@ -156,9 +152,8 @@ static bool moved_while_holding(const struct cluster *c, uint32_t device, struct
     return true;
 }
 
-static void test_callmanager_feature__a_transfer_target_that_holds_stays_holding(void **state)
+TEST(test_callmanager_feature__a_transfer_target_that_holds_stays_holding)
 {
-    (void)state;
     for (int spread = 0; spread <= 1; spread++) {
         struct cluster *c = phones(spread != 0);
         struct call_id first = hold_the_consultation(c, KEY_TRANSFER);
@@ -179,9 +174,8 @@ static void test_callmanager_feature__a_transfer_target_that_holds_stays_holding
     }
 }
 
-static void test_callmanager_feature__a_conference_target_that_holds_stays_holding(void **state)
+TEST(test_callmanager_feature__a_conference_target_that_holds_stays_holding)
 {
-    (void)state;
     for (int spread = 0; spread <= 1; spread++) {
         struct cluster *c = phones(spread != 0);
         struct call_id first = hold_the_consultation(c, KEY_CONFERENCE);
@@ -199,9 +193,8 @@ static void test_callmanager_feature__a_conference_target_that_holds_stays_holdi
     }
 }
 
-static void test_callmanager_feature__a_transferred_caller_that_holds_stays_holding(void **state)
+TEST(test_callmanager_feature__a_transferred_caller_that_holds_stays_holding)
 {
-    (void)state;
     struct cluster *c = phones(false);
     put(c, 1, 4);
     struct call_id call = conference(c);
@@ -217,15 +210,3 @@ static void test_callmanager_feature__a_transferred_caller_that_holds_stays_hold
     check_leg(c, 4, LEG_HELD, REASON_NONE, 1);
     cluster_free(c);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_callmanager_feature__a_holder_stays_holding_when_another_party_leaves),
-    cmocka_unit_test(test_callmanager_feature__a_holder_who_hangs_up_leaves_the_others_talking),
-    cmocka_unit_test(test_callmanager_feature__two_holders_retrieve_independently),
-    cmocka_unit_test(test_callmanager_feature__a_retrieve_leaves_the_other_holder_holding),
-    cmocka_unit_test(test_callmanager_feature__a_transfer_target_that_holds_stays_holding),
-    cmocka_unit_test(test_callmanager_feature__a_conference_target_that_holds_stays_holding),
-    cmocka_unit_test(test_callmanager_feature__a_transferred_caller_that_holds_stays_holding),
-};
-
-UNIT_MAIN(tests);

@@ -76,7 +76,7 @@ static void check_told(const struct cluster *c, uint32_t device, enum leg state,
     assert_int_equal(c->legs[device].media_port, at.port);
 }
 
-static void test_callmanager_media__two_sip_phones_learn_each_others_address(void **state)
+TEST_WITH(test_callmanager_media__two_sip_phones_learn_each_others_address, mixed_site, free_site)
 {
     struct cluster *c = *state;
     dial_from(c, 1, "1011", desk);
@@ -88,7 +88,7 @@ static void test_callmanager_media__two_sip_phones_learn_each_others_address(voi
     check_told(c, 11, LEG_CONNECTED, desk);
 }
 
-static void test_callmanager_media__a_sip_phone_learns_the_socket_of_a_fleet(void **state)
+TEST_WITH(test_callmanager_media__a_sip_phone_learns_the_socket_of_a_fleet, mixed_site, free_site)
 {
     struct cluster *c = *state;
     dial(c, 2, 1, "1001", "");
@@ -99,7 +99,7 @@ static void test_callmanager_media__a_sip_phone_learns_the_socket_of_a_fleet(voi
     check_told(c, 2, LEG_CONNECTED, desk);
 }
 
-static void test_callmanager_media__phones_of_fleets_are_told_no_address(void **state)
+TEST_WITH(test_callmanager_media__phones_of_fleets_are_told_no_address, mixed_site, free_site)
 {
     struct cluster *c = *state;
     dial_from(c, 2, "1012", desk);
@@ -111,7 +111,8 @@ static void test_callmanager_media__phones_of_fleets_are_told_no_address(void **
     assert_int_equal(press_from(c, 12, KEY_NONE, laptop), REASON_BAD_STATE);
 }
 
-static void test_callmanager_media__a_new_address_is_told_once_in_the_same_state(void **state)
+TEST_WITH(test_callmanager_media__a_new_address_is_told_once_in_the_same_state, mixed_site,
+          free_site)
 {
     struct cluster *c = *state;
     watch(c, 3);
@@ -129,7 +130,7 @@ static void test_callmanager_media__a_new_address_is_told_once_in_the_same_state
     assert_int_equal(count(c, MSG_SDL_EVENT), events);
 }
 
-static void test_callmanager_media__addresses_follow_a_transfer(void **state)
+TEST_WITH(test_callmanager_media__addresses_follow_a_transfer, mixed_site, free_site)
 {
     struct cluster *c = *state;
     dial_from(c, 1, "1012", desk);
@@ -141,7 +142,7 @@ static void test_callmanager_media__addresses_follow_a_transfer(void **state)
     check_told(c, 1, LEG_CONNECTED, laptop);
 }
 
-static void test_callmanager_media__a_conference_tells_both_peers(void **state)
+TEST_WITH(test_callmanager_media__a_conference_tells_both_peers, mixed_site, free_site)
 {
     struct cluster *c = *state;
     dial_from(c, 1, "1012", desk);
@@ -156,7 +157,7 @@ static void test_callmanager_media__a_conference_tells_both_peers(void **state)
     assert_int_equal(c->legs[12].media2_port, desk.port);
 }
 
-static void test_callmanager_media__a_preserved_call_keeps_its_addresses(void **state)
+TEST_WITH(test_callmanager_media__a_preserved_call_keeps_its_addresses, mixed_site, free_site)
 {
     struct cluster *c = *state;
     dial_from(c, 1, "1011", desk);
@@ -167,23 +168,3 @@ static void test_callmanager_media__a_preserved_call_keeps_its_addresses(void **
     check_told(c, 11, LEG_CONNECTED, desk);
     assert_int_equal(press_from(c, 11, KEY_NONE, desk), REASON_PRESERVED);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test_setup_teardown(
-        test_callmanager_media__two_sip_phones_learn_each_others_address, mixed_site, free_site),
-    cmocka_unit_test_setup_teardown(
-        test_callmanager_media__a_sip_phone_learns_the_socket_of_a_fleet, mixed_site, free_site),
-    cmocka_unit_test_setup_teardown(test_callmanager_media__phones_of_fleets_are_told_no_address,
-                                    mixed_site, free_site),
-    cmocka_unit_test_setup_teardown(
-        test_callmanager_media__a_new_address_is_told_once_in_the_same_state, mixed_site,
-        free_site),
-    cmocka_unit_test_setup_teardown(test_callmanager_media__addresses_follow_a_transfer, mixed_site,
-                                    free_site),
-    cmocka_unit_test_setup_teardown(test_callmanager_media__a_conference_tells_both_peers,
-                                    mixed_site, free_site),
-    cmocka_unit_test_setup_teardown(test_callmanager_media__a_preserved_call_keeps_its_addresses,
-                                    mixed_site, free_site),
-};
-
-UNIT_MAIN(tests);

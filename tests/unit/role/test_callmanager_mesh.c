@@ -14,9 +14,8 @@ static struct cluster *spread(void)
 }
 
 /* conforms: 16 */
-static void test_callmanager_mesh__a_call_spans_two_nodes(void **state)
+TEST(test_callmanager_mesh__a_call_spans_two_nodes)
 {
-    (void)state;
     struct cluster *c = spread();
     watch(c, 3);
 
@@ -45,9 +44,8 @@ static void test_callmanager_mesh__a_call_spans_two_nodes(void **state)
     cluster_free(c);
 }
 
-static void test_callmanager_mesh__a_busy_phone_on_another_node_ends_the_call(void **state)
+TEST(test_callmanager_mesh__a_busy_phone_on_another_node_ends_the_call)
 {
-    (void)state;
     struct cluster *c = spread();
     talk(c, 11, 12);
 
@@ -57,9 +55,8 @@ static void test_callmanager_mesh__a_busy_phone_on_another_node_ends_the_call(vo
     cluster_free(c);
 }
 
-static void test_callmanager_mesh__a_transfer_works_across_three_nodes(void **state)
+TEST(test_callmanager_mesh__a_transfer_works_across_three_nodes)
 {
-    (void)state;
     struct cluster *c = spread();
     watch(c, 1);
     struct call_id first = talk(c, 1, 11);
@@ -85,9 +82,8 @@ static void test_callmanager_mesh__a_transfer_works_across_three_nodes(void **st
     cluster_free(c);
 }
 
-static void test_callmanager_mesh__a_conference_works_across_three_nodes(void **state)
+TEST(test_callmanager_mesh__a_conference_works_across_three_nodes)
 {
-    (void)state;
     struct cluster *c = spread();
     watch(c, 1);
     struct call_id first = talk(c, 1, 11);
@@ -108,9 +104,8 @@ static void test_callmanager_mesh__a_conference_works_across_three_nodes(void **
     cluster_free(c);
 }
 
-static void test_callmanager_mesh__a_crash_of_the_call_owner_preserves_the_other_leg(void **state)
+TEST(test_callmanager_mesh__a_crash_of_the_call_owner_preserves_the_other_leg)
 {
-    (void)state;
     struct cluster *c = spread();
     struct call_id call = talk(c, 1, 11);
 
@@ -128,9 +123,8 @@ static void test_callmanager_mesh__a_crash_of_the_call_owner_preserves_the_other
     cluster_free(c);
 }
 
-static void test_callmanager_mesh__a_crash_of_the_callees_node_preserves_the_caller(void **state)
+TEST(test_callmanager_mesh__a_crash_of_the_callees_node_preserves_the_caller)
 {
-    (void)state;
     struct cluster *c = spread();
     struct call_id call = talk(c, 1, 11);
 
@@ -144,9 +138,8 @@ static void test_callmanager_mesh__a_crash_of_the_callees_node_preserves_the_cal
     cluster_free(c);
 }
 
-static void test_callmanager_mesh__a_crash_drops_calls_that_are_still_ringing(void **state)
+TEST(test_callmanager_mesh__a_crash_drops_calls_that_are_still_ringing)
 {
-    (void)state;
     struct cluster *c = spread();
     dial(c, 1, 1, "1011", "");
     dial(c, 12, 1, "1002", "");
@@ -160,9 +153,8 @@ static void test_callmanager_mesh__a_crash_drops_calls_that_are_still_ringing(vo
 }
 
 /* The call's owner is already unresponsive, so it never receives the HANGUP. */
-static void test_callmanager_mesh__a_hang_up_before_the_crash_is_detected_ends_the_leg(void **state)
+TEST(test_callmanager_mesh__a_hang_up_before_the_crash_is_detected_ends_the_leg)
 {
-    (void)state;
     struct cluster *c = spread();
     struct call_id call = talk(c, 1, 11);
 
@@ -178,9 +170,8 @@ static void test_callmanager_mesh__a_hang_up_before_the_crash_is_detected_ends_t
 }
 
 /* conforms: 9 */
-static void test_callmanager_mesh__a_crash_of_the_initiators_node_drops_a_transfer(void **state)
+TEST(test_callmanager_mesh__a_crash_of_the_initiators_node_drops_a_transfer)
 {
-    (void)state;
     struct cluster *c = spread();
     struct call_id first = talk(c, 1, 11);
     assert_int_equal(press(c, 11, first, KEY_TRANSFER, "1021"), REASON_NONE);
@@ -194,9 +185,8 @@ static void test_callmanager_mesh__a_crash_of_the_initiators_node_drops_a_transf
     cluster_free(c);
 }
 
-static void test_callmanager_mesh__a_crash_of_the_call_owner_drops_a_transfer(void **state)
+TEST(test_callmanager_mesh__a_crash_of_the_call_owner_drops_a_transfer)
 {
-    (void)state;
     struct cluster *c = spread();
     struct call_id first = talk(c, 1, 11);
     assert_int_equal(press(c, 11, first, KEY_TRANSFER, "1012"), REASON_NONE);
@@ -208,9 +198,8 @@ static void test_callmanager_mesh__a_crash_of_the_call_owner_drops_a_transfer(vo
     cluster_free(c);
 }
 
-static void test_callmanager_mesh__a_crash_of_the_consulted_node_keeps_the_first_call(void **state)
+TEST(test_callmanager_mesh__a_crash_of_the_consulted_node_keeps_the_first_call)
 {
-    (void)state;
     struct cluster *c = spread();
     struct call_id first = talk(c, 1, 11);
     assert_int_equal(press(c, 11, first, KEY_TRANSFER, "1021"), REASON_NONE);
@@ -225,9 +214,8 @@ static void test_callmanager_mesh__a_crash_of_the_consulted_node_keeps_the_first
 }
 
 /* conforms: 16 */
-static void test_callmanager_mesh__a_lost_session_preserves_the_call_at_both_ends(void **state)
+TEST(test_callmanager_mesh__a_lost_session_preserves_the_call_at_both_ends)
 {
-    (void)state;
     struct cluster *c = spread();
     talk(c, 1, 11);
 
@@ -239,9 +227,8 @@ static void test_callmanager_mesh__a_lost_session_preserves_the_call_at_both_end
     cluster_free(c);
 }
 
-static void test_callmanager_mesh__only_a_new_incarnation_of_the_owner_preserves_calls(void **state)
+TEST(test_callmanager_mesh__only_a_new_incarnation_of_the_owner_preserves_calls)
 {
-    (void)state;
     struct cluster *c = spread();
     struct call_id call = talk(c, 11, 1);
 
@@ -259,9 +246,8 @@ static void test_callmanager_mesh__only_a_new_incarnation_of_the_owner_preserves
     cluster_free(c);
 }
 
-static void test_callmanager_mesh__a_phone_that_changes_node_leaves_its_call_preserved(void **state)
+TEST(test_callmanager_mesh__a_phone_that_changes_node_leaves_its_call_preserved)
 {
-    (void)state;
     struct cluster *c = spread();
     talk(c, 1, 11);
 
@@ -271,9 +257,8 @@ static void test_callmanager_mesh__a_phone_that_changes_node_leaves_its_call_pre
     cluster_free(c);
 }
 
-static void test_callmanager_mesh__a_lost_fleet_link_preserves_the_far_leg(void **state)
+TEST(test_callmanager_mesh__a_lost_fleet_link_preserves_the_far_leg)
 {
-    (void)state;
     struct cluster *c = spread();
     talk(c, 1, 11);
 
@@ -288,9 +273,8 @@ static void test_callmanager_mesh__a_lost_fleet_link_preserves_the_far_leg(void 
 }
 
 /* conforms: 16 */
-static void test_callmanager_mesh__a_route_point_on_another_node_routes_the_call(void **state)
+TEST(test_callmanager_mesh__a_route_point_on_another_node_routes_the_call)
 {
-    (void)state;
     struct cluster *c = spread();
     watch(c, 3);
     hold_route_point(c, 2);
@@ -309,9 +293,8 @@ static void test_callmanager_mesh__a_route_point_on_another_node_routes_the_call
     cluster_free(c);
 }
 
-static void test_callmanager_mesh__a_queued_call_survives_a_route_point_node_crash(void **state)
+TEST(test_callmanager_mesh__a_queued_call_survives_a_route_point_node_crash)
 {
-    (void)state;
     struct cluster *c = spread();
     watch(c, 1);
     hold_route_point(c, 2);
@@ -330,9 +313,8 @@ static void test_callmanager_mesh__a_queued_call_survives_a_route_point_node_cra
 
 /* Node 2's registry shows the route point as reopened before its CallManager is notified. The
  * waiting call is accepted at once, and OFFERED carries the registry's new epoch. */
-static void test_callmanager_mesh__a_reopened_route_point_offers_under_its_new_epoch(void **state)
+TEST(test_callmanager_mesh__a_reopened_route_point_offers_under_its_new_epoch)
 {
-    (void)state;
     struct cluster *c = spread();
     struct fixture_node *s = &c->nodes[2];
     watch(c, 3);
@@ -369,9 +351,8 @@ static void test_callmanager_mesh__a_reopened_route_point_offers_under_its_new_e
     cluster_free(c);
 }
 
-static void test_callmanager_mesh__a_snapshot_lists_the_calls_of_a_remote_device(void **state)
+TEST(test_callmanager_mesh__a_snapshot_lists_the_calls_of_a_remote_device)
 {
-    (void)state;
     struct cluster *c = spread();
     struct call_id call = talk(c, 1, 11);
     watch(c, 3);
@@ -391,9 +372,8 @@ static void test_callmanager_mesh__a_snapshot_lists_the_calls_of_a_remote_device
     cluster_free(c);
 }
 
-static void test_callmanager_mesh__an_unknown_leg_is_answered_with_sdl_gone(void **state)
+TEST(test_callmanager_mesh__an_unknown_leg_is_answered_with_sdl_gone)
 {
-    (void)state;
     struct cluster *c = spread();
 
     static struct msg m;
@@ -409,28 +389,3 @@ static void test_callmanager_mesh__an_unknown_leg_is_answered_with_sdl_gone(void
     assert_int_equal(c->nodes[1].cm.rejected, rejected + 1);
     cluster_free(c);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_callmanager_mesh__a_call_spans_two_nodes),
-    cmocka_unit_test(test_callmanager_mesh__a_busy_phone_on_another_node_ends_the_call),
-    cmocka_unit_test(test_callmanager_mesh__a_transfer_works_across_three_nodes),
-    cmocka_unit_test(test_callmanager_mesh__a_conference_works_across_three_nodes),
-    cmocka_unit_test(test_callmanager_mesh__a_crash_of_the_call_owner_preserves_the_other_leg),
-    cmocka_unit_test(test_callmanager_mesh__a_crash_of_the_callees_node_preserves_the_caller),
-    cmocka_unit_test(test_callmanager_mesh__a_crash_drops_calls_that_are_still_ringing),
-    cmocka_unit_test(test_callmanager_mesh__a_hang_up_before_the_crash_is_detected_ends_the_leg),
-    cmocka_unit_test(test_callmanager_mesh__a_crash_of_the_initiators_node_drops_a_transfer),
-    cmocka_unit_test(test_callmanager_mesh__a_crash_of_the_call_owner_drops_a_transfer),
-    cmocka_unit_test(test_callmanager_mesh__a_crash_of_the_consulted_node_keeps_the_first_call),
-    cmocka_unit_test(test_callmanager_mesh__a_lost_session_preserves_the_call_at_both_ends),
-    cmocka_unit_test(test_callmanager_mesh__only_a_new_incarnation_of_the_owner_preserves_calls),
-    cmocka_unit_test(test_callmanager_mesh__a_phone_that_changes_node_leaves_its_call_preserved),
-    cmocka_unit_test(test_callmanager_mesh__a_lost_fleet_link_preserves_the_far_leg),
-    cmocka_unit_test(test_callmanager_mesh__a_route_point_on_another_node_routes_the_call),
-    cmocka_unit_test(test_callmanager_mesh__a_queued_call_survives_a_route_point_node_crash),
-    cmocka_unit_test(test_callmanager_mesh__a_reopened_route_point_offers_under_its_new_epoch),
-    cmocka_unit_test(test_callmanager_mesh__a_snapshot_lists_the_calls_of_a_remote_device),
-    cmocka_unit_test(test_callmanager_mesh__an_unknown_leg_is_answered_with_sdl_gone),
-};
-
-UNIT_MAIN(tests);

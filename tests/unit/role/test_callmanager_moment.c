@@ -56,9 +56,8 @@ static void cut(struct cluster *c, uint16_t a, uint16_t b)
     settle(c);
 }
 
-static void test_callmanager_moment__a_hang_up_in_flight_to_a_lost_owner_ends_the_leg(void **state)
+TEST(test_callmanager_moment__a_hang_up_in_flight_to_a_lost_owner_ends_the_leg)
 {
-    (void)state;
     for (int crashes = 0; crashes <= 1; crashes++) {
         struct cluster *c = spread();
         struct call_id call = talk(c, 1, 11);
@@ -80,9 +79,8 @@ static void test_callmanager_moment__a_hang_up_in_flight_to_a_lost_owner_ends_th
     }
 }
 
-static void test_callmanager_moment__a_lost_feature_key_leaves_the_call_preserved(void **state)
+TEST(test_callmanager_moment__a_lost_feature_key_leaves_the_call_preserved)
 {
-    (void)state;
     static const enum key keys[] = {KEY_HOLD, KEY_TRANSFER, KEY_CONFERENCE};
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         struct cluster *c = spread();
@@ -101,9 +99,8 @@ static void test_callmanager_moment__a_lost_feature_key_leaves_the_call_preserve
     }
 }
 
-static void test_callmanager_moment__a_party_can_hang_up_a_preserved_conference(void **state)
+TEST(test_callmanager_moment__a_party_can_hang_up_a_preserved_conference)
 {
-    (void)state;
     struct cluster *c = spread();
     struct call_id first = talk(c, 1, 11);
     assert_int_equal(press(c, 11, first, KEY_CONFERENCE, "1021"), REASON_NONE);
@@ -125,9 +122,8 @@ static void test_callmanager_moment__a_party_can_hang_up_a_preserved_conference(
     cluster_free(c);
 }
 
-static void test_callmanager_moment__a_preserved_leg_ends_if_its_owner_forgot_the_call(void **state)
+TEST(test_callmanager_moment__a_preserved_leg_ends_if_its_owner_forgot_the_call)
 {
-    (void)state;
     /* After the session returns, or the owner restarts, the owner no longer knows this leg. */
     for (int restarts = 0; restarts <= 1; restarts++) {
         struct cluster *c = spread();
@@ -149,9 +145,8 @@ static void test_callmanager_moment__a_preserved_leg_ends_if_its_owner_forgot_th
     }
 }
 
-static void test_callmanager_moment__a_queued_call_is_offered_again_after_a_reconnect(void **state)
+TEST(test_callmanager_moment__a_queued_call_is_offered_again_after_a_reconnect)
 {
-    (void)state;
     struct cluster *c = spread();
     hold_route_point(c, 2);
     dial(c, 1, 1, "8000", "");
@@ -180,9 +175,8 @@ static void test_callmanager_moment__a_queued_call_is_offered_again_after_a_reco
     cluster_free(c);
 }
 
-static void test_callmanager_moment__a_refused_route_point_offer_is_retried_later(void **state)
+TEST(test_callmanager_moment__a_refused_route_point_offer_is_retried_later)
 {
-    (void)state;
     /* Node 2 refuses the offers, as if its replica did not yet show it as the route point's
      * owner. */
     struct cluster *c = spread();
@@ -216,9 +210,8 @@ static void test_callmanager_moment__a_refused_route_point_offer_is_retried_late
     cluster_free(c);
 }
 
-static void test_callmanager_moment__a_ringing_phone_that_moves_ends_the_call_once(void **state)
+TEST(test_callmanager_moment__a_ringing_phone_that_moves_ends_the_call_once)
 {
-    (void)state;
     struct cluster *c = spread();
     dial(c, 1, 1, "1011", "");
     check_leg(c, 11, LEG_RINGING, REASON_NONE, 0);
@@ -230,9 +223,8 @@ static void test_callmanager_moment__a_ringing_phone_that_moves_ends_the_call_on
     cluster_free(c);
 }
 
-static void test_callmanager_moment__a_late_answer_from_a_phone_that_moved_is_ignored(void **state)
+TEST(test_callmanager_moment__a_late_answer_from_a_phone_that_moved_is_ignored)
 {
-    (void)state;
     struct cluster *c = spread();
     dial(c, 1, 1, "1011", "");
     struct call_id call = call_of(c, 1);
@@ -250,9 +242,8 @@ static void test_callmanager_moment__a_late_answer_from_a_phone_that_moved_is_ig
     cluster_free(c);
 }
 
-static void test_callmanager_moment__a_crash_while_a_transfer_completes_leaks_no_leg(void **state)
+TEST(test_callmanager_moment__a_crash_while_a_transfer_completes_leaks_no_leg)
 {
-    (void)state;
     for (uint16_t dead = 1; dead <= 3; dead++) {
         struct cluster *c = spread();
         struct call_id first = talk(c, 1, 11);
@@ -473,9 +464,8 @@ static void heal_and_hang_up(struct cluster *c)
     tick(c, 60000);
 }
 
-static void test_callmanager_moment__random_faults_leak_no_leg_or_call(void **state)
+TEST(test_callmanager_moment__random_faults_leak_no_leg_or_call)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 100; seed++) {
         struct rand_state r = {seed};
         struct cluster *c = cluster_new();
@@ -510,18 +500,3 @@ static void test_callmanager_moment__random_faults_leak_no_leg_or_call(void **st
         cluster_free(c);
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_callmanager_moment__a_hang_up_in_flight_to_a_lost_owner_ends_the_leg),
-    cmocka_unit_test(test_callmanager_moment__a_lost_feature_key_leaves_the_call_preserved),
-    cmocka_unit_test(test_callmanager_moment__a_party_can_hang_up_a_preserved_conference),
-    cmocka_unit_test(test_callmanager_moment__a_preserved_leg_ends_if_its_owner_forgot_the_call),
-    cmocka_unit_test(test_callmanager_moment__a_queued_call_is_offered_again_after_a_reconnect),
-    cmocka_unit_test(test_callmanager_moment__a_refused_route_point_offer_is_retried_later),
-    cmocka_unit_test(test_callmanager_moment__a_ringing_phone_that_moves_ends_the_call_once),
-    cmocka_unit_test(test_callmanager_moment__a_late_answer_from_a_phone_that_moved_is_ignored),
-    cmocka_unit_test(test_callmanager_moment__a_crash_while_a_transfer_completes_leaks_no_leg),
-    cmocka_unit_test(test_callmanager_moment__random_faults_leak_no_leg_or_call),
-};
-
-UNIT_MAIN(tests);

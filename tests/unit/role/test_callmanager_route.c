@@ -80,9 +80,8 @@ static void check_still_queued(struct cluster *c)
     assert_null(heard(c, ROUTE_POINT, DEVICE_EVENT_FAILED));
 }
 
-static void test_callmanager_route__a_busy_phone_leaves_the_caller_in_the_queue(void **state)
+TEST(test_callmanager_route__a_busy_phone_leaves_the_caller_in_the_queue)
 {
-    (void)state;
     /* Try each placement of the route point and of the busy phone. */
     for (uint16_t point = 1; point <= 2; point++) {
         for (uint32_t phone = 2; phone <= 22; phone += 10) {
@@ -108,9 +107,8 @@ static void test_callmanager_route__a_busy_phone_leaves_the_caller_in_the_queue(
     }
 }
 
-static void test_callmanager_route__an_unregistered_target_keeps_the_caller_queued(void **state)
+TEST(test_callmanager_route__an_unregistered_target_keeps_the_caller_queued)
 {
-    (void)state;
     for (uint16_t node = 1; node <= 3; node++) {
         struct cluster *c = with_route_point(1);
         struct call_id call = queue(c);
@@ -134,9 +132,8 @@ static void test_callmanager_route__an_unregistered_target_keeps_the_caller_queu
     }
 }
 
-static void test_callmanager_route__a_crash_during_an_offer_keeps_the_caller_queued(void **state)
+TEST(test_callmanager_route__a_crash_during_an_offer_keeps_the_caller_queued)
 {
-    (void)state;
     struct cluster *c = with_route_point(1);
     struct call_id call = queue(c);
 
@@ -154,9 +151,8 @@ static void test_callmanager_route__a_crash_during_an_offer_keeps_the_caller_que
     cluster_free(c);
 }
 
-static void test_callmanager_route__a_session_lost_during_an_offer_stops_the_ringing(void **state)
+TEST(test_callmanager_route__a_session_lost_during_an_offer_stops_the_ringing)
 {
-    (void)state;
     struct cluster *c = with_route_point(1);
     struct call_id call = queue(c);
 
@@ -173,9 +169,8 @@ static void test_callmanager_route__a_session_lost_during_an_offer_stops_the_rin
     cluster_free(c);
 }
 
-static void test_callmanager_route__a_hang_up_by_the_caller_withdraws_the_offer(void **state)
+TEST(test_callmanager_route__a_hang_up_by_the_caller_withdraws_the_offer)
 {
-    (void)state;
     struct cluster *c = with_route_point(2);
     struct call_id call = queue(c);
     uint64_t id = ask_route(c, call, "1021");
@@ -189,9 +184,8 @@ static void test_callmanager_route__a_hang_up_by_the_caller_withdraws_the_offer(
     cluster_free(c);
 }
 
-static void test_callmanager_route__a_second_route_is_refused_while_one_is_pending(void **state)
+TEST(test_callmanager_route__a_second_route_is_refused_while_one_is_pending)
 {
-    (void)state;
     struct cluster *c = with_route_point(1);
     struct call_id call = queue(c);
 
@@ -206,9 +200,8 @@ static void test_callmanager_route__a_second_route_is_refused_while_one_is_pendi
     cluster_free(c);
 }
 
-static void test_callmanager_route__an_answer_that_overtakes_sdl_offered_connects(void **state)
+TEST(test_callmanager_route__an_answer_that_overtakes_sdl_offered_connects)
 {
-    (void)state;
     /* An ANSWER requested by CTI can reach the call's owner before the phone's node confirms the
      * offer. */
     struct cluster *c = with_route_point(1);
@@ -231,9 +224,8 @@ static void test_callmanager_route__an_answer_that_overtakes_sdl_offered_connect
     cluster_free(c);
 }
 
-static void test_callmanager_route__an_unconfirmed_offer_times_out(void **state)
+TEST(test_callmanager_route__an_unconfirmed_offer_times_out)
 {
-    (void)state;
     struct cluster *c = with_route_point(1);
     struct call_id call = queue(c);
     uint64_t id = ask_route(c, call, "1011");
@@ -257,9 +249,8 @@ static void test_callmanager_route__an_unconfirmed_offer_times_out(void **state)
     cluster_free(c);
 }
 
-static void test_callmanager_route__an_offer_survives_a_crash_of_the_route_point_node(void **state)
+TEST(test_callmanager_route__an_offer_survives_a_crash_of_the_route_point_node)
 {
-    (void)state;
     struct cluster *c = with_route_point(2);
     struct call_id call = queue(c);
     uint64_t id = ask_route(c, call, "1021");
@@ -281,9 +272,8 @@ static void test_callmanager_route__an_offer_survives_a_crash_of_the_route_point
     cluster_free(c);
 }
 
-static void test_callmanager_route__a_refused_call_returns_to_a_route_point_that_moved(void **state)
+TEST(test_callmanager_route__a_refused_call_returns_to_a_route_point_that_moved)
 {
-    (void)state;
     struct cluster *c = with_route_point(2);
     struct call_id call = queue(c);
     dial(c, 21, 1, "1022", "");
@@ -308,9 +298,8 @@ static void test_callmanager_route__a_refused_call_returns_to_a_route_point_that
 
 /* Node 2 was cut off. Its registry applies both the loss of the route point and its reopening on
  * node 1 before its CallManager is notified of either. */
-static void test_callmanager_route__a_former_route_point_owner_reports_its_old_epoch(void **state)
+TEST(test_callmanager_route__a_former_route_point_owner_reports_its_old_epoch)
 {
-    (void)state;
     struct cluster *c = with_route_point(2);
     struct call_id call = queue(c);
     uint32_t epoch = heard(c, ROUTE_POINT, DEVICE_EVENT_OFFERED)->epoch;
@@ -348,9 +337,8 @@ static void begin_fallback(struct cluster *c, uint32_t device)
                      REASON_NONE);
 }
 
-static void test_callmanager_route__a_phone_that_is_falling_back_rings_after_its_move(void **state)
+TEST(test_callmanager_route__a_phone_that_is_falling_back_rings_after_its_move)
 {
-    (void)state;
     /* The call is owned by the node that the phone moves to, then by the node that it leaves. */
     for (uint32_t caller = 1; caller <= 12; caller += 11) {
         struct cluster *c = with_route_point(3);
@@ -374,9 +362,8 @@ static void test_callmanager_route__a_phone_that_is_falling_back_rings_after_its
     }
 }
 
-static void test_callmanager_route__a_stuck_fall_back_keeps_the_caller_queued(void **state)
+TEST(test_callmanager_route__a_stuck_fall_back_keeps_the_caller_queued)
 {
-    (void)state;
     for (uint32_t caller = 1; caller <= 12; caller += 11) {
         struct cluster *c = with_route_point(3);
         dial(c, caller, 1, "8000", "");
@@ -397,9 +384,8 @@ static void test_callmanager_route__a_stuck_fall_back_keeps_the_caller_queued(vo
     }
 }
 
-static void test_callmanager_route__a_hang_up_during_a_fall_back_cancels_the_retry(void **state)
+TEST(test_callmanager_route__a_hang_up_during_a_fall_back_cancels_the_retry)
 {
-    (void)state;
     struct cluster *c = with_route_point(3);
     struct call_id call = queue(c);
     begin_fallback(c, 11);
@@ -416,9 +402,8 @@ static void test_callmanager_route__a_hang_up_during_a_fall_back_cancels_the_ret
     cluster_free(c);
 }
 
-static void test_callmanager_route__a_routed_call_to_a_remote_phone_has_a_ring_timeout(void **state)
+TEST(test_callmanager_route__a_routed_call_to_a_remote_phone_has_a_ring_timeout)
 {
-    (void)state;
     struct cluster *c = with_route_point(1);
     struct call_id call = queue(c);
     assert_int_equal(cti(c, 3, ROUTE_POINT, call, KEY_ROUTE, "1011"), REASON_NONE);
@@ -432,9 +417,8 @@ static void test_callmanager_route__a_routed_call_to_a_remote_phone_has_a_ring_t
     cluster_free(c);
 }
 
-static void test_callmanager_route__a_consultation_in_the_queue_cannot_be_completed(void **state)
+TEST(test_callmanager_route__a_consultation_in_the_queue_cannot_be_completed)
 {
-    (void)state;
     struct cluster *c = with_route_point(2);
     struct call_id first = talk(c, 1, 2);
     assert_int_equal(press(c, 2, first, KEY_TRANSFER, "8000"), REASON_NONE);
@@ -451,9 +435,8 @@ static void test_callmanager_route__a_consultation_in_the_queue_cannot_be_comple
     cluster_free(c);
 }
 
-static void test_callmanager_route__a_blind_transfer_may_go_to_a_route_point(void **state)
+TEST(test_callmanager_route__a_blind_transfer_may_go_to_a_route_point)
 {
-    (void)state;
     struct cluster *c = with_route_point(2);
     struct call_id call = talk(c, 1, 2);
 
@@ -468,9 +451,8 @@ static void test_callmanager_route__a_blind_transfer_may_go_to_a_route_point(voi
     cluster_free(c);
 }
 
-static void test_callmanager_route__reopening_a_route_point_restarts_the_route_timeout(void **state)
+TEST(test_callmanager_route__reopening_a_route_point_restarts_the_route_timeout)
 {
-    (void)state;
     /* The route point reopens on the node that owns the call, then on another node. */
     for (uint16_t node = 1; node <= 3; node += 2) {
         struct cluster *c = with_route_point(2);
@@ -489,26 +471,3 @@ static void test_callmanager_route__reopening_a_route_point_restarts_the_route_t
         cluster_free(c);
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_callmanager_route__a_busy_phone_leaves_the_caller_in_the_queue),
-    cmocka_unit_test(test_callmanager_route__an_unregistered_target_keeps_the_caller_queued),
-    cmocka_unit_test(test_callmanager_route__a_crash_during_an_offer_keeps_the_caller_queued),
-    cmocka_unit_test(test_callmanager_route__a_session_lost_during_an_offer_stops_the_ringing),
-    cmocka_unit_test(test_callmanager_route__a_hang_up_by_the_caller_withdraws_the_offer),
-    cmocka_unit_test(test_callmanager_route__a_second_route_is_refused_while_one_is_pending),
-    cmocka_unit_test(test_callmanager_route__an_answer_that_overtakes_sdl_offered_connects),
-    cmocka_unit_test(test_callmanager_route__an_unconfirmed_offer_times_out),
-    cmocka_unit_test(test_callmanager_route__an_offer_survives_a_crash_of_the_route_point_node),
-    cmocka_unit_test(test_callmanager_route__a_refused_call_returns_to_a_route_point_that_moved),
-    cmocka_unit_test(test_callmanager_route__a_former_route_point_owner_reports_its_old_epoch),
-    cmocka_unit_test(test_callmanager_route__a_phone_that_is_falling_back_rings_after_its_move),
-    cmocka_unit_test(test_callmanager_route__a_stuck_fall_back_keeps_the_caller_queued),
-    cmocka_unit_test(test_callmanager_route__a_hang_up_during_a_fall_back_cancels_the_retry),
-    cmocka_unit_test(test_callmanager_route__a_routed_call_to_a_remote_phone_has_a_ring_timeout),
-    cmocka_unit_test(test_callmanager_route__a_consultation_in_the_queue_cannot_be_completed),
-    cmocka_unit_test(test_callmanager_route__a_blind_transfer_may_go_to_a_route_point),
-    cmocka_unit_test(test_callmanager_route__reopening_a_route_point_restarts_the_route_timeout),
-};
-
-UNIT_MAIN(tests);

@@ -35,9 +35,8 @@ static uint32_t legs(const struct cluster *c)
     return c->nodes[1].cm.devices[GATEWAY].parties_n;
 }
 
-static void test_callmanager_trunk__a_trunk_leaves_one_call_or_all(void **state)
+TEST(test_callmanager_trunk__a_trunk_leaves_one_call_or_all)
 {
-    (void)state;
     struct cluster *c = two_talks();
 
     says(c, MSG_STATION_PRESERVED, call_of(c, 1));
@@ -51,9 +50,8 @@ static void test_callmanager_trunk__a_trunk_leaves_one_call_or_all(void **state)
     cluster_free(c);
 }
 
-static void test_callmanager_trunk__a_silent_trunk_loses_its_legs_and_is_told(void **state)
+TEST(test_callmanager_trunk__a_silent_trunk_loses_its_legs_and_is_told)
 {
-    (void)state;
     struct cluster *c = two_talks();
     struct callmanager *cm = &c->nodes[1].cm;
     const struct topology_timers *t = &c->topology.timers;
@@ -72,20 +70,11 @@ static void test_callmanager_trunk__a_silent_trunk_loses_its_legs_and_is_told(vo
     cluster_free(c);
 }
 
-static void test_callmanager_trunk__the_end_of_the_link_removes_the_legs(void **state)
+TEST(test_callmanager_trunk__the_end_of_the_link_removes_the_legs)
 {
-    (void)state;
     struct cluster *c = two_talks();
 
     callmanager_link_down(&c->nodes[1].cm, c->now, LINK_STATION, (struct proc_id){FLEET});
     assert_int_equal(legs(c), 0);
     cluster_free(c);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_callmanager_trunk__a_trunk_leaves_one_call_or_all),
-    cmocka_unit_test(test_callmanager_trunk__a_silent_trunk_loses_its_legs_and_is_told),
-    cmocka_unit_test(test_callmanager_trunk__the_end_of_the_link_removes_the_legs),
-};
-
-UNIT_MAIN(tests);

@@ -18,9 +18,8 @@ static void acknowledge(struct cluster *c, uint64_t provider, uint64_t seq)
 }
 
 /* conforms: 26 */
-static void test_ctimanager__monitors_are_confirmed_one_by_one_at_the_rate(void **state)
+TEST(test_ctimanager__monitors_are_confirmed_one_by_one_at_the_rate)
 {
-    (void)state;
     struct cluster *c = start();
     monitor_all(c, open_provider(c, 0, 0));
 
@@ -41,9 +40,8 @@ static void test_ctimanager__monitors_are_confirmed_one_by_one_at_the_rate(void 
     stop(c);
 }
 
-static void test_ctimanager__phone_monitors_are_confirmed_at_their_own_rate(void **state)
+TEST(test_ctimanager__phone_monitors_are_confirmed_at_their_own_rate)
 {
-    (void)state;
     struct cluster *c = start();
     c->topology.timers.point_monitors_per_s = 5;
     c->topology.timers.phone_monitors_per_s = 50;
@@ -58,9 +56,8 @@ static void test_ctimanager__phone_monitors_are_confirmed_at_their_own_rate(void
 }
 
 /* conforms: 15 */
-static void test_ctimanager__route_points_are_opened_at_the_first_living_callmanager(void **state)
+TEST(test_ctimanager__route_points_are_opened_at_the_first_living_callmanager)
 {
-    (void)state;
     struct cluster *c = start();
 
     ready(c);
@@ -92,9 +89,8 @@ static struct cluster *start_without_the_first_member(void)
     return c;
 }
 
-static void test_ctimanager__a_new_route_point_waits_for_its_first_member(void **state)
+TEST(test_ctimanager__a_new_route_point_waits_for_its_first_member)
 {
-    (void)state;
     struct cluster *c = start_without_the_first_member();
 
     service(c, SUB2, true, 1);
@@ -103,9 +99,8 @@ static void test_ctimanager__a_new_route_point_waits_for_its_first_member(void *
     stop(c);
 }
 
-static void test_ctimanager__a_first_member_that_never_starts_is_passed_over(void **state)
+TEST(test_ctimanager__a_first_member_that_never_starts_is_passed_over)
 {
-    (void)state;
     struct cluster *c = start_without_the_first_member();
 
     run(c, 1200);
@@ -113,9 +108,8 @@ static void test_ctimanager__a_first_member_that_never_starts_is_passed_over(voi
     stop(c);
 }
 
-static void test_ctimanager__a_lost_route_point_proposal_is_retried(void **state)
+TEST(test_ctimanager__a_lost_route_point_proposal_is_retried)
 {
-    (void)state;
     struct cluster *c = start();
     c->commits = false;
 
@@ -130,9 +124,8 @@ static void test_ctimanager__a_lost_route_point_proposal_is_retried(void **state
 }
 
 /* conforms: 19 */
-static void test_ctimanager__a_pg_side_wired_to_another_node_is_rejected(void **state)
+TEST(test_ctimanager__a_pg_side_wired_to_another_node_is_rejected)
 {
-    (void)state;
     struct cluster *c = start();
     static struct msg msg;
     msg.kind = MSG_PROVIDER_OPEN;
@@ -146,9 +139,8 @@ static void test_ctimanager__a_pg_side_wired_to_another_node_is_rejected(void **
     stop(c);
 }
 
-static void test_ctimanager__events_are_numbered_without_gaps(void **state)
+TEST(test_ctimanager__events_are_numbered_without_gaps)
 {
-    (void)state;
     struct cluster *c = start();
     ready(c);
 
@@ -166,9 +158,8 @@ static void test_ctimanager__events_are_numbered_without_gaps(void **state)
     stop(c);
 }
 
-static void test_ctimanager__resume_replays_what_is_not_acknowledged(void **state)
+TEST(test_ctimanager__resume_replays_what_is_not_acknowledged)
 {
-    (void)state;
     struct cluster *c = start();
     uint64_t provider = ready(c);
     for (uint32_t i = 1; i <= 5; i++) {
@@ -191,9 +182,8 @@ static void test_ctimanager__resume_replays_what_is_not_acknowledged(void **stat
     stop(c);
 }
 
-static void test_ctimanager__a_disconnected_provider_expires_after_cti_misses(void **state)
+TEST(test_ctimanager__a_disconnected_provider_expires_after_cti_misses)
 {
-    (void)state;
     struct cluster *c = start();
     uint64_t provider = ready(c);
 
@@ -211,9 +201,8 @@ static void test_ctimanager__a_disconnected_provider_expires_after_cti_misses(vo
 }
 
 /* The provider was briefly out of service while its link was already dead, but not yet detected. */
-static void test_ctimanager__provider_without_its_monitors_is_not_resumed(void **state)
+TEST(test_ctimanager__provider_without_its_monitors_is_not_resumed)
 {
-    (void)state;
     struct cluster *c = start();
     uint64_t provider = ready(c);
 
@@ -232,9 +221,8 @@ static void test_ctimanager__provider_without_its_monitors_is_not_resumed(void *
     stop(c);
 }
 
-static void test_ctimanager__a_disconnected_provider_is_closed_if_service_is_lost(void **state)
+TEST(test_ctimanager__a_disconnected_provider_is_closed_if_service_is_lost)
 {
-    (void)state;
     struct cluster *c = start();
     uint64_t provider = ready(c);
 
@@ -250,9 +238,8 @@ static void test_ctimanager__a_disconnected_provider_is_closed_if_service_is_los
     stop(c);
 }
 
-static void test_ctimanager__full_replay_buffer_closes_the_provider(void **state)
+TEST(test_ctimanager__full_replay_buffer_closes_the_provider)
 {
-    (void)state;
     struct cluster *c = start();
     ready(c);
 
@@ -268,9 +255,8 @@ static void test_ctimanager__full_replay_buffer_closes_the_provider(void **state
     stop(c);
 }
 
-static void test_ctimanager__a_moved_device_goes_out_of_service_and_back_in(void **state)
+TEST(test_ctimanager__a_moved_device_goes_out_of_service_and_back_in)
 {
-    (void)state;
     struct cluster *c = start();
     ready(c);
 
@@ -287,9 +273,8 @@ static void test_ctimanager__a_moved_device_goes_out_of_service_and_back_in(void
     stop(c);
 }
 
-static void test_ctimanager__losing_the_callmanager_fails_requests_and_drops_monitors(void **state)
+TEST(test_ctimanager__losing_the_callmanager_fails_requests_and_drops_monitors)
 {
-    (void)state;
     struct cluster *c = start();
     uint64_t provider = ready(c);
 
@@ -313,9 +298,8 @@ static void test_ctimanager__losing_the_callmanager_fails_requests_and_drops_mon
     stop(c);
 }
 
-static void test_ctimanager__requests_for_3000_waiting_callers_are_all_passed_on(void **state)
+TEST(test_ctimanager__requests_for_3000_waiting_callers_are_all_passed_on)
 {
-    (void)state;
     struct cluster *c = start();
     uint64_t provider = ready(c);
 
@@ -331,9 +315,8 @@ static void test_ctimanager__requests_for_3000_waiting_callers_are_all_passed_on
     stop(c);
 }
 
-static void test_ctimanager__a_result_is_sent_once_with_the_pg_sides_request_id(void **state)
+TEST(test_ctimanager__a_result_is_sent_once_with_the_pg_sides_request_id)
 {
-    (void)state;
     struct cluster *c = start();
     uint64_t provider = ready(c);
 
@@ -356,9 +339,8 @@ static void test_ctimanager__a_result_is_sent_once_with_the_pg_sides_request_id(
     stop(c);
 }
 
-static void test_ctimanager__a_crash_drops_all_providers_and_sends_nothing(void **state)
+TEST(test_ctimanager__a_crash_drops_all_providers_and_sends_nothing)
 {
-    (void)state;
     struct cluster *c = start();
     uint64_t provider = ready(c);
 
@@ -372,26 +354,3 @@ static void test_ctimanager__a_crash_drops_all_providers_and_sends_nothing(void 
     assert_true(open_provider(c, provider, 0) != provider);
     stop(c);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_ctimanager__monitors_are_confirmed_one_by_one_at_the_rate),
-    cmocka_unit_test(test_ctimanager__phone_monitors_are_confirmed_at_their_own_rate),
-    cmocka_unit_test(test_ctimanager__route_points_are_opened_at_the_first_living_callmanager),
-    cmocka_unit_test(test_ctimanager__a_new_route_point_waits_for_its_first_member),
-    cmocka_unit_test(test_ctimanager__a_first_member_that_never_starts_is_passed_over),
-    cmocka_unit_test(test_ctimanager__a_lost_route_point_proposal_is_retried),
-    cmocka_unit_test(test_ctimanager__a_pg_side_wired_to_another_node_is_rejected),
-    cmocka_unit_test(test_ctimanager__events_are_numbered_without_gaps),
-    cmocka_unit_test(test_ctimanager__resume_replays_what_is_not_acknowledged),
-    cmocka_unit_test(test_ctimanager__a_disconnected_provider_expires_after_cti_misses),
-    cmocka_unit_test(test_ctimanager__provider_without_its_monitors_is_not_resumed),
-    cmocka_unit_test(test_ctimanager__full_replay_buffer_closes_the_provider),
-    cmocka_unit_test(test_ctimanager__a_moved_device_goes_out_of_service_and_back_in),
-    cmocka_unit_test(test_ctimanager__losing_the_callmanager_fails_requests_and_drops_monitors),
-    cmocka_unit_test(test_ctimanager__requests_for_3000_waiting_callers_are_all_passed_on),
-    cmocka_unit_test(test_ctimanager__a_result_is_sent_once_with_the_pg_sides_request_id),
-    cmocka_unit_test(test_ctimanager__a_crash_drops_all_providers_and_sends_nothing),
-    cmocka_unit_test(test_ctimanager__a_disconnected_provider_is_closed_if_service_is_lost),
-};
-
-UNIT_MAIN(tests);

@@ -38,9 +38,8 @@ static uint32_t reported_reach(const struct cluster *c)
     return s->reach.devices;
 }
 
-static void test_ctimanager_reach__the_count_is_sent_when_a_provider_opens(void **state)
+TEST(test_ctimanager_reach__the_count_is_sent_when_a_provider_opens)
 {
-    (void)state;
     struct cluster *c = spread();
     c->sent_n = 0;
     uint64_t provider = open_provider(c, 0, 0);
@@ -51,9 +50,8 @@ static void test_ctimanager_reach__the_count_is_sent_when_a_provider_opens(void 
     stop(c);
 }
 
-static void test_ctimanager_reach__a_lost_session_subtracts_the_devices_of_that_node(void **state)
+TEST(test_ctimanager_reach__a_lost_session_subtracts_the_devices_of_that_node)
 {
-    (void)state;
     struct cluster *c = spread();
     c->sent_n = 0;
 
@@ -68,9 +66,8 @@ static void test_ctimanager_reach__a_lost_session_subtracts_the_devices_of_that_
     stop(c);
 }
 
-static void test_ctimanager_reach__the_count_is_rate_limited_and_sent_only_on_change(void **state)
+TEST(test_ctimanager_reach__the_count_is_rate_limited_and_sent_only_on_change)
 {
-    (void)state;
     struct cluster *c = spread();
     session(c, SUB2, false);
     run(c, 300);
@@ -92,9 +89,8 @@ static void test_ctimanager_reach__the_count_is_rate_limited_and_sent_only_on_ch
     stop(c);
 }
 
-static void test_ctimanager_reach__the_count_is_zero_without_the_local_callmanager(void **state)
+TEST(test_ctimanager_reach__the_count_is_zero_without_the_local_callmanager)
 {
-    (void)state;
     struct cluster *c = spread();
 
     ctimanager_local_callmanager(&c->m, c->now, false);
@@ -107,12 +103,3 @@ static void test_ctimanager_reach__the_count_is_zero_without_the_local_callmanag
     assert_int_equal(reported_reach(c), 5 + DIALLED); /* sub2's session is not yet reported again */
     stop(c);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_ctimanager_reach__the_count_is_sent_when_a_provider_opens),
-    cmocka_unit_test(test_ctimanager_reach__a_lost_session_subtracts_the_devices_of_that_node),
-    cmocka_unit_test(test_ctimanager_reach__the_count_is_rate_limited_and_sent_only_on_change),
-    cmocka_unit_test(test_ctimanager_reach__the_count_is_zero_without_the_local_callmanager),
-};
-
-UNIT_MAIN(tests);

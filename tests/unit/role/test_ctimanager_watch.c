@@ -69,9 +69,8 @@ static void check_nth(const struct cluster *c, uint32_t n, enum device_event kin
     assert_true(call_id_eq(nth_event(c, n)->call, call));
 }
 
-static void test_ctimanager_watch__a_leg_missing_from_a_snapshot_is_disconnected(void **state)
+TEST(test_ctimanager_watch__a_leg_missing_from_a_snapshot_is_disconnected)
 {
-    (void)state;
     struct cluster *c = start();
     ready(c);
     send_event(c, 7, DEVICE_EVENT_RINGING, CALL(1));
@@ -94,9 +93,8 @@ static void test_ctimanager_watch__a_leg_missing_from_a_snapshot_is_disconnected
     stop(c);
 }
 
-static void test_ctimanager_watch__a_new_leg_in_a_snapshot_gets_its_opening_events(void **state)
+TEST(test_ctimanager_watch__a_new_leg_in_a_snapshot_gets_its_opening_events)
 {
-    (void)state;
     static const struct {
         enum leg state;
         uint32_t n;
@@ -145,9 +143,8 @@ static void test_ctimanager_watch__a_new_leg_in_a_snapshot_gets_its_opening_even
     }
 }
 
-static void test_ctimanager_watch__a_call_at_a_route_point_is_offered(void **state)
+TEST(test_ctimanager_watch__a_call_at_a_route_point_is_offered)
 {
-    (void)state;
     struct cluster *c = start();
     ready(c);
     reconnect(c, SUB1);
@@ -160,9 +157,8 @@ static void test_ctimanager_watch__a_call_at_a_route_point_is_offered(void **sta
     stop(c);
 }
 
-static void test_ctimanager_watch__a_snapshot_yields_events_only_for_changed_legs(void **state)
+TEST(test_ctimanager_watch__a_snapshot_yields_events_only_for_changed_legs)
 {
-    (void)state;
     struct cluster *c = start();
     ready(c);
     for (uint64_t i = 1; i <= 4; i++) {
@@ -195,9 +191,8 @@ static void test_ctimanager_watch__a_snapshot_yields_events_only_for_changed_leg
     stop(c);
 }
 
-static void test_ctimanager_watch__the_old_call_ends_before_the_new_one_begins(void **state)
+TEST(test_ctimanager_watch__the_old_call_ends_before_the_new_one_begins)
 {
-    (void)state;
     struct cluster *c = start();
     ready(c);
     send_event(c, 7, DEVICE_EVENT_RINGING, CALL(1));
@@ -211,9 +206,8 @@ static void test_ctimanager_watch__the_old_call_ends_before_the_new_one_begins(v
     stop(c);
 }
 
-static void test_ctimanager_watch__a_transferred_leg_is_tracked_under_its_new_call(void **state)
+TEST(test_ctimanager_watch__a_transferred_leg_is_tracked_under_its_new_call)
 {
-    (void)state;
     struct cluster *c = start();
     ready(c);
     send_event(c, 7, DEVICE_EVENT_RINGING, CALL(2));
@@ -231,9 +225,8 @@ static void test_ctimanager_watch__a_transferred_leg_is_tracked_under_its_new_ca
     stop(c);
 }
 
-static void test_ctimanager_watch__events_before_a_snapshot_are_not_reported_twice(void **state)
+TEST(test_ctimanager_watch__events_before_a_snapshot_are_not_reported_twice)
 {
-    (void)state;
     struct cluster *c = start();
     ready(c);
     reconnect(c, SUB1);
@@ -264,9 +257,8 @@ static void test_ctimanager_watch__events_before_a_snapshot_are_not_reported_twi
     stop(c);
 }
 
-static void test_ctimanager_watch__an_interrupted_snapshot_is_discarded(void **state)
+TEST(test_ctimanager_watch__an_interrupted_snapshot_is_discarded)
 {
-    (void)state;
     struct cluster *c = start();
     ready(c);
     send_event(c, 7, DEVICE_EVENT_RINGING, CALL(1));
@@ -288,9 +280,8 @@ static void test_ctimanager_watch__an_interrupted_snapshot_is_discarded(void **s
     stop(c);
 }
 
-static void test_ctimanager_watch__a_new_session_resyncs_only_the_devices_of_its_node(void **state)
+TEST(test_ctimanager_watch__a_new_session_resyncs_only_the_devices_of_its_node)
 {
-    (void)state;
     struct cluster *c = start();
     ready(c);
     register_phone(c, 7, SUB2, 2);
@@ -304,9 +295,8 @@ static void test_ctimanager_watch__a_new_session_resyncs_only_the_devices_of_its
     stop(c);
 }
 
-static void test_ctimanager_watch__an_event_does_not_overtake_the_registration(void **state)
+TEST(test_ctimanager_watch__an_event_does_not_overtake_the_registration)
 {
-    (void)state;
     struct cluster *c = start();
     ready(c);
 
@@ -330,9 +320,8 @@ static void test_ctimanager_watch__an_event_does_not_overtake_the_registration(v
 }
 
 /* The replica applies two registrations at once, and notifies the other phone's first. */
-static void test_ctimanager_watch__an_early_event_waits_for_its_own_registry_change(void **state)
+TEST(test_ctimanager_watch__an_early_event_waits_for_its_own_registry_change)
 {
-    (void)state;
     struct cluster *c = start();
     ready(c);
     struct msg_device_event e = event_of(c, 7, DEVICE_EVENT_RINGING, CALL(1));
@@ -355,9 +344,8 @@ static void test_ctimanager_watch__an_early_event_waits_for_its_own_registry_cha
 }
 
 /* The replica has applied the registration, but has not yet notified the CTI Manager. */
-static void test_ctimanager_watch__an_event_waits_until_in_service_was_sent(void **state)
+TEST(test_ctimanager_watch__an_event_waits_until_in_service_was_sent)
 {
-    (void)state;
     struct cluster *c = start();
     ready(c);
     c->m.running = false;
@@ -377,9 +365,8 @@ static void test_ctimanager_watch__an_event_waits_until_in_service_was_sent(void
     stop(c);
 }
 
-static void test_ctimanager_watch__early_events_of_a_skipped_epoch_are_dropped(void **state)
+TEST(test_ctimanager_watch__early_events_of_a_skipped_epoch_are_dropped)
 {
-    (void)state;
     struct cluster *c = start();
     ready(c);
     struct msg_device_event e = event_of(c, 7, DEVICE_EVENT_RINGING, CALL(1));
@@ -401,9 +388,8 @@ static void test_ctimanager_watch__early_events_of_a_skipped_epoch_are_dropped(v
     stop(c);
 }
 
-static void test_ctimanager_watch__too_many_early_events_cause_a_snapshot_request(void **state)
+TEST(test_ctimanager_watch__too_many_early_events_cause_a_snapshot_request)
 {
-    (void)state;
     struct cluster *c = start();
     ready(c);
 
@@ -426,9 +412,8 @@ static void test_ctimanager_watch__too_many_early_events_cause_a_snapshot_reques
     stop(c);
 }
 
-static void test_ctimanager_watch__a_missing_first_snapshot_is_requested_again(void **state)
+TEST(test_ctimanager_watch__a_missing_first_snapshot_is_requested_again)
 {
-    (void)state;
     struct cluster *c = start();
     uint64_t provider = open_provider(c, 0, 0);
     monitor_all(c, provider);
@@ -452,9 +437,8 @@ static void test_ctimanager_watch__a_missing_first_snapshot_is_requested_again(v
     stop(c);
 }
 
-static void test_ctimanager_watch__a_new_provider_starts_from_a_fresh_snapshot(void **state)
+TEST(test_ctimanager_watch__a_new_provider_starts_from_a_fresh_snapshot)
 {
-    (void)state;
     struct cluster *c = start();
     ready(c);
     send_event(c, 7, DEVICE_EVENT_RINGING, CALL(1));
@@ -481,9 +465,8 @@ static void test_ctimanager_watch__a_new_provider_starts_from_a_fresh_snapshot(v
 }
 
 /* The call ends while no provider monitors the phone, so its held RINGING is out of date. */
-static void test_ctimanager_watch__a_new_provider_gets_no_early_events_of_the_last(void **state)
+TEST(test_ctimanager_watch__a_new_provider_gets_no_early_events_of_the_last)
 {
-    (void)state;
     struct cluster *c = start();
     ready(c);
 
@@ -621,9 +604,8 @@ static void check_same(const struct view *truth, const struct view *view)
     }
 }
 
-static void test_ctimanager_watch__after_random_losses_the_events_match_the_real_legs(void **state)
+TEST(test_ctimanager_watch__after_random_losses_the_events_match_the_real_legs)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 40; seed++) {
         static struct view truth, view;
         memset(&truth, 0, sizeof truth);
@@ -672,26 +654,3 @@ static void test_ctimanager_watch__after_random_losses_the_events_match_the_real
         stop(c);
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_ctimanager_watch__a_leg_missing_from_a_snapshot_is_disconnected),
-    cmocka_unit_test(test_ctimanager_watch__a_new_leg_in_a_snapshot_gets_its_opening_events),
-    cmocka_unit_test(test_ctimanager_watch__a_call_at_a_route_point_is_offered),
-    cmocka_unit_test(test_ctimanager_watch__a_snapshot_yields_events_only_for_changed_legs),
-    cmocka_unit_test(test_ctimanager_watch__the_old_call_ends_before_the_new_one_begins),
-    cmocka_unit_test(test_ctimanager_watch__a_transferred_leg_is_tracked_under_its_new_call),
-    cmocka_unit_test(test_ctimanager_watch__events_before_a_snapshot_are_not_reported_twice),
-    cmocka_unit_test(test_ctimanager_watch__an_interrupted_snapshot_is_discarded),
-    cmocka_unit_test(test_ctimanager_watch__a_new_session_resyncs_only_the_devices_of_its_node),
-    cmocka_unit_test(test_ctimanager_watch__an_event_does_not_overtake_the_registration),
-    cmocka_unit_test(test_ctimanager_watch__an_early_event_waits_for_its_own_registry_change),
-    cmocka_unit_test(test_ctimanager_watch__an_event_waits_until_in_service_was_sent),
-    cmocka_unit_test(test_ctimanager_watch__early_events_of_a_skipped_epoch_are_dropped),
-    cmocka_unit_test(test_ctimanager_watch__too_many_early_events_cause_a_snapshot_request),
-    cmocka_unit_test(test_ctimanager_watch__a_missing_first_snapshot_is_requested_again),
-    cmocka_unit_test(test_ctimanager_watch__a_new_provider_starts_from_a_fresh_snapshot),
-    cmocka_unit_test(test_ctimanager_watch__a_new_provider_gets_no_early_events_of_the_last),
-    cmocka_unit_test(test_ctimanager_watch__after_random_losses_the_events_match_the_real_legs),
-};
-
-UNIT_MAIN(tests);

@@ -79,9 +79,8 @@ static void serving(bool with_admin)
     fake_world_forget(&w);
 }
 
-static void test_finesse__requests_go_to_the_active_side_only_for_open_desktops(void **state)
+TEST(test_finesse__requests_go_to_the_active_side_only_for_open_desktops)
 {
-    (void)state;
     serving(false);
 
     m.kind = MSG_DESKTOP_REQUEST;
@@ -99,9 +98,8 @@ static void test_finesse__requests_go_to_the_active_side_only_for_open_desktops(
     assert_int_equal(fake_world_events(&w, EVENT_MESSAGE_REJECTED), 1);
 }
 
-static void test_finesse__after_a_failover_it_refuses_desktops_until_it_has_recovered(void **state)
+TEST(test_finesse__after_a_failover_it_refuses_desktops_until_it_has_recovered)
 {
-    (void)state;
     serving(false);
 
     finesse_link(&f, now, FAKE_PGA, false);
@@ -116,9 +114,8 @@ static void test_finesse__after_a_failover_it_refuses_desktops_until_it_has_reco
     assert_int_equal(sign_in(AGENT)->peer.v, FAKE_PGB.v);
 }
 
-static void test_finesse__desktops_stay_open_through_a_planned_switch(void **state)
+TEST(test_finesse__desktops_stay_open_through_a_planned_switch)
 {
-    (void)state;
     serving(false);
 
     give_up(FAKE_PGA, REASON_PLANNED);
@@ -135,9 +132,8 @@ static void test_finesse__desktops_stay_open_through_a_planned_switch(void **sta
     assert_null(fake_world_next(&w));
 }
 
-static void test_finesse__it_closes_its_desktops_if_no_side_follows_a_planned_switch(void **state)
+TEST(test_finesse__it_closes_its_desktops_if_no_side_follows_a_planned_switch)
 {
-    (void)state;
     serving(false);
 
     give_up(FAKE_PGA, REASON_PLANNED);
@@ -147,9 +143,8 @@ static void test_finesse__it_closes_its_desktops_if_no_side_follows_a_planned_sw
     assert_non_null(fake_world_next_of(&w, MSG_DESKTOP_CLOSED));
 }
 
-static void test_finesse__sign_ins_are_limited_to_their_rate(void **state)
+TEST(test_finesse__sign_ins_are_limited_to_their_rate)
 {
-    (void)state;
     serving(false);
     pass(60000);
 
@@ -161,9 +156,8 @@ static void test_finesse__sign_ins_are_limited_to_their_rate(void **state)
     assert_in_range(taken, 59, 61); /* 40 a second, and the first half second's at once */
 }
 
-static void test_finesse__without_an_administration_server_it_is_out_of_service(void **state)
+TEST(test_finesse__without_an_administration_server_it_is_out_of_service)
 {
-    (void)state;
     serving(true);
 
     finesse_link(&f, now, ADMIN, false);
@@ -176,14 +170,3 @@ static void test_finesse__without_an_administration_server_it_is_out_of_service(
     pass(RECOVERY_MS);
     assert_int_equal(sign_in(AGENT)->kind, MSG_DESKTOP_OPEN);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_finesse__requests_go_to_the_active_side_only_for_open_desktops),
-    cmocka_unit_test(test_finesse__after_a_failover_it_refuses_desktops_until_it_has_recovered),
-    cmocka_unit_test(test_finesse__desktops_stay_open_through_a_planned_switch),
-    cmocka_unit_test(test_finesse__it_closes_its_desktops_if_no_side_follows_a_planned_switch),
-    cmocka_unit_test(test_finesse__sign_ins_are_limited_to_their_rate),
-    cmocka_unit_test(test_finesse__without_an_administration_server_it_is_out_of_service),
-};
-
-UNIT_MAIN(tests);

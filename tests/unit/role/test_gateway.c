@@ -94,9 +94,8 @@ static void talking(void)
     fake_world_forget(&w);
 }
 
-static void test_gateway__has_as_many_calls_as_channels(void **state)
+TEST(test_gateway__has_as_many_calls_as_channels)
 {
-    (void)state;
     setup();
 
     for (int i = 0; i < N; i++) {
@@ -108,9 +107,8 @@ static void test_gateway__has_as_many_calls_as_channels(void **state)
     assert_int_equal(gateway_call(&g, &env, at(10), "80001", "4911"), REASON_FULL);
 }
 
-static void test_gateway__a_caller_hangs_up_after_waiting_too_long(void **state)
+TEST(test_gateway__a_caller_hangs_up_after_waiting_too_long)
 {
-    (void)state;
     setup();
     assert_int_equal(gateway_call(&g, &env, at(10), "80001", "4911"), REASON_NONE);
     call(FAKE_SUB1, 11, 1, LEG_QUEUED, REASON_NONE);
@@ -127,9 +125,8 @@ static void test_gateway__a_caller_hangs_up_after_waiting_too_long(void **state)
 }
 
 /* conforms: 14 */
-static void test_gateway__after_a_loss_it_registers_at_once_and_preserves_its_calls(void **state)
+TEST(test_gateway__after_a_loss_it_registers_at_once_and_preserves_its_calls)
 {
-    (void)state;
     talking();
     assert_int_equal(gateway_call(&g, &env, at(30), "80001", "4912"), REASON_NONE);
     fake_world_forget(&w);
@@ -149,9 +146,8 @@ static void test_gateway__after_a_loss_it_registers_at_once_and_preserves_its_ca
     assert_int_equal(channels[0].leg.state, LEG_CONNECTED);
 }
 
-static void test_gateway__a_preserved_channel_ends_without_sending_hangup(void **state)
+TEST(test_gateway__a_preserved_channel_ends_without_sending_hangup)
 {
-    (void)state;
     talking();
     link(FAKE_SUB1, 100, false);
     accept(FAKE_SUB2, 101, 2);
@@ -172,9 +168,8 @@ static void test_gateway__a_preserved_channel_ends_without_sending_hangup(void *
     assert_true(last.preserved);
 }
 
-static void test_gateway__it_hangs_up_a_call_that_its_own_callmanager_preserved(void **state)
+TEST(test_gateway__it_hangs_up_a_call_that_its_own_callmanager_preserved)
 {
-    (void)state;
     talking();
     call(FAKE_SUB1, 100, 1, LEG_CONNECTED, REASON_PRESERVED);
     assert_true(channels[0].leg.preserved);
@@ -186,9 +181,8 @@ static void test_gateway__it_hangs_up_a_call_that_its_own_callmanager_preserved(
     assert_int_equal(s->peer.v, FAKE_SUB1.v);
 }
 
-static void test_gateway__silence_ends_a_channel(void **state)
+TEST(test_gateway__silence_ends_a_channel)
 {
-    (void)state;
     talking();
 
     struct media_report r = {.device = GATEWAY, .call = {101}, .peer = PEER, .silent = true};
@@ -208,9 +202,8 @@ static void at_sub2_talking(void)
     fake_world_forget(&w);
 }
 
-static void test_gateway__drains_before_it_falls_back(void **state)
+TEST(test_gateway__drains_before_it_falls_back)
 {
-    (void)state;
     at_sub2_talking();
 
     call(FAKE_SUB2, 3000, 1, LEG_ENDED, REASON_HUNG_UP);
@@ -241,9 +234,8 @@ static void test_gateway__drains_before_it_falls_back(void **state)
     assert_int_equal(fake_world_events(&w, EVENT_FALLBACK_ENDED), 0);
 }
 
-static void test_gateway__losing_the_target_cancels_the_fall_back(void **state)
+TEST(test_gateway__losing_the_target_cancels_the_fall_back)
 {
-    (void)state;
     at_sub2_talking();
 
     gateway_tick(&g, &env, at(4000));
@@ -257,18 +249,16 @@ static void test_gateway__losing_the_target_cancels_the_fall_back(void **state)
     assert_true(gateway_can_call(&g, &env));
 }
 
-static void test_gateway__asks_to_fall_back_while_it_has_calls(void **state)
+TEST(test_gateway__asks_to_fall_back_while_it_has_calls)
 {
-    (void)state;
     at_sub2_talking();
 
     gateway_tick(&g, &env, at(4000));
     assert_non_null(fake_world_next_of(&w, MSG_STATION_FALLBACK));
 }
 
-static void test_gateway__an_unknown_call_is_hung_up(void **state)
+TEST(test_gateway__an_unknown_call_is_hung_up)
 {
-    (void)state;
     setup();
 
     call(FAKE_SUB1, 50, 9, LEG_RINGBACK, REASON_NONE);
@@ -277,9 +267,8 @@ static void test_gateway__an_unknown_call_is_hung_up(void **state)
     assert_int_equal(s->key.key, KEY_HANGUP);
 }
 
-static void test_gateway__a_lost_gateway_drops_its_calls_and_registers_when_it_is_back(void **state)
+TEST(test_gateway__a_lost_gateway_drops_its_calls_and_registers_when_it_is_back)
 {
-    (void)state;
     talking();
     const uint64_t counter = g.station.counter;
 
@@ -298,19 +287,3 @@ static void test_gateway__a_lost_gateway_drops_its_calls_and_registers_when_it_i
     accept(FAKE_SUB1, 41, 2);
     assert_true(gateway_can_call(&g, &env));
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_gateway__has_as_many_calls_as_channels),
-    cmocka_unit_test(test_gateway__a_caller_hangs_up_after_waiting_too_long),
-    cmocka_unit_test(test_gateway__after_a_loss_it_registers_at_once_and_preserves_its_calls),
-    cmocka_unit_test(test_gateway__a_preserved_channel_ends_without_sending_hangup),
-    cmocka_unit_test(test_gateway__it_hangs_up_a_call_that_its_own_callmanager_preserved),
-    cmocka_unit_test(test_gateway__silence_ends_a_channel),
-    cmocka_unit_test(test_gateway__drains_before_it_falls_back),
-    cmocka_unit_test(test_gateway__losing_the_target_cancels_the_fall_back),
-    cmocka_unit_test(test_gateway__asks_to_fall_back_while_it_has_calls),
-    cmocka_unit_test(test_gateway__an_unknown_call_is_hung_up),
-    cmocka_unit_test(test_gateway__a_lost_gateway_drops_its_calls_and_registers_when_it_is_back),
-};
-
-UNIT_MAIN(tests);

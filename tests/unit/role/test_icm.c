@@ -57,9 +57,8 @@ static void request_route(struct proc_id pg, uint32_t epoch, uint64_t call)
 }
 
 /* conforms: 29 */
-static void test_icm__the_first_side_that_asks_is_granted_once_the_grant_is_durable(void **state)
+TEST(test_icm__the_first_side_that_asks_is_granted_once_the_grant_is_durable)
 {
-    (void)state;
     started();
 
     send_hello(PGA, 0, true);
@@ -84,9 +83,8 @@ static void send_weight(struct proc_id peer, uint32_t devices, bool apart)
     icm_message(&icm, now, peer, &msg);
 }
 
-static void test_icm__the_heavier_side_is_granted_when_both_sides_are_apart(void **state)
+TEST(test_icm__the_heavier_side_is_granted_when_both_sides_are_apart)
 {
-    (void)state;
     static const struct {
         uint32_t a, b;
         bool apart_a, apart_b, granted;
@@ -115,9 +113,8 @@ static void test_icm__the_heavier_side_is_granted_when_both_sides_are_apart(void
     }
 }
 
-static void test_icm__a_reported_weight_is_forgotten_when_the_link_goes_down(void **state)
+TEST(test_icm__a_reported_weight_is_forgotten_when_the_link_goes_down)
 {
-    (void)state;
     started();
 
     activated(PGA, 0);
@@ -135,9 +132,8 @@ static void test_icm__a_reported_weight_is_forgotten_when_the_link_goes_down(voi
     assert_true(icm.rejected == rejected + 1);
 }
 
-static void test_icm__the_other_side_is_refused_while_one_is_active_and_linked(void **state)
+TEST(test_icm__the_other_side_is_refused_while_one_is_active_and_linked)
 {
-    (void)state;
     started();
 
     activated(PGA, 0);
@@ -148,9 +144,8 @@ static void test_icm__the_other_side_is_refused_while_one_is_active_and_linked(v
     assert_int_equal(traced(EVENT_PG_REFUSED), 1);
 }
 
-static void test_icm__an_agreed_epoch_is_granted_and_the_former_side_is_notified(void **state)
+TEST(test_icm__an_agreed_epoch_is_granted_and_the_former_side_is_notified)
 {
-    (void)state;
     started();
 
     activated(PGA, 0);
@@ -162,9 +157,8 @@ static void test_icm__an_agreed_epoch_is_granted_and_the_former_side_is_notified
     assert_true(grants_valid(&icm.grants, PGB, 2));
 }
 
-static void test_icm__an_old_epoch_is_refused(void **state)
+TEST(test_icm__an_old_epoch_is_refused)
 {
-    (void)state;
     started();
 
     activated(PGA, 0);
@@ -175,9 +169,8 @@ static void test_icm__an_old_epoch_is_refused(void **state)
     assert_int_equal(traced(EVENT_PG_REFUSED), 1);
 }
 
-static void test_icm__a_side_whose_peer_lost_its_link_is_granted(void **state)
+TEST(test_icm__a_side_whose_peer_lost_its_link_is_granted)
 {
-    (void)state;
     started();
     activated(PGA, 0);
     icm_link_down(&icm, now, PGA);
@@ -186,10 +179,8 @@ static void test_icm__a_side_whose_peer_lost_its_link_is_granted(void **state)
 }
 
 /* Side A reconnects while the grant to side B is being stored. */
-static void test_icm__an_active_side_gets_no_answer_while_its_replacement_is_being_stored(
-    void **state)
+TEST(test_icm__an_active_side_gets_no_answer_while_its_replacement_is_being_stored)
 {
-    (void)state;
     started();
 
     activated(PGA, 0);
@@ -219,9 +210,8 @@ static void import_into(void *context, const struct msg *msg)
 }
 
 /* The other controller side imports the state while a grant is being stored, and completes it. */
-static void test_icm__a_transferred_pending_grant_is_timed_from_the_transfer(void **state)
+TEST(test_icm__a_transferred_pending_grant_is_timed_from_the_transfer)
 {
-    (void)state;
     static struct icm other;
     started();
 
@@ -240,9 +230,8 @@ static void test_icm__a_transferred_pending_grant_is_timed_from_the_transfer(voi
 }
 
 /* The controller was cut off or restarted, and the standby reconnects before the active side. */
-static void test_icm__a_standby_that_reconnects_first_must_wait_for_the_active_side(void **state)
+TEST(test_icm__a_standby_that_reconnects_first_must_wait_for_the_active_side)
 {
-    (void)state;
     for (int back = 0; back <= 1; back++) {
         started();
 
@@ -267,9 +256,8 @@ static void test_icm__a_standby_that_reconnects_first_must_wait_for_the_active_s
     }
 }
 
-static void test_icm__the_highest_epoch_survives_a_restart(void **state)
+TEST(test_icm__the_highest_epoch_survives_a_restart)
 {
-    (void)state;
     started();
 
     activated(PGA, 0);
@@ -295,9 +283,8 @@ static void test_icm__the_highest_epoch_survives_a_restart(void **state)
     assert_true(grants_valid(&icm.grants, PGB, 2));
 }
 
-static void test_icm__a_route_request_under_an_old_epoch_is_ignored(void **state)
+TEST(test_icm__a_route_request_under_an_old_epoch_is_ignored)
 {
-    (void)state;
     started();
 
     activated(PGA, 0);
@@ -309,9 +296,8 @@ static void test_icm__a_route_request_under_an_old_epoch_is_ignored(void **state
     assert_int_equal(icm.rejected, 1);
 }
 
-static void test_icm__agents_of_the_former_side_are_forgotten(void **state)
+TEST(test_icm__agents_of_the_former_side_are_forgotten)
 {
-    (void)state;
     started();
 
     activated(PGA, 0);
@@ -348,9 +334,8 @@ static struct msg a_state(void)
     return msg;
 }
 
-static void test_icm__implausible_records_are_rejected(void **state)
+TEST(test_icm__implausible_records_are_rejected)
 {
-    (void)state;
     started();
 
     struct msg bad[14];
@@ -391,9 +376,8 @@ static void test_icm__implausible_records_are_rejected(void **state)
     assert_int_equal(seen.stored_n, before + 1);
 }
 
-static void test_icm__a_record_under_an_old_epoch_is_stored_and_acknowledged(void **state)
+TEST(test_icm__a_record_under_an_old_epoch_is_stored_and_acknowledged)
 {
-    (void)state;
     started();
 
     activated(PGB, 5);
@@ -412,9 +396,8 @@ static void test_icm__a_record_under_an_old_epoch_is_stored_and_acknowledged(voi
     assert_int_equal(last_sent(MSG_RECORD_ACK)->peer.v, PGA.v);
 }
 
-static void test_icm__a_pinned_record_is_stored_whatever_its_ids(void **state)
+TEST(test_icm__a_pinned_record_is_stored_whatever_its_ids)
 {
-    (void)state;
     started();
     struct msg msg = a_row();
     msg.record_tcd.agent.v = 999999;
@@ -430,9 +413,8 @@ static void test_icm__a_pinned_record_is_stored_whatever_its_ids(void **state)
     assert_int_equal(seen.stored_n, before + 1);
 }
 
-static void test_icm__more_records_than_the_ring_holds_are_all_acknowledged(void **state)
+TEST(test_icm__more_records_than_the_ring_holds_are_all_acknowledged)
 {
-    (void)state;
     started();
 
     struct msg msg = a_state();
@@ -445,9 +427,8 @@ static void test_icm__more_records_than_the_ring_holds_are_all_acknowledged(void
     assert_int_equal(last_sent(MSG_RECORD_ACK)->msg.record_ack.outbox, ACKS_WAITING_MAX + 100);
 }
 
-static void test_icm__a_hello_in_the_name_of_the_other_side_is_rejected(void **state)
+TEST(test_icm__a_hello_in_the_name_of_the_other_side_is_rejected)
 {
-    (void)state;
     started();
 
     struct msg msg = {.kind = MSG_PG_HELLO};
@@ -458,18 +439,16 @@ static void test_icm__a_hello_in_the_name_of_the_other_side_is_rejected(void **s
     assert_int_equal(icm.rejected, 1);
 }
 
-static void test_icm__a_message_of_another_link_is_rejected(void **state)
+TEST(test_icm__a_message_of_another_link_is_rejected)
 {
-    (void)state;
     started();
     struct msg msg = {.kind = MSG_STATION_DIAL};
     icm_message(&icm, now, PGA, &msg);
     assert_int_equal(traced(EVENT_MESSAGE_REJECTED), 1);
 }
 
-static void test_icm__an_implausibly_high_epoch_is_rejected(void **state)
+TEST(test_icm__an_implausibly_high_epoch_is_rejected)
 {
-    (void)state;
     started();
 
     activated(PGA, UINT32_MAX); /* rejected even before any epoch is known */
@@ -485,28 +464,3 @@ static void test_icm__an_implausibly_high_epoch_is_rejected(void **state)
     activated(PGB, 2); /* the next epoch, as after a give-up, is accepted */
     assert_true(last_sent(MSG_PG_GRANT)->msg.pg_grant.epoch == 2);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_icm__the_first_side_that_asks_is_granted_once_the_grant_is_durable),
-    cmocka_unit_test(test_icm__the_heavier_side_is_granted_when_both_sides_are_apart),
-    cmocka_unit_test(test_icm__a_reported_weight_is_forgotten_when_the_link_goes_down),
-    cmocka_unit_test(test_icm__the_other_side_is_refused_while_one_is_active_and_linked),
-    cmocka_unit_test(test_icm__an_agreed_epoch_is_granted_and_the_former_side_is_notified),
-    cmocka_unit_test(test_icm__an_old_epoch_is_refused),
-    cmocka_unit_test(test_icm__a_side_whose_peer_lost_its_link_is_granted),
-    cmocka_unit_test(test_icm__an_active_side_gets_no_answer_while_its_replacement_is_being_stored),
-    cmocka_unit_test(test_icm__a_transferred_pending_grant_is_timed_from_the_transfer),
-    cmocka_unit_test(test_icm__a_standby_that_reconnects_first_must_wait_for_the_active_side),
-    cmocka_unit_test(test_icm__the_highest_epoch_survives_a_restart),
-    cmocka_unit_test(test_icm__a_route_request_under_an_old_epoch_is_ignored),
-    cmocka_unit_test(test_icm__agents_of_the_former_side_are_forgotten),
-    cmocka_unit_test(test_icm__a_record_under_an_old_epoch_is_stored_and_acknowledged),
-    cmocka_unit_test(test_icm__a_pinned_record_is_stored_whatever_its_ids),
-    cmocka_unit_test(test_icm__more_records_than_the_ring_holds_are_all_acknowledged),
-    cmocka_unit_test(test_icm__a_hello_in_the_name_of_the_other_side_is_rejected),
-    cmocka_unit_test(test_icm__a_message_of_another_link_is_rejected),
-    cmocka_unit_test(test_icm__an_implausibly_high_epoch_is_rejected),
-    cmocka_unit_test(test_icm__implausible_records_are_rejected),
-};
-
-UNIT_MAIN(tests);

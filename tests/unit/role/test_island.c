@@ -239,9 +239,8 @@ static uint16_t recorded(const struct pair *p, struct device_id device)
     return registry_owner(&p->registry, device).v;
 }
 
-static void test_island__with_a_quorum_a_registration_waits_for_its_commit(void **state)
+TEST(test_island__with_a_quorum_a_registration_waits_for_its_commit)
 {
-    (void)state;
     struct pair *p = healthy();
     submit(&p->b, COMMAND_REGISTER, PHONE, 1);
     assert_int_equal(p->b.results, 0);
@@ -256,9 +255,8 @@ static void test_island__with_a_quorum_a_registration_waits_for_its_commit(void 
     finish(p);
 }
 
-static void test_island__without_a_quorum_a_registration_is_provisional(void **state)
+TEST(test_island__without_a_quorum_a_registration_is_provisional)
 {
-    (void)state;
     struct pair *p = healthy();
     register_at(&p->b, 1);
     register_at(&p->a, 2);
@@ -273,9 +271,8 @@ static void test_island__without_a_quorum_a_registration_is_provisional(void **s
     finish(p);
 }
 
-static void test_island__a_waiting_registration_becomes_provisional_with_the_lease(void **state)
+TEST(test_island__a_waiting_registration_becomes_provisional_with_the_lease)
 {
-    (void)state;
     struct pair *p = healthy();
     submit(&p->b, COMMAND_REGISTER, PHONE, 1);
 
@@ -289,9 +286,8 @@ static void test_island__a_waiting_registration_becomes_provisional_with_the_lea
     finish(p);
 }
 
-static void test_island__a_registration_that_raft_cannot_store_becomes_provisional(void **state)
+TEST(test_island__a_registration_that_raft_cannot_store_becomes_provisional)
 {
-    (void)state;
     struct pair *p = healthy();
     const int64_t gives_up_us = p->now.us + topology_register_wait(&p->topology.timers).us;
     submit(&p->b, COMMAND_REGISTER, PHONE, 1);
@@ -310,9 +306,8 @@ static void test_island__a_registration_that_raft_cannot_store_becomes_provision
     finish(p);
 }
 
-static void test_island__a_new_node_waits_for_a_quorum_before_it_serves_alone(void **state)
+TEST(test_island__a_new_node_waits_for_a_quorum_before_it_serves_alone)
 {
-    (void)state;
     struct pair *p = started();
     register_at(&p->a, 1);
     assert_int_equal(p->a.result.reason, REASON_SERVICE_LOST);
@@ -326,9 +321,8 @@ static void test_island__a_new_node_waits_for_a_quorum_before_it_serves_alone(vo
     finish(p);
 }
 
-static void test_island__a_phone_that_moves_within_an_island_is_no_duplicate(void **state)
+TEST(test_island__a_phone_that_moves_within_an_island_is_no_duplicate)
 {
-    (void)state;
     struct pair *p = healthy();
     register_at(&p->a, 1);
     p->a.lease = p->b.lease = false;
@@ -342,9 +336,8 @@ static void test_island__a_phone_that_moves_within_an_island_is_no_duplicate(voi
     finish(p);
 }
 
-static void test_island__an_old_counter_is_refused(void **state)
+TEST(test_island__an_old_counter_is_refused)
 {
-    (void)state;
     struct pair *p = healthy();
     p->a.lease = p->b.lease = false;
     register_at(&p->a, 5);
@@ -356,9 +349,8 @@ static void test_island__an_old_counter_is_refused(void **state)
     finish(p);
 }
 
-static void test_island__the_devices_across_a_cut_are_unregistered(void **state)
+TEST(test_island__the_devices_across_a_cut_are_unregistered)
 {
-    (void)state;
     struct pair *p = healthy();
     register_at(&p->b, 1);
 
@@ -371,9 +363,8 @@ static void test_island__the_devices_across_a_cut_are_unregistered(void **state)
     finish(p);
 }
 
-static void test_island__invalid_claims_are_ignored(void **state)
+TEST(test_island__invalid_claims_are_ignored)
 {
-    (void)state;
     struct pair *p = healthy();
     struct msg *m = &p->a.inbox[p->a.inbox_n++];
     m->kind = MSG_SDL_CLAIMS;
@@ -389,9 +380,8 @@ static void test_island__invalid_claims_are_ignored(void **state)
     finish(p);
 }
 
-static void test_island__a_device_on_two_nodes_is_reset_at_both(void **state)
+TEST(test_island__a_device_on_two_nodes_is_reset_at_both)
 {
-    (void)state;
     struct pair *p = healthy();
     register_at(&p->a, 1);
     cut(p);
@@ -407,9 +397,8 @@ static void test_island__a_device_on_two_nodes_is_reset_at_both(void **state)
     finish(p);
 }
 
-static void test_island__the_earlier_member_keeps_a_route_point(void **state)
+TEST(test_island__the_earlier_member_keeps_a_route_point)
 {
-    (void)state;
     struct pair *p = healthy();
     submit(&p->b, COMMAND_ROUTE_POINT_OPEN, ROUTE_POINT, 0);
     settle(p);
@@ -426,9 +415,8 @@ static void test_island__the_earlier_member_keeps_a_route_point(void **state)
     finish(p);
 }
 
-static void test_island__a_provisional_claim_is_restored_at_the_heal(void **state)
+TEST(test_island__a_provisional_claim_is_restored_at_the_heal)
 {
-    (void)state;
     struct pair *p = healthy();
     cut(p);
     register_at(&p->b, 1);
@@ -441,9 +429,8 @@ static void test_island__a_provisional_claim_is_restored_at_the_heal(void **stat
     finish(p);
 }
 
-static void test_island__a_device_that_the_majority_took_is_restored(void **state)
+TEST(test_island__a_device_that_the_majority_took_is_restored)
 {
-    (void)state;
     struct pair *p = healthy();
     register_at(&p->b, 1);
     cut(p);
@@ -458,9 +445,8 @@ static void test_island__a_device_that_the_majority_took_is_restored(void **stat
     finish(p);
 }
 
-static void test_island__a_device_that_left_during_the_cut_is_released(void **state)
+TEST(test_island__a_device_that_left_during_the_cut_is_released)
 {
-    (void)state;
     struct pair *p = healthy();
     register_at(&p->b, 1);
     cut(p);
@@ -473,9 +459,8 @@ static void test_island__a_device_that_left_during_the_cut_is_released(void **st
     finish(p);
 }
 
-static void test_island__a_claim_that_can_never_be_recorded_is_given_up(void **state)
+TEST(test_island__a_claim_that_can_never_be_recorded_is_given_up)
 {
-    (void)state;
     struct pair *p = healthy();
     register_at(&p->b, 1);
     cut(p);
@@ -489,23 +474,3 @@ static void test_island__a_claim_that_can_never_be_recorded_is_given_up(void **s
     assert_int_equal(seen_by(&p->a, PHONE) + seen_by(&p->b, PHONE), 0);
     finish(p);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_island__with_a_quorum_a_registration_waits_for_its_commit),
-    cmocka_unit_test(test_island__without_a_quorum_a_registration_is_provisional),
-    cmocka_unit_test(test_island__a_waiting_registration_becomes_provisional_with_the_lease),
-    cmocka_unit_test(test_island__a_registration_that_raft_cannot_store_becomes_provisional),
-    cmocka_unit_test(test_island__a_new_node_waits_for_a_quorum_before_it_serves_alone),
-    cmocka_unit_test(test_island__a_phone_that_moves_within_an_island_is_no_duplicate),
-    cmocka_unit_test(test_island__an_old_counter_is_refused),
-    cmocka_unit_test(test_island__the_devices_across_a_cut_are_unregistered),
-    cmocka_unit_test(test_island__invalid_claims_are_ignored),
-    cmocka_unit_test(test_island__a_device_on_two_nodes_is_reset_at_both),
-    cmocka_unit_test(test_island__the_earlier_member_keeps_a_route_point),
-    cmocka_unit_test(test_island__a_provisional_claim_is_restored_at_the_heal),
-    cmocka_unit_test(test_island__a_device_that_the_majority_took_is_restored),
-    cmocka_unit_test(test_island__a_device_that_left_during_the_cut_is_released),
-    cmocka_unit_test(test_island__a_claim_that_can_never_be_recorded_is_given_up),
-};
-
-UNIT_MAIN(tests);

@@ -32,9 +32,8 @@ static struct majority waited(enum side side, uint32_t devices)
 }
 
 /* conforms: 33 */
-static void test_majority__side_a_needs_half_of_the_pg_sides_and_side_b_more(void **state)
+TEST(test_majority__side_a_needs_half_of_the_pg_sides_and_side_b_more)
 {
-    (void)state;
     sides(4);
     for (uint32_t n = 0; n <= 4; n++) {
         struct majority a = waited(SIDE_A, n);
@@ -44,9 +43,8 @@ static void test_majority__side_a_needs_half_of_the_pg_sides_and_side_b_more(voi
     }
 }
 
-static void test_majority__a_policy_counts_each_pg_pair_once(void **state)
+TEST(test_majority__a_policy_counts_each_pg_pair_once)
 {
-    (void)state;
     const bool b_sides[PROCS_MAX + 1] = {[2] = true, [4] = true};
     const bool one_pair[PROCS_MAX + 1] = {[1] = true, [2] = true};
     sides(4);
@@ -65,9 +63,8 @@ static void test_majority__a_policy_counts_each_pg_pair_once(void **state)
     }
 }
 
-static void test_majority__a_side_waits_for_the_private_link_first(void **state)
+TEST(test_majority__a_side_waits_for_the_private_link_first)
 {
-    (void)state;
     sides(2);
     struct majority m = waited(SIDE_A, 2);
     assert_false(majority_may_begin(&m, begin));
@@ -77,9 +74,8 @@ static void test_majority__a_side_waits_for_the_private_link_first(void **state)
 }
 
 /* conforms: 34 */
-static void test_majority__the_peer_status_decides_when_both_sides_have_a_majority(void **state)
+TEST(test_majority__the_peer_status_decides_when_both_sides_have_a_majority)
 {
-    (void)state;
     static const struct {
         enum side side;
         enum mds_state other;
@@ -113,12 +109,3 @@ static void test_majority__the_peer_status_decides_when_both_sides_have_a_majori
         assert_false(majority_must_end(&m));
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_majority__side_a_needs_half_of_the_pg_sides_and_side_b_more),
-    cmocka_unit_test(test_majority__a_policy_counts_each_pg_pair_once),
-    cmocka_unit_test(test_majority__a_side_waits_for_the_private_link_first),
-    cmocka_unit_test(test_majority__the_peer_status_decides_when_both_sides_have_a_majority),
-};
-
-UNIT_MAIN(tests);

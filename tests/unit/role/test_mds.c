@@ -30,9 +30,8 @@ static void serving(struct proc_id side)
     pair_agent(&pair, PAIR_PGA, side, 5001, AGENT_STATE_READY);
 }
 
-static void test_mds__two_sides_that_start_form_a_pair(void **state)
+TEST(test_mds__two_sides_that_start_form_a_pair)
 {
-    (void)state;
     pair_start(&pair);
     assert_int_equal(state_of(PAIR_ICMA), MDS_STATE_PAIRED_ENABLED);
     assert_int_equal(state_of(PAIR_ICMB), MDS_STATE_PAIRED_DISABLED);
@@ -40,9 +39,8 @@ static void test_mds__two_sides_that_start_form_a_pair(void **state)
     assert_true(pair_last(&pair, PAIR_PGA, MSG_PG_PATH)->open);
 }
 
-static void test_mds__a_side_opens_no_path_while_it_waits_for_its_partner(void **state)
+TEST(test_mds__a_side_opens_no_path_while_it_waits_for_its_partner)
 {
-    (void)state;
     pair_make(&pair);
 
     pair_start_side(&pair, PAIR_ICMA);
@@ -57,9 +55,8 @@ static void test_mds__a_side_opens_no_path_while_it_waits_for_its_partner(void *
 }
 
 /* conforms: 36 */
-static void test_mds__both_routers_apply_each_input_and_only_the_active_path_answers(void **state)
+TEST(test_mds__both_routers_apply_each_input_and_only_the_active_path_answers)
 {
-    (void)state;
     struct proc_id sides[] = {PAIR_ICMA, PAIR_ICMB};
 
     for (unsigned i = 0; i < 2; i++) {
@@ -80,9 +77,8 @@ static void test_mds__both_routers_apply_each_input_and_only_the_active_path_ans
 }
 
 /* conforms: 36 */
-static void test_mds__a_queued_call_survives_the_loss_of_a_side(void **state)
+TEST(test_mds__a_queued_call_survives_the_loss_of_a_side)
 {
-    (void)state;
     struct proc_id sides[] = {PAIR_ICMA, PAIR_ICMB};
 
     for (unsigned i = 0; i < 2; i++) {
@@ -109,9 +105,8 @@ static void test_mds__a_queued_call_survives_the_loss_of_a_side(void **state)
 }
 
 /* conforms: 35 */
-static void test_mds__an_answer_that_was_lost_with_a_path_is_given_again(void **state)
+TEST(test_mds__an_answer_that_was_lost_with_a_path_is_given_again)
 {
-    (void)state;
     serving(PAIR_ICMA);
 
     pair_route(&pair, PAIR_PGA, PAIR_ICMA, 77);
@@ -128,9 +123,8 @@ static void test_mds__an_answer_that_was_lost_with_a_path_is_given_again(void **
 }
 
 /* conforms: 35 */
-static void test_mds__an_input_forwarded_to_a_side_that_dies_is_applied_locally(void **state)
+TEST(test_mds__an_input_forwarded_to_a_side_that_dies_is_applied_locally)
 {
-    (void)state;
     serving(PAIR_ICMB);
 
     struct msg msg = {.kind = MSG_ROUTE_REQUEST};
@@ -146,9 +140,8 @@ static void test_mds__an_input_forwarded_to_a_side_that_dies_is_applied_locally(
 }
 
 /* conforms: 37 */
-static void test_mds__a_returning_side_gets_the_state_before_it_serves(void **state)
+TEST(test_mds__a_returning_side_gets_the_state_before_it_serves)
 {
-    (void)state;
     serving(PAIR_ICMA);
 
     pair_agent(&pair, PAIR_PGA, PAIR_ICMA, 5002, AGENT_STATE_READY);
@@ -169,9 +162,8 @@ static void test_mds__a_returning_side_gets_the_state_before_it_serves(void **st
     assert_int_equal(grants_valid(&pair.sides[1].mds.icm.grants, PAIR_PGA, PAIR_EPOCH), true);
 }
 
-static void test_mds__a_cut_private_link_leaves_one_side_enabled(void **state)
+TEST(test_mds__a_cut_private_link_leaves_one_side_enabled)
 {
-    (void)state;
     serving(PAIR_ICMB);
 
     pair_private(&pair, false);
@@ -188,9 +180,8 @@ static void test_mds__a_cut_private_link_leaves_one_side_enabled(void **state)
     assert_lockstep();
 }
 
-static void test_mds__a_side_without_pg_paths_is_disabled_when_the_private_link_is_cut(void **state)
+TEST(test_mds__a_side_without_pg_paths_is_disabled_when_the_private_link_is_cut)
 {
-    (void)state;
     serving(PAIR_ICMB);
 
     pair_link(&pair, PAIR_PGA, PAIR_ICMA, false);
@@ -206,9 +197,8 @@ static void test_mds__a_side_without_pg_paths_is_disabled_when_the_private_link_
 }
 
 /* conforms: 33 */
-static void test_mds__a_lone_side_stops_when_it_loses_the_majority_later(void **state)
+TEST(test_mds__a_lone_side_stops_when_it_loses_the_majority_later)
 {
-    (void)state;
     serving(PAIR_ICMA);
     pair_kill(&pair, PAIR_ICMA);
     assert_int_equal(state_of(PAIR_ICMB), MDS_STATE_ISOLATED_ENABLED);
@@ -222,9 +212,8 @@ static void test_mds__a_lone_side_stops_when_it_loses_the_majority_later(void **
     assert_true(pair_last(&pair, PAIR_PGB, MSG_PG_PATH)->open);
 }
 
-static void test_mds__side_b_takes_over_when_a_lone_side_a_loses_the_majority(void **state)
+TEST(test_mds__side_b_takes_over_when_a_lone_side_a_loses_the_majority)
 {
-    (void)state;
     serving(PAIR_ICMA);
     pair_private(&pair, false);
     pair_link(&pair, PAIR_PGA, PAIR_ICMA, false);
@@ -236,9 +225,8 @@ static void test_mds__side_b_takes_over_when_a_lone_side_a_loses_the_majority(vo
 }
 
 /* conforms: 40 */
-static void test_mds__two_sides_that_both_served_alone_merge_into_one_pair(void **state)
+TEST(test_mds__two_sides_that_both_served_alone_merge_into_one_pair)
 {
-    (void)state;
     serving(PAIR_ICMA);
 
     pair_visible(&pair, false);
@@ -262,10 +250,8 @@ static void test_mds__two_sides_that_both_served_alone_merge_into_one_pair(void 
 
 /* The visible network is faster: B's status PAIRED_ENABLED arrives over it before anything arrives
  * over the private link. */
-static void test_mds__a_side_does_not_start_alone_while_its_peer_reports_paired_enabled(
-    void **state)
+TEST(test_mds__a_side_does_not_start_alone_while_its_peer_reports_paired_enabled)
 {
-    (void)state;
     serving(PAIR_ICMB);
 
     pair_link(&pair, PAIR_PGA, PAIR_ICMA, false);
@@ -287,9 +273,8 @@ static void test_mds__a_side_does_not_start_alone_while_its_peer_reports_paired_
     assert_lockstep();
 }
 
-static void test_mds__sides_that_served_alone_in_turn_use_different_key_blocks(void **state)
+TEST(test_mds__sides_that_served_alone_in_turn_use_different_key_blocks)
 {
-    (void)state;
     pair_start(&pair);
 
     pair_kill(&pair, PAIR_ICMB);
@@ -323,9 +308,8 @@ static void begins_alone(struct proc_id side)
 }
 
 /* The pair is split twice, and both sides keep serving each time. In between, B takes A's state. */
-static void test_mds__sides_that_serve_at_the_same_time_use_different_key_blocks(void **state)
+TEST(test_mds__sides_that_serve_at_the_same_time_use_different_key_blocks)
 {
-    (void)state;
     uint32_t keys[2][2] = {{0}};
     serving(PAIR_ICMA);
 
@@ -353,9 +337,8 @@ static void test_mds__sides_that_serve_at_the_same_time_use_different_key_blocks
     assert_true(keys[1][1] / CALL_KEYS_ALONE > keys[0][1] / CALL_KEYS_ALONE);
 }
 
-static void test_mds__sides_that_served_alone_never_grant_the_same_epoch(void **state)
+TEST(test_mds__sides_that_served_alone_never_grant_the_same_epoch)
 {
-    (void)state;
     serving(PAIR_ICMA);
 
     pair_kill(&pair, PAIR_ICMA);
@@ -376,10 +359,8 @@ static void test_mds__sides_that_served_alone_never_grant_the_same_epoch(void **
 
 /* Both sides serve alone, and B grants an epoch. B then takes the state of A, which never saw that
  * grant, and serves alone again. In two of the cases, A or B restarts in between. */
-static void test_mds__a_side_does_not_reissue_an_epoch_after_taking_the_state_of_its_peer(
-    void **state)
+TEST(test_mds__a_side_does_not_reissue_an_epoch_after_taking_the_state_of_its_peer)
 {
-    (void)state;
     enum { NO_RESTART, A_RESTARTS, B_RESTARTS, CASES };
 
     for (unsigned c = 0; c < CASES; c++) {
@@ -420,10 +401,8 @@ static void test_mds__a_side_does_not_reissue_an_epoch_after_taking_the_state_of
     }
 }
 
-static void test_mds__an_active_pg_side_keeps_an_epoch_that_the_controller_side_never_saw(
-    void **state)
+TEST(test_mds__an_active_pg_side_keeps_an_epoch_that_the_controller_side_never_saw)
 {
-    (void)state;
     serving(PAIR_ICMA);
 
     pair_kill(&pair, PAIR_ICMA);
@@ -437,9 +416,8 @@ static void test_mds__an_active_pg_side_keeps_an_epoch_that_the_controller_side_
     assert_int_equal(granted_to(PAIR_PGB), by_b);
 }
 
-static void test_mds__a_record_is_acknowledged_when_both_disks_have_it(void **state)
+TEST(test_mds__a_record_is_acknowledged_when_both_disks_have_it)
 {
-    (void)state;
     serving(PAIR_ICMA);
 
     pair_of(&pair, PAIR_ICMB)->holds_disk = true;
@@ -452,9 +430,8 @@ static void test_mds__a_record_is_acknowledged_when_both_disks_have_it(void **st
 }
 
 /* conforms: 38 */
-static void test_mds__the_gap_of_a_returning_logger_is_filled(void **state)
+TEST(test_mds__the_gap_of_a_returning_logger_is_filled)
 {
-    (void)state;
     serving(PAIR_ICMA);
 
     uint32_t key = 0;
@@ -489,9 +466,8 @@ static void test_mds__the_gap_of_a_returning_logger_is_filled(void **state)
     assert_int_equal(pair.sides[0].served, 3 * RECOVERY_PAGE + 1);
 }
 
-static void test_mds__recovery_finds_all_rows_after_the_wall_clock_steps_back(void **state)
+TEST(test_mds__recovery_finds_all_rows_after_the_wall_clock_steps_back)
 {
-    (void)state;
     serving(PAIR_ICMA);
 
     pair_record(&pair, PAIR_PGA, PAIR_ICMA, 1, 1);
@@ -518,9 +494,8 @@ static void test_mds__recovery_finds_all_rows_after_the_wall_clock_steps_back(vo
     assert_true(a == b);
 }
 
-static void test_mds__a_record_that_a_pg_sends_with_a_recovery_key_is_rejected(void **state)
+TEST(test_mds__a_record_that_a_pg_sends_with_a_recovery_key_is_rejected)
 {
-    (void)state;
     serving(PAIR_ICMA);
 
     pair.topology.procs[3].kind = PROC_NODE; /* makes the controller simplex */
@@ -542,9 +517,8 @@ static void test_mds__a_record_that_a_pg_sends_with_a_recovery_key_is_rejected(v
     assert_int_equal(pair.sides[0].stored_n, stored + 1);
 }
 
-static void test_mds__both_routers_use_the_wall_clock_of_the_enabled_side(void **state)
+TEST(test_mds__both_routers_use_the_wall_clock_of_the_enabled_side)
 {
-    (void)state;
     serving(PAIR_ICMA);
     struct mds *a = &pair_of(&pair, PAIR_ICMA)->mds;
     struct mds *b = &pair_of(&pair, PAIR_ICMB)->mds;
@@ -559,9 +533,8 @@ static void test_mds__both_routers_use_the_wall_clock_of_the_enabled_side(void *
     assert_lockstep();
 }
 
-static void test_mds__a_paused_side_hands_control_to_its_partner(void **state)
+TEST(test_mds__a_paused_side_hands_control_to_its_partner)
 {
-    (void)state;
     serving(PAIR_ICMA);
 
     pair_pass(&pair, 1000, PAIR_ICMA); /* B has not timed out yet */
@@ -573,9 +546,8 @@ static void test_mds__a_paused_side_hands_control_to_its_partner(void **state)
     assert_true(pair_last(&pair, PAIR_PGA, MSG_PG_PATH)->open);
 }
 
-static void test_mds__a_side_that_detects_a_missing_input_fetches_the_state_again(void **state)
+TEST(test_mds__a_side_that_detects_a_missing_input_fetches_the_state_again)
 {
-    (void)state;
     serving(PAIR_ICMA);
 
     struct msg msg = {.kind = MSG_MDS_INPUT};
@@ -589,9 +561,8 @@ static void test_mds__a_side_that_detects_a_missing_input_fetches_the_state_agai
     assert_lockstep();
 }
 
-static void test_mds__a_state_with_a_wrong_checksum_is_fetched_again(void **state)
+TEST(test_mds__a_state_with_a_wrong_checksum_is_fetched_again)
 {
-    (void)state;
     serving(PAIR_ICMA);
 
     pair_private(&pair, false);
@@ -603,9 +574,8 @@ static void test_mds__a_state_with_a_wrong_checksum_is_fetched_again(void **stat
     assert_lockstep();
 }
 
-static void test_mds__a_side_that_was_disabled_begins_without_agents_and_calls(void **state)
+TEST(test_mds__a_side_that_was_disabled_begins_without_agents_and_calls)
 {
-    (void)state;
     const struct router *router = &pair.sides[1].mds.icm.router;
 
     for (unsigned queued = 0; queued <= 1; queued++) {
@@ -628,9 +598,8 @@ static void test_mds__a_side_that_was_disabled_begins_without_agents_and_calls(v
     }
 }
 
-static void test_mds__no_second_tick_is_ordered_until_the_first_is_acknowledged(void **state)
+TEST(test_mds__no_second_tick_is_ordered_until_the_first_is_acknowledged)
 {
-    (void)state;
     serving(PAIR_ICMA);
 
     pair_route(&pair, PAIR_PGA, PAIR_ICMA, 7);
@@ -652,9 +621,8 @@ static void test_mds__no_second_tick_is_ordered_until_the_first_is_acknowledged(
     assert_lockstep();
 }
 
-static void test_mds__a_side_that_falls_too_far_behind_fetches_the_state_again(void **state)
+TEST(test_mds__a_side_that_falls_too_far_behind_fetches_the_state_again)
 {
-    (void)state;
     serving(PAIR_ICMA);
 
     struct msg msg = {.kind = MSG_AGENT_UPDATE};
@@ -672,37 +640,3 @@ static void test_mds__a_side_that_falls_too_far_behind_fetches_the_state_again(v
     pair_agent(&pair, PAIR_PGA, PAIR_ICMA, 5001, AGENT_STATE_READY);
     assert_lockstep();
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_mds__two_sides_that_start_form_a_pair),
-    cmocka_unit_test(test_mds__a_side_opens_no_path_while_it_waits_for_its_partner),
-    cmocka_unit_test(test_mds__both_routers_apply_each_input_and_only_the_active_path_answers),
-    cmocka_unit_test(test_mds__a_queued_call_survives_the_loss_of_a_side),
-    cmocka_unit_test(test_mds__an_answer_that_was_lost_with_a_path_is_given_again),
-    cmocka_unit_test(test_mds__an_input_forwarded_to_a_side_that_dies_is_applied_locally),
-    cmocka_unit_test(test_mds__a_returning_side_gets_the_state_before_it_serves),
-    cmocka_unit_test(test_mds__a_cut_private_link_leaves_one_side_enabled),
-    cmocka_unit_test(test_mds__a_side_without_pg_paths_is_disabled_when_the_private_link_is_cut),
-    cmocka_unit_test(test_mds__a_lone_side_stops_when_it_loses_the_majority_later),
-    cmocka_unit_test(test_mds__side_b_takes_over_when_a_lone_side_a_loses_the_majority),
-    cmocka_unit_test(test_mds__two_sides_that_both_served_alone_merge_into_one_pair),
-    cmocka_unit_test(test_mds__a_side_does_not_start_alone_while_its_peer_reports_paired_enabled),
-    cmocka_unit_test(test_mds__sides_that_served_alone_in_turn_use_different_key_blocks),
-    cmocka_unit_test(test_mds__sides_that_serve_at_the_same_time_use_different_key_blocks),
-    cmocka_unit_test(test_mds__sides_that_served_alone_never_grant_the_same_epoch),
-    cmocka_unit_test(test_mds__a_side_does_not_reissue_an_epoch_after_taking_the_state_of_its_peer),
-    cmocka_unit_test(test_mds__an_active_pg_side_keeps_an_epoch_that_the_controller_side_never_saw),
-    cmocka_unit_test(test_mds__a_record_is_acknowledged_when_both_disks_have_it),
-    cmocka_unit_test(test_mds__the_gap_of_a_returning_logger_is_filled),
-    cmocka_unit_test(test_mds__recovery_finds_all_rows_after_the_wall_clock_steps_back),
-    cmocka_unit_test(test_mds__a_record_that_a_pg_sends_with_a_recovery_key_is_rejected),
-    cmocka_unit_test(test_mds__both_routers_use_the_wall_clock_of_the_enabled_side),
-    cmocka_unit_test(test_mds__a_paused_side_hands_control_to_its_partner),
-    cmocka_unit_test(test_mds__a_side_that_detects_a_missing_input_fetches_the_state_again),
-    cmocka_unit_test(test_mds__no_second_tick_is_ordered_until_the_first_is_acknowledged),
-    cmocka_unit_test(test_mds__a_side_that_falls_too_far_behind_fetches_the_state_again),
-    cmocka_unit_test(test_mds__a_state_with_a_wrong_checksum_is_fetched_again),
-    cmocka_unit_test(test_mds__a_side_that_was_disabled_begins_without_agents_and_calls),
-};
-
-UNIT_MAIN(tests);

@@ -24,9 +24,8 @@ static void on_trim(void *context, uint64_t number)
     last_trimmed = number;
 }
 
-static void test_outbox__one_that_keeps_up_stays_in_its_first_slots(void **state)
+TEST(test_outbox__one_that_keeps_up_stays_in_its_first_slots)
 {
-    (void)state;
     static const struct world world = {.send = on_send, .store = on_store, .trim = on_trim};
     static struct outbox outbox;
     static struct msg record = {.kind = MSG_RECORD_TCD};
@@ -47,9 +46,3 @@ static void test_outbox__one_that_keeps_up_stays_in_its_first_slots(void **state
     }
     assert_int_equal(outbox.entries[BURST].number, 0);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_outbox__one_that_keeps_up_stays_in_its_first_slots),
-};
-
-UNIT_MAIN(tests);

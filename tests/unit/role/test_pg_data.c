@@ -35,9 +35,8 @@ static bool has(const struct pg_world *w, int side, struct call_id id)
     return data != NULL;
 }
 
-static void test_pg_data__variables_survive_a_switch_and_the_switch_back(void **state)
+TEST(test_pg_data__variables_survive_a_switch_and_the_switch_back)
 {
-    (void)state;
     struct pg_world *w = talking();
     assert_int_equal(set(w, B, call), REASON_NOT_ACTIVE);
     assert_int_equal(set(w, A, call), REASON_NONE);
@@ -57,9 +56,8 @@ static void test_pg_data__variables_survive_a_switch_and_the_switch_back(void **
     pg_world_free(w);
 }
 
-static void test_pg_data__only_the_variables_of_calls_that_are_long_gone_expire(void **state)
+TEST(test_pg_data__only_the_variables_of_calls_that_are_long_gone_expire)
 {
-    (void)state;
     struct pg_world *w = talking();
     const struct call_id gone = {call.v + 1};
     assert_int_equal(set(w, A, call), REASON_NONE);
@@ -75,9 +73,8 @@ static void test_pg_data__only_the_variables_of_calls_that_are_long_gone_expire(
     pg_world_free(w);
 }
 
-static void test_pg_data__a_switch_does_not_put_off_the_expiry(void **state)
+TEST(test_pg_data__a_switch_does_not_put_off_the_expiry)
 {
-    (void)state;
     struct pg_world *w = talking();
     const struct call_id gone = {call.v + 1};
     assert_int_equal(set(w, A, gone), REASON_NONE);
@@ -92,9 +89,8 @@ static void test_pg_data__a_switch_does_not_put_off_the_expiry(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_data__a_call_that_came_back_gets_its_full_time_again(void **state)
+TEST(test_pg_data__a_call_that_came_back_gets_its_full_time_again)
 {
-    (void)state;
     struct pg_world *w = talking();
     const struct call_id back = {call.v + 1};
     assert_int_equal(set(w, A, back), REASON_NONE);
@@ -110,9 +106,8 @@ static void test_pg_data__a_call_that_came_back_gets_its_full_time_again(void **
     pg_world_free(w);
 }
 
-static void test_pg_data__a_full_table_drops_a_call_that_is_gone(void **state)
+TEST(test_pg_data__a_full_table_drops_a_call_that_is_gone)
 {
-    (void)state;
     struct pg_world *w = talking();
     pg_world_kill(w, B);
 
@@ -123,13 +118,3 @@ static void test_pg_data__a_full_table_drops_a_call_that_is_gone(void **state)
     assert_true(has(w, A, call) && !has(w, A, (struct call_id){call.v + 1}));
     pg_world_free(w);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_pg_data__variables_survive_a_switch_and_the_switch_back),
-    cmocka_unit_test(test_pg_data__only_the_variables_of_calls_that_are_long_gone_expire),
-    cmocka_unit_test(test_pg_data__a_switch_does_not_put_off_the_expiry),
-    cmocka_unit_test(test_pg_data__a_call_that_came_back_gets_its_full_time_again),
-    cmocka_unit_test(test_pg_data__a_full_table_drops_a_call_that_is_gone),
-};
-
-UNIT_MAIN(tests);

@@ -26,9 +26,8 @@ static void log_in_agents(struct pg_world *w, int side)
 }
 
 /* conforms: 24 */
-static void test_pg_duplex__first_side_is_active_and_the_other_has_no_monitors(void **state)
+TEST(test_pg_duplex__first_side_is_active_and_the_other_has_no_monitors)
 {
-    (void)state;
     struct pg_world *w = pair();
     assert_true(pg_world_is_active(w, A));
     assert_false(pg_world_is_active(w, B));
@@ -40,9 +39,8 @@ static void test_pg_duplex__first_side_is_active_and_the_other_has_no_monitors(v
 }
 
 /* conforms: 29 */
-static void test_pg_duplex__side_b_alone_waits_and_then_goes_active(void **state)
+TEST(test_pg_duplex__side_b_alone_waits_and_then_goes_active)
 {
-    (void)state;
     struct pg_world *w = pg_world_new();
 
     pg_world_start(w, B);
@@ -55,9 +53,8 @@ static void test_pg_duplex__side_b_alone_waits_and_then_goes_active(void **state
 }
 
 /* conforms: 20, 25 */
-static void test_pg_duplex__lost_provider_causes_a_switch_that_waits_for_monitors(void **state)
+TEST(test_pg_duplex__lost_provider_causes_a_switch_that_waits_for_monitors)
 {
-    (void)state;
     struct pg_world *w = pair();
 
     pg_world_cti(w, A, false);
@@ -71,9 +68,8 @@ static void test_pg_duplex__lost_provider_causes_a_switch_that_waits_for_monitor
 }
 
 /* conforms: 28 */
-static void test_pg_duplex__the_pair_does_not_fail_back(void **state)
+TEST(test_pg_duplex__the_pair_does_not_fail_back)
 {
-    (void)state;
     struct pg_world *w = pair();
 
     pg_world_cti(w, A, false);
@@ -89,9 +85,8 @@ static void test_pg_duplex__the_pair_does_not_fail_back(void **state)
 }
 
 /* conforms: 30 */
-static void test_pg_duplex__no_side_is_active_until_one_has_a_provider(void **state)
+TEST(test_pg_duplex__no_side_is_active_until_one_has_a_provider)
 {
-    (void)state;
     for (int which = A; which <= B; which++) {
         struct pg_world *w = pair();
 
@@ -115,9 +110,8 @@ static void test_pg_duplex__no_side_is_active_until_one_has_a_provider(void **st
 }
 
 /* conforms: 22 */
-static void test_pg_duplex__killed_process_is_replaced(void **state)
+TEST(test_pg_duplex__killed_process_is_replaced)
 {
-    (void)state;
     struct pg_world *w = pair();
 
     pg_world_kill(w, A);
@@ -131,9 +125,8 @@ static void test_pg_duplex__killed_process_is_replaced(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_duplex__cut_private_link_leaves_one_active_side_and_no_rows(void **state)
+TEST(test_pg_duplex__cut_private_link_leaves_one_active_side_and_no_rows)
 {
-    (void)state;
     struct pg_world *w = pair();
     log_in_agents(w, A);
 
@@ -153,9 +146,8 @@ static void test_pg_duplex__cut_private_link_leaves_one_active_side_and_no_rows(
     pg_world_free(w);
 }
 
-static void test_pg_duplex__standby_resyncs_after_a_cut_private_link(void **state)
+TEST(test_pg_duplex__standby_resyncs_after_a_cut_private_link)
 {
-    (void)state;
     struct pg_world *w = pair();
     log_in_agents(w, A);
 
@@ -176,9 +168,8 @@ static void test_pg_duplex__standby_resyncs_after_a_cut_private_link(void **stat
 
 /* The side closed its provider when it gave up. It must not ask for a grant until the new provider
  * is in service. */
-static void test_pg_duplex__side_that_gave_up_waits_for_a_provider_in_service(void **state)
+TEST(test_pg_duplex__side_that_gave_up_waits_for_a_provider_in_service)
 {
-    (void)state;
     struct pg_world *w = pair();
 
     pg_world_cti(w, B, false);
@@ -201,9 +192,8 @@ static void test_pg_duplex__side_that_gave_up_waits_for_a_provider_in_service(vo
     pg_world_free(w);
 }
 
-static void test_pg_duplex__side_with_an_older_epoch_steps_down(void **state)
+TEST(test_pg_duplex__side_with_an_older_epoch_steps_down)
 {
-    (void)state;
     struct pg_world *w = pair();
 
     struct msg msg = {.kind = MSG_PG_GRANT};
@@ -219,9 +209,8 @@ static void test_pg_duplex__side_with_an_older_epoch_steps_down(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_duplex__failure_rows_of_both_sides_have_the_same_keys(void **state)
+TEST(test_pg_duplex__failure_rows_of_both_sides_have_the_same_keys)
 {
-    (void)state;
     struct pg_world *w = pair();
     log_in_agents(w, A);
 
@@ -251,9 +240,8 @@ static void test_pg_duplex__failure_rows_of_both_sides_have_the_same_keys(void *
 }
 
 /* conforms: 43 */
-static void test_pg_duplex__call_that_outlives_the_switch_gets_a_second_row(void **state)
+TEST(test_pg_duplex__call_that_outlives_the_switch_gets_a_second_row)
 {
-    (void)state;
     struct pg_world *w = pair();
     log_in_agents(w, A);
 
@@ -281,10 +269,8 @@ static void test_pg_duplex__call_that_outlives_the_switch_gets_a_second_row(void
 
 /* Side A dies either just after it wrote a row, or long after. B writes the row only in the first
  * case. */
-static void test_pg_duplex__a_row_that_the_dead_side_may_not_have_stored_is_written_again(
-    void **state)
+TEST(test_pg_duplex__a_row_that_the_dead_side_may_not_have_stored_is_written_again)
 {
-    (void)state;
     for (unsigned late = 0; late <= 1; late++) {
         struct pg_world *w = pair();
         log_in_agents(w, A);
@@ -315,9 +301,8 @@ static void test_pg_duplex__a_row_that_the_dead_side_may_not_have_stored_is_writ
 
 /* After a switch, an agent regains call control either at once, or only when the call from before
  * the switch has ended. */
-static void test_pg_duplex__a_policy_sets_when_call_control_returns_after_a_switch(void **state)
+TEST(test_pg_duplex__a_policy_sets_when_call_control_returns_after_a_switch)
 {
-    (void)state;
     for (unsigned wait = 0; wait <= 1; wait++) {
         struct pg_world *w = pair();
         w->topology.policies.control = wait == 1 ? CONTROL_UNTIL_CLEAR : CONTROL_SNAPSHOT;
@@ -347,9 +332,8 @@ static void test_pg_duplex__a_policy_sets_when_call_control_returns_after_a_swit
 }
 
 /* conforms: 37 */
-static void test_pg_duplex__restarted_side_fetches_the_state_of_its_peer(void **state)
+TEST(test_pg_duplex__restarted_side_fetches_the_state_of_its_peer)
 {
-    (void)state;
     struct pg_world *w = pair();
     log_in_agents(w, A);
 
@@ -369,9 +353,8 @@ static void test_pg_duplex__restarted_side_fetches_the_state_of_its_peer(void **
 }
 
 /* Both sides lose their providers, and A is granted again. B's copy of the state is then stale. */
-static void test_pg_duplex__a_reactivated_side_transfers_its_state_again(void **state)
+TEST(test_pg_duplex__a_reactivated_side_transfers_its_state_again)
 {
-    (void)state;
     struct pg_world *w = pair();
 
     pg_world_cti(w, B, false);
@@ -399,9 +382,8 @@ static void test_pg_duplex__a_reactivated_side_transfers_its_state_again(void **
 }
 
 /* conforms: 48 */
-static void test_pg_duplex__agents_keep_their_state_unless_their_phone_moved(void **state)
+TEST(test_pg_duplex__agents_keep_their_state_unless_their_phone_moved)
 {
-    (void)state;
     struct pg_world *w = pair();
     log_in_agents(w, A);
 
@@ -426,9 +408,8 @@ static void test_pg_duplex__agents_keep_their_state_unless_their_phone_moved(voi
 }
 
 /* conforms: 49, 52 */
-static void test_pg_duplex__desktops_are_closed_and_find_the_other_side(void **state)
+TEST(test_pg_duplex__desktops_are_closed_and_find_the_other_side)
 {
-    (void)state;
     struct pg_world *w = pair();
     log_in_agents(w, A);
 
@@ -467,9 +448,8 @@ static void transfer_call(struct pg_world *w, uint64_t call)
     pg_message(&w->sides[B].pg, w->now, LINK_PRIVATE, PG_WORLD_A, &msg);
 }
 
-static void test_pg_duplex__an_incomplete_state_transfer_is_discarded(void **state)
+TEST(test_pg_duplex__an_incomplete_state_transfer_is_discarded)
 {
-    (void)state;
     struct pg_world *w = awaiting_state();
 
     transfer_call(w, 0x0100010000000001);
@@ -485,9 +465,8 @@ static void test_pg_duplex__an_incomplete_state_transfer_is_discarded(void **sta
     pg_world_free(w);
 }
 
-static void test_pg_duplex__an_incoherent_state_is_rejected(void **state)
+TEST(test_pg_duplex__an_incoherent_state_is_rejected)
 {
-    (void)state;
     struct pg_world *w = awaiting_state();
 
     struct msg last = {.kind = MSG_PRIVATE_LEG};
@@ -499,9 +478,8 @@ static void test_pg_duplex__an_incoherent_state_is_rejected(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_duplex__an_implausible_epoch_from_the_peer_is_ignored(void **state)
+TEST(test_pg_duplex__an_implausible_epoch_from_the_peer_is_ignored)
 {
-    (void)state;
     struct pg_world *w = pair();
 
     struct msg msg = {.kind = MSG_PRIVATE_STATUS};
@@ -514,10 +492,8 @@ static void test_pg_duplex__an_implausible_epoch_from_the_peer_is_ignored(void *
     pg_world_free(w);
 }
 
-static void test_pg_duplex__side_stays_active_if_the_controller_reconnects_to_its_peer_first(
-    void **state)
+TEST(test_pg_duplex__side_stays_active_if_the_controller_reconnects_to_its_peer_first)
 {
-    (void)state;
     struct pg_world *w = pair();
 
     pg_world_controller(w, false);
@@ -535,10 +511,8 @@ static void test_pg_duplex__side_stays_active_if_the_controller_reconnects_to_it
 }
 
 /* The JTAPI link breaks just before the grant arrives, and comes back afterwards. */
-static void test_pg_duplex__side_granted_while_its_provider_resumes_waits_for_the_provider(
-    void **state)
+TEST(test_pg_duplex__side_granted_while_its_provider_resumes_waits_for_the_provider)
 {
-    (void)state;
     struct pg_world *w = pg_world_new();
 
     pg_world_start(w, B);
@@ -555,33 +529,3 @@ static void test_pg_duplex__side_granted_while_its_provider_resumes_waits_for_th
     assert_false(w->sides[B].active_before_monitors);
     pg_world_free(w);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_pg_duplex__a_row_that_the_dead_side_may_not_have_stored_is_written_again),
-    cmocka_unit_test(test_pg_duplex__first_side_is_active_and_the_other_has_no_monitors),
-    cmocka_unit_test(test_pg_duplex__side_b_alone_waits_and_then_goes_active),
-    cmocka_unit_test(test_pg_duplex__lost_provider_causes_a_switch_that_waits_for_monitors),
-    cmocka_unit_test(test_pg_duplex__the_pair_does_not_fail_back),
-    cmocka_unit_test(
-        test_pg_duplex__side_stays_active_if_the_controller_reconnects_to_its_peer_first),
-    cmocka_unit_test(
-        test_pg_duplex__side_granted_while_its_provider_resumes_waits_for_the_provider),
-    cmocka_unit_test(test_pg_duplex__no_side_is_active_until_one_has_a_provider),
-    cmocka_unit_test(test_pg_duplex__killed_process_is_replaced),
-    cmocka_unit_test(test_pg_duplex__cut_private_link_leaves_one_active_side_and_no_rows),
-    cmocka_unit_test(test_pg_duplex__standby_resyncs_after_a_cut_private_link),
-    cmocka_unit_test(test_pg_duplex__side_that_gave_up_waits_for_a_provider_in_service),
-    cmocka_unit_test(test_pg_duplex__side_with_an_older_epoch_steps_down),
-    cmocka_unit_test(test_pg_duplex__failure_rows_of_both_sides_have_the_same_keys),
-    cmocka_unit_test(test_pg_duplex__call_that_outlives_the_switch_gets_a_second_row),
-    cmocka_unit_test(test_pg_duplex__a_policy_sets_when_call_control_returns_after_a_switch),
-    cmocka_unit_test(test_pg_duplex__restarted_side_fetches_the_state_of_its_peer),
-    cmocka_unit_test(test_pg_duplex__a_reactivated_side_transfers_its_state_again),
-    cmocka_unit_test(test_pg_duplex__agents_keep_their_state_unless_their_phone_moved),
-    cmocka_unit_test(test_pg_duplex__desktops_are_closed_and_find_the_other_side),
-    cmocka_unit_test(test_pg_duplex__an_incomplete_state_transfer_is_discarded),
-    cmocka_unit_test(test_pg_duplex__an_incoherent_state_is_rejected),
-    cmocka_unit_test(test_pg_duplex__an_implausible_epoch_from_the_peer_is_ignored),
-};
-
-UNIT_MAIN(tests);

@@ -6,9 +6,8 @@
 
 static const struct instant now = {1000000};
 
-static void test_pg_feed__each_number_is_applied_once_and_in_order(void **state)
+TEST(test_pg_feed__each_number_is_applied_once_and_in_order)
 {
-    (void)state;
     struct feed f;
     feed_begin(&f, 7);
     assert_int_equal(feed_take(&f, now, 7, 1), FEED_APPLY);
@@ -19,9 +18,8 @@ static void test_pg_feed__each_number_is_applied_once_and_in_order(void **state)
     assert_true(f.applied == 2);
 }
 
-static void test_pg_feed__acknowledgement_is_due_after_a_delay_or_enough_events(void **state)
+TEST(test_pg_feed__acknowledgement_is_due_after_a_delay_or_enough_events)
 {
-    (void)state;
     struct feed f;
     feed_begin(&f, 7);
     assert_true(feed_deadline(&f).us == INT64_MAX);
@@ -46,9 +44,8 @@ static struct pg_world *ready(void)
     return w;
 }
 
-static void test_pg_feed__gap_is_traced_and_ends_the_provider(void **state)
+TEST(test_pg_feed__gap_is_traced_and_ends_the_provider)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     w->sides[A].seq++; /* skip a number, as if an event were lost */
@@ -61,9 +58,8 @@ static void test_pg_feed__gap_is_traced_and_ends_the_provider(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_feed__short_link_outage_is_resumed_and_replayed_events_are_skipped(void **state)
+TEST(test_pg_feed__short_link_outage_is_resumed_and_replayed_events_are_skipped)
 {
-    (void)state;
     struct pg_world *w = ready();
     struct pg_world_side *s = &w->sides[A];
 
@@ -92,9 +88,8 @@ static void test_pg_feed__short_link_outage_is_resumed_and_replayed_events_are_s
     pg_world_free(w);
 }
 
-static void test_pg_feed__long_link_outage_loses_the_provider(void **state)
+TEST(test_pg_feed__long_link_outage_loses_the_provider)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     pg_world_cti(w, A, false);
@@ -107,10 +102,8 @@ static void test_pg_feed__long_link_outage_loses_the_provider(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_feed__side_gives_up_at_once_if_its_provider_is_out_of_service_or_not_resumed(
-    void **state)
+TEST(test_pg_feed__side_gives_up_at_once_if_its_provider_is_out_of_service_or_not_resumed)
 {
-    (void)state;
     enum { REPORTED_OUT, RESUMED_OUT, NOT_RESUMED, CASES };
 
     for (int c = 0; c < CASES; c++) {
@@ -138,9 +131,8 @@ static void test_pg_feed__side_gives_up_at_once_if_its_provider_is_out_of_servic
     }
 }
 
-static void test_pg_feed__side_that_gives_up_closes_its_provider_and_opens_another(void **state)
+TEST(test_pg_feed__side_that_gives_up_closes_its_provider_and_opens_another)
 {
-    (void)state;
     struct pg_world *w = ready();
     struct pg_world_side *s = &w->sides[A];
 
@@ -156,16 +148,3 @@ static void test_pg_feed__side_that_gives_up_closes_its_provider_and_opens_anoth
     assert_int_equal(s->monitored_n, 0);
     pg_world_free(w);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_pg_feed__each_number_is_applied_once_and_in_order),
-    cmocka_unit_test(test_pg_feed__acknowledgement_is_due_after_a_delay_or_enough_events),
-    cmocka_unit_test(test_pg_feed__gap_is_traced_and_ends_the_provider),
-    cmocka_unit_test(test_pg_feed__short_link_outage_is_resumed_and_replayed_events_are_skipped),
-    cmocka_unit_test(test_pg_feed__long_link_outage_loses_the_provider),
-    cmocka_unit_test(
-        test_pg_feed__side_gives_up_at_once_if_its_provider_is_out_of_service_or_not_resumed),
-    cmocka_unit_test(test_pg_feed__side_that_gives_up_closes_its_provider_and_opens_another),
-};
-
-UNIT_MAIN(tests);

@@ -53,9 +53,8 @@ static int switches_while_flapping(bool both, int64_t down_ms, int64_t up_ms)
 }
 
 /* conforms: 56 */
-static void test_pg_flap__link_that_flaps_ten_times_does_not_bounce_the_pair(void **state)
+TEST(test_pg_flap__link_that_flaps_ten_times_does_not_bounce_the_pair)
 {
-    (void)state;
     for (int64_t down_ms = 100; down_ms <= 800; down_ms *= 2) {
         for (int64_t up_ms = 100; up_ms <= 1600; up_ms *= 2) {
             assert_true(switches_while_flapping(false, down_ms, up_ms) <= 1);
@@ -82,9 +81,8 @@ static int64_t held_down_ms(struct pg_world *w)
 }
 
 /* conforms: 56 */
-static void test_pg_flap__flapping_provider_is_held_down_longer_each_time(void **state)
+TEST(test_pg_flap__flapping_provider_is_held_down_longer_each_time)
 {
-    (void)state;
     struct pg_world *w = alone();
     int64_t waits[3] = {0};
 
@@ -97,9 +95,8 @@ static void test_pg_flap__flapping_provider_is_held_down_longer_each_time(void *
     pg_world_free(w);
 }
 
-static void test_pg_flap__hold_down_is_capped_and_reset_by_a_calm_minute(void **state)
+TEST(test_pg_flap__hold_down_is_capped_and_reset_by_a_calm_minute)
 {
-    (void)state;
     struct pg_world *w = alone();
 
     for (int i = 0; i < 3; i++) {
@@ -116,10 +113,8 @@ static void test_pg_flap__hold_down_is_capped_and_reset_by_a_calm_minute(void **
 }
 
 /* The private link, or both sides' links to the controller, flap ten times. */
-static void test_pg_flap__flapping_private_or_controller_links_cause_at_most_two_switches(
-    void **state)
+TEST(test_pg_flap__flapping_private_or_controller_links_cause_at_most_two_switches)
 {
-    (void)state;
     for (unsigned controller = 0; controller <= 1; controller++) {
         struct pg_world *w = pair();
         uint32_t before = pg_world_count(&w->sides[A], EVENT_PG_ACTIVE) +
@@ -144,9 +139,8 @@ static void test_pg_flap__flapping_private_or_controller_links_cause_at_most_two
     }
 }
 
-static void test_pg_flap__refused_side_retries_with_exponential_backoff(void **state)
+TEST(test_pg_flap__refused_side_retries_with_exponential_backoff)
 {
-    (void)state;
     static const int64_t beats[] = {2, 2, 2, 2, 2, 2, 2, 2, 2, 4, 8, 16, 32, 32};
     struct pg_world *w = pair();
     struct pg_world_side *s = &w->sides[B];
@@ -168,10 +162,8 @@ static void test_pg_flap__refused_side_retries_with_exponential_backoff(void **s
 
 /* Side A loses its provider while the private link is down. B has no provider either, so it is
  * never granted. */
-static void test_pg_flap__standby_cuts_calls_if_its_peer_returns_inactive_or_with_a_new_epoch(
-    void **state)
+TEST(test_pg_flap__standby_cuts_calls_if_its_peer_returns_inactive_or_with_a_new_epoch)
 {
-    (void)state;
     for (unsigned granted = 0; granted <= 1; granted++) {
         struct pg_world *w = pair();
 
@@ -197,9 +189,8 @@ static void test_pg_flap__standby_cuts_calls_if_its_peer_returns_inactive_or_wit
     }
 }
 
-static void test_pg_flap__side_without_a_controller_yields_to_a_peer_that_can_serve(void **state)
+TEST(test_pg_flap__side_without_a_controller_yields_to_a_peer_that_can_serve)
 {
-    (void)state;
     struct pg_world *w = pair();
 
     pg_world_cti(w, B, false);
@@ -217,9 +208,8 @@ static void test_pg_flap__side_without_a_controller_yields_to_a_peer_that_can_se
     pg_world_free(w);
 }
 
-static void test_pg_flap__active_side_claims_its_epoch_in_a_new_session(void **state)
+TEST(test_pg_flap__active_side_claims_its_epoch_in_a_new_session)
 {
-    (void)state;
     struct pg_world *w = alone();
     struct pg_world_side *s = &w->sides[A];
 
@@ -232,9 +222,8 @@ static void test_pg_flap__active_side_claims_its_epoch_in_a_new_session(void **s
     pg_world_free(w);
 }
 
-static void test_pg_flap__standby_asks_only_after_its_hello_is_answered(void **state)
+TEST(test_pg_flap__standby_asks_only_after_its_hello_is_answered)
 {
-    (void)state;
     struct pg_world *w = pair();
     struct pg_world_side *s = &w->sides[B];
 
@@ -252,10 +241,8 @@ static void test_pg_flap__standby_asks_only_after_its_hello_is_answered(void **s
     pg_world_free(w);
 }
 
-static void test_pg_flap__waiting_calls_are_requested_again_when_the_controller_returns(
-    void **state)
+TEST(test_pg_flap__waiting_calls_are_requested_again_when_the_controller_returns)
 {
-    (void)state;
     struct pg_world *w = alone();
 
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
@@ -278,9 +265,8 @@ static void abandon(struct pg_world *w, uint64_t call)
     pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), call, REASON_ABANDONED);
 }
 
-static void test_pg_flap__record_is_not_sent_before_it_is_stored(void **state)
+TEST(test_pg_flap__record_is_not_sent_before_it_is_stored)
 {
-    (void)state;
     struct pg_world *w = alone();
     struct pg_world_side *s = &w->sides[A];
 
@@ -298,9 +284,8 @@ static void test_pg_flap__record_is_not_sent_before_it_is_stored(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_flap__only_unacknowledged_records_are_sent_again(void **state)
+TEST(test_pg_flap__only_unacknowledged_records_are_sent_again)
 {
-    (void)state;
     struct pg_world *w = alone();
     struct pg_world_side *s = &w->sides[A];
 
@@ -329,10 +314,8 @@ static void path(struct pg_world *w, struct proc_id controller, bool open)
     pg_world_run(w, 100);
 }
 
-static void test_pg_flap__side_keeps_its_path_until_it_closes_and_resends_all_on_the_next(
-    void **state)
+TEST(test_pg_flap__side_keeps_its_path_until_it_closes_and_resends_all_on_the_next)
 {
-    (void)state;
     struct pg_world *w = pg_world_new();
     struct pg_world_side *s = &w->sides[A];
     w->topology.procs[w->topology.procs_n++] =
@@ -357,22 +340,3 @@ static void test_pg_flap__side_keeps_its_path_until_it_closes_and_resends_all_on
     }
     pg_world_free(w);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_pg_flap__link_that_flaps_ten_times_does_not_bounce_the_pair),
-    cmocka_unit_test(test_pg_flap__flapping_provider_is_held_down_longer_each_time),
-    cmocka_unit_test(test_pg_flap__flapping_private_or_controller_links_cause_at_most_two_switches),
-    cmocka_unit_test(test_pg_flap__hold_down_is_capped_and_reset_by_a_calm_minute),
-    cmocka_unit_test(test_pg_flap__refused_side_retries_with_exponential_backoff),
-    cmocka_unit_test(
-        test_pg_flap__standby_cuts_calls_if_its_peer_returns_inactive_or_with_a_new_epoch),
-    cmocka_unit_test(test_pg_flap__side_without_a_controller_yields_to_a_peer_that_can_serve),
-    cmocka_unit_test(test_pg_flap__active_side_claims_its_epoch_in_a_new_session),
-    cmocka_unit_test(test_pg_flap__standby_asks_only_after_its_hello_is_answered),
-    cmocka_unit_test(test_pg_flap__waiting_calls_are_requested_again_when_the_controller_returns),
-    cmocka_unit_test(test_pg_flap__record_is_not_sent_before_it_is_stored),
-    cmocka_unit_test(test_pg_flap__only_unacknowledged_records_are_sent_again),
-    cmocka_unit_test(test_pg_flap__side_keeps_its_path_until_it_closes_and_resends_all_on_the_next),
-};
-
-UNIT_MAIN(tests);

@@ -38,9 +38,8 @@ static void prepare(struct pg_world *w)
     assert_int_equal(w->sides[B].monitored_n, PG_WORLD_AGENTS + 1);
 }
 
-static void test_pg_handover__the_active_side_works_until_its_peer_has_all_monitors(void **state)
+TEST(test_pg_handover__the_active_side_works_until_its_peer_has_all_monitors)
 {
-    (void)state;
     struct pg_world *w = working();
     prepare(w);
 
@@ -56,9 +55,8 @@ static void test_pg_handover__the_active_side_works_until_its_peer_has_all_monit
     pg_world_free(w);
 }
 
-static void test_pg_handover__agents_keep_their_state_and_no_logout_is_reported(void **state)
+TEST(test_pg_handover__agents_keep_their_state_and_no_logout_is_reported)
 {
-    (void)state;
     struct pg_world *w = working();
     prepare(w);
     pg_world_run(w, 500);
@@ -76,9 +74,8 @@ static void test_pg_handover__agents_keep_their_state_and_no_logout_is_reported(
     pg_world_free(w);
 }
 
-static void test_pg_handover__it_is_refused_without_a_partner_that_can_take_over(void **state)
+TEST(test_pg_handover__it_is_refused_without_a_partner_that_can_take_over)
 {
-    (void)state;
     struct pg_world *w = working();
     assert_int_equal(hand_over(w, B), REASON_NOT_ACTIVE);
 
@@ -90,9 +87,8 @@ static void test_pg_handover__it_is_refused_without_a_partner_that_can_take_over
     pg_world_free(w);
 }
 
-static void test_pg_handover__it_is_called_off_if_the_private_link_fails(void **state)
+TEST(test_pg_handover__it_is_called_off_if_the_private_link_fails)
 {
-    (void)state;
     struct pg_world *w = working();
     prepare(w);
 
@@ -115,9 +111,8 @@ static void send_nowhere(void *context, enum link link, struct proc_id peer, con
 }
 
 /* The gateways of Cisco's design for 2,000 agents have 3,000 channels. */
-static void test_pg_handover__the_new_side_can_ask_for_3000_waiting_callers_at_once(void **state)
+TEST(test_pg_handover__the_new_side_can_ask_for_3000_waiting_callers_at_once)
 {
-    (void)state;
     struct pg_world *w = working();
     prepare(w);
     pg_world_run(w, 500);
@@ -129,13 +124,3 @@ static void test_pg_handover__the_new_side_can_ask_for_3000_waiting_callers_at_o
     }
     pg_world_free(w);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_pg_handover__the_active_side_works_until_its_peer_has_all_monitors),
-    cmocka_unit_test(test_pg_handover__agents_keep_their_state_and_no_logout_is_reported),
-    cmocka_unit_test(test_pg_handover__it_is_refused_without_a_partner_that_can_take_over),
-    cmocka_unit_test(test_pg_handover__it_is_called_off_if_the_private_link_fails),
-    cmocka_unit_test(test_pg_handover__the_new_side_can_ask_for_3000_waiting_callers_at_once),
-};
-
-UNIT_MAIN(tests);

@@ -93,9 +93,8 @@ static void start(struct opc *o, const struct topology *t, struct seen *s)
     opc_init(o, t, 5000, &sink);
 }
 
-static void test_pg_opc__same_inputs_give_the_same_state_and_outputs(void **state)
+TEST(test_pg_opc__same_inputs_give_the_same_state_and_outputs)
 {
-    (void)state;
     static struct seen left, right;
     static struct opc a, b;
     struct topology *t = topology();
@@ -122,9 +121,8 @@ static void test_pg_opc__same_inputs_give_the_same_state_and_outputs(void **stat
     free(t);
 }
 
-static void test_pg_opc__different_inputs_give_different_digests(void **state)
+TEST(test_pg_opc__different_inputs_give_different_digests)
 {
-    (void)state;
     static struct seen left, right;
     static struct opc a, b;
     struct topology *t = topology();
@@ -154,9 +152,8 @@ static void hand_over(void *context, const struct msg *msg)
 }
 
 /* conforms: 37 */
-static void test_pg_opc__a_transferred_state_stays_equal_under_further_inputs(void **state)
+TEST(test_pg_opc__a_transferred_state_stays_equal_under_further_inputs)
 {
-    (void)state;
     static struct seen left, right;
     static struct opc a, b;
     struct topology *t = topology();
@@ -262,9 +259,8 @@ static void fill_in(struct opc *o)
     }
 }
 
-static void test_pg_opc__a_state_transfer_covers_every_field(void **state)
+TEST(test_pg_opc__a_state_transfer_covers_every_field)
 {
-    (void)state;
     static struct seen left, right;
     static struct opc a, b;
     struct topology *t = topology();
@@ -306,9 +302,8 @@ static int by_key(const void *x, const void *y)
     return (int)a->segment - (int)b->segment;
 }
 
-static void test_pg_opc__no_key_is_given_to_two_rows(void **state)
+TEST(test_pg_opc__no_key_is_given_to_two_rows)
 {
-    (void)state;
     static struct seen seen;
     static struct opc o;
     struct topology *t = topology();
@@ -337,9 +332,8 @@ static void test_pg_opc__no_key_is_given_to_two_rows(void **state)
 }
 
 /* A monitored phone calls a dialled number, and hangs up just as the call is redirected. */
-static void test_pg_opc__a_call_lost_on_its_way_does_not_take_the_key_of_its_caller(void **state)
+TEST(test_pg_opc__a_call_lost_on_its_way_does_not_take_the_key_of_its_caller)
 {
-    (void)state;
     static struct seen seen;
     static struct opc o;
     struct topology *t = topology();
@@ -379,9 +373,8 @@ static uint64_t next_key(struct opc *o)
     return o->last_icr_call_key;
 }
 
-static void test_pg_opc__call_keys_of_different_activations_never_overlap(void **state)
+TEST(test_pg_opc__call_keys_of_different_activations_never_overlap)
 {
-    (void)state;
     static const uint32_t epochs[] = {1, 2, 3, 4095, 4096, 4097};
     static struct seen seen;
     static struct opc o;
@@ -440,28 +433,12 @@ static uint32_t code_after(enum reason refusal)
 }
 
 /* The phone is gone, but the registry has not recorded that yet, so the agent is still READY. */
-static void test_pg_opc__an_unregistered_phone_sets_its_agent_not_ready(void **state)
+TEST(test_pg_opc__an_unregistered_phone_sets_its_agent_not_ready)
 {
-    (void)state;
     assert_int_equal(code_after(REASON_UNREGISTERED), 32767);
 }
 
-static void test_pg_opc__a_busy_phone_sets_its_agent_not_ready(void **state)
+TEST(test_pg_opc__a_busy_phone_sets_its_agent_not_ready)
 {
-    (void)state;
     assert_int_equal(code_after(REASON_BUSY), 50005);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_pg_opc__an_unregistered_phone_sets_its_agent_not_ready),
-    cmocka_unit_test(test_pg_opc__same_inputs_give_the_same_state_and_outputs),
-    cmocka_unit_test(test_pg_opc__different_inputs_give_different_digests),
-    cmocka_unit_test(test_pg_opc__a_transferred_state_stays_equal_under_further_inputs),
-    cmocka_unit_test(test_pg_opc__a_state_transfer_covers_every_field),
-    cmocka_unit_test(test_pg_opc__no_key_is_given_to_two_rows),
-    cmocka_unit_test(test_pg_opc__a_call_lost_on_its_way_does_not_take_the_key_of_its_caller),
-    cmocka_unit_test(test_pg_opc__call_keys_of_different_activations_never_overlap),
-    cmocka_unit_test(test_pg_opc__a_busy_phone_sets_its_agent_not_ready),
-};
-
-UNIT_MAIN(tests);

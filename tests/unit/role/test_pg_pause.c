@@ -43,9 +43,8 @@ static struct pg_world *hung_and_replaced(void)
     return w;
 }
 
-static void test_pg_pause__paused_side_writes_no_rows_for_calls_that_its_peer_handled(void **state)
+TEST(test_pg_pause__paused_side_writes_no_rows_for_calls_that_its_peer_handled)
 {
-    (void)state;
     struct pg_world *w = hung_and_replaced();
 
     for (int side = A; side <= B; side++) {
@@ -80,9 +79,8 @@ static void test_pg_pause__paused_side_writes_no_rows_for_calls_that_its_peer_ha
 
 /* Side B was active for a while and gave up again. Side A gets the grant, but must not continue
  * with the calls that it tracked before its pause. */
-static void test_pg_pause__paused_side_reactivates_if_it_was_replaced_meanwhile(void **state)
+TEST(test_pg_pause__paused_side_reactivates_if_it_was_replaced_meanwhile)
 {
-    (void)state;
     struct pg_world *w = hung_and_replaced();
 
     pg_world_cti(w, B, false);
@@ -110,9 +108,8 @@ static void test_pg_pause__paused_side_reactivates_if_it_was_replaced_meanwhile(
     pg_world_free(w);
 }
 
-static void test_pg_pause__briefly_paused_side_continues_with_its_calls(void **state)
+TEST(test_pg_pause__briefly_paused_side_continues_with_its_calls)
 {
-    (void)state;
     struct pg_world *w = pair();
     log_in_agents(w, A);
 
@@ -136,9 +133,8 @@ static void test_pg_pause__briefly_paused_side_continues_with_its_calls(void **s
     pg_world_free(w);
 }
 
-static void test_pg_pause__a_grant_from_before_the_pause_does_not_confirm_the_epoch(void **state)
+TEST(test_pg_pause__a_grant_from_before_the_pause_does_not_confirm_the_epoch)
 {
-    (void)state;
     struct pg_world *w = hung_and_replaced();
 
     /* The controller confirmed A's epoch, A was stopped before it read that, and then B was
@@ -163,9 +159,8 @@ static void test_pg_pause__a_grant_from_before_the_pause_does_not_confirm_the_ep
 
 /* Side B took over, wrote the row of A's call, and lost its provider. No side is active when A
  * resumes. */
-static void test_pg_pause__replaced_side_cuts_its_calls_and_finds_them_again(void **state)
+TEST(test_pg_pause__replaced_side_cuts_its_calls_and_finds_them_again)
 {
-    (void)state;
     struct pg_world *w = hung_and_replaced();
 
     pg_world_cti(w, B, false);
@@ -194,9 +189,8 @@ static void test_pg_pause__replaced_side_cuts_its_calls_and_finds_them_again(voi
 
 /* Side B hangs while a call is queued. The call ends at A, and then A gives up. B's copy of the
  * call is stale, so B must write no row for it. */
-static void test_pg_pause__paused_standby_writes_no_rows_for_stale_calls(void **state)
+TEST(test_pg_pause__paused_standby_writes_no_rows_for_stale_calls)
 {
-    (void)state;
     struct pg_world *w = pair();
     log_in_agents(w, A);
 
@@ -226,9 +220,8 @@ static void test_pg_pause__paused_standby_writes_no_rows_for_stale_calls(void **
     pg_world_free(w);
 }
 
-static void test_pg_pause__resumed_side_waits_for_the_controller_to_confirm_its_epoch(void **state)
+TEST(test_pg_pause__resumed_side_waits_for_the_controller_to_confirm_its_epoch)
 {
-    (void)state;
     struct pg_world *w = pair();
     log_in_agents(w, A);
 
@@ -250,15 +243,3 @@ static void test_pg_pause__resumed_side_waits_for_the_controller_to_confirm_its_
     assert_int_equal(w->highest, 1);
     pg_world_free(w);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_pg_pause__paused_side_writes_no_rows_for_calls_that_its_peer_handled),
-    cmocka_unit_test(test_pg_pause__paused_side_reactivates_if_it_was_replaced_meanwhile),
-    cmocka_unit_test(test_pg_pause__briefly_paused_side_continues_with_its_calls),
-    cmocka_unit_test(test_pg_pause__a_grant_from_before_the_pause_does_not_confirm_the_epoch),
-    cmocka_unit_test(test_pg_pause__replaced_side_cuts_its_calls_and_finds_them_again),
-    cmocka_unit_test(test_pg_pause__paused_standby_writes_no_rows_for_stale_calls),
-    cmocka_unit_test(test_pg_pause__resumed_side_waits_for_the_controller_to_confirm_its_epoch),
-};
-
-UNIT_MAIN(tests);

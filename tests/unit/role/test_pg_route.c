@@ -31,9 +31,8 @@ static void announce(struct pg_world *w)
     pg_world_label(w, A, 0);
 }
 
-static void test_pg_route__a_call_that_another_pair_announced_is_a_routed_call(void **state)
+TEST(test_pg_route__a_call_that_another_pair_announced_is_a_routed_call)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     announce(w);
@@ -49,10 +48,8 @@ static void test_pg_route__a_call_that_another_pair_announced_is_a_routed_call(v
     pg_world_free(w);
 }
 
-static void test_pg_route__an_announced_call_that_never_rings_frees_the_agent_and_has_no_row(
-    void **state)
+TEST(test_pg_route__an_announced_call_that_never_rings_frees_the_agent_and_has_no_row)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     announce(w);
@@ -64,10 +61,8 @@ static void test_pg_route__an_announced_call_that_never_rings_frees_the_agent_an
     pg_world_free(w);
 }
 
-static void test_pg_route__a_call_for_an_agent_of_another_pair_is_sent_on_and_has_no_row(
-    void **state)
+TEST(test_pg_route__a_call_for_an_agent_of_another_pair_is_sent_on_and_has_no_row)
 {
-    (void)state;
     struct pg_world *w = ready();
     w->topology.agents[2].pair++;
 
@@ -82,12 +77,3 @@ static void test_pg_route__a_call_for_an_agent_of_another_pair_is_sent_on_and_ha
     assert_int_equal(w->sides[A].pg.opc.calls_n, 0);
     pg_world_free(w);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_pg_route__a_call_that_another_pair_announced_is_a_routed_call),
-    cmocka_unit_test(
-        test_pg_route__an_announced_call_that_never_rings_frees_the_agent_and_has_no_row),
-    cmocka_unit_test(test_pg_route__a_call_for_an_agent_of_another_pair_is_sent_on_and_has_no_row),
-};
-
-UNIT_MAIN(tests);

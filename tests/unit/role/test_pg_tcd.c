@@ -63,9 +63,8 @@ static const struct msg_record_tcd *only_row(const struct pg_world *w)
     return &w->sides[A].rows[0];
 }
 
-static void test_pg_tcd__routed_call_is_one_row_with_its_times_and_wrapup(void **state)
+TEST(test_pg_tcd__routed_call_is_one_row_with_its_times_and_wrapup)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     pg_world_routed_call(w, A, 0, CALL);
@@ -100,9 +99,8 @@ static void test_pg_tcd__routed_call_is_one_row_with_its_times_and_wrapup(void *
     pg_world_free(w);
 }
 
-static void test_pg_tcd__a_policy_gives_cut_rows_the_partial_disposition(void **state)
+TEST(test_pg_tcd__a_policy_gives_cut_rows_the_partial_disposition)
 {
-    (void)state;
     struct pg_world *w = ready();
     w->topology.policies.cut_row = CUT_ROW_PARTIAL;
 
@@ -115,9 +113,8 @@ static void test_pg_tcd__a_policy_gives_cut_rows_the_partial_disposition(void **
 }
 
 /* conforms: 42 */
-static void test_pg_tcd__wrapup_data_of_a_cut_call_is_in_no_row(void **state)
+TEST(test_pg_tcd__wrapup_data_of_a_cut_call_is_in_no_row)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     pg_world_routed_call(w, A, 0, CALL);
@@ -148,9 +145,8 @@ static void test_pg_tcd__wrapup_data_of_a_cut_call_is_in_no_row(void **state)
 }
 
 /* conforms: 53 */
-static void test_pg_tcd__leg_in_wrapup_at_a_failure_gets_a_row_without_wrapup_data(void **state)
+TEST(test_pg_tcd__leg_in_wrapup_at_a_failure_gets_a_row_without_wrapup_data)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     pg_world_routed_call(w, A, 0, CALL);
@@ -171,9 +167,8 @@ static void test_pg_tcd__leg_in_wrapup_at_a_failure_gets_a_row_without_wrapup_da
     pg_world_free(w);
 }
 
-static void test_pg_tcd__call_abandoned_in_the_queue_gets_a_row(void **state)
+TEST(test_pg_tcd__call_abandoned_in_the_queue_gets_a_row)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
@@ -188,9 +183,8 @@ static void test_pg_tcd__call_abandoned_in_the_queue_gets_a_row(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_tcd__a_refusal_that_overtakes_the_redirection_leaves_one_row(void **state)
+TEST(test_pg_tcd__a_refusal_that_overtakes_the_redirection_leaves_one_row)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
@@ -205,9 +199,8 @@ static void test_pg_tcd__a_refusal_that_overtakes_the_redirection_leaves_one_row
     pg_world_free(w);
 }
 
-static void test_pg_tcd__the_failure_may_overtake_the_refusal_of_a_sip_phone(void **state)
+TEST(test_pg_tcd__the_failure_may_overtake_the_refusal_of_a_sip_phone)
 {
-    (void)state;
     struct pg_world *w = ready();
     directory_make_sip(&w->topology, phone, "desk");
 
@@ -223,9 +216,8 @@ static void test_pg_tcd__the_failure_may_overtake_the_refusal_of_a_sip_phone(voi
     pg_world_free(w);
 }
 
-static void test_pg_tcd__ring_no_answer_sets_the_agent_not_ready(void **state)
+TEST(test_pg_tcd__ring_no_answer_sets_the_agent_not_ready)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
@@ -241,10 +233,8 @@ static void test_pg_tcd__ring_no_answer_sets_the_agent_not_ready(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_tcd__not_ready_requested_during_a_call_is_traced_and_applied_after_it(
-    void **state)
+TEST(test_pg_tcd__not_ready_requested_during_a_call_is_traced_and_applied_after_it)
 {
-    (void)state;
     struct pg_world *w = ready();
     const struct pg_world_side *s = &w->sides[A];
 
@@ -267,9 +257,8 @@ static void test_pg_tcd__not_ready_requested_during_a_call_is_traced_and_applied
 }
 
 /* conforms: 41, 47 */
-static void test_pg_tcd__phone_out_of_service_cuts_its_call_and_logs_out(void **state)
+TEST(test_pg_tcd__phone_out_of_service_cuts_its_call_and_logs_out)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     pg_world_routed_call(w, A, 0, CALL);
@@ -285,9 +274,8 @@ static void test_pg_tcd__phone_out_of_service_cuts_its_call_and_logs_out(void **
     pg_world_free(w);
 }
 
-static void test_pg_tcd__leg_from_before_the_login_has_no_wrapup(void **state)
+TEST(test_pg_tcd__leg_from_before_the_login_has_no_wrapup)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
@@ -324,9 +312,8 @@ static struct pg_world *consulting(void)
     return w;
 }
 
-static void test_pg_tcd__announced_transfer_is_a_row_for_each_leg(void **state)
+TEST(test_pg_tcd__announced_transfer_is_a_row_for_each_leg)
 {
-    (void)state;
     struct pg_world *w = consulting();
 
     SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CONSULT, .reason = REASON_TRANSFERRED);
@@ -364,9 +351,8 @@ static void test_pg_tcd__announced_transfer_is_a_row_for_each_leg(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_tcd__leg_with_a_router_key_keeps_it_in_a_transfer(void **state)
+TEST(test_pg_tcd__leg_with_a_router_key_keeps_it_in_a_transfer)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     pg_world_routed_call(w, A, 0, CALL);
@@ -390,9 +376,8 @@ static void test_pg_tcd__leg_with_a_router_key_keeps_it_in_a_transfer(void **sta
     pg_world_free(w);
 }
 
-static void test_pg_tcd__blind_transfer_is_a_row_for_each_leg(void **state)
+TEST(test_pg_tcd__blind_transfer_is_a_row_for_each_leg)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     pg_world_routed_call(w, A, 0, CALL);
@@ -418,9 +403,8 @@ static void test_pg_tcd__blind_transfer_is_a_row_for_each_leg(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_tcd__conference_is_a_row_for_each_leg(void **state)
+TEST(test_pg_tcd__conference_is_a_row_for_each_leg)
 {
-    (void)state;
     struct pg_world *w = consulting();
 
     SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CONSULT, .reason = REASON_CONFERENCED);
@@ -445,9 +429,8 @@ static void test_pg_tcd__conference_is_a_row_for_each_leg(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_tcd__consultation_without_a_transfer_gives_two_rows(void **state)
+TEST(test_pg_tcd__consultation_without_a_transfer_gives_two_rows)
 {
-    (void)state;
     struct pg_world *w = consulting();
 
     SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 1, CONSULT, .reason = REASON_HUNG_UP);
@@ -466,9 +449,8 @@ static void test_pg_tcd__consultation_without_a_transfer_gives_two_rows(void **s
 }
 
 /* The caller hangs up while the agent consults, and then a failure cuts the consultation. */
-static void test_pg_tcd__ended_call_is_wrapped_up_after_its_consultation_is_cut(void **state)
+TEST(test_pg_tcd__ended_call_is_wrapped_up_after_its_consultation_is_cut)
 {
-    (void)state;
     struct pg_world *w = consulting();
 
     SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_HUNG_UP);
@@ -489,9 +471,8 @@ static void test_pg_tcd__ended_call_is_wrapped_up_after_its_consultation_is_cut(
     pg_world_free(w);
 }
 
-static void test_pg_tcd__call_type_depends_on_direction_and_other_party(void **state)
+TEST(test_pg_tcd__call_type_depends_on_direction_and_other_party)
 {
-    (void)state;
     static const struct {
         bool inbound;
         const char *from, *to;
@@ -519,9 +500,8 @@ static void test_pg_tcd__call_type_depends_on_direction_and_other_party(void **s
     pg_world_free(w);
 }
 
-static void test_pg_tcd__answered_call_that_was_not_routed_has_disposition_14(void **state)
+TEST(test_pg_tcd__answered_call_that_was_not_routed_has_disposition_14)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     SEND_EVENT(w, DEVICE_EVENT_RINGING, 0, CALL, .to = "1001");
@@ -534,10 +514,8 @@ static void test_pg_tcd__answered_call_that_was_not_routed_has_disposition_14(vo
     pg_world_free(w);
 }
 
-static void test_pg_tcd__call_ended_by_the_system_at_the_route_point_has_disposition_26(
-    void **state)
+TEST(test_pg_tcd__call_ended_by_the_system_at_the_route_point_has_disposition_26)
 {
-    (void)state;
     struct pg_world *w = ready();
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
     pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_NO_AGENT);
@@ -546,9 +524,8 @@ static void test_pg_tcd__call_ended_by_the_system_at_the_route_point_has_disposi
     pg_world_free(w);
 }
 
-static void test_pg_tcd__two_calls_in_a_row_that_do_not_arrive_set_the_agent_not_ready(void **state)
+TEST(test_pg_tcd__two_calls_in_a_row_that_do_not_arrive_set_the_agent_not_ready)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
@@ -563,9 +540,8 @@ static void test_pg_tcd__two_calls_in_a_row_that_do_not_arrive_set_the_agent_not
     pg_world_free(w);
 }
 
-static void test_pg_tcd__call_that_arrives_resets_the_count_of_missed_calls(void **state)
+TEST(test_pg_tcd__call_that_arrives_resets_the_count_of_missed_calls)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     for (uint64_t call = CALL; call < CALL + 2; call++) {
@@ -584,9 +560,8 @@ static void test_pg_tcd__call_that_arrives_resets_the_count_of_missed_calls(void
 }
 
 /* The route point's node restarted before it was declared down, and no longer has the call. */
-static void test_pg_tcd__call_that_vanished_at_the_route_point_is_cut(void **state)
+TEST(test_pg_tcd__call_that_vanished_at_the_route_point_is_cut)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
@@ -597,9 +572,8 @@ static void test_pg_tcd__call_that_vanished_at_the_route_point_is_cut(void **sta
     pg_world_free(w);
 }
 
-static void test_pg_tcd__call_that_never_arrives_is_a_row_and_frees_the_agent(void **state)
+TEST(test_pg_tcd__call_that_never_arrives_is_a_row_and_frees_the_agent)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
@@ -613,9 +587,8 @@ static void test_pg_tcd__call_that_never_arrives_is_a_row_and_frees_the_agent(vo
     pg_world_free(w);
 }
 
-static void test_pg_tcd__expired_reservation_frees_the_agent_and_requests_a_new_route(void **state)
+TEST(test_pg_tcd__expired_reservation_frees_the_agent_and_requests_a_new_route)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
@@ -645,9 +618,8 @@ static void interrupt(struct pg_world *w)
     assert_true(pg_world_is_active(w, A));
 }
 
-static void test_pg_tcd__leg_found_in_a_snapshot_is_cut_again_by_the_next_failure(void **state)
+TEST(test_pg_tcd__leg_found_in_a_snapshot_is_cut_again_by_the_next_failure)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     pg_world_routed_call(w, A, 0, CALL);
@@ -663,9 +635,8 @@ static void test_pg_tcd__leg_found_in_a_snapshot_is_cut_again_by_the_next_failur
     pg_world_free(w);
 }
 
-static void test_pg_tcd__call_cut_at_the_route_point_is_routed_again(void **state)
+TEST(test_pg_tcd__call_cut_at_the_route_point_is_routed_again)
 {
-    (void)state;
     struct pg_world *w = ready();
 
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
@@ -690,9 +661,8 @@ static void test_pg_tcd__call_cut_at_the_route_point_is_routed_again(void **stat
     pg_world_free(w);
 }
 
-static void test_pg_tcd__reason_code_of_an_agent_is_kept(void **state)
+TEST(test_pg_tcd__reason_code_of_an_agent_is_kept)
 {
-    (void)state;
     struct pg_world *w = ready();
     struct pg_world_side *s = &w->sides[A];
 
@@ -710,9 +680,8 @@ static void test_pg_tcd__reason_code_of_an_agent_is_kept(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_tcd__reason_code_given_during_a_call_applies_after_it(void **state)
+TEST(test_pg_tcd__reason_code_given_during_a_call_applies_after_it)
 {
-    (void)state;
     struct pg_world *w = ready();
     struct pg *pg = &w->sides[A].pg;
     pg_world_routed_call(w, A, 0, CALL);
@@ -727,37 +696,3 @@ static void test_pg_tcd__reason_code_given_during_a_call_applies_after_it(void *
     assert_int_equal(pg->opc.agents[0].reason_code, 17);
     pg_world_free(w);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_pg_tcd__reason_code_given_during_a_call_applies_after_it),
-    cmocka_unit_test(test_pg_tcd__routed_call_is_one_row_with_its_times_and_wrapup),
-    cmocka_unit_test(test_pg_tcd__a_policy_gives_cut_rows_the_partial_disposition),
-    cmocka_unit_test(test_pg_tcd__wrapup_data_of_a_cut_call_is_in_no_row),
-    cmocka_unit_test(test_pg_tcd__leg_in_wrapup_at_a_failure_gets_a_row_without_wrapup_data),
-    cmocka_unit_test(test_pg_tcd__call_abandoned_in_the_queue_gets_a_row),
-    cmocka_unit_test(test_pg_tcd__a_refusal_that_overtakes_the_redirection_leaves_one_row),
-    cmocka_unit_test(test_pg_tcd__the_failure_may_overtake_the_refusal_of_a_sip_phone),
-    cmocka_unit_test(test_pg_tcd__ring_no_answer_sets_the_agent_not_ready),
-    cmocka_unit_test(test_pg_tcd__not_ready_requested_during_a_call_is_traced_and_applied_after_it),
-    cmocka_unit_test(test_pg_tcd__phone_out_of_service_cuts_its_call_and_logs_out),
-    cmocka_unit_test(test_pg_tcd__leg_from_before_the_login_has_no_wrapup),
-    cmocka_unit_test(test_pg_tcd__announced_transfer_is_a_row_for_each_leg),
-    cmocka_unit_test(test_pg_tcd__leg_with_a_router_key_keeps_it_in_a_transfer),
-    cmocka_unit_test(test_pg_tcd__blind_transfer_is_a_row_for_each_leg),
-    cmocka_unit_test(test_pg_tcd__conference_is_a_row_for_each_leg),
-    cmocka_unit_test(test_pg_tcd__consultation_without_a_transfer_gives_two_rows),
-    cmocka_unit_test(test_pg_tcd__ended_call_is_wrapped_up_after_its_consultation_is_cut),
-    cmocka_unit_test(test_pg_tcd__call_type_depends_on_direction_and_other_party),
-    cmocka_unit_test(test_pg_tcd__answered_call_that_was_not_routed_has_disposition_14),
-    cmocka_unit_test(test_pg_tcd__call_ended_by_the_system_at_the_route_point_has_disposition_26),
-    cmocka_unit_test(test_pg_tcd__two_calls_in_a_row_that_do_not_arrive_set_the_agent_not_ready),
-    cmocka_unit_test(test_pg_tcd__call_that_arrives_resets_the_count_of_missed_calls),
-    cmocka_unit_test(test_pg_tcd__call_that_vanished_at_the_route_point_is_cut),
-    cmocka_unit_test(test_pg_tcd__call_that_never_arrives_is_a_row_and_frees_the_agent),
-    cmocka_unit_test(test_pg_tcd__expired_reservation_frees_the_agent_and_requests_a_new_route),
-    cmocka_unit_test(test_pg_tcd__leg_found_in_a_snapshot_is_cut_again_by_the_next_failure),
-    cmocka_unit_test(test_pg_tcd__call_cut_at_the_route_point_is_routed_again),
-    cmocka_unit_test(test_pg_tcd__reason_code_of_an_agent_is_kept),
-};
-
-UNIT_MAIN(tests);

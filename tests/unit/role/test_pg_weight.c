@@ -22,9 +22,8 @@ static struct pg_world *pair(void)
 }
 
 /* conforms: 32 */
-static void test_pg_weight__with_equal_weights_the_active_side_stays(void **state)
+TEST(test_pg_weight__with_equal_weights_the_active_side_stays)
 {
-    (void)state;
     for (int gone = 0; gone <= 1; gone++) {
         struct pg_world *w = pair();
 
@@ -41,9 +40,8 @@ static void test_pg_weight__with_equal_weights_the_active_side_stays(void **stat
 }
 
 /* conforms: 32 */
-static void test_pg_weight__the_heavier_side_takes_over_through_the_controller(void **state)
+TEST(test_pg_weight__the_heavier_side_takes_over_through_the_controller)
 {
-    (void)state;
     struct pg_world *w = pair();
 
     pg_world_routed_call(w, A, 0, 0x0100010000000001);
@@ -73,9 +71,8 @@ static void test_pg_weight__the_heavier_side_takes_over_through_the_controller(v
     pg_world_free(w);
 }
 
-static void test_pg_weight__a_lighter_side_is_refused(void **state)
+TEST(test_pg_weight__a_lighter_side_is_refused)
 {
-    (void)state;
     struct pg_world *w = pair();
 
     pg_world_private(w, false);
@@ -86,9 +83,8 @@ static void test_pg_weight__a_lighter_side_is_refused(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_weight__weight_is_ignored_while_the_private_link_is_up(void **state)
+TEST(test_pg_weight__weight_is_ignored_while_the_private_link_is_up)
 {
-    (void)state;
     struct pg_world *w = pair();
     pg_world_reach(w, A, 0);
     pg_world_run(w, 60000);
@@ -97,9 +93,8 @@ static void test_pg_weight__weight_is_ignored_while_the_private_link_is_up(void 
     pg_world_free(w);
 }
 
-static void test_pg_weight__without_peer_and_controller_the_lighter_side_gives_up(void **state)
+TEST(test_pg_weight__without_peer_and_controller_the_lighter_side_gives_up)
 {
-    (void)state;
     struct pg_world *w = pair();
 
     pg_world_routed_call(w, A, 0, 0x0100010000000001);
@@ -124,9 +119,8 @@ static void test_pg_weight__without_peer_and_controller_the_lighter_side_gives_u
     pg_world_free(w);
 }
 
-static void test_pg_weight__without_peer_and_controller_the_heavier_side_stays_active(void **state)
+TEST(test_pg_weight__without_peer_and_controller_the_heavier_side_stays_active)
 {
-    (void)state;
     struct pg_world *w = pair();
 
     pg_world_reach(w, B, FULL - 1);
@@ -143,9 +137,8 @@ static void test_pg_weight__without_peer_and_controller_the_heavier_side_stays_a
     pg_world_free(w);
 }
 
-static void test_pg_weight__short_outages_cause_no_switch(void **state)
+TEST(test_pg_weight__short_outages_cause_no_switch)
 {
-    (void)state;
     struct pg_world *w = pair();
 
     for (int i = 0; i < 20; i++) {
@@ -165,9 +158,8 @@ static void test_pg_weight__short_outages_cause_no_switch(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_weight__a_side_that_comes_back_does_not_take_over_by_weight(void **state)
+TEST(test_pg_weight__a_side_that_comes_back_does_not_take_over_by_weight)
 {
-    (void)state;
     struct pg_world *w = pair();
 
     pg_world_kill(w, A);
@@ -187,9 +179,8 @@ static void test_pg_weight__a_side_that_comes_back_does_not_take_over_by_weight(
 }
 
 /* conforms: 56 */
-static void test_pg_weight__weights_that_flap_do_not_make_the_pair_bounce(void **state)
+TEST(test_pg_weight__weights_that_flap_do_not_make_the_pair_bounce)
 {
-    (void)state;
     struct pg_world *w = pair();
 
     pg_world_private(w, false);
@@ -203,9 +194,8 @@ static void test_pg_weight__weights_that_flap_do_not_make_the_pair_bounce(void *
     pg_world_free(w);
 }
 
-static void test_pg_weight__a_simplex_side_never_gives_up_because_of_its_weight(void **state)
+TEST(test_pg_weight__a_simplex_side_never_gives_up_because_of_its_weight)
 {
-    (void)state;
     struct pg_world *w = pg_world_new();
     w->topology.procs[PG_WORLD_B.v - 1].kind = PROC_FLEET; /* simplex */
 
@@ -220,18 +210,3 @@ static void test_pg_weight__a_simplex_side_never_gives_up_because_of_its_weight(
     assert_true(pg_world_is_active(w, A));
     pg_world_free(w);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_pg_weight__with_equal_weights_the_active_side_stays),
-    cmocka_unit_test(test_pg_weight__the_heavier_side_takes_over_through_the_controller),
-    cmocka_unit_test(test_pg_weight__a_lighter_side_is_refused),
-    cmocka_unit_test(test_pg_weight__weight_is_ignored_while_the_private_link_is_up),
-    cmocka_unit_test(test_pg_weight__without_peer_and_controller_the_lighter_side_gives_up),
-    cmocka_unit_test(test_pg_weight__without_peer_and_controller_the_heavier_side_stays_active),
-    cmocka_unit_test(test_pg_weight__short_outages_cause_no_switch),
-    cmocka_unit_test(test_pg_weight__a_side_that_comes_back_does_not_take_over_by_weight),
-    cmocka_unit_test(test_pg_weight__weights_that_flap_do_not_make_the_pair_bounce),
-    cmocka_unit_test(test_pg_weight__a_simplex_side_never_gives_up_because_of_its_weight),
-};
-
-UNIT_MAIN(tests);

@@ -2,9 +2,8 @@
 #include "node/base/directory.h"
 #include "tests/unit/role/phone_fixture.h"
 
-static void test_phone__registers_with_the_first_member_of_its_group(void **state)
+TEST(test_phone__registers_with_the_first_member_of_its_group)
 {
-    (void)state;
     setup_at(at(0));
 
     up(FAKE_SUB2, 1);
@@ -22,9 +21,8 @@ static void test_phone__registers_with_the_first_member_of_its_group(void **stat
     assert_int_equal(fake_world_events(&w, EVENT_REGISTERED), 1);
 }
 
-static void test_phone__its_lines_skip_zero_when_they_wrap(void **state)
+TEST(test_phone__its_lines_skip_zero_when_they_wrap)
 {
-    (void)state;
     registered_at_sub1();
 
     p.lines = UINT32_MAX;
@@ -33,9 +31,8 @@ static void test_phone__its_lines_skip_zero_when_they_wrap(void **state)
     assert_int_equal(p.legs[0].line, 1);
 }
 
-static void test_phone__does_not_wait_for_the_first_member_for_ever(void **state)
+TEST(test_phone__does_not_wait_for_the_first_member_for_ever)
 {
-    (void)state;
     setup_at(at(0));
     up(FAKE_SUB2, 1);
 
@@ -45,9 +42,8 @@ static void test_phone__does_not_wait_for_the_first_member_for_ever(void **state
     assert_int_equal(s->peer.v, FAKE_SUB2.v);
 }
 
-static void test_phone__after_no_quorum_it_tries_the_next_member_then_pauses(void **state)
+TEST(test_phone__after_no_quorum_it_tries_the_next_member_then_pauses)
 {
-    (void)state;
     asking_sub1();
 
     refuse(FAKE_SUB1, 2, REASON_NO_QUORUM, 0);
@@ -65,9 +61,8 @@ static void test_phone__after_no_quorum_it_tries_the_next_member_then_pauses(voi
     assert_int_equal(fake_world_next(&w)->peer.v, FAKE_SUB1.v);
 }
 
-static void test_phone__when_throttled_it_retries_the_same_member_after_retry_ms(void **state)
+TEST(test_phone__when_throttled_it_retries_the_same_member_after_retry_ms)
 {
-    (void)state;
     asking_sub1();
 
     refuse(FAKE_SUB1, 2, REASON_THROTTLED, 700);
@@ -78,9 +73,8 @@ static void test_phone__when_throttled_it_retries_the_same_member_after_retry_ms
     assert_int_equal(fake_world_next(&w)->peer.v, FAKE_SUB1.v);
 }
 
-static void test_phone__when_throttled_it_tries_the_next_member_if_the_link_fails(void **state)
+TEST(test_phone__when_throttled_it_tries_the_next_member_if_the_link_fails)
 {
-    (void)state;
     asking_sub1();
     refuse(FAKE_SUB1, 2, REASON_THROTTLED, 9000);
     fake_world_forget(&w);
@@ -89,9 +83,8 @@ static void test_phone__when_throttled_it_tries_the_next_member_if_the_link_fail
     assert_int_equal(fake_world_next(&w)->peer.v, FAKE_SUB2.v);
 }
 
-static void test_phone__an_unanswered_registration_goes_to_the_next_member(void **state)
+TEST(test_phone__an_unanswered_registration_goes_to_the_next_member)
 {
-    (void)state;
     asking_sub1();
     fake_world_forget(&w);
 
@@ -105,9 +98,8 @@ static void test_phone__an_unanswered_registration_goes_to_the_next_member(void 
     assert_int_equal(p.station.state, STATION_REGISTERING);
 }
 
-static void test_phone__a_registration_of_unknown_outcome_goes_to_the_next_member(void **state)
+TEST(test_phone__a_registration_of_unknown_outcome_goes_to_the_next_member)
 {
-    (void)state;
     for (unsigned answered = 0; answered <= 1; answered++) {
         asking_sub1();
         fake_world_forget(&w);
@@ -121,9 +113,8 @@ static void test_phone__a_registration_of_unknown_outcome_goes_to_the_next_membe
     }
 }
 
-static void test_phone__an_old_counter_is_advanced_by_a_large_step(void **state)
+TEST(test_phone__an_old_counter_is_advanced_by_a_large_step)
 {
-    (void)state;
     asking_sub1();
     uint64_t counter = fake_world_next(&w)->reg.counter;
 
@@ -132,9 +123,8 @@ static void test_phone__an_old_counter_is_advanced_by_a_large_step(void **state)
 }
 
 /* conforms: 5, 10 */
-static void test_phone__an_idle_phone_fails_over_at_once_on_link_down(void **state)
+TEST(test_phone__an_idle_phone_fails_over_at_once_on_link_down)
 {
-    (void)state;
     registered_at_sub1();
 
     down(FAKE_SUB1, 100);
@@ -148,9 +138,8 @@ static void test_phone__an_idle_phone_fails_over_at_once_on_link_down(void **sta
     assert_int_equal(p.station.epoch, 2);
 }
 
-static void test_phone__an_older_epoch_is_not_accepted(void **state)
+TEST(test_phone__an_older_epoch_is_not_accepted)
 {
-    (void)state;
     registered_at_sub1();
     down(FAKE_SUB1, 100);
 
@@ -160,9 +149,8 @@ static void test_phone__an_older_epoch_is_not_accepted(void **state)
     assert_int_equal(env.rejected, 1);
 }
 
-static void test_phone__a_call_under_an_older_epoch_is_rejected(void **state)
+TEST(test_phone__a_call_under_an_older_epoch_is_rejected)
 {
-    (void)state;
     registered_at_sub1();
     down(FAKE_SUB1, 100);
     accept(FAKE_SUB2, 101, 2);
@@ -174,9 +162,8 @@ static void test_phone__a_call_under_an_older_epoch_is_rejected(void **state)
 }
 
 /* conforms: 6, 7 */
-static void test_phone__a_phone_in_a_call_keeps_its_media_and_does_not_register(void **state)
+TEST(test_phone__a_phone_in_a_call_keeps_its_media_and_does_not_register)
 {
-    (void)state;
     in_call_at_sub1();
     uint32_t orders = w.orders_n;
 
@@ -194,9 +181,8 @@ static void test_phone__a_phone_in_a_call_keeps_its_media_and_does_not_register(
 }
 
 /* conforms: 8 */
-static void test_phone__a_preserved_call_refuses_every_key_but_hangup(void **state)
+TEST(test_phone__a_preserved_call_refuses_every_key_but_hangup)
 {
-    (void)state;
     in_call_at_sub1();
     down(FAKE_SUB1, 100);
 
@@ -214,9 +200,8 @@ static void test_phone__a_preserved_call_refuses_every_key_but_hangup(void **sta
 }
 
 /* conforms: 6 */
-static void test_phone__after_the_preserved_call_it_registers(void **state)
+TEST(test_phone__after_the_preserved_call_it_registers)
 {
-    (void)state;
     in_call_at_sub1();
     down(FAKE_SUB1, 100);
     fake_world_forget(&w);
@@ -231,9 +216,8 @@ static void test_phone__after_the_preserved_call_it_registers(void **state)
     assert_int_equal(ended, 1);
 }
 
-static void test_phone__silence_ends_a_preserved_call(void **state)
+TEST(test_phone__silence_ends_a_preserved_call)
 {
-    (void)state;
     in_call_at_sub1();
     down(FAKE_SUB1, 100);
 
@@ -258,9 +242,8 @@ static void in_call_with_sip_phone(void)
             .call = CALL, .state = LEG_CONNECTED, .peer = PEER, .media_ip = 1, .media_port = 4000});
 }
 
-static void test_phone__silence_of_a_sip_phone_ends_only_a_preserved_call(void **state)
+TEST(test_phone__silence_of_a_sip_phone_ends_only_a_preserved_call)
 {
-    (void)state;
     in_call_with_sip_phone();
     const struct media_report silent = {.device = {1}, .call = CALL, .peer = PEER, .silent = true};
     const struct media_report resumed = {
@@ -279,9 +262,8 @@ static void test_phone__silence_of_a_sip_phone_ends_only_a_preserved_call(void *
     assert_int_equal(last.reason, REASON_MEDIA_LOST);
 }
 
-static void test_phone__a_new_address_redirects_the_media(void **state)
+TEST(test_phone__a_new_address_redirects_the_media)
 {
-    (void)state;
     in_call_with_sip_phone();
     assert_int_equal(w.orders_n, 1);
     assert_int_equal(w.orders[0].at.port, 4000);
@@ -295,9 +277,8 @@ static void test_phone__a_new_address_redirects_the_media(void **state)
     assert_int_equal(p.legs[0].media_open, 1);
 }
 
-static void test_phone__the_user_hangs_up_a_preserved_call_within_the_talk_time(void **state)
+TEST(test_phone__the_user_hangs_up_a_preserved_call_within_the_talk_time)
 {
-    (void)state;
     in_call_at_sub1();
     down(FAKE_SUB1, 100);
 
@@ -310,9 +291,8 @@ static void test_phone__the_user_hangs_up_a_preserved_call_within_the_talk_time(
 }
 
 /* conforms: 9 */
-static void test_phone__a_call_in_setup_is_dropped_on_link_down(void **state)
+TEST(test_phone__a_call_in_setup_is_dropped_on_link_down)
 {
-    (void)state;
     registered_at_sub1();
     call(FAKE_SUB1, 10,
          (struct msg_station_call){.call = CALL, .state = LEG_RINGING, .number = "1002"});
@@ -325,9 +305,8 @@ static void test_phone__a_call_in_setup_is_dropped_on_link_down(void **state)
 }
 
 /* conforms: 9 */
-static void test_phone__a_call_with_an_open_consultation_is_dropped_on_link_down(void **state)
+TEST(test_phone__a_call_with_an_open_consultation_is_dropped_on_link_down)
 {
-    (void)state;
     in_call_at_sub1();
     assert_int_equal(phone_key(&p, &env, at(30), KEY_TRANSFER, "1003"), REASON_NONE);
 
@@ -351,9 +330,8 @@ static void test_phone__a_call_with_an_open_consultation_is_dropped_on_link_down
     assert_int_equal(p.station.state, STATION_REGISTERING);
 }
 
-static void test_phone__a_transfer_moves_the_leg_to_the_new_call(void **state)
+TEST(test_phone__a_transfer_moves_the_leg_to_the_new_call)
 {
-    (void)state;
     in_call_at_sub1();
 
     call(FAKE_SUB1, 40,
@@ -374,9 +352,8 @@ static void test_phone__a_transfer_moves_the_leg_to_the_new_call(void **state)
 }
 
 /* conforms: 3 */
-static void test_phone__fails_over_through_a_group_of_three_in_order(void **state)
+TEST(test_phone__fails_over_through_a_group_of_three_in_order)
 {
-    (void)state;
     const struct proc_id third = {1};
     setup_at(at(0));
     topology.groups[0] =
@@ -399,9 +376,8 @@ static void test_phone__fails_over_through_a_group_of_three_in_order(void **stat
 }
 
 /* conforms: 10 */
-static void test_phone__unanswered_keepalives_cause_a_failover(void **state)
+TEST(test_phone__unanswered_keepalives_cause_a_failover)
 {
-    (void)state;
     registered_at_sub1();
 
     for (int i = 0; i < 3; i++) {
@@ -415,9 +391,8 @@ static void test_phone__unanswered_keepalives_cause_a_failover(void **state)
     assert_int_equal(fake_world_next_of(&w, MSG_STATION_REGISTER)->peer.v, FAKE_SUB2.v);
 }
 
-static void test_phone__a_standby_keepalive_goes_to_the_first_other_live_member(void **state)
+TEST(test_phone__a_standby_keepalive_goes_to_the_first_other_live_member)
 {
-    (void)state;
     const struct proc_id third = {1};
     registered_at_sub1();
     topology.groups[0].members[topology.groups[0].members_n++] = third;
@@ -432,9 +407,8 @@ static void test_phone__a_standby_keepalive_goes_to_the_first_other_live_member(
     assert_int_equal(fake_world_next(&w)->peer.v, third.v);
 }
 
-static void test_phone__a_stalled_process_counts_no_missed_keepalives(void **state)
+TEST(test_phone__a_stalled_process_counts_no_missed_keepalives)
 {
-    (void)state;
     registered_at_sub1();
 
     for (int i = 0; i < 10; i++) {
@@ -443,9 +417,8 @@ static void test_phone__a_stalled_process_counts_no_missed_keepalives(void **sta
     assert_int_equal(p.station.state, STATION_REGISTERED);
 }
 
-static void test_phone__a_reset_takes_effect_only_under_the_current_epoch(void **state)
+TEST(test_phone__a_reset_takes_effect_only_under_the_current_epoch)
 {
-    (void)state;
     registered_at_sub1();
 
     m.station_reset = (struct msg_station_reset){.device = {1}, .epoch = 7};
@@ -457,9 +430,8 @@ static void test_phone__a_reset_takes_effect_only_under_the_current_epoch(void *
     assert_int_equal(p.station.state, STATION_REGISTERING);
 }
 
-static void test_phone__the_user_dials_talks_and_hangs_up_unprompted(void **state)
+TEST(test_phone__the_user_dials_talks_and_hangs_up_unprompted)
 {
-    (void)state;
     registered_at_sub1();
 
     assert_int_equal(phone_dial(&p, &env, at(10), "1002"), REASON_NONE);
@@ -487,9 +459,8 @@ static void test_phone__the_user_dials_talks_and_hangs_up_unprompted(void **stat
     assert_true(last.answer.us == at(900).us);
 }
 
-static void test_phone__a_user_hangs_up_after_a_sip_caller_has_transferred_the_call(void **state)
+TEST(test_phone__a_user_hangs_up_after_a_sip_caller_has_transferred_the_call)
 {
-    (void)state;
     registered_at_sub1();
     struct msg_station_call c = {.call = CALL, .state = LEG_RINGING};
     call(FAKE_SUB1, 10, c);
@@ -513,9 +484,8 @@ static void test_phone__a_user_hangs_up_after_a_sip_caller_has_transferred_the_c
     assert_int_equal(fake_world_next_of(&w, MSG_STATION_KEY)->key.key, KEY_HANGUP);
 }
 
-static void test_phone__a_hang_up_before_the_call_id_is_sent_when_the_id_arrives(void **state)
+TEST(test_phone__a_hang_up_before_the_call_id_is_sent_when_the_id_arrives)
 {
-    (void)state;
     registered_at_sub1();
     assert_int_equal(phone_dial(&p, &env, at(10), "1002"), REASON_NONE);
     assert_int_equal(phone_key(&p, &env, at(11), KEY_HANGUP, ""), REASON_NONE);
@@ -529,9 +499,8 @@ static void test_phone__a_hang_up_before_the_call_id_is_sent_when_the_id_arrives
     assert_int_equal(ended, 0);
 }
 
-static void test_phone__an_unknown_call_is_hung_up(void **state)
+TEST(test_phone__an_unknown_call_is_hung_up)
 {
-    (void)state;
     /* The phone hangs up, but its HANGUP is lost with the CallManager that owned the call. */
     in_call_at_sub1();
     assert_int_equal(phone_key(&p, &env, at(30), KEY_HANGUP, ""), REASON_NONE);
@@ -553,9 +522,8 @@ static void test_phone__an_unknown_call_is_hung_up(void **state)
     assert_int_equal(ended, 1);
 }
 
-static void test_phone__a_transfer_that_crosses_the_hang_up_begins_no_leg(void **state)
+TEST(test_phone__a_transfer_that_crosses_the_hang_up_begins_no_leg)
 {
-    (void)state;
     in_call_at_sub1();
     assert_int_equal(phone_key(&p, &env, at(30), KEY_HANGUP, ""), REASON_NONE);
 
@@ -568,9 +536,8 @@ static void test_phone__a_transfer_that_crosses_the_hang_up_begins_no_leg(void *
     assert_int_equal(ended, 1);
 }
 
-static void test_phone__time_on_hold_is_counted(void **state)
+TEST(test_phone__time_on_hold_is_counted)
 {
-    (void)state;
     in_call_at_sub1();
 
     call(FAKE_SUB1, 100,
@@ -584,41 +551,3 @@ static void test_phone__time_on_hold_is_counted(void **state)
     assert_int_equal(last.reason, REASON_HUNG_UP);
     assert_int_equal(w.orders_n, 2); /* one start and one stop: hold does not change the media */
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_phone__registers_with_the_first_member_of_its_group),
-    cmocka_unit_test(test_phone__its_lines_skip_zero_when_they_wrap),
-    cmocka_unit_test(test_phone__does_not_wait_for_the_first_member_for_ever),
-    cmocka_unit_test(test_phone__after_no_quorum_it_tries_the_next_member_then_pauses),
-    cmocka_unit_test(test_phone__when_throttled_it_retries_the_same_member_after_retry_ms),
-    cmocka_unit_test(test_phone__when_throttled_it_tries_the_next_member_if_the_link_fails),
-    cmocka_unit_test(test_phone__an_unanswered_registration_goes_to_the_next_member),
-    cmocka_unit_test(test_phone__an_idle_phone_fails_over_at_once_on_link_down),
-    cmocka_unit_test(test_phone__an_older_epoch_is_not_accepted),
-    cmocka_unit_test(test_phone__a_call_under_an_older_epoch_is_rejected),
-    cmocka_unit_test(test_phone__a_phone_in_a_call_keeps_its_media_and_does_not_register),
-    cmocka_unit_test(test_phone__a_preserved_call_refuses_every_key_but_hangup),
-    cmocka_unit_test(test_phone__after_the_preserved_call_it_registers),
-    cmocka_unit_test(test_phone__silence_ends_a_preserved_call),
-    cmocka_unit_test(test_phone__silence_of_a_sip_phone_ends_only_a_preserved_call),
-    cmocka_unit_test(test_phone__a_new_address_redirects_the_media),
-    cmocka_unit_test(test_phone__the_user_hangs_up_a_preserved_call_within_the_talk_time),
-    cmocka_unit_test(test_phone__a_call_in_setup_is_dropped_on_link_down),
-    cmocka_unit_test(test_phone__a_call_with_an_open_consultation_is_dropped_on_link_down),
-    cmocka_unit_test(test_phone__a_transfer_moves_the_leg_to_the_new_call),
-    cmocka_unit_test(test_phone__fails_over_through_a_group_of_three_in_order),
-    cmocka_unit_test(test_phone__unanswered_keepalives_cause_a_failover),
-    cmocka_unit_test(test_phone__a_stalled_process_counts_no_missed_keepalives),
-    cmocka_unit_test(test_phone__a_reset_takes_effect_only_under_the_current_epoch),
-    cmocka_unit_test(test_phone__the_user_dials_talks_and_hangs_up_unprompted),
-    cmocka_unit_test(test_phone__a_user_hangs_up_after_a_sip_caller_has_transferred_the_call),
-    cmocka_unit_test(test_phone__a_hang_up_before_the_call_id_is_sent_when_the_id_arrives),
-    cmocka_unit_test(test_phone__an_unknown_call_is_hung_up),
-    cmocka_unit_test(test_phone__a_transfer_that_crosses_the_hang_up_begins_no_leg),
-    cmocka_unit_test(test_phone__time_on_hold_is_counted),
-    cmocka_unit_test(test_phone__a_registration_of_unknown_outcome_goes_to_the_next_member),
-    cmocka_unit_test(test_phone__an_old_counter_is_advanced_by_a_large_step),
-    cmocka_unit_test(test_phone__a_standby_keepalive_goes_to_the_first_other_live_member),
-};
-
-UNIT_MAIN(tests);

@@ -11,9 +11,8 @@ static void at_sub2(void)
     fake_world_forget(&w);
 }
 
-static void test_phone_fallback__begins_only_after_fallback_watch(void **state)
+TEST(test_phone_fallback__begins_only_after_fallback_watch)
 {
-    (void)state;
     at_sub2();
     up(FAKE_SUB1, 1000);
 
@@ -42,9 +41,8 @@ static void test_phone_fallback__begins_only_after_fallback_watch(void **state)
     assert_true(phone_deadline(&p).us == INSTANT_NEVER.us);
 }
 
-static void test_phone_fallback__its_registration_timeout_does_not_grow_with_the_site(void **state)
+TEST(test_phone_fallback__its_registration_timeout_does_not_grow_with_the_site)
 {
-    (void)state;
     registered_at_sub1();
     directory_add_phones(&topology, "10001", 4000, topology.phones[0]);
 
@@ -60,10 +58,8 @@ static void test_phone_fallback__its_registration_timeout_does_not_grow_with_the
     assert_true(phone_deadline(&p).us == at(4001 + 1000).us);
 }
 
-static void test_phone_fallback__under_the_manual_policy_a_phone_asks_to_go_home_once_per_period(
-    void **state)
+TEST(test_phone_fallback__under_the_manual_policy_a_phone_asks_to_go_home_once_per_period)
 {
-    (void)state;
     at_sub2();
     up(FAKE_SUB1, 1000);
     phone_tick(&p, &env, at(4000));
@@ -74,9 +70,8 @@ static void test_phone_fallback__under_the_manual_policy_a_phone_asks_to_go_home
     assert_true(phone_deadline(&p).us == at(7001).us);
 }
 
-static void test_phone_fallback__a_busy_refusal_is_retried_after_500_ms(void **state)
+TEST(test_phone_fallback__a_busy_refusal_is_retried_after_500_ms)
 {
-    (void)state;
     at_sub2();
     topology.timers.fallback_watch = duration_ms(120000);
     up(FAKE_SUB1, 1000);
@@ -89,9 +84,8 @@ static void test_phone_fallback__a_busy_refusal_is_retried_after_500_ms(void **s
 }
 
 /* A phone at the third member skips the second one if the first is ready only a moment later. */
-static void test_phone_fallback__skips_the_second_member_if_the_first_is_ready_soon(void **state)
+TEST(test_phone_fallback__skips_the_second_member_if_the_first_is_ready_soon)
 {
-    (void)state;
     static const struct proc_id third = {1};
     for (unsigned late = 0; late <= 1; late++) {
         registered_at_sub1();
@@ -110,9 +104,8 @@ static void test_phone_fallback__skips_the_second_member_if_the_first_is_ready_s
     }
 }
 
-static void test_phone_fallback__a_throttled_request_is_retried(void **state)
+TEST(test_phone_fallback__a_throttled_request_is_retried)
 {
-    (void)state;
     at_sub2();
     up(FAKE_SUB1, 1000);
     phone_tick(&p, &env, at(4000));
@@ -129,9 +122,8 @@ static void test_phone_fallback__a_throttled_request_is_retried(void **state)
     assert_int_equal(fake_world_next(&w)->kind, MSG_STATION_FALLBACK);
 }
 
-static void test_phone_fallback__a_reset_by_the_old_owner_is_ignored_during_the_move(void **state)
+TEST(test_phone_fallback__a_reset_by_the_old_owner_is_ignored_during_the_move)
 {
-    (void)state;
     at_sub2();
     up(FAKE_SUB1, 1000);
     phone_tick(&p, &env, at(4000));
@@ -163,9 +155,8 @@ static void hung_up_away_from_home(void)
     fake_world_forget(&w);
 }
 
-static void test_phone_fallback__moves_300_ms_after_its_call_ends(void **state)
+TEST(test_phone_fallback__moves_300_ms_after_its_call_ends)
 {
-    (void)state;
     hung_up_away_from_home();
 
     /* The phone asks for permission at once, so that it is no longer rung. */
@@ -181,9 +172,8 @@ static void test_phone_fallback__moves_300_ms_after_its_call_ends(void **state)
     assert_int_equal(fake_world_next(&w)->kind, MSG_STATION_REGISTER);
 }
 
-static void test_phone_fallback__a_phone_that_dials_after_the_permission_asks_again(void **state)
+TEST(test_phone_fallback__a_phone_that_dials_after_the_permission_asks_again)
 {
-    (void)state;
     hung_up_away_from_home();
     phone_tick(&p, &env, at(9000));
     m.station_fallback_answer = (struct msg_station_fallback_answer){.device = {1}, .epoch = 2};
@@ -198,9 +188,8 @@ static void test_phone_fallback__a_phone_that_dials_after_the_permission_asks_ag
     assert_int_equal(fake_world_next(&w)->kind, MSG_STATION_FALLBACK);
 }
 
-static void test_phone_fallback__is_cancelled_when_the_target_is_lost(void **state)
+TEST(test_phone_fallback__is_cancelled_when_the_target_is_lost)
 {
-    (void)state;
     at_sub2();
     up(FAKE_SUB1, 1000);
     phone_tick(&p, &env, at(4000));
@@ -214,19 +203,3 @@ static void test_phone_fallback__is_cancelled_when_the_target_is_lost(void **sta
     phone_tick(&p, &env, at(9000));
     assert_null(fake_world_next(&w));
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_phone_fallback__begins_only_after_fallback_watch),
-    cmocka_unit_test(test_phone_fallback__a_busy_refusal_is_retried_after_500_ms),
-    cmocka_unit_test(
-        test_phone_fallback__under_the_manual_policy_a_phone_asks_to_go_home_once_per_period),
-    cmocka_unit_test(test_phone_fallback__skips_the_second_member_if_the_first_is_ready_soon),
-    cmocka_unit_test(test_phone_fallback__a_throttled_request_is_retried),
-    cmocka_unit_test(test_phone_fallback__a_reset_by_the_old_owner_is_ignored_during_the_move),
-    cmocka_unit_test(test_phone_fallback__moves_300_ms_after_its_call_ends),
-    cmocka_unit_test(test_phone_fallback__a_phone_that_dials_after_the_permission_asks_again),
-    cmocka_unit_test(test_phone_fallback__is_cancelled_when_the_target_is_lost),
-    cmocka_unit_test(test_phone_fallback__its_registration_timeout_does_not_grow_with_the_site),
-};
-
-UNIT_MAIN(tests);

@@ -48,9 +48,8 @@ static void pass(int64_t ms)
     now = instant_add(now, duration_ms(ms));
 }
 
-static void test_router__the_agent_who_is_ready_longest_gets_the_call(void **state)
+TEST(test_router__the_agent_who_is_ready_longest_gets_the_call)
 {
-    (void)state;
     started();
 
     agent_is(5002, AGENT_STATE_READY);
@@ -66,9 +65,8 @@ static void test_router__the_agent_who_is_ready_longest_gets_the_call(void **sta
     assert_int_equal(answer()->agent.v, 5001);
 }
 
-static void test_router__an_agent_gets_one_call_at_a_time(void **state)
+TEST(test_router__an_agent_gets_one_call_at_a_time)
 {
-    (void)state;
     started();
     agent_is(5001, AGENT_STATE_READY);
     request_route(1);
@@ -77,9 +75,8 @@ static void test_router__an_agent_gets_one_call_at_a_time(void **state)
     assert_int_equal(router_queued(&router), 1);
 }
 
-static void test_router__callers_are_served_in_the_order_of_arrival(void **state)
+TEST(test_router__callers_are_served_in_the_order_of_arrival)
 {
-    (void)state;
     started();
 
     request_route(1);
@@ -91,9 +88,8 @@ static void test_router__callers_are_served_in_the_order_of_arrival(void **state
     assert_int_equal(answer()->call.v, 2);
 }
 
-static void test_router__a_cancelled_request_is_not_routed(void **state)
+TEST(test_router__a_cancelled_request_is_not_routed)
 {
-    (void)state;
     started();
     request_route(1);
     request_route(2);
@@ -102,9 +98,8 @@ static void test_router__a_cancelled_request_is_not_routed(void **state)
     assert_int_equal(answer()->call.v, 2);
 }
 
-static void test_router__cancelling_a_routed_call_frees_the_agent(void **state)
+TEST(test_router__cancelling_a_routed_call_frees_the_agent)
 {
-    (void)state;
     started();
 
     agent_is(5001, AGENT_STATE_READY);
@@ -115,9 +110,8 @@ static void test_router__cancelling_a_routed_call_frees_the_agent(void **state)
     assert_int_equal(answer()->call.v, 2);
 }
 
-static void test_router__a_stale_ready_update_does_not_end_a_reservation(void **state)
+TEST(test_router__a_stale_ready_update_does_not_end_a_reservation)
 {
-    (void)state;
     started();
 
     agent_is(5001, AGENT_STATE_READY);
@@ -132,9 +126,8 @@ static void test_router__a_stale_ready_update_does_not_end_a_reservation(void **
     assert_int_equal(answer()->call.v, 2);
 }
 
-static void test_router__a_reservation_ends_after_the_reserve_timeout(void **state)
+TEST(test_router__a_reservation_ends_after_the_reserve_timeout)
 {
-    (void)state;
     started();
 
     agent_is(5001, AGENT_STATE_READY);
@@ -146,9 +139,8 @@ static void test_router__a_reservation_ends_after_the_reserve_timeout(void **sta
     assert_int_equal(answer()->kind, ROUTE_LABEL);
 }
 
-static void test_router__a_repeated_request_keeps_its_queue_position_and_its_key(void **state)
+TEST(test_router__a_repeated_request_keeps_its_queue_position_and_its_key)
 {
-    (void)state;
     started();
 
     request_route(1);
@@ -162,9 +154,8 @@ static void test_router__a_repeated_request_keeps_its_queue_position_and_its_key
     assert_int_equal(answer()->key, key);
 }
 
-static void test_router__an_unknown_dialled_number_gets_no_route(void **state)
+TEST(test_router__an_unknown_dialled_number_gets_no_route)
 {
-    (void)state;
     started();
     struct msg_route_request request = {.request = 1, .call = {1}};
     snprintf(request.dialled, sizeof request.dialled, "99999");
@@ -172,9 +163,8 @@ static void test_router__an_unknown_dialled_number_gets_no_route(void **state)
     assert_int_equal(answer()->kind, ROUTE_NONE);
 }
 
-static void test_router__a_request_to_a_full_queue_gets_no_route(void **state)
+TEST(test_router__a_request_to_a_full_queue_gets_no_route)
 {
-    (void)state;
     started();
 
     for (uint64_t call = 1; call <= ROUTER_QUEUE_MAX; call++) {
@@ -189,9 +179,8 @@ static void test_router__a_request_to_a_full_queue_gets_no_route(void **state)
 }
 
 /* conforms: 45 */
-static void test_router__call_keys_begin_at_200_and_rise(void **state)
+TEST(test_router__call_keys_begin_at_200_and_rise)
 {
-    (void)state;
     started();
     request_route(1);
     assert_int_equal(answer()->key, CALL_KEYS_FIRST);
@@ -200,9 +189,8 @@ static void test_router__call_keys_begin_at_200_and_rise(void **state)
     assert_int_equal(answer()->key, CALL_KEYS_FIRST + 1);
 }
 
-static void test_router__no_answer_before_a_range_of_keys_is_durable(void **state)
+TEST(test_router__no_answer_before_a_range_of_keys_is_durable)
 {
-    (void)state;
     cluster_make();
     router_init(&router, &cluster, &world, &grants);
     call_keys_start(&router.call_keys, now, WALL_US);
@@ -214,9 +202,8 @@ static void test_router__no_answer_before_a_range_of_keys_is_durable(void **stat
     assert_int_equal(answer()->kind, ROUTE_QUEUED);
 }
 
-static void test_router__a_key_never_repeats_after_a_restart(void **state)
+TEST(test_router__a_key_never_repeats_after_a_restart)
 {
-    (void)state;
     started();
     struct msg_route_answer range = seen.stored[0].route_answer;
     uint32_t day = 0;
@@ -235,9 +222,8 @@ static void test_router__a_key_never_repeats_after_a_restart(void **state)
 }
 
 /* conforms: 45 */
-static void test_router__call_keys_restart_at_200_on_a_new_day(void **state)
+TEST(test_router__call_keys_restart_at_200_on_a_new_day)
 {
-    (void)state;
     started();
     uint32_t day = 0;
     uint32_t key = 0;
@@ -253,9 +239,8 @@ static void test_router__call_keys_restart_at_200_on_a_new_day(void **state)
     assert_int_equal(key, CALL_KEYS_FIRST);
 }
 
-static void test_router__the_key_day_follows_a_step_of_the_wall_clock(void **state)
+TEST(test_router__the_key_day_follows_a_step_of_the_wall_clock)
 {
-    (void)state;
     started();
     uint32_t day = 0;
     uint32_t key = 0;
@@ -270,9 +255,8 @@ static void test_router__the_key_day_follows_a_step_of_the_wall_clock(void **sta
     assert_int_equal(next_day, day + 2);
 }
 
-static void test_router__each_skill_group_has_its_own_queue_and_limit(void **state)
+TEST(test_router__each_skill_group_has_its_own_queue_and_limit)
 {
-    (void)state;
     static struct topology site;
     directory_copy(&cluster, &site);
     while (site.skills_n < SKILLS_MAX) {
@@ -293,9 +277,8 @@ static void test_router__each_skill_group_has_its_own_queue_and_limit(void **sta
     assert_int_equal(router.calls[ROUTER_QUEUE_MAX + 1].call.v, 1);
 }
 
-static void test_router__an_agent_of_another_pair_gets_the_call_and_its_pair_is_told(void **state)
+TEST(test_router__an_agent_of_another_pair_gets_the_call_and_its_pair_is_told)
 {
-    (void)state;
     const struct proc_id other_side = {9};
     started();
     router.agents[1].info.pair = PAIR + 1;
@@ -317,25 +300,3 @@ static void test_router__an_agent_of_another_pair_gets_the_call_and_its_pair_is_
     assert_int_equal(answer()->request, 1);
     assert_int_equal(answer()->agent.v, 5002);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_router__the_key_day_follows_a_step_of_the_wall_clock),
-    cmocka_unit_test(test_router__the_agent_who_is_ready_longest_gets_the_call),
-    cmocka_unit_test(test_router__an_agent_gets_one_call_at_a_time),
-    cmocka_unit_test(test_router__callers_are_served_in_the_order_of_arrival),
-    cmocka_unit_test(test_router__a_cancelled_request_is_not_routed),
-    cmocka_unit_test(test_router__cancelling_a_routed_call_frees_the_agent),
-    cmocka_unit_test(test_router__a_stale_ready_update_does_not_end_a_reservation),
-    cmocka_unit_test(test_router__a_reservation_ends_after_the_reserve_timeout),
-    cmocka_unit_test(test_router__a_repeated_request_keeps_its_queue_position_and_its_key),
-    cmocka_unit_test(test_router__an_unknown_dialled_number_gets_no_route),
-    cmocka_unit_test(test_router__a_request_to_a_full_queue_gets_no_route),
-    cmocka_unit_test(test_router__call_keys_begin_at_200_and_rise),
-    cmocka_unit_test(test_router__no_answer_before_a_range_of_keys_is_durable),
-    cmocka_unit_test(test_router__a_key_never_repeats_after_a_restart),
-    cmocka_unit_test(test_router__call_keys_restart_at_200_on_a_new_day),
-    cmocka_unit_test(test_router__each_skill_group_has_its_own_queue_and_limit),
-    cmocka_unit_test(test_router__an_agent_of_another_pair_gets_the_call_and_its_pair_is_told),
-};
-
-UNIT_MAIN(tests);

@@ -162,9 +162,8 @@ static void lose_and_repair(uint64_t seed)
     pass(30 * S);
 }
 
-static void test_srst__only_the_phones_of_a_place_with_a_router_move_to_it(void **state)
+TEST(test_srst__only_the_phones_of_a_place_with_a_router_move_to_it)
 {
-    (void)state;
     start_in_srst();
 
     assert_true(phone("5000")->srst && phone("5011")->srst);
@@ -175,9 +174,8 @@ static void test_srst__only_the_phones_of_a_place_with_a_router_move_to_it(void 
     stop();
 }
 
-static void test_srst__a_phone_that_reaches_its_backup_does_not_use_the_router(void **state)
+TEST(test_srst__a_phone_that_reaches_its_backup_does_not_use_the_router)
 {
-    (void)state;
     start(1);
     cut.others = proc_set_of(topology_proc_named(&t, "sub1"));
 
@@ -189,9 +187,8 @@ static void test_srst__a_phone_that_reaches_its_backup_does_not_use_the_router(v
     stop();
 }
 
-static void test_srst__a_router_connects_its_own_phones_and_the_outside(void **state)
+TEST(test_srst__a_router_connects_its_own_phones_and_the_outside)
 {
-    (void)state;
     start_in_srst();
 
     assert_int_equal(press("5000", KEY_DIAL, "5001"), REASON_NONE);
@@ -218,9 +215,8 @@ static void test_srst__a_router_connects_its_own_phones_and_the_outside(void **s
     stop();
 }
 
-static void test_srst__a_phone_returns_after_the_monitor_and_after_its_call(void **state)
+TEST(test_srst__a_phone_returns_after_the_monitor_and_after_its_call)
 {
-    (void)state;
     start_in_srst();
     assert_int_equal(press("5003", KEY_DIAL, "112"), REASON_NONE);
 
@@ -239,9 +235,8 @@ static void test_srst__a_phone_returns_after_the_monitor_and_after_its_call(void
     stop();
 }
 
-static void test_srst__a_link_that_fails_again_restarts_the_monitor(void **state)
+TEST(test_srst__a_link_that_fails_again_restarts_the_monitor)
 {
-    (void)state;
     start_in_srst();
     cut.reject = true;
     sim_world_heal(w, &(struct sim_fault){.kind = cut.kind, .target = cut.target});
@@ -260,9 +255,8 @@ static void test_srst__a_link_that_fails_again_restarts_the_monitor(void **state
     stop();
 }
 
-static void test_srst__a_cut_under_traffic_passes_every_judge(void **state)
+TEST(test_srst__a_cut_under_traffic_passes_every_judge)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 5; seed++) {
         lose_and_repair(seed);
 
@@ -300,9 +294,8 @@ static void leave_early(struct event *events, size_t n)
     }
 }
 
-static void test_srst__the_judge_catches_each_planted_violation(void **state)
+TEST(test_srst__the_judge_catches_each_planted_violation)
 {
-    (void)state;
     void (*const spoilers[])(struct event *, size_t) = {call_another_branch, never_leave,
                                                         serve_the_hut, leave_early};
     for (size_t i = 0; i < sizeof spoilers / sizeof spoilers[0]; i++) {
@@ -311,15 +304,3 @@ static void test_srst__the_judge_catches_each_planted_violation(void **state)
         stop();
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_srst__only_the_phones_of_a_place_with_a_router_move_to_it),
-    cmocka_unit_test(test_srst__a_phone_that_reaches_its_backup_does_not_use_the_router),
-    cmocka_unit_test(test_srst__a_router_connects_its_own_phones_and_the_outside),
-    cmocka_unit_test(test_srst__a_phone_returns_after_the_monitor_and_after_its_call),
-    cmocka_unit_test(test_srst__a_link_that_fails_again_restarts_the_monitor),
-    cmocka_unit_test(test_srst__a_cut_under_traffic_passes_every_judge),
-    cmocka_unit_test(test_srst__the_judge_catches_each_planted_violation),
-};
-
-UNIT_MAIN(tests);

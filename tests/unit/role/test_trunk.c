@@ -106,9 +106,8 @@ static void talking_and_waiting(uint32_t servers)
     show(FAKE_SUB1, dialled_at(FAKE_SUB1), LEG_QUEUED, REASON_NONE);
 }
 
-static void test_trunk__a_call_goes_to_the_first_member_that_answers(void **state)
+TEST(test_trunk__a_call_goes_to_the_first_member_that_answers)
 {
-    (void)state;
     talking_and_waiting(0);
     assert_int_equal(fake_world_events(&w, EVENT_REGISTER_SENT), 0);
 
@@ -129,9 +128,8 @@ static void test_trunk__a_call_goes_to_the_first_member_that_answers(void **stat
     assert_false(gateway_can_call(&g, &env));
 }
 
-static void test_trunk__a_refused_call_tries_each_member_once(void **state)
+TEST(test_trunk__a_refused_call_tries_each_member_once)
 {
-    (void)state;
     setup(0);
     caller();
 
@@ -145,9 +143,8 @@ static void test_trunk__a_refused_call_tries_each_member_once(void **state)
     assert_int_equal(gateway_deadline(&g).us, INSTANT_NEVER.us);
 }
 
-static void test_trunk__a_silent_member_is_avoided_until_it_answers(void **state)
+TEST(test_trunk__a_silent_member_is_avoided_until_it_answers)
 {
-    (void)state;
     talking_and_waiting(0);
     caller();
     const uint32_t unanswered = dialled_at(FAKE_SUB1);
@@ -174,9 +171,8 @@ static void test_trunk__a_silent_member_is_avoided_until_it_answers(void **state
     (void)dialled_at(FAKE_SUB1);
 }
 
-static void test_trunk__missed_keepalives_give_up_the_calls_of_that_node(void **state)
+TEST(test_trunk__missed_keepalives_give_up_the_calls_of_that_node)
 {
-    (void)state;
     talking_and_waiting(0);
     for (uint32_t i = 0; i < topology.timers.phone_misses; i++) {
         gateway_keepalive(&g, &env, now, false, false);
@@ -188,9 +184,8 @@ static void test_trunk__missed_keepalives_give_up_the_calls_of_that_node(void **
     assert_non_null(fake_world_next_of(&w, MSG_STATION_UNREGISTER));
 }
 
-static void test_trunk__cvp_keeps_a_waiting_caller_when_the_node_is_lost(void **state)
+TEST(test_trunk__cvp_keeps_a_waiting_caller_when_the_node_is_lost)
 {
-    (void)state;
     talking_and_waiting(1);
     const struct instant gives_up = channels[1].hangup_at;
 
@@ -202,9 +197,8 @@ static void test_trunk__cvp_keeps_a_waiting_caller_when_the_node_is_lost(void **
     assert_int_equal(fake_world_events(&w, EVENT_CALLER_KEPT), 1);
 }
 
-static void test_trunk__cvp_dials_again_after_a_pause_until_the_caller_gives_up(void **state)
+TEST(test_trunk__cvp_dials_again_after_a_pause_until_the_caller_gives_up)
 {
-    (void)state;
     setup(1);
     caller();
     show(FAKE_SUB1, dialled_at(FAKE_SUB1), LEG_QUEUED, REASON_NONE);
@@ -223,10 +217,8 @@ static void test_trunk__cvp_dials_again_after_a_pause_until_the_caller_gives_up(
     assert_int_equal(gateway_deadline(&g).us, INSTANT_NEVER.us);
 }
 
-static void test_trunk__a_lost_cvp_server_leaves_talks_up_and_hands_over_waiting_callers(
-    void **state)
+TEST(test_trunk__a_lost_cvp_server_leaves_talks_up_and_hands_over_waiting_callers)
 {
-    (void)state;
     talking_and_waiting(2);
 
     gateway_set_lost(&g, &env, now, INGRESS_CVP(1));
@@ -245,9 +237,8 @@ static void test_trunk__a_lost_cvp_server_leaves_talks_up_and_hands_over_waiting
     assert_true(gateway_can_call(&g, &env));
 }
 
-static void test_trunk__a_lost_trunk_drops_its_calls_and_says_so_only_when_it_is_back(void **state)
+TEST(test_trunk__a_lost_trunk_drops_its_calls_and_says_so_only_when_it_is_back)
 {
-    (void)state;
     talking_and_waiting(1);
 
     gateway_set_lost(&g, &env, now, INGRESS_GATEWAY);
@@ -262,16 +253,3 @@ static void test_trunk__a_lost_trunk_drops_its_calls_and_says_so_only_when_it_is
     assert_non_null(fake_world_next_of(&w, MSG_STATION_UNREGISTER));
     assert_true(gateway_can_call(&g, &env));
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_trunk__a_call_goes_to_the_first_member_that_answers),
-    cmocka_unit_test(test_trunk__a_refused_call_tries_each_member_once),
-    cmocka_unit_test(test_trunk__a_silent_member_is_avoided_until_it_answers),
-    cmocka_unit_test(test_trunk__missed_keepalives_give_up_the_calls_of_that_node),
-    cmocka_unit_test(test_trunk__cvp_keeps_a_waiting_caller_when_the_node_is_lost),
-    cmocka_unit_test(test_trunk__cvp_dials_again_after_a_pause_until_the_caller_gives_up),
-    cmocka_unit_test(test_trunk__a_lost_cvp_server_leaves_talks_up_and_hands_over_waiting_callers),
-    cmocka_unit_test(test_trunk__a_lost_trunk_drops_its_calls_and_says_so_only_when_it_is_back),
-};
-
-UNIT_MAIN(tests);

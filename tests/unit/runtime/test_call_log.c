@@ -65,9 +65,8 @@ static json_t *line_of_file(size_t nth)
     return json_loads(line, 0, NULL);
 }
 
-static void test_call_log__a_leg_is_one_line_with_all_its_fields(void **state)
+TEST_WITH(test_call_log__a_leg_is_one_line_with_all_its_fields, make_folder, remove_folder)
 {
-    (void)state;
     struct call_log *log = NULL;
     assert_int_equal(call_log_new(dir, &topology, (struct incarnation){3}, &log), ERR_OK);
     call_log_clock(log, (struct instant){0}, 86400000000);
@@ -100,9 +99,8 @@ static void test_call_log__a_leg_is_one_line_with_all_its_fields(void **state)
     call_log_free(&log);
 }
 
-static void test_call_log__times_follow_a_step_of_the_wall_clock(void **state)
+TEST_WITH(test_call_log__times_follow_a_step_of_the_wall_clock, make_folder, remove_folder)
 {
-    (void)state;
     struct call_log *log = NULL;
     assert_int_equal(call_log_new(dir, &topology, (struct incarnation){3}, &log), ERR_OK);
 
@@ -120,10 +118,9 @@ static void test_call_log__times_follow_a_step_of_the_wall_clock(void **state)
     json_decref(o);
 }
 
-static void test_call_log__an_unanswered_gateway_leg_has_a_line_number_and_no_answer_time(
-    void **state)
+TEST_WITH(test_call_log__an_unanswered_gateway_leg_has_a_line_number_and_no_answer_time,
+          make_folder, remove_folder)
 {
-    (void)state;
     struct call_log *log = NULL;
     struct leg_entry r = record;
     r.device.v = 11;
@@ -145,9 +142,9 @@ static void test_call_log__an_unanswered_gateway_leg_has_a_line_number_and_no_an
     json_decref(o);
 }
 
-static void test_call_log__an_entry_after_a_torn_line_starts_on_a_new_line(void **state)
+TEST_WITH(test_call_log__an_entry_after_a_torn_line_starts_on_a_new_line, make_folder,
+          remove_folder)
 {
-    (void)state;
     FILE *file = fopen(path, "w");
     assert_non_null(file);
     fputs("{\"device\":\"SEP", file);
@@ -163,9 +160,9 @@ static void test_call_log__an_entry_after_a_torn_line_starts_on_a_new_line(void 
     json_decref(o);
 }
 
-static void test_call_log__more_lines_than_the_buffer_holds_are_all_written(void **state)
+TEST_WITH(test_call_log__more_lines_than_the_buffer_holds_are_all_written, make_folder,
+          remove_folder)
 {
-    (void)state;
     struct call_log *log = NULL;
     assert_int_equal(call_log_new(dir, &topology, (struct incarnation){3}, &log), ERR_OK);
 
@@ -180,18 +177,16 @@ static void test_call_log__more_lines_than_the_buffer_holds_are_all_written(void
     json_decref(o);
 }
 
-static void test_call_log__a_missing_folder_is_an_error(void **state)
+TEST_WITH(test_call_log__a_missing_folder_is_an_error, make_folder, remove_folder)
 {
-    (void)state;
     struct call_log *log = NULL;
     assert_int_equal(call_log_new("/nonexistent", &topology, (struct incarnation){3}, &log),
                      ERR_IO);
     assert_null(log);
 }
 
-static void test_call_log__lines_lost_to_a_full_disk_are_counted(void **state)
+TEST_WITH(test_call_log__lines_lost_to_a_full_disk_are_counted, make_folder, remove_folder)
 {
-    (void)state;
     assert_int_equal(symlink("/dev/full", path), 0);
     struct call_log *log = NULL;
     assert_int_equal(call_log_new(dir, &topology, (struct incarnation){3}, &log), ERR_OK);
@@ -233,9 +228,9 @@ static json_int_t seq_of_line(size_t nth)
     return seq;
 }
 
-static void test_call_log__a_flush_that_writes_nothing_leaves_no_empty_line(void **state)
+TEST_WITH(test_call_log__a_flush_that_writes_nothing_leaves_no_empty_line, make_folder,
+          remove_folder)
 {
-    (void)state;
     struct call_log *log = NULL;
     assert_int_equal(call_log_new(dir, &topology, (struct incarnation){3}, &log), ERR_OK);
 
@@ -246,9 +241,9 @@ static void test_call_log__a_flush_that_writes_nothing_leaves_no_empty_line(void
     assert_int_equal(seq_of_line(0), 2);
 }
 
-static void test_call_log__a_partial_flush_loses_only_the_unwritten_entries(void **state)
+TEST_WITH(test_call_log__a_partial_flush_loses_only_the_unwritten_entries, make_folder,
+          remove_folder)
 {
-    (void)state;
     struct call_log *log = NULL;
     struct stat one_line;
     assert_int_equal(call_log_new(dir, &topology, (struct incarnation){3}, &log), ERR_OK);
@@ -271,16 +266,3 @@ static void test_call_log__a_partial_flush_loses_only_the_unwritten_entries(void
 }
 
 #define WITH_FOLDER(test) cmocka_unit_test_setup_teardown(test, make_folder, remove_folder)
-static const struct CMUnitTest tests[] = {
-    WITH_FOLDER(test_call_log__a_leg_is_one_line_with_all_its_fields),
-    WITH_FOLDER(test_call_log__times_follow_a_step_of_the_wall_clock),
-    WITH_FOLDER(test_call_log__an_unanswered_gateway_leg_has_a_line_number_and_no_answer_time),
-    WITH_FOLDER(test_call_log__an_entry_after_a_torn_line_starts_on_a_new_line),
-    WITH_FOLDER(test_call_log__more_lines_than_the_buffer_holds_are_all_written),
-    WITH_FOLDER(test_call_log__a_missing_folder_is_an_error),
-    WITH_FOLDER(test_call_log__lines_lost_to_a_full_disk_are_counted),
-    WITH_FOLDER(test_call_log__a_flush_that_writes_nothing_leaves_no_empty_line),
-    WITH_FOLDER(test_call_log__a_partial_flush_loses_only_the_unwritten_entries),
-};
-
-UNIT_MAIN(tests);

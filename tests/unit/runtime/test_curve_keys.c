@@ -45,9 +45,8 @@ static void assert_all_load(const char *in)
     assert_int_equal(curve_keys_load(in, CURVE_KEYS_OPERATOR, &topology, &keys), ERR_OK);
 }
 
-static void test_curve_keys__existing_keys_are_kept(void **state)
+TEST_WITH(test_curve_keys__existing_keys_are_kept, set_up, tear_down)
 {
-    (void)state;
     assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
     assert_all_load(dir);
     struct curve_keys first = keys;
@@ -58,9 +57,8 @@ static void test_curve_keys__existing_keys_are_kept(void **state)
 }
 
 /* A file size limit of a few bytes stands in for a full disk. */
-static void test_curve_keys__a_full_disk_leaves_no_invalid_key_file(void **state)
+TEST_WITH(test_curve_keys__a_full_disk_leaves_no_invalid_key_file, set_up, tear_down)
 {
-    (void)state;
     struct rlimit limit;
     signal(SIGXFSZ, SIG_IGN);
     assert_int_equal(getrlimit(RLIMIT_FSIZE, &limit), 0);
@@ -76,9 +74,8 @@ static void test_curve_keys__a_full_disk_leaves_no_invalid_key_file(void **state
     assert_all_load(dir);
 }
 
-static void test_curve_keys__empty_key_files_are_replaced(void **state)
+TEST_WITH(test_curve_keys__empty_key_files_are_replaced, set_up, tear_down)
 {
-    (void)state;
     assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
     assert_int_equal(truncate(file("sub1.cert"), 0), 0);
     assert_int_equal(truncate(file("sub1.cert_secret"), 0), 0);
@@ -88,9 +85,8 @@ static void test_curve_keys__empty_key_files_are_replaced(void **state)
     assert_all_load(dir);
 }
 
-static void test_curve_keys__a_lost_public_key_is_derived_from_the_secret_key(void **state)
+TEST_WITH(test_curve_keys__a_lost_public_key_is_derived_from_the_secret_key, set_up, tear_down)
 {
-    (void)state;
     assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
     assert_int_equal(curve_keys_load(dir, "sub1", &topology, &keys), ERR_OK);
     char before[CURVE_KEYS_TEXT_LEN];
@@ -102,9 +98,8 @@ static void test_curve_keys__a_lost_public_key_is_derived_from_the_secret_key(vo
     assert_string_equal(keys.own_public, before);
 }
 
-static void test_curve_keys__a_truncated_secret_key_is_refused_and_not_overwritten(void **state)
+TEST_WITH(test_curve_keys__a_truncated_secret_key_is_refused_and_not_overwritten, set_up, tear_down)
 {
-    (void)state;
     struct stat st;
     assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
     assert_int_equal(stat(file("sub1.cert_secret"), &st), 0);
@@ -116,9 +111,8 @@ static void test_curve_keys__a_truncated_secret_key_is_refused_and_not_overwritt
     assert_int_equal(curve_keys_load(dir, "sub1", &topology, &keys), ERR_CORRUPT);
 }
 
-static void test_curve_keys__a_long_folder_path_works(void **state)
+TEST_WITH(test_curve_keys__a_long_folder_path_works, set_up, tear_down)
 {
-    (void)state;
     char deep[512];
     int n = snprintf(deep, sizeof deep, "%s", dir);
     for (unsigned i = 0; i < 3; i++) {
@@ -130,9 +124,8 @@ static void test_curve_keys__a_long_folder_path_works(void **state)
     assert_all_load(deep);
 }
 
-static void test_curve_keys__czmq_loads_our_certificates(void **state)
+TEST_WITH(test_curve_keys__czmq_loads_our_certificates, set_up, tear_down)
 {
-    (void)state;
     assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
     assert_int_equal(curve_keys_load(dir, "sub1", &topology, &keys), ERR_OK);
 
@@ -144,9 +137,8 @@ static void test_curve_keys__czmq_loads_our_certificates(void **state)
     zcert_destroy(&cert);
 }
 
-static void test_curve_keys__a_certificate_that_czmq_saved_is_kept(void **state)
+TEST_WITH(test_curve_keys__a_certificate_that_czmq_saved_is_kept, set_up, tear_down)
 {
-    (void)state;
     zcert_t *cert = zcert_new();
     assert_int_equal(zcert_save(cert, file("sub1.cert")), 0);
 
@@ -161,9 +153,8 @@ static void write_secret(const char *text)
     assert_int_equal(whole_file_write(file("sub1.cert_secret"), text, strlen(text), 0600), ERR_OK);
 }
 
-static void test_curve_keys__a_certificate_that_was_saved_on_windows_is_kept(void **state)
+TEST_WITH(test_curve_keys__a_certificate_that_was_saved_on_windows_is_kept, set_up, tear_down)
 {
-    (void)state;
     char text[512];
     struct certificate pair;
     assert_int_equal(certificate_make(&pair), ERR_OK);
@@ -178,9 +169,8 @@ static void test_curve_keys__a_certificate_that_was_saved_on_windows_is_kept(voi
     assert_string_equal(keys.own_secret, pair.secret_key);
 }
 
-static void test_curve_keys__a_damaged_certificate_is_not_quoted_on_stdout(void **state)
+TEST_WITH(test_curve_keys__a_damaged_certificate_is_not_quoted_on_stdout, set_up, tear_down)
 {
-    (void)state;
     struct stat st;
     write_secret("curve\n    secret-key \"no equals sign\"\n");
 
@@ -199,20 +189,3 @@ static void test_curve_keys__a_damaged_certificate_is_not_quoted_on_stdout(void 
     close(caught);
     close(kept);
 }
-
-#define KEYS_TEST(name) cmocka_unit_test_setup_teardown(test_curve_keys__##name, set_up, tear_down)
-
-static const struct CMUnitTest tests[] = {
-    KEYS_TEST(existing_keys_are_kept),
-    KEYS_TEST(a_full_disk_leaves_no_invalid_key_file),
-    KEYS_TEST(empty_key_files_are_replaced),
-    KEYS_TEST(a_lost_public_key_is_derived_from_the_secret_key),
-    KEYS_TEST(a_truncated_secret_key_is_refused_and_not_overwritten),
-    KEYS_TEST(a_long_folder_path_works),
-    KEYS_TEST(czmq_loads_our_certificates),
-    KEYS_TEST(a_certificate_that_czmq_saved_is_kept),
-    KEYS_TEST(a_certificate_that_was_saved_on_windows_is_kept),
-    KEYS_TEST(a_damaged_certificate_is_not_quoted_on_stdout),
-};
-
-UNIT_MAIN(tests);

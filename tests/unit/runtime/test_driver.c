@@ -300,9 +300,8 @@ static int tear_down(void **state)
     return 0;
 }
 
-static void test_driver__two_processes_that_both_dial_exchange_messages(void **state)
+TEST_WITH(test_driver__two_processes_that_both_dial_exchange_messages, set_up, tear_down)
 {
-    (void)state;
     int64_t heard = 0;
     pid_t a = spawn(2, 3, 1200, 20);
     pid_t b = spawn(3, 2, 1200, 20);
@@ -324,9 +323,8 @@ static void test_driver__two_processes_that_both_dial_exchange_messages(void **s
     assert_true(last_match.at.us >= last_match.value);
 }
 
-static void test_driver__a_kill_ends_the_session_and_a_restart_begins_a_new_one(void **state)
+TEST_WITH(test_driver__a_kill_ends_the_session_and_a_restart_begins_a_new_one, set_up, tear_down)
 {
-    (void)state;
     int64_t sum = 0;
     pid_t a = spawn(2, 3, 5000, 5);
     pid_t b = spawn(3, 2, 10000, 5);
@@ -352,9 +350,8 @@ static void test_driver__a_kill_ends_the_session_and_a_restart_begins_a_new_one(
     assert_true(sum > 1000);
 }
 
-static void test_driver__a_frozen_peer_times_out_and_reconnects_after_it_resumes(void **state)
+TEST_WITH(test_driver__a_frozen_peer_times_out_and_reconnects_after_it_resumes, set_up, tear_down)
 {
-    (void)state;
     int64_t sum = 0;
     pid_t a = spawn(2, 3, 2 * PATIENCE_MS, 5);
     pid_t b = spawn(3, 2, 2 * PATIENCE_MS, 5);
@@ -399,9 +396,8 @@ static void copy(const char *from_dir, const char *from, const char *to_dir, con
     assert_int_equal(system(command), 0);
 }
 
-static void test_driver__a_known_key_under_another_name_is_refused(void **state)
+TEST_WITH(test_driver__a_known_key_under_another_name_is_refused, set_up, tear_down)
 {
-    (void)state;
     int64_t sum = 0;
     char honest[80];
     char forged[80];
@@ -471,9 +467,8 @@ static unsigned impersonate_sub1(void)
     return stolen;
 }
 
-static void test_driver__a_key_holder_cannot_hijack_another_peers_routing_id(void **state)
+TEST_WITH(test_driver__a_key_holder_cannot_hijack_another_peers_routing_id, set_up, tear_down)
 {
-    (void)state;
     int64_t sum = 0;
     pid_t a = spawn(2, 3, 4000, 5);
     pid_t b = spawn(3, 2, 4000, 5);
@@ -487,9 +482,8 @@ static void test_driver__a_key_holder_cannot_hijack_another_peers_routing_id(voi
 
 /* A PG side stores a record every millisecond and is killed. Its restart must restore every record
  * that was confirmed. */
-static void test_driver__confirmed_records_are_restored_after_a_kill(void **state)
+TEST_WITH(test_driver__confirmed_records_are_restored_after_a_kill, set_up, tear_down)
 {
-    (void)state;
     int64_t stored = 0;
     int64_t restored = 0;
     pid_t pid = spawn(4, 5, 2 * PATIENCE_MS, 0);
@@ -509,16 +503,3 @@ static void test_driver__confirmed_records_are_restored_after_a_kill(void **stat
     assert_true(stored > 50);
     assert_true(restored >= stored);
 }
-
-#define DRIVER_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-static const struct CMUnitTest tests[] = {
-    DRIVER_TEST(test_driver__two_processes_that_both_dial_exchange_messages),
-    DRIVER_TEST(test_driver__a_kill_ends_the_session_and_a_restart_begins_a_new_one),
-    DRIVER_TEST(test_driver__a_frozen_peer_times_out_and_reconnects_after_it_resumes),
-    DRIVER_TEST(test_driver__a_known_key_under_another_name_is_refused),
-    DRIVER_TEST(test_driver__a_key_holder_cannot_hijack_another_peers_routing_id),
-    DRIVER_TEST(test_driver__confirmed_records_are_restored_after_a_kill),
-};
-
-UNIT_MAIN(tests);

@@ -19,17 +19,15 @@ static const char *sentence_of(struct event e, enum journal_entry entry)
     return text;
 }
 
-static void test_journal__crash_of_a_service_names_process_and_service(void **state)
+TEST(test_journal__crash_of_a_service_names_process_and_service)
 {
-    (void)state;
     const struct event e = {.kind = EVENT_SERVICE_CRASH, .text = "callmanager"};
     assert_string_equal(sentence_of(e, JOURNAL_SERVICE_CRASHED),
                         "sub1 lost its callmanager in a crash");
 }
 
-static void test_journal__leader_and_follower_are_different_entries(void **state)
+TEST(test_journal__leader_and_follower_are_different_entries)
 {
-    (void)state;
     struct event e = {.kind = EVENT_RAFT_STATE, .value = RAFT_STATE_LEADER, .value2 = 7};
     assert_string_equal(sentence_of(e, JOURNAL_LEADER), "sub1 is the Raft leader in term 7");
 
@@ -41,16 +39,14 @@ static void test_journal__leader_and_follower_are_different_entries(void **state
     assert_string_equal(sentence_of(e, JOURNAL_NOT_LEADER), "sub1 follows pub in term 7");
 }
 
-static void test_journal__most_events_have_no_journal_entry(void **state)
+TEST(test_journal__most_events_have_no_journal_entry)
 {
-    (void)state;
     const struct event e = {.kind = EVENT_REGISTERED, .value = 7};
     assert_string_equal(sentence_of(e, JOURNAL_NONE), "");
 }
 
-static void test_journal__the_catalogue_lists_exactly_the_journals_entries(void **state)
+TEST(test_journal__the_catalogue_lists_exactly_the_journals_entries)
 {
-    (void)state;
     static const char *const ids[] = {
 #define ID(name, id, priority) id,
         JOURNAL_MAP(ID)
@@ -75,9 +71,8 @@ static void test_journal__the_catalogue_lists_exactly_the_journals_entries(void 
     assert_int_equal(seen, sizeof ids / sizeof ids[0]);
 }
 
-static void test_journal__is_detected_when_stderr_is_the_journal_stream(void **state)
+TEST(test_journal__is_detected_when_stderr_is_the_journal_stream)
 {
-    (void)state;
     char stream[64];
     struct stat st;
     unsetenv("JOURNAL_STREAM");
@@ -92,13 +87,3 @@ static void test_journal__is_detected_when_stderr_is_the_journal_stream(void **s
     assert_int_equal(setenv("JOURNAL_STREAM", stream, 1), 0);
     assert_false(journal_reached());
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_journal__crash_of_a_service_names_process_and_service),
-    cmocka_unit_test(test_journal__leader_and_follower_are_different_entries),
-    cmocka_unit_test(test_journal__most_events_have_no_journal_entry),
-    cmocka_unit_test(test_journal__the_catalogue_lists_exactly_the_journals_entries),
-    cmocka_unit_test(test_journal__is_detected_when_stderr_is_the_journal_stream),
-};
-
-UNIT_MAIN(tests);

@@ -152,9 +152,8 @@ static enum err send_text(struct link_socket *s, const char *routing, const char
     return link_send(s, routing, &out);
 }
 
-static void test_link__frames_go_both_ways_and_carry_the_keys_owner(void **state)
+TEST_WITH(test_link__frames_go_both_ways_and_carry_the_keys_owner, set_up, tear_down)
 {
-    (void)state;
     server = listener();
     client = dialler(&client_keys, "fleet/station");
     wait_for(&at_client.ups, 1, 2000);
@@ -173,18 +172,16 @@ static void test_link__frames_go_both_ways_and_carry_the_keys_owner(void **state
     assert_int_equal(send_text(server, "nobody/station", "there", 5), ERR_UNKNOWN);
 }
 
-static void test_link__a_connector_can_be_reopened_right_after_a_close(void **state)
+TEST_WITH(test_link__a_connector_can_be_reopened_right_after_a_close, set_up, tear_down)
 {
-    (void)state;
     for (int i = 0; i < 100; i++) {
         struct link_socket *s = dialler(&client_keys, "fleet/station");
         link_close(&s);
     }
 }
 
-static void test_link__a_client_with_an_unknown_key_is_refused(void **state)
+TEST_WITH(test_link__a_client_with_an_unknown_key_is_refused, set_up, tear_down)
 {
-    (void)state;
     server = listener();
     struct curve_keys unknown = client_keys;
     assert_int_equal(zmq_curve_keypair(unknown.own_public, unknown.own_secret), 0);
@@ -196,9 +193,8 @@ static void test_link__a_client_with_an_unknown_key_is_refused(void **state)
     assert_true(zap_refused(zap) > 0);
 }
 
-static void test_link__a_server_with_the_wrong_key_is_refused(void **state)
+TEST_WITH(test_link__a_server_with_the_wrong_key_is_refused, set_up, tear_down)
 {
-    (void)state;
     struct curve_keys wrong = server_keys;
     assert_int_equal(zmq_curve_keypair(wrong.own_public, wrong.own_secret), 0);
     struct link_shared shared = shared_of(&wrong);
@@ -211,9 +207,8 @@ static void test_link__a_server_with_the_wrong_key_is_refused(void **state)
     assert_int_equal(at_server.frames, 0);
 }
 
-static void test_link__an_unencrypted_client_is_refused(void **state)
+TEST_WITH(test_link__an_unencrypted_client_is_refused, set_up, tear_down)
 {
-    (void)state;
     server = listener();
 
     void *plain = zcontext_socket(ZMQ_DEALER);
@@ -231,9 +226,8 @@ static void test_link__an_unencrypted_client_is_refused(void **state)
     zcontext_close(&plain);
 }
 
-static void test_link__an_oversized_frame_is_dropped_with_its_connection(void **state)
+TEST_WITH(test_link__an_oversized_frame_is_dropped_with_its_connection, set_up, tear_down)
 {
-    (void)state;
     server = listener();
     client = dialler(&client_keys, "fleet/station");
     wait_for(&at_client.ups, 1, 2000);
@@ -249,9 +243,8 @@ static void test_link__an_oversized_frame_is_dropped_with_its_connection(void **
     assert_int_equal(at_server.len, BYTES_MAX);
 }
 
-static void test_link__a_listeners_close_and_restart_are_reported(void **state)
+TEST_WITH(test_link__a_listeners_close_and_restart_are_reported, set_up, tear_down)
 {
-    (void)state;
     server = listener();
     client = dialler(&client_keys, "fleet/station");
     wait_for(&at_client.ups, 1, 2000);
@@ -289,9 +282,8 @@ static int other_program(void)
     return fd;
 }
 
-static void test_link__dialling_continues_after_another_program_had_the_port(void **state)
+TEST_WITH(test_link__dialling_continues_after_another_program_had_the_port, set_up, tear_down)
 {
-    (void)state;
     static const char page[] = "HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n"
                                "<html>some text that is longer than a greeting of ZeroMQ</html>";
     int web = other_program();
@@ -318,9 +310,8 @@ static void test_link__dialling_continues_after_another_program_had_the_port(voi
 }
 
 /* The port drops all packets, like a paused listener or a cut network. */
-static void test_link__a_silent_port_is_reported_as_unanswered_not_refused(void **state)
+TEST_WITH(test_link__a_silent_port_is_reported_as_unanswered_not_refused, set_up, tear_down)
 {
-    (void)state;
     int silent = other_program();
     assert_int_equal(listen_pause(silent), 0);
 
@@ -335,9 +326,8 @@ static void test_link__a_silent_port_is_reported_as_unanswered_not_refused(void 
 }
 
 /* The connection is already closed when the connector starts to read. */
-static void test_link__frames_sent_just_before_a_close_are_delivered(void **state)
+TEST_WITH(test_link__frames_sent_just_before_a_close_are_delivered, set_up, tear_down)
 {
-    (void)state;
     enum { FRAMES_N = 3 * LINK_FRAMES_TURN };
     server = listener();
     client = dialler(&client_keys, "fleet/station");
@@ -371,9 +361,8 @@ static void alarm_every(int us)
     assert_int_equal(setitimer(ITIMER_REAL, &every, NULL), 0);
 }
 
-static void test_link__signals_do_not_lose_or_misroute_frames(void **state)
+TEST_WITH(test_link__signals_do_not_lose_or_misroute_frames, set_up, tear_down)
 {
-    (void)state;
     enum { ROUNDS = 100, FRAMES = 200 };
     server = listener();
     client = dialler(&client_keys, "fleet/station");
@@ -394,9 +383,8 @@ static void test_link__signals_do_not_lose_or_misroute_frames(void **state)
     assert_int_equal(at_client.len, 5);
 }
 
-static void test_link__listening_on_a_taken_address_fails(void **state)
+TEST_WITH(test_link__listening_on_a_taken_address_fails, set_up, tear_down)
 {
-    (void)state;
     server = listener();
     struct link_shared shared = shared_of(&server_keys);
     struct link_events events = events_of(&at_server);
@@ -404,9 +392,8 @@ static void test_link__listening_on_a_taken_address_fails(void **state)
     assert_int_equal(link_listen(&shared, address, PORT, BYTES_MAX, &events, &second), ERR_IN_USE);
 }
 
-static void test_link__secret_keys_are_private(void **state)
+TEST_WITH(test_link__secret_keys_are_private, set_up, tear_down)
 {
-    (void)state;
     char path[128];
     struct stat st;
     snprintf(path, sizeof path, "%s/sub1.cert_secret", dir);
@@ -422,33 +409,11 @@ static void test_link__secret_keys_are_private(void **state)
     assert_int_equal(curve_keys_load(dir, "fleet", &topology, &keys), ERR_IO);
 }
 
-#define LINK_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-static void test_link__a_port_can_be_opened_again_right_after_its_close(void **state)
+TEST_WITH(test_link__a_port_can_be_opened_again_right_after_its_close, set_up, tear_down)
 {
-    (void)state;
     for (unsigned i = 0; i < 200; i++) {
         server = listener();
         assert_non_null(server);
         link_close(&server);
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    LINK_TEST(test_link__frames_go_both_ways_and_carry_the_keys_owner),
-    LINK_TEST(test_link__a_connector_can_be_reopened_right_after_a_close),
-    LINK_TEST(test_link__a_client_with_an_unknown_key_is_refused),
-    LINK_TEST(test_link__a_server_with_the_wrong_key_is_refused),
-    LINK_TEST(test_link__an_unencrypted_client_is_refused),
-    LINK_TEST(test_link__an_oversized_frame_is_dropped_with_its_connection),
-    LINK_TEST(test_link__a_listeners_close_and_restart_are_reported),
-    LINK_TEST(test_link__dialling_continues_after_another_program_had_the_port),
-    LINK_TEST(test_link__a_silent_port_is_reported_as_unanswered_not_refused),
-    LINK_TEST(test_link__frames_sent_just_before_a_close_are_delivered),
-    LINK_TEST(test_link__signals_do_not_lose_or_misroute_frames),
-    LINK_TEST(test_link__listening_on_a_taken_address_fails),
-    LINK_TEST(test_link__secret_keys_are_private),
-    LINK_TEST(test_link__a_port_can_be_opened_again_right_after_its_close),
-};
-
-UNIT_MAIN(tests);

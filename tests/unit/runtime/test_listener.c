@@ -133,9 +133,8 @@ static int raw_connect(const void *bytes, size_t len)
     return fd;
 }
 
-static void test_listener__slack_extends_the_handshake_timeout(void **state)
+TEST_WITH(test_listener__slack_extends_the_handshake_timeout, set_up, tear_down)
 {
-    (void)state;
     slack_ms = 500;
     listen_here();
 
@@ -149,9 +148,8 @@ static void test_listener__slack_extends_the_handshake_timeout(void **state)
     close(fd);
 }
 
-static void test_listener__every_connection_without_a_key_counts_as_refused(void **state)
+TEST_WITH(test_listener__every_connection_without_a_key_counts_as_refused, set_up, tear_down)
 {
-    (void)state;
     static const char http[] = "GET / HTTP/1.1\r\nHost: a-host-with-a-rather-long-name\r\n\r\n";
     static const uint8_t half[] = {0xff, 0, 0, 0, 0, 0, 0, 0, 1, 0x7f};
     static const uint8_t plain[64 + 2] = {0xff, [9] = 0x7f, 3, 0, 'P', 'L', 'A', 'I', 'N'};
@@ -175,9 +173,9 @@ static void test_listener__every_connection_without_a_key_counts_as_refused(void
     }
 }
 
-static void test_listener__an_authenticated_peer_that_leaves_does_not_count_as_refused(void **state)
+TEST_WITH(test_listener__an_authenticated_peer_that_leaves_does_not_count_as_refused, set_up,
+          tear_down)
 {
-    (void)state;
     listen_here();
     dial();
     wait_for(&ups, 1, 2000);
@@ -193,9 +191,8 @@ static void test_listener__an_authenticated_peer_that_leaves_does_not_count_as_r
 }
 
 /* ZeroMQ's I/O thread must not block on the monitor's pipe while it holds a lock. */
-static void test_listener__close_does_not_deadlock_after_a_flood_of_unread_events(void **state)
+TEST_WITH(test_listener__close_does_not_deadlock_after_a_flood_of_unread_events, set_up, tear_down)
 {
-    (void)state;
     unsigned flood = 0;
     listen_here();
 
@@ -251,16 +248,14 @@ static void flood_until_paused_and_reconnect(void)
     assert_int_equal(ups, 2);
 }
 
-static void test_listener__accepting_pauses_near_the_descriptor_limit_and_resumes(void **state)
+TEST_WITH(test_listener__accepting_pauses_near_the_descriptor_limit_and_resumes, set_up, tear_down)
 {
-    (void)state;
     flood_until_paused_and_reconnect();
 }
 
 /* Newer kernels let only a process with CAP_NET_ADMIN attach a filter to a TCP socket. */
-static void test_listener__accepting_pauses_without_privileges_too(void **state)
+TEST_WITH(test_listener__accepting_pauses_without_privileges_too, set_up, tear_down)
 {
-    (void)state;
     struct __user_cap_header_struct header = {.version = _LINUX_CAPABILITY_VERSION_3};
     struct __user_cap_data_struct sets[_LINUX_CAPABILITY_U32S_3] = {0};
     assert_int_equal(syscall(SYS_capget, &header, sets), 0);
@@ -269,17 +264,3 @@ static void test_listener__accepting_pauses_without_privileges_too(void **state)
 
     flood_until_paused_and_reconnect();
 }
-
-#define LISTENER_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test_setup_teardown(test_listener__slack_extends_the_handshake_timeout, set_up,
-                                    tear_down),
-    LISTENER_TEST(test_listener__every_connection_without_a_key_counts_as_refused),
-    LISTENER_TEST(test_listener__an_authenticated_peer_that_leaves_does_not_count_as_refused),
-    LISTENER_TEST(test_listener__close_does_not_deadlock_after_a_flood_of_unread_events),
-    LISTENER_TEST(test_listener__accepting_pauses_near_the_descriptor_limit_and_resumes),
-    LISTENER_TEST(test_listener__accepting_pauses_without_privileges_too),
-};
-
-UNIT_MAIN(tests);

@@ -103,9 +103,8 @@ static void commit(void)
     assert_true(before > 0);
 }
 
-static void test_logger__a_record_is_a_row_with_the_columns_of_the_schema(void **state)
+TEST_WITH(test_logger__a_record_is_a_row_with_the_columns_of_the_schema, set_up, tear_down)
 {
-    (void)state;
     put_tcd("pga", 1, 77, 13);
     commit();
 
@@ -137,9 +136,8 @@ static uint64_t rows(void)
     return n.tcd;
 }
 
-static void test_logger__the_row_count_includes_only_committed_rows(void **state)
+TEST_WITH(test_logger__the_row_count_includes_only_committed_rows, set_up, tear_down)
 {
-    (void)state;
     assert_int_equal(rows(), 0);
     put_tcd("pga", 1, 77, 13);
     assert_int_equal(rows(), 0); /* nothing is durable yet */
@@ -155,9 +153,8 @@ static void test_logger__the_row_count_includes_only_committed_rows(void **state
     assert_int_equal(rows(), 2);
 }
 
-static void test_logger__the_first_row_of_a_key_wins(void **state)
+TEST_WITH(test_logger__the_first_row_of_a_key_wins, set_up, tear_down)
 {
-    (void)state;
     put_tcd("pga", 1, 77, 13);
     commit();
     put_tcd("pgb", 9, 77, 27); /* the other PG side sends the same call with another disposition */
@@ -177,9 +174,8 @@ static void test_logger__the_first_row_of_a_key_wins(void **state)
     assert_int_equal(query("SELECT Outbox FROM Cursor WHERE Sender = 'pgb'"), 10);
 }
 
-static void test_logger__recovery_keys_continue_after_a_restart(void **state)
+TEST_WITH(test_logger__recovery_keys_continue_after_a_restart, set_up, tear_down)
 {
-    (void)state;
     put_tcd("pga", 1, 77, 13);
     put_tcd("pga", 2, 78, 13);
     commit();
@@ -193,9 +189,8 @@ static void test_logger__recovery_keys_continue_after_a_restart(void **state)
                      3);
 }
 
-static void test_logger__an_ordered_record_keeps_its_key_and_can_be_read_back(void **state)
+TEST_WITH(test_logger__an_ordered_record_keeps_its_key_and_can_be_read_back, set_up, tear_down)
 {
-    (void)state;
     /* Even keys are side A's, odd ones side B's. */
     static const int64_t keys[] = {1000, 1003, 1004};
     struct world_rows rows;
@@ -234,9 +229,8 @@ static void test_logger__an_ordered_record_keeps_its_key_and_can_be_read_back(vo
     assert_false(store_row_after(store, 0, (const int64_t[2]){3000, 1003}, &back));
 }
 
-static void test_logger__duplicate_agent_records_are_stored_once(void **state)
+TEST_WITH(test_logger__duplicate_agent_records_are_stored_once, set_up, tear_down)
 {
-    (void)state;
     for (unsigned i = 0; i < 2; i++) {
         a_record(MSG_RECORD_LOGOUT);
         msg.record_logout.wall_us = INT64_C(1795464900000000);
@@ -253,9 +247,8 @@ static void test_logger__duplicate_agent_records_are_stored_once(void **state)
     assert_int_equal(query("SELECT Value FROM Counter"), 2);
 }
 
-static void test_logger__every_row_has_its_checksum(void **state)
+TEST_WITH(test_logger__every_row_has_its_checksum, set_up, tear_down)
 {
-    (void)state;
     static const char *const tables[] = {"Termination_Call_Detail", "Agent_Logout",
                                          "Agent_State_Trace"};
     put_tcd("pga", 1, 77, 13);
@@ -288,9 +281,8 @@ static void test_logger__every_row_has_its_checksum(void **state)
     assert_int_equal(rows, 4);
 }
 
-static void test_logger__an_open_reader_does_not_block_a_commit(void **state)
+TEST_WITH(test_logger__an_open_reader_does_not_block_a_commit, set_up, tear_down)
 {
-    (void)state;
     sqlite3_stmt *s = NULL;
     put_tcd("pga", 1, 77, 13);
     put_tcd("pga", 2, 78, 13);
@@ -306,18 +298,3 @@ static void test_logger__an_open_reader_does_not_block_a_commit(void **state)
     print_message("a commit took %d us\n", (int)instant_since(loop_now(), begin).us);
     sqlite3_finalize(s);
 }
-
-#define LOGGER_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-static const struct CMUnitTest tests[] = {
-    LOGGER_TEST(test_logger__a_record_is_a_row_with_the_columns_of_the_schema),
-    LOGGER_TEST(test_logger__the_row_count_includes_only_committed_rows),
-    LOGGER_TEST(test_logger__the_first_row_of_a_key_wins),
-    LOGGER_TEST(test_logger__recovery_keys_continue_after_a_restart),
-    LOGGER_TEST(test_logger__an_ordered_record_keeps_its_key_and_can_be_read_back),
-    LOGGER_TEST(test_logger__duplicate_agent_records_are_stored_once),
-    LOGGER_TEST(test_logger__every_row_has_its_checksum),
-    LOGGER_TEST(test_logger__an_open_reader_does_not_block_a_commit),
-};
-
-UNIT_MAIN(tests);

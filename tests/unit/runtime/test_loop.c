@@ -39,9 +39,8 @@ static struct instant turn(void *context, struct instant now, struct duration by
 
 /* The cases: the long turn returns a deadline of now, one in the past, one that passes while it
  * runs, and one after its end. A turn that reads the clock after a stall returns the last kind. */
-static void test_loop__the_turn_after_a_long_turn_is_reported_as_late(void **state)
+TEST(test_loop__the_turn_after_a_long_turn_is_reported_as_late)
 {
-    (void)state;
     static const int64_t cases[] = {0, -5000000, 1000, 10 * LONG_US};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         assert_int_equal(loop_init(&loop), ERR_OK);
@@ -60,9 +59,8 @@ static void test_loop__the_turn_after_a_long_turn_is_reported_as_late(void **sta
     }
 }
 
-static void test_loop__cpu_time_does_not_count_as_a_stall(void **state)
+TEST(test_loop__cpu_time_does_not_count_as_a_stall)
 {
-    (void)state;
     assert_int_equal(loop_init(&loop), ERR_OK);
     loop.turn = turn;
     loop.deadline = loop_now();
@@ -77,10 +75,3 @@ static void test_loop__cpu_time_does_not_count_as_a_stall(void **state)
     assert_true(late[1].us >= LONG_US);
     assert_true(loop.still.us <= late[1].us - LONG_US);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_loop__the_turn_after_a_long_turn_is_reported_as_late),
-    cmocka_unit_test(test_loop__cpu_time_does_not_count_as_a_stall),
-};
-
-UNIT_MAIN(tests);

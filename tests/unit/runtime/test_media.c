@@ -80,9 +80,8 @@ static void order(uint32_t device, uint64_t call, uint32_t peer)
     media_order(media, loop_now(), &o);
 }
 
-static void test_media__two_parties_receive_each_others_datagrams(void **state)
+TEST_WITH(test_media__two_parties_receive_each_others_datagrams, set_up, tear_down)
 {
-    (void)state;
     order(1, 7, 2);
     order(2, 7, 1);
     pass(1000);
@@ -101,9 +100,8 @@ static void test_media__two_parties_receive_each_others_datagrams(void **state)
     assert_int_equal(media_counted(media).flows, 0);
 }
 
-static void test_media__silence_is_reported_once_and_a_gap_is_measured(void **state)
+TEST_WITH(test_media__silence_is_reported_once_and_a_gap_is_measured, set_up, tear_down)
 {
-    (void)state;
     order(1, 7, 2);
     order(2, 7, 1);
     pass(200);
@@ -127,9 +125,8 @@ static void test_media__silence_is_reported_once_and_a_gap_is_measured(void **st
 }
 
 /* Both parties run in this process, so while it is stalled neither sends. */
-static void test_media__a_stall_of_this_process_is_not_reported_as_silence(void **state)
+TEST_WITH(test_media__a_stall_of_this_process_is_not_reported_as_silence, set_up, tear_down)
 {
-    (void)state;
     order(1, 7, 2);
     order(2, 7, 1);
     order(3, 8, 4); /* device 4 never sends */
@@ -151,9 +148,8 @@ static void test_media__a_stall_of_this_process_is_not_reported_as_silence(void 
 }
 
 /* Datagrams that arrive evenly while the loop does not read are read in one batch afterwards. */
-static void test_media__gaps_are_measured_between_arrivals_not_reads(void **state)
+TEST_WITH(test_media__gaps_are_measured_between_arrivals_not_reads, set_up, tear_down)
 {
-    (void)state;
     order(1, 7, 2);
     order(2, 7, 1);
     pass(200);
@@ -199,9 +195,8 @@ static void begin_calls(uint32_t n)
     }
 }
 
-static void test_media__a_burst_larger_than_the_buffer_is_no_loss(void **state)
+TEST_WITH(test_media__a_burst_larger_than_the_buffer_is_no_loss, set_up, tear_down)
 {
-    (void)state;
     begin_calls(CALLS_LOAD);
     shrink_buffer(65536);
 
@@ -214,9 +209,8 @@ static void test_media__a_burst_larger_than_the_buffer_is_no_loss(void **state)
     assert_true(counts.received >= 4 * 2 * CALLS_LOAD);
 }
 
-static void test_media__datagrams_dropped_by_the_kernel_are_counted(void **state)
+TEST_WITH(test_media__datagrams_dropped_by_the_kernel_are_counted, set_up, tear_down)
 {
-    (void)state;
     begin_calls(20);
     shrink_buffer(1); /* the kernel's minimum holds two or three datagrams */
     pass(200);
@@ -226,9 +220,8 @@ static void test_media__datagrams_dropped_by_the_kernel_are_counted(void **state
     assert_true(counts.received + counts.dropped <= counts.sent);
 }
 
-static void test_media__flows_keep_their_spacing_after_a_stall(void **state)
+TEST_WITH(test_media__flows_keep_their_spacing_after_a_stall, set_up, tear_down)
 {
-    (void)state;
     struct instant begin = loop_now();
     struct media_order o = {.device = {1}, .call = {7}, .peer = {2}};
     media_order(media, begin, &o);
@@ -244,9 +237,8 @@ static void test_media__flows_keep_their_spacing_after_a_stall(void **state)
     assert_int_equal(instant_since(media_deadline(media), begin).us, 170000);
 }
 
-static void test_media__a_three_party_conference_has_six_flows(void **state)
+TEST_WITH(test_media__a_three_party_conference_has_six_flows, set_up, tear_down)
 {
-    (void)state;
     for (uint32_t a = 1; a <= 3; a++) {
         for (uint32_t b = 1; b <= 3; b++) {
             if (a != b) {
@@ -264,17 +256,15 @@ static void test_media__a_three_party_conference_has_six_flows(void **state)
     assert_int_equal(media_counted(media).flows, 4);
 }
 
-static void test_media__a_flow_to_a_device_without_a_fleet_is_not_started(void **state)
+TEST_WITH(test_media__a_flow_to_a_device_without_a_fleet_is_not_started, set_up, tear_down)
 {
-    (void)state;
     order(1, 9, 99999);
     assert_int_equal(media_counted(media).flows, 0);
     assert_true(media_counted(media).nowhere == 1);
 }
 
-static void test_media__hundreds_of_flows_are_sent_on_time_and_received(void **state)
+TEST_WITH(test_media__hundreds_of_flows_are_sent_on_time_and_received, set_up, tear_down)
 {
-    (void)state;
     struct rusage before, after;
     begin_calls(CALLS_LOAD);
 
@@ -293,20 +283,3 @@ static void test_media__hundreds_of_flows_are_sent_on_time_and_received(void **s
     assert_true(counts.sent >= 2 * CALLS_LOAD * 36);
     assert_true(counts.received >= counts.sent * 99 / 100);
 }
-
-#define MEDIA_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-static const struct CMUnitTest tests[] = {
-    MEDIA_TEST(test_media__two_parties_receive_each_others_datagrams),
-    MEDIA_TEST(test_media__silence_is_reported_once_and_a_gap_is_measured),
-    MEDIA_TEST(test_media__a_stall_of_this_process_is_not_reported_as_silence),
-    MEDIA_TEST(test_media__gaps_are_measured_between_arrivals_not_reads),
-    MEDIA_TEST(test_media__a_burst_larger_than_the_buffer_is_no_loss),
-    MEDIA_TEST(test_media__datagrams_dropped_by_the_kernel_are_counted),
-    MEDIA_TEST(test_media__flows_keep_their_spacing_after_a_stall),
-    MEDIA_TEST(test_media__a_three_party_conference_has_six_flows),
-    MEDIA_TEST(test_media__a_flow_to_a_device_without_a_fleet_is_not_started),
-    MEDIA_TEST(test_media__hundreds_of_flows_are_sent_on_time_and_received),
-};
-
-UNIT_MAIN(tests);

@@ -139,10 +139,9 @@ static uint32_t number_at(const uint8_t *at, int bytes)
     return v;
 }
 
-static void test_media_rtp__a_sip_peer_gets_a_tone_in_packets_of_20_ms(void **state)
+TEST_WITH(test_media_rtp__a_sip_peer_gets_a_tone_in_packets_of_20_ms, set_up, tear_down)
 {
     uint8_t first[RTP_PACKET_MAX + 1], second[RTP_PACKET_MAX + 1];
-    (void)state;
     const int phone = open_peer(host(200, PHONE_PORT));
     order(1, desk, host(200, PHONE_PORT));
     next_turn();
@@ -164,10 +163,9 @@ static void test_media_rtp__a_sip_peer_gets_a_tone_in_packets_of_20_ms(void **st
     close(phone);
 }
 
-static void test_media_rtp__a_flow_waits_for_an_address_and_follows_it(void **state)
+TEST_WITH(test_media_rtp__a_flow_waits_for_an_address_and_follows_it, set_up, tear_down)
 {
     uint8_t packet[RTP_PACKET_MAX + 1];
-    (void)state;
     const int phone = open_peer(host(200, PHONE_PORT));
     order(1, desk, (struct endpoint){0});
     next_turn();
@@ -182,9 +180,8 @@ static void test_media_rtp__a_flow_waits_for_an_address_and_follows_it(void **st
     close(phone);
 }
 
-static void test_media_rtp__a_peer_is_known_by_its_port_and_then_its_stream(void **state)
+TEST_WITH(test_media_rtp__a_peer_is_known_by_its_port_and_then_its_stream, set_up, tear_down)
 {
-    (void)state;
     const int phone = open_peer(host(201, PHONE_PORT));
     const int same_port = open_peer(host(202, PHONE_PORT));
     const int other_port = open_peer(host(200, PHONE_PORT + 2));
@@ -202,9 +199,8 @@ static void test_media_rtp__a_peer_is_known_by_its_port_and_then_its_stream(void
     close(other_port);
 }
 
-static void test_media_rtp__calls_on_one_port_are_told_apart_by_ssrc(void **state)
+TEST_WITH(test_media_rtp__calls_on_one_port_are_told_apart_by_ssrc, set_up, tear_down)
 {
-    (void)state;
     const int trunk = open_peer(host(200, PHONE_PORT));
     order(1, desk, host(200, PHONE_PORT));
     speak(trunk, 1);
@@ -218,10 +214,9 @@ static void test_media_rtp__calls_on_one_port_are_told_apart_by_ssrc(void **stat
     close(trunk);
 }
 
-static void test_media_rtp__only_rtp_counts_as_speech(void **state)
+TEST_WITH(test_media_rtp__only_rtp_counts_as_speech, set_up, tear_down)
 {
     static const uint8_t rtcp[28] = {0x80, 200}, stun[20] = {0, 1}, short_one[11] = {0x80};
-    (void)state;
     const int phone = open_peer(host(200, PHONE_PORT));
     order(1, desk, host(200, PHONE_PORT));
 
@@ -232,9 +227,8 @@ static void test_media_rtp__only_rtp_counts_as_speech(void **state)
     close(phone);
 }
 
-static void test_media_rtp__silence_of_a_sip_peer_is_repeated_until_it_resumes(void **state)
+TEST_WITH(test_media_rtp__silence_of_a_sip_peer_is_repeated_until_it_resumes, set_up, tear_down)
 {
-    (void)state;
     const int phone = open_peer(host(200, PHONE_PORT));
     order(1, desk, host(200, PHONE_PORT));
     for (int turns = 0; reports_n < 2 && turns < 2000; turns++) {
@@ -250,7 +244,7 @@ static void test_media_rtp__silence_of_a_sip_peer_is_repeated_until_it_resumes(v
     close(phone);
 }
 
-static void test_media_rtp__a_fleet_of_an_older_release_is_answered_in_its_form(void **state)
+TEST_WITH(test_media_rtp__a_fleet_of_an_older_release_is_answered_in_its_form, set_up, tear_down)
 {
     const struct {
         uint8_t version, kind;
@@ -259,7 +253,6 @@ static void test_media_rtp__a_fleet_of_an_older_release_is_answered_in_its_form(
         uint64_t call;
     } old = {.version = 0x80, .from = 2, .to = 1, .call = 1};
     uint8_t packet[RTP_PACKET_MAX + 1];
-    (void)state;
     topology.phones[1].fleet.v = 1; /* any other process: the test listens at its address */
     const int fleet = open_peer(host(topology.procs[0].host, MEDIA_PORT));
     order(1, (struct device_id){2}, (struct endpoint){0});
@@ -276,17 +269,3 @@ static void test_media_rtp__a_fleet_of_an_older_release_is_answered_in_its_form(
     assert_int_equal(heard_by(1), 1);
     close(fleet);
 }
-
-#define MEDIA_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-static const struct CMUnitTest tests[] = {
-    MEDIA_TEST(test_media_rtp__a_sip_peer_gets_a_tone_in_packets_of_20_ms),
-    MEDIA_TEST(test_media_rtp__a_flow_waits_for_an_address_and_follows_it),
-    MEDIA_TEST(test_media_rtp__a_peer_is_known_by_its_port_and_then_its_stream),
-    MEDIA_TEST(test_media_rtp__calls_on_one_port_are_told_apart_by_ssrc),
-    MEDIA_TEST(test_media_rtp__only_rtp_counts_as_speech),
-    MEDIA_TEST(test_media_rtp__silence_of_a_sip_peer_is_repeated_until_it_resumes),
-    MEDIA_TEST(test_media_rtp__a_fleet_of_an_older_release_is_answered_in_its_form),
-};
-
-UNIT_MAIN(tests);

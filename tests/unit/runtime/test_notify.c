@@ -63,9 +63,8 @@ static const char *next_message(int ms)
     return message;
 }
 
-static void test_notify__ready_is_sent_in_the_first_turn_of_the_loop(void **state)
+TEST_WITH(test_notify__ready_is_sent_in_the_first_turn_of_the_loop, set_up, tear_down)
 {
-    (void)state;
     notify_begin(&notify, &loop);
     assert_string_equal(next_message(0), "");
 
@@ -73,9 +72,8 @@ static void test_notify__ready_is_sent_in_the_first_turn_of_the_loop(void **stat
     assert_string_equal(next_message(0), "READY=1\nWATCHDOG=1");
 }
 
-static void test_notify__a_running_loop_sends_keepalives(void **state)
+TEST_WITH(test_notify__a_running_loop_sends_keepalives, set_up, tear_down)
 {
-    (void)state;
     notify_begin(&notify, &loop);
     uv_run(&loop, UV_RUN_NOWAIT);
     assert_string_equal(next_message(0), "READY=1\nWATCHDOG=1");
@@ -86,18 +84,16 @@ static void test_notify__a_running_loop_sends_keepalives(void **state)
     }
 }
 
-static void test_notify__a_hanging_loop_sends_no_keepalives(void **state)
+TEST_WITH(test_notify__a_hanging_loop_sends_no_keepalives, set_up, tear_down)
 {
-    (void)state;
     notify_begin(&notify, &loop);
     uv_run(&loop, UV_RUN_NOWAIT);
     assert_string_equal(next_message(0), "READY=1\nWATCHDOG=1");
     assert_string_equal(next_message(QUIET_MS), "");
 }
 
-static void test_notify__without_a_watchdog_no_keepalives_are_sent(void **state)
+TEST_WITH(test_notify__without_a_watchdog_no_keepalives_are_sent, set_up, tear_down)
 {
-    (void)state;
     unsetenv("WATCHDOG_USEC");
     notify_begin(&notify, &loop);
     uv_run(&loop, UV_RUN_DEFAULT); /* returns, because no timer is left */
@@ -106,9 +102,8 @@ static void test_notify__without_a_watchdog_no_keepalives_are_sent(void **state)
     assert_string_equal(next_message(0), "");
 }
 
-static void test_notify__stopping_is_the_last_notification(void **state)
+TEST_WITH(test_notify__stopping_is_the_last_notification, set_up, tear_down)
 {
-    (void)state;
     notify_begin(&notify, &loop);
     uv_run(&loop, UV_RUN_NOWAIT);
 
@@ -120,25 +115,8 @@ static void test_notify__stopping_is_the_last_notification(void **state)
     assert_string_equal(next_message(0), "");
 }
 
-static void test_notify__status_is_one_line(void **state)
+TEST_WITH(test_notify__status_is_one_line, set_up, tear_down)
 {
-    (void)state;
     notify_status("sub1 follows pub in term 7");
     assert_string_equal(next_message(0), "STATUS=sub1 follows pub in term 7");
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test_setup_teardown(test_notify__ready_is_sent_in_the_first_turn_of_the_loop,
-                                    set_up, tear_down),
-    cmocka_unit_test_setup_teardown(test_notify__a_running_loop_sends_keepalives, set_up,
-                                    tear_down),
-    cmocka_unit_test_setup_teardown(test_notify__a_hanging_loop_sends_no_keepalives, set_up,
-                                    tear_down),
-    cmocka_unit_test_setup_teardown(test_notify__without_a_watchdog_no_keepalives_are_sent, set_up,
-                                    tear_down),
-    cmocka_unit_test_setup_teardown(test_notify__stopping_is_the_last_notification, set_up,
-                                    tear_down),
-    cmocka_unit_test_setup_teardown(test_notify__status_is_one_line, set_up, tear_down),
-};
-
-UNIT_MAIN(tests);

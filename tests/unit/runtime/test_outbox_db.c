@@ -79,9 +79,8 @@ static void restore(void)
     store_free(&s);
 }
 
-static void test_outbox_db__committed_records_are_restored_in_order(void **state)
+TEST_WITH(test_outbox_db__committed_records_are_restored_in_order, set_up, tear_down)
 {
-    (void)state;
     struct store *s = open_outbox();
     for (uint64_t i = 1; i <= 100; i++) {
         assert_true(put(s, i) == i);
@@ -97,9 +96,8 @@ static void test_outbox_db__committed_records_are_restored_in_order(void **state
     assert_true(first_number == 1);
 }
 
-static void test_outbox_db__trimmed_records_are_not_restored(void **state)
+TEST_WITH(test_outbox_db__trimmed_records_are_not_restored, set_up, tear_down)
 {
-    (void)state;
     struct store *s = open_outbox();
     for (uint64_t i = 1; i <= 10; i++) {
         put(s, i);
@@ -113,9 +111,8 @@ static void test_outbox_db__trimmed_records_are_not_restored(void **state)
     assert_true(first_number == 8);
 }
 
-static void test_outbox_db__uncommitted_records_are_not_restored(void **state)
+TEST_WITH(test_outbox_db__uncommitted_records_are_not_restored, set_up, tear_down)
 {
-    (void)state;
     struct store *s = open_outbox();
     put(s, 1);
     store_free(&s);
@@ -124,9 +121,8 @@ static void test_outbox_db__uncommitted_records_are_not_restored(void **state)
     assert_int_equal(numbers_n, 0);
 }
 
-static void test_outbox_db__only_the_last_grant_of_each_pair_is_kept(void **state)
+TEST_WITH(test_outbox_db__only_the_last_grant_of_each_pair_is_kept, set_up, tear_down)
 {
-    (void)state;
     struct store *s = open_outbox();
     for (uint32_t epoch = 1; epoch <= 3; epoch++) {
         for (uint32_t pair = 5000; pair < 5002; pair++) {
@@ -156,9 +152,8 @@ static void full_disk(bool on)
     log_setup("test", LOG_ERROR);
 }
 
-static void test_outbox_db__a_commit_is_retried_after_a_full_disk(void **state)
+TEST_WITH(test_outbox_db__a_commit_is_retried_after_a_full_disk, set_up, tear_down)
 {
-    (void)state;
     struct store *s = open_outbox();
     struct instant now = loop_now();
 
@@ -179,9 +174,8 @@ static void test_outbox_db__a_commit_is_retried_after_a_full_disk(void **state)
     assert_int_equal(numbers_n, 100);
 }
 
-static void test_outbox_db__the_last_commit_retries_without_waiting(void **state)
+TEST_WITH(test_outbox_db__the_last_commit_retries_without_waiting, set_up, tear_down)
 {
-    (void)state;
     struct store *s = open_outbox();
     struct instant now = loop_now();
     full_disk(true);
@@ -206,9 +200,8 @@ static void change(const char *sql)
     sqlite3_close(db);
 }
 
-static void test_outbox_db__a_changed_byte_is_detected(void **state)
+TEST_WITH(test_outbox_db__a_changed_byte_is_detected, set_up, tear_down)
 {
-    (void)state;
     struct store *s = open_outbox();
     put(s, 1);
     assert_true(store_commit(s, loop_now(), no_trace, NULL) == 1);
@@ -222,9 +215,8 @@ static void test_outbox_db__a_changed_byte_is_detected(void **state)
     store_free(&s);
 }
 
-static void test_outbox_db__a_foreign_or_invalid_file_is_refused(void **state)
+TEST_WITH(test_outbox_db__a_foreign_or_invalid_file_is_refused, set_up, tear_down)
 {
-    (void)state;
     char path[128];
     struct store *s = NULL;
     change("CREATE TABLE Theirs (Something TEXT)");
@@ -241,9 +233,8 @@ static void test_outbox_db__a_foreign_or_invalid_file_is_refused(void **state)
 }
 
 /* Kill a process while it stores: every record that it reported as durable must be restored. */
-static void test_outbox_db__a_kill_loses_nothing_that_was_acknowledged(void **state)
+TEST_WITH(test_outbox_db__a_kill_loses_nothing_that_was_acknowledged, set_up, tear_down)
 {
-    (void)state;
     uint64_t base = 0;
     for (unsigned round = 0; round < 5; round++) {
         int fds[2];
@@ -282,19 +273,3 @@ static void test_outbox_db__a_kill_loses_nothing_that_was_acknowledged(void **st
     }
     print_message("%u records\n", numbers_n);
 }
-
-#define OUTBOX_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-static const struct CMUnitTest tests[] = {
-    OUTBOX_TEST(test_outbox_db__committed_records_are_restored_in_order),
-    OUTBOX_TEST(test_outbox_db__trimmed_records_are_not_restored),
-    OUTBOX_TEST(test_outbox_db__uncommitted_records_are_not_restored),
-    OUTBOX_TEST(test_outbox_db__only_the_last_grant_of_each_pair_is_kept),
-    OUTBOX_TEST(test_outbox_db__a_commit_is_retried_after_a_full_disk),
-    OUTBOX_TEST(test_outbox_db__the_last_commit_retries_without_waiting),
-    OUTBOX_TEST(test_outbox_db__a_changed_byte_is_detected),
-    OUTBOX_TEST(test_outbox_db__a_foreign_or_invalid_file_is_refused),
-    OUTBOX_TEST(test_outbox_db__a_kill_loses_nothing_that_was_acknowledged),
-};
-
-UNIT_MAIN(tests);

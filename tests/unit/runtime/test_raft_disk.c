@@ -155,9 +155,8 @@ static void assert_accepted(const char *folder, const char *warning)
     }
 }
 
-static void test_raft_disk__the_files_left_by_a_crash_are_accepted(void **state)
+TEST(test_raft_disk__the_files_left_by_a_crash_are_accepted)
 {
-    (void)state;
     char folder[200];
     struct cluster *c = node_with_entries(20);
 
@@ -169,17 +168,15 @@ static void test_raft_disk__the_files_left_by_a_crash_are_accepted(void **state)
     cluster_free(c);
 }
 
-static void test_raft_disk__an_empty_folder_is_accepted(void **state)
+TEST(test_raft_disk__an_empty_folder_is_accepted)
 {
-    (void)state;
     struct cluster *c = cluster_new(1, PHONES);
     assert_accepted(c->nodes[0].folder, "");
     cluster_free(c);
 }
 
-static void test_raft_disk__a_torn_last_write_is_cut_with_a_warning(void **state)
+TEST(test_raft_disk__a_torn_last_write_is_cut_with_a_warning)
 {
-    (void)state;
     char folder[200], path[512];
     struct cluster *c = node_with_entries(20);
     crash_copy(c, folder);
@@ -190,9 +187,8 @@ static void test_raft_disk__a_torn_last_write_is_cut_with_a_warning(void **state
     cluster_free(c);
 }
 
-static void test_raft_disk__a_hole_in_an_open_segment_is_refused(void **state)
+TEST(test_raft_disk__a_hole_in_an_open_segment_is_refused)
 {
-    (void)state;
     char folder[200], path[512];
     struct cluster *c = node_with_entries(20);
     crash_copy(c, folder);
@@ -203,9 +199,8 @@ static void test_raft_disk__a_hole_in_an_open_segment_is_refused(void **state)
     cluster_free(c);
 }
 
-static void test_raft_disk__a_log_that_ends_below_the_mark_is_refused(void **state)
+TEST(test_raft_disk__a_log_that_ends_below_the_mark_is_refused)
 {
-    (void)state;
     char folder[200], path[512];
     struct cluster *c = node_with_entries(20);
     cluster_until(c, NULL, 1200); /* the mark is updated within half a second */
@@ -218,9 +213,8 @@ static void test_raft_disk__a_log_that_ends_below_the_mark_is_refused(void **sta
     cluster_free(c);
 }
 
-static void test_raft_disk__a_damaged_closed_segment_is_refused(void **state)
+TEST(test_raft_disk__a_damaged_closed_segment_is_refused)
 {
-    (void)state;
     char folder[200], path[512];
     struct cluster *c = node_with_entries(20);
     cluster_kill(c, 0);
@@ -238,9 +232,8 @@ static void test_raft_disk__a_damaged_closed_segment_is_refused(void **state)
     cluster_free(c);
 }
 
-static void test_raft_disk__a_missing_segment_is_refused(void **state)
+TEST(test_raft_disk__a_missing_segment_is_refused)
 {
-    (void)state;
     char folder[200], path[512];
     struct cluster *c = node_with_entries(20);
     cluster_kill(c, 0);
@@ -252,9 +245,8 @@ static void test_raft_disk__a_missing_segment_is_refused(void **state)
     cluster_free(c);
 }
 
-static void test_raft_disk__a_bad_snapshot_is_refused(void **state)
+TEST(test_raft_disk__a_bad_snapshot_is_refused)
 {
-    (void)state;
     char folder[200], path[512];
     struct cluster *c = node_with_entries(1100);
     cluster_kill(c, 0);
@@ -274,9 +266,8 @@ static void test_raft_disk__a_bad_snapshot_is_refused(void **state)
     cluster_free(c);
 }
 
-static void test_raft_disk__a_damaged_mark_is_refused(void **state)
+TEST(test_raft_disk__a_damaged_mark_is_refused)
 {
-    (void)state;
     char folder[200], path[512];
     struct cluster *c = node_with_entries(5);
     crash_copy(c, folder);
@@ -288,9 +279,8 @@ static void test_raft_disk__a_damaged_mark_is_refused(void **state)
 }
 
 /* An empty mark file means that the disk was full when the file was created. */
-static void test_raft_disk__an_empty_mark_file_counts_as_missing(void **state)
+TEST(test_raft_disk__an_empty_mark_file_counts_as_missing)
 {
-    (void)state;
     char folder[200], path[512], text[RAFT_DISK_TEXT_LEN];
     struct cluster *c = node_with_entries(5);
     crash_copy(c, folder);
@@ -313,9 +303,8 @@ static void overwrite(const char *folder, const char *name, const char *text, si
     close(fd);
 }
 
-static void test_raft_disk__metadata_that_is_garbage_is_refused(void **state)
+TEST(test_raft_disk__metadata_that_is_garbage_is_refused)
 {
-    (void)state;
     static const char garbage[40] = "this is no metadata, whatever it may be";
     char folder[200];
     struct cluster *c = node_with_entries(5);
@@ -329,9 +318,8 @@ static void test_raft_disk__metadata_that_is_garbage_is_refused(void **state)
     cluster_free(c);
 }
 
-static void test_raft_disk__one_truncated_metadata_file_is_accepted(void **state)
+TEST(test_raft_disk__one_truncated_metadata_file_is_accepted)
 {
-    (void)state;
     char folder[200], path[512];
     struct cluster *c = node_with_entries(5);
     crash_copy(c, folder);
@@ -353,9 +341,8 @@ static void test_raft_disk__one_truncated_metadata_file_is_accepted(void **state
     cluster_free(c);
 }
 
-static void test_raft_disk__a_log_without_a_term_is_refused(void **state)
+TEST(test_raft_disk__a_log_without_a_term_is_refused)
 {
-    (void)state;
     char folder[200];
     struct cluster *c = node_with_entries(5);
     crash_copy(c, folder);
@@ -366,9 +353,8 @@ static void test_raft_disk__a_log_without_a_term_is_refused(void **state)
     cluster_free(c);
 }
 
-static void test_raft_disk__a_term_older_than_the_log_is_refused(void **state)
+TEST(test_raft_disk__a_term_older_than_the_log_is_refused)
 {
-    (void)state;
     char folder[200];
     char bytes[32] = {1, [8] = 9}; /* version 9, term 0 */
     struct cluster *c = node_with_entries(5);
@@ -379,9 +365,8 @@ static void test_raft_disk__a_term_older_than_the_log_is_refused(void **state)
     cluster_free(c);
 }
 
-static void test_raft_disk__an_impossibly_high_term_is_refused(void **state)
+TEST(test_raft_disk__an_impossibly_high_term_is_refused)
 {
-    (void)state;
     const char bytes[32] = {1, [8] = 99, [23] = 16};
     char folder[200];
     struct cluster *c = node_with_entries(5);
@@ -392,9 +377,8 @@ static void test_raft_disk__an_impossibly_high_term_is_refused(void **state)
     cluster_free(c);
 }
 
-static void test_raft_disk__unrelated_files_are_ignored(void **state)
+TEST(test_raft_disk__unrelated_files_are_ignored)
 {
-    (void)state;
     char folder[200];
     struct cluster *c = node_with_entries(5);
     crash_copy(c, folder);
@@ -408,24 +392,3 @@ static void test_raft_disk__unrelated_files_are_ignored(void **state)
     assert_refused(folder, "0000000000000900-", "gap");
     cluster_free(c);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_raft_disk__an_empty_folder_is_accepted),
-    cmocka_unit_test(test_raft_disk__the_files_left_by_a_crash_are_accepted),
-    cmocka_unit_test(test_raft_disk__a_torn_last_write_is_cut_with_a_warning),
-    cmocka_unit_test(test_raft_disk__a_hole_in_an_open_segment_is_refused),
-    cmocka_unit_test(test_raft_disk__a_log_that_ends_below_the_mark_is_refused),
-    cmocka_unit_test(test_raft_disk__a_damaged_closed_segment_is_refused),
-    cmocka_unit_test(test_raft_disk__a_missing_segment_is_refused),
-    cmocka_unit_test(test_raft_disk__a_bad_snapshot_is_refused),
-    cmocka_unit_test(test_raft_disk__a_damaged_mark_is_refused),
-    cmocka_unit_test(test_raft_disk__an_empty_mark_file_counts_as_missing),
-    cmocka_unit_test(test_raft_disk__metadata_that_is_garbage_is_refused),
-    cmocka_unit_test(test_raft_disk__one_truncated_metadata_file_is_accepted),
-    cmocka_unit_test(test_raft_disk__a_log_without_a_term_is_refused),
-    cmocka_unit_test(test_raft_disk__a_term_older_than_the_log_is_refused),
-    cmocka_unit_test(test_raft_disk__an_impossibly_high_term_is_refused),
-    cmocka_unit_test(test_raft_disk__unrelated_files_are_ignored),
-};
-
-UNIT_MAIN(tests);

@@ -39,9 +39,8 @@ static enum err admit(const struct ends *e)
     return raft_greeting_admit(&e->listener, e->proof);
 }
 
-static void test_raft_greeting__two_nodes_of_one_cluster_authenticate_each_other(void **state)
+TEST(test_raft_greeting__two_nodes_of_one_cluster_authenticate_each_other)
 {
-    (void)state;
     struct ends e;
     begin_handshake(&e);
 
@@ -53,9 +52,8 @@ static void test_raft_greeting__two_nodes_of_one_cluster_authenticate_each_other
     assert_string_equal(e.listener.peer->address, "127.0.0.1:1");
 }
 
-static void test_raft_greeting__every_flipped_bit_is_refused(void **state)
+TEST(test_raft_greeting__every_flipped_bit_is_refused)
 {
-    (void)state;
     struct ends e;
     unsigned refused = 0;
 
@@ -83,9 +81,8 @@ static void test_raft_greeting__every_flipped_bit_is_refused(void **state)
     assert_int_equal(refused, 8 * (48 + 72 + 32));
 }
 
-static void test_raft_greeting__a_node_id_with_the_wrong_key_is_refused(void **state)
+TEST(test_raft_greeting__a_node_id_with_the_wrong_key_is_refused)
 {
-    (void)state;
     struct ends e;
     begin_handshake(&e);
 
@@ -100,9 +97,8 @@ static void test_raft_greeting__a_node_id_with_the_wrong_key_is_refused(void **s
     assert_int_equal(admit(&e), ERR_PERMISSION);
 }
 
-static void test_raft_greeting__an_answer_cannot_be_replayed_as_a_proof(void **state)
+TEST(test_raft_greeting__an_answer_cannot_be_replayed_as_a_proof)
 {
-    (void)state;
     struct ends e;
     begin_handshake(&e);
     assert_int_equal(answer(&e), ERR_OK);
@@ -111,9 +107,8 @@ static void test_raft_greeting__an_answer_cannot_be_replayed_as_a_proof(void **s
     assert_int_equal(admit(&e), ERR_PERMISSION);
 }
 
-static void test_raft_greeting__a_proof_is_valid_for_one_handshake_only(void **state)
+TEST(test_raft_greeting__a_proof_is_valid_for_one_handshake_only)
 {
-    (void)state;
     struct ends e;
     begin_handshake(&e);
     assert_int_equal(answer(&e), ERR_OK);
@@ -123,9 +118,8 @@ static void test_raft_greeting__a_proof_is_valid_for_one_handshake_only(void **s
     assert_int_equal(admit(&e), ERR_PERMISSION);
 }
 
-static void test_raft_greeting__unknown_ids_and_the_listeners_own_id_are_refused(void **state)
+TEST(test_raft_greeting__unknown_ids_and_the_listeners_own_id_are_refused)
 {
-    (void)state;
     struct ends e;
     static const uint64_t ids[] = {0, LISTENER, OUTSIDER, 0x10001, UINT64_MAX};
     for (unsigned i = 0; i < sizeof ids / sizeof ids[0]; i++) {
@@ -137,9 +131,8 @@ static void test_raft_greeting__unknown_ids_and_the_listeners_own_id_are_refused
     }
 }
 
-static void test_raft_greeting__another_version_and_garbage_give_different_errors(void **state)
+TEST(test_raft_greeting__another_version_and_garbage_give_different_errors)
 {
-    (void)state;
     struct ends e;
     begin_handshake(&e);
 
@@ -150,9 +143,8 @@ static void test_raft_greeting__another_version_and_garbage_give_different_error
     assert_int_equal(answer(&e), ERR_INVALID);
 }
 
-static void test_raft_greeting__an_invalid_public_key_is_refused(void **state)
+TEST(test_raft_greeting__an_invalid_public_key_is_refused)
 {
-    (void)state;
     struct raft_greeting_peers book = {.self = {DIALLER}};
     uint8_t zeros[RAFT_GREETING_KEY_LEN] = {0};
     struct raft_keys own = raft_keys_of(DIALLER);
@@ -161,16 +153,3 @@ static void test_raft_greeting__an_invalid_public_key_is_refused(void **state)
                      ERR_INVALID);
     assert_int_equal(book.n, 0);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_raft_greeting__two_nodes_of_one_cluster_authenticate_each_other),
-    cmocka_unit_test(test_raft_greeting__every_flipped_bit_is_refused),
-    cmocka_unit_test(test_raft_greeting__a_node_id_with_the_wrong_key_is_refused),
-    cmocka_unit_test(test_raft_greeting__an_answer_cannot_be_replayed_as_a_proof),
-    cmocka_unit_test(test_raft_greeting__a_proof_is_valid_for_one_handshake_only),
-    cmocka_unit_test(test_raft_greeting__unknown_ids_and_the_listeners_own_id_are_refused),
-    cmocka_unit_test(test_raft_greeting__another_version_and_garbage_give_different_errors),
-    cmocka_unit_test(test_raft_greeting__an_invalid_public_key_is_refused),
-};
-
-UNIT_MAIN(tests);

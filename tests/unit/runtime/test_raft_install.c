@@ -79,7 +79,7 @@ static uint64_t generation_after_resume(const struct fixture *w)
     return stamp.generation;
 }
 
-static void test_raft_install__libraft_reads_back_what_was_installed(void **state)
+TEST_WITH(test_raft_install__libraft_reads_back_what_was_installed, setup, teardown)
 {
     struct fixture *w = *state;
     char text[RAFT_READ_TEXT_LEN];
@@ -100,7 +100,7 @@ static void test_raft_install__libraft_reads_back_what_was_installed(void **stat
     raft_image_deinit(&read.image);
 }
 
-static void test_raft_install__an_exchange_that_has_not_begun_is_discarded(void **state)
+TEST_WITH(test_raft_install__an_exchange_that_has_not_begun_is_discarded, setup, teardown)
 {
     struct fixture *w = *state;
     install(w, "raft", 1);
@@ -108,7 +108,7 @@ static void test_raft_install__an_exchange_that_has_not_begun_is_discarded(void 
     assert_int_equal(generation_after_resume(w), 1);
 }
 
-static void test_raft_install__an_exchange_that_has_begun_is_finished(void **state)
+TEST_WITH(test_raft_install__an_exchange_that_has_begun_is_finished, setup, teardown)
 {
     struct fixture *w = *state;
     install(w, "raft" RAFT_INSTALL_OLD, 1);
@@ -116,7 +116,7 @@ static void test_raft_install__an_exchange_that_has_begun_is_finished(void **sta
     assert_int_equal(generation_after_resume(w), 2);
 }
 
-static void test_raft_install__a_half_built_first_folder_is_not_used(void **state)
+TEST_WITH(test_raft_install__a_half_built_first_folder_is_not_used, setup, teardown)
 {
     struct fixture *w = *state;
     assert_int_equal(mkdir(folder_file(&w->folder, "raft" RAFT_INSTALL_NEW), 0700), 0);
@@ -124,7 +124,7 @@ static void test_raft_install__a_half_built_first_folder_is_not_used(void **stat
     assert_int_not_equal(access(w->raft, F_OK), 0);
 }
 
-static void test_raft_install__a_damaged_or_newer_stamp_is_reported(void **state)
+TEST_WITH(test_raft_install__a_damaged_or_newer_stamp_is_reported, setup, teardown)
 {
     struct fixture *w = *state;
     char text[RAFT_CHECK_TEXT_LEN];
@@ -139,7 +139,7 @@ static void test_raft_install__a_damaged_or_newer_stamp_is_reported(void **state
     assert_int_equal(raft_check_folder(w->raft, text), ERR_VERSION);
 }
 
-static void test_raft_install__every_flipped_byte_and_cut_of_an_image_is_noticed(void **state)
+TEST_WITH(test_raft_install__every_flipped_byte_and_cut_of_an_image_is_noticed, setup, teardown)
 {
     struct fixture *w = *state;
     struct raft_image back;
@@ -164,16 +164,3 @@ static void test_raft_install__every_flipped_byte_and_cut_of_an_image_is_noticed
     }
     free(file);
 }
-
-#define TEST(name) cmocka_unit_test_setup_teardown(test_raft_install__##name, setup, teardown)
-
-static const struct CMUnitTest tests[] = {
-    TEST(libraft_reads_back_what_was_installed),
-    TEST(an_exchange_that_has_not_begun_is_discarded),
-    TEST(an_exchange_that_has_begun_is_finished),
-    TEST(a_half_built_first_folder_is_not_used),
-    TEST(a_damaged_or_newer_stamp_is_reported),
-    TEST(every_flipped_byte_and_cut_of_an_image_is_noticed),
-};
-
-UNIT_MAIN(tests);

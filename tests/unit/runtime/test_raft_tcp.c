@@ -138,9 +138,8 @@ static void assert_still_works(struct cluster *c, uint64_t counter)
     }
 }
 
-static void test_raft_tcp__a_plain_libraft_handshake_is_refused(void **state)
+TEST(test_raft_tcp__a_plain_libraft_handshake_is_refused)
 {
-    (void)state;
     /* libraft's own handshake as node 3, followed by an AppendEntries that claims 2^32 entries. */
     static const uint64_t attack[] = {1, 3, 16, 0x3a302e302e373231, 0x31, 1, 40, 99,
                                       0, 0, 0,  0xffffffff};
@@ -156,9 +155,8 @@ static void test_raft_tcp__a_plain_libraft_handshake_is_refused(void **state)
     cluster_free(c);
 }
 
-static void test_raft_tcp__garbage_of_every_length_is_refused(void **state)
+TEST(test_raft_tcp__garbage_of_every_length_is_refused)
 {
-    (void)state;
     uint8_t bytes[3 * RAFT_GREETING_LEN_MAX];
     struct cluster *c = running();
     unsigned seed = 7;
@@ -184,9 +182,8 @@ static void test_raft_tcp__garbage_of_every_length_is_refused(void **state)
     cluster_free(c);
 }
 
-static void test_raft_tcp__an_unfinished_handshake_times_out(void **state)
+TEST(test_raft_tcp__an_unfinished_handshake_times_out)
 {
-    (void)state;
     struct cluster *c = running();
 
     int fd = raw_connect("RHRAFT01", 8);
@@ -197,9 +194,8 @@ static void test_raft_tcp__an_unfinished_handshake_times_out(void **state)
     cluster_free(c);
 }
 
-static void test_raft_tcp__a_node_id_with_the_wrong_key_is_refused(void **state)
+TEST(test_raft_tcp__a_node_id_with_the_wrong_key_is_refused)
 {
-    (void)state;
     struct cluster *c = running();
     struct raft_greeting_peers book = {0};
     struct raft_greeting g;
@@ -220,9 +216,8 @@ static void test_raft_tcp__a_node_id_with_the_wrong_key_is_refused(void **state)
     cluster_free(c);
 }
 
-static void test_raft_tcp__a_closed_connection_is_reported_as_peer_lost(void **state)
+TEST(test_raft_tcp__a_closed_connection_is_reported_as_peer_lost)
 {
-    (void)state;
     struct cluster *c = running();
     greet_as(c, 3);
     cluster_until(c, NULL, 50);
@@ -237,9 +232,8 @@ static void test_raft_tcp__a_closed_connection_is_reported_as_peer_lost(void **s
 
 /* libraft closes a connection after a malformed message. The sender must see that close, or it
  * keeps sending into a dead connection. */
-static void test_raft_tcp__a_close_by_libraft_reaches_the_peer(void **state)
+TEST(test_raft_tcp__a_close_by_libraft_reaches_the_peer)
 {
-    (void)state;
     static const uint64_t without_header[] = {1, 0};
     struct cluster *c = running();
     greet_as(c, 3);
@@ -254,10 +248,8 @@ static void test_raft_tcp__a_close_by_libraft_reaches_the_peer(void **state)
     cluster_free(c);
 }
 
-static void test_raft_tcp__a_flood_of_unauthenticated_connections_does_not_lock_out_a_node(
-    void **state)
+TEST(test_raft_tcp__a_flood_of_unauthenticated_connections_does_not_lock_out_a_node)
 {
-    (void)state;
     static int fds[RAFT_TCP_UNAUTHENTICATED_MAX + 50];
     struct cluster *c = running();
 
@@ -287,9 +279,8 @@ static uint32_t refusals(const struct cluster *c)
     return c->nodes[0].refused[ERR_PERMISSION] + c->nodes[1].refused[ERR_PERMISSION];
 }
 
-static void test_raft_tcp__an_impostor_at_a_nodes_address_is_refused(void **state)
+TEST(test_raft_tcp__an_impostor_at_a_nodes_address_is_refused)
 {
-    (void)state;
     static const uint8_t forged_answer[RAFT_GREETING_ANSWER_LEN] = "RHRAFT01";
     struct cluster *c = running();
     cluster_kill(c, 2);
@@ -342,9 +333,8 @@ static bool is_dialled(int fd)
 
 /* Without TCP_USER_TIMEOUT, data sent during a network cut waits for TCP's doubling retransmission
  * timer: after a cut of six seconds, for six more. */
-static void test_raft_tcp__outgoing_connections_have_a_tcp_user_timeout(void **state)
+TEST(test_raft_tcp__outgoing_connections_have_a_tcp_user_timeout)
 {
-    (void)state;
     uint32_t dialled = 0;
     struct cluster *c = cluster_new(3, PHONES);
     cluster_start_all(c);
@@ -381,9 +371,8 @@ static bool has_sent_vote(struct cluster *c)
 }
 
 /* After a peer's restart, a vote may be the first write that fails on the old connection. */
-static void test_raft_tcp__a_vote_that_meets_a_dead_connection_is_sent_on_a_new_one(void **state)
+TEST(test_raft_tcp__a_vote_that_meets_a_dead_connection_is_sent_on_a_new_one)
 {
-    (void)state;
     static const enum raft_message_type types[] = {RAFT_REQUEST_VOTE, RAFT_REQUEST_VOTE_RESULT};
     for (size_t i = 0; i < sizeof types / sizeof types[0]; i++) {
         struct cluster *c = running();
@@ -411,19 +400,3 @@ static void test_raft_tcp__a_vote_that_meets_a_dead_connection_is_sent_on_a_new_
         cluster_free(c);
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_raft_tcp__a_plain_libraft_handshake_is_refused),
-    cmocka_unit_test(test_raft_tcp__garbage_of_every_length_is_refused),
-    cmocka_unit_test(test_raft_tcp__an_unfinished_handshake_times_out),
-    cmocka_unit_test(test_raft_tcp__a_node_id_with_the_wrong_key_is_refused),
-    cmocka_unit_test(test_raft_tcp__a_closed_connection_is_reported_as_peer_lost),
-    cmocka_unit_test(test_raft_tcp__a_close_by_libraft_reaches_the_peer),
-    cmocka_unit_test(
-        test_raft_tcp__a_flood_of_unauthenticated_connections_does_not_lock_out_a_node),
-    cmocka_unit_test(test_raft_tcp__outgoing_connections_have_a_tcp_user_timeout),
-    cmocka_unit_test(test_raft_tcp__an_impostor_at_a_nodes_address_is_refused),
-    cmocka_unit_test(test_raft_tcp__a_vote_that_meets_a_dead_connection_is_sent_on_a_new_one),
-};
-
-UNIT_MAIN(tests);

@@ -151,9 +151,8 @@ static void refuse_writes(bool refuse)
     assert_int_equal(setrlimit(RLIMIT_FSIZE, &limit), 0);
 }
 
-static void test_raft_watch__a_failed_write_is_reported_with_its_reason(void **state)
+TEST(test_raft_watch__a_failed_write_is_reported_with_its_reason)
 {
-    (void)state;
     struct io *t = io_new();
     for (unsigned i = 0; i < ENTRIES; i++) {
         append(t);
@@ -172,9 +171,8 @@ static void test_raft_watch__a_failed_write_is_reported_with_its_reason(void **s
     io_leave(t);
 }
 
-static void test_raft_watch__a_failed_truncation_is_reported(void **state)
+TEST(test_raft_watch__a_failed_truncation_is_reported)
 {
-    (void)state;
     struct io *t = io_new();
     for (unsigned i = 0; i < ENTRIES; i++) {
         append(t);
@@ -191,9 +189,8 @@ static void test_raft_watch__a_failed_truncation_is_reported(void **state)
     io_leave(t);
 }
 
-static void test_raft_watch__a_successful_truncation_is_not_reported(void **state)
+TEST(test_raft_watch__a_successful_truncation_is_not_reported)
 {
-    (void)state;
     struct io *t = io_new();
     for (unsigned i = 0; i < ENTRIES; i++) {
         append(t);
@@ -233,9 +230,8 @@ static void on_put(struct raft_io_snapshot_put *request, int status)
     fail_msg("a snapshot that cannot be stored is answered: %d", status);
 }
 
-static void test_raft_watch__a_stuck_snapshot_is_reported_repeatedly(void **state)
+TEST(test_raft_watch__a_stuck_snapshot_is_reported_repeatedly)
 {
-    (void)state;
     static uint8_t bytes[ENTRY_BYTES];
     static struct raft_buffer content = {.base = bytes, .len = sizeof bytes};
     static struct raft_io_snapshot_put request;
@@ -266,12 +262,3 @@ static void test_raft_watch__a_stuck_snapshot_is_reported_repeatedly(void **stat
     raft_configuration_close(&snapshot.configuration);
     io_leave(t);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_raft_watch__a_failed_write_is_reported_with_its_reason),
-    cmocka_unit_test(test_raft_watch__a_failed_truncation_is_reported),
-    cmocka_unit_test(test_raft_watch__a_successful_truncation_is_not_reported),
-    cmocka_unit_test(test_raft_watch__a_stuck_snapshot_is_reported_repeatedly),
-};
-
-UNIT_MAIN(tests);

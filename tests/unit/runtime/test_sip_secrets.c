@@ -49,9 +49,9 @@ static void read_secret(const char *number, char ret[SIP_SECRET_LEN])
     sip_secrets_free(&secrets);
 }
 
-static void test_sip_secrets__a_phone_keeps_its_random_secret_until_the_file_gives_one(void **state)
+TEST_WITH(test_sip_secrets__a_phone_keeps_its_random_secret_until_the_file_gives_one, set_up,
+          tear_down)
 {
-    (void)state;
     char first[SIP_SECRET_LEN], second[SIP_SECRET_LEN], later[SIP_SECRET_LEN];
     load_site("{first: 1, count: 2, group: g, sip: {}}");
     assert_int_equal(sip_secrets_make(folder, &topology), ERR_OK);
@@ -69,9 +69,8 @@ static void test_sip_secrets__a_phone_keeps_its_random_secret_until_the_file_giv
     assert_string_equal(later, "s3cret");
 }
 
-static void test_sip_secrets__a_missing_open_or_incomplete_file_is_refused(void **state)
+TEST_WITH(test_sip_secrets__a_missing_open_or_incomplete_file_is_refused, set_up, tear_down)
 {
-    (void)state;
     struct sip_secrets *secrets = NULL;
     load_site("{number: 1, group: g, sip: {}}");
     assert_int_equal(sip_secrets_load(folder, &topology, &secrets), ERR_IO);
@@ -84,13 +83,3 @@ static void test_sip_secrets__a_missing_open_or_incomplete_file_is_refused(void 
     assert_int_equal(sip_secrets_load(folder, &topology, &secrets), ERR_PERMISSION);
     assert_null(secrets);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test_setup_teardown(
-        test_sip_secrets__a_phone_keeps_its_random_secret_until_the_file_gives_one, set_up,
-        tear_down),
-    cmocka_unit_test_setup_teardown(test_sip_secrets__a_missing_open_or_incomplete_file_is_refused,
-                                    set_up, tear_down),
-};
-
-UNIT_MAIN(tests);

@@ -51,9 +51,8 @@ static struct event full(void)
     return e;
 }
 
-static void test_spine__a_line_has_the_documented_json_format(void **state)
+TEST_WITH(test_spine__a_line_has_the_documented_json_format, set_up, tear_down)
 {
-    (void)state;
     char line[SPINE_LINE_MAX];
     struct event e = full();
     size_t len = spine_format(&topology, &e, line);
@@ -73,9 +72,8 @@ static void test_spine__a_line_has_the_documented_json_format(void **state)
     assert_string_equal(line, want);
 }
 
-static void test_spine__zero_fields_are_left_out(void **state)
+TEST_WITH(test_spine__zero_fields_are_left_out, set_up, tear_down)
 {
-    (void)state;
     char line[SPINE_LINE_MAX];
     struct event e = {.kind = EVENT_LEASE_GOT, .proc = {1}, .seq = 1, .incarnation = {1}};
     size_t len = spine_format(&topology, &e, line);
@@ -85,9 +83,8 @@ static void test_spine__zero_fields_are_left_out(void **state)
                               "\"kind\":\"lease_got\"}\n");
 }
 
-static void test_spine__numbers_of_every_length_are_written_as_printf_does(void **state)
+TEST(test_spine__numbers_of_every_length_are_written_as_printf_does)
 {
-    (void)state;
     uint64_t power = 1;
     for (int64_t most = INT64_MAX; most > 0; most /= 10, power *= 10) {
         const int64_t p = (int64_t)power;
@@ -103,9 +100,8 @@ static void test_spine__numbers_of_every_length_are_written_as_printf_does(void 
     }
 }
 
-static void test_spine__a_line_is_read_back(void **state)
+TEST_WITH(test_spine__a_line_is_read_back, set_up, tear_down)
 {
-    (void)state;
     char line[SPINE_LINE_MAX];
     struct event e = full();
     struct event back;
@@ -122,9 +118,8 @@ static void test_spine__a_line_is_read_back(void **state)
 }
 
 /* snprintf may truncate a text in the middle of a character; the event must stay readable. */
-static void test_spine__invalid_utf8_becomes_question_marks(void **state)
+TEST_WITH(test_spine__invalid_utf8_becomes_question_marks, set_up, tear_down)
 {
-    (void)state;
     static const char *const bad[][2] = {
         {"name=Z\xc3", "name=Z?"},
         {"\xe2\x82", "??"},
@@ -161,9 +156,8 @@ static unsigned lines(char *ret_last, size_t cap)
     return n;
 }
 
-static void test_spine__an_event_after_a_torn_line_starts_on_a_new_line(void **state)
+TEST_WITH(test_spine__an_event_after_a_torn_line_starts_on_a_new_line, set_up, tear_down)
 {
-    (void)state;
     char path[128];
     char last[SPINE_LINE_MAX];
     struct spine *spine = NULL;
@@ -184,9 +178,8 @@ static void test_spine__an_event_after_a_torn_line_starts_on_a_new_line(void **s
     spine_free(&spine);
 }
 
-static void test_spine__the_first_event_after_a_full_disk_starts_on_a_new_line(void **state)
+TEST_WITH(test_spine__the_first_event_after_a_full_disk_starts_on_a_new_line, set_up, tear_down)
 {
-    (void)state;
     char last[SPINE_LINE_MAX];
     struct spine *spine = NULL;
     struct event e = full();
@@ -210,9 +203,8 @@ static void test_spine__the_first_event_after_a_full_disk_starts_on_a_new_line(v
     assert_int_equal(line_event(&topology, last, strlen(last), &(struct event){0}), ERR_OK);
 }
 
-static void test_spine__more_than_the_buffer_holds_is_written(void **state)
+TEST_WITH(test_spine__more_than_the_buffer_holds_is_written, set_up, tear_down)
 {
-    (void)state;
     char last[SPINE_LINE_MAX];
     struct spine *spine = NULL;
     struct event e = full();
@@ -230,9 +222,8 @@ static void test_spine__more_than_the_buffer_holds_is_written(void **state)
     assert_int_equal(lines(last, sizeof last), 10000);
 }
 
-static void test_spine__a_subscriber_of_the_tap_receives_the_event_lines(void **state)
+TEST_WITH(test_spine__a_subscriber_of_the_tap_receives_the_event_lines, set_up, tear_down)
 {
-    (void)state;
     struct loop loop;
     struct curve_keys keys, mine;
     struct zap *zap = NULL;
@@ -279,11 +270,8 @@ static void test_spine__a_subscriber_of_the_tap_receives_the_event_lines(void **
     zcontext_release();
 }
 
-#define SPINE_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-static void test_spine__a_claim_of_a_node_is_in_the_file_before_the_turn_ends(void **state)
+TEST_WITH(test_spine__a_claim_of_a_node_is_in_the_file_before_the_turn_ends, set_up, tear_down)
 {
-    (void)state;
     char last[SPINE_LINE_MAX];
     struct spine *spine = NULL;
     assert_int_equal(spine_new(dir, &topology, NULL, NULL, &spine), ERR_OK);
@@ -299,18 +287,3 @@ static void test_spine__a_claim_of_a_node_is_in_the_file_before_the_turn_ends(vo
     assert_int_equal(lines(last, sizeof last), 3);
     spine_free(&spine);
 }
-
-static const struct CMUnitTest tests[] = {
-    SPINE_TEST(test_spine__a_line_has_the_documented_json_format),
-    SPINE_TEST(test_spine__zero_fields_are_left_out),
-    cmocka_unit_test(test_spine__numbers_of_every_length_are_written_as_printf_does),
-    SPINE_TEST(test_spine__a_line_is_read_back),
-    SPINE_TEST(test_spine__invalid_utf8_becomes_question_marks),
-    SPINE_TEST(test_spine__an_event_after_a_torn_line_starts_on_a_new_line),
-    SPINE_TEST(test_spine__the_first_event_after_a_full_disk_starts_on_a_new_line),
-    SPINE_TEST(test_spine__more_than_the_buffer_holds_is_written),
-    SPINE_TEST(test_spine__a_subscriber_of_the_tap_receives_the_event_lines),
-    SPINE_TEST(test_spine__a_claim_of_a_node_is_in_the_file_before_the_turn_ends),
-};
-
-UNIT_MAIN(tests);

@@ -131,9 +131,8 @@ static pid_t lock(const struct store_backend *backend, int ms)
     return pid;
 }
 
-static void test_store__opening_waits_for_a_short_lock(void **state)
+TEST_WITH(test_store__opening_waits_for_a_short_lock, set_up, tear_down)
 {
-    (void)state;
     struct store *s = NULL;
     fill(&outbox_db_backend);
     pid_t pid = lock(&outbox_db_backend, 300);
@@ -145,9 +144,8 @@ static void test_store__opening_waits_for_a_short_lock(void **state)
     waitpid(pid, NULL, 0);
 }
 
-static void test_store__a_lasting_lock_is_a_timeout_and_not_damage(void **state)
+TEST_WITH(test_store__a_lasting_lock_is_a_timeout_and_not_damage, set_up, tear_down)
 {
-    (void)state;
     struct store *s = NULL;
     fill(&logger_backend);
     pid_t pid = lock(&logger_backend, -1);
@@ -161,9 +159,8 @@ static void test_store__a_lasting_lock_is_a_timeout_and_not_damage(void **state)
     store_free(&s);
 }
 
-static void test_store__a_commit_does_not_wait_long_for_a_lock(void **state)
+TEST_WITH(test_store__a_commit_does_not_wait_long_for_a_lock, set_up, tear_down)
 {
-    (void)state;
     struct store *s = NULL;
     sqlite3 *db = NULL;
     fill(&outbox_db_backend);
@@ -185,9 +182,8 @@ static void test_store__a_commit_does_not_wait_long_for_a_lock(void **state)
 
 /* -- A damaged file. -- */
 
-static void test_store__the_readable_rows_of_a_damaged_outbox_are_rescued(void **state)
+TEST_WITH(test_store__the_readable_rows_of_a_damaged_outbox_are_rescued, set_up, tear_down)
 {
-    (void)state;
     struct store *s = NULL;
     fill(&outbox_db_backend);
     damage(&outbox_db_backend, pages_of(&outbox_db_backend) / 2);
@@ -204,9 +200,8 @@ static void test_store__the_readable_rows_of_a_damaged_outbox_are_rescued(void *
     store_free(&s);
 }
 
-static void test_store__a_row_with_a_wrong_checksum_is_not_rescued(void **state)
+TEST_WITH(test_store__a_row_with_a_wrong_checksum_is_not_rescued, set_up, tear_down)
 {
-    (void)state;
     struct store *s = NULL;
     sqlite3 *db = NULL;
     fill(&outbox_db_backend);
@@ -228,9 +223,8 @@ static void test_store__a_row_with_a_wrong_checksum_is_not_rescued(void **state)
     store_free(&s);
 }
 
-static void test_store__a_rescued_logger_reuses_no_recovery_key(void **state)
+TEST_WITH(test_store__a_rescued_logger_reuses_no_recovery_key, set_up, tear_down)
 {
-    (void)state;
     struct store *s = NULL;
     struct world_rows rows;
     fill(&logger_backend);
@@ -253,9 +247,8 @@ static void test_store__a_rescued_logger_reuses_no_recovery_key(void **state)
     }
 }
 
-static void test_store__a_damaged_duplexed_logger_restarts_empty(void **state)
+TEST_WITH(test_store__a_damaged_duplexed_logger_restarts_empty, set_up, tear_down)
 {
-    (void)state;
     struct store *s = NULL;
     struct world_rows rows;
     small_proc(&topology, "icmb", PROC_ICM);
@@ -270,17 +263,3 @@ static void test_store__a_damaged_duplexed_logger_restarts_empty(void **state)
     assert_int_equal(rows.tcd, 0);
     store_free(&s);
 }
-
-#define STORE_TEST(name) cmocka_unit_test_setup_teardown(test_store__##name, set_up, tear_down)
-
-static const struct CMUnitTest tests[] = {
-    STORE_TEST(opening_waits_for_a_short_lock),
-    STORE_TEST(a_lasting_lock_is_a_timeout_and_not_damage),
-    STORE_TEST(a_commit_does_not_wait_long_for_a_lock),
-    STORE_TEST(the_readable_rows_of_a_damaged_outbox_are_rescued),
-    STORE_TEST(a_row_with_a_wrong_checksum_is_not_rescued),
-    STORE_TEST(a_rescued_logger_reuses_no_recovery_key),
-    STORE_TEST(a_damaged_duplexed_logger_restarts_empty),
-};
-
-UNIT_MAIN(tests);

@@ -128,9 +128,8 @@ static void expect_reset(int fd)
     close(fd);
 }
 
-static void test_wires__a_stream_carries_bytes_both_ways_and_reports_its_end(void **state)
+TEST(test_wires__a_stream_carries_bytes_both_ways_and_reports_its_end)
 {
-    (void)state;
     begin();
     const int fd = client();
     const struct wire_path path = t.last;
@@ -149,9 +148,8 @@ static void test_wires__a_stream_carries_bytes_both_ways_and_reports_its_end(voi
     end();
 }
 
-static void test_wires__a_datagram_is_answered_at_its_source(void **state)
+TEST(test_wires__a_datagram_is_answered_at_its_source)
 {
-    (void)state;
     begin();
     const int fd = ipv4_datagrams((struct endpoint){t.at.ip, PORT + 1});
 
@@ -166,9 +164,8 @@ static void test_wires__a_datagram_is_answered_at_its_source(void **state)
     end();
 }
 
-static void test_wires__the_id_of_a_closed_stream_does_not_reach_its_successor(void **state)
+TEST(test_wires__the_id_of_a_closed_stream_does_not_reach_its_successor)
 {
-    (void)state;
     begin();
     close(client());
     await(&t.closed, 1);
@@ -185,9 +182,8 @@ static void test_wires__the_id_of_a_closed_stream_does_not_reach_its_successor(v
     end();
 }
 
-static void test_wires__a_close_waits_for_the_unsent_bytes(void **state)
+TEST(test_wires__a_close_waits_for_the_unsent_bytes)
 {
-    (void)state;
     begin();
     const int fd = client();
     for (size_t i = 0; i < sizeof bulk; i++) {
@@ -212,9 +208,8 @@ static void test_wires__a_close_waits_for_the_unsent_bytes(void **state)
     end();
 }
 
-static void test_wires__a_peer_that_does_not_read_is_closed_in_the_next_turn(void **state)
+TEST(test_wires__a_peer_that_does_not_read_is_closed_in_the_next_turn)
 {
-    (void)state;
     begin();
     const int fd = client();
 
@@ -236,9 +231,8 @@ static void close_the_port(void)
     assert_int_equal(wires_listen(t.wires, PORT, true, false), ERR_OK);
 }
 
-static void test_wires__closing_a_port_resets_its_streams_and_it_opens_again(void **state)
+TEST(test_wires__closing_a_port_resets_its_streams_and_it_opens_again)
 {
-    (void)state;
     begin();
     const int a = client(), b = client();
     t.on_bytes = close_the_port;
@@ -256,9 +250,8 @@ static void test_wires__closing_a_port_resets_its_streams_and_it_opens_again(voi
     end();
 }
 
-static void test_wires__a_port_opens_while_old_connections_linger(void **state)
+TEST(test_wires__a_port_opens_while_old_connections_linger)
 {
-    (void)state;
     begin();
     const int fd = client();
     wires_close(t.wires, t.last.stream);
@@ -269,9 +262,8 @@ static void test_wires__a_port_opens_while_old_connections_linger(void **state)
     end();
 }
 
-static void test_wires__a_port_that_is_taken_is_an_error(void **state)
+TEST(test_wires__a_port_that_is_taken_is_an_error)
 {
-    (void)state;
     begin();
     const int fd = ipv4_datagrams((struct endpoint){t.at.ip, PORT + 1});
 
@@ -281,9 +273,8 @@ static void test_wires__a_port_that_is_taken_is_an_error(void **state)
     end();
 }
 
-static void test_wires__a_dialled_stream_opens_or_is_reported_closed(void **state)
+TEST(test_wires__a_dialled_stream_opens_or_is_reported_closed)
 {
-    (void)state;
     begin();
     const struct wire_path path = {.stream = wires_dial(t.wires, PORT, t.at)};
     wires_send(t.wires, &path, "early", 5);
@@ -308,9 +299,8 @@ static void flood(void)
 }
 
 /* Every datagram that is read causes two more, so a turn that read until the end would not end. */
-static void test_wires__a_flood_ends_no_turn_late_and_starves_no_stream(void **state)
+TEST(test_wires__a_flood_ends_no_turn_late_and_starves_no_stream)
 {
-    (void)state;
     begin();
     const int fd = client();
     flooder = ipv4_datagrams((struct endpoint){t.at.ip, PORT + 1});
@@ -328,9 +318,8 @@ static void test_wires__a_flood_ends_no_turn_late_and_starves_no_stream(void **s
     end();
 }
 
-static void test_wires__streams_leave_descriptors_for_the_rest_of_the_process(void **state)
+TEST(test_wires__streams_leave_descriptors_for_the_rest_of_the_process)
 {
-    (void)state;
     struct rlimit limit;
     assert_int_equal(getrlimit(RLIMIT_NOFILE, &limit), 0);
     assert_int_equal(setrlimit(RLIMIT_NOFILE, &(struct rlimit){128, limit.rlim_max}), 0);
@@ -352,19 +341,3 @@ static void test_wires__streams_leave_descriptors_for_the_rest_of_the_process(vo
     end();
     assert_int_equal(setrlimit(RLIMIT_NOFILE, &limit), 0);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_wires__a_stream_carries_bytes_both_ways_and_reports_its_end),
-    cmocka_unit_test(test_wires__a_datagram_is_answered_at_its_source),
-    cmocka_unit_test(test_wires__the_id_of_a_closed_stream_does_not_reach_its_successor),
-    cmocka_unit_test(test_wires__a_close_waits_for_the_unsent_bytes),
-    cmocka_unit_test(test_wires__a_peer_that_does_not_read_is_closed_in_the_next_turn),
-    cmocka_unit_test(test_wires__closing_a_port_resets_its_streams_and_it_opens_again),
-    cmocka_unit_test(test_wires__a_port_opens_while_old_connections_linger),
-    cmocka_unit_test(test_wires__a_port_that_is_taken_is_an_error),
-    cmocka_unit_test(test_wires__a_dialled_stream_opens_or_is_reported_closed),
-    cmocka_unit_test(test_wires__a_flood_ends_no_turn_late_and_starves_no_stream),
-    cmocka_unit_test(test_wires__streams_leave_descriptors_for_the_rest_of_the_process),
-};
-
-UNIT_MAIN(tests);

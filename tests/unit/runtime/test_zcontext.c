@@ -31,17 +31,15 @@ static int exit_code_of(pid_t child)
     return WEXITSTATUS(status);
 }
 
-static void test_zcontext__czmq_installs_no_signal_handler(void **state)
+TEST(test_zcontext__czmq_installs_no_signal_handler)
 {
-    (void)state;
     assert_true(keeps_the_signal_handlers());
     assert_true(keeps_the_signal_handlers());
 }
 
 /* After a fork, czmq forgets that it was told to leave the signals alone. */
-static void test_zcontext__czmq_installs_no_signal_handler_in_a_child(void **state)
+TEST(test_zcontext__czmq_installs_no_signal_handler_in_a_child)
 {
-    (void)state;
     zcontext_acquire();
 
     const pid_t child = fork();
@@ -55,9 +53,8 @@ static void test_zcontext__czmq_installs_no_signal_handler_in_a_child(void **sta
     zcontext_release();
 }
 
-static void test_zcontext__a_socket_is_refused_while_no_descriptor_is_left(void **state)
+TEST(test_zcontext__a_socket_is_refused_while_no_descriptor_is_left)
 {
-    (void)state;
     struct rlimit limit;
     assert_int_equal(getrlimit(RLIMIT_NOFILE, &limit), 0);
     const struct rlimit none = {.rlim_cur = 0, .rlim_max = limit.rlim_max};
@@ -78,9 +75,8 @@ static void test_zcontext__a_socket_is_refused_while_no_descriptor_is_left(void 
     zcontext_release();
 }
 
-static void test_zcontext__the_variables_of_czmq_change_no_socket(void **state)
+TEST(test_zcontext__the_variables_of_czmq_change_no_socket)
 {
-    (void)state;
     setenv("ZSYS_LINGER", "5000", 1);
     setenv("ZSYS_IPV6", "1", 1);
     setenv("ZSYS_MAX_SOCKETS", "1", 1);
@@ -98,9 +94,8 @@ static void test_zcontext__the_variables_of_czmq_change_no_socket(void **state)
     zcontext_release();
 }
 
-static void test_zcontext__the_context_lasts_until_its_last_user_leaves(void **state)
+TEST(test_zcontext__the_context_lasts_until_its_last_user_leaves)
 {
-    (void)state;
     zcontext_acquire();
     zcontext_acquire();
     void *socket = zcontext_socket(ZMQ_PAIR);
@@ -121,9 +116,8 @@ static void exit_with_0_if_a_socket_can_be_made(void)
     _exit(zcontext_socket(ZMQ_PAIR) != NULL ? 0 : 1);
 }
 
-static void test_zcontext__a_cleanup_from_before_the_start_can_use_the_context(void **state)
+TEST(test_zcontext__a_cleanup_from_before_the_start_can_use_the_context)
 {
-    (void)state;
     const pid_t child = fork();
     if (child == 0) {
         cleanup_add(exit_with_0_if_a_socket_can_be_made);
@@ -133,14 +127,3 @@ static void test_zcontext__a_cleanup_from_before_the_start_can_use_the_context(v
 
     assert_int_equal(exit_code_of(child), 0);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_zcontext__czmq_installs_no_signal_handler),
-    cmocka_unit_test(test_zcontext__czmq_installs_no_signal_handler_in_a_child),
-    cmocka_unit_test(test_zcontext__a_socket_is_refused_while_no_descriptor_is_left),
-    cmocka_unit_test(test_zcontext__the_variables_of_czmq_change_no_socket),
-    cmocka_unit_test(test_zcontext__the_context_lasts_until_its_last_user_leaves),
-    cmocka_unit_test(test_zcontext__a_cleanup_from_before_the_start_can_use_the_context),
-};
-
-UNIT_MAIN(tests);

@@ -17,9 +17,8 @@ static void expect(struct shell *s, const char *script, const char *want)
     shell_output_free(&output);
 }
 
-static void test_shell__scripts_follow_each_other_in_one_shell(void **state)
+TEST(test_shell__scripts_follow_each_other_in_one_shell)
 {
-    (void)state;
     struct shell *s = shell_open(sh);
     assert_non_null(s);
 
@@ -33,9 +32,8 @@ static void test_shell__scripts_follow_each_other_in_one_shell(void **state)
     assert_null(s);
 }
 
-static void test_shell__a_command_that_fails_leaves_the_shell_alive(void **state)
+TEST(test_shell__a_command_that_fails_leaves_the_shell_alive)
 {
-    (void)state;
     struct shell *s = shell_open(sh);
     struct shell_output output;
 
@@ -49,9 +47,8 @@ static void test_shell__a_command_that_fails_leaves_the_shell_alive(void **state
     shell_close(&s);
 }
 
-static void test_shell__all_bytes_of_a_large_answer_arrive(void **state)
+TEST(test_shell__all_bytes_of_a_large_answer_arrive)
 {
-    (void)state;
     struct shell *s = shell_open(sh);
     struct shell_output output;
 
@@ -65,9 +62,8 @@ static void test_shell__all_bytes_of_a_large_answer_arrive(void **state)
     shell_close(&s);
 }
 
-static void test_shell__a_shell_that_exits_returns_its_last_output(void **state)
+TEST(test_shell__a_shell_that_exits_returns_its_last_output)
 {
-    (void)state;
     const char *const nowhere[] = {"sh", "-c", "echo no way there; exit 255", NULL};
     struct shell *s = shell_open(nowhere);
     struct shell_output output;
@@ -81,9 +77,8 @@ static void test_shell__a_shell_that_exits_returns_its_last_output(void **state)
     shell_close(&s);
 }
 
-static void test_shell__a_login_banner_is_not_part_of_the_output(void **state)
+TEST(test_shell__a_login_banner_is_not_part_of_the_output)
 {
-    (void)state;
     const char *const greets[] = {"sh", "-c", "echo 7 updates; echo warning >&2; exec sh", NULL};
     struct shell *s = shell_open(greets);
     struct shell_output output;
@@ -99,9 +94,8 @@ static void test_shell__a_login_banner_is_not_part_of_the_output(void **state)
 }
 
 /* sshd forwards stdout and stderr in no fixed order, so a login warning may arrive mid-script. */
-static void test_shell__its_own_stderr_is_returned_only_when_the_shell_exits(void **state)
+TEST(test_shell__its_own_stderr_is_returned_only_when_the_shell_exits)
 {
-    (void)state;
     const char *const complains[] = {"sh", "-c", "exec 3>&2; exec sh", NULL};
     struct shell *s = shell_open(complains);
     struct shell_output output;
@@ -115,9 +109,8 @@ static void test_shell__its_own_stderr_is_returned_only_when_the_shell_exits(voi
     shell_close(&s);
 }
 
-static void test_shell__a_script_that_takes_too_long_times_out(void **state)
+TEST(test_shell__a_script_that_takes_too_long_times_out)
 {
-    (void)state;
     struct shell *s = shell_open(sh);
     struct shell_output output;
 
@@ -128,9 +121,8 @@ static void test_shell__a_script_that_takes_too_long_times_out(void **state)
     shell_close(&s);
 }
 
-static void test_shell__a_program_answers_line_by_line(void **state)
+TEST(test_shell__a_program_answers_line_by_line)
 {
-    (void)state;
     const char *const cat[] = {"cat", NULL};
     struct shell *s = shell_open(cat);
     char line[16];
@@ -146,16 +138,3 @@ static void test_shell__a_program_answers_line_by_line(void **state)
     assert_int_equal(shell_line(s, 50, line, sizeof line), ERR_TIMEOUT);
     shell_close(&s);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_shell__scripts_follow_each_other_in_one_shell),
-    cmocka_unit_test(test_shell__a_command_that_fails_leaves_the_shell_alive),
-    cmocka_unit_test(test_shell__all_bytes_of_a_large_answer_arrive),
-    cmocka_unit_test(test_shell__a_shell_that_exits_returns_its_last_output),
-    cmocka_unit_test(test_shell__a_login_banner_is_not_part_of_the_output),
-    cmocka_unit_test(test_shell__its_own_stderr_is_returned_only_when_the_shell_exits),
-    cmocka_unit_test(test_shell__a_script_that_takes_too_long_times_out),
-    cmocka_unit_test(test_shell__a_program_answers_line_by_line),
-};
-
-UNIT_MAIN(tests);

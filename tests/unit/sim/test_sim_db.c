@@ -93,9 +93,8 @@ static void put_durably(struct fixture *b, uint64_t outbox, uint32_t key)
     assert_true(sim_db_settle(b->db, on_trace, b) == ticket);
 }
 
-static void test_sim_db__a_write_is_acknowledged_only_when_its_commit_ends(void **state)
+TEST(test_sim_db__a_write_is_acknowledged_only_when_its_commit_ends)
 {
-    (void)state;
     struct fixture b;
     begin(&b, false);
 
@@ -111,9 +110,8 @@ static void test_sim_db__a_write_is_acknowledged_only_when_its_commit_ends(void 
     end(&b);
 }
 
-static void test_sim_db__a_crash_loses_what_was_never_committed(void **state)
+TEST(test_sim_db__a_crash_loses_what_was_never_committed)
 {
-    (void)state;
     struct fixture b;
     begin(&b, false);
     put_durably(&b, 1, 1);
@@ -128,9 +126,8 @@ static void test_sim_db__a_crash_loses_what_was_never_committed(void **state)
     end(&b);
 }
 
-static void test_sim_db__a_crash_in_a_commit_keeps_all_of_it_or_nothing(void **state)
+TEST(test_sim_db__a_crash_in_a_commit_keeps_all_of_it_or_nothing)
 {
-    (void)state;
     struct fixture b;
     begin(&b, false);
 
@@ -165,9 +162,8 @@ static void test_sim_db__a_crash_in_a_commit_keeps_all_of_it_or_nothing(void **s
     end(&b);
 }
 
-static void test_sim_db__what_was_trimmed_is_not_restored(void **state)
+TEST(test_sim_db__what_was_trimmed_is_not_restored)
 {
-    (void)state;
     struct fixture b;
     begin(&b, false);
 
@@ -183,9 +179,8 @@ static void test_sim_db__what_was_trimmed_is_not_restored(void **state)
     end(&b);
 }
 
-static void test_sim_db__the_first_row_of_a_key_wins(void **state)
+TEST(test_sim_db__the_first_row_of_a_key_wins)
 {
-    (void)state;
     struct fixture b;
     size_t n = 0;
     begin(&b, true);
@@ -208,9 +203,8 @@ static void test_sim_db__the_first_row_of_a_key_wins(void **state)
 }
 
 /* The rows arrive out of key order. Side A's keys are even, and side B's are odd. */
-static void test_sim_db__rows_are_read_in_key_order_skipping_those_the_peer_holds(void **state)
+TEST(test_sim_db__rows_are_read_in_key_order_skipping_those_the_peer_holds)
 {
-    (void)state;
     static const int64_t keys[] = {22, 11, 14, 33};
     static const int64_t all[] = {11, 14, 22, 33};
     static const struct {
@@ -255,9 +249,8 @@ static void test_sim_db__rows_are_read_in_key_order_skipping_those_the_peer_hold
     end(&b);
 }
 
-static void test_sim_db__only_the_last_grant_of_each_pg_pair_is_kept(void **state)
+TEST(test_sim_db__only_the_last_grant_of_each_pg_pair_is_kept)
 {
-    (void)state;
     struct fixture b;
     begin(&b, true);
 
@@ -278,9 +271,8 @@ static void test_sim_db__only_the_last_grant_of_each_pg_pair_is_kept(void **stat
     end(&b);
 }
 
-static void test_sim_db__a_commit_on_a_full_disk_is_retried_until_it_succeeds(void **state)
+TEST(test_sim_db__a_commit_on_a_full_disk_is_retried_until_it_succeeds)
 {
-    (void)state;
     struct fixture b;
     begin(&b, false);
 
@@ -300,9 +292,8 @@ static void test_sim_db__a_commit_on_a_full_disk_is_retried_until_it_succeeds(vo
     end(&b);
 }
 
-static void test_sim_db__a_graceful_stop_retries_a_failed_commit_at_once(void **state)
+TEST(test_sim_db__a_graceful_stop_retries_a_failed_commit_at_once)
 {
-    (void)state;
     for (unsigned fails = 0; fails < 2; fails++) {
         struct fixture b;
         begin(&b, false);
@@ -324,17 +315,3 @@ static void test_sim_db__a_graceful_stop_retries_a_failed_commit_at_once(void **
         end(&b);
     }
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_sim_db__a_write_is_acknowledged_only_when_its_commit_ends),
-    cmocka_unit_test(test_sim_db__a_crash_loses_what_was_never_committed),
-    cmocka_unit_test(test_sim_db__a_crash_in_a_commit_keeps_all_of_it_or_nothing),
-    cmocka_unit_test(test_sim_db__what_was_trimmed_is_not_restored),
-    cmocka_unit_test(test_sim_db__the_first_row_of_a_key_wins),
-    cmocka_unit_test(test_sim_db__rows_are_read_in_key_order_skipping_those_the_peer_holds),
-    cmocka_unit_test(test_sim_db__only_the_last_grant_of_each_pg_pair_is_kept),
-    cmocka_unit_test(test_sim_db__a_commit_on_a_full_disk_is_retried_until_it_succeeds),
-    cmocka_unit_test(test_sim_db__a_graceful_stop_retries_a_failed_commit_at_once),
-};
-
-UNIT_MAIN(tests);

@@ -137,9 +137,8 @@ static void fixture_end(struct fixture *b)
     assert_null(b->disk);
 }
 
-static void test_sim_disk__term_and_vote_are_durable_at_once(void **state)
+TEST(test_sim_disk__term_and_vote_are_durable_at_once)
 {
-    (void)state;
     struct fixture b = fixture_make(1);
 
     assert_int_equal(sim_disk_set_term(b.disk, 5), 0);
@@ -155,9 +154,8 @@ static void test_sim_disk__term_and_vote_are_durable_at_once(void **state)
     fixture_end(&b);
 }
 
-static void test_sim_disk__a_write_is_durable_after_its_latency(void **state)
+TEST(test_sim_disk__a_write_is_durable_after_its_latency)
 {
-    (void)state;
     struct fixture b = fixture_make(2);
     struct sim_disk_faults slow = {.write_min = {1000}, .write_max = {1000}};
     sim_disk_set(b.disk, &slow);
@@ -179,9 +177,8 @@ static void test_sim_disk__a_write_is_durable_after_its_latency(void **state)
     fixture_end(&b);
 }
 
-static void test_sim_disk__writes_that_arrive_during_a_write_share_the_next_batch(void **state)
+TEST(test_sim_disk__writes_that_arrive_during_a_write_share_the_next_batch)
 {
-    (void)state;
     struct fixture b = fixture_make(3);
     struct sim_disk_faults slow = {.write_min = {1000}, .write_max = {1000}};
     sim_disk_set(b.disk, &slow);
@@ -201,10 +198,8 @@ static void test_sim_disk__writes_that_arrive_during_a_write_share_the_next_batc
     fixture_end(&b);
 }
 
-static void test_sim_disk__a_crash_leaves_a_prefix_of_what_was_not_synced(void **state)
+TEST(test_sim_disk__a_crash_leaves_a_prefix_of_what_was_not_synced)
 {
-    (void)state;
-
     uint32_t none = 0;
     uint32_t some = 0;
     uint32_t all = 0;
@@ -239,9 +234,8 @@ static void test_sim_disk__a_crash_leaves_a_prefix_of_what_was_not_synced(void *
     assert_true(none > 20 && some > 60 && all > 20 && torn > 60);
 }
 
-static void test_sim_disk__pending_writes_survive_an_exit_without_a_machine_crash(void **state)
+TEST(test_sim_disk__pending_writes_survive_an_exit_without_a_machine_crash)
 {
-    (void)state;
     struct fixture b = fixture_make(5);
 
     append(&b, 0, 1, 2, 4);
@@ -258,9 +252,8 @@ static void test_sim_disk__pending_writes_survive_an_exit_without_a_machine_cras
     fixture_end(&b);
 }
 
-static void test_sim_disk__damage_to_what_was_synced_is_found(void **state)
+TEST(test_sim_disk__damage_to_what_was_synced_is_found)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 100; seed++) {
         struct fixture b = fixture_make(seed);
         append(&b, 0, 1, 2, 10);
@@ -280,9 +273,8 @@ static void test_sim_disk__damage_to_what_was_synced_is_found(void **state)
     sim_disk_free(&empty);
 }
 
-static void test_sim_disk__a_truncation_is_applied_in_order_with_appends(void **state)
+TEST(test_sim_disk__a_truncation_is_applied_in_order_with_appends)
 {
-    (void)state;
     struct fixture b = fixture_make(6);
     append(&b, 0, 1, 2, 9); /* 2..10 */
     run(&b, 10000);
@@ -301,9 +293,8 @@ static void test_sim_disk__a_truncation_is_applied_in_order_with_appends(void **
     fixture_end(&b);
 }
 
-static void test_sim_disk__a_crash_during_a_truncation_leaves_a_consistent_log(void **state)
+TEST(test_sim_disk__a_crash_during_a_truncation_leaves_a_consistent_log)
 {
-    (void)state;
     uint32_t old = 0;
     uint32_t cut = 0;
     uint32_t new = 0;
@@ -329,9 +320,8 @@ static void test_sim_disk__a_crash_during_a_truncation_leaves_a_consistent_log(v
     assert_true(old > 10 && cut > 10 && new > 10);
 }
 
-static void test_sim_disk__a_snapshot_keeps_the_trailing_entries(void **state)
+TEST(test_sim_disk__a_snapshot_keeps_the_trailing_entries)
 {
-    (void)state;
     struct fixture b = fixture_make(7);
     append(&b, 0, 1, 2, 19);
     run(&b, 10000);
@@ -366,9 +356,8 @@ static void test_sim_disk__a_snapshot_keeps_the_trailing_entries(void **state)
     fixture_end(&b);
 }
 
-static void test_sim_disk__a_snapshot_ahead_of_the_log_replaces_it_at_the_load(void **state)
+TEST(test_sim_disk__a_snapshot_ahead_of_the_log_replaces_it_at_the_load)
 {
-    (void)state;
     struct fixture b = fixture_make(8);
     append(&b, 0, 1, 2, 4); /* to 5 */
     run(&b, 10000);
@@ -385,9 +374,8 @@ static void test_sim_disk__a_snapshot_ahead_of_the_log_replaces_it_at_the_load(v
 }
 
 /* A libraft follower may snapshot committed entries before its own disk has them. */
-static void test_sim_disk__a_snapshot_that_overtakes_a_truncation_survives_a_crash(void **state)
+TEST(test_sim_disk__a_snapshot_that_overtakes_a_truncation_survives_a_crash)
 {
-    (void)state;
     uint32_t old = 0;
     uint32_t between = 0;
     uint32_t new = 0;
@@ -423,9 +411,8 @@ static void test_sim_disk__a_snapshot_that_overtakes_a_truncation_survives_a_cra
     assert_true(old > 10 && new > 10);
 }
 
-static void test_sim_disk__an_installed_snapshot_replaces_the_log(void **state)
+TEST(test_sim_disk__an_installed_snapshot_replaces_the_log)
 {
-    (void)state;
     struct fixture b = fixture_make(9);
     append(&b, 0, 1, 2, 4);
     run(&b, 10000);
@@ -444,9 +431,8 @@ static void test_sim_disk__an_installed_snapshot_replaces_the_log(void **state)
     fixture_end(&b);
 }
 
-static void test_sim_disk__a_crash_leaves_the_old_snapshot_or_the_new(void **state)
+TEST(test_sim_disk__a_crash_leaves_the_old_snapshot_or_the_new)
 {
-    (void)state;
     uint32_t old = 0;
     uint32_t new = 0;
     for (uint64_t seed = 1; seed <= 100; seed++) {
@@ -472,9 +458,8 @@ static void test_sim_disk__a_crash_leaves_the_old_snapshot_or_the_new(void **sta
     assert_true(old > 20 && new > 20);
 }
 
-static void test_sim_disk__no_append_completes_during_a_stall(void **state)
+TEST(test_sim_disk__no_append_completes_during_a_stall)
 {
-    (void)state;
     struct fixture b = fixture_make(10);
 
     append(&b, 0, 1, 2, 1);
@@ -492,9 +477,8 @@ static void test_sim_disk__no_append_completes_during_a_stall(void **state)
     fixture_end(&b);
 }
 
-static void test_sim_disk__a_full_disk_fails_all_writes_until_the_process_restarts(void **state)
+TEST(test_sim_disk__a_full_disk_fails_all_writes_until_the_process_restarts)
 {
-    (void)state;
     struct fixture b = fixture_make(11);
     uint64_t used = sim_disk_stats(b.disk).bytes;
     struct sim_disk_faults small = {.capacity = used + 100};
@@ -526,9 +510,8 @@ static void test_sim_disk__a_full_disk_fails_all_writes_until_the_process_restar
     fixture_end(&b);
 }
 
-static void test_sim_disk__an_io_error_fails_everything(void **state)
+TEST(test_sim_disk__an_io_error_fails_everything)
 {
-    (void)state;
     struct fixture b = fixture_make(12);
 
     append(&b, 0, 1, 2, 1);
@@ -553,9 +536,8 @@ static void test_sim_disk__an_io_error_fails_everything(void **state)
     fixture_end(&b);
 }
 
-static void test_sim_disk__equal_histories_make_equal_disks(void **state)
+TEST(test_sim_disk__equal_histories_make_equal_disks)
 {
-    (void)state;
     uint64_t sums[3];
     for (uint32_t i = 0; i < 3; i++) {
         struct fixture b = fixture_make(i == 2 ? 14 : 13);
@@ -571,25 +553,3 @@ static void test_sim_disk__equal_histories_make_equal_disks(void **state)
     assert_int_equal(sums[0], sums[1]);
     assert_int_not_equal(sums[0], sums[2]);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_sim_disk__term_and_vote_are_durable_at_once),
-    cmocka_unit_test(test_sim_disk__a_write_is_durable_after_its_latency),
-    cmocka_unit_test(test_sim_disk__writes_that_arrive_during_a_write_share_the_next_batch),
-    cmocka_unit_test(test_sim_disk__a_crash_leaves_a_prefix_of_what_was_not_synced),
-    cmocka_unit_test(test_sim_disk__pending_writes_survive_an_exit_without_a_machine_crash),
-    cmocka_unit_test(test_sim_disk__damage_to_what_was_synced_is_found),
-    cmocka_unit_test(test_sim_disk__a_truncation_is_applied_in_order_with_appends),
-    cmocka_unit_test(test_sim_disk__a_crash_during_a_truncation_leaves_a_consistent_log),
-    cmocka_unit_test(test_sim_disk__a_snapshot_keeps_the_trailing_entries),
-    cmocka_unit_test(test_sim_disk__a_snapshot_ahead_of_the_log_replaces_it_at_the_load),
-    cmocka_unit_test(test_sim_disk__a_snapshot_that_overtakes_a_truncation_survives_a_crash),
-    cmocka_unit_test(test_sim_disk__an_installed_snapshot_replaces_the_log),
-    cmocka_unit_test(test_sim_disk__a_crash_leaves_the_old_snapshot_or_the_new),
-    cmocka_unit_test(test_sim_disk__no_append_completes_during_a_stall),
-    cmocka_unit_test(test_sim_disk__a_full_disk_fails_all_writes_until_the_process_restarts),
-    cmocka_unit_test(test_sim_disk__an_io_error_fails_everything),
-    cmocka_unit_test(test_sim_disk__equal_histories_make_equal_disks),
-};
-
-UNIT_MAIN(tests);

@@ -13,9 +13,8 @@ static bool is_mapped(char *byte)
     return msync(byte - offset, 1, MS_ASYNC) == 0;
 }
 
-static void test_sim_life__freeing_a_fleet_unmaps_all_its_memory(void **state)
+TEST(test_sim_life__freeing_a_fleet_unmaps_all_its_memory)
 {
-    (void)state;
     static struct topology topology;
     static struct fake_world fake;
     fake_world_topology(&topology, 100, 2);
@@ -33,9 +32,3 @@ static void test_sim_life__freeing_a_fleet_unmaps_all_its_memory(void **state)
     assert_false(is_mapped(first));
     assert_false(is_mapped(last));
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_sim_life__freeing_a_fleet_unmaps_all_its_memory),
-};
-
-UNIT_MAIN(tests);

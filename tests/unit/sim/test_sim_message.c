@@ -96,9 +96,8 @@ static void release(struct raft_message *m)
     }
 }
 
-static void test_sim_message__every_field_survives_a_round_trip(void **state)
+TEST(test_sim_message__every_field_survives_a_round_trip)
 {
-    (void)state;
     struct samples *s = samples_new();
     struct sim_bytes bytes = {0};
     struct sim_bytes again = {0};
@@ -140,9 +139,8 @@ static void test_sim_message__every_field_survives_a_round_trip(void **state)
     samples_free(s);
 }
 
-static void test_sim_message__the_payload_of_a_barrier_does_not_affect_its_encoding(void **state)
+TEST(test_sim_message__the_payload_of_a_barrier_does_not_affect_its_encoding)
 {
-    (void)state;
     uint8_t random_bytes[2][BARRIERS] = {{1, 2, 3, 4, 5, 6, 7, 8}, {9}};
     struct sim_bytes bytes[2] = {{0}, {0}};
     for (unsigned i = 0; i < 2; i++) {
@@ -158,9 +156,8 @@ static void test_sim_message__the_payload_of_a_barrier_does_not_affect_its_encod
     sim_bytes_free(&bytes[1]);
 }
 
-static void test_sim_message__a_truncated_or_overlong_message_is_refused(void **state)
+TEST(test_sim_message__a_truncated_or_overlong_message_is_refused)
 {
-    (void)state;
     struct samples *s = samples_new();
     struct sim_bytes bytes = {0};
     char address[SIM_MESSAGE_ADDRESS_LEN];
@@ -185,9 +182,8 @@ static void test_sim_message__a_truncated_or_overlong_message_is_refused(void **
     samples_free(s);
 }
 
-static void test_sim_message__randomly_corrupted_messages_do_not_crash_the_decoder(void **state)
+TEST(test_sim_message__randomly_corrupted_messages_do_not_crash_the_decoder)
 {
-    (void)state;
     struct samples *s = samples_new();
     struct sim_bytes bytes = {0};
     struct rand_state rand = {.v = 99};
@@ -218,12 +214,3 @@ static void test_sim_message__randomly_corrupted_messages_do_not_crash_the_decod
     sim_bytes_free(&bytes);
     samples_free(s);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_sim_message__every_field_survives_a_round_trip),
-    cmocka_unit_test(test_sim_message__the_payload_of_a_barrier_does_not_affect_its_encoding),
-    cmocka_unit_test(test_sim_message__a_truncated_or_overlong_message_is_refused),
-    cmocka_unit_test(test_sim_message__randomly_corrupted_messages_do_not_crash_the_decoder),
-};
-
-UNIT_MAIN(tests);

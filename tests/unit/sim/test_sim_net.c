@@ -87,9 +87,8 @@ static void connected(struct fixture *b)
     b->n = 0;
 }
 
-static void test_sim_net__a_connection_is_refused_until_the_peer_listens(void **state)
+TEST(test_sim_net__a_connection_is_refused_until_the_peer_listens)
 {
-    (void)state;
     struct fixture b;
     begin(&b);
 
@@ -105,9 +104,8 @@ static void test_sim_net__a_connection_is_refused_until_the_peer_listens(void **
     end(&b);
 }
 
-static void test_sim_net__order_holds_within_a_connection(void **state)
+TEST(test_sim_net__order_holds_within_a_connection)
 {
-    (void)state;
     struct fixture b;
     connected(&b);
 
@@ -126,9 +124,8 @@ static void test_sim_net__order_holds_within_a_connection(void **state)
     end(&b);
 }
 
-static void test_sim_net__data_held_by_a_cut_is_retransmitted_after_the_cut_heals(void **state)
+TEST(test_sim_net__data_held_by_a_cut_is_retransmitted_after_the_cut_heals)
 {
-    (void)state;
     struct fixture b;
     connected(&b);
 
@@ -150,9 +147,8 @@ static void test_sim_net__data_held_by_a_cut_is_retransmitted_after_the_cut_heal
     end(&b);
 }
 
-static void test_sim_net__sending_over_a_refused_path_resets_the_connection_at_once(void **state)
+TEST(test_sim_net__sending_over_a_refused_path_resets_the_connection_at_once)
 {
-    (void)state;
     struct fixture b;
     connected(&b);
 
@@ -177,9 +173,8 @@ static void test_sim_net__sending_over_a_refused_path_resets_the_connection_at_o
     end(&b);
 }
 
-static void test_sim_net__private_cuts_do_not_touch_the_visible_network(void **state)
+TEST(test_sim_net__private_cuts_do_not_touch_the_visible_network)
 {
-    (void)state;
     struct fixture b;
     connected(&b);
 
@@ -191,9 +186,8 @@ static void test_sim_net__private_cuts_do_not_touch_the_visible_network(void **s
     end(&b);
 }
 
-static void test_sim_net__the_peer_detects_a_process_crash_at_once(void **state)
+TEST(test_sim_net__the_peer_detects_a_process_crash_at_once)
 {
-    (void)state;
     struct fixture b;
     connected(&b);
 
@@ -207,9 +201,8 @@ static void test_sim_net__the_peer_detects_a_process_crash_at_once(void **state)
     end(&b);
 }
 
-static void test_sim_net__a_power_cut_is_silent_until_the_machine_is_back(void **state)
+TEST(test_sim_net__a_power_cut_is_silent_until_the_machine_is_back)
 {
-    (void)state;
     struct fixture b;
     connected(&b);
 
@@ -227,9 +220,8 @@ static void test_sim_net__a_power_cut_is_silent_until_the_machine_is_back(void *
     end(&b);
 }
 
-static void test_sim_net__a_hanging_listener_is_not_connected_to(void **state)
+TEST(test_sim_net__a_hanging_listener_is_not_connected_to)
 {
-    (void)state;
     struct fixture b;
     begin(&b);
 
@@ -247,9 +239,8 @@ static void test_sim_net__a_hanging_listener_is_not_connected_to(void **state)
     end(&b);
 }
 
-static void test_sim_net__loss_delays_a_stream_and_loses_nothing(void **state)
+TEST(test_sim_net__loss_delays_a_stream_and_loses_nothing)
 {
-    (void)state;
     struct fixture b;
     connected(&b);
 
@@ -269,9 +260,8 @@ static void test_sim_net__loss_delays_a_stream_and_loses_nothing(void **state)
     end(&b);
 }
 
-static void test_sim_net__packets_in_flight_at_a_close_are_lost_or_arrive_late(void **state)
+TEST(test_sim_net__packets_in_flight_at_a_close_are_lost_or_arrive_late)
 {
-    (void)state;
     struct fixture b;
     uint64_t arrived = 0;
     connected(&b);
@@ -292,18 +282,3 @@ static void test_sim_net__packets_in_flight_at_a_close_are_lost_or_arrive_late(v
     assert_true(arrived < 100);
     end(&b);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_sim_net__a_connection_is_refused_until_the_peer_listens),
-    cmocka_unit_test(test_sim_net__order_holds_within_a_connection),
-    cmocka_unit_test(test_sim_net__data_held_by_a_cut_is_retransmitted_after_the_cut_heals),
-    cmocka_unit_test(test_sim_net__sending_over_a_refused_path_resets_the_connection_at_once),
-    cmocka_unit_test(test_sim_net__private_cuts_do_not_touch_the_visible_network),
-    cmocka_unit_test(test_sim_net__the_peer_detects_a_process_crash_at_once),
-    cmocka_unit_test(test_sim_net__a_power_cut_is_silent_until_the_machine_is_back),
-    cmocka_unit_test(test_sim_net__a_hanging_listener_is_not_connected_to),
-    cmocka_unit_test(test_sim_net__loss_delays_a_stream_and_loses_nothing),
-    cmocka_unit_test(test_sim_net__packets_in_flight_at_a_close_are_lost_or_arrive_late),
-};
-
-UNIT_MAIN(tests);

@@ -29,9 +29,8 @@ static struct sim_world *started(uint64_t seed, bool vices)
     return w;
 }
 
-static void test_sim_phones__they_call_answer_hold_and_transfer_and_fleets_hear_them(void **state)
+TEST(test_sim_phones__they_call_answer_hold_and_transfer_and_fleets_hear_them)
 {
-    (void)state;
     struct sim_world *w = started(1, false);
     sim_world_run(w, 60 * S);
 
@@ -49,9 +48,8 @@ static void test_sim_phones__they_call_answer_hold_and_transfer_and_fleets_hear_
     sim_world_free(&w);
 }
 
-static void test_sim_phones__they_stop_dialling_with_the_fleets(void **state)
+TEST(test_sim_phones__they_stop_dialling_with_the_fleets)
 {
-    (void)state;
     struct sim_world *w = started(2, false);
     sim_world_run(w, 10 * S);
 
@@ -65,9 +63,8 @@ static void test_sim_phones__they_stop_dialling_with_the_fleets(void **state)
 }
 
 /* Timer F and a refresh bound the slowest make. */
-static void test_sim_phones__all_move_to_the_backup_after_a_loss_of_power(void **state)
+TEST(test_sim_phones__all_move_to_the_backup_after_a_loss_of_power)
 {
-    (void)state;
     struct sim_world *w = started(3, false);
     sim_world_traffic(w, 0, 0);
     sim_world_run(w, 10 * S);
@@ -100,18 +97,8 @@ static uint64_t digest_of(uint64_t seed)
     return digest;
 }
 
-static void test_sim_phones__the_same_seed_gives_the_same_digest(void **state)
+TEST(test_sim_phones__the_same_seed_gives_the_same_digest)
 {
-    (void)state;
     assert_int_equal(digest_of(4), digest_of(4));
     assert_int_not_equal(digest_of(4), digest_of(5));
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_sim_phones__they_call_answer_hold_and_transfer_and_fleets_hear_them),
-    cmocka_unit_test(test_sim_phones__they_stop_dialling_with_the_fleets),
-    cmocka_unit_test(test_sim_phones__all_move_to_the_backup_after_a_loss_of_power),
-    cmocka_unit_test(test_sim_phones__the_same_seed_gives_the_same_digest),
-};
-
-UNIT_MAIN(tests);

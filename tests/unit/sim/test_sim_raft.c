@@ -12,9 +12,8 @@
 #define RESTART_SEEDS 100
 #define RESTARTS      20
 
-static void test_sim_raft__nodes_elect_and_replicate(void **state)
+TEST(test_sim_raft__nodes_elect_and_replicate)
 {
-    (void)state;
     for (uint32_t n = 1; n <= SIM_CLUSTER_MAX; n += 2) {
         struct sim_cluster *c = sim_cluster_serving(n, n);
         sim_cluster_write(c, 100);
@@ -30,9 +29,8 @@ static void test_sim_raft__nodes_elect_and_replicate(void **state)
     }
 }
 
-static void test_sim_raft__a_leader_crashes_and_loses_what_it_had_not_synced(void **state)
+TEST(test_sim_raft__a_leader_crashes_and_loses_what_it_had_not_synced)
 {
-    (void)state;
     uint64_t lost = 0;
     for (uint64_t seed = 1; seed <= 10; seed++) {
         struct sim_cluster *c = sim_cluster_serving(3, seed);
@@ -63,9 +61,8 @@ static void test_sim_raft__a_leader_crashes_and_loses_what_it_had_not_synced(voi
     assert_true(lost > 0);
 }
 
-static void test_sim_raft__a_torn_log_tail_is_truncated_on_restart(void **state)
+TEST(test_sim_raft__a_torn_log_tail_is_truncated_on_restart)
 {
-    (void)state;
     uint64_t torn = 0;
     uint64_t kept = 0;
     for (uint64_t seed = 1; seed <= 20; seed++) {
@@ -92,9 +89,8 @@ static void test_sim_raft__a_torn_log_tail_is_truncated_on_restart(void **state)
     assert_true(kept > 0);
 }
 
-static void test_sim_raft__a_whole_cluster_restarts_from_its_disks(void **state)
+TEST(test_sim_raft__a_whole_cluster_restarts_from_its_disks)
 {
-    (void)state;
     for (uint64_t machine = 0; machine < 2; machine++) {
         struct sim_cluster *c = sim_cluster_serving(3, 7);
         sim_cluster_write(c, 50);
@@ -114,9 +110,8 @@ static void test_sim_raft__a_whole_cluster_restarts_from_its_disks(void **state)
     }
 }
 
-static void test_sim_raft__a_late_node_gets_a_snapshot(void **state)
+TEST(test_sim_raft__a_late_node_gets_a_snapshot)
 {
-    (void)state;
     struct sim_cluster *c = sim_cluster_serving(3, 3);
     uint32_t leader = sim_cluster_leader(c);
     uint32_t late = (leader + 1) % 3;
@@ -145,9 +140,8 @@ static void test_sim_raft__a_late_node_gets_a_snapshot(void **state)
     sim_cluster_free(c);
 }
 
-static void test_sim_raft__a_full_disk_ends_a_node_and_not_the_others(void **state)
+TEST(test_sim_raft__a_full_disk_ends_a_node_and_not_the_others)
 {
-    (void)state;
     struct sim_cluster *c = sim_cluster_serving(3, 11);
     uint32_t late = (sim_cluster_leader(c) + 1) % 3;
 
@@ -163,9 +157,8 @@ static void test_sim_raft__a_full_disk_ends_a_node_and_not_the_others(void **sta
     sim_cluster_free(c);
 }
 
-static void test_sim_raft__writes_wait_while_a_majority_is_low_on_disk_space(void **state)
+TEST(test_sim_raft__writes_wait_while_a_majority_is_low_on_disk_space)
 {
-    (void)state;
     struct sim_cluster *c = sim_cluster_serving(3, 12);
     sim_cluster_write(c, 10);
     uint32_t leader = sim_cluster_leader(c);
@@ -190,9 +183,8 @@ static void test_sim_raft__writes_wait_while_a_majority_is_low_on_disk_space(voi
     sim_cluster_free(c);
 }
 
-static void test_sim_raft__an_io_error_ends_a_node(void **state)
+TEST(test_sim_raft__an_io_error_ends_a_node)
 {
-    (void)state;
     struct sim_cluster *c = sim_cluster_serving(3, 13);
     uint32_t leader = sim_cluster_leader(c);
 
@@ -212,9 +204,8 @@ static void test_sim_raft__an_io_error_ends_a_node(void **state)
     sim_cluster_free(c);
 }
 
-static void test_sim_raft__a_node_with_damaged_synced_data_refuses_to_start(void **state)
+TEST(test_sim_raft__a_node_with_damaged_synced_data_refuses_to_start)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 10; seed++) {
         struct sim_cluster *c = sim_cluster_serving(3, seed);
         sim_cluster_write(c, seed % 2 == 0 ? 1200 : 20);
@@ -227,9 +218,8 @@ static void test_sim_raft__a_node_with_damaged_synced_data_refuses_to_start(void
     }
 }
 
-static void test_sim_raft__a_leader_cut_off_steps_down_and_its_tail_is_replaced(void **state)
+TEST(test_sim_raft__a_leader_cut_off_steps_down_and_its_tail_is_replaced)
 {
-    (void)state;
     for (uint32_t silent = 0; silent < 2; silent++) {
         struct sim_cluster *c = sim_cluster_serving(5, 17 + silent);
         uint32_t old = sim_cluster_leader(c);
@@ -290,9 +280,8 @@ static void place_names_badly(void)
 }
 
 /* A follower restarts, with random network delays; the leader and the term must not change. */
-static void test_sim_raft__a_restarted_follower_does_not_depose_the_leader(void **state)
+TEST(test_sim_raft__a_restarted_follower_does_not_depose_the_leader)
 {
-    (void)state;
     uint32_t taken = 0;
     place_names_badly();
 
@@ -327,9 +316,8 @@ static void test_sim_raft__a_restarted_follower_does_not_depose_the_leader(void 
     assert_int_equal(taken, 0);
 }
 
-static void test_sim_raft__a_slow_start_does_not_trigger_an_election(void **state)
+TEST(test_sim_raft__a_slow_start_does_not_trigger_an_election)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= RESTART_SEEDS; seed++) {
         struct sim_cluster *c = sim_cluster_serving(3, seed);
         uint32_t leader = sim_cluster_leader(c);
@@ -349,9 +337,8 @@ static void test_sim_raft__a_slow_start_does_not_trigger_an_election(void **stat
 }
 
 /* The connection between the leader and one follower breaks for up to a second. */
-static void test_sim_raft__one_disconnected_follower_does_not_depose_the_leader(void **state)
+TEST(test_sim_raft__one_disconnected_follower_does_not_depose_the_leader)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= RESTART_SEEDS; seed++) {
         struct sim_cluster *c = sim_cluster_serving(seed % 2 == 0 ? 5 : 3, seed);
         uint32_t leader = sim_cluster_leader(c);
@@ -371,9 +358,8 @@ static void test_sim_raft__one_disconnected_follower_does_not_depose_the_leader(
     }
 }
 
-static void test_sim_raft__closing_cancels_pending_requests_without_calling_hooks(void **state)
+TEST(test_sim_raft__closing_cancels_pending_requests_without_calling_hooks)
 {
-    (void)state;
     struct sim_cluster *c = sim_cluster_serving(3, 19);
     uint32_t leader = sim_cluster_leader(c);
     struct sim_node *node = &c->nodes[leader];
@@ -548,9 +534,8 @@ static struct soak soak(uint32_t n, uint64_t seed, int64_t ms)
     return sum;
 }
 
-static void test_sim_raft__no_applied_entry_is_lost_under_random_faults(void **state)
+TEST(test_sim_raft__no_applied_entry_is_lost_under_random_faults)
 {
-    (void)state;
     struct soak all = {0};
     for (uint64_t seed = 1; seed <= SOAK_SEEDS; seed++) {
         struct soak one = soak(seed % 2 == 0 ? 5 : 3, seed, SOAK_MS);
@@ -575,9 +560,8 @@ static void test_sim_raft__no_applied_entry_is_lost_under_random_faults(void **s
     assert_true(all.restored > 5);
 }
 
-static void test_sim_raft__the_same_seed_gives_the_same_run(void **state)
+TEST(test_sim_raft__the_same_seed_gives_the_same_run)
 {
-    (void)state;
     struct soak first = soak(3, 4711, 5000);
     struct soak second = soak(3, 4711, 5000);
     assert_int_equal(first.digest, second.digest);
@@ -585,9 +569,8 @@ static void test_sim_raft__the_same_seed_gives_the_same_run(void **state)
 }
 
 /* The sanitizer's leak check at exit is the assertion. */
-static void test_sim_raft__repeated_kills_leak_no_memory(void **state)
+TEST(test_sim_raft__repeated_kills_leak_no_memory)
 {
-    (void)state;
     struct sim_cluster *c = sim_cluster_serving(3, 23);
     for (uint32_t kills = 0; kills < KILLS; kills++) {
         uint32_t i = (uint32_t)rand_below(&c->rand, 3);
@@ -606,25 +589,3 @@ static void test_sim_raft__repeated_kills_leak_no_memory(void **state)
     sim_cluster_settles(c);
     sim_cluster_free(c);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_sim_raft__nodes_elect_and_replicate),
-    cmocka_unit_test(test_sim_raft__a_leader_crashes_and_loses_what_it_had_not_synced),
-    cmocka_unit_test(test_sim_raft__a_torn_log_tail_is_truncated_on_restart),
-    cmocka_unit_test(test_sim_raft__a_whole_cluster_restarts_from_its_disks),
-    cmocka_unit_test(test_sim_raft__a_late_node_gets_a_snapshot),
-    cmocka_unit_test(test_sim_raft__a_full_disk_ends_a_node_and_not_the_others),
-    cmocka_unit_test(test_sim_raft__writes_wait_while_a_majority_is_low_on_disk_space),
-    cmocka_unit_test(test_sim_raft__an_io_error_ends_a_node),
-    cmocka_unit_test(test_sim_raft__a_node_with_damaged_synced_data_refuses_to_start),
-    cmocka_unit_test(test_sim_raft__a_leader_cut_off_steps_down_and_its_tail_is_replaced),
-    cmocka_unit_test(test_sim_raft__a_restarted_follower_does_not_depose_the_leader),
-    cmocka_unit_test(test_sim_raft__a_slow_start_does_not_trigger_an_election),
-    cmocka_unit_test(test_sim_raft__one_disconnected_follower_does_not_depose_the_leader),
-    cmocka_unit_test(test_sim_raft__closing_cancels_pending_requests_without_calling_hooks),
-    cmocka_unit_test(test_sim_raft__no_applied_entry_is_lost_under_random_faults),
-    cmocka_unit_test(test_sim_raft__the_same_seed_gives_the_same_run),
-    cmocka_unit_test(test_sim_raft__repeated_kills_leak_no_memory),
-};
-
-UNIT_MAIN(tests);

@@ -93,9 +93,8 @@ static void end(void)
     sim_heap_deinit(&heap);
 }
 
-static void test_sim_wires__a_stream_keeps_its_order_and_is_cut_at_random_points(void **state)
+TEST(test_sim_wires__a_stream_keeps_its_order_and_is_cut_at_random_points)
 {
-    (void)state;
     begin();
     const struct wire_path path = to_b(true);
     char sent[1001] = "";
@@ -113,9 +112,8 @@ static void test_sim_wires__a_stream_keeps_its_order_and_is_cut_at_random_points
     end();
 }
 
-static void test_sim_wires__a_crash_resets_streams_and_refuses_new_ones(void **state)
+TEST(test_sim_wires__a_crash_resets_streams_and_refuses_new_ones)
 {
-    (void)state;
     begin();
     (void)to_b(true);
 
@@ -128,9 +126,8 @@ static void test_sim_wires__a_crash_resets_streams_and_refuses_new_ones(void **s
     end();
 }
 
-static void test_sim_wires__a_loss_of_power_is_silent_until_the_host_is_back(void **state)
+TEST(test_sim_wires__a_loss_of_power_is_silent_until_the_host_is_back)
 {
-    (void)state;
     begin();
     const struct wire_path path = to_b(true);
 
@@ -145,9 +142,8 @@ static void test_sim_wires__a_loss_of_power_is_silent_until_the_host_is_back(voi
     end();
 }
 
-static void test_sim_wires__a_cut_delays_a_stream_and_loses_a_datagram(void **state)
+TEST(test_sim_wires__a_cut_delays_a_stream_and_loses_a_datagram)
 {
-    (void)state;
     begin();
     const struct wire_path stream = to_b(true), datagrams = to_b(false);
 
@@ -165,9 +161,8 @@ static void test_sim_wires__a_cut_delays_a_stream_and_loses_a_datagram(void **st
     end();
 }
 
-static void test_sim_wires__a_hung_host_accepts_and_reads_afterwards(void **state)
+TEST(test_sim_wires__a_hung_host_accepts_and_reads_afterwards)
 {
-    (void)state;
     begin();
 
     sim_wires_pause(b.host, true);
@@ -184,9 +179,8 @@ static void test_sim_wires__a_hung_host_accepts_and_reads_afterwards(void **stat
     end();
 }
 
-static void test_sim_wires__a_lossy_path_loses_only_datagrams(void **state)
+TEST(test_sim_wires__a_lossy_path_loses_only_datagrams)
 {
-    (void)state;
     begin();
     const struct wire_path stream = to_b(true), datagrams = to_b(false);
     sim_net_slow(net, SIM_WIRE_VISIBLE, a.id, b.id, &(struct sim_net_slow){.loss_ppm = 300000});
@@ -204,9 +198,8 @@ static void test_sim_wires__a_lossy_path_loses_only_datagrams(void **state)
     end();
 }
 
-static void test_sim_wires__closing_a_port_resets_its_streams_and_their_ids(void **state)
+TEST(test_sim_wires__closing_a_port_resets_its_streams_and_their_ids)
 {
-    (void)state;
     begin();
     (void)to_b(true);
     const struct wire_path old = b.last;
@@ -221,15 +214,3 @@ static void test_sim_wires__closing_a_port_resets_its_streams_and_their_ids(void
     assert_int_equal(wire_slot(b.last.stream), wire_slot(old.stream));
     end();
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_sim_wires__a_stream_keeps_its_order_and_is_cut_at_random_points),
-    cmocka_unit_test(test_sim_wires__a_crash_resets_streams_and_refuses_new_ones),
-    cmocka_unit_test(test_sim_wires__a_loss_of_power_is_silent_until_the_host_is_back),
-    cmocka_unit_test(test_sim_wires__a_cut_delays_a_stream_and_loses_a_datagram),
-    cmocka_unit_test(test_sim_wires__a_hung_host_accepts_and_reads_afterwards),
-    cmocka_unit_test(test_sim_wires__a_lossy_path_loses_only_datagrams),
-    cmocka_unit_test(test_sim_wires__closing_a_port_resets_its_streams_and_their_ids),
-};
-
-UNIT_MAIN(tests);

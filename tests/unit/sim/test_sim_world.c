@@ -74,9 +74,8 @@ static struct proc_id home_of(struct sim_world *w, uint32_t device)
     return at;
 }
 
-static void test_sim_world__a_cluster_starts_and_completes_calls(void **state)
+TEST(test_sim_world__a_cluster_starts_and_completes_calls)
 {
-    (void)state;
     struct sim_world *w = started(40, 1, 12 * S);
 
     assert_true(proc_id_some(sim_world_leader(w)));
@@ -89,9 +88,8 @@ static void test_sim_world__a_cluster_starts_and_completes_calls(void **state)
     sim_world_free(&w);
 }
 
-static void test_sim_world__phones_of_a_crashed_node_fail_over_and_fall_back(void **state)
+TEST(test_sim_world__phones_of_a_crashed_node_fail_over_and_fall_back)
 {
-    (void)state;
     struct sim_world *w = started(40, 2, 12 * S);
 
     const struct sim_fault crash = {.kind = FAULT_CRASH, .target = named("sub1")};
@@ -113,10 +111,8 @@ static void test_sim_world__phones_of_a_crashed_node_fail_over_and_fall_back(voi
     sim_world_free(&w);
 }
 
-static void test_sim_world__a_hung_node_loses_its_phones_and_traces_the_stall_on_resume(
-    void **state)
+TEST(test_sim_world__a_hung_node_loses_its_phones_and_traces_the_stall_on_resume)
 {
-    (void)state;
     struct sim_world *w = started(20, 3, 12 * S);
 
     const struct sim_fault hang = {.kind = FAULT_HANG, .target = named("sub1")};
@@ -134,9 +130,8 @@ static void test_sim_world__a_hung_node_loses_its_phones_and_traces_the_stall_on
     sim_world_free(&w);
 }
 
-static void test_sim_world__every_node_is_asked_for_registrations(void **state)
+TEST(test_sim_world__every_node_is_asked_for_registrations)
 {
-    (void)state;
     struct sim_world *w = started_with_lookups(20, 5, 12 * S, 10);
 
     const struct sim_history *r = sim_world_recording(w);
@@ -153,9 +148,8 @@ static void test_sim_world__every_node_is_asked_for_registrations(void **state)
 }
 
 /* A lookup that got no answer once made the probe spin, so that simulated time stopped. */
-static void test_sim_world__an_unanswered_lookup_does_not_stall_the_simulation(void **state)
+TEST(test_sim_world__an_unanswered_lookup_does_not_stall_the_simulation)
 {
-    (void)state;
     struct sim_world *w = started_with_lookups(20, 4, 12 * S, 10);
 
     const struct sim_fault unplug = {.kind = FAULT_UNPLUG, .target = named("sub1")};
@@ -169,9 +163,8 @@ static void test_sim_world__an_unanswered_lookup_does_not_stall_the_simulation(v
     sim_world_free(&w);
 }
 
-static void test_sim_world__a_leadership_transfer_to_a_hung_node_times_out(void **state)
+TEST(test_sim_world__a_leadership_transfer_to_a_hung_node_times_out)
 {
-    (void)state;
     struct sim_world *w = started(20, 3, 3 * S);
     const struct proc_id leader = sim_world_leader(w);
     const struct proc_id to = named(proc_id_eq(leader, named("pub")) ? "sub2" : "pub");
@@ -190,9 +183,8 @@ static void test_sim_world__a_leadership_transfer_to_a_hung_node_times_out(void 
     sim_world_free(&w);
 }
 
-static void test_sim_world__a_service_crash_leaves_its_process_alive(void **state)
+TEST(test_sim_world__a_service_crash_leaves_its_process_alive)
 {
-    (void)state;
     struct sim_world *w = started(20, 4, 12 * S);
     const struct sim_fault crash = {
         .kind = FAULT_SERVICE_CRASH, .target = named("sub1"), .service = SERVICE_CALLMANAGER};
@@ -209,9 +201,8 @@ static void test_sim_world__a_service_crash_leaves_its_process_alive(void **stat
     sim_world_free(&w);
 }
 
-static void test_sim_world__phones_detect_a_kill_at_once_and_a_power_cut_by_timeout(void **state)
+TEST(test_sim_world__phones_detect_a_kill_at_once_and_a_power_cut_by_timeout)
 {
-    (void)state;
     for (int silent = 0; silent < 2; silent++) {
         struct sim_world *w = started(20, 5, 12 * S);
         const struct sim_fault fault = {.kind = silent ? FAULT_POWER : FAULT_CRASH,
@@ -228,10 +219,8 @@ static void test_sim_world__phones_detect_a_kill_at_once_and_a_power_cut_by_time
     }
 }
 
-static void test_sim_world__a_cut_between_two_fleets_causes_a_media_gap_of_equal_length(
-    void **state)
+TEST(test_sim_world__a_cut_between_two_fleets_causes_a_media_gap_of_equal_length)
 {
-    (void)state;
     struct sim_topology_size size;
     sim_topology_default(40, "lab", &size);
     size.fleets = 2;
@@ -266,9 +255,8 @@ static void test_sim_world__a_cut_between_two_fleets_causes_a_media_gap_of_equal
 }
 
 /* conforms: 58 */
-static void test_sim_world__the_same_seed_gives_the_same_digest(void **state)
+TEST(test_sim_world__the_same_seed_gives_the_same_digest)
 {
-    (void)state;
     uint64_t digests[3];
     for (int i = 0; i < 3; i++) {
         struct sim_world *w = started(20, i < 2 ? 8 : 9, 12 * S);
@@ -283,9 +271,8 @@ static void test_sim_world__the_same_seed_gives_the_same_digest(void **state)
     assert_true(digests[0] != digests[2]);
 }
 
-static void test_sim_world__the_digest_does_not_depend_on_keeping_the_history(void **state)
+TEST(test_sim_world__the_digest_does_not_depend_on_keeping_the_history)
 {
-    (void)state;
     struct sim_topology_size size;
     uint64_t digests[2];
     sim_topology_default(20, "lab", &size);
@@ -303,19 +290,3 @@ static void test_sim_world__the_digest_does_not_depend_on_keeping_the_history(vo
 
     assert_true(digests[0] == digests[1]);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_sim_world__a_cluster_starts_and_completes_calls),
-    cmocka_unit_test(test_sim_world__phones_of_a_crashed_node_fail_over_and_fall_back),
-    cmocka_unit_test(test_sim_world__a_hung_node_loses_its_phones_and_traces_the_stall_on_resume),
-    cmocka_unit_test(test_sim_world__every_node_is_asked_for_registrations),
-    cmocka_unit_test(test_sim_world__an_unanswered_lookup_does_not_stall_the_simulation),
-    cmocka_unit_test(test_sim_world__a_service_crash_leaves_its_process_alive),
-    cmocka_unit_test(test_sim_world__phones_detect_a_kill_at_once_and_a_power_cut_by_timeout),
-    cmocka_unit_test(test_sim_world__a_cut_between_two_fleets_causes_a_media_gap_of_equal_length),
-    cmocka_unit_test(test_sim_world__the_same_seed_gives_the_same_digest),
-    cmocka_unit_test(test_sim_world__the_digest_does_not_depend_on_keeping_the_history),
-    cmocka_unit_test(test_sim_world__a_leadership_transfer_to_a_hung_node_times_out),
-};
-
-UNIT_MAIN(tests);

@@ -134,28 +134,24 @@ static void expect_spread(enum protocol protocol, bool hangs, int64_t from_s, in
                     (from_s + until_s) * MS_PER_S / 2 + slack_ms);
 }
 
-static void test_silence__a_host_that_is_gone_costs_the_next_keepalive_and_the_retries(void **state)
+TEST(test_silence__a_host_that_is_gone_costs_the_next_keepalive_and_the_retries)
 {
-    (void)state;
     expect_spread(PROTOCOL_SCCP, false, 25, 55);
 }
 
-static void test_silence__a_hung_process_costs_three_keepalives(void **state)
+TEST(test_silence__a_hung_process_costs_three_keepalives)
 {
-    (void)state;
     expect_spread(PROTOCOL_SCCP, true, 60, 90);
 }
 
-static void test_silence__a_sip_phone_waits_for_its_own_keepalive_to_fail(void **state)
+TEST(test_silence__a_sip_phone_waits_for_its_own_keepalive_to_fail)
 {
-    (void)state;
     expect_spread(PROTOCOL_SIP, false, 25, 145);
     expect_spread(PROTOCOL_SIP, true, 32, 152);
 }
 
-static void test_silence__a_phone_that_dials_notices_sooner(void **state)
+TEST(test_silence__a_phone_that_dials_notices_sooner)
 {
-    (void)state;
     host_is_up = false;
     start(PROTOCOL_SIP);
 
@@ -166,12 +162,3 @@ static void test_silence__a_phone_that_dials_notices_sooner(void **state)
     }
     assert_in_range(watch().last, 23500, 26500);
 }
-
-static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_silence__a_host_that_is_gone_costs_the_next_keepalive_and_the_retries),
-    cmocka_unit_test(test_silence__a_hung_process_costs_three_keepalives),
-    cmocka_unit_test(test_silence__a_sip_phone_waits_for_its_own_keepalive_to_fail),
-    cmocka_unit_test(test_silence__a_phone_that_dials_notices_sooner),
-};
-
-UNIT_MAIN(tests);
