@@ -4,7 +4,7 @@ A stamp is named after all that the result depends on: the tool's version, the R
 user's cache, so a new clone finds them.
 
 --changed: only the sources that changed since the last release, and one that includes each changed header. Without the history, or
-after a change of the RULES, that is all of them."""
+after a change of the RULES, that is all of them. A file that was only moved, or includes one that was, has not changed."""
 import functools
 import hashlib
 import json
@@ -39,13 +39,35 @@ def included(name: str) -> frozenset[str]:
     return frozenset(headers).union(*map(included, headers))
 
 
+def without_paths(text: str) -> tuple[list[str], list[str]]:
+    """The includes and the other words of a file, apart from what a move changes: folders, guards, and the order of includes."""
+    text = re.sub(r"\b(?:\w+/)+(\w+\.[ch])\b", r"\1", text)
+    text = re.sub(r"^#ifndef (\w+_H)\n#define \1$", "", text, flags=re.MULTILINE)
+    include = re.compile(r'^#include ".+"', re.MULTILINE)
+    return sorted(include.findall(text)), include.sub("", text).split()
+
+
+def changed_since(commit: str) -> set[str]:
+    changed = set(output("git", "ls-files", "--others", "--exclude-standard").splitlines())
+
+    # A line is a status and a name. That of a renamed file has the old name and the new one.
+    for line in output("git", "diff", "--name-status", "--find-renames", "-l0", "--diff-filter=d", commit).splitlines():
+        names = line.split("\t")[1:]
+        old, new = names[0], names[-1]
+        if not new.endswith((".c", ".h")):
+            changed.add(new)
+        elif without_paths(output("git", "show", f"{commit}:{old}")) != without_paths(Path(new).read_text(encoding="utf-8")):
+            changed.add(new)
+    return changed
+
+
 def changed_sources(built: set[str], rules: list[str]) -> set[str]:
     releases = tuple(folder.name for folder in Path("tests/released").iterdir() if folder.is_dir())
     last = next((commit for commit in output("git", "rev-list", "HEAD").split() if commit.startswith(releases)), None)
     if last is None:
         return built
 
-    changed = set((output("git", "diff", "--name-only", last) + output("git", "ls-files", "--others", "--exclude-standard")).splitlines())
+    changed = changed_since(last)
     if changed & set(rules):
         return built
 
