@@ -1,14 +1,16 @@
 # The image that runs rehome on any system. docs/containers.md says how to use it.
 #
 # Docker's classic builder must be able to read this file, so it has no `RUN --mount` and no here-documents.
+# The engines pass http_proxy and its kin without an ARG. With one, the image's history would keep the proxy's password.
 ARG REHOME_BASE_IMAGE=docker.io/library/debian:13-slim
 
 FROM ${REHOME_BASE_IMAGE} AS build
 WORKDIR /src
 
 # The packages come before the sources, so that a changed source file does not install them again.
-COPY deploy/provision/packages deploy/packages.txt /lists/
-RUN bash /lists/packages /lists/packages.txt && apt-get clean
+ARG REHOME_MIRROR=
+COPY deploy/provision/packages deploy/provision/archive.bash deploy/packages.txt /lists/
+RUN bash /lists/packages --image /lists/packages.txt && apt-get clean
 
 COPY . .
 RUN cmake --preset release -DCMAKE_INSTALL_PREFIX=/usr \
@@ -18,9 +20,10 @@ RUN cmake --preset release -DCMAKE_INSTALL_PREFIX=/usr \
 
 FROM ${REHOME_BASE_IMAGE}
 
+ARG REHOME_MIRROR=
+COPY deploy/provision/packages deploy/provision/archive.bash /lists/
 COPY --from=build /needed.txt /usr/share/rehome/needed.txt
-RUN apt-get -q update \
-    && DEBIAN_FRONTEND=noninteractive xargs apt-get -q -y install --no-install-recommends </usr/share/rehome/needed.txt \
+RUN bash /lists/packages --image /usr/share/rehome/needed.txt \
     && rm -rf /var/lib/apt/lists/* /var/cache/apt/* \
     && echo rehome:x:1000:1000::/home/rehome:/bin/bash >>/etc/passwd \
     && echo rehome:x:1000: >>/etc/group \
@@ -29,8 +32,7 @@ RUN apt-get -q update \
 # Only the image of `./demo --phone` has a softphone.
 ARG REHOME_PHONE=
 COPY deploy/packages-phone.txt /usr/share/rehome/needed-phone.txt
-RUN test -z "$REHOME_PHONE" || { apt-get -q update \
-    && sed 's/#.*//' /usr/share/rehome/needed-phone.txt | DEBIAN_FRONTEND=noninteractive xargs apt-get -q -y install --no-install-recommends \
+RUN test -z "$REHOME_PHONE" || { bash /lists/packages --image /usr/share/rehome/needed-phone.txt \
     && rm -rf /var/lib/apt/lists/* /var/cache/apt/*; }
 
 COPY --from=build /staged/usr /usr

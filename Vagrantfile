@@ -8,11 +8,13 @@
 #   REHOME_BOX          the box of virtual machines, of Debian 12 or 13
 #   REHOME_BOX_URL      a mirror or a file of the disk image from which the default box is made
 #   REHOME_BASE_IMAGE   the Debian 13 image from which containers are made (default: debian:13 of Docker Hub)
+#   REHOME_MIRROR       a mirror of Debian's archive; http_proxy, https_proxy and no_proxy are passed on, too
 #
 # This file must also work on Windows, which has no shell: it calls no programs except the provider's.
 
 require_relative "deploy/vagrant/box"
 require_relative "deploy/vagrant/docker"
+require_relative "deploy/vagrant/network"
 require_relative "deploy/vagrant/plan"
 require_relative "deploy/vagrant/provisioner"
 require_relative "deploy/vagrant/settings"
@@ -24,6 +26,7 @@ begin
   plan = Rehome::Plan.new(settings.topology, apart: settings["REHOME_MACHINES"] == "all", made: made)
   if ARGV.include?("up")
     Rehome::Plan.check_profile(settings["REHOME_PROFILE"])
+    Rehome::Network.check_mirror(settings["REHOME_MIRROR"])
     settings.keep
   end
 rescue SystemCallError, ArgumentError, Psych::SyntaxError => e

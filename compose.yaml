@@ -7,6 +7,14 @@ services:
       context: .
       args:
         REHOME_BASE_IMAGE: ${REHOME_BASE_IMAGE:-docker.io/library/debian:13-slim}
+        REHOME_MIRROR: ${REHOME_MIRROR:-}
+        # Without a value, each is taken from the environment if it is set there.
+        http_proxy:
+        https_proxy:
+        no_proxy:
+        HTTP_PROXY:
+        HTTPS_PROXY:
+        NO_PROXY:
     environment:
       REHOME_PUBLISHED: 127.0.0.1:${REHOME_PORT:-7346}
     ports:

@@ -4,11 +4,12 @@ ARG REHOME_BASE_IMAGE=docker.io/library/debian:13-slim
 # These steps are the first of ../../Dockerfile, so that the two images share their layers.
 FROM ${REHOME_BASE_IMAGE}
 WORKDIR /src
-COPY deploy/provision/packages deploy/packages.txt /lists/
-RUN bash /lists/packages /lists/packages.txt && apt-get clean
+ARG REHOME_MIRROR=
+COPY deploy/provision/packages deploy/provision/archive.bash deploy/packages.txt /lists/
+RUN bash /lists/packages --image /lists/packages.txt && apt-get clean
 
 COPY deploy/packages-check.txt /lists/
-RUN bash /lists/packages /lists/packages-check.txt && apt-get clean \
+RUN bash /lists/packages --image /lists/packages-check.txt && apt-get clean \
     && useradd --uid 1000 --create-home --shell /bin/bash rehome
 
 ENV LANG=C.UTF-8

@@ -65,6 +65,8 @@ system_plan() {
             0) plan=install ;;
             77) obstacle_code=77 ;;
             69) obstacle_lasts=yes ;;
+            75) obstacle_is_archive=yes ;;
+            78) exit 78 ;;
             *) exit 70 ;;
         esac
     fi
@@ -84,6 +86,8 @@ system_plan_phone() {
         case $? in
             0) plan=install ;;
             77) obstacle_code=77 ;;
+            75) obstacle_is_archive=yes ;;
+            78) exit 78 ;;
         esac
     fi
 }
@@ -98,6 +102,14 @@ system_engine() {
         fi
         silent=${silent:-$engine}
     done
+
+    # An engine may have a way to the archive that apt lacks, but that is no reason to install one.
+    if [ -n "${obstacle_is_archive:-}" ]; then
+        echo "$1: $obstacle" >&2
+        echo "next:  mend that, and run ./$1 again. A proxy is set by http_proxy and https_proxy (http://USER:PASSWORD@HOST:PORT)," \
+            "a mirror of Debian by REHOME_MIRROR" >&2
+        exit 69
+    fi
 
     if [ -n "$silent" ]; then
         trouble="$silent is installed but does not answer"
@@ -119,12 +131,31 @@ system_image_name() {
     echo "localhost/rehome-$1:$(pwd -P | cksum | cut -d ' ' -f 1)"
 }
 
+# The options that take the proxy and the mirror into a build. Each names a variable, and the engine reads its value, so that
+# no password stands in a command line.
+system_network_options() {
+    network=''
+    for name in http_proxy https_proxy no_proxy HTTP_PROXY HTTPS_PROXY NO_PROXY REHOME_MIRROR; do
+        eval "value=\${$name:-}"
+        [ -n "$value" ] || continue
+        echo "--build-arg $name"
+
+        # Other systems run the build in a virtual machine, whose network is not the host's (deploy/provision/archive.bash).
+        value=${value##*@}
+        case $(uname -s):$name:${value#*://} in
+            *:no_proxy:* | *:NO_PROXY:*) ;;
+            Linux:"$name":localhost* | Linux:"$name":127.* | Linux:"$name":"[::1]"*) network=--network=host ;;
+        esac
+    done
+    echo "$network"
+}
+
 system_image() {
     file=Dockerfile
     [ "$1" = demo ] || file=deploy/container/check.Dockerfile
 
-    # shellcheck disable=SC2086 # a list of options
-    BUILDKIT_PROGRESS=plain "$engine" build --file "$file" --tag "$(system_image_name "$1")" --force-rm \
+    # shellcheck disable=SC2046,SC2086 # lists of options
+    BUILDKIT_PROGRESS=plain "$engine" build --file "$file" --tag "$(system_image_name "$1")" --force-rm $(system_network_options) \
         ${REHOME_BASE_IMAGE:+--build-arg "REHOME_BASE_IMAGE=$REHOME_BASE_IMAGE"} ${REHOME_BUILD_OPTIONS:-} . || return
 
     mkdir -p build/container

@@ -5,6 +5,7 @@
 
 require "digest"
 require "tmpdir"
+require_relative "network"
 
 module Rehome
   module Docker
@@ -46,17 +47,21 @@ module Rehome
         "localhost/rehome-machine:#{Digest::SHA256.hexdigest([@base, *files.values].join("\0").b)[0, 12]}"
       end
 
-      def build(machine)
+      def build(machine, network)
         return unless Docker.call(machine, "images", "--quiet", name).strip.empty?
 
         machine.ui.output("Building the machines' image from #{@base}. That takes some minutes, once; the others wait.")
         Dir.mktmpdir("rehome") do |folder|
           files.each { |file, text| File.binwrite(File.join(folder, file), text) }
-          Docker.call(machine, "build", "--tag", name, "--build-arg", "BASE=#{@base}", folder) do |_stream, text|
+          Docker.call(machine, "build", "--tag", name, "--build-arg", "BASE=#{@base}", *options(network), folder) do |_stream, text|
             text.scrub.scan(%r{^(?:STEP |Step |#\d+ \[)(\d+/\d+)}) { |(step)| machine.ui.detail("Image: step #{step}") }
           end
         end
       rescue VagrantPlugins::DockerProvider::Errors::ExecuteError => e
+        # BuildKit prints a dozen lines of its own after those of deploy/provision/packages.
+        said = e.extra_data.values_at(:stdout, :stderr).join.scrub.match(/\b(packages: .*)\n.*(next:  .*)/)
+        raise Error, "The machines' image could not be built.\n#{said.captures.join("\n")}" if said
+
         raise Error, "The machines' image could not be built from #{@base}:\n#{Docker.reason(e)}\n" \
                      "It needs a running engine, a base image of Debian 13 (REHOME_BASE_IMAGE names another) and Debian's archive.\n" \
                      "next:  vagrant up --provider docker"
@@ -64,8 +69,20 @@ module Rehome
 
       private
 
+      # The engine reads the values of the proxy from its environment, so that no password stands in a command line.
+      # Other systems than Linux run the build in a virtual machine, whose network is not the host's.
+      def options(network)
+        proxies = [*Network::PROXIES, "no_proxy"].flat_map { |name| [name, name.upcase] }.reject { |name| ENV[name].to_s.empty? }
+        mirror = network.variables.slice("REHOME_MIRROR").map { |pair| pair.join("=") }
+        options = [*proxies, *mirror].flat_map { |argument| ["--build-arg", argument] }
+
+        options << "--network=host" if network.on_loopback.any? && RUBY_PLATFORM.include?("linux")
+        options
+      end
+
       def files
-        { "Dockerfile" => read("vagrant/docker/Dockerfile"), "boot" => read("vagrant/docker/boot"), "packages.txt" => packages }
+        paths = %w[vagrant/docker/Dockerfile vagrant/docker/boot provision/packages provision/archive.bash]
+        paths.to_h { |path| [File.basename(path), read(path)] }.merge("packages.txt" => packages)
       end
 
       # The packages that machine/build would otherwise install.
@@ -102,6 +119,9 @@ module Rehome
 
       # The engines' profiles for AppArmor and SELinux forbid mounts, whatever the capabilities are.
       args += ["--security-opt", "apparmor=unconfined", "--security-opt", "label=disable"]
+
+      # podman would copy the host's proxy, with its password, into the container's configuration.
+      args += Network::PROXIES.flat_map { |name| ["--env", "#{name}=", "--env", "#{name.upcase}="] }
 
       # Disks that can be broken need FUSE. An engine refuses to start a container with a device that its host lacks.
       # On macOS and Windows that host is the engine's own virtual machine, which has FUSE.
@@ -166,12 +186,12 @@ module Rehome
     def exclusively(&block) = LOCK.synchronize(&block)
 
     # If the build fails, the other machines do not repeat it.
-    def ensure_image(machine, image)
+    def ensure_image(machine, image, network)
       exclusively do
         raise Error, "There is no image for this machine, because its build failed." if @build_failed
 
         @build_failed = true
-        image.build(machine)
+        image.build(machine, network)
         @build_failed = false
       end
     end
@@ -182,7 +202,7 @@ module Rehome
         if Docker.provides?(machine) && machine.state.id == :not_created
           settings = machine.config.vm.provisioners.find { |provisioner| provisioner.type == :rehome }.config.settings
           machine.provider_config.env["VAGRANT_KEY"] = Vagrant.source_root.join("keys", "vagrant.pub").readlines.first.strip
-          Docker.ensure_image(machine, Image.new(settings["REHOME_BASE_IMAGE"]))
+          Docker.ensure_image(machine, Image.new(settings["REHOME_BASE_IMAGE"]), Network.new(settings["REHOME_MIRROR"]))
         end
 
         app.call(env)

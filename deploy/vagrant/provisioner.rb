@@ -11,8 +11,10 @@ require "stringio"
 require "tempfile"
 require_relative "docker"
 require_relative "kit"
+require_relative "network"
 require_relative "remedies"
 require_relative "reports"
+require_relative "tunnel"
 
 module Rehome
   class Config < Vagrant.plugin("2", :config)
@@ -23,6 +25,10 @@ module Rehome
     SCRIPTS = File.join(__dir__, "machine")
     ROOT = File.expand_path("../..", __dir__)
     PACKAGES = File.join(ROOT, "build", "packages")
+    ARCHIVE = File.join(ROOT, "deploy", "provision", "archive.bash")
+
+    # This folder is in the machine's memory, so the password of a proxy never reaches its disk.
+    NETWORK = "/dev/shm/rehome-network"
 
     # Vagrant counts a step as done once it has begun, so `start` repeats an installation that failed.
     def provision
@@ -66,7 +72,7 @@ module Rehome
       files["provider"] = "#{@machine.provider_name}\n"
       files.merge!(keys, scripts, packages(release, architecture))
       deliver(files, ".rehome")
-      run(".rehome/provision")
+      run_with_network(".rehome/provision")
       FileUtils.touch(installed)
     end
 
@@ -86,7 +92,8 @@ module Rehome
     end
 
     def scripts
-      Dir.children(SCRIPTS).to_h { |name| [name, File.binread(File.join(SCRIPTS, name))] }
+      paths = [*Dir.children(SCRIPTS).map { |name| File.join(SCRIPTS, name) }, ARCHIVE]
+      paths.to_h { |path| [File.basename(path), File.binread(path)] }
     end
 
     # One ssh key pair for the cluster, with which the machines log in to each other, and the host to them.
@@ -140,7 +147,7 @@ module Rehome
       say("There are no packages for Debian #{release} yet: #{builder.name} builds them. That takes some minutes, once; the others wait.")
       builder.communicate.wait_for_ready(900)
       deliver(sources, ".rehome-sources", builder)
-      run(".rehome-sources/deploy/vagrant/machine/build #{sources_digest}", builder)
+      run_with_network(".rehome-sources/deploy/vagrant/machine/build #{sources_digest}", builder)
       hear("ls .rehome-sources/build/packages", builder).split.grep(/\Arehome(-node)?_.*\.(deb|changes)\z/).each do |name|
         builder.communicate.download(".rehome-sources/build/packages/#{name}", File.join(PACKAGES, name))
       end
@@ -183,6 +190,18 @@ module Rehome
         end
       end
       say(rest, there) unless rest.empty?
+    end
+
+    # With the host's proxy and mirror in the command's environment. They go in a file, because Vagrant logs each command, and
+    # prints one that fails.
+    def run_with_network(command, there = @machine)
+      network = Network.new(config.settings["REHOME_MIRROR"])
+      return run(command, there) if network.variables.empty?
+
+      Tunnel.open(there, network.on_loopback) do |ports|
+        deliver({ "variables" => network.exports(ports) }, NETWORK, there)
+        run(". #{NETWORK}/variables && rm -r #{NETWORK} && #{command}", there)
+      end
     end
 
     def say(line, there = @machine)

@@ -8,6 +8,8 @@ module Rehome
     ROWS = {
       # The errors of box/error.rb have their own advice, and a path in their message could match any row.
       /\AThe box for the machines was not made/ => nil,
+      # So has deploy/provision/archive.bash, below whatever apt printed.
+      /^packages: .*\s+next:  / => nil,
       /The box '.*' could not be found|box you're attempting to add (has no available|doesn't support)|metadata for this box/ =>
         "Vagrant did not find that box for this provider and processor, and HashiCorp announced the end of its registry for " \
         "31 December 2026. rehome can make its own box: remove any machines with `vagrant destroy -f`, unset REHOME_BOX, " \

@@ -7,7 +7,7 @@ require_relative "topology_text"
 
 module Rehome
   class Settings
-    NAMES = %w[REHOME_MACHINES REHOME_MEMORY REHOME_PROFILE REHOME_BOX REHOME_BOX_URL REHOME_BASE_IMAGE].freeze
+    NAMES = %w[REHOME_MACHINES REHOME_MEMORY REHOME_PROFILE REHOME_BOX REHOME_BOX_URL REHOME_BASE_IMAGE REHOME_MIRROR].freeze
 
     def initialize(vagrant_folder, delivered_topology)
       @vagrant_folder = vagrant_folder

@@ -194,6 +194,19 @@ stopped_at() { [[ "$(cat "$BATS_TEST_TMPDIR/stopped")" == "$1"* ]]; }
     VAGRANT_HOST_ARCHITECTURE=riscv64 fails_with "this host is riscv64"
 }
 
+@test "the image is downloaded through the proxy, whose password is never printed" {
+    local proxy=${REHOME_BOX_URL#http://}
+    unset {http,https,no}_proxy {HTTP,HTTPS,NO}_PROXY
+
+    # Nothing listens on 127.0.0.2, and the mirror also answers what is meant for a proxy.
+    REHOME_BOX_URL=${REHOME_BOX_URL/127.0.0.1/127.0.0.2}
+    http_proxy="http://anna:open/se same@127.0.0.2:1" fails_with "could not be downloaded"
+    [[ "$output" == *https_proxy* && "$output" != *open/se* ]]
+
+    HTTP_PROXY="anna:open/se same@${proxy%/*}" make_box libvirt
+    has_image "$(box libvirt)/disk.qcow2"
+}
+
 @test "a download that broke off is resumed" {
     touch "$mirror/break"
     fails_with "$image could not be downloaded"

@@ -9,6 +9,7 @@ setup() {
     rehome_find
     export VAGRANT_DOTFILE_PATH="$BATS_TEST_TMPDIR/dot" VAGRANT_HOME="$BATS_TEST_TMPDIR/vagrant"
     export VAGRANT_DEFAULT_PROVIDER=libvirt VAGRANT_CHECKPOINT_DISABLE=1
+    unset {http,https}_proxy {HTTP,HTTPS}_PROXY REHOME_MIRROR
 }
 
 # Vagrant takes seconds to start, so it is asked once.
@@ -328,6 +329,7 @@ END
     [[ "$(remedy "No usable default provider could be found for your system.")" == *"Vagrant 2.4.9"* ]]
     [[ "$(remedy "VirtualBox is complaining that the kernel module is not loaded.")" == *"Secure Boot"* ]]
     [ -z "$(remedy "The box for the machines was not made: No space left on device - /srv/kvm/rehome.")" ]
+    [ -z "$(remedy $'The SSH command failed.\nnot yet ready\npackages: apt is in use: the network is in use\nnext:  wait')" ]
     [ -z "$(remedy "something that nobody foresaw")" ]
 }
 

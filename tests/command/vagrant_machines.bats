@@ -160,14 +160,15 @@ install_on() {
     etc=$BATS_TEST_TMPDIR/etc
     mkdir -p "$etc/apt/sources.list.d"
     echo "VERSION_CODENAME=$1" >"$etc/os-release"
-    sed "s| /etc/| $etc/|; s|=/etc/|=$etc/|" deploy/vagrant/machine/packages >"$here/packages"
+    sed "s|=/etc/|=$etc/|" deploy/provision/archive.bash >"$here/archive.bash"
 
+    program sudo 'exec "$@"'
     program dpkg '[ "$2" = --skip-same-version ]'
     program apt-get "
         added() { [ -s '$etc/apt/sources.list.d/rehome-backports.list' ]; }
         case \"\$*\" in
-            update*) ! added || [ $2 = served ] ;;
-            indextargets*-backports) ! added || echo a source ;;
+            *update) ! added || [ $2 = served ] ;;
+            indextargets*-backports) ! added || [ $2 = gone ] || echo a source ;;
             indextargets*) echo a source ;;
         esac"
     "$here/packages" rehome.deb
@@ -183,4 +184,34 @@ install_on() {
     run -69 install_on bookworm gone
     [[ "$output" == *"Debian 13 needs no backports"* ]]
     [ -z "$(ls "$etc/apt/sources.list.d")" ]
+}
+
+# exports MIRROR: what a machine is told, if sshd gives each port of the host's loopback the next number.
+exports() {
+    ruby -r ./deploy/vagrant/network -e '
+        network = Rehome::Network.new(ARGV[0])
+        print network.exports(network.on_loopback.to_h { |host, port| [[host, port], port + 1] })' "$@" | tr -d '\\' | paste -sd ' '
+}
+
+@test "a machine gets the host's proxy and mirror, and those of the loopback by the ports of its tunnel" {
+    needs ruby
+    unset {http,https,no}_proxy {HTTP,HTTPS,NO}_PROXY
+    [ -z "$(no_proxy=a exports)" ]
+
+    [ "$(http_proxy='' HTTP_PROXY='a:b/@%41@10.1.1.1:8080' NO_PROXY=.corp exports)" = \
+        "export http_proxy=http://a:b%2F%40%41@10.1.1.1:8080 export no_proxy=.corp" ]
+    [ "$(https_proxy='http://a:b@[::1]:3128/' HTTPS_PROXY=other exports http://localhost/debian)" = \
+        "export https_proxy=http://a:b@127.0.0.1:3129/ export REHOME_MIRROR=http://127.0.0.1:81/debian" ]
+}
+
+@test "the mirror is kept with the settings, a proxy is not, and a mirror with a login is refused before a machine is made" {
+    needs ruby
+    REHOME_MIRROR=http://a:sesame@127.0.0.1/debian run -1 ruby tests/vagrant/pretend.rb /dev/null up
+    [[ "$output" == "REHOME_MIRROR must be "* && "$output" != *sesame* ]]
+    [ ! -e "$VAGRANT_DOTFILE_PATH" ]
+
+    REHOME_MIRROR=http://127.0.0.1/debian http_proxy=http://a:sesame@127.0.0.1:1 \
+        ruby -r ./deploy/vagrant/settings -e 'Rehome::Settings.new(ENV["VAGRANT_DOTFILE_PATH"], "deploy/topologies/vagrant.yaml").keep'
+    grep -rq http://127.0.0.1/debian "$VAGRANT_DOTFILE_PATH"
+    run -1 grep -r sesame "$VAGRANT_DOTFILE_PATH"
 }

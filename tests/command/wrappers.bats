@@ -145,6 +145,43 @@ there() {
     [ "$(grep -c '^packages' "$HOME/asked")" = 1 ]
 }
 
+@test "an archive that cannot be reached is not remembered, and is no reason to install an engine" {
+    bare_system
+    with_apt 75 "the archive cannot be reached"
+    for script in demo check; do
+        run -69 there "./$script"
+        [ "${lines[0]}" = "$script: the archive cannot be reached" ]
+        [[ "${lines[1]}" == "next:  "*http_proxy* && "$output" != *Docker* ]]
+    done
+
+    rm "$HOME/asked"
+    with_engine docker
+    there ./demo
+    there ./demo
+    [ "$(grep -c '^packages' "$HOME/asked")" = 2 ]
+}
+
+@test "the build of an image gets the proxy and the mirror by their names, and the host's network only for the loopback" {
+    bare_system
+    with_engine docker
+    built() { rm -f "$HOME/asked" && env -i PATH="$bin" HOME="$HOME" "$@" ./demo --container >/dev/null && grep '^build' "$HOME/asked"; }
+
+    run -0 --separate-stderr built HTTPS_PROXY=http://anna:sesame@10.1.1.1:8080 no_proxy=localhost REHOME_MIRROR=http://10.1.1.2/debian
+    [[ "$output" == *" --build-arg no_proxy --build-arg HTTPS_PROXY --build-arg REHOME_MIRROR ." ]]
+
+    run -0 --separate-stderr built http_proxy=http://anna:sesame@localhost:3128
+    [[ "$output" == *" --build-arg http_proxy --network=host ." ]]
+    run -1 grep -r sesame "$HOME" build
+
+    stand_in uname 'echo Darwin'
+    run -0 --separate-stderr built http_proxy=127.0.0.1:3128
+    [[ "$output" == *" --build-arg http_proxy ." ]]
+}
+
+@test "no Dockerfile declares a variable of the proxy, which would put its password into the image's history" {
+    run -1 grep -iE '^(ARG|ENV) .*_proxy' "$root"/{Dockerfile,deploy/container/check.Dockerfile,deploy/vagrant/docker/Dockerfile}
+}
+
 @test "without root and without an engine, demo exits 77" {
     bare_system
     with_apt 77 "it needs root"

@@ -3,12 +3,13 @@
 ARG BASE=docker.io/library/debian:13
 FROM $BASE
 
-COPY packages.txt /tmp/packages.txt
-RUN apt-get -q update \
-    && DEBIAN_FRONTEND=noninteractive xargs --arg-file=/tmp/packages.txt apt-get -qy install --no-install-recommends \
-        systemd systemd-sysv dbus openssh-server sudo iproute2 nftables procps \
+# The engines pass http_proxy and its kin without an ARG. With one, the image's history would keep the proxy's password.
+ARG REHOME_MIRROR=
+COPY packages archive.bash packages.txt /lists/
+RUN printf '%s\n' systemd systemd-sysv dbus openssh-server sudo iproute2 nftables procps >>/lists/packages.txt \
+    && bash /lists/packages --image /lists/packages.txt \
     && apt-get clean \
-    && rm -rf /var/lib/apt/lists/* /tmp/packages.txt
+    && rm -rf /var/lib/apt/lists/* /lists
 
 # The kernel belongs to the host. These units would set its parameters, devices, modules, file systems or clock, or use its
 # consoles. The timers are useless in a machine that lives for a day.
