@@ -12,6 +12,12 @@
 #
 # This file must also work on Windows, which has no shell: it calls no programs except the provider's.
 
+# Ruby 2 must be able to read this file, but not those that it requires. They keep to Ruby 3.0.
+if RUBY_VERSION.to_i < 3
+  abort "rehome's Vagrantfile needs Ruby 3, and this Vagrant runs on Ruby #{RUBY_VERSION}.\n" \
+        "next:  install HashiCorp's Vagrant 2.3.5 or later, which brings Ruby 3"
+end
+
 require_relative "deploy/vagrant/box"
 require_relative "deploy/vagrant/docker"
 require_relative "deploy/vagrant/network"

@@ -215,3 +215,10 @@ exports() {
     grep -rq http://127.0.0.1/debian "$VAGRANT_DOTFILE_PATH"
     run -1 grep -r sesame "$VAGRANT_DOTFILE_PATH"
 }
+
+@test "a Vagrant with Ruby 2 is told so, before any file that needs Ruby 3 is read" {
+    needs ruby
+    cp Vagrantfile "$BATS_TEST_TMPDIR/"
+    run -1 ruby -W0 -e 'RUBY_VERSION = "2.7.6"; load ARGV[0]' "$BATS_TEST_TMPDIR/Vagrantfile"
+    [[ "${lines[0]}" == *"needs Ruby 3"*"2.7.6"* && "${lines[1]}" == "next:  "*"Vagrant 2.3.5"* ]]
+}
