@@ -36,6 +36,12 @@ module Rehome
       /connecting to libvirt/i =>
         "libvirt does not answer. Install libvirt-daemon-system and qemu-system-x86 (on ARM: qemu-system-arm and " \
         "qemu-efi-aarch64), and be in the group libvirt.",
+      /VERR_INTNET_FLT_IF_NOT_FOUND/ =>
+        "VirtualBox cannot attach to the host-only adapter that the error names. Disable and enable that adapter (on Windows: " \
+        "in `ncpa.cpl`), or restart the computer; then `vagrant up`.",
+      %r{/dev/vboxnetctl|Could not find Host Interface Networking driver} =>
+        "VirtualBox cannot use its driver for host-only networks. On Linux, load it: `sudo modprobe vboxnetadp`. Otherwise " \
+        "install VirtualBox again, with its networking, and restart the computer; then `vagrant up`.",
       /host-only|VBoxNetAdp|allowed range|network .*(in use|overlap|not unique)|address .*(in use|collides)|same subnet/i =>
         "Its network cannot be made, perhaps because something else uses these addresses. Copy deploy/topologies/vagrant.yaml to " \
         "my.yaml, give `networks` there two others (VirtualBox takes 192.168.56.0 to 192.168.63.0), and set REHOME_TOPOLOGY=my.yaml.",

@@ -314,6 +314,12 @@ END
     [[ "$(remedy "VBoxManage: error: VT-x is disabled in the BIOS for all CPU modes (VERR_VMX_MSR_ALL_VMX_DISABLED)")" == *firmware* ]]
     [[ "$(remedy "could not get preferred machine for /usr/bin/qemu-system-x86_64 type=kvm")" == *firmware* ]]
     [[ "$(remedy "The IP address configured for the host-only network is not within the allowed ranges.")" == *REHOME_TOPOLOGY* ]]
+    [[ "$(remedy "Failed to open/create the internal network 'HostInterfaceNetworking-VirtualBox Host-Only Ethernet Adapter #2'
+        (VERR_INTNET_FLT_IF_NOT_FOUND).")" == *"Disable and enable"* ]]
+    [[ "$(remedy "Failed to create the host-only adapter
+        VBoxNetAdpCtl: Error while adding new interface: failed to open /dev/vboxnetctl: No such file")" == *vboxnetadp* ]]
+    [[ "$(remedy "Failed to create the host-only adapter
+        Could not find Host Interface Networking driver! Please reinstall")" == *"install VirtualBox again"* ]]
     [[ "$(remedy "Call to virNetworkCreate failed: internal error: Network is already in use by interface virbr1")" == *REHOME_TOPOLOGY* ]]
     [[ "$(remedy "VBoxManage: error: Out of memory condition (VERR_NO_MEMORY)")" == *REHOME_MEMORY* ]]
     [[ "$(remedy "Name \`rehome_sub1\` of domain about to create is already taken.")" == *"vagrant destroy -f"* ]]
