@@ -59,7 +59,7 @@ Vagrant.configure("2") do |config|
       # Vagrant takes the first provider here that is usable. libvirt's plugin always claims to be, so VirtualBox comes before it.
       %w[virtualbox libvirt].each do |name|
         machine.vm.provider name do |provider, override|
-          provider.memory = (settings["REHOME_MEMORY"] || planned.memory).to_i
+          provider.memory = settings.memory(planned)
           provider.cpus = planned == plan.machines.first ? 2 : 1
           provider.linked_clone = true if name == "virtualbox"
           plan.addresses(planned).each { |address| override.vm.network "private_network", ip: address, netmask: "255.255.255.0" }

@@ -9,6 +9,7 @@ require "fileutils"
 require "shellwords"
 require "stringio"
 require "tempfile"
+require_relative "arm_memory"
 require_relative "docker"
 require_relative "kit"
 require_relative "network"
@@ -220,6 +221,7 @@ module Rehome
     provisioner(:rehome) { Provisioner }
     action_hook(:rehome, :machine_action_up) { |hook| hook.prepend(MachineRemedies) }
     action_hook(:rehome, :machine_action_up) { |hook| hook.prepend(Docker::BeforeUp) }
+    action_hook(:rehome, :machine_action_up) { |hook| hook.prepend(ArmMemory) }
     action_hook(:rehome, :machine_action_destroy) { |hook| hook.prepend(Docker::AfterDestroy) }
     action_hook(:rehome, :machine_action_ssh_run) { |hook| hook.prepend(Reports::AfterCommand) }
     action_hook(:rehome, :machine_action_destroy) { |hook| hook.prepend(Reports::BeforeDestroy) }

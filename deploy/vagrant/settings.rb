@@ -23,6 +23,11 @@ module Rehome
       value unless value.to_s.empty?
     end
 
+    # The MiB of a virtual machine of the plan.
+    def memory(machine)
+      (self["REHOME_MEMORY"] || machine.memory).to_i
+    end
+
     # Existing machines use a stored copy, because the original file may change or be removed.
     def topology
       ENV["REHOME_TOPOLOGY"] || @kept_topology || @delivered

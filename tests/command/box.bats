@@ -372,6 +372,26 @@ stopped_at() { [[ "$(cat "$BATS_TEST_TMPDIR/stopped")" == "$1"* ]]; }
     [ -z "$(downloads)" ]
 }
 
+@test "a VirtualBox that cannot boot small machines on ARM is refused before anything is made" {
+    pretend_virtualbox 7.0.20
+
+    # Debian's Vagrant has no driver for 7.2, so the one for 7.0 reports that version.
+    mkdir -p "$VAGRANT_HOME"
+    cat >"$VAGRANT_HOME/Vagrantfile" <<'END'
+require Vagrant.source_root.join("plugins/providers/virtualbox/driver/meta").to_s
+VagrantPlugins::ProviderVirtualBox::Driver::Meta.prepend(Module.new { def version = ENV.fetch("VERSION") })
+END
+    imports() { rm -f "$BATS_TEST_TMPDIR/stopped" && run -1 env "$@" vagrant --no-tty up pub && stopped_at import; }
+
+    VAGRANT_HOST_ARCHITECTURE=arm64 VERSION=7.2.8 run -1 vagrant --no-tty up pub
+    [[ "$output" == *"VirtualBox 7.2.8"*"512 MiB"*"next:  "*7.2.10*REHOME_MEMORY=1024* ]]
+    [ ! -s "$mirror/requests" ]
+
+    imports VAGRANT_HOST_ARCHITECTURE=arm64 VERSION=7.2.8 REHOME_MEMORY=1024
+    imports VAGRANT_HOST_ARCHITECTURE=arm64 VERSION=7.2.10
+    imports VAGRANT_HOST_ARCHITECTURE=amd64 VERSION=7.2.8
+}
+
 @test "the error for a VirtualBox that is too new for Vagrant names a remedy" {
     pretend_virtualbox 99.0.0
     run vagrant --no-tty up --provider virtualbox pub
