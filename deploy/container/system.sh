@@ -15,6 +15,14 @@ system_has() {
     command -v "$1" >/dev/null 2>&1
 }
 
+# The libraries that have no file for pkg-config, as HEADER:NAME.
+system_plain_libraries='csv.h:libcsv utlist.h:uthash'
+
+# Whether the compiler finds the header, where CMake would look for it.
+system_has_header() {
+    echo "#include <$1>" | CPATH=${CPATH:-}:$(echo "${CMAKE_PREFIX_PATH:-/usr}:" | sed 's|:|/include:|g') cc -E -x c - >/dev/null 2>&1
+}
+
 # What WHO needs and this system lacks, under the names that every distribution knows, as one line.
 system_lacks() {
     {
@@ -31,6 +39,10 @@ system_lacks() {
             while read -r module; do
                 pkg-config --exists "$module" 2>/dev/null || echo "$module"
             done
+
+        for library in $system_plain_libraries; do
+            system_has_header "${library%:*}" || echo "${library#*:}"
+        done
     } | paste -s -d , - | sed -e 's/,/, /g'
 }
 

@@ -109,6 +109,34 @@ there() {
     [[ "$output" == *cmocka* ]]
 }
 
+@test "a library without a file for pkg-config is missed, too" {
+    local header
+    bare_system
+    with_libraries
+    for header in csv.h:libcsv utlist.h:uthash; do
+        stand_in cc "! grep -qF '<${header%:*}>'"
+        run -69 there ./demo
+        [[ "${lines[-1]}" == *"with their headers: ${header#*:}" ]]
+    done
+}
+
+@test "demo looks for every library of the list of packages" {
+    local package files
+    command -v dpkg-query >/dev/null || skip "this system has no dpkg"
+    cd "$root"
+    source deploy/container/system.sh
+
+    for package in $(sed -n '/^# libraries/,$s/^\([a-z][^ ]*\).*/\1/p' deploy/packages.txt); do
+        files=$(dpkg-query --listfiles "$package") || skip "$package is not installed"
+
+        # This system, without the files of that package.
+        pkg-config() { [[ "$files" != *"/${2%% *}.pc"* ]]; }
+        cc() { [[ "$files" != *"/usr/include/$(sed -n 's/.*<\(.*\)>/\1/p')"* ]]; }
+        system_has() { true; }
+        [ -n "$(system_lacks demo)" ] || { echo "$package is not missed"; false; }
+    done
+}
+
 @test "on macOS demo and check explain why they need a container, and use the engine that answers" {
     bare_system
     stand_in uname 'echo Darwin'
