@@ -8,6 +8,9 @@
 #
 # Source it at the root of the clone. It must work in any POSIX shell, on macOS, too.
 
+# Docker Desktop would print an advertisement after a command on a terminal.
+export DOCKER_CLI_HINTS=false
+
 # The tools that the steps of ./check cannot do without; the tests that need any other tool skip.
 system_check_tools='bats parallel clang-format clang-tidy cppcheck shellcheck python3 jq sqlite3 curl node npm chromium'
 

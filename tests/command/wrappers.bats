@@ -227,6 +227,16 @@ there() {
     [ "$(there ./rehome status)" = "native as ./rehome" ]
 }
 
+@test "Docker Desktop is told to print no hints after the commands" {
+    bare_system
+    with_engine docker
+    sed -i '2i echo "${DOCKER_CLI_HINTS:-true}" >>"$HOME/hints"' "$bin/docker"
+    there ./demo --container --phone
+    there ./check --container
+    there ./rehome status
+    [ "$(sort -u "$HOME/hints")" = false ]
+}
+
 @test "only the commands that cut networks get capabilities" {
     bare_system
     with_engine docker
