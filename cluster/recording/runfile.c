@@ -78,6 +78,8 @@ static enum err version_of(struct runfile *r, int *ret_version)
     int rc = sqlite3_prepare_v2(r->db, "PRAGMA user_version", -1, &s, NULL);
     if (rc == SQLITE_OK) {
         rc = sqlite3_step(s);
+    }
+    if (rc == SQLITE_ROW) {
         *ret_version = sqlite3_column_int(s, 0);
     }
     sqlite3_finalize(s);
@@ -103,14 +105,47 @@ static enum err check_version(struct runfile *r)
     return ERR_OK;
 }
 
-static enum err open_for_writing(struct runfile *r, const char *path)
+/* With `alone`, SQLite keeps the index of the WAL in the heap, and locks readers out. */
+static enum err open_with_schema(struct runfile *r, const char *path, bool alone)
 {
+    sqlite3_close(r->db);
     TRY(database_err(sqlite3_open(path, &r->db)));
     sqlite3_busy_timeout(r->db, 5000);
+    if (alone) {
+        TRY(run_sql(r->db, "PRAGMA main.locking_mode = EXCLUSIVE"));
+    }
 
     TRY(check_version(r));
     TRY(run_sql(r->db, "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL;"));
-    TRY(run_sql(r->db, schema));
+    return run_sql(r->db, schema);
+}
+
+static bool lacks_shared_memory(sqlite3 *db)
+{
+    const int code = sqlite3_extended_errcode(db);
+    return code == SQLITE_IOERR_SHMOPEN || code == SQLITE_IOERR_SHMMAP;
+}
+
+/* A folder that a virtual machine shares with its host may have no shared memory. Only a running
+ * recorder and the live page have readers beside them, and their files are not in such a folder. */
+static enum err open_anywhere(struct runfile *r, const char *path)
+{
+    const enum err err = open_with_schema(r, path, false);
+    if (err != ERR_IO || !lacks_shared_memory(r->db)) {
+        return err;
+    }
+    TRY(open_with_schema(r, path, true));
+
+    /* The first attempt left this file, and the exclusive lock shows that nobody uses it. */
+    char index[PATH_LEN + 8];
+    snprintf(index, sizeof index, "%s-shm", path);
+    unlink(index);
+    return ERR_OK;
+}
+
+static enum err open_for_writing(struct runfile *r, const char *path)
+{
+    TRY(open_anywhere(r, path));
 
     if (sqlite3_prepare_v2(r->db,
                            "INSERT INTO event(" EVENT_COLUMN_NAMES
