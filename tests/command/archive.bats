@@ -123,6 +123,17 @@ no_secret() {
     unreachable "Connection refused"
 }
 
+@test "a source that names a list of mirrors, as in Debian's disk image, is understood with and without lists" {
+    echo "http://127.0.0.2:$port/debian" >"$root/etc/apt/debian.list"
+    echo "deb mirror+file://$root/etc/apt/debian.list trixie main" >"$root/etc/apt/sources.list"
+    run -69 packages tool
+    unreachable "Connection refused"
+
+    http_proxy=http://$tinyproxy_login@$proxy run -0 packages tool
+    run -69 packages absent
+    unreachable "Connection refused"
+}
+
 @test "a package that the archive lacks is still called so, although another source is broken" {
     echo "deb http://127.0.0.1:$port/debian trixie main" >"$root/etc/apt/sources.list.d/archive.list"
     run -69 packages absent

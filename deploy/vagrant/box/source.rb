@@ -74,7 +74,9 @@ module Rehome
       def get(name, destination, resume: false, ui: nil)
         return copy(name, destination) unless @remote
 
-        give_proxy_to_curl
+        # curl ignores HTTP_PROXY, and refuses a password that is not encoded.
+        ENV.update(Network.new.variables.slice(*Network::PROXIES))
+
         options = { continue: resume, ui: ui, box_extra_download_options: GIVE_UP }
         Vagrant::Util::Downloader.new("#{@folder}/#{name}", destination, options).download!
       rescue Vagrant::Errors::DownloaderInterrupted
@@ -85,20 +87,13 @@ module Rehome
         raise Interrupted if e.extra_data[:code] == Signal.list["INT"] && !e.extra_data[:message].to_s.b.match?(/init|option/i)
 
         reason = e.extra_data[:message].to_s.dup.force_encoding("UTF-8").scrub.strip.lines.last
+        reason = reason&.sub(/'.*@/, "'") # the login in a proxy's address that curl quotes
         raise Error.new("#{describe(name)} could not be downloaded (#{reason}).",
                         "vagrant up tries again. Behind a proxy, set https_proxy to http://HOST:PORT, or to " \
                         "http://USER:PASSWORD@HOST:PORT. If it keeps failing, #{OTHER_SOURCE}")
       end
 
       private
-
-      # curl ignores HTTP_PROXY, and does not use http_proxy for https as apt does.
-      def give_proxy_to_curl
-        proxies = Network.new.variables.slice(*Network::PROXIES)
-        proxies["https_proxy"] ||= proxies["http_proxy"] unless Network::LOOPBACK.match?(@folder)
-
-        ENV.update(proxies.compact)
-      end
 
       # In the folder of one release, the name ends with its date and number.
       def usual_name
