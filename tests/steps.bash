@@ -1,23 +1,39 @@
 # shellcheck shell=bash
 # The steps of ./check: runs each into a log, prints its result, and remembers on which tree it passed.
 
-# A checksum of the files that a test can depend on, with uncommitted changes.
-steps_tree() {
+# The files that a test can depend on, with uncommitted changes; each name ends in a NUL.
+steps_files() {
     {
         git ls-files -z --cached --others --exclude-standard 2>/dev/null ||
-            find . -name 'build*' -prune -o -name .git -prune -o -name node_modules -prune -o -type f -print0
-    } | LC_ALL=C sort -zu | xargs -0 sha256sum 2>/dev/null | sha256sum | cut -c 1-12
+            find . -name 'build*' -prune -o -name .git -prune -o -name node_modules -prune -o -type f -printf '%P\0'
+    } | LC_ALL=C sort -zu
 }
 
-# steps_begin LOGS [MEMORY]: with the folder MEMORY, a step that has passed on this tree is not run again.
-steps_begin() {
-    logs=$1 memory="" tree="" table=()
-    passed=0 failed=0 skipped=0 unrun=0
-    [ $# -gt 1 ] || return 0
+# Pages and their pictures. The glossary is none, because it is compiled into the command.
+steps_documents='^(?!docs/glossary\.md$)([^/]+\.md|docs/.+\.md|docs/pictures/.+)$'
 
-    tree=$(steps_tree)
-    memory=$2/$tree
-    mkdir -p "$memory"
+steps_sum() { xargs -0 -r sha256sum 2>/dev/null | sha256sum | cut -c 1-12; }
+
+# The name of the present tree: a checksum of all but its documents, a slash, and a checksum of these.
+steps_tree() {
+    echo "$(steps_files | grep -zvP "$steps_documents" | steps_sum)/$(steps_files | grep -zP "$steps_documents" | steps_sum)"
+}
+
+# steps_key NAME TREE: as much of the tree's name as the step depends on.
+steps_key() {
+    if [[ " ${reading_documents:-} " == *" ${1// /-} "* ]]; then
+        echo "$2"
+    else
+        echo "${2%/*}"
+    fi
+}
+
+# steps_begin LOGS [MEMORY]: with the folder MEMORY, a step that has passed on this tree is not run again. A change of
+# documents voids only the steps that $reading_documents names, with dashes for spaces.
+steps_begin() {
+    logs=$1 memory=${2:-} tree="" table=() left_out=""
+    passed=0 failed=0 skipped=0 unrun=0
+    [ -z "$memory" ] || tree=$(steps_tree)
 }
 
 # details LOG: print the failed tests of a log from TAP, ctest or lint, and the end of any other log.
@@ -69,21 +85,25 @@ run_anew() {
     echo "$status $((($(date +%s%N) - started) / 100000000))" >"$log.end"
 }
 
-# A pass says nothing about a tree that was edited meanwhile. The file .end comes last, so an interrupted copy does not count.
+# remember NAME: a pass says nothing about a tree that was edited meanwhile. The file .end comes last, so an interrupted
+# copy does not count.
 remember() {
-    local status took word good bad left
-    judge "$1"
-    if [ "$word" = ok ] && [ "$(steps_tree)" = "$tree" ]; then
-        cp "$1" "$memory/" && cp "$1.end" "$memory/"
+    local log=$logs/${1// /-}.log key status took word good bad left
+    key=$(steps_key "$1" "$tree")
+    judge "$log"
+
+    if [ "$word" = ok ] && [ "$(steps_key "$1" "$(steps_tree)")" = "$key" ]; then
+        mkdir -p "$memory/$key" && cp "$log" "$memory/$key/" && cp "$log.end" "$memory/$key/"
     fi
 }
 
 # recall NAME: take the log of an earlier pass on this tree, or fail if there is none.
 recall() {
-    local file=${1// /-}.log
-    [ -n "$memory" ] && [ -s "$memory/$file.end" ] || return
+    local file=${1// /-}.log folder
+    folder=$memory/$(steps_key "$1" "$tree")
+    [ -n "$memory" ] && [ -s "$folder/$file.end" ] || return
 
-    cp "$memory/$file" "$memory/$file.end" "$logs/"
+    cp "$folder/$file" "$folder/$file.end" "$logs/"
     touch "$logs/$file.earlier"
 }
 
@@ -92,7 +112,7 @@ run() {
     ! recall "$1" || return 0
 
     run_anew "$@"
-    [ -z "$memory" ] || remember "$logs/${1// /-}.log"
+    [ -z "$memory" ] || remember "$1"
 }
 
 # tell NAME: print the result line of a finished step, and add to the totals.
@@ -177,6 +197,18 @@ steps_run_chosen() {
     [ -z "$memory" ] || each list "${others[@]}"
 }
 
+# steps_leave_out HOW PART...: the last lines will name these parts, and the command HOW that runs them.
+steps_leave_out() {
+    local part names=()
+    for part in "${@:2}"; do
+        part=${part%%:*}
+        part=${part% [0-9]*} # the rounds of one part are named once
+        [[ " ${names[*]} " == *" ${part// /-} "* ]] || names+=("${part// /-}")
+    done
+
+    left_out+="Left out; $1 runs them too:"$'\n'"$(fmt --width 80 <<<"    ${names[*]}")"$'\n'
+}
+
 finish() {
     if [ -n "$memory" ]; then
         printf '\n%-16s %-6s %9s   of the tree %s\n' PART RESULT TIME "$tree"
@@ -185,6 +217,7 @@ finish() {
         [ "$(steps_tree)" = "$tree" ] || echo "files changed during this run, so the table is not that of one tree"
     fi
 
+    printf '%s' "${left_out:+$'\n'}$left_out"
     echo "$passed passed, $failed failed, $skipped skipped"
     [ "$failed" = 0 ]
     exit

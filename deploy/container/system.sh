@@ -1,7 +1,9 @@
 # shellcheck shell=sh
 # system: how ./demo and ./check decide between this system and a container, and how they get the container's image.
 #
-#   system_plan WHO     WHO is demo or check. Sets `plan` to ready, install or container; for a container also `obstacle`
+#   system_plan WHO     WHO is demo, check, or full for `check --full`. Sets `plan` to ready, install or container; for a
+#                       container also `obstacle`
+#   system_lists WHO    prints the lists of Debian's packages that WHO needs
 #   system_plan_phone   after a plan without a container: changes it if the softphone of `demo --phone` is missing
 #   system_engine WHO   sets `engine` to a working one and prints why a container is used, or exits with advice
 #   system_image WHO    builds the image; system_image_name prints its name
@@ -12,7 +14,16 @@
 export DOCKER_CLI_HINTS=false
 
 # The tools that the steps of ./check cannot do without; the tests that need any other tool skip.
-system_check_tools='bats parallel clang-format clang-tidy cppcheck shellcheck python3 jq sqlite3 curl node npm chromium'
+system_check_tools='bats parallel python3 jq sqlite3 curl'
+system_full_tools='gcc clang-format clang-tidy cppcheck shellcheck node npm chromium'
+
+system_lists() {
+    case $1 in
+        demo) echo deploy/packages.txt ;;
+        check) echo deploy/packages.txt deploy/packages-check.txt ;;
+        full) echo deploy/packages.txt deploy/packages-check.txt deploy/packages-full.txt deploy/packages-deb.txt ;;
+    esac
+}
 
 system_has() {
     command -v "$1" >/dev/null 2>&1
@@ -30,7 +41,8 @@ system_has_header() {
 system_lacks() {
     {
         tools='cc cmake ninja pkg-config protoc-c'
-        [ "$1" = demo ] || tools="$tools gcc $system_check_tools"
+        [ "$1" = demo ] || tools="$tools $system_check_tools"
+        [ "$1" != full ] || tools="$tools $system_full_tools"
         for tool in $tools; do
             system_has "$tool" || echo "$tool"
         done
@@ -65,17 +77,16 @@ system_plan() {
 
     obstacle="this system has no apt to install the missing tools and libraries"
     if system_has apt-get && system_has dpkg-query; then
-        lists=deploy/packages.txt
-        [ "$1" = demo ] || lists="$lists deploy/packages-check.txt"
+        obstacle_file=build/container/obstacle-$1
 
         # Use the cached answer: asking apt again would cost time and a sudo password at every call.
-        if [ -n "$lacking" ] && [ -s "build/container/obstacle-$1" ]; then
-            obstacle=$(cat "build/container/obstacle-$1")
+        if [ -n "$lacking" ] && [ -s "$obstacle_file" ]; then
+            obstacle=$(cat "$obstacle_file")
             return
         fi
 
-        # shellcheck disable=SC2086 # a list of files
-        obstacle=$(deploy/provision/packages --possible $lists)
+        # shellcheck disable=SC2046 # a list of files
+        obstacle=$(deploy/provision/packages --possible $(system_lists "$1"))
         case $? in
             0) plan=install ;;
             77) obstacle_code=77 ;;
@@ -174,5 +185,5 @@ system_image() {
         ${REHOME_BASE_IMAGE:+--build-arg "REHOME_BASE_IMAGE=$REHOME_BASE_IMAGE"} ${REHOME_BUILD_OPTIONS:-} . || return
 
     mkdir -p build/container
-    [ -z "${obstacle_lasts:-}" ] || echo "$obstacle" >"build/container/obstacle-$1"
+    [ -z "${obstacle_lasts:-}" ] || echo "$obstacle" >"$obstacle_file"
 }

@@ -87,7 +87,7 @@ module Rehome
 
       # The packages that machine/build would otherwise install.
       def packages
-        lists = read("packages.txt") + read("packages-check.txt")[/^# to make packages.*/m]
+        lists = read("packages.txt") + read("packages-deb.txt")
         lists.scan(/^[a-z0-9]\S+/).sort.uniq.map { |package| "#{package}\n" }.join
       end
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # The life cycle of a small cluster: up, inspection, faults, healing and down.
+# bats file_tags=main
 
 bats_require_minimum_version 1.5.0
 load helper

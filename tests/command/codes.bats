@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # The exit codes that scripts rely on: a command provokes each code, and `explain` lists no other.
+# bats file_tags=main
 
 bats_require_minimum_version 1.5.0
 load helper

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # The documentation is correct: each command on a page is run, and must print what the page shows.
+# bats file_tags=docs
 
 bats_require_minimum_version 1.5.0
 load helper

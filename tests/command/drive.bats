@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # Manual control of phones and agents: which requests are executed, refused, or deferred.
+# bats file_tags=main
 
 bats_require_minimum_version 1.5.0
 load helper

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # Recording, injecting and undoing a fault are atomic, despite interrupts and concurrent commands.
+# bats file_tags=main
 
 bats_require_minimum_version 1.5.0
 load helper

@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # The HTTP server of the live page, without a browser: authorization, resumed event streams, metrics, `rehome open`,
 # `./demo --watch`.
+# bats file_tags=main
 
 bats_require_minimum_version 1.5.0
 load helper

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # Raft membership changes in a running cluster.
+# bats file_tags=main
 
 bats_require_minimum_version 1.5.0
 load helper

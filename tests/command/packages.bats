@@ -144,10 +144,10 @@ bash 999:1.0" ]
 @test "the lists name every package once" {
     cd "$BATS_TEST_DIRNAME/../../deploy"
     names() { sed -e 's/#.*//' "$@" | awk 'NF { print $1 }' | sort; }
-    [ "$(names packages{,-check,-long}.txt | uniq -d)" = "" ]
+    [ "$(names packages{,-check,-full,-long}.txt | uniq -d)" = "" ]
 
     # `./demo --phone` installs a part of what the tests need.
-    [ "$(comm -23 <(names packages-phone.txt) <(names packages-check.txt))" = "" ]
+    [ "$(comm -23 <(names packages-phone.txt) <(names packages-full.txt))" = "" ]
 }
 
 # A system whose apt has libraft 0.15.0, and in its backports the version in $backported, if that is set.

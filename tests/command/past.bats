@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # The inspection commands on a recorded run (--run, --at).
+# bats file_tags=main
 
 bats_require_minimum_version 1.5.0
 load helper

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # `rehome raft`: the contents of the Raft log, and leadership.
+# bats file_tags=main
 
 bats_require_minimum_version 1.5.0
 load helper

@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # One manual call of each kind on a real cluster: the call records that it must leave, its `tcd --call` history, and the
 # ledger.
+# bats file_tags=main
 
 bats_require_minimum_version 1.5.0
 load helper

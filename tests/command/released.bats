@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # The interfaces and stored files of each release still work. tests/released has a folder for each release, which
 # tests/released/record generated from a build of that release.
+# bats file_tags=main
 
 bats_require_minimum_version 1.5.0
 load helper

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # Scenario files. An invalid file is refused with line and column before anything is started.
+# bats file_tags=main
 
 bats_require_minimum_version 1.5.0
 load helper

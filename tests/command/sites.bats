@@ -95,6 +95,7 @@ END
     [ -s "$BATS_TEST_TMPDIR/all & more/short/report.html" ]
 }
 
+# bats test_tags=docs
 @test "the example scenario of the manual passes" {
     sed -n '/^# mine.yaml/,/^```/p' docs/scenarios.md | grep -v '```' >"$BATS_TEST_TMPDIR/mine.yaml"
     run "$REHOME" sim --scenario "$BATS_TEST_TMPDIR/mine.yaml" --seeds 1 --report "$FOLDER"

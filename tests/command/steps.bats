@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# How ./check --long remembers the parts that passed (tests/steps.bash).
+# How ./check names the parts that it left out, and how --long remembers those that passed (tests/steps.bash).
 # bats file_tags=no-program
 
 bats_require_minimum_version 1.5.0
@@ -81,6 +81,47 @@ ran() {
         ran "builds first second"
         rm -rf .git build/passed
     done
+}
+
+@test "a change of documents voids only the parts that read them, with git and without" {
+    mkdir -p docs/adr docs/pictures
+    export reading_documents=second
+    for _ in git none; do
+        run -0 bash check build/passed
+        ran "builds first second"
+
+        for document in README.md docs/raft.md docs/adr/0001.md docs/pictures/live.png; do
+            echo more >>"$document"
+            run -0 bash check build/passed
+            ran "builds second"
+        done
+
+        for input in docs/glossary.md docs/example.yaml; do
+            echo more >>"$input"
+            run -0 bash check build/passed
+            ran "builds first second"
+        done
+        rm -rf .git build/passed
+    done
+}
+
+@test "a document that is edited during a part voids it only if the part reads documents" {
+    export reading_documents=second
+    echo 'echo more >>README.md; echo "2 passed, 0 failed"' | tee build/first >build/second
+    run -0 bash check build/passed
+    ran "builds first second"
+
+    rm README.md
+    run -0 bash check build/passed
+    ran "builds second"
+}
+
+@test "the last lines name the parts that were left out, and the rounds of one part once" {
+    sed -i 's/^finish$/steps_leave_out ".\/check --all" "page source:a" "seeds "{1..3}":b"\n&/' check
+    run -0 bash check
+    [ "${lines[-3]}" = "Left out; ./check --all runs them too:" ]
+    [ "${lines[-2]}" = "    page-source seeds" ]
+    [ "${lines[-1]}" = "4 passed, 0 failed, 0 skipped" ]
 }
 
 @test "a part during which a file changed is not remembered" {

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # Topology files: each bad one is refused with file, line, column and what to write instead.
+# bats file_tags=main
 
 bats_require_minimum_version 1.5.0
 load helper

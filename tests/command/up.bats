@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # Obstacles to starting a cluster, and file ownership. Each failure gives one message and its exit code, and leaves
 # nothing half-started.
+# bats file_tags=main
 
 bats_require_minimum_version 1.5.0
 load helper

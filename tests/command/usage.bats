@@ -1,7 +1,7 @@
 #!/usr/bin/env bats
 # Help texts and usage errors, without a running cluster.
 
-# bats file_tags=computes
+# bats file_tags=main
 bats_require_minimum_version 1.5.0
 load helper
 
@@ -279,6 +279,7 @@ words() {
     [ "$("$REHOME" version)" = "$("$REHOME" --version)" ]
 }
 
+# bats test_tags=docs
 @test "the command and the daemons print the newest version of the changelog" {
     newest=$(sed -nE 's/^## ([0-9]+\.[0-9]+\.[0-9]+)$/\1/p' CHANGELOG.md | head -n 1)
     [ "$("$REHOME" --version)" = "rehome $newest" ]

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # `rehome watch`, on a pseudo-terminal from script(1).
+# bats file_tags=main
 
 bats_require_minimum_version 1.5.0
 load helper

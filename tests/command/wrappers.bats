@@ -253,13 +253,42 @@ there() {
 }
 
 @test "check refuses an unknown option" {
+    run -64 "$root/check" --rest --long
     run "$root/check" --quick
     [ "$status" = 64 ]
     [[ "$output" == *"usage"* ]]
 }
 
-@test "continuous integration runs check and nothing else" {
-    grep -q 'exec ./check$' "$root/.ci/run"
+@test "continuous integration runs check, and then the rest of check --full" {
+    bare_system
+    cp -r "$root/.ci" .
+    printf '#!/bin/sh\necho "check $*"\n[ "check $*" != "$FAILING" ]\n' >check
+
+    run -0 sh .ci/run
+    [ "$output" = $'check \ncheck --rest' ]
+    FAILING="check " run -1 sh .ci/run
+    FAILING="check --rest" run -1 sh .ci/run
+}
+
+@test "check asks for the packages of --full only if it runs one of its parts" {
+    bare_system
+    with_engine docker
+    with_apt 77 "it needs root"
+    sed -i 's/^echo packages/echo "$*"/' deploy/provision/packages
+
+    for words in "" "unit-tests seeds"; do
+        rm -f "$HOME/asked"
+        there ./check $words
+        grep -qx -- "--possible deploy/packages.txt deploy/packages-check.txt" "$HOME/asked"
+        grep -q -- "--build-arg REHOME_FULL= " "$HOME/asked"
+    done
+
+    for words in --full --rest --long "seeds lint"; do
+        rm "$HOME/asked"
+        [[ "$(there ./check $words)" == *"inside check $words" ]]
+        grep -q -- "--possible .*packages-full.txt" "$HOME/asked"
+        run -1 grep REHOME_FULL "$HOME/asked"
+    done
 }
 
 @test "demo --phone uses a container with a softphone if baresip cannot be installed" {
