@@ -304,6 +304,17 @@ failing() {
 }
 
 # bats test_tags=computes
+@test "a recovery passes with SIP phones, whose counters begin again, under both policies" {
+    site='site: {profile: lab, nodes: 3, pg_pairs: 1, controllers: 1, fleets: 1, groups: 2, phones: 40, gateways: 2, agents: 12,'
+    site+=' agent_calls_per_second: 2, phone_calls_per_second: 2, sip_phones: 18}'
+    for policy in refuse islands; do
+        sed "s/\[refuse\]/[$policy]/; s/^topology: small/$site/" tests/command/recover/return.yaml >"$file.yaml"
+        grep -q sip_phones "$file.yaml"
+        "$REHOME" sim --scenario "$file.yaml" --seeds 1..5 --json --quiet | jq_true '.seeds == 5 and .failed == []'
+    done
+}
+
+# bats test_tags=computes
 @test "old members that elect each other are noticed, and give way to the survivor whatever their term" {
     [ "$(failing tests/command/recover/rivals.yaml)" = RAFT-3 ]
 }

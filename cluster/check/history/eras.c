@@ -17,3 +17,26 @@ const struct event *eras_next(const struct history *h, const struct event *last)
     }
     return NULL;
 }
+
+static int64_t term_before(const struct history *h, struct proc_id node, size_t place)
+{
+    const struct event *era = history_last(h, EVENT_RAFT_ERA, node, place);
+    return era != NULL ? event_raft_era_term(era) : 0;
+}
+
+int64_t eras_term_at(const struct history *h, const struct event *e)
+{
+    return term_before(h, e->proc, (size_t)(e - h->events));
+}
+
+int64_t eras_left_us(const struct history *h, struct proc_id node, const struct event *e)
+{
+    const size_t place = (size_t)(e - h->events);
+    const int64_t term = term_before(h, node, place);
+
+    const struct event *next = history_next(h, EVENT_RAFT_ERA, node, place);
+    while (next != NULL && event_raft_era_term(next) == term) {
+        next = history_next(h, EVENT_RAFT_ERA, node, (size_t)(next - h->events) + 1);
+    }
+    return next != NULL ? next->at.us : h->end_us;
+}

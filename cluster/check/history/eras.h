@@ -10,4 +10,10 @@
  * reported begins nothing. */
 const struct event *eras_next(const struct history *h, const struct event *last);
 
+/* The first term of the era in which the node that logged `e` was at that time; 0: the first era.
+ * An old member that missed a recovery stays in the old era. */
+int64_t eras_term_at(const struct history *h, const struct event *e);
+/* When `node` left the era in which it was at the time of `e`; h->end_us if it never did. */
+int64_t eras_left_us(const struct history *h, struct proc_id node, const struct event *e);
+
 #endif

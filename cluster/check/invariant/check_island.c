@@ -1,6 +1,7 @@
 #include "cluster/check/invariant/judges.h"
 
 #include "cluster/check/history/claims.h"
+#include "cluster/check/history/eras.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
@@ -229,8 +230,8 @@ static bool is_explained(const struct history *h, const struct event *e)
 {
     const struct history_claim *own =
         claims_numbered(h, e->device, e->proc, event_duplicate_counter(e), e->at.us);
-    const struct history_claim *other =
-        claims_numbered(h, e->device, e->peer, event_duplicate_peer_counter(e), h->end_us);
+    const struct history_claim *other = claims_numbered(
+        h, e->device, e->peer, event_duplicate_peer_counter(e), eras_left_us(h, e->peer, e));
     if (own == NULL || other == NULL) {
         return own != NULL && history_disturbed(h, e->peer, e->at.us, h->end_us);
     }

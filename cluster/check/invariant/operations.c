@@ -26,6 +26,9 @@ static int by_device(const void *a, const void *b)
     if (x->op.kind != y->op.kind) {
         return compare(x->op.kind, y->op.kind);
     }
+    if (x->era != y->era) {
+        return compare(x->era, y->era);
+    }
     if (x->op.counter != y->op.counter) {
         return compare(x->op.counter, y->op.counter);
     }
@@ -67,7 +70,8 @@ static bool is_answer(const struct history *h, const struct event *e)
     }
 
     const struct proc_id node = e->kind == EVENT_REGISTERED ? e->peer : e->proc;
-    const struct history_claim *claim = claims_numbered(h, e->device, node, e->value, h->end_us);
+    const struct history_claim *claim =
+        claims_numbered(h, e->device, node, e->value, eras_left_us(h, node, e));
     return claim == NULL || !claim->provisional;
 }
 
@@ -99,6 +103,10 @@ static void add_event(const struct history *h, struct operations *l, size_t i)
     const struct event *e = &h->events[i];
     struct operation *operation = &l->all[l->n++];
     *operation = (struct operation){.device = e->device.v, .at = i};
+    if (e->kind != EVENT_LOOKED_UP && sip_history_is(h, e->device)) {
+        operation->era = eras_term_at(h, e);
+    }
+
     struct linear_op *op = &operation->op;
     *op = (struct linear_op){.kind = LINEAR_REGISTER,
                              .call = h->begin_us,
@@ -193,7 +201,8 @@ static void merge(const struct history *h, struct operations *l)
         const struct operation *d = &l->all[i];
         bool again = last != NULL && d->op.kind == LINEAR_REGISTER &&
                      last->op.kind == LINEAR_REGISTER && last->device == d->device &&
-                     last->op.counter == d->op.counter && proc_id_eq(last->op.node, d->op.node);
+                     last->era == d->era && last->op.counter == d->op.counter &&
+                     proc_id_eq(last->op.node, d->op.node);
         if (!again) {
             l->all[n++] = *d;
             continue;

@@ -12,6 +12,7 @@ struct operation {
     size_t at;     /* index of its call's event, or of its answer's if no call was recorded */
     uint32_t sent; /* how often the request was sent */
     bool refused;  /* a node refused it for lack of a quorum */
+    int64_t era;   /* of a SIP phone's registration: its counter begins again in each era */
     struct linear_op op;
 };
 
