@@ -1,5 +1,6 @@
 #include "cluster/recording/judged.h"
 
+#include "cluster/check/history/standstill.h"
 #include "cluster/figures/fault_words.h"
 #include "cluster/recording/clients_json.h"
 #include "cluster/recording/json_text.h"
@@ -11,6 +12,9 @@
 #include <string.h>
 
 #define WRONG_MAX 50 /* the JSON lists at most this many wrong legs */
+/* A step that timed out proves nothing if the machine stood still for one part in this many of its
+ * time. A step's limit is several times what it needs, so a short standstill is no excuse. */
+#define STANDSTILL_PARTS 4
 
 static json_t *milliseconds(int64_t us)
 {
@@ -39,9 +43,19 @@ static void judge(struct judged *j, struct runfile *runfile, judged_older *older
     j->results_n = check_run(&j->run.history, promises, n, j->results, &j->verdict);
 }
 
+/* For how long the machine stood still while the step waited, if that can explain its timeout;
+ * otherwise 0. */
+static int64_t step_stood_still_us(const struct history *h, const json_t *step)
+{
+    const int64_t from_us = json_integer_value(json_object_get(step, "from_us"));
+    const int64_t until_us = json_integer_value(json_object_get(step, "until_us"));
+    const int64_t still_us = standstill_us(h, from_us, until_us);
+    return still_us * STANDSTILL_PARTS >= until_us - from_us ? still_us : 0;
+}
+
 /* A scenario step that timed out fails the run. If it timed out before the first fault
- * (`unjudged`), the run is inconclusive instead. So it is if a fault that is not the run's own may
- * have caused that (`leftover`), unless a check fails. */
+ * (`unjudged`), the run is inconclusive instead. So it is if a fault that is not the run's own
+ * (`leftover`) or a standstill of the machine may have caused that, unless a check fails. */
 static void add_steps(struct judged *j, const json_t *steps)
 {
     json_t *step = NULL;
@@ -49,6 +63,7 @@ static void add_steps(struct judged *j, const json_t *steps)
     const bool excused =
         json_is_true(json_object_get(steps, "leftover")) && j->verdict != VERDICT_FAIL;
     json_t *missed = json_object_get(steps, "missed");
+    bool failed = j->verdict == VERDICT_FAIL;
     size_t i = 0;
 
     for (size_t k = 0; k < j->results_n && json_array_size(missed) > 0; k++) {
@@ -68,7 +83,22 @@ static void add_steps(struct judged *j, const json_t *steps)
         snprintf(r->observed, sizeof r->observed, "%s%s",
                  json_string_value(json_object_get(step, "observed")),
                  excused ? "; a fault from before the run was in place" : "");
-        j->verdict = unjudged || excused ? VERDICT_INCONCLUSIVE : VERDICT_FAIL;
+
+        const int64_t still_us = step_stood_still_us(&j->run.history, step);
+        if (still_us > 0) {
+            const size_t used = strlen(r->observed);
+            snprintf(r->observed + used, sizeof r->observed - used,
+                     "; this machine stood still for %.1f s of that time", (double)still_us / 1e6);
+            r->verdict = VERDICT_INCONCLUSIVE;
+        }
+
+        failed = failed || r->verdict == VERDICT_FAIL;
+        j->verdict = failed && !unjudged && !excused ? VERDICT_FAIL : VERDICT_INCONCLUSIVE;
+    }
+
+    /* An inconclusive step does not decide a run that fails. */
+    for (size_t k = 0; k < j->results_n && j->verdict == VERDICT_FAIL; k++) {
+        j->results[k].decides = j->results[k].decides && j->results[k].verdict == VERDICT_FAIL;
     }
 }
 

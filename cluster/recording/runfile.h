@@ -70,8 +70,9 @@ MUST_CHECK enum err runfile_records_where(struct runfile *runfile, const char *d
 struct runfile_scenario {
     const char *scenario, *title;
     /* The outcome of the steps; NULL: all completed. {"unjudged": bool, "missed": [{"title",
-     * "observed"}]}, with "left_out": n if the run played a list of faults, "at_most": {key of
-     * timings: ms}, and "lesson": {"title", "steps"}. */
+     * "observed", and after a timeout "from_us" and "until_us"}]}, with "left_out": n if the run
+     * played a list of faults, "at_most": {key of timings: ms}, and "lesson": {"title",
+     * "steps"}. */
     const json_t *steps;
     const char *site; /* NULL: the topology's name */
     const struct promise *promises;

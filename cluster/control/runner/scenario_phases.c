@@ -33,9 +33,14 @@ static void note_step(struct scenario_phases *p, const struct scenario_step *ste
         } else {
             snprintf(observed, sizeof observed, "it cannot be done: %s", p->state.why);
         }
-        json_array_append_new(p->failed, json_pack("{s:o, s:o}", "title",
-                                                   json_text_of(scenario_steps_text(step)),
-                                                   "observed", json_text_of(observed)));
+
+        json_t *missed = json_pack("{s:o, s:o}", "title", json_text_of(scenario_steps_text(step)),
+                                   "observed", json_text_of(observed));
+        if (code == OUTCOME_TIMEOUT) {
+            json_object_set_new(missed, "from_us", json_integer(now_us(p) - ms * 1000));
+            json_object_set_new(missed, "until_us", json_integer(now_us(p)));
+        }
+        json_array_append_new(p->failed, missed);
     }
 }
 

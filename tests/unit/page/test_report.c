@@ -306,6 +306,42 @@ TEST(test_report__a_missed_scenario_step_decides_the_verdict)
     }
 }
 
+/* Judge the good run with a step that waited from 50 to 60 s in vain, and a standstill in it. */
+static enum verdict verdict_after_standstill(int64_t still_ms, int64_t until_ms)
+{
+    json_t *steps = json_pack("{s:[{s:s, s:s, s:I, s:I}]}", "missed", "title", "all are home",
+                              "observed", "not within 10 s", "from_us", (json_int_t)50000 * GOOD_MS,
+                              "until_us", (json_int_t)60000 * GOOD_MS);
+    good_run_make();
+    for (int64_t ms = 0; ms < still_ms; ms += 100) {
+        struct event *late = good_run_event(EVENT_LOOP_LATE, GOOD_SUB2, (until_ms - ms) * GOOD_MS);
+        late->value = late->value2 = 100 * GOOD_MS;
+    }
+
+    missed = steps;
+    judge_run();
+    missed = NULL;
+    json_decref(steps);
+    return verdict;
+}
+
+TEST(test_report__a_step_that_timed_out_while_the_machine_stood_still_is_inconclusive)
+{
+    assert_int_equal(verdict_after_standstill(3000, 55000), VERDICT_INCONCLUSIVE);
+    char *text = read_report();
+    assert_non_null(strstr(text, "this machine stood still for 3.0 s of that time"));
+    free(text);
+    tear_down();
+}
+
+TEST(test_report__a_short_or_an_earlier_standstill_excuses_no_step)
+{
+    assert_int_equal(verdict_after_standstill(2000, 55000), VERDICT_FAIL);
+    tear_down();
+    assert_int_equal(verdict_after_standstill(3000, 50000), VERDICT_FAIL);
+    tear_down();
+}
+
 TEST(test_report__a_lost_call_record_fails_the_run)
 {
     good_run_make();
