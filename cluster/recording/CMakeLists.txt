@@ -14,6 +14,7 @@ rehome_library(recording FLOOR 5
         programs.c
         promises.c
         recording.c
+        row_times.c
         run_clock.c
         run_figures.c
         runfile.c

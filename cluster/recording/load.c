@@ -2,6 +2,7 @@
 
 #include "cluster/recording/line.h"
 #include "cluster/recording/outside.h"
+#include "cluster/recording/row_times.h"
 
 #include "node/base/checksum.h"
 #include "node/base/event_values.h"
@@ -357,85 +358,6 @@ static void read_row(sqlite3_stmt *s, struct history_row *row)
     snprintf(row->fail_cause, sizeof row->fail_cause, "%s", text(s, "FailCause"));
 }
 
-static int by_key(const void *a, const void *b)
-{
-    const int64_t x = event_tcd_written_key(*(struct event *const *)a);
-    const int64_t y = event_tcd_written_key(*(struct event *const *)b);
-    return compare(x, y);
-}
-
-/* Find the TCD_WRITTEN event of a row in `all`, which is sorted by key; NULL if there is none. Both
- * PG sides may have written the row, so take the event nearest in wall-clock time. */
-static const struct event *find_written_event(const struct load *l, const struct event *const *all,
-                                              size_t n, const struct history_row *row)
-{
-    const struct event wanted = {.kind = EVENT_TCD_WRITTEN, .value = row->key};
-    const struct event *key = &wanted;
-    const struct event *const *found = bsearch(&key, all, n, sizeof all[0], by_key);
-    if (found == NULL) {
-        return NULL;
-    }
-    while (found > all && event_tcd_written_key(found[-1]) == row->key) {
-        found--;
-    }
-
-    const struct event *best = NULL;
-    for (; found < all + n && event_tcd_written_key(*found) == row->key; found++) {
-        const struct topology_proc *p = topology_proc_of(l->history.topology, (*found)->proc);
-        if (p != NULL && p->pair == row->pair &&
-            (best == NULL ||
-             llabs((*found)->wall_us - row->at_us) < llabs(best->wall_us - row->at_us))) {
-            best = *found;
-        }
-    }
-    return best;
-}
-
-/* Convert the wall-clock time of a row to the run's clock. The row's TCD_WRITTEN event has a time
- * on both clocks, so it gives the best conversion; it may be NULL. */
-static int64_t row_moment(const struct load *l, const struct history_row *row,
-                          const struct event *e)
-{
-    struct proc_id writer = e != NULL ? e->proc : row->logger;
-    const char *name = proc_id_some(writer) ? topology_name(l->history.topology, writer) : "";
-    int64_t wall_us = row->at_us + run_clock_wall_shift(&l->clocks, name);
-
-    if (e != NULL) {
-        return e->at.us == LIVES_BEFORE ? LIVES_BEFORE : e->at.us + wall_us - e->wall_us;
-    }
-    if (l->limited && (l->history.part.cut_us != 0 || l->history.part.until_us != 0)) {
-        return LIVES_BEFORE; /* it is of another part, though a skewed clock may date it in this */
-    }
-    if (l->limited) {
-        return wall_to_monotonic(&l->wall, wall_us);
-    }
-    return wall_us - l->lives.clock.offset_us;
-}
-
-static void date_rows(struct load *l)
-{
-    struct history *h = &l->history;
-    const struct event **all = memory_new(h->events_n + 1, sizeof *all);
-    size_t n = 0;
-
-    for (size_t i = 0; i < h->events_n && l->limited; i++) {
-        if (l->events[i].kind == EVENT_TCD_WRITTEN) {
-            all[n++] = &l->events[i];
-        }
-    }
-    if (n > 0) {
-        qsort(all, n, sizeof *all, by_key);
-    }
-
-    for (size_t i = 0; i < h->rows_n; i++) {
-        struct history_row *row = &l->rows[i];
-        const struct event *e = find_written_event(l, all, n, row);
-        row->at_us = row_moment(l, row, e);
-    }
-
-    free(all);
-}
-
 /* Count the controller sides that ran; each has a logger with its own call records. */
 static int64_t loggers(const struct load *l)
 {
@@ -482,7 +404,7 @@ static enum err read_rows(sqlite3 *db, struct load *l, int64_t copied)
     sqlite3_finalize(s);
 
     TRY(database_err(rc));
-    date_rows(l);
+    row_times_convert(l);
     history_row_mark_copies(l->rows, l->history.rows_n);
     return ERR_OK;
 }

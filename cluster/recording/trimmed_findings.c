@@ -1,5 +1,6 @@
 #include "cluster/recording/trimmed_findings.h"
 
+#include "cluster/check/ledger/ledger.h"
 #include "cluster/recording/load.h"
 #include "node/base/memory.h"
 
@@ -49,7 +50,11 @@ static const char *doubt_of(const struct history *h, const struct check_result *
     if (!h->rows_known) {
         return "the call records could not be read";
     }
-    if (r->verdict == VERDICT_FAIL && !were_delivered(h)) {
+
+    /* A delay explains a missing record, but no other fault of the ledger. */
+    const uint64_t *n = h->ledger->by_class;
+    const bool only_missing = loggers || n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED] == 0;
+    if (r->verdict == VERDICT_FAIL && only_missing && !were_delivered(h)) {
         return "call records were missing, but a fault may have held them up";
     }
     if (loggers && r->verdict == VERDICT_INCONCLUSIVE && h->rows_n > 0) {
@@ -92,6 +97,10 @@ enum err trimmed_findings_add(struct runfile *r, const struct topology *topology
     struct history *h = &run.history;
     struct check_result *results = memory_new(CHECK_RESULTS_MAX, sizeof *results);
     h->findings_n = 0; /* `next` has them already */
+
+    struct ledger ledger;
+    ledger_make(h, &ledger);
+    h->ledger = &ledger;
     const size_t n = check_run(h, NULL, 0, results, &verdict);
 
     *ret_sure = true;
@@ -106,6 +115,7 @@ enum err trimmed_findings_add(struct runfile *r, const struct topology *topology
     }
 
     free(results);
+    ledger_free(&ledger);
     load_free(&run);
     return ERR_OK;
 }

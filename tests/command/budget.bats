@@ -112,6 +112,31 @@ only_that="$failed - [\"TCD-1\"] == [\"TCD-2\"]"
     eventually 30 frame '.events_missing == 0 and .agents == 20'
 }
 
+# bats test_tags=long
+@test "a doubled record fails TCD-1 before a trim, after it, and in the part that is left" {
+    # The copy takes a free RecoveryKey beside that of the record, as if both had arrived together.
+    double() {
+        sqlite3 -cmd '.timeout 5000' "$procs/icma/icm.db" "CREATE TEMP TABLE copy AS SELECT * FROM Termination_Call_Detail
+            WHERE Leg < 64 AND RecoveryKey - 1 NOT IN (SELECT RecoveryKey FROM Termination_Call_Detail)
+            ORDER BY RecoveryKey $1 LIMIT 1;
+            UPDATE copy SET RecoveryKey = RecoveryKey - 1, Leg = Leg + 64;
+            INSERT INTO Termination_Call_Detail SELECT * FROM copy RETURNING 1" | grep 1
+    }
+    up --budget 16MB
+    eventually 60 double ASC
+    eventually 30 judge '.ledger.duplicate == 1'
+
+    ballast 13M
+    eventually 240 disk '.failed // "" | contains("TCD-1")'
+    rm "$procs/pub/sip.jsonl"
+    judge "$failed == [\"TCD-1\"] and .span.trimmed"
+
+    flock "$procs/../trim.lock" true
+    before=$(jq .ledger.duplicate "$out/verdict")
+    double DESC
+    eventually 30 judge ".ledger.duplicate == $before + 1"
+}
+
 @test "status warns if the disk has no room for the budget, and up refuses a size that is none" {
     for size in 2 1TB 15MB 101GB -1GB 1.5GB ''; do
         run -64 "$REHOME" up --budget "$size"
