@@ -34,12 +34,14 @@ rehome_library(check FLOOR 4
         invariant/client_facts.c
         invariant/linear.c
         invariant/operations.c
+        ledger/custody.c
         ledger/expect.c
         ledger/expect_faults.c
         ledger/expect_sequence.c
         ledger/ledger.c
         ledger/match.c
         ledger/stored.c
+        ledger/twins.c
         promise/incident.c
         promise/promise.c
         promise/promise_agents.c
@@ -74,6 +76,7 @@ rehome_test(intervals USES check)
 rehome_test(linear USES check)
 rehome_test(key_index USES check)
 rehome_test(history USES check SOURCES ${unit}/support/good_run.c)
+rehome_test(custody USES check SOURCES ${unit}/support/good_run.c)
 rehome_test(ledger USES check SOURCES ${unit}/support/good_run.c)
 rehome_test(ledger_faults USES check SOURCES ${unit}/support/good_run.c)
 rehome_test(ledger_pause USES check SOURCES ${unit}/support/good_run.c)

@@ -237,9 +237,11 @@ static void ledger_row(FILE *f, const struct judged *j, const struct ledger_entr
         fputs("<td>", f);
         page_text(f, reason_text(leg->reason));
     } else {
-        page_printf(f, "%s", h->rows[e->rows[0]].instrument);
-        fprintf(f, "<td><code>%016llx</code><td class=n>–<td class=n>–<td>a row without a leg",
-                (unsigned long long)h->rows[e->rows[0]].call.v);
+        char number[NUMBER_LEN];
+        page_text(f, ledger_entry_number(h, e, number));
+        fprintf(f, "<td><code>%016llx</code><td class=n>–<td class=n>–<td>%s",
+                (unsigned long long)ledger_entry_call(h, e).v,
+                e->lost != NULL ? "written, but never stored" : "a row without a leg");
     }
 
     fputs("<td>", f);

@@ -232,27 +232,17 @@ static void set_time(json_t *o, const char *key, const struct load *run, int64_t
     json_object_set_new(o, key, json_string(line_stamp(us + wall_offset(&run->wall, us), stamp)));
 }
 
-/* One leg, or one row without a leg, that the ledger cannot account for. */
+/* One leg, or one record without a leg, that the ledger cannot account for. */
 static json_t *wrong_json(const struct load *run, const struct ledger_entry *e)
 {
     const struct history *h = &run->history;
-    const struct history_leg *leg = NULL;
-    const char *number = NULL;
-    struct call_id id;
-    if (e->leg != UINT32_MAX) {
-        leg = &h->legs[e->leg];
-        number = e->at_route_point ? leg->to : leg->number;
-        id = leg->call;
-    } else {
-        number = h->rows[e->rows[0]].instrument;
-        id = h->rows[e->rows[0]].call;
-    }
+    const struct history_leg *leg = e->leg != UINT32_MAX ? &h->legs[e->leg] : NULL;
 
-    char call[24];
-    snprintf(call, sizeof call, "%016llx", (unsigned long long)id.v);
+    char call[24], number[NUMBER_LEN];
+    snprintf(call, sizeof call, "%016llx", (unsigned long long)ledger_entry_call(h, e).v);
 
     json_t *o = json_pack("{s:s, s:o, s:s}", "class", ledger_class_text(e->found), "number",
-                          json_text_of(number), "call", call);
+                          json_text_of(ledger_entry_number(h, e, number)), "call", call);
 
     if (leg != NULL) {
         set_time(o, "begin", run, leg->begin_us);

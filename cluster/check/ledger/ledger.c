@@ -1,12 +1,15 @@
 #include "cluster/check/ledger/ledger.h"
 
 #include "cluster/check/history/sip_history.h"
+#include "cluster/check/ledger/custody.h"
 #include "cluster/check/ledger/match.h"
 #include "cluster/check/ledger/stored.h"
+#include "cluster/check/ledger/twins.h"
 
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -17,6 +20,32 @@ const char *ledger_class_text(enum ledger_class class)
     static const char *const texts[LEDGER_CLASSES] = {
         "ok", "truncated", "split", "unseen", "lost", "duplicate", "unexplained", "left_out"};
     return class < LEDGER_CLASSES ? texts[class] : "?";
+}
+
+struct call_id ledger_entry_call(const struct history *h, const struct ledger_entry *entry)
+{
+    if (entry->leg != UINT32_MAX) {
+        return h->legs[entry->leg].call;
+    }
+    return entry->lost != NULL ? entry->lost->call : h->rows[entry->rows[0]].call;
+}
+
+const char *ledger_entry_number(const struct history *h, const struct ledger_entry *entry,
+                                char ret[NUMBER_LEN])
+{
+    struct device_info info;
+    const char *number = "";
+
+    if (entry->leg != UINT32_MAX) {
+        number = entry->at_route_point ? h->legs[entry->leg].to : h->legs[entry->leg].number;
+    } else if (entry->lost == NULL) {
+        number = h->rows[entry->rows[0]].instrument;
+    } else if (topology_device(h->topology, entry->lost->device, &info)) {
+        number = info.number;
+    }
+
+    snprintf(ret, NUMBER_LEN, "%s", number);
+    return ret;
 }
 
 static enum ledger_class class_of(uint32_t partial, uint32_t whole)
@@ -321,13 +350,27 @@ static bool is_covered(const struct history *h, const struct ledger_entry *entry
            !history_is_trimmed(h, row->at_us - lasted_us - expect_detection_us(h));
 }
 
-static void judge(const struct history *h, const struct stored *stored, struct ledger *l,
-                  struct ledger_entry *entry)
+static bool has_twin(const bool *repeats, const struct ledger_entry *entry)
 {
-    if (!is_covered(h, entry)) {
+    for (uint32_t i = 0; i < entry->rows_n; i++) {
+        if (repeats[entry->rows[i]]) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void judge(const struct history *h, const struct stored *stored, const bool *repeats,
+                  struct ledger *l, struct ledger_entry *entry)
+{
+    if (entry->lost != NULL) {
+        entry->found = LEDGER_LOST;
+    } else if (!is_covered(h, entry)) {
         entry->found = LEDGER_LEFT_OUT;
     } else if (entry->leg != UINT32_MAX && is_gone(h, stored, entry)) {
         entry->found = LEDGER_LOST;
+    } else if (has_twin(repeats, entry)) {
+        entry->found = LEDGER_DUPLICATE;
     } else if (entry->leg != UINT32_MAX) {
         entry->found = classify(entry);
         if (entry->found == LEDGER_UNSEEN && !explains_unseen(h, entry)) {
@@ -378,7 +421,12 @@ void ledger_make(const struct history *h, struct ledger *ret_ledger)
     *l = (struct ledger){.why_not = why_inconclusive(h)};
     l->conclusive = l->why_not == NULL;
 
-    l->entries = memory_new(2 * h->legs_n + h->rows_n + 1, sizeof l->entries[0]);
+    struct custody custody = {.lost = NULL};
+    if (h->rows_known) {
+        custody_find(h, &custody);
+    }
+
+    l->entries = memory_new(2 * h->legs_n + h->rows_n + custody.lost_n + 1, sizeof l->entries[0]);
     struct stored stored;
     stored_find(h, &stored);
 
@@ -386,12 +434,15 @@ void ledger_make(const struct history *h, struct ledger *ret_ledger)
         add_entries(h, l, (uint32_t)i);
     }
     if (h->rows_known) {
-        match_rows(h, l);
+        match_rows(h, &custody, l);
+        bool *repeats = twins_find(h);
         for (size_t i = 0; i < l->entries_n; i++) {
-            judge(h, &stored, l, &l->entries[i]);
+            judge(h, &stored, repeats, l, &l->entries[i]);
         }
+        free(repeats);
     }
     stored_free(&stored);
+    custody_free(&custody);
 
     const uint64_t *n = l->by_class;
     if (l->uncounted > 0 && n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED] == 0) {

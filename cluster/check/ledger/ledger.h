@@ -10,11 +10,12 @@
  *                or the leg ended while both PG sides were active
  *   unseen       no record, rightly: no PG side was active during the leg, or every side that
  *                tracked it died
- *   lost         fewer records than required, or none without a fault that explains it
- *   duplicate    more records than allowed
+ *   lost         fewer records than required, or none without a fault that explains it; or a
+ *                PG side wrote a record that no logger has (custody.h)
+ *   duplicate    more records than allowed, or the same record twice (twins.h)
  *   unexplained  records of the wrong kind, or a record that belongs to no leg
  *
- * A SIP device has no log, so the records of its legs are left out. */
+ * A SIP device has no log, so its legs are left out, unless a record is lost or doubled. */
 #ifndef CLUSTER_CHECK_LEDGER_LEDGER_H
 #define CLUSTER_CHECK_LEDGER_LEDGER_H
 
@@ -47,6 +48,9 @@ struct ledger_entry {
     enum ledger_class predicted, found;
     uint32_t rows_n, partials_n;
     const uint32_t *rows; /* its call records, as indices into history.rows */
+    /* The EVENT_TCD_WRITTEN of a record that was lost on its way, or NULL. An entry without a leg
+     * has either this or a row. */
+    const struct event *lost;
 };
 
 struct ledger {
@@ -63,6 +67,10 @@ struct ledger {
 /* Whether an effect due within `within_us` of `after_us` may still be pending when the run ends. */
 bool ledger_may_be_pending(const struct history *h, int64_t after_us, int64_t within_us);
 const char *ledger_class_text(enum ledger_class class);
+/* The call of an entry, and the number of its phone or route point. */
+struct call_id ledger_entry_call(const struct history *h, const struct ledger_entry *entry);
+const char *ledger_entry_number(const struct history *h, const struct ledger_entry *entry,
+                                char ret[NUMBER_LEN]);
 /* Free with ledger_free. check_run makes one ledger and
  * passes it to the judges as h->ledger. */
 void ledger_make(const struct history *h, struct ledger *ret_ledger);

@@ -222,7 +222,46 @@ static void find_entries(struct match *m)
     }
 }
 
-void match_rows(const struct history *h, struct ledger *l)
+/* Of the entries of `legs` at the record's phone or route point, prefer one without a row. */
+static struct ledger_entry *entry_of_lost(const struct match *m, struct key_index_row legs,
+                                          const struct event *written)
+{
+    struct ledger_entry *found = NULL;
+
+    for (uint32_t i = 0; i < legs.n; i++) {
+        const struct history_leg *leg = &m->h->legs[legs.at[i]];
+        for (uint32_t k = m->entry_of[legs.at[i]]; k < m->entry_of[legs.at[i] + 1]; k++) {
+            struct ledger_entry *entry = &m->l->entries[k];
+            const struct device_id device =
+                entry->at_route_point ? topology_number(m->h->topology, leg->to) : leg->device;
+            const bool fits =
+                call_id_eq(leg->call, written->call) || call_id_eq(leg->moved_from, written->call);
+            if (fits && device_id_eq(device, written->device) &&
+                (found == NULL || entry->rows_n < found->rows_n)) {
+                found = entry;
+            }
+        }
+    }
+    return found;
+}
+
+static void add_lost(struct match *m, const struct event *written)
+{
+    const struct history_index *index = &m->h->index;
+    struct ledger_entry *entry =
+        entry_of_lost(m, key_index_of(&index->legs_by_call, written->call.v), written);
+    if (entry == NULL) {
+        entry = entry_of_lost(m, key_index_of(&index->legs_by_origin, written->call.v), written);
+    }
+
+    if (entry == NULL) {
+        entry = &m->l->entries[m->l->entries_n++];
+        *entry = (struct ledger_entry){.leg = UINT32_MAX};
+    }
+    entry->lost = written;
+}
+
+void match_rows(const struct history *h, const struct custody *custody, struct ledger *l)
 {
     struct match m = {.h = h, .l = l};
     l->rows = memory_new(h->rows_n + 1, sizeof l->rows[0]);
@@ -238,6 +277,9 @@ void match_rows(const struct history *h, struct ledger *l)
     find_legs(&m, FIT_PHONE_AND_TIME);
 
     add_unmatched_rows(&m);
+    for (size_t i = 0; i < custody->lost_n; i++) {
+        add_lost(&m, custody->lost[i]);
+    }
     group_rows(&m);
 
     key_index_free(&m.rowless);

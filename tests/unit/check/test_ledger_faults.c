@@ -394,3 +394,18 @@ TEST(test_ledger_faults__a_node_that_missed_the_hang_up_offers_the_call_again)
         assert_int_equal(found_at(caller), cases[c].found);
     }
 }
+
+TEST(test_ledger_faults__overlapping_faults_explain_two_cuts_but_not_the_same_cut_twice)
+{
+    for (int64_t apart_ms = 0; apart_ms <= 500; apart_ms += 500) {
+        switched();
+        good_run_fault(EVENT_FAULT, GOOD_SUB2, "partition", T + 100 * GOOD_MS);
+        good_run_fault(EVENT_HEAL, GOOD_SUB2, "partition", T + 3000 * GOOD_MS);
+        const uint32_t leg = leg_at(-5000, 2000);
+
+        row_at(false, true, 300);
+        row_at(false, true, 300 + apart_ms);
+        good_rows[good.rows_n - 1].key = good_rows[good.rows_n - 2].key + (64 << 8);
+        assert_int_equal(found_at(leg), apart_ms == 0 ? LEDGER_DUPLICATE : LEDGER_SPLIT);
+    }
+}

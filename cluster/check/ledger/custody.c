@@ -1,0 +1,178 @@
+#include "cluster/check/ledger/custody.h"
+
+#include "cluster/check/ledger/ledger.h"
+
+#include "node/base/event_values.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+
+#include <stdlib.h>
+
+/* What identifies a record. `event` is NULL for a row. */
+struct record {
+    uint32_t pair;
+    int64_t key;
+    const struct event *event;
+};
+
+static int by_key(const void *a, const void *b)
+{
+    const struct record *x = a;
+    const struct record *y = b;
+    if (x->pair != y->pair) {
+        return compare(x->pair, y->pair);
+    }
+    return compare(x->key, y->key);
+}
+
+/* Records with the same key come in the order of their events. */
+static int by_key_and_time(const void *a, const void *b)
+{
+    const struct record *x = a;
+    const struct record *y = b;
+    const int order = by_key(x, y);
+    return order != 0 ? order : compare(x->event - y->event, 0);
+}
+
+/* Whether the side ended before it could commit the record. A hang, or trouble with its disk or
+ * processor, postpones the commit. */
+static bool ended_before_commit(const struct history *h, const struct event *written)
+{
+    int64_t committed_us = written->at.us + CUSTODY_COMMIT_US;
+
+    for (HISTORY_OUTAGES(i, h, written->at.us, committed_us)) {
+        const struct history_outage *o = &h->outages[i];
+        const enum fault_target target = fault_row(o->fault)->target;
+        const bool stalls =
+            history_hangs(o) || target == FAULT_TARGET_DISK || target == FAULT_TARGET_MACHINE;
+        if (!proc_id_eq(o->proc, written->proc) || (o->degraded && !stalls)) {
+            continue;
+        }
+
+        if (!stalls) {
+            return true;
+        }
+        committed_us = max(committed_us, history_plus(o->until, CUSTODY_COMMIT_US));
+    }
+    return false;
+}
+
+/* Whether the side and all controller sides worked for the time that a delivery takes. */
+static bool could_deliver(const struct history *h, struct proc_id side, int64_t until_us)
+{
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        const bool takes_part = proc_id_eq(id, side) || history_kind(h, id) == PROC_ICM;
+        if (takes_part && !history_healthy(h, id, until_us - LEDGER_DELIVERY_US, until_us)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* The latest time up to which all records of the side must have arrived. */
+static int64_t due_until(const struct history *h, struct proc_id side)
+{
+    int64_t emptied_us = INT64_MIN;
+    if (h->delivered_us != 0 && history_up(h, side, SERVICE_NONE, h->delivered_us)) {
+        emptied_us = h->delivered_us;
+    }
+
+    /* The last good period ends with the run, or where an outage begins. */
+    int64_t until_us = h->end_us;
+    for (uint32_t i = h->outages_n; !could_deliver(h, side, until_us); i--) {
+        if (i == 0) {
+            return emptied_us;
+        }
+        until_us = min(until_us, h->outages[i - 1].from - 1);
+    }
+    return max(emptied_us, until_us - LEDGER_DELIVERY_US);
+}
+
+/* The rows from before the cut of a trimmed run are not read. A side that was away may write such a
+ * record again much later, and the logger then reports that it has the record. */
+static bool was_stored_before_cut(const struct history *h, const struct event *written)
+{
+    const struct key_index_row events = key_index_of(&h->index.by_call, written->call.v);
+
+    for (uint32_t i = 0; i < events.n && h->part.cut_us != 0; i++) {
+        const struct event *e = &h->events[events.at[i]];
+        if (e->kind == EVENT_TCD_DUPLICATE &&
+            event_tcd_duplicate_key(e) == event_tcd_written_key(written)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static struct record *sorted_rows(const struct history *h, size_t n)
+{
+    struct record *rows = memory_new(n + 1, sizeof rows[0]);
+    for (size_t i = 0; i < n; i++) {
+        rows[i] = (struct record){.pair = h->rows[i].pair, .key = h->rows[i].key};
+    }
+
+    qsort(rows, n, sizeof rows[0], by_key);
+    return rows;
+}
+
+/* Append the side's records that should have a row and have none. */
+static size_t add_missing(const struct history *h, struct proc_id side, const struct record *rows,
+                          size_t rows_n, struct record *missing)
+{
+    const uint32_t pair = topology_proc_of(h->topology, side)->pair;
+    const struct key_index_row events = history_events(h, EVENT_TCD_WRITTEN, side);
+    const int64_t due_us = due_until(h, side);
+    size_t n = 0;
+
+    for (uint32_t i = 0; i < events.n; i++) {
+        const struct event *e = &h->events[events.at[i]];
+        if (e->kind != EVENT_TCD_WRITTEN || !proc_id_eq(e->proc, side) || e->at.us > due_us ||
+            !history_covers(h, e->at.us)) {
+            continue;
+        }
+
+        const struct record record = {.pair = pair, .key = event_tcd_written_key(e), .event = e};
+        if (bsearch(&record, rows, rows_n, sizeof rows[0], by_key) == NULL &&
+            !ended_before_commit(h, e) && !was_stored_before_cut(h, e)) {
+            missing[n++] = record;
+        }
+    }
+    return n;
+}
+
+void custody_find(const struct history *h, struct custody *ret_custody)
+{
+    size_t written_n = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        written_n += h->events[i].kind == EVENT_TCD_WRITTEN;
+    }
+
+    const size_t rows_n = max(h->rows_all_n, h->rows_n);
+    struct record *rows = sorted_rows(h, rows_n);
+    struct record *missing = memory_new(written_n + 1, sizeof missing[0]);
+    size_t missing_n = 0;
+
+    for (struct proc_id side = {1}; side.v <= h->topology->procs_n; side.v++) {
+        if (history_kind(h, side) == PROC_PG) {
+            missing_n += add_missing(h, side, rows, rows_n, missing + missing_n);
+        }
+    }
+
+    /* Both sides of a pair may have written the same record. */
+    qsort(missing, missing_n, sizeof missing[0], by_key_and_time);
+    *ret_custody = (struct custody){.lost = memory_new(missing_n + 1, sizeof ret_custody->lost[0])};
+    for (size_t i = 0; i < missing_n; i++) {
+        if (i == 0 || by_key(&missing[i - 1], &missing[i]) != 0) {
+            ret_custody->lost[ret_custody->lost_n++] = missing[i].event;
+        }
+    }
+
+    free(missing);
+    free(rows);
+}
+
+void custody_free(struct custody *custody)
+{
+    free(custody->lost);
+    *custody = (struct custody){.lost = NULL};
+}

@@ -1,0 +1,23 @@
+/* custody: follows each call record from the PG side that wrote it to a logger's database.
+ *
+ * A record that was written must end as a row. Only what happened to its own side and to the
+ * controller excuses a missing one: the side ended before its outbox could commit the record, or
+ * has had no time in which to deliver it. */
+#ifndef CLUSTER_CHECK_LEDGER_CUSTODY_H
+#define CLUSTER_CHECK_LEDGER_CUSTODY_H
+
+#include "cluster/check/history/history.h"
+
+/* A side whose disk and processor work commits a record at most this long after it wrote it. */
+#define CUSTODY_COMMIT_US INT64_C(1000000)
+
+struct custody {
+    const struct event **lost; /* one EVENT_TCD_WRITTEN for each record that has no row */
+    size_t lost_n;
+};
+
+/* Free with custody_free. The record databases must have been read. */
+void custody_find(const struct history *h, struct custody *ret_custody);
+void custody_free(struct custody *custody);
+
+#endif
