@@ -157,14 +157,14 @@ system_image_name() {
     echo "localhost/rehome-$1:$(pwd -P | cksum | cut -d ' ' -f 1)"
 }
 
-# The options that take the proxy and the mirror into a build. Each names a variable, and the engine reads its value, so that
-# no password stands in a command line.
+# system_network_options FLAG: the options that take the proxy and the mirror into a build (--build-arg) or a container (--env).
+# Each names a variable, and the engine reads its value, so that no password stands in a command line.
 system_network_options() {
     network=''
     for name in http_proxy https_proxy no_proxy HTTP_PROXY HTTPS_PROXY NO_PROXY REHOME_MIRROR; do
         eval "value=\${$name:-}"
         [ -n "$value" ] || continue
-        echo "--build-arg $name"
+        echo "$1 $name"
 
         # Other systems run the build in a virtual machine, whose network is not the host's (deploy/provision/archive.bash).
         value=${value##*@}
@@ -181,8 +181,8 @@ system_image() {
     [ "$1" = demo ] || file=deploy/container/check.Dockerfile
 
     # shellcheck disable=SC2046,SC2086 # lists of options
-    BUILDKIT_PROGRESS=plain "$engine" build --file "$file" --tag "$(system_image_name "$1")" --force-rm $(system_network_options) \
-        ${REHOME_BASE_IMAGE:+--build-arg "REHOME_BASE_IMAGE=$REHOME_BASE_IMAGE"} ${REHOME_BUILD_OPTIONS:-} . || return
+    BUILDKIT_PROGRESS=plain "$engine" build --file "$file" --tag "$(system_image_name "$1")" --force-rm \
+        $(system_network_options --build-arg) ${REHOME_BASE_IMAGE:+--build-arg "REHOME_BASE_IMAGE=$REHOME_BASE_IMAGE"} ${REHOME_BUILD_OPTIONS:-} . || return
 
     mkdir -p build/container
     [ -z "${obstacle_lasts:-}" ] || echo "$obstacle" >"$obstacle_file"

@@ -165,20 +165,20 @@ no_secret() {
     unreachable " 407 "
     [[ "${lines[-1]}" == *USER:PASSWORD* ]]
 
-    http_proxy=http://anna:not-sesame@$proxy run -69 machine
+    http_proxy=http://user:not-sesame@$proxy run -69 machine
     unreachable "http_proxy=http://$proxy"
     no_secret not-sesame
 }
 
 @test "a password with special characters reaches the proxy, encoded or not, and is never printed" {
     local password=$'Xq7/@:#? \'"$(x)\\&%zü'
-    http_proxy="http://CORP\\anna:$password@127.0.0.1:$port" run -0 packages tool
-    [ "$(<"$BATS_TEST_TMPDIR/login")" = "CORP\\anna:$password" ]
+    http_proxy="http://CORP\\user:$password@127.0.0.1:$port" run -0 packages tool
+    [ "$(<"$BATS_TEST_TMPDIR/login")" = "CORP\\user:$password" ]
 
-    http_proxy="http://anna:Xq7%2F%40@127.0.0.1:$port/" run -0 packages nftables
-    [ "$(<"$BATS_TEST_TMPDIR/login")" = "anna:Xq7/@" ]
+    http_proxy="http://user:Xq7%2F%40@127.0.0.1:$port/" run -0 packages nftables
+    [ "$(<"$BATS_TEST_TMPDIR/login")" = "user:Xq7/@" ]
 
-    http_proxy="http://anna:$password@127.0.0.2:$port" run -69 packages absent
+    http_proxy="http://user:$password@127.0.0.2:$port" run -69 packages absent
     unreachable "http_proxy=http://127.0.0.2:$port"
     no_secret Xq7
 }

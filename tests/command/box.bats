@@ -200,12 +200,12 @@ stopped_at() { [[ "$(cat "$BATS_TEST_TMPDIR/stopped")" == "$1"* ]]; }
 
     # Nothing listens on 127.0.0.2, and the mirror also answers what is meant for a proxy.
     REHOME_BOX_URL=${REHOME_BOX_URL/127.0.0.1/127.0.0.2}
-    http_proxy="http://anna:open/se same@127.0.0.2:1" fails_with "could not be downloaded"
+    http_proxy="http://user:open/se same@127.0.0.2:1" fails_with "could not be downloaded"
     [[ "$output" == *https_proxy* && "$output" != *open/se* ]]
-    all_proxy="http://anna:open/se same@127.0.0.2:1" fails_with "could not be downloaded"
+    all_proxy="http://user:open/se same@127.0.0.2:1" fails_with "could not be downloaded"
     [[ "$output" != *open/se* ]]
 
-    HTTP_PROXY="anna:open/se same@${proxy%/*}" make_box libvirt
+    HTTP_PROXY="user:open/se same@${proxy%/*}" make_box libvirt
     has_image "$(box libvirt)/disk.qcow2"
 }
 

@@ -194,10 +194,10 @@ there() {
     with_engine docker
     built() { rm -f "$HOME/asked" && env -i PATH="$bin" HOME="$HOME" "$@" ./demo --container >/dev/null && grep '^build' "$HOME/asked"; }
 
-    run -0 --separate-stderr built HTTPS_PROXY=http://anna:sesame@10.1.1.1:8080 no_proxy=localhost REHOME_MIRROR=http://10.1.1.2/debian
+    run -0 --separate-stderr built HTTPS_PROXY=http://user:sesame@10.1.1.1:8080 no_proxy=localhost REHOME_MIRROR=http://10.1.1.2/debian
     [[ "$output" == *" --build-arg no_proxy --build-arg HTTPS_PROXY --build-arg REHOME_MIRROR ." ]]
 
-    run -0 --separate-stderr built http_proxy=http://anna:sesame@localhost:3128
+    run -0 --separate-stderr built http_proxy=http://user:sesame@localhost:3128
     [[ "$output" == *" --build-arg http_proxy --network=host ." ]]
     run -1 grep -r sesame "$HOME" build
 

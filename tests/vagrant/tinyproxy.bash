@@ -6,7 +6,7 @@
 #   tinyproxy_secret                   the password, which must turn up nowhere
 
 tinyproxy_secret=Xq7-open.sesame
-tinyproxy_login=anna:$tinyproxy_secret
+tinyproxy_login=user:$tinyproxy_secret
 
 tinyproxy_free_port() { python3 -c 'import socket; print(socket.create_server(("127.0.0.1", 0)).getsockname()[1])'; }
 
