@@ -19,11 +19,13 @@ face_options() {
     done | sort
 }
 
-# face_values LOOK: prints "LOOK: .key[].key type" for each scalar other than null in the JSON object on stdin.
+# face_values LOOK: prints "LOOK: .key[].key type" for each scalar other than null in the JSON object on stdin. The keys
+# of Raft's followers and entries depend on the elections, and are printed as a star.
 face_values() {
     jq -r --arg look "$1" '
         paths(scalars | select(. != null)) as $p
-        | "\($look): \($p | map(if type == "number" then "[]" else ".\(.)" end) | join("")) \(getpath($p) | type)"' | sort -u
+        | "\($look): \($p | map(if type == "number" then "[]" else ".\(.)" end) | join("")) \(getpath($p) | type)"' |
+        sed -E 's/(\.raft\.entries|\.followers)\.[^.]+/\1.*/' | sort -u
 }
 
 # The JSON keys of the read-only commands. It needs a running cluster in which phone 1003 has had a call.
