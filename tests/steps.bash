@@ -199,11 +199,17 @@ steps_run_chosen() {
 
 # steps_leave_out HOW PART...: the last lines will name these parts, and the command HOW that runs them.
 steps_leave_out() {
-    local part names=()
+    local part name names=()
     for part in "${@:2}"; do
-        part=${part%%:*}
-        part=${part% [0-9]*} # the rounds of one part are named once
-        [[ " ${names[*]} " == *" ${part// /-} "* ]] || names+=("${part// /-}")
+        name=${part%%:*}
+        name=${name// /-}
+
+        # The rounds of a part are named as a range: seeds-1..4.
+        if [[ $name =~ -([0-9]+)$ && ${BASH_REMATCH[1]} != 1 ]]; then
+            names[-1]=${name%-*}-1..${name##*-}
+        else
+            names+=("$name")
+        fi
     done
 
     left_out+="Left out; $1 runs them too:"$'\n'"$(fmt --width 80 <<<"    ${names[*]}")"$'\n'

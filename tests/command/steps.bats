@@ -116,11 +116,11 @@ ran() {
     ran "builds second"
 }
 
-@test "the last lines name the parts that were left out, and the rounds of one part once" {
+@test "the last lines name the parts that were left out, and the rounds of one part as a range" {
     sed -i 's/^finish$/steps_leave_out ".\/check --all" "page source:a" "seeds "{1..3}":b"\n&/' check
     run -0 bash check
     [ "${lines[-3]}" = "Left out; ./check --all runs them too:" ]
-    [ "${lines[-2]}" = "    page-source seeds" ]
+    [ "${lines[-2]}" = "    page-source seeds-1..3" ]
     [ "${lines[-1]}" = "4 passed, 0 failed, 0 skipped" ]
 }
 
