@@ -133,7 +133,7 @@ page() {
 @test "the page about ZeroMQ names every option that is set, and no other, and every port" {
     set_in_code=$(grep -rhoP '\bz(sock|sys)_set_\K(?!logstream)\w+(?=\()|zmq_(setsockopt|ctx_set)\([^,]*, *ZMQ_\K\w+' node/runtime |
         sed -e 's/.*/ZMQ_\U&/' | sort -u)
-    on_page=$(sed -n '/^## Options/,/^Not set/p' docs/zeromq.md | grep -oE 'ZMQ_[A-Z_]+' | sort -u)
+    on_page=$(sed -n '/^## Options/,/^Not set/p' docs/zeromq.md | grep -oE 'ZMQ_[A-Z0-9_]+' | sort -u)
     diff <(echo "$set_in_code") <(grep -v HEARTBEAT <<<"$on_page")
     links=$(sed -n '/define LINK_MAP/,/OPERATOR/p' proto/msg.h | sed -nE 's/ *X\(([A-Z]+), [a-z]+, ([0-9]+), ([0-9]+),.*/| \1 | \2 | \3 |/p' | grep -v LOCAL)
     [ "$(wc -l <<<"$links")" = 8 ]
