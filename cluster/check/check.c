@@ -281,6 +281,7 @@ static void judge_promise(const struct history *h, struct cut_run *cut_run, cons
         if (strcmp(known[i].id, p->judge) == 0) {
             if (incident_fault(h, result) != NULL) {
                 result->verdict = known[i].verdict;
+                result->cases = known[i].cases;
                 memcpy(result->observed, known[i].observed, sizeof result->observed);
                 memcpy(result->same_as, known[i].id, sizeof result->same_as);
             }

@@ -2,6 +2,7 @@ rehome_library(recording FLOOR 5
     SOURCES
         budget.c
         carried.c
+        cases_json.c
         clients_json.c
         jepsen.c
         json_text.c

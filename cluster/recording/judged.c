@@ -2,6 +2,7 @@
 
 #include "cluster/check/history/standstill.h"
 #include "cluster/figures/fault_words.h"
+#include "cluster/recording/cases_json.h"
 #include "cluster/recording/clients_json.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/line.h"
@@ -150,8 +151,8 @@ static void add_bounds(struct judged *j, json_t *bounds)
         snprintf(r->title, sizeof r->title, "%s is %lld at most", key, limit_ms);
 
         if (json_is_integer(took)) {
-            check_report(r, ms <= limit_ms ? VERDICT_PASS : VERDICT_FAIL,
-                         "%s is %lld, and may be %lld", key, ms, limit_ms);
+            check_report(r, check_pass_if(r, ms <= limit_ms), "%s is %lld, and may be %lld", key,
+                         ms, limit_ms);
         } else {
             bool never = strcmp(key, "steady_ms") == 0 && j->timings.fault_at != TIMINGS_NONE;
             check_report(r, never ? VERDICT_FAIL : VERDICT_DOES_NOT_APPLY,
@@ -294,6 +295,7 @@ static json_t *checks_json(const struct judged *j)
         json_t *o = json_pack("{s:s, s:s, s:o, s:o}", "id", r->id, "verdict",
                               check_verdict_text(r->verdict), "observed", json_text_of(r->observed),
                               "title", json_text_of(r->title));
+        json_object_set_new(o, "cases", cases_json_of(&r->cases));
         if (r->same_as[0] != '\0') {
             json_object_set_new(o, "same_as", json_string(r->same_as));
         }

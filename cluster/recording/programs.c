@@ -62,7 +62,7 @@ bool programs_check(const json_t *stored, size_t nth, struct check_result *ret)
         check_report(ret, VERDICT_FAIL, "stopped after %s%s%s",
                      page_time(p.ended_us - p.began_us, took), colon, last);
     } else {
-        check_report(ret, check_pass_if(p.exit == 0), "exit %d%s%s", p.exit, colon, last);
+        check_report(ret, check_pass_if(ret, p.exit == 0), "exit %d%s%s", p.exit, colon, last);
     }
 
     ret->decides = ret->verdict == VERDICT_FAIL;

@@ -254,7 +254,7 @@ bool sim_phones_judge(const struct sim_phones *all, const struct history *h,
     }
 
     const struct sim_ua_counts n = sim_phones_counted(all);
-    check_report(ret, check_verdict(due, 0),
+    check_report(ret, check_verdict(ret, due, 0),
                  "%u of %u SIP phones were due at the end, and served; they talked %llu times", due,
                  all->n, (unsigned long long)n.talked);
     return true;

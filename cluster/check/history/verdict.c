@@ -74,24 +74,27 @@ void check_report(struct check_result *result, enum verdict verdict, const char 
     result->verdict = verdict;
 }
 
-enum verdict check_verdict(uint64_t good, uint64_t bad)
+enum verdict check_verdict(struct check_result *result, uint64_t good, uint64_t bad)
 {
+    result->cases.judged = good + bad;
     if (bad > 0) {
         return VERDICT_FAIL;
     }
     return good > 0 ? VERDICT_PASS : VERDICT_INCONCLUSIVE;
 }
 
-enum verdict check_pass_if(bool ok)
+enum verdict check_pass_if(struct check_result *result, bool ok)
 {
+    result->cases.judged = 1;
     return ok ? VERDICT_PASS : VERDICT_FAIL;
 }
 
-enum verdict check_share(const struct check_result *result, uint64_t good, uint64_t bad)
+enum verdict check_share(struct check_result *result, uint64_t good, uint64_t bad)
 {
     bool enough = result->at_least > 0 && good > 0 &&
                   good * PROMISE_ALL >= (good + bad) * (uint64_t)result->at_least;
-    return check_verdict(good, enough ? 0 : bad);
+    const enum verdict strictly = check_verdict(result, good, bad);
+    return enough ? VERDICT_PASS : strictly;
 }
 
 int64_t check_at_most(const struct check_result *result, int64_t usual_us)

@@ -6,6 +6,7 @@
 #ifndef CLUSTER_CHECK_HISTORY_VERDICT_H
 #define CLUSTER_CHECK_HISTORY_VERDICT_H
 
+#include "cluster/check/history/cases.h"
 #include "cluster/check/history/history.h"
 
 #define CHECK_ID_LEN       24
@@ -22,6 +23,7 @@ struct check_result {
     char title[CHECK_TITLE_LEN]; /* what is promised */
     enum verdict verdict;
     char observed[CHECK_OBSERVED_LEN];
+    struct cases cases;
     char same_as[CHECK_ID_LEN]; /* the invariant that gave this result; "": none */
     bool must;                  /* if this result is inconclusive, so is the run */
     bool decides;               /* this result decided the run's verdict */
@@ -38,12 +40,12 @@ const char *check_verdict_text(enum verdict verdict);
 __attribute__((format(printf, 3, 4))) void check_report(struct check_result *result,
                                                         enum verdict verdict, const char *format,
                                                         ...);
-/* fail if `bad`, pass if `good`, else inconclusive. */
-enum verdict check_verdict(uint64_t good, uint64_t bad);
-/* pass if `ok`, else fail. */
-enum verdict check_pass_if(bool ok);
+/* Count `good + bad` cases as judged. Returns fail if `bad`, pass if `good`, else inconclusive. */
+enum verdict check_verdict(struct check_result *result, uint64_t good, uint64_t bad);
+/* Count one case as judged. Returns pass if `ok`, else fail. */
+enum verdict check_pass_if(struct check_result *result, bool ok);
 /* As check_verdict, but tolerates the share of bad cases that the promise allows. */
-enum verdict check_share(const struct check_result *result, uint64_t good, uint64_t bad);
+enum verdict check_share(struct check_result *result, uint64_t good, uint64_t bad);
 /* The promise's time limit, or `usual_us` if it sets none. */
 int64_t check_at_most(const struct check_result *result, int64_t usual_us);
 

@@ -172,7 +172,7 @@ void check_agent_1(const struct history *h, struct check_result *ret)
     }
 
     check_report(
-        ret, check_verdict(routed, 0),
+        ret, check_verdict(ret, routed, 0),
         "%llu calls routed, all to agents with a phone; %llu logouts with 50003, all with a "
         "cause",
         (unsigned long long)routed, (unsigned long long)logouts);

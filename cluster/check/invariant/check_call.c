@@ -303,7 +303,7 @@ void check_call_1(const struct history *h, struct check_result *ret)
         snprintf(still, sizeof still, "; this machine stood still for %lld.%lld s, not counted",
                  tenths / 10, tenths % 10);
     }
-    check_report(ret, check_verdict(t.judged, 0), "%llu talks, the longest gap %lld ms%s",
+    check_report(ret, check_verdict(ret, t.judged, 0), "%llu talks, the longest gap %lld ms%s",
                  (unsigned long long)t.judged, (long long)(t.longest_us / 1000), still);
 }
 
@@ -352,7 +352,7 @@ void check_call_2(const struct history *h, struct check_result *ret)
         return;
     }
 
-    check_report(ret, check_verdict(preserved, 0),
+    check_report(ret, check_verdict(ret, preserved, 0),
                  "%llu preserved legs, %llu keys refused with a reason, none done",
                  (unsigned long long)preserved, (unsigned long long)refused);
 }

@@ -334,7 +334,7 @@ static void judge_sent(const struct judge *j, struct check_result *ret)
 
     if (topology_has_own_clients(j->h->topology)) {
         check_report(
-            ret, check_verdict(j->checkpoints, 0),
+            ret, check_verdict(ret, j->checkpoints, 0),
             "%s; at %llu checkpoints, rehome's own clients knew %llu states and %llu calls", text,
             (unsigned long long)j->checkpoints, (unsigned long long)j->states,
             (unsigned long long)j->calls);

@@ -115,7 +115,7 @@ void check_cti_1(const struct history *h, struct check_result *ret)
         return;
     }
 
-    check_report(ret, check_verdict(applied, 0),
+    check_report(ret, check_verdict(ret, applied, 0),
                  "%llu events of %zu providers applied in order; %llu gaps, none skipped",
                  (unsigned long long)applied, n, (unsigned long long)gaps);
 }
@@ -149,6 +149,6 @@ void check_cti_2(const struct history *h, struct check_result *ret)
         return;
     }
 
-    check_report(ret, check_verdict(opened, 0),
+    check_report(ret, check_verdict(ret, opened, 0),
                  "%llu providers opened, each at its own CTI Manager", (unsigned long long)opened);
 }

@@ -319,8 +319,8 @@ void check_home_1(const struct history *h, struct check_result *ret)
 
     char foreign[CHECK_OBSERVED_LEN / 4] = "";
     describe_sip(&sip, foreign, sizeof foreign);
-    check_report(ret, check_verdict(moved.expected + home.expected, bad), "%s%s%s%s", left, end,
-                 example, foreign);
+    check_report(ret, check_verdict(ret, moved.expected + home.expected, bad), "%s%s%s%s", left,
+                 end, example, foreign);
 }
 
 /* The longest time that a device takes to detect a silent CallManager. */
@@ -457,7 +457,7 @@ void check_home_2(const struct history *h, struct check_result *ret)
         return;
     }
 
-    check_report(ret, check_verdict(all.moves, 0),
+    check_report(ret, check_verdict(ret, all.moves, 0),
                  "%llu moves, each away from a failed CallManager or home",
                  (unsigned long long)all.moves);
 }

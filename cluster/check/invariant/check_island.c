@@ -116,7 +116,7 @@ void check_island_1(const struct history *h, struct check_result *ret)
             provisional += event_claimed_provisional(&h->events[i]);
         }
     }
-    check_report(ret, check_verdict(claims, 0),
+    check_report(ret, check_verdict(ret, claims, 0),
                  "%llu claims, %llu of them provisional; no two connected nodes kept one device",
                  (unsigned long long)claims, (unsigned long long)provisional);
 }
@@ -203,7 +203,7 @@ void check_island_2(const struct history *h, struct check_result *ret)
                      late, (long long)(bound / 1000), example.v);
         return;
     }
-    check_report(ret, check_verdict(agree, 0),
+    check_report(ret, check_verdict(ret, agree, 0),
                  "the registry shows %u of %u devices as the nodes serve them, at most %lld ms "
                  "after the last fault or move",
                  agree, h->devices_n, (long long)(slowest / 1000));

@@ -165,7 +165,7 @@ void check_mds_1(const struct history *h, struct check_result *ret)
             (long long)((tally.at_us - h->begin_us) / 1000000), tally.reached,
             check_mds_devices(t, NULL), t->policies.pg_counts_once ? "pairs" : "sides");
     } else {
-        check_report(ret, check_verdict(tally.changes, 0),
+        check_report(ret, check_verdict(ret, tally.changes, 0),
                      "%llu changes of state; %llu times a side served alone, never without the "
                      "majority",
                      (unsigned long long)tally.changes, (unsigned long long)tally.alone);

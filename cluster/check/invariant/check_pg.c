@@ -76,7 +76,7 @@ void check_pg_1(const struct history *h, struct check_result *ret)
                      (unsigned long long)bad);
         return;
     }
-    check_report(ret, check_verdict(n, 0), "%u epochs, one active side each", n);
+    check_report(ret, check_verdict(ret, n, 0), "%u epochs, one active side each", n);
 }
 
 /* The last event of that kind that `one` logged about its link to `other` before index `end`; or
@@ -255,7 +255,7 @@ void check_pg_2(const struct history *h, struct check_result *ret)
         return;
     }
 
-    check_report(ret, check_verdict(switches, 0),
+    check_report(ret, check_verdict(ret, switches, 0),
                  "%llu changes of the active side, each because it failed or was told to; %llu "
                  "starts of a side "
                  "afterwards changed nothing",

@@ -51,7 +51,7 @@ void check_proc_1(const struct history *h, struct check_result *ret)
         return;
     }
 
-    check_report(ret, check_verdict(starts, 0),
+    check_report(ret, check_verdict(ret, starts, 0),
                  "%llu starts, no unexpected exit; %u unexpected hangs%s",
                  (unsigned long long)starts, hung,
                  powered_off > 0 ? "; a machine was turned off from outside" : "");

@@ -75,7 +75,7 @@ void check_raft_1(const struct history *h, struct check_result *ret)
         check_report(ret, VERDICT_FAIL, "two leaders in term %lld", (long long)where);
     } else {
         check_report(
-            ret, check_verdict(terms, not_leading),
+            ret, check_verdict(ret, terms, not_leading),
             "%llu terms with a leader, one each; %llu times a node served that did not lead",
             (unsigned long long)terms, (unsigned long long)not_leading);
     }
@@ -132,7 +132,7 @@ void check_raft_2(const struct history *h, struct check_result *ret)
     }
 
     check_report(
-        ret, check_verdict(terms, term_back + index_back),
+        ret, check_verdict(ret, terms, term_back + index_back),
         "%llu reports of a term, of which %llu went back; %llu of an applied index, of which "
         "%llu went back",
         (unsigned long long)terms, (unsigned long long)term_back, (unsigned long long)indices,

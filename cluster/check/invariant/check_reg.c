@@ -349,7 +349,7 @@ static void check_claimed_work(const struct history *h, struct check_result *ret
     }
 
     check_report(
-        ret, check_verdict(acks + presses, 0),
+        ret, check_verdict(ret, acks + presses, 0),
         "%llu acknowledgements and %llu keys, each under the node's own claim, which in an "
         "island takes the place of the lease",
         (unsigned long long)acks, (unsigned long long)presses);
@@ -379,7 +379,7 @@ void check_reg_2(const struct history *h, struct check_result *ret)
                      (unsigned long long)f.old_epoch, (unsigned long long)f.unleased,
                      topology_name(h->topology, f.first->proc), f.first->device.v);
     } else {
-        check_report(ret, check_verdict(f.acks + f.presses, 0),
+        check_report(ret, check_verdict(ret, f.acks + f.presses, 0),
                      "%llu acknowledgements and %llu keys, each under the newest epoch and with a "
                      "lease",
                      (unsigned long long)f.acks, (unsigned long long)f.presses);
@@ -443,6 +443,6 @@ void check_reg_4(const struct history *h, struct check_result *ret)
         return;
     }
 
-    check_report(ret, check_verdict(compared, 0),
+    check_report(ret, check_verdict(ret, compared, 0),
                  "%llu hashes compared between replicas, all equal", (unsigned long long)compared);
 }

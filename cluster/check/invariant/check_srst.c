@@ -123,7 +123,7 @@ void check_srst_1(const struct history *h, struct check_result *ret)
                      (unsigned long long)w->bad, topology_device_number(h->topology, w->device),
                      w->why);
     } else {
-        check_report(ret, check_verdict(w->entered, 0),
+        check_report(ret, check_verdict(ret, w->entered, 0),
                      "%llu moves to a branch router, %llu calls there, %llu returns",
                      (unsigned long long)w->entered, (unsigned long long)w->calls,
                      (unsigned long long)w->left);

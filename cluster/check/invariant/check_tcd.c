@@ -22,7 +22,7 @@ void check_tcd_1(const struct history *h, struct check_result *ret)
 
     const uint64_t *n = l->by_class;
     uint64_t bad = n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED];
-    check_report(ret, check_verdict(l->calls, bad),
+    check_report(ret, check_verdict(ret, l->calls, bad),
                  "%llu legs: %llu ok, %llu truncated, %llu split, %llu unseen, %llu lost, %llu "
                  "duplicate, %llu unexplained",
                  (unsigned long long)l->calls, (unsigned long long)n[LEDGER_OK],
@@ -72,7 +72,7 @@ void check_tcd_2(const struct history *h, struct check_result *ret)
                      (unsigned long long)all.gone_n, all.rows_n, (unsigned long long)changed,
                      (long long)example_key, (unsigned long long)all.twice);
     } else {
-        check_report(ret, check_verdict(compared, 0),
+        check_report(ret, check_verdict(ret, compared, 0),
                      "%llu rows are unchanged since they were stored",
                      (unsigned long long)compared);
     }
@@ -173,6 +173,6 @@ void check_tcd_3(const struct history *h, struct check_result *ret)
         return;
     }
 
-    check_report(ret, check_verdict(c.alike, 0), "%llu records are identical in both databases",
-                 (unsigned long long)c.alike);
+    check_report(ret, check_verdict(ret, c.alike, 0),
+                 "%llu records are identical in both databases", (unsigned long long)c.alike);
 }

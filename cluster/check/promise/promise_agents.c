@@ -134,7 +134,7 @@ void promise_agents_out(const struct history *h, struct check_result *ret)
         calls += calls_meanwhile(h, &info, fault->from);
     }
 
-    check_report(ret, check_verdict(out, due - out + calls),
+    check_report(ret, check_verdict(ret, out, due - out + calls),
                  "%llu of %llu agents logged out with 50003, %llu calls for them meanwhile",
                  (unsigned long long)out, (unsigned long long)due, (unsigned long long)calls);
 }
@@ -372,7 +372,7 @@ void promise_agents_states(const struct history *h, struct check_result *ret)
 
     bool tried = ready != 0 && resting != 0;
     check_report(
-        ret, check_verdict(tried ? ready + resting + busy : 0, other),
+        ret, check_verdict(ret, tried ? ready + resting + busy : 0, other),
         "%llu available agents stayed so, %llu not ready, %llu returned to their state after "
         "a call or wrap-up; %llu did not",
         (unsigned long long)ready, (unsigned long long)resting, (unsigned long long)busy,

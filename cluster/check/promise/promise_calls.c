@@ -104,7 +104,7 @@ void promise_calls_features(const struct history *h, struct check_result *ret)
         conferences += e->value == KEY_CONFERENCE;
     }
 
-    check_report(ret, check_verdict(refused, done.verdict == VERDICT_FAIL),
+    check_report(ret, check_verdict(ret, refused, done.verdict == VERDICT_FAIL),
                  "%llu keys refused (%llu hold, %llu transfer, %llu conference); %s",
                  (unsigned long long)refused, (unsigned long long)holds,
                  (unsigned long long)transfers, (unsigned long long)conferences,
@@ -319,7 +319,7 @@ void promise_calls_wrapup(const struct history *h, struct check_result *ret)
     struct counts counts = {0};
     if (each_leg(h, ret, is_cut_leg, count_wrapup_data, &counts)) {
         check_report(
-            ret, check_verdict(counts.judged, counts.bad),
+            ret, check_verdict(ret, counts.judged, counts.bad),
             "%llu agents entered wrap-up after the failure, %llu of %llu cut records hold any",
             (unsigned long long)counts.wrapups_entered, (unsigned long long)counts.bad,
             (unsigned long long)counts.judged);
@@ -350,7 +350,7 @@ void promise_calls_second(const struct history *h, struct check_result *ret)
 {
     struct counts counts = {0};
     if (each_leg(h, ret, is_cut_leg, count_second_rows, &counts)) {
-        check_report(ret, check_verdict(counts.judged, counts.bad),
+        check_report(ret, check_verdict(ret, counts.judged, counts.bad),
                      "%llu of %llu legs in progress have a further record; %llu have more, or a "
                      "linked one",
                      (unsigned long long)counts.with_second, (unsigned long long)counts.judged,
@@ -413,7 +413,7 @@ void promise_calls_data_lost(const struct history *h, struct check_result *ret)
     if (each_leg(h, ret, is_cut_leg, count_wrapup_data, &counts) &&
         each_leg(h, ret, is_in_wrapup, count_cut_wrapups, &counts)) {
         check_report(
-            ret, check_verdict(counts.judged + counts.wrapups_cut, counts.bad),
+            ret, check_verdict(ret, counts.judged + counts.wrapups_cut, counts.bad),
             "%llu records of calls that were cut, %llu of wrap-ups that were cut; %llu hold "
             "the entered data",
             (unsigned long long)counts.judged, (unsigned long long)counts.wrapups_cut,
@@ -544,7 +544,7 @@ void promise_calls_go_on(const struct history *h, struct check_result *ret)
 
     check_call_1(h, &media);
     bool pause = media.verdict == VERDICT_FAIL;
-    check_report(ret, check_verdict(kept, bad + pause),
+    check_report(ret, check_verdict(ret, kept, bad + pause),
                  "%llu connected legs went on with their CallManager, %llu did not; %s",
                  (unsigned long long)kept, (unsigned long long)bad,
                  pause ? media.observed : "no media paused");
@@ -589,7 +589,7 @@ void promise_calls_features_stay(const struct history *h, struct check_result *r
     }
 
     check_report(
-        ret, check_verdict(done, refused + preserved),
+        ret, check_verdict(ret, done, refused + preserved),
         "%llu times a call from before was put on hold or a colleague consulted; %llu keys "
         "were refused for want of a CallManager, %llu calls lost theirs",
         (unsigned long long)done, (unsigned long long)refused, (unsigned long long)preserved);

@@ -117,7 +117,7 @@ void promise_control_none(const struct history *h, struct check_result *ret)
 
     if (n > 0) {
         check_report(
-            ret, check_verdict(1, active + routed),
+            ret, check_verdict(ret, 1, active + routed),
             "%u times without control, %lld ms; meanwhile a side was active %llu times, and "
             "%llu calls were routed",
             n, (long long)(without / MS), (unsigned long long)active, (unsigned long long)routed);
@@ -160,7 +160,7 @@ void promise_control_back(const struct history *h, struct check_result *ret)
 
     if (n > 0) {
         check_report(
-            ret, check_verdict(by_side > 0 && by_cti > 0, late),
+            ret, check_verdict(ret, by_side > 0 && by_cti > 0, late),
             "control came back %llu times with a PG side and %llu times with a CTI Manager, "
             "after %lld ms at most; %llu times not in time",
             (unsigned long long)by_side, (unsigned long long)by_cti, (long long)(slowest / MS),
@@ -198,7 +198,7 @@ void promise_control_routed(const struct history *h, struct check_result *ret)
     }
 
     if (n > 0) {
-        check_report(ret, check_verdict(routed, n - routed),
+        check_report(ret, check_verdict(ret, routed, n - routed),
                      "calls were routed after %u of %u times without control", routed, n);
     }
 }

@@ -89,7 +89,7 @@ void promise_cut_noticed(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_report(ret, check_verdict(good, late),
+    check_report(ret, check_verdict(ret, good, late),
                  "%u cuts of the private network, noticed by both sides after %lld ms at most; the "
                  "bound is %lld ms, %llu times it was exceeded",
                  c.private_n, (long long)(slowest / MS), (long long)(bound / MS),
@@ -106,7 +106,7 @@ void promise_cut_keeps(const struct history *h, struct check_result *ret)
     const struct promise_period cut = c.private[0];
     bool gave_up = promise_period_first(h, cut, EVENT_PG_STANDBY, c.sides.before) != NULL;
     bool taken = promise_period_first(h, cut, EVENT_PG_ACTIVE, c.sides.other) != NULL;
-    check_report(ret, check_verdict(1, gave_up || taken), "%s %s active, %s %s",
+    check_report(ret, check_verdict(ret, 1, gave_up || taken), "%s %s active, %s %s",
                  topology_name(h->topology, c.sides.before), gave_up ? "was no longer" : "stayed",
                  topology_name(h->topology, c.sides.other), taken ? "was, too" : "was not");
 }
@@ -156,7 +156,7 @@ void promise_cut_lets_go(const struct history *h, struct check_result *ret)
     const struct event *down = promise_period_first(h, cut, EVENT_PG_STANDBY, c.sides.before);
     bool in_time = down != NULL &&
                    down->at.us - cut.from <= check_at_most(ret, h->topology->timers.live_bound.us);
-    check_report(ret, check_pass_if(in_time), "%s let go after %lld ms",
+    check_report(ret, check_pass_if(ret, in_time), "%s let go after %lld ms",
                  topology_name(h->topology, c.sides.before),
                  down != NULL ? (long long)((down->at.us - cut.from) / MS) : -1LL);
 }
@@ -186,7 +186,7 @@ void promise_cut_one(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_report(ret, check_verdict(grants, old + (one.verdict == VERDICT_FAIL)),
+    check_report(ret, check_verdict(ret, grants, old + (one.verdict == VERDICT_FAIL)),
                  "%llu grants, the last epoch %lld, %llu under an older one than before; %s",
                  (unsigned long long)grants, (long long)newest, (unsigned long long)old,
                  one.observed);
@@ -207,7 +207,7 @@ void promise_cut_routed(const struct history *h, struct check_result *ret)
         calls += routed;
     }
 
-    check_report(ret, check_verdict(with, c.all_n - with),
+    check_report(ret, check_verdict(ret, with, c.all_n - with),
                  "%llu calls were routed meanwhile; in %llu of %u cuts some were",
                  (unsigned long long)calls, (unsigned long long)with, c.all_n);
 }
@@ -246,7 +246,7 @@ void promise_cut_stands_by(const struct history *h, struct check_result *ret)
         promise_period_since(down != NULL ? down->at.us : HISTORY_FOREVER);
     bool synced = promise_period_first(h, after, EVENT_PG_SYNCED, c.sides.before) != NULL;
     bool active = promise_period_first(h, since, EVENT_PG_ACTIVE, c.sides.before) != NULL;
-    check_report(ret, check_verdict(synced, !synced || active),
+    check_report(ret, check_verdict(ret, synced, !synced || active),
                  "%s was %s the state of %s; since the network healed it was %s",
                  topology_name(h->topology, c.sides.before), synced ? "given" : "never given",
                  topology_name(h->topology, c.sides.other), active ? "active" : "not active");
@@ -272,7 +272,7 @@ void promise_cut_stays(const struct history *h, struct check_result *ret)
     }
 
     if (since != HISTORY_FOREVER) {
-        check_report(ret, check_verdict(proc_id_some(active), changes),
+        check_report(ret, check_verdict(ret, proc_id_some(active), changes),
                      "%s is active; %llu changes since the network healed",
                      topology_name(h->topology, active), (unsigned long long)changes);
     }

@@ -45,8 +45,9 @@ void promise_flap_noticed(const struct history *h, struct check_result *ret)
     struct flaps f;
     if (find(h, ret, &f)) {
         /* Half are enough: a cut that begins before the link is up again cannot be detected. */
-        check_report(ret, check_verdict(f.noticed, 2 * f.noticed < f.n), "%s noticed %u of %u cuts",
-                     topology_name(h->topology, f.sides.before), f.noticed, f.n);
+        check_report(ret, check_verdict(ret, f.noticed, 2 * f.noticed < f.n),
+                     "%s noticed %u of %u cuts", topology_name(h->topology, f.sides.before),
+                     f.noticed, f.n);
     }
 }
 
@@ -64,7 +65,7 @@ void promise_flap_moves(const struct history *h, struct check_result *ret)
         moves += e->kind == EVENT_PG_ACTIVE && of_pair && e->at.us >= f.from;
     }
 
-    check_report(ret, check_verdict(1, moves > MOVES_MAX),
+    check_report(ret, check_verdict(ret, 1, moves > MOVES_MAX),
                  "%u cuts; a side became active %llu times, %d at most", f.n,
                  (unsigned long long)moves, MOVES_MAX);
 }
@@ -100,7 +101,7 @@ void promise_flap_routed(const struct history *h, struct check_result *ret)
 
     uint64_t meanwhile = promise_period_routed(h, (struct promise_period){f.from, f.until});
     uint64_t after = promise_period_routed(h, promise_period_since(f.until));
-    check_report(ret, check_pass_if(after > 0),
+    check_report(ret, check_pass_if(ret, after > 0),
                  "%llu calls were routed while the link came and went, %llu afterwards",
                  (unsigned long long)meanwhile, (unsigned long long)after);
 }

@@ -78,7 +78,7 @@ void promise_gone_none_routed(const struct history *h, struct check_result *ret)
     }
 
     check_report(
-        ret, check_verdict(asked, routed),
+        ret, check_verdict(ret, asked, routed),
         "%lld ms without a controller; %llu calls came to a dialled number, %llu were routed",
         (long long)((g.until - g.from) / MS), (unsigned long long)asked,
         (unsigned long long)routed);
@@ -129,7 +129,7 @@ void promise_gone_wait(const struct history *h, struct check_result *ret)
     }
 
     check_report(
-        ret, check_verdict(gave_up + in_time, early),
+        ret, check_verdict(ret, gave_up + in_time, early),
         "%llu callers gave up, %llu were told after %lld ms that there is no controller, %llu "
         "were turned away before",
         (unsigned long long)gave_up, (unsigned long long)in_time, (long long)(due / MS),
@@ -190,7 +190,7 @@ void promise_gone_pair(const struct history *h, struct check_result *ret)
 
     bool good = enabled == 1 && paired == sides && complete == sides;
     check_report(
-        ret, check_pass_if(good),
+        ret, check_pass_if(ret, good),
         "%llu of %llu sides are paired, %llu of them order, %llu loggers asked the other one",
         (unsigned long long)paired, (unsigned long long)sides, (unsigned long long)enabled,
         (unsigned long long)complete);

@@ -177,7 +177,7 @@ void promise_home_publisher(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_report(ret, check_verdict(all, there), "%llu of %llu registrations at %s",
+    check_report(ret, check_verdict(ret, all, there), "%llu of %llu registrations at %s",
                  (unsigned long long)there, (unsigned long long)all,
                  topology_name(h->topology, pub));
 }

@@ -67,7 +67,7 @@ void promise_icm_alone(const struct history *h, struct check_result *ret)
     }
 
     int64_t bound = check_at_most(ret, detection_us(h) + TAKE_OVER_US);
-    check_report(ret, check_verdict(1, took > bound),
+    check_report(ret, check_verdict(ret, 1, took > bound),
                  "%s serves alone %lld ms after the failure (bound %lld ms)",
                  topology_name(h->topology, other), (long long)(took / MS),
                  (long long)(bound / MS));
@@ -92,7 +92,7 @@ void promise_icm_pg_stays(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_report(ret, check_verdict(active, changes),
+    check_report(ret, check_verdict(ret, active, changes),
                  "PG sides became active or gave up %llu times since the failure",
                  (unsigned long long)changes);
 }
@@ -182,7 +182,7 @@ void promise_icm_whole(const struct history *h, struct check_result *ret)
         cut += counts && row->partial;
     }
 
-    check_report(ret, check_verdict(whole, cut),
+    check_report(ret, check_verdict(ret, whole, cut),
                  "%llu records, %llu of them of a call that was cut",
                  (unsigned long long)(whole + cut), (unsigned long long)cut);
 }
@@ -212,7 +212,7 @@ void promise_icm_returns(const struct history *h, struct check_result *ret)
     }
 
     bool recovered = paired && rows >= 0;
-    check_report(ret, check_pass_if(recovered),
+    check_report(ret, check_pass_if(ret, recovered),
                  "%s was %sgiven the state, and its logger %lld rows",
                  topology_name(h->topology, fault->proc), paired ? "" : "not ", (long long)rows);
 }

@@ -87,7 +87,7 @@ void promise_partition_refuses(const struct history *h, struct check_result *ret
     struct alone a;
     if (count_alone(h, ret, &a)) {
         report_alone(&a,
-                     check_verdict(min(a.calls_refused, a.registrations_refused),
+                     check_verdict(ret, min(a.calls_refused, a.registrations_refused),
                                    a.calls_taken + a.registered),
                      ret);
     }
@@ -98,7 +98,7 @@ void promise_partition_serves(const struct history *h, struct check_result *ret)
     struct alone a;
     if (count_alone(h, ret, &a)) {
         report_alone(&a,
-                     check_verdict(min(a.calls_taken, a.registered),
+                     check_verdict(ret, min(a.calls_taken, a.registered),
                                    a.calls_refused + a.registrations_refused),
                      ret);
     }
@@ -144,7 +144,7 @@ void promise_partition_resets(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_report(ret, check_pass_if(resets > 0 && late == 0),
+    check_report(ret, check_pass_if(ret, resets > 0 && late == 0),
                  "%u devices were reset as duplicates; %u of them did not register again within "
                  "%lld ms",
                  resets, late, (long long)(bound / 1000));

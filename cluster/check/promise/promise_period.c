@@ -75,6 +75,6 @@ struct promise_takeover promise_period_takeover(const struct history *h,
                                         .took_us = active->at.us - period.from,
                                         .monitors_due = monitors_of(h->topology, proc->pair)};
     bool all_monitors = active->value2 >= 0 && (uint64_t)active->value2 >= takeover.monitors_due;
-    takeover.verdict = check_pass_if(all_monitors && takeover.took_us <= limit_us);
+    takeover.verdict = all_monitors && takeover.took_us <= limit_us ? VERDICT_PASS : VERDICT_FAIL;
     return takeover;
 }

@@ -40,7 +40,7 @@ void promise_pg_lost(const struct history *h, struct check_result *ret)
     }
 
     bool late = down > check_at_most(ret, HISTORY_FOREVER);
-    check_report(ret, check_verdict(1, foreign + late),
+    check_report(ret, check_verdict(ret, 1, foreign + late),
                  "%s lost its provider after %lld ms; connections to another CTI Manager: %llu",
                  topology_name(h->topology, sides.before), (long long)(down / MS),
                  (unsigned long long)foreign);
@@ -83,7 +83,7 @@ void promise_pg_noticed(const struct history *h, struct check_result *ret)
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_LINK_DOWN && e->at.us >= t0 && proc_id_eq(e->proc, sides.other) &&
             proc_id_eq(e->peer, sides.before) && strcmp(e->text, "private") == 0) {
-            check_report(ret, check_pass_if(e->at.us - t0 <= bound),
+            check_report(ret, check_pass_if(ret, e->at.us - t0 <= bound),
                          "%s missed %s after %lld ms; the bound is %lld ms",
                          topology_name(h->topology, sides.other),
                          topology_name(h->topology, sides.before),
@@ -110,7 +110,7 @@ static void keeps_control(const struct history *h, const struct incident_sides *
         changes += e->at.us >= history_fault(h)->from && (gave_up || other);
     }
 
-    check_report(ret, check_verdict(1, changes),
+    check_report(ret, check_verdict(ret, 1, changes),
                  "its CTI Manager is up: %s stays active; %llu times it, or its provider, did not",
                  topology_name(h->topology, sides->before), (unsigned long long)changes);
 }
@@ -167,7 +167,7 @@ void promise_pg_routed(const struct history *h, struct check_result *ret)
 
     bool late = first > check_at_most(ret, HISTORY_FOREVER);
     bool bad = late || (asked > 0 && routed == 0);
-    check_report(ret, check_verdict(routed, bad),
+    check_report(ret, check_verdict(ret, routed, bad),
                  "%llu calls routed by %s, the first %lld ms after %s", (unsigned long long)routed,
                  topology_name(h->topology, side), (long long)(first / MS),
                  switches ? "it was active" : "the failure");
@@ -205,7 +205,7 @@ void promise_pg_stands_by(const struct history *h, struct check_result *ret)
 
     bool stands_by = seen.providers > 0 && seen.states > 0 && taken != HISTORY_FOREVER;
     check_report(
-        ret, check_verdict(stands_by, seen.activations + !stands_by),
+        ret, check_verdict(ret, stands_by, seen.activations + !stands_by),
         "%s opened %llu providers since the failure, was given the state of %s %llu times, and "
         "was active %llu times",
         topology_name(h->topology, sides.before), (unsigned long long)seen.providers,
@@ -245,7 +245,7 @@ void promise_pg_stays(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_report(ret, check_verdict(proc_id_some(active), changes),
+    check_report(ret, check_verdict(ret, proc_id_some(active), changes),
                  "%s is active; %llu changes since the return", topology_name(h->topology, active),
                  (unsigned long long)changes);
 }

@@ -80,7 +80,7 @@ static void caught_up(const struct history *h, bool by_snapshot, struct check_re
     }
 
     const int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
-    check_report(ret, check_verdict(1, installed != by_snapshot || done->value2 > bound),
+    check_report(ret, check_verdict(ret, 1, installed != by_snapshot || done->value2 > bound),
                  "%s was %lld entries behind, and caught up %s in %lld ms (bound %lld ms)", name,
                  (long long)done->value, installed ? "by a snapshot" : "from the log",
                  (long long)done->value2 / MS, (long long)bound / MS);
@@ -129,7 +129,7 @@ void promise_raft_deposed(const struct history *h, struct check_result *ret)
     const int64_t bound =
         check_at_most(ret, STEP_DOWN_ELECTIONS * h->topology->timers.raft_election.us);
     check_report(
-        ret, check_verdict(1, raised + (believed > bound)),
+        ret, check_verdict(ret, 1, raised + (believed > bound)),
         "%s believed for %lld ms that it led (bound %lld ms), and began %llu terms alone; %s "
         "served after %lld ms",
         name, (long long)believed / MS, (long long)bound / MS, (unsigned long long)raised,
@@ -152,7 +152,7 @@ void promise_raft_member(const struct history *h, struct check_result *ret)
         return;
     }
 
-    check_report(ret, check_verdict(1, is == MEMBERSHIP_SPARE),
+    check_report(ret, check_verdict(ret, 1, is == MEMBERSHIP_SPARE),
                  "%s stopped its services after %lld ms, and is a %s in the end", name,
                  (long long)(left->at.us - fault->from) / MS, membership_text(is));
 }

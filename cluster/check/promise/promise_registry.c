@@ -139,7 +139,7 @@ void promise_registry_leader(const struct history *h, struct check_result *ret)
     } else {
         int64_t took = next->at.us - fault->from;
         int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
-        check_report(ret, check_pass_if(took <= bound),
+        check_report(ret, check_pass_if(ret, took <= bound),
                      "%s led; %s serves after %lld ms (bound %lld ms)",
                      topology_name(h->topology, leader), topology_name(h->topology, next->proc),
                      (long long)(took / MS), (long long)(bound / MS));
@@ -162,7 +162,7 @@ void promise_registry_registers(const struct history *h, struct check_result *re
 
     uint64_t acked = count(h, away, EVENT_REGISTER_ACKED, REASON_NONE);
     uint64_t refused = count(h, away, EVENT_REGISTER_REFUSED, REASON_NO_QUORUM);
-    check_report(ret, check_verdict(acked, refused),
+    check_report(ret, check_verdict(ret, acked, refused),
                  "%llu registrations without the publisher, %llu refused for want of a quorum",
                  (unsigned long long)acked, (unsigned long long)refused);
 }
@@ -177,7 +177,7 @@ void promise_registry_config_refused(const struct history *h, struct check_resul
     struct promise_period late = {away.from + DELAY_US, away.until};
     uint64_t refused = count_writes(h, away, EVENT_WRITE_REFUSED, false);
     uint64_t written = count_writes(h, late, EVENT_CONFIG_WRITTEN, false);
-    check_report(ret, check_verdict(refused, written),
+    check_report(ret, check_verdict(ret, refused, written),
                  "configuration refused %llu times and written %llu times without the publisher",
                  (unsigned long long)refused, (unsigned long long)written);
 }
@@ -191,7 +191,7 @@ void promise_registry_user_data(const struct history *h, struct check_result *re
 
     uint64_t refused = count_writes(h, away, EVENT_WRITE_REFUSED, true);
     uint64_t written = count_writes(h, away, EVENT_CONFIG_WRITTEN, true);
-    check_report(ret, check_verdict(written, refused),
+    check_report(ret, check_verdict(ret, written, refused),
                  "user data written %llu times and refused %llu times without the publisher",
                  (unsigned long long)written, (unsigned long long)refused);
 }
@@ -238,7 +238,7 @@ void promise_registry_no_leader(const struct history *h, struct check_result *re
     int64_t bound = check_at_most(ret, h->topology->timers.home_bound.us);
     bool late = lost - period.from > bound;
     check_report(
-        ret, check_verdict(1, serving + late),
+        ret, check_verdict(ret, 1, serving + late),
         "no lease is left after %lld ms (bound %lld ms); %llu times a node served as leader",
         (long long)((lost - period.from) / MS), (long long)(bound / MS),
         (unsigned long long)serving);
@@ -254,7 +254,7 @@ void promise_registry_none_registers(const struct history *h, struct check_resul
     struct promise_period late = {period.from + DELAY_US, period.until};
     uint64_t refused = count(h, period, EVENT_REGISTER_REFUSED, REASON_NO_QUORUM);
     uint64_t acked = count(h, late, EVENT_REGISTER_ACKED, REASON_NONE);
-    check_report(ret, check_verdict(refused, acked),
+    check_report(ret, check_verdict(ret, refused, acked),
                  "%llu registrations refused with NO_QUORUM, %llu acknowledged",
                  (unsigned long long)refused, (unsigned long long)acked);
 }
@@ -269,7 +269,7 @@ void promise_registry_user_data_refused(const struct history *h, struct check_re
     struct promise_period late = {period.from + DELAY_US, period.until};
     uint64_t refused = count_writes(h, period, EVENT_WRITE_REFUSED, true);
     uint64_t written = count_writes(h, late, EVENT_CONFIG_WRITTEN, true);
-    check_report(ret, check_verdict(refused, written),
+    check_report(ret, check_verdict(ret, refused, written),
                  "user data refused %llu times and written %llu times", (unsigned long long)refused,
                  (unsigned long long)written);
 }
@@ -297,7 +297,7 @@ void promise_registry_no_new_call(const struct history *h, struct check_result *
             leg->begin_us > lost + DELAY_US && leg->answer_us != 0 && leg->answer_us < period.until;
     }
 
-    check_report(ret, check_verdict(refused, connected),
+    check_report(ret, check_verdict(ret, refused, connected),
                  "%llu new calls refused with NO_QUORUM, %llu connected",
                  (unsigned long long)refused, (unsigned long long)connected);
 }
@@ -320,7 +320,7 @@ void promise_registry_again(const struct history *h, struct check_result *ret)
     uint64_t acked = count(h, after, EVENT_REGISTER_ACKED, REASON_NONE);
     int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
     bool late = took > bound;
-    check_report(ret, check_verdict(acked, late),
+    check_report(ret, check_verdict(ret, acked, late),
                  "%s serves %lld ms after the return (bound %lld ms); %llu registrations since",
                  topology_name(h->topology, serving->proc), (long long)(took / MS),
                  (long long)(bound / MS), (unsigned long long)acked);

@@ -65,7 +65,7 @@ static struct homes count_homes(const struct history *h, int64_t back, enum devi
 }
 
 /* Inconclusive unless more devices are at home than still have time. */
-static enum verdict verdict_of(const struct check_result *ret, const struct homes *all)
+static enum verdict verdict_of(struct check_result *ret, const struct homes *all)
 {
     return check_share(ret, all->home > all->early ? all->home : 0, all->due - all->home);
 }
@@ -221,7 +221,7 @@ void promise_return_gateways(const struct history *h, struct check_result *ret)
     }
 
     free(drains);
-    check_report(ret, check_verdict(home, away + cut + crowded),
+    check_report(ret, check_verdict(ret, home, away + cut + crowded),
                  "%llu of %llu gateways went home, %llu of them without draining; %u were let go, "
                  "%llu times too many at once",
                  (unsigned long long)home, (unsigned long long)(home + away),
@@ -271,7 +271,7 @@ void promise_return_hash(const struct history *h, struct check_result *ret)
         }
 
         if (known == nodes) {
-            check_report(ret, check_verdict(same, nodes - same),
+            check_report(ret, check_verdict(ret, same, nodes - same),
                          "%llu of %llu nodes with the same hash at index %lld",
                          (unsigned long long)same, (unsigned long long)nodes, (long long)e->value);
             return;

@@ -51,7 +51,7 @@ void promise_rolling_all(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_report(ret, check_verdict(done, due - done + together),
+    check_report(ret, check_verdict(ret, done, due - done + together),
                  "%llu of %llu processes restarted, %llu times two at once",
                  (unsigned long long)done, (unsigned long long)due, (unsigned long long)together);
 }
@@ -85,8 +85,9 @@ void promise_rolling_routed(const struct history *h, struct check_result *ret)
         without += !any;
     }
 
-    check_report(ret, check_verdict(with, without), "calls were routed after %llu of %llu restarts",
-                 (unsigned long long)with, (unsigned long long)(with + without));
+    check_report(ret, check_verdict(ret, with, without),
+                 "calls were routed after %llu of %llu restarts", (unsigned long long)with,
+                 (unsigned long long)(with + without));
 }
 
 void promise_rolling_control(const struct history *h, struct check_result *ret)
@@ -116,7 +117,7 @@ void promise_rolling_control(const struct history *h, struct check_result *ret)
     }
 
     check_report(
-        ret, check_verdict(closed, late),
+        ret, check_verdict(ret, closed, late),
         "%llu times without an active side, the longest %lld ms; %llu times longer than the "
         "bound%s",
         (unsigned long long)(closed + late), (long long)(longest / MS), (unsigned long long)late,

@@ -140,7 +140,7 @@ void promise_split_alone(const struct history *h, struct check_result *ret)
 
     if (n > 0) {
         check_report(
-            ret, check_verdict(good, bad),
+            ret, check_verdict(ret, good, bad),
             "%u cuts; the expected side served alone: %s, after %lld ms at most (bound %lld ms)", n,
             names, (long long)(slowest / MS), (long long)(bound / MS));
     }
@@ -171,7 +171,7 @@ void promise_split_one(const struct history *h, struct check_result *ret)
         both += alone > 1;
     }
 
-    check_report(ret, check_verdict(changes, both),
+    check_report(ret, check_verdict(ret, changes, both),
                  "%llu changes of a side; after %llu of them both served alone",
                  (unsigned long long)changes, (unsigned long long)both);
 }
@@ -241,7 +241,7 @@ void promise_split_returns(const struct history *h, struct check_result *ret)
     }
 
     if (n > 0) {
-        check_report(ret, check_verdict(back, n - back),
+        check_report(ret, check_verdict(ret, back, n - back),
                      "after %llu of %u cuts the side that had left was given the state, and its "
                      "logger the rows",
                      (unsigned long long)back, n);

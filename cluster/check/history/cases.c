@@ -1,0 +1,66 @@
+#include "cluster/check/history/cases.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define OTHER_REASONS          "other reasons"
+#define EXCUSED_PER_JUDGED_MAX 19
+
+/* The row for a reason. The last row is kept for all reasons that find no other. */
+static struct cases_excused *row_of(struct cases *cases, const char *why)
+{
+    for (uint32_t i = 0; i < cases->reasons_n; i++) {
+        if (strncmp(cases->excused[i].why, why, CASES_WHY_LEN - 1) == 0) {
+            return &cases->excused[i];
+        }
+    }
+    if (cases->reasons_n == CASES_REASONS_MAX) {
+        return &cases->excused[CASES_REASONS_MAX - 1];
+    }
+
+    struct cases_excused *row = &cases->excused[cases->reasons_n++];
+    const bool last = cases->reasons_n == CASES_REASONS_MAX;
+    snprintf(row->why, sizeof row->why, "%s", last ? OTHER_REASONS : why);
+    row->n = 0;
+    return row;
+}
+
+void cases_excuse(struct cases *cases, uint64_t n, const char *why)
+{
+    if (n > 0) {
+        row_of(cases, why)->n += n;
+    }
+}
+
+void cases_add(struct cases *sum, const struct cases *part)
+{
+    sum->judged += part->judged;
+    for (uint32_t i = 0; i < part->reasons_n; i++) {
+        cases_excuse(sum, part->excused[i].n, part->excused[i].why);
+    }
+}
+
+uint64_t cases_excused(const struct cases *cases)
+{
+    uint64_t n = 0;
+    for (uint32_t i = 0; i < cases->reasons_n; i++) {
+        n += cases->excused[i].n;
+    }
+    return n;
+}
+
+const struct cases_excused *cases_main_reason(const struct cases *cases)
+{
+    const struct cases_excused *most = NULL;
+    for (uint32_t i = 0; i < cases->reasons_n; i++) {
+        if (most == NULL || cases->excused[i].n > most->n) {
+            most = &cases->excused[i];
+        }
+    }
+    return most;
+}
+
+bool cases_mostly_excused(const struct cases *cases)
+{
+    return cases_excused(cases) > cases->judged * EXCUSED_PER_JUDGED_MAX;
+}

@@ -1,0 +1,36 @@
+/* cases: how much a check saw. A case is one thing that could have violated it, such as an
+ * acknowledgement or a call leg. The check either judges a case, or excuses it for a reason. */
+#ifndef CLUSTER_CHECK_HISTORY_CASES_H
+#define CLUSTER_CHECK_HISTORY_CASES_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#define CASES_REASONS_MAX 8
+#define CASES_WHY_LEN     96
+
+struct cases_excused {
+    char why[CASES_WHY_LEN];
+    uint64_t n;
+};
+
+struct cases {
+    uint64_t judged;
+    uint32_t reasons_n;
+    struct cases_excused excused[CASES_REASONS_MAX]; /* in the order of their first case */
+};
+
+/* Count `n` cases that were not judged; 0 does nothing. `why` is a clause that is true of each of
+ * them. Reasons beyond the limit are counted together, as "other reasons". */
+void cases_excuse(struct cases *cases, uint64_t n, const char *why);
+/* Add the cases of another part of the same run. */
+void cases_add(struct cases *sum, const struct cases *part);
+
+/* The number of excused cases, for all reasons. */
+uint64_t cases_excused(const struct cases *cases);
+/* The reason with the most cases; NULL if none was excused. */
+const struct cases_excused *cases_main_reason(const struct cases *cases);
+/* Whether more than 19 of 20 cases were excused. The rest is then too little for a pass. */
+bool cases_mostly_excused(const struct cases *cases);
+
+#endif

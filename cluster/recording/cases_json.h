@@ -1,0 +1,12 @@
+/* cases_json: the cases of a check, as verdict.json has them. */
+#ifndef CLUSTER_RECORDING_CASES_JSON_H
+#define CLUSTER_RECORDING_CASES_JSON_H
+
+#include "cluster/check/history/cases.h"
+
+#include <jansson.h>
+
+/* {"judged": 80, "excused": 3, "reasons": [{"why": "...", "cases": 3}]}, a new reference. */
+json_t *cases_json_of(const struct cases *cases);
+
+#endif
