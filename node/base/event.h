@@ -233,7 +233,11 @@
     X(RAFT_EMPTY, raft_empty, "a node starts without a log or a vote from an earlier start")       \
     X(LINK_STALLED, link_stalled,                                                                  \
       "peer has not acknowledged a message for 200 ms or more; text: the link")                    \
-    X(LINK_RESUMED, link_resumed, "peer answers again after link_stalled; text: the link")
+    X(LINK_RESUMED, link_resumed, "peer answers again after link_stalled; text: the link")         \
+    X(LEG_TRACKED, leg_tracked,                                                                    \
+      "the active PG side tracks a leg, and owes a record; value: its key, as in tcd_written")     \
+    X(LEG_PASSED, leg_passed,                                                                      \
+      "a call went on from a route point, so no record is owed there; value: its key")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };

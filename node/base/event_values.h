@@ -97,6 +97,8 @@
     X(DESKTOP_OPEN, desktop_open, value, agent, AGENT)               \
     X(ROUTED, routed, value, agent, AGENT)                           \
     X(ROUTED, routed, value2, how, ROUTE)                            \
+    X(LEG_TRACKED, leg_tracked, value, key, HEX)                     \
+    X(LEG_PASSED, leg_passed, value, key, HEX)                       \
     X(TCD_WRITTEN, tcd_written, value, key, HEX)                     \
     X(TCD_WRITTEN, tcd_written, value2, disposition, NUMBER)         \
     X(TCD_STORED, tcd_stored, value, key, HEX)                       \

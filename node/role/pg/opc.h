@@ -43,6 +43,8 @@ enum opc_output_kind {
     OPC_RESULT,        /* agent, asked, reason: the result of an agent's request */
     OPC_LOGOUT,        /* agent, reason_code, for_us (time logged in) */
     OPC_CALL,          /* agent, event: for the desktop */
+    OPC_TRACKED,       /* call, device, record: a leg began */
+    OPC_PASSED,        /* call, device, record: a route point owes no row for the call */
     OPC_TCD,           /* tcd */
     OPC_FULL           /* call: a table was full, the event is lost */
 };
@@ -59,6 +61,7 @@ struct opc_output {
     uint32_t reason_code;
     int64_t for_us;
     uint64_t icr_call_key; /* of the call that caused the agent's state; 0: none */
+    int64_t record;        /* the key of a row (tcd_key) */
     const char *number, *ani;
     const struct msg_device_event *event;
     const struct msg_record_tcd *tcd;

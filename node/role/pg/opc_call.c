@@ -29,6 +29,28 @@ static void write_row(struct opc *o, const struct opc_leg *leg, enum reason cut)
     opc_put(o, &(struct opc_output){.kind = OPC_TCD, .tcd = &row, .call = leg->call});
 }
 
+static void report_tracked(struct opc *o, const struct opc_leg *leg)
+{
+    const int64_t record = tcd_key((int64_t)leg->icr_call_key, leg->leg, leg->segment);
+    opc_put(o,
+            &(struct opc_output){
+                .kind = OPC_TRACKED, .call = leg->call, .device = leg->device, .record = record});
+}
+
+static void report_passed(struct opc *o, const struct opc_call *call, struct device_id point)
+{
+    const int64_t record = tcd_key((int64_t)call->icr_call_key, 0, 0);
+    opc_put(o, &(struct opc_output){
+                   .kind = OPC_PASSED, .call = call->id, .device = point, .record = record});
+}
+
+void opc_call_arrives(struct opc *o, const struct opc_call *call)
+{
+    if (call->linger_us != 0 && device_id_some(call->point)) {
+        report_passed(o, call, call->point);
+    }
+}
+
 /* The count must not run into the epoch, whose next value has keys of its own. */
 static uint64_t key_after(uint64_t key)
 {
@@ -77,6 +99,7 @@ static struct opc_leg *begin_leg(struct opc *o, const struct msg_device_event *e
         return NULL;
     }
 
+    opc_call_arrives(o, call);
     struct opc_leg *leg = opc_table_add_leg(o, call, e->device);
     if (leg == NULL) {
         report_full(o, e->call);
@@ -86,6 +109,7 @@ static struct opc_leg *begin_leg(struct opc *o, const struct msg_device_event *e
         return NULL;
     }
 
+    report_tracked(o, leg);
     leg->begin_us = o->at_us;
     leg->inbound = true;
     memcpy(leg->from, e->from, sizeof leg->from);
@@ -183,6 +207,8 @@ static void redirected(struct opc *o, struct opc_leg *leg)
     if (call->live == 1 && !opc_route_goes_elsewhere(call) && !opc_agent_was_rung(o, call, leg)) {
         call->linger_us = o->at_us + o->topology->timers.reserve_timeout.us;
         opc_wake(o, call->linger_us);
+    } else {
+        report_passed(o, call, leg->device);
     }
 
     opc_table_end_leg(o, leg);
@@ -381,6 +407,7 @@ static struct opc_leg *find_moved(struct opc *o, const struct msg_device_event *
     }
 
     to->moved = true;
+    opc_call_arrives(o, to);
     opc_table_move_leg(o, leg, to);
     if (leg->inbound) {
         opc_kind_transferred(leg, to);

@@ -61,6 +61,8 @@ void opc_agent_tick(struct opc *o);
 
 /* opc_call: device events. */
 void opc_call_event(struct opc *o, const struct msg_device_event *event);
+/* The call is about to get a leg. If it was on its way from a route point, report its arrival. */
+void opc_call_arrives(struct opc *o, const struct opc_call *call);
 void opc_call_monitored(struct opc *o, const struct msg_private_input *in);
 /* Find the call, or add it with a new ICRCallKey; NULL if the table is full. A call first seen in a
  * snapshot began before this activation, so it gets segment 1: its row continues an earlier one. */

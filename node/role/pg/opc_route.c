@@ -75,6 +75,7 @@ static void announced(struct opc *o, const struct msg_private_input *in)
         return;
     }
 
+    opc_call_arrives(o, call);
     opc_route_release(o, call);
     take_keys(call, in);
     call->point = (struct device_id){0};

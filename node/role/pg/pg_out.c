@@ -232,6 +232,15 @@ static void trace_state_after_call(struct pg *pg, const struct opc_output *o)
                                            .value2 = a->before});
 }
 
+static void trace_leg(struct pg *pg, enum event_kind kind, const struct opc_output *o)
+{
+    world_trace(pg->world, &(struct event){.kind = kind,
+                                           .call = o->call,
+                                           .device = o->device,
+                                           .epoch = pg->duplex.epoch,
+                                           .value = o->record});
+}
+
 static void reject_table_full(struct pg *pg, const struct opc_output *o)
 {
     struct event event = {.kind = EVENT_MESSAGE_REJECTED, .call = o->call, .reason = REASON_FULL};
@@ -277,6 +286,12 @@ void pg_out_sink(void *context, const struct opc_output *o)
         return;
     case OPC_CALL:
         desktop_call(&pg->desktop, o->agent, o->event);
+        return;
+    case OPC_TRACKED:
+        trace_leg(pg, EVENT_LEG_TRACKED, o);
+        return;
+    case OPC_PASSED:
+        trace_leg(pg, EVENT_LEG_PASSED, o);
         return;
     case OPC_TCD:
         handle_row(pg, o);
