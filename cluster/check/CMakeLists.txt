@@ -15,6 +15,7 @@ rehome_library(check FLOOR 4
         history/standstill.c
         history/verdict.c
         history/windows.c
+        invariant/agreement.c
         invariant/check_agent.c
         invariant/check_call.c
         invariant/check_client.c
@@ -42,6 +43,7 @@ rehome_library(check FLOOR 4
         ledger/ledger.c
         ledger/match.c
         ledger/stored.c
+        ledger/tracked.c
         ledger/twins.c
         promise/incident.c
         promise/promise.c

@@ -134,13 +134,19 @@ static size_t check_recording(const struct history *h, struct check_result *resu
     return 1;
 }
 
-/* Let a finding of an earlier part stand in for the result of its check, unless that is at least as
- * bad. Returns the new number of results. */
+/* Add the cases of an earlier part to the result of its check. A finding other than a pass also
+ * stands in for that result, unless it is at least as bad. Returns the new number of results. */
 static size_t recall(const struct check_result *finding, struct check_result *results, size_t n)
 {
     size_t i = 0;
     while (i < n && strcmp(results[i].id, finding->id) != 0) {
         i++;
+    }
+    if (i < n) {
+        cases_add(&results[i].cases, &finding->cases);
+    }
+    if (finding->verdict == VERDICT_PASS) {
+        return n;
     }
 
     if (i == n && n < CHECK_FINDINGS_MAX) {
@@ -151,6 +157,19 @@ static size_t recall(const struct check_result *finding, struct check_result *re
         memcpy(results[i].observed, finding->observed, sizeof results[i].observed);
     }
     return n;
+}
+
+/* A pass that rests on a few of many cases is no evidence. */
+static void doubt_thin_pass(struct check_result *result)
+{
+    const struct cases *cases = &result->cases;
+    if (result->verdict == VERDICT_PASS && cases_mostly_excused(cases)) {
+        check_report(result, VERDICT_INCONCLUSIVE,
+                     "only %llu of %llu cases could be judged; the main reason: %s",
+                     (unsigned long long)cases->judged,
+                     (unsigned long long)(cases->judged + cases_excused(cases)),
+                     cases_main_reason(cases)->why);
+    }
 }
 
 /* The same run with the machine's standstills cut out of its times. It is built on first use. */
@@ -324,11 +343,15 @@ size_t check_run(const struct history *h, const struct promise *promises, size_t
     for (size_t i = 0; i < h->findings_n; i++) {
         n = recall(&h->findings[i], results, n);
     }
+    for (size_t i = 0; i < n; i++) {
+        doubt_thin_pass(&results[i]);
+    }
 
     const size_t known_n = n;
     for (size_t i = 0; i < promises_n; i++, n++) {
         ASSERT(n < CHECK_RESULTS_MAX);
         judge_promise(&judged, &cut_run, &promises[i], results, known_n, &results[n]);
+        doubt_thin_pass(&results[n]);
     }
 
     *ret_verdict = sum_up(results, n);

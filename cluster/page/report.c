@@ -216,6 +216,14 @@ static bool is_wrong(enum ledger_class class)
     return class >= LEDGER_LOST && class <= LEDGER_UNEXPLAINED;
 }
 
+static const char *why_legless(const struct ledger_entry *e)
+{
+    if (e->lost == NULL) {
+        return "a row without a leg";
+    }
+    return e->lost->kind == EVENT_TCD_WRITTEN ? "written, but never stored" : "never written";
+}
+
 static void ledger_row(FILE *f, const struct judged *j, const struct ledger_entry *e)
 {
     const struct history *h = &j->run.history;
@@ -240,8 +248,7 @@ static void ledger_row(FILE *f, const struct judged *j, const struct ledger_entr
         char number[NUMBER_LEN];
         page_text(f, ledger_entry_number(h, e, number));
         fprintf(f, "<td><code>%016llx</code><td class=n>–<td class=n>–<td>%s",
-                (unsigned long long)ledger_entry_call(h, e).v,
-                e->lost != NULL ? "written, but never stored" : "a row without a leg");
+                (unsigned long long)ledger_entry_call(h, e).v, why_legless(e));
     }
 
     fputs("<td>", f);

@@ -445,6 +445,7 @@ static void prepare_again(struct load *l, size_t events_n, size_t legs_n)
                             .rows_n = h->rows_n,
                             .rows_all_n = h->rows_all_n,
                             .rows_known = h->rows_known,
+                            .exact = h->exact,
                             .gaps = h->gaps,
                             .lines_gone = h->lines_gone,
                             .rehearsed_us = h->rehearsed_us,
@@ -599,6 +600,7 @@ static enum err read_run(struct runfile *runfile, const struct topology *topolog
 
     TRY(read_legs(db, topology, l));
     TRY(read_rows(db, l, limit_of(runfile, RUNFILE_META_LOGGERS, INT64_MAX)));
+    l->history.exact = limit_of(runfile, RUNFILE_META_EXACT, 0) != 0;
     l->history.rehearsed_us = limit_of(runfile, RUNFILE_META_REHEARSED, 0);
     l->history.delivered_us = limit_of(runfile, RUNFILE_META_DELIVERED, 0);
     l->history.lines_gone = find_lines_gone(l, from_us);

@@ -25,6 +25,7 @@
 #define RUNFILE_META_LEN       512
 #define RUNFILE_META_LOGGERS   "loggers"      /* how many loggers' records were copied */
 #define RUNFILE_META_REHEARSED "rehearsed_us" /* runfile_scenario: from_us */
+#define RUNFILE_META_EXACT     "exact"        /* 1: the run was played in virtual time */
 #define RUNFILE_META_DELIVERED "delivered_us" /* runfile_scenario: delivered_us */
 /* Of a live page's file: "BEGAN_US ID", the cluster's last start and the last event before it. */
 #define RUNFILE_META_LIFE "life"

@@ -131,6 +131,10 @@ static bool put_meta(struct runfile *r, const struct save_run *run)
 
 enum err save_part(struct runfile *file, const struct history *h, int64_t wall_us)
 {
+    if (h->exact) {
+        TRY(runfile_meta_set(file, RUNFILE_META_EXACT, "1"));
+    }
+
     if (put_events(file, h->events, h->events_n, wall_us) && put_legs(file, h) &&
         put_rows(runfile_db(file), h, wall_us)) {
         return ERR_OK;

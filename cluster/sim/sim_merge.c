@@ -89,5 +89,6 @@ void sim_merge_history(struct sim_shared *shared, struct sim_proc *const *procs,
                                     .legs_n = r->legs_n,
                                     .rows = *ret_rows,
                                     .rows_n = rows_n,
-                                    .rows_known = true};
+                                    .rows_known = true,
+                                    .exact = true};
 }

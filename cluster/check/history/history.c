@@ -239,6 +239,17 @@ bool history_disturbed(const struct history *h, struct proc_id proc, int64_t fro
     return false;
 }
 
+bool history_troubled(const struct history *h, struct proc_id proc, int64_t from, int64_t until)
+{
+    for (HISTORY_OUTAGES(i, h, from, until)) {
+        const struct history_outage *o = &h->outages[i];
+        if (o->from <= until && from < o->until && is_about(o, proc) && o->fault != FAULT_CLOCK) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool history_may_be_silent(const struct history *h, struct proc_id node, int64_t from,
                            int64_t until)
 {
@@ -256,6 +267,18 @@ bool history_may_be_silent(const struct history *h, struct proc_id node, int64_t
 bool history_healthy(const struct history *h, struct proc_id proc, int64_t from, int64_t until)
 {
     return !history_disturbed(h, proc, from - h->topology->timers.live_bound.us, until);
+}
+
+bool history_lacked_lease(const struct history *h, struct proc_id node, int64_t from, int64_t until)
+{
+    const struct event *end = &h->events[history_from(h, until + 1)];
+    const struct event *lost = history_last(h, EVENT_LEASE_LOST, node, (size_t)(end - h->events));
+    if (lost == NULL) {
+        return false;
+    }
+
+    const struct event *got = history_next(h, EVENT_LEASE_GOT, node, (size_t)(lost - h->events));
+    return got == NULL || got >= end || got->at.us >= from;
 }
 
 static struct members members_in(const struct event *e)

@@ -173,6 +173,7 @@ struct history {
     size_t rows_n;
     size_t rows_all_n; /* rows_n plus the rows outside the run, which come last; 0: no such rows */
     bool rows_known;   /* the record database was read */
+    bool exact;        /* virtual time: all clocks agree, and no process loses events */
     uint32_t gaps;     /* events missing from the recording, by their sequence numbers */
     uint32_t lines_gone; /* lines missing from the fleets' call logs */
     /* When the scenario began, if the cluster was already up and perhaps broken; 0: the scenario
@@ -247,6 +248,8 @@ bool history_up(const struct history *h, struct proc_id proc, enum service servi
 /* Whether anything was wrong with `proc`, a service of it, its network, disk or clock, within
  * from..until. */
 bool history_disturbed(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
+/* As history_disturbed, but a wrong wall clock does not count: no timer runs by it. */
+bool history_troubled(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
 /* Whether the CallManager of `node` may have been silent within from..until: dead, stopped, or cut
  * off. */
 bool history_may_be_silent(const struct history *h, struct proc_id node, int64_t from,
@@ -254,6 +257,10 @@ bool history_may_be_silent(const struct history *h, struct proc_id node, int64_t
 /* Whether the process was free of faults in from..until, and had had time to recover from earlier
  * faults. */
 bool history_healthy(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
+
+/* Whether the node had lost its lease, and not regained it, at some time in from..until. */
+bool history_lacked_lease(const struct history *h, struct proc_id node, int64_t from,
+                          int64_t until);
 
 /* The Raft members at `at`, by the newest configuration entry that any node held. */
 struct members history_members(const struct history *h, int64_t at);

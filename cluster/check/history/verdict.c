@@ -74,13 +74,18 @@ void check_report(struct check_result *result, enum verdict verdict, const char 
     result->verdict = verdict;
 }
 
-enum verdict check_verdict(struct check_result *result, uint64_t good, uint64_t bad)
+enum verdict check_verdict_of(uint64_t good, uint64_t bad)
 {
-    result->cases.judged = good + bad;
     if (bad > 0) {
         return VERDICT_FAIL;
     }
     return good > 0 ? VERDICT_PASS : VERDICT_INCONCLUSIVE;
+}
+
+enum verdict check_verdict(struct check_result *result, uint64_t good, uint64_t bad)
+{
+    result->cases.judged = good + bad;
+    return check_verdict_of(good, bad);
 }
 
 enum verdict check_pass_if(struct check_result *result, bool ok)

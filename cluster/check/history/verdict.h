@@ -40,7 +40,9 @@ const char *check_verdict_text(enum verdict verdict);
 __attribute__((format(printf, 3, 4))) void check_report(struct check_result *result,
                                                         enum verdict verdict, const char *format,
                                                         ...);
-/* Count `good + bad` cases as judged. Returns fail if `bad`, pass if `good`, else inconclusive. */
+/* fail if `bad`, pass if `good`, else inconclusive. */
+enum verdict check_verdict_of(uint64_t good, uint64_t bad);
+/* The same, and count `good + bad` cases as judged. */
 enum verdict check_verdict(struct check_result *result, uint64_t good, uint64_t bad);
 /* Count one case as judged. Returns pass if `ok`, else fail. */
 enum verdict check_pass_if(struct check_result *result, bool ok);

@@ -9,11 +9,8 @@
 /* A logout follows its cause within this time. */
 #define CAUSE_US INT64_C(15000000)
 
-/* Whether at `at` the phone had been lost for so long that the router must know. It cannot know
- * while the registry has no majority, nor if a late request of the phone made the registry list it
- * as registered (docs/protocol/station.md). In an island it cannot know while a node still claims
- * the phone, as one does that returns from a hang. */
-static bool long_lost(const struct history *h, struct device_id device, int64_t at)
+/* Since when the phone has had no CallManager at `at`; FOREVER if it has one. */
+static int64_t lost_since(const struct history *h, struct device_id device, int64_t at)
 {
     uint32_t n = history_moves(h, device, at);
     const struct history_move *last = history_last_move(h, device, at);
@@ -22,10 +19,43 @@ static bool long_lost(const struct history *h, struct device_id device, int64_t 
     for (; n > 1 && !proc_id_some(last->node) && !proc_id_some(last[-1].node); n--) {
         last--;
     }
+    return last != NULL && !proc_id_some(last->node) ? last->at : HISTORY_FOREVER;
+}
 
-    return last != NULL && !proc_id_some(last->node) && at - last->at > DELAY_US &&
-           history_majority(h, last->at, at) && !history_missed_ack(h, device, at) &&
-           !proc_id_some(claims_owner(h, device, at - DELAY_US));
+/* Whether the registry still listed the phone shortly before `at`, or a node of the router's side
+ * may not have heard otherwise. */
+static bool was_listed(const struct history *h, struct device_id device, int64_t lost, int64_t at)
+{
+    if (history_majority(h, lost, at)) {
+        return false;
+    }
+
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        const struct topology_proc *p = topology_proc_of(h->topology, id);
+        if (p->kind == PROC_PG && history_up(h, p->ctimanager_node, SERVICE_NONE, at) &&
+            history_lacked_lease(h, p->ctimanager_node, at - DELAY_US, at)) {
+            return true;
+        }
+    }
+    return proc_id_some(history_owner(h, device, at - DELAY_US));
+}
+
+/* Why the router could not know at `at` that the phone was lost since `lost`; NULL if it had to. A
+ * late request of the phone can make the registry list it (docs/protocol/station.md). In an island a
+ * node may still claim the phone, as one does that returns from a hang. */
+static const char *why_unknown(const struct history *h, struct device_id device, int64_t lost,
+                               int64_t at)
+{
+    if (at - lost <= DELAY_US) {
+        return "the phone had been lost for less than 1.5 s";
+    }
+    if (was_listed(h, device, lost, at)) {
+        return "without a majority, the registry could not record the loss of the phone";
+    }
+    if (history_missed_ack(h, device, at) || proc_id_some(claims_owner(h, device, at - DELAY_US))) {
+        return "a node served the phone, which did not know it";
+    }
+    return NULL;
 }
 
 /* The earliest time of a cause for a logout that `side` makes at `at`. Time in which the pair had
@@ -96,7 +126,7 @@ static bool was_affected(const struct history *h, struct device_id device, uint3
      * out, and the registry detects a silent CallManager before the phones do. */
     struct proc_id home = history_server(h, device, at);
     return !proc_id_some(home) || !history_up(h, home, SERVICE_CALLMANAGER, at) ||
-           history_disturbed(h, home, since, at);
+           history_troubled(h, home, since, at);
 }
 
 /* Whether, in an island, the side's CTI Manager lost sight of the phone in since..at: a claim to it
@@ -126,54 +156,76 @@ static bool left_view(const struct history *h, struct proc_id side, struct devic
     return false;
 }
 
+struct tally {
+    uint64_t routed, to_nobody, logouts, causeless;
+    struct cases cases;
+};
+
+static void judge_route(const struct history *h, const struct event *e, struct tally *t)
+{
+    const int64_t lost = lost_since(h, e->device, e->at.us);
+    const char *excuse = lost != HISTORY_FOREVER ? why_unknown(h, e->device, lost, e->at.us) : NULL;
+    t->routed++;
+
+    if (excuse != NULL) {
+        cases_excuse(&t->cases, 1, excuse);
+        return;
+    }
+    t->cases.judged++;
+    t->to_nobody += lost != HISTORY_FOREVER;
+}
+
+static void judge_logout(const struct history *h, const struct event *e, struct tally *t)
+{
+    struct agent_info info;
+    t->logouts++;
+    if (!topology_agent_by_id(h->topology, (struct agent_id){(uint32_t)e->value}, &info) ||
+        info.device.v < 1 || info.device.v > h->devices_n) {
+        return;
+    }
+    if (sip_history_is(h, info.device)) {
+        cases_excuse(&t->cases, 1, "the agent was logged out of a SIP phone, which keeps no log");
+        return;
+    }
+
+    const int64_t since = cause_since(h, e->proc, e->at.us);
+    const bool caused = was_affected(h, info.device, e->epoch, since, e->at.us) ||
+                        left_view(h, e->proc, info.device, since, e->at.us) ||
+                        was_taken(h, info.device, e->epoch, e->at.us) ||
+                        node_lagged(h, e->proc, info.device, e->epoch, e->at.us);
+    t->cases.judged++;
+    t->causeless += !caused;
+}
+
 void check_agent_1(const struct history *h, struct check_result *ret)
 {
-    uint64_t routed = 0;
-    uint64_t to_nobody = 0;
-    uint64_t logouts = 0;
-    uint64_t causeless = 0;
-
-    for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *e = &h->events[i];
+    struct tally t = {0};
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
         if (!history_covers(h, e->at.us)) {
             continue;
         }
 
         if (e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL) {
-            routed++;
-            to_nobody += long_lost(h, e->device, e->at.us);
-        }
-
-        if (e->kind == EVENT_AGENT_LOGOUT && e->value2 == LOGOUT_PHONE_LOST) {
-            struct agent_info info;
-            struct agent_id id = {(uint32_t)e->value};
-            logouts++;
-            if (topology_agent_by_id(h->topology, id, &info) && info.device.v >= 1 &&
-                info.device.v <= h->devices_n) {
-                int64_t since = cause_since(h, e->proc, e->at.us);
-                bool caused = sip_history_is(h, info.device) ||
-                              was_affected(h, info.device, e->epoch, since, e->at.us) ||
-                              left_view(h, e->proc, info.device, since, e->at.us) ||
-                              was_taken(h, info.device, e->epoch, e->at.us) ||
-                              node_lagged(h, e->proc, info.device, e->epoch, e->at.us);
-                causeless += !caused;
-            }
+            judge_route(h, e, &t);
+        } else if (e->kind == EVENT_AGENT_LOGOUT && e->value2 == LOGOUT_PHONE_LOST) {
+            judge_logout(h, e, &t);
         }
     }
 
-    if (to_nobody + causeless > 0) {
+    ret->cases = t.cases;
+    if (t.to_nobody + t.causeless > 0) {
         check_report(
             ret, VERDICT_FAIL,
             "%llu of %llu calls went to an agent without a phone, %llu of %llu logouts had "
             "no cause",
-            (unsigned long long)to_nobody, (unsigned long long)routed,
-            (unsigned long long)causeless, (unsigned long long)logouts);
+            (unsigned long long)t.to_nobody, (unsigned long long)t.routed,
+            (unsigned long long)t.causeless, (unsigned long long)t.logouts);
         return;
     }
 
     check_report(
-        ret, check_verdict(ret, routed, 0),
-        "%llu calls routed, all to agents with a phone; %llu logouts with 50003, all with a "
-        "cause",
-        (unsigned long long)routed, (unsigned long long)logouts);
+        ret, check_verdict_of(t.routed, 0),
+        "%llu calls routed, none to an agent whose phone was known to be lost; %llu logouts with "
+        "50003, none known to lack a cause",
+        (unsigned long long)t.routed, (unsigned long long)t.logouts);
 }

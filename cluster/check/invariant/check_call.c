@@ -9,6 +9,8 @@
 
 #define GAP_INTERVALS 10 /* media intervals that a pause may last */
 
+#define FLEET_FAILED "the fleet, which measures media, had a fault"
+
 static uint32_t fleets(const struct history *h)
 {
     uint32_t n = 0;
@@ -211,20 +213,34 @@ int64_t check_call_pause_max(const struct history *h)
     return GAP_INTERVALS * h->topology->timers.media_interval.us;
 }
 
-int64_t check_call_pause(const struct history *h, const struct history_leg *leg)
+/* Why the leg's longest pause does not count; NULL if it does. */
+static const char *excuse_of(const struct history *h, const struct history_leg *leg)
 {
-    /* A real phone falls silent whenever it likes. */
+    const int64_t most = check_call_pause_max(h);
     if (sip_history_in_call(h, leg->call) || sip_history_in_call(h, leg->moved_from)) {
-        return 0;
+        return "a SIP device took part, and may fall silent when it likes";
+    }
+    if (leg->received == 0 && never_connected(h, leg)) {
+        return "the other party was never connected";
+    }
+    if (leg->gap_us <= most) {
+        return NULL;
     }
 
-    int64_t most = check_call_pause_max(h);
-    bool silent = (leg->received == 0 && never_connected(h, leg)) ||
-                  (leg->gap_us > most && (leg->gap_us <= silence_after_hangup(h, leg) + most ||
-                                          leg->gap_us <= silence_of_third(h, leg) + most ||
-                                          leg->gap_us <= silence_of_joined(h, leg) + most ||
-                                          leg->gap_us <= silence_of_parted(h, leg) + most));
-    return silent ? 0 : leg->gap_us;
+    if (leg->gap_us <= silence_after_hangup(h, leg) + most) {
+        return "the other party had hung up";
+    }
+    if (leg->gap_us <= silence_of_third(h, leg) + most ||
+        leg->gap_us <= silence_of_joined(h, leg) + most ||
+        leg->gap_us <= silence_of_parted(h, leg) + most) {
+        return "a hold, transfer or conference was left half done";
+    }
+    return NULL;
+}
+
+int64_t check_call_pause(const struct history *h, const struct history_leg *leg)
+{
+    return excuse_of(h, leg) != NULL ? 0 : leg->gap_us;
 }
 
 struct check_gaps check_call_gaps(const struct history *h)
@@ -233,14 +249,24 @@ struct check_gaps check_call_gaps(const struct history *h)
     for (size_t i = 0; i < h->legs_n; i++) {
         const struct history_leg *leg = &h->legs[i];
         int64_t end = leg->open ? h->end_us : leg->end_us;
-        if (leg->answer_us == 0 || fleet_failed(h, leg->begin_us, end, true) ||
-            !history_covers_leg(h, leg)) {
+        if (leg->answer_us == 0 || !history_covers_leg(h, leg)) {
+            continue;
+        }
+        if (fleet_failed(h, leg->begin_us, end, true)) {
+            cases_excuse(&t.cases, 1, FLEET_FAILED);
             continue;
         }
 
         t.judged++;
+        const char *excuse = excuse_of(h, leg);
+        if (excuse != NULL) {
+            cases_excuse(&t.cases, 1, excuse);
+            continue;
+        }
+
+        t.cases.judged++;
         int64_t most = check_call_pause_max(h);
-        int64_t gap = check_call_pause(h, leg);
+        int64_t gap = leg->gap_us;
 
         /* No media can flow while the machine stands still. */
         int64_t still = gap > most ? min(standstill_longest_us(h, leg->begin_us, end), gap) : 0;
@@ -259,8 +285,10 @@ struct check_gaps check_call_gaps(const struct history *h)
 
 void check_call_1(const struct history *h, struct check_result *ret)
 {
-    if (fleet_failed(h, h->rehearsed_us, h->end_us, false)) {
-        check_report(ret, VERDICT_INCONCLUSIVE, "the fleet, which measures media, had a fault");
+    const struct check_gaps t = check_call_gaps(h);
+    ret->cases = t.cases;
+    if (t.bad == 0 && fleet_failed(h, h->rehearsed_us, h->end_us, false)) {
+        check_report(ret, VERDICT_INCONCLUSIVE, FLEET_FAILED);
         return;
     }
 
@@ -273,7 +301,6 @@ void check_call_1(const struct history *h, struct check_result *ret)
         }
     }
 
-    const struct check_gaps t = check_call_gaps(h);
     if (without_room > 0) {
         check_report(
             ret, VERDICT_INCONCLUSIVE,
@@ -303,8 +330,9 @@ void check_call_1(const struct history *h, struct check_result *ret)
         snprintf(still, sizeof still, "; this machine stood still for %lld.%lld s, not counted",
                  tenths / 10, tenths % 10);
     }
-    check_report(ret, check_verdict(ret, t.judged, 0), "%llu talks, the longest gap %lld ms%s",
-                 (unsigned long long)t.judged, (long long)(t.longest_us / 1000), still);
+    check_report(ret, check_verdict(ret, t.cases.judged, 0),
+                 "%llu talks, the longest gap %lld ms%s", (unsigned long long)t.cases.judged,
+                 (long long)(t.longest_us / 1000), still);
 }
 
 static bool is_feature(int64_t state)
@@ -329,7 +357,7 @@ void check_call_2(const struct history *h, struct check_result *ret)
             continue;
         }
 
-        preserved++;
+        preserved += history_covers(h, e->at.us);
         struct key_index_row row = key_index_of(&h->index.by_call, e->call.v);
         for (uint32_t k = key_index_before(row, i + 1); k < row.n; k++) {
             const struct event *later = &h->events[row.at[k]];
@@ -347,6 +375,7 @@ void check_call_2(const struct history *h, struct check_result *ret)
     }
 
     if (bad > 0) {
+        ret->cases.judged = preserved;
         check_report(ret, VERDICT_FAIL, "%llu features worked in %llu preserved calls",
                      (unsigned long long)bad, (unsigned long long)preserved);
         return;

@@ -38,6 +38,7 @@ struct judge {
     struct entry *entries; /* by client, device and time */
     size_t entries_n;
     uint64_t checkpoints, states, calls, wrong;
+    struct cases *cases;
     char first[CHECK_OBSERVED_LEN / 2];
 };
 
@@ -176,6 +177,17 @@ static void blame(struct judge *j, const struct point *p, const char *what, cons
     }
 }
 
+/* Count one comparison; `excuse` is NULL if it was made. */
+static void count(struct judge *j, const struct point *p, const char *excuse)
+{
+    const bool covered = history_covers(j->h, p->synced->at.us);
+    if (excuse == NULL) {
+        j->cases->judged += covered;
+    } else {
+        cases_excuse(j->cases, covered, excuse);
+    }
+}
+
 /* What the client knew of the agent in this session. */
 static struct run known(const struct judge *j, const struct point *p)
 {
@@ -195,6 +207,7 @@ static void judge_state(struct judge *j, const struct point *p)
         client_facts_states(j->h, view, p->asked_us - p->skew_us, p->synced->at.us + p->skew_us);
 
     j->states++;
+    count(j, p, NULL);
     if ((states >> state & 1) == 0) {
         blame(j, p, "its side did not have the agent as ", client_facts_name(state));
     }
@@ -230,6 +243,7 @@ static void judge_changes(struct judge *j, const struct point *p)
         }
 
         j->states++;
+        count(j, p, NULL);
         if (!knew_since(j, p, state_of(e), e->at.us - p->skew_us)) {
             blame(j, p, "it never heard of the change to ", client_facts_name(state_of(e)));
         }
@@ -245,6 +259,7 @@ static void judge_calls(struct judge *j, const struct point *p)
     const struct client_facts_view view = {p->synced->peer, p->device,
                                            (size_t)(p->synced - h->events)};
     if (!client_facts_watched(h, view, from, until)) {
+        count(j, p, CLIENT_FACTS_UNWATCHED);
         return;
     }
 
@@ -252,17 +267,20 @@ static void judge_calls(struct judge *j, const struct point *p)
     const struct run legs = run_of(j, PHONES, p->device, started, history_from(h, until));
     const bool any = legs.end > legs.first;
     if (any && (j->entries[legs.end - 1].preserved || event_at(j, legs.end - 1)->at.us >= from)) {
+        count(j, p, "the phone's call had just changed, or was preserved");
         return;
     }
 
     if (h->part.cut_us != 0 && (!any || history_is_trimmed(h, event_at(j, legs.end - 1)->at.us))) {
-        return; /* its last call may have been a preserved one */
+        count(j, p, "the phone's last call was trimmed, and may have been preserved");
+        return;
     }
 
     const struct run r = known(j, p);
     const bool knows = r.end > r.first && event_at(j, r.end - 1)->epoch > 0;
     const bool is_up = any && j->entries[legs.end - 1].legs > 0;
     j->calls += is_up;
+    count(j, p, NULL);
     if (knows != is_up) {
         blame(j, p, is_up ? "it does not know the call that is up" : "it has a call that is over",
               "");
@@ -282,7 +300,7 @@ static void judge_checkpoint(struct judge *j, const struct event *e, struct sess
     struct point p = {.synced = e,
                       .session = session,
                       .asked_us = e->at.us - e->value2,
-                      .skew_us = CLIENT_FACTS_SKEW_US + error_us};
+                      .skew_us = client_facts_skew_us(j->h) + error_us};
     if (session->judged_us == 0) {
         session->judged_us = e->at.us + p.skew_us;
     }
@@ -314,11 +332,16 @@ static void judge_complaint(struct judge *j, const struct event *e)
     }
 }
 
-/* Nothing is known against the own clients, so what the sessions were sent decides. */
-static void judge_sent(const struct judge *j, struct check_result *ret)
+static void report(const struct judge *j, struct check_result *ret)
 {
     struct check_sent sent;
     check_sent_judge(j->h, &sent);
+    cases_add(&ret->cases, &sent.cases);
+
+    if (j->wrong > 0) {
+        check_report(ret, VERDICT_FAIL, "%s (%llu in all)", j->first, (unsigned long long)j->wrong);
+        return;
+    }
     if (sent.wrong > 0) {
         check_report(ret, VERDICT_FAIL, "%s (%llu in all)", sent.first,
                      (unsigned long long)sent.wrong);
@@ -334,7 +357,7 @@ static void judge_sent(const struct judge *j, struct check_result *ret)
 
     if (topology_has_own_clients(j->h->topology)) {
         check_report(
-            ret, check_verdict(ret, j->checkpoints, 0),
+            ret, check_verdict_of(j->checkpoints, 0),
             "%s; at %llu checkpoints, rehome's own clients knew %llu states and %llu calls", text,
             (unsigned long long)j->checkpoints, (unsigned long long)j->states,
             (unsigned long long)j->calls);
@@ -353,7 +376,7 @@ void check_client_1(const struct history *h, struct check_result *ret)
         return;
     }
 
-    struct judge j = {.h = h};
+    struct judge j = {.h = h, .cases = &ret->cases};
     struct session *sessions = memory_new(CLIENTS_MAX + 1, sizeof sessions[0]);
     collect(&j);
 
@@ -371,9 +394,5 @@ void check_client_1(const struct history *h, struct check_result *ret)
     free(j.entries);
     free(sessions);
 
-    if (j.wrong > 0) {
-        check_report(ret, VERDICT_FAIL, "%s (%llu in all)", j.first, (unsigned long long)j.wrong);
-    } else {
-        judge_sent(&j, ret);
-    }
+    report(&j, ret);
 }

@@ -98,7 +98,7 @@ void check_cti_1(const struct history *h, struct check_result *ret)
         /* The text is the PG's own count of applied events; older recordings lack it. */
         miscounted += e->text[0] != '\0' && strtoll(e->text, NULL, 10) != e->value;
         if (e->value > last) {
-            applied += (uint64_t)(e->value - last);
+            applied += history_covers(h, e->at.us) ? (uint64_t)(e->value - last) : 0;
             last = e->value;
         } else {
             backward++;
@@ -107,6 +107,7 @@ void check_cti_1(const struct history *h, struct check_result *ret)
     free(all);
 
     if (backward + skipped + miscounted > 0) {
+        ret->cases.judged = applied;
         check_report(ret, VERDICT_FAIL,
                      "%llu times an event was applied again, %llu gaps were skipped, %llu times "
                      "the number of the last event was not the number of those applied",
@@ -133,7 +134,7 @@ void check_cti_2(const struct history *h, struct check_result *ret)
             continue;
         }
 
-        opened += e->kind == EVENT_PROVIDER_UP;
+        opened += e->kind == EVENT_PROVIDER_UP && history_covers(h, e->at.us);
         if (!proc_id_eq(e->peer, p->ctimanager_node)) {
             if (bad == 0) {
                 first = e;
@@ -143,6 +144,7 @@ void check_cti_2(const struct history *h, struct check_result *ret)
     }
 
     if (bad > 0) {
+        ret->cases.judged = opened;
         check_report(ret, VERDICT_FAIL, "%s opened a provider at %s, which is not its CTI Manager",
                      topology_name(h->topology, first->proc),
                      topology_name(h->topology, first->peer));

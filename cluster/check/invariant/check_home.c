@@ -9,11 +9,15 @@
 #define MS         1000
 #define EARLY_PART 10 /* tolerate 1/10 of fallback_watch: clocks and observers differ */
 
+#define IN_A_CALL "the device was still in a call at the end"
+#define TOO_SOON  "the run ended before the bound"
+
 struct tally {
     uint64_t expected, moved;
     int64_t slowest;
     uint32_t missing;    /* a device that did not move in time */
     uint64_t on_the_way; /* devices still moving when the run ended */
+    struct cases cases;  /* those that are excused */
     bool unbound;        /* some devices had no healthy node to go to, so no bound applies */
 };
 
@@ -117,13 +121,17 @@ static void count_failovers(const struct history *h, const struct history_outage
             }
         }
         if (from == HISTORY_FOREVER || from > h->end_us) {
-            continue; /* still busy */
+            cases_excuse(&t->cases, 1, IN_A_CALL);
+            continue;
         }
         if (info.kind == DEVICE_KIND_GATEWAY && was_off(h, &info, from, from + bound)) {
+            cases_excuse(&t->cases, 1, "the gateway had no power");
             continue;
         }
         if (!has_refuge(h, &info, o->proc, o->from, from + bound)) {
             t->unbound = true;
+            cases_excuse(&t->cases, 1,
+                         "the device had no healthy backup, or the registry no majority");
             continue;
         }
 
@@ -153,6 +161,8 @@ static void count_failovers(const struct history *h, const struct history_outage
         t->expected += early;
         t->moved += early;
         t->slowest = max(t->slowest, slowest);
+    } else {
+        cases_excuse(&t->cases, early + on_the_way, TOO_SOON);
     }
     t->on_the_way += on_the_way;
 }
@@ -216,9 +226,13 @@ static void count_at_home(const struct history *h, struct tally *t)
         struct device_id id = {d};
         struct device_info info;
         if (!topology_device(h->topology, id, &info) || info.kind == DEVICE_KIND_ROUTE_POINT ||
-            info.sip || info.trunk ||
-            history_busy_until(h, id, h->end_us - timers->home_bound.us) >
-                h->end_us - timers->home_bound.us) {
+            info.sip || info.trunk) {
+            continue;
+        }
+
+        const int64_t idle_by = h->end_us - timers->home_bound.us;
+        if (history_busy_until(h, id, idle_by) > idle_by) {
+            cases_excuse(&t->cases, 1, IN_A_CALL);
             continue;
         }
 
@@ -226,6 +240,7 @@ static void count_at_home(const struct history *h, struct tally *t)
         int64_t from =
             info.kind == DEVICE_KIND_GATEWAY ? drained_at(h, id, info.group, calm) : calm;
         if (!proc_id_some(target)) {
+            cases_excuse(&t->cases, 1, "no member of the device's group was left");
             continue;
         }
 
@@ -247,6 +262,8 @@ static void count_at_home(const struct history *h, struct tally *t)
     if (on_the_way == 0) {
         t->expected += early;
         t->moved += early;
+    } else {
+        cases_excuse(&t->cases, early + on_the_way, TOO_SOON);
     }
 }
 
@@ -319,8 +336,10 @@ void check_home_1(const struct history *h, struct check_result *ret)
 
     char foreign[CHECK_OBSERVED_LEN / 4] = "";
     describe_sip(&sip, foreign, sizeof foreign);
-    check_report(ret, check_verdict(ret, moved.expected + home.expected, bad), "%s%s%s%s", left,
-                 end, example, foreign);
+    cases_add(&ret->cases, &moved.cases);
+    cases_add(&ret->cases, &home.cases);
+    check_report(ret, check_verdict(ret, moved.moved + home.moved, bad), "%s%s%s%s", left, end,
+                 example, foreign);
 }
 
 /* The longest time that a device takes to detect a silent CallManager. */
@@ -328,19 +347,6 @@ static int64_t detection_us(const struct history *h)
 {
     const struct topology_timers *t = &h->topology->timers;
     return topology_silence(h->topology).us + 2 * t->phone_keepalive.us + t->node_down_after.us;
-}
-
-/* Whether the node had no lease at some time in from..until. */
-static bool lacked_lease(const struct history *h, struct proc_id node, int64_t from, int64_t until)
-{
-    const struct event *end = &h->events[history_from(h, until + 1)];
-    const struct event *lost = history_last(h, EVENT_LEASE_LOST, node, (size_t)(end - h->events));
-    if (lost == NULL) {
-        return false;
-    }
-
-    const struct event *got = history_next(h, EVENT_LEASE_GOT, node, (size_t)(lost - h->events));
-    return got == NULL || got >= end || got->at.us >= from;
 }
 
 /* Whether the CallManager was down at some time in from..until. */
@@ -370,8 +376,8 @@ static bool was_taken(const struct history *h, struct device_id device, uint32_t
 static bool had_reason(const struct history *h, struct proc_id node, int64_t left, int64_t moved)
 {
     int64_t from = left - detection_us(h);
-    return was_down(h, node, from, moved) || history_disturbed(h, node, from, moved) ||
-           lacked_lease(h, node, from, moved);
+    return was_down(h, node, from, moved) || history_troubled(h, node, from, moved) ||
+           history_lacked_lease(h, node, from, moved);
 }
 
 /* Whether a fallback came too early: the home CallManager had not been up for fallback_watch. Only
@@ -448,6 +454,7 @@ void check_home_2(const struct history *h, struct check_result *ret)
     }
 
     if (all.causeless + all.early > 0) {
+        ret->cases.judged = all.moves;
         check_report(
             ret, VERDICT_FAIL,
             "of %llu moves %llu were away from a healthy CallManager, %llu home before the "

@@ -103,25 +103,29 @@ void check_island_1(const struct history *h, struct check_result *ret)
 {
     struct tally t = {0};
     judge_meetings(h, judge_overlap, &t);
+
+    uint64_t claims = 0;
+    uint64_t provisional = 0;
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        if (e->kind == EVENT_CLAIMED) {
+            claims++;
+            provisional += event_claimed_provisional(e);
+            ret->cases.judged += history_covers(h, e->at.us);
+        }
+    }
+
     if (t.bad > 0) {
         report_example(h, &t, "two connected nodes went on serving one device", ret);
         return;
     }
-
-    uint64_t claims = 0;
-    uint64_t provisional = 0;
-    for (size_t i = 0; i < h->events_n; i++) {
-        if (h->events[i].kind == EVENT_CLAIMED) {
-            claims++;
-            provisional += event_claimed_provisional(&h->events[i]);
-        }
-    }
-    check_report(ret, check_verdict(ret, claims, 0),
+    check_report(ret, check_verdict_of(claims, 0),
                  "%llu claims, %llu of them provisional; no two connected nodes kept one device",
                  (unsigned long long)claims, (unsigned long long)provisional);
 }
 
 /* ---- ISL-2 ---- */
+
+#define NOT_HEALED "the run ended before the cluster was healed"
 
 /* Whether the run ends with a quorum, and with no fault that could hold up a message. */
 static bool ends_healed(const struct history *h)
@@ -169,8 +173,10 @@ static int64_t recorded_since(const struct history *h, struct device_id device)
 
 void check_island_2(const struct history *h, struct check_result *ret)
 {
+    const bool at_end = history_covers(h, h->end_us);
     if (!ends_healed(h)) {
-        check_report(ret, VERDICT_INCONCLUSIVE, "the run ended before the cluster was healed");
+        cases_excuse(&ret->cases, at_end ? h->devices_n : 0, NOT_HEALED);
+        check_report(ret, VERDICT_INCONCLUSIVE, NOT_HEALED);
         return;
     }
 
@@ -196,6 +202,10 @@ void check_island_2(const struct history *h, struct check_result *ret)
         }
     }
 
+    if (at_end) {
+        ret->cases.judged = agree + late;
+        cases_excuse(&ret->cases, h->devices_n - agree - late, "the run ended before the bound");
+    }
     if (late > 0) {
         check_report(ret, VERDICT_FAIL,
                      "for %u devices the registry did not show the node that serves them within "
@@ -203,7 +213,7 @@ void check_island_2(const struct history *h, struct check_result *ret)
                      late, (long long)(bound / 1000), example.v);
         return;
     }
-    check_report(ret, check_verdict(ret, agree, 0),
+    check_report(ret, check_verdict_of(agree, 0),
                  "the registry shows %u of %u devices as the nodes serve them, at most %lld ms "
                  "after the last fault or move",
                  agree, h->devices_n, (long long)(slowest / 1000));
@@ -233,7 +243,7 @@ static bool is_explained(const struct history *h, const struct event *e)
     const struct history_claim *other = claims_numbered(
         h, e->device, e->peer, event_duplicate_peer_counter(e), eras_left_us(h, e->peer, e));
     if (own == NULL || other == NULL) {
-        return own != NULL && history_disturbed(h, e->peer, e->at.us, h->end_us);
+        return own != NULL && !h->exact && history_disturbed(h, e->peer, e->at.us, h->end_us);
     }
 
     const int64_t from = max(own->from, other->from);
@@ -261,12 +271,9 @@ void check_island_3(const struct history *h, struct check_result *ret)
 {
     struct tally t = {0};
     judge_meetings(h, judge_reset, &t);
-    if (t.bad > 0) {
-        report_example(h, &t, "a registration stayed although two nodes had the device", ret);
-        return;
-    }
 
     uint64_t duplicates = 0;
+    const struct event *causeless = NULL;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind != EVENT_DUPLICATE || !history_covers(h, e->at.us)) {
@@ -274,14 +281,22 @@ void check_island_3(const struct history *h, struct check_result *ret)
         }
 
         duplicates += !is_mirror(h, i);
-        if (!is_explained(h, e)) {
-            check_report(ret, VERDICT_FAIL, "%s reset device %u, but was never cut off from %s",
-                         topology_name(h->topology, e->proc), e->device.v,
-                         topology_name(h->topology, e->peer));
-            return;
+        if (causeless == NULL && !is_explained(h, e)) {
+            causeless = e;
         }
     }
 
+    ret->cases.judged = duplicates;
+    if (t.bad > 0) {
+        report_example(h, &t, "a registration stayed although two nodes had the device", ret);
+        return;
+    }
+    if (causeless != NULL) {
+        check_report(ret, VERDICT_FAIL, "%s reset device %u, but was never cut off from %s",
+                     topology_name(h->topology, causeless->proc), causeless->device.v,
+                     topology_name(h->topology, causeless->peer));
+        return;
+    }
     if (duplicates == 0) {
         check_report(ret, VERDICT_INCONCLUSIVE, "no device was on two nodes when they met");
         return;

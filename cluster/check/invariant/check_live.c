@@ -164,6 +164,7 @@ void check_live_1(const struct history *h, struct check_result *ret)
     int64_t calm = history_calm_since(h);
     int64_t steady = steady_after(h, calm);
 
+    ret->cases.judged = history_covers(h, h->end_us);
     const struct proc_id spare = left_out(h, calm + bound);
     if (proc_id_some(spare)) {
         check_report(ret, VERDICT_FAIL, "%s was added again, and did not serve within %lld ms",
@@ -175,6 +176,8 @@ void check_live_1(const struct history *h, struct check_result *ret)
     bool well =
         (without == 0 && leader && passive == 0 && silent == 0) || !history_covers(h, h->end_us);
     if (h->end_us < calm + bound && (!well || unnoticed(h))) {
+        cases_excuse(&ret->cases, ret->cases.judged, "the run ended before the bound");
+        ret->cases.judged = 0;
         check_report(ret, VERDICT_INCONCLUSIVE,
                      "the run ended %lld ms after the last fault, before the bound of %lld ms",
                      (long long)((h->end_us - calm) / 1000), (long long)(bound / 1000));

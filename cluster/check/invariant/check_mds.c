@@ -77,7 +77,8 @@ static bool is_later_step(const struct history *h, const struct event *since, co
     if (is_link(e)) {
         return true;
     }
-    return e->at.us - since->at.us > STEP_US && !was_paused(h, e->proc, since->at.us, e->at.us);
+    return e->at.us - since->at.us > (h->exact ? 0 : STEP_US) &&
+           !was_paused(h, e->proc, since->at.us, e->at.us);
 }
 
 static void blame(const struct history *h, struct life *life, struct tally *tally)
@@ -111,8 +112,8 @@ static void follow(const struct history *h, const struct event *e, struct life *
 
     if (e->kind == EVENT_MDS_STATE) {
         life->alone = e->value == MDS_STATE_ISOLATED_ENABLED;
-        tally->changes++;
-        tally->alone += life->alone;
+        tally->changes += history_covers(h, e->at.us);
+        tally->alone += life->alone && history_covers(h, e->at.us);
     } else if (is_link(e) && history_kind(h, e->peer) == PROC_PG &&
                strcmp(e->text, msg_link_name(LINK_CONTROLLER)) == 0) {
         life->paths[e->peer.v] = e->kind == EVENT_LINK_UP;
@@ -151,6 +152,7 @@ void check_mds_1(const struct history *h, struct check_result *ret)
         }
     }
 
+    ret->cases.judged = sides < 2 ? 0 : tally.changes;
     if (sides < 2) {
         check_report(ret, VERDICT_DOES_NOT_APPLY, "the site has no duplexed controller");
     } else if (tally.bad > 0 && h->gaps > 0) {

@@ -1,5 +1,6 @@
 #include "cluster/check/invariant/judges.h"
 
+#include "cluster/check/ledger/expect.h"
 #include "proto/msg.h"
 
 #include "node/base/memory.h"
@@ -65,13 +66,14 @@ void check_pg_1(const struct history *h, struct check_result *ret)
         bool known = i > 0 && all[i].pair == all[first].pair && all[i].epoch == all[first].epoch;
         if (!known) {
             first = i;
-            n++;
+            n += history_covers(h, h->events[all[i].event].at.us);
         }
         bad += all[i].side != all[first].side;
     }
     free(all);
 
     if (bad > 0) {
+        ret->cases.judged = n;
         check_report(ret, VERDICT_FAIL, "%llu times two sides were active under one epoch",
                      (unsigned long long)bad);
         return;
@@ -148,14 +150,35 @@ static bool is_handover(const struct history *h, const struct event *e, const st
     return order != NULL && order > active && order->value != 0;
 }
 
+/* When the side was first seen to have lost the control that it got at `active`; `until` at the
+ * latest. */
+static int64_t lost_control_us(const struct history *h, const struct event *active, int64_t until)
+{
+    static const enum event_kind kinds[] = {EVENT_PG_STANDBY, EVENT_PROCESS_START};
+
+    for (size_t k = 0; k < sizeof kinds / sizeof kinds[0]; k++) {
+        const struct event *e =
+            history_next(h, kinds[k], active->proc, (size_t)(active - h->events));
+        if (e != NULL) {
+            until = min(until, e->at.us);
+        }
+    }
+    return until;
+}
+
 /* Whether the side had a cause to lose control between its PG_ACTIVE event and `until`. */
 static bool failed_between(const struct history *h, const struct event *active, int64_t until)
 {
     struct proc_id side = active->proc;
     int64_t from = active->at.us;
     const struct topology_proc *p = topology_proc_of(h->topology, side);
-    if (p == NULL || history_disturbed(h, side, from, until) ||
-        history_disturbed(h, p->ctimanager_node, from, until)) {
+
+    /* A fault that the side outlived by this long is no cause any more. */
+    const int64_t lost = lost_control_us(h, active, until);
+    const int64_t recent =
+        max(from, lost - expect_detection_us(h) - h->topology->timers.live_bound.us);
+    if (p == NULL || history_troubled(h, side, recent, until) ||
+        history_troubled(h, p->ctimanager_node, recent, until)) {
         return true;
     }
 
@@ -235,21 +258,21 @@ void check_pg_2(const struct history *h, struct check_result *ret)
          * be down too. */
         if (e->value < newest[slot] && !history_healthy(h, e->proc, e->at.us, e->at.us) &&
             stands_down(h, e)) {
-            late++;
+            late += history_covers(h, e->at.us);
             continue;
         }
         newest[slot] = max(newest[slot], e->value);
 
-        if (active[slot] == NULL) {
-            active[slot] = e;
-        } else if (!proc_id_eq(active[slot]->proc, e->proc)) {
-            switches++;
+        if (active[slot] != NULL && !proc_id_eq(active[slot]->proc, e->proc)) {
+            switches += history_covers(h, e->at.us);
             bad += history_covers(h, e->at.us) && !failed_between(h, active[slot], e->at.us);
-            active[slot] = e;
         }
+        active[slot] = e;
     }
 
+    cases_excuse(&ret->cases, late, "a side that had a fault acted briefly under an old epoch");
     if (bad > 0) {
+        ret->cases.judged = switches;
         check_report(ret, VERDICT_FAIL, "%llu of %llu changes of the active side had no cause",
                      (unsigned long long)bad, (unsigned long long)(switches + late));
         return;

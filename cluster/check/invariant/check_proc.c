@@ -25,14 +25,17 @@ void check_proc_1(const struct history *h, struct check_result *ret)
     const struct history_outage *first = NULL;
 
     for (size_t i = 0; i < h->events_n; i++) {
-        starts += h->events[i].kind == EVENT_PROCESS_START;
+        const struct event *e = &h->events[i];
+        starts += e->kind == EVENT_PROCESS_START;
+        ret->cases.judged += e->kind == EVENT_PROCESS_START && history_covers(h, e->at.us);
     }
 
     for (uint32_t i = 0; i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
         /* A process that is silent may yet turn out to hang, so the end of the outage counts. */
-        bool counts =
-            o->outside && o->fault == FAULT_CRASH && !starved(h, o) && history_covers(h, o->until);
+        const bool crashed = o->outside && o->fault == FAULT_CRASH && history_covers(h, o->until);
+        const bool counts = crashed && !starved(h, o);
+        cases_excuse(&ret->cases, crashed && !counts, "the process was short of memory on purpose");
         died += counts;
         hung += o->outside && history_hangs(o);
         powered_off += o->outside && o->fault == FAULT_POWER;
@@ -51,7 +54,7 @@ void check_proc_1(const struct history *h, struct check_result *ret)
         return;
     }
 
-    check_report(ret, check_verdict(ret, starts, 0),
+    check_report(ret, check_verdict_of(starts, 0),
                  "%llu starts, no unexpected exit; %u unexpected hangs%s",
                  (unsigned long long)starts, hung,
                  powered_off > 0 ? "; a machine was turned off from outside" : "");

@@ -9,13 +9,14 @@
 struct claim {
     int64_t term;
     uint16_t node;
+    size_t event;
 };
 
 static int by_term(const void *a, const void *b)
 {
     const struct claim *x = a;
     const struct claim *y = b;
-    return compare(x->term, y->term);
+    return x->term != y->term ? compare(x->term, y->term) : compare(x->event, y->event);
 }
 
 /* Collect each claim of leadership with its term. Returns how often a node served in a term in
@@ -42,7 +43,7 @@ static uint64_t collect(const struct history *h, struct claim *all, size_t *ret_
 
         bool leader = e->kind == EVENT_RAFT_STATE && e->value == RAFT_STATE_LEADER;
         if (leader || e->kind == EVENT_RAFT_SERVING) {
-            all[(*ret_n)++] = (struct claim){e->value2, e->proc.v};
+            all[(*ret_n)++] = (struct claim){e->value2, e->proc.v, i};
         }
     }
     return not_leading;
@@ -64,6 +65,7 @@ void check_raft_1(const struct history *h, struct check_result *ret)
     for (size_t i = 0; i < n; i++) {
         if (i == 0 || all[i].term != all[i - 1].term) {
             terms++;
+            ret->cases.judged += history_covers(h, h->events[all[i].event].at.us);
         } else if (all[i].node != all[i - 1].node) {
             twice++;
             where = all[i].term;
@@ -75,7 +77,7 @@ void check_raft_1(const struct history *h, struct check_result *ret)
         check_report(ret, VERDICT_FAIL, "two leaders in term %lld", (long long)where);
     } else {
         check_report(
-            ret, check_verdict(ret, terms, not_leading),
+            ret, check_verdict_of(terms, not_leading),
             "%llu terms with a leader, one each; %llu times a node served that did not lead",
             (unsigned long long)terms, (unsigned long long)not_leading);
     }
@@ -120,19 +122,25 @@ void check_raft_2(const struct history *h, struct check_result *ret)
             bool fresh_log = e->value2 <= first_term &&
                              (corrupted[e->proc.v] || members_of(history_members(h, e->at.us),
                                                                  e->proc) == MEMBERSHIP_SPARE);
-            term_back += e->value2 < term[e->proc.v] && !fresh_log && !empty[e->proc.v];
+            const bool back = e->value2 < term[e->proc.v];
+            const bool excused = back && (fresh_log || empty[e->proc.v]);
+            const bool covered = history_covers(h, e->at.us);
+            cases_excuse(&ret->cases, excused && covered, "the node began with an empty log");
+            ret->cases.judged += !excused && covered;
+            term_back += back && !excused;
             corrupted[e->proc.v] = false;
             empty[e->proc.v] = false;
             term[e->proc.v] = e->value2;
         } else if (applied_by(e) > 0) {
             indices++;
+            ret->cases.judged += history_covers(h, e->at.us);
             index_back += e->value < applied[e->proc.v];
             applied[e->proc.v] = e->value;
         }
     }
 
     check_report(
-        ret, check_verdict(ret, terms, term_back + index_back),
+        ret, check_verdict_of(terms, term_back + index_back),
         "%llu reports of a term, of which %llu went back; %llu of an applied index, of which "
         "%llu went back",
         (unsigned long long)terms, (unsigned long long)term_back, (unsigned long long)indices,
@@ -211,6 +219,7 @@ void check_raft_3(const struct history *h, struct check_result *ret)
     }
 
     free(all);
+    ret->cases.judged = judged;
     if (bad > 0) {
         check_report(
             ret, VERDICT_FAIL,

@@ -2,6 +2,7 @@
 
 #include "cluster/check/history/claims.h"
 #include "cluster/check/history/eras.h"
+#include "cluster/check/invariant/agreement.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -122,7 +123,7 @@ static bool committed(const struct history *h, size_t ack, struct proc_id node)
     }
 
     return applied(h, e, node, by) ||
-           (lost_own_events(h, ack, node) && applied(h, e, node, HISTORY_FOREVER));
+           (!h->exact && lost_own_events(h, ack, node) && applied(h, e, node, HISTORY_FOREVER));
 }
 
 /* Whether entry `i` is its replica's last about that device at that log index. */
@@ -190,50 +191,71 @@ static bool report_old_era(const struct history *h, struct check_result *ret)
     return false;
 }
 
+/* The acknowledgements that devices got, and those of all acknowledgements that lack a commit. */
+struct acks {
+    uint64_t all, lost;
+    uint32_t device; /* an example */
+};
+
+static struct acks judge_acks(const struct history *h, struct cases *cases)
+{
+    struct acks acks = {0};
+
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        const struct proc_id node = acknowledged(e);
+        const bool at_device = e->kind != EVENT_REGISTER_ACKED;
+        const bool covered = history_covers(h, e->at.us);
+        if (!proc_id_some(node)) {
+            continue;
+        }
+        if (claims_under(h, e, node, true) != NULL) {
+            cases_excuse(cases, at_device && covered, "a provisional claim promises no commit");
+            continue;
+        }
+
+        acks.all += at_device;
+        cases->judged += at_device && covered;
+        if (covered && !committed(h, i, node)) {
+            acks.lost++;
+            acks.device = e->device.v;
+        }
+    }
+    return acks;
+}
+
 void check_reg_1(const struct history *h, struct check_result *ret)
 {
+    struct acks acks = judge_acks(h, &ret->cases);
+    struct agreement agreement;
+    agreement_find(h, &agreement);
+    cases_add(&ret->cases, &agreement.cases);
     if (report_old_era(h, ret)) {
         return;
     }
 
     size_t n = 0;
     struct owned *all = collect(h, &n);
-
-    uint64_t acked = 0;
-    uint64_t lost = 0;
-    uint32_t device = 0;
-    uint64_t against = contradictions(all, n, &device);
-    for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *e = &h->events[i];
-        const struct proc_id node = acknowledged(e);
-        if (!proc_id_some(node) || claims_under(h, e, node, true) != NULL) {
-            continue; /* a provisional claim promises no commit */
-        }
-
-        acked += e->kind != EVENT_REGISTER_ACKED;
-        if (history_covers(h, e->at.us) && !committed(h, i, node)) {
-            lost++;
-            device = e->device.v;
-        }
-    }
+    const uint64_t undone = contradictions(all, n, &acks.device);
     free(all);
 
-    if (n == 0 || acked == 0) {
+    if (n == 0 || acks.all == 0) {
         check_report(ret, VERDICT_INCONCLUSIVE, "no registration was acknowledged");
-        return;
-    }
-    if (lost + against > 0) {
+    } else if (acks.lost + undone > 0) {
         check_report(
             ret, VERDICT_FAIL,
             "%llu registrations were acknowledged without being in the registry, %llu were "
             "undone; for example device %u",
-            (unsigned long long)lost, (unsigned long long)against, device);
-        return;
+            (unsigned long long)acks.lost, (unsigned long long)undone, acks.device);
+    } else if (agreement.wrong > 0) {
+        check_report(ret, VERDICT_FAIL, "%s (%llu in all)", agreement.first,
+                     (unsigned long long)agreement.wrong);
+    } else {
+        check_report(ret, VERDICT_PASS, "%llu registrations acknowledged, none lost%s",
+                     (unsigned long long)acks.all,
+                     eras_next(h, NULL) != NULL ? " within an era; a new era ends all earlier ones"
+                                                : "");
     }
-    check_report(ret, VERDICT_PASS, "%llu registrations acknowledged, none lost%s",
-                 (unsigned long long)acked,
-                 eras_next(h, NULL) != NULL ? " within an era; a new era ends all earlier ones"
-                                            : "");
 }
 
 /* The state of REG-2 during its scan of the events. */
@@ -288,8 +310,8 @@ static void judge_work(const struct history *h, struct fence *f, size_t i, uint3
     bool unleased = f->no_lease[e->proc.v] &&
                     (ack ? asked_since(h, i, f->lost_at[e->proc.v]) : e->value == KEY_DIAL);
 
-    f->acks += ack;
-    f->presses += !ack;
+    f->acks += ack && history_covers(h, e->at.us);
+    f->presses += !ack && history_covers(h, e->at.us);
     f->old_epoch += old;
     f->unleased += unleased;
     if ((old || unleased) && f->first == NULL) {
@@ -305,6 +327,7 @@ static void read_event(const struct history *h, struct fence *f, size_t i)
         f->known[cell] = max(f->known[cell], e->epoch);
     } else if (e->kind == EVENT_REGISTER_ACKED || e->kind == EVENT_KEY_TAKEN) {
         judge_work(h, f, i, f->known[cell]);
+        f->known[cell] = max(f->known[cell], e->epoch); /* it may have come in a snapshot */
     } else {
         note_node(h, f, e);
     }
@@ -314,8 +337,8 @@ static void read_event(const struct history *h, struct fence *f, size_t i)
 static bool still_holds(const struct history *h, const struct history_claim *claim,
                         const struct event *work)
 {
-    if (work->at.us <= claim->until) {
-        return true;
+    if (work->at.us <= claim->until || h->exact) {
+        return work->at.us <= claim->until;
     }
 
     const struct event *start =
@@ -331,21 +354,27 @@ static void check_claimed_work(const struct history *h, struct check_result *ret
 {
     uint64_t acks = 0;
     uint64_t presses = 0;
+    const struct event *first = NULL;
 
     for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
-        if ((e->kind != EVENT_REGISTER_ACKED && e->kind != EVENT_KEY_TAKEN) || e->epoch == 0) {
+        const bool work = e->kind == EVENT_REGISTER_ACKED || e->kind == EVENT_KEY_TAKEN;
+        if (!work || e->epoch == 0 || !history_covers(h, e->at.us)) {
             continue;
         }
 
         const struct history_claim *claim = claims_under(h, e, e->proc, false);
-        if ((claim == NULL || !still_holds(h, claim, e)) && history_covers(h, e->at.us)) {
-            check_report(ret, VERDICT_FAIL,
-                         "%s worked for device %u under epoch %u without a claim",
-                         topology_name(h->topology, e->proc), e->device.v, e->epoch);
-            return;
-        }
         acks += e->kind == EVENT_REGISTER_ACKED;
         presses += e->kind == EVENT_KEY_TAKEN;
+        if (first == NULL && (claim == NULL || !still_holds(h, claim, e))) {
+            first = e;
+        }
+    }
+
+    if (first != NULL) {
+        ret->cases.judged = acks + presses;
+        check_report(ret, VERDICT_FAIL, "%s worked for device %u under epoch %u without a claim",
+                     topology_name(h->topology, first->proc), first->device.v, first->epoch);
+        return;
     }
 
     check_report(
@@ -373,6 +402,7 @@ void check_reg_2(const struct history *h, struct check_result *ret)
     free(f.known);
 
     if (f.first != NULL) {
+        ret->cases.judged = f.acks + f.presses;
         check_report(ret, VERDICT_FAIL,
                      "%llu times something was done under an old epoch, %llu times something new "
                      "without a lease; first by %s for device %u",
@@ -386,63 +416,60 @@ void check_reg_2(const struct history *h, struct check_result *ret)
     }
 }
 
-struct hashed {
-    int64_t index, hash;
-    uint16_t node;
-    uint64_t incarnation;
-};
-
 static int by_index(const void *a, const void *b)
 {
-    const struct hashed *x = a;
-    const struct hashed *y = b;
-    return compare(x->index, y->index);
+    const struct event *x = *(const struct event *const *)a;
+    const struct event *y = *(const struct event *const *)b;
+    return x->value != y->value ? compare(x->value, y->value) : compare(x - y, 0);
+}
+
+/* Two incarnations of one node count as two replicas. */
+static bool is_same_replica(const struct event *a, const struct event *b)
+{
+    return proc_id_eq(a->proc, b->proc) && incarnation_eq(a->incarnation, b->incarnation);
 }
 
 void check_reg_4(const struct history *h, struct check_result *ret)
 {
-    struct hashed *all = memory_new(h->events_n + 1, sizeof all[0]);
     size_t n = 0;
     for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *e = &h->events[i];
-        if (e->kind == EVENT_STATE_HASH) {
-            all[n++] = (struct hashed){.index = e->value,
-                                       .hash = e->value2,
-                                       .node = e->proc.v,
-                                       .incarnation = e->incarnation.v};
-        }
+        n += h->events[i].kind == EVENT_STATE_HASH;
     }
 
+    const struct event **all = memory_new(n + 1, sizeof all[0]);
+    for (size_t i = 0, k = 0; i < h->events_n; i++) {
+        if (h->events[i].kind == EVENT_STATE_HASH) {
+            all[k++] = &h->events[i];
+        }
+    }
+    qsort(all, n, sizeof all[0], by_index);
+
+    /* Compare each hash with the first one of its index. */
     uint64_t compared = 0;
     uint64_t different = 0;
     int64_t where = 0;
-    if (n > 0) {
-        qsort(all, n, sizeof all[0], by_index);
-    }
-
-    /* Compare each hash with the first one of its index. Two incarnations of one node count as two
-     * replicas. */
-    for (size_t i = 1, first = 0; i < n; i++) {
-        if (all[i].index != all[first].index) {
+    for (size_t i = 0, first = 0; i < n; i++) {
+        if (all[i]->value != all[first]->value) {
             first = i;
         }
-        if (i != first &&
-            (all[i].node != all[first].node || all[i].incarnation != all[first].incarnation)) {
-            compared++;
-        }
-        if (all[i].hash != all[first].hash) {
+
+        const bool covered = history_covers(h, all[i]->at.us);
+        const bool alone = i == first && (i + 1 == n || all[i + 1]->value != all[i]->value);
+        cases_excuse(&ret->cases, alone && covered, "no other replica logged a hash at that index");
+        compared += covered && !is_same_replica(all[i], all[first]);
+        if (all[i]->value2 != all[first]->value2) {
             different++;
-            where = all[i].index;
+            where = all[i]->value;
         }
     }
     free(all);
 
+    const enum verdict verdict = check_verdict(ret, compared, 0);
     if (different > 0) {
         check_report(ret, VERDICT_FAIL, "%llu of %llu hashes differ, for example at index %lld",
                      (unsigned long long)different, (unsigned long long)compared, (long long)where);
         return;
     }
-
-    check_report(ret, check_verdict(ret, compared, 0),
-                 "%llu hashes compared between replicas, all equal", (unsigned long long)compared);
+    check_report(ret, verdict, "%llu hashes compared between replicas, all equal",
+                 (unsigned long long)compared);
 }

@@ -2,13 +2,44 @@
 
 #include "cluster/check/invariant/operations.h"
 #include "node/base/memory.h"
+#include "node/base/minmax.h"
 
 #include <stdlib.h>
 
 struct findings {
     uint64_t devices, registrations, lookups, beyond, wrong;
     struct operation example;
+    struct cases cases;
 };
+
+/* Whether a lookup contradicts what the replicas logged. What a replica has applied is committed, so
+ * a later lookup must see it, even if no device was told, as when its node is declared dead. */
+static bool contradicts_replicas(const struct history *h, const struct operation *lookup)
+{
+    const struct device_id device = {lookup->device};
+    const struct linear_op *op = &lookup->op;
+    int64_t error_us = 0;
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        error_us = max(error_us, history_clock_error_us(h, id, op->call));
+    }
+
+    const struct history_owned *before = history_owned(h, device, op->call - error_us - 1);
+    const struct history_owned *after = history_owned(h, device, op->answer + error_us);
+    if (before != NULL && before->epoch > op->epoch) {
+        return true;
+    }
+    if (after != NULL && after->epoch == op->epoch) {
+        return !proc_id_eq(after->owner, op->node);
+    }
+    return false;
+}
+
+static void blame(struct findings *f, const struct operation *example)
+{
+    if (f->wrong++ == 0) {
+        f->example = *example;
+    }
+}
 
 /* Search each device's operations for a linearization. A device without lookups is checked too, but
  * not counted: it can only violate the order of its epochs, which REG-1 and REG-2 judge. */
@@ -18,12 +49,22 @@ static void judge_devices(const struct history *h, struct operations *l, struct 
     size_t end = 0;
     for (size_t first = 0; first < l->n; first = end) {
         uint64_t lookups = 0;
+        uint64_t covered = 0;
         uint64_t eras = 0;
+        const struct operation *stale = NULL;
         size_t where = 0;
         for (end = first; end < l->n && l->all[end].device == l->all[first].device; end++) {
             ops[end - first] = l->all[end].op;
-            lookups += l->all[end].op.kind == LINEAR_LOOKUP;
             eras += l->all[end].op.kind == LINEAR_ERA;
+            if (l->all[end].op.kind != LINEAR_LOOKUP) {
+                continue;
+            }
+
+            lookups++;
+            covered += history_covers(h, h->events[l->all[end].at].at.us);
+            if (stale == NULL && contradicts_replicas(h, &l->all[end])) {
+                stale = &l->all[end];
+            }
         }
 
         struct device_info info;
@@ -38,11 +79,16 @@ static void judge_devices(const struct history *h, struct operations *l, struct 
             f->registrations += end - first - lookups - eras;
         }
         f->beyond += verdict == LINEAR_BEYOND;
+        if (verdict == LINEAR_BEYOND) {
+            cases_excuse(&f->cases, covered, "too many requests of the device went unanswered");
+        } else {
+            f->cases.judged += covered;
+        }
+
         if (verdict == LINEAR_NO) {
-            if (f->wrong == 0) {
-                f->example = l->all[first + where];
-            }
-            f->wrong++;
+            blame(f, &l->all[first + where]);
+        } else if (stale != NULL) {
+            blame(f, stale);
         }
     }
 }
@@ -102,6 +148,7 @@ void check_reg_3(const struct history *h, struct check_result *ret)
     struct linear_op *ops = memory_new(l.n + 1, sizeof ops[0]);
 
     judge_devices(h, &l, search, ops, &f);
+    ret->cases = f.cases;
     report(h, &l, &f, ret);
 
     linear_free(&search);

@@ -2,6 +2,7 @@
 
 #include "cluster/check/invariant/client_facts.h"
 #include "node/base/endpoint.h"
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 #include <stdio.h>
@@ -57,6 +58,7 @@ static void judge_state(const struct history *h, struct check_sent *tally, const
     const uint32_t states = client_facts_states(h, view, e->at.us, e->at.us + 1);
 
     tally->states++;
+    tally->cases.judged += history_covers(h, e->at.us);
     if (e->epoch >= CLIENT_FACTS_STATES || (states >> e->epoch & 1) == 0) {
         blame(h, tally, e, e->device, e->at.us,
               "it was sent a state that its side did not have: ", client_facts_name(e->epoch));
@@ -146,6 +148,8 @@ static void judge_variables(const struct history *h, struct check_sent *tally,
             continue;
         }
         if (names_n == VARIABLES_MAX || !had_to_reach(h, set, e)) {
+            cases_excuse(&tally->cases, history_covers_call(h, e->call, e->at.us),
+                         "a PG switch may have lost the variables of the call");
             return;
         }
 
@@ -154,6 +158,7 @@ static void judge_variables(const struct history *h, struct check_sent *tally,
     }
 
     tally->variables += names_n > 0;
+    tally->cases.judged += names_n > 0 && history_covers_call(h, e->call, e->at.us);
     if (digest != e->epoch && history_covers_call(h, e->call, e->at.us)) {
         blame(h, tally, e, e->device, e->at.us, "the call's variables are not those that were set",
               "");
@@ -218,6 +223,7 @@ static void judge_changes(const struct session *s, struct device_id device)
 /* What a session was sent of a leg's call. */
 struct news {
     bool begun;   /* and not ended again */
+    bool ever;    /* it was sent the begin */
     bool cleared; /* at the leg's phone */
 };
 
@@ -232,6 +238,7 @@ static struct news news_of(const struct session *s, const struct history_leg *le
             continue;
         }
 
+        news.ever = news.ever || e->value2 == BEGIN_CALL;
         news.begun = e->value2 == BEGIN_CALL || (news.begun && e->value2 != END_CALL);
         if (e->value2 == CONNECTION_CLEARED && device_id_eq(e->device, leg->device)) {
             news.cleared = true;
@@ -240,12 +247,54 @@ static struct news news_of(const struct session *s, const struct history_leg *le
     return news;
 }
 
+/* The side's next event of a kind with the key of a leg that it tracked, within the session. */
+static const struct event *next_of_leg(const struct session *s, const struct event *tracked,
+                                       enum event_kind kind)
+{
+    const struct history *h = s->h;
+    const struct key_index_row row = key_index_of(&h->index.by_call, tracked->call.v);
+
+    for (uint32_t i = key_index_before(row, (size_t)(tracked - h->events));
+         i < row.n && row.at[i] < s->end; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == kind && e->value == tracked->value && proc_id_eq(e->proc, tracked->proc) &&
+            call_id_eq(e->call, tracked->call) && e->at.us < s->end_us) {
+            return e;
+        }
+    }
+    return NULL;
+}
+
+/* What the side itself tracked, it had to tell, whatever faults there were. */
+static void judge_tracked(const struct session *s, const struct event *tracked)
+{
+    const struct history *h = s->h;
+    const struct history_leg leg = {.call = tracked->call, .device = tracked->device};
+    const int64_t skew_us = client_facts_skew_us(h);
+    if (tracked->at.us + skew_us >= s->end_us) {
+        return;
+    }
+
+    s->tally->cases.judged += history_covers(h, tracked->at.us);
+    if ((s->call_mask & BEGIN_MASK) != 0 && !news_of(s, &leg, tracked->at.us + skew_us).ever) {
+        blame(h, s->tally, s->served, leg.device, tracked->at.us,
+              "it was not sent a call that its side tracked", "");
+    }
+
+    const struct event *written = next_of_leg(s, tracked, EVENT_TCD_WRITTEN);
+    if (written != NULL && !event_tcd_written_partial(written) &&
+        (s->call_mask & CLEARED_MASK) != 0 && !news_of(s, &leg, written->at.us + skew_us).cleared) {
+        blame(h, s->tally, s->served, leg.device, written->at.us,
+              "it was not sent the end of a call", "");
+    }
+}
+
 static void judge_leg(const struct session *s, const struct history_leg *leg)
 {
     const struct history *h = s->h;
     const struct client_facts_view view = {s->served->proc, leg->device, s->first};
     const struct proc_id fleet = h->topology->phones[leg->device.v - 1].fleet;
-    const int64_t wait_us = CLIENT_FACTS_NEWS_US + CLIENT_FACTS_SKEW_US +
+    const int64_t wait_us = CLIENT_FACTS_NEWS_US + client_facts_skew_us(h) +
                             history_clock_error_us(h, view.side, leg->begin_us) +
                             history_clock_error_us(h, fleet, leg->begin_us);
     const int64_t from = max(leg->begin_us, s->served->at.us + 1), up_us = from + wait_us;
@@ -253,11 +302,15 @@ static void judge_leg(const struct session *s, const struct history_leg *leg)
     /* The side may hear of the end before the phone does, so the leg has to go on for a while. */
     if (leg->preserved || leg->open || history_is_trimmed(h, leg->begin_us) ||
         call_id_some(leg->moved_from) || up_us > s->end_us ||
-        up_us + CLIENT_FACTS_NEWS_US > leg->end_us ||
-        !client_facts_watched(h, view, from, up_us + CLIENT_FACTS_NEWS_US)) {
+        up_us + CLIENT_FACTS_NEWS_US > leg->end_us) {
+        return;
+    }
+    if (!client_facts_watched(h, view, from, up_us + CLIENT_FACTS_NEWS_US)) {
+        cases_excuse(&s->tally->cases, history_covers(h, up_us), CLIENT_FACTS_UNWATCHED);
         return;
     }
 
+    s->tally->cases.judged += history_covers(h, up_us);
     s->tally->calls += (s->call_mask & BEGIN_MASK) != 0;
     if ((s->call_mask & BEGIN_MASK) != 0 && !news_of(s, leg, up_us).begun) {
         blame(h, s->tally, s->served, leg->device, up_us, "it was not sent the call that is up",
@@ -299,7 +352,7 @@ static void find_end(struct session *s)
             s->end_us = min(s->end_us, h->outages[i].from);
         }
     }
-    s->end_us -= CLIENT_FACTS_SKEW_US;
+    s->end_us -= client_facts_skew_us(h);
 }
 
 static void judge_agent(const struct session *s, struct device_id phone)
@@ -310,6 +363,15 @@ static void judge_agent(const struct session *s, struct device_id phone)
     judge_changes(s, phone);
     for (uint32_t i = 0; i < legs.n; i++) {
         judge_leg(s, &h->legs[h->leg_index[legs.first + i]]);
+    }
+
+    const struct key_index_row row = key_index_of(&h->index.by_device, phone.v);
+    for (uint32_t i = key_index_before(row, s->first); i < row.n && row.at[i] < s->end; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_LEG_TRACKED && device_id_eq(e->device, phone) &&
+            proc_id_eq(e->proc, s->served->proc)) {
+            judge_tracked(s, e);
+        }
     }
 }
 

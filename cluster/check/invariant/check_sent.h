@@ -9,6 +9,7 @@
 
 struct check_sent {
     uint64_t sessions, states, calls, variables; /* how many were judged */
+    struct cases cases;
     uint64_t wrong;
     char first[CHECK_OBSERVED_LEN / 2];
 };

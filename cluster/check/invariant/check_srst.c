@@ -17,6 +17,7 @@ struct watch {
     enum served *phones;                         /* by device.v */
     int64_t up_us[PROCS_MAX + 1][PROCS_MAX + 1]; /* by fleet and node: its last STATION link */
     uint64_t entered, calls, left, bad;
+    uint64_t judged; /* those moves, calls and returns that this part of the run covers */
     const char *why;
     struct device_id device;
 };
@@ -63,6 +64,10 @@ static void judge_return(struct watch *w, const struct event *e)
 static void follow_phone(struct watch *w, const struct event *e)
 {
     enum served *served = &w->phones[e->device.v];
+    const bool at_router =
+        e->kind == EVENT_SRST_ENTERED || e->kind == EVENT_SRST_CALL || e->kind == EVENT_SRST_LEFT;
+    w->judged += at_router && history_covers(w->h, e->at.us);
+
     switch ((int)e->kind) {
     case EVENT_REGISTERED:
         blame_if(w, *served == SERVED_BY_ROUTER, e, "had a node and a router at once");
@@ -116,6 +121,7 @@ void check_srst_1(const struct history *h, struct check_result *ret)
         }
     }
 
+    ret->cases.judged = w->judged;
     if (w->bad > 0 && h->gaps > 0) {
         check_report(ret, VERDICT_INCONCLUSIVE, "events are missing, so a phone's way is unknown");
     } else if (w->bad > 0) {
@@ -123,7 +129,7 @@ void check_srst_1(const struct history *h, struct check_result *ret)
                      (unsigned long long)w->bad, topology_device_number(h->topology, w->device),
                      w->why);
     } else {
-        check_report(ret, check_verdict(ret, w->entered, 0),
+        check_report(ret, check_verdict_of(w->entered, 0),
                      "%llu moves to a branch router, %llu calls there, %llu returns",
                      (unsigned long long)w->entered, (unsigned long long)w->calls,
                      (unsigned long long)w->left);

@@ -16,13 +16,15 @@ void check_tcd_1(const struct history *h, struct check_result *ret)
         return;
     }
     if (!l->conclusive) {
+        cases_excuse(&ret->cases, l->cases.judged + cases_excused(&l->cases), l->why_not);
         check_report(ret, VERDICT_INCONCLUSIVE, "%s", l->why_not);
         return;
     }
 
     const uint64_t *n = l->by_class;
     uint64_t bad = n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED];
-    check_report(ret, check_verdict(ret, l->calls, bad),
+    ret->cases = l->cases;
+    check_report(ret, check_verdict_of(l->calls, bad),
                  "%llu legs: %llu ok, %llu truncated, %llu split, %llu unseen, %llu lost, %llu "
                  "duplicate, %llu unexplained",
                  (unsigned long long)l->calls, (unsigned long long)n[LEDGER_OK],
@@ -51,7 +53,9 @@ void check_tcd_2(const struct history *h, struct check_result *ret)
 
     for (size_t i = 0; i < all.rows_n; i++) {
         const struct stored_row *s = &all.rows[i];
+        const bool covered = history_covers(h, s->event->at.us);
         if (s->row == NULL) {
+            ret->cases.judged += covered;
             example_key = s->event->value2;
             continue;
         }
@@ -59,6 +63,8 @@ void check_tcd_2(const struct history *h, struct check_result *ret)
         bool same = strcmp(s->event->text, s->row->hash) == 0;
         bool known = s->row->hash[0] != '\0';
         compared += known;
+        ret->cases.judged += known && covered;
+        cases_excuse(&ret->cases, !known && covered, "the row has no checksum");
         if (known && !same) {
             changed++;
             example_key = s->event->value2;
@@ -72,7 +78,7 @@ void check_tcd_2(const struct history *h, struct check_result *ret)
                      (unsigned long long)all.gone_n, all.rows_n, (unsigned long long)changed,
                      (long long)example_key, (unsigned long long)all.twice);
     } else {
-        check_report(ret, check_verdict(ret, compared, 0),
+        check_report(ret, check_verdict_of(compared, 0),
                      "%llu rows are unchanged since they were stored",
                      (unsigned long long)compared);
     }
@@ -96,7 +102,7 @@ static bool complete_at_end(const struct history *h, struct proc_id logger)
 }
 
 struct compared {
-    uint64_t alike, missing, different;
+    uint64_t keys, alike, missing, pending, different;
     int64_t example_key;
 };
 
@@ -115,7 +121,9 @@ static void compare_key(const struct history *h, const struct history_row *const
         }
     }
 
+    c->keys++;
     c->alike += alike;
+    c->pending += n < loggers_of(h) && recent;
     if (n < loggers_of(h) && !recent) {
         c->missing++;
         c->example_key = rows[0]->recovery_key;
@@ -151,19 +159,22 @@ void check_tcd_3(const struct history *h, struct check_result *ret)
         return;
     }
 
+    const struct history_row **order = memory_new(h->rows_n + 1, sizeof *order);
+    compare_all(h, order, &c);
+    free(order);
+
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
         if (history_kind(h, (struct proc_id){v}) == PROC_ICM &&
             !complete_at_end(h, (struct proc_id){v})) {
+            cases_excuse(&ret->cases, c.keys, "the loggers had not met again at the end");
             check_report(ret, VERDICT_INCONCLUSIVE, "%s had not met the other logger at the end",
                          topology_name(h->topology, (struct proc_id){v}));
             return;
         }
     }
 
-    const struct history_row **order = memory_new(h->rows_n + 1, sizeof *order);
-    compare_all(h, order, &c);
-    free(order);
-
+    ret->cases.judged = c.keys - c.pending;
+    cases_excuse(&ret->cases, c.pending, "the record may have been on its way to one logger");
     if (c.missing + c.different > 0) {
         check_report(ret, VERDICT_FAIL,
                      "%llu records are in one database only, %llu differ (for example RecoveryKey "
@@ -173,6 +184,6 @@ void check_tcd_3(const struct history *h, struct check_result *ret)
         return;
     }
 
-    check_report(ret, check_verdict(ret, c.alike, 0),
-                 "%llu records are identical in both databases", (unsigned long long)c.alike);
+    check_report(ret, check_verdict_of(c.alike, 0), "%llu records are identical in both databases",
+                 (unsigned long long)c.alike);
 }

@@ -40,6 +40,11 @@ static const uint8_t ciscos[AGENT_STATE_COUNT] = {[AGENT_STATE_LOGGED_OFF] = LOG
                                                   [AGENT_STATE_CONFERENCED] = TALKING,
                                                   [AGENT_STATE_UNKNOWN] = UNKNOWN};
 
+int64_t client_facts_skew_us(const struct history *h)
+{
+    return h->exact ? 0 : CLIENT_FACTS_SKEW_US;
+}
+
 uint32_t client_facts_state(const struct event *e)
 {
     return (uint64_t)e->value2 < AGENT_STATE_COUNT ? ciscos[e->value2] : UNKNOWN;
@@ -185,7 +190,7 @@ bool client_facts_watched(const struct history *h, struct client_facts_view view
     const int64_t timeouts_us[] = {station_us, station_us, jtapi_us, jtapi_us};
 
     for (size_t i = 0; i < sizeof way / sizeof way[0]; i++) {
-        if (!proc_id_some(way[i]) || history_disturbed(h, way[i], from, until) ||
+        if (!proc_id_some(way[i]) || history_troubled(h, way[i], from, until) ||
             may_be_stalled(h, way[i], timeouts_us[i], from)) {
             return false;
         }

@@ -9,6 +9,8 @@
 /* How long the news of a call may take from one process to another, if nothing is disturbed. */
 #define CLIENT_FACTS_NEWS_US INT64_C(3000000)
 
+#define CLIENT_FACTS_UNWATCHED "a fault or a move may have kept the news of a call from the side"
+
 /* States of agents are in Cisco's numbers. */
 #define CLIENT_FACTS_UNKNOWN 9
 #define CLIENT_FACTS_HOLD    10
@@ -21,6 +23,8 @@ struct client_facts_view {
     size_t event;
 };
 
+/* CLIENT_FACTS_SKEW_US; in virtual time, nothing. */
+int64_t client_facts_skew_us(const struct history *h);
 /* The new state in an AGENT_STATE event. */
 uint32_t client_facts_state(const struct event *e);
 const char *client_facts_name(uint32_t state);

@@ -31,7 +31,8 @@ check_judge check_call_1;
 /* The measurements behind check_call_1, over all answered legs. Machine standstills are subtracted
  * from the gaps. */
 struct check_gaps {
-    uint64_t judged, bad;
+    uint64_t judged, bad; /* `judged` includes the legs whose silence has a reason */
+    struct cases cases;
     int64_t longest_us;
     const struct history_leg *worst; /* NULL: there was no gap at all */
     int64_t still_us;                /* the longest standstill subtracted from a gap */

@@ -8,6 +8,9 @@
 
 #include <stdlib.h>
 
+/* A simulated commit takes 1.5 ms at most, and may wait for the one before it. */
+#define COMMIT_EXACT_US INT64_C(5000)
+
 /* What identifies a record. `event` is NULL for a row. */
 struct record {
     uint32_t pair;
@@ -38,7 +41,7 @@ static int by_key_and_time(const void *a, const void *b)
  * processor, postpones the commit. */
 static bool ended_before_commit(const struct history *h, const struct event *written)
 {
-    int64_t committed_us = written->at.us + CUSTODY_COMMIT_US;
+    int64_t committed_us = written->at.us + (h->exact ? COMMIT_EXACT_US : CUSTODY_COMMIT_US);
 
     for (HISTORY_OUTAGES(i, h, written->at.us, committed_us)) {
         const struct history_outage *o = &h->outages[i];
@@ -140,6 +143,45 @@ static size_t add_missing(const struct history *h, struct proc_id side, const st
     return n;
 }
 
+static bool is_as_written(const struct history *h, const struct history_row *row,
+                          const struct event *written)
+{
+    return call_id_eq(row->call, written->call) &&
+           device_id_eq(topology_number(h->topology, row->instrument), written->device) &&
+           row->disposition == event_tcd_written_disposition(written) &&
+           row->partial == event_tcd_written_partial(written);
+}
+
+/* Whether the row differs from what each side wrote under its key. On real processes, a side that
+ * died then may have written it and lost the event. */
+static bool is_altered(const struct history *h, const struct history_row *row)
+{
+    const struct key_index_row events = key_index_of(&h->index.by_value, (uint64_t)row->key);
+    bool known = false;
+
+    for (uint32_t i = 0; i < events.n; i++) {
+        const struct event *e = &h->events[events.at[i]];
+        if (e->kind != EVENT_TCD_WRITTEN || e->value != row->key ||
+            history_kind(h, e->proc) != PROC_PG ||
+            topology_proc_of(h->topology, e->proc)->pair != row->pair) {
+            continue;
+        }
+        if (is_as_written(h, row, e)) {
+            return false;
+        }
+        known = true;
+    }
+
+    const int64_t from = row->at_us - CUSTODY_COMMIT_US;
+    for (HISTORY_OUTAGES(i, h, from, row->at_us + CUSTODY_COMMIT_US)) {
+        const struct history_outage *o = &h->outages[i];
+        if (!h->exact && history_kind(h, o->proc) == PROC_PG && !history_silences(o)) {
+            return false;
+        }
+    }
+    return known;
+}
+
 void custody_find(const struct history *h, struct custody *ret_custody)
 {
     size_t written_n = 0;
@@ -167,6 +209,11 @@ void custody_find(const struct history *h, struct custody *ret_custody)
         }
     }
 
+    ret_custody->altered = memory_new(h->rows_n + 1, sizeof ret_custody->altered[0]);
+    for (size_t i = 0; i < h->rows_n; i++) {
+        ret_custody->altered[i] = is_altered(h, &h->rows[i]);
+    }
+
     free(missing);
     free(rows);
 }
@@ -174,5 +221,6 @@ void custody_find(const struct history *h, struct custody *ret_custody)
 void custody_free(struct custody *custody)
 {
     free(custody->lost);
+    free(custody->altered);
     *custody = (struct custody){.lost = NULL};
 }

@@ -6,6 +6,11 @@
 /* A PG side retries a failed commit to its disk after this time. */
 #define RETRY_US INT64_C(1000000)
 
+int64_t expect_slack_us(const struct history *h)
+{
+    return h->exact ? EXPECT_TRANSIT_US : EXPECT_SLACK_US;
+}
+
 int64_t expect_wrapup_max_us(const struct history *h)
 {
     const struct topology *t = h->topology;
@@ -117,7 +122,7 @@ static void note_ring(const struct history *h, struct expect_leg *what, struct a
         what->rang_late = true;
     }
 
-    if (what->rang_late && at <= leg->end_us + EXPECT_SLACK_US &&
+    if (what->rang_late && at <= leg->end_us + expect_slack_us(h) &&
         was_routed(h, leg, agent, leg->end_us)) {
         what->crossed = true;
     }
@@ -125,9 +130,9 @@ static void note_ring(const struct history *h, struct expect_leg *what, struct a
 
 /* Whether a node rang a phone at `at` that had just moved to another node. A PG that knew of the
  * move did not see that ring. */
-static bool rang_at_old_node(const struct history_leg *caller, int64_t at)
+static bool rang_at_old_node(const struct history *h, const struct history_leg *caller, int64_t at)
 {
-    return caller->reason == REASON_NOT_OWNER && caller->end_us - at <= EXPECT_SLACK_US;
+    return caller->reason == REASON_NOT_OWNER && caller->end_us - at <= expect_slack_us(h);
 }
 
 /* A SIP phone logs no leg, but its node logs that it called the phone. */
@@ -139,7 +144,7 @@ static void note_sip_rings(const struct history *h, struct expect_leg *what)
         const struct event *e = &h->events[row.at[i]];
         struct agent_info agent;
         if (e->kind == EVENT_CALL_BEGIN && e->value == CALL_RANG && call_id_eq(e->call, call) &&
-            sip_history_is(h, e->device) && !rang_at_old_node(what->leg, e->at.us) &&
+            sip_history_is(h, e->device) && !rang_at_old_node(h, what->leg, e->at.us) &&
             topology_agent_by_device(h->topology, e->device, &agent)) {
             note_ring(h, what, agent.id, e->at.us);
         }
@@ -235,7 +240,7 @@ static int64_t missed_hangup_us(const struct history *h, const struct expect_leg
         const struct history_leg *other = &h->legs[row.at[i]];
         if (other != what->leg && other->reason == REASON_HUNG_UP && !other->preserved &&
             other->end_us > what->begin_us && other->end_us < what->end_us &&
-            near_callmanager_fault(h, what, other->end_us, other->end_us + EXPECT_SLACK_US)) {
+            near_callmanager_fault(h, what, other->end_us, other->end_us + expect_slack_us(h))) {
             return other->end_us;
         }
     }
@@ -248,11 +253,11 @@ static bool end_is_open(const struct history *h, const struct expect_leg *what)
 {
     if (what->at_point) {
         return what->never_offered ||
-               near_callmanager_fault(h, what, what->begin_us, what->end_us + EXPECT_SLACK_US);
+               near_callmanager_fault(h, what, what->begin_us, what->end_us + expect_slack_us(h));
     }
     return expect_was_dropped(what) &&
            near_callmanager_fault(h, what, what->end_us - EXPECT_DROP_US,
-                                  what->end_us + EXPECT_SLACK_US);
+                                  what->end_us + expect_slack_us(h));
 }
 
 /* Whether a PG asked for a route for the call after the caller had hung up. */
@@ -277,17 +282,17 @@ static uint32_t lost_its_call(const struct history *h, const struct expect_leg *
     struct proc_id home = history_leg_server(h, what->leg, what->begin_us);
     uint32_t cuts = 0;
 
-    for (HISTORY_OUTAGES(i, h, what->begin_us, what->end_us + EXPECT_SLACK_US)) {
+    for (HISTORY_OUTAGES(i, h, what->begin_us, what->end_us + expect_slack_us(h))) {
         const struct history_outage *o = &h->outages[i];
         bool hung = history_hangs(o);
         bool there = hung ? o->until >= what->begin_us : o->struck >= what->begin_us;
         if (expect_takes_callmanager(h, o) && proc_id_eq(o->proc, home) && there &&
-            o->from <= what->end_us + EXPECT_SLACK_US) {
+            o->from <= what->end_us + expect_slack_us(h)) {
             cuts = max(cuts, hung ? 2U : 1U);
         }
 
         bool missed_end = history_hits_network(o) && proc_id_eq(o->proc, home) &&
-                          o->from <= what->end_us + EXPECT_SLACK_US && what->end_us <= o->until;
+                          o->from <= what->end_us + expect_slack_us(h) && what->end_us <= o->until;
         if (missed_end && was_offered_too_late(h, what->leg)) {
             cuts = max(cuts, 1U);
         }
@@ -304,8 +309,9 @@ static uint32_t cuts_at_point(const struct history *h, const struct expect_leg *
         return 0;
     }
 
-    bool dropped = what->leg->reason == REASON_DROPPED_IN_SETUP &&
-                   near_callmanager_fault(h, what, what->begin_us, what->end_us + EXPECT_SLACK_US);
+    bool dropped =
+        what->leg->reason == REASON_DROPPED_IN_SETUP &&
+        near_callmanager_fault(h, what, what->begin_us, what->end_us + expect_slack_us(h));
     uint32_t lost = lost_its_call(h, what);
     return lost == 0 && dropped ? 1 : lost;
 }
@@ -427,9 +433,9 @@ static uint64_t without_whole(uint64_t set)
 static bool paused(const struct history *h, const struct expect_leg *what)
 {
     for (HISTORY_OUTAGES(i, h, what->begin_us - expect_detection_us(h),
-                         what->end_us + EXPECT_SLACK_US)) {
+                         what->end_us + expect_slack_us(h))) {
         const struct history_outage *o = &h->outages[i];
-        if (history_hangs(o) && o->from <= what->end_us + EXPECT_SLACK_US &&
+        if (history_hangs(o) && o->from <= what->end_us + expect_slack_us(h) &&
             what->begin_us <= expect_faults_until(h, o)) {
             return true;
         }
@@ -438,7 +444,7 @@ static bool paused(const struct history *h, const struct expect_leg *what)
 }
 
 /* The times at which a PG pair may have received the event of something that happened at `at`: `at`
- * itself, `at` plus or minus EXPECT_SLACK_US, and just after each start, within that range, of a
+ * itself, `at` plus or minus the slack, and just after each start, within that range, of a
  * window (a period without an active PG side). */
 struct moments {
     int64_t at;
@@ -449,8 +455,8 @@ struct moments {
 static struct moments moments_at(const struct history *h, uint32_t pair, int64_t at)
 {
     struct moments m = {.at = at};
-    m.near = history_windows(h, pair, at - EXPECT_SLACK_US, at + EXPECT_SLACK_US);
-    if (m.near.n > 0 && h->windows[m.near.first].from < at - EXPECT_SLACK_US) {
+    m.near = history_windows(h, pair, at - expect_slack_us(h), at + expect_slack_us(h));
+    if (m.near.n > 0 && h->windows[m.near.first].from < at - expect_slack_us(h)) {
         m.near.first++; /* this window began earlier, and only ends within the slack */
         m.near.n--;
     }
@@ -464,9 +470,9 @@ static int64_t moment(const struct history *h, const struct moments *m, uint32_t
     case 0:
         return m->at;
     case 1:
-        return m->at - EXPECT_SLACK_US;
+        return m->at - expect_slack_us(h);
     case 2:
-        return m->at + EXPECT_SLACK_US;
+        return m->at + expect_slack_us(h);
     default:
         return h->windows[m->near.first + nth - 3].from + 1;
     }
@@ -525,12 +531,12 @@ uint64_t expect_rows(const struct history *h, const struct expect_leg *what, uin
     if (effects.overlap || effects.silence) {
         set |= expect_faults_outcomes(h, what, &effects);
     }
-    if (effects.faults > 0 && what->end_us - what->begin_us < EXPECT_SLACK_US) {
+    if (effects.faults > 0 && what->end_us - what->begin_us < expect_slack_us(h)) {
         set |= EXPECT_BIT(0, false); /* the leg ended before the PG received its begin */
     }
 
-    int64_t due = what->end_us + expect_wrapup_max_us(h) + EXPECT_SLACK_US;
-    if (unsaved(h, what->pair, what->end_us - EXPECT_SLACK_US, due)) {
+    int64_t due = what->end_us + expect_wrapup_max_us(h) + expect_slack_us(h);
+    if (unsaved(h, what->pair, what->end_us - expect_slack_us(h), due)) {
         set = without_one(set);
     }
     for (uint32_t cuts = cuts_at_point(h, what); cuts > 0; cuts--) {

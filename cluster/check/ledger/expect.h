@@ -21,8 +21,9 @@
 #include "cluster/check/history/history.h"
 
 /* If a leg begins or ends this close to a fault or a PG switch, the outcomes of both orders are
- * accepted. There is no other tolerance. */
+ * accepted. There is no other tolerance. In virtual time, only the news needs time to arrive. */
 #define EXPECT_SLACK_US     INT64_C(700000)
+#define EXPECT_TRANSIT_US   INT64_C(20000)
 #define EXPECT_PARTIALS_MAX 20
 #define EXPECT_WHOLES_MAX   2
 /* An outcome is a number of truncated (`partial`) and of complete (`whole`) call records. A set of
@@ -47,6 +48,8 @@ struct expect_leg {
     bool never_offered;       /* it ended before it could reach the route point */
 };
 
+/* The one of those two that holds for this run. */
+int64_t expect_slack_us(const struct history *h);
 /* The longest time that an agent's wrap-up can delay the call record after the hang-up. */
 int64_t expect_wrapup_max_us(const struct history *h);
 /* The longest time that a process needs to detect a failed peer by missed heartbeats. */

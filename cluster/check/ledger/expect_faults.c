@@ -52,7 +52,7 @@ struct expect_faults expect_faults_of(const struct history *h, const struct expe
 {
     struct expect_faults effects = {0};
     int64_t watched = watched_until(h, what);
-    int64_t wrapup = expect_wrapup_max_us(h) + EXPECT_SLACK_US;
+    int64_t wrapup = expect_wrapup_max_us(h) + expect_slack_us(h);
     int64_t over = what->end_us + wrapup; /* until when the PG may receive the leg's end */
     int64_t busy = 0; /* until when the faults so far have effects; outages are sorted by start */
 
@@ -75,7 +75,7 @@ struct expect_faults expect_faults_of(const struct history *h, const struct expe
         effects.silence = effects.silence || silent;
         effects.unheard =
             effects.unheard ||
-            (quiet && o->from <= what->begin_us + EXPECT_SLACK_US && watched <= until);
+            (quiet && o->from <= what->begin_us + expect_slack_us(h) && watched <= until);
 
         /* A network fault delays the event of the leg's end. So does a hang that outlasts the
          * leg. */
@@ -116,8 +116,8 @@ static bool may_have_ended_earlier(const struct history *h, const struct expect_
 static bool both_saw_the_end(const struct history *h, const struct expect_leg *what)
 {
     int64_t end = may_have_ended_earlier(h, what) ? what->begin_us : what->end_us;
-    struct history_span span = history_both(h, what->pair, end - EXPECT_SLACK_US);
-    return span.n > 0 && h->both[span.first].from <= what->end_us + EXPECT_SLACK_US;
+    struct history_span span = history_both(h, what->pair, end - expect_slack_us(h));
+    return span.n > 0 && h->both[span.first].from <= what->end_us + expect_slack_us(h);
 }
 
 /* How often, while the caller waited at the route point, the registry removed the route point's

@@ -95,10 +95,11 @@ static uint32_t cuts_of_point(const struct history *h, const struct expect_leg *
 static bool cut_unwritten(const struct history *h, const struct expect_leg *what, int64_t cut)
 {
     struct history_span span =
-        history_windows(h, what->pair, cut - EXPECT_SLACK_US, cut + EXPECT_SLACK_US);
+        history_windows(h, what->pair, cut - expect_slack_us(h), cut + expect_slack_us(h));
     for (uint32_t i = span.first; i < span.first + span.n; i++) {
         const struct history_window *w = &h->windows[i];
-        if (w->unwritten && w->from <= cut + EXPECT_SLACK_US && cut <= w->from + EXPECT_SLACK_US) {
+        if (w->unwritten && w->from <= cut + expect_slack_us(h) &&
+            cut <= w->from + expect_slack_us(h)) {
             return true;
         }
     }

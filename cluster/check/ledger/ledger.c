@@ -4,6 +4,7 @@
 #include "cluster/check/ledger/custody.h"
 #include "cluster/check/ledger/match.h"
 #include "cluster/check/ledger/stored.h"
+#include "cluster/check/ledger/tracked.h"
 #include "cluster/check/ledger/twins.h"
 
 #include "node/base/memory.h"
@@ -14,6 +15,8 @@
 #include <string.h>
 
 #define BIT(class) (1u << (class))
+
+#define NOT_DUE "the leg was up at the end, or its record not yet due"
 
 const char *ledger_class_text(enum ledger_class class)
 {
@@ -93,6 +96,7 @@ static void add_entry(const struct history *h, struct ledger *l, uint32_t index,
     struct ledger_entry *entry = &l->entries[l->entries_n++];
     uint64_t exact = 0;
     *entry = (struct ledger_entry){.leg = index,
+                                   .pair = what->pair,
                                    .at_route_point = what->at_point,
                                    .none_due = what->went_on || what->rang_late || what->sent_on ||
                                                what->never_offered,
@@ -293,32 +297,53 @@ static struct device_id device_of(const struct history *h, const struct ledger_e
     return entry->at_route_point ? topology_number(h->topology, leg->to) : leg->device;
 }
 
-/* Whether an injected fault explains why no PG side tracked a leg: a PG switch or delayed messages
- * between the leg's start and the time its call record was due, or the death of the device's
- * CallManager as the leg began. */
+/* Whether the process carries the news of the entry's leg to a PG side, or is such a side. */
+static bool is_on_the_way(const struct history *h, const struct ledger_entry *entry,
+                          struct proc_id proc)
+{
+    const struct history_leg *leg = &h->legs[entry->leg];
+    const struct device_id device = device_of(h, entry);
+    if (!proc_id_some(proc) || history_kind(h, proc) == PROC_FLEET ||
+        proc_id_eq(proc, call_id_owner(leg->call)) ||
+        proc_id_eq(proc, history_leg_server(h, leg, leg->begin_us)) ||
+        proc_id_eq(proc, history_owner(h, device, leg->begin_us))) {
+        return true;
+    }
+
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        const struct topology_proc *p = topology_proc_of(h->topology, id);
+        if (p->kind == PROC_PG && p->pair == entry->pair &&
+            (proc_id_eq(proc, id) || proc_id_eq(proc, p->ctimanager_node))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether an injected fault explains why no PG side tracked a leg: a switch of its own pair, or
+ * delayed messages on its own way, between the leg's start and the time its call record was due; or
+ * the death of the device's CallManager as the leg began. */
 static bool explains_unseen(const struct history *h, const struct ledger_entry *entry)
 {
     const struct history_leg *leg = &h->legs[entry->leg];
-    struct device_id device = device_of(h, entry);
-    struct proc_id owner = history_owner(h, device, leg->begin_us);
+    struct proc_id owner = history_owner(h, device_of(h, entry), leg->begin_us);
     int64_t since = leg->begin_us - expect_detection_us(h);
     int64_t due = leg->end_us + expect_wrapup_max_us(h) + expect_detection_us(h);
 
-    for (uint32_t p = 0; p < h->index.pairs_n; p++) {
-        struct history_span span = history_windows(h, h->index.pairs[p].pair, since, due);
-        for (uint32_t i = span.first; i < span.first + span.n; i++) {
-            if (h->windows[i].injected) {
-                return true;
-            }
+    struct history_span span = history_windows(h, entry->pair, since, due);
+    for (uint32_t i = span.first; i < span.first + span.n; i++) {
+        if (h->windows[i].injected) {
+            return true;
         }
     }
 
     for (HISTORY_OUTAGES(i, h, since, due)) {
         const struct history_outage *o = &h->outages[i];
         bool dies = proc_id_eq(o->proc, owner) && o->service != SERVICE_CTIMANAGER &&
-                    o->from > leg->begin_us - EXPECT_SLACK_US &&
-                    o->from < leg->begin_us + EXPECT_SLACK_US;
-        bool silent = history_silences(o) && o->from <= due && o->until >= since;
+                    o->from > leg->begin_us - expect_slack_us(h) &&
+                    o->from < leg->begin_us + expect_slack_us(h);
+        bool silent = history_silences(o) && o->fault != FAULT_CLOCK && o->from <= due &&
+                      o->until >= since && is_on_the_way(h, entry, o->proc);
         if (o->injected && (dies || silent)) {
             return true;
         }
@@ -350,43 +375,133 @@ static bool is_covered(const struct history *h, const struct ledger_entry *entry
            !history_is_trimmed(h, row->at_us - lasted_us - expect_detection_us(h));
 }
 
-static bool has_twin(const bool *repeats, const struct ledger_entry *entry)
+/* What the events show about the records, apart from the fleet's log. */
+struct evidence {
+    struct stored stored;
+    struct custody custody;
+    struct tracked tracked;
+    bool *repeats; /* twins_find */
+};
+
+/* Whether one of the entry's rows has the flag. */
+static bool has_row(const struct ledger_entry *entry, const bool *flags)
 {
     for (uint32_t i = 0; i < entry->rows_n; i++) {
-        if (repeats[entry->rows[i]]) {
+        if (flags[entry->rows[i]]) {
             return true;
         }
     }
     return false;
 }
 
-static void judge(const struct history *h, const struct stored *stored, const bool *repeats,
-                  struct ledger *l, struct ledger_entry *entry)
+/* The class that the events prove; LEDGER_OK if they show nothing wrong. */
+static enum ledger_class proven_class(const struct history *h, const struct evidence *e,
+                                      const struct ledger_entry *entry)
 {
-    if (entry->lost != NULL) {
+    if (entry->leg != UINT32_MAX && is_gone(h, &e->stored, entry)) {
+        return LEDGER_LOST;
+    }
+    if (has_row(entry, e->repeats)) {
+        return LEDGER_DUPLICATE;
+    }
+    if (has_row(entry, e->tracked.unowed)) {
+        return entry->rows_n > 1 ? LEDGER_DUPLICATE : LEDGER_UNEXPLAINED;
+    }
+    return has_row(entry, e->custody.altered) ? LEDGER_UNEXPLAINED : LEDGER_OK;
+}
+
+/* Compare the records of a leg with those that it should have. Returns why the leg is excused, or
+ * NULL. */
+static const char *judge_leg(const struct history *h, struct ledger_entry *entry)
+{
+    const struct history_leg *leg = &h->legs[entry->leg];
+    entry->found = classify(entry);
+    if (entry->found == LEDGER_UNSEEN && !explains_unseen(h, entry)) {
         entry->found = LEDGER_LOST;
-    } else if (!is_covered(h, entry)) {
+    }
+
+    const bool bad = entry->found >= LEDGER_LOST && entry->found != LEDGER_LEFT_OUT;
+    if (leg->open || (bad && too_recent(h, entry))) {
         entry->found = LEDGER_LEFT_OUT;
-    } else if (entry->leg != UINT32_MAX && is_gone(h, stored, entry)) {
-        entry->found = LEDGER_LOST;
-    } else if (has_twin(repeats, entry)) {
-        entry->found = LEDGER_DUPLICATE;
+        return NOT_DUE;
+    }
+    if (entry->predicted == LEDGER_LEFT_OUT) {
+        entry->found = LEDGER_LEFT_OUT;
+        return "no PG side was active yet, or a SIP phone transferred the call";
+    }
+    return entry->found == LEDGER_UNSEEN ? "after a fault, no side that tracked the leg was left"
+                                         : NULL;
+}
+
+/* The same for a record without a leg. That of a SIP device is judged by the events alone. */
+static const char *judge_row(const struct history *h, struct ledger_entry *entry)
+{
+    const struct history_row *row = &h->rows[entry->rows[0]];
+    if (is_foreign(h, row)) {
+        entry->found = LEDGER_LEFT_OUT;
+    } else if (unlogged(h, row)) {
+        entry->found = LEDGER_LEFT_OUT;
+        return "the leg of the record is not in the fleet's log yet, or never reached the phone";
+    }
+    return NULL;
+}
+
+static void judge(const struct history *h, const struct evidence *e, struct ledger *l,
+                  struct ledger_entry *entry)
+{
+    const char *excuse = NULL;
+    if (entry->lost == NULL && !is_covered(h, entry)) {
+        entry->found = LEDGER_LEFT_OUT;
+        l->by_class[LEDGER_LEFT_OUT]++;
+        return;
+    }
+
+    const enum ledger_class proven = entry->lost != NULL ? LEDGER_LOST : proven_class(h, e, entry);
+    if (proven != LEDGER_OK) {
+        entry->found = proven;
     } else if (entry->leg != UINT32_MAX) {
-        entry->found = classify(entry);
-        if (entry->found == LEDGER_UNSEEN && !explains_unseen(h, entry)) {
-            entry->found = LEDGER_LOST;
-        }
-        bool bad = entry->found >= LEDGER_LOST;
-        if (entry->predicted == LEDGER_LEFT_OUT || (bad && too_recent(h, entry))) {
-            entry->found = LEDGER_LEFT_OUT;
-        }
-    } else if (is_foreign(h, &h->rows[entry->rows[0]]) || unlogged(h, &h->rows[entry->rows[0]])) {
-        entry->found = LEDGER_LEFT_OUT;
+        excuse = judge_leg(h, entry);
+    } else {
+        excuse = judge_row(h, entry);
+    }
+
+    /* A call that went on from its route point is a case at the agent's phone. */
+    const bool none_due = entry->none_due && entry->found == LEDGER_LEFT_OUT;
+    if (excuse == NULL) {
+        l->cases.judged += !none_due;
+    } else {
+        cases_excuse(&l->cases, !none_due, excuse);
     }
 
     l->uncounted += entry->found < LEDGER_LOST && entry->partials_n >= EXPECT_PARTIALS_MAX;
     l->by_class[entry->found]++;
     l->calls += entry->found != LEDGER_LEFT_OUT;
+}
+
+static void judge_all(const struct history *h, struct ledger *l)
+{
+    struct evidence e = {.repeats = twins_find(h)};
+    stored_find(h, &e.stored);
+    custody_find(h, &e.custody);
+    tracked_find(h, &e.tracked);
+
+    /* Each row, and each missing record, may need an entry of its own. */
+    const size_t lost_n = e.custody.lost_n + e.tracked.unwritten_n;
+    const struct event **lost = memory_new(lost_n + 1, sizeof lost[0]);
+    memcpy(lost, e.custody.lost, e.custody.lost_n * sizeof lost[0]);
+    memcpy(lost + e.custody.lost_n, e.tracked.unwritten, e.tracked.unwritten_n * sizeof lost[0]);
+    l->entries = memory_more(l->entries, l->entries_n + h->rows_n + lost_n + 1, sizeof *l->entries);
+
+    match_rows(h, lost, lost_n, l);
+    for (size_t i = 0; i < l->entries_n; i++) {
+        judge(h, &e, l, &l->entries[i]);
+    }
+
+    free(lost);
+    free(e.repeats);
+    stored_free(&e.stored);
+    custody_free(&e.custody);
+    tracked_free(&e.tracked);
 }
 
 static const char *why_inconclusive(const struct history *h)
@@ -421,28 +536,13 @@ void ledger_make(const struct history *h, struct ledger *ret_ledger)
     *l = (struct ledger){.why_not = why_inconclusive(h)};
     l->conclusive = l->why_not == NULL;
 
-    struct custody custody = {.lost = NULL};
-    if (h->rows_known) {
-        custody_find(h, &custody);
-    }
-
-    l->entries = memory_new(2 * h->legs_n + h->rows_n + custody.lost_n + 1, sizeof l->entries[0]);
-    struct stored stored;
-    stored_find(h, &stored);
-
+    l->entries = memory_new(2 * h->legs_n + 1, sizeof l->entries[0]);
     for (size_t i = 0; i < h->legs_n; i++) {
         add_entries(h, l, (uint32_t)i);
     }
     if (h->rows_known) {
-        match_rows(h, &custody, l);
-        bool *repeats = twins_find(h);
-        for (size_t i = 0; i < l->entries_n; i++) {
-            judge(h, &stored, repeats, l, &l->entries[i]);
-        }
-        free(repeats);
+        judge_all(h, l);
     }
-    stored_free(&stored);
-    custody_free(&custody);
 
     const uint64_t *n = l->by_class;
     if (l->uncounted > 0 && n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED] == 0) {

@@ -11,14 +11,17 @@
  *   unseen       no record, rightly: no PG side was active during the leg, or every side that
  *                tracked it died
  *   lost         fewer records than required, or none without a fault that explains it; or a
- *                PG side wrote a record that no logger has (custody.h)
- *   duplicate    more records than allowed, or the same record twice (twins.h)
- *   unexplained  records of the wrong kind, or a record that belongs to no leg
+ *                PG side tracked the leg and wrote no record (tracked.h), or wrote one that no
+ *                logger has (custody.h)
+ *   duplicate    more records than allowed or owed, or the same record twice (twins.h)
+ *   unexplained  records of the wrong kind, a record that belongs to no leg, or one that was not
+ *                stored as it was written
  *
  * A SIP device has no log, so its legs are left out, unless a record is lost or doubled. */
 #ifndef CLUSTER_CHECK_LEDGER_LEDGER_H
 #define CLUSTER_CHECK_LEDGER_LEDGER_H
 
+#include "cluster/check/history/cases.h"
 #include "cluster/check/ledger/expect.h"
 
 /* A call record reaches the database at most this long after it was due. */
@@ -41,6 +44,7 @@ enum ledger_class {
 
 struct ledger_entry {
     uint32_t leg;        /* index into legs; UINT32_MAX: a call record without a leg */
+    uint32_t pair;       /* of PG sides, for an entry with a leg */
     bool at_route_point; /* the caller's part of the call, at the route point */
     bool none_due;       /* no record is due: the call went on to an agent, or never arrived */
     uint64_t outcomes;   /* allowed outcomes: bits of expect.h */
@@ -48,8 +52,8 @@ struct ledger_entry {
     enum ledger_class predicted, found;
     uint32_t rows_n, partials_n;
     const uint32_t *rows; /* its call records, as indices into history.rows */
-    /* The EVENT_TCD_WRITTEN of a record that was lost on its way, or NULL. An entry without a leg
-     * has either this or a row. */
+    /* The EVENT_TCD_WRITTEN of a record that was lost on its way, the EVENT_LEG_TRACKED of one that
+     * was never written, or NULL. An entry without a leg has either this or a row. */
     const struct event *lost;
 };
 
@@ -57,6 +61,7 @@ struct ledger {
     uint64_t calls; /* judged legs */
     uint64_t by_class[LEDGER_CLASSES];
     uint64_t uncounted; /* legs with too many truncated records to judge (EXPECT_PARTIALS_MAX) */
+    struct cases cases;
     bool conclusive;
     const char *why_not; /* NULL if conclusive */
     struct ledger_entry *entries;

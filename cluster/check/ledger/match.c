@@ -56,9 +56,10 @@ static enum fit fit(const struct history *h, const struct ledger_entry *entry,
 /* The distance in time between a call record and a leg. A complete record is written after its leg
  * ends, so one written earlier belongs to an earlier leg. A truncated record written during the leg
  * has distance 0. */
-static int64_t distance(const struct history_leg *leg, const struct history_row *row)
+static int64_t distance(const struct history *h, const struct history_leg *leg,
+                        const struct history_row *row)
 {
-    if (!row->partial && row->at_us + EXPECT_SLACK_US < leg->end_us) {
+    if (!row->partial && row->at_us + expect_slack_us(h) < leg->end_us) {
         return INT64_MAX / 2;
     }
 
@@ -103,7 +104,7 @@ static void consider(struct match *m, struct ledger_entry *entry)
 
     bool whole = entry->rows_n > entry->partials_n;
     int64_t away =
-        !m->row->partial && whole ? INT64_MAX : distance(&m->h->legs[entry->leg], m->row);
+        !m->row->partial && whole ? INT64_MAX : distance(m->h, &m->h->legs[entry->leg], m->row);
     if (m->found == NULL || away < m->nearest || (away == m->nearest && entry < m->found)) {
         m->found = entry;
         m->nearest = away;
@@ -261,7 +262,8 @@ static void add_lost(struct match *m, const struct event *written)
     entry->lost = written;
 }
 
-void match_rows(const struct history *h, const struct custody *custody, struct ledger *l)
+void match_rows(const struct history *h, const struct event *const *lost, size_t lost_n,
+                struct ledger *l)
 {
     struct match m = {.h = h, .l = l};
     l->rows = memory_new(h->rows_n + 1, sizeof l->rows[0]);
@@ -277,8 +279,8 @@ void match_rows(const struct history *h, const struct custody *custody, struct l
     find_legs(&m, FIT_PHONE_AND_TIME);
 
     add_unmatched_rows(&m);
-    for (size_t i = 0; i < custody->lost_n; i++) {
-        add_lost(&m, custody->lost[i]);
+    for (size_t i = 0; i < lost_n; i++) {
+        add_lost(&m, lost[i]);
     }
     group_rows(&m);
 

@@ -2,13 +2,13 @@
 #ifndef CLUSTER_CHECK_LEDGER_MATCH_H
 #define CLUSTER_CHECK_LEDGER_MATCH_H
 
-#include "cluster/check/ledger/custody.h"
 #include "cluster/check/ledger/ledger.h"
 
 /* Assign each call record to the leg that it fits best: by call and phone, or else by phone and
  * time. Add a ledger entry for each record that fits no leg. Do the same for the records that were
  * lost on their way. */
-void match_rows(const struct history *h, const struct custody *custody, struct ledger *l);
+void match_rows(const struct history *h, const struct event *const *lost, size_t lost_n,
+                struct ledger *l);
 /* Whether the call record describes an offer that never reached the phone (history_missed_ack): the
  * phone had no leg within the record's duration, which is exact to one second. */
 bool match_never_rang(const struct history *h, const struct history_row *row);

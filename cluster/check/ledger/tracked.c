@@ -1,0 +1,400 @@
+#include "cluster/check/ledger/tracked.h"
+
+#include "cluster/check/ledger/ledger.h"
+
+#include "node/base/event_values.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* The time in which an input of the active side reaches the standby, and its event the disk. */
+#define COPY_US       INT64_C(1000000)
+#define COPY_EXACT_US INT64_C(5000)
+
+#define KEY_EPOCH_SHIFT 36 /* of the PG epoch, in the key of a record */
+
+/* A sign that a leg was tracked, or that its record is no longer owed. */
+struct mark {
+    uint32_t pair, device;
+    int64_t key;
+    const struct event *event; /* NULL: a row */
+};
+
+struct marks {
+    struct mark *at;
+    size_t n;
+};
+
+static int by_leg(const void *a, const void *b)
+{
+    const struct mark *x = a;
+    const struct mark *y = b;
+    if (x->key != y->key) {
+        return compare(x->key, y->key);
+    }
+    return x->pair != y->pair ? compare(x->pair, y->pair) : compare(x->device, y->device);
+}
+
+/* A call that is lost after its route point gets a record under a new leg number, so only the
+ * ICRCallKey identifies a leg there. */
+static struct mark mark_of(const struct history *h, uint32_t pair, struct device_id device,
+                           int64_t key)
+{
+    struct device_info info;
+    if (topology_device_place(h->topology, device, &info) && info.kind == DEVICE_KIND_ROUTE_POINT) {
+        key = tcd_key(tcd_key_call(key), 0, 0);
+    }
+    return (struct mark){.pair = pair, .device = device.v, .key = key};
+}
+
+static struct mark mark_of_event(const struct history *h, const struct event *e)
+{
+    const uint32_t pair = topology_proc_of(h->topology, e->proc)->pair;
+    struct mark mark = mark_of(h, pair, e->device, e->value);
+    mark.event = e;
+    return mark;
+}
+
+static struct mark mark_of_row(const struct history *h, const struct history_row *row)
+{
+    return mark_of(h, row->pair, topology_number(h->topology, row->instrument), row->key);
+}
+
+/* The place of the first mark that is not before `wanted`. */
+static size_t place_of(const struct marks *marks, const struct mark *wanted)
+{
+    size_t low = 0;
+    size_t high = marks->n;
+    while (low < high) {
+        const size_t middle = low + (high - low) / 2;
+        if (by_leg(&marks->at[middle], wanted) < 0) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
+static void collect(const struct history *h, struct marks *ret_opened, struct marks *ret_closed)
+{
+    const size_t rows_n = max(h->rows_all_n, h->rows_n);
+    size_t most = 1;
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        most += e->kind == EVENT_LEG_TRACKED || e->kind == EVENT_LEG_PASSED ||
+                e->kind == EVENT_TCD_WRITTEN;
+    }
+
+    *ret_opened = (struct marks){.at = memory_new(most, sizeof(struct mark))};
+    *ret_closed = (struct marks){.at = memory_new(most + rows_n, sizeof(struct mark))};
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        const bool closes = e->kind == EVENT_LEG_PASSED || e->kind == EVENT_TCD_WRITTEN;
+        if ((closes || e->kind == EVENT_LEG_TRACKED) && history_kind(h, e->proc) == PROC_PG) {
+            struct marks *marks = closes ? ret_closed : ret_opened;
+            marks->at[marks->n++] = mark_of_event(h, e);
+        }
+    }
+    for (size_t i = 0; i < rows_n; i++) {
+        ret_closed->at[ret_closed->n++] = mark_of_row(h, &h->rows[i]);
+    }
+
+    qsort(ret_opened->at, ret_opened->n, sizeof(struct mark), by_leg);
+    qsort(ret_closed->at, ret_closed->n, sizeof(struct mark), by_leg);
+}
+
+/* ---- Records that are owed ---- */
+
+/* A call may come to one route point twice, so what its side logged earlier does not count. */
+static bool is_closed(const struct marks *closed, const struct mark *leg)
+{
+    for (size_t i = place_of(closed, leg); i < closed->n && by_leg(&closed->at[i], leg) == 0; i++) {
+        const struct event *e = closed->at[i].event;
+        if (e == NULL || e > leg->event || !proc_id_eq(e->proc, leg->event->proc)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static size_t index_of(const struct history *h, const struct event *e)
+{
+    return (size_t)(e - h->events);
+}
+
+/* The first outage after `at` in which the process lost its memory; or NULL. */
+static const struct history_outage *death_after(const struct history *h, struct proc_id proc,
+                                                int64_t at)
+{
+    for (HISTORY_OUTAGES(i, h, at, HISTORY_FOREVER)) {
+        const struct history_outage *o = &h->outages[i];
+        if (proc_id_eq(o->proc, proc) && !history_silences(o) && o->until > at) {
+            return o;
+        }
+    }
+    return NULL;
+}
+
+/* When a fleet or a node last logged that the leg had ended; FOREVER if it may be up. */
+static int64_t ended_us(const struct history *h, const struct event *tracked)
+{
+    const struct history_leg *leg = history_leg(h, tracked->device, tracked->call, HISTORY_FOREVER);
+    const struct call_id call = leg != NULL ? leg->call : tracked->call;
+    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
+    int64_t at = HISTORY_FOREVER;
+
+    for (uint32_t i = 0; i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (!call_id_eq(e->call, call) || !device_id_eq(e->device, tracked->device)) {
+            continue;
+        }
+
+        if (e->kind == EVENT_CALL_END) {
+            at = max(e->at.us, tracked->at.us);
+        } else if (e->kind == EVENT_CALL_BEGIN || e->kind == EVENT_CALL_STATE) {
+            at = HISTORY_FOREVER;
+        }
+    }
+    return at;
+}
+
+/* Whether the side had the agent at this phone out of calls and wrap-up at some time after it began
+ * to track the leg, and before the event `end`. It then holds no leg of that phone. */
+static bool agent_was_free(const struct history *h, const struct event *tracked, size_t end)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_device, tracked->device.v);
+    bool busy = false;
+
+    for (uint32_t i = key_index_before(row, index_of(h, tracked)); i < row.n && row.at[i] < end;
+         i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind != EVENT_AGENT_STATE || !proc_id_eq(e->proc, tracked->proc) ||
+            !device_id_eq(e->device, tracked->device)) {
+            continue;
+        }
+
+        const enum agent_state state = event_agent_state_state(e);
+        const bool free = state == AGENT_STATE_READY || state == AGENT_STATE_NOT_READY;
+        if (free && busy && e->at.us < h->events[end - 1].at.us) {
+            return true;
+        }
+        busy = busy || (!free && state != AGENT_STATE_LOGGED_OFF && state != AGENT_STATE_LOGGED_ON);
+    }
+    return false;
+}
+
+static bool is_in_wrapup(const struct history *h, const struct event *tracked, size_t end)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_device, tracked->device.v);
+
+    for (uint32_t i = key_index_before(row, end); i > 0; i--) {
+        const struct event *e = &h->events[row.at[i - 1]];
+        if (e->kind == EVENT_AGENT_STATE && proc_id_eq(e->proc, tracked->proc) &&
+            device_id_eq(e->device, tracked->device)) {
+            const enum agent_state state = event_agent_state_state(e);
+            return state != AGENT_STATE_READY && state != AGENT_STATE_NOT_READY &&
+                   state != AGENT_STATE_LOGGED_OFF;
+        }
+    }
+    return false;
+}
+
+/* Whether the side must have heard of the leg's end by `until`: the way to it was sound for long
+ * enough after that end. */
+static bool heard_the_end(const struct history *h, const struct event *tracked, int64_t until)
+{
+    const int64_t ended = ended_us(h, tracked);
+    const int64_t wait_us = h->topology->timers.reserve_timeout.us + LEDGER_DELIVERY_US;
+    if (ended == HISTORY_FOREVER || ended + wait_us > until) {
+        return false;
+    }
+
+    const struct proc_id way[] = {history_owner(h, tracked->device, tracked->at.us),
+                                  topology_proc_of(h->topology, tracked->proc)->ctimanager_node,
+                                  call_id_owner(tracked->call), tracked->proc};
+    bool sound_then = true;
+    bool sound_now = true;
+    for (size_t i = 0; i < sizeof way / sizeof way[0]; i++) {
+        sound_then = sound_then && history_healthy(h, way[i], ended, ended + wait_us);
+        sound_now = sound_now && history_healthy(h, way[i], until - wait_us, until);
+    }
+    return sound_then || sound_now;
+}
+
+/* Whether the side itself had to write the record by `until`, at which it still ran. */
+static bool was_due(const struct history *h, const struct event *tracked, int64_t until)
+{
+    const size_t end = history_from(h, until + 1);
+    const struct event *standby =
+        history_next(h, EVENT_PG_STANDBY, tracked->proc, index_of(h, tracked));
+    const bool drained = tracked->at.us < h->delivered_us && h->delivered_us <= until;
+
+    if ((standby != NULL && index_of(h, standby) < end) || agent_was_free(h, tracked, end)) {
+        return true;
+    }
+    return !is_in_wrapup(h, tracked, end) && (drained || heard_the_end(h, tracked, until));
+}
+
+static struct proc_id other_side(const struct history *h, struct proc_id side)
+{
+    const uint32_t pair = topology_proc_of(h->topology, side)->pair;
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        if (history_kind(h, id) == PROC_PG && topology_proc_of(h->topology, id)->pair == pair &&
+            !proc_id_eq(id, side)) {
+            return id;
+        }
+    }
+    return (struct proc_id){0};
+}
+
+/* Whether the standby logged anything in `first..end - 1` that voids its copy. */
+static bool lost_copy(const struct history *h, struct proc_id side, size_t first, size_t end)
+{
+    static const enum event_kind kinds[] = {EVENT_PROCESS_START, EVENT_PG_STANDBY, EVENT_LINK_DOWN};
+
+    for (size_t k = 0; k < sizeof kinds / sizeof kinds[0]; k++) {
+        for (const struct event *e = history_next(h, kinds[k], side, first);
+             e != NULL && index_of(h, e) < end;
+             e = history_next(h, kinds[k], side, index_of(h, e) + 1)) {
+            if (e->kind != EVENT_LINK_DOWN || strcmp(e->text, "private") == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* Whether the other side had a copy of the leg when the tracking side died, and lived until it had
+ * taken over, or had a new copy. By then it has written the records of the dead side. */
+static bool peer_owes(const struct history *h, const struct event *tracked, int64_t died)
+{
+    const struct proc_id peer = other_side(h, tracked->proc);
+    const size_t death = history_from(h, died);
+    const struct event *synced = history_last(h, EVENT_PG_SYNCED, peer, death);
+    const struct event *resigned =
+        history_last(h, EVENT_PG_STANDBY, tracked->proc, index_of(h, tracked));
+    const struct event *active = history_next(h, EVENT_PG_ACTIVE, peer, death);
+    const struct event *again = history_next(h, EVENT_PG_SYNCED, peer, death);
+    if (active == NULL || (again != NULL && again < active)) {
+        active = again;
+    }
+
+    if (synced == NULL || active == NULL || (resigned != NULL && resigned > synced) ||
+        lost_copy(h, peer, index_of(h, synced), death)) {
+        return false;
+    }
+
+    const int64_t copy_us = h->exact ? COPY_EXACT_US : COPY_US;
+    const int64_t sent = max(tracked->at.us, synced->at.us) - expect_detection_us(h);
+    return tracked->at.us + copy_us < died && !history_troubled(h, tracked->proc, sent, died - 1) &&
+           !history_troubled(h, peer, synced->at.us, active->at.us) &&
+           !history_troubled(h, peer, sent, active->at.us);
+}
+
+/* A killed process loses the events of its last moment, so a route point's leg may have passed on
+ * unseen. */
+static bool may_have_passed(const struct history *h, const struct event *tracked)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_call, tracked->call.v);
+
+    for (uint32_t i = 0; i < row.n && !h->exact; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL &&
+            call_id_eq(e->call, tracked->call) && !device_id_eq(e->device, tracked->device)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_owed(const struct history *h, const struct event *tracked)
+{
+    const struct history_outage *death = death_after(h, tracked->proc, tracked->at.us);
+    if (death == NULL) {
+        return was_due(h, tracked, h->end_us);
+    }
+
+    /* The events of a side's last moment may be lost, its EVENT_TCD_WRITTEN too. */
+    const int64_t logged = death->from - (h->exact ? 0 : COPY_US);
+    if (was_due(h, tracked, logged)) {
+        return true;
+    }
+    return peer_owes(h, tracked, death->from) && !may_have_passed(h, tracked);
+}
+
+/* ---- Records that nobody owed ---- */
+
+/* Whether a side logged the legs that it tracked in the activation that gave out this key. */
+static bool logs_legs(const struct marks *opened, const struct mark *row)
+{
+    const int64_t epoch = row->key >> KEY_EPOCH_SHIFT;
+    const struct mark first = {.key = epoch << KEY_EPOCH_SHIFT};
+
+    for (size_t i = place_of(opened, &first);
+         i < opened->n && opened->at[i].key >> KEY_EPOCH_SHIFT == epoch; i++) {
+        if (opened->at[i].pair == row->pair) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a side of the pair died while the row's leg was up, and may have lost its last events. */
+static bool may_be_unlogged(const struct history *h, const struct history_row *row)
+{
+    const int64_t lasted_us = ((int64_t)row->duration_s + row->work_s) * 1000000;
+    const int64_t from = row->at_us - lasted_us - expect_detection_us(h);
+    if (history_is_trimmed(h, from)) {
+        return true;
+    }
+
+    for (HISTORY_OUTAGES(i, h, from, row->at_us)) {
+        const struct history_outage *o = &h->outages[i];
+        if (!h->exact && history_kind(h, o->proc) == PROC_PG && !history_silences(o) &&
+            topology_proc_of(h->topology, o->proc)->pair == row->pair) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_unowed(const struct history *h, const struct marks *opened,
+                      const struct history_row *row)
+{
+    const struct mark mark = mark_of_row(h, row);
+    const size_t place = place_of(opened, &mark);
+    if (place < opened->n && by_leg(&opened->at[place], &mark) == 0) {
+        return false;
+    }
+    return (h->exact || logs_legs(opened, &mark)) && !may_be_unlogged(h, row);
+}
+
+void tracked_find(const struct history *h, struct tracked *ret_tracked)
+{
+    struct tracked *t = ret_tracked;
+    struct marks opened, closed;
+    collect(h, &opened, &closed);
+    *t = (struct tracked){.unwritten = memory_new(opened.n + 1, sizeof t->unwritten[0]),
+                          .unowed = memory_new(h->rows_n + 1, sizeof t->unowed[0])};
+
+    for (const struct mark *leg = opened.at; leg < opened.at + opened.n; leg++) {
+        if (history_covers(h, leg->event->at.us) && !is_closed(&closed, leg) &&
+            is_owed(h, leg->event)) {
+            t->unwritten[t->unwritten_n++] = leg->event;
+        }
+    }
+    for (size_t i = 0; i < h->rows_n; i++) {
+        t->unowed[i] = is_unowed(h, &opened, &h->rows[i]);
+    }
+
+    free(opened.at);
+    free(closed.at);
+}
+
+void tracked_free(struct tracked *tracked)
+{
+    free(tracked->unwritten);
+    free(tracked->unowed);
+    *tracked = (struct tracked){.unwritten = NULL};
+}

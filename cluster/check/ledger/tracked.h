@@ -1,0 +1,24 @@
+/* tracked: compares the legs that the PG sides tracked with the call records that they wrote.
+ *
+ * The active side logs each leg that it begins to track, with the key of its record. From then on
+ * the pair owes that record, whatever happens to other processes. Only the death of this side
+ * excuses it, and only if the other side cannot have had a copy. The reverse holds too: a record
+ * that no side ever owed is one too many.
+ *
+ * Release 1.0 did not log these events, so nothing is known of its sides. */
+#ifndef CLUSTER_CHECK_LEDGER_TRACKED_H
+#define CLUSTER_CHECK_LEDGER_TRACKED_H
+
+#include "cluster/check/history/history.h"
+
+struct tracked {
+    const struct event **unwritten; /* the EVENT_LEG_TRACKED of each record that is still owed */
+    size_t unwritten_n;
+    bool *unowed; /* by row: no side tracked its leg */
+};
+
+/* Free with tracked_free. The record databases must have been read. */
+void tracked_find(const struct history *h, struct tracked *ret_tracked);
+void tracked_free(struct tracked *tracked);
+
+#endif
