@@ -1,0 +1,328 @@
+/* Damage to call records, and to what CTI clients are sent. */
+#include "tests/unit/control/damage.h"
+
+#include "cluster/check/history/sip_history.h"
+#include "cluster/check/invariant/client_facts.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#define S INT64_C(1000000)
+
+#define NEW_KEYS INT64_C(500000) /* more than any test run gives out */
+
+/* Cisco's message types. */
+enum { CONNECTION_CLEARED = 14, BEGIN_CALL = 23, AGENT_EVENT = 30 };
+
+/* The first row that the event is about; or NULL, if it was replaced. */
+static const struct history_row *row_of(const struct history *h, const struct event *stored)
+{
+    for (const struct history_row *row = h->rows; row < h->rows + h->rows_n; row++) {
+        if (row->key == stored->value && row->recovery_key == stored->value2 &&
+            (!proc_id_some(row->logger) || proc_id_eq(row->logger, stored->proc))) {
+            return row;
+        }
+    }
+    return NULL;
+}
+
+static bool is_same_record(const struct history_row *a, const struct history_row *b)
+{
+    return a->key == b->key && a->pair == b->pair;
+}
+
+/* Two pairs give out the same keys, but to legs at different devices. */
+static bool is_about(const struct history *h, const struct event *e, enum event_kind kind,
+                     const struct history_row *row)
+{
+    return e->kind == kind && e->value == row->key &&
+           device_id_eq(e->device, topology_number(h->topology, row->instrument));
+}
+
+static void drop_events(struct damaged *d, enum event_kind kind, const struct history_row *row)
+{
+    const struct history *h = d->sound;
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        if (is_about(h, e, kind, row)) {
+            damaged_drop(d, e);
+        }
+    }
+}
+
+static void seal(struct history_row *row)
+{
+    snprintf(row->hash, sizeof row->hash, "%016" PRIx64, history_row_sum(row));
+}
+
+/* -- TCD-1. -- */
+
+static bool never_stored(struct damaged *d, const struct event *stored)
+{
+    const struct history *h = d->sound;
+    const struct history_row *row = row_of(h, stored);
+    if (row == NULL) {
+        return false;
+    }
+
+    for (size_t i = 0; i < h->rows_n; i++) {
+        if (is_same_record(&h->rows[i], row)) {
+            damaged_drop_row(d, i);
+        }
+    }
+    drop_events(d, EVENT_TCD_STORED, row);
+    drop_events(d, EVENT_TCD_DUPLICATE, row);
+    return true;
+}
+
+static bool never_written(struct damaged *d, const struct event *stored)
+{
+    if (!never_stored(d, stored)) {
+        return false;
+    }
+    drop_events(d, EVENT_TCD_WRITTEN, row_of(d->sound, stored));
+    return true;
+}
+
+/* A side that was active, with a sound way to the phone, for a second of the leg must see it. */
+static bool never_seen(struct damaged *d, const struct event *tracked)
+{
+    const struct history *h = d->sound;
+    const struct history_leg *leg = history_leg(h, tracked->device, tracked->call, tracked->at.us);
+    const struct proc_id manager = topology_proc_of(h->topology, tracked->proc)->ctimanager_node;
+    const int64_t until = tracked->at.us + S;
+    if (leg == NULL || leg->end_us < until || leg->open ||
+        tracked->device.v > h->topology->phones_n ||
+        history_disturbed(h, tracked->proc, leg->begin_us, leg->end_us + 10 * S) ||
+        history_disturbed(h, manager, leg->begin_us, until) ||
+        history_disturbed(h, history_server(h, leg->device, leg->begin_us), leg->begin_us, until)) {
+        return false;
+    }
+
+    const struct event *stored = damage_next(h, tracked, tracked->device, EVENT_TCD_STORED);
+    while (stored != NULL && stored->value != tracked->value) {
+        stored = damage_next(h, stored, tracked->device, EVENT_TCD_STORED);
+    }
+    if (stored == NULL || !never_written(d, stored)) {
+        return false;
+    }
+    damaged_drop(d, tracked);
+    return true;
+}
+
+/* Write and store the record again under another key, `later_us` after it. */
+static bool write_again(struct damaged *d, const struct event *stored, int64_t key,
+                        int64_t later_us)
+{
+    const struct history *h = d->sound;
+    const struct history_row *row = row_of(h, stored);
+    if (row == NULL) {
+        return false;
+    }
+
+    char hash[EVENT_TEXT_LEN] = "";
+    for (const struct history_row *r = h->rows; r < h->rows + h->rows_n; r++) {
+        if (is_same_record(r, row)) {
+            struct history_row *again = damaged_add_row(d, r);
+            again->key = key;
+            again->recovery_key += NEW_KEYS;
+            again->at_us += later_us;
+            seal(again);
+            snprintf(hash, sizeof hash, "%s", again->hash);
+        }
+    }
+
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        const bool stores = is_about(h, e, EVENT_TCD_STORED, row) && e->value2 == row->recovery_key;
+        if (stores || is_about(h, e, EVENT_TCD_WRITTEN, row)) {
+            struct event *again = damaged_add(d, e->kind, e->proc, e->at.us);
+            *again = *e;
+            again->at.us += later_us;
+            again->value = key;
+            if (stores) {
+                again->value2 += NEW_KEYS;
+                snprintf(again->text, sizeof again->text, "%s", hash);
+            }
+        }
+    }
+    return true;
+}
+
+static bool written_twice(struct damaged *d, const struct event *stored)
+{
+    return write_again(d, stored, stored->value + tcd_key(0, 64, 0), 0);
+}
+
+static bool written_later_again(struct damaged *d, const struct event *stored)
+{
+    const int64_t later_us = rand_between(d->rand, S / 100, S);
+    return stored->at.us + later_us < d->sound->end_us &&
+           write_again(d, stored, stored->value + tcd_key(NEW_KEYS, 0, 0), later_us);
+}
+
+static bool falsified(struct damaged *d, const struct event *stored)
+{
+    const struct history *h = d->sound;
+    const struct history_row *row = row_of(h, stored);
+    if (row == NULL) {
+        return false;
+    }
+
+    for (size_t i = 0; i < h->rows_n; i++) {
+        if (is_same_record(&h->rows[i], row)) {
+            d->rows[i].disposition += 100;
+            seal(&d->rows[i]);
+        }
+    }
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        if (is_about(h, e, EVENT_TCD_STORED, row) && e->value2 == row->recovery_key) {
+            snprintf(damaged_event(d, e)->text, EVENT_TEXT_LEN, "%s", d->rows[row - h->rows].hash);
+        }
+    }
+    return true;
+}
+
+/* -- TCD-2 and TCD-3. -- */
+
+static bool amended(struct damaged *d, const struct event *stored)
+{
+    const struct history_row *row = row_of(d->sound, stored);
+    if (row == NULL) {
+        return false;
+    }
+
+    struct history_row *copy = &d->rows[row - d->sound->rows];
+    copy->talk_s++;
+    seal(copy);
+    return true;
+}
+
+static bool vanishes(struct damaged *d, const struct event *stored)
+{
+    const struct history_row *row = row_of(d->sound, stored);
+    if (row == NULL) {
+        return false;
+    }
+    damaged_drop_row(d, (size_t)(row - d->sound->rows));
+    return true;
+}
+
+static bool one_logger_lacks(struct damaged *d, const struct event *stored)
+{
+    if (!proc_id_some(damaged_any(d, PROC_ICM, stored->proc)) || !vanishes(d, stored)) {
+        return false;
+    }
+    damaged_drop(d, stored);
+    return true;
+}
+
+static bool loggers_differ(struct damaged *d, const struct event *stored)
+{
+    if (!proc_id_some(damaged_any(d, PROC_ICM, stored->proc)) || !amended(d, stored)) {
+        return false;
+    }
+
+    const struct history_row *row = &d->rows[row_of(d->sound, stored) - d->sound->rows];
+    snprintf(damaged_event(d, stored)->text, EVENT_TEXT_LEN, "%s", row->hash);
+    return true;
+}
+
+/* -- CLI-1. -- */
+
+static bool is_to_same_client(const struct event *a, const struct event *b)
+{
+    return a->kind == EVENT_CLIENT_SENT && a->value == b->value && a->value2 == b->value2 &&
+           proc_id_eq(a->proc, b->proc);
+}
+
+/* Whether the client is sent the same news of this call or phone once more, within a second. */
+static bool is_repeated(const struct history *h, const struct event *sent)
+{
+    for (const struct event *e = &h->events[history_from(h, sent->at.us - S)];
+         e < h->events + h->events_n && e->at.us < sent->at.us + S; e++) {
+        const bool same =
+            sent->value2 == AGENT_EVENT
+                ? device_id_eq(e->device, sent->device) && e->epoch == sent->epoch
+                : call_id_eq(e->call, sent->call) &&
+                      (sent->value2 == BEGIN_CALL || device_id_eq(e->device, sent->device));
+        if (e != sent && is_to_same_client(e, sent) && same) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool withhold(struct damaged *d, const struct event *sent, int64_t type)
+{
+    struct agent_info agent;
+    if (sent->value2 != type || is_repeated(d->sound, sent) ||
+        (type == CONNECTION_CLEARED &&
+         !topology_agent_by_device(d->sound->topology, sent->device, &agent))) {
+        return false;
+    }
+    damaged_drop(d, sent);
+    return true;
+}
+
+static bool state_withheld(struct damaged *d, const struct event *sent)
+{
+    return withhold(d, sent, AGENT_EVENT);
+}
+
+static bool call_withheld(struct damaged *d, const struct event *sent)
+{
+    return withhold(d, sent, BEGIN_CALL);
+}
+
+static bool end_withheld(struct damaged *d, const struct event *sent)
+{
+    return withhold(d, sent, CONNECTION_CLEARED);
+}
+
+static bool false_state(struct damaged *d, const struct event *sent)
+{
+    if (sent->value2 != AGENT_EVENT) {
+        return false;
+    }
+
+    const uint32_t step = 1 + (uint32_t)rand_below(d->rand, CLIENT_FACTS_STATES - 1);
+    damaged_event(d, sent)->epoch = (sent->epoch + step) % CLIENT_FACTS_STATES;
+    return true;
+}
+
+static bool false_variables(struct damaged *d, const struct event *sent)
+{
+    if (sent->value2 != BEGIN_CALL) {
+        return false;
+    }
+    damaged_event(d, sent)->epoch++;
+    return true;
+}
+
+const struct damage damage_records[] = {
+    {"TCD-1", "a record is written and never stored", EVENT_TCD_STORED, never_stored,
+     "the writer died before its outbox was surely on disk"},
+    {"TCD-1", "a record is never written", EVENT_TCD_STORED, never_written,
+     "the side that tracked the leg died, and the other may have had no copy"},
+    {"TCD-1", "a side misses a leg", EVENT_LEG_TRACKED, never_seen,
+     "a fault near the leg may have hidden it from the side"},
+    {"TCD-1", "a record is written twice", EVENT_TCD_STORED, written_twice, NULL},
+    {"TCD-1", "a record is written again as a new call", EVENT_TCD_STORED, written_later_again,
+     "a side died during the leg, and may have lost the event that it tracked it"},
+    {"TCD-1", "a record changes on its way", EVENT_TCD_STORED, falsified,
+     "a side died then, and may have written another record without an event"},
+    {"TCD-2", "a stored record is amended", EVENT_TCD_STORED, amended, NULL},
+    {"TCD-2", "a stored record vanishes", EVENT_TCD_STORED, vanishes, NULL},
+    {"TCD-3", "one logger lacks a record", EVENT_TCD_STORED, one_logger_lacks, NULL},
+    {"TCD-3", "the loggers store different records", EVENT_TCD_STORED, loggers_differ, NULL},
+    {"CLI-1", "an agent's state is not sent", EVENT_CLIENT_SENT, state_withheld,
+     "the session ended at that moment"},
+    {"CLI-1", "a false state is sent", EVENT_CLIENT_SENT, false_state,
+     "the side had the agent in that state at about that time"},
+    {"CLI-1", "the begin of a call is not sent", EVENT_CLIENT_SENT, call_withheld,
+     "the session began during the call"},
+    {"CLI-1", "the end of a call is not sent", EVENT_CLIENT_SENT, end_withheld,
+     "the session began during the call, or a failure cut it"},
+    {"CLI-1", "false variables are sent", EVENT_CLIENT_SENT, false_variables,
+     "a PG switch may have lost the variables of the call"},
+    {0},
+};

@@ -1,0 +1,325 @@
+/* How much do the judges catch? Simulated runs that pass are damaged in one place (damage.h) and
+ * judged again. Half of the runs are judged with the slack of real clocks, half of the damage is
+ * done during a fault, and some runs are trimmed before or after it.
+ *
+ * REHOME_DAMAGE_SEEDS=A..B plays other seeds; `./check --long damage` plays many. */
+#include "tests/unit/control/damage.h"
+#include "tests/unit/control/drawn_run.h"
+
+#include "cluster/control/chaos/chaos_draw.h"
+#include "cluster/control/runner/scenario_phases.h"
+#include "cluster/control/runner/scenario_sim.h"
+#include "cluster/control/scenario/scenario_file.h"
+#include "cluster/recording/carried.h"
+#include "cluster/recording/judged.h"
+#include "cluster/recording/save.h"
+#include "cluster/recording/trimmed_findings.h"
+#include "cluster/sim/sim_world.h"
+#include "node/base/memory.h"
+
+#include "tests/unit/unit.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define KINDS_MAX   80
+#define WALL_US     INT64_C(1700000000000000)
+#define BEGAN_US    1
+#define TRIM_ONE_IN 3   /* of the damage to runs that are long enough */
+#define MISSES_IN   100 /* one may be missed in this many */
+#define CUTS_EVERY  4   /* seeds */
+#define CUTS_TIMES  4   /* how much more often that rare run is damaged */
+#define UNEXPLAINED "NO REASON IS KNOWN"
+
+struct tally {
+    uint64_t tried, in_fault, trimmed;
+    struct cases misses; /* by reason */
+};
+
+struct measurement {
+    struct tally kinds[KINDS_MAX];
+    struct rand_state rand;
+    char run[64]; /* the run in hand, for messages */
+};
+
+/* -- Judging. -- */
+
+static struct check_result result_of(const struct check_result *results, size_t n, const char *id)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (strcmp(results[i].id, id) == 0) {
+            return results[i];
+        }
+    }
+    return (struct check_result){.verdict = VERDICT_DOES_NOT_APPLY};
+}
+
+static struct check_result judge_whole(const struct history *h, const char *id)
+{
+    static struct check_result results[CHECK_RESULTS_MAX];
+    enum verdict verdict = VERDICT_INCONCLUSIVE;
+    return result_of(results, check_run(h, NULL, 0, results, &verdict), id);
+}
+
+/* A run file with what a cluster's files would hold after the cut of `t`, up to a moment. */
+static struct runfile *part_of(const struct history *h, const struct trimmed *t, int64_t until_us)
+{
+    struct runfile *r = NULL;
+    struct history rows = {
+        .topology = h->topology, .rows = h->rows, .rows_n = h->rows_n, .exact = h->exact};
+    assert_int_equal(runfile_open(":memory:", h->topology, &r), ERR_OK);
+    assert_int_equal(trimmed_keep(r, t), ERR_OK);
+    assert_int_equal(sqlite3_exec(runfile_db(r), "BEGIN", NULL, NULL, NULL), SQLITE_OK);
+
+    for (size_t i = history_from(h, t->cut_us); i < history_from(h, until_us + 1); i++) {
+        struct event e = h->events[i];
+        e.wall_us = e.at.us + WALL_US;
+        assert_true((event_is_fault(&e) && event_fault_is_outside(&e)) ||
+                    runfile_event(r, &e) == ERR_OK);
+    }
+    for (const struct history_leg *leg = h->legs; leg < h->legs + h->legs_n; leg++) {
+        assert_true(leg->end_us < t->cut_us || runfile_leg(r, leg) == ERR_OK);
+    }
+
+    const struct runfile_scenario drained = {.delivered_us = h->delivered_us};
+    assert_int_equal(save_part(r, &rows, WALL_US), ERR_OK);
+    assert_int_equal(runfile_rehearsal_keep(r, &drained), ERR_OK);
+    assert_int_equal(sqlite3_exec(runfile_db(r), "COMMIT", NULL, NULL, NULL), SQLITE_OK);
+    assert_int_equal(load_begin_at(r, BEGAN_US), ERR_OK);
+    assert_int_equal(load_end_at(r, until_us), ERR_OK);
+    return r;
+}
+
+static void carry(const struct history *h, struct trimmed *t)
+{
+    t->carried = memory_new(h->events_n + 1, sizeof t->carried[0]);
+    for (const struct event *e = h->events; e < h->events + history_from(h, t->cut_us); e++) {
+        if (!event_is_fault(e) || !event_fault_is_outside(e)) {
+            t->carried[t->carried_n] = *e;
+            t->carried[t->carried_n++].wall_us = e->at.us + WALL_US;
+        }
+    }
+    t->carried_n = carried_choose(t->carried, t->carried_n);
+}
+
+static struct check_result judge_trimmed(const struct history *h, int64_t cut_us, const char *id)
+{
+    static struct judged rest;
+    const int64_t margin_us = trimmed_findings_margin_us(h->topology);
+    struct trimmed *t = trimmed_new();
+    bool sure = false;
+    t->began_us = BEGAN_US;
+
+    struct runfile *r = part_of(h, t, cut_us + 2 * margin_us);
+    t->trims = 1;
+    t->cut_us = cut_us;
+    t->cut_wall_us = cut_us + WALL_US;
+    t->judged_us = cut_us + margin_us;
+    carry(h, t);
+    assert_int_equal(load_part_until(r, t->judged_us), ERR_OK);
+    assert_int_equal(trimmed_findings_add(r, h->topology, t, &sure), ERR_OK);
+    runfile_free(&r);
+
+    r = part_of(h, t, h->end_us);
+    assert_int_equal(judged_make(r, h->topology, NULL, &rest), ERR_OK);
+    const struct check_result result = result_of(rest.results, rest.results_n, id);
+    judged_free(&rest);
+    runfile_free(&r);
+    trimmed_free(&t);
+    return result;
+}
+
+/* -- One try. -- */
+
+static uint64_t excused_for(const struct cases *cases, const char *why)
+{
+    for (uint32_t i = 0; i < cases->reasons_n; i++) {
+        if (strcmp(cases->excused[i].why, why) == 0) {
+            return cases->excused[i].n;
+        }
+    }
+    return 0;
+}
+
+/* The excuse that the check gives more often than in the sound run; else the kind's blind spot. */
+static const char *why_missed(const struct damage *kind, const struct check_result *sound,
+                              const struct check_result *damaged)
+{
+    for (uint32_t i = 0; i < damaged->cases.reasons_n; i++) {
+        const struct cases_excused *one = &damaged->cases.excused[i];
+        if (one->n > excused_for(&sound->cases, one->why)) {
+            return one->why;
+        }
+    }
+    return kind->blind_spot != NULL ? kind->blind_spot : UNEXPLAINED;
+}
+
+/* A random moment for a trim; 0: the run is not trimmed this time. */
+static int64_t draw_cut(struct measurement *m, const struct history *h)
+{
+    const int64_t last_us = h->end_us - 2 * trimmed_findings_margin_us(h->topology);
+    if (last_us <= h->begin_us + 1 || rand_below(&m->rand, TRIM_ONE_IN) != 0) {
+        return 0;
+    }
+    return rand_between(&m->rand, h->begin_us + 1, last_us);
+}
+
+static void try_damage(struct measurement *m, const struct history *sound, size_t nth,
+                       const struct check_result *before, bool in_fault)
+{
+    const struct damage *kind = damage_kind(nth);
+    struct tally *tally = &m->kinds[nth];
+    struct damaged d;
+    const struct event *site = damage_make(kind, sound, in_fault, &m->rand, &d);
+    if (site == NULL) {
+        damaged_free(&d);
+        return;
+    }
+
+    const int64_t cut_us = draw_cut(m, &d.history);
+    struct check_result after = judge_whole(&d.history, kind->check);
+    const char *why = after.verdict != VERDICT_FAIL ? why_missed(kind, before, &after) : NULL;
+    if (why == NULL && cut_us != 0 &&
+        judge_trimmed(&d.history, cut_us, kind->check).verdict != VERDICT_FAIL) {
+        why = "the evidence lay on both sides of a trim";
+    }
+
+    tally->tried++;
+    tally->in_fault += in_fault;
+    tally->trimmed += cut_us != 0;
+    if (why != NULL) {
+        cases_excuse(&tally->misses, 1, why);
+        print_message("missed: %s: %s; %s, %s of %s, device %u, at %.6f s, cut at %.6f s: %s\n",
+                      kind->check, kind->name, m->run, event_word(site->kind),
+                      topology_name(sound->topology, site->proc), site->device.v,
+                      (double)site->at.us / 1e6, (double)cut_us / 1e6, why);
+    }
+    damaged_free(&d);
+}
+
+/* -- The runs. -- */
+
+static void damage_history(struct measurement *m, const struct history *h, unsigned times)
+{
+    static struct check_result sound[CHECK_RESULTS_MAX];
+    enum verdict verdict = VERDICT_INCONCLUSIVE;
+    const size_t n = check_run(h, NULL, 0, sound, &verdict);
+    for (size_t i = 0; i < n; i++) {
+        if (sound[i].verdict == VERDICT_FAIL) {
+            fail_msg("%s is not sound: %s: %s", m->run, sound[i].id, sound[i].observed);
+        }
+    }
+
+    for (size_t nth = 0; damage_kind(nth) != NULL; nth++) {
+        const struct check_result before = result_of(sound, n, damage_kind(nth)->check);
+        assert_true(nth < KINDS_MAX);
+        for (unsigned i = 0; i < 2 * times && before.verdict != VERDICT_DOES_NOT_APPLY; i++) {
+            try_damage(m, h, nth, &before, i % 2 == 0);
+        }
+    }
+}
+
+/* Frees `s`. */
+static void damage_scenario(struct measurement *m, struct scenario *s, uint64_t seed, bool exact,
+                            unsigned times)
+{
+    const struct scenario_sim_options options = {
+        .scenario = s, .trigger = s->triggers, .seed = seed, .quiet = true};
+    struct scenario_sim *sim = NULL;
+    struct history h;
+    struct history_row *rows = NULL;
+    assert_int_equal(scenario_sim_open(&options, &sim), OUTCOME_DONE);
+
+    sim_world_finish(scenario_sim_world(sim));
+    sim_world_history(scenario_sim_world(sim), &h, &rows);
+    h.delivered_us = scenario_sim_phases(sim)->delivered_us;
+    h.exact = exact;
+    history_prepare(&h);
+    damage_history(m, &h, times);
+
+    history_free(&h);
+    free(rows);
+    scenario_sim_close(&sim);
+    scenario_file_free(&s);
+}
+
+static void damage_seed(struct measurement *m, uint64_t seed)
+{
+    static const char *const flavours[] = {"plain", "cti", "sip", "islands"};
+    const bool is_long = seed % 2 == 0;
+    const bool exact = seed / 2 % 2 == 0;
+    m->rand.v = seed;
+
+    for (enum flavour f = PLAIN; f <= ISLANDS; f++) {
+        const uint64_t own = 4 * seed + f;
+        struct scenario *s = is_long ? drawn_run_long(own, f, CHAOS_DRAW_SEED_KINDS)
+                                     : drawn_run(own, f, CHAOS_DRAW_SEED_KINDS);
+        snprintf(m->run, sizeof m->run, "%s seed %llu%s%s", flavours[f], (unsigned long long)own,
+                 is_long ? " made long" : "", exact ? "" : " with slack");
+        damage_scenario(m, s, own, exact, 1);
+    }
+
+    if (seed % CUTS_EVERY == 1) {
+        struct scenario *s = NULL;
+        assert_int_equal(scenario_file_load("tests/unit/control/damage_cuts.yaml", stderr, &s),
+                         ERR_OK);
+        snprintf(m->run, sizeof m->run, "damage_cuts.yaml seed %llu", (unsigned long long)seed);
+        damage_scenario(m, s, seed, seed / CUTS_EVERY % 2 == 0, CUTS_TIMES);
+    }
+}
+
+/* Print the kind's row, and return whether it meets the target. In a short run, that allows one
+ * miss. */
+static bool report(const struct damage *kind, const struct tally *t)
+{
+    const uint64_t missed = cases_excused(&t->misses);
+    print_message("%-7s %-52s %5llu of %5llu caught; %llu in a fault, %llu trimmed\n", kind->check,
+                  kind->name, (unsigned long long)(t->tried - missed), (unsigned long long)t->tried,
+                  (unsigned long long)t->in_fault, (unsigned long long)t->trimmed);
+    for (uint32_t i = 0; i < t->misses.reasons_n; i++) {
+        print_message("%13llu missed: %s\n", (unsigned long long)t->misses.excused[i].n,
+                      t->misses.excused[i].why);
+    }
+
+    const bool enough = missed * MISSES_IN <= t->tried || (missed == 1 && t->tried > 1);
+    return t->tried > 0 && enough && excused_for(&t->misses, UNEXPLAINED) == 0;
+}
+
+TEST(test_damage__the_judges_catch_99_of_100_of_each_kind)
+{
+    static struct measurement m;
+    unsigned long long first = 1, last = 4;
+    const char *seeds = getenv("REHOME_DAMAGE_SEEDS");
+    assert_true(seeds == NULL || sscanf(seeds, "%llu..%llu", &first, &last) == 2);
+
+    for (uint64_t seed = first; seed <= last; seed++) {
+        damage_seed(&m, seed);
+    }
+
+    unsigned long long tried = 0, missed = 0;
+    unsigned short_of_target = 0;
+    for (size_t nth = 0; damage_kind(nth) != NULL; nth++) {
+        short_of_target += !report(damage_kind(nth), &m.kinds[nth]);
+        tried += m.kinds[nth].tried;
+        missed += cases_excused(&m.kinds[nth].misses);
+    }
+    print_message("%llu of %llu caught\n", tried - missed, tried);
+    assert_int_equal(short_of_target, 0);
+}
+
+TEST(test_damage__every_invariant_has_a_kind)
+{
+    size_t n = 0;
+    const struct check *checks = check_invariants(&n);
+
+    for (size_t i = 0; i < n; i++) {
+        size_t nth = 0;
+        while (damage_kind(nth) != NULL && strcmp(damage_kind(nth)->check, checks[i].id) != 0) {
+            nth++;
+        }
+        if (damage_kind(nth) == NULL) {
+            fail_msg("nothing damages %s", checks[i].id);
+        }
+    }
+}
