@@ -10,6 +10,7 @@ rehome_library(check FLOOR 4
         history/history_row.c
         history/intervals.c
         history/key_index.c
+        history/margin.c
         history/outages.c
         history/sip_history.c
         history/standstill.c

@@ -6,7 +6,7 @@ endfunction()
 
 room(terminal advice.c columns.c frame.c options.c outcome.c output.c question.c screen.c spreadsheet.c table.c tick.c wrap.c)
 room(host address.c backend.c backend_local.c backend_netns.c backend_ssh.c build_id.c clocks.c delivered.c deploy.c descendants.c
-    disk_budget.c fetch.c fetchers.c loopback.c machines.c out_file.c owner.c page_server.c proc.c proc_local.c proc_remote.c
+    disk_budget.c drift.c fetch.c fetchers.c loopback.c machines.c out_file.c owner.c page_server.c proc.c proc_local.c proc_remote.c
     run_folder.c script.c sip_address.c slowdown.c ssh_path.c state_copy.c user_output.c user_program.c workdir.c)
 room(site assumed.c bundle.c cdr.c cdr_calls.c export_link.c export_tables.c import_answers.c import_assumptions.c
     import_devices.c import_files.c import_names.c import_plan.c import_text.c name_index.c site_export.c topology_new.c
@@ -113,6 +113,7 @@ rehome_test(target USES base SOURCES ${outcome} breaking/target.c terminal/tick.
 set(on_host USES base proto runtime config recording live fault shell PACKAGES jansson SOURCES ${outcome} terminal/tick.c ${host})
 rehome_test(proc ${on_host})
 rehome_test(clocks ${on_host})
+rehome_test(drift USES check runtime recording PACKAGES jansson SOURCES host/drift.c ${outcome} ${PROJECT_SOURCE_DIR}/tests/unit/support/good_run.c)
 rehome_test(backend_ssh ${on_host})
 if(BUILD_TESTING)
     target_link_options(test_backend_ssh PRIVATE -Wl,--wrap=tick_now_us)

@@ -396,6 +396,8 @@ json_t *judged_json(const struct judged *j, const char *run, const char *report)
 
     json_object_set_new(o, "checks", checks_json(j));
     json_object_set_new(o, "span", span_json(&j->run));
+    json_object_set_new(o, "clock_margin_us",
+                        json_integer(history_clock_margin_us(&j->run.history)));
     json_object_set_new(o, "timings", timings_json(&j->timings));
     json_object_set_new(o, "devices", devices_json(j));
     json_object_set_new(o, "agents", agents_json(&j->figures.effects));

@@ -455,6 +455,7 @@ static void prepare_again(struct load *l, size_t events_n, size_t legs_n)
                             .findings = h->findings,
                             .findings_n = h->findings_n};
     memcpy(again.clock_error_us, h->clock_error_us, sizeof again.clock_error_us);
+    memcpy(again.margins, h->margins, sizeof again.margins);
 
     *h = again;
     history_prepare(h);
@@ -626,6 +627,7 @@ enum err load_run(struct runfile *runfile, const struct topology *topology, stru
     for (uint32_t i = 0; i < topology->procs_n; i++) {
         l->history.clock_error_us[i + 1] = run_clock_error(&l->clocks, topology->procs[i].name);
     }
+    memcpy(l->history.margins, l->clocks.margins, sizeof l->history.margins);
     l->limited = l->clocks.here.offset_us != 0;
 
     enum err err = read_run(runfile, topology, l);

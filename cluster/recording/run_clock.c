@@ -10,11 +10,50 @@
 #define KEY_LEN  32
 #define HERE     "clock"
 #define AWAY     "away"
+#define BOOT     "clock"
+#define MARGIN   "margin"
 
-static const char *key_of(uint32_t nth, char ret[KEY_LEN])
+static const char *key_of(const char *what, uint32_t nth, char ret[KEY_LEN])
 {
-    snprintf(ret, KEY_LEN, "clock.%u", nth);
+    snprintf(ret, KEY_LEN, "%s.%u", what, nth);
     return ret;
+}
+
+const char *run_clock_margin_text(const struct margin *m, char ret[RUNFILE_META_LEN])
+{
+    int used = snprintf(ret, RUNFILE_META_LEN, "%" PRId64, m->from_us);
+    int64_t from_us = m->from_us;
+
+    for (uint32_t i = 0; i < m->n && used < RUNFILE_META_LEN; i++) {
+        const struct margin_step *s = &m->steps[i];
+        used += snprintf(ret + used, (size_t)(RUNFILE_META_LEN - used), " %" PRId64 ":%" PRId64,
+                         s->until_us - from_us, s->error_us);
+        from_us = s->until_us;
+    }
+    return ret;
+}
+
+void run_clock_margin_parse(const char *text, struct margin *ret)
+{
+    int used = 0;
+    memset(ret, 0, sizeof *ret);
+    if (sscanf(text, "%17" SCNd64 "%n", &ret->from_us, &used) != 1) {
+        return;
+    }
+
+    /* With 17 digits, the sum of all lengths cannot overflow. */
+    for (int64_t until_us = ret->from_us; ret->n < MARGIN_STEPS_MAX;) {
+        int64_t length_us = 0;
+        int64_t error_us = 0;
+        text += used;
+        if (sscanf(text, "%17" SCNd64 ":%17" SCNd64 "%n", &length_us, &error_us, &used) != 2 ||
+            length_us < 0 || error_us < 0) {
+            return;
+        }
+
+        until_us += length_us;
+        ret->steps[ret->n++] = (struct margin_step){until_us, error_us};
+    }
 }
 
 enum err run_clock_keep(struct runfile *r, const struct run_clocks *clocks)
@@ -36,7 +75,14 @@ enum err run_clock_keep(struct runfile *r, const struct run_clocks *clocks)
         const struct run_clock *c = &clocks->at[i];
         snprintf(text, sizeof text, "%s %" PRId64 " %" PRId64 " %" PRId64 " %u", c->name,
                  c->shift_us, c->wall_shift_us, c->known_to_us, c->samples);
-        err = runfile_meta_set(r, key_of(i, key), text);
+        err = runfile_meta_set(r, key_of(BOOT, i, key), text);
+    }
+
+    for (uint32_t v = 1; v <= PROCS_MAX && err == ERR_OK; v++) {
+        const struct margin *m = &clocks->margins[v];
+        if (m->n > 0) {
+            err = runfile_meta_set(r, key_of(MARGIN, v, key), run_clock_margin_text(m, text));
+        }
     }
     return err;
 }
@@ -71,12 +117,17 @@ void run_clock_read(struct runfile *runfile, struct run_clocks *ret)
     for (uint32_t i = 0; i < RUN_CLOCKS_MAX; i++) {
         struct run_clock c = {.samples = 0};
         _Static_assert(NAME_LEN == 64, "the width below");
-        if (sscanf(runfile_meta(runfile, key_of(i, key), text),
+        if (sscanf(runfile_meta(runfile, key_of(BOOT, i, key), text),
                    "%63s %" SCNd64 " %" SCNd64 " %" SCNd64 " %u", c.name, &c.shift_us,
                    &c.wall_shift_us, &c.known_to_us, &c.samples) != 5) {
             break;
         }
         ret->at[ret->n++] = c;
+    }
+
+    for (uint32_t v = 1; v <= PROCS_MAX && ret->n > 0; v++) {
+        run_clock_margin_parse(runfile_meta(runfile, key_of(MARGIN, v, key), text),
+                               &ret->margins[v]);
     }
 }
 

@@ -23,6 +23,7 @@ struct run_clocks {
     uint64_t away;           /* 1 << proc.v: machines silent at the end, for no known reason */
     uint32_t n;              /* 0: all was recorded on one machine */
     struct run_clock at[RUN_CLOCKS_MAX];
+    struct margin margins[PROCS_MAX + 1]; /* by proc.v */
 };
 
 MUST_CHECK enum err run_clock_keep(struct runfile *runfile, const struct run_clocks *clocks);
@@ -34,5 +35,10 @@ void run_clock_read(struct runfile *runfile, struct run_clocks *ret);
 int64_t run_clock_wall_shift(const struct run_clocks *clocks, const char *name);
 /* How far a machine's converted times may be off at first; 0 for an unknown machine. */
 int64_t run_clock_error(const struct run_clocks *clocks, const char *name);
+
+/* A margin as text: its start, and then the length and the error of each step. */
+const char *run_clock_margin_text(const struct margin *m, char ret[RUNFILE_META_LEN]);
+/* Read that text, as far as it is valid. */
+void run_clock_margin_parse(const char *text, struct margin *ret);
 
 #endif

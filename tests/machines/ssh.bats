@@ -73,6 +73,28 @@ nothing_is_left() {
     nothing_is_left
 }
 
+@test "the clocks are measured again by the page server, or else by the verdict, which gives their margin" {
+    machines_up
+    rehome "${up[@]}" --quiet
+    cluster=$REHOME_HOME/clusters/machines
+    has_points() { jq_true ".points | length >= $2" <"$cluster/ssh/$1.drift"; }
+    eventually 120 has_points sub1 5
+
+    kill -KILL "$(cut -d ' ' -f 1 "$cluster/page.pid")"
+    is_old() { jq_true '.wall_us / 1e6 < now - 15' <"$cluster/ssh/fleet.drift"; }
+    eventually 60 is_old
+    points=$(jq '.points | length' "$cluster/ssh/fleet.drift")
+
+    run --separate-stderr rehome check --json
+    jq -c '.verdict, .clock_margin_us' <<<"$output"
+    has_points fleet $((points + 1))
+    jq_true '.verdict == "pass" and .clock_margin_us > 3000' <<<"$output"
+
+    # The judges have the margin of these measurements, and not that of the first.
+    measured=$(jq -s '[.[].margin | scan(":([0-9]+)")[0] | tonumber] | max' "$cluster"/ssh/*.drift)
+    jq_true ".clock_margin_us <= $measured" <<<"$output"
+}
+
 @test "a kept cluster on machines follows its file" {
     machines_up
     cp "$TOPOLOGY" "$TOPOLOGY.all"

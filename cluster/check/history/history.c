@@ -24,17 +24,29 @@ bool history_covers(const struct history *h, int64_t at)
            (h->part.until_us == 0 || at < h->part.until_us);
 }
 
-/* Two quartz clocks drift apart by at most one part in this many (200 ppm). */
-#define DRIFT_PARTS 5000
-
 int64_t history_clock_error_us(const struct history *h, struct proc_id proc, int64_t at)
 {
     if (proc.v > PROCS_MAX || h->clock_error_us[proc.v] == 0) {
         return 0;
     }
 
+    const struct margin *margin = &h->margins[proc.v];
+    if (margin->n > 0 && at >= margin->from_us) {
+        return margin_at(margin, at);
+    }
+
     const int64_t measured_us = h->part.cut_us != 0 ? h->part.began_us : h->begin_us;
-    return h->clock_error_us[proc.v] + (at - measured_us) / DRIFT_PARTS;
+    return h->clock_error_us[proc.v] + margin_drift_us(at - measured_us);
+}
+
+int64_t history_clock_margin_us(const struct history *h)
+{
+    int64_t margin_us = 0;
+    for (size_t i = history_from(h, h->begin_us); i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        margin_us = max(margin_us, history_clock_error_us(h, e->proc, e->at.us));
+    }
+    return margin_us;
 }
 
 bool history_is_trimmed(const struct history *h, int64_t at)

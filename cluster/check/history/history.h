@@ -8,6 +8,7 @@
 #define CLUSTER_CHECK_HISTORY_HISTORY_H
 
 #include "cluster/check/history/history_index.h"
+#include "cluster/check/history/margin.h"
 
 #include "node/base/err.h"
 #include "node/base/event.h"
@@ -187,6 +188,7 @@ struct history {
     /* By proc.v: the error bound of the process's converted times at the start of the run. 0: the
      * process ran on the machine that recorded. */
     int64_t clock_error_us[PROCS_MAX + 1];
+    struct margin margins[PROCS_MAX + 1]; /* that bound later on, if the clock was measured again */
     struct history_part part;
     const struct check_result *findings; /* what the judges found in earlier parts */
     size_t findings_n;
@@ -225,8 +227,10 @@ bool history_covers(const struct history *h, int64_t at);
 /* The same for a moment of a call. A call that was up at the cut is never covered. */
 bool history_covers_call(const struct history *h, struct call_id call, int64_t at);
 bool history_covers_leg(const struct history *h, const struct history_leg *leg);
-/* How far the process's times may be off at `at`, with the drift since the start. */
+/* How far the process's times may be off at `at`, with the drift since they were measured. */
 int64_t history_clock_error_us(const struct history *h, struct proc_id proc, int64_t at);
+/* The largest such error of any event; 0 on one machine. */
+int64_t history_clock_margin_us(const struct history *h);
 /* Whether `at` is so early that most of its events are gone. */
 bool history_is_trimmed(const struct history *h, int64_t at);
 /* Whether an SRST router made the call. No CallManager, PG or CTI client knows of such a call. */

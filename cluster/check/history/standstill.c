@@ -158,6 +158,14 @@ static void move_legs(const struct history *h, struct history_leg *legs)
     }
 }
 
+static void move_margin(const struct history *h, struct margin *m)
+{
+    m->from_us = moved(h, m->from_us);
+    for (uint32_t i = 0; i < m->n; i++) {
+        m->steps[i].until_us = moved(h, m->steps[i].until_us);
+    }
+}
+
 struct history *standstill_cut(const struct history *h)
 {
     struct history *cut = memory_new(1, sizeof *cut);
@@ -180,6 +188,10 @@ struct history *standstill_cut(const struct history *h)
     cut->rehearsed_us = moved(h, h->rehearsed_us);
     cut->part = (struct history_part){moved(h, h->part.cut_us), moved(h, h->part.from_us),
                                       moved(h, h->part.until_us), moved(h, h->part.began_us)};
+    for (uint32_t v = 1; v <= PROCS_MAX; v++) {
+        move_margin(h, &cut->margins[v]);
+    }
+
     history_prepare(cut);
     return cut;
 }

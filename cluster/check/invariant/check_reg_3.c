@@ -4,7 +4,11 @@
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
+#include <stdio.h>
 #include <stdlib.h>
+
+/* A failover takes about this long, so a wider margin hides the stale reads that it could cause. */
+#define MARGIN_MAX_US INT64_C(1000000)
 
 struct findings {
     uint64_t devices, registrations, lookups, beyond, wrong;
@@ -12,16 +16,44 @@ struct findings {
     struct cases cases;
 };
 
+/* The widest margin at `at`. That of a machine without power grows, but it logs nothing. */
+static int64_t widest_error_us(const struct history *h, int64_t at)
+{
+    int64_t widest_us = 0;
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        const int64_t error_us = history_clock_error_us(h, id, at);
+        if (error_us > widest_us && (history_up(h, id, SERVICE_NONE, at - error_us) ||
+                                     history_up(h, id, SERVICE_NONE, at + error_us))) {
+            widest_us = error_us;
+        }
+    }
+    return widest_us;
+}
+
+/* Count a lookup of this part of the run as a case. */
+static void count(const struct history *h, const struct operation *o, enum linear_verdict verdict,
+                  struct cases *cases)
+{
+    if (o->op.kind != LINEAR_LOOKUP || !history_covers(h, h->events[o->at].at.us)) {
+        return;
+    }
+
+    if (verdict == LINEAR_BEYOND) {
+        cases_excuse(cases, 1, "too many requests of the device went unanswered");
+    } else if (widest_error_us(h, h->events[o->at].at.us) > MARGIN_MAX_US) {
+        cases_excuse(cases, 1, "the clock of a machine was not known to within a second");
+    } else {
+        cases->judged++;
+    }
+}
+
 /* Whether a lookup contradicts what the replicas logged. What a replica has applied is committed, so
  * a later lookup must see it, even if no device was told, as when its node is declared dead. */
 static bool contradicts_replicas(const struct history *h, const struct operation *lookup)
 {
     const struct device_id device = {lookup->device};
     const struct linear_op *op = &lookup->op;
-    int64_t error_us = 0;
-    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
-        error_us = max(error_us, history_clock_error_us(h, id, op->call));
-    }
+    const int64_t error_us = widest_error_us(h, op->call);
 
     const struct history_owned *before = history_owned(h, device, op->call - error_us - 1);
     const struct history_owned *after = history_owned(h, device, op->answer + error_us);
@@ -49,7 +81,6 @@ static void judge_devices(const struct history *h, struct operations *l, struct 
     size_t end = 0;
     for (size_t first = 0; first < l->n; first = end) {
         uint64_t lookups = 0;
-        uint64_t covered = 0;
         uint64_t eras = 0;
         const struct operation *stale = NULL;
         size_t where = 0;
@@ -61,7 +92,6 @@ static void judge_devices(const struct history *h, struct operations *l, struct 
             }
 
             lookups++;
-            covered += history_covers(h, h->events[l->all[end].at].at.us);
             if (stale == NULL && contradicts_replicas(h, &l->all[end])) {
                 stale = &l->all[end];
             }
@@ -79,10 +109,8 @@ static void judge_devices(const struct history *h, struct operations *l, struct 
             f->registrations += end - first - lookups - eras;
         }
         f->beyond += verdict == LINEAR_BEYOND;
-        if (verdict == LINEAR_BEYOND) {
-            cases_excuse(&f->cases, covered, "too many requests of the device went unanswered");
-        } else {
-            f->cases.judged += covered;
+        for (size_t i = first; i < end; i++) {
+            count(h, &l->all[i], verdict, &f->cases);
         }
 
         if (verdict == LINEAR_NO) {
@@ -111,6 +139,13 @@ static void report(const struct history *h, const struct operations *l, const st
         nodes += l->through[v] > 0;
     }
 
+    char margin[64] = "";
+    const int64_t margin_us = history_clock_margin_us(h);
+    if (margin_us > 0) {
+        snprintf(margin, sizeof margin, ", with a margin of up to %lld ms for each clock",
+                 (long long)((margin_us + 999) / 1000));
+    }
+
     if (f->wrong > 0) {
         const struct linear_op *op = &f->example.op;
         check_report(
@@ -133,9 +168,9 @@ static void report(const struct history *h, const struct operations *l, const st
         check_report(
             ret, VERDICT_PASS,
             "%llu lookups through %llu nodes and %llu registrations of %llu devices, in one "
-            "order",
+            "order%s",
             (unsigned long long)f->lookups, (unsigned long long)nodes,
-            (unsigned long long)f->registrations, (unsigned long long)f->devices);
+            (unsigned long long)f->registrations, (unsigned long long)f->devices, margin);
     }
 }
 

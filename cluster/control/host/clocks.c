@@ -1,21 +1,26 @@
 #include "cluster/control/host/clocks.h"
 
 #include "cluster/control/host/machines.h"
+#include "cluster/control/host/slowdown.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/recording/line.h"
 #include "cluster/recording/outside.h"
 #include "node/runtime/os/loop.h"
 
+#include <fcntl.h>
 #include <inttypes.h>
 #include <jansson.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
+#include <unistd.h>
 
 #define SAME_BOOT_US INT64_C(2000000)
 #define FAR_US       INT64_C(500000) /* warn of a wall clock that is this far from ours */
 #define FILE_NAME    "ssh/clocks.json"
+#define DRIFT_FILE   "ssh/%s.drift"
 #define ANSWER_MS    20000
 #define PROGRAM_LEN  (WORKDIR_PATH_MAX + 64)
 
@@ -41,6 +46,26 @@ void clocks_read(const struct cluster *c, struct clocks *ret)
         one->restarted_us = json_integer_value(json_object_get(o, "restarted_us"));
     }
     json_decref(list);
+}
+
+static void read_drift(const struct cluster *c, const char *name, struct drift *ret)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, DRIFT_FILE, name);
+    drift_read(path, ret);
+}
+
+void clocks_read_for(const struct cluster *c, const char *name, struct clocks *ret)
+{
+    clocks_read(c, ret);
+    read_drift(c, name, &ret->drift);
+}
+
+struct margin clocks_margin(const struct cluster *c, struct proc_id id)
+{
+    struct drift d;
+    read_drift(c, topology_name(&c->topology, id), &d);
+    return d.margin;
 }
 
 static int save(const struct cluster *c, const struct clocks *clocks)
@@ -82,6 +107,7 @@ struct clocks_one clocks_sample(int64_t before_us, int64_t after_us, int64_t the
     int64_t wall_shift_us = middle_us + boot_us - there_wall_us;
     return (struct clocks_one){.boot_us = there_wall_us - there_us,
                                .here_us = boot_us,
+                               .there_us = there_us,
                                .shift_us = llabs(shift_us) > known_to_us ? shift_us : 0,
                                .wall_shift_us =
                                    llabs(wall_shift_us) > known_to_us ? wall_shift_us : 0,
@@ -182,10 +208,85 @@ bool clocks_add(struct clocks *clocks, const struct clocks_one *one)
     return true;
 }
 
+static int64_t slowed_us(const struct cluster *c, int64_t seconds)
+{
+    return seconds * 1000000 * slowdown_of(&c->topology);
+}
+
+/* Add a measurement in the boot `boot_us` to the drift of a machine; NULL: it failed. */
+static int note_drift(const struct cluster *c, const char *name, int64_t boot_us,
+                      const struct clocks_one *one)
+{
+    char path[WORKDIR_PATH_MAX];
+    struct drift d;
+    const int64_t ahead_us = slowed_us(c, CLOCKS_AGE_MAX + 1);
+
+    workdir_path(c, path, sizeof path, DRIFT_FILE ".lock", name);
+    const int lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    bool good = lock >= 0 && flock(lock, LOCK_EX) == 0;
+
+    workdir_path(c, path, sizeof path, DRIFT_FILE, name);
+    drift_read(path, &d);
+    if (one != NULL) {
+        /* A shift that was rounded to zero may be off by twice its uncertainty. */
+        const int64_t error_us = one->shift_us == 0 ? 2 * one->known_to_us : one->known_to_us;
+        const struct drift_point at = {boot_us, one->there_us, one->shift_us};
+        drift_add(&d, (struct drift_measurement){at, error_us, tick_wall_us()}, ahead_us);
+    } else if (d.n > 0) {
+        drift_hold(&d, tick_now_us(), tick_wall_us(), ahead_us);
+    }
+    good = good && drift_write(path, &d) == ERR_OK;
+
+    if (lock >= 0) {
+        close(lock);
+    }
+    if (!good) {
+        return outcome_error(OUTCOME_IO, NULL, "cannot write %s", path);
+    }
+    return OUTCOME_DONE;
+}
+
+bool clocks_are_due(const struct cluster *c, struct proc_id id, enum clocks_age age)
+{
+    struct drift d;
+    read_drift(c, topology_name(&c->topology, id), &d);
+
+    /* After a reboot of this machine, the clock of the run is gone. */
+    return d.n > 0 && drift_age_us(&d, tick_now_us(), tick_wall_us()) >= slowed_us(c, age) &&
+           c->clock == loop_clock();
+}
+
+int clocks_measure_again(const struct cluster *c, struct proc_id id)
+{
+    struct clocks_one one;
+    struct drift d;
+    const bool answered = measure(c, id, &one);
+    read_drift(c, one.name, &d);
+
+    /* A step of the wall clock changes the boot time, and a pause changes the shift. A reboot
+     * changes both, and is measured when the process starts. */
+    const bool same_boot = llabs(one.boot_us - d.last.at.boot_us) <= SAME_BOOT_US ||
+                           llabs(one.shift_us - d.last.at.shift_us) <= SAME_BOOT_US;
+    return note_drift(c, one.name, d.last.at.boot_us, answered && same_boot ? &one : NULL);
+}
+
+/* A new start of the cluster is a new run, perhaps on a new clock of ours. */
+static void forget_drifts(const struct cluster *c)
+{
+    for (uint32_t i = 0; i < c->topology.procs_n; i++) {
+        char path[WORKDIR_PATH_MAX];
+        workdir_path(c, path, sizeof path, DRIFT_FILE, c->topology.procs[i].name);
+        (void)unlink(path);
+    }
+}
+
 int clocks_measure(const struct cluster *c, struct proc_id one_or_none, bool quiet)
 {
     struct clocks clocks;
     clocks_read(c, &clocks);
+    if (!proc_id_some(one_or_none)) {
+        forget_drifts(c);
+    }
 
     for (uint16_t v = 1; v <= c->topology.procs_n; v++) {
         struct clocks_one one;
@@ -210,7 +311,9 @@ int clocks_measure(const struct cluster *c, struct proc_id one_or_none, bool qui
                 "machines were started %d times, and no more clocks are kept: what %s records from "
                 "now on may have a wrong time; start again: rehome down --destroy",
                 CLOCKS_MAX, name);
+            continue;
         }
+        TRY(note_drift(c, name, clocks_of(&clocks, name, one.boot_us)->boot_us, &one));
     }
 
     return save(c, &clocks);
@@ -231,12 +334,18 @@ const struct clocks_one *clocks_of(const struct clocks *clocks, const char *name
     return best;
 }
 
+static int64_t converted_us(const struct clocks *clocks, const struct clocks_one *boot,
+                            int64_t there_us)
+{
+    return there_us + drift_shift_us(&clocks->drift, boot->boot_us, there_us, boot->shift_us);
+}
+
 int64_t clocks_from_uptime(const struct clocks *clocks, const char *name, const char *uptime,
                            int64_t since_us, int64_t until_us)
 {
     int64_t there_us = (int64_t)(strtod(uptime, NULL) * 1e6);
     for (uint32_t i = 0; i < clocks->n; i++) {
-        int64_t at_us = there_us + clocks->at[i].shift_us;
+        int64_t at_us = converted_us(clocks, &clocks->at[i], there_us);
         if (strcmp(clocks->at[i].name, name) == 0 && since_us <= at_us && at_us <= until_us) {
             return at_us;
         }
@@ -331,15 +440,20 @@ char *clocks_line(const struct clocks *clocks, const char *name, const char *lin
             one = clocks_of(clocks, name, life->boot_us != 0 ? life->boot_us : wall_us - us);
         }
 
-        const bool boots = starts && one != NULL && has_rebooted(clocks, one, &before, us);
-        if (one == NULL || (one->shift_us == 0 && one->wall_shift_us == 0 && !boots)) {
+        if (one == NULL) {
             break;
+        }
+
+        const int64_t here_us = converted_us(clocks, one, us);
+        const bool boots = starts && has_rebooted(clocks, one, &before, us);
+        if (here_us == us && one->wall_shift_us == 0 && !boots) {
+            continue;
         }
 
         char stamp[LINE_STAMP_LEN];
         line_stamp(wall_us + one->wall_shift_us, stamp);
         json_object_set_new(o, pairs[i][0], json_string(stamp));
-        json_object_set_new(o, pairs[i][1], json_integer(us + one->shift_us));
+        json_object_set_new(o, pairs[i][1], json_integer(here_us));
         if (starts) {
             /* value2 of a process_start identifies its monotonic clock, which is now ours. */
             json_object_set_new(o, "value2", json_integer(loop_clock()));

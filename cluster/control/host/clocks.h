@@ -4,10 +4,12 @@
  * trips the fastest is used; half its duration is the offset's uncertainty, and an offset below
  * that counts as zero. The monotonic clock restarts with each boot, so each boot of a machine has
  * its own entry, identified by the boot time. A container that restarts keeps its host's clocks, so
- * it keeps its entry, which notes the restart. */
+ * it keeps its entry, which notes the restart. Clocks run at different rates, so the monotonic one
+ * is measured again and again (drift.h). */
 #ifndef CLUSTER_CONTROL_HOST_CLOCKS_H
 #define CLUSTER_CONTROL_HOST_CLOCKS_H
 
+#include "cluster/control/host/drift.h"
 #include "cluster/control/host/workdir.h"
 
 #define CLOCKS_MAX     128
@@ -17,6 +19,7 @@ struct clocks_one {
     char name[NAME_LEN];
     int64_t boot_us;  /* the machine's boot time: its wall clock when its monotonic one was 0 */
     int64_t here_us;  /* this machine's boot_us at the time of measurement */
+    int64_t there_us; /* its monotonic clock at that time; not stored */
     int64_t shift_us; /* add to its monotonic clock to get ours */
     int64_t wall_shift_us; /* the same for its wall clock */
     int64_t known_to_us;   /* the uncertainty of both shifts */
@@ -34,10 +37,25 @@ struct clocks_life {
 struct clocks {
     uint32_t n;
     struct clocks_one at[CLOCKS_MAX];
+    struct drift drift; /* of the machine whose times are to be converted */
+};
+
+/* The age in seconds, times the slowdown, at which a clock is measured again. */
+enum clocks_age {
+    CLOCKS_AGE_USUAL = 10, /* in the background, so that no command has to */
+    CLOCKS_AGE_MAX = 14,   /* before times are converted */
 };
 
 /* Read the stored clock measurements of a cluster's machines. */
 void clocks_read(const struct cluster *c, struct clocks *ret);
+/* The same with the drift of one machine, for converting its times. */
+void clocks_read_for(const struct cluster *c, const char *name, struct clocks *ret);
+/* How far the converted times of a process may be off since `rehome up`. */
+struct margin clocks_margin(const struct cluster *c, struct proc_id id);
+/* Whether the last measurement of a machine has reached this age. */
+bool clocks_are_due(const struct cluster *c, struct proc_id id, enum clocks_age age);
+/* Measure such a machine again. If it does not answer, its margin grows. Prints any other error. */
+MUST_CHECK int clocks_measure_again(const struct cluster *c, struct proc_id id);
 /* Measure and store the clocks of one machine (none: all). Warns of machines that cannot be
  * measured or are far from the others, but still returns OUTCOME_DONE. */
 MUST_CHECK int clocks_measure(const struct cluster *c, struct proc_id one_or_none, bool quiet);

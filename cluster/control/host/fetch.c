@@ -126,7 +126,7 @@ static bool store(struct fetch *f, const char *proc, const char *name, int64_t a
 
     /* Read the clocks only now: they are measured before a process starts, so they cover all that
      * it has written. */
-    clocks_read(f->c, &f->clocks);
+    clocks_read_for(f->c, proc, &f->clocks);
     workdir_proc_path(f->c, proc, name, path, sizeof path);
     const int64_t used = append(f, proc, path, text + stored, n - (size_t)stored, &at);
     if (used <= 0) {
@@ -139,10 +139,11 @@ static bool store(struct fetch *f, const char *proc, const char *name, int64_t a
 
 /* Store a machine's answer: "SIZE\n", then the file's content from offset `asked`. Returns whether
  * there may be more to fetch. */
-static bool store_answer(struct fetch *f, const char *proc, const char *name,
+static bool store_answer(struct fetch *f, struct proc_id id, const char *name,
                          const struct shell_output *output, int64_t asked)
 {
     char path[WORKDIR_PATH_MAX];
+    const char *proc = topology_name(&f->c->topology, id);
     char *rest = NULL;
     const int64_t size = strtoll(output->text, &rest, 10);
     if (rest == output->text || *rest != '\n' || size == asked) {
@@ -150,6 +151,12 @@ static bool store_answer(struct fetch *f, const char *proc, const char *name,
     }
     rest++;
     const size_t n = output->n - (size_t)(rest - output->text);
+
+    if (clocks_are_due(f->c, id, CLOCKS_AGE_MAX) &&
+        clocks_measure_again(f->c, id) != OUTCOME_DONE) {
+        f->code = OUTCOME_IO;
+        return false;
+    }
 
     /* The lock is not held while a machine is asked, which may take minutes. */
     workdir_proc_path(f->c, proc, name, path, sizeof path);
@@ -216,8 +223,7 @@ static void fetch_lines(struct fetch *f, const char *name, uint64_t procs)
         for (uint32_t i = 0; i < n; i++) {
             struct machines_job *job = &jobs[i];
             report_unreachable(f, job);
-            if (job->err == ERR_OK &&
-                store_answer(f, topology_name(t, job->to), name, &job->output, asked[i])) {
+            if (job->err == ERR_OK && store_answer(f, job->to, name, &job->output, asked[i])) {
                 procs |= proc_set_of(job->to);
             }
             shell_output_free(&job->output);
@@ -361,8 +367,19 @@ void fetch_free_originals(const struct cluster *c)
 int fetch_events_of(const struct cluster *c, struct proc_id id)
 {
     struct fetch f = {.c = c};
-    if (machines_layout(c, &f.layout)) {
-        fetch_lines(&f, SPINE_FILE, proc_set_of(id));
+    if (!machines_layout(c, &f.layout)) {
+        return OUTCOME_DONE;
+    }
+
+    fetch_lines(&f, SPINE_FILE, proc_set_of(id));
+
+    const bool answers =
+        !machines_is_silent(c, id) && !machines_is_off(c, topology_name(&c->topology, id));
+    if (answers && clocks_are_due(c, id, CLOCKS_AGE_USUAL)) {
+        TRY(clocks_measure_again(c, id));
+
+        /* Old measurements are thinned out, so convert the legs while theirs are all there. */
+        fetch_lines(&f, CALL_LOG_FILE, design_kind(&c->topology, PROC_FLEET) & proc_set_of(id));
     }
     return f.code;
 }

@@ -11,7 +11,8 @@
 MUST_CHECK int fetch_take(const struct cluster *c, bool all);
 /* Free the disk that the fetched events and call logs take on their machines. */
 void fetch_free_originals(const struct cluster *c);
-/* As fetch_take, for the events of one process. Several commands may fetch at once. */
+/* As fetch_take, for the events of one process; it also measures its clock at the usual age.
+ * Several commands may fetch at once. */
 int fetch_events_of(const struct cluster *c, struct proc_id id);
 
 #endif

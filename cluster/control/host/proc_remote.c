@@ -259,7 +259,7 @@ static bool send_signal(const struct cluster *c, const char *name, int number, i
 
     int64_t before_us = tick_now_us();
     machines_run(c, &job, 1, MACHINES_ASK_MS);
-    clocks_read(c, &clocks);
+    clocks_read_for(c, name, &clocks);
     *ret_at_us =
         clocks_from_uptime(&clocks, name, shell_first_line(&job.output, uptime, sizeof uptime),
                            before_us, tick_now_us());

@@ -213,3 +213,18 @@ TEST(test_clocks__a_wall_clock_set_back_does_not_select_an_earlier_boot)
     assert_non_null(strstr(line, "\"at_us\":2000002"));
     free(line);
 }
+
+TEST(test_clocks__later_measurements_correct_the_times_of_their_boot)
+{
+    struct clocks c = two_boots();
+    c.drift =
+        (struct drift){.n = 2, .points = {{WALL, 8000000, 70000000}, {WALL, 10000000, 70000400}}};
+    const char *line = "{\"at\":\"2026-11-23T20:15:09.000000Z\",\"at_us\":9000000}";
+
+    char *text = clocks_line(&c, "sub1", line, strlen(line), &(struct clocks_life){0});
+    assert_non_null(strstr(text, "\"at_us\":79000200"));
+    free(text);
+
+    assert_int_equal(clocks_from_uptime(&c, "sub1", "9.00", 79000000, 80000000), 79000200);
+    assert_int_equal(clocks_from_uptime(&c, "sub1", "9.00", 9000000, 10000000), 9001000);
+}
