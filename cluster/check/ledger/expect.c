@@ -17,6 +17,30 @@ int64_t expect_wrapup_max_us(const struct history *h)
     return t->timers.mesh_heartbeat.us + t->traffic.wrapup_mean.us * 3 / 2 + h->desktops_away_us;
 }
 
+int64_t expect_wrapup_left_us(const struct history *h, const struct history_leg *leg)
+{
+    if (!topology_driven(h->topology, leg->agent) || !leg->incoming || leg->answer_us == 0) {
+        return leg->end_us;
+    }
+
+    const struct key_index_row row = key_index_of(&h->index.by_value, leg->agent.v);
+    bool works = false;
+    for (uint32_t i = key_index_before(row, history_from(h, leg->answer_us)); i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind != EVENT_AGENT_STATE || e->value != leg->agent.v) {
+            continue;
+        }
+
+        if (e->value2 == AGENT_STATE_WORK_READY || e->value2 == AGENT_STATE_WORK_NOT_READY) {
+            works = true;
+        } else if (works || e->value2 == AGENT_STATE_READY || e->value2 == AGENT_STATE_NOT_READY ||
+                   e->value2 == AGENT_STATE_LOGGED_OFF) {
+            return max(e->at.us, leg->end_us);
+        }
+    }
+    return works ? h->end_us : leg->end_us;
+}
+
 bool expect_takes_callmanager(const struct history *h, const struct history_outage *o)
 {
     return !o->degraded && o->service != SERVICE_CTIMANAGER &&
@@ -344,6 +368,9 @@ static bool side_silent(const struct history *h, uint32_t pair, int64_t at)
 static bool wrapup_unwritten(const struct history *h, const struct expect_leg *what)
 {
     int64_t wrapup = what->end_us + expect_wrapup_max_us(h);
+    if (!what->at_point) {
+        wrapup = max(wrapup, expect_wrapup_left_us(h, what->leg));
+    }
     if (side_silent(h, what->pair, what->end_us)) {
         wrapup += expect_detection_us(h);
     }

@@ -52,6 +52,9 @@ struct expect_leg {
 int64_t expect_slack_us(const struct history *h);
 /* The longest time that an agent's wrap-up can delay the call record after the hang-up. */
 int64_t expect_wrapup_max_us(const struct history *h);
+/* The wrap-up of an agent that a CTI client drives has no limit. Returns when the agent left the
+ * one after this leg, or the end of the run; the end of the leg if there was no such wrap-up. */
+int64_t expect_wrapup_left_us(const struct history *h, const struct history_leg *leg);
 /* The longest time that a process needs to detect a failed peer by missed heartbeats. */
 int64_t expect_detection_us(const struct history *h);
 /* Describe a leg at a phone that this PG pair monitors. */

@@ -188,7 +188,8 @@ static bool too_recent(const struct history *h, const struct ledger_entry *entry
     int64_t rows = expect_wrapup_max_us(h) + LEDGER_DELIVERY_US;
     int64_t ended =
         entry->at_route_point ? leg->end_us : history_busy_until(h, leg->device, leg->end_us);
-    return ledger_may_be_pending(h, ended, max(rows, log_delay_us(h)));
+    return ledger_may_be_pending(h, ended, max(rows, log_delay_us(h))) ||
+           ledger_may_be_pending(h, expect_wrapup_left_us(h, leg), LEDGER_DELIVERY_US);
 }
 
 /* The times of the leg that a call record describes, taken from the events. */
@@ -328,7 +329,8 @@ static bool explains_unseen(const struct history *h, const struct ledger_entry *
     const struct history_leg *leg = &h->legs[entry->leg];
     struct proc_id owner = history_owner(h, device_of(h, entry), leg->begin_us);
     int64_t since = leg->begin_us - expect_detection_us(h);
-    int64_t due = leg->end_us + expect_wrapup_max_us(h) + expect_detection_us(h);
+    int64_t due = max(leg->end_us + expect_wrapup_max_us(h), expect_wrapup_left_us(h, leg)) +
+                  expect_detection_us(h);
 
     struct history_span span = history_windows(h, entry->pair, since, due);
     for (uint32_t i = span.first; i < span.first + span.n; i++) {

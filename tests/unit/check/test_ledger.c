@@ -603,3 +603,25 @@ TEST(test_ledger__a_truncated_record_goes_to_the_leg_that_was_up_at_its_time)
     assert_int_equal(entry_of(second)->found, LEDGER_SPLIT);
     release();
 }
+
+/* The class of a leg without a record, whose agent is in wrap-up until `ready_us`; 0: to the end. */
+static enum ledger_class class_in_wrapup(bool driven, int64_t ready_us)
+{
+    good_run_make();
+    good_topology.cti.drives[0] = (struct topology_drive){.first = 5007, .count = 1};
+    good_topology.cti.drives_n = driven ? 1 : 0;
+
+    good_run_agents(GOOD_PGB, AGENT_STATE_WORK_READY, 5007, 5007, T + GOOD_MS);
+    if (ready_us != 0) {
+        good_run_agents(GOOD_PGB, AGENT_STATE_READY, 5007, 5007, ready_us);
+    }
+    return found_at(leg_at(-3000, 0));
+}
+
+TEST(test_ledger__a_record_is_not_due_while_a_client_keeps_its_agent_in_wrapup)
+{
+    assert_int_equal(class_in_wrapup(true, 0), LEDGER_LEFT_OUT);
+    assert_int_equal(class_in_wrapup(true, GOOD_END - GOOD_MS), LEDGER_LEFT_OUT);
+    assert_int_equal(class_in_wrapup(true, T + 1000 * GOOD_MS), LEDGER_LOST);
+    assert_int_equal(class_in_wrapup(false, 0), LEDGER_LOST);
+}
