@@ -1,5 +1,6 @@
 #include "cluster/check/promise/incident.h"
 
+#include "cluster/check/ledger/expect.h"
 #include "cluster/check/promise/promise.h"
 
 #include "node/base/minmax.h"
@@ -16,11 +17,13 @@ const struct history_outage *incident_fault(const struct history *h, struct chec
     return fault;
 }
 
-/* Whether an outage is part of the fault under test. */
+/* Whether an outage is part of the fault under test. A process that stalls by itself at that time
+ * is no part of an ordered fault. */
 static bool is_of_fault(const struct history *h, const struct history_outage *o)
 {
     const struct history_outage *fault = history_fault(h);
-    return fault != NULL && o >= fault && o->injected && o->from - fault->from <= AT_ONCE_US;
+    return fault != NULL && o >= fault && o->injected && o->outside == fault->outside &&
+           o->from - fault->from <= AT_ONCE_US;
 }
 
 static bool takes_callmanager(const struct history *h, const struct history_outage *o)
@@ -29,18 +32,45 @@ static bool takes_callmanager(const struct history *h, const struct history_outa
            o->service != SERVICE_CTIMANAGER && !o->degraded;
 }
 
-bool incident_took_callmanager(const struct history *h, struct proc_id node)
+static const struct history_outage *outage_of(const struct history *h, struct proc_id node)
 {
     for (uint32_t i = history_fault_index(h); i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
         if (o->from - history_fault(h)->from > AT_ONCE_US) {
-            return false;
+            return NULL;
         }
         if (proc_id_eq(o->proc, node) && is_of_fault(h, o) && takes_callmanager(h, o)) {
-            return true;
+            return o;
         }
     }
-    return false;
+    return NULL;
+}
+
+bool incident_took_callmanager(const struct history *h, struct proc_id node)
+{
+    return outage_of(h, node) != NULL;
+}
+
+int64_t incident_struck_us(const struct history *h, struct proc_id node)
+{
+    const struct history_outage *own = outage_of(h, node);
+    return own != NULL ? own->from : history_fault(h)->from;
+}
+
+const struct history_move *incident_noticed(const struct history *h, struct device_id device)
+{
+    const struct history_span *span = &h->moves_of[device.v];
+    for (uint32_t i = history_moves(h, device, history_fault(h)->from - 1); i < span->n; i++) {
+        if (!proc_id_some(h->moves[span->first + i].node)) {
+            return &h->moves[span->first + i];
+        }
+    }
+    return NULL;
+}
+
+int64_t incident_delay_us(const struct history *h, int64_t real_us)
+{
+    return h->exact ? expect_slack_us(h) : real_us;
 }
 
 int64_t incident_injected_us(const struct history *h)
@@ -55,15 +85,24 @@ int64_t incident_injected_us(const struct history *h)
     return made;
 }
 
-int64_t incident_next(const struct history *h)
+int64_t incident_next_of(const struct history *h, struct proc_id node)
 {
     for (uint32_t i = history_fault_index(h); i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
-        if (!is_of_fault(h, o) && takes_callmanager(h, o)) {
+        if (proc_id_eq(o->proc, node) && !is_of_fault(h, o) && takes_callmanager(h, o)) {
             return o->from;
         }
     }
     return HISTORY_FOREVER;
+}
+
+int64_t incident_next(const struct history *h)
+{
+    int64_t next = HISTORY_FOREVER;
+    for (struct proc_id node = {1}; node.v <= h->topology->procs_n; node.v++) {
+        next = min(next, incident_next_of(h, node));
+    }
+    return next;
 }
 
 const struct history_outage *incident_dead_callmanager(const struct history *h,

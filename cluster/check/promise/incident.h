@@ -2,12 +2,17 @@
  * when the failure ended. The judges are in promise_*.c; promise.h lists them.
  *
  * Failures within a moment of each other form one fault, which begins with the first and is
- * complete with the last. A later failure is a separate fault, which the promises about unaffected
- * calls and phones leave out. */
+ * complete with the last. A later failure is a separate fault, which excuses only the calls and
+ * devices that it hits. */
 #ifndef CLUSTER_CHECK_PROMISE_INCIDENT_H
 #define CLUSTER_CHECK_PROMISE_INCIDENT_H
 
 #include "cluster/check/history/verdict.h"
+
+/* Reasons for which several promises excuse a case. */
+#define INCIDENT_TIME_LEFT "the run ended before its deadline"
+#define INCIDENT_IN_FLIGHT "it may have been under way at the failure"
+#define INCIDENT_LATER     "a later fault took down its own CallManager"
 
 /* The side that controlled a PG pair at the fault, and its partner. */
 struct incident_sides {
@@ -22,10 +27,18 @@ const struct history_outage *incident_dead_callmanager(const struct history *h,
                                                        struct check_result *ret);
 /* Whether the fault took down this node's CallManager. */
 bool incident_took_callmanager(const struct history *h, struct proc_id node);
+/* When it did so. For any other node, the start of the fault, which must exist. */
+int64_t incident_struck_us(const struct history *h, struct proc_id node);
+/* The move with which the device first noticed a loss since the fault; NULL if it never did. */
+const struct history_move *incident_noticed(const struct history *h, struct device_id device);
 /* When the last failure of the fault was injected. There must be a fault. */
 int64_t incident_injected_us(const struct history *h);
 /* When a later fault takes down a CallManager; HISTORY_FOREVER if none does. */
 int64_t incident_next(const struct history *h);
+/* The same for the CallManager of one node. */
+int64_t incident_next_of(const struct history *h, struct proc_id node);
+/* The time that a message may take, and its event: `real_us`, but far less in virtual time. */
+int64_t incident_delay_us(const struct history *h, int64_t real_us);
 /* Whether, by the topology, the fault takes down an active PG side or its CTI Manager, so that the
  * other side must take over. If so, the sides are that pair's; otherwise those of the first pair
  * with an active side, if any. */

@@ -10,10 +10,17 @@
 #define REST_US   INT64_C(5000000) /* an agent who is not ready for this long is on a break */
 #define NO_ANSWER "32767"          /* the reason code for ring-no-answer */
 
-/* The nth agent, unless at a SIP phone: that may log its agent out at any time. */
-static bool fleet_agent(const struct history *h, uint32_t nth, struct agent_info *ret_info)
+/* The nth agent. false: it is excused, because a SIP phone may log its agent out at any time. */
+static bool fleet_agent(const struct history *h, uint32_t nth, struct cases *cases,
+                        struct agent_info *ret_info)
 {
-    return topology_agent(h->topology, nth, ret_info) && !sip_history_is(h, ret_info->device);
+    if (!topology_agent(h->topology, nth, ret_info)) {
+        return false;
+    }
+
+    const bool sip = sip_history_is(h, ret_info->device);
+    cases_excuse(cases, sip, "the agent has a SIP phone, which may leave at any time");
+    return !sip;
 }
 
 /* Whether the agent was logged in just before `at`. */
@@ -63,35 +70,49 @@ static bool was_shut_down(const struct history *h, struct proc_id fleet, int64_t
     return false;
 }
 
-/* Whether the fault at `from` logged the agent out. A logout does not count if the phone fell back
- * to the first member of its group before it, because a fallback also logs the agent out. */
-static bool logged_out_by_fault(const struct history *h, const struct agent_info *info,
-                                int64_t from)
+/* Whether the phone fell back to the first member of its group before `at`. The PG learns of that
+ * at once, or after its own switch. */
+static bool fell_back(const struct history *h, const struct agent_info *info, uint32_t group,
+                      int64_t at)
 {
-    struct device_info phone;
-    int64_t at = 0;
-    if (!was_logged_out(h, info, from, &at) ||
-        !topology_device_place(h->topology, info->device, &phone) ||
-        was_shut_down(h, phone.fleet, at)) {
-        return false;
-    }
-
-    struct proc_id home = h->topology->groups[phone.group].members[0];
+    const int64_t within_us =
+        min(at - history_fault(h)->from + DELAY_US, h->topology->timers.live_bound.us);
+    struct proc_id home = h->topology->groups[group].members[0];
     const struct history_span *span = &h->moves_of[info->device.v];
     for (uint32_t i = 1; i < span->n; i++) {
         const struct history_move *move = &h->moves[span->first + i];
         struct proc_id before = h->moves[span->first + i - 1].node;
         if (proc_id_eq(move->node, home) && proc_id_some(before) && !proc_id_eq(before, home) &&
-            move->at >= from - DELAY_US && move->at <= at) {
-            return false;
+            move->at >= at - within_us && move->at <= at) {
+            return true;
         }
     }
-    return true;
+    return false;
+}
+
+/* Count an agent who has to stay logged in through the fault. */
+static void judge_login(const struct history *h, const struct agent_info *info, struct cases *cases,
+                        uint64_t *due, uint64_t *out)
+{
+    struct device_info phone;
+    int64_t at = 0;
+    const bool left = was_logged_out(h, info, history_fault(h)->from, &at) &&
+                      topology_device_place(h->topology, info->device, &phone) &&
+                      !was_shut_down(h, phone.fleet, at);
+
+    if (left && fell_back(h, info, phone.group, at)) {
+        cases_excuse(cases, 1, "the agent's phone went home, which also logs an agent out");
+        return;
+    }
+
+    (*due)++;
+    *out += left;
 }
 
 /* The calls routed to the agent while the phone was lost, once the router could know of the
- * loss. */
-static uint64_t calls_meanwhile(const struct history *h, const struct agent_info *info, int64_t t0)
+ * loss, at `known`. */
+static uint64_t calls_meanwhile(const struct history *h, const struct agent_info *info, int64_t t0,
+                                int64_t known)
 {
     const struct history_move *move = history_rehomed(h, info->device, t0);
     int64_t until = move != NULL ? move->at : HISTORY_FOREVER;
@@ -101,7 +122,7 @@ static uint64_t calls_meanwhile(const struct history *h, const struct agent_info
     for (uint32_t i = 0; i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
         n += e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL && e->value == info->id.v &&
-             e->at.us > t0 + DELAY_US && e->at.us < until;
+             e->at.us > known && e->at.us < until;
     }
     return n;
 }
@@ -119,7 +140,7 @@ void promise_agents_out(const struct history *h, struct check_result *ret)
     for (uint32_t i = 0; i < topology_agents_total(h->topology); i++) {
         struct agent_info info;
         int64_t at = 0;
-        if (!fleet_agent(h, i, &info) ||
+        if (!fleet_agent(h, i, &ret->cases, &info) ||
             !incident_took_callmanager(h, history_server(h, info.device, fault->from)) ||
             !was_logged_in(h, &info, fault->from)) {
             continue;
@@ -129,14 +150,22 @@ void promise_agents_out(const struct history *h, struct check_result *ret)
          * shortly before the fault. */
         bool moved = !incident_took_callmanager(h, history_owner(h, info.device, fault->from - 1));
         int64_t since = moved ? fault->from - DELAY_US : fault->from;
+        const bool logged_out = was_logged_out(h, &info, since, &at);
+        int64_t known =
+            incident_struck_us(h, history_server(h, info.device, fault->from)) + DELAY_US;
+        if (logged_out && !moved) {
+            known = min(known, at + incident_delay_us(h, DELAY_US));
+        }
+
         due++;
-        out += was_logged_out(h, &info, since, &at);
-        calls += calls_meanwhile(h, &info, fault->from);
+        out += logged_out;
+        calls += calls_meanwhile(h, &info, fault->from, known);
     }
 
     check_report(ret, check_verdict(ret, out, due - out + calls),
                  "%llu of %llu agents logged out with 50003, %llu calls for them meanwhile",
                  (unsigned long long)out, (unsigned long long)due, (unsigned long long)calls);
+    ret->cases.judged = due;
 }
 
 /* Whether the agent logged in again within `bound` of the logout at `from`. */
@@ -167,7 +196,7 @@ void promise_agents_back(const struct history *h, struct check_result *ret)
     for (uint32_t i = 0; i < topology_agents_total(h->topology); i++) {
         struct agent_info info;
         int64_t at = 0;
-        if (!fleet_agent(h, i, &info) || !was_logged_out(h, &info, fault->from, &at)) {
+        if (!fleet_agent(h, i, &ret->cases, &info) || !was_logged_out(h, &info, fault->from, &at)) {
             continue;
         }
 
@@ -186,6 +215,8 @@ void promise_agents_back(const struct history *h, struct check_result *ret)
     check_report(ret, check_share(ret, back > early ? back : 0, due - back),
                  "%llu of %llu logged in again, %llu have time left", (unsigned long long)back,
                  (unsigned long long)due, (unsigned long long)early);
+    ret->cases.judged = due;
+    cases_excuse(&ret->cases, early, INCIDENT_TIME_LEFT);
 }
 
 void promise_agents_others(const struct history *h, struct check_result *ret)
@@ -199,14 +230,13 @@ void promise_agents_others(const struct history *h, struct check_result *ret)
     uint64_t out = 0;
     for (uint32_t i = 0; i < topology_agents_total(h->topology); i++) {
         struct agent_info info;
-        if (!fleet_agent(h, i, &info) ||
+        if (!fleet_agent(h, i, &ret->cases, &info) ||
             incident_took_callmanager(h, history_server(h, info.device, fault->from)) ||
             !was_logged_in(h, &info, fault->from)) {
             continue;
         }
 
-        due++;
-        out += logged_out_by_fault(h, &info, fault->from);
+        judge_login(h, &info, &ret->cases, &due, &out);
     }
 
     check_report(ret, check_share(ret, due - out, out),
@@ -225,9 +255,8 @@ void promise_agents_none_out(const struct history *h, struct check_result *ret)
     uint64_t out = 0;
     for (uint32_t i = 0; i < topology_agents_total(h->topology); i++) {
         struct agent_info info;
-        if (fleet_agent(h, i, &info) && was_logged_in(h, &info, fault->from)) {
-            due++;
-            out += logged_out_by_fault(h, &info, fault->from);
+        if (fleet_agent(h, i, &ret->cases, &info) && was_logged_in(h, &info, fault->from)) {
+            judge_login(h, &info, &ret->cases, &due, &out);
         }
     }
 
@@ -269,7 +298,13 @@ static struct agent_snapshot snapshot_at(const struct history *h, struct agent_i
     return s;
 }
 
-enum kept { KEPT_UNKNOWN, KEPT_YES, KEPT_NO };
+enum kept { KEPT_YES, KEPT_NO, KEPT_LOGGED_OFF, KEPT_UNTRIED, KEPT_NO_ANSWER, KEPT_PAUSING, KEPTS };
+
+static const char *const excuses[KEPTS] = {
+    [KEPT_UNTRIED] = "no later event shows which state the agent kept",
+    [KEPT_NO_ANSWER] = "the agent missed a call, and so became not ready",
+    [KEPT_PAUSING] = "the agent had only just become not ready",
+};
 
 static bool is_about(const struct event *e, struct agent_id agent, int64_t t0)
 {
@@ -321,12 +356,12 @@ static enum kept keeps_state(const struct history *h, struct agent_id agent,
         if (is_idle(state)) {
             /* Ring-no-answer makes an agent not ready, whatever the fault did. */
             if (strcmp(e->text, NO_ANSWER) == 0) {
-                return KEPT_UNKNOWN;
+                return KEPT_NO_ANSWER;
             }
             return state == idle ? KEPT_YES : KEPT_NO;
         }
     }
-    return KEPT_UNKNOWN;
+    return KEPT_UNTRIED;
 }
 
 /* An agent who became not ready within the last REST_US may be about to go ready, and is not
@@ -335,10 +370,10 @@ static enum kept kept(const struct history *h, struct agent_id agent,
                       const struct agent_snapshot *s, int64_t t0)
 {
     if (s->state == AGENT_STATE_LOGGED_OFF) {
-        return KEPT_UNKNOWN;
+        return KEPT_LOGGED_OFF;
     }
     if (s->state == AGENT_STATE_NOT_READY) {
-        return s->since < t0 - REST_US ? stays_on_break(h, agent, t0) : KEPT_UNKNOWN;
+        return s->since < t0 - REST_US ? stays_on_break(h, agent, t0) : KEPT_PAUSING;
     }
     return keeps_state(h, agent, s, t0);
 }
@@ -357,12 +392,16 @@ void promise_agents_states(const struct history *h, struct check_result *ret)
     uint64_t other = 0;
     for (uint32_t i = 0; i < topology_agents_total(h->topology); i++) {
         struct agent_info info;
-        if (!fleet_agent(h, i, &info)) {
+        if (!fleet_agent(h, i, &ret->cases, &info)) {
             continue;
         }
 
         struct agent_snapshot s = snapshot_at(h, info.id, fault->from);
         enum kept outcome = kept(h, info.id, &s, fault->from);
+        if (excuses[outcome] != NULL) {
+            cases_excuse(&ret->cases, 1, excuses[outcome]);
+        }
+
         bool yes = outcome == KEPT_YES;
         other += outcome == KEPT_NO;
         ready += yes && s.state == AGENT_STATE_READY;
@@ -377,4 +416,5 @@ void promise_agents_states(const struct history *h, struct check_result *ret)
         "a call or wrap-up; %llu did not",
         (unsigned long long)ready, (unsigned long long)resting, (unsigned long long)busy,
         (unsigned long long)other);
+    ret->cases.judged = ready + resting + busy + other;
 }

@@ -14,11 +14,18 @@
 #define RECORD_US         INT64_C(4000000)
 #define DELAY_US          INT64_C(300000) /* for a message in flight at the fault to arrive */
 
-/* Whether the leg was up at the fault, on a device whose CallManager the fault took down. */
+/* When the fault reached the CallManager of the leg's device. Several nodes fail one by one. */
+static int64_t struck_us(const struct history *h, const struct history_leg *leg)
+{
+    return incident_struck_us(h, history_leg_server(h, leg, history_fault(h)->from));
+}
+
+/* Whether the leg was up when the fault took down the CallManager of its device. */
 static bool in_progress(const struct history *h, const struct history_outage *fault,
                         const struct history_leg *leg)
 {
-    return leg->begin_us < fault->from && (leg->open || leg->end_us > fault->from) &&
+    const int64_t at = struck_us(h, leg);
+    return leg->begin_us < at && (leg->open || leg->end_us > at) &&
            incident_took_callmanager(h, history_leg_server(h, leg, fault->from));
 }
 
@@ -48,6 +55,29 @@ void promise_calls_stay(const struct history *h, struct check_result *ret)
                  (unsigned long long)stayed, (unsigned long long)early);
 }
 
+/* Whether the leg's media timed out because the other party had hung up, which no CallManager could
+ * pass on. A party without a leg, such as a SIP phone, may have. */
+static bool was_left_alone(const struct history *h, const struct history_leg *leg)
+{
+    const struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
+    bool others = false;
+    if (leg->reason != REASON_MEDIA_LOST) {
+        return false;
+    }
+
+    for (uint32_t i = 0; i < legs.n; i++) {
+        const struct history_leg *other = &h->legs[legs.at[i]];
+        if (other == leg || !call_id_eq(other->call, leg->call)) {
+            continue;
+        }
+        if (!other->open && other->end_us <= leg->end_us && other->reason != REASON_MEDIA_LOST) {
+            return true;
+        }
+        others = true;
+    }
+    return !others;
+}
+
 void promise_calls_media(const struct history *h, struct check_result *ret)
 {
     const struct history_outage *fault = incident_dead_callmanager(h, ret);
@@ -61,8 +91,11 @@ void promise_calls_media(const struct history *h, struct check_result *ret)
     int64_t bound = check_at_most(ret, check_call_pause_max(h));
     for (size_t i = 0; i < h->legs_n; i++) {
         const struct history_leg *leg = &h->legs[i];
-        /* A leg that ended by media timeout has a gap after the other party's hang-up. */
-        if (!leg->preserved || leg->reason == REASON_MEDIA_LOST) {
+        if (!leg->preserved) {
+            continue;
+        }
+        if (was_left_alone(h, leg)) {
+            cases_excuse(&ret->cases, 1, "its media ended because the other party had left");
             continue;
         }
 
@@ -124,13 +157,17 @@ void promise_calls_after_hangup(const struct history *h, struct check_result *re
     int64_t bound = check_at_most(ret, h->topology->timers.home_bound.us);
     for (size_t i = 0; i < h->legs_n; i++) {
         const struct history_leg *leg = &h->legs[i];
-        if (!leg->preserved || leg->open || !incident_is_phone(h, leg->device) ||
-            !in_progress(h, fault, leg) || leg->end_us + bound > h->end_us) {
+        if (!leg->preserved || !incident_is_phone(h, leg->device) || !in_progress(h, fault, leg)) {
             continue;
         }
 
         const struct history_move *move = history_rehomed(h, leg->device, fault->from);
         bool in_time = move != NULL && move->at <= leg->end_us + bound;
+        if (leg->open || (!in_time && leg->end_us + bound > h->end_us)) {
+            cases_excuse(&ret->cases, 1, INCIDENT_TIME_LEFT);
+            continue;
+        }
+
         back += in_time;
         late += !in_time;
         if (in_time && move->at - leg->end_us > slowest) {
@@ -144,6 +181,22 @@ void promise_calls_after_hangup(const struct history *h, struct check_result *re
         (unsigned long long)back, (long long)(slowest / MS), (unsigned long long)late);
 }
 
+/* Whether the leg left its setup before its device noticed the failure: its caller gave up, or its
+ * node still sent a message. A real node can do that for as long as the fault takes to arrive. */
+static bool left_setup_unaware(const struct history *h, const struct history_outage *fault,
+                               const struct history_leg *leg)
+{
+    const struct history_move *lost = incident_noticed(h, leg->device);
+    const int64_t left_us = leg->answer_us != 0 ? leg->answer_us : leg->end_us;
+    if ((leg->answer_us == 0 && leg->open) || (lost != NULL && left_us >= lost->at)) {
+        return false;
+    }
+
+    const bool gave_up = leg->reason == REASON_ABANDONED && history_silences(fault);
+    return gave_up || (lost != NULL && !h->exact) ||
+           left_us < struck_us(h, leg) + incident_delay_us(h, DELAY_US);
+}
+
 void promise_calls_setup(const struct history *h, struct check_result *ret)
 {
     const struct history_outage *fault = incident_dead_callmanager(h, ret);
@@ -155,26 +208,24 @@ void promise_calls_setup(const struct history *h, struct check_result *ret)
     uint64_t other = 0;
     for (size_t i = 0; i < h->legs_n; i++) {
         const struct history_leg *leg = &h->legs[i];
-        if (!in_progress(h, fault, leg) || leg->begin_us > fault->from - DELAY_US) {
+        if (!in_progress(h, fault, leg)) {
             continue;
         }
 
-        bool setup = leg->answer_us == 0 || leg->answer_us > fault->from;
-        if (leg->answer_us > fault->from && leg->answer_us < fault->from + DELAY_US) {
-            continue; /* connected by the node's last message, so no longer in setup */
-        }
-        if (!setup && leg->reason != REASON_DROPPED_IN_SETUP) {
+        const int64_t at = struck_us(h, leg);
+        const bool named = leg->reason == REASON_DROPPED_IN_SETUP;
+        if (!named && leg->answer_us != 0 && leg->answer_us <= at) {
             continue;
         }
-        if (leg->reason == REASON_ABANDONED && history_silences(fault)) {
-            continue; /* the caller gave up before the phone detected the silence */
-        }
 
-        bool ended = !leg->open && leg->end_us < fault->from + h->topology->timers.home_bound.us &&
-                     leg->answer_us <= fault->from;
-        bool named = leg->reason == REASON_DROPPED_IN_SETUP;
-        dropped += ended && named;
-        other += !(ended && named);
+        if (!named && left_setup_unaware(h, fault, leg)) {
+            cases_excuse(&ret->cases, 1,
+                         "it was answered or ended before its device noticed the failure");
+        } else if (named && !leg->open && leg->end_us < at + h->topology->timers.home_bound.us) {
+            dropped++;
+        } else {
+            other++;
+        }
     }
 
     check_report(
@@ -192,37 +243,33 @@ static bool is_of_pair(const struct history *h, const struct history_leg *leg, s
            agent.pair == p->pair;
 }
 
-/* Whether the entry is a judged leg of an agent that was up at the fault and that the fault took
- * out of the PG's view: any leg of a pair that switches sides, or a leg of a dead CallManager. */
+/* Whether the agent's leg was up at the fault, which took it out of the PG's view: any leg of a
+ * pair that switches sides, or a leg of a dead CallManager. */
 static bool is_cut_leg(const struct history *h, const struct history_outage *fault,
-                       const struct ledger_entry *entry)
+                       const struct history_leg *leg)
 {
     struct incident_sides sides;
-    if (entry->leg == UINT32_MAX || entry->at_route_point || entry->found == LEDGER_LEFT_OUT) {
-        return false;
-    }
-
-    const struct history_leg *leg = &h->legs[entry->leg];
-    return leg->begin_us < fault->from - EXPECT_SLACK_US &&
-           leg->end_us > fault->from + EXPECT_SLACK_US &&
-           ((incident_switches(h, &sides) && is_of_pair(h, leg, sides.before)) ||
-            incident_took_callmanager(h, history_leg_server(h, leg, fault->from)));
+    return in_progress(h, fault, leg) ||
+           (leg->begin_us < fault->from && leg->end_us > fault->from &&
+            incident_switches(h, &sides) && is_of_pair(h, leg, sides.before));
 }
 
-/* Whether the entry is a judged leg of an agent who may have been in wrap-up when the PG
- * switched. */
+/* Whether the leg's agent may have been in wrap-up when the PG switched. */
 static bool is_in_wrapup(const struct history *h, const struct history_outage *fault,
-                         const struct ledger_entry *entry)
+                         const struct history_leg *leg)
 {
-    if (entry->leg == UINT32_MAX || entry->at_route_point || entry->found == LEDGER_LEFT_OUT) {
-        return false;
-    }
-
     struct incident_sides sides;
-    const struct history_leg *leg = &h->legs[entry->leg];
     return incident_switches(h, &sides) && is_of_pair(h, leg, sides.before) &&
            leg->answer_us != 0 && leg->end_us < fault->from &&
            leg->end_us > fault->from - expect_wrapup_max_us(h);
+}
+
+/* Whether the PG may have missed the begin of a leg that the fault cut, or still heard of its end. */
+static bool crosses_fault(const struct history *h, const struct history_outage *fault,
+                          const struct history_leg *leg)
+{
+    return leg->end_us > fault->from && (leg->begin_us >= fault->from - expect_slack_us(h) ||
+                                         leg->end_us <= struck_us(h, leg) + expect_slack_us(h));
 }
 
 static const struct history_row *cut_row(const struct history *h, const struct ledger_entry *entry)
@@ -243,11 +290,11 @@ struct counts {
     uint64_t with_second;     /* legs with exactly two rows */
 };
 
-/* Call `look` for each ledger entry that `pick` accepts. Returns false, with an inconclusive
+/* Call `look` for each leg of an agent that `pick` accepts. Returns false, with an inconclusive
  * result, if there was no fault or the ledger is inconclusive. */
 static bool each_leg(const struct history *h, struct check_result *ret,
                      bool (*pick)(const struct history *h, const struct history_outage *fault,
-                                  const struct ledger_entry *entry),
+                                  const struct history_leg *leg),
                      void (*look)(const struct history *h, const struct history_outage *fault,
                                   const struct ledger_entry *entry, struct counts *counts),
                      struct counts *counts)
@@ -263,8 +310,19 @@ static bool each_leg(const struct history *h, struct check_result *ret,
     }
 
     for (size_t i = 0; i < l->entries_n; i++) {
-        if (pick(h, fault, &l->entries[i])) {
-            look(h, fault, &l->entries[i], counts);
+        const struct ledger_entry *entry = &l->entries[i];
+        if (entry->leg == UINT32_MAX || entry->at_route_point ||
+            !pick(h, fault, &h->legs[entry->leg])) {
+            continue;
+        }
+
+        if (entry->found == LEDGER_LEFT_OUT) {
+            cases_excuse(&ret->cases, 1, "the ledger could not judge the leg");
+        } else if (cut_row(h, entry) == NULL && crosses_fault(h, fault, &h->legs[entry->leg])) {
+            cases_excuse(&ret->cases, 1,
+                         "the news of its begin or end may have crossed the failure");
+        } else {
+            look(h, fault, entry, counts);
         }
     }
     return true;
@@ -319,7 +377,7 @@ void promise_calls_wrapup(const struct history *h, struct check_result *ret)
     struct counts counts = {0};
     if (each_leg(h, ret, is_cut_leg, count_wrapup_data, &counts)) {
         check_report(
-            ret, check_verdict(ret, counts.judged, counts.bad),
+            ret, check_verdict(ret, counts.judged - counts.bad, counts.bad),
             "%llu agents entered wrap-up after the failure, %llu of %llu cut records hold any",
             (unsigned long long)counts.wrapups_entered, (unsigned long long)counts.bad,
             (unsigned long long)counts.judged);
@@ -350,7 +408,7 @@ void promise_calls_second(const struct history *h, struct check_result *ret)
 {
     struct counts counts = {0};
     if (each_leg(h, ret, is_cut_leg, count_second_rows, &counts)) {
-        check_report(ret, check_verdict(ret, counts.judged, counts.bad),
+        check_report(ret, check_verdict(ret, counts.judged - counts.bad, counts.bad),
                      "%llu of %llu legs in progress have a further record; %llu have more, or a "
                      "linked one",
                      (unsigned long long)counts.with_second, (unsigned long long)counts.judged,
@@ -413,7 +471,7 @@ void promise_calls_data_lost(const struct history *h, struct check_result *ret)
     if (each_leg(h, ret, is_cut_leg, count_wrapup_data, &counts) &&
         each_leg(h, ret, is_in_wrapup, count_cut_wrapups, &counts)) {
         check_report(
-            ret, check_verdict(ret, counts.judged + counts.wrapups_cut, counts.bad),
+            ret, check_verdict(ret, counts.judged + counts.wrapups_cut - counts.bad, counts.bad),
             "%llu records of calls that were cut, %llu of wrap-ups that were cut; %llu hold "
             "the entered data",
             (unsigned long long)counts.judged, (unsigned long long)counts.wrapups_cut,
@@ -449,19 +507,22 @@ static bool has_struck_party(const struct history *h, const struct history_outag
     return incident_took_callmanager(h, call_id_owner(call));
 }
 
-/* Whether the leg was transferred or conferenced right after the fault, before it was detected. */
-static bool moves_on(const struct history_outage *fault, const struct history_leg *leg)
+/* Whether the leg was transferred or conferenced right after a CallManager failed, before that was
+ * detected. */
+static bool moves_on(const struct history *h, const struct history_outage *fault,
+                     const struct history_leg *leg)
 {
     return (leg->reason == REASON_TRANSFERRED || leg->reason == REASON_CONFERENCED) &&
-           leg->end_us > fault->from && leg->end_us < fault->from + DELAY_US;
+           leg->end_us > fault->from && leg->end_us < incident_injected_us(h) + DELAY_US &&
+           incident_callmanager_lost(h);
 }
 
-/* Whether the fault may end the call: it is has_struck_party, or was being transferred, or one of
+/* Whether the fault may end the call: it was being transferred, or one of
  * its phones had a second call that the fault hit. A phone then drops both of its calls. */
 static bool touches_dead(const struct history *h, const struct history_outage *fault,
                          struct call_id call)
 {
-    bool touches = has_struck_party(h, fault, call);
+    bool touches = false;
     struct key_index_row legs = key_index_of(&h->index.legs_by_call, call.v);
     for (uint32_t i = 0; i < legs.n && !touches; i++) {
         const struct history_leg *leg = &h->legs[legs.at[i]];
@@ -469,7 +530,7 @@ static bool touches_dead(const struct history *h, const struct history_outage *f
             continue;
         }
 
-        touches = moves_on(fault, leg);
+        touches = moves_on(h, fault, leg);
         if (!incident_is_phone(h, leg->device)) {
             continue;
         }
@@ -521,6 +582,21 @@ static bool sent_nowhere(const struct history *h, const struct history_leg *leg)
     return false;
 }
 
+/* Whether a later fault took down a CallManager of the call while the leg was up. */
+static bool was_hit_later(const struct history *h, const struct history_leg *leg)
+{
+    const struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
+    int64_t hit = incident_next_of(h, call_id_owner(leg->call));
+
+    for (uint32_t i = 0; i < legs.n; i++) {
+        const struct history_leg *party = &h->legs[legs.at[i]];
+        if (call_id_eq(party->call, leg->call)) {
+            hit = min(hit, incident_next_of(h, history_leg_server(h, party, party->begin_us)));
+        }
+    }
+    return hit <= (leg->open ? h->end_us : leg->end_us);
+}
+
 void promise_calls_go_on(const struct history *h, struct check_result *ret)
 {
     const struct history_outage *fault = incident_fault(h, ret);
@@ -531,14 +607,21 @@ void promise_calls_go_on(const struct history *h, struct check_result *ret)
     struct check_result media = {.verdict = VERDICT_INCONCLUSIVE};
     uint64_t kept = 0;
     uint64_t bad = 0;
-    int64_t next = incident_next(h);
     for (size_t i = 0; i < h->legs_n; i++) {
         const struct history_leg *leg = &h->legs[i];
-        if (was_connected(fault, leg) && !touches_dead(h, fault, leg->call) &&
-            (leg->end_us < next || next == HISTORY_FOREVER)) {
-            bool hurt = leg->preserved || (failed(leg->reason) && !sent_nowhere(h, leg));
-            bad += hurt;
-            kept += !hurt;
+        if (!was_connected(fault, leg) || has_struck_party(h, fault, leg->call)) {
+            continue;
+        }
+
+        if (!leg->preserved && !failed(leg->reason)) {
+            kept++;
+        } else if (touches_dead(h, fault, leg->call) || sent_nowhere(h, leg)) {
+            cases_excuse(&ret->cases, 1,
+                         "a transfer or a second call tied it to a failed CallManager");
+        } else if (was_hit_later(h, leg)) {
+            cases_excuse(&ret->cases, 1, INCIDENT_LATER);
+        } else {
+            bad++;
         }
     }
 

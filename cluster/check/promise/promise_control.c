@@ -6,7 +6,7 @@
 
 #define MS       1000
 #define GAPS_MAX 16
-/* A route that was decided before control was lost is logged at most this much later. */
+/* The controller has to learn within this time that a pair has lost control. */
 #define DELAY_US INT64_C(500000)
 
 /* A period in which neither side of a pair could act, and what ended it. */
@@ -94,6 +94,16 @@ static bool is_routed_by(const struct history *h, const struct event *e, uint32_
            agent.pair == pair;
 }
 
+/* Whether the controller may still have taken the side for active when it sent it this route. */
+static bool is_unaware(const struct history *h, const struct event *route, const struct gap *g)
+{
+    const struct event *gave_up =
+        history_next(h, EVENT_PG_STANDBY, route->peer, history_from(h, g->from));
+
+    return route->at.us <= g->from + DELAY_US &&
+           (gave_up == NULL || route->at.us <= gave_up->at.us + incident_delay_us(h, DELAY_US));
+}
+
 void promise_control_none(const struct history *h, struct check_result *ret)
 {
     struct gap gaps[GAPS_MAX];
@@ -107,8 +117,7 @@ void promise_control_none(const struct history *h, struct check_result *ret)
             const struct event *e = &h->events[i];
             bool within = e->at.us > gaps[g].from && e->at.us < gaps[g].until;
             active += within && e->kind == EVENT_PG_ACTIVE && of_pair(h, e->proc, gaps[g].pair);
-            routed +=
-                within && is_routed_by(h, e, gaps[g].pair) && e->at.us > gaps[g].from + DELAY_US;
+            routed += within && is_routed_by(h, e, gaps[g].pair) && !is_unaware(h, e, &gaps[g]);
         }
         if (gaps[g].until != HISTORY_FOREVER) {
             without += gaps[g].until - gaps[g].from;
@@ -117,7 +126,7 @@ void promise_control_none(const struct history *h, struct check_result *ret)
 
     if (n > 0) {
         check_report(
-            ret, check_verdict(ret, 1, active + routed),
+            ret, check_verdict(ret, n, active + routed),
             "%u times without control, %lld ms; meanwhile a side was active %llu times, and "
             "%llu calls were routed",
             n, (long long)(without / MS), (unsigned long long)active, (unsigned long long)routed);
@@ -165,6 +174,7 @@ void promise_control_back(const struct history *h, struct check_result *ret)
             "after %lld ms at most; %llu times not in time",
             (unsigned long long)by_side, (unsigned long long)by_cti, (long long)(slowest / MS),
             (unsigned long long)late);
+        ret->cases.judged = n;
     }
 }
 

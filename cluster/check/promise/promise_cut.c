@@ -69,7 +69,7 @@ void promise_cut_noticed(const struct history *h, struct check_result *ret)
     struct cuts c;
     const struct topology_timers *t = &h->topology->timers;
     int64_t bound = check_at_most(ret, t->private_heartbeat.us * ((int64_t)t->private_misses + 1) +
-                                           NOTICE_SLACK_US);
+                                           incident_delay_us(h, NOTICE_SLACK_US));
     if (!find_private(h, ret, &c)) {
         return;
     }
@@ -106,7 +106,7 @@ void promise_cut_keeps(const struct history *h, struct check_result *ret)
     const struct promise_period cut = c.private[0];
     bool gave_up = promise_period_first(h, cut, EVENT_PG_STANDBY, c.sides.before) != NULL;
     bool taken = promise_period_first(h, cut, EVENT_PG_ACTIVE, c.sides.other) != NULL;
-    check_report(ret, check_verdict(ret, 1, gave_up || taken), "%s %s active, %s %s",
+    check_report(ret, check_pass_if(ret, !gave_up && !taken), "%s %s active, %s %s",
                  topology_name(h->topology, c.sides.before), gave_up ? "was no longer" : "stayed",
                  topology_name(h->topology, c.sides.other), taken ? "was, too" : "was not");
 }
@@ -119,11 +119,11 @@ static void judge_change(const struct history *h, const struct cuts *c,
     int64_t limit = check_at_most(ret, h->topology->timers.live_bound.us);
     struct promise_takeover t = promise_period_takeover(h, cut, c->sides.other, limit);
     if (t.active == NULL) {
-        check_report(ret, t.verdict, "%s was not active meanwhile", name);
+        check_report(ret, check_pass_if(ret, t.as_promised), "%s was not active meanwhile", name);
         return;
     }
 
-    check_report(ret, t.verdict,
+    check_report(ret, check_pass_if(ret, t.as_promised),
                  "%s active %lld ms after the cut, with %lld of %llu monitors, under epoch %lld",
                  name, (long long)(t.took_us / MS), (long long)t.active->value2,
                  (unsigned long long)t.monitors_due, (long long)t.active->value);
@@ -152,13 +152,26 @@ void promise_cut_lets_go(const struct history *h, struct check_result *ret)
         return;
     }
 
-    const struct promise_period cut = c.all[c.all_n - 1];
+    /* Two networks are cut one after the other, and the first cut may be enough. */
+    const struct promise_period last = c.all[c.all_n - 1];
+    struct promise_period cut = last;
+    for (uint32_t i = 0; i < c.all_n; i++) {
+        if (c.all[i].until > last.from) {
+            cut.from = min(cut.from, c.all[i].from);
+        }
+    }
+
+    const char *name = topology_name(h->topology, c.sides.before);
     const struct event *down = promise_period_first(h, cut, EVENT_PG_STANDBY, c.sides.before);
-    bool in_time = down != NULL &&
-                   down->at.us - cut.from <= check_at_most(ret, h->topology->timers.live_bound.us);
-    check_report(ret, check_pass_if(ret, in_time), "%s let go after %lld ms",
-                 topology_name(h->topology, c.sides.before),
-                 down != NULL ? (long long)((down->at.us - cut.from) / MS) : -1LL);
+    if (down == NULL) {
+        check_report(ret, check_pass_if(ret, false), "%s did not let go during the cut", name);
+        return;
+    }
+
+    const int64_t took = down->at.us - (down->at.us < last.from ? cut.from : last.from);
+    check_report(ret,
+                 check_pass_if(ret, took <= check_at_most(ret, h->topology->timers.live_bound.us)),
+                 "%s let go after %lld ms", name, (long long)(took / MS));
 }
 
 void promise_cut_one(const struct history *h, struct check_result *ret)
@@ -186,7 +199,7 @@ void promise_cut_one(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_report(ret, check_verdict(ret, grants, old + (one.verdict == VERDICT_FAIL)),
+    check_report(ret, check_verdict(ret, grants - old, old + (one.verdict == VERDICT_FAIL)),
                  "%llu grants, the last epoch %lld, %llu under an older one than before; %s",
                  (unsigned long long)grants, (long long)newest, (unsigned long long)old,
                  one.observed);
@@ -246,7 +259,7 @@ void promise_cut_stands_by(const struct history *h, struct check_result *ret)
         promise_period_since(down != NULL ? down->at.us : HISTORY_FOREVER);
     bool synced = promise_period_first(h, after, EVENT_PG_SYNCED, c.sides.before) != NULL;
     bool active = promise_period_first(h, since, EVENT_PG_ACTIVE, c.sides.before) != NULL;
-    check_report(ret, check_verdict(ret, synced, !synced || active),
+    check_report(ret, check_pass_if(ret, synced && !active),
                  "%s was %s the state of %s; since the network healed it was %s",
                  topology_name(h->topology, c.sides.before), synced ? "given" : "never given",
                  topology_name(h->topology, c.sides.other), active ? "active" : "not active");

@@ -4,6 +4,8 @@
 
 #include "node/base/minmax.h"
 
+#include <string.h>
+
 #define MS        1000
 #define MOVES_MAX 2
 
@@ -11,8 +13,22 @@
 struct flaps {
     struct incident_sides sides;
     uint32_t n, noticed;
+    uint32_t down;       /* cuts that went unnoticed because the link was still down */
     int64_t from, until; /* the start of the first cut, and the end of the last */
 };
+
+/* Whether the side had lost its link to the CTI Manager before `at`, and not made a new one. */
+static bool was_down(const struct history *h, struct proc_id side, int64_t at)
+{
+    for (size_t i = history_from(h, at); i > 0; i--) {
+        const struct event *e = &h->events[i - 1];
+        const bool link = e->kind == EVENT_LINK_UP || e->kind == EVENT_LINK_DOWN;
+        if (link && proc_id_eq(e->proc, side) && strcmp(e->text, "jtapi") == 0) {
+            return e->kind == EVENT_LINK_DOWN;
+        }
+    }
+    return false;
+}
 
 /* Find the cuts. If there are fewer than two, returns false and sets the result to inconclusive. */
 static bool find(const struct history *h, struct check_result *ret, struct flaps *ret_flaps)
@@ -29,7 +45,11 @@ static bool find(const struct history *h, struct check_result *ret, struct flaps
 
         struct promise_period cut = {o->from, o->until};
         ret_flaps->n++;
-        ret_flaps->noticed += promise_period_link_down(h, cut, o->proc, "jtapi") != NULL;
+        if (promise_period_link_down(h, cut, o->proc, "jtapi") != NULL) {
+            ret_flaps->noticed++;
+        } else {
+            ret_flaps->down += was_down(h, o->proc, o->from);
+        }
         ret_flaps->from = min(ret_flaps->from, o->from);
         ret_flaps->until = max(ret_flaps->until, o->until);
     }
@@ -44,8 +64,10 @@ void promise_flap_noticed(const struct history *h, struct check_result *ret)
 {
     struct flaps f;
     if (find(h, ret, &f)) {
-        /* Half are enough: a cut that begins before the link is up again cannot be detected. */
-        check_report(ret, check_verdict(ret, f.noticed, 2 * f.noticed < f.n),
+        /* A link that is down for most of the cuts did not come and go. */
+        const uint32_t excused = 2 * f.down <= f.n ? f.down : 0;
+        cases_excuse(&ret->cases, excused, "the link was still down from the cut before");
+        check_report(ret, check_verdict(ret, f.noticed, f.n - f.noticed - excused),
                      "%s noticed %u of %u cuts", topology_name(h->topology, f.sides.before),
                      f.noticed, f.n);
     }
@@ -65,7 +87,7 @@ void promise_flap_moves(const struct history *h, struct check_result *ret)
         moves += e->kind == EVENT_PG_ACTIVE && of_pair && e->at.us >= f.from;
     }
 
-    check_report(ret, check_verdict(ret, 1, moves > MOVES_MAX),
+    check_report(ret, check_pass_if(ret, moves <= MOVES_MAX),
                  "%u cuts; a side became active %llu times, %d at most", f.n,
                  (unsigned long long)moves, MOVES_MAX);
 }
@@ -82,11 +104,11 @@ void promise_flap_taken(const struct history *h, struct check_result *ret)
     struct promise_takeover t =
         promise_period_takeover(h, promise_period_since(f.from), f.sides.other, limit);
     if (t.active == NULL) {
-        check_report(ret, t.verdict, "%s never became active", name);
+        check_report(ret, check_pass_if(ret, t.as_promised), "%s never became active", name);
         return;
     }
 
-    check_report(ret, t.verdict,
+    check_report(ret, check_pass_if(ret, t.as_promised),
                  "%s active %lld ms after the first cut, with %lld of %llu monitors", name,
                  (long long)(t.took_us / MS), (long long)t.active->value2,
                  (unsigned long long)t.monitors_due);

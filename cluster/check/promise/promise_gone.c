@@ -44,14 +44,15 @@ static bool find(const struct history *h, struct check_result *ret, struct gap *
 
     for (size_t i = 0; i < h->events_n && ret_gap->until == HISTORY_FOREVER; i++) {
         const struct event *e = &h->events[i];
-        bool again = e->kind == EVENT_MDS_STATE && e->at.us > ret_gap->from + DELAY_US;
+        bool again =
+            e->kind == EVENT_MDS_STATE && e->at.us > ret_gap->from + incident_delay_us(h, DELAY_US);
         if (again && serves(e)) {
             ret_gap->until = e->at.us;
         }
     }
 
     if (ret_gap->until == HISTORY_FOREVER) {
-        check_report(ret, VERDICT_FAIL, "no side of the controller served again");
+        check_report(ret, check_pass_if(ret, false), "no side of the controller served again");
     }
     return ret_gap->until != HISTORY_FOREVER;
 }
@@ -73,8 +74,11 @@ void promise_gone_none_routed(const struct history *h, struct check_result *ret)
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         asked += e->kind == EVENT_ROUTE_REQUESTED && within(&g, e->at.us);
-        bool is_new = e->at.us > g.from + DELAY_US; /* not a route that was already in flight */
-        routed += e->kind == EVENT_ROUTED && is_new && within(&g, e->at.us);
+        if (e->kind == EVENT_ROUTED && within(&g, e->at.us)) {
+            const bool is_new = e->at.us > g.from + incident_delay_us(h, DELAY_US);
+            routed += is_new;
+            cases_excuse(&ret->cases, !is_new, INCIDENT_IN_FLIGHT);
+        }
     }
 
     check_report(
@@ -121,8 +125,8 @@ void promise_gone_wait(const struct history *h, struct check_result *ret)
         }
 
         bool hung_up = leg->reason == REASON_HUNG_UP || leg->reason == REASON_ABANDONED;
-        bool timed_out =
-            leg->reason == REASON_NO_CONTROLLER && leg->end_us - leg->begin_us >= due - DELAY_US;
+        bool timed_out = leg->reason == REASON_NO_CONTROLLER &&
+                         leg->end_us - leg->begin_us >= due - incident_delay_us(h, DELAY_US);
         gave_up += hung_up;
         in_time += timed_out;
         early += !hung_up && !timed_out;

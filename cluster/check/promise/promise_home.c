@@ -7,7 +7,6 @@
 
 /* The time limit for gateways, which fail over together and without waiting for a timeout. */
 #define AT_ONCE_US INT64_C(3000000)
-#define NOTICED_US INT64_C(10000000)
 
 /* Whether device `d` is of this kind and was registered at a CallManager that the fault took
  * down. */
@@ -30,6 +29,20 @@ static int64_t arrived(const struct history *h, uint32_t d, struct proc_id node,
         }
     }
     return HISTORY_FOREVER;
+}
+
+/* Whether the device was in a call when it lost its CallManager. */
+static bool kept_call(const struct history *h, struct device_id id)
+{
+    const struct history_move *lost = incident_noticed(h, id);
+    return lost != NULL && lost->in_call;
+}
+
+/* A phone may still get a call between the order of a fault and its effect. */
+static bool was_busy(const struct history *h, struct device_id id, int64_t at)
+{
+    return history_busy_until(h, id, at) != at ||
+           (kept_call(h, id) && history_had_leg(h, id, at, incident_noticed(h, id)->at));
 }
 
 static void judge_moved(const struct history *h, struct check_result *ret, enum device_kind kind,
@@ -55,7 +68,7 @@ static void judge_moved(const struct history *h, struct check_result *ret, enum 
         }
 
         there_then++;
-        if (kind == DEVICE_KIND_PHONE && history_busy_until(h, id, fault->from) != fault->from) {
+        if (kind == DEVICE_KIND_PHONE && was_busy(h, id, fault->from)) {
             continue;
         }
 
@@ -98,34 +111,25 @@ void promise_home_gateways(const struct history *h, struct check_result *ret)
 /* What became of the phones and gateways of a CallManager that failed. */
 struct fates {
     uint64_t moved, kept_in_call, lost;
+    uint64_t unaware; /* the fault was over before they noticed it */
 };
-
-/* Whether the device lost its CallManager in a call, soon enough to have lost it by the fault. */
-static bool kept_call(const struct history *h, struct device_id id, int64_t fault_at)
-{
-    const struct history_span *span = &h->moves_of[id.v];
-    for (uint32_t i = 0; i < span->n; i++) {
-        const struct history_move *m = &h->moves[span->first + i];
-        if (m->in_call && m->at >= fault_at && m->at < fault_at + NOTICED_US) {
-            return true;
-        }
-    }
-    return false;
-}
 
 static void add_fate(const struct history *h, const struct history_outage *fault,
                      struct device_id id, struct fates *fates)
 {
     const bool rehomed = history_rehomed(h, id, fault->from) != NULL;
 
-    if (kept_call(h, id, fault->from)) {
-        const int64_t idle_since = history_busy_until(h, id, fault->from);
-        fates->kept_in_call++;
-        fates->lost += !rehomed && idle_since < h->end_us - h->topology->timers.home_bound.us;
+    if (kept_call(h, id)) {
+        const int64_t idle_since = history_busy_until(h, id, incident_noticed(h, id)->at);
+        const bool lost = !rehomed && idle_since < h->end_us - h->topology->timers.home_bound.us;
+        fates->kept_in_call += !lost;
+        fates->lost += lost;
     } else if (rehomed) {
         fates->moved++;
     } else if (fault->until == HISTORY_FOREVER || !proc_id_some(history_server(h, id, h->end_us))) {
-        fates->lost++; /* else the fault was over before the device noticed it */
+        fates->lost++;
+    } else {
+        fates->unaware++;
     }
 }
 
@@ -138,11 +142,12 @@ void promise_home_none_lost(const struct history *h, struct check_result *ret)
 
     struct fates fates = {0};
     for (struct device_id id = {1}; id.v <= h->devices_n; id.v++) {
-        if (proc_id_eq(history_server(h, id, fault->from), fault->proc)) {
+        if (incident_took_callmanager(h, history_server(h, id, fault->from))) {
             add_fate(h, fault, id, &fates);
         }
     }
 
+    cases_excuse(&ret->cases, fates.unaware, "the fault was over before the device noticed it");
     check_report(ret, check_share(ret, fates.moved + fates.kept_in_call, fates.lost),
                  "%llu devices moved, %llu kept their call, %llu lost",
                  (unsigned long long)fates.moved, (unsigned long long)fates.kept_in_call,
@@ -177,39 +182,39 @@ void promise_home_publisher(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_report(ret, check_verdict(ret, all, there), "%llu of %llu registrations at %s",
+    check_report(ret, check_verdict(ret, all - there, there), "%llu of %llu registrations at %s",
                  (unsigned long long)there, (unsigned long long)all,
                  topology_name(h->topology, pub));
 }
 
-/* Whether every move of the device in t0..until was to an earlier member of its group. Such a
+/* The first move of the device since `t0` that was not to an earlier member of its group. Such a
  * fallback may date from before the fault: gateways that registered at a backup when the cluster
  * started drain and go home one by one. */
-static bool only_went_home(const struct history *h, uint32_t d, int64_t t0, int64_t until)
+static const struct history_move *first_departure(const struct history *h, uint32_t d, int64_t t0)
 {
     const struct history_span *span = &h->moves_of[d];
     struct device_info info;
     if (!topology_device(h->topology, (struct device_id){d}, &info)) {
-        return false;
+        return NULL;
     }
 
     struct proc_id at = history_server(h, (struct device_id){d}, t0);
     for (uint32_t i = 0; i < span->n; i++) {
         const struct history_move *move = &h->moves[span->first + i];
-        if (move->at < t0 || move->at >= until) {
+        if (move->at <= t0) {
             continue;
         }
         if (!proc_id_some(move->node) || topology_rank(h->topology, info.group, move->node) >=
                                              topology_rank(h->topology, info.group, at)) {
-            return false;
+            return move;
         }
         at = move->node;
     }
-    return true;
+    return NULL;
 }
 
-/* Judges the devices that were registered at the fault, until the next fault or the end of the
- * run. */
+/* Judges the devices that were registered at the fault. One that stayed until a later fault
+ * took down its own CallManager has kept the promise. */
 void promise_home_unmoved(const struct history *h, struct check_result *ret)
 {
     const struct history_outage *fault = incident_fault(h, ret);
@@ -219,11 +224,11 @@ void promise_home_unmoved(const struct history *h, struct check_result *ret)
 
     uint64_t stayed = 0;
     uint64_t moved = 0;
-    int64_t next = incident_next(h);
     for (uint32_t d = 1; d <= h->devices_n; d++) {
         struct proc_id home = history_server(h, (struct device_id){d}, fault->from);
         if (proc_id_some(home) && !incident_took_callmanager(h, home)) {
-            bool still = only_went_home(h, d, fault->from, next);
+            const struct history_move *left = first_departure(h, d, fault->from);
+            const bool still = left == NULL || left->at >= incident_next_of(h, left[-1].node);
             stayed += still;
             moved += !still;
         }

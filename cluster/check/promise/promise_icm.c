@@ -62,12 +62,13 @@ void promise_icm_alone(const struct history *h, struct check_result *ret)
     }
 
     if (took < 0) {
-        check_report(ret, VERDICT_FAIL, "%s never served alone", topology_name(h->topology, other));
+        check_report(ret, check_pass_if(ret, false), "%s never served alone",
+                     topology_name(h->topology, other));
         return;
     }
 
     int64_t bound = check_at_most(ret, detection_us(h) + TAKE_OVER_US);
-    check_report(ret, check_verdict(ret, 1, took > bound),
+    check_report(ret, check_pass_if(ret, took <= bound),
                  "%s serves alone %lld ms after the failure (bound %lld ms)",
                  topology_name(h->topology, other), (long long)(took / MS),
                  (long long)(bound / MS));
@@ -145,12 +146,16 @@ void promise_icm_routed_within(const struct history *h, int64_t usual, struct ch
     uint64_t late = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
-        if (e->kind != EVENT_ROUTE_REQUESTED || e->at.us < fault->from - CALL_BEGIN_US ||
-            e->at.us + bound > h->end_us) {
+        if (e->kind != EVENT_ROUTE_REQUESTED || e->at.us < fault->from - CALL_BEGIN_US) {
             continue;
         }
 
         int64_t at = promise_icm_answered(h, i, bound);
+        if (at < 0 && e->at.us + bound > h->end_us) {
+            cases_excuse(&ret->cases, 1, INCIDENT_TIME_LEFT);
+            continue;
+        }
+
         asked++;
         if (at < 0) {
             late++;

@@ -60,8 +60,9 @@ static bool count_alone(const struct history *h, struct check_result *ret, struc
 
         const struct event *got =
             promise_period_first(h, promise_period_since(lost->at.us), EVENT_LEASE_GOT, lost->proc);
-        const struct promise_period period = {lost->at.us + EDGE_US,
-                                              got != NULL ? got->at.us - EDGE_US : HISTORY_FOREVER};
+        const int64_t edge_us = incident_delay_us(h, EDGE_US);
+        const struct promise_period period = {lost->at.us + edge_us,
+                                              got != NULL ? got->at.us - edge_us : HISTORY_FOREVER};
         ret_sum->nodes += period.from < period.until;
         count_node(h, lost->proc, period, ret_sum);
     }
@@ -80,6 +81,8 @@ static void report_alone(const struct alone *a, enum verdict verdict, struct che
                  (unsigned long long)a->calls_taken, (unsigned long long)a->registered,
                  (unsigned long long)a->calls_refused,
                  (unsigned long long)a->registrations_refused);
+    ret->cases.judged =
+        a->calls_taken + a->registered + a->calls_refused + a->registrations_refused;
 }
 
 void promise_partition_refuses(const struct history *h, struct check_result *ret)
@@ -148,4 +151,5 @@ void promise_partition_resets(const struct history *h, struct check_result *ret)
                  "%u devices were reset as duplicates; %u of them did not register again within "
                  "%lld ms",
                  resets, late, (long long)(bound / 1000));
+    ret->cases.judged = max(resets, 1U);
 }

@@ -68,13 +68,13 @@ struct promise_takeover promise_period_takeover(const struct history *h,
     const struct topology_proc *proc = topology_proc_of(h->topology, side);
     const struct event *active = promise_period_first(h, period, EVENT_PG_ACTIVE, side);
     if (proc == NULL || active == NULL) {
-        return (struct promise_takeover){.verdict = VERDICT_FAIL};
+        return (struct promise_takeover){.as_promised = false};
     }
 
     struct promise_takeover takeover = {.active = active,
                                         .took_us = active->at.us - period.from,
                                         .monitors_due = monitors_of(h->topology, proc->pair)};
     bool all_monitors = active->value2 >= 0 && (uint64_t)active->value2 >= takeover.monitors_due;
-    takeover.verdict = all_monitors && takeover.took_us <= limit_us ? VERDICT_PASS : VERDICT_FAIL;
+    takeover.as_promised = all_monitors && takeover.took_us <= limit_us;
     return takeover;
 }

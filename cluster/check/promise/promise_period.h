@@ -30,7 +30,7 @@ struct promise_takeover {
     const struct event *active; /* its PG_ACTIVE; NULL: it did not, and the next two are 0 */
     int64_t took_us;            /* from the start of the period */
     uint64_t monitors_due;      /* by the topology */
-    enum verdict verdict;
+    bool as_promised;
 };
 
 /* Judge whether `side` became active in the period, within `limit_us` of its start and with all

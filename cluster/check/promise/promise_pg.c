@@ -34,13 +34,13 @@ void promise_pg_lost(const struct history *h, struct check_result *ret)
     }
 
     if (down < 0) {
-        check_report(ret, VERDICT_FAIL, "%s never reported that it lost its provider",
+        check_report(ret, check_pass_if(ret, false), "%s never reported that it lost its provider",
                      topology_name(h->topology, sides.before));
         return;
     }
 
     bool late = down > check_at_most(ret, HISTORY_FOREVER);
-    check_report(ret, check_verdict(ret, 1, foreign + late),
+    check_report(ret, check_pass_if(ret, foreign == 0 && !late),
                  "%s lost its provider after %lld ms; connections to another CTI Manager: %llu",
                  topology_name(h->topology, sides.before), (long long)(down / MS),
                  (unsigned long long)foreign);
@@ -58,12 +58,13 @@ void promise_pg_taken(const struct history *h, struct check_result *ret)
     struct promise_takeover t =
         promise_period_takeover(h, period, sides.other, check_at_most(ret, HISTORY_FOREVER));
     if (t.active == NULL) {
-        check_report(ret, t.verdict, "%s never became active", name);
+        check_report(ret, check_pass_if(ret, t.as_promised), "%s never became active", name);
         return;
     }
 
-    check_report(ret, t.verdict, "%s active after %lld ms, with %lld of %llu monitors confirmed",
-                 name, (long long)(t.took_us / MS), (long long)t.active->value2,
+    check_report(ret, check_pass_if(ret, t.as_promised),
+                 "%s active after %lld ms, with %lld of %llu monitors confirmed", name,
+                 (long long)(t.took_us / MS), (long long)t.active->value2,
                  (unsigned long long)t.monitors_due);
 }
 
@@ -77,7 +78,7 @@ void promise_pg_noticed(const struct history *h, struct check_result *ret)
 
     int64_t t0 = history_fault(h)->from;
     int64_t bound = check_at_most(ret, t->private_heartbeat.us * ((int64_t)t->private_misses + 1) +
-                                           NOTICE_SLACK_US);
+                                           incident_delay_us(h, NOTICE_SLACK_US));
 
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
@@ -92,8 +93,8 @@ void promise_pg_noticed(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_report(ret, VERDICT_FAIL, "%s never missed %s", topology_name(h->topology, sides.other),
-                 topology_name(h->topology, sides.before));
+    check_report(ret, check_pass_if(ret, false), "%s never missed %s",
+                 topology_name(h->topology, sides.other), topology_name(h->topology, sides.before));
 }
 
 /* An undisturbed side logs no change of state, so this looks for the absence of such events. */
@@ -101,7 +102,8 @@ static void keeps_control(const struct history *h, const struct incident_sides *
                           struct check_result *ret)
 {
     uint64_t changes = 0;
-    int64_t next = incident_next(h);
+    int64_t next =
+        incident_next_of(h, topology_proc_of(h->topology, sides->before)->ctimanager_node);
     for (size_t i = 0; i < h->events_n && h->events[i].at.us < next; i++) {
         const struct event *e = &h->events[i];
         bool gave_up = (e->kind == EVENT_PG_STANDBY || e->kind == EVENT_PROVIDER_DOWN) &&
@@ -110,7 +112,7 @@ static void keeps_control(const struct history *h, const struct incident_sides *
         changes += e->at.us >= history_fault(h)->from && (gave_up || other);
     }
 
-    check_report(ret, check_verdict(ret, 1, changes),
+    check_report(ret, check_pass_if(ret, changes == 0),
                  "its CTI Manager is up: %s stays active; %llu times it, or its provider, did not",
                  topology_name(h->topology, sides->before), (unsigned long long)changes);
 }
@@ -205,7 +207,7 @@ void promise_pg_stands_by(const struct history *h, struct check_result *ret)
 
     bool stands_by = seen.providers > 0 && seen.states > 0 && taken != HISTORY_FOREVER;
     check_report(
-        ret, check_verdict(ret, stands_by, seen.activations + !stands_by),
+        ret, check_pass_if(ret, stands_by && seen.activations == 0),
         "%s opened %llu providers since the failure, was given the state of %s %llu times, and "
         "was active %llu times",
         topology_name(h->topology, sides.before), (unsigned long long)seen.providers,

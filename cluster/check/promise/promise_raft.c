@@ -40,7 +40,7 @@ void promise_raft_split(const struct history *h, struct check_result *ret)
 
         if (e->value2 > split->value2) {
             check_report(
-                ret, VERDICT_PASS,
+                ret, check_pass_if(ret, true),
                 "%s and %s each voted for itself in term %lld; %s won term %lld, %lld ms later",
                 topology_name(h->topology, split->proc), topology_name(h->topology, split->peer),
                 (long long)split->value2, topology_name(h->topology, e->proc), (long long)e->value2,
@@ -51,7 +51,7 @@ void promise_raft_split(const struct history *h, struct check_result *ret)
     }
 
     if (split != NULL) {
-        check_report(ret, VERDICT_FAIL, "no leader was elected after the split vote");
+        check_report(ret, check_pass_if(ret, false), "no leader was elected after the split vote");
     } else {
         check_report(ret, VERDICT_INCONCLUSIVE, "no vote split");
     }
@@ -68,7 +68,7 @@ static void caught_up(const struct history *h, bool by_snapshot, struct check_re
     const char *name = topology_name(h->topology, fault->proc);
     const struct event *done = first_from(h, fault->from, EVENT_RAFT_CAUGHT_UP, fault->proc);
     if (done == NULL) {
-        check_report(ret, VERDICT_FAIL, "no leader saw %s catch up", name);
+        check_report(ret, check_pass_if(ret, false), "no leader saw %s catch up", name);
         return;
     }
 
@@ -80,7 +80,7 @@ static void caught_up(const struct history *h, bool by_snapshot, struct check_re
     }
 
     const int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
-    check_report(ret, check_verdict(ret, 1, installed != by_snapshot || done->value2 > bound),
+    check_report(ret, check_pass_if(ret, installed == by_snapshot && done->value2 <= bound),
                  "%s was %lld entries behind, and caught up %s in %lld ms (bound %lld ms)", name,
                  (long long)done->value, installed ? "by a snapshot" : "from the log",
                  (long long)done->value2 / MS, (long long)bound / MS);
@@ -114,7 +114,7 @@ void promise_raft_deposed(const struct history *h, struct check_result *ret)
         return;
     }
     if (down == NULL || next == NULL || next->at.us > fault->until) {
-        check_report(ret, VERDICT_FAIL, "%s",
+        check_report(ret, check_pass_if(ret, false), "%s",
                      down == NULL ? "the leader never stepped down" : "the others had no leader");
         return;
     }
@@ -129,7 +129,7 @@ void promise_raft_deposed(const struct history *h, struct check_result *ret)
     const int64_t bound =
         check_at_most(ret, STEP_DOWN_ELECTIONS * h->topology->timers.raft_election.us);
     check_report(
-        ret, check_verdict(ret, 1, raised + (believed > bound)),
+        ret, check_pass_if(ret, raised == 0 && believed <= bound),
         "%s believed for %lld ms that it led (bound %lld ms), and began %llu terms alone; %s "
         "served after %lld ms",
         name, (long long)believed / MS, (long long)bound / MS, (unsigned long long)raised,
@@ -148,11 +148,11 @@ void promise_raft_member(const struct history *h, struct check_result *ret)
         history_next(h, EVENT_SERVICE_STOP, fault->proc, history_from(h, fault->from));
     const enum membership is = members_of(history_members(h, h->end_us), fault->proc);
     if (left == NULL || left->reason != REASON_NOT_MEMBER) {
-        check_report(ret, VERDICT_FAIL, "%s never heard that it was removed", name);
+        check_report(ret, check_pass_if(ret, false), "%s never heard that it was removed", name);
         return;
     }
 
-    check_report(ret, check_verdict(ret, 1, is == MEMBERSHIP_SPARE),
+    check_report(ret, check_pass_if(ret, is != MEMBERSHIP_SPARE),
                  "%s stopped its services after %lld ms, and is a %s in the end", name,
                  (long long)(left->at.us - fault->from) / MS, membership_text(is));
 }

@@ -56,6 +56,12 @@ static bool without_quorum(const struct history *h, struct check_result *ret,
     return period.from != HISTORY_FOREVER;
 }
 
+/* The period without its start, in which earlier work may still be logged. */
+static struct promise_period after_delay(const struct history *h, struct promise_period period)
+{
+    return (struct promise_period){period.from + incident_delay_us(h, DELAY_US), period.until};
+}
+
 static uint64_t count(const struct history *h, struct promise_period period, enum event_kind kind,
                       enum reason reason)
 {
@@ -112,6 +118,19 @@ static const struct event *first_serving(const struct history *h, int64_t from)
     return NULL;
 }
 
+/* When a later fault takes down the leader itself, or its majority; FOREVER if none does. */
+static int64_t unseated_us(const struct history *h, struct proc_id leader)
+{
+    for (uint32_t i = history_fault_index(h) + 1; i < h->outages_n; i++) {
+        const struct history_outage *o = &h->outages[i];
+        if (o->injected &&
+            (!history_up(h, leader, SERVICE_NONE, o->from) || !history_quorum(h, o->from))) {
+            return o->from;
+        }
+    }
+    return HISTORY_FOREVER;
+}
+
 void promise_registry_leader(const struct history *h, struct check_result *ret)
 {
     const struct history_outage *fault = incident_fault(h, ret);
@@ -125,16 +144,16 @@ void promise_registry_leader(const struct history *h, struct check_result *ret)
     if (!proc_id_some(leader)) {
         check_report(ret, VERDICT_INCONCLUSIVE, "there was no leader before the fault");
     } else if (history_up(h, leader, SERVICE_NONE, fault->from)) {
-        if (next != NULL && next->at.us < incident_next(h)) {
-            check_report(ret, VERDICT_FAIL, "%s led, and %s took its place although it is up",
-                         topology_name(h->topology, leader),
-                         topology_name(h->topology, next->proc));
+        if (next != NULL && next->at.us < unseated_us(h, leader)) {
+            check_report(
+                ret, check_pass_if(ret, false), "%s led, and %s took its place although it is up",
+                topology_name(h->topology, leader), topology_name(h->topology, next->proc));
         } else {
-            check_report(ret, VERDICT_PASS, "%s led, and leads on",
+            check_report(ret, check_pass_if(ret, true), "%s led, and leads on",
                          topology_name(h->topology, leader));
         }
     } else if (next == NULL) {
-        check_report(ret, VERDICT_FAIL, "%s led, and no node succeeded it",
+        check_report(ret, check_pass_if(ret, false), "%s led, and no node succeeded it",
                      topology_name(h->topology, leader));
     } else {
         int64_t took = next->at.us - fault->from;
@@ -174,9 +193,12 @@ void promise_registry_config_refused(const struct history *h, struct check_resul
         return;
     }
 
-    struct promise_period late = {away.from + DELAY_US, away.until};
+    struct promise_period late = after_delay(h, away);
     uint64_t refused = count_writes(h, away, EVENT_WRITE_REFUSED, false);
     uint64_t written = count_writes(h, late, EVENT_CONFIG_WRITTEN, false);
+
+    cases_excuse(&ret->cases, count_writes(h, away, EVENT_CONFIG_WRITTEN, false) - written,
+                 INCIDENT_IN_FLIGHT);
     check_report(ret, check_verdict(ret, refused, written),
                  "configuration refused %llu times and written %llu times without the publisher",
                  (unsigned long long)refused, (unsigned long long)written);
@@ -231,14 +253,14 @@ void promise_registry_no_leader(const struct history *h, struct check_result *re
                                    period.until};
     uint64_t serving = count(h, after, EVENT_RAFT_SERVING, REASON_NONE);
     if (lost == HISTORY_FOREVER) {
-        check_report(ret, VERDICT_FAIL, "a running node never lost its lease");
+        check_report(ret, check_pass_if(ret, false), "a running node never lost its lease");
         return;
     }
 
     int64_t bound = check_at_most(ret, h->topology->timers.home_bound.us);
     bool late = lost - period.from > bound;
     check_report(
-        ret, check_verdict(ret, 1, serving + late),
+        ret, check_pass_if(ret, serving == 0 && !late),
         "no lease is left after %lld ms (bound %lld ms); %llu times a node served as leader",
         (long long)((lost - period.from) / MS), (long long)(bound / MS),
         (unsigned long long)serving);
@@ -251,9 +273,12 @@ void promise_registry_none_registers(const struct history *h, struct check_resul
         return;
     }
 
-    struct promise_period late = {period.from + DELAY_US, period.until};
+    struct promise_period late = after_delay(h, period);
     uint64_t refused = count(h, period, EVENT_REGISTER_REFUSED, REASON_NO_QUORUM);
     uint64_t acked = count(h, late, EVENT_REGISTER_ACKED, REASON_NONE);
+
+    cases_excuse(&ret->cases, count(h, period, EVENT_REGISTER_ACKED, REASON_NONE) - acked,
+                 INCIDENT_IN_FLIGHT);
     check_report(ret, check_verdict(ret, refused, acked),
                  "%llu registrations refused with NO_QUORUM, %llu acknowledged",
                  (unsigned long long)refused, (unsigned long long)acked);
@@ -266,9 +291,12 @@ void promise_registry_user_data_refused(const struct history *h, struct check_re
         return;
     }
 
-    struct promise_period late = {period.from + DELAY_US, period.until};
+    struct promise_period late = after_delay(h, period);
     uint64_t refused = count_writes(h, period, EVENT_WRITE_REFUSED, true);
     uint64_t written = count_writes(h, late, EVENT_CONFIG_WRITTEN, true);
+
+    cases_excuse(&ret->cases, count_writes(h, period, EVENT_CONFIG_WRITTEN, true) - written,
+                 INCIDENT_IN_FLIGHT);
     check_report(ret, check_verdict(ret, refused, written),
                  "user data refused %llu times and written %llu times", (unsigned long long)refused,
                  (unsigned long long)written);
@@ -293,8 +321,11 @@ void promise_registry_no_new_call(const struct history *h, struct check_result *
 
     for (size_t i = 0; i < h->legs_n && lost != HISTORY_FOREVER; i++) {
         const struct history_leg *leg = &h->legs[i];
-        connected +=
-            leg->begin_us > lost + DELAY_US && leg->answer_us != 0 && leg->answer_us < period.until;
+        if (leg->begin_us > lost && leg->answer_us != 0 && leg->answer_us < period.until) {
+            const bool is_new = leg->begin_us > lost + incident_delay_us(h, DELAY_US);
+            connected += is_new;
+            cases_excuse(&ret->cases, !is_new, INCIDENT_IN_FLIGHT);
+        }
     }
 
     check_report(ret, check_verdict(ret, refused, connected),
@@ -311,7 +342,7 @@ void promise_registry_again(const struct history *h, struct check_result *ret)
 
     const struct event *serving = first_serving(h, period.until);
     if (period.until == HISTORY_FOREVER || serving == NULL) {
-        check_report(ret, VERDICT_FAIL, "no node has served as leader since");
+        check_report(ret, check_pass_if(ret, false), "no node has served as leader since");
         return;
     }
 

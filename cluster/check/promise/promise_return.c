@@ -67,7 +67,12 @@ static struct homes count_homes(const struct history *h, int64_t back, enum devi
 /* Inconclusive unless more devices are at home than still have time. */
 static enum verdict verdict_of(struct check_result *ret, const struct homes *all)
 {
-    return check_share(ret, all->home > all->early ? all->home : 0, all->due - all->home);
+    const enum verdict verdict =
+        check_share(ret, all->home > all->early ? all->home : 0, all->due - all->home);
+
+    ret->cases.judged = all->due;
+    cases_excuse(&ret->cases, all->early, INCIDENT_TIME_LEFT);
+    return verdict;
 }
 
 void promise_return_idle(const struct history *h, struct check_result *ret)
@@ -212,6 +217,8 @@ void promise_return_gateways(const struct history *h, struct check_result *ret)
         } else if (until != HISTORY_FOREVER &&
                    until + t->fallback_watch.us + 2 * t->home_bound.us <= h->end_us) {
             away++;
+        } else {
+            cases_excuse(&ret->cases, 1, INCIDENT_TIME_LEFT);
         }
 
         const struct history_move *move = history_rehomed(h, id, back);
@@ -226,6 +233,7 @@ void promise_return_gateways(const struct history *h, struct check_result *ret)
                  "%llu times too many at once",
                  (unsigned long long)home, (unsigned long long)(home + away),
                  (unsigned long long)cut, drains_n, (unsigned long long)crowded);
+    ret->cases.judged = home + away;
 }
 
 /* The state hash that a node logged for a log index; false if it logged none. */

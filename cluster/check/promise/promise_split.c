@@ -171,7 +171,7 @@ void promise_split_one(const struct history *h, struct check_result *ret)
         both += alone > 1;
     }
 
-    check_report(ret, check_verdict(ret, changes, both),
+    check_report(ret, check_verdict(ret, changes - both, both),
                  "%llu changes of a side; after %llu of them both served alone",
                  (unsigned long long)changes, (unsigned long long)both);
 }
@@ -197,11 +197,16 @@ void promise_split_records(const struct history *h, struct check_result *ret)
     uint64_t missing = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
-        if (e->kind == EVENT_TCD_WRITTEN && e->at.us >= history_fault(h)->from &&
-            !ledger_may_be_pending(h, e->at.us, LEDGER_DELIVERY_US)) {
-            bool there = promise_icm_stored(h, e->value);
-            stored += there;
-            missing += !there;
+        if (e->kind != EVENT_TCD_WRITTEN || e->at.us < history_fault(h)->from) {
+            continue;
+        }
+
+        if (promise_icm_stored(h, e->value)) {
+            stored++;
+        } else if (ledger_may_be_pending(h, e->at.us, LEDGER_DELIVERY_US)) {
+            cases_excuse(&ret->cases, 1, INCIDENT_TIME_LEFT);
+        } else {
+            missing++;
         }
     }
 

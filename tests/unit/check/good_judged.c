@@ -66,6 +66,7 @@ const struct check_result *good_run_judged(const char *id)
         if (strcmp(results[i].id, id) == 0) {
             assert_true(results[i].verdict != VERDICT_FAIL || whole == VERDICT_FAIL);
             if (results[i].verdict == VERDICT_PASS && i >= n - promises_n) {
+                assert_true(results[i].cases.judged > 0);
                 assert_limit_is_used(&promises[i - (n - promises_n)]);
             }
             return &results[i];

@@ -168,3 +168,29 @@ TEST(test_promise_cut__more_than_32_cuts_are_inconclusive)
     assert_non_null(strstr(r->observed, "more than 32 cuts"));
     history_free(&good);
 }
+
+TEST(test_promise_cut__a_side_may_let_go_before_its_second_network_is_cut)
+{
+    static const char *const ids[] = {"S11-LETS-GO"};
+    make_visible();
+    good_scenario = "both-cut";
+    cut_private(GOOD_FAULT + 1000 * GOOD_MS, SECOND);
+    all_pass(ids, 1);
+
+    make_visible();
+    good_scenario = "both-cut";
+    cut_private(GOOD_FAULT + 1000 * GOOD_MS, SECOND);
+    good_run_find(EVENT_PG_STANDBY, GOOD_PGA, GOOD_FAULT)->at.us = SECOND + GOOD_MS;
+    good_run_caught("S11-LETS-GO");
+}
+
+TEST(test_promise_cut__virtual_time_has_no_slack_for_noticing_a_cut)
+{
+    static const char *const ids[] = {"S9-NOTICED"};
+    make();
+    good_run_find(EVENT_LINK_DOWN, GOOD_PGB, SECOND)->at.us = SECOND + 1000 * GOOD_MS;
+    all_pass(ids, 1);
+
+    good.exact = true;
+    good_run_caught("S9-NOTICED");
+}

@@ -328,8 +328,9 @@ TEST(test_scenario3__an_agent_whose_phone_falls_back_at_the_fault_may_be_logged_
         home->epoch = 2;
 
         good_run_finish();
-        assert_int_equal(good_run_judged("S3-AGENTS-OTHERS")->verdict,
-                         lost == 1 ? VERDICT_FAIL : VERDICT_PASS);
+        const struct check_result *r = good_run_judged("S3-AGENTS-OTHERS");
+        assert_int_equal(r->verdict, lost == 1 ? VERDICT_FAIL : VERDICT_INCONCLUSIVE);
+        assert_int_equal(cases_excused(&r->cases), 1 - lost);
         history_free(&good);
     }
 }

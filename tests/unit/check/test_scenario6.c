@@ -69,3 +69,27 @@ TEST(test_scenario6__a_phone_that_stays_on_the_failed_backup_is_caught)
     make_moves(8);
     good_run_caught("S6-PHONES");
 }
+
+/* Phone 2 rings when sub1 dies. Its own node dies a second later, and it is answered at `answer_ms`
+ * after the first death. */
+static enum verdict verdict_on_setup(int64_t answer_ms)
+{
+    make();
+    good_run_find(EVENT_FAULT, GOOD_GUEST, MADE)->at.us = GOOD_FAULT + 1000 * GOOD_MS;
+    struct history_leg *leg = good_run_talk(5002, 0x102, GOOD_FAULT - 1000 * GOOD_MS, GOOD_RETURN);
+    leg[0].answer_us = GOOD_FAULT + answer_ms * GOOD_MS;
+    leg[1].answer_us = 0;
+    leg[1].end_us = GOOD_FAULT + 10 * GOOD_MS;
+    leg[1].reason = REASON_DROPPED_IN_SETUP;
+
+    good_run_finish();
+    const enum verdict verdict = good_run_judged("S6-SETUP")->verdict;
+    history_free(&good);
+    return verdict;
+}
+
+TEST(test_scenario6__a_call_may_connect_until_its_own_node_dies)
+{
+    assert_int_equal(verdict_on_setup(800), VERDICT_PASS);
+    assert_int_equal(verdict_on_setup(1800), VERDICT_FAIL);
+}
