@@ -194,12 +194,19 @@ static void cut_run_free(struct cut_run *s)
     standstill_free(&s->cut);
 }
 
-/* A failed bound may be due to a standstill of the machine, so judge the run again with the
- * standstills cut out. The first result stays if the judge fails again. */
+/* These judges widen each event by the margin of its clock, so they would see no order among the
+ * events of a standstill that was cut out. */
+static bool judges_order(check_judge *judge)
+{
+    return judge == check_reg_1 || judge == check_reg_2 || judge == check_reg_3;
+}
+
+/* A missed deadline may be due to a standstill of the machine, so judge the run again with the
+ * standstills cut out. Sentence and cases remain those of the real run. */
 static void judge_again(struct cut_run *s, check_judge *judge, struct check_result *result)
 {
-    int64_t tenths = standstill_us(s->h, s->h->begin_us, s->h->end_us) / 100000;
-    if (tenths == 0) {
+    const int64_t still_us = standstill_us(s->h, s->h->begin_us, s->h->end_us);
+    if (still_us == 0 || judges_order(judge)) {
         return;
     }
 
@@ -212,9 +219,7 @@ static void judge_again(struct cut_run *s, check_judge *judge, struct check_resu
     judge(s->cut, &again);
 
     if (again.verdict != VERDICT_FAIL) {
-        check_report(result, again.verdict,
-                     "%.180s; this machine stood still for %lld.%lld s, which is not counted",
-                     again.observed, (long long)(tenths / 10), (long long)(tenths % 10));
+        standstill_excuse(result, still_us);
     }
 }
 

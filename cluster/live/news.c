@@ -232,7 +232,8 @@ void news_take(struct news *all, const struct topology *t, const struct event *e
             islands ? "quorum, and goes on as an island" : "lease, and accepts no new calls");
     } else if (e->kind == EVENT_LEASE_GOT) {
         ADD(PLAIN, "%s %s", name, islands ? "has a quorum" : "accepts phones and calls");
-    } else if (e->kind == EVENT_LOOP_LATE && event_loop_late_late(e) >= LATE_US) {
+    } else if (e->kind == EVENT_LOOP_LATE && e->proc.v <= PROCS_MAX &&
+               event_loop_late_late(e) >= LATE_US) {
         ADD(PLAIN, "%s stood still for %.1f s", name, (double)event_loop_late_late(e) / 1e6);
     } else {
         take_centre(all, e, name, peer);

@@ -7,6 +7,7 @@
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/line.h"
 #include "cluster/recording/summary.h"
+#include "node/base/minmax.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -45,12 +46,13 @@ static void judge(struct judged *j, struct runfile *runfile, judged_older *older
 }
 
 /* For how long the machine stood still while the step waited, if that can explain its timeout;
- * otherwise 0. */
+ * otherwise 0. A command that gets no processor cannot see that the cluster is ready. */
 static int64_t step_stood_still_us(const struct history *h, const json_t *step)
 {
     const int64_t from_us = json_integer_value(json_object_get(step, "from_us"));
     const int64_t until_us = json_integer_value(json_object_get(step, "until_us"));
-    const int64_t still_us = standstill_us(h, from_us, until_us);
+    const int64_t starved_us = json_integer_value(json_object_get(step, "starved_us"));
+    const int64_t still_us = max(standstill_us(h, from_us, until_us), starved_us);
     return still_us * STANDSTILL_PARTS >= until_us - from_us ? still_us : 0;
 }
 
@@ -128,6 +130,31 @@ static void judge_clients(const struct clients *all, struct check_result *r)
     }
 }
 
+/* The most that the machine stood still within `us` after any one fault. */
+static int64_t stood_still_after_fault_us(const struct history *h, int64_t us)
+{
+    int64_t most_us = 0;
+    for (uint32_t i = history_fault_index(h); i < h->outages_n; i++) {
+        const struct history_outage *o = &h->outages[i];
+        if (o->injected && o->outside == history_fault(h)->outside) {
+            most_us = max(most_us, standstill_us(h, o->from, o->from + us));
+        }
+    }
+    return most_us;
+}
+
+static void judge_bound(const struct history *h, const char *key, long long ms, long long limit_ms,
+                        struct check_result *r)
+{
+    const int64_t still_us = stood_still_after_fault_us(h, ms * 1000);
+
+    check_report(r, check_pass_if(r, ms <= limit_ms), "%s is %lld, and may be %lld", key, ms,
+                 limit_ms);
+    if (ms > limit_ms && ms - still_us / 1000 <= limit_ms) {
+        standstill_excuse(r, still_us);
+    }
+}
+
 /* Check the timings against the scenario's `at_most` bounds. A timing that is absent passes, except
  * `steady_ms`: a cluster that never became steady after a fault fails. */
 static void add_bounds(struct judged *j, json_t *bounds)
@@ -151,8 +178,7 @@ static void add_bounds(struct judged *j, json_t *bounds)
         snprintf(r->title, sizeof r->title, "%s is %lld at most", key, limit_ms);
 
         if (json_is_integer(took)) {
-            check_report(r, check_pass_if(r, ms <= limit_ms), "%s is %lld, and may be %lld", key,
-                         ms, limit_ms);
+            judge_bound(h, key, ms, limit_ms, r);
         } else {
             bool never = strcmp(key, "steady_ms") == 0 && j->timings.fault_at != TIMINGS_NONE;
             check_report(r, never ? VERDICT_FAIL : VERDICT_DOES_NOT_APPLY,

@@ -255,6 +255,18 @@ END
     [[ "$output" == *"without network faults: nft cannot load"* && "$output" == *"not drawn here: "*partition* ]]
 }
 
+@test "the time that a slow machine takes to make a cut is logged as a stall" {
+    "$REHOME" up --topology small --backend netns --quiet
+    printf '#!/bin/sh\nsleep 0.3\nexec %s "$@"\n' "$(command -v nft)" >"$BATS_TEST_TMPDIR/nft"
+    chmod +x "$BATS_TEST_TMPDIR/nft"
+
+    PATH=$BATS_TEST_TMPDIR:$PATH "$REHOME" partition "pub / sub2" --no-wait --quiet
+
+    jq_true -s '.[-1].kind == "loop_late" and .[-1].value2 >= 300000 and .[-1].at_us - .[-1].value2 == .[0].at_us' \
+        <"$REHOME_HOME/clusters/small/proc/operator/events.jsonl"
+    "$REHOME" check --json | jq_true 'all(.checks[]; .id != "RECORD")'
+}
+
 @test "partition supports --one-way, --reject, --net private and --for, and refuses invalid sides" {
     "$REHOME" up --topology small --backend netns --quiet
     "$REHOME" partition "pub / sub2" --one-way --no-wait --quiet

@@ -42,6 +42,38 @@ static bool reports_standstill(const struct event *e)
     return e->kind == EVENT_LOOP_LATE && event_loop_late_stood_still(e) > 0;
 }
 
+/* Whether another process hung by itself for at least half of this outage. */
+static bool is_shared(const struct history *h, const struct history_outage *hang)
+{
+    for (HISTORY_OUTAGES(i, h, hang->from, hang->until)) {
+        const struct history_outage *o = &h->outages[i];
+        const int64_t both_us = min(o->until, hang->until) - max(o->from, hang->from);
+        if (o->outside && history_hangs(o) && !proc_id_eq(o->proc, hang->proc) &&
+            both_us >= (hang->until - hang->from) / 2) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a fault may have made the process late. The loader takes each long stall for a hang by
+ * another tool, but one that processes share is the machine's. */
+static bool is_late_by_fault(const struct history *h, const struct event *e)
+{
+    const int64_t from = e->at.us - event_loop_late_late(e);
+    for (HISTORY_OUTAGES(i, h, from, e->at.us)) {
+        const struct history_outage *o = &h->outages[i];
+        const bool about = proc_id_eq(o->proc, e->proc) || (o->degraded && !proc_id_some(o->proc));
+        const bool only_network = fault_row(o->fault)->target == FAULT_TARGET_PARTS;
+
+        if (about && !only_network && o->from <= e->at.us && from < o->until &&
+            !(o->outside && history_hangs(o) && is_shared(h, o))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void standstill_find(struct history *h)
 {
     size_t n = 0;
@@ -59,7 +91,7 @@ void standstill_find(struct history *h)
         /* A process that a fault paused, or whose disk a fault stalled, is no evidence that the
          * machine stood still. A late recorder delays no other process. */
         if (reports_standstill(e) && history_kind(h, e->proc) != PROC_RECORDER &&
-            !history_disturbed(h, e->proc, e->at.us - event_loop_late_late(e), e->at.us)) {
+            !is_late_by_fault(h, e)) {
             h->standstills[h->standstills_n++] = (struct history_standstill){
                 .from = e->at.us - event_loop_late_stood_still(e), .until = e->at.us};
         }
@@ -125,11 +157,24 @@ int64_t standstill_last_us(const struct history *h)
     return 0;
 }
 
+void standstill_excuse(struct check_result *result, int64_t still_us)
+{
+    char observed[CHECK_OBSERVED_LEN];
+    const long long tenths = max((still_us + 50000) / 100000, INT64_C(1));
+
+    memcpy(observed, result->observed, sizeof observed);
+    check_report(result, VERDICT_INCONCLUSIVE,
+                 "%.380s; this machine stood still for %lld.%lld s, which can explain that",
+                 observed, tenths / 10, tenths % 10);
+}
+
 /* -- A copy of the history on a clock that omits the standstills. -- */
 
+/* Other processes may run while one is stalled. Each event takes a microsecond on the new clock, so
+ * that events keep their order, and a violation of order stays one. */
 static int64_t moved(const struct history *h, int64_t at)
 {
-    return at == HISTORY_FOREVER ? at : at - until_us(h, at);
+    return at == HISTORY_FOREVER ? at : at - until_us(h, at) + (int64_t)history_from(h, at);
 }
 
 static void move_events(const struct history *h, struct event *events)
@@ -186,6 +231,8 @@ struct history *standstill_cut(const struct history *h)
     cut->legs = legs;
     cut->rows = rows;
     cut->rehearsed_us = moved(h, h->rehearsed_us);
+    cut->asked_us = moved(h, h->asked_us);
+    cut->delivered_us = moved(h, h->delivered_us);
     cut->part = (struct history_part){moved(h, h->part.cut_us), moved(h, h->part.from_us),
                                       moved(h, h->part.until_us), moved(h, h->part.began_us)};
     for (uint32_t v = 1; v <= PROCS_MAX; v++) {

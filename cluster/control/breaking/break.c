@@ -294,7 +294,12 @@ void break_settle(const struct cluster *c)
 static int inject_listed(struct work *w, struct fault *f, struct fault *ret)
 {
     halt_at("make-noted");
+
+    /* Saving the list waits for the disk, which must not count as time after the fault. */
+    f->at_us = tick_now_us();
+    f->wall_us = tick_wall_us();
     int code = injection_make(w->client, w->cluster, &w->all, f);
+    f->took_us = tick_now_us() - f->at_us;
     *ret = *f;
     halt_at("make-done");
 

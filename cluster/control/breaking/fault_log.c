@@ -13,8 +13,8 @@
 #include <string.h>
 #include <unistd.h>
 
-/* An upper bound for the bytes of one entry, which has at most a line for each process. */
-#define ROOM ((PROCS_MAX + 1) * 512)
+/* An upper bound for the bytes of one entry, which has a line for each process and its delay. */
+#define ROOM ((PROCS_MAX + 2) * 512)
 
 static int fail(const char *path)
 {
@@ -98,25 +98,48 @@ static uint64_t lines_in(int fd)
     return n;
 }
 
+static struct event event_at(enum event_kind kind, int64_t at_us, int64_t wall_us, uint64_t seq)
+{
+    const int64_t clock = loop_clock();
+    return (struct event){.kind = kind,
+                          .at.us = at_us,
+                          .wall_us = wall_us,
+                          .hlc.v = (uint64_t)(wall_us / 1000) << 16,
+                          .proc.v = PROCS_MAX + 1, /* the operator is not in the topology */
+                          /* The operator has one incarnation for each boot of this machine. */
+                          .incarnation.v = clock != 0 ? (uint64_t)clock : 1,
+                          .seq = seq};
+}
+
+static void put_event(const struct cluster *c, FILE *out, const struct event *e)
+{
+    char line[SPINE_LINE_MAX];
+    const size_t length = spine_format(&c->topology, e, line);
+    (void)fwrite(line, 1, length, out);
+}
+
+/* A cut is dated by its order, so that no effect comes before it. If the machine was slow to put it
+ * in place, the judges must not count that time against the cluster. */
+static void put_delay(const struct cluster *c, FILE *out, const struct fault *f, uint64_t *seq)
+{
+    if ((faults_is_cut(f) || f->kind == FAULT_UNPLUG) && f->took_us > LOOP_LATE_US) {
+        struct event e =
+            event_at(EVENT_LOOP_LATE, f->at_us + f->took_us, f->wall_us + f->took_us, ++*seq);
+        e.value = f->took_us;
+        e.value2 = f->took_us;
+        put_event(c, out, &e);
+    }
+}
+
 static void put_one(const struct cluster *c, FILE *out, enum event_kind kind, const struct fault *f,
                     struct proc_id peer, uint64_t seq)
 {
-    bool begins = kind == EVENT_FAULT;
-    char line[SPINE_LINE_MAX];
-    int64_t clock = loop_clock();
-    struct event e = {.kind = kind,
-                      .at.us = begins ? f->at_us : tick_now_us(),
-                      .wall_us = begins ? f->wall_us : tick_wall_us(),
-                      .proc.v = PROCS_MAX + 1, /* the operator is not in the topology */
-                      /* The operator has one incarnation for each boot of this machine. */
-                      .incarnation.v = clock != 0 ? (uint64_t)clock : 1,
-                      .seq = seq,
-                      .peer = peer,
-                      .epoch = f->id,
-                      .value =
-                          (f->cut.to >> peer.v & 1) != 0 ? FAULT_PART_OTHER : FAULT_PART_TARGET,
-                      .value2 = f->kind};
-    e.hlc.v = (uint64_t)(e.wall_us / 1000) << 16;
+    struct event e = kind == EVENT_FAULT ? event_at(kind, f->at_us, f->wall_us, seq)
+                                         : event_at(kind, tick_now_us(), tick_wall_us(), seq);
+    e.peer = peer;
+    e.epoch = f->id;
+    e.value = (f->cut.to >> peer.v & 1) != 0 ? FAULT_PART_OTHER : FAULT_PART_TARGET;
+    e.value2 = f->kind;
 
     if (faults_is_cut(f)) {
         cut_word(&f->cut, e.text);
@@ -128,8 +151,7 @@ static void put_one(const struct cluster *c, FILE *out, enum event_kind kind, co
         snprintf(e.text + used, sizeof e.text - used, "%s", fault_params_text(&f->params, params));
     }
 
-    size_t length = spine_format(&c->topology, &e, line);
-    (void)fwrite(line, 1, length, out);
+    put_event(c, out, &e);
 }
 
 /* Format a line for each process that these faults affect. The caller frees the text. */
@@ -145,6 +167,9 @@ static char *lines_of(const struct cluster *c, enum event_kind kind,
             if ((met >> v & 1) != 0) {
                 put_one(c, out, kind, f, (struct proc_id){v}, ++seq);
             }
+        }
+        if (kind == EVENT_FAULT) {
+            put_delay(c, out, f, &seq);
         }
     }
     memory_end(out);

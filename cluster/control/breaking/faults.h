@@ -33,7 +33,8 @@ struct fault {
     int64_t at_us; /* monotonic */
     int64_t wall_us;
     enum fault_step step;
-    int64_t told; /* fault_log_size() when `step` began; a larger log has the step's event */
+    int64_t told;    /* fault_log_size() when `step` began; a larger log has the step's event */
+    int64_t took_us; /* to inject it; not saved */
 };
 
 struct faults {

@@ -2,12 +2,16 @@
 #include "cluster/control/runner/scenario_break.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_steps.h"
+#include "cluster/control/terminal/tick.h"
 #include "cluster/control/verdict/judge.h"
 #include "cluster/recording/json_text.h"
+#include "node/base/minmax.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#define STARVED_MIN_US 1000000 /* shorter waits for a processor are normal */
 
 static int64_t now_us(const struct scenario_phases *p)
 {
@@ -40,6 +44,9 @@ static void note_step(struct scenario_phases *p, const struct scenario_step *ste
             json_object_set_new(missed, "from_us", json_integer(now_us(p) - ms * 1000));
             json_object_set_new(missed, "until_us", json_integer(now_us(p)));
         }
+        if (code == OUTCOME_TIMEOUT && p->real && p->starved_us >= STARVED_MIN_US) {
+            json_object_set_new(missed, "starved_us", json_integer(min(p->starved_us, ms * 1000)));
+        }
         json_array_append_new(p->failed, missed);
     }
 }
@@ -48,9 +55,11 @@ static void note_step(struct scenario_phases *p, const struct scenario_step *ste
 static int run_step(struct scenario_phases *p, const struct scenario_step *step)
 {
     char error[CLUSTER_STATUS_WHY_LEN] = "";
+    const int64_t starved_us = tick_starved_us();
     outcome_capture(error, sizeof error);
     int code = scenario_step_run(&p->state, step);
     outcome_capture(NULL, 0);
+    p->starved_us = tick_starved_us() - starved_us;
 
     if (p->state.why[0] == '\0') {
         snprintf(p->state.why, sizeof p->state.why, "%s", error);

@@ -231,6 +231,7 @@ static int run_phases(struct run *r)
                                                    .quiet = r->options->quiet};
     r->phases.quiet = r->options->quiet;
     r->phases.began_us = r->began_us;
+    r->phases.real = true;
     r->phases.leftover = has_faults(&r->cluster);
     r->live = (struct scenario_live){.cluster = &r->cluster, .client = r->client};
 

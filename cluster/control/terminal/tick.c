@@ -1,6 +1,10 @@
 #include "cluster/control/terminal/tick.h"
 
+#include "node/base/minmax.h"
+
 #include <errno.h>
+#include <glob.h>
+#include <inttypes.h>
 #include <signal.h>
 #include <stdio.h>
 #include <time.h>
@@ -28,6 +32,31 @@ void tick_sleep_ms(uint32_t ms)
 {
     struct timespec t = {.tv_sec = ms / 1000, .tv_nsec = (long)(ms % 1000) * 1000000};
     (void)nanosleep(&t, NULL);
+}
+
+int64_t tick_starved_us(void)
+{
+    glob_t threads;
+    int64_t longest_ns = 0;
+    if (glob("/proc/self/task/*/schedstat", 0, NULL, &threads) != 0) {
+        return 0;
+    }
+
+    for (size_t i = 0; i < threads.gl_pathc; i++) {
+        int64_t waited_ns = 0;
+        FILE *in = fopen(threads.gl_pathv[i], "re");
+        if (in == NULL) {
+            continue;
+        }
+
+        if (fscanf(in, "%*s %" SCNd64, &waited_ns) == 1) {
+            longest_ns = max(longest_ns, waited_ns);
+        }
+        fclose(in);
+    }
+
+    globfree(&threads);
+    return longest_ns / 1000;
 }
 
 const char *tick_stamp(int64_t wall_us, char ret[TICK_STAMP_LEN])

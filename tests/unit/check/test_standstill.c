@@ -56,16 +56,21 @@ static void slow_phone(void)
     }
 }
 
-TEST(test_standstill__a_machine_stall_does_not_count_against_a_time_limit)
+TEST(test_standstill__a_deadline_that_a_stall_explains_is_inconclusive)
 {
     slow_phone();
     late(GOOD_PUB, GOOD_FAULT + 8500 * GOOD_MS, 8200 * GOOD_MS, 8200 * GOOD_MS);
     good_run_finish();
     const struct check_result *r = good_run_judged("HOME-1");
-    if (r->verdict != VERDICT_PASS) {
+    if (r->verdict != VERDICT_INCONCLUSIVE) {
         fail_msg("%s", r->observed);
     }
     assert_non_null(strstr(r->observed, "this machine stood still for 8.2 s"));
+
+    r = good_run_judged("S1-PHONES");
+    assert_int_equal(r->verdict, VERDICT_INCONCLUSIVE);
+    assert_non_null(strstr(r->observed, "after 9000 ms; this machine stood still"));
+    assert_int_equal(r->cases.judged, GOOD_PHONES - 2);
     history_free(&good);
 }
 
@@ -129,4 +134,57 @@ TEST(test_standstill__recovery_time_counts_from_a_stall_after_the_fault)
         assert_true(history_calm_since(&good) < at - 10000 * GOOD_MS || still == 1);
         history_free(&good);
     }
+}
+
+/* The other processes run on while one is stalled, so events within a standstill have an order. */
+TEST(test_standstill__a_stale_read_during_a_stall_fails)
+{
+    good_run_make();
+    struct event *e = good_run_find(EVENT_LOOKED_UP, GOOD_RECORDER, GOOD_FAULT);
+    e->peer = GOOD_SUB1;
+    e->epoch = 1;
+
+    const int64_t still_us = e->at.us + GOOD_MS - GOOD_FAULT;
+    late(GOOD_ICMA, GOOD_FAULT + still_us, still_us, still_us);
+    good_run_caught("REG-3");
+}
+
+TEST(test_standstill__a_phone_that_leaves_its_call_during_a_stall_fails)
+{
+    good_run_make();
+    const int64_t end_us = good_legs[GOOD_LEG_KEPT].end_us;
+    good_run_registers(1, GOOD_SUB2, 2, end_us - 300 * GOOD_MS, 900);
+    late(GOOD_ICMA, end_us + GOOD_MS, 900 * GOOD_MS, 900 * GOOD_MS);
+    good_run_caught("S1-IN-CALL");
+}
+
+TEST(test_standstill__a_record_that_is_lost_during_a_stall_fails)
+{
+    good_run_make();
+    good_rows[GOOD_ROW_DONE] = good_rows[--good.rows_n];
+    late(GOOD_PUB, GOOD_END, GOOD_END - GOOD_MS, GOOD_END - GOOD_MS);
+    good_run_caught("TCD-1");
+}
+
+/* A stall of 3 s, with the hang that the loader infers from it. */
+static void long_stall(struct proc_id proc)
+{
+    good_run_fault(EVENT_FAULT, proc, "hang", 50000 * GOOD_MS);
+    good_events[good.events_n - 1].value = FAULT_PART_OUTSIDE;
+    good_run_fault(EVENT_HEAL, proc, "hang", 53000 * GOOD_MS);
+    late(proc, 53000 * GOOD_MS, 3000 * GOOD_MS, 3000 * GOOD_MS);
+}
+
+TEST(test_standstill__a_long_stall_is_one_of_the_machine_if_processes_share_it)
+{
+    good_run_make();
+    long_stall(GOOD_PUB);
+    good_run_finish();
+    assert_int_equal(standstill_us(&good, 0, GOOD_END), 0);
+    history_free(&good);
+
+    long_stall(GOOD_FLEET);
+    good_run_finish();
+    assert_int_equal(standstill_us(&good, 0, GOOD_END), 3000 * GOOD_MS);
+    history_free(&good);
 }

@@ -342,6 +342,47 @@ TEST(test_report__a_short_or_an_earlier_standstill_excuses_no_step)
     tear_down();
 }
 
+TEST(test_report__a_step_whose_command_got_no_processor_is_inconclusive)
+{
+    for (int seconds = 2; seconds <= 3; seconds++) {
+        json_t *steps = json_pack("{s:[{s:s, s:s, s:i, s:i, s:i}]}", "missed", "title",
+                                  "all are home", "observed", "not within 10 s", "from_us",
+                                  50000000, "until_us", 60000000, "starved_us", seconds * 1000000);
+        good_run_make();
+        missed = steps;
+        judge_run();
+        missed = NULL;
+        json_decref(steps);
+
+        assert_int_equal(verdict, seconds == 3 ? VERDICT_INCONCLUSIVE : VERDICT_FAIL);
+        tear_down();
+    }
+}
+
+/* The verdict with a bound that the PG misses by 0.9 s, and a standstill that begins at `from_us`. */
+static enum verdict verdict_on_bound(int64_t from_us, int64_t still_ms)
+{
+    json_t *steps = json_pack("{s:{s:i}}", "at_most", "pg_active_ms", 1000);
+    good_run_make();
+    good_run_add_details();
+    struct event *late = good_run_event(EVENT_LOOP_LATE, GOOD_SUB2, from_us + still_ms * GOOD_MS);
+    late->value = late->value2 = still_ms * GOOD_MS;
+
+    missed = steps;
+    judge_run();
+    missed = NULL;
+    json_decref(steps);
+    tear_down();
+    return verdict;
+}
+
+TEST(test_report__a_bound_that_a_standstill_explains_is_inconclusive)
+{
+    assert_int_equal(verdict_on_bound(GOOD_FAULT, 990), VERDICT_INCONCLUSIVE);
+    assert_int_equal(verdict_on_bound(GOOD_FAULT, 60), VERDICT_FAIL);
+    assert_int_equal(verdict_on_bound(GOOD_RETURN, 990), VERDICT_FAIL);
+}
+
 TEST(test_report__a_lost_call_record_fails_the_run)
 {
     good_run_make();
