@@ -269,7 +269,7 @@ machine_back() {
     echo "$output"
     [ "$(jq -r '[.checks[] | select(.verdict == "fail")] | length' <<<"$output")" = 0 ]
     [[ "$(jq -r '.checks[] | select(.id == "PROC-1") | .observed' <<<"$output")" == "8 starts, "*"a machine was turned off from outside" ]]
-    [ "$(jq -r .devices.moved <<<"$output")" -ge 50 ]
+    jq_true '.devices | .moved > .kept_in_call and .moved + .kept_in_call == 64' <<<"$output"
 }
 
 @test "a machine that was off during down rejoins the same cluster, but is refused by a new one" {
