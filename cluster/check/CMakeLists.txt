@@ -15,11 +15,13 @@ rehome_library(check FLOOR 4
         history/sip_history.c
         history/standstill.c
         history/verdict.c
+        history/ways.c
         history/windows.c
         invariant/agreement.c
         invariant/check_agent.c
         invariant/check_call.c
         invariant/check_client.c
+        invariant/check_sent_order.c
         invariant/check_srst.c
         invariant/check_cti.c
         invariant/check_home.c
@@ -43,6 +45,7 @@ rehome_library(check FLOOR 4
         ledger/expect_sequence.c
         ledger/ledger.c
         ledger/match.c
+        ledger/missed.c
         ledger/stored.c
         ledger/tracked.c
         ledger/twins.c
@@ -80,7 +83,10 @@ rehome_test(intervals USES check)
 rehome_test(linear USES check)
 rehome_test(key_index USES check)
 rehome_test(history USES check SOURCES ${unit}/support/good_run.c)
+judge_test(cases)
 rehome_test(custody USES check SOURCES ${unit}/support/good_run.c)
+rehome_test(tracked USES check SOURCES ${unit}/support/good_run.c)
+rehome_test(ways USES check SOURCES ${unit}/support/good_run.c)
 rehome_test(ledger USES check SOURCES ${unit}/support/good_run.c)
 rehome_test(ledger_faults USES check SOURCES ${unit}/support/good_run.c)
 rehome_test(ledger_pause USES check SOURCES ${unit}/support/good_run.c)

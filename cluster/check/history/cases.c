@@ -1,5 +1,7 @@
 #include "cluster/check/history/cases.h"
 
+#include "node/base/plural.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -63,4 +65,31 @@ const struct cases_excused *cases_main_reason(const struct cases *cases)
 bool cases_mostly_excused(const struct cases *cases)
 {
     return cases_excused(cases) > cases->judged * EXCUSED_PER_JUDGED_MAX;
+}
+
+const char *cases_text(const struct cases *cases, char ret[CASES_TEXT_LEN])
+{
+    const uint64_t excused = cases_excused(cases);
+    ret[0] = '\0';
+    if (cases->judged + excused == 0) {
+        return ret;
+    }
+
+    size_t n =
+        (size_t)snprintf(ret, CASES_TEXT_LEN, "%llu %s judged", (unsigned long long)cases->judged,
+                         plural_of(cases->judged, "case", "cases"));
+    if (excused > 0) {
+        n += (size_t)snprintf(ret + n, CASES_TEXT_LEN - n, ", %llu excused",
+                              (unsigned long long)excused);
+    }
+
+    for (uint32_t i = 0; i < cases->reasons_n; i++) {
+        const struct cases_excused *one = &cases->excused[i];
+        n += (size_t)snprintf(ret + n, CASES_TEXT_LEN - n, "%s %s", i == 0 ? ":" : ";", one->why);
+        if (cases->reasons_n > 1) {
+            n += (size_t)snprintf(ret + n, CASES_TEXT_LEN - n, " (%llu)",
+                                  (unsigned long long)one->n);
+        }
+    }
+    return ret;
 }

@@ -8,6 +8,7 @@
 
 #define CASES_REASONS_MAX 8
 #define CASES_WHY_LEN     96
+#define CASES_TEXT_LEN    (64 + CASES_REASONS_MAX * (CASES_WHY_LEN + 32))
 
 struct cases_excused {
     char why[CASES_WHY_LEN];
@@ -32,5 +33,9 @@ uint64_t cases_excused(const struct cases *cases);
 const struct cases_excused *cases_main_reason(const struct cases *cases);
 /* Whether more than 19 of 20 cases were excused. The rest is then too little for a pass. */
 bool cases_mostly_excused(const struct cases *cases);
+
+/* "130 cases judged, 3 excused: the gateway had no power (2); the run ended before the bound (1)";
+ * "" if there was no case. */
+const char *cases_text(const struct cases *cases, char ret[CASES_TEXT_LEN]);
 
 #endif

@@ -4,6 +4,7 @@
 #include "cluster/check/history/device_history.h"
 #include "cluster/check/history/outages.h"
 #include "cluster/check/history/standstill.h"
+#include "cluster/check/history/ways.h"
 #include "cluster/check/history/windows.h"
 
 #include "node/base/minmax.h"
@@ -235,27 +236,16 @@ bool history_up(const struct history *h, struct proc_id proc, enum service servi
     return true;
 }
 
-static bool is_about(const struct history_outage *o, struct proc_id proc)
+bool history_is_about(const struct history_outage *outage, struct proc_id proc)
 {
-    return proc_id_eq(o->proc, proc) || (o->degraded && !proc_id_some(o->proc));
+    return proc_id_eq(outage->proc, proc) || (outage->degraded && !proc_id_some(outage->proc));
 }
 
 bool history_disturbed(const struct history *h, struct proc_id proc, int64_t from, int64_t until)
 {
     for (HISTORY_OUTAGES(i, h, from, until)) {
         const struct history_outage *o = &h->outages[i];
-        if (o->from <= until && from < o->until && is_about(o, proc)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-bool history_troubled(const struct history *h, struct proc_id proc, int64_t from, int64_t until)
-{
-    for (HISTORY_OUTAGES(i, h, from, until)) {
-        const struct history_outage *o = &h->outages[i];
-        if (o->from <= until && from < o->until && is_about(o, proc) && o->fault != FAULT_CLOCK) {
+        if (o->from <= until && from < o->until && history_is_about(o, proc)) {
             return true;
         }
     }
@@ -269,7 +259,7 @@ bool history_may_be_silent(const struct history *h, struct proc_id node, int64_t
         const struct history_outage *o = &h->outages[i];
         bool still_sends =
             o->service == SERVICE_CTIMANAGER || (o->degraded && !history_hits_network(o));
-        if (o->from <= until && from < o->until && !still_sends && is_about(o, node)) {
+        if (o->from <= until && from < o->until && !still_sends && history_is_about(o, node)) {
             return true;
         }
     }
@@ -325,7 +315,7 @@ bool history_majority(const struct history *h, int64_t from, int64_t until)
     uint64_t sound = 0;
 
     for (struct proc_id node = {1}; node.v <= h->topology->procs_n; node.v++) {
-        if (history_kind(h, node) == PROC_NODE && history_healthy(h, node, from, until)) {
+        if (history_kind(h, node) == PROC_NODE && ways_node_sound(h, node, from, until)) {
             sound |= proc_set_of(node);
         }
     }

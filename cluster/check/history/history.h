@@ -81,11 +81,16 @@ struct history_outage {
     int64_t from, until;
     /* When the process logged its stop or crash; else `from`. An order takes time to arrive. */
     int64_t struck;
+    /* Up to when the process's events are surely complete. One that dies loses the last of them. */
+    int64_t logged;
     bool degraded; /* it kept running, but with a bad network, disk, clock or machine */
     bool injected;
     bool outside;              /* not injected by the rehome command */
     enum fault_kind fault;     /* FAULT_NONE: not injected */
     char what[EVENT_TEXT_LEN]; /* readable description */
+    uint32_t fault_id;         /* of a cut or a slow link; 0: unknown */
+    uint64_t
+        beyond; /* the processes on the other side of a cut or a slow link; 0: it has no sides */
 };
 
 /* A period in which a PG pair had no active side. A pause after which the same side resumed does
@@ -252,8 +257,6 @@ bool history_up(const struct history *h, struct proc_id proc, enum service servi
 /* Whether anything was wrong with `proc`, a service of it, its network, disk or clock, within
  * from..until. */
 bool history_disturbed(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
-/* As history_disturbed, but a wrong wall clock does not count: no timer runs by it. */
-bool history_troubled(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
 /* Whether the CallManager of `node` may have been silent within from..until: dead, stopped, or cut
  * off. */
 bool history_may_be_silent(const struct history *h, struct proc_id node, int64_t from,
@@ -311,6 +314,8 @@ bool history_had_leg(const struct history *h, struct device_id device, int64_t f
 /* The first member of the device's group with a living CallManager at `at`, or none. */
 struct proc_id history_first_living(const struct history *h, uint32_t group, int64_t at);
 
+/* Whether the outage is one of `proc`. A fault of the network that names no process is one of all. */
+bool history_is_about(const struct history_outage *outage, struct proc_id proc);
 /* Whether the process keeps its state through the outage: it was stopped or disconnected, but did
  * not end. */
 bool history_hangs(const struct history_outage *outage);

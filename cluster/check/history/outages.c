@@ -2,16 +2,21 @@
 
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#define BUFFERED_US INT64_C(1000000) /* a process hands its events to the kernel sooner */
+
 struct finder {
     struct history *h;
     uint32_t *open; /* indices of the outages that have not ended, in the order found */
     uint32_t open_n;
-    int64_t back[PROCS_MAX + 1]; /* by process: when its last outage ended */
+    const struct event *last[PROCS_MAX + 1]; /* by process: its last event so far */
+    int64_t back[PROCS_MAX + 1];             /* by process: when its last outage ended */
 };
 
 /* Whether the outage ends with the heal itself, without a restart. */
@@ -52,6 +57,23 @@ static struct history_outage *add(struct finder *f, int64_t from)
     return &h->outages[at];
 }
 
+/* The processes in the other part of the event's fault. The events of one fault follow each other. */
+static uint64_t other_part(const struct history *h, const struct event *fault)
+{
+    const struct key_index_row row = history_events(h, EVENT_FAULT, fault->proc);
+    const uint32_t own = key_index_before(row, (size_t)(fault - h->events));
+    uint64_t others = 0;
+
+    for (uint32_t i = own - min(own, (uint32_t)PROCS_MAX); i < row.n && i < own + PROCS_MAX; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_FAULT && event_fault_id(e) == event_fault_id(fault) &&
+            event_fault_part(e) != event_fault_part(fault)) {
+            others |= proc_set_of(e->peer);
+        }
+    }
+    return others;
+}
+
 static void begin_outage(struct finder *f, const struct event *e, struct proc_id proc,
                          enum service service, bool injected)
 {
@@ -75,11 +97,23 @@ static void begin_outage(struct finder *f, const struct event *e, struct proc_id
                                  .from = e->at.us,
                                  .until = HISTORY_FOREVER,
                                  .struck = e->at.us,
+                                 .logged = e->at.us,
                                  .degraded = network,
                                  .injected = injected,
                                  .fault = event_fault(e),
                                  .outside = injected && e->value == FAULT_PART_OUTSIDE};
     memcpy(o->what, e->text, sizeof o->what);
+
+    if (!f->h->exact && proc.v <= PROCS_MAX && f->last[proc.v] != NULL) {
+        o->logged = f->last[proc.v]->at.us - 1;
+    }
+    if (o->fault == FAULT_CRASH && !o->outside) {
+        o->logged = max(o->logged, o->from - BUFFERED_US);
+    }
+    if (e->kind == EVENT_FAULT && fault_has_parts(o->fault) && event_fault_id(e) != 0) {
+        o->fault_id = event_fault_id(e);
+        o->beyond = other_part(f->h, e);
+    }
 }
 
 /* End the nth open outage. */
@@ -125,7 +159,7 @@ static bool end_same(struct finder *f, const struct event *e)
     for (uint32_t i = 0; i < f->open_n; i++) {
         const struct history_outage *o = &f->h->outages[f->open[i]];
         if (proc_id_eq(o->proc, e->peer) && o->from <= e->at.us && comes_back_by_heal(o) &&
-            o->fault == event_fault(e)) {
+            o->fault == event_fault(e) && (o->fault_id == 0 || o->fault_id == event_fault_id(e))) {
             end_outage(f, i, healed_at(f->h, o, e));
             return true;
         }
@@ -185,7 +219,6 @@ static void note_crash(struct finder *f, const struct event *start, const struct
 static void read_events(struct finder *f)
 {
     const struct history *h = f->h;
-    const struct event *last[PROCS_MAX + 1] = {NULL};
     /* By process: the first LINK_DOWN about it since its last event. */
     const struct event *noticed[PROCS_MAX + 1] = {NULL};
     bool had_lease[PROCS_MAX + 1] = {false};
@@ -193,11 +226,11 @@ static void read_events(struct finder *f)
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_PROCESS_START && e->proc.v <= PROCS_MAX) {
-            note_crash(f, e, last[e->proc.v], noticed[e->proc.v]);
+            note_crash(f, e, f->last[e->proc.v], noticed[e->proc.v]);
         }
 
         const size_t source = e->proc.v <= PROCS_MAX ? e->proc.v : 0;
-        last[source] = e;
+        f->last[source] = e;
         noticed[source] = NULL;
         if (e->kind == EVENT_LINK_DOWN && e->peer.v <= PROCS_MAX && noticed[e->peer.v] == NULL) {
             noticed[e->peer.v] = e;
@@ -247,4 +280,21 @@ void outages_find(struct history *h)
     read_events(&f);
 
     free(f.open);
+}
+
+bool outages_unlogged(const struct history *h, struct proc_id proc, int64_t from, int64_t until)
+{
+    if (h->exact) {
+        return false;
+    }
+
+    for (HISTORY_OUTAGES(i, h, from, HISTORY_FOREVER)) {
+        const struct history_outage *o = &h->outages[i];
+        const bool dead_before = o->injected && !o->outside && o->struck + OUTAGES_KILL_US < from;
+        if (proc_id_eq(o->proc, proc) && o->service == SERVICE_NONE && !history_silences(o) &&
+            !dead_before) {
+            return o->logged <= until + 2 * history_clock_error_us(h, proc, until);
+        }
+    }
+    return false;
 }

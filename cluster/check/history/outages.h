@@ -4,7 +4,13 @@
 
 #include "cluster/check/history/history.h"
 
+/* A kill takes effect this soon after it is logged, even on a busy machine. */
+#define OUTAGES_KILL_US INT64_C(2000000)
+
 /* Fill h->outages. */
 void outages_find(struct history *h);
+
+/* Whether the process may have lost events of from..until, because it died before they were on disk. */
+bool outages_unlogged(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
 
 #endif

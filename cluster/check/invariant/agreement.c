@@ -1,5 +1,6 @@
 #include "cluster/check/invariant/agreement.h"
 
+#include "cluster/check/history/ways.h"
 #include "node/base/minmax.h"
 
 #include <stdarg.h>
@@ -55,8 +56,8 @@ static bool removal_has_cause(const struct history *h, const struct device_info 
         asked_again(h, id, last->at, at)) {
         return true;
     }
-    return history_troubled(h, last->node, from, at) ||
-           history_troubled(h, info->fleet, from, at) ||
+    return ways_hindered(h, last->node, info->fleet, from, at) ||
+           ways_hindered(h, info->fleet, last->node, from, at) ||
            history_lacked_lease(h, last->node, from, at + t->node_down_after.us);
 }
 
@@ -84,30 +85,43 @@ static void judge_removals(const struct history *h, const struct device_info *in
 
 /* ---- The end of the run ---- */
 
-/* Whether all must know by the end where the device is: it has a node, has not asked for another,
- * and neither that node nor its fleet has had a fault of late. */
-static bool has_settled(const struct history *h, const struct device_info *info,
-                        struct device_id id)
+/* A fleet is stopped at the end of a run, so that it logs its open legs. Its devices are judged as
+ * they were just before. */
+static int64_t end_of(const struct history *h, struct proc_id fleet)
 {
-    const struct history_move *last = history_last_move(h, id, h->end_us);
+    for (HISTORY_OUTAGES(i, h, h->end_us, h->end_us)) {
+        if (proc_id_eq(h->outages[i].proc, fleet) && !h->outages[i].injected) {
+            return h->outages[i].from - 1;
+        }
+    }
+    return h->end_us;
+}
+
+/* Whether all must know by `end` where the device is: it has a node, has not asked for another, and
+ * neither that node nor its fleet has had a fault of late. */
+static bool has_settled(const struct history *h, const struct device_info *info,
+                        struct device_id id, int64_t end)
+{
+    const struct history_move *last = history_last_move(h, id, end);
     if (last == NULL || !proc_id_some(last->node)) {
         return false;
     }
 
-    const int64_t error_us = history_clock_error_us(h, info->fleet, h->end_us) +
-                             history_clock_error_us(h, last->node, h->end_us);
-    return last->at + error_us < h->end_us && !asked_again(h, id, last->at, h->end_us) &&
-           history_healthy(h, info->fleet, h->end_us, h->end_us) &&
-           history_healthy(h, last->node, h->end_us, h->end_us);
+    const int64_t error_us =
+        history_clock_error_us(h, info->fleet, end) + history_clock_error_us(h, last->node, end);
+    return last->at + error_us < end && !asked_again(h, id, last->at, end) &&
+           history_healthy(h, info->fleet, end, end) && history_healthy(h, last->node, end, end) &&
+           !history_lacked_lease(h, last->node, end - h->topology->timers.node_down_after.us, end);
 }
 
 /* Under `islands` the registry follows the nodes' claims, which ISL-2 judges. */
-static void judge_end(const struct history *h, struct device_id id, struct agreement *a)
+static void judge_end(const struct history *h, struct device_id id, int64_t end,
+                      struct agreement *a)
 {
-    const struct history_move *last = history_last_move(h, id, h->end_us);
-    const struct history_owned *owned = history_owned(h, id, h->end_us);
+    const struct history_move *last = history_last_move(h, id, end);
+    const struct history_owned *owned = history_owned(h, id, end);
     const bool islands = topology_has_islands(h->topology);
-    const struct proc_id owner = history_owner(h, id, h->end_us);
+    const struct proc_id owner = history_owner(h, id, end);
 
     if (!proc_id_eq(owner, last->node)) {
         blame(a, "at the end device %u is at %s, but its %s is %s", id.v, name_of(h, last->node),
@@ -189,9 +203,11 @@ void agreement_find(const struct history *h, struct agreement *ret)
         if (!topology_has_islands(h->topology)) {
             judge_removals(h, &info, id, ret);
         }
-        if (at_end && commits && has_settled(h, &info, id)) {
+
+        const int64_t end = end_of(h, info.fleet);
+        if (at_end && commits && has_settled(h, &info, id, end)) {
             ret->cases.judged++;
-            judge_end(h, id, ret);
+            judge_end(h, id, end, ret);
         } else if (at_end) {
             cases_excuse(&ret->cases, 1, TOO_SOON);
         }

@@ -2,6 +2,7 @@
 
 #include "cluster/check/history/claims.h"
 #include "cluster/check/history/sip_history.h"
+#include "cluster/check/history/ways.h"
 #include "node/base/minmax.h"
 
 /* How long the loss of a phone may take to reach the router, through registry, CTI and PG. */
@@ -113,8 +114,8 @@ static bool node_lagged(const struct history *h, struct proc_id side, struct dev
 
 /* Whether the phone lost its CallManager or moved, after `since` or after the login (`epoch`). The
  * login counts because a side that takes over late also learns of the move late. */
-static bool was_affected(const struct history *h, struct device_id device, uint32_t epoch,
-                         int64_t since, int64_t at)
+static bool was_affected(const struct history *h, struct proc_id side, struct device_id device,
+                         uint32_t epoch, int64_t since, int64_t at)
 {
     uint32_t n = history_moves(h, device, at + DELAY_US);
     const struct history_move *last = history_last_move(h, device, at + DELAY_US);
@@ -124,9 +125,11 @@ static bool was_affected(const struct history *h, struct device_id device, uint3
 
     /* The phone's own events are not enough: a busy phone is lost long before its agent is logged
      * out, and the registry detects a silent CallManager before the phones do. */
-    struct proc_id home = history_server(h, device, at);
+    const struct proc_id home = history_server(h, device, at);
+    const struct topology_proc *p = topology_proc_of(h->topology, side);
     return !proc_id_some(home) || !history_up(h, home, SERVICE_CALLMANAGER, at) ||
-           history_troubled(h, home, since, at);
+           ways_hindered(h, home, h->topology->phones[device.v - 1].fleet, since, at) ||
+           (p != NULL && ways_hindered(h, home, p->ctimanager_node, since, at));
 }
 
 /* Whether, in an island, the side's CTI Manager lost sight of the phone in since..at: a claim to it
@@ -189,7 +192,7 @@ static void judge_logout(const struct history *h, const struct event *e, struct 
     }
 
     const int64_t since = cause_since(h, e->proc, e->at.us);
-    const bool caused = was_affected(h, info.device, e->epoch, since, e->at.us) ||
+    const bool caused = was_affected(h, e->proc, info.device, e->epoch, since, e->at.us) ||
                         left_view(h, e->proc, info.device, since, e->at.us) ||
                         was_taken(h, info.device, e->epoch, e->at.us) ||
                         node_lagged(h, e->proc, info.device, e->epoch, e->at.us);

@@ -38,6 +38,26 @@ static bool fleet_failed(const struct history *h, int64_t from, int64_t until, b
     return false;
 }
 
+/* For how long the leg can have counted the silence of a party that left at `left_us`. A gap ends
+ * when the leg gets media from elsewhere, or when it gives its media up as lost. */
+static int64_t listened_after(const struct history *h, const struct history_leg *leg, int64_t left_us)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
+    const int64_t beyond_us = leg->gap_us - h->topology->timers.media_lost_after.us;
+    if (beyond_us >= 0 && beyond_us <= check_call_pause_max(h) + standstill_us(h, left_us, leg->end_us)) {
+        return leg->end_us - left_us;
+    }
+
+    int64_t until = left_us;
+    for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us < leg->end_us; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_MEDIA_BEGIN && call_id_eq(e->call, leg->call) && device_id_eq(e->device, leg->device)) {
+            until = e->at.us;
+        }
+    }
+    return until - left_us;
+}
+
 /* How long the leg went on after another party had hung up; that silence is not a gap. The other
  * party's line in the call log may come seconds later, so its CALL_END event counts, too. */
 static int64_t silence_after_hangup(const struct history *h, const struct history_leg *leg)
@@ -51,8 +71,8 @@ static int64_t silence_after_hangup(const struct history *h, const struct histor
     for (uint32_t i = 0; i < legs.n; i++) {
         const struct history_leg *other = &h->legs[legs.at[i]];
         if (call_id_eq(other->call, leg->call) && !device_id_eq(other->device, leg->device) &&
-            !other->open && other->end_us < leg->end_us && leg->end_us - other->end_us > longest) {
-            longest = leg->end_us - other->end_us;
+            !other->open && other->end_us < leg->end_us) {
+            longest = max(longest, listened_after(h, leg, other->end_us));
         }
     }
 
@@ -60,8 +80,8 @@ static int64_t silence_after_hangup(const struct history *h, const struct histor
     for (uint32_t i = 0; i < events.n && h->events[events.at[i]].at.us < leg->end_us; i++) {
         const struct event *e = &h->events[events.at[i]];
         if (e->kind == EVENT_CALL_END && call_id_eq(e->call, leg->call) &&
-            !device_id_eq(e->device, leg->device) && leg->end_us - e->at.us > longest) {
-            longest = leg->end_us - e->at.us;
+            !device_id_eq(e->device, leg->device)) {
+            longest = max(longest, listened_after(h, leg, e->at.us));
         }
     }
 

@@ -1,6 +1,7 @@
 #include "cluster/check/invariant/judges.h"
 
 #include "cluster/check/history/sip_history.h"
+#include "cluster/check/history/ways.h"
 #include "node/base/minmax.h"
 
 #include <stdio.h>
@@ -55,7 +56,7 @@ static bool has_refuge(const struct history *h, const struct device_info *info, 
     const struct topology_group *g = &h->topology->groups[info->group];
     for (uint32_t i = 0; i < g->members_n; i++) {
         refuge = refuge || (!proc_id_eq(g->members[i], lost) &&
-                            history_healthy(h, g->members[i], from, until));
+                            ways_node_sound(h, g->members[i], from, until));
     }
     return refuge && (topology_has_islands(h->topology) || history_majority(h, from, until));
 }
@@ -371,12 +372,13 @@ static bool was_taken(const struct history *h, struct device_id device, uint32_t
     return owned != NULL && owned->taken > epoch;
 }
 
-/* Whether a device had a reason to leave `node`: the node was down, disturbed, or without a lease
- * when the device lost it, or shortly before. */
-static bool had_reason(const struct history *h, struct proc_id node, int64_t left, int64_t moved)
+/* Whether a device had a reason to leave `node`: the node was down, hard to reach from its fleet,
+ * or without a lease when the device lost it, or shortly before. */
+static bool had_reason(const struct history *h, struct proc_id fleet, struct proc_id node,
+                       int64_t left, int64_t moved)
 {
     int64_t from = left - detection_us(h);
-    return was_down(h, node, from, moved) || history_troubled(h, node, from, moved) ||
+    return was_down(h, node, from, moved) || ways_hindered(h, node, fleet, from, moved) ||
            history_lacked_lease(h, node, from, moved);
 }
 
@@ -426,8 +428,9 @@ static void judge_moves(const struct history *h, uint32_t d, const struct device
             bool home = topology_rank(h->topology, info->group, move->node) <
                         topology_rank(h->topology, info->group, at);
             bool early = home && left == 0 && too_early(h, move->node, move->at);
-            bool causeless = !home && !had_reason(h, at, left != 0 ? left : move->at, move->at) &&
-                             !was_taken(h, (struct device_id){d}, epoch, move->at);
+            bool causeless =
+                !home && !had_reason(h, info->fleet, at, left != 0 ? left : move->at, move->at) &&
+                !was_taken(h, (struct device_id){d}, epoch, move->at);
 
             ret->moves++;
             ret->early += early;

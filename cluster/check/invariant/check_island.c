@@ -2,6 +2,7 @@
 
 #include "cluster/check/history/claims.h"
 #include "cluster/check/history/eras.h"
+#include "cluster/check/history/outages.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
@@ -235,7 +236,7 @@ static void judge_reset(const struct history *h, const struct meeting *m, struct
 }
 
 /* A duplicate is explained if both nodes had made their claims, and have been apart since the
- * later one. A node that lost its power may have lost the events of its claim. */
+ * later one. A node that died may have lost the events of its claim. */
 static bool is_explained(const struct history *h, const struct event *e)
 {
     const struct history_claim *own =
@@ -243,12 +244,23 @@ static bool is_explained(const struct history *h, const struct event *e)
     const struct history_claim *other = claims_numbered(
         h, e->device, e->peer, event_duplicate_peer_counter(e), eras_left_us(h, e->peer, e));
     if (own == NULL || other == NULL) {
-        return own != NULL && !h->exact && history_disturbed(h, e->peer, e->at.us, h->end_us);
+        return own != NULL && outages_unlogged(h, e->peer, e->at.us, e->at.us);
     }
 
     const int64_t from = max(own->from, other->from);
     return claims_apart(h, e->proc, e->peer, from, e->at.us) ||
            claims_apart(h, e->peer, e->proc, from, e->at.us);
+}
+
+/* Whether the node went on serving a phone or gateway that it had logged as a duplicate. */
+static bool is_kept(const struct history *h, const struct event *e)
+{
+    struct device_info info;
+    const struct history_claim *own =
+        claims_numbered(h, e->device, e->proc, event_duplicate_counter(e), e->at.us);
+    return own != NULL && min(own->until, h->end_us) > e->at.us + delivery_us(h) &&
+           topology_device_place(h->topology, e->device, &info) &&
+           info.kind != DEVICE_KIND_ROUTE_POINT;
 }
 
 /* Both nodes log a duplicate. Whether this event is the second of the two. */
@@ -274,6 +286,7 @@ void check_island_3(const struct history *h, struct check_result *ret)
 
     uint64_t duplicates = 0;
     const struct event *causeless = NULL;
+    const struct event *kept = NULL;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind != EVENT_DUPLICATE || !history_covers(h, e->at.us)) {
@@ -284,11 +297,21 @@ void check_island_3(const struct history *h, struct check_result *ret)
         if (causeless == NULL && !is_explained(h, e)) {
             causeless = e;
         }
+        if (kept == NULL && is_kept(h, e)) {
+            kept = e;
+        }
     }
 
     ret->cases.judged = duplicates;
     if (t.bad > 0) {
         report_example(h, &t, "a registration stayed although two nodes had the device", ret);
+        return;
+    }
+    if (kept != NULL) {
+        check_report(ret, VERDICT_FAIL,
+                     "%s went on serving device %u, although it knew that %s had it too",
+                     topology_name(h->topology, kept->proc), kept->device.v,
+                     topology_name(h->topology, kept->peer));
         return;
     }
     if (causeless != NULL) {

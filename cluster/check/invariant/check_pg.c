@@ -1,5 +1,6 @@
 #include "cluster/check/invariant/judges.h"
 
+#include "cluster/check/history/ways.h"
 #include "cluster/check/ledger/expect.h"
 #include "proto/msg.h"
 
@@ -7,7 +8,6 @@
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 struct granted {
     uint32_t pair;
@@ -81,25 +81,11 @@ void check_pg_1(const struct history *h, struct check_result *ret)
     check_report(ret, check_verdict(ret, n, 0), "%u epochs, one active side each", n);
 }
 
-/* The last event of that kind that `one` logged about its link to `other` before index `end`; or
- * NULL. */
-static const struct event *last_link_event(const struct history *h, enum event_kind kind,
-                                           struct proc_id one, struct proc_id other, enum link link,
-                                           size_t end)
-{
-    const struct event *e = history_last(h, kind, one, end);
-    while (e != NULL &&
-           (!proc_id_eq(e->peer, other) || strcmp(e->text, msg_link_name(link)) != 0)) {
-        e = history_last(h, kind, one, (size_t)(e - h->events));
-    }
-    return e;
-}
-
 static bool is_up(const struct history *h, struct proc_id one, struct proc_id other, enum link link,
                   size_t end)
 {
-    const struct event *down = last_link_event(h, EVENT_LINK_DOWN, one, other, link, end);
-    const struct event *up = last_link_event(h, EVENT_LINK_UP, one, other, link, end);
+    const struct event *down = ways_last(h, EVENT_LINK_DOWN, one, other, link, end);
+    const struct event *up = ways_last(h, EVENT_LINK_UP, one, other, link, end);
     return down == NULL || (up != NULL && up > down);
 }
 
@@ -177,8 +163,8 @@ static bool failed_between(const struct history *h, const struct event *active, 
     const int64_t lost = lost_control_us(h, active, until);
     const int64_t recent =
         max(from, lost - expect_detection_us(h) - h->topology->timers.live_bound.us);
-    if (p == NULL || history_troubled(h, side, recent, until) ||
-        history_troubled(h, p->ctimanager_node, recent, until)) {
+    if (p == NULL || ways_hindered(h, side, p->ctimanager_node, recent, until) ||
+        ways_hindered(h, p->ctimanager_node, side, recent, until)) {
         return true;
     }
 

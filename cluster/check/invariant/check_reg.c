@@ -2,20 +2,20 @@
 
 #include "cluster/check/history/claims.h"
 #include "cluster/check/history/eras.h"
+#include "cluster/check/history/outages.h"
 #include "cluster/check/invariant/agreement.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
 
-#define KILL_ARRIVES_US INT64_C(2000000) /* after it is logged, even on a busy machine */
-
 /* An OWNER_CHANGED event: a device's owner as one replica applied it at one index. */
 struct owned {
     uint32_t device, epoch;
     int64_t index;
-    uint16_t node, replica;
-    size_t order; /* event index; one log entry may change a device twice */
+    uint16_t node;
+    uint64_t replica; /* a node that starts again applies its entries again, as another replica */
+    size_t order;     /* event index; one log entry may change a device twice */
 };
 
 static int by_device_and_index(const void *a, const void *b)
@@ -45,7 +45,7 @@ static struct owned *collect(const struct history *h, size_t *ret_n)
                                       .epoch = e->epoch,
                                       .index = e->value,
                                       .node = e->peer.v,
-                                      .replica = e->proc.v,
+                                      .replica = (uint64_t)e->proc.v << 32 | e->incarnation.v,
                                       .order = i};
         }
     }
@@ -74,11 +74,11 @@ static bool died_in_turn(const struct history *h, const struct history_outage *o
 {
     const int64_t at = h->events[ack].at.us;
     if (o->degraded || history_hangs(o) || o->service != SERVICE_NONE ||
-        o->from - at > KILL_ARRIVES_US) {
+        o->from - at > OUTAGES_KILL_US) {
         return false;
     }
 
-    for (size_t i = ack; i < h->events_n && h->events[i].at.us <= o->from + KILL_ARRIVES_US; i++) {
+    for (size_t i = ack; i < h->events_n && h->events[i].at.us <= o->from + OUTAGES_KILL_US; i++) {
         if (proc_id_eq(h->events[i].proc, o->proc)) {
             return h->events[i].kind == EVENT_PROCESS_START;
         }
@@ -344,7 +344,7 @@ static bool still_holds(const struct history *h, const struct history_claim *cla
     const struct event *start =
         history_last(h, EVENT_SERVICE_START, claim->node, (size_t)(work - h->events));
     const bool restarted = start != NULL && start->at.us > claim->until;
-    const bool soon = work->at.us - claim->until <= KILL_ARRIVES_US;
+    const bool soon = work->at.us - claim->until <= OUTAGES_KILL_US;
     return soon && !restarted && !history_up(h, claim->node, SERVICE_CALLMANAGER, claim->until);
 }
 

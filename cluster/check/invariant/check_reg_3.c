@@ -1,5 +1,6 @@
 #include "cluster/check/invariant/judges.h"
 
+#include "cluster/check/history/outages.h"
 #include "cluster/check/invariant/operations.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -47,6 +48,30 @@ static void count(const struct history *h, const struct operation *o, enum linea
     }
 }
 
+/* Whether the lookup returned a row that no replica had applied by `at`, and that one applied later.
+ * The leader logs no row that it has from a snapshot, and may die before its event is on disk. */
+static bool is_from_the_future(const struct history *h, const struct operation *lookup, int64_t at)
+{
+    const struct device_id device = {lookup->device};
+    const struct event *row = NULL;
+    uint32_t nth = history_owner_since(h, device, at + 1);
+    do {
+        row = history_owner_change(h, device, nth++);
+    } while (row != NULL && row->epoch != lookup->op.epoch);
+
+    for (struct proc_id id = {1}; row != NULL && id.v <= h->topology->procs_n; id.v++) {
+        const struct event *snapshot =
+            history_last(h, EVENT_RAFT_SNAPSHOT, id, history_from(h, at + 1));
+        const struct event *state = history_last(h, EVENT_RAFT_STATE, id, history_from(h, at + 1));
+        const bool may_lead = state != NULL && state->value != RAFT_STATE_FOLLOWER;
+        if ((snapshot != NULL && snapshot->value >= row->value) ||
+            (may_lead && outages_unlogged(h, id, lookup->op.call, at))) {
+            return false;
+        }
+    }
+    return row != NULL && h->gaps == 0;
+}
+
 /* Whether a lookup contradicts what the replicas logged. What a replica has applied is committed, so
  * a later lookup must see it, even if no device was told, as when its node is declared dead. */
 static bool contradicts_replicas(const struct history *h, const struct operation *lookup)
@@ -63,7 +88,8 @@ static bool contradicts_replicas(const struct history *h, const struct operation
     if (after != NULL && after->epoch == op->epoch) {
         return !proc_id_eq(after->owner, op->node);
     }
-    return false;
+    return (after == NULL || after->epoch < op->epoch) &&
+           is_from_the_future(h, lookup, op->answer + error_us);
 }
 
 static void blame(struct findings *f, const struct operation *example)

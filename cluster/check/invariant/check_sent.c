@@ -1,5 +1,7 @@
 #include "cluster/check/invariant/check_sent.h"
 
+#include "cluster/check/history/ways.h"
+#include "cluster/check/invariant/check_sent_parts.h"
 #include "cluster/check/invariant/client_facts.h"
 #include "node/base/endpoint.h"
 #include "node/base/event_values.h"
@@ -8,23 +10,9 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Cisco's message types, and bits of its masks and services. */
-enum {
-    DELIVERED = 9,
-    CONNECTION_CLEARED = 14,
-    BEGIN_CALL = 23,
-    END_CALL = 24,
-    DATA_UPDATE = 25,
-    AGENT_EVENT = 30
-};
-enum { CLEARED_MASK = 0x40, BEGIN_MASK = 0x2000, ALL_STATES_MASK = 0x3ff };
-enum { ALL_EVENTS = 0x10 };
-
 /* A side that is short of room may drop the variables of a call that it has missed for longer. */
 #define VARIABLES_KEPT_US INT64_C(180000000)
-/* An input may wait for this long before it is on its way to the standby. */
-#define COPY_US       INT64_C(1000000)
-#define VARIABLES_MAX 512 /* more than a call has room for */
+#define VARIABLES_MAX     512 /* more than a call has room for */
 
 struct session {
     const struct history *h;
@@ -36,9 +24,8 @@ struct session {
     bool bridge;
 };
 
-/* `e` names the side and the client. */
-static void blame(const struct history *h, struct check_sent *tally, const struct event *e,
-                  struct device_id device, int64_t at_us, const char *what, const char *state)
+void check_sent_blame(const struct history *h, struct check_sent *tally, const struct event *e,
+                      struct device_id device, int64_t at_us, const char *what, const char *state)
 {
     char client[ENDPOINT_TEXT_LEN];
     if (history_covers(h, at_us) && tally->wrong++ == 0) {
@@ -55,13 +42,14 @@ static void blame(const struct history *h, struct check_sent *tally, const struc
 static void judge_state(const struct history *h, struct check_sent *tally, const struct event *e)
 {
     const struct client_facts_view view = {e->proc, e->device, (size_t)(e - h->events)};
-    const uint32_t states = client_facts_states(h, view, e->at.us, e->at.us + 1);
+    const uint32_t states = client_facts_states_at(h, view);
 
     tally->states++;
     tally->cases.judged += history_covers(h, e->at.us);
     if (e->epoch >= CLIENT_FACTS_STATES || (states >> e->epoch & 1) == 0) {
-        blame(h, tally, e, e->device, e->at.us,
-              "it was sent a state that its side did not have: ", client_facts_name(e->epoch));
+        check_sent_blame(
+            h, tally, e, e->device, e->at.us,
+            "it was sent a state that its side did not have: ", client_facts_name(e->epoch));
     }
 }
 
@@ -88,9 +76,11 @@ static bool had_copy(const struct history *h, size_t since, size_t active)
         return false;
     }
 
-    const int64_t from_us = min(copied_us, e->at.us), sure_us = max(copied_us, e->at.us) + COPY_US;
-    return sure_us < h->events[active].at.us && !history_disturbed(h, e->proc, from_us, sure_us) &&
-           !history_disturbed(h, side, copied_us, h->events[active].at.us);
+    const int64_t from_us = min(copied_us, e->at.us),
+                  sure_us = max(copied_us, e->at.us) + CLIENT_FACTS_COPY_US;
+    return sure_us < h->events[active].at.us &&
+           !ways_hindered(h, e->proc, side, from_us, sure_us) &&
+           !ways_hindered(h, side, e->proc, copied_us, h->events[active].at.us);
 }
 
 /* The next activation of either side of a pair after the event `since`; events_n if there is
@@ -160,8 +150,8 @@ static void judge_variables(const struct history *h, struct check_sent *tally,
     tally->variables += names_n > 0;
     tally->cases.judged += names_n > 0 && history_covers_call(h, e->call, e->at.us);
     if (digest != e->epoch && history_covers_call(h, e->call, e->at.us)) {
-        blame(h, tally, e, e->device, e->at.us, "the call's variables are not those that were set",
-              "");
+        check_sent_blame(h, tally, e, e->device, e->at.us,
+                         "the call's variables are not those that were set", "");
     }
 }
 
@@ -185,8 +175,9 @@ static void judge_changes(const struct session *s, struct device_id device)
     const struct history *h = s->h;
     const struct key_index_row row = key_index_of(&h->index.by_device, device.v);
     const struct event *owed = NULL;
-    uint32_t last = CLIENT_FACTS_UNKNOWN;
-    bool greeted = false;
+    const struct client_facts_view view = {s->served->proc, device, s->first};
+    uint32_t before = client_facts_states_at(h, view); /* the agent's possible states, as bits */
+    bool greeted = false, changed = false;
 
     for (uint32_t i = key_index_before(row, s->first); i < row.n && row.at[i] < s->end; i++) {
         const struct event *e = &h->events[row.at[i]];
@@ -195,28 +186,30 @@ static void judge_changes(const struct session *s, struct device_id device)
         }
 
         if (is_sent(s, e) && e->value2 == AGENT_EVENT) {
-            greeted = greeted || last == CLIENT_FACTS_UNKNOWN;
-            last = e->epoch;
+            greeted = greeted || !changed;
+            before = 1u << e->epoch % CLIENT_FACTS_STATES;
             owed = NULL;
         } else if (e->kind == EVENT_AGENT_STATE) {
             const uint32_t state = client_facts_state(e);
             if (owed != NULL) {
                 break;
             }
-            if (last != CLIENT_FACTS_UNKNOWN && state != last && asks_for(s, state)) {
+            if ((before >> state & 1) == 0 && asks_for(s, state)) {
                 owed = e;
             }
-            last = state;
+            before = 1u << state;
+            changed = true;
         }
     }
 
     const bool greets = s->bridge && (s->agent_mask & ALL_STATES_MASK) == ALL_STATES_MASK;
     if (owed != NULL && owed->at.us < s->end_us) {
-        blame(h, s->tally, s->served, device, owed->at.us, "it was not sent the change to ",
-              client_facts_name(client_facts_state(owed)));
+        check_sent_blame(h, s->tally, s->served, device, owed->at.us,
+                         "it was not sent the change to ",
+                         client_facts_name(client_facts_state(owed)));
     } else if (greets && !greeted && s->served->at.us < s->end_us) {
-        blame(h, s->tally, s->served, device, s->served->at.us,
-              "its session began without the agent's state", "");
+        check_sent_blame(h, s->tally, s->served, device, s->served->at.us,
+                         "its session began without the agent's state", "");
     }
 }
 
@@ -277,15 +270,15 @@ static void judge_tracked(const struct session *s, const struct event *tracked)
 
     s->tally->cases.judged += history_covers(h, tracked->at.us);
     if ((s->call_mask & BEGIN_MASK) != 0 && !news_of(s, &leg, tracked->at.us + skew_us).ever) {
-        blame(h, s->tally, s->served, leg.device, tracked->at.us,
-              "it was not sent a call that its side tracked", "");
+        check_sent_blame(h, s->tally, s->served, leg.device, tracked->at.us,
+                         "it was not sent a call that its side tracked", "");
     }
 
     const struct event *written = next_of_leg(s, tracked, EVENT_TCD_WRITTEN);
     if (written != NULL && !event_tcd_written_partial(written) &&
         (s->call_mask & CLEARED_MASK) != 0 && !news_of(s, &leg, written->at.us + skew_us).cleared) {
-        blame(h, s->tally, s->served, leg.device, written->at.us,
-              "it was not sent the end of a call", "");
+        check_sent_blame(h, s->tally, s->served, leg.device, written->at.us,
+                         "it was not sent the end of a call", "");
     }
 }
 
@@ -313,8 +306,8 @@ static void judge_leg(const struct session *s, const struct history_leg *leg)
     s->tally->cases.judged += history_covers(h, up_us);
     s->tally->calls += (s->call_mask & BEGIN_MASK) != 0;
     if ((s->call_mask & BEGIN_MASK) != 0 && !news_of(s, leg, up_us).begun) {
-        blame(h, s->tally, s->served, leg->device, up_us, "it was not sent the call that is up",
-              "");
+        check_sent_blame(h, s->tally, s->served, leg->device, up_us,
+                         "it was not sent the call that is up", "");
         return;
     }
 
@@ -323,8 +316,8 @@ static void judge_leg(const struct session *s, const struct history_leg *leg)
         return;
     }
     if ((s->call_mask & CLEARED_MASK) != 0 && !news_of(s, leg, over_us).cleared) {
-        blame(h, s->tally, s->served, leg->device, over_us, "it was not sent the end of a call",
-              "");
+        check_sent_blame(h, s->tally, s->served, leg->device, over_us,
+                         "it was not sent the end of a call", "");
     }
 }
 
@@ -403,6 +396,7 @@ void check_sent_judge(const struct history *h, struct check_sent *ret)
 {
     *ret = (struct check_sent){0};
     for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        check_sent_order_judge(h, ret, e);
         if ((e->kind != EVENT_CLIENT_SERVED && e->kind != EVENT_CLIENT_SENT) ||
             history_kind(h, e->proc) != PROC_PG) {
             continue;

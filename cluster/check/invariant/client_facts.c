@@ -1,5 +1,6 @@
 #include "cluster/check/invariant/client_facts.h"
 
+#include "cluster/check/history/ways.h"
 #include "node/base/minmax.h"
 
 /* Cisco's numbers, written out again: a judge includes nothing of what it judges. */
@@ -19,6 +20,8 @@ enum {
 
 /* Which side had an agent's state from which before a cut is not known. */
 #define ANY_STATE ((1u << CLIENT_FACTS_STATES) - 1)
+
+#define COPY_EXACT_US INT64_C(20000)
 
 static const char *const state_names[CLIENT_FACTS_STATES] = {
     "LOGIN",      "LOGOUT",     "NOT_READY", "AVAILABLE", "TALKING", "WORK_NOT_READY",
@@ -92,11 +95,37 @@ static bool add_states(const struct history *h, struct proc_id side, struct devi
     return false;
 }
 
-uint32_t client_facts_states(const struct history *h, struct client_facts_view view,
-                             int64_t from_us, int64_t until_us)
+/* Up to when the side surely had all that its peer had, between the event of its copy and `until_us`. */
+static int64_t followed_until(const struct history *h, const struct event *copied, int64_t until_us)
+{
+    const struct proc_id side = copied->proc, peer = copied->peer;
+    const struct event *down =
+        ways_last(h, EVENT_LINK_DOWN, side, peer, LINK_PRIVATE, history_from(h, until_us + 1));
+    if (down != NULL && down > copied) {
+        until_us = down->at.us - down->value;
+    }
+
+    /* A copy that was delayed is older than its event. */
+    const int64_t since_us = copied->at.us - CLIENT_FACTS_COPY_US;
+    for (HISTORY_OUTAGES(i, h, since_us, until_us)) {
+        const struct history_outage *o = &h->outages[i];
+        const bool hinders = (history_is_about(o, side) && ways_hinders(h, o, peer)) ||
+                             (history_is_about(o, peer) && ways_hinders(h, o, side));
+        if (hinders && (history_silences(o) || o->from >= copied->at.us)) {
+            until_us = max(o->from, copied->at.us - h->topology->timers.live_bound.us);
+            break;
+        }
+    }
+
+    return until_us - (h->exact ? COPY_EXACT_US : CLIENT_FACTS_COPY_US) -
+           history_clock_error_us(h, side, until_us) - history_clock_error_us(h, peer, until_us);
+}
+
+/* The states from `from_us` up to the event `until`. */
+static uint32_t states_until(const struct history *h, struct client_facts_view view,
+                             int64_t from_us, size_t until)
 {
     struct proc_id side = view.side;
-    size_t until = history_from(h, until_us);
     size_t before = view.event; /* a later start or copy does not count */
     uint32_t states = 0;
 
@@ -121,11 +150,7 @@ uint32_t client_facts_states(const struct history *h, struct client_facts_view v
         before = max(copied, client_facts_last(h, EVENT_PG_GRANTED, side, before));
         until = max(before, active);
 
-        const int64_t copied_us = h->events[copied].at.us, active_us = h->events[until].at.us;
-        const int64_t parted_us =
-            history_disturbed(h, side, copied_us, active_us) ? copied_us : active_us;
-
-        from_us = min(from_us, parted_us - h->topology->timers.live_bound.us);
+        from_us = min(from_us, followed_until(h, &h->events[copied], h->events[until].at.us));
         side = h->events[copied].peer;
 
         /* A peer that started again gave it nothing more. */
@@ -133,74 +158,24 @@ uint32_t client_facts_states(const struct history *h, struct client_facts_view v
         if (again != NULL && index_of(h, again) < until) {
             until = index_of(h, again);
             before = min(before, until);
-            from_us = min(from_us, copied_us);
         }
     }
 }
 
-/* TCP resends what a fault dropped only at its next retransmission, which may be long after the
- * heal. So a link can stay silent until its heartbeats time out. */
-static bool may_be_stalled(const struct history *h, struct proc_id proc, int64_t timeout_us,
-                           int64_t at_us)
+uint32_t client_facts_states(const struct history *h, struct client_facts_view view,
+                             int64_t from_us, int64_t until_us)
 {
-    for (HISTORY_OUTAGES(i, h, at_us - timeout_us, at_us)) {
-        const struct history_outage *o = &h->outages[i];
-        const bool drops =
-            history_hits_network(o) || o->fault == FAULT_UNPLUG || o->fault == FAULT_POWER;
-        if (drops && o->from <= at_us && at_us - timeout_us < o->until &&
-            (!proc_id_some(o->proc) || proc_id_eq(o->proc, proc))) {
-            return true;
-        }
-    }
-    return false;
+    return states_until(h, view, from_us, history_from(h, until_us));
 }
 
-/* After a hang, a side holds its inputs until a controller says whether it was replaced. */
-static bool may_be_unsure(const struct history *h, const struct event *active, int64_t from)
+uint32_t client_facts_states_at(const struct history *h, struct client_facts_view view)
 {
-    int64_t woke_us = INT64_MIN;
-    for (HISTORY_OUTAGES(i, h, active->at.us, from)) {
-        const struct history_outage *o = &h->outages[i];
-        if (o->fault == FAULT_HANG && proc_id_eq(o->proc, active->proc) &&
-            active->at.us < o->until && o->until <= from) {
-            woke_us = max(woke_us, o->until);
-        }
-    }
-
-    for (struct proc_id p = {1}; woke_us != INT64_MIN && p.v <= h->topology->procs_n; p.v++) {
-        if (history_kind(h, p) == PROC_ICM && history_disturbed(h, p, woke_us, woke_us) &&
-            history_disturbed(h, p, from, from)) {
-            return true;
-        }
-    }
-    return false;
+    return states_until(h, view, h->events[view.event].at.us + 1, view.event);
 }
 
 bool client_facts_watched(const struct history *h, struct client_facts_view view, int64_t from,
                           int64_t until)
 {
     const struct event *active = history_last(h, EVENT_PG_ACTIVE, view.side, view.event);
-    const struct proc_id way[] = {
-        h->topology->phones[view.device.v - 1].fleet, history_server(h, view.device, from),
-        topology_proc_of(h->topology, view.side)->ctimanager_node, view.side};
-
-    const struct topology_timers *t = &h->topology->timers;
-    const int64_t station_us = t->phone_keepalive.us * t->phone_misses;
-    const int64_t jtapi_us = t->jtapi_heartbeat.us * t->cti_misses;
-    const int64_t timeouts_us[] = {station_us, station_us, jtapi_us, jtapi_us};
-
-    for (size_t i = 0; i < sizeof way / sizeof way[0]; i++) {
-        if (!proc_id_some(way[i]) || history_troubled(h, way[i], from, until) ||
-            may_be_stalled(h, way[i], timeouts_us[i], from)) {
-            return false;
-        }
-    }
-
-    /* A phone may not have noticed yet that the registry took it from its node. */
-    if (!proc_id_eq(history_owner(h, view.device, from), way[1]) ||
-        !proc_id_eq(history_owner(h, view.device, until), way[1])) {
-        return false;
-    }
-    return active != NULL && active->at.us < from && !may_be_unsure(h, active, from) &&
-           history_moves(h, view.device, from) == history_moves(h, view.device, until);
+    return ways_watched(h, active, view.device, from, until);
 }

@@ -1,5 +1,6 @@
 #include "cluster/check/ledger/custody.h"
 
+#include "cluster/check/history/outages.h"
 #include "cluster/check/ledger/ledger.h"
 
 #include "node/base/event_values.h"
@@ -7,6 +8,7 @@
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 /* A simulated commit takes 1.5 ms at most, and may wait for the one before it. */
 #define COMMIT_EXACT_US INT64_C(5000)
@@ -152,12 +154,44 @@ static bool is_as_written(const struct history *h, const struct history_row *row
            row->partial == event_tcd_written_partial(written);
 }
 
-/* Whether the row differs from what each side wrote under its key. On real processes, a side that
- * died then may have written it and lost the event. */
+/* Whether a logger got a second record under the row's key. */
+static bool came_twice(const struct history *h, const struct history_row *row)
+{
+    const struct key_index_row events = key_index_of(&h->index.by_call, row->call.v);
+
+    for (uint32_t i = 0; i < events.n; i++) {
+        const struct event *e = &h->events[events.at[i]];
+        const bool other = e->kind == EVENT_TCD_STORED && strcmp(e->text, row->hash) != 0;
+        if ((e->kind == EVENT_TCD_DUPLICATE || other) && e->value == row->key) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the row may be the record of the other side, which died then and lost its event. The
+ * record of `written` must then have come second, or not at all. */
+static bool may_be_the_peers(const struct history *h, const struct history_row *row,
+                             const struct event *written)
+{
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        const struct topology_proc *p = topology_proc_of(h->topology, id);
+        if (p->kind == PROC_PG && p->pair == row->pair && !proc_id_eq(id, written->proc) &&
+            outages_unlogged(h, id, row->at_us - CUSTODY_COMMIT_US,
+                             written->at.us + CUSTODY_COMMIT_US)) {
+            return came_twice(h, row) || ended_before_commit(h, written) ||
+                   written->at.us > due_until(h, written->proc);
+        }
+    }
+    return false;
+}
+
+/* Whether the row differs from what each side wrote under its key. */
 static bool is_altered(const struct history *h, const struct history_row *row)
 {
     const struct key_index_row events = key_index_of(&h->index.by_value, (uint64_t)row->key);
-    bool known = false;
+    const struct event *written = NULL;
+    bool by_both = false;
 
     for (uint32_t i = 0; i < events.n; i++) {
         const struct event *e = &h->events[events.at[i]];
@@ -169,17 +203,11 @@ static bool is_altered(const struct history *h, const struct history_row *row)
         if (is_as_written(h, row, e)) {
             return false;
         }
-        known = true;
-    }
 
-    const int64_t from = row->at_us - CUSTODY_COMMIT_US;
-    for (HISTORY_OUTAGES(i, h, from, row->at_us + CUSTODY_COMMIT_US)) {
-        const struct history_outage *o = &h->outages[i];
-        if (!h->exact && history_kind(h, o->proc) == PROC_PG && !history_silences(o)) {
-            return false;
-        }
+        by_both = by_both || (written != NULL && !proc_id_eq(written->proc, e->proc));
+        written = e;
     }
-    return known;
+    return written != NULL && (by_both || !may_be_the_peers(h, row, written));
 }
 
 void custody_find(const struct history *h, struct custody *ret_custody)

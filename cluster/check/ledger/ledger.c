@@ -3,6 +3,7 @@
 #include "cluster/check/history/sip_history.h"
 #include "cluster/check/ledger/custody.h"
 #include "cluster/check/ledger/match.h"
+#include "cluster/check/ledger/missed.h"
 #include "cluster/check/ledger/stored.h"
 #include "cluster/check/ledger/tracked.h"
 #include "cluster/check/ledger/twins.h"
@@ -401,6 +402,10 @@ static enum ledger_class proven_class(const struct history *h, const struct evid
                                       const struct ledger_entry *entry)
 {
     if (entry->leg != UINT32_MAX && is_gone(h, &e->stored, entry)) {
+        return LEDGER_LOST;
+    }
+    if (entry->leg != UINT32_MAX && !entry->at_route_point &&
+        missed_by_pair(h, &h->legs[entry->leg], entry->pair)) {
         return LEDGER_LOST;
     }
     if (has_row(entry, e->repeats)) {

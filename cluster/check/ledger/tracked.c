@@ -1,5 +1,7 @@
 #include "cluster/check/ledger/tracked.h"
 
+#include "cluster/check/history/outages.h"
+#include "cluster/check/history/ways.h"
 #include "cluster/check/ledger/ledger.h"
 
 #include "node/base/event_values.h"
@@ -9,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The time in which an input of the active side reaches the standby, and its event the disk. */
+/* The time in which an input of the active side reaches the standby. */
 #define COPY_US       INT64_C(1000000)
 #define COPY_EXACT_US INT64_C(5000)
 
@@ -37,13 +39,19 @@ static int by_leg(const void *a, const void *b)
     return x->pair != y->pair ? compare(x->pair, y->pair) : compare(x->device, y->device);
 }
 
+static bool is_route_point(const struct history *h, struct device_id device)
+{
+    struct device_info info;
+    return topology_device_place(h->topology, device, &info) &&
+           info.kind == DEVICE_KIND_ROUTE_POINT;
+}
+
 /* A call that is lost after its route point gets a record under a new leg number, so only the
  * ICRCallKey identifies a leg there. */
 static struct mark mark_of(const struct history *h, uint32_t pair, struct device_id device,
                            int64_t key)
 {
-    struct device_info info;
-    if (topology_device_place(h->topology, device, &info) && info.kind == DEVICE_KIND_ROUTE_POINT) {
+    if (is_route_point(h, device)) {
         key = tcd_key(tcd_key_call(key), 0, 0);
     }
     return (struct mark){.pair = pair, .device = device.v, .key = key};
@@ -136,27 +144,65 @@ static const struct history_outage *death_after(const struct history *h, struct 
     return NULL;
 }
 
-/* When a fleet or a node last logged that the leg had ended; FOREVER if it may be up. */
-static int64_t ended_us(const struct history *h, const struct event *tracked)
+static bool shows_leg(const struct event *e)
 {
-    const struct history_leg *leg = history_leg(h, tracked->device, tracked->call, HISTORY_FOREVER);
-    const struct call_id call = leg != NULL ? leg->call : tracked->call;
+    return e->kind == EVENT_CALL_BEGIN || e->kind == EVENT_CALL_STATE;
+}
+
+/* When a fleet or a node last logged that the device had left the call; FOREVER if it may be in it. */
+static int64_t left_us(const struct history *h, struct device_id device, struct call_id first)
+{
+    const struct history_leg *leg = history_leg(h, device, first, HISTORY_FOREVER);
+    const struct call_id call = leg != NULL ? leg->call : first;
     const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
     int64_t at = HISTORY_FOREVER;
 
     for (uint32_t i = 0; i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
-        if (!call_id_eq(e->call, call) || !device_id_eq(e->device, tracked->device)) {
+        if (!call_id_eq(e->call, call) || !device_id_eq(e->device, device)) {
             continue;
         }
 
         if (e->kind == EVENT_CALL_END) {
-            at = max(e->at.us, tracked->at.us);
-        } else if (e->kind == EVENT_CALL_BEGIN || e->kind == EVENT_CALL_STATE) {
+            at = e->at.us;
+        } else if (shows_leg(e)) {
             at = HISTORY_FOREVER;
         }
     }
     return at;
+}
+
+/* When the leg was surely over. A route point logs nothing, so its leg ends with the last party. */
+static int64_t ended_us(const struct history *h, const struct event *tracked)
+{
+    if (!is_route_point(h, tracked->device)) {
+        return max(left_us(h, tracked->device, tracked->call), tracked->at.us);
+    }
+
+    const struct key_index_row row = key_index_of(&h->index.by_call, tracked->call.v);
+    int64_t last = INT64_MIN;
+    for (uint32_t i = 0; i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (shows_leg(e) && call_id_eq(e->call, tracked->call)) {
+            last = max(last, left_us(h, e->device, e->call));
+        }
+    }
+    return last != INT64_MIN ? max(last, tracked->at.us) : HISTORY_FOREVER;
+}
+
+/* Whether the router sent the call on from the leg's route point, by a time. */
+static bool was_sent_on(const struct history *h, const struct event *tracked, int64_t by)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_call, tracked->call.v);
+
+    for (uint32_t i = 0; i < row.n && is_route_point(h, tracked->device); i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL &&
+            call_id_eq(e->call, tracked->call) && e->at.us <= by) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Whether the side had the agent at this phone out of calls and wrap-up at some time after it began
@@ -200,26 +246,44 @@ static bool is_in_wrapup(const struct history *h, const struct event *tracked, s
     return false;
 }
 
+static bool way_was_sound(const struct history *h, const struct event *tracked, int64_t from,
+                          int64_t until)
+{
+    const struct proc_id owner = history_owner(h, tracked->device, tracked->at.us);
+    const struct proc_id manager = topology_proc_of(h->topology, tracked->proc)->ctimanager_node;
+
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        const bool on_the_way = history_kind(h, id) == PROC_FLEET || proc_id_eq(id, owner) ||
+                                proc_id_eq(id, manager) || proc_id_eq(id, tracked->proc) ||
+                                proc_id_eq(id, call_id_owner(tracked->call));
+        if (on_the_way && !history_healthy(h, id, from, until - 1)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Whether the side must have heard of the leg's end by `until`: the way to it was sound for long
- * enough after that end. */
+ * enough after that end. A side waits for a call that it sent on. */
 static bool heard_the_end(const struct history *h, const struct event *tracked, int64_t until)
 {
     const int64_t ended = ended_us(h, tracked);
-    const int64_t wait_us = h->topology->timers.reserve_timeout.us + LEDGER_DELIVERY_US;
+    int64_t wait_us = h->exact ? EXPECT_SLACK_US : LEDGER_DELIVERY_US;
+    if (was_sent_on(h, tracked, until)) {
+        wait_us += h->topology->timers.reserve_timeout.us;
+    }
     if (ended == HISTORY_FOREVER || ended + wait_us > until) {
         return false;
     }
 
-    const struct proc_id way[] = {history_owner(h, tracked->device, tracked->at.us),
-                                  topology_proc_of(h->topology, tracked->proc)->ctimanager_node,
-                                  call_id_owner(tracked->call), tracked->proc};
-    bool sound_then = true;
-    bool sound_now = true;
-    for (size_t i = 0; i < sizeof way / sizeof way[0]; i++) {
-        sound_then = sound_then && history_healthy(h, way[i], ended, ended + wait_us);
-        sound_now = sound_now && history_healthy(h, way[i], until - wait_us, until);
+    /* A sound period ends at `until`, or where an outage begins. */
+    for (HISTORY_OUTAGES(i, h, ended, until)) {
+        const int64_t end = h->outages[i].from;
+        if (end - wait_us >= ended && way_was_sound(h, tracked, end - wait_us, end)) {
+            return true;
+        }
     }
-    return sound_then || sound_now;
+    return way_was_sound(h, tracked, until - wait_us, until);
 }
 
 /* Whether the side itself had to write the record by `until`, at which it still ran. */
@@ -265,6 +329,41 @@ static bool lost_copy(const struct history *h, struct proc_id side, size_t first
     return false;
 }
 
+/* Whether a fault kept the sides from exchanging inputs in from..until. That needs no disk. */
+static bool were_parted(const struct history *h, struct proc_id side, struct proc_id peer,
+                        int64_t from, int64_t until)
+{
+    for (HISTORY_OUTAGES(i, h, from, until)) {
+        const struct history_outage *o = &h->outages[i];
+        const bool between = (history_is_about(o, side) && ways_hinders(h, o, peer)) ||
+                             (history_is_about(o, peer) && ways_hinders(h, o, side));
+        if (between && history_silences(o) && fault_row(o->fault)->target != FAULT_TARGET_DISK) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the standby slept between two of its events. It then discards its copy as stale. */
+static bool slept(const struct history *h, const struct event *first, const struct event *last)
+{
+    const int64_t heartbeat_us = h->topology->timers.private_heartbeat.us;
+
+    for (HISTORY_OUTAGES(i, h, first->at.us, last->at.us)) {
+        if (proc_id_eq(h->outages[i].proc, first->proc) && h->outages[i].fault == FAULT_HANG) {
+            return true;
+        }
+    }
+    for (const struct event *e = history_next(h, EVENT_LOOP_LATE, first->proc, index_of(h, first));
+         e != NULL && e < last;
+         e = history_next(h, EVENT_LOOP_LATE, first->proc, index_of(h, e) + 1)) {
+        if (event_loop_late_late(e) >= heartbeat_us * (h->topology->timers.private_misses - 2)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether the other side had a copy of the leg when the tracking side died, and lived until it had
  * taken over, or had a new copy. By then it has written the records of the dead side. */
 static bool peer_owes(const struct history *h, const struct event *tracked, int64_t died)
@@ -281,31 +380,17 @@ static bool peer_owes(const struct history *h, const struct event *tracked, int6
     }
 
     if (synced == NULL || active == NULL || (resigned != NULL && resigned > synced) ||
-        lost_copy(h, peer, index_of(h, synced), death)) {
+        lost_copy(h, peer, index_of(h, synced), death) || slept(h, synced, active)) {
         return false;
     }
 
     const int64_t copy_us = h->exact ? COPY_EXACT_US : COPY_US;
-    const int64_t sent = max(tracked->at.us, synced->at.us) - expect_detection_us(h);
-    return tracked->at.us + copy_us < died && !history_troubled(h, tracked->proc, sent, died - 1) &&
-           !history_troubled(h, peer, synced->at.us, active->at.us) &&
-           !history_troubled(h, peer, sent, active->at.us);
-}
-
-/* A killed process loses the events of its last moment, so a route point's leg may have passed on
- * unseen. */
-static bool may_have_passed(const struct history *h, const struct event *tracked)
-{
-    const struct key_index_row row = key_index_of(&h->index.by_call, tracked->call.v);
-
-    for (uint32_t i = 0; i < row.n && !h->exact; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL &&
-            call_id_eq(e->call, tracked->call) && !device_id_eq(e->device, tracked->device)) {
-            return true;
-        }
-    }
-    return false;
+    const int64_t sent = max(tracked->at.us, synced->at.us);
+    const int64_t timeout_us =
+        h->topology->timers.private_heartbeat.us * h->topology->timers.private_misses;
+    return tracked->at.us + copy_us < died &&
+           incarnation_eq(active->incarnation, synced->incarnation) &&
+           !were_parted(h, tracked->proc, peer, sent - 2 * timeout_us, died - 1);
 }
 
 static bool is_owed(const struct history *h, const struct event *tracked)
@@ -315,12 +400,13 @@ static bool is_owed(const struct history *h, const struct event *tracked)
         return was_due(h, tracked, h->end_us);
     }
 
-    /* The events of a side's last moment may be lost, its EVENT_TCD_WRITTEN too. */
-    const int64_t logged = death->from - (h->exact ? 0 : COPY_US);
-    if (was_due(h, tracked, logged)) {
+    if (was_due(h, tracked, death->logged)) {
         return true;
     }
-    return peer_owes(h, tracked, death->from) && !may_have_passed(h, tracked);
+
+    /* A killed side loses its last events, so a route point's leg may have passed on unseen. */
+    return peer_owes(h, tracked, death->from) &&
+           (h->exact || !was_sent_on(h, tracked, death->from + OUTAGES_KILL_US));
 }
 
 /* ---- Records that nobody owed ---- */
@@ -340,7 +426,24 @@ static bool logs_legs(const struct marks *opened, const struct mark *row)
     return false;
 }
 
-/* Whether a side of the pair died while the row's leg was up, and may have lost its last events. */
+/* Whether the side that gave out the row's key logged that it tracked this call at this device. */
+static bool is_leg_logged(const struct history *h, const struct history_row *row)
+{
+    const struct key_index_row events = key_index_of(&h->index.by_call, row->call.v);
+    const struct device_id device = topology_number(h->topology, row->instrument);
+
+    for (uint32_t i = 0; i < events.n; i++) {
+        const struct event *e = &h->events[events.at[i]];
+        if (e->kind == EVENT_LEG_TRACKED && call_id_eq(e->call, row->call) &&
+            device_id_eq(e->device, device) &&
+            e->value >> KEY_EPOCH_SHIFT == row->key >> KEY_EPOCH_SHIFT) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a side of the pair may have tracked the row's leg, and lost that event by its death. */
 static bool may_be_unlogged(const struct history *h, const struct history_row *row)
 {
     const int64_t lasted_us = ((int64_t)row->duration_s + row->work_s) * 1000000;
@@ -349,11 +452,11 @@ static bool may_be_unlogged(const struct history *h, const struct history_row *r
         return true;
     }
 
-    for (HISTORY_OUTAGES(i, h, from, row->at_us)) {
-        const struct history_outage *o = &h->outages[i];
-        if (!h->exact && history_kind(h, o->proc) == PROC_PG && !history_silences(o) &&
-            topology_proc_of(h->topology, o->proc)->pair == row->pair) {
-            return true;
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        const struct topology_proc *p = topology_proc_of(h->topology, id);
+        if (p->kind == PROC_PG && p->pair == row->pair &&
+            outages_unlogged(h, id, from, row->at_us)) {
+            return !is_leg_logged(h, row);
         }
     }
     return false;

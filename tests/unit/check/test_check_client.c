@@ -110,18 +110,29 @@ TEST(test_check_client__it_knows_a_call_exactly_if_the_phone_has_one)
     }
 }
 
-TEST(test_check_client__a_healed_cut_excuses_a_side_until_its_link_times_out)
+static void jtapi_link(enum event_kind kind, int64_t at)
 {
-    for (int timed_out = 0; timed_out < 2; timed_out++) {
+    struct event *e = good_run_event(kind, GOOD_SUB1, at);
+    e->peer = GOOD_PGA;
+    memcpy(e->text, "jtapi", sizeof "jtapi");
+}
+
+TEST(test_check_client__a_healed_cut_excuses_a_side_while_its_link_is_stalled)
+{
+    for (int resumed = 0; resumed < 2; resumed++) {
         begin();
-        const int64_t healed_us = timed_out ? OPENED - 2000 * GOOD_MS : OPENED - GOOD_MS;
-        good_run_fault(EVENT_FAULT, GOOD_PGA, "unplug", healed_us - 500 * GOOD_MS);
-        good_run_fault(EVENT_HEAL, GOOD_PGA, "unplug", healed_us);
+        jtapi_link(EVENT_LINK_UP, OPENED - 2000 * GOOD_MS);
+        good_run_fault(EVENT_FAULT, GOOD_PGA, "unplug", OPENED - 500 * GOOD_MS);
+        jtapi_link(EVENT_LINK_STALLED, OPENED - 300 * GOOD_MS);
+        good_run_fault(EVENT_HEAL, GOOD_PGA, "unplug", OPENED - GOOD_MS);
+        if (resumed) {
+            jtapi_link(EVENT_LINK_RESUMED, OPENED);
+        }
         good_run_event(EVENT_CALL_BEGIN, GOOD_FLEET, OPENED + 100 * GOOD_MS)->device.v = PHONE;
 
         checkpoint();
-        expect(timed_out ? VERDICT_FAIL : VERDICT_PASS,
-               timed_out ? "does not know the call" : "2 checkpoints");
+        expect(resumed ? VERDICT_FAIL : VERDICT_PASS,
+               resumed ? "does not know the call" : "2 checkpoints");
     }
 }
 
@@ -203,7 +214,7 @@ TEST(test_check_client__a_session_is_sent_each_true_change_that_it_asks_for)
 
 TEST(test_check_client__a_client_that_leaves_is_owed_nothing_more)
 {
-    serve(UINT32_MAX, UINT32_MAX);
+    serve(UINT32_MAX, ~(1u << AVAILABLE));
     (void)good_run_event(EVENT_CLIENT_CLOSED, GOOD_PGA, OPENED - 4000 * GOOD_MS);
 
     side_has(AGENT_STATE_NOT_READY, OPENED);

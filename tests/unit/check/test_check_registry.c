@@ -73,6 +73,7 @@ TEST(test_check_registry__reg_1_catches_an_epoch_that_falls_in_the_registry)
 TEST(test_check_registry__reg_1_allows_two_changes_in_one_entry)
 {
     good_run_make();
+    good_run_event(EVENT_REGISTER_SENT, GOOD_FLEET, 59999 * GOOD_MS)->device.v = 3;
     for (uint16_t v = 1; v <= 3; v++) {
         for (uint32_t epoch = 4; epoch <= 5; epoch++) {
             struct event *e =

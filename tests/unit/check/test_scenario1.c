@@ -265,12 +265,23 @@ TEST(test_scenario1__silence_after_the_other_party_hung_up_is_no_media_gap)
     good_run_make();
 
     struct history_leg *kept = &good_legs[GOOD_LEG_KEPT];
-    kept->gap_us = 1500 * GOOD_MS;
-    kept[1].end_us = kept->end_us - 1400 * GOOD_MS;
+    kept->gap_us = good_topology.timers.media_lost_after.us;
+    kept[1].end_us = kept->end_us - kept->gap_us + 100 * GOOD_MS;
 
     good_run_finish();
     assert_int_equal(good_run_judged("S1-MEDIA")->verdict, VERDICT_PASS);
     history_free(&good);
+}
+
+/* A phone counts the silence at the end only when it gives its media up. */
+TEST(test_scenario1__a_hangup_excuses_no_gap_that_came_before_it)
+{
+    good_run_make();
+
+    struct history_leg *kept = &good_legs[GOOD_LEG_KEPT];
+    kept->gap_us = 1500 * GOOD_MS;
+    kept[1].end_us = kept->end_us - 1400 * GOOD_MS;
+    good_run_caught("S1-MEDIA");
 }
 
 /* The cluster had a fault before the scenario began. With `rehearsed_us` set, only later faults

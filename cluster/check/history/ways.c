@@ -1,0 +1,162 @@
+#include "cluster/check/history/ways.h"
+
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
+
+#include <string.h>
+
+/* -- Faults. -- */
+
+/* Only the two sides of a PG or of the controller share a private network. */
+static bool are_a_pair(const struct history *h, struct proc_id a, struct proc_id b)
+{
+    const enum proc_kind kind = history_kind(h, a);
+    return kind == history_kind(h, b) && (kind == PROC_PG || kind == PROC_ICM);
+}
+
+bool ways_hinders(const struct history *h, const struct history_outage *outage, struct proc_id peer)
+{
+    if (outage->fault == FAULT_CLOCK ||
+        (outage->fault == FAULT_PRIVATE && !are_a_pair(h, outage->proc, peer))) {
+        return false;
+    }
+    return outage->beyond == 0 || proc_set_has(outage->beyond, peer);
+}
+
+bool ways_hindered(const struct history *h, struct proc_id proc, struct proc_id peer, int64_t from,
+                   int64_t until)
+{
+    for (HISTORY_OUTAGES(i, h, from, until)) {
+        const struct history_outage *o = &h->outages[i];
+        if (from < o->until && history_is_about(o, proc) && ways_hinders(h, o, peer)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool ways_node_sound(const struct history *h, struct proc_id node, int64_t from, int64_t until)
+{
+    if (history_healthy(h, node, from, until)) {
+        return true;
+    }
+
+    for (struct proc_id peer = {1}; peer.v <= h->topology->procs_n; peer.v++) {
+        const enum proc_kind kind = history_kind(h, peer);
+        if ((kind == PROC_NODE || kind == PROC_FLEET) &&
+            ways_hindered(h, node, peer, from - h->topology->timers.live_bound.us, until)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* -- Links. -- */
+
+const struct event *ways_last(const struct history *h, enum event_kind kind, struct proc_id proc,
+                              struct proc_id peer, enum link link, size_t end)
+{
+    const struct event *e = history_last(h, kind, proc, end);
+    while (e != NULL && (!proc_id_eq(e->peer, peer) || strcmp(e->text, msg_link_name(link)) != 0)) {
+        e = history_last(h, kind, proc, (size_t)(e - h->events));
+    }
+    return e;
+}
+
+/* Whether `proc` logged its link as down or stalled at some time in from..until. TCP resends what a
+ * fault dropped only at its next retransmission, so a stall may outlast the heal by far. */
+static bool was_blocked(const struct history *h, struct proc_id proc, struct proc_id peer,
+                        enum link link, int64_t from, int64_t until)
+{
+    const size_t end = history_from(h, until + 1);
+    const struct event *start = history_last(h, EVENT_PROCESS_START, proc, end);
+    const struct event *up = ways_last(h, EVENT_LINK_UP, proc, peer, link, end);
+    const struct event *down = ways_last(h, EVENT_LINK_DOWN, proc, peer, link, end);
+    if (up == NULL) {
+        return down != NULL; /* only one end may log a link, and a trim may have taken the event */
+    }
+    if (up->at.us > from || (down != NULL && down > up) || (start != NULL && start > up)) {
+        return true;
+    }
+
+    const struct event *stalled = ways_last(h, EVENT_LINK_STALLED, proc, peer, link, end);
+    if (stalled == NULL || (start != NULL && start > stalled)) {
+        return false;
+    }
+
+    const struct event *resumed = ways_last(h, EVENT_LINK_RESUMED, proc, peer, link, end);
+    return resumed == NULL || resumed < stalled || resumed->at.us > from;
+}
+
+static bool was_open(const struct history *h, struct proc_id a, struct proc_id b, enum link link,
+                     int64_t from, int64_t until)
+{
+    return proc_id_eq(a, b) ||
+           (!ways_hindered(h, a, b, from, until) && !ways_hindered(h, b, a, from, until) &&
+            !was_blocked(h, a, b, link, from, until) && !was_blocked(h, b, a, link, from, until));
+}
+
+/* -- From a phone to a PG side. -- */
+
+/* After a hang, a side holds its inputs until a controller says whether it was replaced. */
+static bool may_be_unsure(const struct history *h, const struct event *active, int64_t from)
+{
+    int64_t woke_us = INT64_MIN;
+    for (HISTORY_OUTAGES(i, h, active->at.us, from)) {
+        const struct history_outage *o = &h->outages[i];
+        if (o->fault == FAULT_HANG && proc_id_eq(o->proc, active->proc) &&
+            active->at.us < o->until && o->until <= from) {
+            woke_us = max(woke_us, o->until);
+        }
+    }
+
+    for (struct proc_id p = {1}; woke_us != INT64_MIN && p.v <= h->topology->procs_n; p.v++) {
+        if (history_kind(h, p) == PROC_ICM && history_disturbed(h, p, woke_us, woke_us) &&
+            history_disturbed(h, p, from, from)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the node's replica had the phone's present row by `at`. A node that gets a snapshot logs no
+ * rows, but one that has been healthy for a while has them all. */
+static bool knew_owner(const struct history *h, struct proc_id node, struct device_id phone,
+                       int64_t at)
+{
+    if (topology_has_islands(h->topology)) {
+        return true; /* it hears of claims from their nodes */
+    }
+
+    for (uint32_t i = history_owner_since(h, phone, at + 1); i > 0; i--) {
+        const struct event *e = history_owner_change(h, phone, i - 1);
+        if (proc_id_eq(e->proc, node)) {
+            return e->epoch == history_owned(h, phone, at)->epoch ||
+                   history_healthy(h, node, at, at);
+        }
+    }
+    return history_healthy(h, node, at, at);
+}
+
+bool ways_watched(const struct history *h, const struct event *active, struct device_id phone,
+                  int64_t from, int64_t until)
+{
+    const struct proc_id node = history_server(h, phone, from);
+    if (active == NULL || active->at.us >= from || !proc_id_some(node) ||
+        history_moves(h, phone, from) != history_moves(h, phone, until)) {
+        return false;
+    }
+
+    /* A phone may not have noticed yet that the registry took it from its node. */
+    if (!proc_id_eq(history_owner(h, phone, from), node) ||
+        !proc_id_eq(history_owner(h, phone, until), node)) {
+        return false;
+    }
+
+    const struct proc_id fleet = h->topology->phones[phone.v - 1].fleet;
+    const struct proc_id manager = topology_proc_of(h->topology, active->proc)->ctimanager_node;
+    return was_open(h, fleet, node, LINK_STATION, from, until) &&
+           was_open(h, node, manager, LINK_SDL, from, until) &&
+           was_open(h, manager, active->proc, LINK_JTAPI, from, until) &&
+           knew_owner(h, manager, phone, from) && !may_be_unsure(h, active, from);
+}

@@ -1,0 +1,199 @@
+#include "cluster/check/invariant/check_sent_parts.h"
+
+#include "cluster/check/history/outages.h"
+#include "cluster/check/invariant/client_facts.h"
+#include "node/base/event_values.h"
+
+static size_t index_of(const struct history *h, const struct event *e)
+{
+    return (size_t)(e - h->events);
+}
+
+/* The side's last event of a kind about the client of `sent`, before the event `end`; or NULL. */
+static const struct event *last_of_client(const struct history *h, enum event_kind kind,
+                                          const struct event *sent, const struct event *end)
+{
+    const struct event *e = history_last(h, kind, sent->proc, index_of(h, end));
+    while (e != NULL && e->value != sent->value) {
+        e = history_last(h, kind, sent->proc, index_of(h, e));
+    }
+    return e;
+}
+
+static bool asks_for(const struct event *served, uint32_t mask)
+{
+    return ((uint64_t)served->value2 >> 32 & mask) == mask;
+}
+
+/* Whether the session of `sent` lasts until the event `end`, and asks for all events of `mask`. A
+ * session that may hear of one call in two ways, as by a monitor, has no single order. */
+static bool asks_until(const struct history *h, const struct event *sent, const struct event *end,
+                       uint32_t mask)
+{
+    const struct event *served = last_of_client(h, EVENT_CLIENT_SERVED, sent, end);
+    const struct event *closed = last_of_client(h, EVENT_CLIENT_CLOSED, sent, end);
+    if (served == NULL || served > sent || (closed != NULL && closed > served) ||
+        !incarnation_eq(served->incarnation, end->incarnation)) {
+        return false;
+    }
+
+    const bool two_ways = (served->epoch & PERIPHERAL_MONITOR) != 0 ||
+                          ((served->epoch & ALL_EVENTS) != 0 && device_id_some(served->device));
+    return !two_ways && asks_for(served, mask);
+}
+
+static bool is_to_same_client(const struct event *e, const struct event *sent)
+{
+    return e->kind == EVENT_CLIENT_SENT && e->value == sent->value &&
+           proc_id_eq(e->proc, sent->proc) && call_id_eq(e->call, sent->call);
+}
+
+/* An event of a call comes after the call's begin, and not after its end. */
+static void judge_begun(const struct history *h, struct check_sent *tally, const struct event *sent)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_call, sent->call.v);
+    const size_t standby = client_facts_last(h, EVENT_PG_STANDBY, sent->proc, index_of(h, sent));
+
+    for (uint32_t i = key_index_before(row, index_of(h, sent)); i > 0 && row.at[i - 1] > standby;
+         i--) {
+        const struct event *e = &h->events[row.at[i - 1]];
+        if (is_to_same_client(e, sent) && e->value2 == BEGIN_CALL) {
+            tally->cases.judged++;
+            return;
+        }
+        if (is_to_same_client(e, sent) && e->value2 == END_CALL) {
+            break;
+        }
+    }
+
+    if (asks_until(h, sent, sent, BEGIN_MASK)) {
+        tally->cases.judged++;
+        check_sent_blame(h, tally, sent, sent->device, sent->at.us,
+                         "it was sent an event of a call without the call's begin", "");
+    }
+}
+
+/* Whether the client that got `begin` has since been sent the call's end, or the news of `told`. */
+static bool is_informed(const struct history *h, const struct event *begin,
+                        const struct event *told)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_call, told->call.v);
+
+    for (uint32_t i = key_index_before(row, index_of(h, told)); &h->events[row.at[i - 1]] > begin;
+         i--) {
+        const struct event *e = &h->events[row.at[i - 1]];
+        const bool same_news = e->value2 == told->value && device_id_eq(e->device, told->device);
+        if (is_to_same_client(e, begin) && (e->value2 == END_CALL || same_news)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* When a party leaves a call, each client that knows the call hears of it. */
+static void judge_left(const struct history *h, struct check_sent *tally, const struct event *told)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_call, told->call.v);
+    tally->cases.judged += told->value2 > 0;
+
+    for (uint32_t i = 0; &h->events[row.at[i]] < told; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        const bool begins = e->kind == EVENT_CLIENT_SENT && e->value2 == BEGIN_CALL &&
+                            proc_id_eq(e->proc, told->proc) && call_id_eq(e->call, told->call);
+        if (begins && !is_informed(h, e, told) && asks_until(h, e, told, END_MASK | CLEARED_MASK)) {
+            check_sent_blame(h, tally, e, told->device, told->at.us,
+                             "it was not sent the end of a call", "");
+        }
+    }
+}
+
+/* The index of the event up to which the CTI Server surely had the leg. Before its side is active, a
+ * leg can end without an event. */
+static size_t known_until(const struct history *h, const struct event *tracked)
+{
+    const size_t first = index_of(h, tracked);
+    const struct event *standby = history_next(h, EVENT_PG_STANDBY, tracked->proc, first);
+    const size_t end = standby != NULL ? index_of(h, standby) : h->events_n;
+    const struct key_index_row row = key_index_of(&h->index.by_call, tracked->call.v);
+    bool told = false;
+
+    for (uint32_t i = 0; i < row.n && row.at[i] < end; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (!call_id_eq(e->call, tracked->call) || !proc_id_eq(e->proc, tracked->proc) ||
+            !device_id_eq(e->device, tracked->device)) {
+            continue;
+        }
+
+        const bool tells = e->kind == EVENT_CLIENTS_TOLD;
+        const bool leaves = tells && (e->value == CONNECTION_CLEARED || e->value == DIVERTED);
+        const bool cut = e->kind == EVENT_TCD_WRITTEN && event_tcd_written_partial(e);
+        if (e > tracked && (leaves || (cut && told))) {
+            return row.at[i];
+        }
+        if (e > tracked && (e->kind == EVENT_LEG_TRACKED || e->kind == EVENT_TCD_WRITTEN)) {
+            return first;
+        }
+        told = told || (e->at.us >= tracked->at.us && (tells || e->kind == EVENT_CLIENT_SENT));
+    }
+    return told ? end : first;
+}
+
+static bool was_greeted(const struct history *h, const struct event *served, struct call_id call)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
+
+    for (uint32_t i = key_index_before(row, index_of(h, served)); i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_CLIENT_SENT && e->value2 == BEGIN_CALL && e->value == served->value &&
+            proc_id_eq(e->proc, served->proc) && call_id_eq(e->call, call)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A session that begins during a leg is sent the begin of its call. */
+static void judge_greetings(const struct history *h, struct check_sent *tally,
+                            const struct event *tracked)
+{
+    const struct event *end = h->events + known_until(h, tracked);
+    const struct proc_id side = tracked->proc;
+
+    for (const struct event *served =
+             history_next(h, EVENT_CLIENT_SERVED, side, index_of(h, tracked));
+         served != NULL && served < end &&
+         incarnation_eq(served->incarnation, tracked->incarnation);
+         served = history_next(h, EVENT_CLIENT_SERVED, side, index_of(h, served) + 1)) {
+        const int64_t at = served->at.us;
+        const bool concerned =
+            (served->epoch & ALL_EVENTS) != 0 || device_id_eq(served->device, tracked->device);
+        if (!concerned || !asks_for(served, BEGIN_MASK) ||
+            at + client_facts_skew_us(h) > h->end_us) {
+            continue;
+        }
+
+        tally->cases.judged++;
+        if (!was_greeted(h, served, tracked->call) && !outages_unlogged(h, side, at, at)) {
+            check_sent_blame(h, tally, served, tracked->device, tracked->at.us,
+                             "its session began during this call, and it was not sent the call",
+                             "");
+        }
+    }
+}
+
+void check_sent_order_judge(const struct history *h, struct check_sent *tally,
+                            const struct event *e)
+{
+    if (!call_id_some(e->call) || h->gaps > 0 || !history_covers_call(h, e->call, e->at.us)) {
+        return;
+    }
+
+    if (e->kind == EVENT_LEG_TRACKED) {
+        judge_greetings(h, tally, e);
+    } else if (e->kind == EVENT_CLIENTS_TOLD && e->value == CONNECTION_CLEARED) {
+        judge_left(h, tally, e);
+    } else if (e->kind == EVENT_CLIENT_SENT && e->value2 >= DELIVERED && e->value2 <= END_CALL &&
+               e->value2 != BEGIN_CALL) {
+        judge_begun(h, tally, e);
+    }
+}

@@ -1,0 +1,145 @@
+#include "cluster/check/ledger/missed.h"
+
+#include "cluster/check/history/ways.h"
+#include "node/base/minmax.h"
+
+/* The news of a leg passes three links, and a link that takes 200 ms is logged as stalled. */
+#define NEWS_US INT64_C(900000)
+#define STEP_US INT64_C(100000)
+
+static size_t index_of(const struct history *h, const struct event *e)
+{
+    return e != NULL ? (size_t)(e - h->events) : 0;
+}
+
+static bool logs_legs(const struct history *h, const struct event *active)
+{
+    const size_t place = index_of(h, active);
+    const struct event *before = history_last(h, EVENT_LEG_TRACKED, active->proc, place);
+    const struct event *after = history_next(h, EVENT_LEG_TRACKED, active->proc, place);
+
+    return h->exact ||
+           (before != NULL && incarnation_eq(before->incarnation, active->incarnation)) ||
+           (after != NULL && incarnation_eq(after->incarnation, active->incarnation));
+}
+
+/* When the side logged the end of the activation, or started again. */
+static int64_t active_until(const struct history *h, const struct event *active)
+{
+    static const enum event_kind ends[] = {EVENT_PG_STANDBY, EVENT_PROVIDER_DOWN,
+                                           EVENT_PROCESS_START};
+    int64_t until = h->end_us;
+
+    for (size_t k = 0; k < sizeof ends / sizeof ends[0]; k++) {
+        const struct event *e = history_next(h, ends[k], active->proc, index_of(h, active));
+        if (e != NULL) {
+            until = min(until, e->at.us);
+        }
+    }
+    return until;
+}
+
+/* When the side first tracked the leg since its last time as standby; FOREVER if it never did. It
+ * tracks legs as it takes its monitors, before it logs that it is active. */
+static int64_t tracked_us(const struct history *h, const struct history_leg *leg,
+                          const struct event *active)
+{
+    const size_t place = index_of(h, active);
+    const size_t standby = index_of(h, history_last(h, EVENT_PG_STANDBY, active->proc, place));
+    const size_t start = index_of(h, history_last(h, EVENT_PROCESS_START, active->proc, place));
+    const struct call_id calls[] = {leg->call, leg->moved_from};
+    int64_t first = HISTORY_FOREVER;
+
+    for (size_t k = 0; k < sizeof calls / sizeof calls[0] && call_id_some(calls[k]); k++) {
+        const struct key_index_row row = key_index_of(&h->index.by_call, calls[k].v);
+        for (uint32_t i = key_index_before(row, max(standby, start)); i < row.n; i++) {
+            const struct event *e = &h->events[row.at[i]];
+            if (e->kind == EVENT_LEG_TRACKED && call_id_eq(e->call, calls[k]) &&
+                device_id_eq(e->device, leg->device) && proc_id_eq(e->proc, active->proc)) {
+                first = min(first, e->at.us);
+            }
+        }
+    }
+    return first;
+}
+
+/* When the leg ended, or its phone lost its CallManager. */
+static int64_t served_until(const struct history *h, const struct history_leg *leg)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_device, leg->device.v);
+    const int64_t end = leg->open ? h->end_us : leg->end_us;
+
+    for (uint32_t i = key_index_before(row, history_from(h, leg->begin_us));
+         i < row.n && h->events[row.at[i]].at.us < end; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_DEVICE_LOST && device_id_eq(e->device, leg->device)) {
+            return e->at.us;
+        }
+    }
+    return end;
+}
+
+/* `until`, or the earlier time after which the side lost its events by its death. */
+static int64_t logged_until(const struct history *h, const struct event *active, int64_t until)
+{
+    for (HISTORY_OUTAGES(i, h, active->at.us, until)) {
+        const struct history_outage *o = &h->outages[i];
+        if (proc_id_eq(o->proc, active->proc) && !history_silences(o)) {
+            return min(until, o->logged);
+        }
+    }
+    return until;
+}
+
+static bool missed_in(const struct history *h, const struct history_leg *leg,
+                      const struct event *active)
+{
+    const int64_t untracked_until = min(active_until(h, active), tracked_us(h, leg, active));
+    if (untracked_until < leg->begin_us + NEWS_US || !logs_legs(h, active)) {
+        return false;
+    }
+
+    const struct proc_id fleet = h->topology->phones[leg->device.v - 1].fleet;
+    const int64_t news_us = NEWS_US + 2 * history_clock_error_us(h, active->proc, leg->begin_us) +
+                            2 * history_clock_error_us(h, fleet, leg->begin_us);
+    const int64_t until = min(logged_until(h, active, untracked_until), served_until(h, leg));
+
+    for (int64_t at = max(leg->begin_us, active->at.us + 1); at + news_us < until; at += STEP_US) {
+        if (ways_watched(h, active, leg->device, at, at + news_us)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool missed_by_side(const struct history *h, const struct history_leg *leg,
+                           struct proc_id side)
+{
+    const size_t end = leg->open ? h->events_n : history_from(h, leg->end_us);
+
+    for (const struct event *active = history_last(h, EVENT_PG_ACTIVE, side, end); active != NULL;
+         active = history_last(h, EVENT_PG_ACTIVE, side, index_of(h, active))) {
+        if (missed_in(h, leg, active)) {
+            return true;
+        }
+        if (active->at.us < leg->begin_us) {
+            break;
+        }
+    }
+    return false;
+}
+
+bool missed_by_pair(const struct history *h, const struct history_leg *leg, uint32_t pair)
+{
+    if (!history_covers_leg(h, leg)) {
+        return false;
+    }
+
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        const struct topology_proc *p = topology_proc_of(h->topology, id);
+        if (p->kind == PROC_PG && p->pair == pair && missed_by_side(h, leg, id)) {
+            return true;
+        }
+    }
+    return false;
+}

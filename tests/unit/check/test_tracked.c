@@ -1,0 +1,80 @@
+#include "cluster/check/ledger/missed.h"
+#include "cluster/check/ledger/tracked.h"
+
+#include "tests/unit/check/ledger_fixture.h"
+
+/* The side logs that it tracks a leg at the phone of leg_at; the time is in ms from T. */
+static void tracks(struct proc_id side, uint64_t call, int64_t at_ms)
+{
+    struct event *e = good_run_event(EVENT_LEG_TRACKED, side, T + at_ms * GOOD_MS);
+    e->call = (struct call_id){call};
+    e->device = (struct device_id){7};
+    e->value = (int64_t)call << 36;
+}
+
+static bool missed(uint32_t leg)
+{
+    good_run_finish();
+    const bool result = missed_by_pair(&good, &good_legs[leg], 5000);
+    history_free(&good);
+    return result;
+}
+
+TEST(test_tracked__a_leg_is_unseen_only_if_no_surviving_side_tracked_it)
+{
+    switched();
+    tracks(GOOD_PGB, 0x700, -1);
+    assert_int_equal(found_at(leg_at(-2, 600)), LEDGER_UNSEEN);
+
+    switched();
+    tracks(GOOD_PGA, 0x700, 500);
+    good_run_event(EVENT_PG_STANDBY, GOOD_PGA, T + 15000 * GOOD_MS);
+    assert_int_equal(found_at(leg_at(-2, 600)), LEDGER_LOST);
+}
+
+TEST(test_tracked__a_standby_owes_the_records_of_its_dead_peer_unless_it_slept)
+{
+    for (int sleeps = 0; sleeps < 2; sleeps++) {
+        struct tracked tracked;
+        switched();
+        tracks(GOOD_PGB, 0x700, -3000);
+        good_run_fault(EVENT_FAULT, GOOD_PGA, sleeps ? "hang" : "disk_slow", T + 100 * GOOD_MS);
+        good_run_fault(EVENT_HEAL, GOOD_PGA, sleeps ? "hang" : "disk_slow", T + 700 * GOOD_MS);
+        good_run_finish();
+
+        tracked_find(&good, &tracked);
+        assert_int_equal(tracked.unwritten_n, sleeps ? 0 : 1);
+        tracked_free(&tracked);
+        history_free(&good);
+    }
+}
+
+TEST(test_tracked__a_side_that_takes_over_must_track_a_leg_that_is_up)
+{
+    switched();
+    tracks(GOOD_PGA, 0x701, 9000);
+    assert_true(missed(leg_at(200, 3000)));
+
+    switched();
+    tracks(GOOD_PGA, 0x700, 990);
+    assert_false(missed(leg_at(200, 3000)));
+}
+
+TEST(test_tracked__only_a_fault_on_the_way_of_a_leg_excuses_the_side)
+{
+    switched();
+    tracks(GOOD_PGA, 0x701, 9000);
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "hang", T);
+    assert_true(missed(leg_at(200, 3000)));
+
+    switched();
+    tracks(GOOD_PGA, 0x701, 9000);
+    good_run_fault(EVENT_FAULT, GOOD_SUB1, "hang", T + 1500 * GOOD_MS);
+    assert_false(missed(leg_at(200, 3000)));
+}
+
+TEST(test_tracked__a_side_of_release_1_0_is_not_blamed_for_its_missing_events)
+{
+    switched();
+    assert_false(missed(leg_at(200, 3000)));
+}
