@@ -26,8 +26,9 @@ struct damage {
     enum event_kind site; /* EVENT_NONE: any moment */
     /* Returns false, and has changed nothing, if the site does not fit. */
     bool (*apply)(struct damaged *d, const struct event *site);
-    /* Why the check may miss this without counting an excuse; NULL: it may not. */
-    const char *blind_spot;
+    /* Why the check cannot see the damage at this site, although it counts no excuse. Returns NULL
+     * if it can; may be NULL. */
+    const char *(*blind_spot)(const struct history *sound, const struct event *site);
 };
 
 /* The nth kind of damage; NULL after the last. */

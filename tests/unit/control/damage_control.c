@@ -118,7 +118,7 @@ static bool never_active_again(struct damaged *d, const struct event *active)
     return true;
 }
 
-/* Whether fewer than half of the PG sides have a path to the controller side at this event. */
+/* Whether too few PG sides have a path to the controller side at this event. Half suffice for A. */
 static bool lacks_majority(const struct history *h, const struct event *state)
 {
     bool paths[PROCS_MAX + 1] = {false};
@@ -131,7 +131,10 @@ static bool lacks_majority(const struct history *h, const struct event *state)
             paths[e->peer.v] = e->kind == EVENT_LINK_UP;
         }
     }
-    return 2 * check_mds_devices(h->topology, paths) < check_mds_devices(h->topology, NULL);
+
+    const uint32_t bonus = topology_proc_of(h->topology, state->proc)->side == SIDE_A ? 1 : 0;
+    return 2 * check_mds_devices(h->topology, paths) + bonus <=
+           check_mds_devices(h->topology, NULL);
 }
 
 static bool minority_serves(struct damaged *d, const struct event *state)
@@ -139,9 +142,9 @@ static bool minority_serves(struct damaged *d, const struct event *state)
     const struct history *h = d->sound;
     const struct event *next =
         history_next(h, EVENT_MDS_STATE, state->proc, index_of(h, state) + 1);
-    if (state->value != MDS_STATE_ISOLATED_DISABLED || !lacks_majority(h, state) ||
-        (next != NULL && next->at.us < state->at.us + 1500 * MS) ||
-        !history_up(h, state->proc, SERVICE_NONE, state->at.us + 1500 * MS)) {
+    if (state->value != MDS_STATE_ISOLATED_DISABLED || !lacks_majority(h, state) || next == NULL ||
+        next->at.us < state->at.us + 1500 * MS ||
+        !incarnation_eq(next->incarnation, state->incarnation)) {
         return false;
     }
 
@@ -179,7 +182,7 @@ const struct damage damage_control[] = {
     {"PG-1", "both sides are active in one epoch", EVENT_PG_ACTIVE, two_active, NULL},
     {"PG-2", "the pair switches without cause", EVENT_CTI_APPLIED, switches_without_cause, NULL},
     {"MDS-1", "a controller side serves without the majority", EVENT_MDS_STATE, minority_serves,
-     "the side logged nothing more while it lacked the majority"},
+     NULL},
     {"LIVE-1", "no side becomes active again", EVENT_PG_ACTIVE, never_active_again, NULL},
     {"PROC-1", "a process dies without a fault", EVENT_FAULT, dies_unasked, NULL},
     {0},

@@ -2,6 +2,7 @@
 #include "tests/unit/control/damage.h"
 
 #include "cluster/check/history/sip_history.h"
+#include "cluster/check/history/ways.h"
 #include "cluster/check/invariant/judges.h"
 #include "node/base/minmax.h"
 
@@ -64,12 +65,12 @@ static const struct history_outage *death_at(const struct history *h, struct pro
     return NULL;
 }
 
-/* Whether no other node has a fault in from..until. */
+/* HOME-1 sets its bound only if the other nodes are sound in from..until. */
 static bool is_only_fault(const struct history *h, struct proc_id dead, int64_t from, int64_t until)
 {
     for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
         if (history_kind(h, id) == PROC_NODE && !proc_id_eq(id, dead) &&
-            history_disturbed(h, id, from, until)) {
+            !ways_node_sound(h, id, from, until)) {
             return false;
         }
     }
@@ -130,7 +131,7 @@ static bool leaves_healthy_node(struct damaged *d, const struct event *moment)
     const struct proc_id other = group->members[group->members_n - 1];
     if (proc_id_eq(other, last->node) || history_last_move(h, phone, at + MS) != last ||
         (owned != NULL && owned->epoch > last->epoch) ||
-        history_disturbed(h, last->node, from - 1, at + MS) ||
+        ways_hindered(h, last->node, fleet_of(h, phone), from - 1, at + MS) ||
         history_lacked_lease(h, last->node, from, at + MS)) {
         return false;
     }
@@ -184,7 +185,9 @@ static bool leaves_srst_early(struct damaged *d, const struct event *left)
     const struct topology *t = d->sound->topology;
     const int64_t monitor_us =
         topology_srst_times(t, topology_srst_place(t, left->device)).monitor.us;
-    damaged_event(d, left)->at.us -= monitor_us / 2;
+    const struct event *up = ways_last(d->sound, EVENT_LINK_UP, left->proc, left->peer,
+                                       LINK_STATION, (size_t)(left - d->sound->events));
+    damaged_event(d, left)->at.us = up->at.us + monitor_us / 2;
     return true;
 }
 
@@ -290,8 +293,7 @@ static bool logged_out(struct damaged *d, const struct event *state)
 }
 
 const struct damage damage_homes[] = {
-    {"HOME-1", "a phone registers just after the bound", EVENT_DEVICE_LOST, comes_late,
-     "another node had had a fault shortly before, so no bound applied"},
+    {"HOME-1", "a phone registers just after the bound", EVENT_DEVICE_LOST, comes_late, NULL},
     {"HOME-1", "a phone never goes home", EVENT_REGISTERED, stays_away, NULL},
     {"HOME-2", "a phone leaves a healthy node", EVENT_NONE, leaves_healthy_node, NULL},
     {"HOME-2", "a phone goes home before the watch is over", EVENT_PROCESS_START, goes_home_early,
@@ -304,7 +306,6 @@ const struct damage damage_homes[] = {
     {"CALL-2", "a preserved call is put on hold", EVENT_CALL_PRESERVED, holds_preserved_call, NULL},
     {"AGT-1", "a call is routed to an agent without a phone", EVENT_OWNER_CHANGED, routed_to_nobody,
      NULL},
-    {"AGT-1", "an agent is logged out without cause", EVENT_AGENT_STATE, logged_out,
-     "the phone's node had had a fault before the pair was last without an active side"},
+    {"AGT-1", "an agent is logged out without cause", EVENT_AGENT_STATE, logged_out, NULL},
     {0},
 };

@@ -378,12 +378,29 @@ static bool reset_without_cause(struct damaged *d, const struct event *moment)
         return false;
     }
 
+    const struct proc_id peer = damaged_any(d, PROC_NODE, claim->node);
+    if (!history_up(h, peer, SERVICE_NONE, moment->at.us)) {
+        return false;
+    }
+
+    damaged_add(d, EVENT_CLAIM_ENDED, claim->node, moment->at.us + 1)->device = phone;
     struct event *e = damaged_add(d, EVENT_DUPLICATE, claim->node, moment->at.us);
     e->device = phone;
-    e->peer = damaged_any(d, PROC_NODE, claim->node);
+    e->peer = peer;
     e->value = claim->counter;
     e->value2 = claim->counter + 1000; /* a claim that the peer never made */
     return true;
+}
+
+/* The last event of a kind that the same node logged about the device. */
+static const struct event *own_last(const struct history *h, const struct event *e,
+                                    enum event_kind kind)
+{
+    const struct event *last = damage_last(h, e, e->device, kind);
+    while (last != NULL && !proc_id_eq(last->proc, e->proc)) {
+        last = damage_last(h, last, e->device, kind);
+    }
+    return last;
 }
 
 static bool duplicate_stays(struct damaged *d, const struct event *duplicate)
@@ -394,6 +411,14 @@ static bool duplicate_stays(struct damaged *d, const struct event *duplicate)
     struct device_info info;
     while (again != NULL && !proc_id_eq(again->proc, duplicate->proc)) {
         again = damage_next(h, again, duplicate->device, EVENT_CLAIMED);
+    }
+
+    /* The node may have ended its claim before it heard of the duplicate. */
+    const struct event *claimed = own_last(h, duplicate, EVENT_CLAIMED);
+    const struct event *ended = own_last(h, duplicate, EVENT_CLAIM_ENDED);
+    if (claimed == NULL || (ended != NULL && ended > claimed) ||
+        claimed->value != duplicate->value) {
+        return false;
     }
 
     if (!topology_device_place(h->topology, duplicate->device, &info) ||
@@ -414,16 +439,14 @@ const struct damage damage_registry[] = {
      NULL},
     {"REG-1", "one replica applies another owner", EVENT_OWNER_CHANGED, other_owner, NULL},
     {"REG-1", "the registry drops a phone without cause", EVENT_NONE, dropped, NULL},
-    {"REG-1", "phone and owner disagree at the end", EVENT_NONE, disagree_at_end,
-     "the run ended too soon after a move or a fault"},
+    {"REG-1", "phone and owner disagree at the end", EVENT_NONE, disagree_at_end, NULL},
     {"REG-1", "a replica stops applying entries", EVENT_OWNER_CHANGED, replica_stuck, NULL},
     {"REG-2", "a key is taken under an old epoch", EVENT_KEY_TAKEN, old_epoch, NULL},
     {"REG-2", "a node dials without a lease", EVENT_LEASE_LOST, without_lease, NULL},
     {"REG-3", "a lookup returns the row before", EVENT_LOOKED_UP, stale_read, NULL},
     {"REG-3", "a lookup returns a row before its commit", EVENT_LOOKED_UP, early_read, NULL},
     {"REG-3", "a lookup returns another owner", EVENT_LOOKED_UP, false_read, NULL},
-    {"REG-4", "a replica diverges", EVENT_STATE_HASH, diverges,
-     "no other replica logged a hash at those indices"},
+    {"REG-4", "a replica diverges", EVENT_STATE_HASH, diverges, NULL},
     {"RAFT-1", "a term has two leaders", EVENT_RAFT_STATE, two_leaders, NULL},
     {"RAFT-1", "a node serves that does not lead", EVENT_RAFT_STATE, follower_serves, NULL},
     {"RAFT-2", "a node forgets a term", EVENT_RAFT_STATE, term_forgotten, NULL},

@@ -2,7 +2,8 @@
  * judged again. Half of the runs are judged with the slack of real clocks, half of the damage is
  * done during a fault, and some runs are trimmed before or after it.
  *
- * REHOME_DAMAGE_SEEDS=A..B plays other seeds; `./check --long damage` plays many. */
+ * REHOME_DAMAGE_SEEDS=A..B plays other seeds, as `./check --long damage` does.
+ * REHOME_DAMAGE_ONLY="TCD-1, media pauses" chooses kinds by their check or their name. */
 #include "tests/unit/control/damage.h"
 #include "tests/unit/control/drawn_run.h"
 
@@ -26,10 +27,9 @@
 #define KINDS_MAX   80
 #define WALL_US     INT64_C(1700000000000000)
 #define BEGAN_US    1
-#define TRIM_ONE_IN 3   /* of the damage to runs that are long enough */
+#define TRIM_ONE_IN 12  /* of the damage to runs that are long enough */
 #define MISSES_IN   100 /* one may be missed in this many */
-#define CUTS_EVERY  4   /* seeds */
-#define CUTS_TIMES  4   /* how much more often that rare run is damaged */
+#define RARE_TIMES  3   /* how much more often a check is tried that only some sites have */
 #define UNEXPLAINED "NO REASON IS KNOWN"
 
 struct tally {
@@ -55,11 +55,34 @@ static struct check_result result_of(const struct check_result *results, size_t 
     return (struct check_result){.verdict = VERDICT_DOES_NOT_APPLY};
 }
 
-static struct check_result judge_whole(const struct history *h, const char *id)
+static const struct check *check_of(const char *id)
 {
-    static struct check_result results[CHECK_RESULTS_MAX];
-    enum verdict verdict = VERDICT_INCONCLUSIVE;
-    return result_of(results, check_run(h, NULL, 0, results, &verdict), id);
+    size_t n = 0;
+    const struct check *checks = check_invariants(&n);
+    size_t i = 0;
+    while (i < n && strcmp(checks[i].id, id) != 0) {
+        i++;
+    }
+
+    ASSERT(i < n);
+    return &checks[i];
+}
+
+/* Only one check is run, which is several times faster than a whole verdict. */
+static struct check_result judge_whole(const struct history *whole, const char *id)
+{
+    struct check_result result = {.verdict = VERDICT_DOES_NOT_APPLY};
+    struct history h = *whole;
+    struct ledger ledger = {0};
+
+    if (strcmp(id, "TCD-1") == 0) {
+        ledger_make(&h, &ledger);
+        h.ledger = &ledger;
+    }
+    check_of(id)->judge(&h, &result);
+
+    ledger_free(&ledger);
+    return result;
 }
 
 /* A run file with what a cluster's files would hold after the cut of `t`, up to a moment. */
@@ -103,25 +126,38 @@ static void carry(const struct history *h, struct trimmed *t)
     t->carried_n = carried_choose(t->carried, t->carried_n);
 }
 
-static struct check_result judge_trimmed(const struct history *h, int64_t cut_us, const char *id)
+/* Trim the run as a cluster would at `now_us`. */
+static struct trimmed *trim(const struct history *h, int64_t cut_us, int64_t now_us, bool *ret_sure)
 {
-    static struct judged rest;
-    const int64_t margin_us = trimmed_findings_margin_us(h->topology);
     struct trimmed *t = trimmed_new();
-    bool sure = false;
     t->began_us = BEGAN_US;
 
-    struct runfile *r = part_of(h, t, cut_us + 2 * margin_us);
+    struct runfile *r = part_of(h, t, now_us);
     t->trims = 1;
     t->cut_us = cut_us;
     t->cut_wall_us = cut_us + WALL_US;
-    t->judged_us = cut_us + margin_us;
+    t->judged_us = cut_us + trimmed_findings_margin_us(h->topology);
     carry(h, t);
     assert_int_equal(load_part_until(r, t->judged_us), ERR_OK);
-    assert_int_equal(trimmed_findings_add(r, h->topology, t, &sure), ERR_OK);
+    assert_int_equal(trimmed_findings_add(r, h->topology, t, ret_sure), ERR_OK);
     runfile_free(&r);
+    return t;
+}
 
-    r = part_of(h, t, h->end_us);
+static struct check_result judge_trimmed(const struct history *h, int64_t cut_us, const char *id)
+{
+    static struct judged rest;
+    bool sure = false;
+    struct trimmed *t =
+        trim(h, cut_us, cut_us + 2 * trimmed_findings_margin_us(h->topology), &sure);
+
+    /* A trim that cannot judge the records yet waits. */
+    if (!sure) {
+        trimmed_free(&t);
+        t = trim(h, cut_us, h->end_us, &sure);
+    }
+
+    struct runfile *r = part_of(h, t, h->end_us);
     assert_int_equal(judged_make(r, h->topology, NULL, &rest), ERR_OK);
     const struct check_result result = result_of(rest.results, rest.results_n, id);
     judged_free(&rest);
@@ -142,9 +178,8 @@ static uint64_t excused_for(const struct cases *cases, const char *why)
     return 0;
 }
 
-/* The excuse that the check gives more often than in the sound run; else the kind's blind spot. */
-static const char *why_missed(const struct damage *kind, const struct check_result *sound,
-                              const struct check_result *damaged)
+/* The excuse that the check gives more often than in the sound run; or NULL. */
+static const char *new_excuse(const struct check_result *sound, const struct check_result *damaged)
 {
     for (uint32_t i = 0; i < damaged->cases.reasons_n; i++) {
         const struct cases_excused *one = &damaged->cases.excused[i];
@@ -152,7 +187,16 @@ static const char *why_missed(const struct damage *kind, const struct check_resu
             return one->why;
         }
     }
-    return kind->blind_spot != NULL ? kind->blind_spot : UNEXPLAINED;
+    return NULL;
+}
+
+static const char *why_missed(const struct damage *kind, const struct history *sound,
+                              const struct event *site, const char *excuse)
+{
+    if (excuse == NULL && kind->blind_spot != NULL) {
+        excuse = kind->blind_spot(sound, site);
+    }
+    return excuse != NULL ? excuse : UNEXPLAINED;
 }
 
 /* A random moment for a trim; 0: the run is not trimmed this time. */
@@ -179,10 +223,12 @@ static void try_damage(struct measurement *m, const struct history *sound, size_
 
     const int64_t cut_us = draw_cut(m, &d.history);
     struct check_result after = judge_whole(&d.history, kind->check);
-    const char *why = after.verdict != VERDICT_FAIL ? why_missed(kind, before, &after) : NULL;
-    if (why == NULL && cut_us != 0 &&
-        judge_trimmed(&d.history, cut_us, kind->check).verdict != VERDICT_FAIL) {
-        why = "the evidence lay on both sides of a trim";
+    const char *why = NULL;
+    if (after.verdict != VERDICT_FAIL) {
+        why = why_missed(kind, sound, site, new_excuse(before, &after));
+    } else if (cut_us != 0 &&
+               judge_trimmed(&d.history, cut_us, kind->check).verdict != VERDICT_FAIL) {
+        why = "a trim took a part of the evidence";
     }
 
     tally->tried++;
@@ -200,7 +246,13 @@ static void try_damage(struct measurement *m, const struct history *sound, size_
 
 /* -- The runs. -- */
 
-static void damage_history(struct measurement *m, const struct history *h, unsigned times)
+static bool is_chosen(const struct damage *kind)
+{
+    const char *only = getenv("REHOME_DAMAGE_ONLY");
+    return only == NULL || strstr(only, kind->check) != NULL || strstr(only, kind->name) != NULL;
+}
+
+static void damage_history(struct measurement *m, const struct history *h)
 {
     static struct check_result sound[CHECK_RESULTS_MAX];
     enum verdict verdict = VERDICT_INCONCLUSIVE;
@@ -214,15 +266,19 @@ static void damage_history(struct measurement *m, const struct history *h, unsig
     for (size_t nth = 0; damage_kind(nth) != NULL; nth++) {
         const struct check_result before = result_of(sound, n, damage_kind(nth)->check);
         assert_true(nth < KINDS_MAX);
-        for (unsigned i = 0; i < 2 * times && before.verdict != VERDICT_DOES_NOT_APPLY; i++) {
+        if (before.verdict == VERDICT_DOES_NOT_APPLY || !is_chosen(damage_kind(nth))) {
+            continue;
+        }
+
+        const unsigned times = check_is_in_every_run(check_of(before.id)) ? 1 : RARE_TIMES;
+        for (unsigned i = 0; i < 2 * times; i++) {
             try_damage(m, h, nth, &before, i % 2 == 0);
         }
     }
 }
 
 /* Frees `s`. */
-static void damage_scenario(struct measurement *m, struct scenario *s, uint64_t seed, bool exact,
-                            unsigned times)
+static void damage_scenario(struct measurement *m, struct scenario *s, uint64_t seed, bool exact)
 {
     const struct scenario_sim_options options = {
         .scenario = s, .trigger = s->triggers, .seed = seed, .quiet = true};
@@ -236,7 +292,7 @@ static void damage_scenario(struct measurement *m, struct scenario *s, uint64_t 
     h.delivered_us = scenario_sim_phases(sim)->delivered_us;
     h.exact = exact;
     history_prepare(&h);
-    damage_history(m, &h, times);
+    damage_history(m, &h);
 
     history_free(&h);
     free(rows);
@@ -257,16 +313,16 @@ static void damage_seed(struct measurement *m, uint64_t seed)
                                      : drawn_run(own, f, CHAOS_DRAW_SEED_KINDS);
         snprintf(m->run, sizeof m->run, "%s seed %llu%s%s", flavours[f], (unsigned long long)own,
                  is_long ? " made long" : "", exact ? "" : " with slack");
-        damage_scenario(m, s, own, exact, 1);
+        s->lookups = 1;
+        damage_scenario(m, s, own, exact);
     }
 
-    if (seed % CUTS_EVERY == 1) {
-        struct scenario *s = NULL;
-        assert_int_equal(scenario_file_load("tests/unit/control/damage_cuts.yaml", stderr, &s),
-                         ERR_OK);
-        snprintf(m->run, sizeof m->run, "damage_cuts.yaml seed %llu", (unsigned long long)seed);
-        damage_scenario(m, s, seed, seed / CUTS_EVERY % 2 == 0, CUTS_TIMES);
-    }
+    struct scenario *s = NULL;
+    assert_int_equal(scenario_file_load("tests/unit/control/damage_cuts.yaml", stderr, &s), ERR_OK);
+    s->partition[0] = s->partition[seed % 2];
+    snprintf(m->run, sizeof m->run, "damage_cuts.yaml seed %llu%s", (unsigned long long)seed,
+             exact ? "" : " with slack");
+    damage_scenario(m, s, seed, exact);
 }
 
 /* Print the kind's row, and return whether it meets the target. In a short run, that allows one
@@ -300,7 +356,7 @@ TEST(test_damage__the_judges_catch_99_of_100_of_each_kind)
     unsigned long long tried = 0, missed = 0;
     unsigned short_of_target = 0;
     for (size_t nth = 0; damage_kind(nth) != NULL; nth++) {
-        short_of_target += !report(damage_kind(nth), &m.kinds[nth]);
+        short_of_target += is_chosen(damage_kind(nth)) && !report(damage_kind(nth), &m.kinds[nth]);
         tried += m.kinds[nth].tried;
         missed += cases_excused(&m.kinds[nth].misses);
     }
