@@ -80,7 +80,8 @@ static void banner(FILE *f, const struct judged *j)
         fprintf(f, ", <b>%llu failed</b>", (unsigned long long)counts[VERDICT_FAIL]);
     }
     if (counts[VERDICT_INCONCLUSIVE] > 0) {
-        fprintf(f, ", %llu saw nothing to judge", (unsigned long long)counts[VERDICT_INCONCLUSIVE]);
+        fprintf(f, ", %llu saw too little to judge",
+                (unsigned long long)counts[VERDICT_INCONCLUSIVE]);
     }
     if (counts[VERDICT_DOES_NOT_APPLY] > 0) {
         fprintf(f, "; %llu more did not apply", (unsigned long long)counts[VERDICT_DOES_NOT_APPLY]);
@@ -171,6 +172,12 @@ static void check_row(FILE *f, const struct judged *j, const struct check_result
     page_text(f, r->title);
     fputs("<br><span class=obs>", f);
     page_text(f, r->observed);
+
+    char cases[CASES_TEXT_LEN];
+    if (cases_text(&r->cases, cases)[0] != '\0') {
+        fputs("<br>", f);
+        page_text(f, cases);
+    }
     fputs("</span>", f);
     if (r->decides) {
         fputs("<br><b>This decided the verdict.</b>", f);

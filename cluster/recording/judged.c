@@ -321,7 +321,9 @@ static json_t *checks_json(const struct judged *j)
         json_t *o = json_pack("{s:s, s:s, s:o, s:o}", "id", r->id, "verdict",
                               check_verdict_text(r->verdict), "observed", json_text_of(r->observed),
                               "title", json_text_of(r->title));
+        char text[CASES_TEXT_LEN];
         json_object_set_new(o, "cases", cases_json_of(&r->cases));
+        json_object_set_new(o, "cases_text", json_text_of(cases_text(&r->cases, text)));
         if (r->same_as[0] != '\0') {
             json_object_set_new(o, "same_as", json_string(r->same_as));
         }

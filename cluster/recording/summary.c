@@ -235,7 +235,8 @@ static void add_records(struct summary *s, const struct ledger *l)
             plural_of(wrong, "record is", "records are"));
     } else if (unseen > 0) {
         add(s,
-            "%llu %s that no PG saw %s no record; no other call record is missing or duplicated.",
+            "%llu %s that no surviving PG side saw %s no record; no other call record is missing "
+            "or duplicated.",
             (unsigned long long)unseen, plural_of(unseen, "leg", "legs"),
             plural_of(unseen, "has", "have"));
     } else {

@@ -45,7 +45,7 @@ some_records() {
     cut=$(sqlite3 "$good/run.db" "SELECT count(*) FROM tcd WHERE Partial = 'Y'")
     [ "$cut" -gt 5 ]
 
-    caught "$(loses "Partial = 'Y'")" ".ledger.lost == $cut and (.summary | contains(\"no PG saw\") | not)"
+    caught "$(loses "Partial = 'Y'")" ".ledger.lost == $cut and (.summary | contains(\"PG side saw\") | not)"
     caught "$(doubles "Partial = 'Y'")" ".ledger.duplicate == $cut"
 }
 

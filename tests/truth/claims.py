@@ -20,7 +20,7 @@ SENTENCES = {
     "no pause": r"Callers kept reaching agents",
     "pause": rf"For {TIME} no caller reached an agent{CAUSE}(?:; (\d+) such pauses took {TIME} in all)?(; none could at the end)?",
     "numbers": rf"(\d+) dialled numbers? {OUT}{STILL}",
-    "records": r"(?:(\d+) legs? that no PG saw ha(?:s|ve) no record; no other|No) call record is missing or duplicated",
+    "records": r"(?:(\d+) legs? that no surviving PG side saw ha(?:s|ve) no record; no other|No) call record is missing or duplicated",
     "only fault": r"((?:The .* of |The network between )?\w[\w,]* (?:was|were|lost|got|and) .*)",
 }
 

@@ -114,7 +114,7 @@
       "of a scenario: the required outcome; of a leg in the ledger: the classes that the faults "  \
       "allow")                                                                                     \
     X(RESULT, "RESULT~", "of a scenario: the checks that judge it; explain knows each")            \
-    X(VERDICT, "VERDICT", "of a check: pass, fail, or inconclusive (it saw nothing to judge)")     \
+    X(VERDICT, "VERDICT", "of a check: pass, fail, or inconclusive (it saw too little to judge)")  \
     X(CHECK, "CHECK", "an invariant, or a promise of a scenario; explain knows each")              \
     X(OBSERVED, "OBSERVED~", "what a check saw")                                                   \
     X(SIZE, "SIZE>", "what a recorded run takes on disk")                                          \

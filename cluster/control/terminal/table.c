@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define CELL_MAX 512
+#define CELL_MAX 2048
 #define INDENT   2 /* of the continuation lines of a row */
 
 struct table {

@@ -241,7 +241,9 @@ void judge_print_short(const json_t *verdict_or_null)
         if (is_uncounted(c)) {
             continue;
         }
-        if (!broken && strcmp(text_at(c, "verdict"), "inconclusive") == 0) {
+
+        const bool had_cases = json_string_length(json_object_get(c, "cases_text")) > 0;
+        if (!broken && !had_cases && strcmp(text_at(c, "verdict"), "inconclusive") == 0) {
             idle++;
         } else if (!is_pass(c)) {
             print_check(stderr, c);
@@ -278,6 +280,15 @@ static void print_decided(const json_t *checks)
     }
 }
 
+static void add_observed(struct table *table, const json_t *check)
+{
+    if (json_string_length(json_object_get(check, "cases_text")) > 0) {
+        table_cell(table, "%s [%s]", text_at(check, "observed"), text_at(check, "cases_text"));
+    } else {
+        table_cell(table, "%s", text_at(check, "observed"));
+    }
+}
+
 void judge_print(const json_t *verdict)
 {
     const json_t *checks = json_object_get(verdict, "checks");
@@ -299,7 +310,7 @@ void judge_print(const json_t *verdict)
         table_row(table);
         table_cell(table, "%s", text_at(c, "verdict"));
         table_cell(table, "%s", names);
-        table_cell(table, "%s", text_at(c, "observed"));
+        add_observed(table, c);
     }
     table_end(&table);
 

@@ -61,6 +61,11 @@ static void put_case(FILE *f, const json_t *verdict, const json_t *check, bool c
     }
     fputs("<system-out>", f);
     page_text(f, text(check, "observed"));
+    if (text(check, "cases_text")[0] != '\0') {
+        fputs(" [", f);
+        page_text(f, text(check, "cases_text"));
+        fputs("]", f);
+    }
     fputs("</system-out></testcase>\n", f);
 }
 

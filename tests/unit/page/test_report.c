@@ -271,11 +271,12 @@ TEST(test_report__the_summary_states_the_fault_and_its_effects)
     good_run_add_calls();
     judge_run();
 
-    assert_string_equal(summary(),
-                        "sub1 was killed. 22 phones and gateways were out of service for up to 276 "
-                        "ms; 1 kept its call. 10 agents were out of service for up to 3.00 s; 10 "
-                        "were logged out. For 5.00 s no caller reached an agent. 1 leg that no PG "
-                        "saw has no record; no other call record is missing or duplicated.");
+    assert_string_equal(
+        summary(),
+        "sub1 was killed. 22 phones and gateways were out of service for up to 276 "
+        "ms; 1 kept its call. 10 agents were out of service for up to 3.00 s; 10 "
+        "were logged out. For 5.00 s no caller reached an agent. 1 leg that no "
+        "surviving PG side saw has no record; no other call record is missing or duplicated.");
     assert_int_equal(number("timings", "phones_out_ms"), 276);
     assert_int_equal(number("agents", "longest_out_ms"), 3000);
 
