@@ -22,6 +22,7 @@ rehome_library(check FLOOR 4
         invariant/check_call.c
         invariant/check_client.c
         invariant/check_sent_order.c
+        invariant/check_sent_variables.c
         invariant/check_srst.c
         invariant/check_cti.c
         invariant/check_home.c

@@ -336,3 +336,18 @@ bool history_had_leg(const struct history *h, struct device_id device, int64_t f
     uint32_t n = history_legs(h, device, until);
     return n > 0 && h->busy[h->legs_of[device.v].first + n - 1].latest >= from;
 }
+
+const struct event *history_owner_given(const struct history *h, struct device_id device,
+                                        int64_t at)
+{
+    const struct history_owned *owned = history_owned(h, device, at);
+    if (owned == NULL) {
+        return NULL;
+    }
+
+    const struct history_owned *first = &h->owned[h->owned_of[device.v].first];
+    while (owned > first && owned[-1].epoch == owned->epoch) {
+        owned--;
+    }
+    return &h->events[owned->event];
+}

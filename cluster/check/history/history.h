@@ -290,6 +290,9 @@ uint32_t history_owner_since(const struct history *h, struct device_id device, i
 /* The device's ownership as the nodes had reported it by then; NULL: no report. */
 const struct history_owned *history_owned(const struct history *h, struct device_id device,
                                           int64_t at);
+/* The first event in which a node reported the epoch of history_owned; NULL: no report. */
+const struct event *history_owner_given(const struct history *h, struct device_id device,
+                                        int64_t at);
 /* The number of the device's moves up to `at`; the loss of its CallManager is a move, too. */
 uint32_t history_moves(const struct history *h, struct device_id device, int64_t at);
 /* The last of those moves, or NULL. */

@@ -293,7 +293,11 @@ bool outages_unlogged(const struct history *h, struct proc_id proc, int64_t from
         const bool dead_before = o->injected && !o->outside && o->struck + OUTAGES_KILL_US < from;
         if (proc_id_eq(o->proc, proc) && o->service == SERVICE_NONE && !history_silences(o) &&
             !dead_before) {
-            return o->logged <= until + 2 * history_clock_error_us(h, proc, until);
+            const struct event *stop =
+                history_next(h, EVENT_PROCESS_STOP, proc, history_from(h, o->from));
+            const bool stopped_cleanly = stop != NULL && stop->at.us < o->until;
+            return !stopped_cleanly &&
+                   o->logged <= until + 2 * history_clock_error_us(h, proc, until);
         }
     }
     return false;

@@ -119,8 +119,7 @@ static bool may_be_unsure(const struct history *h, const struct event *active, i
     return false;
 }
 
-/* Whether the node's replica had the phone's present row by `at`. A node that gets a snapshot logs no
- * rows, but one that has been healthy for a while has them all. */
+/* Whether the node's replica had the phone's present row by `at`, from an entry or a snapshot. */
 static bool knew_owner(const struct history *h, struct proc_id node, struct device_id phone,
                        int64_t at)
 {
@@ -128,11 +127,15 @@ static bool knew_owner(const struct history *h, struct proc_id node, struct devi
         return true; /* it hears of claims from their nodes */
     }
 
-    for (uint32_t i = history_owner_since(h, phone, at + 1); i > 0; i--) {
-        const struct event *e = history_owner_change(h, phone, i - 1);
-        if (proc_id_eq(e->proc, node)) {
-            return e->epoch == history_owned(h, phone, at)->epoch ||
-                   history_healthy(h, node, at, at);
+    const size_t end = history_from(h, at + 1);
+    const struct event *start = history_last(h, EVENT_PROCESS_START, node, end);
+    const struct event *signs[] = {history_last(h, EVENT_OWNER_CHANGED, node, end),
+                                   history_last(h, EVENT_RAFT_SNAPSHOT, node, end)};
+    const int64_t index = history_owner_given(h, phone, at)->value;
+
+    for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++) {
+        if (signs[i] != NULL && (start == NULL || signs[i] > start) && signs[i]->value >= index) {
+            return true;
         }
     }
     return history_healthy(h, node, at, at);

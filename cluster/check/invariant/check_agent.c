@@ -140,10 +140,6 @@ static bool left_view(const struct history *h, struct proc_id side, struct devic
     const struct topology_proc *p = topology_proc_of(h->topology, side);
     const struct history_span span = h->claims_of[device.v];
 
-    /* A cut may hold the report back until the JTAPI link times out and is resumed. */
-    const struct topology_timers *t = &h->topology->timers;
-    since -= t->jtapi_heartbeat.us * t->cti_misses;
-
     for (uint32_t i = span.first; p != NULL && i < span.first + span.n; i++) {
         const struct history_claim *claim = &h->claims[i];
         if (claim->from > at || claim->until < since) {
@@ -178,6 +174,19 @@ static void judge_route(const struct history *h, const struct event *e, struct t
     t->to_nobody += lost != HISTORY_FOREVER;
 }
 
+/* When the phone got the registration on which its agent logged in (`epoch`), if it has had that for
+ * a while at `at`; else INT64_MIN. What happened before is no cause to end this login. */
+static int64_t registered_us(const struct history *h, struct device_id phone, uint32_t epoch,
+                             int64_t at)
+{
+    const struct history_move *last = history_last_move(h, phone, at);
+    if (last == NULL || !proc_id_some(last->node) || last->epoch != epoch ||
+        at - last->at < CAUSE_US) {
+        return INT64_MIN;
+    }
+    return last->at;
+}
+
 static void judge_logout(const struct history *h, const struct event *e, struct tally *t)
 {
     struct agent_info info;
@@ -191,11 +200,17 @@ static void judge_logout(const struct history *h, const struct event *e, struct 
         return;
     }
 
-    const int64_t since = cause_since(h, e->proc, e->at.us);
-    const bool caused = was_affected(h, e->proc, info.device, e->epoch, since, e->at.us) ||
-                        left_view(h, e->proc, info.device, since, e->at.us) ||
-                        was_taken(h, info.device, e->epoch, e->at.us) ||
-                        node_lagged(h, e->proc, info.device, e->epoch, e->at.us);
+    const int64_t recent = cause_since(h, e->proc, e->at.us);
+    const int64_t login = registered_us(h, info.device, e->epoch, e->at.us);
+    const int64_t since = max(recent, login + 1);
+
+    /* A cut may hold a report back until the JTAPI link times out and is resumed. */
+    const int64_t held_us = h->topology->timers.jtapi_heartbeat.us * h->topology->timers.cti_misses;
+    const bool caused =
+        was_affected(h, e->proc, info.device, e->epoch, since, e->at.us) ||
+        left_view(h, e->proc, info.device, max(recent - held_us, login + 1), e->at.us) ||
+        was_taken(h, info.device, e->epoch, e->at.us) ||
+        node_lagged(h, e->proc, info.device, e->epoch, e->at.us);
     t->cases.judged++;
     t->causeless += !caused;
 }

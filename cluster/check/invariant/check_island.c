@@ -160,16 +160,8 @@ static int64_t unchanged_since(const struct history *h, struct device_id device)
 /* When the registry first showed the owner and the epoch that it has at the end. */
 static int64_t recorded_since(const struct history *h, struct device_id device)
 {
-    const struct history_owned *owned = history_owned(h, device, h->end_us);
-    if (owned == NULL) {
-        return h->begin_us;
-    }
-
-    const struct history_owned *first = &h->owned[h->owned_of[device.v].first];
-    while (owned > first && owned[-1].epoch == owned->epoch) {
-        owned--;
-    }
-    return h->events[owned->event].at.us;
+    const struct event *given = history_owner_given(h, device, h->end_us);
+    return given != NULL ? given->at.us : h->begin_us;
 }
 
 void check_island_2(const struct history *h, struct check_result *ret)

@@ -26,4 +26,8 @@ void check_sent_blame(const struct history *h, struct check_sent *tally, const s
 void check_sent_order_judge(const struct history *h, struct check_sent *tally,
                             const struct event *e);
 
+/* check_sent_variables: judge the variables in an EVENT_CLIENT_SENT by those that were set. */
+void check_sent_variables_judge(const struct history *h, struct check_sent *tally,
+                                const struct event *e);
+
 #endif

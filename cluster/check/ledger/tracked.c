@@ -267,10 +267,10 @@ static bool way_was_sound(const struct history *h, const struct event *tracked, 
  * enough after that end. A side waits for a call that it sent on. */
 static bool heard_the_end(const struct history *h, const struct event *tracked, int64_t until)
 {
-    const int64_t ended = ended_us(h, tracked);
-    int64_t wait_us = h->exact ? EXPECT_SLACK_US : LEDGER_DELIVERY_US;
+    const int64_t wait_us = h->exact ? EXPECT_SLACK_US : LEDGER_DELIVERY_US;
+    int64_t ended = ended_us(h, tracked);
     if (was_sent_on(h, tracked, until)) {
-        wait_us += h->topology->timers.reserve_timeout.us;
+        ended = history_plus(ended, h->topology->timers.reserve_timeout.us);
     }
     if (ended == HISTORY_FOREVER || ended + wait_us > until) {
         return false;
@@ -286,6 +286,29 @@ static bool heard_the_end(const struct history *h, const struct event *tracked, 
     return way_was_sound(h, tracked, until - wait_us, until);
 }
 
+/* Whether the side showed before the event `end` that it had let go of the leg: it logged the agent
+ * out for a lost phone, or tracked the call anew at a route point that had not sent it on. */
+static bool was_cut(const struct history *h, const struct event *tracked, size_t end)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_device, tracked->device.v);
+
+    for (uint32_t i = key_index_before(row, index_of(h, tracked) + 1); i < row.n && row.at[i] < end;
+         i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (!proc_id_eq(e->proc, tracked->proc) || !device_id_eq(e->device, tracked->device) ||
+            e->at.us == h->events[end - 1].at.us) {
+            continue;
+        }
+
+        const bool anew = e->kind == EVENT_LEG_TRACKED && call_id_eq(e->call, tracked->call) &&
+                          is_route_point(h, e->device) && !was_sent_on(h, tracked, e->at.us);
+        if (anew || (e->kind == EVENT_AGENT_LOGOUT && e->value2 == LOGOUT_PHONE_LOST)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether the side itself had to write the record by `until`, at which it still ran. */
 static bool was_due(const struct history *h, const struct event *tracked, int64_t until)
 {
@@ -294,7 +317,8 @@ static bool was_due(const struct history *h, const struct event *tracked, int64_
         history_next(h, EVENT_PG_STANDBY, tracked->proc, index_of(h, tracked));
     const bool drained = tracked->at.us < h->delivered_us && h->delivered_us <= until;
 
-    if ((standby != NULL && index_of(h, standby) < end) || agent_was_free(h, tracked, end)) {
+    if ((standby != NULL && index_of(h, standby) < end) || agent_was_free(h, tracked, end) ||
+        was_cut(h, tracked, end)) {
         return true;
     }
     return !is_in_wrapup(h, tracked, end) && (drained || heard_the_end(h, tracked, until));
@@ -388,9 +412,12 @@ static bool peer_owes(const struct history *h, const struct event *tracked, int6
     const int64_t sent = max(tracked->at.us, synced->at.us);
     const int64_t timeout_us =
         h->topology->timers.private_heartbeat.us * h->topology->timers.private_misses;
+
+    /* An earlier fault either ended the link, or the link has delivered all since. */
+    const int64_t from = max(sent, died - 2 * timeout_us) - 2 * timeout_us;
     return tracked->at.us + copy_us < died &&
            incarnation_eq(active->incarnation, synced->incarnation) &&
-           !were_parted(h, tracked->proc, peer, sent - 2 * timeout_us, died - 1);
+           !were_parted(h, tracked->proc, peer, from, died - 1);
 }
 
 static bool is_owed(const struct history *h, const struct event *tracked)

@@ -1,8 +1,10 @@
 /* Damage to call records, and to what CTI clients are sent. */
 #include "tests/unit/control/damage.h"
 
+#include "cluster/check/history/outages.h"
 #include "cluster/check/history/sip_history.h"
 #include "cluster/check/invariant/client_facts.h"
+#include "cluster/check/ledger/ledger.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -12,7 +14,7 @@
 #define NEW_KEYS INT64_C(500000) /* more than any test run gives out */
 
 /* Cisco's message types. */
-enum { CONNECTION_CLEARED = 14, BEGIN_CALL = 23, AGENT_EVENT = 30 };
+enum { CONNECTION_CLEARED = 14, DIVERTED = 19, BEGIN_CALL = 23, AGENT_EVENT = 30 };
 
 /* The first row that the event is about; or NULL, if it was replaced. */
 static const struct history_row *row_of(const struct history *h, const struct event *stored)
@@ -49,9 +51,26 @@ static void drop_events(struct damaged *d, enum event_kind kind, const struct hi
     }
 }
 
+/* The last event of a kind about the same call and device, before `e`; or NULL. */
+static const struct event *last_of_call(const struct history *h, const struct event *e,
+                                        enum event_kind kind)
+{
+    const struct event *last = damage_last(h, e, e->device, kind);
+    while (last != NULL && !call_id_eq(last->call, e->call)) {
+        last = damage_last(h, last, e->device, kind);
+    }
+    return last;
+}
+
 static void seal(struct history_row *row)
 {
     snprintf(row->hash, sizeof row->hash, "%016" PRIx64, history_row_sum(row));
+}
+
+/* A record of the last moments may still be on its way, so its absence violates nothing. */
+static bool is_due(const struct history *h, const struct event *stored)
+{
+    return !ledger_may_be_pending(h, stored->at.us, LEDGER_DELIVERY_US);
 }
 
 /* -- TCD-1. -- */
@@ -60,7 +79,7 @@ static bool never_stored(struct damaged *d, const struct event *stored)
 {
     const struct history *h = d->sound;
     const struct history_row *row = row_of(h, stored);
-    if (row == NULL) {
+    if (row == NULL || !is_due(h, stored)) {
         return false;
     }
 
@@ -208,7 +227,8 @@ static bool vanishes(struct damaged *d, const struct event *stored)
 
 static bool one_logger_lacks(struct damaged *d, const struct event *stored)
 {
-    if (!proc_id_some(damaged_any(d, PROC_ICM, stored->proc)) || !vanishes(d, stored)) {
+    if (!proc_id_some(damaged_any(d, PROC_ICM, stored->proc)) || !is_due(d->sound, stored) ||
+        !vanishes(d, stored)) {
         return false;
     }
     damaged_drop(d, stored);
@@ -270,7 +290,9 @@ static bool state_withheld(struct damaged *d, const struct event *sent)
 
 static bool call_withheld(struct damaged *d, const struct event *sent)
 {
-    return withhold(d, sent, BEGIN_CALL);
+    /* A call that has left its route point has no party here, and is owed to nobody. */
+    const struct event *told = last_of_call(d->sound, sent, EVENT_CLIENTS_TOLD);
+    return (told == NULL || told->value != DIVERTED) && withhold(d, sent, BEGIN_CALL);
 }
 
 static bool end_withheld(struct damaged *d, const struct event *sent)
@@ -298,22 +320,101 @@ static bool false_variables(struct damaged *d, const struct event *sent)
     return true;
 }
 
+/* -- Blind spots. -- */
+
+/* Whether the side ended within `us` after its event. */
+static bool dies_soon(const struct history *h, const struct event *e, int64_t us)
+{
+    for (HISTORY_OUTAGES(i, h, e->at.us, e->at.us + us)) {
+        if (proc_id_eq(h->outages[i].proc, e->proc) && !history_silences(&h->outages[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The last event of a kind with the key of the stored record; or NULL. */
+static const struct event *last_of_record(const struct history *h, const struct event *stored,
+                                          enum event_kind kind)
+{
+    const struct event *e = damage_last(h, stored, stored->device, kind);
+    while (e != NULL && tcd_key_call(e->value) != tcd_key_call(stored->value)) {
+        e = damage_last(h, e, stored->device, kind);
+    }
+    return e;
+}
+
+static const char *writer_died(const struct history *h, const struct event *stored)
+{
+    const struct event *written = last_of_record(h, stored, EVENT_TCD_WRITTEN);
+    return written != NULL && dies_soon(h, written, stored->at.us - written->at.us + S)
+               ? "the writer died before its outbox was surely on disk"
+               : NULL;
+}
+
+static const char *tracker_died(const struct history *h, const struct event *stored)
+{
+    const struct event *tracked = last_of_record(h, stored, EVENT_LEG_TRACKED);
+    const int64_t due = stored->at.us + h->topology->timers.live_bound.us + LEDGER_DELIVERY_US;
+    return tracked != NULL && dies_soon(h, tracked, due - tracked->at.us)
+               ? "the side that tracked the leg died, and the other may have had no copy"
+               : NULL;
+}
+
+static const char *peer_died(const struct history *h, const struct event *stored)
+{
+    const int64_t at = row_of(h, stored)->at_us;
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        if (history_kind(h, id) == PROC_PG && outages_unlogged(h, id, at - S, at + S)) {
+            return "a side died, and may have written such a record in its last moment";
+        }
+    }
+    return NULL;
+}
+
+static const char *was_last_moment(const struct history *h, const struct event *e)
+{
+    const int64_t until = e->at.us + client_facts_skew_us(h);
+    return until >= h->end_us || outages_unlogged(h, e->proc, e->at.us, until)
+               ? "the side or the run ended then, so the last events may be missing"
+               : NULL;
+}
+
+static const char *state_is_inherited(const struct history *h, const struct event *sent)
+{
+    const struct client_facts_view view = {sent->proc, sent->device, (size_t)(sent - h->events)};
+    const uint32_t states = client_facts_states_at(h, view);
+    return (states & (states - 1)) != 0 ? "the side took one of several states from its peer"
+                                        : NULL;
+}
+
+static const char *setter_died(const struct history *h, const struct event *sent)
+{
+    for (const struct event *e = h->events; e < sent; e++) {
+        if (e->kind == EVENT_CALL_VARIABLE && call_id_eq(e->call, sent->call) &&
+            outages_unlogged(h, e->proc, e->at.us, sent->at.us)) {
+            return "a side died, and may have set a variable in its last moment";
+        }
+    }
+    return NULL;
+}
+
 const struct damage damage_records[] = {
-    {"TCD-1", "a record is written and never stored", EVENT_TCD_STORED, never_stored, NULL},
-    {"TCD-1", "a record is never written", EVENT_TCD_STORED, never_written, NULL},
+    {"TCD-1", "a record is written and never stored", EVENT_TCD_STORED, never_stored, writer_died},
+    {"TCD-1", "a record is never written", EVENT_TCD_STORED, never_written, tracker_died},
     {"TCD-1", "a side misses a leg", EVENT_LEG_TRACKED, never_seen, NULL},
     {"TCD-1", "a record is written twice", EVENT_TCD_STORED, written_twice, NULL},
     {"TCD-1", "a record is written again as a new call", EVENT_TCD_STORED, written_later_again,
      NULL},
-    {"TCD-1", "a record changes on its way", EVENT_TCD_STORED, falsified, NULL},
+    {"TCD-1", "a record changes on its way", EVENT_TCD_STORED, falsified, peer_died},
     {"TCD-2", "a stored record is amended", EVENT_TCD_STORED, amended, NULL},
     {"TCD-2", "a stored record vanishes", EVENT_TCD_STORED, vanishes, NULL},
     {"TCD-3", "one logger lacks a record", EVENT_TCD_STORED, one_logger_lacks, NULL},
     {"TCD-3", "the loggers store different records", EVENT_TCD_STORED, loggers_differ, NULL},
-    {"CLI-1", "an agent's state is not sent", EVENT_CLIENT_SENT, state_withheld, NULL},
-    {"CLI-1", "a false state is sent", EVENT_CLIENT_SENT, false_state, NULL},
-    {"CLI-1", "the begin of a call is not sent", EVENT_CLIENT_SENT, call_withheld, NULL},
+    {"CLI-1", "an agent's state is not sent", EVENT_CLIENT_SENT, state_withheld, was_last_moment},
+    {"CLI-1", "a false state is sent", EVENT_CLIENT_SENT, false_state, state_is_inherited},
+    {"CLI-1", "the begin of a call is not sent", EVENT_CLIENT_SENT, call_withheld, was_last_moment},
     {"CLI-1", "the end of a call is not sent", EVENT_CLIENT_SENT, end_withheld, NULL},
-    {"CLI-1", "false variables are sent", EVENT_CLIENT_SENT, false_variables, NULL},
+    {"CLI-1", "false variables are sent", EVENT_CLIENT_SENT, false_variables, setter_died},
     {0},
 };

@@ -2,6 +2,7 @@
 #include "tests/unit/control/damage.h"
 
 #include "cluster/check/history/claims.h"
+#include "cluster/check/history/outages.h"
 #include "node/base/minmax.h"
 
 #define MS INT64_C(1000)
@@ -95,7 +96,8 @@ static bool dropped(struct damaged *d, const struct event *moment)
     }
 
     const struct history_move *last = history_last_move(h, phone, at);
-    const struct event *asked = damage_last(h, moment + 1, phone, EVENT_REGISTER_SENT);
+    const struct event *asked =
+        damage_last(h, &h->events[history_from(h, at + 1)], phone, EVENT_REGISTER_SENT);
     if (history_owned(h, phone, at)->epoch != last->epoch || asked->at.us > last->at ||
         history_disturbed(h, last->node, from, at) ||
         history_disturbed(h, h->topology->phones[phone.v - 1].fleet, from, at) ||
@@ -162,6 +164,7 @@ static bool without_lease(struct damaged *d, const struct event *lost)
 {
     const struct device_id phone = damaged_any_phone(d, lost->at.us);
     if (topology_has_islands(d->sound->topology) || !device_id_some(phone) ||
+        !history_lacked_lease(d->sound, lost->proc, lost->at.us + 2, lost->at.us + 2) ||
         !proc_id_eq(history_server(d->sound, phone, lost->at.us), lost->proc)) {
         return false;
     }
@@ -432,6 +435,18 @@ static bool duplicate_stays(struct damaged *d, const struct event *duplicate)
     return true;
 }
 
+/* -- Blind spots. -- */
+
+static const char *node_died(const struct history *h, const struct event *site)
+{
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        if (history_kind(h, id) == PROC_NODE && outages_unlogged(h, id, site->at.us, site->at.us)) {
+            return "a node died, and may have lost its events of that moment";
+        }
+    }
+    return NULL;
+}
+
 const struct damage damage_registry[] = {
     {"REG-1", "an acknowledged registration is never committed", EVENT_REGISTERED, never_committed,
      NULL},
@@ -444,7 +459,7 @@ const struct damage damage_registry[] = {
     {"REG-2", "a key is taken under an old epoch", EVENT_KEY_TAKEN, old_epoch, NULL},
     {"REG-2", "a node dials without a lease", EVENT_LEASE_LOST, without_lease, NULL},
     {"REG-3", "a lookup returns the row before", EVENT_LOOKED_UP, stale_read, NULL},
-    {"REG-3", "a lookup returns a row before its commit", EVENT_LOOKED_UP, early_read, NULL},
+    {"REG-3", "a lookup returns a row before its commit", EVENT_LOOKED_UP, early_read, node_died},
     {"REG-3", "a lookup returns another owner", EVENT_LOOKED_UP, false_read, NULL},
     {"REG-4", "a replica diverges", EVENT_STATE_HASH, diverges, NULL},
     {"RAFT-1", "a term has two leaders", EVENT_RAFT_STATE, two_leaders, NULL},
@@ -455,7 +470,7 @@ const struct damage damage_registry[] = {
     {"RAFT-3", "a leader serves without a committed entry", EVENT_RAFT_SERVING, serves_early, NULL},
     {"ISL-1", "a node keeps a device that has moved", EVENT_CLAIM_ENDED, keeps_moved_device, NULL},
     {"ISL-2", "the registry never records a move", EVENT_OWNER_CHANGED, never_recorded, NULL},
-    {"ISL-3", "a device is reset without a duplicate", EVENT_NONE, reset_without_cause, NULL},
+    {"ISL-3", "a device is reset without a duplicate", EVENT_NONE, reset_without_cause, node_died},
     {"ISL-3", "one node keeps a duplicate", EVENT_DUPLICATE, duplicate_stays, NULL},
     {0},
 };
