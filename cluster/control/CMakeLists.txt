@@ -113,7 +113,7 @@ rehome_test(target USES base SOURCES ${outcome} breaking/target.c terminal/tick.
 set(on_host USES base proto runtime config recording live fault shell PACKAGES jansson SOURCES ${outcome} terminal/tick.c ${host})
 rehome_test(proc ${on_host})
 rehome_test(clocks ${on_host})
-rehome_test(drift USES check runtime recording PACKAGES jansson SOURCES host/drift.c ${outcome} ${PROJECT_SOURCE_DIR}/tests/unit/support/good_run.c)
+rehome_test(drift TIMEOUT 120 USES check runtime recording PACKAGES jansson SOURCES host/drift.c ${outcome} ${PROJECT_SOURCE_DIR}/tests/unit/support/good_run.c)
 rehome_test(backend_ssh ${on_host})
 if(BUILD_TESTING)
     target_link_options(test_backend_ssh PRIVATE -Wl,--wrap=tick_now_us)

@@ -105,6 +105,12 @@ static void judge_login(const struct history *h, const struct agent_info *info, 
         return;
     }
 
+    const struct proc_id node = history_server(h, info->device, history_fault(h)->from);
+    if (left && incident_next_of(h, node) <= at) {
+        cases_excuse(cases, 1, INCIDENT_LATER);
+        return;
+    }
+
     (*due)++;
     *out += left;
 }

@@ -264,7 +264,7 @@ static bool is_in_wrapup(const struct history *h, const struct history_outage *f
            leg->end_us > fault->from - expect_wrapup_max_us(h);
 }
 
-/* Whether the PG may have missed the begin of a leg that the fault cut, or still heard of its end. */
+/* Whether the PG may have missed the begin of a leg that the fault cut, or heard of its end. */
 static bool crosses_fault(const struct history *h, const struct history_outage *fault,
                           const struct history_leg *leg)
 {

@@ -604,7 +604,7 @@ TEST(test_ledger__a_truncated_record_goes_to_the_leg_that_was_up_at_its_time)
     release();
 }
 
-/* The class of a leg without a record, whose agent is in wrap-up until `ready_us`; 0: to the end. */
+/* The class of a leg with no record, whose agent is in wrap-up until `ready_us`; 0: to the end. */
 static enum ledger_class class_in_wrapup(bool driven, int64_t ready_us)
 {
     good_run_make();

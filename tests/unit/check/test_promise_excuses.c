@@ -80,17 +80,23 @@ static void lose_phone_after_death_of(struct proc_id node)
     good_run_fault(EVENT_FAULT, node, "crash", LATER);
 
     good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, LATER + GOOD_MS)->device.v = 1;
+    struct event *out = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGA, LATER + 2 * GOOD_MS);
+    out->value = 5001;
+    out->value2 = LOGOUT_PHONE_LOST;
+
     good_run_talk(5001, 0x101, 5000 * GOOD_MS, GOOD_RETURN)->preserved = true;
     good_run_event(EVENT_LINK_UP, GOOD_FLEET, GOOD_END)->peer = GOOD_SUB1;
 }
 
-TEST(test_promise_excuses__a_later_fault_excuses_only_the_phones_and_calls_of_its_node)
+TEST(test_promise_excuses__a_later_fault_excuses_only_what_its_own_node_served)
 {
     lose_phone_after_death_of(GOOD_SUB1);
     assert_int_equal(judged(promise_home_unmoved).verdict, VERDICT_PASS);
+    assert_int_equal(judged(promise_agents_none_out).verdict, VERDICT_PASS);
     assert_int_not_equal(judged(promise_calls_go_on).verdict, VERDICT_FAIL);
 
     lose_phone_after_death_of(GOOD_SUB2);
     assert_int_equal(judged(promise_home_unmoved).verdict, VERDICT_FAIL);
+    assert_int_equal(judged(promise_agents_none_out).verdict, VERDICT_FAIL);
     assert_int_equal(judged(promise_calls_go_on).verdict, VERDICT_FAIL);
 }

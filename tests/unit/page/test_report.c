@@ -360,7 +360,7 @@ TEST(test_report__a_step_whose_command_got_no_processor_is_inconclusive)
     }
 }
 
-/* The verdict with a bound that the PG misses by 0.9 s, and a standstill that begins at `from_us`. */
+/* The verdict with a bound that the PG misses by 0.9 s, and a standstill from `from_us` on. */
 static enum verdict verdict_on_bound(int64_t from_us, int64_t still_ms)
 {
     json_t *steps = json_pack("{s:{s:i}}", "at_most", "pg_active_ms", 1000);
