@@ -56,10 +56,11 @@ static bool without_quorum(const struct history *h, struct check_result *ret,
     return period.from != HISTORY_FOREVER;
 }
 
-/* The period without its start, in which earlier work may still be logged. */
-static struct promise_period after_delay(const struct history *h, struct promise_period period)
+/* The period without its start, in which earlier commits may still be logged. A follower learns of
+ * them by the next heartbeat, perhaps from a new leader, which takes as long in virtual time. */
+static struct promise_period after_delay(struct promise_period period)
 {
-    return (struct promise_period){period.from + incident_delay_us(h, DELAY_US), period.until};
+    return (struct promise_period){period.from + DELAY_US, period.until};
 }
 
 static uint64_t count(const struct history *h, struct promise_period period, enum event_kind kind,
@@ -193,7 +194,7 @@ void promise_registry_config_refused(const struct history *h, struct check_resul
         return;
     }
 
-    struct promise_period late = after_delay(h, away);
+    struct promise_period late = after_delay(away);
     uint64_t refused = count_writes(h, away, EVENT_WRITE_REFUSED, false);
     uint64_t written = count_writes(h, late, EVENT_CONFIG_WRITTEN, false);
 
@@ -273,7 +274,7 @@ void promise_registry_none_registers(const struct history *h, struct check_resul
         return;
     }
 
-    struct promise_period late = after_delay(h, period);
+    struct promise_period late = after_delay(period);
     uint64_t refused = count(h, period, EVENT_REGISTER_REFUSED, REASON_NO_QUORUM);
     uint64_t acked = count(h, late, EVENT_REGISTER_ACKED, REASON_NONE);
 
@@ -291,7 +292,7 @@ void promise_registry_user_data_refused(const struct history *h, struct check_re
         return;
     }
 
-    struct promise_period late = after_delay(h, period);
+    struct promise_period late = after_delay(period);
     uint64_t refused = count_writes(h, period, EVENT_WRITE_REFUSED, true);
     uint64_t written = count_writes(h, late, EVENT_CONFIG_WRITTEN, true);
 

@@ -76,6 +76,18 @@ TEST(test_promise_registry__a_config_write_without_the_publisher_is_caught)
     good_run_caught("S7-CONFIG");
 }
 
+TEST(test_promise_registry__a_follower_may_apply_the_last_write_of_the_publisher_a_heartbeat_later)
+{
+    without_publisher();
+    logs(EVENT_CONFIG_WRITTEN, GOOD_SUB2, GOOD_FAULT + 40 * GOOD_MS, "key=value", REASON_NONE);
+    good.exact = true;
+
+    good_run_finish();
+    passes("S7-CONFIG");
+    assert_int_equal(cases_excused(&good_run_judged("S7-CONFIG")->cases), 2); /* one in every run */
+    history_free(&good);
+}
+
 TEST(test_promise_registry__user_data_that_is_refused_is_caught)
 {
     without_publisher();
