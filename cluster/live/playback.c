@@ -1,6 +1,6 @@
 #include "cluster/live/playback.h"
 
-#include "cluster/recording/load.h"
+#include "cluster/recording/run_tables.h"
 #include "node/base/event_columns.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -35,7 +35,7 @@ static enum err run(const struct playback *t, const struct query *q)
     }
 
     for (bool more = rc == SQLITE_OK; more && (rc = sqlite3_step(s)) == SQLITE_ROW;) {
-        load_event(t->config.topology, s, &e);
+        run_tables_event(t->config.topology, s, &e);
         more = q->each(q->context, sqlite3_column_int64(s, sqlite3_column_count(s) - 1), &e);
     }
 

@@ -10,6 +10,7 @@ rehome_library(recording FLOOR 5
         line.c
         lives.c
         load.c
+        numbers.c
         outside.c
         page_time.c
         programs.c
@@ -17,13 +18,16 @@ rehome_library(recording FLOOR 5
         recording.c
         row_times.c
         run_clock.c
+        run_events.c
         run_figures.c
+        run_tables.c
         runfile.c
         save.c
         sip_capture.c
         sip_pcap.c
         cluster_status.c
         summary.c
+        survey.c
         trimmed.c
         trimmed_findings.c
         replay/replay.c

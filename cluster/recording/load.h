@@ -6,21 +6,27 @@
 #include "cluster/recording/trimmed.h"
 #include "node/base/wall.h"
 
+struct survey;
+
 struct load {
     struct history history; /* prepared */
     struct event *events;
     struct history_leg *legs;
+    int64_t *leg_ids; /* of each leg: its place in the call logs */
     struct history_row *rows;
     struct wall wall;         /* maps the run's clock to the wall clock */
     struct run_clocks clocks; /* of the machines that the run was recorded on */
-    struct lives lives;
-    struct trimmed *trimmed; /* NULL: nothing of this run was trimmed */
-    bool limited;            /* the run file records the clock that timed its start and end */
+    struct trimmed *trimmed;  /* NULL: nothing of this run was trimmed */
 };
 
 /* Errors   ERR_IO; nothing is kept then. */
 MUST_CHECK enum err load_run(struct runfile *runfile, const struct topology *topology,
                              struct load *ret_load);
+/* Load a part of a run, with its events up to `end_us`. `piece` is all zero for the first part, and
+ * then holds the part before; neither the cut nor the end may go back. It has no clocks and no
+ * trim (survey_hand_over). Free it with load_free, also after an error. Errors as load_run. */
+MUST_CHECK enum err load_piece(struct survey *survey, const struct history_part *part,
+                               int64_t end_us, struct load *piece);
 /* Make later loads of this run file omit everything before a moment, so that a restarted cluster
  * shows only its last life.
  * Errors   ERR_IO */
@@ -33,11 +39,11 @@ MUST_CHECK enum err load_part_until(struct runfile *runfile, int64_t until_us);
 /* Cut the run off at a moment: later events, legs and rows are gone, legs that were up then are
  * open. */
 void load_cut(struct load *load, int64_t at_us);
+/* The same for one leg. Returns whether it had begun. */
+bool load_cut_leg(struct history_leg *leg, int64_t at_us);
 void load_free(struct load *load);
 
-/* For callers that read a run file piece by piece: the event in a row that begins with
- * EVENT_COLUMN_NAMES, and the two limits above. */
-void load_event(const struct topology *topology, sqlite3_stmt *row, struct event *ret_event);
+/* What load_begin_at and load_end_at have set. */
 void load_limits(struct runfile *runfile, int64_t *ret_from_us, int64_t *ret_until_us);
 
 #endif

@@ -15,10 +15,11 @@
 
 /* What the events so far show about one process. */
 struct watched {
-    const struct event *last;         /* the last event that the process logged itself */
+    const struct event *last;         /* the last event that the process logged itself, or NULL */
+    struct event copy;                /* what `last` points to */
     int64_t missed_us;                /* when a peer lost its link to the process; 0: none has */
     int64_t heard_us;                 /* when a peer last received from it; 0: unknown */
-    struct event *end;                /* the inferred end of its previous run, if it may move */
+    size_t end;                       /* 1 + the index of its last inferred end, if that may move */
     int64_t began_us;                 /* when the current run started */
     bool ended;                       /* an ordered fault ended the current run */
     int64_t stopped_us;               /* when an ordered fault last paused it; 0: never */
@@ -26,18 +27,20 @@ struct watched {
     uint32_t sessions[PROCS_MAX + 1]; /* open sessions with it, by the peer that logged them */
 };
 
-struct scan {
+struct outside {
     struct watched of[PROCS_MAX + 1];
     struct event *found;
-    size_t n;
+    size_t n, capacity;
+    const struct topology *topology;
     int64_t cut_us;
     uint64_t busy; /* the recorders of a trimmed run: following a trim may hold up their loop */
 };
 
 /* Add an inferred fault or heal. Its wall-clock time is derived from that of `reference`. */
-static void add(struct scan *s, enum event_kind kind, uint16_t proc, enum fault_kind fault,
+static void add(struct outside *s, enum event_kind kind, uint16_t proc, enum fault_kind fault,
                 int64_t at_us, const struct event *reference)
 {
+    s->found = memory_grow(s->found, s->n, &s->capacity, sizeof s->found[0]);
     struct event *e = &s->found[s->n++];
     *e = (struct event){.kind = kind,
                         .at = {at_us},
@@ -69,10 +72,10 @@ static int64_t end_of(const struct watched *w, bool power)
 }
 
 /* Add the fault that ended the process, unless an ordered fault did. */
-static void add_end(struct scan *s, uint16_t proc, bool power)
+static void add_end(struct outside *s, uint16_t proc, bool power)
 {
     struct watched *w = &s->of[proc];
-    w->end = NULL;
+    w->end = 0;
     if (w->ended) {
         return;
     }
@@ -84,23 +87,24 @@ static void add_end(struct scan *s, uint16_t proc, bool power)
 
     add(s, EVENT_FAULT, proc, power ? FAULT_POWER : FAULT_CRASH, end_of(w, power), w->last);
     if (power || w->missed_us == 0) {
-        w->end = &s->found[s->n - 1];
+        w->end = s->n;
     }
 }
 
 /* After a quick restart, peers log the loss of the old link only when the new run has started.
  * The time of their last message can then postpone the inferred end of the previous run. */
-static void note_heard(struct watched *w, int64_t heard_us)
+static void note_heard(struct outside *s, struct watched *w, int64_t heard_us)
 {
     w->heard_us = max(w->heard_us, heard_us);
 
-    if (w->end != NULL && w->end->at.us < heard_us && heard_us < w->began_us) {
-        w->end->wall_us += heard_us - w->end->at.us;
-        w->end->at.us = heard_us;
+    struct event *end = w->end != 0 ? &s->found[w->end - 1] : NULL;
+    if (end != NULL && end->at.us < heard_us && heard_us < w->began_us) {
+        end->wall_us += heard_us - end->at.us;
+        end->at.us = heard_us;
     }
 }
 
-static void apply_start(struct scan *s, const struct event *e)
+static void apply_start(struct outside *s, const struct event *e)
 {
     struct watched *w = &s->of[e->proc.v];
     if (w->last != NULL && e->at.us >= s->cut_us) {
@@ -115,7 +119,7 @@ static void apply_start(struct scan *s, const struct event *e)
 }
 
 /* A very late event loop is a hang, unless an ordered fault paused the process at that time. */
-static void apply_loop_late(struct scan *s, const struct event *e)
+static void apply_loop_late(struct outside *s, const struct event *e)
 {
     const struct watched *w = &s->of[e->proc.v];
     const int64_t late_us = event_loop_late_late(e);
@@ -127,7 +131,7 @@ static void apply_loop_late(struct scan *s, const struct event *e)
 }
 
 /* Update the state of the process that logged the event. */
-static void apply_to_source(struct scan *s, const struct event *e)
+static void apply_to_source(struct outside *s, const struct event *e)
 {
     if (e->kind == EVENT_PROCESS_START) {
         apply_start(s, e);
@@ -141,11 +145,13 @@ static void apply_to_source(struct scan *s, const struct event *e)
     /* A process that stops may still log the end of its services, or its last commit. */
     if (w->last == NULL || w->last->kind != EVENT_PROCESS_STOP || e->kind == EVENT_PROCESS_START ||
         !incarnation_eq(w->last->incarnation, e->incarnation)) {
-        w->last = e;
+        w->copy = *e;
+        w->last = &w->copy;
     }
 }
 
-static void apply_link_down(struct watched *w, uint16_t source, const struct event *e)
+static void apply_link_down(struct outside *s, struct watched *w, uint16_t source,
+                            const struct event *e)
 {
     if (w->sessions[source] > 0) {
         w->sessions[source]--;
@@ -153,7 +159,7 @@ static void apply_link_down(struct watched *w, uint16_t source, const struct eve
 
     const int64_t silent_us = event_link_down_silent(e);
     if (silent_us > 0) {
-        note_heard(w, e->at.us - silent_us);
+        note_heard(s, w, e->at.us - silent_us);
     }
 
     /* A process that closes a link in an orderly way is alive, or logs its own stop or restart. */
@@ -184,7 +190,7 @@ static void apply_fault(struct watched *w, const struct event *e)
 }
 
 /* Update the state of the process that the event is about. */
-static void apply_to_peer(struct scan *s, const struct event *e)
+static void apply_to_peer(struct outside *s, const struct event *e)
 {
     struct watched *w = &s->of[e->peer.v];
     const uint16_t source = e->proc.v <= PROCS_MAX ? e->proc.v : 0;
@@ -193,7 +199,7 @@ static void apply_to_peer(struct scan *s, const struct event *e)
         w->sessions[source]++;
         w->missed_us = 0;
     } else if (e->kind == EVENT_LINK_DOWN) {
-        apply_link_down(w, source, e);
+        apply_link_down(s, w, source, e);
     } else if (e->kind == EVENT_FAULT) {
         apply_fault(w, e);
     } else if (e->kind == EVENT_HEAL && cuts_network(e) && w->cuts > 0) {
@@ -202,7 +208,7 @@ static void apply_to_peer(struct scan *s, const struct event *e)
 }
 
 /* Whether a peer that logged events after the process was lost still has a session with it. */
-static bool has_live_session(const struct scan *s, const struct watched *w)
+static bool has_live_session(const struct outside *s, const struct watched *w)
 {
     for (uint16_t v = 1; v <= PROCS_MAX; v++) {
         if (w->sessions[v] > 0 && s->of[v].last != NULL && s->of[v].last->at.us > w->missed_us) {
@@ -212,33 +218,31 @@ static bool has_live_session(const struct scan *s, const struct watched *w)
     return false;
 }
 
-void outside_find(const struct topology *topology, const struct event *events, size_t n,
-                  uint64_t away, int64_t cut_us, struct event **ret_events, size_t *ret_n)
+struct outside *outside_new(const struct topology *topology, int64_t cut_us)
 {
-    size_t capacity = PROCS_MAX + 1;
-    for (size_t i = 0; i < n; i++) {
-        if (events[i].kind == EVENT_PROCESS_START || events[i].kind == EVENT_LOOP_LATE) {
-            capacity += 2;
-        }
-    }
-
-    struct scan *s = memory_new(1, sizeof *s);
-    s->found = memory_new(capacity, sizeof s->found[0]);
+    struct outside *s = memory_new(1, sizeof *s);
+    s->topology = topology;
     s->cut_us = cut_us != 0 ? cut_us : INT64_MIN;
     s->busy = cut_us != 0 ? design_kind(topology, PROC_RECORDER) : 0;
+    return s;
+}
 
-    for (size_t i = 0; i < n; i++) {
-        const struct event *e = &events[i];
-        if (proc_id_some(e->peer) && e->peer.v <= PROCS_MAX) {
-            apply_to_peer(s, e);
-        }
-        if (proc_id_some(e->proc) && e->proc.v <= PROCS_MAX) {
-            apply_to_source(s, e);
-        }
+void outside_take(struct outside *s, const struct event *e)
+{
+    if (proc_id_some(e->peer) && e->peer.v <= PROCS_MAX) {
+        apply_to_peer(s, e);
     }
+    if (proc_id_some(e->proc) && e->proc.v <= PROCS_MAX) {
+        apply_to_source(s, e);
+    }
+}
+
+void outside_finish(struct outside **scan, uint64_t away, struct event **ret_events, size_t *ret_n)
+{
+    struct outside *s = *scan;
 
     /* A process that is still lost has ended, unless a network fault explains the loss. */
-    for (uint16_t v = 1; v <= topology->procs_n; v++) {
+    for (uint16_t v = 1; v <= s->topology->procs_n; v++) {
         const struct watched *w = &s->of[v];
         if (w->last != NULL && w->last->kind != EVENT_PROCESS_STOP && w->missed_us != 0 &&
             w->cuts == 0 && !has_live_session(s, w)) {
@@ -249,39 +253,40 @@ void outside_find(const struct topology *topology, const struct event *events, s
     *ret_events = s->found;
     *ret_n = s->n;
     free(s);
+    *scan = NULL;
 }
 
-static bool postpone(struct event *cut_or_null, int64_t alive_us)
+static void postpone(struct outside_cuts *cuts, uint16_t proc, int64_t alive_us)
 {
-    if (cut_or_null == NULL || alive_us <= cut_or_null->at.us) {
-        return false;
+    struct event *cut = cuts->of[proc] != 0 ? &cuts->at[cuts->of[proc] - 1] : NULL;
+    if (cut != NULL && alive_us > cut->at.us) {
+        cut->wall_us += alive_us - cut->at.us;
+        cut->at.us = alive_us;
     }
-
-    cut_or_null->wall_us += alive_us - cut_or_null->at.us;
-    cut_or_null->at.us = alive_us;
-    return true;
 }
 
-bool outside_date_power_cuts(struct event *events, size_t n)
+bool outside_is_power_cut(const struct event *e)
 {
-    struct event *cut_of[PROCS_MAX + 1] = {NULL}; /* the cut that ends the process's current run */
-    bool moved = false;
+    return e->kind == EVENT_FAULT && event_fault(e) == FAULT_POWER && proc_id_some(e->peer) &&
+           e->peer.v <= PROCS_MAX;
+}
 
-    for (struct event *e = events; e < events + n; e++) {
-        const uint16_t self = e->proc.v <= PROCS_MAX ? e->proc.v : 0;
-        const uint16_t peer = e->peer.v <= PROCS_MAX ? e->peer.v : 0;
-        if (e->kind == EVENT_PROCESS_START) {
-            cut_of[self] = NULL;
-        } else if (e->kind == EVENT_HEAL && event_fault(e) == FAULT_POWER) {
-            cut_of[peer] = NULL;
-        } else if (e->kind == EVENT_FAULT && event_fault(e) == FAULT_POWER && peer != 0) {
-            cut_of[peer] = e;
-        }
-
-        moved |= postpone(cut_of[self], e->at.us);
-        if (e->kind == EVENT_LINK_DOWN && event_link_down_silent(e) > 0) {
-            moved |= postpone(cut_of[peer], e->at.us - event_link_down_silent(e));
-        }
+void outside_cuts_take(struct outside_cuts *cuts, const struct event *e)
+{
+    const uint16_t self = e->proc.v <= PROCS_MAX ? e->proc.v : 0;
+    const uint16_t peer = e->peer.v <= PROCS_MAX ? e->peer.v : 0;
+    if (e->kind == EVENT_PROCESS_START) {
+        cuts->of[self] = 0;
+    } else if (e->kind == EVENT_HEAL && event_fault(e) == FAULT_POWER) {
+        cuts->of[peer] = 0;
+    } else if (outside_is_power_cut(e)) {
+        cuts->at = memory_grow(cuts->at, cuts->n, &cuts->capacity, sizeof *e);
+        cuts->at[cuts->n++] = *e;
+        cuts->of[peer] = cuts->n;
     }
-    return moved;
+
+    postpone(cuts, self, e->at.us);
+    if (e->kind == EVENT_LINK_DOWN && event_link_down_silent(e) > 0) {
+        postpone(cuts, peer, e->at.us - event_link_down_silent(e));
+    }
 }

@@ -9,16 +9,27 @@
 /* The text of a process's start if its machine had also rebooted. */
 #define OUTSIDE_BOOT "boot"
 
-/* Infer unlogged faults and their ends from the events (in time order). Returns them as new events
- * (value: FAULT_PART_OUTSIDE), which the caller frees. `away`: the processes (1 << proc.v) whose
- * machines did not answer at the end. Before `cut_us` (0: no trim) too few events are left to
- * infer from. */
-void outside_find(const struct topology *topology, const struct event *events, size_t n,
-                  uint64_t away, int64_t cut_us, struct event **ret_events, size_t *ret_n);
+struct outside;
 
-/* The command logs a power cut when it orders it, but another machine may run on for seconds. Move
- * each such fault to the last sign of life of its process. The events are in time order; true: some
- * were moved, and they must be sorted again. */
-bool outside_date_power_cuts(struct event *events, size_t n);
+/* Begin to infer unlogged faults and their ends. Before `cut_us` (0: no trim) too few events are
+ * left to infer from. */
+struct outside *outside_new(const struct topology *topology, int64_t cut_us);
+/* Take the next event in the order of time. */
+void outside_take(struct outside *scan, const struct event *e);
+/* Free the scan, and return what it found as new events (value: FAULT_PART_OUTSIDE), which the
+ * caller frees. `away`: the processes (1 << proc.v) whose machines did not answer at the end. */
+void outside_finish(struct outside **scan, uint64_t away, struct event **ret_events, size_t *ret_n);
+
+/* The command logs a power cut when it orders it, but another machine may run on for seconds. These
+ * are copies of such faults, each moved to the last sign of life of its process. */
+struct outside_cuts {
+    struct event *at; /* the owner frees it */
+    size_t n, capacity;
+    size_t of[PROCS_MAX + 1]; /* 1 + the index of the cut that ends the process's current run */
+};
+
+bool outside_is_power_cut(const struct event *e);
+/* Take the next event in the order of time. `cuts` is all zero at first. */
+void outside_cuts_take(struct outside_cuts *cuts, const struct event *e);
 
 #endif

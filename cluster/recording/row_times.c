@@ -6,141 +6,124 @@
 
 #include <stdlib.h>
 
-static int by_key(const void *a, const void *b)
+/* Of a TCD_WRITTEN event. */
+struct written {
+    int64_t key, at_us, wall_us;
+    struct proc_id side;
+};
+
+struct row_times {
+    const struct survey *survey;
+    struct written *written;
+    size_t written_n, capacity;
+    struct numbers recovery_keys, calls; /* what the loggers reported as stored */
+};
+
+struct row_times *row_times_new(const struct survey *survey)
 {
-    const int64_t x = event_tcd_written_key(*(struct event *const *)a);
-    const int64_t y = event_tcd_written_key(*(struct event *const *)b);
-    return compare(x, y);
+    struct row_times *t = memory_new(1, sizeof *t);
+    t->survey = survey;
+    t->written = memory_grow(NULL, 0, &t->capacity, sizeof t->written[0]);
+    return t;
 }
 
-/* Find the TCD_WRITTEN event of a row in `all`, which is sorted by key; NULL if there is none. Both
- * PG sides may have written the row, so take the event nearest in wall-clock time. */
-static const struct event *find_written_event(const struct load *l, const struct event *const *all,
-                                              size_t n, const struct history_row *row)
+void row_times_free(struct row_times **times)
 {
-    const struct event wanted = {.kind = EVENT_TCD_WRITTEN, .value = row->key};
-    const struct event *key = &wanted;
-    const struct event *const *found = bsearch(&key, all, n, sizeof all[0], by_key);
+    free((*times)->written);
+    free((*times)->recovery_keys.at);
+    free((*times)->calls.at);
+    free(*times);
+    *times = NULL;
+}
+
+void row_times_take(struct row_times *t, const struct event *e)
+{
+    if (e->kind == EVENT_TCD_WRITTEN) {
+        t->written = memory_grow(t->written, t->written_n, &t->capacity, sizeof t->written[0]);
+        t->written[t->written_n++] =
+            (struct written){event_tcd_written_key(e), e->at.us, e->wall_us, e->proc};
+    } else if (e->kind == EVENT_TCD_STORED) {
+        numbers_add(&t->recovery_keys, event_tcd_stored_recovery_key(e));
+        numbers_add(&t->calls, (int64_t)e->call.v);
+    }
+}
+
+static int by_key(const void *a, const void *b)
+{
+    return compare(((const struct written *)a)->key, ((const struct written *)b)->key);
+}
+
+void row_times_sort(struct row_times *t)
+{
+    qsort(t->written, t->written_n, sizeof t->written[0], by_key);
+    numbers_sort(&t->recovery_keys);
+    numbers_sort(&t->calls);
+}
+
+/* NULL if no event tells of the row's writing. Both PG sides may have written it, so take the event
+ * nearest in wall-clock time. */
+static const struct written *find_written(const struct row_times *t, const struct history_row *row)
+{
+    const struct written wanted = {.key = row->key};
+    const struct written *found = bsearch(&wanted, t->written, t->written_n, sizeof wanted, by_key);
     if (found == NULL) {
         return NULL;
     }
-    while (found > all && event_tcd_written_key(found[-1]) == row->key) {
+    while (found > t->written && found[-1].key == row->key) {
         found--;
     }
 
-    const struct event *best = NULL;
-    for (; found < all + n && event_tcd_written_key(*found) == row->key; found++) {
-        const struct topology_proc *p = topology_proc_of(l->history.topology, (*found)->proc);
+    const struct written *best = NULL;
+    for (; found < t->written + t->written_n && found->key == row->key; found++) {
+        const struct topology_proc *p = topology_proc_of(t->survey->blank.topology, found->side);
         if (p != NULL && p->pair == row->pair &&
             (best == NULL ||
-             llabs((*found)->wall_us - row->at_us) < llabs(best->wall_us - row->at_us))) {
-            best = *found;
+             llabs(found->wall_us - row->at_us) < llabs(best->wall_us - row->at_us))) {
+            best = found;
         }
     }
     return best;
 }
 
-static bool is_part(const struct history *h)
+bool row_times_is_named(const struct row_times *t, const struct history_row *row)
 {
-    return h->part.cut_us != 0 || h->part.until_us != 0;
-}
-
-static int by_number(const void *a, const void *b)
-{
-    return compare(*(const int64_t *)a, *(const int64_t *)b);
-}
-
-/* What the loggers reported as stored; both lists are sorted. */
-struct reported {
-    int64_t *recovery_keys, *calls;
-    size_t n;
-};
-
-static struct reported reported_in(const struct load *l)
-{
-    size_t n = 0;
-    for (size_t i = 0; i < l->history.events_n; i++) {
-        n += l->events[i].kind == EVENT_TCD_STORED;
-    }
-
-    struct reported r = {.recovery_keys = memory_new(n + 1, sizeof(int64_t)),
-                         .calls = memory_new(n + 1, sizeof(int64_t))};
-    for (size_t i = 0; i < l->history.events_n; i++) {
-        const struct event *e = &l->events[i];
-        if (e->kind == EVENT_TCD_STORED) {
-            r.recovery_keys[r.n] = event_tcd_stored_recovery_key(e);
-            r.calls[r.n++] = (int64_t)e->call.v;
-        }
-    }
-
-    qsort(r.recovery_keys, r.n, sizeof(int64_t), by_number);
-    qsort(r.calls, r.n, sizeof(int64_t), by_number);
-    return r;
-}
-
-static bool has(const int64_t *sorted, size_t n, int64_t number)
-{
-    return bsearch(&number, sorted, n, sizeof sorted[0], by_number) != NULL;
+    return find_written(t, row) != NULL || numbers_have(&t->recovery_keys, row->recovery_key) ||
+           numbers_have(&t->calls, (int64_t)row->call.v);
 }
 
 /* Whether the row is a further record of a call of this part, and arrived during it without an
  * event. RecoveryKeys rise in the order of arrival, so no other part will judge that row. */
-static bool is_unreported(const struct history *h, const struct history_row *row,
-                          const struct reported *r)
+static bool is_unreported(const struct row_times *t, const struct history_row *row)
 {
-    if (!has(r->calls, r->n, (int64_t)row->call.v) ||
-        has(r->recovery_keys, r->n, row->recovery_key)) {
+    const struct numbers *keys = &t->recovery_keys;
+    if (!numbers_have(&t->calls, (int64_t)row->call.v) || numbers_have(keys, row->recovery_key)) {
         return false;
     }
 
-    const bool after_cut = h->part.cut_us == 0 || row->recovery_key > r->recovery_keys[0];
-    return after_cut && row->recovery_key < r->recovery_keys[r->n - 1];
+    const bool after_cut = t->survey->blank.part.cut_us == 0 || row->recovery_key > keys->at[0];
+    return after_cut && row->recovery_key < keys->at[keys->n - 1];
 }
 
-/* Convert the wall-clock time of a row to the run's clock. The row's TCD_WRITTEN event has a time
- * on both clocks, so it gives the best conversion; it may be NULL. */
-static int64_t row_moment(const struct load *l, const struct history_row *row,
-                          const struct event *e, bool unreported)
+/* The row's TCD_WRITTEN event has a time on both clocks, so it gives the best conversion. */
+int64_t row_times_moment(const struct row_times *t, const struct history_row *row)
 {
-    struct proc_id writer = e != NULL ? e->proc : row->logger;
-    const char *name = proc_id_some(writer) ? topology_name(l->history.topology, writer) : "";
-    int64_t wall_us = row->at_us + run_clock_wall_shift(&l->clocks, name);
+    const struct survey *s = t->survey;
+    const struct history *h = &s->blank;
+    const bool has_clock = s->outline.clocks.here.offset_us != 0;
+    const struct written *w = has_clock ? find_written(t, row) : NULL;
 
-    if (e != NULL) {
-        return e->at.us == LIVES_BEFORE ? LIVES_BEFORE : e->at.us + wall_us - e->wall_us;
+    const struct proc_id writer = w != NULL ? w->side : row->logger;
+    const char *name = proc_id_some(writer) ? topology_name(h->topology, writer) : "";
+    const int64_t wall_us = row->at_us + run_clock_wall_shift(&s->outline.clocks, name);
+
+    if (!has_clock) {
+        return wall_us - s->lives.clock.offset_us;
     }
-    if (l->limited && is_part(&l->history) && !unreported) {
+    if (w != NULL) {
+        return w->at_us == LIVES_BEFORE ? LIVES_BEFORE : w->at_us + wall_us - w->wall_us;
+    }
+    if ((h->part.cut_us != 0 || h->part.until_us != 0) && !is_unreported(t, row)) {
         return LIVES_BEFORE; /* it is of another part, though a skewed clock may date it in this */
     }
-    if (l->limited) {
-        return wall_to_monotonic(&l->wall, wall_us);
-    }
-    return wall_us - l->lives.clock.offset_us;
-}
-
-void row_times_convert(struct load *l)
-{
-    struct history *h = &l->history;
-    const struct event **all = memory_new(h->events_n + 1, sizeof *all);
-    size_t n = 0;
-
-    for (size_t i = 0; i < h->events_n && l->limited; i++) {
-        if (l->events[i].kind == EVENT_TCD_WRITTEN) {
-            all[n++] = &l->events[i];
-        }
-    }
-    if (n > 0) {
-        qsort(all, n, sizeof *all, by_key);
-    }
-
-    const struct reported reported = reported_in(l);
-    for (size_t i = 0; i < h->rows_n; i++) {
-        struct history_row *row = &l->rows[i];
-        const struct event *e = find_written_event(l, all, n, row);
-        row->at_us = row_moment(l, row, e, is_unreported(h, row, &reported));
-    }
-
-    free(reported.recovery_keys);
-    free(reported.calls);
-    free(all);
+    return wall_to_monotonic(&s->outline.wall, wall_us);
 }

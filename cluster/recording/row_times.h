@@ -3,10 +3,21 @@
 #ifndef CLUSTER_RECORDING_ROW_TIMES_H
 #define CLUSTER_RECORDING_ROW_TIMES_H
 
-#include "cluster/recording/load.h"
+#include "cluster/recording/survey.h"
 
-/* Convert `at_us` of every row; the events are loaded already. A row that belongs to an earlier
- * life of the cluster, or to another part of a trimmed run, gets LIVES_BEFORE. */
-void row_times_convert(struct load *load);
+struct row_times;
+
+/* The survey is borrowed. It must have its clocks before a row is dated. */
+struct row_times *row_times_new(const struct survey *survey);
+void row_times_free(struct row_times **times);
+/* Take every event of the run file, and then sort once. */
+void row_times_take(struct row_times *times, const struct event *e);
+void row_times_sort(struct row_times *times);
+
+/* The time of a row on the run's clock. A row that belongs to an earlier boot, or to another part
+ * of a trimmed run, gets LIVES_BEFORE. */
+int64_t row_times_moment(const struct row_times *times, const struct history_row *row);
+/* Whether an event says that this row was written, or that it or another of its call was stored. */
+bool row_times_is_named(const struct row_times *times, const struct history_row *row);
 
 #endif

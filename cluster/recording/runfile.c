@@ -705,6 +705,12 @@ const char *runfile_meta(struct runfile *r, const char *key, char ret_value[RUNF
     return ret_value;
 }
 
+int64_t runfile_meta_number(struct runfile *r, const char *key, int64_t none)
+{
+    char text[RUNFILE_META_LEN];
+    return runfile_meta(r, key, text)[0] != '\0' ? strtoll(text, NULL, 10) : none;
+}
+
 enum err runfile_topology_keep(struct runfile *r, const char *path)
 {
     char *kept = runfile_topology(r);

@@ -27,6 +27,9 @@
 #define RUNFILE_META_REHEARSED "rehearsed_us" /* runfile_scenario: from_us */
 #define RUNFILE_META_EXACT     "exact"        /* 1: the run was played in virtual time */
 #define RUNFILE_META_DELIVERED "delivered_us" /* runfile_scenario: delivered_us */
+#define RUNFILE_META_FROM      "from_us"      /* these three are the limits of load.h */
+#define RUNFILE_META_UNTIL     "until_us"
+#define RUNFILE_META_PART      "part_until_us"
 /* Of a live page's file: "BEGAN_US ID", the cluster's last start and the last event before it. */
 #define RUNFILE_META_LIFE "life"
 
@@ -88,6 +91,8 @@ MUST_CHECK enum err runfile_meta_set(struct runfile *runfile, const char *key, c
 /* "" if there is no such key. */
 const char *runfile_meta(struct runfile *runfile, const char *key,
                          char ret_value[RUNFILE_META_LEN]);
+/* The value as a number; `none` if there is no such key. */
+int64_t runfile_meta_number(struct runfile *runfile, const char *key, int64_t none);
 /* A value of any length, which the caller frees; NULL if there is no such key. */
 char *runfile_meta_copy(struct runfile *runfile, const char *key);
 /* Store the text of a topology file in the run file, unless it has one already, so that a reader

@@ -173,7 +173,11 @@ static void infer_faults(struct damaged *d)
 {
     struct event *more = NULL;
     size_t n = 0;
-    outside_find(d->sound->topology, d->events, d->events_n, 0, 0, &more, &n);
+    struct outside *scan = outside_new(d->sound->topology, 0);
+    for (size_t i = 0; i < d->events_n; i++) {
+        outside_take(scan, &d->events[i]);
+    }
+    outside_finish(&scan, 0, &more, &n);
 
     for (size_t i = 0; i < n; i++) {
         *damaged_add(d, more[i].kind, more[i].proc, more[i].at.us) = more[i];

@@ -56,7 +56,11 @@ static int tear_down(void **state)
 
 static void look(void)
 {
-    outside_find(&good_topology, events, n, away, 0, &found, &found_n);
+    struct outside *scan = outside_new(&good_topology, 0);
+    for (size_t i = 0; i < n; i++) {
+        outside_take(scan, &events[i]);
+    }
+    outside_finish(&scan, away, &found, &found_n);
 }
 
 static void is(size_t nth, enum event_kind kind, const char *what, int64_t at_us)
@@ -199,24 +203,34 @@ TEST_WITH(test_outside__an_idle_or_partitioned_process_has_not_crashed, set_up, 
     assert_int_equal(found_n, 0);
 }
 
+static int64_t power_cut_us(void)
+{
+    struct outside_cuts cuts = {0};
+    for (size_t i = 0; i < n; i++) {
+        outside_cuts_take(&cuts, &events[i]);
+    }
+    assert_int_equal(cuts.n, 1);
+
+    const int64_t at_us = cuts.at[0].at.us;
+    free(cuts.at);
+    return at_us;
+}
+
 TEST_WITH(test_outside__an_injected_power_cut_is_moved_to_the_last_event_or_message, set_up,
           tear_down)
 {
-    const struct event *cut = &events[n];
     ordered(EVENT_FAULT, GOOD_PGA, "power", 11);
-    assert_false(outside_date_power_cuts(events, n));
+    assert_int_equal(power_cut_us(), 11 * S);
 
     add(EVENT_MONITORS, GOOD_PGA, 12);
-    assert_true(outside_date_power_cuts(events, n));
-    assert_int_equal(cut->at.us, 12 * S);
+    assert_int_equal(power_cut_us(), 12 * S);
 
     struct event *lost = add(EVENT_LINK_DOWN, GOOD_ICMA, 16);
     lost->peer = GOOD_PGA;
     lost->value = 3 * S;
     add(EVENT_PROCESS_START, GOOD_PGA, 30);
     add(EVENT_MONITORS, GOOD_PGA, 31);
-    assert_true(outside_date_power_cuts(events, n));
-    assert_int_equal(cut->at.us, 13 * S);
+    assert_int_equal(power_cut_us(), 13 * S);
 }
 
 /* STALE_LINK is an orderly close: the peer is alive. */

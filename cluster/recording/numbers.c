@@ -1,0 +1,43 @@
+#include "cluster/recording/numbers.h"
+
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+
+void numbers_add(struct numbers *list, int64_t number)
+{
+    list->at = memory_grow(list->at, list->n, &list->capacity, sizeof number);
+    list->at[list->n++] = number;
+}
+
+static int by_number(const void *a, const void *b)
+{
+    return compare(*(const int64_t *)a, *(const int64_t *)b);
+}
+
+void numbers_sort(struct numbers *list)
+{
+    if (list->n > 1) {
+        qsort(list->at, list->n, sizeof list->at[0], by_number);
+    }
+}
+
+size_t numbers_until(const struct numbers *sorted, int64_t number)
+{
+    size_t low = 0;
+    size_t high = sorted->n;
+    while (low < high) {
+        const size_t middle = low + (high - low) / 2;
+        if (sorted->at[middle] <= number) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
+bool numbers_have(const struct numbers *sorted, int64_t number)
+{
+    const size_t n = numbers_until(sorted, number);
+    return n > 0 && sorted->at[n - 1] == number;
+}

@@ -1,0 +1,343 @@
+#include "cluster/recording/survey.h"
+
+#include "cluster/recording/outside.h"
+#include "cluster/recording/row_times.h"
+#include "node/base/design.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
+#include "node/database/database.h"
+
+#define MARK_EVENTS 64 /* between two marks */
+
+/* What is needed only while the survey is made. */
+struct surveyor {
+    struct survey *s;
+    struct row_times *row_times;
+    struct proc_id wall_source; /* the fleet that logged first */
+    uint64_t ran;               /* the processes that logged in this boot */
+    struct event last;          /* the last event so far, unless the outline has it */
+    uint64_t events_n;
+    size_t outline_room, legs_room, rows_room;
+    uint64_t line[PROCS_MAX + 1], life[PROCS_MAX + 1]; /* of the last leg of each fleet */
+    uint64_t lines_gone;
+};
+
+/* -- Events. -- */
+
+static void date_power_cuts(struct survey *s)
+{
+    struct outside_cuts cuts = {0};
+    for (const struct event *e; (e = run_events_peek(s->events)) != NULL;) {
+        if (e->at.us > LIVES_BEFORE) {
+            outside_cuts_take(&cuts, e);
+        }
+        run_events_take(s->events);
+    }
+
+    run_events_rewind(s->events, cuts.at, cuts.n, outside_is_power_cut);
+    free(cuts.at);
+}
+
+/* Map the run's clock to the wall clock, from the events of one fleet; from all events if no fleet
+ * logged any. */
+static void note_wall(struct surveyor *v, const struct event *e)
+{
+    struct wall *wall = &v->s->outline.wall;
+    if (!proc_id_some(v->wall_source) && history_kind(&v->s->blank, e->proc) == PROC_FLEET) {
+        v->wall_source = e->proc;
+        wall->n = 0;
+    }
+    if (!proc_id_some(v->wall_source) || proc_id_eq(e->proc, v->wall_source)) {
+        (void)wall_note(wall, e->at.us, e->wall_us);
+    }
+}
+
+static bool is_of_outline(const struct event *e)
+{
+    switch ((int)e->kind) {
+    case EVENT_FAULT:
+    case EVENT_HEAL:
+    case EVENT_PROCESS_START:
+    case EVENT_PROCESS_STOP:
+    case EVENT_SERVICE_START:
+    case EVENT_SERVICE_CRASH:
+    case EVENT_SERVICE_STOP:
+    case EVENT_LEASE_GOT:
+    case EVENT_LOOP_LATE:
+    case EVENT_RAFT_MEMBERS:
+    case EVENT_RAFT_SERVING:
+    case EVENT_RAFT_TAMPERED:
+    case EVENT_RAFT_TIMEOUT:
+    case EVENT_PG_ACTIVE:
+    case EVENT_MDS_STATE:
+    case EVENT_RECOVERED:
+        return true;
+    case EVENT_DEVICE_LOST:
+        return e->reason == REASON_ORDERED;
+    default:
+        return false;
+    }
+}
+
+static void add_to_outline(struct surveyor *v, const struct event *e)
+{
+    struct load *l = &v->s->outline;
+    l->events = memory_grow(l->events, l->history.events_n, &v->outline_room, sizeof *e);
+    l->events[l->history.events_n++] = *e;
+}
+
+/* Take an event within the limits of the run. */
+static void note_event(struct surveyor *v, const struct event *e)
+{
+    struct survey *s = v->s;
+    v->last = *e;
+    if (v->events_n == 0 || is_of_outline(e) || history_is_trimmed(&s->blank, e->at.us)) {
+        add_to_outline(v, e);
+        v->last.kind = EVENT_NONE;
+    }
+
+    if (v->events_n++ % MARK_EVENTS == 0) {
+        numbers_add(&s->marks, e->at.us);
+    }
+}
+
+/* Add fault events for failures that rehome did not inject, so that the judges treat them as
+ * faults. */
+static void add_outside(struct surveyor *v, struct outside **outside)
+{
+    struct survey *s = v->s;
+    struct event *found = NULL;
+    size_t n = 0;
+    outside_finish(outside, s->outline.clocks.away, &found, &n);
+
+    for (size_t i = 0; i < n; i++) {
+        if (found[i].at.us <= s->until_us) {
+            add_to_outline(v, &found[i]);
+        }
+    }
+    run_events_rewind(s->events, found, n, NULL);
+    free(found);
+}
+
+static enum err survey_events(struct surveyor *v)
+{
+    struct survey *s = v->s;
+    struct outside *outside = outside_new(s->blank.topology, s->blank.part.cut_us);
+
+    for (const struct event *e; (e = run_events_peek(s->events)) != NULL;) {
+        row_times_take(v->row_times, e);
+        if (e->at.us > LIVES_BEFORE) {
+            note_wall(v, e);
+            v->ran |= proc_set_of(e->proc);
+        }
+        if (e->at.us >= s->from_us) {
+            outside_take(outside, e);
+        }
+        if (e->at.us >= s->from_us && e->at.us <= s->until_us) {
+            note_event(v, e);
+        }
+        run_events_take(s->events);
+    }
+
+    if (v->last.kind != EVENT_NONE) {
+        add_to_outline(v, &v->last);
+    }
+    add_outside(v, &outside);
+    return run_events_error(s->events);
+}
+
+/* -- Legs and call records. -- */
+
+/* Count the lines missing from the call logs. Each incarnation of a fleet numbers its lines
+ * consecutively. */
+static void note_line(struct surveyor *v, const struct history_leg *leg)
+{
+    const struct history *h = &v->s->blank;
+    struct device_info info;
+    if (leg->seq == 0 || !topology_device(h->topology, leg->device, &info)) {
+        return;
+    }
+
+    const uint16_t fleet = info.fleet.v;
+    const uint64_t before = v->life[fleet] == leg->life.v ? v->line[fleet] : 0;
+    const bool follows_cut = h->part.cut_us != 0 && v->life[fleet] == 0;
+    if (leg->seq > before + 1 && leg->end_us >= v->s->from_us && !follows_cut) {
+        v->lines_gone += leg->seq - before - 1;
+    }
+    v->life[fleet] = leg->life.v;
+    v->line[fleet] = leg->seq;
+}
+
+static void take_leg(void *surveyor, int64_t id, struct history_leg *leg)
+{
+    struct surveyor *v = surveyor;
+    struct survey *s = v->s;
+    note_line(v, leg);
+
+    if (leg->begin_us >= s->from_us) {
+        s->legs = memory_grow(s->legs, s->legs_n, &v->legs_room, sizeof s->legs[0]);
+        s->legs[s->legs_n++] =
+            (struct survey_span){id, leg->begin_us, leg->open ? HISTORY_FOREVER : leg->end_us};
+    }
+}
+
+/* Call records are never trimmed, so most may be of earlier lives of the cluster. */
+static void take_row(void *surveyor, int64_t id, struct history_row *row)
+{
+    struct surveyor *v = surveyor;
+    struct survey *s = v->s;
+    const int64_t at_us = row_times_moment(v->row_times, row);
+    if (at_us < s->from_us && !row_times_is_named(v->row_times, row)) {
+        return;
+    }
+
+    const int64_t lasted_us = ((int64_t)row->duration_s + row->work_s) * 1000000;
+    s->rows = memory_grow(s->rows, s->rows_n, &v->rows_room, sizeof s->rows[0]);
+    s->rows[s->rows_n++] = (struct survey_row){.span = {id, at_us - lasted_us, at_us},
+                                               .call_key = tcd_key_call(row->key),
+                                               .recovery_key = row->recovery_key};
+}
+
+/* The records are judged only if those of every logger that ran were copied. */
+static enum err survey_rows(struct surveyor *v, int64_t copied)
+{
+    struct survey *s = v->s;
+    const struct topology *t = s->blank.topology;
+    char recent[TRIMMED_SQL_LEN];
+    if (!run_tables_has_rows(s->db)) {
+        return ERR_OK; /* the ledger reports that */
+    }
+
+    s->blank.rows_known = copied >= members_count(v->ran & design_kind(t, PROC_ICM));
+    row_times_sort(v->row_times);
+    return run_tables_rows(s->db, t, trimmed_records(s->outline.trimmed, recent), NULL, take_row,
+                           v);
+}
+
+/* -- The whole. -- */
+
+static enum err read_meta(struct survey *s, struct runfile *r)
+{
+    struct history *h = &s->blank;
+    struct load *l = &s->outline;
+    const int64_t from_us = runfile_meta_number(r, RUNFILE_META_FROM, INT64_MIN);
+    s->from_us = max(from_us, LIVES_BEFORE + 1);
+    s->until_us = runfile_meta_number(r, RUNFILE_META_UNTIL, INT64_MAX);
+
+    run_clock_read(r, &l->clocks);
+    for (uint32_t i = 0; i < h->topology->procs_n; i++) {
+        h->clock_error_us[i + 1] = run_clock_error(&l->clocks, h->topology->procs[i].name);
+    }
+    memcpy(h->margins, l->clocks.margins, sizeof h->margins);
+
+    TRY(trimmed_of_run(r, from_us, &l->trimmed));
+    trimmed_describe(l->trimmed, h);
+    h->part.until_us = runfile_meta_number(r, RUNFILE_META_PART, 0);
+    h->exact = runfile_meta_number(r, RUNFILE_META_EXACT, 0) != 0;
+    h->rehearsed_us = runfile_meta_number(r, RUNFILE_META_REHEARSED, 0);
+    h->delivered_us = runfile_meta_number(r, RUNFILE_META_DELIVERED, 0);
+    if (h->delivered_us > s->until_us) {
+        h->delivered_us = 0;
+    }
+    if (s->until_us < INT64_MAX) {
+        h->asked_us = s->until_us;
+    }
+    return ERR_OK;
+}
+
+static void prepare_outline(struct survey *s)
+{
+    struct load *l = &s->outline;
+    const size_t n = l->history.events_n;
+    l->events = memory_more(l->events, n + 1, sizeof l->events[0]);
+    run_events_sort(l->events, n);
+
+    l->history = s->blank;
+    l->history.events = l->events;
+    l->history.events_n = n;
+    history_prepare(&l->history);
+}
+
+static enum err survey_all(struct surveyor *v, struct runfile *r)
+{
+    struct survey *s = v->s;
+    const struct topology *t = s->blank.topology;
+    TRY(read_meta(s, r));
+    TRY(run_events_lives(s->db, t, s->outline.clocks.here, s->from_us, &s->lives, &s->blank.gaps));
+    TRY(run_events_new(s->db, t, &s->lives, &s->events));
+
+    if (s->outline.clocks.n > 0) {
+        date_power_cuts(s);
+    }
+    TRY(survey_events(v));
+
+    TRY(run_tables_legs(s->db, t, &s->lives, NULL, take_leg, v));
+    s->blank.lines_gone = (uint32_t)min(v->lines_gone, (uint64_t)UINT32_MAX);
+    TRY(survey_rows(v, runfile_meta_number(r, RUNFILE_META_LOGGERS, INT64_MAX)));
+
+    prepare_outline(s);
+    return ERR_OK;
+}
+
+enum err survey_new(struct runfile *runfile, const struct topology *topology, struct survey **ret)
+{
+    sqlite3 *db = runfile_db(runfile);
+    TRY(database_err(sqlite3_exec(db, "SAVEPOINT survey", NULL, NULL, NULL)));
+
+    struct survey *s = memory_new(1, sizeof *s);
+    s->db = db;
+    s->blank.topology = topology;
+
+    struct surveyor v = {.s = s, .row_times = row_times_new(s)};
+    const enum err err = survey_all(&v, runfile);
+    row_times_free(&v.row_times);
+    if (err != ERR_OK) {
+        survey_free(&s);
+    }
+
+    *ret = s;
+    return err;
+}
+
+void survey_free(struct survey **survey)
+{
+    struct survey *s = *survey;
+    if (s == NULL) {
+        return;
+    }
+
+    run_events_free(&s->events);
+    sqlite3_exec(s->db, "RELEASE survey", NULL, NULL, NULL);
+    lives_free(&s->lives);
+    load_free(&s->outline);
+    free(s->legs);
+    free(s->rows);
+    free(s->marks.at);
+    free(s);
+    *survey = NULL;
+}
+
+void survey_hand_over(struct survey *s, struct load *piece)
+{
+    piece->wall = s->outline.wall;
+    piece->clocks = s->outline.clocks;
+    piece->trimmed = s->outline.trimmed;
+    s->outline.trimmed = NULL;
+}
+
+size_t survey_events_most(const struct survey *s, int64_t from_us, int64_t until_us)
+{
+    return (numbers_until(&s->marks, until_us) - numbers_until(&s->marks, from_us) + 2) *
+           MARK_EVENTS;
+}
+
+int64_t survey_step(const struct survey *s, int64_t at_us, int64_t events)
+{
+    const struct history *h = &s->outline.history;
+    const int64_t mark = (int64_t)numbers_until(&s->marks, at_us) + events / MARK_EVENTS;
+    if (mark >= (int64_t)s->marks.n) {
+        return h->end_us;
+    }
+    return mark > 0 ? max(s->marks.at[mark], h->begin_us) : h->begin_us;
+}
