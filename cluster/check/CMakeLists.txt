@@ -1,6 +1,7 @@
 rehome_library(check FLOOR 4
     SOURCES
         check.c
+        findings.c
         history/cases.c
         history/claims.c
         history/device_history.c

@@ -1,5 +1,6 @@
 #include "cluster/check/check.h"
 
+#include "cluster/check/findings.h"
 #include "cluster/check/history/standstill.h"
 #include "cluster/check/invariant/judges.h"
 #include "cluster/check/ledger/ledger.h"
@@ -125,38 +126,13 @@ static size_t check_recording(const struct history *h, struct check_result *resu
     }
 
     *result = (struct check_result){
-        .id = CHECK_RECORD, .title = "The recording is complete", .must = true};
+        .id = CHECK_RECORD, .title = "The recording is complete", .must = true, .blind = true};
     check_report(
         result, VERDICT_INCONCLUSIVE,
         "events are missing at %u places, and %u lines of the call logs of fleets: a disk was "
         "full, or a machine lost its power",
         h->gaps, h->lines_gone);
     return 1;
-}
-
-/* Add the cases of an earlier part to the result of its check. A finding other than a pass also
- * stands in for that result, unless it is at least as bad. Returns the new number of results. */
-static size_t recall(const struct check_result *finding, struct check_result *results, size_t n)
-{
-    size_t i = 0;
-    while (i < n && strcmp(results[i].id, finding->id) != 0) {
-        i++;
-    }
-    if (i < n) {
-        cases_add(&results[i].cases, &finding->cases);
-    }
-    if (finding->verdict == VERDICT_PASS) {
-        return n;
-    }
-
-    if (i == n && n < CHECK_FINDINGS_MAX) {
-        results[n] = *finding;
-        results[n++].must = true;
-    } else if (i < n && results[i].verdict != VERDICT_FAIL) {
-        results[i].verdict = finding->verdict;
-        memcpy(results[i].observed, finding->observed, sizeof results[i].observed);
-    }
-    return n;
 }
 
 /* A pass that rests on a few of many cases is no evidence. */
@@ -229,6 +205,7 @@ static void run_judge(const struct history *h, struct cut_run *cut_run, check_ju
     judge(h, result);
     if (result->verdict == VERDICT_FAIL) {
         judge_again(cut_run, judge, result);
+        result->blind = result->verdict == VERDICT_INCONCLUSIVE;
     }
 }
 
@@ -324,6 +301,46 @@ static void judge_promise(const struct history *h, struct cut_run *cut_run, cons
     check_report(result, VERDICT_INCONCLUSIVE, "this version has no judge '%s'", p->judge);
 }
 
+size_t check_part(const struct history *h, struct check_result results[CHECK_RESULTS_MAX])
+{
+    struct cut_run cut_run = {.h = h};
+    size_t n = check_recording(h, &results[0]);
+    for (size_t i = 0; i < sizeof invariants / sizeof invariants[0]; i++) {
+        const struct check *check = &invariants[i];
+        if (check->applies(h->topology)) {
+            result_init(&results[n], check->id, check->title, check->required(h->topology));
+            run_judge(h, &cut_run, check->judge, &results[n++]);
+        }
+    }
+
+    cut_run_free(&cut_run);
+    return n;
+}
+
+size_t check_conclude(const struct history *h, const struct promise *promises, size_t promises_n,
+                      struct check_result results[CHECK_RESULTS_MAX], size_t n,
+                      enum verdict *ret_verdict)
+{
+    for (size_t i = 0; i < h->findings_n; i++) {
+        n = findings_recall(&h->findings[i], results, n);
+    }
+    for (size_t i = 0; i < n; i++) {
+        doubt_thin_pass(&results[i]);
+    }
+
+    struct cut_run cut_run = {.h = h};
+    const size_t known_n = n;
+    for (size_t i = 0; i < promises_n; i++, n++) {
+        ASSERT(n < CHECK_RESULTS_MAX);
+        judge_promise(h, &cut_run, &promises[i], results, known_n, &results[n]);
+        doubt_thin_pass(&results[n]);
+    }
+    cut_run_free(&cut_run);
+
+    *ret_verdict = sum_up(results, n);
+    return n;
+}
+
 size_t check_run(const struct history *h, const struct promise *promises, size_t promises_n,
                  struct check_result results[CHECK_RESULTS_MAX], enum verdict *ret_verdict)
 {
@@ -335,34 +352,10 @@ size_t check_run(const struct history *h, const struct promise *promises, size_t
         judged.ledger = &ledger;
     }
 
-    struct cut_run cut_run = {.h = h};
-    size_t n = check_recording(h, &results[0]);
-    for (size_t i = 0; i < sizeof invariants / sizeof invariants[0]; i++) {
-        const struct check *check = &invariants[i];
-        if (check->applies(h->topology)) {
-            result_init(&results[n], check->id, check->title, check->required(h->topology));
-            run_judge(&judged, &cut_run, check->judge, &results[n++]);
-        }
-    }
-
-    for (size_t i = 0; i < h->findings_n; i++) {
-        n = recall(&h->findings[i], results, n);
-    }
-    for (size_t i = 0; i < n; i++) {
-        doubt_thin_pass(&results[i]);
-    }
-
-    const size_t known_n = n;
-    for (size_t i = 0; i < promises_n; i++, n++) {
-        ASSERT(n < CHECK_RESULTS_MAX);
-        judge_promise(&judged, &cut_run, &promises[i], results, known_n, &results[n]);
-        doubt_thin_pass(&results[n]);
-    }
-
-    *ret_verdict = sum_up(results, n);
+    size_t n = check_part(&judged, results);
+    n = check_conclude(&judged, promises, promises_n, results, n, ret_verdict);
     if (own) {
         ledger_free(&ledger);
     }
-    cut_run_free(&cut_run);
     return n;
 }

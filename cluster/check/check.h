@@ -34,4 +34,12 @@ bool check_is_in_every_run(const struct check *check);
 size_t check_run(const struct history *h, const struct promise *promises, size_t promises_n,
                  struct check_result results[CHECK_RESULTS_MAX], enum verdict *ret_verdict);
 
+/* The two halves of check_run, for a history that has its ledger. The first judges the invariants
+ * in this part of the run alone. The second adds the findings of trimmed parts and the promises to
+ * these `n` results. */
+size_t check_part(const struct history *h, struct check_result results[CHECK_RESULTS_MAX]);
+size_t check_conclude(const struct history *h, const struct promise *promises, size_t promises_n,
+                      struct check_result results[CHECK_RESULTS_MAX], size_t n,
+                      enum verdict *ret_verdict);
+
 #endif

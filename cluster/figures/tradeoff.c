@@ -27,42 +27,58 @@ static bool is_mirror(const struct event *first, const struct event *second)
            event_duplicate_counter(first) == event_duplicate_peer_counter(second);
 }
 
+void tradeoff_init(struct tradeoff_counter *c, const struct topology *t, int64_t from_us)
+{
+    *c = (struct tradeoff_counter){
+        .topology = t, .from_us = from_us, .devices_n = topology_devices(t)};
+    c->duplicates = memory_new(c->devices_n + 1, sizeof c->duplicates[0]);
+}
+
+void tradeoff_deinit(struct tradeoff_counter *c)
+{
+    free(c->duplicates);
+    c->duplicates = NULL;
+}
+
+void tradeoff_take(struct tradeoff_counter *c, const struct event *e)
+{
+    if (e->at.us < c->from_us || e->device.v > c->devices_n) {
+        return;
+    }
+
+    uint64_t *count = c->sum.count;
+    struct event *last = &c->duplicates[e->device.v];
+    switch ((int)e->kind) {
+    case EVENT_KEY_REFUSED:
+        count[TRADEOFF_CALLS_REFUSED] +=
+            event_key_refused_key(e) == KEY_DIAL && e->reason == REASON_NO_QUORUM;
+        break;
+    case EVENT_CLAIMED:
+        count[TRADEOFF_PROVISIONAL] += is_provisional(c->topology, e);
+        break;
+    case EVENT_DUPLICATE:
+        count[TRADEOFF_DUPLICATES] += last->kind == EVENT_NONE || !is_mirror(last, e);
+        *last = *e;
+        break;
+    case EVENT_RESET_SENT:
+        count[TRADEOFF_RESETS] += e->reason == REASON_DUPLICATE;
+        break;
+    default:
+        break;
+    }
+}
+
 struct tradeoff tradeoff_of(const struct topology *t, const struct event *events, size_t n,
                             int64_t from_us)
 {
-    struct tradeoff sum = {{0}};
-    const uint32_t devices = topology_devices(t);
-    size_t *last = memory_new(devices + 1, sizeof *last); /* by device: 1 + its last duplicate */
-
+    struct tradeoff_counter counter;
+    tradeoff_init(&counter, t, from_us);
     for (size_t i = 0; i < n; i++) {
-        const struct event *e = &events[i];
-        if (e->at.us < from_us || e->device.v > devices) {
-            continue;
-        }
-
-        switch ((int)e->kind) {
-        case EVENT_KEY_REFUSED:
-            sum.count[TRADEOFF_CALLS_REFUSED] +=
-                event_key_refused_key(e) == KEY_DIAL && e->reason == REASON_NO_QUORUM;
-            break;
-        case EVENT_CLAIMED:
-            sum.count[TRADEOFF_PROVISIONAL] += is_provisional(t, e);
-            break;
-        case EVENT_DUPLICATE:
-            sum.count[TRADEOFF_DUPLICATES] +=
-                last[e->device.v] == 0 || !is_mirror(&events[last[e->device.v] - 1], e);
-            last[e->device.v] = i + 1;
-            break;
-        case EVENT_RESET_SENT:
-            sum.count[TRADEOFF_RESETS] += e->reason == REASON_DUPLICATE;
-            break;
-        default:
-            break;
-        }
+        tradeoff_take(&counter, &events[i]);
     }
 
-    free(last);
-    return sum;
+    tradeoff_deinit(&counter);
+    return counter.sum;
 }
 
 bool tradeoff_some(const struct tradeoff *tradeoff)

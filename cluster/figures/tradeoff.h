@@ -21,6 +21,21 @@ struct tradeoff {
     uint64_t count[TRADEOFF_FIGURES];
 };
 
+/* Counts the events from `from_us` on, one at a time. */
+struct tradeoff_counter {
+    struct tradeoff sum;
+    const struct topology *topology;
+    int64_t from_us;
+    uint32_t devices_n;
+    struct event *duplicates; /* by device.v: its last one */
+};
+
+/* The topology is borrowed. */
+void tradeoff_init(struct tradeoff_counter *c, const struct topology *t, int64_t from_us);
+/* All zero is fine. */
+void tradeoff_deinit(struct tradeoff_counter *c);
+void tradeoff_take(struct tradeoff_counter *c, const struct event *e);
+
 /* Count the events from `from_us` on. They are in the order of time. */
 struct tradeoff tradeoff_of(const struct topology *t, const struct event *events, size_t n,
                             int64_t from_us);

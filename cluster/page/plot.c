@@ -101,19 +101,22 @@ static void count_service(const struct run_figures *figures, enum plot_level lev
     }
 }
 
-/* First the change in each column, then the running sum. */
-static void count_talks(const struct history *h, struct plot_span s, struct plot_curve *c)
+static void add_changes(const struct numbers *times, int change, struct plot_span s,
+                        struct plot_curve *c)
 {
-    for (const struct history_leg *leg = h->legs; leg < h->legs + h->legs_n; leg++) {
-        if (leg->answer_us == 0 || leg->answer_us > s.until) {
-            continue;
-        }
+    const size_t before = numbers_until(times, s.from);
+    c->of[0] += change * (int64_t)before;
 
-        c->of[plot_x(s, leg->answer_us) - PLOT_LEFT]++;
-        if (!leg->open && leg->end_us <= s.until) {
-            c->of[plot_x(s, leg->end_us) - PLOT_LEFT]--;
-        }
+    for (size_t i = before; i < times->n && times->at[i] <= s.until; i++) {
+        c->of[plot_x(s, times->at[i]) - PLOT_LEFT] += change;
     }
+}
+
+/* First the change in each column, then the running sum. */
+static void count_talks(const struct run_details *d, struct plot_span s, struct plot_curve *c)
+{
+    add_changes(&d->answers, 1, s, c);
+    add_changes(&d->hang_ups, -1, s, c);
 
     for (int x = 1; x <= PLOT_COLUMNS; x++) {
         c->of[x] += c->of[x - 1];
@@ -128,7 +131,7 @@ void plot_count(const struct history *h, const struct run_figures *figures, enum
                                .last = plot_x(s, h->end_us) - PLOT_LEFT};
 
     if (level == PLOT_TALKS) {
-        count_talks(h, s, ret);
+        count_talks(&figures->details, s, ret);
     } else {
         count_service(figures, level, s, ret);
     }

@@ -16,9 +16,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LEGS_MAX   200 /* rows in each table of legs */
-#define EVENTS_MAX 80
-
 static const char *title_of(const struct judged *j)
 {
     if (j->title[0] != '\0') {
@@ -223,23 +220,23 @@ static bool is_wrong(enum ledger_class class)
     return class >= LEDGER_LOST && class <= LEDGER_UNEXPLAINED;
 }
 
-static const char *why_legless(const struct ledger_entry *e)
+static const char *why_legless(const struct ledger_list_entry *e)
 {
-    if (e->lost == NULL) {
+    if (e->lost == EVENT_NONE) {
         return "a row without a leg";
     }
-    return e->lost->kind == EVENT_TCD_WRITTEN ? "written, but never stored" : "never written";
+    return e->lost == EVENT_TCD_WRITTEN ? "written, but never stored" : "never written";
 }
 
-static void ledger_row(FILE *f, const struct judged *j, const struct ledger_entry *e)
+static void ledger_row(FILE *f, const struct judged *j, const struct ledger_list_entry *e)
 {
     const struct history *h = &j->run.history;
     char at[PAGE_TIME_LEN], length[PAGE_TIME_LEN];
     fprintf(f, "<tr><td><span class=\"pill %s\">%s</span><td>",
             is_wrong(e->found) ? "fail" : "inconclusive", ledger_class_text(e->found));
 
-    if (e->leg != UINT32_MAX) {
-        const struct history_leg *leg = &h->legs[e->leg];
+    if (e->has_leg) {
+        const struct history_leg *leg = &e->leg;
         if (e->at_route_point) {
             page_printf(f, "route point %s", leg->to);
         } else {
@@ -252,15 +249,14 @@ static void ledger_row(FILE *f, const struct judged *j, const struct ledger_entr
         fputs("<td>", f);
         page_text(f, reason_text(leg->reason));
     } else {
-        char number[NUMBER_LEN];
-        page_text(f, ledger_entry_number(h, e, number));
+        page_text(f, e->number);
         fprintf(f, "<td><code>%016llx</code><td class=n>–<td class=n>–<td>%s",
-                (unsigned long long)ledger_entry_call(h, e).v, why_legless(e));
+                (unsigned long long)e->call.v, why_legless(e));
     }
 
     fputs("<td>", f);
     for (uint32_t i = 0; i < e->rows_n; i++) {
-        const struct history_row *row = &h->rows[e->rows[i]];
+        const struct ledger_list_row *row = &e->rows[i];
         page_printf(f, "%s%lld%s", i > 0 ? ", " : "", (long long)row->recovery_key,
                     row->partial ? " (partial)" : "");
     }
@@ -273,34 +269,23 @@ static void ledger_row(FILE *f, const struct judged *j, const struct ledger_entr
 /* Write the table of wrong legs, or the collapsed table of legs that a fault explains. */
 static void ledger_rows(FILE *f, const struct judged *j, bool wrong)
 {
-    const struct ledger *l = &j->ledger;
-    uint64_t wanted = 0;
-    for (unsigned c = LEDGER_OK + 1; c < LEDGER_LEFT_OUT; c++) {
-        if (is_wrong((enum ledger_class)c) == wrong) {
-            wanted += l->by_class[c];
-        }
-    }
-    if (wanted == 0) {
+    const struct ledger_list *list = wrong ? &j->wrong : &j->explained;
+    if (list->n == 0) {
         return;
     }
 
     if (!wrong) {
         fprintf(f, "<details><summary>the %llu that a fault explains</summary>",
-                (unsigned long long)wanted);
+                (unsigned long long)list->all_n);
     }
     page_fragment(f, "ledger-table");
 
-    uint64_t shown = 0;
-    for (size_t i = 0; i < l->entries_n; i++) {
-        const struct ledger_entry *e = &l->entries[i];
-        if (e->found != LEDGER_OK && e->found != LEDGER_LEFT_OUT && is_wrong(e->found) == wrong &&
-            shown++ < LEGS_MAX) {
-            ledger_row(f, j, e);
-        }
+    for (size_t i = 0; i < list->n; i++) {
+        ledger_row(f, j, &list->at[i]);
     }
 
     fputs("</tbody></table></div>", f);
-    note_omitted_rows(f, shown, LEGS_MAX);
+    note_omitted_rows(f, list->all_n, list->n);
     if (!wrong) {
         fputs("</details>", f);
     }
@@ -364,8 +349,7 @@ static void call_row(FILE *f, const struct judged *j, const struct history_leg *
 
 static void calls(FILE *f, const struct judged *j)
 {
-    const struct history *h = &j->run.history;
-    uint64_t shown = 0;
+    const struct run_details *d = &j->figures.details;
     fputs("<section class=long><h2>Calls that the fault touched</h2><p class=lead>", f);
     page_printf(f, "%llu %s media, %llu %s being set up.", (unsigned long long)j->figures.preserved,
                 plural_of(j->figures.preserved, "leg kept its", "legs kept their"),
@@ -381,15 +365,12 @@ static void calls(FILE *f, const struct judged *j)
     fputs("</p>", f);
     page_fragment(f, "calls-table");
 
-    for (size_t i = 0; i < h->legs_n; i++) {
-        const struct history_leg *leg = &h->legs[i];
-        if ((leg->preserved || leg->reason == REASON_DROPPED_IN_SETUP) && shown++ < LEGS_MAX) {
-            call_row(f, j, leg);
-        }
+    for (uint64_t i = 0; i < d->touched_n && i < RUN_DETAILS_TOUCHED_MAX; i++) {
+        call_row(f, j, &d->touched[i]);
     }
 
     fputs("</tbody></table></div>", f);
-    note_omitted_rows(f, shown, LEGS_MAX);
+    note_omitted_rows(f, d->touched_n, RUN_DETAILS_TOUCHED_MAX);
     fputs("</details></section>", f);
 }
 
@@ -413,30 +394,6 @@ static void processes(FILE *f, const struct judged *j)
     fputs("<section><h2>Processes</h2>", f);
     chart_processes(f, j);
     fputs("</section>", f);
-}
-
-static bool is_key_moment(const struct event *e)
-{
-    switch ((int)e->kind) {
-    case EVENT_FAULT:
-    case EVENT_HEAL:
-    case EVENT_SERVICE_CRASH:
-    case EVENT_SERVICE_STOP:
-    case EVENT_PROCESS_STOP:
-    case EVENT_NODE_DOWN:
-    case EVENT_RAFT_SERVING:
-    case EVENT_LEASE_LOST:
-    case EVENT_PROVIDER_UP:
-    case EVENT_PROVIDER_DOWN:
-    case EVENT_PG_ACTIVE:
-    case EVENT_PG_STANDBY:
-    case EVENT_PG_GRANTED:
-    case EVENT_PG_REFUSED:
-    case EVENT_CTI_GAP:
-        return true;
-    default:
-        return false;
-    }
 }
 
 /* Write the explanation of the event up to its first semicolon, with the peer's name in place of
@@ -463,16 +420,12 @@ static void moments(FILE *f, const struct judged *j)
     const struct history *h = &j->run.history;
     char at[PAGE_TIME_LEN];
     int64_t zero = j->timings.fault_at != TIMINGS_NONE ? j->timings.fault_at : h->begin_us;
-    uint64_t shown = 0;
+    const struct run_details *d = &j->figures.details;
 
     page_fragment(f, "moments");
 
-    for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *e = &h->events[i];
-        if (!is_key_moment(e) || shown++ >= EVENTS_MAX) {
-            continue;
-        }
-
+    for (uint64_t i = 0; i < d->moments_n && i < RUN_DETAILS_MOMENTS_MAX; i++) {
+        const struct event *e = &d->moments[i];
         bool before = e->at.us < zero;
         fprintf(f, "<tr><td class=n>%s%s<td class=id>", before ? "−" : "+",
                 page_time(llabs(e->at.us - zero), at));
@@ -494,7 +447,7 @@ static void moments(FILE *f, const struct judged *j)
     }
 
     fputs("</tbody></table></div>", f);
-    note_omitted_rows(f, shown, EVENTS_MAX);
+    note_omitted_rows(f, d->moments_n, RUN_DETAILS_MOMENTS_MAX);
     fputs("</section>", f);
 }
 
@@ -586,7 +539,7 @@ enum err report_write(const struct judged *j, const char *path)
 
     ledger(f, j);
     calls(f, j);
-    report_sip_write(f, &j->run.history);
+    report_sip_write(f, j);
     clocks(f, j);
     glossary(f);
     foot(f);

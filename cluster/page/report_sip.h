@@ -2,11 +2,11 @@
 #ifndef CLUSTER_PAGE_REPORT_SIP_H
 #define CLUSTER_PAGE_REPORT_SIP_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/recording/judged.h"
 
 #include <stdio.h>
 
 /* Writes nothing for a site without SIP devices. */
-void report_sip_write(FILE *f, const struct history *history);
+void report_sip_write(FILE *f, const struct judged *judged);
 
 #endif

@@ -7,17 +7,21 @@ rehome_library(recording FLOOR 5
         jepsen.c
         json_text.c
         judged.c
+        ledger_list.c
         line.c
         lives.c
         load.c
         numbers.c
         outside.c
         page_time.c
+        piece_plan.c
+        pieces.c
         programs.c
         promises.c
         recording.c
         row_times.c
         run_clock.c
+        run_details.c
         run_events.c
         run_figures.c
         run_tables.c

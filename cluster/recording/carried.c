@@ -21,6 +21,7 @@ enum rule {
     RULE_VALUE,
     RULE_SESSION, /* the same client; the end of a session is not carried itself */
     RULE_LEG,     /* carried for as long as its leg is up */
+    RULE_REQUEST, /* a node's request to register a SIP phone, carried until it is outdated */
     RULE_FAULT,   /* the same target, kind and service */
 };
 
@@ -49,7 +50,7 @@ static const enum rule rules[EVENT_COUNT] = {
     [EVENT_CALL_END] = RULE_LEG,
     [EVENT_MEDIA_BEGIN] = RULE_LEG,
     [EVENT_MEDIA_END] = RULE_LEG,
-    [EVENT_REGISTER_ACKED] = RULE_NEVER,
+    [EVENT_REGISTER_ACKED] = RULE_REQUEST,
     [EVENT_REGISTER_REFUSED] = RULE_NEVER,
     [EVENT_RESET_SENT] = RULE_NEVER,
     [EVENT_DUPLICATE] = RULE_NEVER,
@@ -105,9 +106,18 @@ static size_t source_of(const struct event *e)
     return min((size_t)e->proc.v, (size_t)SOURCES - 1);
 }
 
+static enum rule rule_of(const struct event *e)
+{
+    const bool for_sip = e->kind == EVENT_REGISTER_SENT && proc_id_eq(e->peer, e->proc);
+    return for_sip ? RULE_REQUEST : rules[e->kind];
+}
+
 static struct entry entry_of(const struct event *e, size_t index)
 {
-    const enum rule rule = rules[e->kind];
+    const enum rule rule = rule_of(e);
+    if (rule == RULE_REQUEST) {
+        return (struct entry){{EVENT_REGISTER_ACKED, 0, e->device.v, 0}, "", index};
+    }
     if (rule == RULE_FAULT) {
         return (struct entry){{e->kind, e->peer.v, e->value2, fault_service(e->text)}, "", index};
     }
@@ -163,6 +173,21 @@ static void choose_session(struct choice *c, const struct entry *group, size_t n
         c->kept[index] = e->kind == EVENT_CLIENT_OPENED || !served;
         served = true;
         if (e->kind == EVENT_CLIENT_OPENED) {
+            return;
+        }
+    }
+}
+
+/* Keep the last request that may still take effect: no acknowledgement has reached its counter. */
+static void choose_request(struct choice *c, const struct entry *group, size_t n)
+{
+    int64_t acknowledged = INT64_MIN;
+    for (size_t i = n; i > 0; i--) {
+        const struct event *e = &c->events[group[i - 1].event];
+        if (e->kind == EVENT_REGISTER_ACKED) {
+            acknowledged = max(acknowledged, e->value);
+        } else if (e->value > acknowledged) {
+            c->kept[group[i - 1].event] = true;
             return;
         }
     }
@@ -225,7 +250,7 @@ static void choose_groups(struct choice *c)
     struct entry *all = memory_new(c->n + 1, sizeof *all);
     size_t n = 0;
     for (size_t i = 0; i < c->n; i++) {
-        if (rules[c->events[i].kind] != RULE_NEVER) {
+        if (rule_of(&c->events[i]) != RULE_NEVER) {
             all[n++] = entry_of(&c->events[i], i);
         }
     }
@@ -237,9 +262,11 @@ static void choose_groups(struct choice *c)
             end++;
         }
 
-        const enum rule rule = rules[c->events[all[first].event].kind];
+        const enum rule rule = rule_of(&c->events[all[first].event]);
         if (rule == RULE_SESSION) {
             choose_session(c, &all[first], end - first);
+        } else if (rule == RULE_REQUEST) {
+            choose_request(c, &all[first], end - first);
         } else if (rule == RULE_LEG) {
             choose_legs(c, &all[first], end - first);
         } else {

@@ -8,5 +8,7 @@
 
 /* {"judged": 80, "excused": 3, "reasons": [{"why": "...", "cases": 3}]}, a new reference. */
 json_t *cases_json_of(const struct cases *cases);
+/* The reverse. false: it has another form. */
+bool cases_json_read(json_t *o, struct cases *ret);
 
 #endif

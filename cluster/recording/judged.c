@@ -6,6 +6,7 @@
 #include "cluster/recording/clients_json.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/line.h"
+#include "cluster/recording/pieces.h"
 #include "cluster/recording/summary.h"
 #include "node/base/minmax.h"
 
@@ -34,7 +35,43 @@ static json_t *timings_json(const struct timings *t)
     return o;
 }
 
-static void judge(struct judged *j, struct runfile *runfile, judged_older *older)
+struct leg_reader {
+    const struct survey *survey;
+    struct run_figures *figures;
+};
+
+static void take_leg(void *leg_reader, int64_t id, struct history_leg *leg)
+{
+    const struct leg_reader *r = leg_reader;
+    (void)id;
+    if (leg->begin_us >= r->survey->from_us && load_cut_leg(leg, r->survey->until_us)) {
+        run_figures_take_leg(r->figures, leg);
+    }
+}
+
+/* Judge all pieces, and keep of each what the figures and the report need. */
+static enum err take_pieces(struct judged *j, struct pieces *p)
+{
+    const struct survey *s = p->survey;
+    run_figures_init(&j->figures, &s->outline.history);
+
+    while (pieces_remain(p)) {
+        TRY(pieces_judge(p));
+        run_figures_take(&j->figures, &p->piece.history);
+        ledger_list_add(&j->wrong, &p->piece, p->piece.history.ledger, true);
+        ledger_list_add(&j->explained, &p->piece, p->piece.history.ledger, false);
+    }
+
+    struct leg_reader reader = {s, &j->figures};
+    TRY(run_tables_legs(s->db, s->blank.topology, &s->lives, NULL, take_leg, &reader));
+    run_figures_finish(&j->figures);
+    j->ledger = p->sum;
+    j->pieces_n = p->n;
+    return ERR_OK;
+}
+
+static enum err judge(struct judged *j, struct runfile *runfile, const struct topology *topology,
+                      judged_older *older, int64_t piece_events)
 {
     struct promise promises[PROMISES_MAX];
     size_t n = 0;
@@ -42,7 +79,23 @@ static void judge(struct judged *j, struct runfile *runfile, judged_older *older
         n = older(j->scenario, promises);
     }
 
-    j->results_n = check_run(&j->run.history, promises, n, j->results, &j->verdict);
+    /* A promise may compare any two moments of its scenario. */
+    const int64_t whole_from_us =
+        n > 0 ? runfile_meta_number(runfile, RUNFILE_META_REHEARSED, 0) : HISTORY_FOREVER;
+    struct pieces *p = NULL;
+    TRY(pieces_new(runfile, topology, piece_events, whole_from_us, &p));
+
+    const enum err err = take_pieces(j, p);
+    if (err == ERR_OK) {
+        memcpy(j->results, p->results, sizeof j->results);
+        j->results_n =
+            check_conclude(&p->piece.history, promises, n, j->results, p->results_n, &j->verdict);
+        pieces_hand_over(p, &j->run);
+    } else {
+        judged_free(j);
+    }
+    pieces_free(&p);
+    return err;
 }
 
 /* For how long the machine stood still while the step waited, if that can explain its timeout;
@@ -208,10 +261,15 @@ static void add_bounds(struct judged *j, json_t *bounds)
 enum err judged_make(struct runfile *runfile, const struct topology *topology, judged_older *older,
                      struct judged *ret_judged)
 {
+    return judged_make_by(runfile, topology, older, PIECE_PLAN_USUAL, ret_judged);
+}
+
+enum err judged_make_by(struct runfile *runfile, const struct topology *topology,
+                        judged_older *older, int64_t piece_events, struct judged *ret_judged)
+{
     struct judged *j = ret_judged;
     char value[RUNFILE_META_LEN];
     memset(j, 0, sizeof *j);
-    TRY(load_run(runfile, topology, &j->run));
 
     snprintf(j->scenario, sizeof j->scenario, "%.63s", runfile_meta(runfile, "scenario", value));
     snprintf(j->title, sizeof j->title, "%.127s", runfile_meta(runfile, "title", value));
@@ -220,10 +278,7 @@ enum err judged_make(struct runfile *runfile, const struct topology *topology, j
              site[0] != '\0' ? site : topology->name);
     j->seed = strtoull(runfile_meta(runfile, "seed", value), NULL, 10);
 
-    run_figures_find(&j->run.history, &j->figures);
-    ledger_make(&j->run.history, &j->ledger);
-    j->run.history.ledger = &j->ledger;
-    judge(j, runfile, older);
+    TRY(judge(j, runfile, topology, older, piece_events));
 
     json_t *steps = runfile_steps(runfile);
     j->chaos = json_is_integer(json_object_get(steps, "left_out"));
@@ -247,7 +302,8 @@ enum err judged_make(struct runfile *runfile, const struct topology *topology, j
 void judged_free(struct judged *judged)
 {
     run_figures_free(&judged->figures);
-    ledger_free(&judged->ledger);
+    ledger_list_free(&judged->wrong);
+    ledger_list_free(&judged->explained);
     json_decref(judged->programs);
     judged->programs = NULL;
     load_free(&judged->run);
@@ -260,20 +316,17 @@ static void set_time(json_t *o, const char *key, const struct load *run, int64_t
 }
 
 /* One leg, or one record without a leg, that the ledger cannot account for. */
-static json_t *wrong_json(const struct load *run, const struct ledger_entry *e)
+static json_t *wrong_json(const struct load *run, const struct ledger_list_entry *e)
 {
-    const struct history *h = &run->history;
-    const struct history_leg *leg = e->leg != UINT32_MAX ? &h->legs[e->leg] : NULL;
-
-    char call[24], number[NUMBER_LEN];
-    snprintf(call, sizeof call, "%016llx", (unsigned long long)ledger_entry_call(h, e).v);
+    char call[24];
+    snprintf(call, sizeof call, "%016llx", (unsigned long long)e->call.v);
 
     json_t *o = json_pack("{s:s, s:o, s:s}", "class", ledger_class_text(e->found), "number",
-                          json_text_of(ledger_entry_number(h, e, number)), "call", call);
+                          json_text_of(e->number), "call", call);
 
-    if (leg != NULL) {
-        set_time(o, "begin", run, leg->begin_us);
-        set_time(o, "end", run, leg->end_us);
+    if (e->has_leg) {
+        set_time(o, "begin", run, e->leg.begin_us);
+        set_time(o, "end", run, e->leg.end_us);
     }
 
     json_t *expected = json_array();
@@ -285,14 +338,15 @@ static json_t *wrong_json(const struct load *run, const struct ledger_entry *e)
         }
     }
     for (uint32_t i = 0; i < e->rows_n; i++) {
-        json_array_append_new(rows, json_integer((json_int_t)h->rows[e->rows[i]].recovery_key));
+        json_array_append_new(rows, json_integer((json_int_t)e->rows[i].recovery_key));
     }
     json_object_set_new(o, "expected", expected);
     json_object_set_new(o, "recovery_keys", rows);
     return o;
 }
 
-json_t *judged_ledger(const struct load *run, const struct ledger *l)
+static json_t *ledger_json(const struct load *run, const struct ledger *l,
+                           const struct ledger_list *list)
 {
     json_t *o = json_pack("{s:I}", "calls", (json_int_t)l->calls);
     for (unsigned c = 0; c < LEDGER_LEFT_OUT; c++) {
@@ -301,15 +355,22 @@ json_t *judged_ledger(const struct load *run, const struct ledger *l)
     }
 
     json_t *wrong = json_array();
-    for (size_t i = 0; i < l->entries_n && json_array_size(wrong) < WRONG_MAX; i++) {
-        const struct ledger_entry *e = &l->entries[i];
-        if (e->found >= LEDGER_LOST && e->found < LEDGER_LEFT_OUT) {
-            json_array_append_new(wrong, wrong_json(run, e));
-        }
+    for (size_t i = 0; i < list->n && i < WRONG_MAX; i++) {
+        json_array_append_new(wrong, wrong_json(run, &list->at[i]));
     }
 
     json_object_set_new(o, "wrong", wrong);
     json_object_set_new(o, "inconclusive", l->conclusive ? json_null() : json_text_of(l->why_not));
+    return o;
+}
+
+json_t *judged_ledger(const struct load *run, const struct ledger *l)
+{
+    struct ledger_list wrong = {0};
+    ledger_list_add(&wrong, run, l, true);
+
+    json_t *o = ledger_json(run, l, &wrong);
+    ledger_list_free(&wrong);
     return o;
 }
 
@@ -424,14 +485,13 @@ json_t *judged_json(const struct judged *j, const char *run, const char *report)
 
     json_object_set_new(o, "checks", checks_json(j));
     json_object_set_new(o, "span", span_json(&j->run));
-    json_object_set_new(o, "clock_margin_us",
-                        json_integer(history_clock_margin_us(&j->run.history)));
+    json_object_set_new(o, "clock_margin_us", json_integer(j->figures.clock_margin_us));
     json_object_set_new(o, "timings", timings_json(&j->timings));
     json_object_set_new(o, "devices", devices_json(j));
     json_object_set_new(o, "agents", agents_json(&j->figures.effects));
     json_object_set_new(o, "calls", calls_json(&j->figures));
     json_object_set_new(o, "partition", partition_json(j));
-    json_object_set_new(o, "ledger", judged_ledger(&j->run, &j->ledger));
+    json_object_set_new(o, "ledger", ledger_json(&j->run, &j->ledger, &j->wrong));
     json_object_set_new(o, "faults", faults_json(j));
     json_object_set_new(o, "clients", clients_json_of(j));
     json_object_set_new(o, "programs", programs_json(j->programs));

@@ -4,14 +4,16 @@
 
 #include "cluster/check/check.h"
 #include "cluster/check/ledger/ledger.h"
-#include "cluster/recording/load.h"
+#include "cluster/recording/ledger_list.h"
+#include "cluster/recording/piece_plan.h"
 #include "cluster/recording/programs.h"
 #include "cluster/recording/run_figures.h"
 
 #include <jansson.h>
 
 struct judged {
-    struct load run;
+    struct load run; /* of several pieces: only the outline (survey.h) */
+    size_t pieces_n;
     char scenario[64], title[128], site[NAME_LEN];
     uint64_t seed;
     enum verdict verdict;
@@ -21,7 +23,8 @@ struct judged {
     size_t left_out; /* how many faults of that list were skipped */
     struct timings timings;
     struct run_figures figures;
-    struct ledger ledger;
+    struct ledger ledger; /* only its counts */
+    struct ledger_list wrong, explained;
     json_t *programs; /* as programs.h has them; NULL: none */
 };
 
@@ -32,6 +35,10 @@ typedef size_t judged_older(const char *scenario, struct promise ret[PROMISES_MA
  * then such runs are judged by the invariants. Errors as load_run. */
 MUST_CHECK enum err judged_make(struct runfile *runfile, const struct topology *topology,
                                 judged_older *older, struct judged *ret_judged);
+/* The same, with the size of a piece as for piece_plan_init. */
+MUST_CHECK enum err judged_make_by(struct runfile *runfile, const struct topology *topology,
+                                   judged_older *older, int64_t piece_events,
+                                   struct judged *ret_judged);
 void judged_free(struct judged *judged);
 /* The JSON `ledger` of a run, a new reference. Its key `wrong` lists the legs that the ledger
  * cannot account for. */

@@ -65,7 +65,7 @@ static struct run_sample sample_of(const struct effects *all, int64_t at_us)
     return sample;
 }
 
-static void add_sample(struct run_figures *f, size_t *capacity, int64_t at_us)
+static void add_sample(struct run_figures *f, int64_t at_us)
 {
     struct run_sample now = sample_of(&f->effects, at_us);
 
@@ -82,22 +82,8 @@ static void add_sample(struct run_figures *f, size_t *capacity, int64_t at_us)
         }
     }
 
-    if (f->samples_n == *capacity) {
-        *capacity = 2 * *capacity + 256;
-        f->samples = memory_more(f->samples, *capacity, sizeof now);
-    }
+    f->samples = memory_grow(f->samples, f->samples_n, &f->samples_room, sizeof now);
     f->samples[f->samples_n++] = now;
-}
-
-static void count_legs(const struct history *h, struct run_figures *f)
-{
-    for (const struct history_leg *leg = h->legs; leg < h->legs + h->legs_n; leg++) {
-        if (leg->open || leg->end_us >= h->rehearsed_us) {
-            f->preserved += leg->preserved;
-            f->dropped_in_setup += leg->reason == REASON_DROPPED_IN_SETUP;
-        }
-    }
-    f->media_gap_us = check_call_gaps(h).longest_us;
 }
 
 /* Each absence of a client goes to the last fault before it. */
@@ -117,39 +103,73 @@ static void charge_absences(struct run_figures *f)
     }
 }
 
-void run_figures_find(const struct history *h, struct run_figures *ret)
+void run_figures_init(struct run_figures *f, const struct history *outline)
 {
-    memset(ret, 0, sizeof *ret);
-    ret->end_us = run_figures_end(h);
-    const int64_t from_us = max(h->rehearsed_us, h->part.cut_us);
-    effects_init(&ret->effects, h->topology, from_us);
+    const int64_t from_us = max(outline->rehearsed_us, outline->part.cut_us);
+    memset(f, 0, sizeof *f);
+    f->end_us = run_figures_end(outline);
+    f->rehearsed_us = outline->rehearsed_us;
+    f->next_us = INT64_MIN;
 
-    size_t capacity = 0;
-    add_sample(ret, &capacity, h->begin_us);
-    for (size_t i = 0; i < h->events_n && h->events[i].at.us <= ret->end_us; i++) {
-        if (h->events[i].kind == EVENT_PROCESS_STOP && h->events[i].at.us == ret->end_us &&
-            is_shutdown(h, &h->events[i])) {
-            continue;
-        }
+    effects_init(&f->effects, outline->topology, from_us);
+    tradeoff_init(&f->counter, outline->topology, from_us);
+    run_details_init(&f->details, outline->topology);
+    add_sample(f, outline->begin_us);
+}
 
-        const uint64_t control = ret->effects.state.control;
-        effects_take(&ret->effects, &h->events[i]);
-        clients_take(&ret->clients, &ret->effects.state, &h->events[i]);
-        if (ret->effects.state.changed_n > 0 || ret->effects.state.control != control) {
-            add_sample(ret, &capacity, h->events[i].at.us);
+static void take_event(struct run_figures *f, const struct event *e)
+{
+    const uint64_t control = f->effects.state.control;
+    effects_take(&f->effects, e);
+    clients_take(&f->clients, &f->effects.state, e);
+    tradeoff_take(&f->counter, e);
+
+    if (f->effects.state.changed_n > 0 || f->effects.state.control != control) {
+        add_sample(f, e->at.us);
+    }
+}
+
+void run_figures_take(struct run_figures *f, const struct history *piece)
+{
+    for (size_t i = history_from(piece, f->next_us); i < piece->events_n; i++) {
+        const struct event *e = &piece->events[i];
+        const bool ends_run = e->kind == EVENT_PROCESS_STOP && e->at.us == f->end_us &&
+                              is_shutdown(history_ending(piece), e);
+
+        run_details_take(&f->details, e);
+        if (e->at.us <= f->end_us && !ends_run) {
+            take_event(f, e);
         }
     }
 
-    effects_finish(&ret->effects, ret->end_us);
-    charge_absences(ret);
-    count_legs(h, ret);
-    ret->tradeoff = tradeoff_of(h->topology, h->events, history_from(h, ret->end_us + 1), from_us);
+    f->next_us = piece->end_us + 1;
+    f->clock_margin_us = max(f->clock_margin_us, history_clock_margin_us(piece));
+    f->media_gap_us = max(f->media_gap_us, check_call_gaps(piece).longest_us);
+}
+
+void run_figures_take_leg(struct run_figures *f, const struct history_leg *leg)
+{
+    run_details_take_leg(&f->details, leg);
+    if (leg->open || leg->end_us >= f->rehearsed_us) {
+        f->preserved += leg->preserved;
+        f->dropped_in_setup += leg->reason == REASON_DROPPED_IN_SETUP;
+    }
+}
+
+void run_figures_finish(struct run_figures *f)
+{
+    effects_finish(&f->effects, f->end_us);
+    charge_absences(f);
+    run_details_finish(&f->details);
+    f->tradeoff = f->counter.sum;
 }
 
 void run_figures_free(struct run_figures *f)
 {
     effects_deinit(&f->effects);
     clients_deinit(&f->clients);
+    tradeoff_deinit(&f->counter);
+    run_details_deinit(&f->details);
     free(f->samples);
     f->samples = NULL;
 }

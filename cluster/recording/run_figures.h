@@ -7,6 +7,7 @@
 #include "cluster/figures/clients.h"
 #include "cluster/figures/effects.h"
 #include "cluster/figures/tradeoff.h"
+#include "cluster/recording/run_details.h"
 
 /* What was in service from one moment until the next sample. */
 struct run_sample {
@@ -26,14 +27,26 @@ struct run_figures {
     size_t samples_n;
     uint64_t preserved, dropped_in_setup; /* legs */
     int64_t media_gap_us;                 /* the longest pause of an established call's media */
+    int64_t clock_margin_us;              /* as history_clock_margin_us */
+    struct run_details details;
+
+    /* The remaining fields are private. */
+    struct tradeoff_counter counter;
+    size_t samples_room;
+    int64_t rehearsed_us, next_us; /* the events before next_us were taken */
 };
 
 /* The last moment at which the run was still whole: before its processes were shut down for good;
  * the end of the recording if none was. */
 int64_t run_figures_end(const struct history *h);
 
-/* The history is prepared, and its topology is borrowed. */
-void run_figures_find(const struct history *h, struct run_figures *ret);
+/* `outline` is that of the whole run (survey.h), and its topology is borrowed. */
+void run_figures_init(struct run_figures *f, const struct history *outline);
+/* Take the events of the next piece of the run, as far as they are new. */
+void run_figures_take(struct run_figures *f, const struct history *piece);
+void run_figures_take_leg(struct run_figures *f, const struct history_leg *leg);
+/* After all pieces and legs. */
+void run_figures_finish(struct run_figures *f);
 /* All zero is fine. */
 void run_figures_free(struct run_figures *f);
 /* The sample in force at that time; before the first one, nothing is in service. */

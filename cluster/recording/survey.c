@@ -2,6 +2,7 @@
 
 #include "cluster/recording/outside.h"
 #include "cluster/recording/row_times.h"
+#include "cluster/recording/trimmed_findings.h"
 #include "node/base/design.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -234,6 +235,10 @@ static enum err read_meta(struct survey *s, struct runfile *r)
     TRY(trimmed_of_run(r, from_us, &l->trimmed));
     trimmed_describe(l->trimmed, h);
     h->part.until_us = runfile_meta_number(r, RUNFILE_META_PART, 0);
+    if (h->part.until_us != 0) {
+        h->part.next_cut_us = h->part.until_us - trimmed_findings_margin_us(h->topology);
+    }
+
     h->exact = runfile_meta_number(r, RUNFILE_META_EXACT, 0) != 0;
     h->rehearsed_us = runfile_meta_number(r, RUNFILE_META_REHEARSED, 0);
     h->delivered_us = runfile_meta_number(r, RUNFILE_META_DELIVERED, 0);

@@ -1,5 +1,7 @@
 #include "cluster/recording/trimmed.h"
 
+#include "cluster/check/findings.h"
+#include "cluster/recording/cases_json.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/line.h"
 #include "node/base/memory.h"
@@ -41,13 +43,20 @@ void trimmed_free(struct trimmed **t)
 
 /* -- The file. -- */
 
+/* Release 1.0.0 takes each of `findings` for a failure or a doubt, so a pass has only `cases`. */
 char *trimmed_head(const struct trimmed *t)
 {
     json_t *findings = json_array();
+    json_t *cases = json_object();
     for (const struct check_result *f = t->findings; f < t->findings + t->findings_n; f++) {
-        json_array_append_new(findings, json_pack("{s:s, s:o, s:b, s:o}", "id", f->id, "title",
-                                                  json_text_of(f->title), "failed",
-                                                  f->verdict == VERDICT_FAIL, "observed",
+        json_object_set_new(cases, f->id, cases_json_of(&f->cases));
+        if (f->verdict == VERDICT_PASS) {
+            continue;
+        }
+
+        json_array_append_new(findings, json_pack("{s:s, s:b, s:o, s:b, s:o}", "id", f->id, "must",
+                                                  f->must, "title", json_text_of(f->title),
+                                                  "failed", f->verdict == VERDICT_FAIL, "observed",
                                                   json_text_of(f->observed)));
     }
 
@@ -57,6 +66,8 @@ char *trimmed_head(const struct trimmed *t)
                   (json_int_t)t->cut_us, "judged_us", (json_int_t)t->judged_us, "began_wall_us",
                   (json_int_t)t->began_wall_us, "cut_wall_us", (json_int_t)t->cut_wall_us,
                   "earlier_lives", t->earlier_lives, "offsets", t->offsets, "findings", findings);
+    json_object_set_new(o, "cases", cases);
+
     char *text = json_dumps(o, JSON_COMPACT);
     memory_need(text != NULL);
     json_decref(o);
@@ -75,7 +86,24 @@ static enum err read_finding(json_t *o, struct check_result *ret)
     snprintf(ret->id, sizeof ret->id, "%s", id);
     snprintf(ret->title, sizeof ret->title, "%s", title);
     snprintf(ret->observed, sizeof ret->observed, "%s", observed);
+    ret->must = json_is_true(json_object_get(o, "must"));
     ret->verdict = failed ? VERDICT_FAIL : VERDICT_INCONCLUSIVE;
+    return ERR_OK;
+}
+
+static enum err read_cases(json_t *all_or_null, struct trimmed *t)
+{
+    const char *id = NULL;
+    json_t *cases = NULL;
+    json_object_foreach(all_or_null, id, cases)
+    {
+        struct check_result result = {.verdict = VERDICT_PASS};
+        snprintf(result.id, sizeof result.id, "%s", id);
+        if (!cases_json_read(cases, &result.cases)) {
+            return ERR_CORRUPT;
+        }
+        findings_add(t->findings, &t->findings_n, &result, "");
+    }
     return ERR_OK;
 }
 
@@ -107,7 +135,7 @@ static enum err read_head(json_t *o, struct trimmed *t)
     for (; t->findings_n < json_array_size(findings); t->findings_n++) {
         TRY(read_finding(json_array_get(findings, t->findings_n), &t->findings[t->findings_n]));
     }
-    return ERR_OK;
+    return read_cases(json_object_get(o, "cases"), t);
 }
 
 static enum err parse_head(const char *text, struct trimmed **ret)
@@ -466,9 +494,23 @@ const char *trimmed_records(const struct trimmed *t, char ret[TRIMMED_SQL_LEN])
     ret[0] = '\0';
     if (t != NULL) {
         snprintf(ret, TRIMMED_SQL_LEN,
-                 " WHERE WallUs >= %" PRId64 " OR RecoveryKey >= (SELECT min(value2) FROM"
-                 " main.event WHERE kind = 'tcd_stored')",
+                 " WHERE (WallUs >= %" PRId64 " OR RecoveryKey >= (SELECT min(value2) FROM"
+                 " main.event WHERE kind = 'tcd_stored'))",
                  t->cut_wall_us);
     }
+    return ret;
+}
+
+/* A skewed clock may also date a record late, and a fault may have held it up. */
+const char *trimmed_records_until(const struct trimmed *t, int64_t until_wall_us,
+                                  char ret[TRIMMED_SQL_LEN])
+{
+    char recent[TRIMMED_SQL_LEN];
+    snprintf(ret, TRIMMED_SQL_LEN,
+             "%.160s AND (WallUs <= %" PRId64
+             " OR RecoveryKey <= (SELECT max(value2) FROM main.event"
+             " WHERE kind = 'tcd_stored') OR ICRCallKey IN (SELECT value >> 16 FROM main.event"
+             " WHERE kind IN ('tcd_written', 'leg_tracked')))",
+             t != NULL ? trimmed_records(t, recent) : " WHERE 1", until_wall_us);
     return ret;
 }

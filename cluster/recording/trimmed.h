@@ -11,7 +11,7 @@
 #include "cluster/recording/runfile.h"
 
 #define TRIMMED_FILE      "trimmed.jsonl"
-#define TRIMMED_SQL_LEN   192
+#define TRIMMED_SQL_LEN   512
 #define TRIMMED_STAMP_LEN 24
 
 struct trimmed {
@@ -69,5 +69,8 @@ MUST_CHECK enum err trimmed_of_run(struct runfile *r, int64_t began_us, struct t
 void trimmed_describe(const struct trimmed *t, struct history *h);
 /* An SQL clause for the call records that the judges still need; "" if `t` is NULL. */
 const char *trimmed_records(const struct trimmed *t, char ret[TRIMMED_SQL_LEN]);
+/* The same for a run file whose events end at a moment. */
+const char *trimmed_records_until(const struct trimmed *t, int64_t until_wall_us,
+                                  char ret[TRIMMED_SQL_LEN]);
 
 #endif

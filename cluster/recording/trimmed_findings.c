@@ -1,10 +1,9 @@
 #include "cluster/recording/trimmed_findings.h"
 
-#include "cluster/check/ledger/ledger.h"
-#include "cluster/recording/load.h"
-#include "node/base/memory.h"
+#include "cluster/check/findings.h"
+#include "cluster/recording/pieces.h"
 
-#include <stdlib.h>
+#include <stdio.h>
 #include <string.h>
 
 #define CAUSE_US INT64_C(15000000) /* the longest look back that no timer sets: that of AGT-1 */
@@ -39,8 +38,9 @@ static bool were_delivered(const struct history *h)
 }
 
 /* Why the result cannot stand although the part has call records; NULL if it can. */
-static const char *doubt_of(const struct history *h, const struct check_result *r)
+static const char *doubt_of(const struct pieces *p, const struct check_result *r)
 {
+    const struct history *h = &p->survey->outline.history;
     const bool ledger = strcmp(r->id, "TCD-1") == 0;
     const bool loggers = strcmp(r->id, "TCD-3") == 0;
     if ((!ledger && !loggers) || r->verdict == VERDICT_DOES_NOT_APPLY) {
@@ -52,70 +52,52 @@ static const char *doubt_of(const struct history *h, const struct check_result *
     }
 
     /* A delay explains a missing record, but no other fault of the ledger. */
-    const uint64_t *n = h->ledger->by_class;
-    const bool only_missing = loggers || n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED] == 0;
-    if (r->verdict == VERDICT_FAIL && only_missing && !were_delivered(h)) {
+    const uint64_t *n = p->sum.by_class;
+    const bool only_missing =
+        loggers || p->sum.proven + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED] == 0;
+    const bool awaited = ledger && r->verdict != VERDICT_FAIL && p->sum.awaited > 0;
+    if (awaited || (r->verdict == VERDICT_FAIL && only_missing && !were_delivered(h))) {
         return "call records were missing, but a fault may have held them up";
     }
-    if (loggers && r->verdict == VERDICT_INCONCLUSIVE && h->rows_n > 0) {
+    if (loggers && r->verdict == VERDICT_INCONCLUSIVE && cases_excused(&r->cases) > 0) {
         return "the loggers could not be compared";
     }
     return NULL;
 }
 
-/* The first failure of a check stays; it replaces only a doubt. */
-static void remember(struct trimmed *t, const struct check_result *r, enum verdict verdict,
-                     const char *observed)
+/* Returns whether the call records could be judged. */
+static bool remember(struct pieces *p, struct trimmed *t)
 {
-    char stamp[TRIMMED_STAMP_LEN];
-    struct check_result *f = t->findings;
-    while (f < t->findings + t->findings_n && strcmp(f->id, r->id) != 0) {
-        f++;
-    }
+    char stamp[TRIMMED_STAMP_LEN], where[TRIMMED_STAMP_LEN + 32];
+    bool sure = true;
+    snprintf(where, sizeof where, "before the trim at %s", trimmed_stamp(t->cut_wall_us, stamp));
 
-    if (f == t->findings + CHECK_FINDINGS_MAX) {
-        return; /* only a file that was edited has so many */
+    for (struct check_result *r = p->results; r < p->results + p->results_n; r++) {
+        const char *doubt = doubt_of(p, r);
+        if (doubt != NULL) {
+            sure = false;
+            r->blind = true;
+            check_report(r, VERDICT_INCONCLUSIVE, "%s", doubt);
+        }
+        findings_add(t->findings, &t->findings_n, r, where);
     }
-    if (f == t->findings + t->findings_n) {
-        t->findings_n++;
-    } else if (f->verdict == VERDICT_FAIL || verdict != VERDICT_FAIL) {
-        return;
-    }
-
-    *f = *r;
-    check_report(f, verdict, "before the trim at %s: %.400s", trimmed_stamp(t->cut_wall_us, stamp),
-                 observed);
+    return sure;
 }
 
 enum err trimmed_findings_add(struct runfile *r, const struct topology *topology,
                               struct trimmed *next, bool *ret_sure)
 {
-    struct load run;
-    enum verdict verdict = VERDICT_INCONCLUSIVE;
-    TRY(load_run(r, topology, &run));
+    struct pieces *p = NULL;
+    TRY(pieces_new(r, topology, PIECE_PLAN_USUAL, HISTORY_FOREVER, &p));
 
-    struct history *h = &run.history;
-    struct check_result *results = memory_new(CHECK_RESULTS_MAX, sizeof *results);
-    h->findings_n = 0; /* `next` has them already */
-
-    struct ledger ledger;
-    ledger_make(h, &ledger);
-    h->ledger = &ledger;
-    const size_t n = check_run(h, NULL, 0, results, &verdict);
-
-    *ret_sure = true;
-    for (const struct check_result *one = results; one < results + n; one++) {
-        const char *doubt = doubt_of(h, one);
-        if (doubt != NULL) {
-            *ret_sure = false;
-            remember(next, one, VERDICT_INCONCLUSIVE, doubt);
-        } else if (one->verdict == VERDICT_FAIL || strcmp(one->id, CHECK_RECORD) == 0) {
-            remember(next, one, one->verdict, one->observed);
-        }
+    enum err err = ERR_OK;
+    while (err == ERR_OK && pieces_remain(p)) {
+        err = pieces_judge(p);
+    }
+    if (err == ERR_OK) {
+        *ret_sure = remember(p, next);
     }
 
-    free(results);
-    ledger_free(&ledger);
-    load_free(&run);
-    return ERR_OK;
+    pieces_free(&p);
+    return err;
 }

@@ -193,7 +193,7 @@ static void judge_hour(struct week *w, const struct history *h)
         err = load_hour(w, h, part);
     }
     if (err == ERR_OK) {
-        err = judged_make(part, w->topology, NULL, &j);
+        err = judged_make_by(part, w->topology, NULL, PIECE_PLAN_WHOLE, &j);
     }
     REQUIRE(err == ERR_OK, "the hour cannot be judged: %s", err_text(err));
 

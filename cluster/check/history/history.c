@@ -55,25 +55,44 @@ bool history_is_trimmed(const struct history *h, int64_t at)
     return h->part.cut_us != 0 && at < h->part.cut_us;
 }
 
-bool history_covers_call(const struct history *h, struct call_id call, int64_t at)
+const struct history *history_ending(const struct history *h)
 {
-    if (h->part.cut_us == 0 || !call_id_some(call)) {
-        return history_covers(h, at);
+    return h->part.outline != NULL ? h->part.outline : h;
+}
+
+/* The time of the call's first event, if the history is only a part; else HISTORY_FOREVER. */
+static int64_t call_began_us(const struct history *h, struct call_id call)
+{
+    if (h->part.cut_us == 0 && h->part.next_cut_us == 0) {
+        return HISTORY_FOREVER;
     }
 
     const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
-    for (uint32_t i = 0; i < row.n && history_is_trimmed(h, h->events[row.at[i]].at.us); i++) {
+    for (uint32_t i = 0; i < row.n; i++) {
         if (call_id_eq(h->events[row.at[i]].call, call)) {
-            return false;
+            return h->events[row.at[i]].at.us;
         }
     }
-    return history_covers(h, at);
+    return HISTORY_FOREVER;
+}
+
+static bool covers_since(const struct history *h, int64_t began_us, int64_t at)
+{
+    if (history_is_trimmed(h, began_us)) {
+        return false;
+    }
+    return history_covers(h, at) || (began_us < h->part.next_cut_us && at >= h->part.until_us);
+}
+
+bool history_covers_call(const struct history *h, struct call_id call, int64_t at)
+{
+    return covers_since(h, call_began_us(h, call), at);
 }
 
 bool history_covers_leg(const struct history *h, const struct history_leg *leg)
 {
-    return history_covers_call(h, leg->call, leg->begin_us) &&
-           history_covers_call(h, leg->moved_from, leg->begin_us);
+    const int64_t began_us = min(call_began_us(h, leg->call), call_began_us(h, leg->moved_from));
+    return covers_since(h, began_us, leg->begin_us);
 }
 
 bool history_is_srst_call(const struct history *h, struct call_id call)
@@ -209,7 +228,7 @@ static int64_t last_meddling_us(const struct history *h)
     return last;
 }
 
-int64_t history_calm_since(const struct history *h)
+static int64_t last_fault_us(const struct history *h)
 {
     int64_t last = last_meddling_us(h);
     for (uint32_t i = 0; i < h->outages_n; i++) {
@@ -222,6 +241,14 @@ int64_t history_calm_since(const struct history *h)
     }
 
     return max(last, standstill_last_us(h));
+}
+
+int64_t history_calm_since(const struct history *h)
+{
+    if (h->part.outline != NULL && last_fault_us(h->part.outline) > h->end_us) {
+        return h->end_us;
+    }
+    return last_fault_us(h);
 }
 
 bool history_up(const struct history *h, struct proc_id proc, enum service service, int64_t at)

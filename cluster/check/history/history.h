@@ -164,6 +164,9 @@ struct history_part {
     int64_t cut_us; /* of the events before it, only those that give the state are left */
     int64_t from_us, until_us; /* what happened in between is judged; until_us 0: up to the end */
     int64_t began_us;          /* the start of the whole run, if it was cut */
+    int64_t next_cut_us; /* of the next part, which cannot judge a call that began before it */
+    /* The faults and the end of the whole run, if that is known to go on after this history. */
+    const struct history *outline;
 };
 
 struct check_result;
@@ -229,13 +232,15 @@ void history_free(struct history *h);
 
 /* Whether what happened at `at` is judged with this history, and not with another part. */
 bool history_covers(const struct history *h, int64_t at);
-/* The same for a moment of a call. A call that was up at the cut is never covered. */
+/* The same for a moment of a call. A call that was up at a cut belongs to the part before. */
 bool history_covers_call(const struct history *h, struct call_id call, int64_t at);
 bool history_covers_leg(const struct history *h, const struct history_leg *leg);
 /* How far the process's times may be off at `at`, with the drift since they were measured. */
 int64_t history_clock_error_us(const struct history *h, struct proc_id proc, int64_t at);
 /* The largest such error of any event; 0 on one machine. */
 int64_t history_clock_margin_us(const struct history *h);
+/* The history that shows how the run ended: its outline, or else `h` itself. */
+const struct history *history_ending(const struct history *h);
 /* Whether `at` is so early that most of its events are gone. */
 bool history_is_trimmed(const struct history *h, int64_t at);
 /* Whether an SRST router made the call. No CallManager, PG or CTI client knows of such a call. */
@@ -249,7 +254,7 @@ uint32_t history_fault_index(const struct history *h);
 const struct history_outage *history_fault(const struct history *h);
 /* When the last fault began or ended; begin_us if there was none. A long standstill of the machine
  * counts as a fault, and so do a changed Raft message, a forced timeout and an ordered
- * registration. */
+ * registration. If a later part is known to have one, this is end_us. */
 int64_t history_calm_since(const struct history *h);
 /* Whether the process (and the service, unless NONE) was up at `at`. */
 bool history_up(const struct history *h, struct proc_id proc, enum service service, int64_t at);

@@ -233,8 +233,11 @@ struct history *standstill_cut(const struct history *h)
     cut->rehearsed_us = moved(h, h->rehearsed_us);
     cut->asked_us = moved(h, h->asked_us);
     cut->delivered_us = moved(h, h->delivered_us);
-    cut->part = (struct history_part){moved(h, h->part.cut_us), moved(h, h->part.from_us),
-                                      moved(h, h->part.until_us), moved(h, h->part.began_us)};
+    cut->part.cut_us = moved(h, h->part.cut_us);
+    cut->part.from_us = moved(h, h->part.from_us);
+    cut->part.until_us = moved(h, h->part.until_us);
+    cut->part.began_us = moved(h, h->part.began_us);
+    cut->part.next_cut_us = moved(h, h->part.next_cut_us);
     for (uint32_t v = 1; v <= PROCS_MAX; v++) {
         move_margin(h, &cut->margins[v]);
     }

@@ -26,6 +26,7 @@ struct check_result {
     struct cases cases;
     char same_as[CHECK_ID_LEN]; /* the invariant that gave this result; "": none */
     bool must;                  /* if this result is inconclusive, so is the run */
+    bool blind;                 /* inconclusive for lack of evidence, and not for lack of cases */
     bool decides;               /* this result decided the run's verdict */
     /* The limits that the promise sets; 0: the judge's default. */
     int64_t at_most_us;

@@ -277,6 +277,11 @@ struct check_gaps check_call_gaps(const struct history *h)
             continue;
         }
 
+        if (leg->open && h->part.until_us != 0) {
+            cases_excuse(&t.cases, 1, "the talk outlasted the part of the run in which it began");
+            continue;
+        }
+
         t.judged++;
         const char *excuse = excuse_of(h, leg);
         if (excuse != NULL) {
@@ -308,6 +313,7 @@ void check_call_1(const struct history *h, struct check_result *ret)
     const struct check_gaps t = check_call_gaps(h);
     ret->cases = t.cases;
     if (t.bad == 0 && fleet_failed(h, h->rehearsed_us, h->end_us, false)) {
+        ret->blind = true;
         check_report(ret, VERDICT_INCONCLUSIVE, FLEET_FAILED);
         return;
     }
@@ -322,6 +328,7 @@ void check_call_1(const struct history *h, struct check_result *ret)
     }
 
     if (without_room > 0) {
+        ret->blind = true;
         check_report(
             ret, VERDICT_INCONCLUSIVE,
             "the fleet had no room for the media of %llu parties; move some to a second fleet",
@@ -329,6 +336,7 @@ void check_call_1(const struct history *h, struct check_result *ret)
         return;
     }
     if (t.bad > 0 && dropped > 0) {
+        ret->blind = true;
         check_report(ret, VERDICT_INCONCLUSIVE,
                      "%llu of %llu talks had a gap, but the fleet's kernel dropped %llu datagrams; "
                      "raise net.core.rmem_max, or make fewer calls",

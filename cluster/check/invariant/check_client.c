@@ -371,6 +371,7 @@ static void report(const struct judge *j, struct check_result *ret)
 void check_client_1(const struct history *h, struct check_result *ret)
 {
     if (h->gaps > 0) {
+        ret->blind = true;
         check_report(ret, VERDICT_INCONCLUSIVE,
                      "events are missing, so what the clients heard is not known");
         return;

@@ -156,6 +156,7 @@ void check_mds_1(const struct history *h, struct check_result *ret)
     if (sides < 2) {
         check_report(ret, VERDICT_DOES_NOT_APPLY, "the site has no duplexed controller");
     } else if (tally.bad > 0 && h->gaps > 0) {
+        ret->blind = true;
         check_report(ret, VERDICT_INCONCLUSIVE,
                      "events are missing, so a side's paths are unknown");
     } else if (tally.bad > 0) {

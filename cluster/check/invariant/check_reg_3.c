@@ -186,6 +186,7 @@ static void report(const struct history *h, const struct operations *l, const st
         check_report(ret, VERDICT_INCONCLUSIVE, "there were no linearizable lookups: %s",
                      why_no_lookups(h->topology));
     } else if (f->beyond > 0) {
+        ret->blind = true;
         check_report(
             ret, VERDICT_INCONCLUSIVE,
             "too many requests went unanswered to judge %llu of %llu devices that were looked up",
@@ -210,6 +211,8 @@ void check_reg_3(const struct history *h, struct check_result *ret)
 
     judge_devices(h, &l, search, ops, &f);
     ret->cases = f.cases;
+    cases_excuse(&ret->cases, l.cut_off,
+                 "a request of the device was unanswered where the run was cut");
     report(h, &l, &f, ret);
 
     linear_free(&search);

@@ -123,6 +123,7 @@ void check_srst_1(const struct history *h, struct check_result *ret)
 
     ret->cases.judged = w->judged;
     if (w->bad > 0 && h->gaps > 0) {
+        ret->blind = true;
         check_report(ret, VERDICT_INCONCLUSIVE, "events are missing, so a phone's way is unknown");
     } else if (w->bad > 0) {
         check_report(ret, VERDICT_FAIL, "%llu violations; for example, phone %s %s",

@@ -17,6 +17,7 @@ void check_tcd_1(const struct history *h, struct check_result *ret)
     }
     if (!l->conclusive) {
         cases_excuse(&ret->cases, l->cases.judged + cases_excused(&l->cases), l->why_not);
+        ret->blind = l->blind;
         check_report(ret, VERDICT_INCONCLUSIVE, "%s", l->why_not);
         return;
     }
@@ -163,10 +164,13 @@ void check_tcd_3(const struct history *h, struct check_result *ret)
     compare_all(h, order, &c);
     free(order);
 
-    for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
+    /* The end of a trimmed part is not that of the run, and matters only if a record differs. */
+    const bool must_meet = history_ending(h)->part.until_us == 0 || c.alike < c.keys;
+    for (uint16_t v = 1; v <= h->topology->procs_n && must_meet; v++) {
         if (history_kind(h, (struct proc_id){v}) == PROC_ICM &&
-            !complete_at_end(h, (struct proc_id){v})) {
+            !complete_at_end(history_ending(h), (struct proc_id){v})) {
             cases_excuse(&ret->cases, c.keys, "the loggers had not met again at the end");
+            ret->blind = c.keys > 0;
             check_report(ret, VERDICT_INCONCLUSIVE, "%s had not met the other logger at the end",
                          topology_name(h->topology, (struct proc_id){v}));
             return;

@@ -287,6 +287,8 @@ static void drop_unexplainable(const struct history *h, struct operations *l)
             const bool too_early = lookup && !whole && o->op.call <= since_us;
             if (!began_before && !too_early) {
                 l->all[n++] = *o;
+            } else if (lookup) {
+                l->cut_off += history_covers(h, h->events[o->at].at.us);
             }
         }
     }

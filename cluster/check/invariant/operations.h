@@ -21,6 +21,7 @@ struct operations {
     size_t n;
     struct question *questions;
     size_t questions_n;
+    uint64_t cut_off; /* lookups of this part that are left out, because of the cut before it */
     uint64_t through[PROCS_MAX + 1]; /* lookups through each node */
 };
 

@@ -122,23 +122,29 @@ static struct record *sorted_rows(const struct history *h, size_t n)
 
 /* Append the side's records that should have a row and have none. */
 static size_t add_missing(const struct history *h, struct proc_id side, const struct record *rows,
-                          size_t rows_n, struct record *missing)
+                          size_t rows_n, struct record *missing, size_t *awaited)
 {
     const uint32_t pair = topology_proc_of(h->topology, side)->pair;
     const struct key_index_row events = history_events(h, EVENT_TCD_WRITTEN, side);
-    const int64_t due_us = due_until(h, side);
+    const int64_t due_us = due_until(history_ending(h), side);
     size_t n = 0;
 
     for (uint32_t i = 0; i < events.n; i++) {
         const struct event *e = &h->events[events.at[i]];
-        if (e->kind != EVENT_TCD_WRITTEN || !proc_id_eq(e->proc, side) || e->at.us > due_us ||
+        if (e->kind != EVENT_TCD_WRITTEN || !proc_id_eq(e->proc, side) ||
             !history_covers(h, e->at.us)) {
             continue;
         }
 
         const struct record record = {.pair = pair, .key = event_tcd_written_key(e), .event = e};
-        if (bsearch(&record, rows, rows_n, sizeof rows[0], by_key) == NULL &&
-            !ended_before_commit(h, e) && !was_stored_before_cut(h, e)) {
+        if (bsearch(&record, rows, rows_n, sizeof rows[0], by_key) != NULL ||
+            ended_before_commit(h, e) || was_stored_before_cut(h, e)) {
+            continue;
+        }
+
+        if (e->at.us > due_us) {
+            (*awaited)++;
+        } else {
             missing[n++] = record;
         }
     }
@@ -221,16 +227,18 @@ void custody_find(const struct history *h, struct custody *ret_custody)
     struct record *rows = sorted_rows(h, rows_n);
     struct record *missing = memory_new(written_n + 1, sizeof missing[0]);
     size_t missing_n = 0;
+    size_t awaited = 0;
 
     for (struct proc_id side = {1}; side.v <= h->topology->procs_n; side.v++) {
         if (history_kind(h, side) == PROC_PG) {
-            missing_n += add_missing(h, side, rows, rows_n, missing + missing_n);
+            missing_n += add_missing(h, side, rows, rows_n, missing + missing_n, &awaited);
         }
     }
 
     /* Both sides of a pair may have written the same record. */
     qsort(missing, missing_n, sizeof missing[0], by_key_and_time);
-    *ret_custody = (struct custody){.lost = memory_new(missing_n + 1, sizeof ret_custody->lost[0])};
+    *ret_custody = (struct custody){.lost = memory_new(missing_n + 1, sizeof ret_custody->lost[0]),
+                                    .awaited = awaited};
     for (size_t i = 0; i < missing_n; i++) {
         if (i == 0 || by_key(&missing[i - 1], &missing[i]) != 0) {
             ret_custody->lost[ret_custody->lost_n++] = missing[i].event;

@@ -378,6 +378,19 @@ static bool is_covered(const struct history *h, const struct ledger_entry *entry
            !history_is_trimmed(h, row->at_us - lasted_us - expect_detection_us(h));
 }
 
+/* Whether this part has a record of a call that was up at its cut. The part before may have ended
+ * too early to see it. */
+static bool has_late_row(const struct history *h, const struct ledger_entry *entry)
+{
+    for (uint32_t i = 0; i < entry->rows_n; i++) {
+        const struct history_row *row = &h->rows[entry->rows[i]];
+        if (history_covers(h, row->at_us) && !history_covers_call(h, row->call, row->at_us)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* What the events show about the records, apart from the fleet's log. */
 struct evidence {
     struct stored stored;
@@ -430,7 +443,8 @@ static const char *judge_leg(const struct history *h, struct ledger_entry *entry
     const bool bad = entry->found >= LEDGER_LOST && entry->found != LEDGER_LEFT_OUT;
     if (leg->open || (bad && too_recent(h, entry))) {
         entry->found = LEDGER_LEFT_OUT;
-        return NOT_DUE;
+        return h->part.until_us != 0 ? "the leg outlasted the part of the run in which it began"
+                                     : NOT_DUE;
     }
     if (entry->predicted == LEDGER_LEFT_OUT) {
         entry->found = LEDGER_LEFT_OUT;
@@ -457,15 +471,16 @@ static void judge(const struct history *h, const struct evidence *e, struct ledg
                   struct ledger_entry *entry)
 {
     const char *excuse = NULL;
-    if (entry->lost == NULL && !is_covered(h, entry)) {
+    const enum ledger_class proven = entry->lost != NULL ? LEDGER_LOST : proven_class(h, e, entry);
+    if (entry->lost == NULL && !is_covered(h, entry) &&
+        (proven == LEDGER_OK || !has_late_row(h, entry))) {
         entry->found = LEDGER_LEFT_OUT;
-        l->by_class[LEDGER_LEFT_OUT]++;
         return;
     }
 
-    const enum ledger_class proven = entry->lost != NULL ? LEDGER_LOST : proven_class(h, e, entry);
     if (proven != LEDGER_OK) {
         entry->found = proven;
+        l->proven++;
     } else if (entry->leg != UINT32_MAX) {
         excuse = judge_leg(h, entry);
     } else {
@@ -490,6 +505,7 @@ static void judge_all(const struct history *h, struct ledger *l)
     struct evidence e = {.repeats = twins_find(h)};
     stored_find(h, &e.stored);
     custody_find(h, &e.custody);
+    l->awaited = e.custody.awaited;
     tracked_find(h, &e.tracked);
 
     /* Each row, and each missing record, may need an entry of its own. */
@@ -531,17 +547,28 @@ static const char *why_inconclusive(const struct history *h)
     if (!h->rows_known) {
         return "the record database was not read";
     }
-    if (h->legs_n == 0) {
-        return "the fleet logged no leg";
-    }
     return NULL;
+}
+
+static void conclude(const struct history *h, struct ledger *l)
+{
+    const uint64_t *n = l->by_class;
+    l->why_not = why_inconclusive(h);
+    if (l->uncounted > 0 && n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED] == 0) {
+        l->why_not = "a call was cut more often than its records can be counted";
+    }
+
+    l->blind = l->why_not != NULL;
+    if (!l->blind && !l->has_legs) {
+        l->why_not = "the fleet logged no leg";
+    }
+    l->conclusive = l->why_not == NULL;
 }
 
 void ledger_make(const struct history *h, struct ledger *ret_ledger)
 {
     struct ledger *l = ret_ledger;
-    *l = (struct ledger){.why_not = why_inconclusive(h)};
-    l->conclusive = l->why_not == NULL;
+    *l = (struct ledger){.has_legs = h->legs_n > 0};
 
     l->entries = memory_new(2 * h->legs_n + 1, sizeof l->entries[0]);
     for (size_t i = 0; i < h->legs_n; i++) {
@@ -550,12 +577,22 @@ void ledger_make(const struct history *h, struct ledger *ret_ledger)
     if (h->rows_known) {
         judge_all(h, l);
     }
+    conclude(h, l);
+}
 
-    const uint64_t *n = l->by_class;
-    if (l->uncounted > 0 && n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED] == 0) {
-        l->conclusive = false;
-        l->why_not = "a call was cut more often than its records can be counted";
+void ledger_add(const struct history *outline, struct ledger *sum, const struct ledger *part)
+{
+    sum->calls += part->calls;
+    for (size_t c = 0; c < LEDGER_CLASSES; c++) {
+        sum->by_class[c] += part->by_class[c];
     }
+    sum->uncounted += part->uncounted;
+    sum->awaited += part->awaited;
+    sum->proven += part->proven;
+    sum->has_legs = sum->has_legs || part->has_legs;
+    cases_add(&sum->cases, &part->cases);
+
+    conclude(outline, sum);
 }
 
 void ledger_free(struct ledger *ledger)

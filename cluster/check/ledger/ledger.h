@@ -61,8 +61,11 @@ struct ledger {
     uint64_t calls; /* judged legs */
     uint64_t by_class[LEDGER_CLASSES];
     uint64_t uncounted; /* legs with too many truncated records to judge (EXPECT_PARTIALS_MAX) */
+    uint64_t awaited;   /* as in struct custody */
+    uint64_t proven;    /* wrong entries that the events prove, so that no delay explains them */
     struct cases cases;
-    bool conclusive;
+    bool has_legs, conclusive;
+    bool blind;          /* as in struct check_result */
     const char *why_not; /* NULL if conclusive */
     struct ledger_entry *entries;
     size_t entries_n;
@@ -79,6 +82,8 @@ const char *ledger_entry_number(const struct history *h, const struct ledger_ent
 /* Free with ledger_free. check_run makes one ledger and
  * passes it to the judges as h->ledger. */
 void ledger_make(const struct history *h, struct ledger *ret_ledger);
+/* Add the counts of a part of a run, but not its entries. `outline` has the faults of all parts. */
+void ledger_add(const struct history *outline, struct ledger *sum, const struct ledger *part);
 void ledger_free(struct ledger *ledger);
 
 #endif

@@ -64,7 +64,9 @@ static void open_run(const char *word_or_null, struct opened *ret)
 
 static int print_history(const struct options *o)
 {
-    static struct opened run;
+    static struct topology topology;
+    static struct load run;
+    char folder[WORKDIR_PATH_MAX];
     if (o->json || junit != NULL) {
         return outcome_error(
             OUTCOME_USAGE, "rehome check latest --export-history >history.edn",
@@ -72,8 +74,9 @@ static int print_history(const struct options *o)
     }
 
     json_decref(judge_running(o)); /* this makes a running cluster the latest run */
-    open_run(o->args[0], &run);
-    jepsen_write(stdout, &run.judged.run.history);
+    outcome_need(recorded_run_folder(o->args[0], folder, sizeof folder));
+    outcome_need(judge_load(folder, &topology, &run));
+    jepsen_write(stdout, &run.history);
     return OUTCOME_DONE;
 }
 

@@ -279,6 +279,24 @@ int judge_open(const char *run_folder, struct topology *ret_topology, struct jud
     return OUTCOME_DONE;
 }
 
+int judge_load(const char *run_folder, struct topology *ret_topology, struct load *ret)
+{
+    char path[WORKDIR_PATH_MAX];
+    struct runfile *file = NULL;
+    TRY(load_topology(run_folder, ret_topology));
+
+    snprintf(path, sizeof path, "%s/" RUNFILE_NAME, run_folder);
+    enum err err = runfile_open_read_only(path, &file);
+    if (err == ERR_OK) {
+        err = load_run(file, ret_topology, ret);
+    }
+    runfile_free(&file);
+    if (err != ERR_OK) {
+        return bad_run(run_folder, "it cannot be read", err);
+    }
+    return OUTCOME_DONE;
+}
+
 int judge_again(const char *run_folder, const char *out_or_null, json_t **ret_verdict)
 {
     static struct topology topology;

@@ -22,8 +22,9 @@
 #include <unistd.h>
 
 #define LOCK_FILE "trim.lock"
-/* A step judges about twice as many bytes in memory. */
-#define STEP_BYTES_MAX (120 * BUDGET_MB)
+/* A step reads as many bytes again after the cut. It keeps them in memory, in about half the room,
+ * because the disk may be full. */
+#define STEP_BYTES_MAX (50 * BUDGET_MB)
 
 /* One step of a trim. */
 struct step {
@@ -180,6 +181,9 @@ static enum err read_to_cut(struct step *s, int64_t latest_us)
     json_decref(t->offsets);
     t->offsets = trim_reader_offsets(s->reader);
     t->carried_n = carried_choose(t->carried, t->carried_n);
+    s->capacity = t->carried_n + 1;
+    t->carried = memory_more(t->carried, s->capacity, sizeof *t->carried);
+
     t->cut_us = cut_us;
     t->cut_wall_us = cut_us + loop_wall_offset_us();
     t->judged_us = cut_us + trimmed_findings_margin_us(&s->c->topology);
@@ -208,13 +212,15 @@ static enum err judge_part(struct step *s, int64_t latest_us, bool records, bool
 {
     char recent[TRIMMED_SQL_LEN];
     const int64_t from_us = max(s->t->cut_us, s->t->began_us);
-    (void)trimmed_records(s->t->cut_us != 0 ? s->t : NULL, recent);
+    const struct trimmed before = *s->t;
 
     TRY(runfile_open(":memory:", &s->c->topology, &s->part));
     TRY(trimmed_keep(s->part, s->t));
     TRY(read_to_cut(s, latest_us));
     TRY(read_ahead(s, from_us));
 
+    (void)trimmed_records_until(before.cut_us != 0 ? &before : NULL,
+                                s->until_us + loop_wall_offset_us(), recent);
     if (records && runfile_records_where(s->part, s->c->folder, recent) != ERR_OK) {
         TRY(runfile_meta_set(s->part, RUNFILE_META_LOGGERS, "0"));
     }
@@ -303,7 +309,9 @@ static void tell(const struct trimmed *t)
     outcome_progress("judged and trimmed the events before %s",
                      trimmed_stamp(t->cut_wall_us, stamp));
     for (const struct check_result *f = t->findings; f < t->findings + t->findings_n; f++) {
-        outcome_progress("  %s  %s  %s", check_verdict_text(f->verdict), f->id, f->observed);
+        if (f->verdict != VERDICT_PASS) {
+            outcome_progress("  %s  %s  %s", check_verdict_text(f->verdict), f->id, f->observed);
+        }
     }
 }
 

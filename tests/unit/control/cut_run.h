@@ -1,0 +1,16 @@
+/* cut_run: judges a history as its run file would be judged, in pieces or after trims. */
+#ifndef TESTS_UNIT_CONTROL_CUT_RUN_H
+#define TESTS_UNIT_CONTROL_CUT_RUN_H
+
+#include "cluster/recording/judged.h"
+
+/* A run file in memory with the whole of a prepared history. */
+struct runfile *cut_run_file(const struct history *h);
+/* The latest moment at which the history can be trimmed. */
+int64_t cut_run_last_us(const struct history *h);
+/* Trim at each of these rising moments, with the least look-ahead, and judge what is left. Returns
+ * the most events that a trim carried. */
+size_t cut_run_trimmed(const struct history *h, const int64_t *cuts_us, size_t cuts_n,
+                       struct judged *ret);
+
+#endif
