@@ -40,18 +40,21 @@ static bool fleet_failed(const struct history *h, int64_t from, int64_t until, b
 
 /* For how long the leg can have counted the silence of a party that left at `left_us`. A gap ends
  * when the leg gets media from elsewhere, or when it gives its media up as lost. */
-static int64_t listened_after(const struct history *h, const struct history_leg *leg, int64_t left_us)
+static int64_t listened_after(const struct history *h, const struct history_leg *leg,
+                              int64_t left_us)
 {
     const struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
     const int64_t beyond_us = leg->gap_us - h->topology->timers.media_lost_after.us;
-    if (beyond_us >= 0 && beyond_us <= check_call_pause_max(h) + standstill_us(h, left_us, leg->end_us)) {
+    if (beyond_us >= 0 &&
+        beyond_us <= check_call_pause_max(h) + standstill_us(h, left_us, leg->end_us)) {
         return leg->end_us - left_us;
     }
 
     int64_t until = left_us;
     for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us < leg->end_us; i++) {
         const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_MEDIA_BEGIN && call_id_eq(e->call, leg->call) && device_id_eq(e->device, leg->device)) {
+        if (e->kind == EVENT_MEDIA_BEGIN && call_id_eq(e->call, leg->call) &&
+            device_id_eq(e->device, leg->device)) {
             until = e->at.us;
         }
     }
