@@ -322,7 +322,8 @@ bool history_had_leg(const struct history *h, struct device_id device, int64_t f
 /* The first member of the device's group with a living CallManager at `at`, or none. */
 struct proc_id history_first_living(const struct history *h, uint32_t group, int64_t at);
 
-/* Whether the outage is one of `proc`. A fault of the network that names no process is one of all. */
+/* Whether the outage is one of `proc`. A fault of the network that names no process is one of
+ * all. */
 bool history_is_about(const struct history_outage *outage, struct proc_id proc);
 /* Whether the process keeps its state through the outage: it was stopped or disconnected, but did
  * not end. */

@@ -57,7 +57,8 @@ static struct history_outage *add(struct finder *f, int64_t from)
     return &h->outages[at];
 }
 
-/* The processes in the other part of the event's fault. The events of one fault follow each other. */
+/* The processes in the other part of the event's fault. The events of one fault follow each
+ * other. */
 static uint64_t other_part(const struct history *h, const struct event *fault)
 {
     const struct key_index_row row = history_events(h, EVENT_FAULT, fault->proc);

@@ -10,7 +10,8 @@
 /* Fill h->outages. */
 void outages_find(struct history *h);
 
-/* Whether the process may have lost events of from..until, because it died before they were on disk. */
+/* Whether the process may have lost events of from..until, because it died before they were on
+ * disk. */
 bool outages_unlogged(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
 
 #endif

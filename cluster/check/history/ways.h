@@ -13,7 +13,8 @@ bool ways_hinders(const struct history *h, const struct history_outage *outage,
 /* Whether `proc` had such an outage within from..until. */
 bool ways_hindered(const struct history *h, struct proc_id proc, struct proc_id peer, int64_t from,
                    int64_t until);
-/* As history_healthy for a node, but a cut counts only if it parts the node from a node or a fleet. */
+/* As history_healthy for a node, but a cut counts only if it parts the node from a node or a
+ * fleet. */
 bool ways_node_sound(const struct history *h, struct proc_id node, int64_t from, int64_t until);
 
 /* The last event of a kind that `proc` logged about its link to `peer` before index `end`; or
@@ -21,8 +22,8 @@ bool ways_node_sound(const struct history *h, struct proc_id node, int64_t from,
 const struct event *ways_last(const struct history *h, enum event_kind kind, struct proc_id proc,
                               struct proc_id peer, enum link link, size_t end);
 
-/* Whether all from an agent's phone to a PG side worked throughout from..until, so that the side had
- * to hear of the phone's calls. `active` is the side's EVENT_PG_ACTIVE; NULL gives false. */
+/* Whether all from an agent's phone to a PG side worked throughout from..until, so that the side
+ * had to hear of the phone's calls. `active` is the side's EVENT_PG_ACTIVE; NULL gives false. */
 bool ways_watched(const struct history *h, const struct event *active, struct device_id phone,
                   int64_t from, int64_t until);
 

@@ -42,8 +42,8 @@ static bool was_listed(const struct history *h, struct device_id device, int64_t
 }
 
 /* Why the router could not know at `at` that the phone was lost since `lost`; NULL if it had to. A
- * late request of the phone can make the registry list it (docs/protocol/station.md). In an island a
- * node may still claim the phone, as one does that returns from a hang. */
+ * late request of the phone can make the registry list it (docs/protocol/station.md). In an island
+ * a node may still claim the phone, as one does that returns from a hang. */
 static const char *why_unknown(const struct history *h, struct device_id device, int64_t lost,
                                int64_t at)
 {
@@ -174,8 +174,8 @@ static void judge_route(const struct history *h, const struct event *e, struct t
     t->to_nobody += lost != HISTORY_FOREVER;
 }
 
-/* When the phone got the registration on which its agent logged in (`epoch`), if it has had that for
- * a while at `at`; else INT64_MIN. What happened before is no cause to end this login. */
+/* When the phone got the registration on which its agent logged in (`epoch`), if it has had that
+ * for a while at `at`; else INT64_MIN. What happened before is no cause to end this login. */
 static int64_t registered_us(const struct history *h, struct device_id phone, uint32_t epoch,
                              int64_t at)
 {

@@ -48,8 +48,9 @@ static void count(const struct history *h, const struct operation *o, enum linea
     }
 }
 
-/* Whether the lookup returned a row that no replica had applied by `at`, and that one applied later.
- * The leader logs no row that it has from a snapshot, and may die before its event is on disk. */
+/* Whether the lookup returned a row that no replica had applied by `at`, and that one applied
+ * later. The leader logs no row that it has from a snapshot, and may die before its event is on
+ * disk. */
 static bool is_from_the_future(const struct history *h, const struct operation *lookup, int64_t at)
 {
     const struct device_id device = {lookup->device};
@@ -72,8 +73,8 @@ static bool is_from_the_future(const struct history *h, const struct operation *
     return row != NULL && h->gaps == 0;
 }
 
-/* Whether a lookup contradicts what the replicas logged. What a replica has applied is committed, so
- * a later lookup must see it, even if no device was told, as when its node is declared dead. */
+/* Whether a lookup contradicts what the replicas logged. What a replica has applied is committed,
+ * so a later lookup must see it, even if no device was told, as when its node is declared dead. */
 static bool contradicts_replicas(const struct history *h, const struct operation *lookup)
 {
     const struct device_id device = {lookup->device};

@@ -107,8 +107,8 @@ static void judge_left(const struct history *h, struct check_sent *tally, const 
     }
 }
 
-/* The index of the event up to which the CTI Server surely had the leg. Before its side is active, a
- * leg can end without an event. */
+/* The index of the event up to which the CTI Server surely had the leg. Before its side is active,
+ * a leg can end without an event. */
 static size_t known_until(const struct history *h, const struct event *tracked)
 {
     const size_t first = index_of(h, tracked);

@@ -95,7 +95,8 @@ static bool add_states(const struct history *h, struct proc_id side, struct devi
     return false;
 }
 
-/* Up to when the side surely had all that its peer had, between the event of its copy and `until_us`. */
+/* Up to when the side surely had all that its peer had, between the event of its copy and
+ * `until_us`. */
 static int64_t followed_until(const struct history *h, const struct event *copied, int64_t until_us)
 {
     const struct proc_id side = copied->proc, peer = copied->peer;

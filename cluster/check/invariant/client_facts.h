@@ -37,8 +37,8 @@ size_t client_facts_last(const struct history *h, enum event_kind kind, struct p
 /* The states, as bits, in which the side had the agent within that time. */
 uint32_t client_facts_states(const struct history *h, struct client_facts_view view,
                              int64_t from_us, int64_t until_us);
-/* The same at the view's event, which the side itself logged. There are several only if the side took
- * the state from its peer at an unknown moment. */
+/* The same at the view's event, which the side itself logged. There are several only if the side
+ * took the state from its peer at an unknown moment. */
 uint32_t client_facts_states_at(const struct history *h, struct client_facts_view view);
 /* Whether all from the phone to the side worked, so that the side had to know the phone's calls. */
 bool client_facts_watched(const struct history *h, struct client_facts_view view, int64_t from,

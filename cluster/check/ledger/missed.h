@@ -1,14 +1,14 @@
 /* missed: legs that a PG side had to track, and did not.
  *
- * A side must track a leg at an agent's phone if it was active for a moment of that leg, with an open
- * way from the phone (ways.h). Faults elsewhere, or at other moments, are no excuse. */
+ * A side must track a leg at an agent's phone if it was active for a moment of that leg, with an
+ * open way from the phone (ways.h). Faults elsewhere, or at other moments, are no excuse. */
 #ifndef CLUSTER_CHECK_LEDGER_MISSED_H
 #define CLUSTER_CHECK_LEDGER_MISSED_H
 
 #include "cluster/check/history/history.h"
 
-/* Whether a side of the pair missed the leg. Sides of release 1.0 do not log what they track, so the
- * answer for them is no. */
+/* Whether a side of the pair missed the leg. Sides of release 1.0 do not log what they track, so
+ * the answer for them is no. */
 bool missed_by_pair(const struct history *h, const struct history_leg *leg, uint32_t pair);
 
 #endif

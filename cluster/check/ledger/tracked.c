@@ -149,7 +149,8 @@ static bool shows_leg(const struct event *e)
     return e->kind == EVENT_CALL_BEGIN || e->kind == EVENT_CALL_STATE;
 }
 
-/* When a fleet or a node last logged that the device had left the call; FOREVER if it may be in it. */
+/* When a fleet or a node last logged that the device had left the call; FOREVER if it may be in
+ * it. */
 static int64_t left_us(const struct history *h, struct device_id device, struct call_id first)
 {
     const struct history_leg *leg = history_leg(h, device, first, HISTORY_FOREVER);
