@@ -1,5 +1,16 @@
 rehome_library(sim FLOOR 5
     SOURCES
+        audit/audit.c
+        audit/audit_calls.c
+        audit/audit_fleet.c
+        audit/audit_icm.c
+        audit/audit_log.c
+        audit/audit_messages.c
+        audit/audit_pg.c
+        audit/audit_records.c
+        audit/audit_replica.c
+        audit/audit_rule.c
+        audit/audit_store.c
         sim_bug.c
         sim_bytes.c
         sim_clock.c
@@ -35,6 +46,7 @@ rehome_library(sim FLOOR 5
 rehome_test(sim_net USES sim)
 rehome_test(sim_wires USES sim)
 rehome_test(sim_phones USES sim TIMEOUT 120)
+rehome_test(audit USES sim TIMEOUT 120)
 rehome_test(sim_db USES sim)
 rehome_test(sim_world USES sim TIMEOUT 60)
 rehome_test(sim_raft USES sim replica TIMEOUT 1200

@@ -1,5 +1,6 @@
 #include "cluster/sim/sim_proc.h"
 
+#include "cluster/sim/audit/audit.h"
 #include "cluster/sim/sim_life.h"
 #include "cluster/sim/sim_message.h"
 #include "node/base/memory.h"
@@ -95,6 +96,7 @@ static void send_to(void *context, enum link link, struct proc_id peer, const st
         return;
     }
 
+    audit_sent(p->shared->audit, p->self, link == LINK_LOCAL ? p->self : peer, msg);
     if (link != LINK_OPERATOR) {
         turn_send(&p->turn, link, peer, msg);
     } else if (p->shared->answer != NULL) {
@@ -130,6 +132,7 @@ static uint64_t store_put(void *context, const struct msg *msg)
 {
     struct sim_proc *p = context;
     ASSERT(p->store != NULL); /* only PGs and controllers have a store */
+    audit_stored(p->shared->audit, p->self, msg);
     return sim_db_put(p->store, turn_author(&p->turn, msg), msg);
 }
 
@@ -644,8 +647,7 @@ void sim_proc_start(struct sim_proc *p)
 
     sim_net_start(p->shared->net, p->self);
     sim_wires_start(p->host);
-    struct event e = {.kind = EVENT_PROCESS_START, .value = p->self.v};
-    trace(p, &e);
+    trace(p, &(struct event){.kind = EVENT_PROCESS_START, .value = p->self.v});
 
     if (p->store != NULL) {
         p->turn.stored = sim_db_settle(p->store, trace, p);
@@ -694,8 +696,7 @@ void sim_proc_stop(struct sim_proc *p)
     ASSERT(p->alive);
     p->turn.now = now_of(p);
     sim_life_stop(p->life, p->turn.now);
-    struct event stop = {.kind = EVENT_PROCESS_STOP};
-    trace(p, &stop);
+    trace(p, &(struct event){.kind = EVENT_PROCESS_STOP});
 
     hub_turn(p->turn.hub, p->turn.now);
     sim_life_last(p->life, p->turn.now);
@@ -721,8 +722,7 @@ void sim_proc_pause(struct sim_proc *p, bool on)
     int64_t slept = true_now(p) - p->paused_at;
     p->turn.now = now_of(p);
     if (slept > LATE_US) {
-        struct event e = {.kind = EVENT_LOOP_LATE, .value = slept};
-        trace(p, &e);
+        trace(p, &(struct event){.kind = EVENT_LOOP_LATE, .value = slept});
     }
     if (p->kind == PROC_FLEET) {
         sim_media_slept(p->shared->media, p->self, slept);

@@ -28,6 +28,7 @@ struct sim_shared {
     struct sim_history history;
     struct rand_state rand;
     struct sim_raft_options raft;
+    struct audit *audit; /* may be NULL */
     void *context;
     /* Called with each answer (op_*) to an operator. May be NULL. */
     void (*answer)(void *context, struct proc_id from, const struct msg *msg);

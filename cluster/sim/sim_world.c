@@ -1,5 +1,6 @@
 #include "cluster/sim/sim_world.h"
 
+#include "cluster/sim/audit/audit.h"
 #include "cluster/sim/sim_era.h"
 #include "cluster/sim/sim_fault_ids.h"
 #include "cluster/sim/sim_members.h"
@@ -54,6 +55,7 @@ struct sim_world {
 static void on_traced(void *context, const struct event *e)
 {
     struct sim_world *w = context;
+    audit_traced(w->shared.audit, e);
     sim_members_traced(&w->members, e);
     if (e->kind == EVENT_RAFT_STATE) {
         if (e->value == RAFT_STATE_LEADER) {
@@ -182,6 +184,7 @@ struct sim_world *sim_world_new(const struct sim_world_config *config)
     g->traffic = on_traffic;
     sim_heap_init(&g->heap);
     sim_history_init(&g->history, config->keep);
+    g->audit = config->audited ? audit_new(g, w->procs) : NULL;
 
     g->net = sim_net_new(&(struct sim_net_config){.heap = &g->heap,
                                                   .seed = rand_next(&g->rand),
@@ -230,6 +233,7 @@ void sim_world_free(struct sim_world **world)
         sim_proc_free(&w->procs[v]);
     }
 
+    audit_free(&w->shared.audit);
     sim_era_deinit(&w->era);
     sim_phones_free(&w->phones);
     sim_wires_free(&w->shared.wires);
@@ -267,6 +271,11 @@ void sim_world_start(struct sim_world *w)
 
 void sim_world_run(struct sim_world *w, int64_t until_us)
 {
+    while (audit_deadline_us(w->shared.audit) < until_us) {
+        if (!sim_heap_run(&w->shared.heap, audit_deadline_us(w->shared.audit))) {
+            audit_look(w->shared.audit);
+        }
+    }
     while (sim_heap_run(&w->shared.heap, until_us)) {
     }
 }
@@ -341,6 +350,7 @@ static void trace_around(struct sim_world *w, enum event_kind kind, const struct
 {
     const uint32_t id = kind == EVENT_FAULT ? sim_fault_ids_open(&w->fault_ids, f)
                                             : sim_fault_ids_close(&w->fault_ids, f);
+    audit_faults(w->shared.audit, &w->fault_ids);
 
     for (uint16_t v = 1; v <= w->config.topology->procs_n; v++) {
         if (exists(w, v) && is_disturbed(w, f, v)) {
@@ -652,6 +662,7 @@ void sim_world_heal(struct sim_world *w, const struct sim_fault *f)
 
 void sim_world_change_member(struct sim_world *w, struct proc_id node, bool votes)
 {
+    audit_faults(w->shared.audit, &w->fault_ids);
     if (votes) {
         sim_members_add(&w->members, node);
     } else {
@@ -751,6 +762,11 @@ const struct sim_history *sim_world_recording(const struct sim_world *w)
 const struct sim_phones *sim_world_phones(const struct sim_world *w)
 {
     return w->phones;
+}
+
+struct audit *sim_world_audit(struct sim_world *w)
+{
+    return w->shared.audit;
 }
 
 struct sim_net *sim_world_net(struct sim_world *w)

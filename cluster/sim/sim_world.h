@@ -16,6 +16,7 @@ struct sim_world_config {
     bool keep;        /* store the history; else only its digest */
     bool true_clocks; /* no drift and no offsets */
     bool sip_vices;   /* some SIP phones misbehave */
+    bool audited;     /* make the check of audit/audit.h */
     uint32_t lookups; /* registration lookups a second, for REG-3; 0: none */
     struct duration delay_min, delay_max;
     struct sim_raft_options raft;
@@ -66,6 +67,8 @@ struct proc_id sim_world_leader(const struct sim_world *w);
 struct proc_id sim_world_active(const struct sim_world *w, uint32_t pair);
 const struct sim_history *sim_world_recording(const struct sim_world *w);
 const struct sim_phones *sim_world_phones(const struct sim_world *w);
+/* NULL unless the world is audited. */
+struct audit *sim_world_audit(struct sim_world *w);
 struct sim_net *sim_world_net(struct sim_world *w);
 /* How many faults of a kind really happened. */
 uint64_t sim_world_fired(const struct sim_world *w, enum fault_kind kind);

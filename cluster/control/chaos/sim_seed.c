@@ -70,6 +70,17 @@ void sim_seed_case_deinit(struct sim_seed_case *c)
     scenario_file_free(&c->drawn);
 }
 
+/* The audit's limits of time are made for drawn sites and supplied scenarios. Another site may be
+ * overloaded or miswired on purpose, and a lesson slows Raft down or tampers with it. */
+static bool is_audited(const struct sim_seed *s, const struct scenario *scenario)
+{
+    if (s->topology != NULL || scenario->actions_count > 0 || scenario->raft_trace) {
+        return false;
+    }
+    return scenario_has_site(scenario) ||
+           (s->scenario_word != NULL && strpbrk(s->scenario_word, "./") == NULL);
+}
+
 void sim_seed_play(const struct sim_seed *s, const struct scenario *scenario, uint64_t seed,
                    struct sim_outcome *ret)
 {
@@ -80,6 +91,7 @@ void sim_seed_play(const struct sim_seed *s, const struct scenario *scenario, ui
                                      .profile = s->profile,
                                      .seed = seed,
                                      .folder = s->report,
+                                     .audited = is_audited(s, scenario),
                                      .quiet = s->quiet || !s->alone || s->scenario == NULL};
     if (o.trigger == NULL) {
         o.trigger = &scenario->triggers[0];

@@ -7,6 +7,7 @@
 #include "cluster/control/terminal/tick.h"
 #include "cluster/control/verdict/judge.h"
 #include "cluster/control/verdict/sim_run.h"
+#include "cluster/sim/audit/audit.h"
 #include "cluster/sim/sim_world.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -318,6 +319,19 @@ static void add_phones(const struct scenario_sim *s, const struct history *h,
     }
 }
 
+static void add_audit(const struct scenario_sim *s, struct sim_outcome *ret)
+{
+    if (!s->options->audited || ret->results_n == CHECK_RESULTS_MAX) {
+        return;
+    }
+
+    struct check_result *r = &ret->results[ret->results_n++];
+    audit_judge(sim_world_audit(s->world), r);
+    if (r->verdict == VERDICT_FAIL) {
+        ret->verdict = VERDICT_FAIL;
+    }
+}
+
 static int keep(struct scenario_sim *s, const struct history *h, json_t **ret_verdict)
 {
     const struct scenario_sim_options *o = s->options;
@@ -393,6 +407,7 @@ int scenario_sim_judge(struct scenario_sim *s, struct sim_outcome *ret, json_t *
     }
     add_phones(s, &h, ret);
     add_steps(s, ret);
+    add_audit(s, ret);
 
     int code = OUTCOME_DONE;
     if (s->options->folder != NULL && (!s->options->failed_only || has_failed(ret))) {
@@ -480,6 +495,7 @@ int scenario_sim_open(const struct scenario_sim_options *options, struct scenari
         .topology = &s->cluster.topology,
         .seed = options->seed,
         .keep = true,
+        .audited = options->audited,
         .sip_vices = options->topology == NULL && scenario_has_site(options->scenario),
         .lookups = scenario_lookups(options->scenario),
         .delay_min = {DELAY_MIN},

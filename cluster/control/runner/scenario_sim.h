@@ -31,6 +31,7 @@ struct scenario_sim_options {
     const char *folder;   /* where the run is kept; NULL: nowhere */
     json_t *at_most;      /* bounds on the timings of a run that is kept; may be NULL */
     bool failed_only;     /* the run is kept only if it fails */
+    bool audited;         /* add the check STATE-SIM */
     bool quiet;
 };
 

@@ -1,0 +1,204 @@
+#include "cluster/sim/audit/audit.h"
+
+#include "cluster/sim/audit/audit_parts.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define LOOK_US            211000  /* no timer has this period, so the looks meet all its phases */
+#define LOOKS_IN_KEEPALIVE 41      /* at most: slow profiles have long runs */
+#define NOTICE_US          1500000 /* for an election, and for the registry to record a death */
+
+struct audit *audit_new(const struct sim_shared *shared, struct sim_proc *const *procs)
+{
+    struct audit *a = memory_new(1, sizeof *a);
+    a->shared = shared;
+    a->topology = shared->topology;
+    a->sim_procs = procs;
+    a->procs = memory_new(a->topology->procs_n + 1, sizeof *a->procs);
+    a->copy = memory_new(1, sizeof *a->copy);
+    a->rules.topology = a->topology;
+    a->rules.now_us = &shared->heap.now_us;
+    return a;
+}
+
+void audit_free(struct audit **audit)
+{
+    struct audit *a = *audit;
+    if (a == NULL) {
+        return;
+    }
+
+    free(a->records);
+    free(a->copy);
+    free(a->procs);
+    free(a);
+    *audit = NULL;
+}
+
+/* -- How calm the cluster is. -- */
+
+static void disturb(struct audit *a)
+{
+    a->changed_us = a->shared->heap.now_us;
+    a->broken_us = a->changed_us;
+    audit_rule_disturb(&a->rules);
+}
+
+static bool is_noticed_at_once(enum fault_kind kind)
+{
+    return kind == FAULT_CRASH || kind == FAULT_STOP || kind == FAULT_SERVICE_CRASH ||
+           kind == FAULT_SERVICE_STOP || kind == FAULT_CLOCK;
+}
+
+void audit_faults(struct audit *a, const struct sim_fault_ids *active)
+{
+    if (a == NULL) {
+        return;
+    }
+
+    const struct sim_fault *first = &active->active[0].fault;
+    const bool beheads = a->rules.calm >= AUDIT_HEALED && active->n == 1 &&
+                         first->kind == FAULT_CRASH && proc_id_eq(first->target, a->leader) &&
+                         a->procs[a->leader.v].parts.node->member.serving;
+    a->leaderless_us = beheads ? a->shared->heap.now_us : 0;
+
+    disturb(a);
+    if (a->silent) {
+        a->silent_us = a->changed_us;
+    }
+
+    a->changes++;
+    a->faulty = active->n > 0;
+    a->silent = false;
+    for (uint32_t i = 0; i < active->n; i++) {
+        a->silent = a->silent || !is_noticed_at_once(active->active[i].fault.kind);
+    }
+}
+
+static enum audit_calm calm_of(const struct audit *a, bool all_run)
+{
+    const struct topology_timers *t = &a->topology->timers;
+    const int64_t now_us = a->shared->heap.now_us;
+    const int64_t silence_us = t->phone_keepalive.us * (t->phone_misses + 1);
+
+    if (a->silent || (a->silent_us > 0 && now_us < a->silent_us + silence_us) ||
+        now_us < a->changed_us + NOTICE_US || !proc_id_some(a->leader)) {
+        return AUDIT_ROUGH;
+    }
+    if (a->faulty || !all_run) {
+        return AUDIT_CLEAR;
+    }
+    if (a->changes == 0) {
+        return now_us < a->changed_us + t->live_bound.us / 2 ? AUDIT_WHOLE : AUDIT_UNHURT;
+    }
+    return now_us < a->changed_us + t->live_bound.us ? AUDIT_WHOLE : AUDIT_HEALED;
+}
+
+/* -- A look. -- */
+
+int64_t audit_deadline_us(const struct audit *a)
+{
+    return a != NULL ? a->look_us : INT64_MAX;
+}
+
+/* Find the parts of each process, and the leader. Returns whether all processes run. */
+static bool gather(struct audit *a)
+{
+    bool all_run = true;
+    a->leader.v = 0;
+
+    for (uint16_t v = 1; v <= a->topology->procs_n; v++) {
+        struct sim_proc *sim = a->sim_procs[v];
+        struct audit_proc *p = &a->procs[v];
+        p->parts = (struct sim_life_parts){0};
+        if (sim == NULL || !sim_proc_alive(sim)) {
+            all_run = all_run && sim == NULL;
+            continue;
+        }
+
+        p->parts = sim_life_parts(sim_proc_life(sim));
+        p->now = sim_proc_clock_at(sim, a->shared->heap.now_us);
+        if (p->parts.node != NULL && p->parts.node->member.serving) {
+            a->leader.v = v;
+        }
+    }
+    return all_run;
+}
+
+void audit_look(struct audit *a)
+{
+    a->look_us += max(a->topology->timers.phone_keepalive.us / LOOKS_IN_KEEPALIVE, LOOK_US);
+    const bool all_run = gather(a);
+    if (a->rules.calm < AUDIT_WHOLE) {
+        a->broken_us = a->shared->heap.now_us;
+    }
+    audit_rule_look(&a->rules, calm_of(a, all_run));
+
+    for (struct proc_id id = {1}; id.v <= a->topology->procs_n; id.v++) {
+        const struct sim_life_parts *p = &a->procs[id.v].parts;
+        if (p->node != NULL) {
+            audit_replica_look(a, p->node);
+            audit_calls_look(a, &p->node->callmanager);
+        } else if (p->pg != NULL) {
+            audit_pg_look(a, &p->pg->pg);
+        } else if (p->icm != NULL) {
+            audit_icm_look(a, &p->icm->mds);
+        } else if (p->fleet != NULL) {
+            audit_fleet_look(a, p->fleet);
+        }
+        audit_store_look(a, id);
+        audit_log_look(a, id);
+    }
+}
+
+/* -- What the processes do. -- */
+
+void audit_traced(struct audit *a, const struct event *e)
+{
+    if (a == NULL) {
+        return;
+    }
+
+    if (e->kind == EVENT_PROCESS_START) {
+        memset(&a->procs[e->proc.v], 0, sizeof a->procs[0]);
+    }
+    if (e->kind == EVENT_PROCESS_START || e->kind == EVENT_PROCESS_STOP) {
+        disturb(a);
+    }
+
+    audit_log_traced(a, e);
+    audit_records_traced(a, e);
+}
+
+void audit_sent(struct audit *a, struct proc_id from, struct proc_id to, const struct msg *msg)
+{
+    if (a != NULL) {
+        audit_messages_sent(a, from, to, msg);
+    }
+}
+
+void audit_stored(struct audit *a, struct proc_id by, const struct msg *msg)
+{
+    if (a != NULL) {
+        audit_records_stored(a, by, msg);
+    }
+}
+
+void audit_judge(struct audit *a, struct check_result *ret)
+{
+    audit_records_judge(a);
+
+    const struct audit_rules *r = &a->rules;
+    *ret = (struct check_result){.id = AUDIT_CHECK,
+                                 .title = "The simulated processes agree, answer and leak nothing"};
+    if (r->broken[0] != '\0') {
+        check_report(ret, check_verdict(ret, r->judged - 1, 1), "%s", r->broken);
+    } else {
+        check_report(ret, check_verdict(ret, r->judged, 0),
+                     "no rule was broken in %" PRIu64 " looks", r->looks);
+    }
+}

@@ -1,0 +1,227 @@
+/* The audit of the events: they tell the true state of their process. Judges, figures and pages
+ * know nothing else, and a judge that misses its events may have nothing to object to. */
+#include "cluster/sim/audit/audit_parts.h"
+
+#include "node/replica/replica_members.h"
+#include "node/replica/replica_progress.h"
+#include "node/replica/replica_seam.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+static bool is_later(const struct audit_proc *p, enum event_kind kind, enum event_kind than)
+{
+    return p->last[kind].seq > p->last[than].seq;
+}
+
+static bool has_values(const struct event *e, uint64_t value, uint64_t value2)
+{
+    return (uint64_t)e->value == value && (uint64_t)e->value2 == value2;
+}
+
+static void look_at_raft_view(struct audit_case c, const struct audit_proc *p,
+                              const struct replica *r)
+{
+    const struct event *marks = &p->last[EVENT_RAFT_LOG];
+    const struct event *vote = &p->last[EVENT_RAFT_VOTED];
+    audit_rule_always(c,
+                      has_values(marks, replica_stored(r), replica_committed(r)) &&
+                          strtoull(marks->text, NULL, 10) == replica_applied(r),
+                      "the logged indexes are wrong");
+    audit_rule_always(
+        c, vote->peer.v == raft_voted_for(&r->raft) && (uint64_t)vote->value2 == replica_term(r),
+        "the logged vote is wrong");
+    audit_rule_soon(c, AUDIT_CLEAR, (uint64_t)p->last[EVENT_RAFT_ENTRY].value == replica_last(r),
+                    "the last entry is not logged");
+}
+
+static void look_at_followers(struct audit *a, struct audit_case c, const struct replica *r)
+{
+    const struct audit_proc *p = &a->procs[c.proc.v];
+    const struct members members = replica_members(r);
+    struct msg_op_follower all[MAX_op_follower];
+    const uint32_t n = replica_progress_list(r, all);
+    audit_rule_always(c, n + 1 == members_count(members.voters | members.standbys),
+                      "the leader does not list its followers");
+
+    for (const struct msg_op_follower *f = all; f < all + n; f++) {
+        audit_rule_soon(c, AUDIT_CLEAR,
+                        p->progress[f->node.v] == f->progress &&
+                            (!a->shared->raft.trace_logs || p->match[f->node.v] == f->match),
+                        "the logged progress of a follower is wrong");
+    }
+}
+
+/* A snapshot brings writes that this node does not log. */
+static void look_at_write(struct audit_case c, const struct audit_proc *p, const struct registry *r)
+{
+    char key[EVENT_TEXT_LEN];
+    memcpy(key, p->last[EVENT_CONFIG_WRITTEN].text, sizeof key);
+    char *value = strchr(key, '=');
+    if (value == NULL || is_later(p, EVENT_RAFT_SNAPSHOT, EVENT_CONFIG_WRITTEN)) {
+        return;
+    }
+
+    *value++ = '\0';
+    const char *found =
+        registry_forward(r, key) != NULL ? registry_forward(r, key) : registry_config(r, key);
+    audit_rule_always(c, strcmp(found != NULL ? found : "", value) == 0,
+                      "the last write cannot be read");
+}
+
+static void look_at_node(struct audit *a, struct audit_case c, const struct audit_proc *p)
+{
+    const struct node *n = p->parts.node;
+    const struct replica *r = &n->member.replica;
+    const struct members members = replica_members(r);
+
+    audit_rule_always(c, has_values(&p->last[EVENT_RAFT_STATE], replica_state(r), replica_term(r)),
+                      "the logged Raft state is wrong");
+    audit_rule_soon(c, AUDIT_CLEAR,
+                    is_later(p, EVENT_LEASE_GOT, EVENT_LEASE_LOST) ==
+                        member_has_lease(&n->member, p->now),
+                    "the logged lease is wrong");
+    audit_rule_always(c,
+                      has_values(&p->last[EVENT_RAFT_MEMBERS], members.voters, members.standbys) ||
+                          members_eq(members, members_first(a->topology)),
+                      "the logged members are wrong");
+    audit_rule_soon(c, AUDIT_CLEAR,
+                    replica_snapshot(r) == 0 || p->last[EVENT_RAFT_SNAPSHOT].seq != 0,
+                    "a snapshot is not logged");
+    look_at_write(c, p, &n->registry);
+
+    if (a->shared->raft.trace_logs) {
+        look_at_raft_view(c, p, r);
+    }
+    if (n->member.serving) {
+        look_at_followers(a, c, r);
+        audit_rule_always(c,
+                          (uint64_t)p->last[EVENT_RAFT_ASK].value2 == replica_term(r) ||
+                              members_count(members.voters) == 1,
+                          "a leader has logged no request for votes");
+    }
+}
+
+static void look_at_pg(struct audit_case c, const struct audit_proc *p)
+{
+    const struct pg *pg = &p->parts.pg->pg;
+    const bool active = pg->duplex.state == DUPLEX_ACTIVE;
+    audit_rule_always(c, is_later(p, EVENT_PG_ACTIVE, EVENT_PG_STANDBY) == active,
+                      "the logged role of a side is wrong");
+    audit_rule_always(c, !pg->pim.in_service || is_later(p, EVENT_PROVIDER_UP, EVENT_PROVIDER_DOWN),
+                      "a provider is not logged");
+    audit_rule_always(c, pg->sync != PG_SYNC_DONE || is_later(p, EVENT_PG_SYNCED, EVENT_PG_ACTIVE),
+                      "a state transfer is not logged");
+    audit_rule_always(
+        c, !active || has_values(&p->last[EVENT_MONITORS], pg->pim.monitors_n, pg->pim.monitors_n),
+        "the logged monitors are wrong");
+    audit_rule_when(c, AUDIT_UNHURT,
+                    (uint64_t)p->last[EVENT_CTI_APPLIED].value == pg->pim.feed.acked,
+                    "applied CTI events are not logged");
+}
+
+void audit_log_look(struct audit *a, struct proc_id proc)
+{
+    const struct audit_case c = audit_case_of(a, proc, 0);
+    const struct audit_proc *p = &a->procs[proc.v];
+    if (p->parts.node != NULL) {
+        look_at_node(a, c, p);
+        audit_rule_when(c, AUDIT_UNHURT,
+                        p->parts.node->member.dropped + p->parts.node->callmanager.rejected +
+                                p->parts.node->island.rejected ==
+                            0,
+                        "a node rejected a message without a fault");
+    } else if (p->parts.pg != NULL) {
+        look_at_pg(c, p);
+        audit_rule_when(c, AUDIT_UNHURT,
+                        p->parts.pg->pg.rejected + p->parts.pg->pg.pim.rejected == 0,
+                        "a side rejected a message without a fault");
+    } else if (p->parts.icm != NULL) {
+        const enum mds_state state = p->parts.icm->mds.state;
+        audit_rule_always(
+            c, state <= MDS_STATE_ISOLATED_DISABLED || p->last[EVENT_MDS_STATE].value == state,
+            "the logged state of a controller side is wrong");
+    } else if (p->parts.fleet != NULL) {
+        audit_rule_when(c, AUDIT_UNHURT, p->parts.fleet->agent_env.lost == 0,
+                        "a desktop rejected a message without a fault");
+    }
+}
+
+/* -- Single events. -- */
+
+static bool needs_text(enum event_kind kind)
+{
+    return kind == EVENT_MESSAGE_REJECTED || kind == EVENT_RAFT_SNAPSHOT ||
+           kind == EVENT_RAFT_ASK || kind == EVENT_RAFT_VOTE || kind == EVENT_CTI_APPLIED ||
+           kind == EVENT_AGENT_STATE || kind == EVENT_ROUTE_REQUESTED ||
+           kind == EVENT_WRAPUP_ENTERED || kind == EVENT_CONFIG_WRITTEN || kind == EVENT_CALL_BEGIN;
+}
+
+static bool needs_fault(enum event_kind kind)
+{
+    return kind == EVENT_LINK_DOWN || kind == EVENT_NODE_DOWN || kind == EVENT_LEASE_LOST ||
+           kind == EVENT_PROVIDER_DOWN || kind == EVENT_CTI_GAP || kind == EVENT_PG_STANDBY ||
+           kind == EVENT_PG_SYNCED || kind == EVENT_MDS_STATE || kind == EVENT_DESKTOP_OPEN ||
+           kind == EVENT_RAFT_CAUGHT_UP;
+}
+
+/* A SIP phone can cause these by misbehaving. */
+static bool needs_fault_or_sip(enum event_kind kind)
+{
+    return kind == EVENT_MESSAGE_REJECTED || kind == EVENT_CALL_PRESERVED ||
+           kind == EVENT_DUPLICATE;
+}
+
+static void read_raft_event(struct audit *a, const struct event *e, const struct node *n)
+{
+    const struct audit_case c = audit_case_of(a, e->proc, e->seq);
+    const struct replica *r = &n->member.replica;
+    struct audit_proc *p = &a->procs[e->proc.v];
+
+    if (e->kind == EVENT_RAFT_FOLLOWER) {
+        p->match[e->peer.v] = (uint64_t)e->value;
+        audit_rule_always(c, e->value2 > e->value, "the logged next index is not after the match");
+    } else if (e->kind == EVENT_RAFT_PROGRESS) {
+        p->progress[e->peer.v] = (enum progress)e->value;
+    } else if (e->kind == EVENT_RAFT_ASK && a->leaderless_us != 0) {
+        audit_rule_always(c, e->at.us - a->leaderless_us < a->topology->timers.raft_election.us / 2,
+                          "the election after a crash waits for the timeout");
+        a->leaderless_us = 0;
+    } else if (e->kind == EVENT_NODE_DOWN) {
+        const struct registry_node *row = registry_node(&n->registry, e->peer);
+        audit_rule_always(c, row != NULL && !row->up, "a living node is logged as down");
+    } else if (e->kind == EVENT_RAFT_VOTE &&
+               (e->value == BALLOT_LOG_NEWER || e->value == BALLOT_LOG_LONGER)) {
+        const struct raft_request_vote *asked = &r->receiving->request_vote;
+        audit_rule_always(c,
+                          e->value == BALLOT_LOG_NEWER
+                              ? asked->last_log_term < replica_seam_last_term(r)
+                              : asked->last_log_index < replica_last(r),
+                          "the logged reason for a refused vote is wrong");
+    } else if (e->kind == EVENT_RAFT_ENTRY && e->value2 != 0) {
+        const struct event *before = &p->last[EVENT_RAFT_ENTRY];
+        audit_rule_always(c, before->value < e->value || before->value2 != e->value2,
+                          "an entry is logged twice");
+        audit_rule_when(c, AUDIT_HEALED, (e->epoch == LOG_ENTRY_BARRIER) == (e->text[0] == '\0'),
+                        "an entry is logged without its content");
+    }
+}
+
+void audit_log_traced(struct audit *a, const struct event *e)
+{
+    const struct audit_case c = audit_case_of(a, e->proc, e->kind);
+    audit_rule_always(c, !needs_text(e->kind) || e->text[0] != '\0', "an event lacks its text");
+    audit_rule_when(c, AUDIT_UNHURT,
+                    !needs_fault(e->kind) &&
+                        (a->topology->sip_n > 0 || !needs_fault_or_sip(e->kind)),
+                    "something failed without a fault");
+
+    audit_rule_when(c, AUDIT_UNHURT, e->kind != EVENT_RESTORE_SENT,
+                    "a registration was provisional without a fault");
+
+    struct sim_life *life = sim_proc_life(a->sim_procs[e->proc.v]);
+    if (life != NULL && sim_life_parts(life).node != NULL) {
+        read_raft_event(a, e, sim_life_parts(life).node);
+    }
+    a->procs[e->proc.v].last[e->kind] = *e;
+}

@@ -1,0 +1,390 @@
+/* The audit of a PG side: against the CallManagers, its CTI Manager, its peer and the router. */
+#include "cluster/sim/audit/audit_parts.h"
+
+#include <string.h>
+
+/* Whether two structs have the same bytes from one field to another, with no padding between. */
+#define SAME(x, y, first, last)       \
+    (memcmp(&(x)->first, &(y)->first, \
+            (size_t)((const char *)(&(x)->last + 1) - (const char *)&(x)->first)) == 0)
+
+/* The state of a leg, as far as CTI events tell it. */
+static enum leg as_reported(const struct party *p, bool point)
+{
+    if (p->state == LEG_HELD) {
+        return LEG_CONNECTED;
+    }
+    return p->state == LEG_RINGBACK || (p->state == LEG_QUEUED && !point) ? LEG_DIALING : p->state;
+}
+
+/* A party that is transferred waits again, and no event says so. */
+static bool shows(enum leg state, const struct party *p, bool point)
+{
+    return p != NULL &&
+           (as_reported(p, point) == state || (as_reported(p, point) == LEG_DIALING &&
+                                               (state == LEG_CONNECTED || state == LEG_HOLDING)));
+}
+
+static const struct opc_call *call_in(const struct opc *o, struct call_id id)
+{
+    for (uint32_t i = 1, left = o->calls_n; i <= o->calls_max && left > 0; i++) {
+        if (call_id_eq(o->calls[i].id, id)) {
+            return &o->calls[i];
+        }
+        left -= call_id_some(o->calls[i].id);
+    }
+    return NULL;
+}
+
+/* -- The standby's copy. The product's own digest would share a bug of the state transfer. -- */
+
+static bool has_same_leg(const struct opc *copy, const struct opc_call *call,
+                         const struct opc_leg *x)
+{
+    for (uint32_t i = call->legs; i != 0; i = copy->legs[i].next) {
+        const struct opc_leg *y = &copy->legs[i];
+        if (SAME(x, y, call, agent) && SAME(x, y, state, point) &&
+            SAME(x, y, icr_call_key, delay_us) && strcmp(x->from, y->from) == 0 &&
+            strcmp(x->to, y->to) == 0 && strcmp(x->text, y->text) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_same_call(const struct opc *copy, const struct opc *o, const struct opc_call *x)
+{
+    const struct opc_call *y = call_in(copy, x->id);
+    bool same = y != NULL && SAME(x, y, icr_call_key, point) && SAME(x, y, request, moved) &&
+                SAME(x, y, tries, agent) && SAME(x, y, begin_us, linger_us) &&
+                strcmp(x->from, y->from) == 0 && strcmp(x->to, y->to) == 0;
+    for (uint32_t i = x->legs; i != 0 && same; i = o->legs[i].next) {
+        same = has_same_leg(copy, y, &o->legs[i]);
+    }
+    return same;
+}
+
+static void compare_copy(struct audit_case c, const struct opc *o, const struct opc *copy)
+{
+    audit_rule_always(c,
+                      SAME(o, copy, legs_n, calls_n) &&
+                          SAME(o, copy, last_icr_call_key, requests) && o->data_n == copy->data_n,
+                      "the standby has other counts");
+    for (uint32_t i = 0; i < o->data_n; i++) {
+        audit_rule_always(c, strcmp(o->data[i].text, copy->data[i].text) == 0,
+                          "the standby has wrong call variables");
+    }
+    for (uint32_t i = 0; i < o->agents_n; i++) {
+        const struct opc_agent *x = &o->agents[i];
+        audit_rule_always(c,
+                          SAME(x, &copy->agents[i], state, epoch) &&
+                              SAME(x, &copy->agents[i], since_us, deadline_us),
+                          "the standby has a wrong copy of an agent");
+    }
+
+    for (uint32_t i = 1, left = o->calls_n; i <= o->calls_max && left > 0; i++) {
+        if (call_id_some(o->calls[i].id)) {
+            left--;
+            audit_rule_always(c, has_same_call(copy, o, &o->calls[i]),
+                              "the standby has a wrong copy of a call");
+        }
+    }
+}
+
+static void look_at_peer(struct audit *a, const struct pg *pg)
+{
+    const struct pg_process *other = a->procs[pg->peer.v].parts.pg;
+    const struct duplex *d = &pg->duplex;
+    struct audit_case c = audit_case_of(a, pg->self, 0);
+    audit_rule_eventually(c, AUDIT_CLEAR, d->peer_up == (other != NULL),
+                          "a side is wrong about its private link");
+    if (other == NULL || !d->peer_up) {
+        return;
+    }
+
+    const struct pg *peer = &other->pg;
+    audit_rule_soon(c, AUDIT_CLEAR,
+                    d->peer_active == duplex_acts(&peer->duplex) &&
+                        d->peer_provider == peer->pim.in_service &&
+                        d->peer_controller == proc_id_some(peer->controller),
+                    "a side is wrong about its peer");
+    audit_rule_soon(c, AUDIT_CLEAR, d->highest >= peer->duplex.epoch,
+                    "a side does not know the newest epoch");
+    audit_rule_soon(c, AUDIT_CLEAR,
+                    pg->late.n == 0 || !d->peer_active ||
+                        pg->late.rows[pg->late.first].at.us >
+                            pg->now.us - 2 * (int64_t)STANDBY_ROWS_US,
+                    "the standby keeps old rows");
+    if (d->state != DUPLEX_ACTIVE) {
+        return;
+    }
+
+    const bool synced = pg->peer_synced && peer->sync == PG_SYNC_DONE;
+    c.subject = peer->opc.seq;
+    audit_rule_soon(c, AUDIT_CLEAR, synced && peer->opc.seq == pg->opc.seq,
+                    "the standby does not follow");
+    if (synced && peer->opc.seq == pg->opc.seq && peer->opc.epoch == pg->opc.epoch &&
+        !duplex_acts(&peer->duplex) && a->rules.calm >= AUDIT_CLEAR) {
+        compare_copy(c, &pg->opc, &peer->opc);
+    }
+}
+
+/* -- The active side. -- */
+
+static void look_at_device(struct audit *a, const struct pg *pg, const struct ctimanager *cti,
+                           struct device_id id)
+{
+    const struct opc_device *d = &pg->opc.devices[id.v];
+    const struct proc_id owner = registry_owner(cti->registry, id);
+    const struct callmanager *cm = audit_calls_manager(a, owner);
+    const struct audit_case c = audit_case_of(a, pg->self, id.v);
+
+    uint32_t legs = 0;
+    for (uint32_t i = cm != NULL ? cm->devices[id.v].parties : 0; i != 0; i = cm->parties[i].next) {
+        legs += proc_id_eq(cm->parties[i].server, owner);
+    }
+
+    uint32_t viewed = 0;
+    for (uint32_t i = cti->view.first[id.v]; i != 0; i = cti->view.legs[i].next) {
+        const struct cti_view_leg *leg = &cti->view.legs[i];
+        viewed++;
+        audit_rule_soon(c, AUDIT_CLEAR,
+                        shows(leg->state, audit_calls_party(a, owner, leg->call, id), d->point),
+                        "its CTI Manager is wrong about a leg");
+    }
+
+    audit_rule_soon(c, AUDIT_CLEAR, d->in_service == proc_id_some(owner),
+                    "a PG is wrong about the service of a device");
+    audit_rule_soon(c, AUDIT_CLEAR, d->legs == legs, "a PG has a wrong number of legs at a device");
+    audit_rule_soon(c, AUDIT_CLEAR, viewed == legs,
+                    "its CTI Manager has a wrong number of legs at a device");
+}
+
+static bool is_timed(const struct opc *o, int64_t at_us)
+{
+    return at_us == 0 || (o->deadline_us != 0 && o->deadline_us <= at_us);
+}
+
+static void look_at_agent(struct audit *a, const struct pg *pg, const struct opc_agent *agent)
+{
+    const struct audit_case c = audit_case_of(a, pg->self, agent->info.device.v);
+    const struct opc_device *phone = &pg->opc.devices[agent->info.device.v];
+    const enum agent_state s = agent->state;
+    const bool wraps = s == AGENT_STATE_WORK_READY || s == AGENT_STATE_WORK_NOT_READY;
+    const bool idle =
+        s == AGENT_STATE_LOGGED_OFF || s == AGENT_STATE_READY || s == AGENT_STATE_NOT_READY;
+
+    audit_rule_always(c, is_timed(&pg->opc, agent->deadline_us), "no timer runs for a reservation");
+    audit_rule_always(c, !idle || (agent->wrapping == 0 && !call_id_some(agent->reserved)),
+                      "an idle agent keeps a call");
+    audit_rule_soon(c, AUDIT_CLEAR, idle || wraps || phone->legs > 0 || agent->deadline_us != 0,
+                    "an agent is busy without a call");
+    audit_rule_soon(c, AUDIT_UNHURT, wraps == (agent->wrapping != 0) || phone->legs > 0,
+                    "an agent wraps up no call");
+
+    const struct icm_process *icm = a->procs[pg->controller.v].parts.icm;
+    if (icm != NULL) {
+        audit_rule_soon(c, AUDIT_CLEAR, icm->mds.icm.router.agents[agent->info.nth].state == s,
+                        "the router is wrong about an agent");
+    }
+}
+
+static void look_at_leg(struct audit *a, const struct pg *pg, const struct ctimanager *cti,
+                        const struct opc_leg *leg)
+{
+    static const enum agent_state states[LEG_COUNT] = {[LEG_DIALING] = AGENT_STATE_CALL_INITIATED,
+                                                       [LEG_RINGING] = AGENT_STATE_RESERVED,
+                                                       [LEG_CONNECTED] = AGENT_STATE_TALKING,
+                                                       [LEG_HOLDING] = AGENT_STATE_HELD};
+    const struct audit_case c = audit_case_of(a, pg->self, leg->device.v);
+    const struct opc *o = &pg->opc;
+    const struct opc_device *d = &o->devices[leg->device.v];
+    const struct opc_agent *agent = d->agent != 0 ? &o->agents[d->agent - 1] : NULL;
+    if (leg->state == LEG_ENDED) {
+        audit_rule_always(c, agent != NULL && &o->legs[agent->wrapping] == leg,
+                          "a leg has ended, and nobody wraps it up");
+        return;
+    }
+
+    const struct party *p =
+        audit_calls_party(a, registry_owner(cti->registry, leg->device), leg->call, leg->device);
+    audit_rule_soon(c, AUDIT_CLEAR, shows(leg->state, p, leg->point), "a PG is wrong about a leg");
+    audit_rule_always(c, leg->from[0] != '\0' && leg->to[0] != '\0',
+                      "a PG lacks a number of a leg");
+
+    /* After a consultation, the agent's state may be that of the other leg. A call that began to
+     * ring during the wrap-up reserves nobody. */
+    if (agent != NULL && agent_id_some(leg->agent) && agent->wrapping == 0 && d->legs == 1 &&
+        leg->parent == 0 && leg->child == 0 &&
+        (leg->state != LEG_RINGING || agent->since_us <= leg->begin_us)) {
+        audit_rule_soon(c, AUDIT_CLEAR, agent->state == states[leg->state],
+                        "the state of an agent is not that of the call");
+    }
+}
+
+static bool is_queued(const struct router *r, struct call_id call)
+{
+    for (uint32_t i = 0; i < r->calls_n; i++) {
+        if (call_id_eq(r->calls[i].call, call)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void look_at_calls(struct audit *a, const struct pg *pg, const struct ctimanager *cti)
+{
+    const struct opc *o = &pg->opc;
+    const struct icm_process *icm = a->procs[pg->controller.v].parts.icm;
+    const struct router *router = icm != NULL ? &icm->mds.icm.router : NULL;
+
+    for (uint32_t i = 1, left = o->calls_n; i <= o->calls_max && left > 0; i++) {
+        const struct opc_call *call = &o->calls[i];
+        const struct audit_case c = audit_case_of(a, pg->self, call->id.v);
+        if (!call_id_some(call->id)) {
+            continue;
+        }
+
+        left--;
+        audit_rule_always(c,
+                          (call->legs != 0 || call->linger_us != 0) && is_timed(o, call->linger_us),
+                          "a PG keeps a call for ever");
+        audit_rule_soon(c, AUDIT_CLEAR,
+                        router == NULL || !call->waiting || is_queued(router, call->id),
+                        "a caller waits, and the router does not know");
+        for (uint32_t k = call->legs; k != 0; k = o->legs[k].next) {
+            look_at_leg(a, pg, cti, &o->legs[k]);
+            audit_rule_eventually(c, AUDIT_CLEAR,
+                                  !o->legs[k].point || call->waiting || call->agent != 0,
+                                  "no route is asked for a caller");
+        }
+    }
+
+    for (uint32_t i = 0; router != NULL && i < router->calls_n; i++) {
+        const struct router_call *queued = &router->calls[i];
+        const struct opc_call *call = call_in(o, queued->call);
+        audit_rule_soon(audit_case_of(a, pg->controller, queued->call.v), AUDIT_CLEAR,
+                        queued->pair != o->pair || (call != NULL && call->waiting),
+                        "the router queues a caller who has left");
+    }
+}
+
+static void look_at_lists(struct audit *a, const struct pg *pg)
+{
+    const struct audit_case c = audit_case_of(a, pg->self, 0);
+    const struct opc *o = &pg->opc;
+    struct msg_op_agents *agents = &a->page.op_agents;
+    pg_list_agents(pg, 0, agents);
+    audit_rule_always(c, agents->rows_n == (agents->last ? o->agents_n : MAX_op_agent),
+                      "a side lists its agents wrongly");
+
+    uint32_t legs = 0;
+    for (uint32_t i = 0; i < pg->pim.monitors_n; i++) {
+        legs += o->devices[pg->pim.monitors[i].v].legs;
+    }
+
+    struct msg_op_calls *calls = &a->page.op_calls;
+    pg_list_calls(pg, 0, calls);
+    audit_rule_always(
+        c,
+        calls->rows_n == (calls->last ? legs : MAX_op_call) &&
+            (legs == 0 || (calls->rows[0].from[0] != '\0' && calls->rows[0].to[0] != '\0')),
+        "a side lists its legs wrongly");
+}
+
+/* -- Either side. -- */
+
+static void look_at_provider(struct audit *a, const struct pg *pg, const struct ctimanager *cti)
+{
+    const struct pim *pim = &pg->pim;
+    const struct provider *p = cti->providers;
+    while (p + 1 < cti->providers + cti->providers_n && !proc_id_eq(p->peer, pg->self)) {
+        p++;
+    }
+
+    uint32_t reach = 0;
+    for (uint32_t i = 0; i < pim->monitors_n; i++) {
+        reach += proc_id_some(registry_owner(cti->registry, pim->monitors[i]));
+    }
+
+    const struct audit_case c = audit_case_of(a, pg->self, 0);
+    audit_rule_soon(c, AUDIT_CLEAR,
+                    p->state == PROVIDER_OPEN && p->id == pim->feed.provider && p->in_service,
+                    "a side has a provider that its CTI Manager has not");
+    audit_rule_soon(audit_case_of(a, pg->self, pim->confirmed), AUDIT_CLEAR,
+                    p->confirmed == pim->confirmed, "a side is wrong about its monitors");
+    audit_rule_soon(audit_case_of(a, pg->self, p->acked), AUDIT_CLEAR, p->acked == p->seq,
+                    "CTI events are not acknowledged");
+    audit_rule_eventually(audit_case_of(a, pg->self, reach), AUDIT_CLEAR,
+                          pg->duplex.weight == reach, "a side has a wrong weight");
+
+    /* In an island the epoch of a device may fall, and the one of an event never come. */
+    audit_rule_eventually(audit_case_of(a, pg->self, cti->ahead_n), AUDIT_CLEAR,
+                          cti->ahead_n == 0 || topology_has_islands(a->topology),
+                          "its CTI Manager holds events back");
+    audit_rule_eventually(audit_case_of(a, pg->self, pim->requests_made), AUDIT_UNHURT,
+                          pim->requests[pim->requests_made % PIM_REQUESTS_MAX].id == 0,
+                          "a CTI request stays open");
+}
+
+static void look_at_controller(struct audit *a, const struct pg *pg)
+{
+    const struct icm_process *icm = a->procs[pg->controller.v].parts.icm;
+    struct audit_case c = audit_case_of(a, pg->self, 0);
+    audit_rule_eventually(c, AUDIT_HEALED, icm != NULL, "a side has no controller");
+    audit_rule_soon(c, AUDIT_CLEAR, icm != NULL || !proc_id_some(pg->controller),
+                    "a side uses a dead controller");
+    if (icm == NULL) {
+        return;
+    }
+
+    const struct duplex *d = &pg->duplex;
+    const struct grants_pair *pair = grants_of(&icm->mds.icm.grants, pg->self);
+    const struct grants_weight *weight = &pair->weight[d->side == SIDE_B ? 1 : 0];
+    audit_rule_soon(c, AUDIT_CLEAR,
+                    !duplex_acts(d) || (proc_id_eq(pair->active, pg->self) &&
+                                        pair->highest == d->epoch && !d->unsure),
+                    "a side acts without the grant");
+    audit_rule_eventually(c, AUDIT_CLEAR, duplex_acts(d) || !proc_id_eq(pair->active, pg->self),
+                          "a standby keeps the grant");
+    audit_rule_eventually(c, AUDIT_CLEAR,
+                          !proc_id_some(pg->peer) ||
+                              (weight->devices == d->weight && weight->apart != d->peer_up),
+                          "the controller is wrong about the weight of a side");
+
+    const struct outbox *box = &pg->outbox;
+    if (box->first < box->head) {
+        c.subject = box->entries[box->first % OUTBOX_MAX].number;
+        audit_rule_soon(c, AUDIT_CLEAR, false, "a record stays in the outbox");
+    }
+}
+
+void audit_pg_look(struct audit *a, const struct pg *pg)
+{
+    look_at_peer(a, pg);
+    look_at_controller(a, pg);
+
+    const struct node *n = a->procs[pg->pim.manager.v].parts.node;
+    const bool served = n != NULL && n->ctimanager.running && callmanager_serving(&n->callmanager);
+    audit_rule_eventually(audit_case_of(a, pg->self, 0), AUDIT_CLEAR, pg->pim.in_service == served,
+                          "a side is wrong about its CTI Manager");
+    if (!served || !pg->pim.in_service) {
+        return;
+    }
+
+    look_at_provider(a, pg, &n->ctimanager);
+    if (pg->duplex.state != DUPLEX_ACTIVE) {
+        return;
+    }
+
+    for (uint32_t i = 0; i < pg->pim.monitors_n; i++) {
+        look_at_device(a, pg, &n->ctimanager, pg->pim.monitors[i]);
+    }
+    for (uint32_t i = 0; i < pg->opc.agents_n; i++) {
+        look_at_agent(a, pg, &pg->opc.agents[i]);
+    }
+    look_at_calls(a, pg, &n->ctimanager);
+    if (a->rules.looks % AUDIT_THOROUGH_EVERY == 0) {
+        look_at_lists(a, pg);
+    }
+}

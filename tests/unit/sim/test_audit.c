@@ -1,0 +1,141 @@
+#include "cluster/sim/audit/audit.h"
+
+#include "cluster/sim/audit/audit_parts.h"
+#include "cluster/sim/sim_topology.h"
+#include "cluster/sim/sim_world.h"
+#include "tests/unit/unit.h"
+
+#include <string.h>
+
+#define S INT64_C(1000000)
+
+enum { PUB = 1, SUB1, SUB2, PGA, PGB, ICMA, FLEET };
+
+static struct topology topology;
+
+/* A cluster that has had calls, and has come to rest. */
+static struct sim_world *rested(bool audited)
+{
+    struct sim_topology_size size;
+    sim_topology_default(40, "lab", &size);
+    assert_int_equal(sim_topology_make(&size, &topology), ERR_OK);
+
+    struct sim_world *w = sim_world_new(&(struct sim_world_config){.topology = &topology,
+                                                                   .seed = 1,
+                                                                   .keep = true,
+                                                                   .audited = audited,
+                                                                   .delay_min = {60},
+                                                                   .delay_max = {300}});
+    sim_world_start(w);
+    sim_world_run(w, 10 * S);
+    sim_world_traffic(w, 0, 0);
+    sim_world_run(w, 40 * S);
+    return w;
+}
+
+static struct sim_life_parts parts(struct sim_world *w, uint16_t proc)
+{
+    return sim_life_parts(sim_proc_life(sim_world_proc(w, (struct proc_id){proc})));
+}
+
+/* Run a little longer, judge and free the world. */
+static void ends_with(struct sim_world *w, enum verdict verdict, const char *words)
+{
+    struct check_result result;
+    sim_world_run(w, sim_world_now(w) + 4 * S);
+    sim_world_finish(w);
+    audit_judge(sim_world_audit(w), &result);
+    sim_world_free(&w);
+
+    if (result.verdict != verdict || strstr(result.observed, words) == NULL) {
+        fail_msg("%s: %s", check_verdict_text(result.verdict), result.observed);
+    }
+}
+
+static void pretend_key(struct sim_world *w)
+{
+    static const struct msg key = {.kind = MSG_STATION_KEY, .station_key = {.device = {1}}};
+    audit_sent(sim_world_audit(w), (struct proc_id){FLEET}, (struct proc_id){SUB1}, &key);
+}
+
+TEST(test_audit__a_sound_run_passes_and_keeps_its_history)
+{
+    struct sim_world *w = rested(false);
+    const uint64_t digest = sim_world_recording(w)->digest;
+    sim_world_free(&w);
+
+    w = rested(true);
+    assert_int_equal(sim_world_recording(w)->digest, digest);
+    ends_with(w, VERDICT_PASS, "no rule was broken");
+}
+
+TEST(test_audit__a_leaked_call_fails)
+{
+    struct sim_world *w = rested(true);
+    assert_non_null(call_new(&parts(w, SUB1).node->callmanager));
+    ends_with(w, VERDICT_FAIL, "a call has no party");
+}
+
+TEST(test_audit__a_standby_with_a_wrong_copy_fails)
+{
+    struct sim_world *w = rested(true);
+    parts(w, PGB).pg->pg.opc.agents[0].login_us++;
+    ends_with(w, VERDICT_FAIL, "wrong copy of an agent");
+}
+
+TEST(test_audit__a_router_that_forgets_ready_agents_fails)
+{
+    struct sim_world *w = rested(true);
+    router_forget(&parts(w, ICMA).icm->mds.icm.router, topology.procs[PGA - 1].pair);
+    ends_with(w, VERDICT_FAIL, "the router is wrong about an agent");
+}
+
+TEST(test_audit__a_desktop_may_be_wrong_only_for_a_moment)
+{
+    struct sim_world *w = rested(true);
+    parts(w, FLEET).fleet->agents[0].reason_code++;
+    sim_world_run(w, sim_world_now(w) + S / 3);
+    parts(w, FLEET).fleet->agents[0].reason_code--;
+    ends_with(w, VERDICT_PASS, "no rule was broken");
+
+    w = rested(true);
+    parts(w, FLEET).fleet->agents[0].reason_code++;
+    ends_with(w, VERDICT_FAIL, "a desktop shows a wrong state");
+}
+
+TEST(test_audit__only_a_fault_excuses_a_missing_answer)
+{
+    struct sim_world *w = rested(true);
+    pretend_key(w);
+    ends_with(w, VERDICT_FAIL, "a key is not answered");
+
+    w = rested(true);
+    pretend_key(w);
+    assert_true(sim_world_inject(w, &(struct sim_fault){.kind = FAULT_CRASH, .target = {SUB1}}));
+    ends_with(w, VERDICT_PASS, "no rule was broken");
+}
+
+TEST(test_audit__a_record_with_a_wrong_talk_time_fails)
+{
+    struct sim_world *w = rested(true);
+    struct audit *a = sim_world_audit(w);
+    for (size_t i = 0; i < a->records_n; i++) {
+        a->records[i].row.talk_ms += 100;
+    }
+    ends_with(w, VERDICT_FAIL, "a record has wrong times");
+}
+
+TEST(test_audit__keys_that_are_not_on_disk_fail)
+{
+    struct sim_world *w = rested(true);
+    parts(w, ICMA).icm->mds.icm.router.call_keys.durable++;
+    ends_with(w, VERDICT_FAIL, "keys are not on disk");
+}
+
+TEST(test_audit__a_row_that_changes_outside_the_log_fails)
+{
+    struct sim_world *w = rested(true);
+    parts(w, PUB).node->registry.devices[0].counter++;
+    sim_world_run(w, sim_world_now(w) + 4 * S);
+    ends_with(w, VERDICT_FAIL, "hash is not that of its rows");
+}
