@@ -10,11 +10,15 @@
 #define SOURCES (PROCS_MAX + 2) /* the operator comes after the processes */
 #define NO_LEG  SIZE_MAX
 
+/* A node that restarts replays its log, and REG-4 compares its hashes with the earlier ones. */
+#define RECENT_MAX 128
+
 /* What makes an event outdate an earlier one of the same kind, process and device. A kind that is
  * not listed needs nothing more. */
 enum rule {
     RULE_LAST,
-    RULE_NEVER, /* it leaves no state behind */
+    RULE_NEVER,  /* it leaves no state behind */
+    RULE_RECENT, /* the last RECENT_MAX are carried */
     RULE_PEER,
     RULE_TEXT,
     RULE_LINK, /* the same peer and text */
@@ -35,6 +39,7 @@ static const enum rule rules[EVENT_COUNT] = {
     [EVENT_SERVICE_START] = RULE_TEXT,
     [EVENT_SERVICE_CRASH] = RULE_TEXT,
     [EVENT_SERVICE_STOP] = RULE_TEXT,
+    [EVENT_STATE_HASH] = RULE_RECENT,
     [EVENT_NODE_DOWN] = RULE_PEER,
     [EVENT_PG_GRANTED] = RULE_PEER,
     [EVENT_RAFT_PROGRESS] = RULE_PEER,
@@ -270,7 +275,10 @@ static void choose_groups(struct choice *c)
         } else if (rule == RULE_LEG) {
             choose_legs(c, &all[first], end - first);
         } else {
-            c->kept[all[end - 1].event] = true;
+            const size_t most = rule == RULE_RECENT ? RECENT_MAX : 1;
+            for (size_t i = end - min(end - first, most); i < end; i++) {
+                c->kept[all[i].event] = true;
+            }
         }
     }
     free(all);

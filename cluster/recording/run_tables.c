@@ -69,7 +69,8 @@ void run_tables_event(const struct topology *t, sqlite3_stmt *s, struct event *e
     e->at.us = sqlite3_column_int64(s, n);
     e->wall_us = sqlite3_column_int64(s, ++n);
 #define NUMBER(column, member, type, always) e->member = (type)sqlite3_column_int64(s, ++n);
-#define WORD(column, member, noun)           LINE_READ_##noun(t, run_tables_text(s, ++n), e->member);
+
+#define WORD(column, member, noun) LINE_READ_##noun(t, run_tables_text(s, ++n), e->member);
     EVENT_COLUMNS(NUMBER, WORD)
     event_complete(e);
 }

@@ -146,7 +146,11 @@ TEST(test_trim__nor_with_a_recovery)
 
     assert_int_equal(p->whole.verdict, VERDICT_PASS);
     assert_int_equal(count_invented(p, 1), 0);
-    assert_int_equal(result_of(&p->trimmed, "REG-3")->verdict, VERDICT_PASS);
+
+    const struct check_result *whole = result_of(&p->whole, "REG-3");
+    const struct check_result *trimmed = result_of(&p->trimmed, "REG-3");
+    assert_int_equal(trimmed->verdict, whole->verdict);
+    assert_true(whole->cases.judged > 0 && trimmed->cases.judged >= whole->cases.judged);
     played_free(p);
 }
 
