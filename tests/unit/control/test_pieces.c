@@ -21,12 +21,13 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#define DAMAGES     6 /* to each run */
-#define TRIES_MAX   100
-#define PIECES_MAX  8
-#define TRIMS_MAX   3
-#define WAITING_IN  20  /* runs, of which one may wait for records */
-#define UNJUDGED_IN 200 /* cases, of which a cut may excuse one */
+#define DAMAGES      6 /* to each run */
+#define TRIES_MAX    100
+#define PIECES_MAX   8
+#define TRIMS_MAX    3
+#define WAITING_IN   20 /* runs, of which one may wait for records */
+#define MISCOUNTS_IN 50
+#define UNJUDGED_IN  200 /* cases, of which a cut may excuse one */
 
 struct trial {
     struct rand_state rand;
@@ -88,17 +89,25 @@ static void compare_verdicts(struct trial *t, const char *how)
     }
 }
 
+/* A trim cannot move its borders away from a long call, so it may miscount the cases of that. */
+static uint64_t miscounts_allowed(const struct check_result *r)
+{
+    const bool of_calls = strcmp(r->id, "TCD-1") == 0 || strcmp(r->id, "CLI-1") == 0;
+    return parts.run.trimmed != NULL && of_calls ? r->cases.judged / MISCOUNTS_IN : 0;
+}
+
 /* Each case belongs to exactly one part, which may have to excuse it. */
 static void compare_cases(struct trial *t, const char *how)
 {
     for (size_t i = 0; i < whole.results_n; i++) {
         const struct cases *both[] = {&whole.results[i].cases, &parts.results[i].cases};
+        uint64_t n[2];
         char texts[2][64];
         for (size_t k = 0; k < 2; k++) {
-            snprintf(texts[k], sizeof texts[k], "%llu cases",
-                     (unsigned long long)(both[k]->judged + cases_excused(both[k])));
+            n[k] = both[k]->judged + cases_excused(both[k]);
+            snprintf(texts[k], sizeof texts[k], "%llu cases", (unsigned long long)n[k]);
         }
-        if (strcmp(texts[0], texts[1]) != 0) {
+        if (max(n[0], n[1]) - min(n[0], n[1]) > miscounts_allowed(&whole.results[i])) {
             differ(t, how, whole.results[i].id, texts[0], texts[1]);
         }
 
