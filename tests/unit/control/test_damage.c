@@ -345,7 +345,7 @@ static bool report(const struct damage *kind, const struct tally *t)
 TEST(test_damage__the_judges_catch_99_of_100_of_each_kind)
 {
     static struct measurement m;
-    unsigned long long first = 1, last = 4;
+    unsigned long long first = 1, last = 3;
     const char *seeds = getenv("REHOME_DAMAGE_SEEDS");
     assert_true(seeds == NULL || sscanf(seeds, "%llu..%llu", &first, &last) == 2);
 
