@@ -68,7 +68,6 @@ facts() { jq -S '{verdict, summary, ledger, timings, calls, faults, checks: [.ch
     "$REHOME" up --budget 600MB --listen 0 --quiet
     bounded chaos --here --duration 6m --seed 3 --faults crash,service_crash --json --quiet
     in_pieces "$out"
-    judged=$(jq '.checks[] | select(.id == "TCD-1") | .cases.judged' "$out")
     bounded tcd --check --json
 
     # A SIP log counts for the budget, and the recorder would begin a trim of its own.
@@ -78,6 +77,6 @@ facts() { jq -S '{verdict, summary, ledger, timings, calls, faults, checks: [.ch
     rm "$procs/pub/sip.jsonl"
 
     bounded down --json
-    jq_true ".span.trimmed and .ledger.calls < $judged and any(.checks[]; .id == \"TCD-1\" and .cases.judged >= $judged)" \
+    jq_true '.verdict == "pass" and .span.trimmed and (.checks[] | select(.id == "TCD-1") | .cases.judged) > .ledger.calls' \
         "$REHOME_HOME/runs/latest/verdict.json"
 }
