@@ -76,10 +76,11 @@ int64_t cut_run_last_us(const struct history *h)
     return h->end_us - 2 * trimmed_findings_margin_us(h->topology);
 }
 
-static void trim_at(const struct history *h, struct trimmed *t, int64_t cut_us)
+/* Trim as a cluster would at `now_us`. Returns whether the records could be judged. */
+static bool trim_at(const struct history *h, struct trimmed *t, int64_t cut_us, int64_t now_us)
 {
     const int64_t margin_us = trimmed_findings_margin_us(h->topology);
-    struct runfile *r = part_of(h, t, cut_us + 2 * margin_us);
+    struct runfile *r = part_of(h, t, now_us);
     bool sure = false;
 
     t->carried = add_logged(h, t->cut_us, cut_us, t->carried, &t->carried_n);
@@ -92,22 +93,52 @@ static void trim_at(const struct history *h, struct trimmed *t, int64_t cut_us)
     need(load_part_until(r, t->judged_us));
     need(trimmed_findings_add(r, h->topology, t, &sure));
     runfile_free(&r);
+    return sure;
+}
+
+static struct trimmed *untrimmed(void)
+{
+    struct trimmed *t = trimmed_new();
+    t->began_us = BEGAN_US;
+    return t;
+}
+
+static int64_t earliest_us(const struct history *h, int64_t cut_us)
+{
+    return cut_us + 2 * trimmed_findings_margin_us(h->topology);
+}
+
+/* Frees `t`. */
+static void judge_rest(const struct history *h, struct trimmed *t, struct judged *ret)
+{
+    struct runfile *r = part_of(h, t, h->end_us);
+    need(judged_make(r, h->topology, NULL, ret));
+    runfile_free(&r);
+    trimmed_free(&t);
 }
 
 size_t cut_run_trimmed(const struct history *h, const int64_t *cuts_us, size_t cuts_n,
                        struct judged *ret)
 {
-    struct trimmed *t = trimmed_new();
+    struct trimmed *t = untrimmed();
     size_t carried_most = 0;
-    t->began_us = BEGAN_US;
     for (size_t i = 0; i < cuts_n; i++) {
-        trim_at(h, t, cuts_us[i]);
+        (void)trim_at(h, t, cuts_us[i], earliest_us(h, cuts_us[i]));
         carried_most = max(carried_most, t->carried_n);
     }
 
-    struct runfile *r = part_of(h, t, h->end_us);
-    need(judged_make(r, h->topology, NULL, ret));
-    runfile_free(&r);
-    trimmed_free(&t);
+    judge_rest(h, t, ret);
     return carried_most;
+}
+
+void cut_run_waiting(const struct history *h, int64_t cut_us, struct judged *ret)
+{
+    struct trimmed *t = untrimmed();
+    if (!trim_at(h, t, cut_us, earliest_us(h, cut_us))) {
+        trimmed_free(&t);
+        t = untrimmed();
+        (void)trim_at(h, t, cut_us, h->end_us);
+    }
+
+    judge_rest(h, t, ret);
 }

@@ -12,5 +12,7 @@ int64_t cut_run_last_us(const struct history *h);
  * the most events that a trim carried. */
 size_t cut_run_trimmed(const struct history *h, const int64_t *cuts_us, size_t cuts_n,
                        struct judged *ret);
+/* The same for one trim, which waits for the end of the run if it cannot judge the records yet. */
+void cut_run_waiting(const struct history *h, int64_t cut_us, struct judged *ret);
 
 #endif

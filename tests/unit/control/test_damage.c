@@ -4,6 +4,7 @@
  *
  * REHOME_DAMAGE_SEEDS=A..B plays other seeds, as `./check --long damage` does.
  * REHOME_DAMAGE_ONLY="TCD-1, media pauses" chooses kinds by their check or their name. */
+#include "tests/unit/control/cut_run.h"
 #include "tests/unit/control/damage.h"
 #include "tests/unit/control/drawn_run.h"
 
@@ -11,12 +12,7 @@
 #include "cluster/control/runner/scenario_phases.h"
 #include "cluster/control/runner/scenario_sim.h"
 #include "cluster/control/scenario/scenario_file.h"
-#include "cluster/recording/carried.h"
-#include "cluster/recording/judged.h"
-#include "cluster/recording/save.h"
-#include "cluster/recording/trimmed_findings.h"
 #include "cluster/sim/sim_world.h"
-#include "node/base/memory.h"
 
 #include "tests/unit/unit.h"
 
@@ -25,8 +21,6 @@
 #include <string.h>
 
 #define KINDS_MAX   80
-#define WALL_US     INT64_C(1700000000000000)
-#define BEGAN_US    1
 #define TRIM_ONE_IN 12  /* of the damage to runs that are long enough */
 #define MISSES_IN   100 /* one may be missed in this many */
 #define RARE_TIMES  3   /* how much more often a check is tried that only some sites have */
@@ -85,84 +79,13 @@ static struct check_result judge_whole(const struct history *whole, const char *
     return result;
 }
 
-/* A run file with what a cluster's files would hold after the cut of `t`, up to a moment. */
-static struct runfile *part_of(const struct history *h, const struct trimmed *t, int64_t until_us)
-{
-    struct runfile *r = NULL;
-    struct history rows = {
-        .topology = h->topology, .rows = h->rows, .rows_n = h->rows_n, .exact = h->exact};
-    assert_int_equal(runfile_open(":memory:", h->topology, &r), ERR_OK);
-    assert_int_equal(trimmed_keep(r, t), ERR_OK);
-    assert_int_equal(sqlite3_exec(runfile_db(r), "BEGIN", NULL, NULL, NULL), SQLITE_OK);
-
-    for (size_t i = history_from(h, t->cut_us); i < history_from(h, until_us + 1); i++) {
-        struct event e = h->events[i];
-        e.wall_us = e.at.us + WALL_US;
-        assert_true((event_is_fault(&e) && event_fault_is_outside(&e)) ||
-                    runfile_event(r, &e) == ERR_OK);
-    }
-    for (const struct history_leg *leg = h->legs; leg < h->legs + h->legs_n; leg++) {
-        assert_true(leg->end_us < t->cut_us || runfile_leg(r, leg) == ERR_OK);
-    }
-
-    const struct runfile_scenario drained = {.delivered_us = h->delivered_us};
-    assert_int_equal(save_part(r, &rows, WALL_US), ERR_OK);
-    assert_int_equal(runfile_rehearsal_keep(r, &drained), ERR_OK);
-    assert_int_equal(sqlite3_exec(runfile_db(r), "COMMIT", NULL, NULL, NULL), SQLITE_OK);
-    assert_int_equal(load_begin_at(r, BEGAN_US), ERR_OK);
-    assert_int_equal(load_end_at(r, until_us), ERR_OK);
-    return r;
-}
-
-static void carry(const struct history *h, struct trimmed *t)
-{
-    t->carried = memory_new(h->events_n + 1, sizeof t->carried[0]);
-    for (const struct event *e = h->events; e < h->events + history_from(h, t->cut_us); e++) {
-        if (!event_is_fault(e) || !event_fault_is_outside(e)) {
-            t->carried[t->carried_n] = *e;
-            t->carried[t->carried_n++].wall_us = e->at.us + WALL_US;
-        }
-    }
-    t->carried_n = carried_choose(t->carried, t->carried_n);
-}
-
-/* Trim the run as a cluster would at `now_us`. */
-static struct trimmed *trim(const struct history *h, int64_t cut_us, int64_t now_us, bool *ret_sure)
-{
-    struct trimmed *t = trimmed_new();
-    t->began_us = BEGAN_US;
-
-    struct runfile *r = part_of(h, t, now_us);
-    t->trims = 1;
-    t->cut_us = cut_us;
-    t->cut_wall_us = cut_us + WALL_US;
-    t->judged_us = cut_us + trimmed_findings_margin_us(h->topology);
-    carry(h, t);
-    assert_int_equal(load_part_until(r, t->judged_us), ERR_OK);
-    assert_int_equal(trimmed_findings_add(r, h->topology, t, ret_sure), ERR_OK);
-    runfile_free(&r);
-    return t;
-}
-
 static struct check_result judge_trimmed(const struct history *h, int64_t cut_us, const char *id)
 {
     static struct judged rest;
-    bool sure = false;
-    struct trimmed *t =
-        trim(h, cut_us, cut_us + 2 * trimmed_findings_margin_us(h->topology), &sure);
+    cut_run_waiting(h, cut_us, &rest);
 
-    /* A trim that cannot judge the records yet waits. */
-    if (!sure) {
-        trimmed_free(&t);
-        t = trim(h, cut_us, h->end_us, &sure);
-    }
-
-    struct runfile *r = part_of(h, t, h->end_us);
-    assert_int_equal(judged_make(r, h->topology, NULL, &rest), ERR_OK);
     const struct check_result result = result_of(rest.results, rest.results_n, id);
     judged_free(&rest);
-    runfile_free(&r);
-    trimmed_free(&t);
     return result;
 }
 
@@ -202,7 +125,7 @@ static const char *why_missed(const struct damage *kind, const struct history *s
 /* A random moment for a trim; 0: the run is not trimmed this time. */
 static int64_t draw_cut(struct measurement *m, const struct history *h)
 {
-    const int64_t last_us = h->end_us - 2 * trimmed_findings_margin_us(h->topology);
+    const int64_t last_us = cut_run_last_us(h);
     if (last_us <= h->begin_us + 1 || rand_below(&m->rand, TRIM_ONE_IN) != 0) {
         return 0;
     }
