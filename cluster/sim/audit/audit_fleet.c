@@ -132,7 +132,8 @@ static void look_at_desktop(struct audit *a, struct audit_case c, const struct a
                           "an agent does not go to work");
 }
 
-static void look_at_hands(struct audit_case c, const struct agent *agent, const struct phone *p)
+static void look_at_hands(const struct audit *a, struct audit_case c, const struct agent *agent,
+                          const struct phone *p)
 {
     audit_rule_soon(c, AUDIT_CLEAR, call_id_some(agent->call) != phone_idle(p),
                     "an agent is wrong about having a call");
@@ -157,8 +158,10 @@ static void look_at_hands(struct audit_case c, const struct agent *agent, const 
         }
     }
 
-    const bool waits = agent->leg == LEG_RINGING || agent->leg == LEG_HOLDING ||
-                       (agent->leg == LEG_CONNECTED && agent->plan != AGENT_PLAN_TALK);
+    /* A SIP phone may put the agent on hold. The agent's key then fails, and is not tried again. */
+    const bool has_plan = agent->leg == LEG_HOLDING ||
+                          (agent->leg == LEG_CONNECTED && agent->plan != AGENT_PLAN_TALK);
+    const bool waits = agent->leg == LEG_RINGING || (has_plan && a->topology->sip_n == 0);
     audit_rule_soon(c, AUDIT_CLEAR, consults == call_id_some(agent->consult),
                     "an agent is wrong about consulting");
     audit_rule_soon(c, AUDIT_UNHURT, !waits || is_set(agent->phone_at),
@@ -181,7 +184,7 @@ void audit_fleet_look(struct audit *a, const struct fleet *f)
         const uint32_t slot = f->slot[agent->device.v];
         look_at_desktop(a, c, agent);
         if (slot != 0 && !f->phones[slot - 1].srst.on) {
-            look_at_hands(c, agent, &f->phones[slot - 1]);
+            look_at_hands(a, c, agent, &f->phones[slot - 1]);
         }
     }
 }
