@@ -74,6 +74,19 @@ static bool is_same_leg(const struct history *h, const struct event *stored, str
            has_moved(h, stored->device, call, stored->call);
 }
 
+/* Whether the device of a stored record belongs to another pair. Two pairs may give one call the
+ * same key. */
+static bool is_of_other_pair(const struct history *h, const struct event *stored, uint32_t pair)
+{
+    struct agent_info agent;
+    struct device_info info;
+    if (topology_agent_by_device(h->topology, stored->device, &agent)) {
+        return agent.pair != pair;
+    }
+    return topology_device_place(h->topology, stored->device, &info) &&
+           info.kind == DEVICE_KIND_ROUTE_POINT && h->topology->dialled[info.index].pair != pair;
+}
+
 /* Whether a stored row was replaced by one with the same key and a lower RecoveryKey. If both PG
  * sides write the row of a failure, the one ordered first wins, even long after the other was
  * stored. */
@@ -90,7 +103,8 @@ static bool was_replaced(const struct history *h, const struct place *sorted, si
     }
 
     for (; found != NULL && found < sorted + n && by_key(found, &key) == 0; found++) {
-        if (is_same_leg(h, event, found->row->call) && found->recovery_key < event->value2) {
+        if (is_same_leg(h, event, found->row->call) && found->recovery_key < event->value2 &&
+            !is_of_other_pair(h, event, found->row->pair)) {
             return true;
         }
     }

@@ -114,3 +114,15 @@ TEST(test_stored__a_row_may_be_replaced_by_that_of_the_call_which_its_leg_moved_
         release();
     }
 }
+
+TEST(test_stored__a_row_of_another_pair_replaces_none)
+{
+    good_icm_begin("controller-fails");
+    struct history_leg *leg = good_run_talk(5001, 0x101, 15000 * GOOD_MS, 28000 * GOOD_MS);
+    store_other_row(leg, leg->call, 5);
+    good_rows[good.rows_n - 1].pair++;
+
+    compare();
+    assert_int_equal(stored.gone_n, 1);
+    release();
+}
