@@ -85,11 +85,16 @@ static int64_t cause_since(const struct history *h, struct proc_id side, int64_t
 
 /* Whether the registry changed the phone's owner since the login (`epoch`), which the phone may not
  * know yet. Either its node was cut off and declared down, or the phone asked another node and the
- * acknowledgement was lost. */
-static bool was_taken(const struct history *h, struct device_id device, uint32_t epoch, int64_t at)
+ * acknowledgement was lost. In an island a session outlives such a change, so it counts only after
+ * `since`. */
+static bool was_taken(const struct history *h, struct device_id device, uint32_t epoch,
+                      int64_t since, int64_t at)
 {
     const struct history_owned *owned = history_owned(h, device, at);
-    return owned != NULL && epoch != 0 && owned->epoch > epoch;
+    if (owned == NULL || epoch == 0 || owned->epoch <= epoch) {
+        return false;
+    }
+    return !topology_has_islands(h->topology) || history_owner_given(h, device, at)->at.us >= since;
 }
 
 /* Whether the node of the side's CTI Manager had not yet applied the registration under `epoch`, or
@@ -209,7 +214,7 @@ static void judge_logout(const struct history *h, const struct event *e, struct 
     const bool caused =
         was_affected(h, e->proc, info.device, e->epoch, since, e->at.us) ||
         left_view(h, e->proc, info.device, max(recent - held_us, login + 1), e->at.us) ||
-        was_taken(h, info.device, e->epoch, e->at.us) ||
+        was_taken(h, info.device, e->epoch, recent - held_us, e->at.us) ||
         node_lagged(h, e->proc, info.device, e->epoch, e->at.us);
     t->cases.judged++;
     t->causeless += !caused;

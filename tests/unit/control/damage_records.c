@@ -361,6 +361,24 @@ static const char *tracker_died(const struct history *h, const struct event *sto
                : NULL;
 }
 
+/* A side holds the record of a leg until its agent has finished the wrap-up. */
+static const char *record_not_owed(const struct history *h, const struct event *stored)
+{
+    const struct event *written = last_of_record(h, stored, EVENT_TCD_WRITTEN);
+    if (written == NULL || stored->device.v > h->topology->phones_n ||
+        tracker_died(h, stored) != NULL) {
+        return tracker_died(h, stored);
+    }
+
+    for (const struct event *e = damage_next(h, written, stored->device, EVENT_AGENT_STATE);
+         e != NULL; e = damage_next(h, e, stored->device, EVENT_AGENT_STATE)) {
+        if (e->value2 == AGENT_STATE_READY || e->value2 == AGENT_STATE_NOT_READY) {
+            return NULL;
+        }
+    }
+    return "the agent was not free again before the run ended";
+}
+
 static const char *peer_died(const struct history *h, const struct event *stored)
 {
     const int64_t at = row_of(h, stored)->at_us;
@@ -401,7 +419,7 @@ static const char *setter_died(const struct history *h, const struct event *sent
 
 const struct damage damage_records[] = {
     {"TCD-1", "a record is written and never stored", EVENT_TCD_STORED, never_stored, writer_died},
-    {"TCD-1", "a record is never written", EVENT_TCD_STORED, never_written, tracker_died},
+    {"TCD-1", "a record is never written", EVENT_TCD_STORED, never_written, record_not_owed},
     {"TCD-1", "a side misses a leg", EVENT_LEG_TRACKED, never_seen, NULL},
     {"TCD-1", "a record is written twice", EVENT_TCD_STORED, written_twice, NULL},
     {"TCD-1", "a record is written again as a new call", EVENT_TCD_STORED, written_later_again,
