@@ -159,6 +159,7 @@ follow_advice() {
 }
 
 @test "records that wait in an outbox keep their numbers, even those of agents and phones that are gone" {
+    edit 's/ring: 100ms/ring: 5s/; s/talk: 200ms/talk: 30s/' # no agent may end a call before the test does
     up --calls-per-second 0
     "$REHOME" kill icma --quiet
     for phone in 1002 1020; do
