@@ -232,7 +232,7 @@ static void compare_run(struct trial *t, const struct history *h, int64_t at_us)
 
 static void compare_damaged(struct trial *t, const struct history *sound, uint64_t seed)
 {
-    size_t kinds = 0;
+    size_t kinds = 1;
     while (damage_kind(kinds) != NULL) {
         kinds++;
     }
