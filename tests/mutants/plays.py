@@ -1,0 +1,111 @@
+"""The plays that a mutant meets: seeds and scenarios of `rehome sim`, and what each of them executes."""
+import json
+import os
+import re
+import signal
+import subprocess
+import tempfile
+from collections import defaultdict
+from dataclasses import dataclass, field
+from itertools import chain, zip_longest
+from pathlib import Path
+
+from program import RELEASE, ROOT
+
+HANG_FACTOR = 10  # a play has hung if it needs so many times the CPU time that it needs without a mutant
+SOUND_CPU_S = 60
+SEEDS = {
+    "--profile lab": 40,
+    "--profile lab --faults none": 6,
+    "--profile lab --faults crash,stop,service_crash,service_stop": 14,
+    "--profile srnd": 3,
+    "--profile lab --sip": 20,
+    "--profile lab --cti": 20,
+    "--profile lab --islands": 30,
+    "--profile lab --faults remove,replace,crash,power,hang,partition,one_way": 20,
+}
+
+
+@dataclass(frozen=True)
+class Play:
+    family: str
+    options: str
+
+
+@dataclass
+class Outcome:
+    how: str  # pass, or how it failed: judge, inconclusive, assertion, crash or hang
+    why: str
+    digest: str
+    cpu_s: float = 0
+    # By site, and only without a mutant: how often it was executed, and how often its mutant would have acted.
+    executed: dict[int, int] = field(default_factory=dict)
+    acts: dict[int, int] = field(default_factory=dict)
+
+
+def every() -> list[Play]:
+    plays = [Play(options, f"--seeds {seed} {options}".strip())
+             for nth, (options, n) in enumerate(SEEDS.items()) for seed in range(100 * nth + 1, 100 * nth + n + 1)]
+
+    for file in sorted((ROOT / "deploy/scenarios").glob("*.yaml")):
+        for nth, trigger in enumerate(re.findall(r"^  - \{name: (\w+), how:", file.read_text(), re.M)):
+            plays.append(Play("variants" if nth else "scenarios", f"--seeds 1 --scenario {file.stem} --trigger {trigger}"))
+
+    for file in sorted((ROOT / "tests/mutants/faults").glob("*.yaml")):
+        plays += [Play(file.stem, f"--seeds {seed} --scenario {file.relative_to(ROOT)}") for seed in range(1, 5)]
+
+    # A case with the timers of the field takes as long as ten others.
+    cases = [file for file in sorted((ROOT / "tests/regress/cases").glob("*.yaml")) if "profile: lab" in file.read_text()]
+    return plays + [Play("regression", f"--scenario {file.relative_to(ROOT)}") for file in cases]
+
+
+def kind_of_failure(check: str, observed: str) -> str:
+    if check != "crash":
+        return "judge"
+    if observed == "it took too long":
+        raise RuntimeError("the machine is too busy: a play ran into the limit of real time")
+    if re.search("assertion|unreachable", observed, re.I):
+        return "assertion"
+    return "hang" if observed == f"ended by signal {signal.SIGXCPU.value}" else "crash"
+
+
+def play(program: Path, what: Play, mutant: int = 0, cpu_s: int = SOUND_CPU_S) -> Outcome:
+    with tempfile.TemporaryDirectory() as home:
+        result = Path(home) / "result"
+        settings = {"REHOME_HOME": home, "MUTANT": str(mutant), "MUTANT_RESULT": str(result), "MUTANT_CPU_S": str(cpu_s)}
+        done = subprocess.run([program, "sim", "--quiet", "--json", *what.options.split()], cwd=ROOT, env=os.environ | settings,
+                              capture_output=True, text=True, errors="replace")
+
+        # The mutant acts in a child of the command, so this is never its doing.
+        if done.returncode not in (0, 1):
+            raise RuntimeError(f"rehome sim {what.options}: exit {done.returncode}: {done.stderr}")
+
+        report = json.loads(done.stdout)
+        if report["failures"]:
+            check, observed = (report["failures"][0][key] for key in ("check", "observed"))
+            return Outcome(kind_of_failure(check, observed), f"{check}: {observed}", report["digest"])
+
+        verdict, used, *lines = result.read_text().splitlines()
+
+    rows = [[int(word) for word in line.split()] for line in lines]
+    return Outcome(verdict, "", report["digest"], float(used), {row[0]: row[1] for row in rows}, {row[0]: row[2] for row in rows})
+
+
+def digest_of_release(what: Play) -> str:
+    report = subprocess.check_output([RELEASE / "cluster/control/rehome", "sim", "--quiet", "--json", *what.options.split()], cwd=ROOT)
+    return str(json.loads(report)["digest"])
+
+
+def promising(sound: dict[Play, Outcome], mutant: int) -> list[Play]:
+    """The plays in which the mutant acts. The families take turns, each with its most acts for the work first.
+
+    Work is counted in executed sites, not in time, so that every machine chooses the same plays.
+    """
+    worth = {what: seen.acts[mutant] / sum(seen.executed.values()) for what, seen in sound.items() if seen.acts.get(mutant)}
+    families = defaultdict(list)
+    for what in sorted(worth, key=lambda what: -worth[what]):
+        families[what.family].append(what)
+
+    # These are long, so they only fill up.
+    slow = families.pop("--profile srnd", [])
+    return [what for what in chain(*zip_longest(*families.values())) if what is not None] + slow
