@@ -152,6 +152,22 @@ static int64_t lost_control_us(const struct history *h, const struct event *acti
     return until;
 }
 
+/* Whether a fault hindered the side on its way to its CTI Manager, its peer or a controller side. A
+ * link to the other controller side may be no help, because that side may be disabled. */
+static bool was_hindered(const struct history *h, struct proc_id side, int64_t from, int64_t until)
+{
+    const struct proc_id manager = topology_proc_of(h->topology, side)->ctimanager_node;
+
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        const bool needed = proc_id_eq(id, manager) || history_kind(h, id) == PROC_ICM ||
+                            pair_of(h, id) == pair_of(h, side);
+        if (needed && ways_hindered(h, side, id, from, until)) {
+            return true;
+        }
+    }
+    return ways_hindered(h, manager, side, from, until);
+}
+
 /* Whether the side had a cause to lose control between its PG_ACTIVE event and `until`. */
 static bool failed_between(const struct history *h, const struct event *active, int64_t until)
 {
@@ -163,8 +179,7 @@ static bool failed_between(const struct history *h, const struct event *active, 
     const int64_t lost = lost_control_us(h, active, until);
     const int64_t recent =
         max(from, lost - expect_detection_us(h) - h->topology->timers.live_bound.us);
-    if (p == NULL || ways_hindered(h, side, p->ctimanager_node, recent, until) ||
-        ways_hindered(h, p->ctimanager_node, side, recent, until)) {
+    if (p == NULL || was_hindered(h, side, recent, until)) {
         return true;
     }
 
