@@ -11,8 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The time in which an input of the active side reaches the standby. */
-#define COPY_US       INT64_C(1000000)
+/* In virtual time, an input of the active side reaches the standby this soon. */
 #define COPY_EXACT_US INT64_C(5000)
 
 #define KEY_EPOCH_SHIFT 36 /* of the PG epoch, in the key of a record */
@@ -409,10 +408,14 @@ static bool peer_owes(const struct history *h, const struct event *tracked, int6
         return false;
     }
 
-    const int64_t copy_us = h->exact ? COPY_EXACT_US : COPY_US;
     const int64_t sent = max(tracked->at.us, synced->at.us);
     const int64_t timeout_us =
         h->topology->timers.private_heartbeat.us * h->topology->timers.private_misses;
+
+    /* A real link that holds an input back for its timeout goes down. */
+    const int64_t copy_us =
+        h->exact ? COPY_EXACT_US
+                 : timeout_us * 3 / 2 + history_clock_error_us(h, tracked->proc, died);
 
     /* An earlier fault either ended the link, or the link has delivered all since. */
     const int64_t from = max(sent, died - 2 * timeout_us) - 2 * timeout_us;

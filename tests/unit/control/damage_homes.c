@@ -292,6 +292,21 @@ static bool logged_out(struct damaged *d, const struct event *state)
     return true;
 }
 
+/* A side that has just taken over may only now hear of an older cause. */
+static const char *cause_before_switch(const struct history *h, const struct event *state)
+{
+    const int64_t at = state->at.us;
+    const uint32_t pair = topology_proc_of(h->topology, state->proc)->pair;
+    const struct history_span span = history_windows(h, pair, at - 2 * S, at);
+    const struct proc_id node = history_server(h, state->device, at);
+
+    if (span.n > 0 &&
+        history_disturbed(h, node, h->windows[span.first].from - LOGOUT_CAUSE_US, at)) {
+        return "the phone's node had had a fault shortly before the pair's switch";
+    }
+    return NULL;
+}
+
 const struct damage damage_homes[] = {
     {"HOME-1", "a phone registers just after the bound", EVENT_DEVICE_LOST, comes_late, NULL},
     {"HOME-1", "a phone never goes home", EVENT_REGISTERED, stays_away, NULL},
@@ -306,6 +321,7 @@ const struct damage damage_homes[] = {
     {"CALL-2", "a preserved call is put on hold", EVENT_CALL_PRESERVED, holds_preserved_call, NULL},
     {"AGT-1", "a call is routed to an agent without a phone", EVENT_OWNER_CHANGED, routed_to_nobody,
      NULL},
-    {"AGT-1", "an agent is logged out without cause", EVENT_AGENT_STATE, logged_out, NULL},
+    {"AGT-1", "an agent is logged out without cause", EVENT_AGENT_STATE, logged_out,
+     cause_before_switch},
     {0},
 };
