@@ -258,6 +258,16 @@ static void commit(void *context)
     sim_db_commit(p->store);
 }
 
+static void deliver(void *context, enum link link, struct proc_id peer, const struct msg *msg)
+{
+    struct sim_proc *p = context;
+    const struct audit_input input = {p->self, peer, link, msg};
+
+    audit_received(p->shared->audit, &input, p->turn.now);
+    p->turn.process->message(p->turn.process->self, p->turn.now, link, peer, msg);
+    audit_handled(p->shared->audit, &input);
+}
+
 static void deliver_media(void *context)
 {
     struct sim_proc *p = context;
@@ -307,6 +317,8 @@ static void end_turn(struct sim_proc *p)
         sim_proc_stop(p);
         return;
     }
+
+    audit_turn(p->shared->audit, p->self, p->turn.now);
     schedule_wake(p);
 }
 
@@ -445,7 +457,7 @@ static void on_wire(void *context, const struct sim_wires_event *event)
 static void dispatch_order(struct sim_proc *p, const struct msg *msg)
 {
     const struct proc_id client = {OPERATOR};
-    p->turn.process->message(p->turn.process->self, p->turn.now, LINK_OPERATOR, client, msg);
+    deliver(p, LINK_OPERATOR, client, msg);
 
     if (p->kind == PROC_FLEET && msg->kind == MSG_OP_COMMAND &&
         msg->op_command.verb == OP_VERB_TRAFFIC) {
@@ -627,7 +639,8 @@ void sim_proc_start(struct sim_proc *p)
     p->turn.ground = (struct turn_hooks){.now = now_of,
                                          .raft = run_raft,
                                          .media = p->kind == PROC_FLEET ? deliver_media : NULL,
-                                         .commit = p->store != NULL ? commit : NULL};
+                                         .commit = p->store != NULL ? commit : NULL,
+                                         .deliver = deliver};
     make_hub(p);
 
     struct sim_life_config config = {.topology = p->shared->topology,
@@ -666,6 +679,7 @@ void sim_proc_start(struct sim_proc *p)
 /* Free everything that does not outlive the process, and end its connections. */
 static void tear_down(struct sim_proc *p, enum sim_end how)
 {
+    audit_ended(p->shared->audit, p->self);
     p->alive = false;
     p->turn.process = NULL;
     sim_life_free(&p->life);

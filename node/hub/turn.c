@@ -13,6 +13,16 @@ static struct instant read_clock(struct turn *t)
     return t->now;
 }
 
+static void deliver(struct turn *t, struct instant now, enum link link, struct proc_id peer,
+                    const struct msg *msg)
+{
+    if (t->ground.deliver != NULL) {
+        t->ground.deliver(t->world->context, link, peer, msg);
+    } else {
+        t->process->message(t->process->self, now, link, peer, msg);
+    }
+}
+
 /* -- From the hub. -- */
 
 static void trace_link(const struct turn *t, enum link link, struct event e)
@@ -27,7 +37,7 @@ static void on_message(void *context, enum link link, struct proc_id peer, const
     const struct instant now = read_clock(t);
 
     t->sender = peer;
-    t->process->message(t->process->self, now, link, peer, msg);
+    deliver(t, now, link, peer, msg);
     t->sender = (struct proc_id){0};
 }
 
@@ -132,7 +142,7 @@ static void run_due(struct turn *t)
 
         enum link link = LINK_LOCAL;
         while (mailbox_take(&t->local, &link, &t->message)) {
-            t->process->message(t->process->self, now, link, t->self, &t->message);
+            deliver(t, now, link, t->self, &t->message);
         }
         if (due) {
             t->process->tick(t->process->self, now);

@@ -26,6 +26,8 @@ struct turn_hooks {
     bool (*raft)(void *context); /* runs libraft's due work; false if there was none */
     void (*media)(void *context);
     void (*commit)(void *context);
+    /* Hands a message to the roles in place of the turn, so that the simulation can watch. */
+    void (*deliver)(void *context, enum link link, struct proc_id peer, const struct msg *msg);
 };
 
 struct turn_rejected {

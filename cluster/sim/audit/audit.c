@@ -105,7 +105,7 @@ int64_t audit_deadline_us(const struct audit *a)
     return a != NULL ? a->look_us : INT64_MAX;
 }
 
-/* Find the parts of each process, and the leader. Returns whether all processes run. */
+/* Read the clocks, and find the leader. Returns whether all processes run. */
 static bool gather(struct audit *a)
 {
     bool all_run = true;
@@ -114,13 +114,11 @@ static bool gather(struct audit *a)
     for (uint16_t v = 1; v <= a->topology->procs_n; v++) {
         struct sim_proc *sim = a->sim_procs[v];
         struct audit_proc *p = &a->procs[v];
-        p->parts = (struct sim_life_parts){0};
         if (sim == NULL || !sim_proc_alive(sim)) {
             all_run = all_run && sim == NULL;
             continue;
         }
 
-        p->parts = sim_life_parts(sim_proc_life(sim));
         p->now = sim_proc_clock_at(sim, a->shared->heap.now_us);
         if (p->parts.node != NULL && p->parts.node->member.serving) {
             a->leader.v = v;
@@ -165,6 +163,7 @@ void audit_traced(struct audit *a, const struct event *e)
 
     if (e->kind == EVENT_PROCESS_START) {
         memset(&a->procs[e->proc.v], 0, sizeof a->procs[0]);
+        a->procs[e->proc.v].parts = sim_life_parts(sim_proc_life(a->sim_procs[e->proc.v]));
     }
     if (e->kind == EVENT_PROCESS_START || e->kind == EVENT_PROCESS_STOP) {
         disturb(a);
@@ -176,8 +175,46 @@ void audit_traced(struct audit *a, const struct event *e)
 
 void audit_sent(struct audit *a, struct proc_id from, struct proc_id to, const struct msg *msg)
 {
+    if (a == NULL) {
+        return;
+    }
+
+    audit_messages_sent(a, from, to, msg);
+}
+
+void audit_received(struct audit *a, const struct audit_input *in, struct instant now)
+{
+    if (a == NULL) {
+        return;
+    }
+
+    a->input = in;
+    a->procs[in->at.v].now = now;
+}
+
+void audit_handled(struct audit *a, const struct audit_input *in)
+{
+    if (a == NULL) {
+        return;
+    }
+
+    ASSERT(a->input == in);
+    a->input = NULL;
+}
+
+void audit_turn(struct audit *a, struct proc_id proc, struct instant now)
+{
+    if (a == NULL) {
+        return;
+    }
+
+    a->procs[proc.v].now = now;
+}
+
+void audit_ended(struct audit *a, struct proc_id proc)
+{
     if (a != NULL) {
-        audit_messages_sent(a, from, to, msg);
+        a->procs[proc.v].parts = (struct sim_life_parts){0};
     }
 }
 

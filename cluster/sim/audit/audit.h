@@ -15,6 +15,13 @@
 
 #define AUDIT_CHECK "STATE-SIM"
 
+/* A message that the roles of a process handle. On LINK_OPERATOR, `from` is no process. */
+struct audit_input {
+    struct proc_id at, from;
+    enum link link;
+    const struct msg *msg;
+};
+
 /* Both arguments are borrowed; `procs` is indexed by process id. */
 struct audit *audit_new(const struct sim_shared *shared, struct sim_proc *const *procs);
 void audit_free(struct audit **audit);
@@ -23,6 +30,10 @@ void audit_free(struct audit **audit);
 void audit_faults(struct audit *a, const struct sim_fault_ids *active);
 void audit_traced(struct audit *a, const struct event *e);
 void audit_sent(struct audit *a, struct proc_id from, struct proc_id to, const struct msg *msg);
+void audit_received(struct audit *a, const struct audit_input *in, struct instant now);
+void audit_handled(struct audit *a, const struct audit_input *in);
+void audit_turn(struct audit *a, struct proc_id proc, struct instant now); /* it has ended */
+void audit_ended(struct audit *a, struct proc_id proc);
 void audit_stored(struct audit *a, struct proc_id by, const struct msg *msg);
 int64_t audit_deadline_us(const struct audit *a);
 

@@ -15,9 +15,8 @@
 
 /* One incarnation of a process. */
 struct audit_proc {
-    /* These hold during a look. A process that is down has no parts. */
-    struct sim_life_parts parts;
-    struct instant now;
+    struct sim_life_parts parts; /* none while it is down */
+    struct instant now;          /* its clock at the last look, message or end of a turn */
 
     struct event last[EVENT_COUNT];        /* of each kind that it logged */
     uint64_t match[PROCS_MAX + 1];         /* by follower, as logged */
@@ -37,6 +36,7 @@ struct audit {
     struct sim_proc *const *sim_procs;
     struct audit_proc *procs; /* by process id; 0 stays empty */
     struct audit_rules rules;
+    const struct audit_input *input; /* that is being handled; or NULL */
 
     int64_t look_us;
     uint64_t changes;      /* faults and heals so far */
