@@ -364,6 +364,9 @@ enum duplex_order duplex_step(struct duplex *d, struct instant now, bool open, b
     if (d->fenced) {
         return give_up(d, now, REASON_NOT_ACTIVE);
     }
+    if (instant_reached(now, yield_at(d))) {
+        return give_up(d, now, REASON_NO_CONTROLLER);
+    }
     if (d->unsure) {
         return DUPLEX_NOTHING;
     }
@@ -387,9 +390,6 @@ enum duplex_order duplex_step(struct duplex *d, struct instant now, bool open, b
     }
     if (PLANTED(FAIL_BACK) && d->side == SIDE_B && d->peer_provider) {
         return give_up(d, now, REASON_NOT_ACTIVE);
-    }
-    if (instant_reached(now, yield_at(d))) {
-        return give_up(d, now, REASON_NO_CONTROLLER);
     }
 
     forget_losses(d, now);

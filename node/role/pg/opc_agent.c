@@ -258,6 +258,17 @@ static enum reason log_in(struct opc *o, struct opc_agent *a, struct device_id d
     return REASON_NONE;
 }
 
+/* A phone that began to ring during the wrap-up can take no routed call. */
+static void leave_wrapup(struct opc *o, struct opc_agent *a)
+{
+    opc_agent_finish(o, a, true);
+    if (phone_of(o, a)->legs > 0) {
+        opc_agent_set(o, a, AGENT_STATE_RESERVED, 0);
+    } else {
+        opc_agent_settle(o, a);
+    }
+}
+
 /* Request READY or NOT_READY. An idle agent changes at once, and so does one in wrap-up, which
  * ends. An agent in a call changes after the call. */
 static enum reason request_state(struct opc *o, struct opc_agent *a, enum agent_state state,
@@ -271,9 +282,10 @@ static enum reason request_state(struct opc *o, struct opc_agent *a, enum agent_
     a->before = state;
     a->code_after = code;
     if (wrapping_up(a->state)) {
-        opc_agent_finish(o, a, true);
-        opc_agent_set(o, a, state, code);
-    } else if (idle(a->state)) {
+        leave_wrapup(o, a);
+    }
+
+    if (idle(a->state)) {
         opc_agent_set(o, a, state, code);
     } else if (changed_after) {
         opc_put(o, &(struct opc_output){.kind = OPC_AGENT_AFTER, .agent = place_of(o, a)});
@@ -287,8 +299,7 @@ static enum reason end_wrapup(struct opc *o, struct opc_agent *a)
         return REASON_BAD_STATE;
     }
 
-    opc_agent_finish(o, a, true);
-    opc_agent_settle(o, a);
+    leave_wrapup(o, a);
     return REASON_NONE;
 }
 

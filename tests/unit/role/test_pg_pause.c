@@ -243,3 +243,22 @@ TEST(test_pg_pause__resumed_side_waits_for_the_controller_to_confirm_its_epoch)
     assert_int_equal(w->highest, 1);
     pg_world_free(w);
 }
+
+TEST(test_pg_pause__unsure_side_without_a_controller_yields_to_its_peer)
+{
+    struct pg_world *w = pair();
+    struct pg *pg = &w->sides[A].pg;
+    pg_link_down(pg, w->now, LINK_CONTROLLER, PG_WORLD_ICM, REASON_TIMEOUT);
+    pg_world_sleep(w, A);
+    pg_world_run(w, 450);
+    pg_world_wake(w, A);
+    w->controller_linked[A] = false;
+    pg_world_run(w, 100);
+    assert_true(pg->duplex.unsure);
+
+    pg_world_run(w, 2000);
+
+    assert_false(pg_world_is_active(w, A));
+    assert_true(pg_world_is_active(w, B));
+    pg_world_free(w);
+}

@@ -696,3 +696,23 @@ TEST(test_pg_tcd__reason_code_given_during_a_call_applies_after_it)
     assert_int_equal(pg->opc.agents[0].reason_code, 17);
     pg_world_free(w);
 }
+
+TEST(test_pg_tcd__agent_whose_phone_rings_is_reserved_after_the_wrapup)
+{
+    const enum agent_request ends[] = {AGENT_REQUEST_WRAPUP_DONE, AGENT_REQUEST_READY};
+    for (size_t i = 0; i < sizeof ends / sizeof ends[0]; i++) {
+        struct pg_world *w = ready();
+        pg_world_routed_call(w, A, 0, CALL);
+        pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_HUNG_UP);
+        pg_world_event(w, A, DEVICE_EVENT_RINGING, phone, CALL + 1, REASON_NONE);
+        assert_int_equal(w->agents[0].state, AGENT_STATE_WORK_READY);
+
+        pg_world_ask(w, A, 0, ends[i]);
+        assert_int_equal(w->agents[0].state, AGENT_STATE_RESERVED);
+        assert_int_equal(w->sides[A].rows_n, 1);
+
+        pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL + 1, REASON_HUNG_UP);
+        assert_int_equal(w->agents[0].state, AGENT_STATE_READY);
+        pg_world_free(w);
+    }
+}
