@@ -2,14 +2,18 @@ rehome_library(sim FLOOR 5
     SOURCES
         audit/audit.c
         audit/audit_calls.c
+        audit/audit_duplex.c
         audit/audit_fleet.c
         audit/audit_icm.c
         audit/audit_log.c
         audit/audit_messages.c
+        audit/audit_opc.c
+        audit/audit_opc_input.c
         audit/audit_pg.c
         audit/audit_records.c
         audit/audit_replica.c
         audit/audit_rule.c
+        audit/audit_side.c
         audit/audit_store.c
         sim_bug.c
         sim_bytes.c

@@ -34,6 +34,7 @@ void audit_free(struct audit **audit)
 
     free(a->records);
     free(a->copy);
+    free(a->opc);
     free(a->procs);
     free(a);
     *audit = NULL;
@@ -171,6 +172,7 @@ void audit_traced(struct audit *a, const struct event *e)
 
     audit_log_traced(a, e);
     audit_records_traced(a, e);
+    audit_side_traced(a, e);
 }
 
 void audit_sent(struct audit *a, struct proc_id from, struct proc_id to, const struct msg *msg)
@@ -180,6 +182,7 @@ void audit_sent(struct audit *a, struct proc_id from, struct proc_id to, const s
     }
 
     audit_messages_sent(a, from, to, msg);
+    audit_side_sent(a, from, msg);
 }
 
 void audit_received(struct audit *a, const struct audit_input *in, struct instant now)
@@ -190,6 +193,7 @@ void audit_received(struct audit *a, const struct audit_input *in, struct instan
 
     a->input = in;
     a->procs[in->at.v].now = now;
+    audit_side_received(a, in);
 }
 
 void audit_handled(struct audit *a, const struct audit_input *in)
@@ -199,6 +203,7 @@ void audit_handled(struct audit *a, const struct audit_input *in)
     }
 
     ASSERT(a->input == in);
+    audit_side_step(a, in->at, in);
     a->input = NULL;
 }
 
@@ -209,6 +214,7 @@ void audit_turn(struct audit *a, struct proc_id proc, struct instant now)
     }
 
     a->procs[proc.v].now = now;
+    audit_side_step(a, proc, NULL);
 }
 
 void audit_ended(struct audit *a, struct proc_id proc)
@@ -222,6 +228,7 @@ void audit_stored(struct audit *a, struct proc_id by, const struct msg *msg)
 {
     if (a != NULL) {
         audit_records_stored(a, by, msg);
+        audit_side_stored(a, by, msg);
     }
 }
 

@@ -4,6 +4,7 @@
 
 #include "cluster/sim/audit/audit.h"
 #include "cluster/sim/audit/audit_rule.h"
+#include "cluster/sim/audit/audit_side.h"
 #include "cluster/sim/sim_life.h"
 #include "node/process/fleet.h"
 #include "node/process/icm.h"
@@ -17,6 +18,7 @@
 struct audit_proc {
     struct sim_life_parts parts; /* none while it is down */
     struct instant now;          /* its clock at the last look, message or end of a turn */
+    struct audit_side side;
 
     struct event last[EVENT_COUNT];        /* of each kind that it logged */
     uint64_t match[PROCS_MAX + 1];         /* by follower, as logged */
@@ -53,6 +55,7 @@ struct audit {
     size_t records_n;
 
     struct registry *copy;
+    struct opc *opc; /* for trial takeovers */
     struct msg scratch, page;
 };
 

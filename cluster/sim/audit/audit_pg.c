@@ -1,13 +1,6 @@
 /* The audit of a PG side: against the CallManagers, its CTI Manager, its peer and the router. */
 #include "cluster/sim/audit/audit_parts.h"
 
-#include <string.h>
-
-/* Whether two structs have the same bytes from one field to another, with no padding between. */
-#define SAME(x, y, first, last)       \
-    (memcmp(&(x)->first, &(y)->first, \
-            (size_t)((const char *)(&(x)->last + 1) - (const char *)&(x)->first)) == 0)
-
 /* The state of a leg, as far as CTI events tell it. */
 static enum leg as_reported(const struct party *p, bool point)
 {
@@ -23,72 +16,6 @@ static bool shows(enum leg state, const struct party *p, bool point)
     return p != NULL &&
            (as_reported(p, point) == state || (as_reported(p, point) == LEG_DIALING &&
                                                (state == LEG_CONNECTED || state == LEG_HOLDING)));
-}
-
-static const struct opc_call *call_in(const struct opc *o, struct call_id id)
-{
-    for (uint32_t i = 1, left = o->calls_n; i <= o->calls_max && left > 0; i++) {
-        if (call_id_eq(o->calls[i].id, id)) {
-            return &o->calls[i];
-        }
-        left -= call_id_some(o->calls[i].id);
-    }
-    return NULL;
-}
-
-/* -- The standby's copy. The product's own digest would share a bug of the state transfer. -- */
-
-static bool has_same_leg(const struct opc *copy, const struct opc_call *call,
-                         const struct opc_leg *x)
-{
-    for (uint32_t i = call->legs; i != 0; i = copy->legs[i].next) {
-        const struct opc_leg *y = &copy->legs[i];
-        if (SAME(x, y, call, agent) && SAME(x, y, state, point) &&
-            SAME(x, y, icr_call_key, delay_us) && strcmp(x->from, y->from) == 0 &&
-            strcmp(x->to, y->to) == 0 && strcmp(x->text, y->text) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool has_same_call(const struct opc *copy, const struct opc *o, const struct opc_call *x)
-{
-    const struct opc_call *y = call_in(copy, x->id);
-    bool same = y != NULL && SAME(x, y, icr_call_key, point) && SAME(x, y, request, moved) &&
-                SAME(x, y, tries, agent) && SAME(x, y, begin_us, linger_us) &&
-                strcmp(x->from, y->from) == 0 && strcmp(x->to, y->to) == 0;
-    for (uint32_t i = x->legs; i != 0 && same; i = o->legs[i].next) {
-        same = has_same_leg(copy, y, &o->legs[i]);
-    }
-    return same;
-}
-
-static void compare_copy(struct audit_case c, const struct opc *o, const struct opc *copy)
-{
-    audit_rule_always(c,
-                      SAME(o, copy, legs_n, calls_n) &&
-                          SAME(o, copy, last_icr_call_key, requests) && o->data_n == copy->data_n,
-                      "the standby has other counts");
-    for (uint32_t i = 0; i < o->data_n; i++) {
-        audit_rule_always(c, strcmp(o->data[i].text, copy->data[i].text) == 0,
-                          "the standby has wrong call variables");
-    }
-    for (uint32_t i = 0; i < o->agents_n; i++) {
-        const struct opc_agent *x = &o->agents[i];
-        audit_rule_always(c,
-                          SAME(x, &copy->agents[i], state, epoch) &&
-                              SAME(x, &copy->agents[i], since_us, deadline_us),
-                          "the standby has a wrong copy of an agent");
-    }
-
-    for (uint32_t i = 1, left = o->calls_n; i <= o->calls_max && left > 0; i++) {
-        if (call_id_some(o->calls[i].id)) {
-            left--;
-            audit_rule_always(c, has_same_call(copy, o, &o->calls[i]),
-                              "the standby has a wrong copy of a call");
-        }
-    }
 }
 
 static void look_at_peer(struct audit *a, const struct pg *pg)
@@ -125,7 +52,7 @@ static void look_at_peer(struct audit *a, const struct pg *pg)
                     "the standby does not follow");
     if (synced && peer->opc.seq == pg->opc.seq && peer->opc.epoch == pg->opc.epoch &&
         !duplex_acts(&peer->duplex) && a->rules.calm >= AUDIT_CLEAR) {
-        compare_copy(c, &pg->opc, &peer->opc);
+        audit_opc_compare(c, &pg->opc, &peer->opc);
     }
 }
 
@@ -160,11 +87,6 @@ static void look_at_device(struct audit *a, const struct pg *pg, const struct ct
                     "its CTI Manager has a wrong number of legs at a device");
 }
 
-static bool is_timed(const struct opc *o, int64_t at_us)
-{
-    return at_us == 0 || (o->deadline_us != 0 && o->deadline_us <= at_us);
-}
-
 static void look_at_agent(struct audit *a, const struct pg *pg, const struct opc_agent *agent)
 {
     const struct audit_case c = audit_case_of(a, pg->self, agent->info.device.v);
@@ -174,9 +96,6 @@ static void look_at_agent(struct audit *a, const struct pg *pg, const struct opc
     const bool idle =
         s == AGENT_STATE_LOGGED_OFF || s == AGENT_STATE_READY || s == AGENT_STATE_NOT_READY;
 
-    audit_rule_always(c, is_timed(&pg->opc, agent->deadline_us), "no timer runs for a reservation");
-    audit_rule_always(c, !idle || (agent->wrapping == 0 && !call_id_some(agent->reserved)),
-                      "an idle agent keeps a call");
     audit_rule_soon(c, AUDIT_CLEAR, idle || wraps || phone->legs > 0 || agent->deadline_us != 0,
                     "an agent is busy without a call");
     audit_rule_soon(c, AUDIT_UNHURT, wraps == (agent->wrapping != 0) || phone->legs > 0,
@@ -192,32 +111,23 @@ static void look_at_agent(struct audit *a, const struct pg *pg, const struct opc
 static void look_at_leg(struct audit *a, const struct pg *pg, const struct ctimanager *cti,
                         const struct opc_leg *leg)
 {
-    static const enum agent_state states[LEG_COUNT] = {[LEG_DIALING] = AGENT_STATE_CALL_INITIATED,
-                                                       [LEG_RINGING] = AGENT_STATE_RESERVED,
-                                                       [LEG_CONNECTED] = AGENT_STATE_TALKING,
-                                                       [LEG_HOLDING] = AGENT_STATE_HELD};
     const struct audit_case c = audit_case_of(a, pg->self, leg->device.v);
     const struct opc *o = &pg->opc;
     const struct opc_device *d = &o->devices[leg->device.v];
     const struct opc_agent *agent = d->agent != 0 ? &o->agents[d->agent - 1] : NULL;
     if (leg->state == LEG_ENDED) {
-        audit_rule_always(c, agent != NULL && &o->legs[agent->wrapping] == leg,
-                          "a leg has ended, and nobody wraps it up");
         return;
     }
 
     const struct party *p =
         audit_calls_party(a, registry_owner(cti->registry, leg->device), leg->call, leg->device);
     audit_rule_soon(c, AUDIT_CLEAR, shows(leg->state, p, leg->point), "a PG is wrong about a leg");
-    audit_rule_always(c, leg->from[0] != '\0' && leg->to[0] != '\0',
-                      "a PG lacks a number of a leg");
 
-    /* After a consultation, the agent's state may be that of the other leg. A call that began to
-     * ring during the wrap-up reserves nobody. */
+    /* After a consultation, the agent's state may be that of the other leg. */
     if (agent != NULL && agent_id_some(leg->agent) && agent->wrapping == 0 && d->legs == 1 &&
-        leg->parent == 0 && leg->child == 0 &&
-        (leg->state != LEG_RINGING || agent->since_us <= leg->begin_us)) {
-        audit_rule_soon(c, AUDIT_CLEAR, agent->state == states[leg->state],
+        leg->parent == 0 && leg->child == 0 && agent->state != AGENT_STATE_WORK_READY &&
+        agent->state != AGENT_STATE_WORK_NOT_READY && agent->login_us <= leg->begin_us) {
+        audit_rule_soon(c, AUDIT_CLEAR, agent->state == audit_opc_agent_state(leg->state),
                         "the state of an agent is not that of the call");
     }
 }
@@ -246,9 +156,6 @@ static void look_at_calls(struct audit *a, const struct pg *pg, const struct cti
         }
 
         left--;
-        audit_rule_always(c,
-                          (call->legs != 0 || call->linger_us != 0) && is_timed(o, call->linger_us),
-                          "a PG keeps a call for ever");
         audit_rule_soon(c, AUDIT_CLEAR,
                         router == NULL || !call->waiting || is_queued(router, call->id),
                         "a caller waits, and the router does not know");
@@ -262,9 +169,9 @@ static void look_at_calls(struct audit *a, const struct pg *pg, const struct cti
 
     for (uint32_t i = 0; router != NULL && i < router->calls_n; i++) {
         const struct router_call *queued = &router->calls[i];
-        const struct opc_call *call = call_in(o, queued->call);
+        const struct opc_call *call = audit_opc_call(o, queued->call);
         audit_rule_soon(audit_case_of(a, pg->controller, queued->call.v), AUDIT_CLEAR,
-                        queued->pair != o->pair || (call != NULL && call->waiting),
+                        queued->pair != o->pair || call->waiting,
                         "the router queues a caller who has left");
     }
 }
@@ -278,6 +185,11 @@ static void look_at_lists(struct audit *a, const struct pg *pg)
     audit_rule_always(c, agents->rows_n == (agents->last ? o->agents_n : MAX_op_agent),
                       "a side lists its agents wrongly");
 
+    const struct agent_id first = agents->rows[0].agent;
+    pg_list_agents(pg, first.v, agents);
+    audit_rule_always(c, agents->rows_n == 0 || !agent_id_eq(agents->rows[0].agent, first),
+                      "a side lists an agent on two pages");
+
     uint32_t legs = 0;
     for (uint32_t i = 0; i < pg->pim.monitors_n; i++) {
         legs += o->devices[pg->pim.monitors[i].v].legs;
@@ -290,6 +202,9 @@ static void look_at_lists(struct audit *a, const struct pg *pg)
         calls->rows_n == (calls->last ? legs : MAX_op_call) &&
             (legs == 0 || (calls->rows[0].from[0] != '\0' && calls->rows[0].to[0] != '\0')),
         "a side lists its legs wrongly");
+
+    pg_list_calls(pg, legs, calls);
+    audit_rule_always(c, calls->rows_n == 0, "a side lists a leg on two pages");
 }
 
 /* -- Either side. -- */
@@ -361,6 +276,7 @@ static void look_at_controller(struct audit *a, const struct pg *pg)
 
 void audit_pg_look(struct audit *a, const struct pg *pg)
 {
+    audit_opc_look(a, pg);
     look_at_peer(a, pg);
     look_at_controller(a, pg);
 

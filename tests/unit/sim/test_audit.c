@@ -80,7 +80,7 @@ TEST(test_audit__a_standby_with_a_wrong_copy_fails)
 {
     struct sim_world *w = rested(true);
     parts(w, PGB).pg->pg.opc.agents[0].login_us++;
-    ends_with(w, VERDICT_FAIL, "wrong copy of an agent");
+    ends_with(w, VERDICT_FAIL, "has a wrong agent");
 }
 
 TEST(test_audit__a_router_that_forgets_ready_agents_fails)
