@@ -108,11 +108,16 @@ static struct router_agent *longest_available(struct router *r, uint32_t skill)
 }
 
 /* Tell the agent's own pair of a call that another pair routes. It goes out before the answer, to
- * be there when the phone rings. */
-static void announce(const struct router *r, uint32_t pair, struct msg *answer)
+ * be there when the phone rings. That pair redirects nothing, so its label is the number for the
+ * call record. */
+static void announce(const struct router *r, const struct router_call *c, uint32_t pair,
+                     struct msg *answer)
 {
-    const uint64_t request = answer->route_answer.request;
+    const struct msg_route_answer original = answer->route_answer;
     answer->route_answer.request = 0;
+    if (c->dialled[0] != '\0') {
+        memcpy(answer->route_answer.label, c->dialled, sizeof c->dialled);
+    }
 
     for (uint32_t i = 0; i < r->grants->pairs_n; i++) {
         const struct grants_pair *p = &r->grants->pairs[i];
@@ -120,7 +125,7 @@ static void announce(const struct router *r, uint32_t pair, struct msg *answer)
             world_send(r->world, LINK_CONTROLLER, p->active, answer);
         }
     }
-    answer->route_answer.request = request;
+    answer->route_answer = original;
 }
 
 static void answer(struct router *r, const struct router_call *c, enum route kind,
@@ -153,7 +158,7 @@ static void answer(struct router *r, const struct router_call *c, enum route kin
         event.device = agent->info.device;
     }
     if (agent != NULL && agent->info.pair != c->pair) {
-        announce(r, agent->info.pair, &msg);
+        announce(r, c, agent->info.pair, &msg);
     }
 
     world_send(r->world, LINK_CONTROLLER, c->pg, &msg);
@@ -327,6 +332,8 @@ void router_request(struct router *r, struct instant now, struct proc_id pg, uin
 {
     struct router_call c = {
         .call = request->call, .request = request->request, .pg = pg, .pair = pair};
+    memcpy(c.dialled, request->dialled, sizeof c.dialled);
+
     uint32_t skill = 0;
     if (!dialled_skill(r->topology, request->dialled, pair, &skill)) {
         answer(r, &c, ROUTE_NONE, NULL, UINT32_MAX);

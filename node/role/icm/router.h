@@ -41,7 +41,8 @@ struct router_call {
     uint32_t pair;
     uint32_t skill; /* index into the topology's skills */
     uint32_t day, key, seq;
-    bool queued_sent; /* the answer QUEUED has been sent */
+    bool queued_sent;         /* the answer QUEUED has been sent */
+    char dialled[NUMBER_LEN]; /* empty after a state transfer */
 };
 
 struct router {

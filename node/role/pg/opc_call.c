@@ -125,9 +125,16 @@ static struct opc_leg *begin_leg(struct opc *o, const struct msg_device_event *e
     if (snapshot) {
         return leg;
     }
+
+    /* The event names the agent's extension, which the caller of a routed call never dialled. */
+    const bool routed = a != NULL && call->agent != 0 && &o->agents[call->agent - 1] == a;
+    if (routed) {
+        memcpy(leg->to, call->to, sizeof leg->to);
+    }
+
     if (call->moved) {
         opc_kind_transferred(leg, call);
-    } else if (a != NULL && call->agent != 0 && &o->agents[call->agent - 1] == a) {
+    } else if (routed) {
         leg->call_type = TCD_TYPE_ROUTED;
         leg->day = call->day;
         leg->key = call->key;

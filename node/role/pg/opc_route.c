@@ -1,5 +1,7 @@
 #include "node/role/pg/opc_parts.h"
 
+#include <string.h>
+
 void opc_route_ask(struct opc *o, struct opc_call *call)
 {
     if (call->tries == OPC_ROUTE_TRIES_MAX) {
@@ -79,6 +81,7 @@ static void announced(struct opc *o, const struct msg_private_input *in)
     opc_route_release(o, call);
     take_keys(call, in);
     call->point = (struct device_id){0};
+    memcpy(call->to, in->event.to, sizeof call->to);
     call->begin_us = o->at_us;
     call->queue_us = 0;
     call->agent = place;

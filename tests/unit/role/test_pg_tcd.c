@@ -716,3 +716,17 @@ TEST(test_pg_tcd__agent_whose_phone_rings_is_reserved_after_the_wrapup)
         pg_world_free(w);
     }
 }
+
+TEST(test_pg_tcd__a_routed_call_has_the_number_that_the_caller_dialled)
+{
+    struct pg_world *w = ready();
+
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+    pg_world_label(w, A, 0);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_REDIRECTED);
+    SEND_EVENT(w, DEVICE_EVENT_RINGING, 0, CALL, .to = "1001");
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .to = "1001", .reason = REASON_ABANDONED);
+
+    assert_string_equal(only_row(w)->digits, "80001");
+    pg_world_free(w);
+}

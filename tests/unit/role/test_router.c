@@ -295,6 +295,8 @@ TEST(test_router__an_agent_of_another_pair_gets_the_call_and_its_pair_is_told)
     assert_int_equal(seen.sent_n, 2);
     assert_int_equal(seen.sent[0].peer.v, other_side.v);
     assert_int_equal(seen.sent[0].msg.route_answer.request, 0);
+    assert_string_equal(seen.sent[0].msg.route_answer.label, "80001");
+    assert_string_equal(answer()->label, "2002");
     assert_int_equal(seen.sent[0].msg.route_answer.key, answer()->key);
     assert_int_equal(seen.sent[1].peer.v, PGA.v);
     assert_int_equal(answer()->request, 1);
