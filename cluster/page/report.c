@@ -223,7 +223,7 @@ static bool is_wrong(enum ledger_class class)
 static const char *why_legless(const struct ledger_list_entry *e)
 {
     if (e->lost == EVENT_NONE) {
-        return "a row without a leg";
+        return is_wrong(e->found) ? "a row without a leg" : "a leg of a SIP device";
     }
     return e->lost == EVENT_TCD_WRITTEN ? "written, but never stored" : "never written";
 }
@@ -357,7 +357,7 @@ static void calls(FILE *f, const struct judged *j)
                 plural_of(j->figures.dropped_in_setup, "was dropped while it was",
                           "were dropped while they were"));
 
-    if (j->figures.preserved + j->figures.dropped_in_setup == 0) {
+    if (j->figures.preserved + j->figures.dropped_in_setup == 0 || d->touched_n == 0) {
         fputs("</p></section>", f);
         return;
     }
@@ -371,6 +371,9 @@ static void calls(FILE *f, const struct judged *j)
 
     fputs("</tbody></table></div>", f);
     note_omitted_rows(f, d->touched_n, RUN_DETAILS_TOUCHED_MAX);
+    if (j->run.history.topology->sip_n > 0) {
+        fputs("<p class=lead>A SIP device keeps no call log, so its legs have no row here.</p>", f);
+    }
     fputs("</details></section>", f);
 }
 

@@ -1,5 +1,6 @@
 #include "cluster/recording/run_figures.h"
 
+#include "cluster/check/history/sip_history.h"
 #include "cluster/check/invariant/judges.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -141,6 +142,10 @@ void run_figures_take(struct run_figures *f, const struct history *piece)
             take_event(f, e);
         }
     }
+
+    const struct sip_history_legs sip = sip_history_legs(piece, f->rehearsed_us);
+    f->preserved += sip.preserved;
+    f->dropped_in_setup += sip.dropped;
 
     f->next_us = piece->end_us + 1;
     f->clock_margin_us = max(f->clock_margin_us, history_clock_margin_us(piece));

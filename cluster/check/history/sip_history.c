@@ -39,6 +39,99 @@ bool sip_history_transferred(const struct history *h, struct call_id call)
     return false;
 }
 
+/* A leg of a SIP device, as its node logged it. A time is 0 if that did not happen. */
+struct sip_leg {
+    struct call_id call; /* its last */
+    int64_t answer_us;
+    int64_t preserved_us; /* it lost its own CallManager, or that of the other party, in a talk */
+    int64_t dropped_us;   /* the same before the answer */
+    uint32_t refused, features; /* keys that its node refused, and took, after preserved_us */
+};
+
+/* When a fault next ended the CallManager that logged the event; FOREVER if none did. */
+static int64_t next_death_us(const struct history *h, const struct event *e)
+{
+    for (HISTORY_OUTAGES(i, h, e->at.us, h->end_us)) {
+        const struct history_outage *o = &h->outages[i];
+        if (proc_id_eq(o->proc, e->proc) && o->injected && !o->degraded && !history_hangs(o) &&
+            o->service != SERVICE_CTIMANAGER && o->from >= e->at.us) {
+            return o->from;
+        }
+    }
+    return HISTORY_FOREVER;
+}
+
+static void take_leg_event(struct sip_leg *leg, const struct event *e)
+{
+    if (leg->preserved_us != 0) {
+        leg->refused += e->kind == EVENT_KEY_REFUSED && e->reason == REASON_PRESERVED;
+        leg->features += e->kind == EVENT_KEY_TAKEN && e->value != KEY_HANGUP;
+    } else if (e->kind == EVENT_CALL_PRESERVED) {
+        leg->preserved_us = e->at.us;
+    } else if (e->kind == EVENT_CALL_STATE && leg->answer_us == 0) {
+        leg->answer_us = e->at.us;
+    } else if (e->kind == EVENT_CALL_END && e->reason == REASON_DROPPED_IN_SETUP) {
+        leg->dropped_us = e->at.us;
+    }
+}
+
+static struct sip_leg leg_of(const struct history *h, const struct event *begin)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_device, begin->device.v);
+    const int64_t death_us = next_death_us(h, begin);
+    struct sip_leg leg = {.call = begin->call};
+
+    for (uint32_t i = key_index_before(row, (size_t)(begin - h->events));
+         i < row.n && h->events[row.at[i]].at.us <= death_us; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        const bool moves = e->kind == EVENT_CALL_STATE && (uint64_t)e->value2 == leg.call.v;
+        if (!device_id_eq(e->device, begin->device) || !proc_id_eq(e->proc, begin->proc) ||
+            !(moves || call_id_eq(e->call, leg.call))) {
+            continue;
+        }
+
+        leg.call = e->call;
+        take_leg_event(&leg, e);
+        if (e->kind == EVENT_CALL_END) {
+            return leg;
+        }
+    }
+
+    /* A dead node logs nothing, and sends no BYE. */
+    if (death_us != HISTORY_FOREVER && leg.preserved_us == 0) {
+        if (leg.answer_us != 0) {
+            leg.preserved_us = death_us;
+        } else {
+            leg.dropped_us = death_us;
+        }
+    }
+    return leg;
+}
+
+static bool is_counted(const struct history *h, int64_t from_us, int64_t at_us)
+{
+    return at_us != 0 && at_us >= from_us && history_covers(h, at_us);
+}
+
+struct sip_history_legs sip_history_legs(const struct history *h, int64_t from_us)
+{
+    struct sip_history_legs sum = {0};
+    for (size_t i = 0; i < h->events_n && h->topology->sip_n > 0; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind != EVENT_CALL_BEGIN || !sip_history_is(h, e->device)) {
+            continue;
+        }
+
+        const struct sip_leg leg = leg_of(h, e);
+        sum.talks += is_counted(h, from_us, leg.answer_us);
+        sum.preserved += is_counted(h, from_us, leg.preserved_us);
+        sum.dropped += is_counted(h, from_us, leg.dropped_us);
+        sum.refused += leg.refused;
+        sum.features += leg.features;
+    }
+    return sum;
+}
+
 /* The first report since `at` that gives the device an owner under an epoch above `epoch`. */
 static const struct event *next_owner(const struct history *h, struct device_id device,
                                       uint32_t epoch, int64_t at)

@@ -130,10 +130,11 @@ static bool was_affected(const struct history *h, struct proc_id side, struct de
 
     /* The phone's own events are not enough: a busy phone is lost long before its agent is logged
      * out, and the registry detects a silent CallManager before the phones do. */
-    const struct proc_id home = history_server(h, device, at);
+    const bool sip = sip_history_is(h, device);
+    const struct proc_id home = sip ? history_owner(h, device, at) : history_server(h, device, at);
     const struct topology_proc *p = topology_proc_of(h->topology, side);
     return !proc_id_some(home) || !history_up(h, home, SERVICE_CALLMANAGER, at) ||
-           ways_hindered(h, home, h->topology->phones[device.v - 1].fleet, since, at) ||
+           (!sip && ways_hindered(h, home, h->topology->phones[device.v - 1].fleet, since, at)) ||
            (p != NULL && ways_hindered(h, home, p->ctimanager_node, since, at));
 }
 
@@ -165,8 +166,35 @@ struct tally {
     struct cases cases;
 };
 
+/* A SIP phone logs nothing, so it is lost when no node serves it. */
+static void judge_sip_route(const struct history *h, const struct event *e, struct tally *t)
+{
+    const int64_t at = e->at.us;
+    t->routed++;
+    if (proc_id_some(history_owner(h, e->device, at))) {
+        t->cases.judged++;
+        return;
+    }
+
+    const struct event *change = history_owner_given(h, e->device, at);
+    bool late = proc_id_some(history_owner(h, e->device, at - DELAY_US)) ||
+                (change != NULL && at - change->at.us <= DELAY_US);
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        late = late || history_disturbed(h, id, at - CAUSE_US, at);
+    }
+
+    cases_excuse(&t->cases, late, "a SIP phone had just left, or a fault may have hidden that");
+    t->cases.judged += !late;
+    t->to_nobody += !late;
+}
+
 static void judge_route(const struct history *h, const struct event *e, struct tally *t)
 {
+    if (sip_history_is(h, e->device)) {
+        judge_sip_route(h, e, t);
+        return;
+    }
+
     const int64_t lost = lost_since(h, e->device, e->at.us);
     const char *excuse = lost != HISTORY_FOREVER ? why_unknown(h, e->device, lost, e->at.us) : NULL;
     t->routed++;
@@ -198,10 +226,6 @@ static void judge_logout(const struct history *h, const struct event *e, struct 
     t->logouts++;
     if (!topology_agent_by_id(h->topology, (struct agent_id){(uint32_t)e->value}, &info) ||
         info.device.v < 1 || info.device.v > h->devices_n) {
-        return;
-    }
-    if (sip_history_is(h, info.device)) {
-        cases_excuse(&t->cases, 1, "the agent was logged out of a SIP phone, which keeps no log");
         return;
     }
 

@@ -9,7 +9,8 @@
 
 #define GAP_INTERVALS 10 /* media intervals that a pause may last */
 
-#define FLEET_FAILED "the fleet, which measures media, had a fault"
+#define FLEET_FAILED  "the fleet, which measures media, had a fault"
+#define SIP_TOOK_PART "a SIP device took part, and may fall silent when it likes"
 
 static uint32_t fleets(const struct history *h)
 {
@@ -241,7 +242,7 @@ static const char *excuse_of(const struct history *h, const struct history_leg *
 {
     const int64_t most = check_call_pause_max(h);
     if (sip_history_in_call(h, leg->call) || sip_history_in_call(h, leg->moved_from)) {
-        return "a SIP device took part, and may fall silent when it likes";
+        return SIP_TOOK_PART;
     }
     if (leg->received == 0 && never_connected(h, leg)) {
         return "the other party was never connected";
@@ -314,7 +315,10 @@ struct check_gaps check_call_gaps(const struct history *h)
 void check_call_1(const struct history *h, struct check_result *ret)
 {
     const struct check_gaps t = check_call_gaps(h);
+    const uint64_t sip_talks = sip_history_legs(h, INT64_MIN).talks;
     ret->cases = t.cases;
+    cases_excuse(&ret->cases, sip_talks, SIP_TOOK_PART);
+
     if (t.bad == 0 && fleet_failed(h, h->rehearsed_us, h->end_us, false)) {
         ret->blind = true;
         check_report(ret, VERDICT_INCONCLUSIVE, FLEET_FAILED);
@@ -361,6 +365,13 @@ void check_call_1(const struct history *h, struct check_result *ret)
         snprintf(still, sizeof still, "; this machine stood still for %lld.%lld s, not counted",
                  tenths / 10, tenths % 10);
     }
+
+    if (t.cases.judged == 0 && sip_talks > 0) {
+        check_report(ret, VERDICT_INCONCLUSIVE,
+                     "%llu talks of SIP devices, whose media rehome cannot measure",
+                     (unsigned long long)sip_talks);
+        return;
+    }
     check_report(ret, check_verdict(ret, t.cases.judged, 0),
                  "%llu talks, the longest gap %lld ms%s", (unsigned long long)t.cases.judged,
                  (long long)(t.longest_us / 1000), still);
@@ -373,9 +384,11 @@ static bool is_feature(int64_t state)
 
 void check_call_2(const struct history *h, struct check_result *ret)
 {
-    uint64_t preserved = 0;
-    uint64_t refused = 0;
-    uint64_t bad = 0;
+    const struct sip_history_legs sip = sip_history_legs(h, INT64_MIN);
+    uint64_t preserved = sip.preserved;
+    uint64_t refused = sip.refused;
+    uint64_t bad = sip.features;
+
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         /* CallManagers log the same kinds of event; only the phone's view counts. */

@@ -22,6 +22,13 @@ void check_tcd_1(const struct history *h, struct check_result *ret)
         return;
     }
 
+    /* On a site with callers of its own, a run without them has missed what it is to test. */
+    if (!l->owes && h->topology->traffic.agent_calls_mps == 0) {
+        check_report(ret, VERDICT_DOES_NOT_APPLY,
+                     "no call had an agent or a dialled number, so no record is due");
+        return;
+    }
+
     const uint64_t *n = l->by_class;
     uint64_t bad = n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED];
     ret->cases = l->cases;

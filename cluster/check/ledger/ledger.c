@@ -199,17 +199,17 @@ struct leg_times {
     int64_t end;   /* 0: the fleet saw no such leg; FOREVER: the leg is still up */
 };
 
-/* The record of a phone has no agent either, if that agent is logged out. */
-static bool is_of_route_point(const struct history *h, const struct history_row *row)
+static bool is_route_point(const struct history *h, const char *number)
 {
     struct device_info info;
-    return topology_device(h->topology, topology_number(h->topology, row->instrument), &info) &&
+    return topology_device(h->topology, topology_number(h->topology, number), &info) &&
            info.kind == DEVICE_KIND_ROUTE_POINT;
 }
 
 static struct leg_times leg_times_of(const struct history *h, const struct history_row *row)
 {
-    const bool at_point = is_of_route_point(h, row);
+    /* The record of a phone has no agent either, if that agent is logged out. */
+    const bool at_point = is_route_point(h, row->instrument);
     struct device_id device = {0}; /* the record's phone, or the caller of its route point */
     struct leg_times leg_times = {HISTORY_FOREVER, 0};
     struct key_index_row events = key_index_of(&h->index.by_call, row->call.v);
@@ -454,12 +454,39 @@ static const char *judge_leg(const struct history *h, struct ledger_entry *entry
                                          : NULL;
 }
 
-/* The same for a record without a leg. That of a SIP device is judged by the events alone. */
+/* The class of a SIP device's leg. One with several records counts at the first of them. */
+static enum ledger_class foreign_class(const struct history *h, const struct history_row *row)
+{
+    const struct device_id device = topology_number(h->topology, row->instrument);
+    const struct key_index_row events = key_index_of(&h->index.by_call, row->call.v);
+    bool continued = false;
+
+    for (uint32_t i = 0; i < events.n; i++) {
+        const struct event *e = &h->events[events.at[i]];
+        if (e->kind != EVENT_TCD_STORED || !call_id_eq(e->call, row->call) ||
+            !device_id_eq(e->device, device)) {
+            continue;
+        }
+
+        if (e->value < row->key && row->segment > 0) {
+            return LEDGER_LEFT_OUT;
+        }
+        const bool later_segment = e->value > row->key && (e->value & UINT8_MAX) > 0;
+        continued = continued || later_segment;
+    }
+
+    if (continued) {
+        return LEDGER_SPLIT;
+    }
+    return row->partial ? LEDGER_TRUNCATED : LEDGER_OK;
+}
+
+/* As judge_leg, for a record without a leg. That of a SIP device is judged by the events alone. */
 static const char *judge_row(const struct history *h, struct ledger_entry *entry)
 {
     const struct history_row *row = &h->rows[entry->rows[0]];
     if (is_foreign(h, row)) {
-        entry->found = LEDGER_LEFT_OUT;
+        entry->found = foreign_class(h, row);
     } else if (unlogged(h, row)) {
         entry->found = LEDGER_LEFT_OUT;
         return "the leg of the record is not in the fleet's log yet, or never reached the phone";
@@ -565,6 +592,21 @@ static void conclude(const struct history *h, struct ledger *l)
     l->conclusive = l->why_not == NULL;
 }
 
+static void note_sip_legs(const struct history *h, struct ledger *l)
+{
+    for (size_t i = 0; i < h->events_n && h->topology->sip_n > 0; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind != EVENT_CALL_BEGIN || !sip_history_is(h, e->device)) {
+            continue;
+        }
+
+        struct agent_info agent;
+        l->has_legs = true;
+        l->owes = l->owes || topology_agent_by_device(h->topology, e->device, &agent) ||
+                  is_route_point(h, e->text);
+    }
+}
+
 void ledger_make(const struct history *h, struct ledger *ret_ledger)
 {
     struct ledger *l = ret_ledger;
@@ -577,6 +619,9 @@ void ledger_make(const struct history *h, struct ledger *ret_ledger)
     if (h->rows_known) {
         judge_all(h, l);
     }
+
+    l->owes = l->entries_n > 0;
+    note_sip_legs(h, l);
     conclude(h, l);
 }
 
@@ -590,6 +635,7 @@ void ledger_add(const struct history *outline, struct ledger *sum, const struct 
     sum->awaited += part->awaited;
     sum->proven += part->proven;
     sum->has_legs = sum->has_legs || part->has_legs;
+    sum->owes = sum->owes || part->owes;
     cases_add(&sum->cases, &part->cases);
 
     conclude(outline, sum);

@@ -17,7 +17,8 @@
  *   unexplained  records of the wrong kind, a record that belongs to no leg, or one that was not
  *                stored as it was written
  *
- * A SIP device has no log, so its legs are left out, unless a record is lost or doubled. */
+ * A SIP device has no log, so its legs are those that a PG side tracked, and the events alone show
+ * whether a record is lost or doubled. */
 #ifndef CLUSTER_CHECK_LEDGER_LEDGER_H
 #define CLUSTER_CHECK_LEDGER_LEDGER_H
 
@@ -65,6 +66,7 @@ struct ledger {
     uint64_t proven;    /* wrong entries that the events prove, so that no delay explains them */
     struct cases cases;
     bool has_legs, conclusive;
+    bool owes;           /* some leg was at an agent's phone or a route point */
     bool blind;          /* as in struct check_result */
     const char *why_not; /* NULL if conclusive */
     struct ledger_entry *entries;

@@ -23,6 +23,20 @@ static bool fleet_agent(const struct history *h, uint32_t nth, struct cases *cas
     return !sip;
 }
 
+/* Likewise, but an agent counts whose SIP phone kept one registration from before the fault on. */
+static bool settled_agent(const struct history *h, uint32_t nth, struct cases *cases,
+                          struct agent_info *ret_info)
+{
+    if (topology_agent(h->topology, nth, ret_info) && !topology_has_islands(h->topology)) {
+        const struct event *last = history_owner_given(h, ret_info->device, h->end_us);
+        if (last != NULL && last->at.us < history_fault(h)->from - DELAY_US &&
+            proc_id_some(last->peer) && !history_disturbed(h, last->peer, last->at.us, h->end_us)) {
+            return true;
+        }
+    }
+    return fleet_agent(h, nth, cases, ret_info);
+}
+
 /* Whether the agent was logged in just before `at`. */
 static bool was_logged_in(const struct history *h, const struct agent_info *info, int64_t at)
 {
@@ -236,7 +250,7 @@ void promise_agents_others(const struct history *h, struct check_result *ret)
     uint64_t out = 0;
     for (uint32_t i = 0; i < topology_agents_total(h->topology); i++) {
         struct agent_info info;
-        if (!fleet_agent(h, i, &ret->cases, &info) ||
+        if (!settled_agent(h, i, &ret->cases, &info) ||
             incident_took_callmanager(h, history_server(h, info.device, fault->from)) ||
             !was_logged_in(h, &info, fault->from)) {
             continue;
@@ -261,7 +275,7 @@ void promise_agents_none_out(const struct history *h, struct check_result *ret)
     uint64_t out = 0;
     for (uint32_t i = 0; i < topology_agents_total(h->topology); i++) {
         struct agent_info info;
-        if (fleet_agent(h, i, &ret->cases, &info) && was_logged_in(h, &info, fault->from)) {
+        if (settled_agent(h, i, &ret->cases, &info) && was_logged_in(h, &info, fault->from)) {
             judge_login(h, &info, &ret->cases, &due, &out);
         }
     }

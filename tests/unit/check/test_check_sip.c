@@ -1,5 +1,6 @@
 #include "cluster/check/check.h"
 
+#include "cluster/check/history/sip_history.h"
 #include "node/base/directory.h"
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
@@ -113,6 +114,95 @@ TEST(test_check_sip__only_a_sip_peer_may_fall_silent)
 
         good_run_finish();
         expect("CALL-1", sip ? VERDICT_PASS : VERDICT_FAIL, "");
+        history_free(&good);
+    }
+}
+
+static struct event *leg_event(enum event_kind kind, struct proc_id node, uint32_t phone,
+                               int64_t at_us)
+{
+    struct event *e = good_run_event(kind, node, at_us);
+    e->device.v = phone;
+    e->call.v = 9999;
+    return e;
+}
+
+static void talk(struct proc_id node, uint32_t phone)
+{
+    make_sip(phone);
+    leg_event(EVENT_CALL_BEGIN, node, phone, GOOD_FAULT - 9 * GOOD_MS)->value = CALL_RANG;
+    leg_event(EVENT_CALL_STATE, node, phone, GOOD_FAULT - 8 * GOOD_MS)->value = LEG_CONNECTED;
+}
+
+TEST(test_check_sip__a_talk_that_outlives_its_node_is_preserved)
+{
+    good_run_make();
+    talk(GOOD_SUB1, IDLE_PHONE);
+    talk(GOOD_SUB1, IDLE_PHONE - 1);
+    leg_event(EVENT_CALL_END, GOOD_SUB1, IDLE_PHONE - 1, GOOD_FAULT - GOOD_MS);
+    make_sip(IDLE_PHONE - 2);
+    leg_event(EVENT_CALL_BEGIN, GOOD_SUB1, IDLE_PHONE - 2, GOOD_FAULT - GOOD_MS);
+
+    good_run_finish();
+    const struct sip_history_legs legs = sip_history_legs(&good, 0);
+    assert_int_equal(legs.talks, 2);
+    assert_int_equal(legs.preserved, 1);
+    assert_int_equal(legs.dropped, 1);
+    history_free(&good);
+}
+
+TEST(test_check_sip__call_2_catches_a_hold_in_a_preserved_call)
+{
+    good_run_make();
+    talk(GOOD_SUB2, IDLE_PHONE);
+    leg_event(EVENT_CALL_PRESERVED, GOOD_SUB2, IDLE_PHONE, GOOD_FAULT + GOOD_MS);
+    leg_event(EVENT_KEY_TAKEN, GOOD_SUB2, IDLE_PHONE, GOOD_FAULT + 2 * GOOD_MS)->value = KEY_HOLD;
+    good_run_caught("CALL-2");
+}
+
+TEST(test_check_sip__agt_1_catches_a_logout_without_cause)
+{
+    good_run_make();
+    silence(AGENT_PHONE, false);
+    make_sip(AGENT_PHONE);
+    struct event *e = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGA, GOOD_FAULT - 3000 * GOOD_MS);
+    e->value = 5000 + AGENT_PHONE;
+    e->value2 = LOGOUT_PHONE_LOST;
+    e->epoch = 1;
+    good_run_caught("AGT-1");
+}
+
+TEST(test_check_sip__agt_1_catches_a_call_for_a_phone_that_is_not_registered)
+{
+    good_run_make();
+    silence(AGENT_PHONE, true);
+    make_sip(AGENT_PHONE);
+    good_run_routed(5000 + AGENT_PHONE, GOOD_PGA, 9999, GOOD_END - GOOD_MS);
+    good_run_caught("AGT-1");
+}
+
+TEST(test_check_sip__the_ledger_counts_the_leg_of_a_sip_agent)
+{
+    good_run_begin("subscriber-fails");
+    talk(GOOD_SUB1, AGENT_PHONE);
+    const struct history_leg leg = {
+        .device = {AGENT_PHONE}, .agent = {5000 + AGENT_PHONE}, .call = {9999}, .number = "1010"};
+    (void)good_run_row(&leg, 9999, GOOD_FAULT);
+
+    good_run_finish();
+    expect("TCD-1", VERDICT_PASS, "1 leg: 1 ok");
+    history_free(&good);
+}
+
+TEST(test_check_sip__only_a_call_without_an_agent_needs_no_record)
+{
+    for (int agent = 0; agent < 2; agent++) {
+        good_run_begin("subscriber-fails");
+        good_topology.traffic.agent_calls_mps = 0;
+        talk(GOOD_SUB1, agent ? AGENT_PHONE : IDLE_PHONE);
+
+        good_run_finish();
+        expect("TCD-1", agent ? VERDICT_INCONCLUSIVE : VERDICT_DOES_NOT_APPLY, "");
         history_free(&good);
     }
 }
