@@ -3,6 +3,7 @@ rehome_library(sim FLOOR 5
         audit/audit.c
         audit/audit_calls.c
         audit/audit_duplex.c
+        audit/audit_fence.c
         audit/audit_fleet.c
         audit/audit_icm.c
         audit/audit_log.c

@@ -14,6 +14,8 @@ from program import RELEASE, ROOT
 
 HANG_FACTOR = 10  # a play has hung if it needs so many times the CPU time that it needs without a mutant
 SOUND_CPU_S = 60
+# An endless loop may log without end. Leaks are not looked for, as a play ends without freeing.
+SANITIZER = "max_allocation_size_mb=2048:detect_leaks=0:symbolize=0:malloc_context_size=0:quarantine_size_mb=8"
 SEEDS = {
     "--profile lab": 40,
     "--profile lab --faults none": 6,
@@ -23,6 +25,12 @@ SEEDS = {
     "--profile lab --cti": 20,
     "--profile lab --islands": 30,
     "--profile lab --faults remove,replace,crash,power,hang,partition,one_way": 20,
+}
+# What no seed draws, and the lists of faults that each site meets.
+SITES = {
+    "hectic": ("sides", "links", "takeovers", "controllers", "takeovers"),
+    "policies": ("sides", "takeovers", "links"),
+    "wide": ("brief",),
 }
 
 
@@ -54,6 +62,10 @@ def every() -> list[Play]:
     for file in sorted((ROOT / "tests/mutants/faults").glob("*.yaml")):
         plays += [Play(file.stem, f"--seeds {seed} --scenario {file.relative_to(ROOT)}") for seed in range(1, 5)]
 
+    for site, faults in SITES.items():
+        plays += [Play(site, f"--seeds {seed} --scenario tests/mutants/faults/{name}.yaml --topology tests/mutants/sites/{site}.yaml")
+                  for seed, name in enumerate(faults, 1)]
+
     # A case with the timers of the field takes as long as ten others.
     cases = [file for file in sorted((ROOT / "tests/regress/cases").glob("*.yaml")) if "profile: lab" in file.read_text()]
     return plays + [Play("regression", f"--scenario {file.relative_to(ROOT)}") for file in cases]
@@ -72,7 +84,8 @@ def kind_of_failure(check: str, observed: str) -> str:
 def play(program: Path, what: Play, mutant: int = 0, cpu_s: int = SOUND_CPU_S) -> Outcome:
     with tempfile.TemporaryDirectory() as home:
         result = Path(home) / "result"
-        settings = {"REHOME_HOME": home, "MUTANT": str(mutant), "MUTANT_RESULT": str(result), "MUTANT_CPU_S": str(cpu_s)}
+        settings = {"REHOME_HOME": home, "MUTANT": str(mutant), "MUTANT_RESULT": str(result), "MUTANT_CPU_S": str(cpu_s),
+                    "ASAN_OPTIONS": SANITIZER}
         done = subprocess.run([program, "sim", "--quiet", "--json", *what.options.split()], cwd=ROOT, env=os.environ | settings,
                               capture_output=True, text=True, errors="replace")
 
@@ -107,5 +120,5 @@ def promising(sound: dict[Play, Outcome], mutant: int) -> list[Play]:
         families[what.family].append(what)
 
     # These are long, so they only fill up.
-    slow = families.pop("--profile srnd", [])
+    slow = families.pop("wide", []) + families.pop("--profile srnd", [])
     return [what for what in chain(*zip_longest(*families.values())) if what is not None] + slow

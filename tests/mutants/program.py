@@ -11,6 +11,8 @@ import sites
 ROOT = Path(__file__).resolve().parents[2]
 RELEASE = ROOT / "build/release"
 FOLDERS = ("node/role", "node/registry", "node/replica")
+# As in the dev build, which is too slow as a whole.
+CHECKS = ("-DREHOME_SLOW_ASSERTS", "-fsanitize=address,bounds-strict", "-fno-sanitize-recover=all")
 SITES_IN_FILE = 512  # each file has its own range of numbers, so ccache keeps the others when one changes
 
 
@@ -20,7 +22,7 @@ def compile_like(command: str, source: Path, target: Path, *options: str) -> str
     launcher = ["ccache"] if shutil.which("ccache") else []
 
     # A dropped call may leave a variable unset. The pattern makes the result repeatable.
-    subprocess.run([*launcher, *words, "-w", "-ftrivial-auto-var-init=pattern", *options, "-o", target, "-c", source],
+    subprocess.run([*launcher, *words, "-w", "-ftrivial-auto-var-init=pattern", *CHECKS, *options, "-o", target, "-c", source],
                    cwd=RELEASE, check=True)
     return str(target)
 
@@ -31,7 +33,8 @@ def link(objects: list[str], program: Path) -> None:
     words = [word for word in shlex.split(commands.split("&&")[1]) if "--dependency-file" not in word]
     words[words.index("-o") + 1] = str(program)
     program.parent.mkdir(parents=True, exist_ok=True)
-    subprocess.run([words[0], "-Wl,--wrap=sim_seed_play,--strip-debug", *objects, *words[1:]], cwd=RELEASE, check=True)
+    subprocess.run([words[0], *CHECKS, "-Wl,--wrap=sim_seed_play,--wrap=scenario_sim_run,--strip-debug", *objects, *words[1:]],
+                   cwd=RELEASE, check=True)
 
 
 def build(folder: Path, pool: Executor) -> tuple[Path, dict[sites.Site, int]]:
@@ -52,6 +55,8 @@ def build(folder: Path, pool: Executor) -> tuple[Path, dict[sites.Site, int]]:
         copy.write_text(f'#include "tests/mutants/switch.h"\n#line 1 "{path}"\n{sites.with_switches(text, own)}')
         objects.append(pool.submit(compile_like, commands[source], copy, copy.with_suffix(".o")))
 
+    fence = ROOT / "cluster/sim/audit/audit_fence.c"
+    objects.append(pool.submit(compile_like, commands[fence], fence, folder / "fence.o"))
     switch = compile_like(commands[ROOT / "cluster/control/chaos/sim_seed.c"], ROOT / "tests/mutants/switch.c", folder / "switch.o",
                           f"-DSWITCH_SITES={(len(sources) + 1) * SITES_IN_FILE}")
 

@@ -9,11 +9,13 @@
 #include <sys/resource.h>
 #include <time.h>
 
-#define MEMORY_MAX (UINT64_C(6) << 30) /* of addresses; an endless loop may log without end */
-
 typedef void play(const struct sim_seed *s, const struct scenario *scenario, uint64_t seed,
                   struct sim_outcome *ret);
 play __real_sim_seed_play, __wrap_sim_seed_play;
+
+typedef int run(const struct scenario_sim_options *options, struct sim_outcome *ret,
+                json_t **ret_verdict);
+run __real_scenario_sim_run, __wrap_scenario_sim_run;
 
 unsigned long long switch_counts[SWITCH_SITES][2];
 long long switch_selected;
@@ -36,11 +38,19 @@ static void limit(int resource, rlim_t most)
     ASSERT(failed == 0);
 }
 
+/* The command audits no topology file of a user. Those of the plays are known to suit the audit. */
+int __wrap_scenario_sim_run(const struct scenario_sim_options *options, struct sim_outcome *ret,
+                            json_t **ret_verdict)
+{
+    struct scenario_sim_options own = *options;
+    own.audited = own.audited || own.topology != NULL;
+    return __real_scenario_sim_run(&own, ret, ret_verdict);
+}
+
 void __wrap_sim_seed_play(const struct sim_seed *s, const struct scenario *scenario, uint64_t seed,
                           struct sim_outcome *ret)
 {
     limit(RLIMIT_CORE, 0);
-    limit(RLIMIT_AS, MEMORY_MAX);
     limit(RLIMIT_CPU, strtoul(setting("MUTANT_CPU_S"), NULL, 10));
     switch_selected = strtoll(setting("MUTANT"), NULL, 10);
 

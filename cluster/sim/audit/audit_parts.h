@@ -65,6 +65,9 @@ static inline struct audit_case audit_case_of(struct audit *a, struct proc_id pr
     return (struct audit_case){&a->rules, proc, subject};
 }
 
+/* Forbid or allow the first unused row of the tables of a running process. */
+void audit_fence(const struct audit *a, struct proc_id proc, bool up);
+
 /* The rules of a look. */
 void audit_replica_look(struct audit *a, struct node *n);
 void audit_calls_look(struct audit *a, struct callmanager *cm);
