@@ -1,14 +1,44 @@
 #include "cluster/check/ledger/expect_parts.h"
 
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
-/* Whether an earlier entry of h->outages comes from the same fault: a fault that hits several
+/* Whether the process has a part in the leg or its record. Any node has, through the registry. A
+ * controller only decides how long a caller waits at a route point. */
+static bool is_on_the_way(const struct history *h, const struct expect_leg *what, struct proc_id id)
+{
+    const enum proc_kind kind = history_kind(h, id);
+    if (kind == PROC_PG) {
+        return topology_proc_of(h->topology, id)->pair == what->pair;
+    }
+    return kind != PROC_RECORDER && (kind != PROC_ICM || what->at_point);
+}
+
+/* A cut has an outage at the processes on both of its sides. One that parts a node or a fleet only
+ * from processes off the way does nothing to the leg. */
+static bool touches(const struct history *h, const struct expect_leg *what,
+                    const struct history_outage *o)
+{
+    if (fault_row(o->fault)->target == FAULT_TARGET_CLOCK || !is_on_the_way(h, what, o->proc)) {
+        return false;
+    }
+
+    PROC_SET_EACH (peer, o->beyond) {
+        if (is_on_the_way(h, what, peer)) {
+            return true;
+        }
+    }
+    return o->beyond == 0 || history_kind(h, o->proc) == PROC_PG;
+}
+
+/* Whether an earlier entry of h->outages stands for the same fault: a fault that hits several
  * processes has one outage for each. */
-static bool is_duplicate(const struct history *h, uint32_t index)
+static bool is_duplicate(const struct history *h, const struct expect_leg *what, uint32_t index)
 {
     const struct history_outage *o = &h->outages[index];
     for (uint32_t i = index; i > 0 && h->outages[i - 1].from == o->from; i--) {
-        if (h->outages[i - 1].fault == o->fault && h->outages[i - 1].service == o->service) {
+        if (h->outages[i - 1].fault == o->fault && h->outages[i - 1].service == o->service &&
+            touches(h, what, &h->outages[i - 1])) {
             return true;
         }
     }
@@ -59,8 +89,8 @@ struct expect_faults expect_faults_of(const struct history *h, const struct expe
     for (HISTORY_OUTAGES(i, h, what->begin_us - expect_detection_us(h), over)) {
         const struct history_outage *o = &h->outages[i];
         int64_t until = expect_faults_until(h, o);
-        if (over <= o->from || until <= what->begin_us ||
-            fault_row(o->fault)->target == FAULT_TARGET_CLOCK || is_duplicate(h, i)) {
+        if (over <= o->from || until <= what->begin_us || !touches(h, what, o) ||
+            is_duplicate(h, what, i)) {
             continue;
         }
 

@@ -409,3 +409,16 @@ TEST(test_ledger_faults__overlapping_faults_explain_two_cuts_but_not_the_same_cu
         assert_int_equal(found_at(leg), apart_ms == 0 ? LEDGER_DUPLICATE : LEDGER_SPLIT);
     }
 }
+
+TEST(test_ledger_faults__a_fault_off_the_way_of_a_leg_explains_no_second_cut)
+{
+    switched();
+    good_run_fault(EVENT_FAULT, GOOD_ICMA, "power", T + 100 * GOOD_MS);
+    good_run_fault(EVENT_HEAL, GOOD_ICMA, "power", T + 3000 * GOOD_MS);
+    const uint32_t leg = leg_at(-5000, 2000);
+
+    row_at(false, true, 300);
+    row_at(false, true, 800);
+    good_rows[good.rows_n - 1].key = good_rows[good.rows_n - 2].key + (64 << 8);
+    assert_int_equal(found_at(leg), LEDGER_UNEXPLAINED);
+}
