@@ -14,8 +14,8 @@ from program import RELEASE, ROOT
 
 HANG_FACTOR = 10  # a play has hung if it needs so many times the CPU time that it needs without a mutant
 SOUND_CPU_S = 60
-# An endless loop may log without end. Leaks are not looked for, as a play ends without freeing.
-SANITIZER = "max_allocation_size_mb=2048:detect_leaks=0:symbolize=0:malloc_context_size=0:quarantine_size_mb=8"
+# Leaks are not looked for, as a play ends without freeing.
+SANITIZER = "detect_leaks=0:symbolize=0:malloc_context_size=0:quarantine_size_mb=8"
 SEEDS = {
     "--profile lab": 40,
     "--profile lab --faults none": 6,

@@ -12,7 +12,7 @@ ROOT = Path(__file__).resolve().parents[2]
 RELEASE = ROOT / "build/release"
 FOLDERS = ("node/role", "node/registry", "node/replica")
 # As in the dev build, which is too slow as a whole.
-CHECKS = ("-DREHOME_SLOW_ASSERTS", "-fsanitize=address,bounds-strict", "-fno-sanitize-recover=all")
+CHECKS = ("-O1", "-DREHOME_SLOW_ASSERTS", "-fsanitize=address,bounds-strict", "-fno-sanitize-recover=all")
 SITES_IN_FILE = 512  # each file has its own range of numbers, so ccache keeps the others when one changes
 
 
@@ -22,22 +22,22 @@ def compile_like(command: str, source: Path, target: Path, *options: str) -> str
     launcher = ["ccache"] if shutil.which("ccache") else []
 
     # A dropped call may leave a variable unset. The pattern makes the result repeatable.
-    subprocess.run([*launcher, *words, "-w", "-ftrivial-auto-var-init=pattern", *CHECKS, *options, "-o", target, "-c", source],
+    subprocess.run([*launcher, *words, "-w", "-ftrivial-auto-var-init=pattern", *options, "-o", target, "-c", source],
                    cwd=RELEASE, check=True)
     return str(target)
 
 
-def link(objects: list[str], program: Path) -> None:
+def link(objects: list[str], program: Path, *options: str) -> None:
     """The objects come first, so the linker leaves their originals in the libraries."""
     commands = subprocess.check_output(["ninja", "-t", "commands", "-s", "cluster/control/rehome"], cwd=RELEASE, text=True)
     words = [word for word in shlex.split(commands.split("&&")[1]) if "--dependency-file" not in word]
     words[words.index("-o") + 1] = str(program)
     program.parent.mkdir(parents=True, exist_ok=True)
-    subprocess.run([words[0], *CHECKS, "-Wl,--wrap=sim_seed_play,--wrap=scenario_sim_run,--strip-debug", *objects, *words[1:]],
+    subprocess.run([words[0], *options, "-Wl,--wrap=sim_seed_play,--wrap=scenario_sim_run,--strip-debug", *objects, *words[1:]],
                    cwd=RELEASE, check=True)
 
 
-def build(folder: Path, pool: Executor) -> tuple[Path, dict[sites.Site, int]]:
+def build(folder: Path, pool: Executor, *options: str) -> tuple[Path, dict[sites.Site, int]]:
     """Return the program, and the number that selects each mutant. Writes only below `folder`."""
     commands = {Path(row["file"]).resolve(): row["command"] for row in json.loads((RELEASE / "compile_commands.json").read_text())}
     sources = sorted(source for name in FOLDERS for source in (ROOT / name).rglob("*.c"))
@@ -53,14 +53,14 @@ def build(folder: Path, pool: Executor) -> tuple[Path, dict[sites.Site, int]]:
         copy = folder / path
         copy.parent.mkdir(parents=True, exist_ok=True)
         copy.write_text(f'#include "tests/mutants/switch.h"\n#line 1 "{path}"\n{sites.with_switches(text, own)}')
-        objects.append(pool.submit(compile_like, commands[source], copy, copy.with_suffix(".o")))
+        objects.append(pool.submit(compile_like, commands[source], copy, copy.with_suffix(".o"), *options))
 
     fence = ROOT / "cluster/sim/audit/audit_fence.c"
-    objects.append(pool.submit(compile_like, commands[fence], fence, folder / "fence.o"))
+    objects.append(pool.submit(compile_like, commands[fence], fence, folder / "fence.o", *options))
     switch = compile_like(commands[ROOT / "cluster/control/chaos/sim_seed.c"], ROOT / "tests/mutants/switch.c", folder / "switch.o",
-                          f"-DSWITCH_SITES={(len(sources) + 1) * SITES_IN_FILE}")
+                          f"-DSWITCH_SITES={(len(sources) + 1) * SITES_IN_FILE}", *options)
 
     # The command finds deploy/ from its own place, so it lies as deep as in the release build.
     program = folder / "cluster/control/rehome"
-    link([switch] + [made.result() for made in objects], program)
+    link([switch] + [made.result() for made in objects], program, *options)
     return program, numbers

@@ -9,6 +9,8 @@
 #include <sys/resource.h>
 #include <time.h>
 
+#define MEMORY_MAX (UINT64_C(6) << 30) /* of addresses; an endless loop may log without end */
+
 typedef void play(const struct sim_seed *s, const struct scenario *scenario, uint64_t seed,
                   struct sim_outcome *ret);
 play __real_sim_seed_play, __wrap_sim_seed_play;
@@ -51,6 +53,9 @@ void __wrap_sim_seed_play(const struct sim_seed *s, const struct scenario *scena
                           struct sim_outcome *ret)
 {
     limit(RLIMIT_CORE, 0);
+#ifndef __SANITIZE_ADDRESS__
+    limit(RLIMIT_AS, MEMORY_MAX);
+#endif
     limit(RLIMIT_CPU, strtoul(setting("MUTANT_CPU_S"), NULL, 10));
     switch_selected = strtoll(setting("MUTANT"), NULL, 10);
 

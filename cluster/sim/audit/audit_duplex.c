@@ -155,6 +155,10 @@ static void check_giving_up(const struct step *s)
         audit_rule_always(s->c, !d->peer_up || side->did.sent[MSG_PRIVATE_GIVE_UP] == 1,
                           "a side does not tell its peer that it gave up");
         audit_rule_always(s->c,
+                          d->why != REASON_NOT_ACTIVE || !s->was->reported_apart || d->peer_up ||
+                              !instant_reached(s->proc->now, d->hold_until),
+                          "a side that was outweighed is not held down");
+        audit_rule_always(s->c,
                           d->why != REASON_NO_CONTROLLER ||
                               (outdone && !is_sooner(s, side->no_controller_us, mesh_us) &&
                                !(d->peer_up && is_sooner(s, side->outdone_us, mesh_us))),
