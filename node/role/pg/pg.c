@@ -130,6 +130,7 @@ static void begin(struct pg *pg)
     pg_inputs_drop_sync(pg);
     opc_forget_calls(&pg->opc); /* stale: the peer has handled these calls since */
     pg->peer_synced = false;
+    pg->cancels_made = 0;
     if (pg->observer.context != NULL) {
         pg->observer.begin(pg->observer.context);
     }

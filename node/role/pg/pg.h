@@ -21,8 +21,9 @@
 #include "node/role/pg/pim.h"
 #include "node/role/pg/standby_rows.h"
 
-#define PG_ACK_INPUTS 32   /* the standby acknowledges after this many inputs */
-#define PG_HELD_MAX   4096 /* inputs that can be held while the side is unsure */
+#define PG_ACK_INPUTS  32   /* the standby acknowledges after this many inputs */
+#define PG_CANCELS_MAX 256  /* withdrawn requests that are sent again on a new path */
+#define PG_HELD_MAX    4096 /* inputs that can be held while the side is unsure */
 
 /* Progress of the state transfer from the acting side to the standby. */
 enum pg_sync { PG_SYNC_NONE, PG_SYNC_ASKED, PG_SYNC_TAKING, PG_SYNC_DONE };
@@ -63,8 +64,10 @@ struct pg {
     struct instant asleep_since; /* when an unsure side last ran; NEVER: it is not unsure */
     bool cutting;                /* a PROVIDER_LOST input is being applied */
     uint64_t inputs, rejected;
-    struct pg_observer observer; /* set it after pg_init */
-    enum reason result;          /* of the last request of an agent */
+    struct pg_observer observer;                     /* set it after pg_init */
+    enum reason result;                              /* of the last request of an agent */
+    uint64_t cancels_made;                           /* in this activation */
+    struct msg_route_cancel cancels[PG_CANCELS_MAX]; /* a ring of the last ones */
     struct duplex duplex;
     struct desktop desktop;
     struct pim pim;

@@ -1,5 +1,6 @@
 #include "node/role/pg/pg_out.h"
 
+#include "node/base/minmax.h"
 #include "node/base/plant.h"
 #include "proto/record.h"
 
@@ -69,18 +70,32 @@ static void request_route(struct pg *pg, struct call_id call, uint64_t request, 
     to_controller(pg, &out);
 }
 
-static void cancel_route(struct pg *pg, const struct opc_output *o)
+static void send_cancel(struct pg *pg, const struct msg_route_cancel *cancel)
 {
+    ASSERT(cancel->epoch == pg->duplex.epoch);
     struct msg out;
     out.kind = MSG_ROUTE_CANCEL;
-    out.correlation = o->call.v;
-    out.route_cancel = (struct msg_route_cancel){
-        .epoch = pg->duplex.epoch, .request = o->request, .call = o->call, .reason = o->reason};
+    out.correlation = cancel->call.v;
+    out.route_cancel = *cancel;
     to_controller(pg, &out);
+}
+
+static void cancel_route(struct pg *pg, const struct opc_output *o)
+{
+    struct msg_route_cancel *cancel = &pg->cancels[pg->cancels_made++ % PG_CANCELS_MAX];
+    *cancel = (struct msg_route_cancel){
+        .epoch = pg->duplex.epoch, .request = o->request, .call = o->call, .reason = o->reason};
+    send_cancel(pg, cancel);
 }
 
 void pg_out_resend_all(struct pg *pg)
 {
+    /* A duplexed router keeps its queue when a side changes its path. A caller whose cancel was
+     * lost with the old path would stay there, and block an agent when its turn comes. */
+    for (uint32_t i = 0; pg->duplexed && i < min(pg->cancels_made, (uint64_t)PG_CANCELS_MAX); i++) {
+        send_cancel(pg, &pg->cancels[i]);
+    }
+
     for (uint32_t i = 0; i < pg->opc.agents_n; i++) {
         update_agent(pg, &pg->opc.agents[i]);
     }

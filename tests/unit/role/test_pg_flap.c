@@ -334,6 +334,7 @@ TEST(test_pg_flap__side_keeps_its_path_until_it_closes_and_resends_all_on_the_ne
     assert_int_equal(s->sent[0].kind, MSG_PG_HELLO);
     assert_int_equal(pg_world_sent(s, MSG_AGENT_UPDATE), PG_WORLD_AGENTS);
     assert_int_equal(pg_world_sent(s, MSG_ROUTE_REQUEST), 1);
+    assert_int_equal(pg_world_sent(s, MSG_ROUTE_CANCEL), 1);
     assert_int_equal(pg_world_sent(s, MSG_RECORD_TCD), 1);
     for (uint32_t i = 0; i < s->sent_n; i++) {
         assert_int_equal(s->sent[i].to.v, PG_WORLD_ICM.v);
