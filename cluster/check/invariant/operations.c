@@ -69,9 +69,12 @@ static bool is_answer(const struct history *h, const struct event *e)
         return false;
     }
 
-    const struct proc_id node = e->kind == EVENT_REGISTERED ? e->peer : e->proc;
-    const struct history_claim *claim =
-        claims_numbered(h, e->device, node, e->value, eras_left_us(h, node, e));
+    /* An edge that restarts may use the counter of a provisional claim again. A device's clock
+     * cannot tell which claim came before its event, but its counters never repeat. */
+    const bool at_device = e->kind == EVENT_REGISTERED;
+    const struct proc_id node = at_device ? e->peer : e->proc;
+    const int64_t until_us = at_device ? eras_left_us(h, node, e) : e->at.us;
+    const struct history_claim *claim = claims_numbered(h, e->device, node, e->value, until_us);
     return claim == NULL || !claim->provisional;
 }
 
