@@ -25,9 +25,23 @@ static bool lost_by(const struct history *h, struct device_id device,
     return false;
 }
 
+/* Whether the registry took the device from its node within from..until. */
+static bool was_taken(const struct history *h, struct device_id device, int64_t from, int64_t until)
+{
+    const struct event *e;
+    for (uint32_t i = history_owner_since(h, device, from);
+         (e = history_owner_change(h, device, i)) != NULL && e->at.us <= until; i++) {
+        if (!proc_id_some(e->peer)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* When the leg's phone lost its CallManager within begin..end; FOREVER if it did not. With `woke`,
  * a hang counts only if the phone detected it before `end`: otherwise the CallManager may have
- * resumed and reported the leg's end first. */
+ * resumed and reported the leg's end first. A phone that falls back as its node resumes never
+ * detects that the registry had taken it. */
 static int64_t cut_of_phone(const struct history *h, const struct expect_leg *what, int64_t begin,
                             int64_t end, bool woke)
 {
@@ -36,25 +50,12 @@ static int64_t cut_of_phone(const struct history *h, const struct expect_leg *wh
         const struct history_outage *o = &h->outages[i];
         if (expect_takes_callmanager(h, o) && begin < o->from && o->from < end && o->from < first &&
             proc_id_eq(history_server(h, what->device, o->from), o->proc) &&
-            lost_by(h, what->device, o, woke ? end : HISTORY_FOREVER)) {
+            (lost_by(h, what->device, o, woke ? end : HISTORY_FOREVER) ||
+             (!woke && was_taken(h, what->device, o->from, o->until)))) {
             first = o->from;
         }
     }
     return first;
-}
-
-/* Whether the registry took the route point from its node within from..until. */
-static bool point_taken(const struct history *h, struct device_id point, int64_t from,
-                        int64_t until)
-{
-    const struct event *e;
-    for (uint32_t i = history_owner_since(h, point, from);
-         (e = history_owner_change(h, point, i)) != NULL && e->at.us <= until; i++) {
-        if (!proc_id_some(e->peer)) {
-            return true;
-        }
-    }
-    return false;
 }
 
 /* The number of truncated call records that failures of the route point's node caused while the PG
@@ -85,7 +86,7 @@ static uint32_t cuts_of_point(const struct history *h, const struct expect_leg *
         int64_t known = o->until == HISTORY_FOREVER
                             ? h->end_us
                             : o->until + h->topology->timers.node_down_after.us;
-        n += !hung || point_taken(h, what->device, o->from, known);
+        n += !hung || was_taken(h, what->device, o->from, known);
     }
     return n;
 }

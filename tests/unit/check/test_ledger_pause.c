@@ -427,3 +427,25 @@ TEST(test_ledger_pause__a_node_may_route_a_call_before_its_heal_is_logged)
     row_at(false, true, 2003);
     assert_int_equal(found_at(caller), LEDGER_LEFT_OUT);
 }
+
+/* The agent hangs up while its node hangs, and the phone never notices the hang. Only the loss of
+ * its registration explains a truncated record. */
+TEST(test_ledger_pause__an_unnoticed_hang_truncates_only_if_the_phone_was_taken)
+{
+    for (unsigned taken = 0; taken <= 1; taken++) {
+        node_of_the_point_hangs(false);
+        const uint32_t leg = leg_at(-3000, 500);
+        struct event *home = good_run_event(EVENT_REGISTERED, GOOD_FLEET, T - 7000 * GOOD_MS);
+        home->device = good_legs[leg].device;
+        home->peer = GOOD_SUB2;
+        home->epoch = 9;
+        if (taken == 1) {
+            struct event *none = good_run_event(EVENT_OWNER_CHANGED, GOOD_PUB, T + 700 * GOOD_MS);
+            none->device = good_legs[leg].device;
+            none->epoch = 10;
+        }
+
+        row_at(false, true, 700);
+        assert_int_equal(found_at(leg), taken == 1 ? LEDGER_TRUNCATED : LEDGER_UNEXPLAINED);
+    }
+}
