@@ -1,5 +1,6 @@
 #include "node/role/callmanager/broker.h"
 
+#include "node/base/proc_set.h"
 #include "node/role/callmanager/callmanager.h"
 
 #include <string.h>
@@ -47,9 +48,9 @@ void broker_publish(struct callmanager *cm, const struct msg_device_event *event
     if (cm->local_subscribed) {
         send_event(cm, cm->self, event);
     }
-    for (uint16_t v = 1; v <= cm->topology->procs_n; v++) {
-        if (cm->mesh[v].up && cm->mesh[v].subscribed) {
-            send_event(cm, (struct proc_id){v}, event);
+    PROC_SET_EACH (node, proc_set_all(cm->topology)) {
+        if (cm->mesh[node.v].up && cm->mesh[node.v].subscribed) {
+            send_event(cm, node, event);
         }
     }
 }
@@ -62,10 +63,10 @@ static void subscribe(struct callmanager *cm, enum link link, struct proc_id pee
     }
 
     cm->local_subscribed = on;
-    for (uint16_t v = 1; v <= cm->topology->procs_n; v++) {
-        if (cm->mesh[v].up) {
-            send_subscribe(cm, (struct proc_id){v});
-            report_session(cm, (struct proc_id){v}, true);
+    PROC_SET_EACH (node, proc_set_all(cm->topology)) {
+        if (cm->mesh[node.v].up) {
+            send_subscribe(cm, node);
+            report_session(cm, node, true);
         }
     }
 }
@@ -98,12 +99,11 @@ static void answer_snapshot(struct callmanager *cm, struct proc_id origin, struc
 
 /* Only the device's owner knows its calls. A restarted CallManager must not answer, although the
  * registry shows its node as the owner until the restart is committed. If there is no owner, or no
- * session with it, the request goes unanswered: the CTI Manager detects that loss and asks again
- * when the device has a reachable owner. */
+ * session with it, the request goes unanswered: the CTI Manager asks again. */
 static void snapshot(struct callmanager *cm, enum link link, struct proc_id peer,
                      const struct msg_sdl_snapshot *s)
 {
-    if (s->device.v == 0 || s->device.v > cm->devices_n) {
+    if (!device_exists(cm, s->device)) {
         cm->rejected++;
         return;
     }
@@ -169,7 +169,7 @@ static void request(struct callmanager *cm, enum link link, struct proc_id peer,
 {
     struct msg_sdl_request q = *r;
     q.origin = link == LINK_LOCAL ? cm->self : peer;
-    if (q.device.v == 0 || q.device.v > cm->devices_n) {
+    if (!device_exists(cm, q.device)) {
         broker_answer(cm, q.id, q.origin, REASON_UNKNOWN_DEVICE);
         return;
     }

@@ -27,10 +27,16 @@ struct call *call_find(struct callmanager *cm, struct call_id id)
     return call_id_some(id) && call_id_eq(call->id, id) ? call : NULL;
 }
 
+struct party *call_party_at(struct callmanager *cm, const struct call *call, uint32_t nth)
+{
+    ASSERT(nth < call->parties_n);
+    return party_at(cm, call->parties[nth]);
+}
+
 struct party *call_party(struct callmanager *cm, struct call *call, struct device_id device)
 {
     for (uint32_t i = 0; i < call->parties_n; i++) {
-        struct party *p = party_at(cm, call->parties[i]);
+        struct party *p = call_party_at(cm, call, i);
         if (device_id_eq(p->device, device)) {
             return p;
         }
@@ -127,7 +133,7 @@ enum leg call_state_of(struct callmanager *cm, const struct call *call, const st
     }
 
     for (uint32_t i = 0; i < call->parties_n; i++) {
-        const struct party *q = party_at(cm, call->parties[i]);
+        const struct party *q = call_party_at(cm, call, i);
         if (q != p && (q->state != LEG_HOLDING || device_id_eq(q->device, freed))) {
             return LEG_CONNECTED;
         }
@@ -142,7 +148,7 @@ void call_connect(struct callmanager *cm, struct call *call, struct party *moved
     enum leg state[CALL_PARTIES_MAX];
     uint32_t n = 0;
     for (uint32_t i = 0; i < call->parties_n; i++) {
-        in[n] = party_at(cm, call->parties[i]);
+        in[n] = call_party_at(cm, call, i);
         state[n] = call_state_of(cm, call, in[n], joiner);
         n++;
     }
@@ -271,7 +277,7 @@ void call_party_gone(struct callmanager *cm, struct call *call, struct party *p,
     } else if (keep) {
         call->lost++;
         for (uint32_t i = 0; i < call->parties_n; i++) {
-            party_preserve(cm, party_at(cm, call->parties[i]));
+            party_preserve(cm, call_party_at(cm, call, i));
         }
     } else {
         call_fail(cm, call, REASON_DROPPED_IN_SETUP);
@@ -324,11 +330,7 @@ static enum reason key_release_setup(struct callmanager *cm, struct call *call, 
     }
 
     call_end(cm, call, p, REASON_HUNG_UP, no_call);
-    if (call->parties_n == 0) {
-        call_free(cm, call);
-    } else {
-        call_end_all(cm, call, caller ? REASON_ABANDONED : REASON_HUNG_UP);
-    }
+    call_end_all(cm, call, caller ? REASON_ABANDONED : REASON_HUNG_UP);
     return REASON_NONE;
 }
 

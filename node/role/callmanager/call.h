@@ -50,6 +50,7 @@ struct call {
 void call_forget_all(struct callmanager *cm);
 /* Returns NULL if this node owns no such call. */
 struct call *call_find(struct callmanager *cm, struct call_id id);
+struct party *call_party_at(struct callmanager *cm, const struct call *call, uint32_t nth);
 struct party *call_party(struct callmanager *cm, struct call *call, struct device_id device);
 
 /* Dial for a device of this node (`server` = self), or for a consulting device of another node.

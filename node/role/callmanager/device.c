@@ -29,10 +29,15 @@ static enum err propose(struct callmanager *cm, enum tag_kind kind, const struct
     return cm->raft.propose(cm->raft.context, cm->now, c, tag_of(cm, kind, c->device, c->counter));
 }
 
+bool device_exists(const struct callmanager *cm, struct device_id device)
+{
+    return device_id_some(device) && device.v <= cm->devices_n;
+}
+
 /* Returns the phone or gateway with this id; NULL for a route point or an unknown id. */
 static struct device *find(struct callmanager *cm, struct device_id id)
 {
-    if (id.v == 0 || id.v > cm->devices_n || cm->devices[id.v].kind == DEVICE_KIND_ROUTE_POINT) {
+    if (!device_exists(cm, id) || cm->devices[id.v].kind == DEVICE_KIND_ROUTE_POINT) {
         return NULL;
     }
     return &cm->devices[id.v];
@@ -584,7 +589,7 @@ void device_fallback(struct callmanager *cm, struct proc_id peer,
 
 bool device_served(const struct callmanager *cm, struct device_id device)
 {
-    if (device.v == 0 || device.v > cm->devices_n) {
+    if (!device_exists(cm, device)) {
         return false;
     }
     return cm->devices[device.v].epoch != 0 || cm->devices[device.v].trunk;

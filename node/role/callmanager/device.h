@@ -65,6 +65,8 @@ void device_registry_changed(struct callmanager *cm, struct device_id device);
 /* Look for missed keepalives. `late` is our own loop's delay, which does not count as a miss. */
 void device_scan(struct callmanager *cm, struct duration late);
 
+/* Whether the site has this device. Check it for every id that a peer sends. */
+bool device_exists(const struct callmanager *cm, struct device_id device);
 bool device_served(const struct callmanager *cm, struct device_id device);
 /* The epoch for events about a device of this node: that of its session, or for a route point the
  * epoch under which this node holds or last held it. */

@@ -10,10 +10,16 @@ struct duration device_move_timeout(const struct topology *t)
                              duration_ms(DEVICE_MOVE_SLACK_MS).us};
 }
 
+static struct device_move *move_at(struct callmanager *cm, uint32_t nth)
+{
+    ASSERT(nth < cm->moves_n);
+    return &cm->moves[nth];
+}
+
 void device_move_expire(struct callmanager *cm)
 {
     for (uint32_t i = 0; i < cm->moves_n; i++) {
-        struct device_move *t = &cm->moves[i];
+        struct device_move *t = move_at(cm, i);
         struct device *d = &cm->devices[t->device.v];
         if (!device_id_some(t->device)) {
             continue;
@@ -31,8 +37,8 @@ void device_move_expire(struct callmanager *cm)
 void device_move_end(struct callmanager *cm, struct device_id device)
 {
     for (uint32_t i = 0; i < cm->moves_n; i++) {
-        if (device_id_eq(cm->moves[i].device, device)) {
-            cm->moves[i].device.v = 0;
+        if (device_id_eq(move_at(cm, i)->device, device)) {
+            move_at(cm, i)->device.v = 0;
         }
     }
 }
@@ -76,7 +82,7 @@ static struct device_move *move_slot(struct callmanager *cm, struct device_id de
     uint32_t same_kind = 0;
     struct device_move *slot = NULL;
     for (uint32_t i = 0; i < cm->moves_n; i++) {
-        struct device_move *t = &cm->moves[i];
+        struct device_move *t = move_at(cm, i);
         if (device_id_eq(t->device, device)) {
             return t;
         }

@@ -43,7 +43,7 @@ bool device_trunk_message(struct callmanager *cm, struct proc_id peer, const str
 {
     /* `device` is the first field of every STATION message, so any member of the union will do. */
     const struct device_id id = msg->station_keepalive.device;
-    if (id.v == 0 || id.v > cm->devices_n) {
+    if (!device_exists(cm, id)) {
         return false;
     }
     struct device *d = &cm->devices[id.v];

@@ -10,7 +10,7 @@ static struct party *other_than(struct callmanager *cm, const struct call *call,
                                 const struct party *p)
 {
     for (uint32_t i = 0; i < call->parties_n; i++) {
-        struct party *q = party_at(cm, call->parties[i]);
+        struct party *q = call_party_at(cm, call, i);
         if (q != p) {
             return q;
         }
@@ -22,7 +22,7 @@ static struct party *other_than(struct callmanager *cm, const struct call *call,
 static void update_others(struct callmanager *cm, struct call *call, const struct party *p)
 {
     for (uint32_t i = 0; i < call->parties_n; i++) {
-        struct party *q = party_at(cm, call->parties[i]);
+        struct party *q = call_party_at(cm, call, i);
         enum leg state = call_state_of(cm, call, q, (struct device_id){0});
         if (q != p && q->state != state) {
             struct party_change c = {.state = state, .peer = q->peer, .peer2 = q->peer2};

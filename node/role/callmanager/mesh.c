@@ -37,12 +37,11 @@ void mesh_stop(struct callmanager *cm)
 {
     cm->world->listen(cm->world->context, LINK_SDL, false);
     connect_higher(cm, false);
-    memset(cm->mesh, 0, sizeof cm->mesh);
 }
 
 bool mesh_is_up(const struct callmanager *cm, struct proc_id node)
 {
-    return node.v > 0 && node.v <= PROCS_MAX && cm->mesh[node.v].up;
+    return topology_proc_of(cm->topology, node) != NULL && cm->mesh[node.v].up;
 }
 
 void mesh_link_up(struct callmanager *cm, struct proc_id peer)
@@ -70,12 +69,26 @@ void mesh_link_down(struct callmanager *cm, struct proc_id peer)
 
 /* ---- A node is lost ---- */
 
+static void send_gone(struct callmanager *cm, struct proc_id to, struct call_id call,
+                      struct device_id device, enum reason reason)
+{
+    struct msg *m = callmanager_out(cm, MSG_SDL_GONE, call.v);
+    m->sdl_gone = (struct msg_sdl_gone){.call = call, .device = device, .reason = reason};
+    world_send(cm->world, LINK_SDL, to, m);
+}
+
 /* The call's owner is lost: preserve this leg if it is established, otherwise end it. */
 static void owner_lost(struct callmanager *cm, struct party *p)
 {
     if (p->preserved && !p->hung_up) {
         return;
     }
+
+    /* A replica that lags may show the death of an owner that has come back. */
+    if (mesh_is_up(cm, p->owner)) {
+        send_gone(cm, p->owner, p->call, p->device, REASON_DROPPED_IN_SETUP);
+    }
+
     if (party_established(p) && !party_consults(cm, p) && !p->hung_up) {
         party_preserve(cm, p);
         return;
@@ -128,18 +141,12 @@ static void mark_owner_lost(struct callmanager *cm, struct proc_id node, uint32_
 void mesh_node_restarted(struct callmanager *cm, struct proc_id node, uint32_t incarnation)
 {
     ASSERT(!proc_id_eq(node, cm->self));
-    if (cm->parties_n > 0) {
-        mark_owner_lost(cm, node, incarnation, true);
-    }
+    mark_owner_lost(cm, node, incarnation, true);
 }
 
 void mesh_node_lost(struct callmanager *cm, struct proc_id node, uint32_t incarnation)
 {
     ASSERT(!proc_id_eq(node, cm->self));
-    if (cm->parties_n == 0) {
-        return;
-    }
-
     mark_owner_lost(cm, node, incarnation, false);
 
     /* Remove that node's devices from the calls that we own. */
@@ -168,18 +175,10 @@ void mesh_offer(struct callmanager *cm, const struct party *p)
     world_send(cm->world, LINK_SDL, p->server, m);
 }
 
-static void send_gone(struct callmanager *cm, struct proc_id to, struct call_id call,
-                      struct device_id device, enum reason reason)
-{
-    struct msg *m = callmanager_out(cm, MSG_SDL_GONE, call.v);
-    m->sdl_gone = (struct msg_sdl_gone){.call = call, .device = device, .reason = reason};
-    world_send(cm->world, LINK_SDL, to, m);
-}
-
 static void take_offer(struct callmanager *cm, struct proc_id peer, const struct msg_sdl_offer *o)
 {
-    if (!proc_id_eq(call_id_owner(o->call), peer) || o->device.v == 0 ||
-        o->device.v > cm->devices_n || party_find(cm, o->call, o->device) != NULL) {
+    if (!proc_id_eq(call_id_owner(o->call), peer) || !device_exists(cm, o->device) ||
+        party_find(cm, o->call, o->device) != NULL) {
         cm->rejected++;
         return;
     }
@@ -249,8 +248,7 @@ static struct party *consulting_leg(struct callmanager *cm, struct proc_id peer,
 
 static void take_leg(struct callmanager *cm, struct proc_id peer, const struct msg_sdl_leg *m)
 {
-    if (!proc_id_eq(call_id_owner(m->call), peer) || m->device.v == 0 ||
-        m->device.v > cm->devices_n) {
+    if (!proc_id_eq(call_id_owner(m->call), peer) || !device_exists(cm, m->device)) {
         cm->rejected++;
         return;
     }
@@ -343,9 +341,7 @@ static void take_key_result(struct callmanager *cm, struct proc_id peer,
         }
     }
 
-    if (m->device.v > 0 && m->device.v <= cm->devices_n) {
-        keypad_result(cm, m->device, m->call, m->key, reason);
-    }
+    keypad_result(cm, m->device, m->call, m->key, reason);
 }
 
 static void take_gone(struct callmanager *cm, struct proc_id peer, const struct msg_sdl_gone *m)

@@ -73,10 +73,7 @@ struct party *party_add(struct callmanager *cm, struct call_id call, struct devi
     d->parties = index;
     d->parties_n++;
 
-    const struct registry_device *rd = registry_device(cm->registry, device);
-    if (rd != NULL) {
-        p->server_inc = (uint16_t)rd->incarnation.v;
-    }
+    p->server_inc = (uint16_t)registry_device(cm->registry, device)->incarnation.v;
     struct device_info info;
     if (topology_device(cm->topology, device, &info)) {
         copy_number(p->own, info.number);
@@ -105,7 +102,7 @@ void party_drop(struct callmanager *cm, struct party *p)
 
 struct party *party_find(struct callmanager *cm, struct call_id call, struct device_id device)
 {
-    if (device.v == 0 || device.v > cm->devices_n || !call_id_some(call)) {
+    if (!device_exists(cm, device) || !call_id_some(call)) {
         return NULL;
     }
     for (uint32_t i = cm->devices[device.v].parties; i != 0; i = party_at(cm, i)->next) {

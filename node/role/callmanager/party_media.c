@@ -62,7 +62,7 @@ void party_media_find(struct callmanager *cm, struct party *p)
 static void tell_changes(struct callmanager *cm, const struct call *call)
 {
     for (uint32_t i = 0; i < call->parties_n; i++) {
-        struct party *p = party_at(cm, call->parties[i]);
+        struct party *p = call_party_at(cm, call, i);
         struct party now = *p;
         party_media_find(cm, &now);
 

@@ -13,7 +13,7 @@ static const struct call_id no_call = {0};
 struct party *route_point_of(struct callmanager *cm, const struct call *call)
 {
     for (uint32_t i = 1; i < call->parties_n; i++) {
-        struct party *p = party_at(cm, call->parties[i]);
+        struct party *p = call_party_at(cm, call, i);
         if (p->state == LEG_QUEUED && !p->asked) {
             return p;
         }
@@ -326,8 +326,8 @@ static void offer_point(struct callmanager *cm, struct call *call)
 void route_point_held(struct callmanager *cm, struct device_id device)
 {
     for (uint32_t i = 0; i < CALLS_MAX && cm->calls_n > 0; i++) {
-        struct call *call = &cm->calls[i];
-        if (!call_id_some(call->id) || call->parties_n != 1 || call->routing) {
+        struct call *call = call_find(cm, cm->calls[i].id);
+        if (call == NULL || call->parties_n != 1 || call->routing) {
             continue;
         }
 
@@ -353,7 +353,7 @@ void route_node_up(struct callmanager *cm, struct proc_id node)
 static struct party *offered_party(struct callmanager *cm, const struct call *call)
 {
     for (uint32_t i = 0; i < call->parties_n; i++) {
-        struct party *p = party_at(cm, call->parties[i]);
+        struct party *p = call_party_at(cm, call, i);
         if (p->asked) {
             return p;
         }

@@ -255,12 +255,18 @@ static void begin(struct cti_view *t, const struct msg_device_event *row,
     add(t, row->device, row->call, now);
 }
 
+static const struct msg_device_event *row_at(const struct cti_view *t, uint32_t nth)
+{
+    ASSERT(nth < t->rows_n);
+    return &t->rows[nth];
+}
+
 void cti_view_expect(struct cti_view *t, struct device_id device)
 {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < t->rows_n; i++) {
-        if (!device_id_eq(t->rows[i].device, device)) {
-            t->rows[kept++] = t->rows[i];
+        if (!device_id_eq(row_at(t, i)->device, device)) {
+            t->rows[kept++] = *row_at(t, i);
         }
     }
     t->rows_n = kept;
@@ -330,7 +336,7 @@ void cti_view_end(struct cti_view *t, const struct msg_device_event *end,
 
     uint32_t kept = 0;
     for (uint32_t i = 0; i < t->rows_n; i++) {
-        struct msg_device_event row = t->rows[i];
+        struct msg_device_event row = *row_at(t, i);
         if (!device_id_eq(row.device, end->device)) {
             t->rows[kept++] = row;
         } else if (find(t, row.device, row.call) == NULL) {

@@ -13,6 +13,7 @@
 
 static bool wired_here(const struct topology *t, uint32_t proc, struct proc_id self)
 {
+    ASSERT(proc < t->procs_n);
     return t->procs[proc].kind == PROC_PG && proc_id_eq(t->procs[proc].ctimanager_node, self);
 }
 
@@ -35,6 +36,7 @@ enum err ctimanager_init(struct ctimanager *m, const struct topology *topology, 
     m->devices_n = topology_devices(topology);
     m->requests_at = INSTANT_NEVER;
     m->points_at = INSTANT_NEVER;
+    m->snapshots_at = INSTANT_NEVER;
 
     ASSERT(topology->timers.point_monitors_per_s > 0);
     ASSERT(topology->timers.phone_monitors_per_s > 0);
@@ -65,6 +67,12 @@ void ctimanager_deinit(struct ctimanager *m)
 {
     m->running = false;
     m->providers_n = 0;
+}
+
+struct provider *ctimanager_provider_at(struct ctimanager *m, uint32_t nth)
+{
+    ASSERT(nth < m->providers_n);
+    return &m->providers[nth];
 }
 
 void ctimanager_reject(struct ctimanager *m, struct proc_id peer, enum reason reason,
@@ -98,7 +106,7 @@ void ctimanager_reset(struct ctimanager *m)
     m->world->listen(m->world->context, LINK_JTAPI, false);
 
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        provider_forget(&m->providers[i], m->devices_n);
+        provider_forget(ctimanager_provider_at(m, i), m->devices_n);
     }
 
     memset(m->requests, 0, sizeof m->requests);
@@ -106,6 +114,7 @@ void ctimanager_reset(struct ctimanager *m)
     reach_forget(m);
     m->requests_at = INSTANT_NEVER;
     m->points_at = INSTANT_NEVER;
+    m->snapshots_at = INSTANT_NEVER;
     for (uint32_t i = 0; i < m->topology->dialled_n; i++) {
         m->points[i].asked = false;
     }
@@ -114,7 +123,7 @@ void ctimanager_reset(struct ctimanager *m)
 void ctimanager_stop(struct ctimanager *m)
 {
     for (uint32_t i = 0; m->running && i < m->providers_n; i++) {
-        provider_service(m, &m->providers[i], false, REASON_SHUTDOWN);
+        provider_service(m, ctimanager_provider_at(m, i), false, REASON_SHUTDOWN);
     }
 
     ctimanager_reset(m);
@@ -123,8 +132,8 @@ void ctimanager_stop(struct ctimanager *m)
 static struct provider *provider_of(struct ctimanager *m, struct proc_id peer)
 {
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        if (proc_id_eq(m->providers[i].peer, peer)) {
-            return &m->providers[i];
+        if (proc_id_eq(ctimanager_provider_at(m, i)->peer, peer)) {
+            return ctimanager_provider_at(m, i);
         }
     }
     return NULL;
@@ -146,8 +155,8 @@ static void send_result(struct ctimanager *m, const struct provider *p, uint64_t
 static void finish_request(struct ctimanager *m, struct ctimanager_request *r, enum reason reason)
 {
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        if (m->providers[i].id == r->provider) {
-            send_result(m, &m->providers[i], r->asked, reason);
+        if (ctimanager_provider_at(m, i)->id == r->provider) {
+            send_result(m, ctimanager_provider_at(m, i), r->asked, reason);
         }
     }
     r->id = 0;
@@ -246,6 +255,7 @@ void ctimanager_message(struct ctimanager *m, struct instant now, enum link link
         return;
     }
 
+    m->now = now;
     if (link == LINK_JTAPI) {
         jtapi_message(m, now, peer, msg);
     } else if (link == LINK_LOCAL && msg->kind == MSG_SDL_EVENT) {
@@ -312,14 +322,15 @@ void ctimanager_local_callmanager(struct ctimanager *m, struct instant now, bool
     }
 
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        provider_service(m, &m->providers[i], up, up ? REASON_NONE : REASON_SERVICE_LOST);
+        provider_service(m, ctimanager_provider_at(m, i), up,
+                         up ? REASON_NONE : REASON_SERVICE_LOST);
     }
 }
 
-static bool wanted(const struct ctimanager *m, struct device_id device)
+static bool wanted(struct ctimanager *m, struct device_id device)
 {
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        const struct provider *p = &m->providers[i];
+        const struct provider *p = ctimanager_provider_at(m, i);
         enum provider_watch watch = p->monitors[device.v].watch;
         if (p->state != PROVIDER_NONE &&
             (watch == PROVIDER_OPENING || watch == PROVIDER_CONFIRMED)) {
@@ -352,6 +363,8 @@ static void open_points(struct ctimanager *m, struct instant now)
     m->points_at = INSTANT_NEVER;
     for (uint32_t i = 0; i < m->topology->dialled_n; i++) {
         struct ctimanager_point *point = &m->points[i];
+        ASSERT(device_id_some(point->device));
+
         struct proc_id owner = registry_owner(m->registry, point->device);
         bool left = PLANTED(LEAVE_POINTS) && registry_device(m->registry, point->device)->epoch > 0;
         if (proc_id_some(owner) || !wanted(m, point->device) || left) {
@@ -393,12 +406,13 @@ void ctimanager_registry_changed(struct ctimanager *m, struct instant now, struc
         return;
     }
 
+    m->now = now;
     uint32_t first = device_id_some(device) ? device.v : 1;
     uint32_t last = device_id_some(device) ? device.v : m->devices_n;
     ASSERT(last <= m->devices_n);
     for (uint32_t i = 0; i < m->providers_n; i++) {
         for (uint32_t v = first; v <= last; v++) {
-            provider_compare(m, &m->providers[i], (struct device_id){v});
+            provider_compare(m, ctimanager_provider_at(m, i), (struct device_id){v});
         }
     }
 
@@ -419,6 +433,7 @@ struct instant ctimanager_deadline(const struct ctimanager *m)
 
     struct instant next = instant_min(m->requests_at, m->points_at);
     next = instant_min(next, m->reach_at);
+    next = instant_min(next, m->snapshots_at);
     for (uint32_t i = 0; i < m->providers_n; i++) {
         next = instant_min(next, provider_deadline(&m->providers[i]));
     }
@@ -444,10 +459,12 @@ void ctimanager_tick(struct ctimanager *m, struct instant now)
         return;
     }
 
+    m->now = now;
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        provider_tick(m, &m->providers[i], now);
+        provider_tick(m, ctimanager_provider_at(m, i), now);
     }
     reach_tick(m, now);
+    watch_tick(m);
 
     if (instant_reached(now, m->points_at)) {
         open_points(m, now);

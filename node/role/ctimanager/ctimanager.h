@@ -46,6 +46,7 @@ struct ctimanager_point {
 /* Pending work for a device. */
 struct ctimanager_device {
     bool asked;  /* a snapshot was requested and is not complete yet */
+    bool aged;   /* that request was open already when `snapshots_at` last came */
     bool missed; /* a held-back event was dropped: request a snapshot at the next registry change */
 };
 
@@ -56,6 +57,7 @@ struct ctimanager {
     const struct world *world;
     const struct registry *registry;
     struct ctimanager_raft raft;
+    struct instant now; /* of the last message, registry change or tick */
     bool running;
     bool callmanager_up;
     struct incarnation incarnation;
@@ -72,6 +74,7 @@ struct ctimanager {
     bool sessions[PROCS_MAX + 1]; /* the local CallManager has a session with that node */
     struct instant reach_at;      /* when to send provider_reach; NEVER: nothing changed */
     struct ctimanager_device devices[DEVICES_MAX + 1];
+    struct instant snapshots_at; /* when to look for unanswered requests; NEVER: none is open */
     struct cti_view view;
     uint32_t ahead_n;
     struct msg_device_event ahead[CTIMANAGER_AHEAD_MAX]; /* in order of arrival */
@@ -117,6 +120,7 @@ void ctimanager_tick(struct ctimanager *m, struct instant now);
 uint32_t ctimanager_providers(const struct ctimanager *m);
 uint32_t ctimanager_monitors(const struct ctimanager *m);
 
+struct provider *ctimanager_provider_at(struct ctimanager *m, uint32_t nth);
 /* For provider.c and watch.c: count and trace an invalid message from a peer. */
 void ctimanager_reject(struct ctimanager *m, struct proc_id peer, enum reason reason,
                        const char *why);

@@ -122,6 +122,8 @@ void provider_open(struct ctimanager *m, struct provider *p, const struct msg_pr
  * kind. */
 static void schedule_confirmation(struct ctimanager *m, struct provider *p, struct instant from)
 {
+    ASSERT(p->waiting_n > 0);
+
     const struct topology_timers *timers = &m->topology->timers;
     const struct registry_device *d = registry_device(m->registry, p->waiting[p->waiting_first]);
     uint32_t per_s = d->kind == DEVICE_KIND_ROUTE_POINT ? timers->point_monitors_per_s
@@ -352,6 +354,8 @@ void provider_compare(struct ctimanager *m, struct provider *p, struct device_id
 
 struct instant provider_deadline(const struct provider *p)
 {
+    ASSERT(proc_id_some(p->peer));
+
     struct instant next = INSTANT_NEVER;
     if (p->state == PROVIDER_KEPT) {
         next = p->kept_until;

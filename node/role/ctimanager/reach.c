@@ -52,7 +52,7 @@ void reach_changed(struct ctimanager *m, struct instant now)
 
 void reach_session(struct ctimanager *m, struct instant now, struct proc_id node, bool up)
 {
-    if (node.v <= PROCS_MAX) {
+    if (topology_proc_of(m->topology, node) != NULL) {
         m->sessions[node.v] = up;
         reach_changed(m, now);
     }
@@ -79,6 +79,6 @@ void reach_tick(struct ctimanager *m, struct instant now)
 
     m->reach_at = INSTANT_NEVER;
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        send_reach(m, &m->providers[i]);
+        send_reach(m, ctimanager_provider_at(m, i));
     }
 }

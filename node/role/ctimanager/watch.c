@@ -2,10 +2,12 @@
 
 #include "node/role/ctimanager/ctimanager.h"
 
-static bool watched(const struct ctimanager *m, struct device_id device)
+#define ASK_AGAIN_MS 500 /* an unanswered request is repeated after one or two such periods */
+
+static bool watched(struct ctimanager *m, struct device_id device)
 {
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        if (provider_watches(&m->providers[i], device)) {
+        if (provider_watches(ctimanager_provider_at(m, i), device)) {
             return true;
         }
     }
@@ -33,11 +35,8 @@ void watch_begin(struct ctimanager *m, struct device_id device)
     }
 }
 
-void watch_ask(struct ctimanager *m, struct device_id device)
+static void send_request(struct ctimanager *m, struct device_id device)
 {
-    m->devices[device.v] = (struct ctimanager_device){.asked = true};
-    cti_view_expect(&m->view, device);
-
     struct msg out;
     out.kind = MSG_SDL_SNAPSHOT;
     out.correlation = device.v;
@@ -45,10 +44,45 @@ void watch_ask(struct ctimanager *m, struct device_id device)
     world_send(m->world, LINK_LOCAL, m->self, &out);
 }
 
+static void arm(struct ctimanager *m)
+{
+    m->snapshots_at = instant_min(m->snapshots_at, instant_add(m->now, duration_ms(ASK_AGAIN_MS)));
+}
+
+void watch_ask(struct ctimanager *m, struct device_id device)
+{
+    m->devices[device.v] = (struct ctimanager_device){.asked = true};
+    cti_view_expect(&m->view, device);
+    send_request(m, device);
+    arm(m);
+}
+
+void watch_tick(struct ctimanager *m)
+{
+    if (!instant_reached(m->now, m->snapshots_at)) {
+        return;
+    }
+
+    m->snapshots_at = INSTANT_NEVER;
+    for (struct device_id id = {1}; id.v <= m->devices_n; id.v++) {
+        struct ctimanager_device *d = &m->devices[id.v];
+        if (!d->asked || !watched(m, id)) {
+            continue;
+        }
+
+        /* The rows that have come stay, because their end may be on its way. */
+        if (d->aged) {
+            send_request(m, id);
+        }
+        d->aged = !d->aged;
+        arm(m);
+    }
+}
+
 static void publish(struct ctimanager *m, const struct msg_device_event *event)
 {
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        provider_event(m, &m->providers[i], event);
+        provider_event(m, ctimanager_provider_at(m, i), event);
     }
 }
 
@@ -56,8 +90,8 @@ static void publish(struct ctimanager *m, const struct msg_device_event *event)
 static void publish_snapshot(struct ctimanager *m, const struct msg_device_event *event)
 {
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        if (provider_expects(&m->providers[i], event->device)) {
-            provider_event(m, &m->providers[i], event);
+        if (provider_expects(ctimanager_provider_at(m, i), event->device)) {
+            provider_event(m, ctimanager_provider_at(m, i), event);
         }
     }
 }
@@ -68,8 +102,8 @@ static void publish_missed(void *context, const struct msg_device_event *event, 
 {
     struct ctimanager *m = context;
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        if (!begins || !provider_expects(&m->providers[i], event->device)) {
-            provider_event(m, &m->providers[i], event);
+        if (!begins || !provider_expects(ctimanager_provider_at(m, i), event->device)) {
+            provider_event(m, ctimanager_provider_at(m, i), event);
         }
     }
 }
@@ -94,10 +128,10 @@ static void take_event(struct ctimanager *m, const struct msg_device_event *even
 }
 
 /* Whether some provider that monitors the device has not yet been sent this epoch. */
-static bool epoch_unreported(const struct ctimanager *m, struct device_id device, uint32_t epoch)
+static bool epoch_unreported(struct ctimanager *m, struct device_id device, uint32_t epoch)
 {
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        const struct provider *p = &m->providers[i];
+        const struct provider *p = ctimanager_provider_at(m, i);
         if (provider_watches(p, device) && p->monitors[device.v].epoch != epoch) {
             return true;
         }
@@ -120,6 +154,11 @@ void watch_event(struct ctimanager *m, const struct msg_device_event *event)
 {
     const struct registry_device *d = registry_device(m->registry, event->device);
     if (d == NULL || !watched(m, event->device)) {
+        return;
+    }
+
+    /* In an island an epoch may fall, so this one may never come. If it does, so does a snapshot. */
+    if (event->epoch > d->epoch && topology_has_islands(m->topology)) {
         return;
     }
 

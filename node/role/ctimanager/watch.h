@@ -18,6 +18,9 @@ struct ctimanager;
 void watch_begin(struct ctimanager *m, struct device_id device);
 /* Ask for a snapshot of the device's calls. */
 void watch_ask(struct ctimanager *m, struct device_id device);
+/* Repeat the unanswered requests. An owner whose replica lags does not answer, or does so under an
+ * old epoch. */
+void watch_tick(struct ctimanager *m);
 /* Handle an event from a device's owner. Under an older epoch it is dropped (REG-2); under a newer
  * one it waits for the registry, so that IN_SERVICE comes first. */
 void watch_event(struct ctimanager *m, const struct msg_device_event *event);

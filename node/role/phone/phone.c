@@ -51,6 +51,12 @@ static struct device_id device_of(const struct phone *p)
     return p->station.device;
 }
 
+static struct call_leg *leg_at(struct phone *p, uint32_t nth)
+{
+    ASSERT(nth < PHONE_LEGS);
+    return &p->legs[nth];
+}
+
 /* Once the last leg has ended, the phone may register again or fall back. */
 static void check_idle(struct phone *p, struct station_env *env, struct instant now)
 {
@@ -90,13 +96,13 @@ static struct call_id preserve_or_drop_legs(struct phone *p, struct station_env 
     struct call_id preserved_call = {0};
     bool setup = false;
     for (uint32_t i = 0; i < PHONE_LEGS; i++) {
-        const struct call_leg *leg = &p->legs[i];
+        const struct call_leg *leg = leg_at(p, i);
         setup = setup || (leg->state != LEG_IDLE &&
                           (!call_leg_established(leg) || call_id_some(leg->consult_of)));
     }
 
     for (uint32_t i = 0; i < PHONE_LEGS; i++) {
-        struct call_leg *leg = &p->legs[i];
+        struct call_leg *leg = leg_at(p, i);
         if (leg->state == LEG_IDLE) {
             continue;
         }
@@ -199,7 +205,7 @@ static void key_refused(const struct phone *p, struct station_env *env, struct c
 static struct call_leg *leg_named(struct phone *p, const struct msg_station_call *m)
 {
     for (uint32_t i = 0; i < PHONE_LEGS; i++) {
-        struct call_leg *leg = &p->legs[i];
+        struct call_leg *leg = leg_at(p, i);
         if (leg->state == LEG_IDLE) {
             continue;
         }
@@ -217,7 +223,7 @@ static struct call_leg *leg_named(struct phone *p, const struct msg_station_call
 static struct call_leg *leg_moved(struct phone *p, const struct msg_station_call *m)
 {
     for (uint32_t i = 0; i < PHONE_LEGS && call_id_some(m->consult_of); i++) {
-        struct call_leg *leg = &p->legs[i];
+        struct call_leg *leg = leg_at(p, i);
         if (leg->state != LEG_IDLE && !leg->preserved && call_id_eq(m->consult_of, leg->call)) {
             return leg->state == LEG_HOLDING || leg->state == LEG_CONSULTING ? NULL : leg;
         }
@@ -403,7 +409,7 @@ bool phone_media(struct phone *p, struct station_env *env, struct instant now,
                  const struct media_report *report)
 {
     for (uint32_t i = 0; i < PHONE_LEGS; i++) {
-        struct call_leg *leg = &p->legs[i];
+        struct call_leg *leg = leg_at(p, i);
         if (leg->state == LEG_IDLE || !call_id_eq(leg->call, report->call)) {
             continue;
         }
@@ -485,8 +491,8 @@ static enum reason hang_up(struct phone *p, struct station_env *env, struct inst
 {
     struct call_leg *leg = NULL;
     for (uint32_t i = 0; i < PHONE_LEGS; i++) {
-        if (&p->legs[i] == phone_leg(p)) {
-            leg = &p->legs[i];
+        if (leg_at(p, i) == phone_leg(p)) {
+            leg = leg_at(p, i);
         }
     }
     if (leg == NULL) {
@@ -539,7 +545,7 @@ enum reason phone_key(struct phone *p, struct station_env *env, struct instant n
     }
 
     for (uint32_t i = 0; i < PHONE_LEGS; i++) {
-        const struct call_leg *leg = &p->legs[i];
+        const struct call_leg *leg = leg_at(p, i);
         if (leg->state == LEG_CONNECTED && leg->preserved && PLANTED(FEATURES)) {
             hold_alone(p, env, now, &p->legs[i]);
             return REASON_NONE;

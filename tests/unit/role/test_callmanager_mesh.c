@@ -389,3 +389,23 @@ TEST(test_callmanager_mesh__an_unknown_leg_is_answered_with_sdl_gone)
     assert_int_equal(c->nodes[1].cm.rejected, rejected + 1);
     cluster_free(c);
 }
+
+/* Node 2 catches up, and applies an old death of node 1, which has long been back. */
+TEST(test_callmanager_mesh__a_living_owner_is_told_of_a_leg_that_was_given_up)
+{
+    struct cluster *c = cluster_new();
+    put(c, 1, 1);
+    put(c, 2, 11);
+    talk(c, 1, 11);
+
+    const struct registry_change death = {.kind = REGISTRY_CHANGE_SERVICE,
+                                          .node = {1},
+                                          .service = SERVICE_CALLMANAGER,
+                                          .incarnation = c->nodes[1].cm.incarnation};
+    callmanager_registry_changed(&c->nodes[2].cm, c->now, &death);
+    settle(c);
+
+    check_leg(c, 11, LEG_CONNECTED, REASON_PRESERVED, 1);
+    check_leg(c, 1, LEG_CONNECTED, REASON_PRESERVED, 11);
+    cluster_free(c);
+}

@@ -654,3 +654,41 @@ TEST(test_ctimanager_watch__after_random_losses_the_events_match_the_real_legs)
         stop(c);
     }
 }
+
+/* An owner whose replica lags does not know yet that it has the device. */
+TEST(test_ctimanager_watch__an_unanswered_snapshot_is_requested_again)
+{
+    struct cluster *c = start();
+    ready(c);
+    register_phone(c, 7, SUB2, 2);
+    reconnect(c, SUB2);
+    assert_int_equal(count(c, MSG_SDL_SNAPSHOT), 1);
+
+    send_row(c, 7, LEG_RINGING, CALL(1));
+    c->sent_n = 0;
+    run(c, 1000);
+    assert_int_equal(count(c, MSG_SDL_SNAPSHOT), 1);
+
+    /* The first answer was only slow, and its row still counts. */
+    send_end(c, 7);
+    check_nth(c, 0, DEVICE_EVENT_RINGING, CALL(1));
+    run(c, 5000);
+    assert_int_equal(count(c, MSG_SDL_SNAPSHOT), 1);
+    stop(c);
+}
+
+/* The epoch may come much later, with another registration. */
+TEST(test_ctimanager_watch__in_an_island_no_event_waits_for_its_epoch)
+{
+    struct cluster *c = start();
+    ready(c);
+    c->topology.policies.partition = PARTITION_ISLANDS;
+
+    struct msg_device_event stale = event_of(c, 7, DEVICE_EVENT_RINGING, CALL(1));
+    stale.epoch++;
+    from_callmanager(c, &stale);
+    register_phone(c, 7, SUB2, 2);
+
+    assert_int_equal(last_of(c, MSG_CTI_EVENT)->event.event.kind, DEVICE_EVENT_IN_SERVICE);
+    stop(c);
+}

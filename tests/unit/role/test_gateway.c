@@ -234,6 +234,21 @@ TEST(test_gateway__drains_before_it_falls_back)
     assert_int_equal(fake_world_events(&w, EVENT_FALLBACK_ENDED), 0);
 }
 
+TEST(test_gateway__has_drained_when_its_last_call_is_preserved)
+{
+    at_sub2_talking();
+    gateway_tick(&g, &env, at(4000));
+    m.station_fallback_answer = (struct msg_station_fallback_answer){.device = GATEWAY, .epoch = 2};
+    deliver(FAKE_SUB2, 4002, MSG_STATION_FALLBACK_ANSWER);
+    gateway_tick(&g, &env, at(4002));
+    assert_int_equal(fake_world_events(&w, EVENT_FALLBACK), 0);
+
+    call(FAKE_SUB2, 4003, 1, LEG_CONNECTED, REASON_PRESERVED);
+    gateway_tick(&g, &env, at(4400));
+    assert_int_equal(fake_world_events(&w, EVENT_FALLBACK), 1);
+    assert_true(channels[0].leg.preserved);
+}
+
 TEST(test_gateway__losing_the_target_cancels_the_fall_back)
 {
     at_sub2_talking();
