@@ -1,21 +1,34 @@
 rehome_library(sim FLOOR 5
     SOURCES
         audit/audit.c
+        audit/audit_agents.c
         audit/audit_calls.c
+        audit/audit_clients.c
+        audit/audit_devices.c
         audit/audit_duplex.c
         audit/audit_fence.c
         audit/audit_fleet.c
         audit/audit_icm.c
+        audit/audit_keys.c
+        audit/audit_legs.c
         audit/audit_log.c
+        audit/audit_mesh.c
         audit/audit_messages.c
+        audit/audit_monitors.c
         audit/audit_opc.c
         audit/audit_opc_input.c
         audit/audit_pg.c
+        audit/audit_providers.c
         audit/audit_records.c
         audit/audit_replica.c
+        audit/audit_routes.c
         audit/audit_rule.c
+        audit/audit_sessions.c
         audit/audit_side.c
+        audit/audit_step.c
         audit/audit_store.c
+        audit/audit_voice.c
+        audit/audit_watch.c
         sim_bug.c
         sim_bytes.c
         sim_clock.c

@@ -1,6 +1,7 @@
 #include "cluster/sim/audit/audit.h"
 
 #include "cluster/sim/audit/audit_parts.h"
+#include "cluster/sim/audit/audit_voice.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -20,6 +21,7 @@ struct audit *audit_new(const struct sim_shared *shared, struct sim_proc *const 
     a->sim_procs = procs;
     a->procs = memory_new(a->topology->procs_n + 1, sizeof *a->procs);
     a->copy = memory_new(1, sizeof *a->copy);
+    a->voice = audit_voice_new(a->topology);
     a->rules.topology = a->topology;
     a->rules.now_us = &shared->heap.now_us;
     return a;
@@ -35,6 +37,7 @@ void audit_free(struct audit **audit)
     free(a->records);
     free(a->copy);
     free(a->opc);
+    audit_voice_free(a->voice);
     free(a->procs);
     free(a);
     *audit = NULL;
@@ -141,7 +144,7 @@ void audit_look(struct audit *a)
         const struct sim_life_parts *p = &a->procs[id.v].parts;
         if (p->node != NULL) {
             audit_replica_look(a, p->node);
-            audit_calls_look(a, &p->node->callmanager);
+            audit_voice_look(a, p->node);
         } else if (p->pg != NULL) {
             audit_pg_look(a, &p->pg->pg);
         } else if (p->icm != NULL) {
@@ -173,6 +176,7 @@ void audit_traced(struct audit *a, const struct event *e)
 
     audit_log_traced(a, e);
     audit_records_traced(a, e);
+    audit_voice_traced(a, e);
     audit_side_traced(a, e);
 }
 
@@ -183,6 +187,7 @@ void audit_sent(struct audit *a, struct proc_id from, struct proc_id to, const s
     }
 
     audit_messages_sent(a, from, to, msg);
+    audit_voice_sent(a, from, to, msg);
     audit_side_sent(a, from, msg);
 }
 
@@ -194,6 +199,7 @@ void audit_received(struct audit *a, const struct audit_input *in, struct instan
 
     a->input = in;
     a->procs[in->at.v].now = now;
+    audit_voice_received(a, in);
     audit_side_received(a, in);
 }
 
@@ -205,6 +211,7 @@ void audit_handled(struct audit *a, const struct audit_input *in)
 
     ASSERT(a->input == in);
     audit_side_step(a, in->at, in);
+    audit_voice_handled(a, in);
     a->input = NULL;
 }
 
@@ -215,6 +222,7 @@ void audit_turn(struct audit *a, struct proc_id proc, struct instant now)
     }
 
     a->procs[proc.v].now = now;
+    audit_voice_turn(a, proc);
     audit_side_step(a, proc, NULL);
 }
 

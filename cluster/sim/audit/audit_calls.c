@@ -1,5 +1,5 @@
-/* The audit of a CallManager: its tables, against each other, the other nodes and the devices. */
-#include "cluster/sim/audit/audit_parts.h"
+/* The audit of a CallManager: its calls, against each other, the other nodes and the devices. */
+#include "cluster/sim/audit/audit_voice.h"
 
 #include <string.h>
 
@@ -14,19 +14,6 @@ const struct party *audit_calls_party(const struct audit *a, struct proc_id node
 {
     struct callmanager *cm = audit_calls_manager(a, node);
     return cm != NULL ? party_find(cm, call, device) : NULL;
-}
-
-/* NULL for a device that no running fleet has. */
-static const struct station *station_of(const struct audit *a, struct proc_id fleet,
-                                        struct device_id device)
-{
-    const struct fleet *f = a->procs[fleet.v].parts.fleet;
-    if (f == NULL || f->slot[device.v] == 0) {
-        return NULL;
-    }
-
-    const uint32_t i = f->slot[device.v] - 1u;
-    return i < f->phones_n ? &f->phones[i].station : &f->gateways[i - f->phones_n].station;
 }
 
 static bool is_leg_of(const struct call_leg *leg, struct call_id call)
@@ -68,10 +55,6 @@ static void look_at_talk(struct audit_case c, struct callmanager *cm, const stru
                 !device_id_eq(p->peer, q->device) ||
                     (strcmp(p->number, q->own) == 0 && device_id_eq(p->other, q->device)),
                 "a party is shown a wrong partner");
-            audit_rule_always(c,
-                              !device_id_eq(p->peer, q->device) || q->media.port == 0 ||
-                                  endpoint_eq(p->peer_at, q->media),
-                              "a party sends its media to a wrong address");
         }
     }
 
@@ -81,39 +64,77 @@ static void look_at_talk(struct audit_case c, struct callmanager *cm, const stru
                       "a party is wrong about a conference");
 }
 
-static void look_at_call(struct audit_case c, struct callmanager *cm, struct call *call,
+/* Whether `at` is what the party must know of the media of `peer`. */
+static bool is_address_of(struct callmanager *cm, const struct party *p, struct device_id peer,
+                          struct endpoint at)
+{
+    const struct party *q = party_find(cm, p->call, peer);
+    struct device_info own;
+    struct device_info other;
+    if (q == NULL || !topology_device_place(cm->topology, p->device, &own) ||
+        !topology_device_place(cm->topology, peer, &other)) {
+        return at.ip == 0;
+    }
+
+    if (other.sip || !own.sip) {
+        return endpoint_eq(at, q->media) && (other.sip || at.ip == 0);
+    }
+    return at.port == MEDIA_PORT &&
+           (uint8_t)at.ip == topology_proc_of(cm->topology, other.fleet)->host;
+}
+
+static void check_member(struct audit *a, struct callmanager *cm, const struct call *call,
                          const struct party *p)
 {
-    audit_rule_always(c, cm->calls_at.us <= call->deadline.us,
-                      "no timer runs for the deadline of a call");
-    audit_rule_always(c, p->state != LEG_RINGING || call->deadline.us != INSTANT_NEVER.us,
-                      "a phone may ring for ever");
-    audit_rule_always(
-        c, call->parties_n > 1 || call->lost > 0 || call->deadline.us != INSTANT_NEVER.us,
-        "a party is alone in a call for ever");
+    const struct audit_case c = audit_case_of(a, cm->self, p->device.v);
+    const bool initiates = device_id_eq(p->device, call->initiator);
+
+    audit_rule_always(c, call_id_eq(p->call, call->id), "a call has a party of another");
     audit_rule_always(c, p->preserved == (call->lost > 0),
                       "a party is wrong about being preserved");
-    audit_rule_soon(c, AUDIT_CLEAR, !p->asked, "an offer is not answered");
+    audit_rule_always(c, p->consult_of.v == (initiates ? call->consult_of.v : 0),
+                      "a party is wrong about consulting");
+    audit_rule_always(c, !call_id_some(call->consult) || !initiates || p->state == LEG_HOLDING,
+                      "a party consults without holding");
+    if (call->lost > 0) {
+        return;
+    }
 
-    const struct party *first = &cm->parties[call->parties[0]];
-    audit_rule_soon(c, AUDIT_CLEAR, p->state != LEG_RINGING || first->state == LEG_RINGBACK,
-                    "a caller does not hear the ringing");
-    audit_rule_soon(c, AUDIT_CLEAR, p->state != LEG_QUEUED || first->state == LEG_QUEUED,
-                    "a caller is not told of the queue");
+    if (party_established(p)) {
+        look_at_talk(c, cm, call, p);
+    }
+    if (a->topology->sip_n > 0) {
+        audit_rule_always(
+            c,
+            is_address_of(cm, p, p->state == LEG_RINGING ? p->other : p->peer, p->peer_at) &&
+                is_address_of(cm, p, p->peer2, p->peer2_at),
+            "a party sends its media to a wrong address");
+    }
+}
 
+void audit_calls_check(struct audit *a, struct callmanager *cm, struct call_id id)
+{
+    const struct audit_case c = audit_case_of(a, cm->self, id.v);
+    const struct call *call = call_find(cm, id);
+    if (call == NULL || call->parties_n == 0) {
+        return;
+    }
+
+    audit_rule_always(c, cm->calls_at.us <= call->deadline.us,
+                      "no timer runs for the deadline of a call");
     if (call_id_some(call->consult)) {
         const struct call *second = call_find(cm, call->consult);
         audit_rule_always(c, second != NULL && call_id_eq(second->consult_of, call->id),
                           "a call has a consultation that is over");
-        audit_rule_always(c, !device_id_eq(p->device, call->initiator) || p->state == LEG_HOLDING,
-                          "a party consults without holding");
     }
     if (call_id_some(call->consult_of)) {
         audit_rule_always(c, call_find(cm, call->consult_of) != NULL,
                           "a consultation is of a call that is over");
     }
-    if (party_established(p) && call->lost == 0 && call->deadline.us == INSTANT_NEVER.us) {
-        look_at_talk(c, cm, call, p);
+
+    audit_routes_check(a, cm, call);
+    for (uint32_t i = 0; i < call->parties_n; i++) {
+        check_member(a, cm, call, &cm->parties[call->parties[i]]);
     }
 }
 
@@ -126,7 +147,9 @@ static bool look_at_party(struct audit *a, struct callmanager *cm, const struct 
 
     if (proc_id_eq(p->server, cm->self)) {
         const struct fleet *f = a->procs[d->peer.v].parts.fleet;
-        audit_rule_always(c, d->kind == DEVICE_KIND_ROUTE_POINT || d->epoch != 0 || d->trunk,
+        const bool holds = d->kind == DEVICE_KIND_ROUTE_POINT &&
+                           proc_id_eq(registry_owner(cm->registry, p->device), cm->self);
+        audit_rule_always(c, holds || d->epoch != 0 || d->trunk,
                           "a device has a leg, but no session");
         audit_rule_always(c, p->from[0] != '\0' && p->to[0] != '\0' && p->state != LEG_ENDED,
                           "a leg has ended, or lacks a number");
@@ -157,76 +180,38 @@ static bool look_at_party(struct audit *a, struct callmanager *cm, const struct 
         return false;
     }
 
-    look_at_call(c, cm, call, p);
+    audit_rule_soon(c, AUDIT_CLEAR, !p->asked, "an offer is not answered");
     return &cm->parties[call->parties[0]] == p;
 }
 
-static void look_at_sessions(struct audit *a, const struct callmanager *cm)
+static void look_at_list(struct audit *a, const struct callmanager *cm, uint32_t served)
 {
-    uint32_t phones = 0;
-    for (struct device_id id = {1}; id.v <= cm->devices_n; id.v++) {
-        const struct audit_case c = audit_case_of(a, cm->self, id.v);
-        const struct device *d = &cm->devices[id.v];
-        const bool owns = proc_id_eq(cm->registry->devices[id.v - 1].owner, cm->self);
-        if (d->kind == DEVICE_KIND_ROUTE_POINT ||
-            (!owns && d->epoch == 0 && d->pending == 0 && d->orphan == 0)) {
-            continue;
-        }
+    bool last = false;
+    struct msg_op_call *rows = a->page.op_calls.rows;
+    rows[0] = (struct msg_op_call){0};
 
-        const struct station *s = station_of(a, d->peer, id);
-        phones += d->kind == DEVICE_KIND_PHONE && d->epoch != 0;
-        audit_rule_eventually(c, AUDIT_CLEAR, d->pending == 0, "a registration stays pending");
-        audit_rule_soon(c, AUDIT_CLEAR,
-                        d->pending != 0 || owns == (d->epoch != 0 || d->orphan != 0),
-                        "a node and its registry differ about a device");
-        audit_rule_eventually(c, AUDIT_HEALED, d->orphan == 0,
-                              "a device without a session is not released");
-        audit_rule_eventually(c, AUDIT_HEALED,
-                              s == NULL || d->epoch == 0 || station_served(s, cm->self, d->epoch),
-                              "a node has a session that its device has not");
-    }
-
+    const uint32_t listed = callmanager_legs(cm, cm->now, 0, MAX_op_call, rows, &last);
     audit_rule_always(audit_case_of(a, cm->self, 0),
-                      callmanager_devices(cm, DEVICE_KIND_PHONE) == phones,
-                      "the status has a wrong number of phones");
-    for (uint32_t i = 0; i < cm->moves_n; i++) {
-        const struct device_id id = cm->moves[i].device;
-        audit_rule_always(audit_case_of(a, cm->self, id.v),
-                          id.v == 0 || cm->devices[id.v].epoch != 0,
-                          "a device that has left keeps its turn to fall back");
-        audit_rule_when(audit_case_of(a, cm->self, id.v), AUDIT_CLEAR,
-                        id.v == 0 || cm->moves[i].until.us >
-                                         cm->now.us - a->topology->timers.phone_keepalive.us,
-                        "a turn to fall back does not expire");
-    }
+                      listed == (last ? served : MAX_op_call) &&
+                          (listed == 0 || (rows[0].from[0] != '\0' && rows[0].to[0] != '\0')),
+                      "a node lists its legs wrongly");
 }
 
-static void look_at_mesh(struct audit *a, const struct callmanager *cm)
+static uint32_t count_slots(const struct callmanager *cm)
 {
-    const struct ctimanager *cti = &a->procs[cm->self.v].parts.node->ctimanager;
-    for (struct proc_id id = {1}; id.v <= a->topology->procs_n; id.v++) {
-        const struct audit_case c = audit_case_of(a, cm->self, id.v);
-        const struct callmanager *other = audit_calls_manager(a, id);
-        if (other == cm) {
-            continue;
-        }
-
-        audit_rule_eventually(c, AUDIT_CLEAR, cm->mesh[id.v].up == (other != NULL),
-                              "a CallManager is wrong about another");
-        audit_rule_eventually(c, AUDIT_CLEAR,
-                              registry_service_up(cm->registry, id, SERVICE_CALLMANAGER) ==
-                                  (other != NULL),
-                              "a CallManager's registry is wrong about another");
-        audit_rule_soon(c, AUDIT_CLEAR,
-                        !cti->running || !cti->callmanager_up ||
-                            cti->sessions[id.v] == cm->mesh[id.v].up,
-                        "a CTI Manager is wrong about the mesh");
+    uint32_t n = 0;
+    for (const struct call *call = cm->calls; call < cm->calls + CALLS_MAX; call++) {
+        n += call_id_some(call->id);
     }
+    return n;
 }
 
 void audit_calls_look(struct audit *a, struct callmanager *cm)
 {
     const struct audit_case c = audit_case_of(a, cm->self, 0);
+    if (a->rules.looks % AUDIT_THOROUGH_EVERY == 0) {
+        audit_rule_always(c, count_slots(cm) == cm->calls_n, "a node miscounts its calls");
+    }
     if (!cm->running) {
         audit_rule_always(c, cm->calls_n == 0 && cm->parties_n == 0,
                           "a CallManager that is down has calls");
@@ -234,27 +219,21 @@ void audit_calls_look(struct audit *a, struct callmanager *cm)
     }
 
     uint32_t calls = 0;
+    uint32_t routes = 0;
     uint32_t served = 0;
-    for (uint32_t i = 1; i <= cm->parties_used; i++) {
-        const struct party *p = &cm->parties[i];
-        if (call_id_some(p->call)) {
-            calls += look_at_party(a, cm, p);
-            served += proc_id_eq(p->server, cm->self);
+    for (const struct party *p = cm->parties + 1; p <= cm->parties + cm->parties_used; p++) {
+        served += proc_id_eq(p->server, cm->self);
+        if (call_id_some(p->call) && look_at_party(a, cm, p)) {
+            calls++;
+            routes += proc_id_some(call_find(cm, p->call)->route_origin);
+            audit_calls_check(a, cm, p->call);
         }
     }
+
     audit_rule_always(c, calls == cm->calls_n, "a call has no party");
-
-    bool last = false;
-    struct msg_op_call *rows = a->page.op_calls.rows;
-    rows[0] = (struct msg_op_call){0};
-    const uint32_t listed = callmanager_legs(cm, cm->now, 0, MAX_op_call, rows, &last);
-    audit_rule_always(c,
-                      listed == (last ? served : MAX_op_call) &&
-                          (listed == 0 || (rows[0].from[0] != '\0' && rows[0].to[0] != '\0')),
-                      "a node lists its legs wrongly");
-    audit_rule_eventually(audit_case_of(a, cm->self, cm->registry->applied), AUDIT_HEALED,
-                          cm->proposed_n == 0, "a proposal has no result");
-
-    look_at_sessions(a, cm);
-    look_at_mesh(a, cm);
+    audit_rule_always(c, routes == a->voice->procs[cm->self.v].manager.requests,
+                      "a CTI request has no result, or two");
+    if (a->rules.looks % AUDIT_VOICE_TABLES_EVERY == 0) {
+        look_at_list(a, cm, served);
+    }
 }

@@ -1,20 +1,33 @@
-/* The audit of phones, gateways and agents: they agree with their servers, and no simulated person
+/* The audit of phones and gateways: they agree with their servers, and no simulated person
  * is stuck. A fleet that stopped making calls would let every other check pass. */
-#include "cluster/sim/audit/audit_parts.h"
+#include "cluster/sim/audit/audit_voice.h"
 
 #include <string.h>
 
-static bool is_set(struct instant at)
-{
-    return at.us != INSTANT_NEVER.us;
-}
-
 static void look_at_leg(struct audit *a, struct audit_case c, const struct station *s,
-                        const struct call_leg *leg)
+                        const struct call_leg *leg, struct instant hangup_at)
 {
-    if (leg->state == LEG_IDLE || leg->preserved) {
+    if (leg->state == LEG_IDLE) {
         return;
     }
+
+    audit_rule_always(c, leg->from[0] != '\0' && leg->to[0] != '\0',
+                      "a device lacks a number of its leg");
+    audit_rule_always(c, !leg->silent || leg->sip_peer || device_id_some(leg->peer2),
+                      "a device stays in a silent call");
+    if (leg->preserved) {
+        audit_rule_always(
+            c, hangup_at.us <= a->procs[c.proc.v].now.us + 2 * a->topology->traffic.talk_mean.us,
+            "a preserved call will last too long");
+        return;
+    }
+
+    /* A trunk never has an owner. */
+    audit_rule_always(c,
+                      proc_id_some(s->owner)
+                          ? station_served(s, leg->server, s->epoch)
+                          : a->procs[c.proc.v].parts.fleet->env.up[leg->server.v],
+                      "a leg has lost its node, and is not preserved");
 
     const struct party *p = audit_calls_party(a, leg->server, leg->call, s->device);
     audit_rule_soon(c, AUDIT_CLEAR, p != NULL && p->state == leg->state && !p->preserved,
@@ -24,6 +37,106 @@ static void look_at_leg(struct audit *a, struct audit_case c, const struct stati
         audit_rule_soon(c, AUDIT_CLEAR, strcmp(p->own, leg->from) == 0,
                         "a node has a wrong number of a caller");
     }
+}
+
+/* Whether a member of the group has a link, and precedes `before` if that is one. */
+static bool has_link(const struct fleet *f, const struct station *s, struct proc_id before)
+{
+    const struct topology_group *g = &f->topology->groups[s->group];
+    for (uint32_t i = 0; i < g->members_n && !proc_id_eq(g->members[i], before); i++) {
+        if (f->env.up[g->members[i].v]) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void look_at_timers(struct audit *a, const struct fleet *f, const struct station *s,
+                           bool idle)
+{
+    const struct audit_case c = audit_case_of(a, f->self, s->device.v);
+    const struct topology_timers *t = &a->topology->timers;
+    const bool timed = audit_voice_is_set(s->deadline);
+
+    if (s->state == STATION_REGISTERED) {
+        audit_rule_always(c, s->misses < t->phone_misses && (f->env.up[s->owner.v] || s->sip_timed),
+                          "a device stays with a lost node");
+        audit_rule_always(c, timed || !idle || !has_link(f, s, s->owner),
+                          "an idle device will never fall back");
+    } else if (s->state != STATION_PRESERVED) {
+        audit_rule_always(c, timed || !has_link(f, s, (struct proc_id){0}),
+                          "a device will never register");
+    }
+}
+
+static void look_at_router_call(struct audit *a, const struct fleet *f, const struct phone *p)
+{
+    static const enum leg opposite[LEG_COUNT] = {[LEG_RINGING] = LEG_RINGBACK,
+                                                 [LEG_RINGBACK] = LEG_RINGING,
+                                                 [LEG_CONNECTED] = LEG_CONNECTED,
+                                                 [LEG_HOLDING] = LEG_HELD,
+                                                 [LEG_HELD] = LEG_HOLDING};
+    const struct audit_case c = audit_case_of(a, f->self, p->station.device.v);
+    const struct call_leg *leg = &p->legs[0];
+    const struct audit_user *user = &a->voice->procs[f->self.v].users[c.subject];
+
+    audit_rule_always(
+        c, leg->incoming || !call_leg_established(leg) || call_id_eq(user->router_call, leg->call),
+        "a call of a branch router is not logged");
+    audit_rule_always(c, leg->state != LEG_CONNECTED || device_id_eq(leg->peer, p->srst.partner),
+                      "a branch router connects no media");
+    if (!device_id_some(p->srst.partner)) {
+        audit_rule_always(
+            c, call_leg_established(leg) && !device_id_some(topology_number(a->topology, leg->to)),
+            "a branch router neither connects nor ends a call");
+        return;
+    }
+
+    const struct call_leg *other = &f->phones[f->slot[p->srst.partner.v] - 1].legs[0];
+    audit_rule_always(c,
+                      call_id_eq(other->call, leg->call) && other->state == opposite[leg->state] &&
+                          strcmp(other->from, leg->from) == 0,
+                      "two phones of a branch differ about their call");
+}
+
+static void look_at_router(struct audit *a, const struct fleet *f, const struct phone *p)
+{
+    const struct audit_case c = audit_case_of(a, f->self, p->station.device.v);
+    const struct station *s = &p->station;
+    const bool timed = audit_voice_is_set(p->srst.deadline);
+    const bool linked = has_link(f, s, (struct proc_id){0});
+
+    audit_rule_always(c, p->srst.on == a->voice->procs[f->self.v].users[c.subject].at_router,
+                      "the log is wrong about a branch router");
+    if (!p->srst.on) {
+        audit_rule_always(c, s->state != STATION_REGISTERED || !audit_voice_is_set(p->srst.since),
+                          "a registered phone waits for its branch router");
+        audit_rule_always(
+            c, timed || linked || s->state != STATION_UNREGISTERED || !proc_id_some(s->owner),
+            "a phone will never move to its branch router");
+        return;
+    }
+
+    audit_rule_always(c, s->state == STATION_UNREGISTERED && p->srst.request.key == KEY_NONE,
+                      "a branch router does not have its phone");
+    audit_rule_always(c, timed == (linked && phone_idle(p)),
+                      "a phone is wrong about leaving its branch router");
+    if (!phone_idle(p)) {
+        look_at_router_call(a, f, p);
+    }
+}
+
+/* Some people try a key in a preserved call, and the judges need to see it refused. */
+static void look_at_try(struct audit *a, struct audit_case c, const struct person *person)
+{
+    struct audit_user *user = &a->voice->procs[c.proc.v].users[c.subject];
+    if (audit_voice_is_set(person->try_at)) {
+        user->tries_at = person->try_at;
+    }
+    audit_rule_always(c,
+                      person->by_hand || user->tries_at.us == 0 ||
+                          !audit_voice_is_overdue(a, c.proc, user->tries_at),
+                      "a key in a preserved call is not refused");
 }
 
 static void look_at_station(struct audit *a, struct audit_case c, const struct station *s)
@@ -48,24 +161,39 @@ static void look_at_phone(struct audit *a, const struct fleet *f, const struct p
 {
     const struct audit_case c = audit_case_of(a, f->self, p->station.device.v);
     look_at_station(a, c, &p->station);
+    if (p->srst.place != 0) {
+        look_at_router(a, f, p);
+    }
+    if (!p->srst.on && a->rules.looks % AUDIT_VOICE_TABLES_EVERY == 0) {
+        look_at_timers(a, f, &p->station, phone_idle(p));
+    }
     if (phone_idle(p)) {
-        audit_rule_always(
-            c, p->station.state != STATION_PRESERVED && !is_set(person_deadline(&p->person)),
-            "an idle phone acts as if in a call");
+        audit_rule_always(c,
+                          p->station.state != STATION_PRESERVED &&
+                              !audit_voice_is_set(person_deadline(&p->person)),
+                          "an idle phone acts as if in a call");
         return;
     }
 
+    look_at_try(a, c, &p->person);
+    audit_rule_always(c,
+                      p->person.by_hand ||
+                          !audit_voice_is_overdue(
+                              a, f->self, instant_min(p->person.answer_at, p->person.hangup_at)),
+                      "a person is late");
     for (const struct call_leg *leg = p->legs; leg < p->legs + PHONE_LEGS && !p->srst.on; leg++) {
-        look_at_leg(a, c, &p->station, leg);
+        look_at_leg(a, c, &p->station, leg, p->person.hangup_at);
         if (leg->state == LEG_IDLE || p->person.by_hand ||
             (agent_id_some(p->agent) && !leg->preserved)) {
             continue;
         }
 
-        audit_rule_soon(c, AUDIT_CLEAR, leg->state != LEG_RINGING || is_set(p->person.answer_at),
+        audit_rule_soon(c, AUDIT_CLEAR,
+                        leg->state != LEG_RINGING || audit_voice_is_set(p->person.answer_at),
                         "a person will never answer");
-        audit_rule_always(c, (leg->incoming && !leg->preserved) || is_set(p->person.hangup_at),
-                          "a person will never hang up");
+        audit_rule_always(
+            c, (leg->incoming && !leg->preserved) || audit_voice_is_set(p->person.hangup_at),
+            "a person will never hang up");
     }
 }
 
@@ -74,100 +202,29 @@ static void look_at_gateway(struct audit *a, const struct fleet *f, const struct
     const struct audit_case c = audit_case_of(a, f->self, g->station.device.v);
     look_at_station(a, c, &g->station);
 
+    bool drained = true;
     for (const struct gateway_channel *ch = g->channels; ch < g->channels + g->channels_n; ch++) {
         const struct call_leg *leg = &ch->leg;
         if (leg->state == LEG_IDLE) {
+            audit_rule_always(c,
+                              audit_voice_is_set(ch->hangup_at) == ch->kept &&
+                                  audit_voice_is_set(ch->dial_at) == ch->kept,
+                              "a channel without a leg has wrong timers");
             continue;
         }
 
-        look_at_leg(a, audit_case_of(a, f->self, leg->call.v), &g->station, leg);
-        audit_rule_always(c, is_set(ch->hangup_at), "a caller will never hang up");
+        look_at_leg(a, audit_case_of(a, f->self, leg->call.v), &g->station, leg, ch->hangup_at);
+        drained = drained && leg->preserved;
+        audit_rule_always(c, audit_voice_is_set(ch->hangup_at), "a caller will never hang up");
         audit_rule_when(c, AUDIT_CLEAR, ch->hangup_at.us >= a->procs[f->self.v].now.us,
                         "a caller is late to hang up");
     }
-}
 
-static void look_at_desktop(struct audit *a, struct audit_case c, const struct agent *agent)
-{
-    const bool open = agent->desktop == AGENT_DESKTOP_OPEN;
-    const struct pg_process *side = a->procs[agent->sides[agent->side].v].parts.pg;
-    audit_rule_eventually(c, AUDIT_HEALED, open, "a desktop stays closed");
-    audit_rule_soon(c, AUDIT_CLEAR,
-                    !open || sim_proc_alive(a->sim_procs[agent->sides[agent->side].v]),
-                    "a desktop is open at a dead server");
-    audit_rule_always(c, !open || a->procs[c.proc.v].last[EVENT_DESKTOP_OPEN].seq != 0,
-                      "an open desktop is not logged");
-    if (!open || side == NULL) {
-        return;
+    audit_rule_always(c, drained || g->station.home != STATION_HOME_SENT,
+                      "a gateway falls back with its calls");
+    if (!g->design->trunk && g->lost == 0) {
+        look_at_timers(a, f, &g->station, drained);
     }
-
-    const struct pg *pg = &side->pg;
-    const struct opc_device *phone = &pg->opc.devices[agent->device.v];
-    const struct opc_agent *known = &pg->opc.agents[phone->agent - 1];
-    audit_rule_soon(c, AUDIT_CLEAR,
-                    pg->duplex.state == DUPLEX_ACTIVE &&
-                        proc_id_eq(pg->desktop.peers[phone->agent - 1], c.proc),
-                    "a desktop is open, but not at the active side");
-    audit_rule_soon(c, AUDIT_CLEAR,
-                    known->state == agent->state && known->reason_code == agent->reason_code &&
-                        phone->in_service == agent->in_service,
-                    "a desktop shows a wrong state");
-    audit_rule_soon(c, AUDIT_CLEAR, !agent->asked, "a desktop waits for a result");
-
-    const bool rests =
-        agent->state == AGENT_STATE_LOGGED_OFF || agent->state == AGENT_STATE_NOT_READY;
-    const bool wraps =
-        agent->state == AGENT_STATE_WORK_READY || agent->state == AGENT_STATE_WORK_NOT_READY;
-    audit_rule_always(c, !wraps || is_set(agent->desktop_at),
-                      "an agent will never end the wrap-up");
-    audit_rule_when(c, AUDIT_CLEAR,
-                    a->topology->policies.login == LOGIN_MANUAL ||
-                        a->topology->policies.login == LOGIN_RETRY || !is_set(agent->login_at),
-                    "a desktop retries against the policy");
-
-    c.subject = (uint64_t)agent->since.us;
-    audit_rule_eventually(c, AUDIT_CLEAR,
-                          !rests || agent->goal != AGENT_GOAL_WORK || !agent->in_service ||
-                              is_set(agent->login_at),
-                          "an agent does not go to work");
-}
-
-static void look_at_hands(const struct audit *a, struct audit_case c, const struct agent *agent,
-                          const struct phone *p)
-{
-    audit_rule_soon(c, AUDIT_CLEAR, call_id_some(agent->call) != phone_idle(p),
-                    "an agent is wrong about having a call");
-    if (!call_id_some(agent->call)) {
-        audit_rule_always(c, !agent->hands_off || p->person.by_hand,
-                          "an idle agent will not touch the phone");
-        return;
-    }
-    if (agent->hands_off) {
-        return;
-    }
-
-    bool consults = false;
-    for (const struct call_leg *leg = p->legs; leg < p->legs + PHONE_LEGS; leg++) {
-        if (leg->state != LEG_IDLE && call_id_eq(leg->call, agent->call)) {
-            audit_rule_soon(c, AUDIT_CLEAR, agent->leg == leg->state,
-                            "an agent is wrong about the call");
-        } else if (leg->state != LEG_IDLE) {
-            consults = true;
-            audit_rule_soon(c, AUDIT_CLEAR, agent->consult_leg == leg->state,
-                            "an agent is wrong about the consultation");
-        }
-    }
-
-    /* A SIP phone may put the agent on hold. The agent's key then fails, and is not tried again. */
-    const bool has_plan = agent->leg == LEG_HOLDING ||
-                          (agent->leg == LEG_CONNECTED && agent->plan != AGENT_PLAN_TALK);
-    const bool waits = agent->leg == LEG_RINGING || (has_plan && a->topology->sip_n == 0);
-    audit_rule_soon(c, AUDIT_CLEAR, consults == call_id_some(agent->consult),
-                    "an agent is wrong about consulting");
-    audit_rule_soon(c, AUDIT_UNHURT, !waits || is_set(agent->phone_at),
-                    "an agent will never press the next key");
-    audit_rule_soon(c, AUDIT_CLEAR, agent->leg != LEG_CONNECTED || is_set(agent->hangup_at),
-                    "an agent will never hang up");
 }
 
 void audit_fleet_look(struct audit *a, const struct fleet *f)
@@ -180,11 +237,10 @@ void audit_fleet_look(struct audit *a, const struct fleet *f)
     }
 
     for (const struct agent *agent = f->agents; agent < f->agents + f->agents_n; agent++) {
-        const struct audit_case c = audit_case_of(a, f->self, agent->device.v);
         const uint32_t slot = f->slot[agent->device.v];
-        look_at_desktop(a, c, agent);
+        audit_clients_look(a, f, agent);
         if (slot != 0 && !f->phones[slot - 1].srst.on) {
-            look_at_hands(a, c, agent, &f->phones[slot - 1]);
+            audit_agents_look(a, f, agent, &f->phones[slot - 1]);
         }
     }
 }

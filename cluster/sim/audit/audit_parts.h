@@ -54,6 +54,7 @@ struct audit {
     struct audit_record *records;
     size_t records_n;
 
+    struct audit_voice *voice;
     struct registry *copy;
     struct opc *opc; /* for trial takeovers */
     struct msg scratch, page;

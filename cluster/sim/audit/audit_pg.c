@@ -233,9 +233,7 @@ static void look_at_provider(struct audit *a, const struct pg *pg, const struct 
     audit_rule_eventually(audit_case_of(a, pg->self, reach), AUDIT_CLEAR,
                           pg->duplex.weight == reach, "a side has a wrong weight");
 
-    /* In an island the epoch of a device may fall, and the one of an event never come. */
-    audit_rule_eventually(audit_case_of(a, pg->self, cti->ahead_n), AUDIT_CLEAR,
-                          cti->ahead_n == 0 || topology_has_islands(a->topology),
+    audit_rule_eventually(audit_case_of(a, pg->self, cti->ahead_n), AUDIT_CLEAR, cti->ahead_n == 0,
                           "its CTI Manager holds events back");
     audit_rule_eventually(audit_case_of(a, pg->self, pim->requests_made), AUDIT_UNHURT,
                           pim->requests[pim->requests_made % PIM_REQUESTS_MAX].id == 0,

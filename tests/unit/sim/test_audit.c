@@ -76,6 +76,39 @@ TEST(test_audit__a_leaked_call_fails)
     ends_with(w, VERDICT_FAIL, "a call has no party");
 }
 
+TEST(test_audit__a_keepalive_without_an_answer_fails_under_any_fault)
+{
+    static const struct msg keepalive = {.kind = MSG_STATION_KEEPALIVE,
+                                         .station_keepalive = {.device = {1}}};
+    const struct audit_input in = {{SUB1}, {FLEET}, LINK_STATION, &keepalive};
+    struct sim_world *w = rested(true);
+    assert_true(sim_world_inject(w, &(struct sim_fault){.kind = FAULT_HANG, .target = {SUB2}}));
+
+    audit_received(sim_world_audit(w), &in, parts(w, SUB1).node->now);
+    audit_handled(sim_world_audit(w), &in);
+    ends_with(w, VERDICT_FAIL, "a keepalive is not answered");
+}
+
+TEST(test_audit__a_snapshot_that_nobody_requests_fails)
+{
+    struct sim_world *w = rested(true);
+    parts(w, SUB1).node->ctimanager.providers[0].monitors[1].snapshot = true;
+    ends_with(w, VERDICT_FAIL, "nobody asks for a missing snapshot");
+}
+
+TEST(test_audit__a_cti_event_without_a_change_fails)
+{
+    struct sim_world *w = rested(true);
+    struct callmanager *cm = &parts(w, SUB1).node->callmanager;
+    const struct device_id phone = {30};
+    assert_int_equal(call_dial(cm, phone, cm->self, 0, "1031", "", (struct endpoint){0}, NULL),
+                     REASON_NONE);
+
+    party_publish(cm, party_at(cm, cm->devices[phone.v].parties), DEVICE_EVENT_HELD, REASON_NONE,
+                  (struct call_id){0});
+    ends_with(w, VERDICT_FAIL, "a CTI event reports no change");
+}
+
 TEST(test_audit__a_standby_with_a_wrong_copy_fails)
 {
     struct sim_world *w = rested(true);

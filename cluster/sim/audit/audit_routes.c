@@ -1,0 +1,81 @@
+/* The audit of a call that is not established: it rings, waits at a route point or is about to be
+ * offered again, and has the timer for that. Source: docs/protocol/route-points.md. */
+#include "cluster/sim/audit/audit_voice.h"
+
+#include <string.h>
+
+#define RETRY_US 100000 /* at most, between two offers of a call */
+
+static bool is_reachable(const struct callmanager *cm, struct device_id device)
+{
+    const struct proc_id owner = registry_owner(cm->registry, device);
+    return proc_id_eq(owner, cm->self) || cm->mesh[owner.v].up;
+}
+
+static void check_target(struct audit_case c, const struct callmanager *cm, const struct call *call)
+{
+    const struct topology_timers *t = &cm->topology->timers;
+    const struct party *caller = &cm->parties[call->parties[0]];
+    const struct party *target = &cm->parties[call->parties[1]];
+
+    audit_rule_always(c, call->parties_n == 2 && call->again[0] == '\0', "a call has two targets");
+    audit_rule_always(
+        c, device_id_eq(caller->other, target->device) && strcmp(caller->number, target->own) == 0,
+        "a caller is shown a wrong target");
+    audit_rule_always(
+        c, device_id_eq(target->other, caller->device) && strcmp(target->number, caller->own) == 0,
+        "a target is shown a wrong caller");
+
+    if (target->state == LEG_RINGING) {
+        const int64_t armed_us = call->deadline.us - t->ring_timeout.us;
+        audit_rule_always(c, caller->state == LEG_RINGBACK, "a caller does not hear the ringing");
+        audit_rule_always(c, armed_us >= caller->since.us && armed_us <= cm->now.us,
+                          "a phone rings for a wrong time");
+    } else {
+        audit_rule_always(c, caller->state == LEG_QUEUED && target->state == LEG_QUEUED,
+                          "a caller is not told of the queue");
+        audit_rule_always(c,
+                          call->deadline.us >= target->since.us + t->route_timeout.us &&
+                              (!target->asked || audit_voice_is_set(call->deadline)),
+                          "a caller waits for a route for a wrong time");
+    }
+}
+
+void audit_routes_check(struct audit *a, struct callmanager *cm, const struct call *call)
+{
+    const struct audit_case c = audit_case_of(a, cm->self, call->id.v);
+    const struct topology_timers *t = &a->topology->timers;
+    const struct party *caller = &cm->parties[call->parties[0]];
+    const struct party *last = &cm->parties[call->parties[call->parties_n - 1]];
+    const bool retries = call->again[0] != '\0';
+
+    audit_rule_always(c, call->routing || !proc_id_some(call->route_origin),
+                      "a finished route has no result");
+    audit_rule_always(c, !retries || call->deadline.us <= cm->now.us + RETRY_US,
+                      "an offer is not repeated in time");
+
+    if (party_established(caller)) {
+        audit_rule_always(c,
+                          !audit_voice_is_set(call->deadline) && !call->routing &&
+                              (call->parties_n > 1 || call->lost > 0),
+                          "a party talks in a call that is not established");
+    } else if (call->routing) {
+        audit_rule_always(c, caller->state == LEG_QUEUED && last->asked != retries,
+                          "a route is pending without an offer");
+        audit_rule_always(
+            c, call->deadline.us <= cm->now.us + t->mesh_heartbeat.us * (t->mesh_misses + 1),
+            "an offer has no timeout");
+    } else if (call->parties_n > 1) {
+        check_target(c, cm, call);
+    } else if (caller->state == LEG_QUEUED) {
+        audit_rule_always(c, audit_voice_is_set(call->deadline),
+                          "a party is alone in a call for ever");
+        audit_rule_always(c, retries || !is_reachable(cm, caller->other),
+                          "a caller is not offered to the holder of the route point");
+    } else {
+        audit_rule_always(c,
+                          caller->state == LEG_RINGBACK && retries &&
+                              call->again_until.us + RETRY_US > call->deadline.us,
+                          "a caller waits for nothing");
+    }
+}
