@@ -47,12 +47,6 @@ static void look_at_controller(struct audit *a, const struct mds *m, struct sim_
         audit_rule_soon(c, AUDIT_CLEAR,
                         s.recovery_key >= m->recovery.given && s.complete == m->recovery.complete,
                         "the state of the recovery is not on disk");
-
-        /* A write that was under way during a state transfer is on the sender's disk only. That
-         * is safe, because a lone side issues epochs and keys of its own. */
-        if (proc_id_some(m->peer)) {
-            sim_db_restore(sim_proc_store(a->sim_procs[m->peer.v]), take, &s);
-        }
         audit_rule_soon(c, AUDIT_CLEAR, s.epoch >= pair->highest, "a grant is not on disk");
         audit_rule_soon(c, AUDIT_CLEAR, s.keys >= key_of(keys->day, keys->durable),
                         "the router's keys are not on disk");

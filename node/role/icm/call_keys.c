@@ -1,5 +1,7 @@
 #include "node/role/icm/call_keys.h"
 
+#include "node/base/minmax.h"
+
 #define DAY_US INT64_C(86400000000)
 
 static uint32_t day_of(const struct call_keys *k, struct instant now)
@@ -14,6 +16,22 @@ static uint32_t first_key(const struct call_keys *k)
     return k->side == SIDE_B ? CALL_KEYS_ALONE : CALL_KEYS_FIRST;
 }
 
+/* Extend a range over the keys that an isolated side has begun on that day. */
+static struct msg_route_answer covering(const struct call_keys *k, uint32_t day, uint32_t end)
+{
+    return (struct msg_route_answer){
+        .kind = ROUTE_NONE, .day = day, .key = day == k->begun_day ? max(end, k->begun) : end};
+}
+
+struct msg_route_answer call_keys_bound(const struct call_keys *k)
+{
+    /* A side that has stopped serving may have restored a later range than the one it stored. */
+    if (k->ticket != 0 && k->ticket_day >= k->day) {
+        return covering(k, k->ticket_day, k->ticket_end);
+    }
+    return covering(k, k->day, k->durable);
+}
+
 /* Start to store the range of keys that begins at `from`, unless a range is being stored
  * already. */
 static void reserve(struct call_keys *k, uint32_t day, uint32_t from)
@@ -23,9 +41,7 @@ static void reserve(struct call_keys *k, uint32_t day, uint32_t from)
     }
 
     struct msg msg = {.kind = MSG_ROUTE_ANSWER};
-    msg.route_answer.kind = ROUTE_NONE;
-    msg.route_answer.day = day;
-    msg.route_answer.key = from + CALL_KEYS_RANGE;
+    msg.route_answer = covering(k, day, from + CALL_KEYS_RANGE);
 
     k->ticket_day = day;
     k->ticket_end = from + CALL_KEYS_RANGE;

@@ -44,6 +44,9 @@ void call_keys_go_on_alone(struct call_keys *k, enum side side);
 void call_keys_note_issued(struct call_keys *k, uint32_t day, uint32_t end);
 /* Restore a range stored before this start (route_answer of kind NONE: day, end of the range). */
 void call_keys_restore(struct call_keys *k, uint32_t day, uint32_t end);
+/* What the disk must hold: the end of all keys that either side may have issued, or is storing. The
+ * store keeps only the last range, so each must cover those before it. */
+struct msg_route_answer call_keys_bound(const struct call_keys *k);
 void call_keys_stored(struct call_keys *k, uint64_t ticket);
 /* The next key, or false while none is durable: ask again after the next `stored`. */
 bool call_keys_take(struct call_keys *k, struct instant now, uint32_t *ret_day, uint32_t *ret_key);

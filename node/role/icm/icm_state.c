@@ -147,40 +147,39 @@ void icm_state_export(const struct icm *icm, void *context, icm_state_give *give
     end->sum = out.sum;
 }
 
+/* The newest grant, even if it is still being stored. */
+static struct msg_pg_grant newest_grant(const struct grants_pair *p)
+{
+    const bool pending = proc_id_some(p->pending) && p->pending_epoch > p->highest;
+    const struct proc_id holder = pending ? p->pending : p->active;
+    return (struct msg_pg_grant){.side = proc_id_eq(holder, p->sides[1]) ? SIDE_B : SIDE_A,
+                                 .pair = p->pair,
+                                 .epoch = pending ? p->pending_epoch : p->highest,
+                                 .active = true};
+}
+
 void icm_state_durable(const struct icm *icm, void *context, icm_state_give *give)
 {
     struct msg msg;
     msg.correlation = 0;
+
     for (uint32_t i = 0; i < icm->grants.pairs_n; i++) {
         const struct grants_pair *p = &icm->grants.pairs[i];
         msg.kind = MSG_PG_GRANT;
-        msg.pg_grant =
-            (struct msg_pg_grant){.side = proc_id_eq(p->active, p->sides[1]) ? SIDE_B : SIDE_A,
-                                  .pair = p->pair,
-                                  .epoch = p->highest,
-                                  .active = true};
-
-        if (p->highest > 0) {
+        msg.pg_grant = newest_grant(p);
+        if (msg.pg_grant.epoch > 0) {
             give(context, &msg);
         }
-        if (p->begun > p->highest) {
+        if (p->begun > msg.pg_grant.epoch) {
             msg.pg_grant.epoch = p->begun;
             msg.pg_grant.active = false; /* only the epoch matters, not the side that had it */
             give(context, &msg);
         }
     }
 
-    const struct call_keys *k = &icm->router.call_keys;
     msg.kind = MSG_ROUTE_ANSWER;
-    msg.route_answer =
-        (struct msg_route_answer){.kind = ROUTE_NONE, .day = k->day, .key = k->durable};
-    if (k->day > 0) {
-        give(context, &msg);
-    }
-
-    msg.route_answer.day = k->begun_day;
-    msg.route_answer.key = k->begun;
-    if (k->begun_day == k->day && k->begun > k->durable) {
+    msg.route_answer = call_keys_bound(&icm->router.call_keys);
+    if (msg.route_answer.day > 0) {
         give(context, &msg);
     }
 }
@@ -189,9 +188,12 @@ void icm_state_durable(const struct icm *icm, void *context, icm_state_give *giv
 
 void icm_state_clear(struct icm *icm)
 {
-    grants_init(&icm->grants, icm->topology, icm->world);
+    const struct call_keys keys = icm->router.call_keys;
+
+    grants_begin(&icm->grants);
     acks_init(&icm->acks);
     router_init(&icm->router, icm->topology, icm->world, &icm->grants);
+    icm->router.call_keys = keys;
 }
 
 static bool is_side_or_none(const struct grants_pair *p, struct proc_id side)

@@ -11,13 +11,15 @@ typedef void icm_state_give(void *context, const struct msg *msg);
  * `end`; the rest of `end` is left alone. */
 void icm_state_export(const struct icm *icm, void *context, icm_state_give *give,
                       struct msg_mds_end *end);
-/* Forget all PGs, agents and calls. */
+/* Forget all PGs, agents and calls. Epochs and keys stay until the import replaces them, because
+ * the transfer may break off. */
 void icm_state_clear(struct icm *icm);
 /* Errors  ERR_INVALID (inconsistent message), ERR_FULL: clear the state and request it again */
 MUST_CHECK enum err icm_state_import(struct icm *icm, const struct msg *msg);
 /* Errors  ERR_CORRUPT  the state received differs from the state sent */
 MUST_CHECK enum err icm_state_import_end(struct icm *icm, const struct msg_mds_end *end);
-/* The durable state, as icm_restore takes it: grants and the range of keys. */
+/* The durable state, as icm_restore takes it: grants and the range of keys. It includes the writes
+ * that are under way, because a side that gets the state acknowledges their tickets too. */
 void icm_state_durable(const struct icm *icm, void *context, icm_state_give *give);
 
 #endif

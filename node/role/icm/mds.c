@@ -295,13 +295,20 @@ void mds_tick(struct mds *m, struct instant now)
 
 /* -- Messages and links. -- */
 
+static void store_merged(void *context, const struct msg *msg)
+{
+    const struct mds *m = context;
+    m->world->store(m->world->context, msg);
+}
+
 /* A stored grant or key range of the peer, sent when the private link comes up. */
 static void merge_durable(struct mds *m, const struct msg *msg)
 {
     if (!serves(m->state)) {
-        /* This side may become the enabled one, so it needs the contents of both disks. */
+        /* This side may become the enabled one, so it needs the contents of both disks. The
+         * message itself may be older than what it would replace in the store. */
         icm_restore(&m->icm, msg);
-        m->world->store(m->world->context, msg);
+        icm_state_durable(&m->icm, m, store_merged);
     } else if (m->state == MDS_STATE_ISOLATED_ENABLED) {
         /* Do not issue the peer's epochs and keys again. */
         icm_note_issued(&m->icm, msg);

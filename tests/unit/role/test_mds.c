@@ -640,3 +640,109 @@ TEST(test_mds__a_side_that_falls_too_far_behind_fetches_the_state_again)
     pair_agent(&pair, PAIR_PGA, PAIR_ICMA, 5001, AGENT_STATE_READY);
     assert_lockstep();
 }
+
+/* -- What a restart finds on the disk. -- */
+
+static const struct icm *icm_of(struct proc_id side)
+{
+    return &pair_of(&pair, side)->mds.icm;
+}
+
+static void restart(struct proc_id side)
+{
+    pair_kill(&pair, side);
+    pair_start_side(&pair, side);
+}
+
+static void serve_alone(struct proc_id side)
+{
+    pair_link(&pair, PAIR_PGA, side, true);
+    pair_link(&pair, PAIR_PGB, side, true);
+    pair_pass(&pair, 1100, nobody);
+    assert_int_equal(state_of(side), MDS_STATE_ISOLATED_ENABLED);
+}
+
+TEST(test_mds__writes_that_are_under_way_during_a_state_transfer_reach_both_disks)
+{
+    pair_make(&pair);
+    pair_start_side(&pair, PAIR_ICMA);
+    pair_of(&pair, PAIR_ICMA)->holds_disk = true;
+    serve_alone(PAIR_ICMA);
+    pair_hello(&pair, PAIR_PGB, PAIR_ICMA, 0, true);
+
+    pair_start_side(&pair, PAIR_ICMB);
+    pair_private(&pair, true);
+    pair_of(&pair, PAIR_ICMA)->holds_disk = false;
+    pair_settle(&pair);
+    const uint32_t durable = icm_of(PAIR_ICMB)->router.call_keys.durable;
+
+    restart(PAIR_ICMB);
+    assert_int_equal(icm_of(PAIR_ICMB)->router.call_keys.durable, durable);
+    assert_true(grants_valid(&icm_of(PAIR_ICMB)->grants, PAIR_PGB, PAIR_EPOCH));
+}
+
+TEST(test_mds__the_older_disk_of_the_peer_does_not_overwrite_a_newer_one)
+{
+    serving(PAIR_ICMA);
+    const struct call_keys old = icm_of(PAIR_ICMA)->router.call_keys;
+    pair_kill(&pair, PAIR_ICMA);
+    pair_hello(&pair, PAIR_PGB, PAIR_ICMB, PAIR_EPOCH + 1, true);
+    const uint32_t durable = icm_of(PAIR_ICMB)->router.call_keys.durable;
+    restart(PAIR_ICMB);
+
+    struct mds *b = &pair_of(&pair, PAIR_ICMB)->mds;
+    struct msg msg = {.kind = MSG_ROUTE_ANSWER};
+    msg.route_answer =
+        (struct msg_route_answer){.kind = ROUTE_NONE, .day = old.day, .key = old.durable};
+    mds_message(b, pair.now, LINK_PRIVATE, PAIR_ICMA, &msg);
+    msg.kind = MSG_PG_GRANT;
+    msg.pg_grant =
+        (struct msg_pg_grant){.side = SIDE_A, .pair = 5000, .epoch = PAIR_EPOCH, .active = true};
+    mds_message(b, pair.now, LINK_PRIVATE, PAIR_ICMA, &msg);
+    pair_settle(&pair);
+
+    restart(PAIR_ICMB);
+    assert_int_equal(icm_of(PAIR_ICMB)->router.call_keys.durable, durable);
+    assert_true(grants_valid(&icm_of(PAIR_ICMB)->grants, PAIR_PGB, PAIR_EPOCH + 1));
+}
+
+TEST(test_mds__a_state_transfer_that_breaks_off_does_not_bring_old_keys_back)
+{
+    serving(PAIR_ICMA);
+    pair_kill(&pair, PAIR_ICMA);
+    const uint32_t used = icm_of(PAIR_ICMB)->router.call_keys.durable;
+    restart(PAIR_ICMB);
+
+    struct mds *b = &pair_of(&pair, PAIR_ICMB)->mds;
+    struct msg msg = {.kind = MSG_MDS_STATUS, .mds_status.state = MDS_STATE_PAIRED_ENABLED};
+    mds_link_up(b, pair.now, LINK_PRIVATE, PAIR_ICMA);
+    mds_message(b, pair.now, LINK_PRIVATE, PAIR_ICMA, &msg);
+    msg.kind = MSG_MDS_PAIR;
+    msg.mds_pair = (struct msg_mds_pair){.pair = 5000, .highest = PAIR_EPOCH};
+    mds_message(b, pair.now, LINK_PRIVATE, PAIR_ICMA, &msg);
+    mds_link_down(b, pair.now, LINK_PRIVATE, PAIR_ICMA);
+
+    serve_alone(PAIR_ICMB);
+    assert_true(icm_of(PAIR_ICMB)->router.call_keys.next >= used);
+}
+
+TEST(test_mds__the_next_range_of_keys_does_not_erase_the_block_of_the_other_side)
+{
+    serving(PAIR_ICMA);
+    pair_visible(&pair, false);
+    pair_private(&pair, false);
+    assert_int_equal(state_of(PAIR_ICMB), MDS_STATE_ISOLATED_ENABLED);
+    const uint32_t used = icm_of(PAIR_ICMB)->router.call_keys.durable;
+    pair_private(&pair, true);
+
+    for (uint64_t call = 1; call <= CALL_KEYS_RANGE / 2 + 2; call++) {
+        pair.received_n = 0;
+        pair_route(&pair, PAIR_PGA, PAIR_ICMA, call);
+    }
+    pair_kill(&pair, PAIR_ICMB);
+    pair_kill(&pair, PAIR_ICMA);
+    pair_start_side(&pair, PAIR_ICMB);
+
+    serve_alone(PAIR_ICMB);
+    assert_true(icm_of(PAIR_ICMB)->router.call_keys.next >= used);
+}
