@@ -4,29 +4,42 @@ rehome_library(sim FLOOR 5
         audit/audit_agents.c
         audit/audit_calls.c
         audit/audit_clients.c
+        audit/audit_controller.c
         audit/audit_devices.c
         audit/audit_duplex.c
+        audit/audit_entries.c
         audit/audit_fence.c
         audit/audit_fleet.c
+        audit/audit_heap.c
+        audit/audit_hooks.c
         audit/audit_icm.c
+        audit/audit_island.c
         audit/audit_keys.c
         audit/audit_legs.c
         audit/audit_log.c
+        audit/audit_logger.c
+        audit/audit_mds.c
+        audit/audit_member.c
         audit/audit_mesh.c
         audit/audit_messages.c
         audit/audit_monitors.c
+        audit/audit_node.c
         audit/audit_opc.c
         audit/audit_opc_input.c
         audit/audit_pg.c
         audit/audit_providers.c
+        audit/audit_raft.c
         audit/audit_records.c
+        audit/audit_registry.c
         audit/audit_replica.c
+        audit/audit_router.c
         audit/audit_routes.c
         audit/audit_rule.c
         audit/audit_sessions.c
         audit/audit_side.c
         audit/audit_step.c
         audit/audit_store.c
+        audit/audit_transfer.c
         audit/audit_voice.c
         audit/audit_watch.c
         sim_bug.c

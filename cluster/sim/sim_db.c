@@ -528,6 +528,11 @@ void sim_db_crash(struct sim_db *s)
     s->durable = s->ticket;
 }
 
+bool sim_db_is_idle(const struct sim_db *s)
+{
+    return s->queue.n == 0;
+}
+
 void sim_db_set(struct sim_db *s, const struct sim_db_faults *faults)
 {
     s->faults = *faults;

@@ -66,6 +66,8 @@ bool sim_db_row_after(struct sim_db *s, int64_t after, const int64_t held[2], st
 
 /* -- The world. -- */
 
+/* Whether every write is durable. */
+bool sim_db_is_idle(const struct sim_db *s);
 void sim_db_crash(struct sim_db *s);
 void sim_db_set(struct sim_db *s, const struct sim_db_faults *faults);
 struct sim_db_row {

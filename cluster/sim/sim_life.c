@@ -246,6 +246,7 @@ void sim_life_raft_connected(struct sim_life *l, struct instant now, struct proc
 {
     sim_raft_connected(l->raft, peer, up);
     if (!up) {
+        sim_raft_lost(l->raft, peer);
         node_peer_lost(l->node, now, peer);
     }
     node_poll(l->node, now);
@@ -253,6 +254,7 @@ void sim_life_raft_connected(struct sim_life *l, struct instant now, struct proc
 
 void sim_life_raft_lost(struct sim_life *l, struct instant now, struct proc_id peer)
 {
+    sim_raft_lost(l->raft, peer);
     node_peer_lost(l->node, now, peer);
     node_poll(l->node, now);
 }

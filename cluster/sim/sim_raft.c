@@ -49,6 +49,7 @@ struct sim_raft {
     struct sim_bytes out;
     int failure;
     struct sim_raft_stats stats;
+    struct sim_raft_tap tap; /* none without a context */
 };
 
 static struct sim_raft *of(struct raft_io *io)
@@ -199,6 +200,9 @@ static int io_append(struct raft_io *io, struct raft_io_append *req,
 static int io_truncate(struct raft_io *io, raft_index index)
 {
     struct sim_raft *r = of(io);
+    if (r->tap.context != NULL) {
+        r->tap.truncated(r->tap.context, index);
+    }
     sim_disk_truncate(r->config.disk, now_of(r), index);
     return 0;
 }
@@ -249,6 +253,10 @@ static int io_send(struct raft_io *io, struct raft_io_send *req, const struct ra
     ASSERT(message->server_id > 0 && message->server_id <= PROCS_MAX);
 
     struct proc_id to = {(uint16_t)message->server_id};
+    if (r->tap.context != NULL) {
+        r->tap.sent(r->tap.context, message);
+    }
+
     bool up = r->connected[to.v];
     if (up) {
         sim_message_encode(&r->out, r->address, message);
@@ -294,7 +302,13 @@ void sim_raft_receive(struct sim_raft *r, struct instant now, struct proc_id fro
     r->io.capacity = sim_disk_room(r->config.disk);
 
     r->inside = true;
+    if (r->tap.context != NULL) {
+        r->tap.received(r->tap.context, &message);
+    }
     r->recv(&r->io, &message);
+    if (r->tap.context != NULL) {
+        r->tap.handled(r->tap.context);
+    }
     r->inside = false;
 
     complete_sends(r, 0);
@@ -304,6 +318,18 @@ void sim_raft_connected(struct sim_raft *r, struct proc_id peer, bool up)
 {
     ASSERT(peer.v > 0 && peer.v <= PROCS_MAX);
     r->connected[peer.v] = up;
+}
+
+void sim_raft_lost(struct sim_raft *r, struct proc_id peer)
+{
+    if (r->tap.context != NULL) {
+        r->tap.disconnected(r->tap.context, peer);
+    }
+}
+
+void sim_raft_tap(struct raft_io *io, const struct sim_raft_tap *tap)
+{
+    of(io)->tap = *tap;
 }
 
 /* -- Time. -- */

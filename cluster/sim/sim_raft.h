@@ -25,6 +25,7 @@
 #include "node/base/id.h"
 
 struct raft_io;
+struct raft_message;
 struct sim_raft;
 
 struct sim_raft_config {
@@ -60,6 +61,21 @@ void sim_raft_connected(struct sim_raft *r, struct proc_id peer, bool up);
 /* The disk's first error (ERR_IO, ERR_FULL or ERR_CORRUPT), or ERR_OK. libraft cannot recover from
  * one: the process must end, as the real one does. */
 enum err sim_raft_failure(const struct sim_raft *r);
+
+/* For the audit: what passes between libraft's seam and the world. No function may be NULL. */
+struct sim_raft_tap {
+    void *context;
+    void (*received)(void *context, const struct raft_message *message);
+    void (*handled)(void *context); /* that message */
+    void (*sent)(void *context, const struct raft_message *message);
+    void (*truncated)(void *context, uint64_t index);
+    void (*disconnected)(void *context, struct proc_id peer);
+};
+
+/* `io` comes from sim_raft_io. */
+void sim_raft_tap(struct raft_io *io, const struct sim_raft_tap *tap);
+/* The connection to or from a peer has closed. This only tells the tap. */
+void sim_raft_lost(struct sim_raft *r, struct proc_id peer);
 
 struct sim_raft_stats {
     uint64_t sent, received; /* messages */

@@ -233,8 +233,8 @@ void sim_world_free(struct sim_world **world)
         sim_proc_free(&w->procs[v]);
     }
 
-    audit_free(&w->shared.audit);
     sim_era_deinit(&w->era);
+    audit_free(&w->shared.audit);
     sim_phones_free(&w->phones);
     sim_wires_free(&w->shared.wires);
     sim_net_free(&w->shared.net);

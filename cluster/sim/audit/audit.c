@@ -16,6 +16,7 @@
 struct audit *audit_new(const struct sim_shared *shared, struct sim_proc *const *procs)
 {
     struct audit *a = memory_new(1, sizeof *a);
+    audit_heap_begin();
     a->shared = shared;
     a->topology = shared->topology;
     a->sim_procs = procs;
@@ -36,11 +37,13 @@ void audit_free(struct audit **audit)
 
     free(a->records);
     free(a->copy);
+    free(a->spare);
     free(a->opc);
     audit_voice_free(a->voice);
     free(a->procs);
     free(a);
     *audit = NULL;
+    audit_heap_end();
 }
 
 /* -- How calm the cluster is. -- */
@@ -174,6 +177,8 @@ void audit_traced(struct audit *a, const struct event *e)
         disturb(a);
     }
 
+    audit_node_traced(a, e);
+    audit_controller_traced(a, e);
     audit_log_traced(a, e);
     audit_records_traced(a, e);
     audit_voice_traced(a, e);
@@ -189,6 +194,8 @@ void audit_sent(struct audit *a, struct proc_id from, struct proc_id to, const s
     audit_messages_sent(a, from, to, msg);
     audit_voice_sent(a, from, to, msg);
     audit_side_sent(a, from, msg);
+    audit_node_sent(a, from, to, msg);
+    audit_controller_sent(a, from, to, msg);
 }
 
 void audit_received(struct audit *a, const struct audit_input *in, struct instant now)
@@ -201,6 +208,8 @@ void audit_received(struct audit *a, const struct audit_input *in, struct instan
     a->procs[in->at.v].now = now;
     audit_voice_received(a, in);
     audit_side_received(a, in);
+    audit_node_received(a, in);
+    audit_controller_received(a, in);
 }
 
 void audit_handled(struct audit *a, const struct audit_input *in)
@@ -212,6 +221,8 @@ void audit_handled(struct audit *a, const struct audit_input *in)
     ASSERT(a->input == in);
     audit_side_step(a, in->at, in);
     audit_voice_handled(a, in);
+    audit_node_handled(a, in);
+    audit_controller_handled(a, in);
     a->input = NULL;
 }
 
@@ -224,6 +235,8 @@ void audit_turn(struct audit *a, struct proc_id proc, struct instant now)
     a->procs[proc.v].now = now;
     audit_voice_turn(a, proc);
     audit_side_step(a, proc, NULL);
+    audit_node_turn(a, proc, now);
+    audit_controller_turn(a, proc, now);
 }
 
 void audit_ended(struct audit *a, struct proc_id proc)
@@ -239,6 +252,7 @@ void audit_stored(struct audit *a, struct proc_id by, const struct msg *msg)
     if (a != NULL) {
         audit_records_stored(a, by, msg);
         audit_side_stored(a, by, msg);
+        audit_controller_stored(a, by, msg);
     }
 }
 

@@ -1,6 +1,8 @@
 /* The audit of a controller side: its router serves, in order, and both sides have the same. */
 #include "cluster/sim/audit/audit_parts.h"
 
+#include <string.h>
+
 static bool is_free(const struct router_agent *agent)
 {
     return agent->state == AGENT_STATE_READY && !call_id_some(agent->reserved);
@@ -19,8 +21,6 @@ static void look_at_router(struct audit *a, const struct mds *m)
                               ? *agent->link == agent && (reserved || is_free(agent))
                               : !reserved && !is_free(agent),
                           "the router's lists are wrong about an agent");
-        audit_rule_always(c, !reserved || r->first_due.us <= agent->reserved_until.us,
-                          "no timer runs for the router's reservation");
 
         const struct grants_pair *pair = m->icm.grants.pairs;
         while (pair->pair != agent->info.pair) {
@@ -30,27 +30,20 @@ static void look_at_router(struct audit *a, const struct mds *m)
                         !is_free(agent) || a->procs[pair->active.v].parts.pg != NULL,
                         "the router offers an agent whose PG is gone");
     }
-    audit_rule_always(audit_case_of(a, m->self, 0), router_ready(r) == ready,
-                      "the status has a wrong number of ready agents");
+
+    struct msg_op_icm_status status;
+    icm_status(&m->icm, &status);
+    audit_rule_always(audit_case_of(a, m->self, 0),
+                      status.agents_ready == ready &&
+                          status.epoch == m->icm.grants.pairs[0].highest,
+                      "the status has a wrong epoch or number of ready agents");
 
     for (uint32_t i = 0; i < r->calls_n; i++) {
         const struct router_call *call = &r->calls[i];
         const struct audit_case c = audit_case_of(a, m->self, call->call.v);
         audit_rule_always(c, i == 0 || r->calls[i - 1].skill <= call->skill,
                           "the router's queues are mixed");
-        audit_rule_soon(c, AUDIT_CLEAR, call->queued_sent && r->free[call->skill] == NULL,
-                        "a caller waits without an answer, or while an agent is ready");
     }
-}
-
-static bool is_same_router(const struct router *x, const struct router *y)
-{
-    bool same = x->calls_n == y->calls_n && x->call_keys.next == y->call_keys.next;
-    for (uint32_t i = 0; i < x->agents_n && same; i++) {
-        same = x->agents[i].state == y->agents[i].state &&
-               call_id_eq(x->agents[i].reserved, y->agents[i].reserved);
-    }
-    return same;
 }
 
 static void look_at_pair(struct audit *a, const struct mds *m)
@@ -91,7 +84,8 @@ static void look_at_pair(struct audit *a, const struct mds *m)
                     "the routers are out of step");
     if (peer->state == MDS_STATE_PAIRED_ENABLED && peer->seq == m->seq) {
         audit_rule_when(c, AUDIT_CLEAR,
-                        is_same_router(&m->icm.router, &peer->icm.router) &&
+                        audit_transfer_is_same(&m->icm, &peer->icm) &&
+                            memcmp(m->paths, peer->paths, sizeof m->paths) == 0 &&
                             mds_sum(m) == mds_sum(peer),
                         "the routers differ after the same inputs");
     }
@@ -138,6 +132,9 @@ void audit_icm_look(struct audit *a, const struct mds *m)
         look_at_router(a, m);
         look_at_links(a, m);
     }
+    if (m->state == MDS_STATE_PAIRED_ENABLED && a->rules.looks % AUDIT_THOROUGH_EVERY == 0) {
+        audit_transfer_try(a, m);
+    }
 }
 
 void audit_icm_routed(struct audit *a, struct proc_id side, const struct msg_route_answer *m)
@@ -154,16 +151,4 @@ void audit_icm_routed(struct audit *a, struct proc_id side, const struct msg_rou
         c, earlier->key != m->key || earlier->day != m->day || call_id_eq(earlier->call, m->call),
         "two calls have one router key");
     *earlier = *m;
-
-    struct router *r = &sim_life_parts(sim_proc_life(a->sim_procs[side.v])).icm->mds.icm.router;
-    const struct router_agent *chosen = router_agent_numbered(r, m->agent);
-    if (chosen == NULL) {
-        return;
-    }
-
-    for (const struct router_agent *other = r->free[chosen->info.skill]; other != NULL;
-         other = other->next) {
-        audit_rule_when(c, AUDIT_UNHURT, chosen->since.us <= other->since.us,
-                        "a call passes the agent who has waited longest");
-    }
 }

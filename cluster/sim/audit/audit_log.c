@@ -3,8 +3,6 @@
 #include "cluster/sim/audit/audit_parts.h"
 
 #include "node/replica/replica_members.h"
-#include "node/replica/replica_progress.h"
-#include "node/replica/replica_seam.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -31,25 +29,6 @@ static void look_at_raft_view(struct audit_case c, const struct audit_proc *p,
     audit_rule_always(
         c, vote->peer.v == raft_voted_for(&r->raft) && (uint64_t)vote->value2 == replica_term(r),
         "the logged vote is wrong");
-    audit_rule_soon(c, AUDIT_CLEAR, (uint64_t)p->last[EVENT_RAFT_ENTRY].value == replica_last(r),
-                    "the last entry is not logged");
-}
-
-static void look_at_followers(struct audit *a, struct audit_case c, const struct replica *r)
-{
-    const struct audit_proc *p = &a->procs[c.proc.v];
-    const struct members members = replica_members(r);
-    struct msg_op_follower all[MAX_op_follower];
-    const uint32_t n = replica_progress_list(r, all);
-    audit_rule_always(c, n + 1 == members_count(members.voters | members.standbys),
-                      "the leader does not list its followers");
-
-    for (const struct msg_op_follower *f = all; f < all + n; f++) {
-        audit_rule_soon(c, AUDIT_CLEAR,
-                        p->progress[f->node.v] == f->progress &&
-                            (!a->shared->raft.trace_logs || p->match[f->node.v] == f->match),
-                        "the logged progress of a follower is wrong");
-    }
 }
 
 /* A snapshot brings writes that this node does not log. */
@@ -94,7 +73,7 @@ static void look_at_node(struct audit *a, struct audit_case c, const struct audi
         look_at_raft_view(c, p, r);
     }
     if (n->member.serving) {
-        look_at_followers(a, c, r);
+
         audit_rule_always(c,
                           (uint64_t)p->last[EVENT_RAFT_ASK].value2 == replica_term(r) ||
                               members_count(members.voters) == 1,
@@ -175,35 +154,14 @@ static bool needs_fault_or_sip(enum event_kind kind)
 static void read_raft_event(struct audit *a, const struct event *e, const struct node *n)
 {
     const struct audit_case c = audit_case_of(a, e->proc, e->seq);
-    const struct replica *r = &n->member.replica;
-    struct audit_proc *p = &a->procs[e->proc.v];
 
-    if (e->kind == EVENT_RAFT_FOLLOWER) {
-        p->match[e->peer.v] = (uint64_t)e->value;
-        audit_rule_always(c, e->value2 > e->value, "the logged next index is not after the match");
-    } else if (e->kind == EVENT_RAFT_PROGRESS) {
-        p->progress[e->peer.v] = (enum progress)e->value;
-    } else if (e->kind == EVENT_RAFT_ASK && a->leaderless_us != 0) {
+    if (e->kind == EVENT_RAFT_ASK && a->leaderless_us != 0) {
         audit_rule_always(c, e->at.us - a->leaderless_us < a->topology->timers.raft_election.us / 2,
                           "the election after a crash waits for the timeout");
         a->leaderless_us = 0;
     } else if (e->kind == EVENT_NODE_DOWN) {
         const struct registry_node *row = registry_node(&n->registry, e->peer);
         audit_rule_always(c, row != NULL && !row->up, "a living node is logged as down");
-    } else if (e->kind == EVENT_RAFT_VOTE &&
-               (e->value == BALLOT_LOG_NEWER || e->value == BALLOT_LOG_LONGER)) {
-        const struct raft_request_vote *asked = &r->receiving->request_vote;
-        audit_rule_always(c,
-                          e->value == BALLOT_LOG_NEWER
-                              ? asked->last_log_term < replica_seam_last_term(r)
-                              : asked->last_log_index < replica_last(r),
-                          "the logged reason for a refused vote is wrong");
-    } else if (e->kind == EVENT_RAFT_ENTRY && e->value2 != 0) {
-        const struct event *before = &p->last[EVENT_RAFT_ENTRY];
-        audit_rule_always(c, before->value < e->value || before->value2 != e->value2,
-                          "an entry is logged twice");
-        audit_rule_when(c, AUDIT_HEALED, (e->epoch == LOG_ENTRY_BARRIER) == (e->text[0] == '\0'),
-                        "an entry is logged without its content");
     }
 }
 

@@ -3,6 +3,8 @@
 #define CLUSTER_SIM_AUDIT_AUDIT_PARTS_H
 
 #include "cluster/sim/audit/audit.h"
+#include "cluster/sim/audit/audit_controller.h"
+#include "cluster/sim/audit/audit_node.h"
 #include "cluster/sim/audit/audit_rule.h"
 #include "cluster/sim/audit/audit_side.h"
 #include "cluster/sim/sim_life.h"
@@ -20,9 +22,9 @@ struct audit_proc {
     struct instant now;          /* its clock at the last look, message or end of a turn */
     struct audit_side side;
 
-    struct event last[EVENT_COUNT];        /* of each kind that it logged */
-    uint64_t match[PROCS_MAX + 1];         /* by follower, as logged */
-    enum progress progress[PROCS_MAX + 1]; /* likewise */
+    struct event last[EVENT_COUNT]; /* of each kind that it logged */
+    struct audit_node node;
+    struct audit_controller controller;
 };
 
 /* A call record that was written, and whose leg lived, while the cluster was whole. */
@@ -56,7 +58,8 @@ struct audit {
 
     struct audit_voice *voice;
     struct registry *copy;
-    struct opc *opc; /* for trial takeovers */
+    struct icm *spare; /* for trial transfers; NULL before the first */
+    struct opc *opc;   /* for trial takeovers */
     struct msg scratch, page;
 };
 

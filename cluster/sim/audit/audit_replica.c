@@ -1,21 +1,14 @@
 /* The audit of a node's registry, its part in Raft, and its island. */
 #include "cluster/sim/audit/audit_parts.h"
 
-#include "node/base/memory.h"
-#include "node/base/minmax.h"
 #include "node/base/proc_set.h"
-#include "node/registry/registry_row.h"
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_progress.h"
-#include "node/replica/replica_seam.h"
 
-#include <stdlib.h>
-#include <string.h>
+#define TRIAL_EVERY 100 /* looks between two that list a whole log and try a registry */
 
 static void look_at_rows(struct audit_case c, const struct registry *r)
 {
-    audit_rule_always(c, r->hash == registry_row_hash(r),
-                      "the registry's hash is not that of its rows");
     for (uint32_t i = 0; i < r->forwards_n; i++) {
         audit_rule_always(c, registry_forward(r, r->forwards[i].number) == r->forwards[i].to,
                           "a forward cannot be found");
@@ -24,21 +17,6 @@ static void look_at_rows(struct audit_case c, const struct registry *r)
         audit_rule_always(c, registry_config(r, r->settings[i].key) == r->settings[i].value,
                           "a setting cannot be found");
     }
-}
-
-/* A run installs few snapshots, and seldom one with every kind of row. */
-static void try_snapshot(struct audit *a, struct audit_case c, const struct registry *r)
-{
-    const size_t room = registry_snapshot_room(r);
-    uint8_t *bytes = memory_bytes(room);
-    size_t len = 0;
-
-    registry_init(a->copy, a->topology, (struct registry_watch){0});
-    const bool read = registry_snapshot_encode(r, &a->scratch, bytes, room, &len) == ERR_OK &&
-                      registry_snapshot_decode(a->copy, &a->scratch, bytes, len) == ERR_OK;
-    audit_rule_always(c, read && a->copy->hash == r->hash && a->copy->applied == r->applied,
-                      "a snapshot does not restore the registry");
-    free(bytes);
 }
 
 static void look_at_devices(struct audit *a, const struct node *n)
@@ -131,40 +109,34 @@ static void look_at_member(struct audit *a, const struct node *n)
                           "the log is not compacted");
 }
 
-/* The copy of the log that people read, against libraft's own index. */
-static void look_at_log(struct audit *a, struct audit_case c, const struct replica *r)
-{
-    const uint64_t last = replica_last(r);
-    if (r->raft.snapshot.installing || last <= r->raft.trail.offset) {
-        return;
-    }
-
-    struct msg_op_log *page = &a->page.op_log;
-    replica_read_log(r, last - 1, 0, &a->scratch, page);
-    const struct msg_op_log_row *row = &page->rows[0];
-    audit_rule_always(c,
-                      page->last_index == last && page->rows_n > 0 && row->index == last &&
-                          row->kept && row->term == replica_seam_term_at(r, last) &&
-                          row->term == replica_seam_last_term(r) &&
-                          (row->entry == LOG_ENTRY_COMMANDS) == (row->command != COMMAND_NONE),
-                      "the listed log does not end with the last entry");
-    audit_rule_always(
-        c, page->rows_n == MAX_op_log_row || (page->last && page->rows_n == max(row->of, 1u)),
-        "the listed log lacks commands");
-}
-
 void audit_replica_look(struct audit *a, struct node *n)
 {
     const struct audit_case c = audit_case_of(a, n->config.self, 0);
+    struct audit_node *own = &a->procs[c.proc.v].node;
+
     look_at_devices(a, n);
     look_at_member(a, n);
-    look_at_log(a, c, &n->member.replica);
+    audit_raft_look(own);
+    audit_entries_look(own);
+    audit_member_look(own);
+    if (topology_has_islands(a->topology)) {
+        audit_island_look(own);
+    }
     if (proc_id_eq(c.proc, a->leader)) {
         look_at_lives(a, n);
     }
 
     if ((a->rules.looks + c.proc.v) % AUDIT_THOROUGH_EVERY == 0) {
         look_at_rows(c, &n->registry);
-        try_snapshot(a, c, &n->registry);
+        registry_init(a->copy, a->topology, (struct registry_watch){0});
+        audit_registry_copy(own, &n->registry, a->copy);
+    }
+
+    /* The nodes take turns. */
+    const uint64_t round = a->rules.looks / TRIAL_EVERY;
+    if (a->rules.looks % TRIAL_EVERY == TRIAL_EVERY / 2 &&
+        proc_id_eq(c.proc, n->config.peers[round % n->config.peers_n].id)) {
+        audit_entries_list(own);
+        audit_registry_try(own);
     }
 }

@@ -1,0 +1,188 @@
+/* The audit of what the registry, the replica and the member tell their users: every batch, change,
+ * result and read keeps the promises of node/replica/member.h. */
+#include "cluster/sim/audit/audit_parts.h"
+
+#include "node/replica/replica_seam.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define HASH_EVERY 8 /* entries; REG-4 compares the replicas only where they log a hash */
+
+static bool is_fresh(const struct audit_node *n, enum event_kind kind)
+{
+    return n->last[kind].seq != 0 && n->last[kind].at.us == n->audit->shared->heap.now_us;
+}
+
+/* -- From the registry and the replica to the member. -- */
+
+static void on_change(void *context, const struct registry_change *change)
+{
+    struct audit_node *n = context;
+    struct audit_member *s = &n->member;
+    s->watch.changed(s->watch.context, change);
+    s->reload = s->reload || change->kind == REGISTRY_CHANGE_ALL;
+    s->changes++;
+
+    if (change->kind == REGISTRY_CHANGE_DEVICE) {
+        const struct event *e = &n->last[EVENT_OWNER_CHANGED];
+        audit_rule_always(n->c,
+                          device_id_eq(e->device, change->device) && e->epoch == change->epoch,
+                          "a change of owner is not logged");
+    } else if (change->kind == REGISTRY_CHANGE_NODE && !change->up) {
+        audit_rule_always(n->c,
+                          is_fresh(n, EVENT_NODE_DOWN) &&
+                              proc_id_eq(n->last[EVENT_NODE_DOWN].peer, change->node),
+                          "the death of a node is not logged");
+    }
+}
+
+static void judge_writes(struct audit_node *n, const struct msg_propose *batch,
+                         const struct msg_proposed *answer)
+{
+    char text[2 * EVENT_TEXT_LEN] = "";
+    uint32_t writes = 0;
+    for (uint32_t i = 0; i < batch->commands_n; i++) {
+        const struct msg_command *c = &batch->commands[i];
+        const bool forward = c->kind == COMMAND_FORWARD;
+        if (!forward && c->kind != COMMAND_CONFIG) {
+            audit_rule_always(
+                n->c, answer->results[i].reason != REASON_UNKNOWN_DEVICE && c->kind != COMMAND_NONE,
+                "a node proposes nonsense");
+        } else if (answer->results[i].reason == REASON_NONE) {
+            snprintf(text, sizeof text, "%s%s%s", c->number, forward ? "=" : "", c->text);
+            writes++;
+        }
+    }
+
+    audit_rule_always(n->c,
+                      writes == n->member.writes &&
+                          (writes == 0 || strcmp(n->last[EVENT_CONFIG_WRITTEN].text, text) == 0),
+                      "the logged writes are not those of the batch");
+}
+
+static void on_applied(void *context, uint64_t index, const struct msg_propose *batch,
+                       const struct msg_proposed *answer)
+{
+    struct audit_node *n = context;
+    struct audit_member *s = &n->member;
+    const struct member *m = &n->node->member;
+    const bool own = proc_id_eq(batch->origin, n->c.proc);
+    const bool leads = replica_state(&m->replica) == RAFT_STATE_LEADER;
+
+    s->writes = 0;
+    s->answered = 0;
+    s->replica_hooks.applied(s->replica_hooks.context, index, batch, answer);
+
+    audit_rule_always(n->c, batch->commands_n > 0, "an empty batch is in the log");
+    audit_rule_always(n->c, s->answered == (leads && !own ? answer->index : 0),
+                      "an applied batch is not answered by the leader, and by it alone");
+    if (own && incarnation_eq(batch->incarnation, m->config.incarnation)) {
+        audit_rule_always(n->c, m->answered == m->sent || m->seq > batch->seq,
+                          "a batch stays in flight after it was applied");
+    }
+
+    if (answer->index == index) {
+        judge_writes(n, batch, answer);
+    } else {
+        audit_rule_always(n->c,
+                          s->writes == 0 && replica_seam_term_at(&m->replica, answer->index) !=
+                                                replica_seam_term_at(&m->replica, index),
+                          "a leader has put one batch into its log twice");
+    }
+
+    /* The hash of an entry is logged after its last batch. */
+    if (index != s->applied && s->hash_due != 0) {
+        audit_rule_always(n->c, (uint64_t)n->last[EVENT_STATE_HASH].value >= s->hash_due,
+                          "the registry's hash is logged too seldom");
+    }
+    if (s->applied != 0 && index / HASH_EVERY != s->applied / HASH_EVERY) {
+        s->hash_due = index;
+    }
+
+    audit_entries_applied(n, index, batch);
+    s->applied = index;
+}
+
+static void on_confirmed(void *context, bool ok, uint64_t index)
+{
+    struct audit_node *n = context;
+    const struct member *m = &n->node->member;
+    audit_rule_always(n->c, m->confirm_busy, "a leadership is confirmed, and nobody has asked");
+    audit_rule_always(n->c,
+                      !ok || (replica_serving(&m->replica) && index >= m->replica.barrier.index),
+                      "a leadership is confirmed before its barrier");
+
+    n->member.replica_hooks.confirmed(n->member.replica_hooks.context, ok, index);
+}
+
+/* -- From the member to the roles. -- */
+
+static void on_changed(void *context, struct instant now, const struct registry_change *change)
+{
+    struct audit_node *n = context;
+    struct audit_member *s = &n->member;
+    const bool all = change->kind == REGISTRY_CHANGE_ALL;
+    audit_rule_always(n->c, s->changes > 0 && all == (s->reload || s->changes > MEMBER_CHANGES_MAX),
+                      "the roles hear of a change that the registry did not make");
+
+    s->changes = all ? 0 : s->changes - 1;
+    s->reload = false;
+    s->hooks.changed(s->hooks.context, now, change);
+}
+
+static void on_result(void *context, struct instant now, uint64_t tag,
+                      const struct msg_command_result *result, uint64_t index)
+{
+    struct audit_node *n = context;
+    const struct member *m = &n->node->member;
+    const struct member_item *item = &m->queue[(m->head - 1) % MEMBER_QUEUE_MAX];
+    const bool late = now.us - item->since.us >= m->give_up.us;
+    const bool given_up =
+        result->reason == REASON_NO_QUORUM || result->reason == REASON_ROLLED_BACK;
+
+    audit_rule_always(n->c,
+                      n->member.changes == 0 && (late || index <= replica_applied(&m->replica)),
+                      "a result overtakes its change");
+    audit_rule_always(n->c, given_up == (index == 0), "a result has a wrong index");
+    audit_rule_always(n->c,
+                      !given_up || (result->reason == REASON_ROLLED_BACK) == (m->head <= m->left) ||
+                          m->left > m->answered,
+                      "a command that was given up is wrong about having been sent");
+    audit_rule_when(n->c, AUDIT_HEALED, !given_up, "a command is given up although all is well");
+
+    n->member.hooks.result(n->member.hooks.context, now, tag, result, index);
+}
+
+static void on_read(void *context, struct instant now, uint64_t tag, enum reason reason,
+                    uint64_t index)
+{
+    struct audit_node *n = context;
+    const struct member *m = &n->node->member;
+
+    if (reason == REASON_NONE) {
+        audit_rule_always(n->c, index != 0 && index <= replica_applied(&m->replica),
+                          "a read is allowed before its index is applied");
+    } else {
+        audit_rule_always(n->c, n->member.oldest_read.us <= now.us - m->give_up.us,
+                          "a read is given up too early");
+    }
+    for (uint32_t i = 0; i < m->reads_n; i++) {
+        audit_rule_always(n->c, m->reads[i].tag != tag, "a read stays pending after its result");
+    }
+
+    n->member.reads++;
+    n->member.hooks.read(n->member.hooks.context, now, tag, reason, index);
+}
+
+void audit_hooks_start(struct audit_node *n)
+{
+    struct member *m = &n->node->member;
+    n->member.watch = n->node->registry.watch;
+    n->member.replica_hooks = m->replica.config.hooks;
+    n->member.hooks = m->config.hooks;
+
+    n->node->registry.watch = (struct registry_watch){n, on_change};
+    m->replica.config.hooks = (struct replica_hooks){n, on_applied, on_confirmed};
+    m->config.hooks = (struct member_hooks){n, on_result, on_changed, on_read};
+}

@@ -1,0 +1,458 @@
+/* The audit of LINK_MEMBER: batches, reads, leases and deaths. A retry or a timeout would hide most
+ * mistakes here, so each message must have its effect at once, and a turn leaves no work undone. */
+#include "cluster/sim/audit/audit_parts.h"
+
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
+#include "node/replica/replica_members.h"
+
+#include <string.h>
+
+#define NOT_LEADER_WAIT_US 10000
+#define BATCHES_MAX        16 /* in flight */
+
+static const struct topology_timers *timers_of(const struct audit_node *n)
+{
+    return &n->audit->topology->timers;
+}
+
+static const struct member_item *item_at(const struct member *m, uint64_t position)
+{
+    return &m->queue[position % MEMBER_QUEUE_MAX];
+}
+
+static bool is_ignored(const struct member *m, struct proc_id peer)
+{
+    return m->serving && members_of(replica_members(&m->replica), peer) == MEMBERSHIP_SPARE;
+}
+
+void audit_member_traced(struct audit_node *n, const struct event *e)
+{
+    struct audit_member *s = &n->member;
+    const bool of_link = e->kind == EVENT_LINK_UP || e->kind == EVENT_LINK_DOWN;
+
+    if (of_link && strcmp(e->text, msg_link_name(LINK_MEMBER)) == 0) {
+        n->peers[e->peer.v].up = e->kind == EVENT_LINK_UP;
+        n->peers[e->peer.v].read_seq = 0;
+        s->batch = 0;
+    } else if (e->kind == EVENT_CONFIG_WRITTEN) {
+        s->writes++;
+    } else if (e->kind == EVENT_LOOP_LATE) {
+        s->awake_since = audit_node_now(n);
+        s->slept.us = e->value;
+    }
+}
+
+/* -- Messages that leave. -- */
+
+static void read_batch(struct audit_node *n, const struct msg_propose *batch)
+{
+    struct audit_member *s = &n->member;
+    const struct instant now = n->node->now;
+    const uint64_t term = replica_term(&n->node->member.replica);
+
+    audit_rule_always(n->c,
+                      batch->seq > s->batch || term != s->term ||
+                          now.us - s->batch_at.us >= timers_of(n)->raft_election.us,
+                      "a batch is sent again without a cause");
+    s->batch = batch->seq;
+    s->term = term;
+    s->batch_at = now;
+}
+
+static void read_grant(struct audit_node *n, struct proc_id to, const struct msg_lease_granted *g)
+{
+    const struct member *m = &n->node->member;
+    const bool may = n->node->now.us < m->lease_until.us && !m->peers[to.v - 1].down_proposed;
+    audit_rule_always(n->c, n->member.owed == MSG_LEASE_GRANTED && (g->granted_ms > 0) == may,
+                      "a lease is granted or withheld wrongly");
+}
+
+static void read_index_answer(struct audit_node *n, struct audit_peer *p,
+                              const struct msg_read_index_answer *m)
+{
+    audit_rule_always(n->c, m->seq != 0 && p->read_seq != 0,
+                      "a read is answered twice, or was never asked for");
+    if (m->seq == p->read_seq) {
+        audit_rule_always(n->c, m->reason != REASON_NONE || m->index > p->read_after,
+                          "a read is confirmed by an entry from before it");
+        p->read_seq = 0;
+    }
+}
+
+void audit_member_sent(struct audit_node *n, struct proc_id to, const struct msg *msg)
+{
+    const struct member *m = &n->node->member;
+    struct audit_member *s = &n->member;
+
+    switch ((int)msg->kind) {
+    case MSG_PROPOSE:
+        read_batch(n, &msg->propose);
+        break;
+    case MSG_PROPOSED:
+        s->answered = msg->proposed.index;
+        audit_rule_always(n->c, proc_id_eq(msg->proposed.origin, to),
+                          "a batch is answered to a stranger");
+        break;
+    case MSG_NOT_LEADER:
+        audit_rule_always(n->c, !replica_serving(&m->replica), "a leader denies that it leads");
+        break;
+    case MSG_LEASE_RENEW:
+        s->renew_seq = msg->lease_renew.seq;
+        s->renewed = n->node->now;
+        break;
+    case MSG_LEASE_GRANTED:
+        read_grant(n, to, &msg->lease_granted);
+        break;
+    case MSG_READ_INDEX:
+        audit_rule_always(n->c, m->reads_n > 0 && m->reads[m->reads_n - 1].index == 0,
+                          "an index is asked for, and no read needs it");
+        audit_rule_when(n->c, AUDIT_UNHURT, !s->reading, "an index is asked for twice");
+        s->reading = true;
+        break;
+    case MSG_READ_INDEX_ANSWER:
+        read_index_answer(n, &n->peers[to.v], &msg->read_index_answer);
+        break;
+    case MSG_DISMISSED:
+        audit_rule_always(n->c, is_ignored(m, to) && msg->dismissed.index > 1,
+                          "a member is dismissed");
+        n->peers[to.v].dismissed = n->node->now;
+        break;
+    default:
+        return;
+    }
+
+    audit_rule_always(n->c, !proc_id_eq(to, n->c.proc), "a member sends to itself");
+    if (msg->kind == s->owed) {
+        s->owed = MSG_NONE;
+    }
+}
+
+/* -- Messages that arrive. -- */
+
+static enum msg_kind answer_to(const struct member *m, const struct msg *msg)
+{
+    if (msg->kind == MSG_LEASE_RENEW && m->serving) {
+        return MSG_LEASE_GRANTED;
+    }
+    if (msg->kind == MSG_READ_INDEX && !m->serving) {
+        return MSG_READ_INDEX_ANSWER;
+    }
+    if (msg->kind != MSG_PROPOSE) {
+        return MSG_NONE;
+    }
+    if (replica_state(&m->replica) != RAFT_STATE_LEADER) {
+        return MSG_NOT_LEADER;
+    }
+
+    const struct registry_batch *last = &m->config.registry->batches[msg->propose.origin.v - 1];
+    const bool applied = last->seq == msg->propose.seq &&
+                         incarnation_eq(last->incarnation, msg->propose.incarnation);
+    return applied ? MSG_PROPOSED : MSG_NONE;
+}
+
+void audit_member_received(struct audit_node *n, const struct audit_input *in)
+{
+    const struct member *m = &n->node->member;
+    struct audit_member *s = &n->member;
+    struct audit_peer *p = &n->peers[in->from.v];
+    s->ignores = is_ignored(m, in->from);
+    if (s->ignores) {
+        return;
+    }
+
+    p->heard = n->audit->procs[in->at.v].now;
+    s->owed = answer_to(m, in->msg);
+    s->lease_before = m->lease_until;
+    s->dropped = m->dropped;
+
+    if (in->msg->kind == MSG_READ_INDEX) {
+        p->read_seq = in->msg->read_index.seq;
+        p->read_after = replica_last(&m->replica);
+    } else if (in->msg->kind == MSG_READ_INDEX_ANSWER) {
+        s->reading = false;
+    } else if (in->msg->kind == MSG_NOT_LEADER) {
+        s->batch = 0;
+    }
+}
+
+static void judge_grant(struct audit_node *n, const struct msg_lease_granted *g)
+{
+    const struct member *m = &n->node->member;
+    const struct audit_member *s = &n->member;
+    if (m->serving || g->seq != s->renew_seq) {
+        return;
+    }
+
+    const int64_t until_us =
+        g->term >= m->lease_term ? s->renewed.us + 1000 * (int64_t)g->granted_ms : 0;
+    audit_rule_always(n->c, m->lease_until.us == max(s->lease_before.us, until_us),
+                      "a lease does not run from its request");
+}
+
+static void judge_dismissal(struct audit_node *n, struct proc_id by, uint64_t index)
+{
+    const struct raft *raft = &n->node->member.replica.raft;
+    const uint64_t known =
+        max(raft->configuration_committed_index, raft->configuration_uncommitted_index);
+    const int64_t silent_us = n->node->now.us - 1000 * (int64_t)n->raft.leader_ms;
+
+    if (raft->state != RAFT_LEADER && index > known &&
+        (silent_us > timers_of(n)->raft_election.us ||
+         proc_id_eq(by, replica_leader(&n->node->member.replica)))) {
+        audit_rule_always(n->c,
+                          n->node->spare && !proc_id_some(replica_leader(&n->node->member.replica)),
+                          "a dismissed node stays a member");
+    }
+}
+
+void audit_member_handled(struct audit_node *n, const struct audit_input *in)
+{
+    const struct member *m = &n->node->member;
+    const struct member_peer *p = &m->peers[in->from.v - 1];
+    const struct msg *msg = in->msg;
+    if (n->member.ignores) {
+        return;
+    }
+
+    audit_rule_always(n->c,
+                      n->member.owed == MSG_NONE &&
+                          (m->dropped == n->member.dropped || msg->kind == MSG_LEASE_GRANTED),
+                      "a member drops a message, or does not answer it");
+
+    if (msg->kind == MSG_LEASE_GRANTED) {
+        judge_grant(n, &msg->lease_granted);
+    } else if (msg->kind == MSG_DISMISSED) {
+        judge_dismissal(n, in->from, msg->dismissed.index);
+    } else if (msg->kind == MSG_NOT_LEADER && msg->not_leader.seq == m->seq) {
+        audit_rule_always(n->c, !proc_id_eq(m->sent_to, in->from) || n->member.batch != 0,
+                          "a refused batch is not sent again");
+    } else if (msg->kind == MSG_PROPOSED && msg->proposed.results[0].reason != REASON_STALE_LINK &&
+               incarnation_eq(msg->proposed.incarnation, m->config.incarnation)) {
+        audit_rule_always(n->c, m->answered == m->sent || m->seq != msg->proposed.seq,
+                          "a batch stays in flight after its answer");
+    } else if (msg->kind == MSG_PROPOSE && m->serving && answer_to(m, msg) == MSG_NONE) {
+        audit_rule_always(
+            n->c, p->waits.commands_n > 0 || m->replica.next_len > 0 || m->replica.entry_busy,
+            "the leader drops a batch");
+    }
+}
+
+/* -- The end of a turn. -- */
+
+static bool reaches(const struct audit_node *n, struct proc_id leader)
+{
+    return proc_id_eq(leader, n->c.proc) || n->peers[leader.v].up;
+}
+
+static bool is_overdue(const struct audit_node *n, struct instant since, struct instant now)
+{
+    return now.us - since.us > n->node->member.give_up.us + timers_of(n)->lease_renew.us + 1000;
+}
+
+/* A pause of the leader is no silence of the others, but for the renewal that it was waiting for. */
+static void judge_death(struct audit_node *n, struct proc_id dead, struct instant now)
+{
+    const struct audit_member *s = &n->member;
+    const int64_t since_us = max(n->peers[dead.v].heard.us, n->node->member.served_since.us);
+    int64_t silent_us = now.us - since_us;
+    if (since_us < s->awake_since.us) {
+        silent_us -= max(s->slept.us - 3 * timers_of(n)->lease_renew.us, 0);
+    }
+
+    audit_rule_always(n->c, silent_us >= timers_of(n)->node_down_after.us,
+                      "a node is declared dead too early");
+}
+
+static void judge_commands(struct audit_node *n, struct instant now)
+{
+    const struct member *m = &n->node->member;
+    const struct proc_id leader = replica_leader(&m->replica);
+    const struct member_item *newest = item_at(m, m->tail - 1);
+
+    audit_rule_always(n->c,
+                      m->head <= m->answered && m->answered <= m->sent && m->sent <= m->tail &&
+                          (m->answered < m->sent || m->sent == m->tail),
+                      "the member's queue is out of order, or a command is in no batch");
+    audit_rule_always(n->c, !is_overdue(n, item_at(m, m->head)->since, now),
+                      "a command is never given up");
+    audit_rule_always(
+        n->c, m->head == m->answered || item_at(m, m->head)->index > replica_applied(&m->replica),
+        "a result is held back");
+    if (newest->command.kind == COMMAND_NODE_DOWN && newest->since.us == now.us &&
+        n->member.turn.us != now.us) {
+        judge_death(n, newest->command.node, now);
+    }
+    if (m->answered == m->sent) {
+        return;
+    }
+
+    audit_rule_always(n->c, !proc_id_some(m->sent_to) || reaches(n, m->sent_to),
+                      "a batch waits for an answer over a lost link");
+    if (!reaches(n, leader)) {
+        return;
+    }
+
+    const bool sent = proc_id_eq(m->sent_to, leader);
+    audit_rule_always(n->c,
+                      member_deadline(m).us <= m->retry_at.us &&
+                          m->retry_at.us - now.us <=
+                              (sent ? timers_of(n)->raft_election.us : NOT_LEADER_WAIT_US),
+                      "a batch is not sent to the leader, or has no timer");
+    audit_rule_always(n->c,
+                      !sent || m->tail - m->sent < MAX_command ||
+                          m->sent - m->answered > (uint64_t)(BATCHES_MAX - 1) * MAX_command,
+                      "a full batch waits");
+}
+
+static void judge_reads(struct audit_node *n, struct instant now)
+{
+    const struct member *m = &n->node->member;
+    const struct member_read_item *oldest = &m->reads[0];
+
+    audit_rule_always(n->c,
+                      !is_overdue(n, oldest->since, now) &&
+                          (oldest->index == 0 || oldest->index > replica_applied(&m->replica)),
+                      "the result of a read is held back");
+    if (m->reads[m->reads_n - 1].index == 0 && reaches(n, replica_leader(&m->replica))) {
+        audit_rule_always(n->c, m->read_asked && member_deadline(m).us <= m->read_retry_at.us,
+                          "a read is not sent to the leader, or has no timer");
+    }
+}
+
+static void judge_leading(struct audit_node *n)
+{
+    const struct replica *r = &n->node->member.replica;
+    const uint64_t applied = r->raft.last_applied;
+    audit_rule_always(n->c,
+                      (!r->entry_busy || applied < r->apply.index) &&
+                          (!r->barrier_busy || applied < r->barrier.index),
+                      "the leader waits for an entry that is applied");
+    if (n->audit->rules.calm >= AUDIT_HEALED && r->raft.leader_state.transferee == 0) {
+        audit_rule_always(
+            n->c, (r->next_len == 0 || r->entry_busy) && (!r->confirm_wanted || r->barrier_busy),
+            "the leader holds an entry back");
+    }
+}
+
+void audit_member_turn(struct audit_node *n, struct instant now)
+{
+    const struct member *m = &n->node->member;
+    struct audit_member *s = &n->member;
+
+    audit_rule_always(n->c, s->changes == 0 && m->reads_n + s->reads >= s->pending_reads,
+                      "the roles are not told of a change or a read");
+    if (m->head != m->tail) {
+        judge_commands(n, now);
+    }
+    if (m->reads_n > 0) {
+        judge_reads(n, now);
+    }
+    if (m->serving) {
+        judge_leading(n);
+    }
+
+    s->turn = now;
+    s->oldest_read = m->reads_n > 0 ? m->reads[0].since : INSTANT_NEVER;
+    s->pending_reads = m->reads_n;
+    s->reads = 0;
+}
+
+/* -- A look. -- */
+
+/* The lease ends one grant after a majority was last known to follow. */
+static void look_at_lease(struct audit_node *n, struct members members)
+{
+    const struct member *m = &n->node->member;
+    const int64_t from_us = m->lease_until.us - timers_of(n)->lease_grant.us;
+    uint64_t then = proc_set_of(n->c.proc);
+    uint64_t later = then;
+
+    PROC_SET_EACH (id, members.voters) {
+        then |= m->peers[id.v - 1].proven.us >= from_us ? proc_set_of(id) : 0;
+        later |= m->peers[id.v - 1].proven.us > from_us ? proc_set_of(id) : 0;
+    }
+    audit_rule_always(n->c,
+                      members_majority(members, then) &&
+                          (members_count(members.voters) == 1 || !members_majority(members, later)),
+                      "the leader's lease is not that of a majority");
+}
+
+static void look_at_follower(struct audit_node *n, struct proc_id id, struct members members)
+{
+    const struct member *m = &n->node->member;
+    const struct member_peer *p = &m->peers[id.v - 1];
+    const struct audit_case c = audit_case_of(n->audit, n->c.proc, id.v);
+    const int64_t ticked_us = m->renew_at.us - timers_of(n)->lease_renew.us;
+
+    audit_rule_always(c, p->counted.us >= m->served_since.us && p->proven.us > 0,
+                      "a new leader judges a node by the time before it led");
+    audit_rule_soon(c, AUDIT_ROUGH,
+                    !m->leased || !n->node->registry.nodes[id.v - 1].up || p->down_proposed ||
+                        ticked_us - p->counted.us <= timers_of(n)->node_down_after.us,
+                    "a silent node is not declared dead");
+    if (p->up && members_of(members, id) == MEMBERSHIP_SPARE &&
+        replica_members_committed(&m->replica) > 1) {
+        audit_rule_soon(c, AUDIT_ROUGH, n->peers[id.v].dismissed.us >= ticked_us,
+                        "a spare is not dismissed");
+    }
+}
+
+/* The flags that say which of the member's own commands are in its queue. */
+static void look_at_flags(struct audit_node *n)
+{
+    const struct member *m = &n->node->member;
+    uint32_t queued = 0;
+    for (uint64_t at = m->head; at < m->tail; at++) {
+        queued += item_at(m, at)->internal;
+    }
+
+    uint32_t flagged = 0;
+    for (enum service s = SERVICE_NONE; s < SERVICE_COUNT; s++) {
+        flagged += m->services[s].asked;
+    }
+    for (uint32_t i = 0; i < m->config.peers_n; i++) {
+        flagged += m->peers[m->config.peers[i].id.v - 1].down_proposed;
+    }
+    audit_rule_always(n->c, queued == flagged, "the member is wrong about its own commands");
+}
+
+void audit_member_look(struct audit_node *n)
+{
+    const struct member *m = &n->node->member;
+    const struct replica *r = &m->replica;
+    const struct members members = replica_members(r);
+    if (sim_proc_paused(n->audit->sim_procs[n->c.proc.v])) {
+        return;
+    }
+
+    look_at_flags(n);
+    audit_rule_always(n->c, m->confirm_busy == (r->confirm_busy || r->confirm_wanted),
+                      "member and replica differ about a confirmation");
+    audit_rule_always(n->c,
+                      m->serving ==
+                          (replica_state(r) == RAFT_STATE_LEADER &&
+                           (uint64_t)n->last[EVENT_RAFT_SERVING].value2 == replica_term(r)),
+                      "the logged start of a leader is wrong");
+    if (m->serving) {
+        look_at_lease(n, members);
+    }
+
+    bool covered = false;
+    for (uint32_t i = 0; i < m->config.peers_n; i++) {
+        const struct proc_id id = m->config.peers[i].id;
+        const struct member_peer *p = &m->peers[id.v - 1];
+        const struct audit_case c = audit_case_of(n->audit, n->c.proc, id.v);
+        covered = covered || p->read_covered != 0;
+
+        audit_rule_always(c, p->up == n->peers[id.v].up, "a member is wrong about a link");
+        audit_rule_always(c, m->confirm_busy || p->read_seq + n->peers[id.v].read_seq == 0,
+                          "a read is neither answered nor being confirmed");
+        audit_rule_always(c, p->queued_seq == 0 || r->entry_busy || r->next_len > 0,
+                          "a batch counts as being in flight, and is not");
+        if (m->serving && !proc_id_eq(id, n->c.proc)) {
+            look_at_follower(n, id, members);
+        }
+    }
+    audit_rule_always(n->c, covered == m->confirm_busy, "a barrier serves no read");
+}

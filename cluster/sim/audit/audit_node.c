@@ -1,0 +1,102 @@
+#include "cluster/sim/audit/audit_node.h"
+
+#include "cluster/sim/audit/audit_parts.h"
+
+/* NULL if the process is no running node. */
+static struct audit_node *node_of(struct audit *a, struct proc_id proc)
+{
+    struct audit_proc *p = &a->procs[proc.v];
+    return p->parts.node != NULL ? &p->node : NULL;
+}
+
+static bool has_island(const struct audit_node *n)
+{
+    return n->node->island.topology != NULL;
+}
+
+struct instant audit_node_now(const struct audit_node *n)
+{
+    return sim_proc_clock_at(n->audit->sim_procs[n->c.proc.v], n->audit->shared->heap.now_us);
+}
+
+static void start(struct audit *a, struct audit_node *n, struct proc_id self)
+{
+    n->audit = a;
+    n->c = audit_case_of(a, self, 0);
+    n->node = a->procs[self.v].parts.node;
+    n->last = a->procs[self.v].last;
+
+    audit_raft_start(n);
+    audit_hooks_start(n);
+    if (has_island(n)) {
+        audit_island_start(n);
+    }
+}
+
+void audit_node_traced(struct audit *a, const struct event *e)
+{
+    struct audit_node *n = node_of(a, e->proc);
+    if (n == NULL) {
+        return;
+    }
+    if (e->kind == EVENT_PROCESS_START) {
+        start(a, n, e->proc);
+    }
+
+    audit_raft_traced(n, e);
+    audit_entries_traced(n, e);
+    audit_member_traced(n, e);
+    if (has_island(n)) {
+        audit_island_traced(n, e);
+    }
+}
+
+void audit_node_sent(struct audit *a, struct proc_id from, struct proc_id to, const struct msg *msg)
+{
+    struct audit_node *n = node_of(a, from);
+    if (n != NULL && island_takes(msg->kind)) {
+        audit_island_sent(n, to, msg);
+    } else if (n != NULL) {
+        audit_member_sent(n, to, msg);
+    }
+}
+
+void audit_node_received(struct audit *a, const struct audit_input *in)
+{
+    struct audit_node *n = node_of(a, in->at);
+    if (n == NULL) {
+        return;
+    }
+
+    if (in->link == LINK_MEMBER) {
+        audit_member_received(n, in);
+    } else if (in->msg->kind == MSG_SDL_CLAIMS) {
+        audit_island_received(n, in);
+    } else if (in->msg->kind == MSG_OP_COMMAND) {
+        n->ordered = true;
+    }
+}
+
+void audit_node_handled(struct audit *a, const struct audit_input *in)
+{
+    struct audit_node *n = node_of(a, in->at);
+    if (n != NULL && in->link == LINK_MEMBER) {
+        audit_member_handled(n, in);
+    } else if (n != NULL && island_takes(in->msg->kind)) {
+        audit_island_handled(n, in);
+    }
+}
+
+void audit_node_turn(struct audit *a, struct proc_id proc, struct instant now)
+{
+    struct audit_node *n = node_of(a, proc);
+    if (n == NULL || n->node->again) {
+        return;
+    }
+
+    audit_raft_turn(n, now);
+    audit_member_turn(n, now);
+    if (has_island(n)) {
+        audit_island_turn(n, now);
+    }
+}

@@ -1,0 +1,144 @@
+/* audit_node: what the audit remembers of a node's Raft, member and island, and the rules on them.
+ *
+ * Much of their work shows in no message. So when a node starts, the audit puts itself between each
+ * of these modules and its hooks, and passes every call on unchanged. */
+#ifndef CLUSTER_SIM_AUDIT_AUDIT_NODE_H
+#define CLUSTER_SIM_AUDIT_AUDIT_NODE_H
+
+#include "cluster/sim/audit/audit.h"
+#include "cluster/sim/audit/audit_rule.h"
+#include "node/process/node.h"
+
+/* The last event about a vote. */
+struct audit_ballot {
+    int64_t term, value, at_us;
+    bool pre_vote;
+};
+
+/* Times that end in _ms are by libraft's clock, the others by the node's. */
+struct audit_peer {
+    struct audit_ballot asked, answered;
+
+    /* As a follower of this node, in `term`. */
+    uint64_t term, heard_ms, stored, less_since_ms;
+    uint64_t match; /* as logged */
+    enum progress progress;
+    bool behind;
+
+    /* On LINK_MEMBER. */
+    bool up;
+    struct instant heard, dismissed;
+    uint64_t read_seq, read_after; /* its open read, and the end of the log when that came */
+};
+
+struct audit_raft {
+    struct raft_message in; /* being handled, as it arrived; its pointers are not valid */
+    uint64_t term_before, last_before, open_change;
+    bool had_leader, campaigned;
+
+    uint64_t leader, leader_term, leader_ms; /* of the last message that a leader sent */
+    uint64_t may_ask_in;                     /* the term for which it may ask for real votes */
+    uint64_t campaign_by_ms;                 /* after the loss of the leader; 0: none is due */
+    uint64_t committed, snapshot, elected_ms;
+    uint64_t quiet_ms; /* when it started, or last asked for votes */
+};
+
+struct audit_member {
+    struct member_hooks hooks;
+    struct replica_hooks replica_hooks;
+    struct registry_watch watch;
+
+    struct instant turn;           /* when the last one ended */
+    struct instant awake_since;    /* the end of its last pause */
+    struct duration slept;         /* the length of that pause */
+    struct instant oldest_read;    /* at the last turn */
+    uint32_t pending_reads, reads; /* likewise; that have ended since */
+    bool reading;                  /* a READ_INDEX has no answer yet */
+
+    uint64_t applied, hash_due; /* indexes */
+    uint64_t answered;          /* the index in the last PROPOSED */
+    uint32_t writes;            /* logged for the batch that is being applied */
+    uint32_t changes;           /* that the roles have not heard of */
+    bool reload;                /* likewise, a snapshot */
+
+    uint64_t renew_seq, batch, term; /* last sent; `batch` is 0 after a cause to repeat it */
+    struct instant renewed, batch_at;
+
+    /* About the message that is being handled. */
+    bool ignores;
+    enum msg_kind owed;
+    struct instant lease_before;
+    uint64_t dropped;
+};
+
+struct audit_island {
+    struct island_hooks hooks;
+    uint64_t results;
+    uint64_t owners;           /* a sum over the view, as the services were told */
+    uint64_t services;         /* the set of CallManagers, likewise */
+    uint64_t sessions, tables; /* the sets of nodes with a link, and that were sent all claims */
+    uint32_t duplicates;       /* in the table that is being handled, and not logged yet */
+    struct device_id opened;   /* the last route point that another node was asked to open */
+};
+
+struct audit_node {
+    struct audit *audit;
+    struct audit_case c;
+    struct node *node;
+    const struct event *last; /* by kind */
+    bool ordered;             /* an operator has given it a command */
+
+    struct audit_raft raft;
+    struct audit_member member;
+    struct audit_island island;
+    struct audit_peer peers[PROCS_MAX + 1];
+};
+
+/* The inputs, for any process. */
+void audit_node_traced(struct audit *a, const struct event *e);
+void audit_node_sent(struct audit *a, struct proc_id from, struct proc_id to,
+                     const struct msg *msg);
+void audit_node_received(struct audit *a, const struct audit_input *in);
+void audit_node_handled(struct audit *a, const struct audit_input *in);
+void audit_node_turn(struct audit *a, struct proc_id proc, struct instant now);
+
+struct instant audit_node_now(const struct audit_node *n);
+
+/* Between these two calls, libraft's memory is counted. The second asserts that none is left. */
+void audit_heap_begin(void);
+void audit_heap_end(void);
+
+/* The rules by topic. */
+void audit_raft_start(struct audit_node *n);
+void audit_raft_traced(struct audit_node *n, const struct event *e);
+void audit_raft_turn(struct audit_node *n, struct instant now);
+void audit_raft_look(struct audit_node *n);
+
+void audit_entries_traced(struct audit_node *n, const struct event *e);
+void audit_entries_applied(struct audit_node *n, uint64_t index, const struct msg_propose *batch);
+void audit_entries_look(struct audit_node *n);
+void audit_entries_list(struct audit_node *n);
+
+void audit_hooks_start(struct audit_node *n);
+
+void audit_member_traced(struct audit_node *n, const struct event *e);
+void audit_member_sent(struct audit_node *n, struct proc_id to, const struct msg *msg);
+void audit_member_received(struct audit_node *n, const struct audit_input *in);
+void audit_member_handled(struct audit_node *n, const struct audit_input *in);
+void audit_member_turn(struct audit_node *n, struct instant now);
+void audit_member_look(struct audit_node *n);
+
+void audit_island_start(struct audit_node *n);
+void audit_island_traced(struct audit_node *n, const struct event *e);
+void audit_island_sent(struct audit_node *n, struct proc_id to, const struct msg *msg);
+void audit_island_received(struct audit_node *n, const struct audit_input *in);
+void audit_island_handled(struct audit_node *n, const struct audit_input *in);
+void audit_island_turn(struct audit_node *n, struct instant now);
+void audit_island_look(struct audit_node *n);
+
+/* Copy a registry through a snapshot. `to` may be `from`. */
+void audit_registry_copy(struct audit_node *n, const struct registry *from, struct registry *to);
+/* Apply drawn commands to a copy of the node's registry. */
+void audit_registry_try(struct audit_node *n);
+
+#endif

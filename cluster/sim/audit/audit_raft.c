@@ -1,0 +1,514 @@
+/* The audit of Raft's messages: the rules of the protocol that libraft keeps only with the help of
+ * the replica (docs/raft.md), and the events that tell of votes and followers. */
+#include "cluster/sim/audit/audit_parts.h"
+
+#include "cluster/sim/sim_raft.h"
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
+#include "node/replica/replica_members.h"
+#include "node/replica/replica_progress.h"
+#include "node/replica/replica_seam.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define PATIENCE_ELECTIONS 32 /* no wait of libraft is longer */
+#define LOST_LOG_ELECTIONS 4
+#define BEHIND_ENTRIES     2 /* a follower that lacks more is behind */
+
+static const struct replica *replica_of(const struct audit_node *n)
+{
+    return &n->node->member.replica;
+}
+
+static uint64_t now_ms(const struct audit_node *n)
+{
+    return (uint64_t)audit_node_now(n).us / 1000;
+}
+
+static uint64_t election_ms(const struct audit_node *n)
+{
+    return (uint64_t)n->audit->topology->timers.raft_election.us / 1000;
+}
+
+static bool hears_leader(const struct audit_node *n)
+{
+    return n->raft.leader != 0 && now_ms(n) - n->raft.leader_ms < election_ms(n);
+}
+
+/* The term of a message that only a leader sends; else 0. */
+static uint64_t led_term(const struct raft_message *m)
+{
+    switch ((int)m->type) {
+    case RAFT_APPEND_ENTRIES:
+        return m->append_entries.term;
+    case RAFT_INSTALL_SNAPSHOT:
+        return m->install_snapshot.term;
+    default:
+        return 0;
+    }
+}
+
+static struct audit_peer *follower_of(struct audit_node *n, uint64_t id)
+{
+    struct audit_peer *f = &n->peers[id];
+    if (f->term != replica_of(n)->raft.current_term) {
+        f->term = replica_of(n)->raft.current_term;
+        f->heard_ms = f->stored = f->less_since_ms = 0;
+        f->behind = false;
+    }
+    return f;
+}
+
+/* -- Messages that arrive. -- */
+
+static void hear_follower(struct audit_node *n, struct audit_peer *f, uint64_t stored)
+{
+    const uint64_t now = now_ms(n);
+    if (f->heard_ms == 0 || now - f->heard_ms >= election_ms(n)) {
+        const uint64_t had = f->heard_ms != 0 ? min(stored, f->stored) : stored;
+        f->behind = f->behind || had + BEHIND_ENTRIES < replica_committed(replica_of(n));
+    }
+
+    f->heard_ms = now;
+    if (stored >= f->stored) {
+        f->stored = stored;
+        f->less_since_ms = 0;
+    } else if (f->less_since_ms == 0) {
+        f->less_since_ms = now;
+    }
+}
+
+static void on_received(void *context, const struct raft_message *m)
+{
+    struct audit_node *n = context;
+    struct audit_raft *s = &n->raft;
+    const struct replica *r = replica_of(n);
+
+    s->in = *m;
+    s->term_before = r->raft.current_term;
+    s->last_before = replica_last(r);
+    s->open_change = r->raft.configuration_uncommitted_index;
+    s->campaigned = r->raft.state == RAFT_CANDIDATE && r->raft.candidate_state.in_pre_vote;
+
+    if (m->type == RAFT_TIMEOUT_NOW) {
+        s->may_ask_in = max(s->may_ask_in, (uint64_t)m->timeout_now.term + 1);
+        s->leader_ms = now_ms(n);
+    } else if (led_term(m) >= s->term_before) {
+        s->leader = m->server_id;
+        s->leader_term = led_term(m);
+        s->leader_ms = now_ms(n);
+        s->campaign_by_ms = 0;
+    } else if (m->type == RAFT_REQUEST_VOTE) {
+        s->had_leader = proc_id_some(replica_leader(r)) && hears_leader(n);
+    } else if (m->type == RAFT_REQUEST_VOTE_RESULT && s->campaigned) {
+        s->may_ask_in = s->term_before + 1;
+    } else if (m->type == RAFT_APPEND_ENTRIES_RESULT && r->raft.state == RAFT_LEADER &&
+               m->append_entries_result.term == s->term_before) {
+        hear_follower(n, follower_of(n, m->server_id), m->append_entries_result.last_log_index);
+    }
+}
+
+static void judge_handled(struct audit_node *n, const struct raft *raft)
+{
+    const struct audit_raft *s = &n->raft;
+    const struct raft_message *m = &s->in;
+    const struct audit_peer *f = &n->peers[m->server_id];
+    const bool same_term = raft->current_term == s->term_before;
+
+    audit_rule_always(n->c, raft->commit_index >= s->committed, "the commit index falls");
+    if (m->type == RAFT_REQUEST_VOTE_RESULT && m->request_vote_result.pre_vote) {
+        audit_rule_always(n->c, s->campaigned || same_term, "a late pre-vote changes the term");
+    } else if (m->type == RAFT_APPEND_ENTRIES_RESULT && m->append_entries_result.term == f->term &&
+               f->term == s->term_before) {
+        const bool lost = f->less_since_ms != 0 &&
+                          f->heard_ms - f->less_since_ms >= LOST_LOG_ELECTIONS * election_ms(n);
+        audit_rule_always(n->c, same_term != lost,
+                          "a leader is wrong about whether a follower has lost its log");
+    } else if (s->open_change != 0 && raft->configuration_uncommitted_index > s->open_change) {
+        audit_rule_always(n->c, raft->configuration_committed_index >= s->open_change,
+                          "a second change of the members makes a follower forget the first");
+    }
+
+    if (raft->state == RAFT_FOLLOWER && led_term(m) == raft->current_term &&
+        m->type == RAFT_APPEND_ENTRIES) {
+        audit_rule_always(n->c, raft->follower_state.current_leader.id == m->server_id,
+                          "a follower does not recognise its leader");
+    }
+}
+
+static void on_handled(void *context)
+{
+    struct audit_node *n = context;
+    const struct replica *r = replica_of(n);
+    if (r->failure == ERR_OK) {
+        judge_handled(n, &r->raft);
+    }
+
+    n->raft.committed = r->raft.commit_index;
+    if (r->raft.state == RAFT_LEADER && r->standing != RAFT_STATE_LEADER) {
+        n->raft.elected_ms = now_ms(n);
+    }
+    n->raft.in.type = 0;
+}
+
+static void on_truncated(void *context, uint64_t index)
+{
+    struct audit_node *n = context;
+    const struct event *e = &n->last[EVENT_RAFT_TRUNCATED];
+    if (n->raft.in.type == RAFT_APPEND_ENTRIES && index <= n->raft.last_before) {
+        audit_rule_always(n->c,
+                          e->at.us == n->audit->shared->heap.now_us &&
+                              (uint64_t)e->value == index &&
+                              index + (uint64_t)e->value2 == n->raft.last_before + 1,
+                          "overwritten entries are not logged");
+    }
+}
+
+/* The other voters campaign one after the other, an eighth of the timeout apart. */
+static void on_disconnected(void *context, struct proc_id peer)
+{
+    struct audit_node *n = context;
+    const struct replica *r = replica_of(n);
+    if (r->raft.state != RAFT_FOLLOWER || !proc_id_eq(replica_leader(r), peer) ||
+        replica_members_own(r) != MEMBERSHIP_VOTER) {
+        return;
+    }
+
+    const uint64_t before = replica_members(r).voters & (proc_set_of(n->c.proc) - 1);
+    const uint32_t rank = members_count(before & ~proc_set_of(peer));
+    n->raft.campaign_by_ms = now_ms(n) + rank * election_ms(n) / 8 + 2;
+    n->raft.leader = 0;
+}
+
+/* -- Messages that leave. -- */
+
+static void read_entries(struct audit_node *n, struct proc_id to,
+                         const struct raft_append_entries *m)
+{
+    const struct replica *r = replica_of(n);
+
+    for (unsigned i = 0; i < m->n_entries; i++) {
+        if (m->entries[i].type == RAFT_CHANGE) {
+            audit_rule_always(n->c, i == 0, "a change of the members is not first in its message");
+            audit_rule_always(n->c,
+                              m->prev_log_index < m->leader_commit ||
+                                  proc_set_has(replica_members(r).voters, to),
+                              "a node without a vote gets a change before its commit");
+        }
+    }
+}
+
+static void read_result(struct audit_node *n, const struct raft_append_entries_result *m)
+{
+    const struct raft_message *in = &n->raft.in;
+    const struct raft *raft = &replica_of(n)->raft;
+    if (led_term(in) == 0) {
+        return;
+    }
+
+    if (led_term(in) < n->raft.term_before) {
+        audit_rule_always(n->c, m->last_log_index == 0, "the refusal of an old term has an index");
+    } else if (in->type == RAFT_APPEND_ENTRIES && !raft->snapshot.installing) {
+        audit_rule_always(
+            n->c, m->rejected == 0 || in->append_entries.prev_log_index >= raft->trail.offset,
+            "a follower denies an entry that its snapshot holds");
+    }
+}
+
+static bool tells_of(const struct audit_ballot *logged, const struct raft_request_vote *m)
+{
+    return (uint64_t)logged->term == m->term && logged->pre_vote == m->pre_vote;
+}
+
+static void read_request(struct audit_node *n, struct proc_id to, const struct raft_request_vote *m)
+{
+    struct audit_raft *s = &n->raft;
+    const struct audit_ballot *logged = &n->peers[to.v].asked;
+    const uint64_t now = now_ms(n);
+
+    audit_rule_always(n->c, tells_of(logged, m) && (uint64_t)logged->value == m->last_log_index,
+                      "a request for a vote is not logged");
+    audit_rule_always(n->c, (m->pre_vote && !m->disrupt_leader) || m->term <= s->may_ask_in,
+                      "a candidate skips the pre-vote");
+    audit_rule_always(n->c, !m->pre_vote || !n->node->spare, "a spare campaigns");
+
+    const bool hurried =
+        n->ordered || m->disrupt_leader || audit_node_now(n).us < replica_of(n)->lost_until.us;
+    if (m->pre_vote && now != s->quiet_ms && !hurried) {
+        audit_rule_always(n->c, now + 1 >= s->quiet_ms + election_ms(n),
+                          "a node campaigns before its timeout");
+    }
+    s->quiet_ms = now;
+    s->campaign_by_ms = 0;
+}
+
+static void read_vote(struct audit_node *n, struct proc_id to,
+                      const struct raft_request_vote_result *m)
+{
+    const struct raft_request_vote *asked = &n->raft.in.request_vote;
+    const struct audit_ballot *logged = &n->peers[to.v].answered;
+
+    audit_rule_always(
+        n->c, tells_of(logged, asked) && (logged->value == BALLOT_GRANTED) == m->vote_granted,
+        "a vote is not logged");
+    audit_rule_always(n->c, !m->vote_granted || !n->raft.had_leader || asked->disrupt_leader,
+                      "a node that hears its leader votes for another");
+    audit_rule_always(
+        n->c, m->term >= n->raft.term_before && (!m->vote_granted || m->term == asked->term),
+        "a vote has a wrong term");
+}
+
+static void read_snapshot(struct audit_node *n, const struct raft_install_snapshot *m)
+{
+    const struct replica_log_row *row = replica_log_row(&replica_of(n)->log, m->last_index);
+    audit_rule_always(n->c,
+                      registry_snapshot_check(m->data.base, m->data.len) == ERR_OK &&
+                          m->last_term != 0 && (row == NULL || row->term == m->last_term),
+                      "a snapshot is sent with wrong content or a wrong term");
+}
+
+static void read_timeout_now(struct audit_node *n, struct proc_id to)
+{
+    const struct replica *r = replica_of(n);
+    raft_index match = 0;
+    if (raft_match_index(&r->raft, to.v, &match) == 0) {
+        audit_rule_always(n->c, r->raft.leader_state.transferring == (match == replica_last(r)),
+                          "a leader is wrong about whether its successor can take over");
+    }
+}
+
+static void on_sent(void *context, const struct raft_message *m)
+{
+    struct audit_node *n = context;
+    const struct proc_id to = {(uint16_t)m->server_id};
+
+    /* The simulated network ignores the address, which is the process id. */
+    unsigned address = 0;
+    for (const char *digit = m->server_address; digit != NULL && *digit != '\0'; digit++) {
+        address = 10 * address + (unsigned)(*digit - '0');
+    }
+    audit_rule_always(n->c, address == to.v && replica_of(n)->failure == ERR_OK,
+                      "a Raft message has a wrong address, or leaves a failed node");
+
+    switch (m->type) {
+    case RAFT_APPEND_ENTRIES:
+        read_entries(n, to, &m->append_entries);
+        return;
+    case RAFT_APPEND_ENTRIES_RESULT:
+        read_result(n, &m->append_entries_result);
+        return;
+    case RAFT_REQUEST_VOTE:
+        read_request(n, to, &m->request_vote);
+        return;
+    case RAFT_REQUEST_VOTE_RESULT:
+        read_vote(n, to, &m->request_vote_result);
+        return;
+    case RAFT_INSTALL_SNAPSHOT:
+        read_snapshot(n, &m->install_snapshot);
+        return;
+    case RAFT_TIMEOUT_NOW:
+        read_timeout_now(n, to);
+        return;
+    }
+    UNREACHABLE("libraft 0.22.1 has six messages");
+}
+
+void audit_raft_start(struct audit_node *n)
+{
+    const struct sim_raft_tap tap = {n,       on_received,  on_handled,
+                                     on_sent, on_truncated, on_disconnected};
+    sim_raft_tap(n->node->config.io, &tap);
+    n->raft.quiet_ms = now_ms(n);
+}
+
+/* -- Events. -- */
+
+static bool is_true(const struct audit_node *n, enum ballot reason)
+{
+    const struct replica *r = replica_of(n);
+    const struct raft_request_vote *asked = &n->raft.in.request_vote;
+    const uint64_t voted = raft_voted_for(&r->raft);
+
+    switch (reason) {
+    case BALLOT_GRANTED:
+        return !n->node->spare;
+    case BALLOT_LEADS:
+        return r->raft.state == RAFT_LEADER;
+    case BALLOT_HEARS_LEADER:
+        return hears_leader(n);
+    case BALLOT_LATER_TERM:
+        return asked->term < replica_term(r);
+    case BALLOT_INSTALLING:
+        return r->raft.snapshot.installing;
+    case BALLOT_NOT_VOTING:
+        return replica_members_own(r) == MEMBERSHIP_SPARE;
+    case BALLOT_VOTED_SELF:
+        return !asked->pre_vote && voted == n->c.proc.v;
+    case BALLOT_VOTED_OTHER:
+        return !asked->pre_vote && voted != 0 && voted != asked->candidate_id;
+    case BALLOT_LOG_NEWER:
+        return asked->last_log_term < replica_seam_last_term(r);
+    case BALLOT_LOG_LONGER:
+        return asked->last_log_index < replica_last(r);
+    case BALLOT_COUNT:
+        break;
+    }
+    return false;
+}
+
+static void note_ballot(struct audit_node *n, struct audit_ballot *last, const struct event *e)
+{
+    const struct audit_ballot is = {e->value2, e->value, e->at.us, e->text[0] == 'p'};
+    audit_rule_always(n->c,
+                      is.term != last->term || is.value != last->value ||
+                          is.pre_vote != last->pre_vote ||
+                          is.at_us - last->at_us > 2 * n->audit->topology->timers.raft_election.us,
+                      "a repeated vote or request is logged again");
+    *last = is;
+}
+
+static void read_follower_event(struct audit_node *n, const struct event *e)
+{
+    const struct replica *r = replica_of(n);
+    struct audit_peer *f = follower_of(n, e->peer.v);
+    raft_index match = 0;
+    audit_rule_always(n->c, raft_match_index(&r->raft, e->peer.v, &match) == 0,
+                      "a node that is no follower is logged as one");
+
+    if (e->kind == EVENT_RAFT_CAUGHT_UP) {
+        audit_rule_always(n->c, f->behind && match >= replica_committed(r),
+                          "a follower is wrongly logged as having caught up");
+        f->behind = false;
+    } else if (e->kind == EVENT_RAFT_PROGRESS) {
+        audit_rule_always(
+            n->c, e->value2 == 0 || (match > 0 && match + (uint64_t)e->value2 == replica_last(r)),
+            "the logged lag of a follower is wrong");
+        f->progress = (enum progress)e->value;
+    } else {
+        audit_rule_always(n->c, e->value2 > e->value && (uint64_t)e->value2 <= replica_last(r) + 1,
+                          "the logged next index is not between the match and the end");
+        f->match = (uint64_t)e->value;
+    }
+}
+
+void audit_raft_traced(struct audit_node *n, const struct event *e)
+{
+    if (e->kind == EVENT_RAFT_ASK) {
+        note_ballot(n, &n->peers[e->peer.v].asked, e);
+    } else if (e->kind == EVENT_RAFT_VOTE) {
+        const enum ballot reason = (enum ballot)e->value;
+        note_ballot(n, &n->peers[e->peer.v].answered, e);
+        audit_rule_always(audit_case_of(n->audit, e->proc, reason),
+                          is_true(n, reason) && strstr(e->text, ballot_meaning(reason)) != NULL,
+                          "the logged reason for a vote is wrong");
+    } else if (e->kind == EVENT_RAFT_CAUGHT_UP || e->kind == EVENT_RAFT_PROGRESS ||
+               e->kind == EVENT_RAFT_FOLLOWER) {
+        read_follower_event(n, e);
+    } else if (e->kind == EVENT_RAFT_MEMBERS) {
+        /* A node that is added again begins without a past. */
+        const uint64_t members = (uint64_t)e->value | (uint64_t)e->value2;
+        const struct event *before = &n->last[EVENT_RAFT_MEMBERS];
+        const uint64_t stayed =
+            before->seq != 0 ? (uint64_t)before->value | (uint64_t)before->value2 : members;
+        PROC_SET_EACH (id, proc_set_all(n->audit->topology) & ~(members & stayed)) {
+            n->peers[id.v].term = 0;
+        }
+    }
+}
+
+/* -- State. -- */
+
+void audit_raft_turn(struct audit_node *n, struct instant now)
+{
+    const struct raft *raft = &replica_of(n)->raft;
+    struct audit_raft *s = &n->raft;
+
+    if (raft->state == RAFT_FOLLOWER && raft->follower_state.current_leader.id != 0) {
+        audit_rule_always(n->c,
+                          raft->follower_state.current_leader.id == s->leader &&
+                              raft->current_term == s->leader_term,
+                          "a follower keeps a leader that it has lost, or one of an earlier term");
+    }
+    if (s->campaign_by_ms == 0) {
+        return;
+    }
+
+    /* libraft does not campaign while it writes. */
+    if (raft->current_term != s->leader_term || raft->last_stored < replica_last(replica_of(n)) ||
+        raft->snapshot.installing || n->member.awake_since.us == now.us || n->node->spare) {
+        s->campaign_by_ms = 0;
+        return;
+    }
+    audit_rule_always(n->c, (uint64_t)now.us / 1000 <= s->campaign_by_ms,
+                      "a voter that has lost its leader misses its turn to campaign");
+}
+
+static void look_at_followers(struct audit_node *n, const struct replica *r)
+{
+    const struct members members = replica_members(r);
+    const uint64_t heard = replica_progress_heard(r);
+    const struct proc_id best = replica_progress_best(r);
+    raft_index best_match = 0;
+    (void)raft_match_index(&r->raft, best.v, &best_match);
+
+    struct msg_op_follower all[MAX_op_follower];
+    const uint32_t listed = replica_progress_list(r, all);
+    audit_rule_always(n->c, listed + 1 == members_count(members.voters | members.standbys),
+                      "the leader does not list its followers");
+
+    for (const struct msg_op_follower *row = all; row < all + listed; row++) {
+        const struct audit_case c = audit_case_of(n->audit, n->c.proc, row->node.v);
+        const struct audit_peer *f = follower_of(n, row->node.v);
+        const bool answers = f->heard_ms != 0 && now_ms(n) - f->heard_ms < election_ms(n);
+        const bool able = answers && proc_set_has(members.voters, row->node);
+
+        audit_rule_always(c,
+                          f->progress == row->progress &&
+                              (row->progress != PROGRESS_UNKNOWN || RAFT_VERSION_NUMBER != 2201) &&
+                              (!n->audit->shared->raft.trace_logs || f->match == row->match),
+                          "the logged progress of a follower is wrong");
+        audit_rule_soon(c, AUDIT_CLEAR, !answers || row->progress == PROGRESS_PIPELINE,
+                        "a follower that answers is still being probed");
+        audit_rule_always(c, proc_set_has(heard, row->node) == answers,
+                          "the leader is wrong about who answers");
+        audit_rule_always(c, !f->behind || row->match < replica_committed(r),
+                          "a follower has caught up, and that is not logged");
+        audit_rule_always(c, able ? row->match <= best_match : !proc_id_eq(row->node, best),
+                          "the leader would hand over to a wrong node");
+    }
+}
+
+void audit_raft_look(struct audit_node *n)
+{
+    const struct replica *r = replica_of(n);
+    const struct raft *raft = &r->raft;
+    const struct topology *t = n->audit->topology;
+
+    audit_rule_always(n->c,
+                      raft->election_timeout == election_ms(n) &&
+                          raft->heartbeat_timeout == duration_to_ms(t->timers.raft_heartbeat) &&
+                          max(raft->install_snapshot_timeout, raft->max_catch_up_round_duration) <=
+                              PATIENCE_ELECTIONS * election_ms(n),
+                      "libraft does not run on the site's timers");
+    audit_rule_always(n->c,
+                      raft->legacy.snapshot_threshold <= r->snapshot_every &&
+                          raft->legacy.snapshot_trailing <=
+                              max(r->snapshot_every, t->raft.snapshot_keeps) &&
+                          raft->capacity_threshold > 0,
+                      "libraft may fill the disk");
+    audit_rule_always(n->c,
+                      raft->configuration_uncommitted_index == 0 ||
+                          raft->configuration_uncommitted_index > replica_applied(r),
+                      "an applied change of the members counts as open");
+
+    audit_rule_always(n->c, strtoul(raft->address, NULL, 10) == raft->id,
+                      "a node has the address of another");
+
+    if (raft->state == RAFT_LEADER) {
+
+        audit_rule_always(n->c, r->led_since == n->raft.elected_ms || n->raft.elected_ms == 0,
+                          "a leader is wrong about the time of its election");
+        look_at_followers(n, r);
+    }
+}
