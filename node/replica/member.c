@@ -96,7 +96,7 @@ enum err member_init(struct member *m, const struct member_config *config)
     m->changes_first = m->changes_n = 0;
     m->changes_lost = m->leased = m->serving = m->confirm_busy = m->read_asked = false;
     m->lease_until = m->stamp = m->renew_at = m->retry_at = m->read_retry_at = (struct instant){0};
-    m->renew_seq = m->lease_term = m->read_seq = m->dropped = 0;
+    m->renew_seq = m->lease_term = m->led_term = m->read_seq = m->dropped = 0;
     m->reads_n = 0;
     memset(m->services, 0, sizeof m->services);
 
@@ -376,11 +376,17 @@ void member_poll(struct member *m, struct instant now)
 {
     replica_poll(&m->replica, now);
 
+    /* A leader accepts batches before it serves, and may lose them without ever serving. */
+    const bool leads = replica_state(&m->replica) == RAFT_STATE_LEADER;
+    const uint64_t led_term = leads ? replica_term(&m->replica) : 0;
+    if (m->led_term != 0 && m->led_term != led_term) {
+        member_lead_end(m);
+    }
+    m->led_term = led_term;
+
     bool serving = replica_serving(&m->replica);
     if (serving && !m->serving) {
         member_lead_begin(m, now);
-    } else if (!serving && m->serving) {
-        member_lead_end(m);
     }
     m->serving = serving;
 

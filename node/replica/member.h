@@ -118,6 +118,7 @@ struct member {
     struct instant renewed[MEMBER_RENEWALS]; /* when renewal seq % MEMBER_RENEWALS was sent */
 
     /* Leader. */
+    uint64_t led_term; /* 0: it did not lead at the last poll */
     bool serving, confirm_busy;
     struct instant served_since;
     struct member_peer peers[PROCS_MAX];

@@ -18,7 +18,7 @@ void member_lead_renew(struct member *m, struct instant now, struct proc_id from
 void member_lead_read(struct member *m, struct proc_id from, uint64_t seq);
 void member_lead_confirmed(struct member *m, bool ok, uint64_t index);
 
-/* This node started or stopped serving as the leader. */
+/* This node has started to serve as the leader; has stopped leading. */
 void member_lead_begin(struct member *m, struct instant now);
 void member_lead_end(struct member *m);
 /* Resubmit the batches that did not fit into the previous log entry. */

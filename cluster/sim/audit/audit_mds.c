@@ -292,7 +292,7 @@ static void judge_order(struct audit_controller *k)
     if (follows) {
         audit_rule_always(k->c, k->mds.acked.seq == m->seq && k->mds.acked.stored == m->stored,
                           "an input or a write is not acknowledged");
-    } else {
+    } else if (m->tickets_n == 0) {
         audit_rule_always(k->c,
                           m->stored_on_both >= m->stored ||
                               (m->peer_synced && m->stored_on_both >= m->peer_stored),

@@ -309,8 +309,8 @@ static void merge_durable(struct mds *m, const struct msg *msg)
          * message itself may be older than what it would replace in the store. */
         icm_restore(&m->icm, msg);
         icm_state_durable(&m->icm, m, store_merged);
-    } else if (m->state == MDS_STATE_ISOLATED_ENABLED) {
-        /* Do not issue the peer's epochs and keys again. */
+    } else if (is_enabled(m->state) && !m->peer_synced) {
+        /* Do not issue the peer's epochs and keys again. Its status may have come first. */
         icm_note_issued(&m->icm, msg);
     }
 }

@@ -746,3 +746,21 @@ TEST(test_mds__the_next_range_of_keys_does_not_erase_the_block_of_the_other_side
     serve_alone(PAIR_ICMB);
     assert_true(icm_of(PAIR_ICMB)->router.call_keys.next >= used);
 }
+
+/* A session that replaces another may begin with the status that the loss of the old one caused. */
+TEST(test_mds__a_side_notes_the_epochs_of_its_peer_even_if_its_status_came_first)
+{
+    serving(PAIR_ICMA);
+    pair_kill(&pair, PAIR_ICMB);
+
+    struct mds *a = &pair_of(&pair, PAIR_ICMA)->mds;
+    struct msg msg = {.kind = MSG_MDS_STATUS, .mds_status.state = MDS_STATE_ISOLATED_DISABLED};
+    mds_link_up(a, pair.now, LINK_PRIVATE, PAIR_ICMB);
+    mds_message(a, pair.now, LINK_PRIVATE, PAIR_ICMB, &msg);
+    msg.kind = MSG_PG_GRANT;
+    msg.pg_grant = (struct msg_pg_grant){.side = SIDE_B, .pair = 5000, .epoch = 7, .active = true};
+    mds_message(a, pair.now, LINK_PRIVATE, PAIR_ICMB, &msg);
+
+    pair_hello(&pair, PAIR_PGA, PAIR_ICMA, PAIR_EPOCH + 1, true);
+    assert_int_equal(pair_last(&pair, PAIR_PGA, MSG_PG_GRANT)->grant.epoch, 8);
+}
