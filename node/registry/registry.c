@@ -1,5 +1,6 @@
 #include "node/registry/registry.h"
 
+#include "node/base/valid.h"
 #include "node/registry/registry_row.h"
 
 #include <string.h>
@@ -347,7 +348,7 @@ static void answer_all(const struct msg_propose *propose, uint64_t index, enum r
     ret->index = index;
     ret->results_n = propose->commands_n;
     for (uint32_t i = 0; i < propose->commands_n; i++) {
-        ret->results[i] = result_of(reason, 0);
+        VALID_AT(ret->results, i) = result_of(reason, 0);
     }
 }
 
@@ -402,7 +403,7 @@ void registry_apply(struct registry *r, uint64_t index, const struct msg_propose
 
     answer_all(propose, index, REASON_NONE, ret_proposed);
     for (uint32_t i = 0; i < propose->commands_n; i++) {
-        ret_proposed->results[i] = apply_one(&s, &propose->commands[i]);
+        ret_proposed->results[i] = apply_one(&s, &VALID_AT(propose->commands, i));
     }
 
     /* Remember the results, so that a retry of this batch gets the same answer. */
@@ -485,8 +486,8 @@ struct proc_id registry_first_living(const struct registry *r, uint32_t group)
 
     const struct topology_group *g = &r->topology->groups[group];
     for (uint32_t i = 0; i < g->members_n; i++) {
-        if (registry_service_up(r, g->members[i], SERVICE_CALLMANAGER)) {
-            return g->members[i];
+        if (registry_service_up(r, VALID_AT(g->members, i), SERVICE_CALLMANAGER)) {
+            return VALID_AT(g->members, i);
         }
     }
     return (struct proc_id){0};

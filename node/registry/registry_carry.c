@@ -1,6 +1,7 @@
 #include "node/registry/registry_carry.h"
 
 #include "node/base/roster.h"
+#include "node/base/valid.h"
 #include "node/registry/registry_row.h"
 
 #include <string.h>
@@ -46,8 +47,8 @@ static void carry_nodes(const struct registry *from, struct registry *to)
 static void carry_texts(const struct registry *from, struct registry *to)
 {
     for (uint32_t i = 0; i < from->forwards_n; i++) {
-        if (device_id_some(topology_number(to->topology, from->forwards[i].number))) {
-            to->forwards[to->forwards_n++] = from->forwards[i];
+        if (device_id_some(topology_number(to->topology, VALID_AT(from->forwards, i).number))) {
+            to->forwards[to->forwards_n++] = VALID_AT(from->forwards, i);
         }
     }
 

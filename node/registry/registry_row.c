@@ -1,5 +1,7 @@
 #include "node/registry/registry_row.h"
 
+#include "node/base/valid.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -62,7 +64,7 @@ uint64_t registry_row_batch(struct proc_id id, const struct registry_batch *b)
     h = mix(h, b->seq);
     h = mix(h, b->index);
     for (uint32_t i = 0; i < b->results_n; i++) {
-        h = mix(h, (uint64_t)b->results[i].reason << 32 | b->results[i].epoch);
+        h = mix(h, (uint64_t)VALID_AT(b->results, i).reason << 32 | VALID_AT(b->results, i).epoch);
     }
     return h;
 }
@@ -84,10 +86,10 @@ uint64_t registry_row_hash(const struct registry *r)
     }
 
     for (uint32_t i = 0; i < r->forwards_n; i++) {
-        h ^= row_pair(ROW_FORWARD, r->forwards[i].number, r->forwards[i].to);
+        h ^= row_pair(ROW_FORWARD, VALID_AT(r->forwards, i).number, VALID_AT(r->forwards, i).to);
     }
     for (uint32_t i = 0; i < r->settings_n; i++) {
-        h ^= row_pair(ROW_SETTING, r->settings[i].key, r->settings[i].value);
+        h ^= row_pair(ROW_SETTING, VALID_AT(r->settings, i).key, VALID_AT(r->settings, i).value);
     }
     return h;
 }

@@ -1,6 +1,7 @@
 #include "node/registry/registry_snapshot.h"
 
 #include "node/base/checksum.h"
+#include "node/base/valid.h"
 #include "node/registry/registry_row.h"
 #include "proto/codec.h"
 
@@ -148,13 +149,13 @@ static void write_texts(struct writer *w, const struct registry *r)
 {
     for (uint32_t i = 0; i < r->forwards_n; i++) {
         struct msg_command *c = next_text(w, COMMAND_FORWARD);
-        memcpy(c->number, r->forwards[i].number, sizeof c->number);
-        memcpy(c->text, r->forwards[i].to, sizeof r->forwards[i].to);
+        memcpy(c->number, VALID_AT(r->forwards, i).number, sizeof c->number);
+        memcpy(c->text, VALID_AT(r->forwards, i).to, sizeof r->forwards[i].to);
     }
     for (uint32_t i = 0; i < r->settings_n; i++) {
         struct msg_command *c = next_text(w, COMMAND_CONFIG);
-        int len =
-            snprintf(c->text, sizeof c->text, "%s=%s", r->settings[i].key, r->settings[i].value);
+        int len = snprintf(c->text, sizeof c->text, "%s=%s", VALID_AT(r->settings, i).key,
+                           VALID_AT(r->settings, i).value);
         ASSERT(len > 0 && (size_t)len < sizeof c->text);
     }
 }
@@ -344,13 +345,13 @@ static bool read_rows(struct registry *r, const struct msg_snapshot_rows *rows)
 {
     bool valid = true;
     for (uint32_t i = 0; i < rows->devices_n && valid; i++) {
-        valid = read_device(r, &rows->devices[i]);
+        valid = read_device(r, &VALID_AT(rows->devices, i));
     }
     for (uint32_t i = 0; i < rows->nodes_n && valid; i++) {
-        valid = read_node(r, &rows->nodes[i]);
+        valid = read_node(r, &VALID_AT(rows->nodes, i));
     }
     for (uint32_t i = 0; i < rows->texts_n && valid; i++) {
-        valid = read_text(r, &rows->texts[i]);
+        valid = read_text(r, &VALID_AT(rows->texts, i));
     }
     return valid;
 }

@@ -1,6 +1,7 @@
 #include "node/replica/member.h"
 
 #include "node/base/minmax.h"
+#include "node/base/valid.h"
 #include "node/replica/member_lead.h"
 #include "node/replica/member_queue.h"
 #include "node/replica/replica_members.h"
@@ -62,7 +63,7 @@ static void on_applied(void *context, uint64_t index, const struct msg_propose *
     struct member *m = context;
     if (proposed->index == index) { /* not a duplicate of an earlier batch */
         for (uint32_t i = 0; i < propose->commands_n; i++) {
-            const struct msg_command *c = &propose->commands[i];
+            const struct msg_command *c = &VALID_AT(propose->commands, i);
             if ((c->kind == COMMAND_FORWARD || c->kind == COMMAND_CONFIG) &&
                 proposed->results[i].reason == REASON_NONE) {
                 trace_written(m, c);

@@ -1,6 +1,7 @@
 #include "node/replica/member_queue.h"
 
 #include "node/base/minmax.h"
+#include "node/base/valid.h"
 #include "node/replica/member_lead.h"
 
 #include <string.h>
@@ -110,7 +111,7 @@ static void deliver_reads(struct member *m, struct instant now)
 {
     uint64_t applied = replica_applied(&m->replica);
     for (uint32_t i = 0; i < m->reads_n;) {
-        struct member_read_item read = m->reads[i];
+        struct member_read_item read = VALID_AT(m->reads, i);
         bool late = instant_since(now, read.since).us > m->give_up.us;
         if (!late && (read.index == 0 || read.index > applied)) {
             i++;
@@ -118,7 +119,8 @@ static void deliver_reads(struct member *m, struct instant now)
         }
 
         bool ready = read.index != 0 && read.index <= applied;
-        memmove(&m->reads[i], &m->reads[i + 1], (m->reads_n - i - 1) * sizeof m->reads[0]);
+        memmove(&VALID_AT(m->reads, i), &m->reads[i + 1],
+                (m->reads_n - i - 1) * sizeof m->reads[0]);
         m->reads_n--;
         if (ready) {
             m->config.hooks.read(m->config.hooks.context, now, read.tag, REASON_NONE, read.index);
@@ -191,7 +193,7 @@ static void send_batch(struct member *m, struct instant now, struct proc_id lead
     p->seq = m->seq + nth;
     p->commands_n = nth == 0 ? m->oldest_n : MAX_command;
     for (uint32_t i = 0; i < p->commands_n; i++) {
-        p->commands[i] = item_at(m, end - p->commands_n + i)->command;
+        VALID_AT(p->commands, i) = item_at(m, end - p->commands_n + i)->command;
     }
 
     m->sent_to = leader;
@@ -213,8 +215,8 @@ static void send_reads(struct member *m, struct instant now, struct proc_id lead
     }
 
     for (uint32_t i = 0; i < m->reads_n && !m->read_asked; i++) {
-        if (m->reads[i].index == 0) {
-            m->reads[i].seq = m->read_seq + 1;
+        if (VALID_AT(m->reads, i).index == 0) {
+            VALID_AT(m->reads, i).seq = m->read_seq + 1;
             any = true;
         }
     }
@@ -276,8 +278,8 @@ void member_queue_read_answer(struct member *m, const struct msg_read_index_answ
 
     m->read_asked = false;
     for (uint32_t i = 0; i < m->reads_n; i++) {
-        if (m->reads[i].seq == answer->seq && m->reads[i].index == 0) {
-            m->reads[i].index = answer->index;
+        if (VALID_AT(m->reads, i).seq == answer->seq && VALID_AT(m->reads, i).index == 0) {
+            VALID_AT(m->reads, i).index = answer->index;
         }
     }
 }

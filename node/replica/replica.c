@@ -2,6 +2,7 @@
 
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
+#include "node/base/valid.h"
 #include "node/replica/replica_entry.h"
 #include "node/replica/replica_fsm.h"
 #include "node/replica/replica_members.h"
@@ -59,8 +60,8 @@ static enum err err_from_raft(int code)
 static const struct replica_peer *self_of(const struct replica_config *config)
 {
     for (uint32_t i = 0; i < config->peers_n; i++) {
-        if (proc_id_eq(config->peers[i].id, config->self)) {
-            return &config->peers[i];
+        if (proc_id_eq(VALID_AT(config->peers, i).id, config->self)) {
+            return &VALID_AT(config->peers, i);
         }
     }
     UNREACHABLE("a node is one of its cluster's nodes");
@@ -111,7 +112,7 @@ static int bootstrap(struct replica *r)
 
     int code = 0;
     for (uint32_t i = 0; i < r->config.peers_n && code == 0; i++) {
-        const struct replica_peer *peer = &r->config.peers[i];
+        const struct replica_peer *peer = &VALID_AT(r->config.peers, i);
         const enum membership membership = members_of(r->members, peer->id);
         if (membership != MEMBERSHIP_SPARE) {
             code =

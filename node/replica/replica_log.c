@@ -1,6 +1,7 @@
 #include "node/replica/replica_log.h"
 
 #include "node/base/minmax.h"
+#include "node/base/valid.h"
 #include "node/replica/replica.h"
 #include "node/replica/replica_entry.h"
 #include "proto/codec.h"
@@ -208,7 +209,7 @@ static void put_commands(const struct replica_log_row *row, const uint8_t *bytes
             *to = head;
             to->nth = nth;
             to->origin = p->origin;
-            copy_command(&p->commands[i], to);
+            copy_command(&VALID_AT(p->commands, i), to);
         }
     }
 }
@@ -234,8 +235,9 @@ static void name_members(const struct replica_log_row *row, const uint8_t *bytes
     unsigned voters = 0;
     unsigned announced = 0;
     for (unsigned i = 0; i < conf.n; i++) {
-        voters += conf.servers[i].role == RAFT_VOTER;
-        announced += conf.servers[i].role == RAFT_SPARE;
+        const int role = conf.servers[i].role;
+        voters += role == RAFT_VOTER;
+        announced += role == RAFT_SPARE;
     }
 
     snprintf(to->text, sizeof to->text, "%u voters, %u others%s", voters,
@@ -319,7 +321,7 @@ void replica_log_summarise(const struct replica_log *l, uint64_t index, struct m
         for (uint32_t i = 0; i < scratch->propose.commands_n; i++) {
             struct msg_op_log_row one = {
                 .entry = row->kind, .kept = true, .of = 1, .origin = scratch->propose.origin};
-            copy_command(&scratch->propose.commands[i], &one);
+            copy_command(&VALID_AT(scratch->propose.commands, i), &one);
 
             if (ret->alike == 0) {
                 ret->first = one;

@@ -1,5 +1,6 @@
 #include "node/replica/replica_replay.h"
 
+#include "node/base/valid.h"
 #include "node/registry/registry_snapshot.h"
 #include "node/replica/replica_entry.h"
 #include "node/replica/replica_members.h"
@@ -44,7 +45,7 @@ enum err replica_replay_run(struct replica_replay *r, const struct replica_repla
     }
 
     for (size_t i = 0; i < log->entries_n; i++) {
-        const struct raft_entry *entry = &log->entries[i];
+        const struct raft_entry *entry = &VALID_AT(log->entries, i);
         if (log->first + i <= r->index) {
             continue; /* the snapshot holds it */
         }
@@ -71,8 +72,9 @@ void replica_replay_release(struct replica_replay_log *log)
 
     /* Neighbouring entries share the memory of their batch. */
     for (size_t i = 0; i < log->entries_n; i++) {
-        if (i + 1 == log->entries_n || log->entries[i].batch != log->entries[i + 1].batch) {
-            raft_free(log->entries[i].batch);
+        if (i + 1 == log->entries_n ||
+            VALID_AT(log->entries, i).batch != log->entries[i + 1].batch) {
+            raft_free(VALID_AT(log->entries, i).batch);
         }
     }
     raft_free(log->entries);

@@ -1,6 +1,7 @@
 #include "node/replica/replica_seam.h"
 
 #include "node/base/minmax.h"
+#include "node/base/valid.h"
 #include "node/replica/replica_era.h"
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_progress.h"
@@ -219,8 +220,8 @@ static void seam_recv(struct raft_io *io, struct raft_message *message)
 static const char *current_address(const struct replica *r, raft_id id, const char *logged)
 {
     for (uint32_t i = 0; i < r->config.peers_n; i++) {
-        if (r->config.peers[i].id.v == id) {
-            return r->config.peers[i].address;
+        if (VALID_AT(r->config.peers, i).id.v == id) {
+            return VALID_AT(r->config.peers, i).address;
         }
     }
     return logged;

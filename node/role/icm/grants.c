@@ -2,24 +2,19 @@
 
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
+#include "node/base/valid.h"
 
 static struct grants_pair *pair_of(struct grants *g, struct proc_id peer)
 {
-    for (uint32_t i = 0; i < g->pairs_n; i++) {
-        struct grants_pair *p = &g->pairs[i];
-        if (proc_id_some(peer) &&
-            (proc_id_eq(p->sides[0], peer) || proc_id_eq(p->sides[1], peer))) {
-            return p;
-        }
-    }
-    return NULL;
+    const struct grants_pair *p = grants_of(g, peer);
+    return p != NULL ? &g->pairs[p - g->pairs] : NULL;
 }
 
 static struct grants_pair *pair_numbered(struct grants *g, uint32_t pair)
 {
     for (uint32_t i = 0; i < g->pairs_n; i++) {
-        if (g->pairs[i].pair == pair) {
-            return &g->pairs[i];
+        if (VALID_AT(g->pairs, i).pair == pair) {
+            return &VALID_AT(g->pairs, i);
         }
     }
     return NULL;
@@ -45,7 +40,7 @@ void grants_init(struct grants *g, const struct topology *topology, const struct
 {
     *g = (struct grants){.topology = topology, .world = world};
     for (uint32_t i = 0; i < topology->procs_n; i++) {
-        const struct topology_proc *proc = &topology->procs[i];
+        const struct topology_proc *proc = &VALID_AT(topology->procs, i);
         if (proc->kind != PROC_PG) {
             continue;
         }
@@ -83,7 +78,7 @@ void grants_restore(struct grants *g, const struct msg_pg_grant *grant)
 void grants_begin(struct grants *g)
 {
     for (uint32_t i = 0; i < g->pairs_n; i++) {
-        struct grants_pair *p = &g->pairs[i];
+        struct grants_pair *p = &VALID_AT(g->pairs, i);
         p->linked[0] = p->linked[1] = false;
         p->met[0] = p->met[1] = false;
         p->greeted[0] = p->greeted[1] = false;
@@ -111,7 +106,7 @@ void grants_path_lost(struct grants *g, struct proc_id peer)
 static bool any_linked(const struct grants *g)
 {
     for (uint32_t i = 0; i < g->pairs_n; i++) {
-        if (g->pairs[i].linked[0] || g->pairs[i].linked[1]) {
+        if (VALID_AT(g->pairs, i).linked[0] || VALID_AT(g->pairs, i).linked[1]) {
             return true;
         }
     }
@@ -126,7 +121,7 @@ static void wait_for_all(struct grants *g, struct instant now)
     struct duration timeout = {timers->mesh_heartbeat.us * (int64_t)timers->mesh_misses};
     g->patient_until = instant_add(now, timeout);
     for (uint32_t i = 0; i < g->pairs_n; i++) {
-        g->pairs[i].met[0] = g->pairs[i].met[1] = false;
+        VALID_AT(g->pairs, i).met[0] = VALID_AT(g->pairs, i).met[1] = false;
     }
 }
 
@@ -304,7 +299,7 @@ enum err grants_hello(struct grants *g, struct instant now, struct proc_id peer,
 const struct grants_pair *grants_stored(struct grants *g, struct instant now, uint64_t ticket)
 {
     for (uint32_t i = 0; i < g->pairs_n; i++) {
-        struct grants_pair *p = &g->pairs[i];
+        struct grants_pair *p = &VALID_AT(g->pairs, i);
         if (!proc_id_some(p->pending) || p->ticket > ticket) {
             continue;
         }
@@ -329,7 +324,7 @@ const struct grants_pair *grants_stored(struct grants *g, struct instant now, ui
 const struct grants_pair *grants_of(const struct grants *g, struct proc_id peer)
 {
     for (uint32_t i = 0; i < g->pairs_n; i++) {
-        const struct grants_pair *p = &g->pairs[i];
+        const struct grants_pair *p = &VALID_AT(g->pairs, i);
         if (proc_id_some(peer) &&
             (proc_id_eq(p->sides[0], peer) || proc_id_eq(p->sides[1], peer))) {
             return p;

@@ -1,5 +1,6 @@
 #include "node/role/icm/icm.h"
 
+#include "node/base/valid.h"
 #include "node/role/icm/record_check.h"
 
 #include <stdio.h>
@@ -45,7 +46,7 @@ void icm_begin(struct icm *icm, struct instant now, int64_t wall_us, enum side s
     acks_init(&icm->acks);
 
     for (uint32_t i = 0; i < icm->grants.pairs_n; i++) {
-        router_forget(&icm->router, icm->grants.pairs[i].pair);
+        router_forget(&icm->router, VALID_AT(icm->grants.pairs, i).pair);
     }
 
     call_keys_start_alone(&icm->router.call_keys, now, wall_us, side);

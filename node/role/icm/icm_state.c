@@ -1,6 +1,7 @@
 #include "node/role/icm/icm_state.h"
 
 #include "node/base/checksum.h"
+#include "node/base/valid.h"
 
 /* -- The checksum: every field of every message, in order. -- */
 
@@ -114,7 +115,7 @@ static void put_call(struct out *out, const struct router_call *c)
 static void put_all(const struct icm *icm, struct out *out)
 {
     for (uint32_t i = 0; i < icm->grants.pairs_n; i++) {
-        put_pair(out, &icm->grants.pairs[i]);
+        put_pair(out, &VALID_AT(icm->grants.pairs, i));
     }
     for (uint32_t i = 0; i < icm->router.agents_n; i++) {
         if (icm->router.agents[i].state != AGENT_STATE_UNKNOWN) {
@@ -122,7 +123,7 @@ static void put_all(const struct icm *icm, struct out *out)
         }
     }
     for (uint32_t i = 0; i < icm->router.calls_n; i++) {
-        put_call(out, &icm->router.calls[i]);
+        put_call(out, &VALID_AT(icm->router.calls, i));
     }
 }
 
@@ -164,7 +165,7 @@ void icm_state_durable(const struct icm *icm, void *context, icm_state_give *giv
     msg.correlation = 0;
 
     for (uint32_t i = 0; i < icm->grants.pairs_n; i++) {
-        const struct grants_pair *p = &icm->grants.pairs[i];
+        const struct grants_pair *p = &VALID_AT(icm->grants.pairs, i);
         msg.kind = MSG_PG_GRANT;
         msg.pg_grant = newest_grant(p);
         if (msg.pg_grant.epoch > 0) {
@@ -205,8 +206,8 @@ static enum err import_pair(struct icm *icm, const struct msg_mds_pair *m)
 {
     struct grants_pair *p = NULL;
     for (uint32_t i = 0; i < icm->grants.pairs_n; i++) {
-        if (icm->grants.pairs[i].pair == m->pair) {
-            p = &icm->grants.pairs[i];
+        if (VALID_AT(icm->grants.pairs, i).pair == m->pair) {
+            p = &VALID_AT(icm->grants.pairs, i);
         }
     }
     if (p == NULL || !is_side_or_none(p, m->active) || !is_side_or_none(p, m->pending)) {
@@ -309,7 +310,7 @@ enum err icm_state_import_end(struct icm *icm, const struct msg_mds_end *end)
     icm->grants.patient_until.us = end->patient_until_us;
     for (uint32_t i = 0; i < icm->grants.pairs_n; i++) {
         /* On this side, a pending grant starts to wait for the disk only now. */
-        icm->grants.pairs[i].pending_since.us = end->at_us;
+        VALID_AT(icm->grants.pairs, i).pending_since.us = end->at_us;
     }
     icm->router.routed = end->routed;
     return ERR_OK;

@@ -1,6 +1,7 @@
 #include "node/role/icm/majority.h"
 
 #include "node/base/plant.h"
+#include "node/base/valid.h"
 
 /* `linked` is indexed by process id; NULL means that all processes are linked. */
 static bool is_linked(const bool *linked, uint32_t index)
@@ -12,7 +13,7 @@ static bool is_linked(const bool *linked, uint32_t index)
 static bool pair_is_counted(const struct topology *t, const bool *linked, uint32_t index)
 {
     for (uint32_t i = 0; i < index; i++) {
-        if (t->procs[i].pair == t->procs[index].pair && is_linked(linked, i)) {
+        if (VALID_AT(t->procs, i).pair == t->procs[index].pair && is_linked(linked, i)) {
             return true;
         }
     }
@@ -23,7 +24,7 @@ static uint32_t count(const struct topology *t, const bool *linked)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        if (t->procs[i].kind != PROC_PG || !is_linked(linked, i)) {
+        if (VALID_AT(t->procs, i).kind != PROC_PG || !is_linked(linked, i)) {
             continue;
         }
         if (!t->policies.pg_counts_once || !pair_is_counted(t, linked, i)) {

@@ -1,5 +1,7 @@
 #include "node/role/icm/router.h"
 
+#include "node/base/valid.h"
+
 #include <string.h>
 
 void router_init(struct router *r, const struct topology *topology, const struct world *world,
@@ -120,7 +122,7 @@ static void announce(const struct router *r, const struct router_call *c, uint32
     }
 
     for (uint32_t i = 0; i < r->grants->pairs_n; i++) {
-        const struct grants_pair *p = &r->grants->pairs[i];
+        const struct grants_pair *p = &VALID_AT(r->grants->pairs, i);
         if (p->pair == pair && proc_id_some(p->active)) {
             world_send(r->world, LINK_CONTROLLER, p->active, answer);
         }
@@ -225,8 +227,8 @@ static void serve(struct router *r, struct instant now, uint32_t skill)
 {
     uint32_t i = queue_at(r, skill);
     bool all_busy = false;
-    while (i < r->calls_n && r->calls[i].skill == skill) {
-        struct router_call *c = &r->calls[i];
+    while (i < r->calls_n && VALID_AT(r->calls, i).skill == skill) {
+        struct router_call *c = &VALID_AT(r->calls, i);
         if (c->key == 0) {
             if (!call_keys_take(&r->call_keys, now, &c->day, &c->key)) {
                 return; /* no call key is durable yet, so all later callers wait too */
@@ -254,7 +256,7 @@ static void serve(struct router *r, struct instant now, uint32_t skill)
 void router_serve(struct router *r, struct instant now)
 {
     for (uint32_t i = 0; i < r->calls_n;) {
-        const uint32_t skill = r->calls[i].skill;
+        const uint32_t skill = VALID_AT(r->calls, i).skill;
         serve(r, now, skill);
         i = queue_at(r, skill + 1);
     }
@@ -319,9 +321,10 @@ static bool dialled_skill(const struct topology *t, const char *number, uint32_t
 
 static struct router_call *find_call(struct router *r, uint32_t skill, struct call_id call)
 {
-    for (uint32_t i = queue_at(r, skill); i < r->calls_n && r->calls[i].skill == skill; i++) {
-        if (call_id_eq(r->calls[i].call, call)) {
-            return &r->calls[i];
+    for (uint32_t i = queue_at(r, skill); i < r->calls_n && VALID_AT(r->calls, i).skill == skill;
+         i++) {
+        if (call_id_eq(VALID_AT(r->calls, i).call, call)) {
+            return &VALID_AT(r->calls, i);
         }
     }
     return NULL;

@@ -3,6 +3,7 @@
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
 #include "node/base/proc_set.h"
+#include "node/base/valid.h"
 #include "node/registry/registry_view.h"
 #include "node/role/island/island.h"
 #include "node/role/island/restore.h"
@@ -339,7 +340,7 @@ void claim_receive(struct island *is, struct proc_id peer, const struct msg_sdl_
         show_service(is, peer, m->incarnation, true);
     }
     for (uint32_t i = 0; i < m->claims_n; i++) {
-        receive_one(is, peer, &m->claims[i], m->table);
+        receive_one(is, peer, &VALID_AT(m->claims, i), m->table);
     }
 }
 
