@@ -297,8 +297,11 @@ bool island_is_provisional(const struct island *is, struct device_id device)
         return false;
     }
 
+    /* The view's own counter is the highest ever seen, and may be that of a claim that has ended. */
+    const struct island_device *d = &is->devices[device.v];
+    const struct claim *claim = &d->claims[topology_rank(is->topology, d->group, seen->owner)];
     const bool same_counter =
-        seen->kind == DEVICE_KIND_ROUTE_POINT || seen->counter == recorded->counter;
+        seen->kind == DEVICE_KIND_ROUTE_POINT || claim->counter == recorded->counter;
     return !proc_id_eq(seen->owner, recorded->owner) ||
            !incarnation_eq(seen->incarnation, recorded->incarnation) || !same_counter;
 }

@@ -474,3 +474,19 @@ TEST(test_island__a_claim_that_can_never_be_recorded_is_given_up)
     assert_int_equal(seen_by(&p->a, PHONE) + seen_by(&p->b, PHONE), 0);
     finish(p);
 }
+
+/* A SIP phone may register in another island for a while, and keep its first registration. */
+TEST(test_island__a_recorded_claim_is_not_provisional_after_a_later_one_has_ended)
+{
+    struct pair *p = healthy();
+    register_at(&p->a, 1);
+    cut(p);
+    register_at(&p->b, 2);
+    claim_drop(&p->b.island, PHONE, REASON_UNREGISTERED);
+
+    heal(p);
+
+    assert_int_equal(seen_by(&p->b, PHONE), p->a.id.v);
+    assert_false(island_is_provisional(&p->b.island, PHONE));
+    finish(p);
+}
