@@ -31,6 +31,7 @@ SITES = {
     "hectic": ("sides", "links", "takeovers", "controllers", "takeovers"),
     "policies": ("sides", "takeovers", "links"),
     "wide": ("brief",),
+    "crowd": ("brief",),
 }
 
 

@@ -55,7 +55,7 @@ static struct audit_peer *follower_of(struct audit_node *n, uint64_t id)
     if (f->term != replica_of(n)->raft.current_term) {
         f->term = replica_of(n)->raft.current_term;
         f->heard_ms = f->stored = f->less_since_ms = 0;
-        f->behind = false;
+        f->lacked = 0;
     }
     return f;
 }
@@ -67,7 +67,10 @@ static void hear_follower(struct audit_node *n, struct audit_peer *f, uint64_t s
     const uint64_t now = now_ms(n);
     if (f->heard_ms == 0 || now - f->heard_ms >= election_ms(n)) {
         const uint64_t had = f->heard_ms != 0 ? min(stored, f->stored) : stored;
-        f->behind = f->behind || had + BEHIND_ENTRIES < replica_committed(replica_of(n));
+        const uint64_t committed = replica_committed(replica_of(n));
+        if (f->lacked == 0 && had + BEHIND_ENTRIES < committed) {
+            f->lacked = committed - had;
+        }
     }
 
     f->heard_ms = now;
@@ -377,9 +380,10 @@ static void read_follower_event(struct audit_node *n, const struct event *e)
                       "a node that is no follower is logged as one");
 
     if (e->kind == EVENT_RAFT_CAUGHT_UP) {
-        audit_rule_always(n->c, f->behind && match >= replica_committed(r),
-                          "a follower is wrongly logged as having caught up");
-        f->behind = false;
+        audit_rule_always(
+            n->c, e->value > 0 && (uint64_t)e->value == f->lacked && match >= replica_committed(r),
+            "a follower is wrongly logged as having caught up");
+        f->lacked = 0;
     } else if (e->kind == EVENT_RAFT_PROGRESS) {
         audit_rule_always(
             n->c, e->value2 == 0 || (match > 0 && match + (uint64_t)e->value2 == replica_last(r)),
@@ -472,7 +476,7 @@ static void look_at_followers(struct audit_node *n, const struct replica *r)
                         "a follower that answers is still being probed");
         audit_rule_always(c, proc_set_has(heard, row->node) == answers,
                           "the leader is wrong about who answers");
-        audit_rule_always(c, !f->behind || row->match < replica_committed(r),
+        audit_rule_always(c, f->lacked == 0 || row->match < replica_committed(r),
                           "a follower has caught up, and that is not logged");
         audit_rule_always(c, able ? row->match <= best_match : !proc_id_eq(row->node, best),
                           "the leader would hand over to a wrong node");

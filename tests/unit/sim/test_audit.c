@@ -162,7 +162,7 @@ TEST(test_audit__keys_that_are_not_on_disk_fail)
 {
     struct sim_world *w = rested(true);
     parts(w, ICMA).icm->mds.icm.router.call_keys.durable++;
-    ends_with(w, VERDICT_FAIL, "keys are not on disk");
+    ends_with(w, VERDICT_FAIL, "range of keys is not given to the store");
 }
 
 TEST(test_audit__a_row_that_changes_outside_the_log_fails)
@@ -171,4 +171,32 @@ TEST(test_audit__a_row_that_changes_outside_the_log_fails)
     parts(w, PUB).node->registry.devices[0].counter++;
     sim_world_run(w, sim_world_now(w) + 4 * S);
     ends_with(w, VERDICT_FAIL, "hash is not that of its rows");
+}
+
+TEST(test_audit__a_batch_that_the_leader_has_lost_fails)
+{
+    struct sim_world *w = rested(true);
+    parts(w, sim_world_leader(w).v).node->member.peers[SUB2 - 1].queued_seq = UINT64_MAX;
+    ends_with(w, VERDICT_FAIL, "a batch counts as being in flight");
+}
+
+TEST(test_audit__an_election_without_a_pre_vote_fails)
+{
+    struct sim_world *w = rested(true);
+    for (uint16_t v = PUB; v <= SUB2; v++) {
+        raft_set_pre_vote(&parts(w, v).node->member.replica.raft, false);
+    }
+
+    const struct sim_fault crash = {.kind = FAULT_CRASH, .target = sim_world_leader(w)};
+    assert_true(sim_world_inject(w, &crash));
+    ends_with(w, VERDICT_FAIL, "skips the pre-vote");
+}
+
+TEST(test_audit__a_reservation_without_a_timer_fails)
+{
+    struct sim_world *w = rested(true);
+    struct router *r = &parts(w, ICMA).icm->mds.icm.router;
+    router_reserve(r, &r->agents[0], (struct call_id){1}, (struct instant){INT64_MAX / 2});
+    r->first_due = INSTANT_NEVER;
+    ends_with(w, VERDICT_FAIL, "timer is not that of its first reservation");
 }
