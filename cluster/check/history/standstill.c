@@ -164,8 +164,8 @@ void standstill_excuse(struct check_result *result, int64_t still_us)
 
     memcpy(observed, result->observed, sizeof observed);
     check_report(result, VERDICT_INCONCLUSIVE,
-                 "%.380s; this machine stood still for %lld.%lld s, which can explain that",
-                 observed, tenths / 10, tenths % 10);
+                 "%.380s" STANDSTILL_WORDS "%lld.%lld s, which can explain that", observed,
+                 tenths / 10, tenths % 10);
 }
 
 /* -- A copy of the history on a clock that omits the standstills. -- */

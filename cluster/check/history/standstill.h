@@ -8,6 +8,10 @@
 
 #include "cluster/check/history/verdict.h"
 
+/* In the observation of every result that a standstill made inconclusive. Of a trimmed part of a
+ * run, only that text is left. */
+#define STANDSTILL_WORDS "; this machine stood still for "
+
 /* Fill h->standstills from the events loop_late. The outages are known already. */
 void standstill_find(struct history *h);
 

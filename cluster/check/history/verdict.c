@@ -74,6 +74,19 @@ void check_report(struct check_result *result, enum verdict verdict, const char 
     result->verdict = verdict;
 }
 
+struct check_example check_example_of(const struct event *e)
+{
+    return (struct check_example){e->at.us, e->proc, e->device};
+}
+
+bool check_note_if(struct check_example *example, bool violates, const struct event *e)
+{
+    if (violates && example->at_us == 0) {
+        *example = check_example_of(e);
+    }
+    return violates;
+}
+
 enum verdict check_verdict_of(uint64_t good, uint64_t bad)
 {
     if (bad > 0) {

@@ -18,16 +18,24 @@
 /* The last value marks a promise whose condition does not hold, so there was nothing to judge. */
 enum verdict { VERDICT_INCONCLUSIVE, VERDICT_PASS, VERDICT_FAIL, VERDICT_DOES_NOT_APPLY, VERDICTS };
 
+/* When and to whom one violation happened. What is unknown is 0. */
+struct check_example {
+    int64_t at_us;
+    struct proc_id proc;
+    struct device_id device;
+};
+
 struct check_result {
     char id[CHECK_ID_LEN];
     char title[CHECK_TITLE_LEN]; /* what is promised */
     enum verdict verdict;
     char observed[CHECK_OBSERVED_LEN];
     struct cases cases;
-    char same_as[CHECK_ID_LEN]; /* the invariant that gave this result; "": none */
-    bool must;                  /* if this result is inconclusive, so is the run */
-    bool blind;                 /* inconclusive for lack of evidence, and not for lack of cases */
-    bool decides;               /* this result decided the run's verdict */
+    struct check_example example; /* of a failure */
+    char same_as[CHECK_ID_LEN];   /* the invariant that gave this result; "": none */
+    bool must;                    /* if this result is inconclusive, so is the run */
+    bool blind;                   /* inconclusive for lack of evidence, and not for lack of cases */
+    bool decides;                 /* this result decided the run's verdict */
     /* The limits that the promise sets; 0: the judge's default. */
     int64_t at_most_us;
     uint32_t at_least; /* thousandths of a percent */
@@ -41,6 +49,9 @@ const char *check_verdict_text(enum verdict verdict);
 __attribute__((format(printf, 3, 4))) void check_report(struct check_result *result,
                                                         enum verdict verdict, const char *format,
                                                         ...);
+struct check_example check_example_of(const struct event *e);
+/* Returns `violates`. The first event that does becomes the example. */
+bool check_note_if(struct check_example *example, bool violates, const struct event *e);
 /* fail if `bad`, pass if `good`, else inconclusive. */
 enum verdict check_verdict_of(uint64_t good, uint64_t bad);
 /* The same, and count `good + bad` cases as judged. */

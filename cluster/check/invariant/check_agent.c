@@ -164,6 +164,7 @@ static bool left_view(const struct history *h, struct proc_id side, struct devic
 struct tally {
     uint64_t routed, to_nobody, logouts, causeless;
     struct cases cases;
+    struct check_example example;
 };
 
 /* A SIP phone logs nothing, so it is lost when no node serves it. */
@@ -204,7 +205,7 @@ static void judge_route(const struct history *h, const struct event *e, struct t
         return;
     }
     t->cases.judged++;
-    t->to_nobody += lost != HISTORY_FOREVER;
+    t->to_nobody += check_note_if(&t->example, lost != HISTORY_FOREVER, e);
 }
 
 /* When the phone got the registration on which its agent logged in (`epoch`), if it has had that
@@ -241,7 +242,7 @@ static void judge_logout(const struct history *h, const struct event *e, struct 
         was_taken(h, info.device, e->epoch, recent - held_us, e->at.us) ||
         node_lagged(h, e->proc, info.device, e->epoch, e->at.us);
     t->cases.judged++;
-    t->causeless += !caused;
+    t->causeless += check_note_if(&t->example, !caused, e);
 }
 
 void check_agent_1(const struct history *h, struct check_result *ret)
@@ -260,6 +261,7 @@ void check_agent_1(const struct history *h, struct check_result *ret)
     }
 
     ret->cases = t.cases;
+    ret->example = t.example;
     if (t.to_nobody + t.causeless > 0) {
         check_report(
             ret, VERDICT_FAIL,

@@ -352,6 +352,8 @@ void check_call_1(const struct history *h, struct check_result *ret)
         return;
     }
     if (t.bad > 0 && t.worst != NULL) {
+        ret->example =
+            (struct check_example){.at_us = t.worst->begin_us, .device = t.worst->device};
         check_report(ret, VERDICT_FAIL, "%llu of %llu talks had a gap; the longest, %lld ms, at %s",
                      (unsigned long long)t.bad, (unsigned long long)t.judged,
                      (long long)(t.longest_us / 1000),
@@ -413,6 +415,7 @@ void check_call_2(const struct history *h, struct check_result *ret)
             }
             if (later->kind == EVENT_CALL_STATE && call_id_eq(later->call, e->call) &&
                 is_feature(later->value)) {
+                ret->example = check_example_of(later);
                 bad++;
             }
         }

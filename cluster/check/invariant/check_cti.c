@@ -84,7 +84,7 @@ void check_cti_1(const struct history *h, struct check_result *ret)
     for (size_t i = 0; i < h->events_n; i++) {
         bool gap = h->events[i].kind == EVENT_CTI_GAP;
         gaps += gap;
-        skipped += gap && skipped_gap(h, i);
+        skipped += check_note_if(&ret->example, gap && skipped_gap(h, i), &h->events[i]);
     }
 
     int64_t last = 0; /* the last sequence number applied of this provider */
@@ -96,11 +96,13 @@ void check_cti_1(const struct history *h, struct check_result *ret)
         }
 
         /* The text is the PG's own count of applied events; older recordings lack it. */
-        miscounted += e->text[0] != '\0' && strtoll(e->text, NULL, 10) != e->value;
+        const bool differs = e->text[0] != '\0' && strtoll(e->text, NULL, 10) != e->value;
+        miscounted += check_note_if(&ret->example, differs, e);
         if (e->value > last) {
             applied += history_covers(h, e->at.us) ? (uint64_t)(e->value - last) : 0;
             last = e->value;
         } else {
+            ret->example = check_example_of(e);
             backward++;
         }
     }
@@ -144,6 +146,7 @@ void check_cti_2(const struct history *h, struct check_result *ret)
     }
 
     if (bad > 0) {
+        ret->example = check_example_of(first);
         ret->cases.judged = opened;
         check_report(ret, VERDICT_FAIL, "%s opened a provider at %s, which is not its CTI Manager",
                      topology_name(h->topology, first->proc),

@@ -16,15 +16,15 @@
 struct tally {
     uint64_t expected, moved;
     int64_t slowest;
-    uint32_t missing;    /* a device that did not move in time */
-    uint64_t on_the_way; /* devices still moving when the run ended */
-    struct cases cases;  /* those that are excused */
-    bool unbound;        /* some devices had no healthy node to go to, so no bound applies */
+    struct check_example missing; /* a device that did not move in time */
+    uint64_t on_the_way;          /* devices still moving when the run ended */
+    struct cases cases;           /* those that are excused */
+    bool unbound; /* some devices had no healthy node to go to, so no bound applies */
 };
 
 struct stay {
     uint64_t moves, causeless, early;
-    uint32_t device; /* an example that should have stayed */
+    struct check_example example; /* a device that should have stayed */
 };
 
 /* Whether the outage ended by `at`, and the device is at that node again or never left it. A later
@@ -154,7 +154,7 @@ static void count_failovers(const struct history *h, const struct history_outage
         } else if (stayed(h, id, o, from + bound)) {
             t->moved++;
         } else {
-            t->missing = d;
+            t->missing = (struct check_example){.at_us = from + bound, .device = id};
         }
     }
 
@@ -256,7 +256,7 @@ static void count_at_home(const struct history *h, struct tally *t)
         if (there) {
             t->moved++;
         } else {
-            t->missing = d;
+            t->missing = (struct check_example){.at_us = h->end_us, .device = id};
         }
     }
 
@@ -331,8 +331,8 @@ void check_home_1(const struct history *h, struct check_result *ret)
                  (unsigned)home.expected, moved.expected > 0 ? "" : "devices ");
     }
     if (bad > 0) {
-        snprintf(example, sizeof example, "; for example not device %u",
-                 moved.missing != 0 ? moved.missing : home.missing);
+        ret->example = moved.missing.device.v != 0 ? moved.missing : home.missing;
+        snprintf(example, sizeof example, "; for example not device %u", ret->example.device.v);
     }
 
     char foreign[CHECK_OBSERVED_LEN / 4] = "";
@@ -436,7 +436,7 @@ static void judge_moves(const struct history *h, uint32_t d, const struct device
             ret->early += early;
             ret->causeless += causeless;
             if (early || causeless) {
-                ret->device = d;
+                ret->example = (struct check_example){move->at, at, {d}};
             }
         }
 
@@ -458,12 +458,13 @@ void check_home_2(const struct history *h, struct check_result *ret)
 
     if (all.causeless + all.early > 0) {
         ret->cases.judged = all.moves;
+        ret->example = all.example;
         check_report(
             ret, VERDICT_FAIL,
             "of %llu moves %llu were away from a healthy CallManager, %llu home before the "
             "watch was over; for example of device %u",
             (unsigned long long)all.moves, (unsigned long long)all.causeless,
-            (unsigned long long)all.early, all.device);
+            (unsigned long long)all.early, all.example.device.v);
         return;
     }
 

@@ -85,6 +85,8 @@ static void report_example(const struct history *h, const struct tally *t, const
                            struct check_result *ret)
 {
     const struct meeting *m = &t->example;
+    ret->example = (struct check_example){.at_us = max(m->claims[0]->from, m->claims[1]->from),
+                                          .device = m->device};
     check_report(ret, VERDICT_FAIL, "%llu times %s; for example device %u at %s and %s",
                  (unsigned long long)t->bad, what, m->device.v,
                  topology_name(h->topology, m->claims[0]->node),
@@ -189,6 +191,7 @@ void check_island_2(const struct history *h, struct check_result *ret)
         if (took > bound && history_covers(h, since + took)) {
             late++;
             example = id;
+            ret->example = (struct check_example){.at_us = since + bound, .device = id};
         } else if (same) {
             agree++;
             slowest = max(slowest, took);
@@ -300,6 +303,7 @@ void check_island_3(const struct history *h, struct check_result *ret)
         return;
     }
     if (kept != NULL) {
+        ret->example = check_example_of(kept);
         check_report(ret, VERDICT_FAIL,
                      "%s went on serving device %u, although it knew that %s had it too",
                      topology_name(h->topology, kept->proc), kept->device.v,
@@ -307,6 +311,7 @@ void check_island_3(const struct history *h, struct check_result *ret)
         return;
     }
     if (causeless != NULL) {
+        ret->example = check_example_of(causeless);
         check_report(ret, VERDICT_FAIL, "%s reset device %u, but was never cut off from %s",
                      topology_name(h->topology, causeless->proc), causeless->device.v,
                      topology_name(h->topology, causeless->peer));

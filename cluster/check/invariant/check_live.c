@@ -167,6 +167,7 @@ void check_live_1(const struct history *h, struct check_result *ret)
     ret->cases.judged = history_covers(h, h->end_us);
     const struct proc_id spare = left_out(h, calm + bound);
     if (proc_id_some(spare)) {
+        ret->example = (struct check_example){.at_us = min(calm + bound, h->end_us), .proc = spare};
         check_report(ret, VERDICT_FAIL, "%s was added again, and did not serve within %lld ms",
                      topology_name(h->topology, spare), (long long)(bound / 1000));
         return;
@@ -184,6 +185,7 @@ void check_live_1(const struct history *h, struct check_result *ret)
         return;
     }
     if (!well || (steady > bound && history_covers(h, calm + steady))) {
+        ret->example.at_us = well ? calm + steady : h->end_us;
         check_report(
             ret, VERDICT_FAIL,
             "%llu idle devices unserved, %u dialled numbers unheld, %s, %u PG pairs without "

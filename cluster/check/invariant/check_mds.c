@@ -160,6 +160,7 @@ void check_mds_1(const struct history *h, struct check_result *ret)
         check_report(ret, VERDICT_INCONCLUSIVE,
                      "events are missing, so a side's paths are unknown");
     } else if (tally.bad > 0) {
+        ret->example = (struct check_example){.at_us = tally.at_us, .proc = tally.side};
         check_report(
             ret, VERDICT_FAIL,
             "%llu times a side served alone without the majority, for example %s after %lld "

@@ -68,7 +68,8 @@ void check_pg_1(const struct history *h, struct check_result *ret)
             first = i;
             n += history_covers(h, h->events[all[i].event].at.us);
         }
-        bad += all[i].side != all[first].side;
+        bad +=
+            check_note_if(&ret->example, all[i].side != all[first].side, &h->events[all[i].event]);
     }
     free(all);
 
@@ -266,7 +267,9 @@ void check_pg_2(const struct history *h, struct check_result *ret)
 
         if (active[slot] != NULL && !proc_id_eq(active[slot]->proc, e->proc)) {
             switches += history_covers(h, e->at.us);
-            bad += history_covers(h, e->at.us) && !failed_between(h, active[slot], e->at.us);
+            const bool causeless =
+                history_covers(h, e->at.us) && !failed_between(h, active[slot], e->at.us);
+            bad += check_note_if(&ret->example, causeless, e);
         }
         active[slot] = e;
     }

@@ -45,6 +45,7 @@ void check_proc_1(const struct history *h, struct check_result *ret)
     }
 
     if (first != NULL) {
+        ret->example = (struct check_example){.at_us = first->from, .proc = first->proc};
         check_report(
             ret, VERDICT_FAIL,
             "%u times a process ended unexpectedly, first %s after %lld s: another tool, the "

@@ -21,7 +21,8 @@ static int by_term(const void *a, const void *b)
 
 /* Collect each claim of leadership with its term. Returns how often a node served in a term in
  * which it had not logged that it leads. */
-static uint64_t collect(const struct history *h, struct claim *all, size_t *ret_n)
+static uint64_t collect(const struct history *h, struct claim *all, size_t *ret_n,
+                        struct check_example *ret_example)
 {
     int64_t leads[PROCS_MAX + 1] = {0}; /* by node: the term that it leads; 0: none */
     uint64_t not_leading = 0;
@@ -38,7 +39,8 @@ static uint64_t collect(const struct history *h, struct claim *all, size_t *ret_
         } else if (e->kind == EVENT_RAFT_STATE) {
             leads[e->proc.v] = e->value == RAFT_STATE_LEADER ? e->value2 : 0;
         } else if (e->kind == EVENT_RAFT_SERVING) {
-            not_leading += leads[e->proc.v] != e->value2 && history_covers(h, e->at.us);
+            const bool wrong = leads[e->proc.v] != e->value2 && history_covers(h, e->at.us);
+            not_leading += check_note_if(ret_example, wrong, e);
         }
 
         bool leader = e->kind == EVENT_RAFT_STATE && e->value == RAFT_STATE_LEADER;
@@ -54,7 +56,7 @@ void check_raft_1(const struct history *h, struct check_result *ret)
     struct claim *all = memory_new(h->events_n + 1, sizeof all[0]);
 
     size_t n = 0;
-    uint64_t not_leading = collect(h, all, &n);
+    uint64_t not_leading = collect(h, all, &n, &ret->example);
     uint64_t twice = 0;
     int64_t where = 0;
     if (n > 0) {
@@ -68,6 +70,7 @@ void check_raft_1(const struct history *h, struct check_result *ret)
             ret->cases.judged += history_covers(h, h->events[all[i].event].at.us);
         } else if (all[i].node != all[i - 1].node) {
             twice++;
+            ret->example = check_example_of(&h->events[all[i].event]);
             where = all[i].term;
         }
     }
@@ -127,14 +130,14 @@ void check_raft_2(const struct history *h, struct check_result *ret)
             const bool covered = history_covers(h, e->at.us);
             cases_excuse(&ret->cases, excused && covered, "the node began with an empty log");
             ret->cases.judged += !excused && covered;
-            term_back += back && !excused;
+            term_back += check_note_if(&ret->example, back && !excused, e);
             corrupted[e->proc.v] = false;
             empty[e->proc.v] = false;
             term[e->proc.v] = e->value2;
         } else if (applied_by(e) > 0) {
             indices++;
             ret->cases.judged += history_covers(h, e->at.us);
-            index_back += e->value < applied[e->proc.v];
+            index_back += check_note_if(&ret->example, e->value < applied[e->proc.v], e);
             applied[e->proc.v] = e->value;
         }
     }
@@ -171,6 +174,7 @@ static bool report_old_leader(const struct history *h, struct check_result *ret)
     for (const struct event *era = eras_next(h, NULL); era != NULL; era = eras_next(h, era)) {
         for (const struct event *e = era; e < h->events + h->events_n; e++) {
             if (e->kind == EVENT_RAFT_SERVING && e->value < era->value) {
+                ret->example = check_example_of(e);
                 check_report(ret, VERDICT_FAIL,
                              "%s served in term %lld with %lld entries applied, in an era that is "
                              "over: a recovery had begun one at entry %lld",
@@ -213,6 +217,7 @@ void check_raft_3(const struct history *h, struct check_result *ret)
         judged++;
         if (e->value < required_index(all, n, e->value2, committed)) {
             bad++;
+            ret->example = check_example_of(e);
             worst = e;
             lacks = required_index(all, n, e->value2, committed);
         }

@@ -83,6 +83,7 @@ static void report(const struct history *h, const struct event *lost, const stru
                    struct check_result *ret)
 {
     const bool has_words = lost->text[0] != '\0';
+    ret->example = check_example_of(other);
     check_report(ret, VERDICT_FAIL,
                  "entry %lld of term %lld%s%s%s is lost: %s committed it, and %s committed an "
                  "entry of term %lld in its place",

@@ -135,7 +135,8 @@ static bool is_last(const struct owned *all, size_t n, size_t i)
 
 /* Count the signs of a lost entry: replicas that disagree at one index, or an epoch that falls as
  * the index rises. */
-static uint64_t contradictions(const struct owned *all, size_t n, uint32_t *ret_device)
+static uint64_t contradictions(const struct history *h, const struct owned *all, size_t n,
+                               const struct event **ret_example)
 {
     uint64_t bad = 0;
     const struct owned *a = NULL;
@@ -148,10 +149,10 @@ static uint64_t contradictions(const struct owned *all, size_t n, uint32_t *ret_
         bool known = a != NULL && a->device == b->device;
         if (known && a->index == b->index && (a->epoch != b->epoch || a->node != b->node)) {
             bad++;
-            *ret_device = b->device;
+            *ret_example = &h->events[b->order];
         } else if (known && a->index < b->index && b->epoch < a->epoch) {
             bad++;
-            *ret_device = b->device;
+            *ret_example = &h->events[b->order];
         }
         a = b;
     }
@@ -181,6 +182,7 @@ static bool report_old_era(const struct history *h, struct check_result *ret)
             next = eras_next(h, e);
         } else if (e->kind == EVENT_REGISTER_ACKED && e->epoch <= era->epoch &&
                    claims_under(h, e, e->proc, true) == NULL) {
+            ret->example = check_example_of(e);
             check_report(ret, VERDICT_FAIL,
                          "%s registered device %u under epoch %u after a recovery had given every "
                          "device epoch %u: it serves in an era that is over",
@@ -194,7 +196,7 @@ static bool report_old_era(const struct history *h, struct check_result *ret)
 /* The acknowledgements that devices got, and those of all acknowledgements that lack a commit. */
 struct acks {
     uint64_t all, lost;
-    uint32_t device; /* an example */
+    const struct event *example;
 };
 
 static struct acks judge_acks(const struct history *h, struct cases *cases)
@@ -218,7 +220,7 @@ static struct acks judge_acks(const struct history *h, struct cases *cases)
         cases->judged += at_device && covered;
         if (covered && !committed(h, i, node)) {
             acks.lost++;
-            acks.device = e->device.v;
+            acks.example = e;
         }
     }
     return acks;
@@ -236,17 +238,18 @@ void check_reg_1(const struct history *h, struct check_result *ret)
 
     size_t n = 0;
     struct owned *all = collect(h, &n);
-    const uint64_t undone = contradictions(all, n, &acks.device);
+    const uint64_t undone = contradictions(h, all, n, &acks.example);
     free(all);
 
     if (n == 0 || acks.all == 0) {
         check_report(ret, VERDICT_INCONCLUSIVE, "no registration was acknowledged");
-    } else if (acks.lost + undone > 0) {
+    } else if (acks.example != NULL) {
+        ret->example = check_example_of(acks.example);
         check_report(
             ret, VERDICT_FAIL,
             "%llu registrations were acknowledged without being in the registry, %llu were "
             "undone; for example device %u",
-            (unsigned long long)acks.lost, (unsigned long long)undone, acks.device);
+            (unsigned long long)acks.lost, (unsigned long long)undone, acks.example->device.v);
     } else if (agreement.wrong > 0) {
         check_report(ret, VERDICT_FAIL, "%s (%llu in all)", agreement.first,
                      (unsigned long long)agreement.wrong);
@@ -371,6 +374,7 @@ static void check_claimed_work(const struct history *h, struct check_result *ret
     }
 
     if (first != NULL) {
+        ret->example = check_example_of(first);
         ret->cases.judged = acks + presses;
         check_report(ret, VERDICT_FAIL, "%s worked for device %u under epoch %u without a claim",
                      topology_name(h->topology, first->proc), first->device.v, first->epoch);
@@ -402,6 +406,7 @@ void check_reg_2(const struct history *h, struct check_result *ret)
     free(f.known);
 
     if (f.first != NULL) {
+        ret->example = check_example_of(f.first);
         ret->cases.judged = f.acks + f.presses;
         check_report(ret, VERDICT_FAIL,
                      "%llu times something was done under an old epoch, %llu times something new "
@@ -459,6 +464,7 @@ void check_reg_4(const struct history *h, struct check_result *ret)
         compared += covered && !is_same_replica(all[i], all[first]);
         if (all[i]->value2 != all[first]->value2) {
             different++;
+            ret->example = check_example_of(all[i]);
             where = all[i]->value;
         }
     }

@@ -175,6 +175,7 @@ static void report(const struct history *h, const struct operations *l, const st
 
     if (f->wrong > 0) {
         const struct linear_op *op = &f->example.op;
+        ret->example.device.v = f->example.device;
         check_report(
             ret, VERDICT_FAIL,
             "no order explains the answers about %llu devices; for example device %u, %s %s "

@@ -19,7 +19,7 @@ struct watch {
     uint64_t entered, calls, left, bad;
     uint64_t judged; /* those moves, calls and returns that this part of the run covers */
     const char *why;
-    struct device_id device;
+    struct check_example example;
 };
 
 static void blame_if(struct watch *w, bool wrong, const struct event *e, const char *why)
@@ -27,7 +27,7 @@ static void blame_if(struct watch *w, bool wrong, const struct event *e, const c
     if (wrong && history_covers(w->h, e->at.us)) {
         w->bad++;
         w->why = why;
-        w->device = e->device;
+        w->example = check_example_of(e);
     }
 }
 
@@ -126,9 +126,10 @@ void check_srst_1(const struct history *h, struct check_result *ret)
         ret->blind = true;
         check_report(ret, VERDICT_INCONCLUSIVE, "events are missing, so a phone's way is unknown");
     } else if (w->bad > 0) {
+        ret->example = w->example;
         check_report(ret, VERDICT_FAIL, "%llu violations; for example, phone %s %s",
-                     (unsigned long long)w->bad, topology_device_number(h->topology, w->device),
-                     w->why);
+                     (unsigned long long)w->bad,
+                     topology_device_number(h->topology, w->example.device), w->why);
     } else {
         check_report(ret, check_verdict_of(w->entered, 0),
                      "%llu moves to a branch router, %llu calls there, %llu returns",

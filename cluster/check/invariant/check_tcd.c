@@ -64,6 +64,7 @@ void check_tcd_2(const struct history *h, struct check_result *ret)
         const bool covered = history_covers(h, s->event->at.us);
         if (s->row == NULL) {
             ret->cases.judged += covered;
+            ret->example = check_example_of(s->event);
             example_key = s->event->value2;
             continue;
         }
@@ -75,6 +76,7 @@ void check_tcd_2(const struct history *h, struct check_result *ret)
         cases_excuse(&ret->cases, !known && covered, "the row has no checksum");
         if (known && !same) {
             changed++;
+            ret->example = check_example_of(s->event);
             example_key = s->event->value2;
         }
     }
@@ -111,7 +113,7 @@ static bool complete_at_end(const struct history *h, struct proc_id logger)
 
 struct compared {
     uint64_t keys, alike, missing, pending, different;
-    int64_t example_key;
+    int64_t example_key, example_us;
 };
 
 /* Compare the rows of one key: each database must hold one, and they must be equal. A recent row
@@ -125,6 +127,7 @@ static void compare_key(const struct history *h, const struct history_row *const
         if (history_row_sum(rows[i]) != history_row_sum(rows[0])) {
             c->different++;
             c->example_key = rows[i]->recovery_key;
+            c->example_us = rows[i]->at_us;
             alike = false;
         }
     }
@@ -135,6 +138,7 @@ static void compare_key(const struct history *h, const struct history_row *const
     if (n < loggers_of(h) && !recent) {
         c->missing++;
         c->example_key = rows[0]->recovery_key;
+        c->example_us = rows[0]->at_us;
     }
 }
 
@@ -187,6 +191,7 @@ void check_tcd_3(const struct history *h, struct check_result *ret)
     ret->cases.judged = c.keys - c.pending;
     cases_excuse(&ret->cases, c.pending, "the record may have been on its way to one logger");
     if (c.missing + c.different > 0) {
+        ret->example.at_us = c.example_us;
         check_report(ret, VERDICT_FAIL,
                      "%llu records are in one database only, %llu differ (for example RecoveryKey "
                      "%lld)",

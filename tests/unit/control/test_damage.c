@@ -132,6 +132,14 @@ static int64_t draw_cut(struct measurement *m, const struct history *h)
     return rand_between(&m->rand, h->begin_us + 1, last_us);
 }
 
+/* Whether the ending of the run can say when or to whom it happened. TCD-1 has its cases in the
+ * ledger, and a sentence that ends in "(3 in all)" has described the first. */
+static bool names_a_case(const char *id, const struct check_result *r)
+{
+    return r->example.at_us != 0 || r->example.device.v != 0 || strcmp(id, "TCD-1") == 0 ||
+           strstr(r->observed, " in all)") != NULL;
+}
+
 static void try_damage(struct measurement *m, const struct history *sound, size_t nth,
                        const struct check_result *before, bool in_fault)
 {
@@ -152,6 +160,10 @@ static void try_damage(struct measurement *m, const struct history *sound, size_
     } else if (cut_us != 0 &&
                judge_trimmed(&d.history, cut_us, kind->check).verdict != VERDICT_FAIL) {
         why = "a trim took a part of the evidence";
+    }
+
+    if (after.verdict == VERDICT_FAIL && !names_a_case(kind->check, &after)) {
+        fail_msg("%s fails without an example: %s", kind->check, after.observed);
     }
 
     tally->tried++;
