@@ -99,9 +99,7 @@ static bool decides_run(const struct check_result *result, enum verdict verdict)
     return result->verdict == verdict && (verdict == VERDICT_FAIL || result->must);
 }
 
-/* The verdict of the run: any failure, else any required result that is inconclusive, else a pass.
- * Marks the results that decided it. */
-static enum verdict sum_up(struct check_result *results, size_t n)
+enum verdict check_sum_up(struct check_result *results, size_t n)
 {
     static const enum verdict worst_first[] = {VERDICT_FAIL, VERDICT_INCONCLUSIVE};
     for (size_t k = 0; k < sizeof worst_first / sizeof worst_first[0]; k++) {
@@ -337,7 +335,7 @@ size_t check_conclude(const struct history *h, const struct promise *promises, s
     }
     cut_run_free(&cut_run);
 
-    *ret_verdict = sum_up(results, n);
+    *ret_verdict = check_sum_up(results, n);
     return n;
 }
 

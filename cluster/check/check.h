@@ -9,6 +9,7 @@
 /* The ids of results that come from no judge. */
 #define CHECK_RECORD  "RECORD"  /* the recording is incomplete */
 #define CHECK_STEP    "STEP"    /* a step of the scenario did not happen in time */
+#define CHECK_SKIPPED "SKIPPED" /* a fault of a scenario file was not made */
 #define CHECK_AT_MOST "AT-MOST" /* a time limit from the command line */
 
 #define CHECK_FINDINGS_MAX \
@@ -33,6 +34,10 @@ bool check_is_in_every_run(const struct check *check);
  * Returns how many results there are, at most CHECK_RESULTS_MAX. */
 size_t check_run(const struct history *h, const struct promise *promises, size_t promises_n,
                  struct check_result results[CHECK_RESULTS_MAX], enum verdict *ret_verdict);
+
+/* The verdict of a run: any failure, else any required result that is inconclusive, else a pass.
+ * Marks the results that decided it. */
+enum verdict check_sum_up(struct check_result *results, size_t n);
 
 /* The two halves of check_run, for a history that has its ledger. The first judges the invariants
  * in this part of the run alone. The second adds the findings of trimmed parts and the promises to

@@ -23,9 +23,10 @@ room(running cluster_down.c cluster_run.c rebuild.c startup.c)
 room(scenario promised.c scenario.c scenario_checks.c scenario_entries.c scenario_file.c scenario_fit.c scenario_needs.c
     scenario_show.c scenario_site.c scenario_steps.c)
 room(verdict judge.c judge_print.c junit.c overview.c sim_run.c trim.c trim_reader.c)
-room(runner companions.c fault_lines.c nemesis.c policies.c pool.c scenario_break.c scenario_lesson.c scenario_live.c
-    scenario_order.c scenario_phases.c scenario_run.c scenario_sim.c scenario_step.c scenario_write.c)
-room(chaos campaign.c campaign_sum.c chaos_draw.c scenario_shrink.c sim_seed.c)
+room(runner companions.c fault_aim.c fault_lines.c nemesis.c policies.c pool.c scenario_break.c scenario_lesson.c
+    scenario_live.c scenario_order.c scenario_phases.c scenario_run.c scenario_sim.c scenario_step.c
+    scenario_virtual.c scenario_write.c)
+room(chaos campaign.c campaign_sum.c chaos_draw.c scenario_shrink.c sim_seed.c sim_verdict.c)
 room(classroom classroom.c classroom_script.c)
 room(bench bench.c bench_clients.c bench_load.c bench_machine.c bench_site.c)
 room(impact assumptions.c branches.c card.c confirm.c call_outcomes.c description.c figures.c findings.c fold.c

@@ -35,7 +35,8 @@ static int is_run(const struct dirent *entry)
 
 static void add_run(const struct run_list *s, const char *name, json_t *runs)
 {
-    static const char *const keys[] = {"scenario", "site", "verdict", "summary", "timings"};
+    static const char *const keys[] = {"scenario", "site",   "verdict",
+                                       "summary",  "ending", "timings"};
     char path[PATH_MAX];
     json_t *verdict = NULL;
     if (run_list_path(s, name, RECORDING_VERDICT, path)) {

@@ -34,7 +34,7 @@ rehome_library(page FLOOR 6
         plot.c
         recording_judge.c
         report.c
-        report_faults.c report_sip.c
+        report_ending.c report_faults.c report_sip.c
         report_clients.c
         report_programs.c
         wiring.c

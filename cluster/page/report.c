@@ -5,11 +5,11 @@
 #include "cluster/page/page.h"
 #include "cluster/page/page_style.h"
 #include "cluster/page/report_clients.h"
+#include "cluster/page/report_ending.h"
 #include "cluster/page/report_faults.h"
 #include "cluster/page/report_programs.h"
 #include "cluster/page/report_sip.h"
 #include "cluster/recording/line.h"
-#include "cluster/recording/summary.h"
 #include "node/base/minmax.h"
 #include "node/base/plural.h"
 
@@ -48,43 +48,6 @@ static void head(FILE *f, const struct judged *j)
                 topology_devices(h->topology), h->topology->timers.profile,
                 (unsigned long long)j->seed, stamp, page_time(h->end_us - h->begin_us, length));
     fputs("</p>", f);
-}
-
-/* Count the checks by verdict. A check that repeats another's result (`same_as`) is not counted. */
-static void count_verdicts(const struct judged *j, uint64_t counts[VERDICTS])
-{
-    memset(counts, 0, VERDICTS * sizeof counts[0]);
-    for (size_t i = 0; i < j->results_n; i++) {
-        counts[j->results[i].verdict] += j->results[i].same_as[0] == '\0';
-    }
-}
-
-static void banner(FILE *f, const struct judged *j)
-{
-    uint64_t counts[VERDICTS];
-    char summary[SUMMARY_LEN];
-    count_verdicts(j, counts);
-
-    fprintf(f, "<section class=\"banner %s\"><div class=word>%s</div><div><div>",
-            check_verdict_text(j->verdict), check_verdict_text(j->verdict));
-    page_text(f, summary_of(j, summary));
-    fputs("</div><div class=sub>", f);
-
-    page_printf(f, "%llu of %llu checks passed", (unsigned long long)counts[VERDICT_PASS],
-                (unsigned long long)(counts[VERDICT_PASS] + counts[VERDICT_FAIL] +
-                                     counts[VERDICT_INCONCLUSIVE]));
-    if (counts[VERDICT_FAIL] > 0) {
-        fprintf(f, ", <b>%llu failed</b>", (unsigned long long)counts[VERDICT_FAIL]);
-    }
-    if (counts[VERDICT_INCONCLUSIVE] > 0) {
-        fprintf(f, ", %llu saw too little to judge",
-                (unsigned long long)counts[VERDICT_INCONCLUSIVE]);
-    }
-    if (counts[VERDICT_DOES_NOT_APPLY] > 0) {
-        fprintf(f, "; %llu more did not apply", (unsigned long long)counts[VERDICT_DOES_NOT_APPLY]);
-    }
-
-    fputs("</div></div></section>", f);
 }
 
 static void card(FILE *f, const char *value, const char *what)
@@ -154,8 +117,8 @@ static void anatomy(FILE *f, const struct judged *j)
 static void check_row(FILE *f, const struct judged *j, const struct check_result *r)
 {
     const char *word = check_verdict_text(r->verdict);
-    fprintf(f, "<tr><td><span class=\"pill %s\">%s</span><td class=id>",
-            r->verdict == VERDICT_DOES_NOT_APPLY ? "neutral" : word, word);
+    fprintf(f, "<tr id=check-%td><td><span class=\"pill %s\">%s</span><td class=id>",
+            r - j->results + 1, r->verdict == VERDICT_DOES_NOT_APPLY ? "neutral" : word, word);
     page_text(f, r->id);
 
     for (size_t i = 0; i < j->results_n; i++) {
@@ -517,7 +480,7 @@ enum err report_write(const struct judged *j, const char *path)
     }
 
     head(f, j);
-    banner(f, j);
+    report_ending_write(f, j);
 
     const bool chaos = j->chaos && j->figures.effects.ordered_n > 0;
     if (chaos) {

@@ -9,6 +9,8 @@
 
 #include <stdlib.h>
 
+#define JUDGE_LINES_MAX 200
+
 #define ROWS_MAX       2000 /* lines of one program; of more, the first after each mark are shown */
 #define AFTER_MARK_MIN 3
 #define LANE_HEIGHT    18
@@ -200,10 +202,33 @@ static void section(FILE *f, const struct axis *a, const struct program *p, size
     fputs("</section>", f);
 }
 
+/* A judge runs after the faults, so its lines have no place on their axis. */
+static void judge_section(FILE *f, const struct program *p, size_t number)
+{
+    const size_t n = json_array_size(p->lines);
+    fprintf(f, "<section class=\"long program\" id=judge-%zu><h2>What your judge %zu wrote</h2>",
+            number, number);
+    fputs("<p class=lead><code>", f);
+    page_text(f, p->command);
+    fprintf(f, "</code> wrote %llu %s%s. Its output is in judge-%zu.log.</p>",
+            (unsigned long long)p->lines_n, plural_of(p->lines_n, "line", "lines"),
+            n > JUDGE_LINES_MAX ? ", of which only some are here" : "", number);
+
+    fputs("<div class=\"scroll tall\"><code>", f);
+    for (size_t i = n > JUDGE_LINES_MAX ? n - JUDGE_LINES_MAX : 0; i < n; i++) {
+        page_text(f, programs_line(p, i).text);
+        fputs("<br>", f);
+    }
+    fputs("</code></div></section>", f);
+}
+
 void report_programs_write(FILE *f, const struct judged *j)
 {
     struct axis a = axis_of(j);
     struct program p;
+    for (size_t i = 0; programs_at(j->programs, "judges", i, &p); i++) {
+        judge_section(f, &p, i + 1);
+    }
     for (size_t i = 0; programs_at(j->programs, "with", i, &p); i++) {
         section(f, &a, &p, i + 1);
     }

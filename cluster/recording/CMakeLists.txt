@@ -4,6 +4,9 @@ rehome_library(recording FLOOR 5
         carried.c
         cases_json.c
         clients_json.c
+        ending.c
+        ending_programs.c
+        ending_reason.c
         jepsen.c
         json_text.c
         judged.c
@@ -30,6 +33,7 @@ rehome_library(recording FLOOR 5
         sip_capture.c
         sip_pcap.c
         cluster_status.c
+        step_checks.c
         summary.c
         survey.c
         trimmed.c

@@ -1,8 +1,11 @@
 #include "cluster/recording/json_text.h"
 
+#include "node/base/err.h"
 #include "node/base/memory.h"
 #include "node/base/utf8.h"
 
+#include <stdarg.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -25,4 +28,31 @@ const char *json_text_bytes(const json_t *string, char *ret, size_t size)
 {
     const char *text = json_string_value(string);
     return utf8_unescape(text != NULL ? text : "", ret, size);
+}
+
+const char *json_text_at(const json_t *object, const char *key)
+{
+    const char *text = json_string_value(json_object_get(object, key));
+    return text != NULL ? text : "";
+}
+
+void json_text_add(json_t *string, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    const int more = vsnprintf(NULL, 0, format, args);
+    va_end(args);
+    ASSERT(more >= 0);
+
+    const size_t used = json_string_length(string);
+    char *bytes = memory_new(used + (size_t)more + 1, 1);
+    memcpy(bytes, json_string_value(string), used);
+    va_start(args, format);
+    vsnprintf(bytes + used, (size_t)more + 1, format, args);
+    va_end(args);
+
+    json_t *whole = json_text_of(bytes);
+    json_string_set(string, json_string_value(whole));
+    json_decref(whole);
+    free(bytes);
 }

@@ -10,4 +10,9 @@ json_t *json_text_of(const char *bytes);
 /* The bytes that such a string stands for; "" if it is not a string. */
 const char *json_text_bytes(const json_t *string, char *ret, size_t size);
 
+/* The string under a key, borrowed; "" if there is none. */
+const char *json_text_at(const json_t *object, const char *key);
+/* As printf, at the end of a JSON string. */
+__attribute__((format(printf, 2, 3))) void json_text_add(json_t *string, const char *format, ...);
+
 #endif

@@ -4,9 +4,11 @@
 #include "cluster/figures/fault_words.h"
 #include "cluster/recording/cases_json.h"
 #include "cluster/recording/clients_json.h"
+#include "cluster/recording/ending.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/line.h"
 #include "cluster/recording/pieces.h"
+#include "cluster/recording/step_checks.h"
 #include "cluster/recording/summary.h"
 #include "node/base/minmax.h"
 
@@ -15,9 +17,6 @@
 #include <string.h>
 
 #define WRONG_MAX 50 /* the JSON lists at most this many wrong legs */
-/* A step that timed out proves nothing if the machine stood still for one part in this many of its
- * time. A step's limit is several times what it needs, so a short standstill is no excuse. */
-#define STANDSTILL_PARTS 4
 
 static json_t *milliseconds(int64_t us)
 {
@@ -98,66 +97,6 @@ static enum err judge(struct judged *j, struct runfile *runfile, const struct to
     return err;
 }
 
-/* For how long the machine stood still while the step waited, if that can explain its timeout;
- * otherwise 0. A command that gets no processor cannot see that the cluster is ready. */
-static int64_t step_stood_still_us(const struct history *h, const json_t *step)
-{
-    const int64_t from_us = json_integer_value(json_object_get(step, "from_us"));
-    const int64_t until_us = json_integer_value(json_object_get(step, "until_us"));
-    const int64_t starved_us = json_integer_value(json_object_get(step, "starved_us"));
-    const int64_t still_us = max(standstill_us(h, from_us, until_us), starved_us);
-    return still_us * STANDSTILL_PARTS >= until_us - from_us ? still_us : 0;
-}
-
-/* A scenario step that timed out fails the run. If it timed out before the first fault
- * (`unjudged`), the run is inconclusive instead. So it is if a fault that is not the run's own
- * (`leftover`) or a standstill of the machine may have caused that, unless a check fails. */
-static void add_steps(struct judged *j, const json_t *steps)
-{
-    json_t *step = NULL;
-    bool unjudged = json_is_true(json_object_get(steps, "unjudged"));
-    const bool excused =
-        json_is_true(json_object_get(steps, "leftover")) && j->verdict != VERDICT_FAIL;
-    json_t *missed = json_object_get(steps, "missed");
-    bool failed = j->verdict == VERDICT_FAIL;
-    size_t i = 0;
-
-    for (size_t k = 0; k < j->results_n && json_array_size(missed) > 0; k++) {
-        j->results[k].decides = j->results[k].decides && !unjudged && j->verdict == VERDICT_FAIL;
-    }
-
-    json_array_foreach(missed, i, step)
-    {
-        if (j->results_n == CHECK_RESULTS_MAX) {
-            break;
-        }
-
-        struct check_result *r = &j->results[j->results_n++];
-        *r = (struct check_result){.id = CHECK_STEP, .verdict = VERDICT_FAIL, .decides = true};
-        snprintf(r->title, sizeof r->title, "%s",
-                 json_string_value(json_object_get(step, "title")));
-        snprintf(r->observed, sizeof r->observed, "%s%s",
-                 json_string_value(json_object_get(step, "observed")),
-                 excused ? "; a fault from before the run was in place" : "");
-
-        const int64_t still_us = step_stood_still_us(&j->run.history, step);
-        if (still_us > 0) {
-            const size_t used = strlen(r->observed);
-            snprintf(r->observed + used, sizeof r->observed - used,
-                     "; this machine stood still for %.1f s of that time", (double)still_us / 1e6);
-            r->verdict = VERDICT_INCONCLUSIVE;
-        }
-
-        failed = failed || r->verdict == VERDICT_FAIL;
-        j->verdict = failed && !unjudged && !excused ? VERDICT_FAIL : VERDICT_INCONCLUSIVE;
-    }
-
-    /* An inconclusive step does not decide a run that fails. */
-    for (size_t k = 0; k < j->results_n && j->verdict == VERDICT_FAIL; k++) {
-        j->results[k].decides = j->results[k].decides && j->results[k].verdict == VERDICT_FAIL;
-    }
-}
-
 /* Add the stored results of the user's judges. */
 static void add_judges(struct judged *j)
 {
@@ -165,9 +104,6 @@ static void add_judges(struct judged *j)
     for (size_t i = 0; programs_check(j->programs, i, &result); i++) {
         if (j->results_n < CHECK_RESULTS_MAX) {
             j->results[j->results_n++] = result;
-        }
-        if (result.verdict == VERDICT_FAIL) {
-            j->verdict = VERDICT_FAIL;
         }
     }
 }
@@ -227,7 +163,7 @@ static void add_bounds(struct judged *j, json_t *bounds)
         const long long ms = json_integer_value(took);
         const long long limit_ms = json_integer_value(bound);
         struct check_result *r = &j->results[j->results_n++];
-        *r = (struct check_result){.id = CHECK_AT_MOST};
+        *r = (struct check_result){.id = CHECK_AT_MOST, .must = true};
         snprintf(r->title, sizeof r->title, "%s is %lld at most", key, limit_ms);
 
         if (json_is_integer(took)) {
@@ -245,15 +181,6 @@ static void add_bounds(struct judged *j, json_t *bounds)
         if (r->verdict != VERDICT_FAIL && history_is_trimmed(h, h->rehearsed_us)) {
             check_report(r, VERDICT_INCONCLUSIVE, CHECK_START_TRIMMED);
         }
-
-        r->decides = r->verdict == VERDICT_FAIL || r->verdict == VERDICT_INCONCLUSIVE;
-        if (r->decides && j->verdict != VERDICT_FAIL) {
-            j->verdict = r->verdict;
-        }
-    }
-
-    for (size_t i = 0; i < j->results_n; i++) {
-        j->results[i].decides = j->results[i].decides && j->results[i].verdict == j->verdict;
     }
     json_decref(timings);
 }
@@ -294,8 +221,8 @@ enum err judged_make_by(struct runfile *runfile, const struct topology *topology
     j->programs = runfile_programs(runfile);
     add_judges(j);
     add_bounds(j, json_object_get(steps, "at_most"));
-    add_steps(j, steps);
-    json_decref(steps);
+    j->verdict = step_checks_add(&j->run.history, steps, j->results, &j->results_n);
+    j->steps = steps;
     return ERR_OK;
 }
 
@@ -304,6 +231,8 @@ void judged_free(struct judged *judged)
     run_figures_free(&judged->figures);
     ledger_list_free(&judged->wrong);
     ledger_list_free(&judged->explained);
+    json_decref(judged->steps);
+    judged->steps = NULL;
     json_decref(judged->programs);
     judged->programs = NULL;
     load_free(&judged->run);
@@ -483,6 +412,7 @@ json_t *judged_json(const struct judged *j, const char *run, const char *report)
                           json_text_of(summary_of(j, summary)));
     ASSERT(o != NULL);
 
+    json_object_set_new(o, "ending", ending_json(j));
     json_object_set_new(o, "checks", checks_json(j));
     json_object_set_new(o, "span", span_json(&j->run));
     json_object_set_new(o, "clock_margin_us", json_integer(j->figures.clock_margin_us));

@@ -26,6 +26,7 @@ struct judged {
     struct ledger ledger; /* only its counts */
     struct ledger_list wrong, explained;
     json_t *programs; /* as programs.h has them; NULL: none */
+    json_t *steps;    /* as step_checks.h has them; NULL: none */
 };
 
 /* Looks up the promises of a scenario, for runs of a release that did not store them in the run. */

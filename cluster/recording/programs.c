@@ -39,7 +39,7 @@ struct program_line programs_line(const struct program *p, size_t nth)
                                  text_of(json_array_get(line, 1))};
 }
 
-static const char *last_line(const struct program *p)
+const char *programs_last_line(const struct program *p)
 {
     return programs_line(p, json_array_size(p->lines) - 1).text;
 }
@@ -56,7 +56,7 @@ bool programs_check(const json_t *stored, size_t nth, struct check_result *ret)
     snprintf(ret->id, sizeof ret->id, PROGRAMS_CHECK "%u", (unsigned)nth + 1);
     snprintf(ret->title, sizeof ret->title, "%s", p.command);
 
-    const char *last = last_line(&p);
+    const char *last = programs_last_line(&p);
     const char *colon = last[0] != '\0' ? ": " : "";
     if (p.stopped) {
         check_report(ret, VERDICT_FAIL, "stopped after %s%s%s",
@@ -65,7 +65,6 @@ bool programs_check(const json_t *stored, size_t nth, struct check_result *ret)
         check_report(ret, check_pass_if(ret, p.exit == 0), "exit %d%s%s", p.exit, colon, last);
     }
 
-    ret->decides = ret->verdict == VERDICT_FAIL;
     return true;
 }
 
@@ -74,11 +73,11 @@ json_t *programs_json(const json_t *stored)
     json_t *list = json_array();
     struct program p;
     for (size_t i = 0; programs_at(stored, "with", i, &p); i++) {
-        json_array_append_new(list,
-                              json_pack("{s:s, s:o, s:I, s:I, s:s}", "command", p.command, "exit",
-                                        p.stopped ? json_null() : json_integer(p.exit), "ran_ms",
-                                        (json_int_t)(p.ended_us - p.began_us) / 1000, "lines",
-                                        (json_int_t)p.lines_n, "last_line", last_line(&p)));
+        json_array_append_new(
+            list, json_pack("{s:s, s:o, s:I, s:I, s:s}", "command", p.command, "exit",
+                            p.stopped ? json_null() : json_integer(p.exit), "ran_ms",
+                            (json_int_t)(p.ended_us - p.began_us) / 1000, "lines",
+                            (json_int_t)p.lines_n, "last_line", programs_last_line(&p)));
     }
     return list;
 }

@@ -34,6 +34,12 @@ struct program_line {
 bool programs_at(const json_t *stored, const char *list, size_t nth, struct program *ret);
 /* The text is "" beyond the last line. */
 struct program_line programs_line(const struct program *p, size_t nth);
+const char *programs_last_line(const struct program *p);
+/* Whether the shell says by this exit code that it could not find or execute a command. */
+static inline bool programs_is_unstarted(int exit)
+{
+    return exit == 126 || exit == 127;
+}
 /* The check that the nth judge has made; false if there are fewer. */
 bool programs_check(const json_t *stored, size_t nth, struct check_result *ret);
 /* The list `programs` of a verdict, a new reference. */

@@ -55,7 +55,7 @@ END
 
 @test "a fault that would break the quorum is skipped and counted, unless the file sets lose_quorum" {
     with "at: 0s, for: 4s, fault: crash, target: sub1" "at: 1s, for: 1s, fault: partition, sides: rest / sub2" >two.yaml
-    "$REHOME" sim --scenario ./two.yaml --seeds 1 --report kept
+    run -3 "$REHOME" sim --scenario ./two.yaml --seeds 1 --report kept
     [ "$(jq -c '[.faults[].target, .faults_left_out]' kept/verdict.json)" = '["sub1",1]' ]
     echo "lose_quorum: true" >>two.yaml
     "$REHOME" sim --scenario ./two.yaml --seeds 1 --report lost
@@ -66,11 +66,11 @@ END
 
 @test "a run does not pass if its faults cannot be injected" {
     with "at: 0s, for: 1s, fault: crash, target: sub1" "at: 0s, for: 1s, fault: rot, target: pga" >unfit.yaml
-    run -1 "$REHOME" sim --scenario ./unfit.yaml --seeds 1
+    run -3 "$REHOME" sim --scenario ./unfit.yaml --seeds 1
     [[ "$output" == *"pga is not a node"* ]]
     with 'at: 0s, for: 1s, fault: crash, target: "controller:B"' >nobody.yaml
-    run -1 "$REHOME" sim --scenario ./nobody.yaml --seeds 1 --report run
-    [[ "$output" == *"only 0 of 1 faults found a target: no process is controller:B"* ]]
+    run -3 "$REHOME" sim --scenario ./nobody.yaml --seeds 1 --report run
+    [[ "$output" == *"only 0 of 1 faults could be made: no process is controller:B"* ]]
     run -3 "$REHOME" check run
 }
 
@@ -173,7 +173,7 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
     [ -z "$(find "$REHOME_HOME" -name run.db)" ]
     run -73 "$REHOME" "${virtual[@]}" --seeds 1..3 --report one --faults crash
     run -1 "$REHOME" "${virtual[@]}" --seeds 1 --report other --faults service_crash --at-most steady_ms=1
-    [[ "$output" == *"seed 1: AT-MOST: steady_ms is "* ]]
+    [[ "$output" == *"seed 1: AT-MOST: Your bound of --at-most was missed"*": steady_ms is "* ]]
     [ -s other/seed-1/report.html ]
     [ -s other/seed-1/played.yaml ]
 }

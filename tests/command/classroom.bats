@@ -45,7 +45,7 @@ print(re.sub(r"(?<=id=)[a-z]+-\d+>([^<]+)", lambda part: zlib.decompress(base64.
     for lesson in deploy/lessons/*.yaml; do
         name=$(basename "$lesson" .yaml)
         run --separate-stderr "$REHOME" sim --scenario "$name" --json --quiet
-        expected='.failed == []'
+        expected='.failed == [] and .verdict == "pass"'
         [ "$name" != figure-8-bug ] || expected='.failures[0] | .check == "RAFT-3" and (.observed | test("^entry [0-9]+ of term .* is lost[^;]*$"))'
         jq_true "$expected" <<<"$output"
         [ "$("$sanitized" sim --scenario "$name" --json --quiet 2>/dev/null | jq .digest)" = "$(jq .digest <<<"$output")" ]
@@ -55,7 +55,7 @@ print(re.sub(r"(?<=id=)[a-z]+-\d+>([^<]+)", lambda part: zlib.decompress(base64.
 # bats test_tags=computes
 @test "a lesson ends where something that it waits for does not happen, and shows no later text" {
     sed 's/sub2 has a majority/sub4 has a majority/' deploy/lessons/election.yaml >"$file"
-    run -1 "$REHOME" sim --scenario "$file" --report "$folder" --quiet
+    run -3 "$REHOME" sim --scenario "$file" --report "$folder" --quiet
     [[ "$output" == *"sub4 has a majority: it cannot be done: no sentence of the Raft view said so"* ]]
 
     "$REHOME" report "$folder" --replay

@@ -59,6 +59,12 @@ is_gone() { ! kill -0 "$(cat "$1")" 2>/dev/null; }
     is "$judged"
     [ "$(cat count)" = ran ]
 
+    # The user's programs come first, and the reason leads to all that the judge wrote.
+    run -1 "$REHOME" check out
+    [[ "${lines[1]}" == "USER-2: Your judge "*"(exit 3): 2 calls <lost>" && "${lines[2]}" == "  evidence: cat "*out/judge-2.log ]]
+    [[ "$output" == *"passed: true"*"exited with 7"*"ran to the end"*"pub was killed"* ]]
+    grep -q 'class=why>USER-2: .*href="#judge-2".* id=judge-2>.*first<br>2 calls &lt;lost' out/report.html
+
     # Each call of an agent that a phone logged has its record.
     "$REHOME" tcd --run out --csv >tcd.csv
     python3 - <<'END'
@@ -69,6 +75,16 @@ assert legs and legs <= rows, legs - rows
 END
     [ "$("$REHOME" tcd --run out --csv --before 2000-01-01T00:00:00Z)" = "$(head -n 1 tcd.csv)" ]
     [ "$("$REHOME" calls --run out --csv --at fault | wc -l)" -lt "$(wc -l <calls.csv)" ]
+}
+
+@test "a program that cannot be started stops the run, also if the shell is slow to say so" {
+    for command in ./missing ./short.yaml '"$REHOME" wait "calls.active > 0" && ./missing'; do
+        run -64 "$REHOME" scenario run ./short.yaml --with 'sleep 600' --with "$command" --judge ./absent --junit out.xml
+        [[ "$output" == "warning: your judge ./absent "*"could not be started (exit 12"[67]"): "*"${command##*/}"* ]]
+        [[ "$output" != *"all calls are over"* ]]
+        grep -q '<error ' out.xml
+        [ -z "$(processes_of "$REHOME_HOME")" ]
+    done
 }
 
 @test "a program ends with its children when rehome is interrupted or killed" {

@@ -152,7 +152,7 @@ promises:
 EOF
     run --separate-stderr "$REHOME" sim --scenario "$BATS_TEST_TMPDIR/mine.yaml" --seeds 1 --report "$BATS_TEST_TMPDIR/run"
     [ "$status" = 1 ]
-    run --separate-stderr "$REHOME" check "$BATS_TEST_TMPDIR/run"
+    run --separate-stderr "$REHOME" check "$BATS_TEST_TMPDIR/run" --all-checks
     [ "$status" = 1 ]
     grep -E '^fail +MY-PHONES .*wanted: at most 1ms' <<<"$output"
     grep -E '^pass +MY-MOST ' <<<"$output"
@@ -321,7 +321,7 @@ END
     why="it cannot be done: no process is pg:active at the moment"
     run "$REHOME" sim --scenario "$BATS_TEST_TMPDIR/nobody.yaml" --seeds 1 --quiet
     echo "$output"
-    [ "$status" = 1 ]
+    [ "$status" = 3 ]
     [[ "${lines[0]}" == "seed 1: STEP: who is left: $why" ]]
     run --separate-stderr "$REHOME" scenario run "$BATS_TEST_TMPDIR/nobody.yaml" --json
     echo "$stderr"

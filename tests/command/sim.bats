@@ -56,7 +56,7 @@ setup() {
 
     run -64 "$REHOME" sim --seeds 1..2 --print
     run -64 "$REHOME" sim --seeds 1 --print --json
-    run -64 "$REHOME" sim --scenario subscriber-fails
+    run -64 "$REHOME" sim
 }
 
 # exact FAULT...: an exact scenario on a small site, whose list begins at 5 s.

@@ -35,6 +35,12 @@ switch() {
     grep -q 'CTI clients, as the PG sides saw them.*wallboard' "$BATS_TEST_TMPDIR/out/report.html"
 }
 
+# bats test_tags=long
+@test "a side that hangs costs the wallboard its three heartbeats" {
+    run -0 --separate-stderr "$REHOME" scenario run "$example/hang.yaml" --with "$example/wallboard.py" --json
+    is '.clients[0].absences[0] | .from != .to and .back_ms > 10000'
+}
+
 # bats test_tags=no-program
 @test "the judge excuses only the last board of a lost session" {
     judge() {

@@ -91,7 +91,7 @@ def play(program: Path, what: Play, mutant: int = 0, cpu_s: int = SOUND_CPU_S) -
                               capture_output=True, text=True, errors="replace")
 
         # The mutant acts in a child of the command, so this is never its doing.
-        if done.returncode not in (0, 1):
+        if done.returncode not in (0, 1, 3):
             raise RuntimeError(f"rehome sim {what.options}: exit {done.returncode}: {done.stderr}")
 
         report = json.loads(done.stdout)
@@ -106,7 +106,8 @@ def play(program: Path, what: Play, mutant: int = 0, cpu_s: int = SOUND_CPU_S) -
 
 
 def digest_of_release(what: Play) -> str:
-    report = subprocess.check_output([RELEASE / "cluster/control/rehome", "sim", "--quiet", "--json", *what.options.split()], cwd=ROOT)
+    report = subprocess.run([RELEASE / "cluster/control/rehome", "sim", "--quiet", "--json", *what.options.split()], cwd=ROOT,
+                            stdout=subprocess.PIPE).stdout
     return str(json.loads(report)["digest"])
 
 

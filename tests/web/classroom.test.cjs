@@ -160,7 +160,7 @@ test("every lesson leads to its end, and the judge names the entry that the plan
       assert.equal(questions, 1);
       if (left === 4) {
         await lesson.getByRole("link", { name: "Verdict" }).click();
-        await sees(/entry \d+ of term \d+ \(calls to 1012 go to 1001\) is lost: pub committed it/);
+        await sees(/^RAFT-3: .*entry \d+ of term \d+ \(calls to 1012 go to 1001\) is lost: pub committed it/);
       }
       if (left === 2) {
         const table = await lesson.locator(".comparison").innerText();
@@ -268,6 +268,8 @@ async function windThroughFigure8(tools) {
   await press("End");
   await sees("Figure 8, 8 of 8.");
   await page.getByRole("link", { name: "Verdict" }).first().click();
+  await sees(/^\d+ of \d+ checks passed/);
+  await page.getByText("All checks").click();
   await sees("At most one leader per term");
 }
 

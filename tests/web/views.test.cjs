@@ -159,6 +159,7 @@ test("a scenario is started and watched, and two runs stand side by side at thei
       .click();
     await sees("pga was killed", 60000);
     await sees("Verdict: pass", 120000);
+    await sees(/^\d+ of \d+ checks passed/);
     await page.getByRole("link", { name: "Runs" }).click();
     for (const nth of [0, 1]) await page.getByRole("checkbox").nth(nth).check();
     const [report] = await Promise.all([

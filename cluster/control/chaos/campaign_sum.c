@@ -4,6 +4,7 @@
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/wrap.h"
 #include "cluster/control/verdict/judge.h"
+#include "cluster/control/verdict/judge_print.h"
 #include "cluster/recording/json_text.h"
 #include "node/base/percentile.h"
 #include "node/base/plural.h"
@@ -91,10 +92,11 @@ static json_t *failure_json(const json_t *verdict)
         }
     }
 
-    return json_pack("{s:O?, s:O?, s:O?, s:O?, s:O?}", "seed", json_object_get(verdict, "seed"),
-                     "verdict", json_object_get(verdict, "verdict"), "check",
-                     json_object_get(check, "id"), "observed", json_object_get(check, "observed"),
-                     "run", json_object_get(verdict, "run"));
+    return json_pack("{s:O?, s:O?, s:O?, s:O?, s:O?, s:O*}", "seed",
+                     json_object_get(verdict, "seed"), "verdict",
+                     json_object_get(verdict, "verdict"), "check", json_object_get(check, "id"),
+                     "observed", json_object_get(check, "observed"), "run",
+                     json_object_get(verdict, "run"), "reason", judge_print_first_reason(verdict));
 }
 
 static void time_cell(struct table *table, const json_t *row, const char *key)
@@ -129,13 +131,15 @@ static void print(const struct campaign *c, const json_t *sum)
     table_end(&table);
 
     for (size_t i = 0; i < json_array_size(failures); i++) {
-        char id[CHECK_ID_LEN], observed[CHECK_OBSERVED_LEN];
         row = json_array_get(failures, i);
-        int at = printf("seed %lld: %s:", number(row, "seed"),
-                        json_text_bytes(json_object_get(row, "check"), id, sizeof id));
-        wrap_put(stdout,
-                 json_text_bytes(json_object_get(row, "observed"), observed, sizeof observed), 2,
-                 at);
+
+        /* The verdict of an earlier release has no reason. */
+        const json_t *reason = json_object_get(row, "reason");
+        const char *text =
+            reason != NULL ? json_text_at(reason, "text") : json_text_at(row, "observed");
+        const int at = printf("seed %lld: %s:", number(row, "seed"),
+                              json_text_at(reason != NULL ? reason : row, "check"));
+        wrap_put(stdout, text, 2, at);
         printf("  %s/seed-%lld/report.html\n", c->folder, number(row, "seed"));
     }
 

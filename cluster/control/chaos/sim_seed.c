@@ -80,10 +80,8 @@ static bool is_audited(const struct sim_seed *s, const struct scenario *scenario
 
     /* A seed's file has one step in each phase. Others, such as a recovery, break the audit's
      * rules. */
-    const bool is_drawn = scenario_has_site(scenario) && scenario->exact &&
-                          scenario->given_count == 1 && scenario->when_count == 1 &&
-                          scenario->then_count == 1 && scenario->finally_count == 1;
-    return is_drawn || (s->scenario_word != NULL && strpbrk(s->scenario_word, "./") == NULL);
+    return scenario_is_seed(scenario) ||
+           (s->scenario_word != NULL && strpbrk(s->scenario_word, "./") == NULL);
 }
 
 void sim_seed_play(const struct sim_seed *s, const struct scenario *scenario, uint64_t seed,

@@ -256,11 +256,11 @@ static int judge(struct classroom *c, const char *folder, json_t **ret)
     char digest[24];
     snprintf(digest, sizeof digest, "%016" PRIx64,
              scenario_sim_digest(s->script.seed, &outcome.digest, 1));
-    *ret = json_pack("{s:o, s:s, s:o, s:O, s:O, s:O}", "run",
-                     json_text_of(strrchr(folder, '/') + 1), "digest", digest, "scenario",
-                     text_of(scenario, digest), "verdict", json_object_get(verdict, "verdict"),
-                     "summary", json_object_get(verdict, "summary"), "checks",
-                     json_object_get(verdict, "checks"));
+    *ret = json_pack(
+        "{s:o, s:s, s:o, s:O, s:O, s:O, s:O}", "run", json_text_of(strrchr(folder, '/') + 1),
+        "digest", digest, "scenario", text_of(scenario, digest), "verdict",
+        json_object_get(verdict, "verdict"), "summary", json_object_get(verdict, "summary"),
+        "ending", json_object_get(verdict, "ending"), "checks", json_object_get(verdict, "checks"));
     json_decref(verdict);
 
     char path[WORKDIR_PATH_MAX];

@@ -5,10 +5,9 @@
 #include "cluster/control/command/own_programs.h"
 #include "cluster/control/command/verdicts.h"
 #include "cluster/control/host/build_id.h"
-#include "cluster/control/host/run_folder.h"
 #include "cluster/control/operator/membership.h"
 #include "cluster/control/runner/scenario_run.h"
-#include "cluster/control/runner/scenario_sim.h"
+#include "cluster/control/runner/scenario_virtual.h"
 #include "cluster/control/running/cluster_run.h"
 #include "cluster/control/scenario/scenario_file.h"
 #include "cluster/control/terminal/tick.h"
@@ -39,6 +38,7 @@ static struct cluster site; /* with --here the running cluster; else only its to
 static const struct backend *backend;   /* NULL: virtual time */
 static struct scenario_run_options run; /* all but the scenario and the seed */
 static struct chaos_options draw;
+static struct judge_print_form form;
 
 static void refuse_if(bool wrong, const char *why)
 {
@@ -55,11 +55,8 @@ static void check_words(const struct options *o)
               "--print prints one scenario, as YAML");
     refuse_if(run.here && (words.backend != NULL || run.topology != NULL || run.profile != NULL),
               "with --here the cluster has its backend, topology and profile already");
-    refuse_if(companions_any(&run.companions) && words.backend != NULL &&
-                  strcmp(words.backend, "sim") == 0,
-              "--with and --judge need real processes, and --backend sim has none");
 
-    own_programs_prepare(&run.companions);
+    own_programs_prepare(&run.companions, words.backend);
     (void)options_choice("backend", words.backend, BACKENDS);
     (void)options_choice("profile", run.profile, COMMAND_PROFILES);
     run.at_most = verdicts_bounds(words.at_most);
@@ -100,6 +97,7 @@ const struct options_spec command_chaos_spec = {
               &words.stop_after},
              {"report", 0, "DIR", "put report and scenario there, too; keep a campaign there", NULL,
               &words.report},
+             {"all-checks", 0, NULL, JUDGE_PRINT_ALL_CHECKS, &form.all_checks, NULL},
              {"junit", 0, "FILE", VERDICTS_JUNIT, NULL, &words.junit},
              {"at-most", 0, "KEY=MS,...", VERDICTS_AT_MOST, NULL, &words.at_most},
              {"with", 0, "COMMAND...", OWN_PROGRAMS_WITH, NULL, run.companions.with},
@@ -155,7 +153,7 @@ static void find_site(void)
     if (words.backend == NULL) {
         words.backend = best_backend();
     }
-    if (strcmp(words.backend, "sim") != 0) {
+    if (!scenario_virtual_is(words.backend)) {
         outcome_need(backend_named(words.backend, &backend));
         run.topology = backend_topology(backend, run.topology);
         site.disks = backend->away || scenario_run_has_disks();
@@ -279,7 +277,8 @@ static void write_command(char ret[ADVICE_MAX])
         char option[NAME_LEN];
         snprintf(option, sizeof option, "--%s", row->name);
         bool given = row->text != NULL ? *row->text != NULL : *row->flag;
-        if (!given || strstr("--seeds --stop-after --report --junit --print", option) != NULL) {
+        if (!given ||
+            strstr("--seeds --stop-after --report --junit --print --all-checks", option) != NULL) {
             continue;
         }
 
@@ -292,35 +291,6 @@ static void write_command(char ret[ADVICE_MAX])
 }
 
 /* -- Playing. -- */
-
-static int play_virtual(json_t **ret_verdict)
-{
-    static struct sim_outcome outcome;
-    char folder[WORKDIR_PATH_MAX], name[NAME_LEN];
-    /* The name has the seed, because several runs may start within one second. */
-    snprintf(name, sizeof name, "chaos-%" PRIu64, run.seed);
-    outcome_need(run_folder_make(&workdir, name, folder));
-    const struct scenario_sim_options o = {.scenario = run.scenario,
-                                           .trigger = run.trigger,
-                                           .profile = run.profile,
-                                           .seed = run.seed,
-                                           .folder = folder,
-                                           .at_most = run.at_most,
-                                           .quiet = run.quiet};
-
-    tick_catch_interrupts();
-    int code = scenario_sim_run(&o, &outcome, ret_verdict);
-    if (code != OUTCOME_DONE) {
-        workdir_remove(folder);
-        return code;
-    }
-
-    run_folder_point(&workdir, folder);
-    if (run.report_folder != NULL) {
-        TRY(scenario_run_copy(folder, run.report_folder, *ret_verdict));
-    }
-    return judge_outcome(*ret_verdict);
-}
 
 static int play_real(json_t **ret_verdict)
 {
@@ -347,7 +317,7 @@ static int play(uint64_t seed, json_t **ret_verdict)
     if (backend != NULL) {
         code = play_real(ret_verdict);
     } else {
-        code = play_virtual(ret_verdict);
+        code = scenario_virtual_run(&workdir, &run, ret_verdict);
     }
     scenario_file_free(&s);
     return code;
@@ -404,7 +374,7 @@ static int play_one(const struct options *o, const char *command)
     snprintf(played, sizeof played, "%s/" SCENARIO_PLAYED,
              json_text_bytes(json_object_get(verdict, "run"), folder, sizeof folder));
     const bool broken = breaks_a_promise(verdict);
-    code = verdicts_print(o, judge_print, verdict, words.junit, code);
+    code = verdicts_print(o, form, verdict, words.junit, code);
 
     snprintf(next, sizeof next, "rehome sim --seeds %u --scenario", seed);
     if (broken && !o->quiet && advice_add(next, sizeof next, played)) {

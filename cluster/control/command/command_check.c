@@ -18,6 +18,7 @@
 
 static const char *output; /* NULL: beside the run */
 static const char *junit, *against;
+static struct judge_print_form form;
 static bool export_history, replay;
 static struct run_replay_window window;
 
@@ -87,7 +88,8 @@ const struct options_spec command_check_spec = {
     .args_doc = "[RUN]",
     .doc = "Judges a recorded run again (an id or a folder); without one, the cluster that runs, "
            "or else the newest run.",
-    .rows = {{"junit", 0, "FILE", VERDICTS_JUNIT, NULL, &junit},
+    .rows = {{"all-checks", 0, NULL, JUDGE_PRINT_ALL_CHECKS, &form.all_checks, NULL},
+             {"junit", 0, "FILE", VERDICTS_JUNIT, NULL, &junit},
              {"export-history", 0, NULL,
               "print its registrations and lookups instead, for Porcupine or Knossos",
               &export_history, NULL}},
@@ -102,7 +104,7 @@ int command_check(const struct options *o, struct view *s)
 
     verdicts_withdraw(NULL, junit);
     json_t *verdict = judge_run(o);
-    return verdicts_print(o, judge_print, verdict, junit, judge_outcome(verdict));
+    return verdicts_print(o, form, verdict, junit, judge_outcome(verdict));
 }
 
 static void check_report_options(const struct options *o)

@@ -6,6 +6,7 @@
 #include "cluster/control/query/label.h"
 #include "cluster/control/runner/policies.h"
 #include "cluster/control/runner/scenario_run.h"
+#include "cluster/control/runner/scenario_virtual.h"
 #include "cluster/control/scenario/scenario_show.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"
@@ -21,12 +22,15 @@
 #include <string.h>
 #include <unistd.h>
 
+#define BACKENDS "local|netns|ssh|vagrant|sim"
+
 static const char *trigger_word, *target, *topology, *backend_word, *profile, *seed, *report;
 static const char *junit, *at_most;
 static json_t *bounds;
 static struct backend_place place;
 static struct companions_options companions;
-static bool here, brief;
+static struct judge_print_form form;
+static bool here;
 
 static int refuse_simulated(const struct scenario *s)
 {
@@ -39,13 +43,14 @@ static int refuse_simulated(const struct scenario *s)
     return outcome_error(OUTCOME_USAGE, next, "%s is played only in the simulation", s->name);
 }
 
-/* Choose the backend: that of --backend, or else the first that the scenario lists. It is an error
- * if the scenario cannot run there. */
+/* Choose the backend: that of --backend, or else the first real one that the scenario lists. It is
+ * an error if the scenario cannot run there. */
 static int find_backend(const struct scenario *s, const struct scenario_trigger *trigger,
                         const struct backend **ret)
 {
     bool cuts = fault_row(trigger->how)->place == FAULT_PLACE_CUTS;
-    const char *usual = cuts && strcmp(s->backends[0], "local") == 0 ? "netns" : s->backends[0];
+    const char *first = s->backends[scenario_virtual_is(s->backends[0]) ? 1 : 0];
+    const char *usual = cuts && strcmp(first, "local") == 0 ? "netns" : first;
     TRY(backend_named(label_or(backend_word, usual), ret));
 
     /* A backend of separate machines supports every fault that netns does. */
@@ -76,17 +81,22 @@ static int play(const struct workdir *h, const struct scenario *s, const char *w
                                      .companions = companions,
                                      .quiet = o->quiet};
 
-    const struct backend *backend = NULL;
     TRY(scenario_trigger(s, trigger_word, &r.trigger));
+    if (seed != NULL) {
+        r.seed = options_number("--seed", seed, 0, UINT32_MAX);
+        r.seed_set = true;
+    }
+    if (scenario_virtual_is(backend_word)) {
+        r.topology = topology;
+        return scenario_virtual_run(h, &r, ret_verdict);
+    }
+
+    const struct backend *backend = NULL;
     TRY(refuse_simulated(s));
     TRY(find_backend(s, r.trigger, &backend));
 
     r.backend = backend->word;
     r.topology = backend_topology(backend, topology); /* the scenario's, if NULL */
-    if (seed != NULL) {
-        r.seed = options_number("--seed", seed, 0, UINT32_MAX);
-        r.seed_set = true;
-    }
     return scenario_run(h, &r, ret_verdict);
 }
 
@@ -95,7 +105,7 @@ static int run_one(const struct workdir *h, const struct scenario *s, const char
 {
     json_t *verdict = NULL;
     int code = play(h, s, word, report, o, &verdict);
-    return verdicts_print(o, brief ? judge_print_brief : judge_print, verdict, junit, code);
+    return verdicts_print(o, form, verdict, junit, code);
 }
 
 /* The worse of two exit codes. From best to worst: pass, inconclusive, fail, an error. */
@@ -137,23 +147,13 @@ static const char *why_no_verdict(const struct played *p)
     return p->code == OUTCOME_INTERRUPTED ? "interrupted" : "it could not be run";
 }
 
-/* Add a scenario's row to the summary: how many checks passed, or the first that failed. */
+/* Add a scenario's row to the summary: how many checks passed, or why it did not. */
 static void add_row(struct table *table, const struct scenario *s, const struct played *p)
 {
     const json_t *verdict = p->verdict;
-    const json_t *checks = json_object_get(verdict, "checks");
     const char *run = json_string_value(json_object_get(verdict, "run"));
-    const json_t *failed = NULL;
-    size_t passed = 0;
-
-    for (size_t i = 0; i < json_array_size(checks); i++) {
-        const json_t *c = json_array_get(checks, i);
-        const char *text = json_string_value(json_object_get(c, "verdict"));
-        passed += strcmp(text, "pass") == 0;
-        if (failed == NULL && strcmp(text, "fail") == 0) {
-            failed = c;
-        }
-    }
+    const json_t *reason = judge_print_first_reason(verdict);
+    char tally[JUDGE_PRINT_TALLY_LEN];
 
     table_row(table);
     table_cell(table, "%u", s->number);
@@ -161,11 +161,10 @@ static void add_row(struct table *table, const struct scenario *s, const struct 
     table_cell(table, "%s", verdict_cell(p));
     if (p->why_not[0] != '\0') {
         table_cell(table, "%s", p->why_not);
-    } else if (failed != NULL) {
-        table_cell(table, "%s: %s", json_string_value(json_object_get(failed, "id")),
-                   json_string_value(json_object_get(failed, "observed")));
+    } else if (reason != NULL) {
+        table_cell(table, "%s: %s", json_text_at(reason, "check"), json_text_at(reason, "text"));
     } else if (verdict != NULL) {
-        table_cell(table, "%zu of %zu checks passed", passed, json_array_size(checks));
+        table_cell(table, "%s", judge_print_tally(verdict, tally));
     } else {
         table_cell(table, "%s", why_no_verdict(p));
     }
@@ -212,17 +211,11 @@ static void print_summary_json(const struct scenario_all *all,
                          list));
 }
 
-static const char *text_of(const json_t *verdict, const char *key)
-{
-    const char *text = json_string_value(json_object_get(verdict, key));
-    return label_or(text, "");
-}
-
 /* The path of a scenario's report, relative to the overview page; "" if it has none. */
 static void place_report(const struct scenario *s, const struct played *p,
                          char ret[WORKDIR_PATH_MAX])
 {
-    const char *id = strrchr(text_of(p->verdict, "run"), '/');
+    const char *id = strrchr(json_text_at(p->verdict, "run"), '/');
 
     ret[0] = '\0';
     if (report != NULL && p->verdict != NULL) {
@@ -235,7 +228,7 @@ static void place_report(const struct scenario *s, const struct played *p,
 static const char *overview_verdict(const struct played *p)
 {
     if (p->verdict != NULL) {
-        return text_of(p->verdict, "verdict");
+        return json_text_at(p->verdict, "verdict");
     }
     return p->why_not[0] == '\0' ? "not run" : check_verdict_text(VERDICT_DOES_NOT_APPLY);
 }
@@ -260,14 +253,15 @@ static int write_overview(const struct workdir *h, const struct scenario_all *al
     for (uint32_t i = 0; i < all->n; i++) {
         const struct played *p = &played[i];
         bool applies = p->why_not[0] == '\0';
-        rows[i] =
-            (struct overview_row){.name = all->at[i]->name,
-                                  .title = all->at[i]->title,
-                                  .verdict = overview_verdict(p),
-                                  .text = applies ? text_of(p->verdict, "summary") : p->why_not};
+        rows[i] = (struct overview_row){
+            .name = all->at[i]->name,
+            .title = all->at[i]->title,
+            .verdict = overview_verdict(p),
+            .reason = json_text_at(judge_print_first_reason(p->verdict), "text"),
+            .text = applies ? json_text_at(p->verdict, "summary") : p->why_not};
         place_report(all->at[i], p, rows[i].report);
         if (topology != NULL && p->verdict != NULL) {
-            site = text_of(p->verdict, "site");
+            site = json_text_at(p->verdict, "site");
         }
     }
 
@@ -345,7 +339,7 @@ static int compare_policies(const struct scenario *s, json_t *verdicts, const st
     for (uint32_t i = 0; i < PARTITION_COUNT; i++) {
         const json_t *verdict = json_array_get(verdicts, i);
         const json_t *figures = json_object_get(verdict, "partition");
-        folders[i] = text_of(verdict, "run");
+        folders[i] = json_text_at(verdict, "run");
         for (enum tradeoff_figure f = 0; f < TRADEOFF_FIGURES; f++) {
             tradeoffs[s->partition[i]].count[f] =
                 (uint64_t)json_integer_value(json_object_get(figures, tradeoff_key(f)));
@@ -372,7 +366,6 @@ static int compare_policies(const struct scenario *s, json_t *verdicts, const st
 static int run_policies(const struct workdir *h, const struct scenario *s, const char *word,
                         const struct options *o)
 {
-    void (*print)(const json_t *) = brief ? judge_print_brief : judge_print;
     json_t *verdicts = json_array();
     int code = OUTCOME_DONE;
 
@@ -388,7 +381,7 @@ static int run_policies(const struct workdir *h, const struct scenario *s, const
                  partition_text(s->partition[i]));
         code = worse(code, play(h, &one, word, report != NULL ? folder : NULL, o, &verdict));
         if (verdict != NULL && !o->json) {
-            print(verdict);
+            judge_print(verdict, form);
             putchar('\n');
         }
         if (verdict != NULL) {
@@ -448,7 +441,7 @@ static int run_scenarios(const char *word, const struct options *o, struct scena
 {
     struct workdir h;
     const struct scenario *s = NULL;
-    const struct backend *backend = NULL;
+    const bool simulated = scenario_virtual_is(backend_word);
     bool every = strcmp(word, "all") == 0;
 
     if (every && trigger_word != NULL) {
@@ -458,9 +451,13 @@ static int run_scenarios(const char *word, const struct options *o, struct scena
     if (every && target != NULL) {
         return outcome_error(OUTCOME_USAGE, "rehome scenario list", "--target is for one scenario");
     }
+    if (here && simulated) {
+        return outcome_error(OUTCOME_USAGE, "rehome scenario --help",
+                             "--here or --backend sim, not both");
+    }
 
     bounds = verdicts_bounds(at_most);
-    own_programs_prepare(&companions);
+    own_programs_prepare(&companions, backend_word);
     verdicts_withdraw(report, junit);
     if (every) {
         outcome_need(scenario_load(all));
@@ -471,10 +468,10 @@ static int run_scenarios(const char *word, const struct options *o, struct scena
         outcome_need(apply_target(o, all, s));
     }
 
-    outcome_need(backend_named(backend_word, &backend));
+    (void)options_choice("backend", backend_word, BACKENDS);
     (void)options_choice("profile", profile, COMMAND_PROFILES);
     outcome_need(workdir_find(&h));
-    if (!here) {
+    if (!here && !simulated) {
         outcome_need(workdir_none_up(&h, "rehome down      or run it --here, in that cluster"));
     }
 
@@ -505,13 +502,14 @@ const struct options_spec command_scenario_spec = {
     .doc = "Rehearsed failures with a verdict; choose one by name or number. A NAME with a slash, "
            "or that ends in .yaml, is the path of a scenario file of your own.",
     .rows = {{"trigger", 0, "T", "which of its faults (default: the first)", NULL, &trigger_word},
-             {"brief", 0, NULL, "list only the checks that did not pass, and end with the summary",
-              &brief, NULL},
+             {"all-checks", 0, NULL, JUDGE_PRINT_ALL_CHECKS, &form.all_checks, NULL},
+             {"brief", 0, NULL, "end with the verdict in one line", &form.last_line, NULL},
              {"target", 0, "NAME", "break this process, or role, instead of the scenario's", NULL,
               &target},
              {"topology", 't', "FILE", "another topology", NULL, &topology},
-             {"backend", 0, "local|netns|ssh|vagrant",
-              "where its cluster runs (default: the first that it names)", NULL, &backend_word},
+             {"backend", 0, BACKENDS,
+              "where its cluster runs; sim is virtual time (default: the first that it names)",
+              NULL, &backend_word},
              BACKEND_PLACE_ROWS(place),
              {"profile", 0, COMMAND_PROFILES, "the timer profile", NULL, &profile},
              {"seed", 0, "N", "of the traffic", NULL, &seed},

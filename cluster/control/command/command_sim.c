@@ -2,8 +2,10 @@
 #include "cluster/control/chaos/chaos_draw.h"
 #include "cluster/control/chaos/scenario_shrink.h"
 #include "cluster/control/chaos/sim_seed.h"
+#include "cluster/control/chaos/sim_verdict.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/verdicts.h"
+#include "cluster/control/host/run_folder.h"
 #include "cluster/control/runner/policies.h"
 #include "cluster/control/runner/pool.h"
 #include "cluster/control/scenario/scenario_file.h"
@@ -33,6 +35,7 @@ static struct {
         *scenario, *trigger, *target, *topology, *plant;
     bool print, sip, cti, islands;
 } words;
+static struct judge_print_form form;
 
 struct failure {
     uint64_t seed;
@@ -60,6 +63,8 @@ struct range {
     struct tradeoff tradeoffs[PARTITION_COUNT];
     struct failure *failures;
     size_t failures_n, failures_cap;
+    struct sim_verdict verdict;
+    bool crashed;
 };
 
 /* Play one seed. Runs in a child process. */
@@ -169,7 +174,9 @@ static void seed_done(void *context, uint64_t piece, const void *result, const c
     const struct played *p = result;
     struct failure *f = NULL;
     r->done++;
+    sim_verdict_add(&r->verdict, r->first + piece, p != NULL ? &p->outcome : NULL);
     if (p == NULL) {
+        r->crashed = true;
         f = add_failure(r, r->first + piece);
         snprintf(f->check, sizeof f->check, "crash");
         snprintf(f->observed, sizeof f->observed, "%s", why);
@@ -234,6 +241,19 @@ static size_t find_missing(const struct range *r, struct minimum *ret, size_t ca
 
 /* -- Output. -- */
 
+/* Drawn faults are a search for a failed check, and a saved classroom is a recording. Both often
+ * leave some check without a case. Any other scenario is a test that must pass. */
+static bool must_pass(const struct range *r)
+{
+    const struct scenario *s = r->ask.scenario;
+    return s != NULL && !scenario_is_drawn(s) && (s->actions_count == 0 || r->verdict.unplayed);
+}
+
+static size_t count_failed(const struct range *r)
+{
+    return must_pass(r) ? (size_t)r->verdict.seeds[VERDICT_FAIL] : r->failures_n;
+}
+
 static json_t *failures_json(const struct range *r)
 {
     json_t *list = json_array();
@@ -269,7 +289,7 @@ static void print_json(const struct range *r, double wall_s, const struct minimu
                                                (json_int_t)missing[i].wanted));
     }
 
-    table_json(json_pack(
+    json_t *all = json_pack(
         "{s:i, s:I, s:I, s:o, s:f, s:f, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, "
         "s:I, s:s, s:o, s:o, s:o*}",
         "schema", 1, "seeds", (json_int_t)r->n, "first", (json_int_t)r->first, "failed", failed,
@@ -280,7 +300,15 @@ static void print_json(const struct range *r, double wall_s, const struct minimu
         (json_int_t)r->counts[EVENT_DEVICE_LOST], "snapshots",
         (json_int_t)r->counts[EVENT_RAFT_SNAPSHOT], "memory_mib",
         (json_int_t)(r->memory_kib / 1024), "digest", digest, "failures", failures_json(r), "void",
-        voids, "policies", compares_policies(r) ? policies_json(r->tradeoffs) : NULL));
+        voids, "policies", compares_policies(r) ? policies_json(r->tradeoffs) : NULL);
+
+    if (r->ask.scenario != NULL) {
+        json_object_set_new(all, "verdict",
+                            json_string(check_verdict_text(sim_verdict_of(&r->verdict))));
+        json_object_set_new(all, "inconclusive",
+                            json_integer((json_int_t)r->verdict.seeds[VERDICT_INCONCLUSIVE]));
+    }
+    table_json(all);
 }
 
 static void print_text(const struct range *r, double wall_s, const struct minimum *missing,
@@ -294,7 +322,7 @@ static void print_text(const struct range *r, double wall_s, const struct minimu
 
     printf("%" PRIu64 " %s, %zu failed: %.0f virtual seconds in %.1f s, %.0f times real time, "
            "%" PRIu64 " MiB at most\n",
-           r->n, plural_of(r->n, "seed", "seeds"), r->failures_n, virtual_s, wall_s,
+           r->n, plural_of(r->n, "seed", "seeds"), count_failed(r), virtual_s, wall_s,
            wall_s > 0 ? virtual_s / wall_s : 0, r->memory_kib / 1024);
     const uint64_t elections = r->counts[EVENT_RAFT_SERVING];
     printf("%" PRIu64 " %s, %" PRIu64 " %s, %" PRIu64 " %s, %" PRIu64 " call %s, %" PRIu64
@@ -315,6 +343,10 @@ static void print_text(const struct range *r, double wall_s, const struct minimu
         printf("void: too few %s: %" PRIu64 ", wanted %" PRIu64 "\n", missing[i].what,
                missing[i].seen, missing[i].wanted);
     }
+    if (r->ask.scenario != NULL) {
+        const bool kept = r->ask.alone && r->ask.report != NULL && !r->crashed;
+        sim_verdict_print(&r->verdict, &r->ask, kept, form);
+    }
 }
 
 /* -- The command line. -- */
@@ -322,8 +354,8 @@ static void print_text(const struct range *r, double wall_s, const struct minimu
 static void read_seeds(struct range *r, bool json)
 {
     const char *text = words.shrink != NULL ? words.shrink : words.seeds;
-    if (text == NULL && r->ask.scenario != NULL && r->ask.scenario->seed[0] != '\0') {
-        text = r->ask.scenario->seed;
+    if (text == NULL && r->ask.scenario != NULL) {
+        text = scenario_seed(r->ask.scenario);
     }
     if (text == NULL) {
         exit(outcome_error(OUTCOME_USAGE, "rehome sim --seeds 1..100",
@@ -435,7 +467,33 @@ static int run_range(struct range *r, uint32_t jobs, const struct options *o)
     } else {
         print_text(r, wall_s, missing, n);
     }
+
+    if (must_pass(r) && sim_verdict_of(&r->verdict) == VERDICT_INCONCLUSIVE) {
+        return OUTCOME_INCONCLUSIVE;
+    }
     return r->failures_n > 0 || n > 0 ? OUTCOME_NO : OUTCOME_DONE;
+}
+
+/* An ending is made from a recorded run, and points into it. So the run is kept without --report,
+ * too, if the state folder can be written. It does not become the latest one. */
+static int run_with_ending(struct range *r, const struct options *o)
+{
+    static char folder[WORKDIR_PATH_MAX];
+    char ignored[WORKDIR_PATH_MAX];
+    struct workdir workdir;
+
+    outcome_capture(ignored, sizeof ignored);
+    if (workdir_find(&workdir) == OUTCOME_DONE &&
+        run_folder_make(&workdir, r->ask.scenario->name, folder) == OUTCOME_DONE) {
+        r->ask.report = folder;
+    }
+    outcome_capture(NULL, 0);
+
+    const int code = run_range(r, 1, o);
+    if (r->ask.report != NULL && (r->crashed || r->done == 0)) {
+        workdir_remove(folder);
+    }
+    return code;
 }
 
 /* Print the scenario that the seed plays, with the options applied. */
@@ -532,6 +590,8 @@ const struct options_spec command_sim_spec = {
         {"trigger", 0, "T", "which of its faults (default: the first)", NULL, &words.trigger},
         {"target", 0, "NAME", "override the scenario's target", NULL, &words.target},
         {"topology", 't', "FILE", "of the scenario, another one", NULL, &words.topology},
+        {"all-checks", 0, NULL, "for one seed of a scenario: " JUDGE_PRINT_ALL_CHECKS,
+         &form.all_checks, NULL},
         {"report", 'r', "DIR", "keep the run of one seed, or those that fail, as folders below DIR",
          NULL, &words.report},
 #ifdef REHOME_PLANTS
@@ -566,6 +626,8 @@ int command_sim(const struct options *o, struct view *view)
         code = print_scenario(&r.ask, r.first);
     } else if (words.shrink != NULL) {
         code = scenario_shrink(&r.ask, r.first, jobs, o->json);
+    } else if (r.ask.scenario != NULL && r.ask.alone && words.report == NULL && !o->json) {
+        code = run_with_ending(&r, o);
     } else {
         code = run_range(&r, jobs, o);
     }

@@ -213,7 +213,7 @@ static json_t *down_json(const struct cluster *c, bool ran, const json_t *verdic
     json_t *o = json_pack("{s:i, s:o, s:b, s:b}", "schema", 1, "cluster", json_text_of(c->name),
                           "ran", ran, "destroyed", destroy);
 
-    static const char *const keys[] = {"verdict", "run", "report"};
+    static const char *const keys[] = {"verdict", "run", "report", "ending"};
     for (size_t i = 0; verdict != NULL && i < sizeof keys / sizeof keys[0]; i++) {
         json_object_set(o, keys[i], json_object_get(verdict, keys[i]));
     }
@@ -257,12 +257,15 @@ static void print_down(const struct options *o, const struct cluster *c, bool ra
         table_json(down_json(c, ran, verdict));
         return;
     }
+    if (verdict != NULL && o->quiet) {
+        judge_print_line(stderr, verdict);
+    } else if (verdict != NULL) {
+        judge_print_ending(stderr, verdict);
+    }
     if (o->quiet) {
-        judge_print_line(verdict);
         return;
     }
 
-    judge_print_short(verdict);
     outcome_progress("cluster '%s' is %s, its state is %s", c->name, ran ? "down" : "down already",
                      destroy ? "gone" : "kept");
     outcome_advice(destroy ? "again:" : "undo:", label_filled_or(c->again, "rehome up"));

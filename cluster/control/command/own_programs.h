@@ -8,7 +8,8 @@
 #define OWN_PROGRAMS_JUDGE \
     "run your check after the heal; any exit code but 0 fails the run (USER-1, ...)"
 
-/* Complete the options after they are parsed. Exits with 64 if a command is empty. */
-void own_programs_prepare(struct companions_options *o);
+/* Complete the options after they are parsed. Exits with 64 if a command is empty, or if the
+ * backend, which may be NULL, has no real processes. */
+void own_programs_prepare(struct companions_options *o, const char *backend);
 
 #endif

@@ -83,6 +83,11 @@ static json_t *verdict_of(const json_t *verdict)
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         json_object_set(part, keys[i], json_object_get(verdict, keys[i]));
     }
+
+    /* So may the commands of --with, or even a password. */
+    json_t *ending = json_deep_copy(json_object_get(verdict, "ending"));
+    json_array_clear(json_object_get(ending, "programs"));
+    json_object_set_new(part, "ending", ending);
     return part;
 }
 

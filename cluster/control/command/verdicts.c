@@ -152,8 +152,8 @@ void verdicts_prepare(const char *folder_or_null, const char *junit_or_null)
     }
 }
 
-int verdicts_print(const struct options *o, void (*print)(const json_t *verdict),
-                   json_t *verdict_or_null, const char *junit_or_null, int code)
+int verdicts_print(const struct options *o, struct judge_print_form form, json_t *verdict_or_null,
+                   const char *junit_or_null, int code)
 {
     if (verdict_or_null == NULL) {
         return code;
@@ -162,7 +162,7 @@ int verdicts_print(const struct options *o, void (*print)(const json_t *verdict)
     if (o->json) {
         table_json(json_incref(verdict_or_null));
     } else {
-        print(verdict_or_null);
+        judge_print(verdict_or_null, form);
     }
 
     int written = junit_write(junit_or_null, &(struct junit){.verdicts = verdict_or_null});

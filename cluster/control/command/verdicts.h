@@ -3,6 +3,7 @@
 #define CLUSTER_CONTROL_COMMAND_VERDICTS_H
 
 #include "cluster/control/terminal/options.h"
+#include "cluster/control/verdict/judge_print.h"
 
 #include <jansson.h>
 
@@ -28,7 +29,7 @@ void verdicts_withdraw(const char *folder_or_null, const char *junit_or_null);
 void verdicts_prepare(const char *folder_or_null, const char *junit_or_null);
 /* Print the verdict as JSON or with `print`, write it as JUnit XML if requested, and release it.
  * Returns `code`, or the exit code of a failure. Does nothing without a verdict. */
-int verdicts_print(const struct options *o, void (*print)(const json_t *verdict),
-                   json_t *verdict_or_null, const char *junit_or_null, int code);
+int verdicts_print(const struct options *o, struct judge_print_form form, json_t *verdict_or_null,
+                   const char *junit_or_null, int code);
 
 #endif

@@ -6,6 +6,7 @@
 #include "cluster/control/host/user_output.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/recording/json_text.h"
+#include "cluster/recording/programs.h"
 #include "node/base/memory.h"
 
 #include <dirent.h>
@@ -333,6 +334,12 @@ bool user_program_ended(struct user_program *p)
         p->keeper = 0;
     }
     return p->keeper == 0 || p->ending->at_us != 0;
+}
+
+bool user_program_unstarted(struct user_program *p)
+{
+    return user_program_ended(p) && !p->ending->stopped && programs_is_unstarted(p->ending->code) &&
+           p->ending->at_us - p->began_us <= USER_PROGRAM_START_MS * INT64_C(1000);
 }
 
 void user_program_stop(struct user_program *p)

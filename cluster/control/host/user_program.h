@@ -15,6 +15,7 @@
 #include <jansson.h>
 
 #define USER_PROGRAM_GRACE_MS 3000
+#define USER_PROGRAM_START_MS 10000
 #define USER_PROGRAM_LOG_MAX  (256u << 20) /* bytes; later output is not written to the log */
 
 struct user_program_spec {
@@ -33,6 +34,8 @@ MUST_CHECK int user_program_start(const struct user_program_spec *spec,
                                   struct user_program **ret_program);
 /* Whether the shell has ended; what it left in the background may still run. */
 bool user_program_ended(struct user_program *p);
+/* Whether the shell ended within USER_PROGRAM_START_MS, and said that it cannot run the command. */
+bool user_program_unstarted(struct user_program *p);
 /* Begin to stop it, and return at once. */
 void user_program_stop(struct user_program *p);
 /* Stop it, wait for that, and free it. Returns a new reference, as recording/programs.h describes

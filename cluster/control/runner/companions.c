@@ -14,6 +14,7 @@
 
 #define STATUS_FILE   "status.json"
 #define HEALTHY_MS    20000 /* then they start anyway, and the scenario's first step fails */
+#define START_MS      200   /* enough for a shell to refuse a command, unless the machine is busy */
 #define LOOK_MS       20
 #define ADDRESSES_LEN (PROCS_MAX * sizeof "255.255.255.255:65535")
 
@@ -130,7 +131,11 @@ int companions_start(struct companions *c)
     for (uint32_t i = 0; c->options->with[i] != NULL && !tick_interrupted(); i++) {
         TRY(start_one(c, c->options->with[i], i, &c->running[i]));
     }
-    return OUTCOME_DONE;
+
+    if (c->running[0] != NULL) {
+        tick_sleep_ms(START_MS);
+    }
+    return companions_check_started(c);
 }
 
 static void stop_all(struct companions *c)
@@ -142,6 +147,39 @@ static void stop_all(struct companions *c)
         json_array_append_new(json_object_get(c->results, "with"),
                               user_program_finish(&c->running[i]));
     }
+}
+
+/* OPTIONS_LIST_MAX if all have started. */
+static uint32_t first_unstarted(const struct companions *c)
+{
+    for (uint32_t i = 0; i < OPTIONS_LIST_MAX && c->running[i] != NULL; i++) {
+        if (user_program_unstarted(c->running[i])) {
+            return i;
+        }
+    }
+    return OPTIONS_LIST_MAX;
+}
+
+bool companions_unstarted(const struct companions *c)
+{
+    return first_unstarted(c) < OPTIONS_LIST_MAX;
+}
+
+int companions_check_started(struct companions *c)
+{
+    struct program p;
+    const uint32_t nth = first_unstarted(c);
+    if (nth == OPTIONS_LIST_MAX) {
+        return OUTCOME_DONE;
+    }
+
+    stop_all(c);
+    (void)programs_at(c->results, "with", nth, &p);
+    const char *last = programs_last_line(&p);
+    return outcome_error(
+        OUTCOME_USAGE, "correct the command of --with, and repeat the run",
+        "the run is stopped, because your program `%s` could not be started (exit %d)%s%s",
+        p.command, p.exit, last[0] != '\0' ? ": " : "", last);
 }
 
 int companions_stop(struct companions *c)

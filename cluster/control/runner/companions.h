@@ -39,6 +39,10 @@ const char *companions_log(uint32_t nth, char ret[NAME_LEN]);
 
 /* Wait until the cluster is healthy, and start the programs of --with. */
 MUST_CHECK int companions_start(struct companions *c);
+/* Whether a program of --with could not be started. The run would test nothing. */
+bool companions_unstarted(const struct companions *c);
+/* OUTCOME_USAGE if so, with what the shell said. */
+MUST_CHECK int companions_check_started(struct companions *c);
 /* The cluster has healed: stop them, and note its status for the judges. */
 MUST_CHECK int companions_stop(struct companions *c);
 /* The run is recorded: run the judges one after the other, and store all results in the run. */

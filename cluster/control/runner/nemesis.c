@@ -1,13 +1,11 @@
 #include "cluster/control/runner/nemesis.h"
 
-#include "cluster/control/breaking/cut_parts.h"
-#include "cluster/control/breaking/target.h"
+#include "cluster/control/runner/fault_aim.h"
 #include "cluster/control/runner/fault_lines.h"
 #include "cluster/control/runner/scenario_write.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/figures/fault_words.h"
-#include "node/base/ingress.h"
 #include "node/base/minmax.h"
 
 #include <string.h>
@@ -27,163 +25,6 @@ struct nemesis {
 static int64_t now_us(const struct nemesis *n)
 {
     return n->st->ops->now_us(n->st->ops->context);
-}
-
-/* -- Whether a fault may come now. -- */
-
-static uint64_t core_of(const struct scenario_fault *f)
-{
-    if (proc_id_some(f->target)) {
-        return UINT64_C(1) << f->target.v;
-    }
-    return fault_words_core(f->cut.from, f->cut.to);
-}
-
-/* The voters that cannot be counted on while the fault lasts. */
-static uint64_t silenced_by(const struct scenario_fault *f, uint64_t voters)
-{
-    if (proc_id_some(f->target)) {
-        return f->service != SERVICE_NONE || f->how == FAULT_CLOCK ? 0 : core_of(f) & voters;
-    }
-    if (f->cut.net == CUT_PRIVATE || (f->cut.to & voters) == 0) {
-        return 0;
-    }
-    return fault_words_core(f->cut.from & voters, f->cut.to & voters);
-}
-
-/* A node that is back counts when it has a lease again. */
-static bool keeps_quorum(const struct scenario_step_state *st, const struct scenario_fault *f)
-{
-    const struct topology *t = &st->cluster->topology;
-    const uint64_t voters = st->cluster_status->members.voters;
-    uint64_t well = 0;
-    for (uint16_t v = 1; v <= t->procs_n; v++) {
-        well |= (uint64_t)st->cluster_status->procs[v - 1].node.lease << v;
-    }
-    for (uint32_t i = 0; i < st->faults_n; i++) {
-        well &= ~silenced_by(&st->faults[i], voters);
-    }
-
-    const uint64_t lost = silenced_by(f, voters);
-    return lost == 0 || members_majority(st->cluster_status->members, well & ~lost);
-}
-
-/* Two faults of one process cannot be undone separately. Cuts can, but their effects would mix. */
-static bool collides(const struct scenario_step_state *st, const struct scenario_fault *f)
-{
-    for (uint32_t i = 0; i < st->faults_n; i++) {
-        const struct scenario_fault *other = &st->faults[i];
-        if (f->how == FAULT_ENTRY && other->how == FAULT_ENTRY &&
-            strcmp(f->whom, other->whom) != 0) {
-            continue;
-        }
-
-        const bool cut = !proc_id_some(f->target) || !proc_id_some(other->target);
-        if ((core_of(other) & core_of(f)) != 0 && !(cut && st->scenario->exact)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool can_leave(const struct scenario_step_state *st, struct proc_id node)
-{
-    const struct topology *t = &st->cluster->topology;
-    return !cluster_status_spare(st->cluster_status, t, node) &&
-           members_problem(t, members_with(st->cluster_status->members, node, MEMBERSHIP_SPARE)) ==
-               NULL;
-}
-
-/* Why the fault cannot come now; NULL: it can. */
-static const char *hindrance(const struct scenario_step_state *st, const struct scenario_fault *f)
-{
-    const struct scenario *s = st->scenario;
-    if (collides(st, f)) {
-        return "has another fault";
-    }
-    if (fault_row(f->how)->target == FAULT_TARGET_MEMBERS && !s->exact &&
-        !can_leave(st, f->target)) {
-        return "is not a member that the site can do without";
-    }
-    if (st->faults_n == SCENARIO_FAULTS_MAX) {
-        return "would be one fault too many at a time";
-    }
-    if (!s->lose_quorum && !keeps_quorum(st, f)) {
-        return "is needed for the quorum";
-    }
-    return NULL;
-}
-
-/* Find the target of an entry. OUTCOME_NO: it has none now; OUTCOME_CONFIG: it does not fit. */
-static int find_target(const struct scenario_step_state *st, const struct scenario_entry *e,
-                       struct scenario_fault *f)
-{
-    const struct topology *t = &st->cluster->topology;
-    if (e->sides[0] != '\0') {
-        const int code = cut_parts_find(e->sides, t, st->cluster_status, &f->cut.from, &f->cut.to);
-        return code == OUTCOME_DONE ? OUTCOME_DONE : OUTCOME_NO;
-    }
-    if (e->fault == FAULT_ENTRY) {
-        const struct topology_gateway *g = ingress_find(t, e->target);
-        if (g == NULL) {
-            return outcome_error(OUTCOME_CONFIG, NULL,
-                                 "entry at %s: %s is no gateway or CVP server", e->at, e->target);
-        }
-        f->target = g->fleet;
-        return OUTCOME_DONE;
-    }
-    if (target_find(e->target, t, st->cluster_status, &f->target) != OUTCOME_DONE) {
-        return OUTCOME_NO;
-    }
-
-    const char *lack = break_lacks(topology_proc_of(t, f->target), e->service, e->fault);
-    if (lack != NULL) {
-        return outcome_error(OUTCOME_CONFIG, NULL, "%s at %s: %s %s", fault_word(e->fault), e->at,
-                             e->target, lack);
-    }
-    return OUTCOME_DONE;
-}
-
-static bool names_a_role(const struct topology *t, const char *whom)
-{
-    char words[SCENARIO_TEXT_LEN];
-    char *rest = words;
-    snprintf(words, sizeof words, "%s", whom);
-
-    for (char *w = strtok_r(rest, " ,/", &rest); w != NULL; w = strtok_r(rest, " ,/", &rest)) {
-        if (strcmp(w, CUT_PARTS_REST) != 0 && !proc_id_some(topology_proc_named(t, w))) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* The fault that an entry would be now. OUTCOME_NO: it has to wait; OUTCOME_CONFIG: it never can
- * come. */
-static int aim(const struct scenario_step_state *st, const struct scenario_entry *e,
-               struct scenario_fault *ret)
-{
-    *ret = (struct scenario_fault){.whom = scenario_entries_whom(e),
-                                   .how = e->fault,
-                                   .service = e->service,
-                                   .params = e->params,
-                                   .cut = {.net = e->fault == FAULT_PRIVATE ? CUT_PRIVATE : e->net,
-                                           .one_way = e->fault == FAULT_ONE_WAY,
-                                           .reject = e->reject}};
-
-    /* A query gives each process a turn, which can shift its timers: an exact scenario sends
-     * none that it does not need. */
-    const struct scenario *s = st->scenario;
-    if (!s->exact || !s->lose_quorum || names_a_role(&st->cluster->topology, ret->whom)) {
-        st->ops->survey(st->ops->context, st->cluster_status);
-    }
-    TRY(find_target(st, e, ret));
-
-    const char *why = hindrance(st, ret);
-    if (why != NULL) {
-        return outcome_error(OUTCOME_NO, NULL, "%s %s", ret->whom, why);
-    }
-    return OUTCOME_DONE;
 }
 
 /* -- Making and undoing. -- */
@@ -227,13 +68,22 @@ static int64_t end_of(const struct nemesis *n, const struct scenario_entry *e)
     return now_us(n) + scenario_entries_us(e->lasts);
 }
 
-static void postpone_or_leave_out(struct nemesis *n, uint32_t i)
+static void postpone_or_skip(struct nemesis *n, uint32_t i, const char *advice)
 {
     const struct scenario_entry *e = &n->st->scenario->faults[i];
     if (now_us(n) < n->began_us + scenario_entries_us(e->at) + n->patience_us) {
         n->next_us[i] = now_us(n) + AGAIN_US;
-    } else if (!n->st->quiet) {
-        outcome_progress("left out: %s at %s: %s", fault_word(e->fault), e->at, n->why);
+        return;
+    }
+
+    if (n->st->skipped[0] == '\0') {
+        snprintf(n->st->skipped, sizeof n->st->skipped,
+                 "the fault %s of %s at %s was skipped, because %s", fault_word(e->fault),
+                 scenario_entries_whom(e), e->at, n->why);
+        n->st->skipped_advice = advice;
+    }
+    if (!n->st->quiet) {
+        outcome_progress("skipped: %s at %s: %s", fault_word(e->fault), e->at, n->why);
     }
 }
 
@@ -245,14 +95,15 @@ static int try_one(struct nemesis *n, uint32_t i)
 
     struct scenario_fault f;
     int64_t at_us = 0;
-    int code = aim(st, e, &f);
+    const char *advice = NULL;
+    int code = fault_aim_now(st, e, &f, &advice);
     if (code == OUTCOME_DONE) {
         f.until_us = end_of(n, e);
         code = st->ops->make(st->ops->context, &f, &at_us);
     }
 
     if (code == OUTCOME_NO || code == OUTCOME_EXISTS || code == OUTCOME_UNREACHABLE) {
-        postpone_or_leave_out(n, i);
+        postpone_or_skip(n, i, advice);
         /* An order without an answer may have been obeyed. */
         return f.id != 0 ? st->ops->undo(st->ops->context, &f) : OUTCOME_DONE;
     }
@@ -393,7 +244,7 @@ static int conclude(const struct nemesis *n, int code)
     /* Faults that cannot wait collide often, so an exact scenario needs only one. */
     const uint32_t needed = st->scenario->exact ? min(count, 1u) : (count + 1) / 2;
     if (st->played_n < needed) {
-        snprintf(st->why, sizeof st->why, "only %u of %u faults found a target: %.100s",
+        snprintf(st->why, sizeof st->why, "only %u of %u faults could be made: %.100s",
                  st->played_n, count, n->why);
         return OUTCOME_NO;
     }

@@ -26,10 +26,10 @@ static void add_failures(struct sim_outcome *sum, const struct sim_outcome *one,
                          enum partition policy)
 {
     for (size_t i = 0; i < one->results_n && sum->results_n < CHECK_RESULTS_MAX; i++) {
-        if (one->results[i].verdict == VERDICT_FAIL) {
+        if (one->results[i].verdict == VERDICT_FAIL || one->results[i].decides) {
             struct check_result *r = &sum->results[sum->results_n++];
             *r = one->results[i];
-            check_report(r, VERDICT_FAIL, "under %s, %s", partition_text(policy),
+            check_report(r, r->verdict, "under %s, %s", partition_text(policy),
                          one->results[i].observed);
         }
     }

@@ -16,7 +16,7 @@ static inline bool policies_are_compared(const struct scenario *s)
 struct scenario policies_narrow(const struct scenario *s, uint32_t nth);
 
 /* As scenario_sim_run, under each policy. The outcome is the sum of the runs, with the checks that
- * failed. Each run is kept below the options' folder, under the name of its policy. */
+ * failed or decided. Each run is kept below the options' folder, under its policy's name. */
 MUST_CHECK int policies_simulate(const struct scenario_sim_options *options,
                                  struct sim_outcome *ret_outcome);
 /* Write the page that compares the recorded runs in two folders. Prints any error. */

@@ -22,18 +22,18 @@ static void pass_ms(void *context, uint32_t ms)
     tick_sleep_ms(ms);
 }
 
-static void pass_until(void *context, int64_t at_us)
-{
-    (void)context;
-    for (int64_t now = tick_now_us(); now < at_us && !tick_interrupted(); now = tick_now_us()) {
-        tick_sleep_ms((uint32_t)min((at_us - now + 999) / 1000, NAP_MS));
-    }
-}
-
 static bool interrupted(void *context)
 {
-    (void)context;
-    return tick_interrupted();
+    const struct scenario_live *live = context;
+    return tick_interrupted() ||
+           (live->companions != NULL && companions_unstarted(live->companions));
+}
+
+static void pass_until(void *context, int64_t at_us)
+{
+    for (int64_t now = tick_now_us(); now < at_us && !interrupted(context); now = tick_now_us()) {
+        tick_sleep_ms((uint32_t)min((at_us - now + 999) / 1000, NAP_MS));
+    }
 }
 
 static void survey(void *context, struct cluster_status *ret)

@@ -1,4 +1,5 @@
 #include "cluster/control/runner/scenario_phases.h"
+#include "cluster/control/runner/fault_aim.h"
 #include "cluster/control/runner/scenario_break.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_steps.h"
@@ -154,6 +155,9 @@ int scenario_phases_run(struct scenario_phases *p, const struct scenario *s,
     p->failed = json_array();
     p->state.trigger = trigger;
     p->state.scenario = s;
+    if (!p->quiet && !scenario_is_drawn(s)) {
+        fault_aim_foresee(&p->state);
+    }
 
     int code = run_steps(p, s->given, s->given_count);
     p->unjudged = json_array_size(p->failed) > 0;
@@ -195,12 +199,28 @@ json_t *scenario_phases_lesson(const struct scenario_phases *p)
                      p->state.lesson.steps);
 }
 
+/* NULL if no fault was skipped that the run needs. */
+static json_t *skipped_json(const struct scenario_step_state *st)
+{
+    if (st->skipped[0] == '\0' || scenario_is_drawn(st->scenario)) {
+        return NULL;
+    }
+
+    const uint32_t n = st->scenario->faults_count - st->played_n;
+    json_t *observed = json_text_of(st->skipped);
+    if (n > 1) {
+        json_text_add(observed, "; %u of %u faults were not made", n, st->scenario->faults_count);
+    }
+    return json_pack("{s:o, s:s}", "observed", observed, "advice", st->skipped_advice);
+}
+
 json_t *scenario_phases_json(const struct scenario_phases *p, json_t *at_most_or_null)
 {
     const struct scenario_step_state *st = &p->state;
-    return json_pack("{s:b, s:b, s:O, s:o*, s:O*, s:o*}", "unjudged", (int)p->unjudged, "leftover",
-                     (int)p->leftover, "missed", p->failed, "lesson", scenario_phases_lesson(p),
-                     "at_most", at_most_or_null, "left_out",
+    return json_pack("{s:b, s:o*, s:b, s:b, s:O, s:o*, s:O*, s:o*}", "is_lesson",
+                     st->scenario->lesson > 0, "skipped", skipped_json(st), "unjudged",
+                     (int)p->unjudged, "leftover", (int)p->leftover, "missed", p->failed, "lesson",
+                     scenario_phases_lesson(p), "at_most", at_most_or_null, "left_out",
                      st->played != NULL ? json_integer(st->scenario->faults_count - st->played_n)
                                         : NULL);
 }

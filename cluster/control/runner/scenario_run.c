@@ -9,6 +9,7 @@
 #include "cluster/control/host/run_folder.h"
 #include "cluster/control/operator/call_traffic.h"
 #include "cluster/control/operator/membership.h"
+#include "cluster/control/runner/scenario_break.h"
 #include "cluster/control/runner/scenario_live.h"
 #include "cluster/control/runner/scenario_phases.h"
 #include "cluster/control/running/cluster_run.h"
@@ -233,7 +234,8 @@ static int run_phases(struct run *r)
     r->phases.began_us = r->began_us;
     r->phases.real = true;
     r->phases.leftover = has_faults(&r->cluster);
-    r->live = (struct scenario_live){.cluster = &r->cluster, .client = r->client};
+    r->live = (struct scenario_live){
+        .cluster = &r->cluster, .client = r->client, .companions = &r->companions};
 
     int code = start_traffic(r);
     if (code == OUTCOME_DONE) {
@@ -245,6 +247,11 @@ static int run_phases(struct run *r)
 
     if (r->phases.state.narrate != NULL) {
         narrate_end(r->phases.state.narrate);
+    }
+
+    if (companions_unstarted(&r->companions)) {
+        code = companions_check_started(&r->companions);
+        TRY(scenario_break_undo(&r->phases.state, &(struct scenario_step){.step = SCENARIO_HEAL}));
     }
     return code;
 }

@@ -7,6 +7,8 @@
 #include "cluster/control/terminal/tick.h"
 #include "cluster/control/verdict/judge.h"
 #include "cluster/control/verdict/sim_run.h"
+#include "cluster/recording/json_text.h"
+#include "cluster/recording/step_checks.h"
 #include "cluster/sim/audit/audit.h"
 #include "cluster/sim/sim_world.h"
 #include "node/base/minmax.h"
@@ -285,57 +287,52 @@ static int load(struct scenario_sim *s)
     return OUTCOME_DONE;
 }
 
-static void add_steps(const struct scenario_sim *s, struct sim_outcome *ret)
+/* A check that looks into the simulation cannot be repeated on the recorded run. So its failure is
+ * stored with the steps, from which step_checks_add takes it. */
+static void add_simulated(const struct check_result *r, json_t *steps, struct sim_outcome *ret)
 {
-    size_t i = 0;
-    json_t *step = NULL;
-    json_array_foreach(s->phases.failed, i, step)
-    {
-        if (ret->results_n == CHECK_RESULTS_MAX) {
-            return;
+    if (r->verdict == VERDICT_FAIL) {
+        json_array_append_new(json_object_get(steps, "simulated"),
+                              json_pack("{s:s, s:o, s:o}", "id", r->id, "title",
+                                        json_text_of(r->title), "observed",
+                                        json_text_of(r->observed)));
+    } else if (ret->results_n < CHECK_RESULTS_MAX) {
+        ret->results[ret->results_n] = *r;
+        ret->results[ret->results_n++].must = false;
+    }
+}
+
+/* Complete the results and the verdict. Returns the steps for the run file, a new reference. */
+static json_t *conclude(const struct scenario_sim *s, const struct history *h,
+                        struct sim_outcome *ret)
+{
+    struct check_result phones = {.id = ""}, audit = {.id = ""};
+    json_t *steps = scenario_phases_json(&s->phases, s->options->at_most);
+    json_object_set_new(steps, "simulated", json_array());
+
+    if (sim_phones_judge(sim_world_phones(s->world), h, &phones)) {
+        add_simulated(&phones, steps, ret);
+    }
+    if (s->options->audited) {
+        audit_judge(sim_world_audit(s->world), &audit);
+        add_simulated(&audit, steps, ret);
+    }
+    ret->verdict = step_checks_add(h, steps, ret->results, &ret->results_n);
+
+    /* `rehome sim` names a result by its id and its observation, and all steps have one id. */
+    for (struct check_result *r = ret->results; r < ret->results + ret->results_n; r++) {
+        if (strcmp(r->id, CHECK_STEP) == 0) {
+            const struct check_result step = *r;
+            snprintf(r->observed, sizeof r->observed, "%.120s: %.120s", step.title, step.observed);
         }
-        struct check_result *r = &ret->results[ret->results_n++];
-        *r = (struct check_result){
-            .id = CHECK_STEP, .title = "every step comes in time", .verdict = VERDICT_FAIL};
-        snprintf(r->observed, sizeof r->observed, "%.120s: %.120s",
-                 json_string_value(json_object_get(step, "title")),
-                 json_string_value(json_object_get(step, "observed")));
-        ret->verdict = s->phases.unjudged ? VERDICT_INCONCLUSIVE : VERDICT_FAIL;
     }
+    return steps;
 }
 
-static void add_phones(const struct scenario_sim *s, const struct history *h,
-                       struct sim_outcome *ret)
-{
-    struct check_result *r = &ret->results[ret->results_n];
-    if (ret->results_n == CHECK_RESULTS_MAX ||
-        !sim_phones_judge(sim_world_phones(s->world), h, r)) {
-        return;
-    }
-
-    ret->results_n++;
-    if (r->verdict == VERDICT_FAIL) {
-        ret->verdict = VERDICT_FAIL;
-    }
-}
-
-static void add_audit(const struct scenario_sim *s, struct sim_outcome *ret)
-{
-    if (!s->options->audited || ret->results_n == CHECK_RESULTS_MAX) {
-        return;
-    }
-
-    struct check_result *r = &ret->results[ret->results_n++];
-    audit_judge(sim_world_audit(s->world), r);
-    if (r->verdict == VERDICT_FAIL) {
-        ret->verdict = VERDICT_FAIL;
-    }
-}
-
-static int keep(struct scenario_sim *s, const struct history *h, json_t **ret_verdict)
+static int keep(struct scenario_sim *s, const struct history *h, const json_t *steps,
+                json_t **ret_verdict)
 {
     const struct scenario_sim_options *o = s->options;
-    json_t *steps = scenario_phases_json(&s->phases, o->at_most);
     const struct runfile_scenario rehearsal = {.scenario = o->scenario->name,
                                                .title = o->scenario->title,
                                                .promises = o->scenario->promises,
@@ -343,9 +340,7 @@ static int keep(struct scenario_sim *s, const struct history *h, json_t **ret_ve
                                                .seed = o->seed,
                                                .steps = steps,
                                                .delivered_us = s->phases.delivered_us};
-    const int code = sim_run_keep(o->folder, h, &rehearsal);
-    json_decref(steps);
-    TRY(code);
+    TRY(sim_run_keep(o->folder, h, &rehearsal));
     TRY(scenario_phases_keep(&s->phases, o->folder));
 
     json_t *verdict = NULL;
@@ -405,15 +400,14 @@ int scenario_sim_judge(struct scenario_sim *s, struct sim_outcome *ret, json_t *
         ret->tradeoffs[h.topology->policies.partition] =
             tradeoff_of(h.topology, h.events, h.events_n, h.rehearsed_us);
     }
-    add_phones(s, &h, ret);
-    add_steps(s, ret);
-    add_audit(s, ret);
+    json_t *steps = conclude(s, &h, ret);
 
     int code = OUTCOME_DONE;
     if (s->options->folder != NULL && (!s->options->failed_only || has_failed(ret))) {
-        code = keep(s, &h, ret_verdict);
+        code = keep(s, &h, steps, ret_verdict);
     }
 
+    json_decref(steps);
     history_free(&h);
     free(rows);
     return code;

@@ -68,6 +68,9 @@ struct scenario_step_state {
      * played. The owner of this struct frees it. */
     struct scenario_entry *played;
     uint32_t played_n;
+    /* The first fault of that list that was not made, with the reason, and what would allow it. */
+    char skipped[2 * SCENARIO_TEXT_LEN + CLUSTER_STATUS_WHY_LEN];
+    const char *skipped_advice;
     uint32_t writes; /* by WRITE steps */
     struct scenario_lesson lesson;
     bool quiet;

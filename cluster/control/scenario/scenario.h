@@ -265,6 +265,25 @@ static inline bool scenario_has_site(const struct scenario *s)
     return s->site.nodes != 0;
 }
 
+/* Whether it has the form that a seed of `rehome sim` draws and prints. */
+static inline bool scenario_is_seed(const struct scenario *s)
+{
+    return scenario_has_site(s) && s->exact && s->given_count == 1 && s->when_count == 1 &&
+           s->then_count == 1 && s->finally_count == 1;
+}
+
+/* Whether chance chose its faults, so that a run is as good without some of them. */
+static inline bool scenario_is_drawn(const struct scenario *s)
+{
+    return s->file[0] == '\0' || (scenario_is_seed(s) && s->lose_quorum && s->seed[0] != '\0');
+}
+
+/* The seed that the simulation plays if the command line names none. */
+static inline const char *scenario_seed(const struct scenario *s)
+{
+    return s->seed[0] != '\0' ? s->seed : "1";
+}
+
 /* Each lookup adds an entry to the log, so a log that someone studies gets none by default. */
 static inline uint32_t scenario_lookups(const struct scenario *s)
 {

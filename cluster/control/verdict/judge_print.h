@@ -1,16 +1,30 @@
-/* judge_print: prints a verdict (judge.h) for people. */
+/* judge_print: prints the ending of a run (cluster/recording/ending.h) from its verdict. */
 #ifndef CLUSTER_CONTROL_VERDICT_JUDGE_PRINT_H
 #define CLUSTER_CONTROL_VERDICT_JUDGE_PRINT_H
 
 #include <jansson.h>
+#include <stdbool.h>
+#include <stdio.h>
 
-/* On stdout: the whole verdict. */
-void judge_print(const json_t *verdict);
-/* On stdout: the checks that did not pass, the report's path and the summary. */
-void judge_print_brief(const json_t *verdict);
-/* On stderr: the checks that did not pass, the tally and the report's path. Nothing for NULL. */
-void judge_print_short(const json_t *verdict_or_null);
-/* On stderr: the tally, in one line. Nothing for NULL. */
-void judge_print_line(const json_t *verdict_or_null);
+#define JUDGE_PRINT_TALLY_LEN  48
+#define JUDGE_PRINT_ALL_CHECKS "list every check with its cases, and all figures"
+
+struct judge_print_form {
+    bool all_checks; /* add the table of the checks, and the figures */
+    bool last_line;  /* end with judge_print_line */
+};
+
+/* The ending on stdout. */
+void judge_print(const json_t *verdict, struct judge_print_form form);
+/* The ending in its usual form. */
+void judge_print_ending(FILE *out, const json_t *verdict);
+/* One of its reasons, with the evidence and the advice. */
+void judge_print_reason(FILE *out, const json_t *verdict, const json_t *reason);
+/* "subscriber-fails: pass, 38 of 38 checks passed" */
+void judge_print_line(FILE *out, const json_t *verdict);
+
+/* For a list of runs: "38 of 38 checks passed", and the main reason, which is NULL for a pass. */
+const char *judge_print_tally(const json_t *verdict, char ret[JUDGE_PRINT_TALLY_LEN]);
+const json_t *judge_print_first_reason(const json_t *verdict);
 
 #endif

@@ -1,25 +1,24 @@
 #include "cluster/control/verdict/junit.h"
 
 #include "cluster/control/host/out_file.h"
+#include "cluster/control/host/user_output.h"
+#include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/outcome.h"
+#include "cluster/control/verdict/judge_print.h"
 #include "cluster/page/page.h"
+#include "cluster/recording/json_text.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 enum end { PASSED, FAILURE, ERROR, SKIPPED, ENDS };
 
-static const char *text(const json_t *object, const char *key)
-{
-    const char *value = json_string_value(json_object_get(object, key));
-    return value != NULL ? value : "";
-}
-
 static enum end end_of(const json_t *check)
 {
-    if (strcmp(text(check, "verdict"), "pass") == 0) {
+    if (strcmp(json_text_at(check, "verdict"), "pass") == 0) {
         return PASSED;
     }
-    if (strcmp(text(check, "verdict"), "fail") == 0) {
+    if (strcmp(json_text_at(check, "verdict"), "fail") == 0) {
         return FAILURE;
     }
     return json_is_true(json_object_get(check, "decides")) ? ERROR : SKIPPED;
@@ -27,43 +26,86 @@ static enum end end_of(const json_t *check)
 
 static void put_name(FILE *f, const json_t *verdict, bool with_seed)
 {
-    const char *scenario = text(verdict, "scenario");
+    const char *scenario = json_text_at(verdict, "scenario");
     page_text(f, scenario[0] != '\0' ? scenario : "run");
     if (with_seed) {
         fprintf(f, ".seed-%lld", (long long)json_integer_value(json_object_get(verdict, "seed")));
     }
 }
 
-/* The reason is written twice: Jenkins shows the attribute, and GitLab the element's text. */
-static void put_reason(FILE *f, const char *element, const char *reason)
+/* The ending as the terminal shows it, or only one of its reasons. */
+static void put_ending(FILE *f, const json_t *verdict, const json_t *reason_or_null)
+{
+    char *lines = NULL, *rest = NULL;
+    size_t length = 0;
+    FILE *out = memory_text(&lines, &length);
+    if (reason_or_null != NULL) {
+        judge_print_reason(out, verdict, reason_or_null);
+    } else {
+        judge_print_ending(out, verdict);
+    }
+    memory_end(out);
+
+    for (char *line = strtok_r(lines, "\n", &rest); line != NULL;
+         line = strtok_r(NULL, "\n", &rest)) {
+        user_output_clean(line); /* a path may have bytes that XML cannot hold */
+        page_text(f, line);
+        fputc('\n', f);
+    }
+    free(lines);
+}
+
+static const json_t *reason_of(const json_t *verdict, size_t index)
+{
+    const json_t *reasons = json_object_get(json_object_get(verdict, "ending"), "reasons");
+    for (size_t i = 0; i < json_array_size(reasons); i++) {
+        const json_t *reason = json_array_get(reasons, i);
+        if (json_integer_value(json_object_get(reason, "index")) == (json_int_t)index) {
+            return reason;
+        }
+    }
+    return NULL;
+}
+
+/* Jenkins shows the attribute, and GitLab only the element's text, so neither is empty. */
+static void put_reason(FILE *f, const char *element, const char *message, const json_t *verdict,
+                       const json_t *reason_or_null)
 {
     fprintf(f, "<%s message=\"", element);
-    page_text(f, reason);
+    page_text(f, message);
     fputs("\">", f);
-    page_text(f, reason);
+
+    if (reason_or_null != NULL) {
+        put_ending(f, verdict, reason_or_null);
+    } else {
+        page_text(f, message);
+    }
     fprintf(f, "</%s>", element);
 }
 
 /* CI servers track a test by its name, so the name includes the seed only in a campaign. */
-static void put_case(FILE *f, const json_t *verdict, const json_t *check, bool campaign)
+static void put_case(FILE *f, const json_t *verdict, size_t index, bool campaign)
 {
     static const char *const elements[ENDS] = {"", "failure", "error", "skipped"};
+    const json_t *check = json_array_get(json_object_get(verdict, "checks"), index);
+
     fputs("    <testcase classname=\"", f);
     put_name(f, verdict, campaign);
     fputs("\" name=\"", f);
-    page_text(f, text(check, "id"));
+    page_text(f, json_text_at(check, "id"));
     fputs(": ", f);
-    page_text(f, text(check, "title"));
+    page_text(f, json_text_at(check, "title"));
     fputs("\">", f);
 
     if (end_of(check) != PASSED) {
-        put_reason(f, elements[end_of(check)], text(check, "observed"));
+        put_reason(f, elements[end_of(check)], json_text_at(check, "observed"), verdict,
+                   reason_of(verdict, index));
     }
     fputs("<system-out>", f);
-    page_text(f, text(check, "observed"));
-    if (text(check, "cases_text")[0] != '\0') {
+    page_text(f, json_text_at(check, "observed"));
+    if (json_text_at(check, "cases_text")[0] != '\0') {
         fputs(" [", f);
-        page_text(f, text(check, "cases_text"));
+        page_text(f, json_text_at(check, "cases_text"));
         fputs("]", f);
     }
     fputs("</system-out></testcase>\n", f);
@@ -74,7 +116,7 @@ static void put_unfinished(FILE *f, const char *why)
     fputs("  <testsuite name=\"rehome\" tests=\"1\" failures=\"0\" errors=\"1\" skipped=\"0\">\n"
           "    <testcase classname=\"rehome\" name=\"every run reaches its verdict\">",
           f);
-    put_reason(f, "error", why);
+    put_reason(f, "error", why, NULL, NULL);
     fputs("</testcase>\n  </testsuite>\n", f);
 }
 
@@ -93,11 +135,11 @@ static void put_suite(FILE *f, const json_t *verdict, bool campaign)
             json_number_value(json_object_get(verdict, "duration_ms")) / 1000);
 
     for (size_t i = 0; i < json_array_size(checks); i++) {
-        put_case(f, verdict, json_array_get(checks, i), campaign);
+        put_case(f, verdict, i, campaign);
     }
 
     fputs("    <system-out>", f);
-    page_text(f, text(verdict, "summary"));
+    put_ending(f, verdict, NULL);
     fputs("</system-out>\n  </testsuite>\n", f);
 }
 

@@ -35,6 +35,11 @@ static void put_row(FILE *f, const struct overview_row *row)
     page_text(f, row->name);
     fputs(row->report[0] != '\0' ? "</a><td>" : "<td>", f);
     page_text(f, row->title);
+    if (row->reason[0] != '\0') {
+        fputs("<br><b>", f);
+        page_text(f, row->reason);
+        fputs("</b>", f);
+    }
 
     fputs("<br><span class=obs>", f);
     page_text(f, row->text);

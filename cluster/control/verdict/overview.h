@@ -9,6 +9,7 @@
 
 struct overview_row {
     const char *name, *title, *verdict;
+    const char *reason;            /* why the run is no pass; may be "" */
     const char *text;              /* the run's summary, or why there was no run */
     char report[WORKDIR_PATH_MAX]; /* path relative to the page; "": there is no report */
 };

@@ -2,6 +2,7 @@
 
 #include "cluster/page/page.h"
 #include "cluster/page/recording_judge.h"
+#include "cluster/recording/json_text.h"
 #include "cluster/recording/recording.h"
 #include "cluster/recording/run_clock.h"
 #include "cluster/recording/trimmed.h"
@@ -305,6 +306,44 @@ TEST(test_report__a_missed_scenario_step_decides_the_verdict)
 
         tear_down();
     }
+}
+
+static const char *first_reason(const char *key)
+{
+    const json_t *reasons = json_object_get(json_object_get(answer, "ending"), "reasons");
+    return json_text_at(json_array_get(reasons, 0), key);
+}
+
+static void judge_with(const char *steps_text)
+{
+    json_t *steps = json_loads(steps_text, 0, NULL);
+    assert_non_null(steps);
+    good_run_make();
+    missed = steps;
+    judge_run();
+    missed = NULL;
+    json_decref(steps);
+}
+
+TEST(test_report__a_failure_that_only_the_simulation_saw_fails_its_recorded_run)
+{
+    judge_with("{\"simulated\": [{\"id\": \"STATE-SIM\", \"observed\": \"a call leaks\"}]}");
+
+    assert_int_equal(verdict, VERDICT_FAIL);
+    assert_string_equal(first_reason("check"), "STATE-SIM");
+    assert_non_null(strstr(first_reason("text"), "a call leaks"));
+    tear_down();
+}
+
+TEST(test_report__an_overloaded_machine_is_named_before_the_step_that_it_delayed)
+{
+    judge_with("{\"missed\": [{\"from_us\": 1, \"until_us\": 4000000, \"starved_us\": 3000000}]}");
+
+    assert_int_equal(verdict, VERDICT_INCONCLUSIVE);
+    assert_ptr_equal(strstr(first_reason("text"), "This machine was overloaded"),
+                     first_reason("text"));
+    assert_non_null(strstr(first_reason("advice"), "less busy"));
+    tear_down();
 }
 
 /* Judge the good run with a step that waited from 50 to 60 s in vain, and a standstill in it. */

@@ -2,10 +2,12 @@
 // simulation the button plays the same as a step of a scenario.
 import { signal } from "@preact/signals";
 import { reason, rehome, session } from "./api";
+import { Told } from "./Ending";
 import { notice } from "./notice";
 import type { Playback } from "./playback";
 import { link, route } from "./route";
 import { act, stepOf } from "./simulation";
+import type { Run } from "./types";
 
 /** Counts the commands that have ended. */
 export const commandsDone = signal(0);
@@ -19,10 +21,8 @@ const typed = (words: string[]) =>
 async function run(words: string[]) {
   notice.value = { text: `Running ${typed(words)} …`, tone: "neutral" };
   try {
-    const { verdict, summary, run } = (await rehome<Record<string, string> | null>(...words)) ?? {};
-    notice.value = verdict
-      ? { text: `Verdict: ${verdict}. ${summary}`, tone: verdict, run: run?.split("/").pop() }
-      : null;
+    const { verdict, ending, run } = (await rehome<Partial<Run> | null>(...words)) ?? {};
+    notice.value = verdict ? { text: `Verdict: ${verdict}.`, ending, tone: verdict, run: run?.split("/").pop() } : null;
   } catch (error) {
     notice.value = { text: reason(error), tone: "fail" };
   }
@@ -99,10 +99,11 @@ export function Notice() {
   return (
     <output>
       {now && (
-        <p class={`notice ${now.tone}`}>
-          <span>
+        <div class={`notice ${now.tone}`}>
+          <div>
             {now.text} {now.run && <a href={link({ run: now.run })}>Open the run</a>}
-          </span>
+            {now.ending && <Told ending={now.ending} run={now.run} />}
+          </div>
           <button
             type="button"
             aria-label="Dismiss"
@@ -112,7 +113,7 @@ export function Notice() {
           >
             ✕
           </button>
-        </p>
+        </div>
       )}
     </output>
   );

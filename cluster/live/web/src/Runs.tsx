@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { Action, commandsDone, whyNot } from "./Action";
 import { address, get, rehome, session, useAnswer } from "./api";
+import { Told } from "./Ending";
 import { link } from "./route";
 import type { Run } from "./types";
 
@@ -86,8 +87,7 @@ export function Runs({ watch }: { watch: () => void }) {
                     <b>{r.scenario || (r.verdict ? "by hand" : r.run)}</b>
                   </a>{" "}
                   {r.site && `on ${r.site}`} <small>{dateOf(r.run)}</small>
-                  <br />
-                  <small>{r.summary}</small>
+                  {r.ending ? <Told ending={r.ending} run={r.run} /> : <p class="soft">{r.summary}</p>}
                 </td>
                 <td>
                   {r.verdict && (

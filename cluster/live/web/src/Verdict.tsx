@@ -1,6 +1,7 @@
 // The verdict of a replay, or of a simulation so far, which is saved for that.
 import { useEffect } from "preact/hooks";
 import { get, useAnswer } from "./api";
+import { Told } from "./Ending";
 import type { Playback } from "./playback";
 import { link } from "./route";
 import { save, saved, stateOf } from "./simulation";
@@ -9,36 +10,38 @@ import type { FrameProps, Saved, Verdict } from "./types";
 const ORDER = ["fail", "pass", "inconclusive", "does not apply"];
 const FILE = "scenario.yaml";
 
-function Checks({ verdict }: { verdict: Verdict }) {
+function Checks({ verdict, run }: { verdict: Verdict; run?: string }) {
   const checks = verdict.checks.toSorted((a, b) => ORDER.indexOf(a.verdict) - ORDER.indexOf(b.verdict));
   return (
     <section>
       <h2>
         Verdict <span class={`pill ${verdict.verdict}`}>{verdict.verdict}</span>
       </h2>
-      <p>{verdict.summary}</p>
-      {verdict.verdict === "inconclusive" && (
-        <p class="soft">No check failed. But the run did not give every required check something to judge.</p>
-      )}
-      <table class="checks">
-        <tbody>
-          {checks.map((check, i) => (
-            <tr key={i} class={check.verdict === "fail" ? "worst" : ""}>
-              <td class="id">{check.id}</td>
-              <td>
-                <span class={`pill ${check.verdict === "does not apply" ? "neutral" : check.verdict}`}>
-                  {check.verdict}
-                </span>
-              </td>
-              <td>
-                {check.title}
-                <br />
-                <small>{check.observed}</small>
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <Told ending={verdict.ending} run={run} />
+      <details>
+        <summary>All checks</summary>
+        <table class="checks">
+          <tbody>
+            {checks.map((check, i) => (
+              <tr key={i} class={check.verdict === "fail" ? "worst" : ""}>
+                <td class="id">{check.id}</td>
+                <td>
+                  <span class={`pill ${check.verdict === "does not apply" ? "neutral" : check.verdict}`}>
+                    {check.verdict}
+                  </span>
+                </td>
+                <td>
+                  {check.title}
+                  <br />
+                  <small>
+                    {check.observed} {check.cases_text && `[${check.cases_text}]`}
+                  </small>
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </details>
     </section>
   );
 }
@@ -73,7 +76,7 @@ function OfSimulation({ playback }: { playback: Playback }) {
   if (run?.state === stateOf(playback))
     return (
       <div class="halves">
-        <Checks verdict={run} />
+        <Checks verdict={run} run={run.run} />
         <Scenario run={run} />
       </div>
     );

@@ -193,10 +193,19 @@ export interface Simulation {
   comparison?: { what: string; refuse: number; islands: number }[];
 }
 
+/** What a run says at its end; see cluster/recording/ending.h. */
+export interface Ending {
+  reasons: { check: string; index: number; text: string; anchor: string; command: string; advice: string }[];
+  also: string;
+  programs: string[];
+  cost: string;
+  checks: string;
+}
+
 export interface Verdict {
   verdict: string;
-  summary: string;
-  checks: { id: string; title: string; verdict: string; observed: string }[];
+  ending: Ending;
+  checks: { id: string; title: string; verdict: string; observed: string; cases_text: string }[];
 }
 
 export interface Saved extends Verdict {
@@ -252,6 +261,8 @@ export interface Run {
   site?: string;
   verdict?: string;
   summary?: string;
+  /** The runs of release 1.0.0 and earlier have none. */
+  ending?: Ending;
   timings?: Record<string, number | null>;
 }
 

@@ -1,0 +1,257 @@
+#include "cluster/control/runner/fault_aim.h"
+
+#include "cluster/control/breaking/cut_parts.h"
+#include "cluster/control/breaking/target.h"
+#include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/figures/fault_words.h"
+#include "node/base/ingress.h"
+
+#include <string.h>
+
+#define ADVICE_QUORUM "Add `lose_quorum: true` to the scenario file to allow it."
+#define ADVICE_TIME \
+    "Give it a later `at` in the scenario file, or the earlier fault a shorter `for`."
+#define ADVICE_TARGET "Give it another target or another `at` in the scenario file."
+
+struct hindrance {
+    const char *why; /* NULL: there is none */
+    const char *advice;
+};
+
+/* -- Whether a fault may come now. -- */
+
+static uint64_t core_of(const struct scenario_fault *f)
+{
+    if (proc_id_some(f->target)) {
+        return UINT64_C(1) << f->target.v;
+    }
+    return fault_words_core(f->cut.from, f->cut.to);
+}
+
+/* The voters that cannot be counted on while the fault lasts. */
+static uint64_t silenced_by(const struct scenario_fault *f, uint64_t voters)
+{
+    if (proc_id_some(f->target)) {
+        return f->service != SERVICE_NONE || f->how == FAULT_CLOCK ? 0 : core_of(f) & voters;
+    }
+    if (f->cut.net == CUT_PRIVATE || (f->cut.to & voters) == 0) {
+        return 0;
+    }
+    return fault_words_core(f->cut.from & voters, f->cut.to & voters);
+}
+
+/* A node that is back counts when it has a lease again. */
+static bool keeps_quorum(const struct scenario_step_state *st, const struct scenario_fault *f)
+{
+    const struct topology *t = &st->cluster->topology;
+    const uint64_t voters = st->cluster_status->members.voters;
+    uint64_t well = 0;
+    for (uint16_t v = 1; v <= t->procs_n; v++) {
+        well |= (uint64_t)st->cluster_status->procs[v - 1].node.lease << v;
+    }
+    for (uint32_t i = 0; i < st->faults_n; i++) {
+        well &= ~silenced_by(&st->faults[i], voters);
+    }
+
+    const uint64_t lost = silenced_by(f, voters);
+    return lost == 0 || members_majority(st->cluster_status->members, well & ~lost);
+}
+
+/* Two faults of one process cannot be undone separately. Cuts can, but their effects would mix. */
+static bool collides(const struct scenario_step_state *st, const struct scenario_fault *f)
+{
+    for (uint32_t i = 0; i < st->faults_n; i++) {
+        const struct scenario_fault *other = &st->faults[i];
+        if (f->how == FAULT_ENTRY && other->how == FAULT_ENTRY &&
+            strcmp(f->whom, other->whom) != 0) {
+            continue;
+        }
+
+        const bool cut = !proc_id_some(f->target) || !proc_id_some(other->target);
+        if ((core_of(other) & core_of(f)) != 0 && !(cut && st->scenario->exact)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool can_leave(const struct scenario_step_state *st, struct proc_id node)
+{
+    const struct topology *t = &st->cluster->topology;
+    return !cluster_status_spare(st->cluster_status, t, node) &&
+           members_problem(t, members_with(st->cluster_status->members, node, MEMBERSHIP_SPARE)) ==
+               NULL;
+}
+
+static struct hindrance hindrance_of(const struct scenario_step_state *st,
+                                     const struct scenario_fault *f)
+{
+    const struct scenario *s = st->scenario;
+    if (collides(st, f)) {
+        return (struct hindrance){"has another fault", ADVICE_TIME};
+    }
+    if (fault_row(f->how)->target == FAULT_TARGET_MEMBERS && !s->exact &&
+        !can_leave(st, f->target)) {
+        return (struct hindrance){"is not a member that the site can do without", ADVICE_TARGET};
+    }
+    if (st->faults_n == SCENARIO_FAULTS_MAX) {
+        return (struct hindrance){"would be one fault too many at a time", ADVICE_TIME};
+    }
+    if (!s->lose_quorum && !keeps_quorum(st, f)) {
+        return (struct hindrance){"is needed for the quorum", ADVICE_QUORUM};
+    }
+    return (struct hindrance){NULL, NULL};
+}
+
+/* Find the target of an entry. OUTCOME_NO: it has none now; OUTCOME_CONFIG: it does not fit. */
+static int find_target(const struct scenario_step_state *st, const struct scenario_entry *e,
+                       struct scenario_fault *f)
+{
+    const struct topology *t = &st->cluster->topology;
+    if (e->sides[0] != '\0') {
+        const int code = cut_parts_find(e->sides, t, st->cluster_status, &f->cut.from, &f->cut.to);
+        return code == OUTCOME_DONE ? OUTCOME_DONE : OUTCOME_NO;
+    }
+    if (e->fault == FAULT_ENTRY) {
+        const struct topology_gateway *g = ingress_find(t, e->target);
+        if (g == NULL) {
+            return outcome_error(OUTCOME_CONFIG, NULL,
+                                 "entry at %s: %s is no gateway or CVP server", e->at, e->target);
+        }
+        f->target = g->fleet;
+        return OUTCOME_DONE;
+    }
+    if (target_find(e->target, t, st->cluster_status, &f->target) != OUTCOME_DONE) {
+        return OUTCOME_NO;
+    }
+
+    const char *lack = break_lacks(topology_proc_of(t, f->target), e->service, e->fault);
+    if (lack != NULL) {
+        return outcome_error(OUTCOME_CONFIG, NULL, "%s at %s: %s %s", fault_word(e->fault), e->at,
+                             e->target, lack);
+    }
+    return OUTCOME_DONE;
+}
+
+static bool names_a_role(const struct topology *t, const char *whom)
+{
+    char words[SCENARIO_TEXT_LEN];
+    char *rest = words;
+    snprintf(words, sizeof words, "%s", whom);
+
+    for (char *w = strtok_r(rest, " ,/", &rest); w != NULL; w = strtok_r(rest, " ,/", &rest)) {
+        if (strcmp(w, CUT_PARTS_REST) != 0 && !proc_id_some(topology_proc_named(t, w))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static struct scenario_fault fault_of(const struct scenario_entry *e)
+{
+    return (struct scenario_fault){.whom = scenario_entries_whom(e),
+                                   .how = e->fault,
+                                   .service = e->service,
+                                   .params = e->params,
+                                   .cut = {.net = e->fault == FAULT_PRIVATE ? CUT_PRIVATE : e->net,
+                                           .one_way = e->fault == FAULT_ONE_WAY,
+                                           .reject = e->reject}};
+}
+
+int fault_aim_now(const struct scenario_step_state *st, const struct scenario_entry *e,
+                  struct scenario_fault *ret, const char **ret_advice)
+{
+    *ret = fault_of(e);
+    *ret_advice = ADVICE_TARGET;
+
+    /* A query gives each process a turn, which can shift its timers: an exact scenario sends
+     * none that it does not need. */
+    const struct scenario *s = st->scenario;
+    if (!s->exact || !s->lose_quorum || names_a_role(&st->cluster->topology, ret->whom)) {
+        st->ops->survey(st->ops->context, st->cluster_status);
+    }
+    TRY(find_target(st, e, ret));
+
+    const struct hindrance hindrance = hindrance_of(st, ret);
+    if (hindrance.why != NULL) {
+        *ret_advice = hindrance.advice;
+        return outcome_error(OUTCOME_NO, NULL, "%s %s", ret->whom, hindrance.why);
+    }
+    return OUTCOME_DONE;
+}
+
+/* -- Before the start. -- */
+
+static int64_t patience_us(const struct scenario_step_state *st)
+{
+    const struct scenario *s = st->scenario;
+    for (uint32_t i = 0; i < s->when_count && !s->exact; i++) {
+        if (s->when[i].step == SCENARIO_FAULTS) {
+            return scenario_step_within(&s->when[i], &st->cluster->topology).us;
+        }
+    }
+    return 0;
+}
+
+static void end_faults(struct scenario_step_state *st, int64_t at_us)
+{
+    uint32_t left = 0;
+    for (uint32_t i = 0; i < st->faults_n; i++) {
+        if (st->faults[i].until_us > at_us) {
+            st->faults[left++] = st->faults[i];
+        }
+    }
+    st->faults_n = left;
+}
+
+/* Play an entry on paper. Returns what still hinders it when it has waited as long as it may. */
+static struct hindrance foresee(struct scenario_step_state *paper, const struct scenario_entry *e)
+{
+    const int64_t at_us = scenario_entries_us(e->at);
+    struct scenario_fault f = fault_of(e);
+    const bool named = e->fault == FAULT_ENTRY || !names_a_role(&paper->cluster->topology, f.whom);
+    if (!named || find_target(paper, e, &f) != OUTCOME_DONE) {
+        return (struct hindrance){NULL, NULL};
+    }
+
+    end_faults(paper, at_us);
+    if (hindrance_of(paper, &f).why == NULL) {
+        f.until_us = at_us + scenario_entries_us(e->lasts);
+        paper->faults[paper->faults_n++] = f;
+        return (struct hindrance){NULL, NULL};
+    }
+
+    struct scenario_step_state later = *paper;
+    end_faults(&later, at_us + patience_us(paper));
+    return hindrance_of(&later, &f);
+}
+
+void fault_aim_foresee(const struct scenario_step_state *st)
+{
+    const struct scenario *s = st->scenario;
+    const struct topology *t = &st->cluster->topology;
+    struct scenario_step_state paper = {.scenario = s, .cluster = st->cluster};
+    char ignored[CLUSTER_STATUS_WHY_LEN]; /* the step reports a fault that does not fit */
+
+    paper.cluster_status = memory_new(1, sizeof *paper.cluster_status);
+    paper.cluster_status->members = members_first(t);
+    for (uint32_t i = 0; i < t->procs_n; i++) {
+        paper.cluster_status->procs[i].node.lease = true;
+    }
+
+    outcome_capture(ignored, sizeof ignored);
+    for (uint32_t i = 0; i < s->faults_count; i++) {
+        const struct scenario_entry *e = &s->faults[i];
+        const struct hindrance hindrance = foresee(&paper, e);
+        if (hindrance.why != NULL) {
+            outcome_progress("warning: the fault %s at %s will probably be skipped, because %s %s. "
+                             "The run then cannot pass. %s",
+                             fault_word(e->fault), e->at, scenario_entries_whom(e), hindrance.why,
+                             hindrance.advice);
+            break;
+        }
+    }
+    outcome_capture(NULL, 0);
+    free(paper.cluster_status);
+}

@@ -1,0 +1,16 @@
+/* scenario_virtual: the backend `sim` of `rehome scenario run` and `rehome chaos`. */
+#ifndef CLUSTER_CONTROL_RUNNER_SCENARIO_VIRTUAL_H
+#define CLUSTER_CONTROL_RUNNER_SCENARIO_VIRTUAL_H
+
+#include "cluster/control/runner/scenario_run.h"
+
+#define SCENARIO_VIRTUAL_BACKEND "sim"
+
+/* `backend` may be NULL. */
+bool scenario_virtual_is(const char *backend);
+/* As scenario_run, but in virtual time. The seed is by default the scenario's, or else 1. */
+MUST_CHECK int scenario_virtual_run(const struct workdir *h,
+                                    const struct scenario_run_options *options,
+                                    json_t **ret_verdict);
+
+#endif

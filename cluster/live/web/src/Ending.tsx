@@ -1,0 +1,47 @@
+// What a run says at its end, in the same words and order as the terminal and the report.
+import { address } from "./api";
+import type { Ending } from "./types";
+
+/** Without `run`, as in a replay file, there is no report to link to, and the caller lists the checks. */
+export function Told({ ending, run }: { ending: Ending; run?: string }) {
+  const report = (anchor: string, label: string) =>
+    run && (
+      <a href={`${address("report", { run })}#${anchor}`} target="_blank" rel="noreferrer">
+        {label}
+      </a>
+    );
+
+  return (
+    <div class="ending">
+      {ending.reasons.map((reason) => (
+        <div class="reason" key={reason.index}>
+          <p class="why">
+            {reason.check}: {reason.text}
+          </p>
+          {run && (
+            <p>
+              {report(reason.anchor, "See the evidence")}
+              {reason.command && (
+                <>
+                  , or type{" "}
+                  <code>
+                    {reason.command} --run {run}
+                  </code>
+                </>
+              )}
+            </p>
+          )}
+          {reason.advice && <p>Next: {reason.advice}</p>}
+        </div>
+      ))}
+      {ending.also && <p>{ending.also}</p>}
+      {ending.programs.map((text, i) => (
+        <p key={i}>{text}</p>
+      ))}
+      <p class="cost">{ending.cost}</p>
+      <p class="sub">
+        {ending.checks} {report("checks", "List them")}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,54 @@
+#include "cluster/page/report_ending.h"
+
+#include "cluster/page/page.h"
+#include "cluster/recording/ending.h"
+#include "cluster/recording/json_text.h"
+
+/* Nothing for an empty text. */
+static void put_between(FILE *f, const char *before, const char *text, const char *after)
+{
+    if (text[0] != '\0') {
+        fputs(before, f);
+        page_text(f, text);
+        fputs(after, f);
+    }
+}
+
+static void put_reason(FILE *f, const json_t *reason)
+{
+    fputs("<div class=reason><p class=why>", f);
+    put_between(f, "", json_text_at(reason, "check"), ": ");
+    page_text(f, json_text_at(reason, "text"));
+
+    put_between(f, "</p><p><a href=\"#", json_text_at(reason, "anchor"), "\">See the evidence</a>");
+    put_between(f, ", or type <code>", json_text_at(reason, "command"),
+                " --run .</code> in the folder of the run");
+    fputs(".</p>", f);
+
+    put_between(f, "<p>Next: ", json_text_at(reason, "advice"), "</p>");
+    fputs("</div>", f);
+}
+
+void report_ending_write(FILE *f, const struct judged *j)
+{
+    json_t *ending = ending_json(j);
+    const json_t *reasons = json_object_get(ending, "reasons");
+    const json_t *programs = json_object_get(ending, "programs");
+    const char *word = check_verdict_text(j->verdict);
+
+    fprintf(f, "<section class=\"banner %s\"><div class=word>%s</div><div class=ending>", word,
+            word);
+    for (size_t i = 0; i < json_array_size(reasons); i++) {
+        put_reason(f, json_array_get(reasons, i));
+    }
+    put_between(f, "<p>", json_text_at(ending, "also"), "</p>");
+    for (size_t i = 0; i < json_array_size(programs); i++) {
+        put_between(f, "<p>", json_string_value(json_array_get(programs, i)), "</p>");
+    }
+
+    put_between(f, "<p class=cost>", json_text_at(ending, "cost"), "</p>");
+    put_between(f, "<p class=sub>", json_text_at(ending, "checks"),
+                " <a href=\"#checks\">List them</a></p>");
+    fputs("</div></section>", f);
+    json_decref(ending);
+}

@@ -1,0 +1,140 @@
+#include "cluster/recording/ending.h"
+
+#include "cluster/check/history/standstill.h"
+#include "cluster/recording/ending_programs.h"
+#include "cluster/recording/ending_reason.h"
+#include "cluster/recording/json_text.h"
+#include "cluster/recording/summary.h"
+
+#include <string.h>
+
+/* A promise may repeat the result of an invariant. The two count as the invariant. */
+static bool is_repeat(const struct check_result *r)
+{
+    return r->same_as[0] != '\0';
+}
+
+static bool decides(const struct judged *j, const struct check_result *r)
+{
+    for (size_t i = 0; i < j->results_n; i++) {
+        if (j->results[i].decides && strcmp(j->results[i].same_as, r->id) == 0) {
+            return true;
+        }
+    }
+    return r->decides;
+}
+
+/* The order of the reasons. A cause comes before the checks that lacked their cases through it. */
+enum rank { RANK_USER, RANK_CAUSE, RANK_DECIDES, RANK_BESIDES, RANK_NONE };
+
+static enum rank rank_of(const struct judged *j, const struct check_result *r)
+{
+    if (is_repeat(r)) {
+        return RANK_NONE;
+    }
+    if (!decides(j, r)) {
+        const bool matters = r->verdict == VERDICT_FAIL || strcmp(r->id, CHECK_SKIPPED) == 0;
+        return matters ? RANK_BESIDES : RANK_NONE;
+    }
+
+    if (strncmp(r->id, PROGRAMS_CHECK, strlen(PROGRAMS_CHECK)) == 0) {
+        return RANK_USER;
+    }
+    return r->blind || strstr(r->observed, STANDSTILL_WORDS) != NULL ? RANK_CAUSE : RANK_DECIDES;
+}
+
+/* Takes the reference. An advice is given only once. */
+static void add_reason(json_t *reasons, json_t *reason)
+{
+    json_t *advice = json_object_get(reason, "advice");
+    for (size_t i = 0; i < json_array_size(reasons); i++) {
+        if (json_equal(advice, json_object_get(json_array_get(reasons, i), "advice"))) {
+            json_string_set(advice, "");
+        }
+    }
+    json_array_append_new(reasons, reason);
+}
+
+static void add_reasons(const struct judged *j, json_t *ending)
+{
+    json_t *reasons = json_array();
+    json_t *also = json_string("");
+
+    for (enum rank rank = 0; rank < RANK_NONE; rank++) {
+        for (size_t i = 0; i < j->results_n; i++) {
+            if (rank_of(j, &j->results[i]) != rank) {
+                continue;
+            }
+
+            if (json_array_size(reasons) < ENDING_REASONS_MAX) {
+                add_reason(reasons, ending_reason_json(j, i));
+            } else {
+                json_text_add(also, "%s %s",
+                              json_string_length(also) == 0 ? "Also not passed:" : ",",
+                              j->results[i].id);
+            }
+        }
+    }
+
+    json_object_set_new(ending, "reasons", reasons);
+    json_object_set_new(ending, "also", also);
+}
+
+/* Whether a check had something to judge, but could not. The reader must learn of that. */
+static bool saw_too_little(const struct check_result *r)
+{
+    const bool had_cases = r->cases.judged + cases_excused(&r->cases) > 0;
+    return r->verdict == VERDICT_INCONCLUSIVE &&
+           (had_cases || r->blind || strcmp(r->id, CHECK_STEP) == 0);
+}
+
+/* "18 of 18 checks passed; 3 more had nothing to judge." */
+static void add_checks(const struct judged *j, json_t *ending)
+{
+    uint32_t passed = 0, missed = 0, doubtful = 0, idle = 0;
+    json_t *ids = json_string("");
+
+    for (const struct check_result *r = j->results; r < j->results + j->results_n; r++) {
+        if (is_repeat(r)) {
+            continue;
+        }
+
+        if (r->verdict == VERDICT_PASS) {
+            passed++;
+        } else if (rank_of(j, r) != RANK_NONE) {
+            missed++;
+        } else if (saw_too_little(r)) {
+            json_text_add(ids, "%s%s", doubtful > 0 ? ", " : "", r->id);
+            doubtful++;
+        } else {
+            idle++;
+        }
+    }
+
+    json_t *text = json_sprintf("%u of %u checks passed", passed, passed + missed);
+    if (doubtful > 0) {
+        json_text_add(text, "; %u more saw too little to judge (%s)", doubtful,
+                      json_string_value(ids));
+    }
+    if (idle > 0) {
+        json_text_add(text, "; %u more had nothing to judge", idle);
+    }
+    json_text_add(text, ".");
+    json_decref(ids);
+
+    json_object_set_new(ending, "checks", text);
+    json_object_set_new(ending, "passed", json_integer(passed));
+    json_object_set_new(ending, "counted", json_integer(passed + missed));
+}
+
+json_t *ending_json(const struct judged *j)
+{
+    char summary[SUMMARY_LEN];
+    json_t *ending = json_object();
+
+    add_reasons(j, ending);
+    json_object_set_new(ending, "programs", ending_programs_json(j));
+    json_object_set_new(ending, "cost", json_text_of(summary_of(j, summary)));
+    add_checks(j, ending);
+    return ending;
+}

@@ -1,0 +1,21 @@
+/* ending: what a run says at its end. The terminal, the report, the live page and JUnit show these
+ * sentences in this order after the verdict, and compose none of their own.
+ *
+ *     "reasons"    why the run is no pass (ending_reason.h); the user's judges come first
+ *     "also"       which further checks failed or decided; may be ""
+ *     "programs"   a sentence for each of the user's programs and CTI clients
+ *     "cost"       what the faults cost (summary.h)
+ *     "checks"     all checks in one line; "passed" and "counted" are its first two numbers
+ *
+ * It does not name the folder of the run, which may be copied elsewhere. */
+#ifndef CLUSTER_RECORDING_ENDING_H
+#define CLUSTER_RECORDING_ENDING_H
+
+#include "cluster/recording/judged.h"
+
+#define ENDING_REASONS_MAX 3
+
+/* The object `ending` of a verdict, a new reference. */
+json_t *ending_json(const struct judged *j);
+
+#endif

@@ -1,0 +1,338 @@
+#include "cluster/recording/ending_reason.h"
+
+#include "cluster/check/history/standstill.h"
+#include "cluster/figures/fault_words.h"
+#include "cluster/recording/json_text.h"
+#include "cluster/recording/page_time.h"
+#include "node/base/plural.h"
+
+#include <string.h>
+
+/* A name goes into a command only if a shell takes it as it is. */
+#define PLAIN_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-."
+
+struct telling {
+    const struct judged *j;
+    const struct history *h;
+    const struct check_result *r;
+    json_t *text, *anchor, *command, *log; /* strings */
+    const char *advice;
+};
+
+static bool is(const struct telling *t, const char *id)
+{
+    return strcmp(t->r->id, id) == 0;
+}
+
+/* -- When, and to whom. -- */
+
+static bool is_in_run(const struct telling *t, int64_t at_us)
+{
+    return at_us != 0 && at_us >= t->h->begin_us && at_us <= t->h->end_us;
+}
+
+/* " 12.30 s into the run, 412 ms after sub1 was killed" */
+static void add_moment(struct telling *t, int64_t at_us)
+{
+    const struct effects *all = &t->j->figures.effects;
+    const struct site_fault *last = NULL;
+    char time[PAGE_TIME_LEN], clause[FAULT_WORDS_LEN];
+
+    for (uint32_t i = 0; i < all->ordered_n; i++) {
+        if (all->at[i].fault.from_us < at_us) {
+            last = &all->at[i].fault;
+        }
+    }
+
+    json_text_add(t->text, " %s %s", page_time(at_us - t->h->begin_us, time),
+                  t->j->run.trimmed != NULL ? "after the last trim" : "into the run");
+    if (last != NULL) {
+        json_text_add(t->text, ", %s after %s", page_time(at_us - last->from_us, time),
+                      fault_words_clause(t->h->topology, last, clause));
+    }
+}
+
+static void add_word(struct telling *t, const char *before, const char *name)
+{
+    if (name[0] != '-' && name[strspn(name, PLAIN_CHARS)] == '\0') {
+        json_text_add(t->command, "%s%s", before, name);
+    }
+}
+
+/* The events up to a moment, so that the evidence is in the last lines. */
+static void show_events(struct telling *t, const struct topology_proc *proc_or_null, int64_t at_us)
+{
+    json_text_add(t->command, "rehome events");
+    if (proc_or_null != NULL) {
+        add_word(t, " --node ", proc_or_null->name);
+    }
+
+    const long long ms = (at_us - t->h->begin_us) / 1000 + 1;
+    if (is_in_run(t, t->h->begin_us + ms * 1000)) {
+        json_text_add(t->command, " --at %lld.%03llds", ms / 1000, ms % 1000);
+    }
+}
+
+static void add_example(struct telling *t)
+{
+    const struct check_example *e = &t->r->example;
+    const struct topology_proc *proc = topology_proc_of(t->h->topology, e->proc);
+    struct device_info device;
+    const bool has_device = topology_device(t->h->topology, e->device, &device);
+    const bool has_time = is_in_run(t, e->at_us);
+    if (!has_device && !has_time) {
+        return;
+    }
+
+    json_text_add(t->text, " One case was");
+    if (has_device && device.kind == DEVICE_KIND_PHONE) {
+        json_text_add(t->text, " phone %s", device.number);
+    } else if (has_device) {
+        json_text_add(t->text, " %s", device.name);
+    }
+    if (proc != NULL) {
+        json_text_add(t->text, " at %s", proc->name);
+    }
+    if (has_time) {
+        json_text_add(t->text, "%s", has_device || proc != NULL ? "," : "");
+        add_moment(t, e->at_us);
+    }
+    json_text_add(t->text, ".");
+
+    const bool of_registration = is(t, "HOME-1") || is(t, "HOME-2") || is(t, "REG-1");
+    if (has_device && (of_registration || !has_time)) {
+        add_word(t, "rehome registrations ", device.name);
+    } else {
+        show_events(t, proc, e->at_us);
+    }
+}
+
+/* -- Failures. -- */
+
+/* Returns false if the result is not that of a judge of the user. */
+static bool tell_judge(struct telling *t)
+{
+    struct check_result result;
+    struct program p;
+    char took[PAGE_TIME_LEN];
+    size_t i = 0;
+    while (programs_check(t->j->programs, i, &result) && !is(t, result.id)) {
+        i++;
+    }
+    if (!programs_at(t->j->programs, "judges", i, &p)) {
+        return false;
+    }
+
+    json_text_add(t->text, "Your judge `%s` ", p.command);
+    if (p.stopped) {
+        json_text_add(t->text, "did not end, and was stopped after %s",
+                      page_time(p.ended_us - p.began_us, took));
+    } else if (programs_is_unstarted(p.exit)) {
+        json_text_add(t->text, "could not be started (exit %d)", p.exit);
+        t->advice = "Correct the command of --judge, and repeat the run.";
+    } else {
+        json_text_add(t->text, "failed the run (exit %d)", p.exit);
+    }
+
+    const char *last = programs_last_line(&p);
+    json_text_add(t->text, "%s%s", last[0] != '\0' ? ": " : ".", last);
+    json_text_add(t->anchor, "judge-%zu", i + 1);
+    json_text_add(t->log, "judge-%zu.log", i + 1);
+    return true;
+}
+
+static bool only_users_failed(const struct judged *j)
+{
+    for (const struct check_result *r = j->results; r < j->results + j->results_n; r++) {
+        if (r->verdict == VERDICT_FAIL &&
+            strncmp(r->id, PROGRAMS_CHECK, strlen(PROGRAMS_CHECK)) != 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static void add_records(struct telling *t, enum ledger_class class, const char *what)
+{
+    const uint64_t n = t->j->ledger.by_class[class];
+    if (n > 0) {
+        json_text_add(t->text, "%s%llu call %s %s", json_string_length(t->text) > 0 ? ", and " : "",
+                      (unsigned long long)n, plural_of(n, "record is", "records are"), what);
+    }
+}
+
+static void tell_records(struct telling *t)
+{
+    const struct ledger_list_entry *e = &t->j->wrong.at[0];
+    add_records(t, LEDGER_LOST, "lost");
+    add_records(t, LEDGER_DUPLICATE, "duplicated");
+    add_records(t, LEDGER_UNEXPLAINED, "wrong");
+
+    json_text_add(t->text, ": %sthat of a call", t->j->wrong.all_n > 1 ? "for example " : "");
+    if (e->number[0] != '\0') {
+        json_text_add(t->text, " at number %s", e->number);
+    }
+    if (e->has_leg && !e->leg.open && is_in_run(t, e->leg.end_us)) {
+        json_text_add(t->text, ", which ended");
+        add_moment(t, e->leg.end_us);
+    }
+    json_text_add(t->text, ".");
+
+    json_text_add(t->anchor, "ledger");
+    json_text_add(t->command, "rehome tcd --call %016llx", (unsigned long long)e->call.v);
+}
+
+static bool is_invariant(const struct telling *t)
+{
+    size_t n = 0;
+    const struct check *all = check_invariants(&n);
+    for (size_t i = 0; i < n; i++) {
+        if (is(t, all[i].id)) {
+            return true;
+        }
+    }
+    return is(t, "STATE-SIM") || is(t, "SIP-SIM");
+}
+
+static bool a_fault_lasts(const struct effects *all)
+{
+    for (uint32_t i = 0; i < all->n; i++) {
+        if (all->at[i].fault.until_us == SITE_NEVER) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void tell_violation(struct telling *t)
+{
+    if (is(t, "TCD-1") && t->j->wrong.n > 0) {
+        tell_records(t);
+    } else {
+        json_text_add(t->text, "The rule \"%s\" was broken: %s.", t->r->title, t->r->observed);
+        add_example(t);
+    }
+
+    if (is(t, "PROC-1")) {
+        t->advice = "Unless something else on this machine ended the process, keep the run and "
+                    "report a bug in rehome.";
+    } else if ((is(t, "LIVE-1") || is(t, "HOME-1")) && a_fault_lasts(&t->j->figures.effects)) {
+        t->advice = "A fault was never undone. In the next run, heal it and let the cluster "
+                    "recover before the end.";
+    } else if (json_object_get(t->j->steps, "lesson") == NULL) {
+        t->advice = "Unless the evidence shows a flaw of your site, keep "
+                    "the run and report a bug in rehome.";
+    }
+}
+
+/* A promise or a bound is about what follows the faults. */
+static void add_fault(struct telling *t)
+{
+    const struct effects *all = &t->j->figures.effects;
+    char clause[FAULT_WORDS_LEN];
+    if (all->ordered_n == 1) {
+        json_text_add(t->text, " in the run in which %s",
+                      fault_words_clause(t->h->topology, &all->at[0].fault, clause));
+    }
+}
+
+static void tell_failure(struct telling *t)
+{
+    if (tell_judge(t)) {
+        if (t->advice[0] == '\0' && only_users_failed(t->j)) {
+            t->advice =
+                "No check of the cluster failed, so look at your program and your judge first.";
+        }
+        return;
+    }
+    if (is_invariant(t)) {
+        tell_violation(t);
+        return;
+    }
+
+    if (is(t, CHECK_AT_MOST)) {
+        json_text_add(t->text, "Your bound of --at-most was missed");
+    } else {
+        json_text_add(t->text, "The promise \"%s\" was broken", t->r->title);
+    }
+    add_fault(t);
+    json_text_add(t->text, ": %s.", t->r->observed);
+}
+
+/* -- Runs that did not go as planned. -- */
+
+static void tell_step(struct telling *t)
+{
+    const int64_t at_us = t->r->example.at_us;
+    json_text_add(t->text, "The step \"%s\" was given up", t->r->title);
+    if (is_in_run(t, at_us)) {
+        add_moment(t, at_us);
+        show_events(t, NULL, at_us);
+    }
+    json_text_add(t->text, ": %s.", t->r->observed);
+}
+
+static void tell_doubt(struct telling *t)
+{
+    if (is(t, CHECK_SKIPPED)) {
+        json_text_add(t->text, "The scenario was not played as written: %s.", t->r->observed);
+        t->advice = json_text_at(json_object_get(t->j->steps, "skipped"), "advice");
+        return;
+    }
+    if (is(t, CHECK_RECORD)) {
+        json_text_add(t->text, "A violation may have gone unseen, because %s.", t->r->observed);
+        t->advice = "Check the free disk space, and repeat the run.";
+        return;
+    }
+
+    json_text_add(t->text, "The run could not test \"%s\": %s.", t->r->title, t->r->observed);
+    if (t->r->blind) {
+        return;
+    }
+
+    if (t->j->figures.effects.n == 0) {
+        t->advice = "A pass needs a fault under traffic: break something in the next run.";
+    } else if (is(t, "LIVE-1") || is(t, "HOME-1")) {
+        t->advice = "In the next run, undo the faults and wait until all phones are at home.";
+    }
+}
+
+json_t *ending_reason_json(const struct judged *j, size_t nth)
+{
+    const struct check_result *r = &j->results[nth];
+    struct telling t = {.j = j,
+                        .h = &j->run.history,
+                        .r = r,
+                        .text = json_string(""),
+                        .anchor = json_string(""),
+                        .command = json_string(""),
+                        .log = json_string(""),
+                        .advice = ""};
+
+    const bool stood_still =
+        r->verdict == VERDICT_INCONCLUSIVE && strstr(r->observed, STANDSTILL_WORDS) != NULL;
+    if (stood_still) {
+        json_text_add(
+            t.text, "This machine was overloaded or paused, so a missed deadline proves nothing. ");
+    }
+
+    if (is(&t, CHECK_STEP)) {
+        tell_step(&t);
+    } else if (r->verdict == VERDICT_FAIL) {
+        tell_failure(&t);
+    } else {
+        tell_doubt(&t);
+    }
+
+    if (stood_still) {
+        json_string_set(t.command, "rehome events --kind loop_late");
+        t.advice = "Repeat the run when the machine is less busy, or with --profile slow.";
+    }
+    if (json_string_length(t.anchor) == 0) {
+        json_text_add(t.anchor, "check-%zu", nth + 1);
+    }
+
+    return json_pack("{s:o, s:i, s:o, s:o, s:o, s:o, s:o}", "check", json_text_of(r->id), "index",
+                     (int)nth, "text", t.text, "anchor", t.anchor, "command", t.command, "log",
+                     t.log, "advice", json_text_of(t.advice));
+}

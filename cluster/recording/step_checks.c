@@ -1,0 +1,111 @@
+#include "cluster/recording/step_checks.h"
+
+#include "cluster/check/history/standstill.h"
+#include "cluster/recording/json_text.h"
+#include "node/base/minmax.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* A step that timed out proves nothing if the machine stood still for one part in this many of its
+ * time. A step's limit is several times what it needs, so a short standstill is no excuse. */
+#define STANDSTILL_PARTS 4
+
+/* For how long the machine stood still while the step waited, if that can explain its timeout;
+ * otherwise 0. A command that gets no processor cannot see that the cluster is ready. */
+static int64_t step_stood_still_us(const struct history *h, const json_t *step)
+{
+    const int64_t from_us = json_integer_value(json_object_get(step, "from_us"));
+    const int64_t until_us = json_integer_value(json_object_get(step, "until_us"));
+    const int64_t starved_us = json_integer_value(json_object_get(step, "starved_us"));
+    const int64_t still_us = max(standstill_us(h, from_us, until_us), starved_us);
+    return still_us * STANDSTILL_PARTS >= until_us - from_us ? still_us : 0;
+}
+
+static struct check_result result_of(const char *id, const char *title, enum verdict verdict,
+                                     const json_t *stored)
+{
+    struct check_result r = {.verdict = verdict, .must = true};
+    snprintf(r.id, sizeof r.id, "%s", id);
+    snprintf(r.title, sizeof r.title, "%s", title);
+    snprintf(r.observed, sizeof r.observed, "%s", json_text_at(stored, "observed"));
+    return r;
+}
+
+static struct check_result judge_missed(const struct history *h, const json_t *step, bool excused)
+{
+    struct check_result r = result_of(CHECK_STEP, json_text_at(step, "title"), VERDICT_FAIL, step);
+    char still[64] = "";
+
+    const int64_t still_us = step_stood_still_us(h, step);
+    if (still_us > 0) {
+        snprintf(still, sizeof still, STANDSTILL_WORDS "%.1f s of that time",
+                 (double)still_us / 1e6);
+        r.verdict = VERDICT_INCONCLUSIVE;
+    }
+
+    snprintf(r.observed, sizeof r.observed, "%.380s%s%s", json_text_at(step, "observed"),
+             excused ? "; a fault from before the run was in place" : "", still);
+    r.example.at_us = json_integer_value(json_object_get(step, "until_us"));
+    return r;
+}
+
+/* A lesson shows one thing about Raft, and ends there. That no phone had to move is no flaw. */
+static void release_invariants(struct check_result *results, size_t n)
+{
+    size_t invariants_n = 0;
+    const struct check *invariants = check_invariants(&invariants_n);
+
+    for (struct check_result *r = results; r < results + n; r++) {
+        for (size_t i = 0; i < invariants_n; i++) {
+            if (strcmp(r->id, invariants[i].id) == 0 && strcmp(r->id, "RAFT-1") != 0 && !r->blind) {
+                r->must = false;
+            }
+        }
+    }
+}
+
+/* A step that timed out fails the run. If it timed out before the first fault or was impossible
+ * (`unjudged`), the run is inconclusive instead. So it is if a fault that is not the run's own
+ * (`leftover`) or a standstill of the machine may have caused that, unless a check fails. */
+enum verdict step_checks_add(const struct history *h, const json_t *steps,
+                             struct check_result results[CHECK_RESULTS_MAX], size_t *n)
+{
+    const json_t *simulated = json_object_get(steps, "simulated");
+    const json_t *skipped = json_object_get(steps, "skipped");
+    const json_t *missed = json_object_get(steps, "missed");
+    if (json_is_true(json_object_get(steps, "is_lesson"))) {
+        release_invariants(results, *n);
+    }
+
+    for (size_t i = 0; i < json_array_size(simulated) && *n < CHECK_RESULTS_MAX; i++) {
+        const json_t *one = json_array_get(simulated, i);
+        results[(*n)++] =
+            result_of(json_text_at(one, "id"), json_text_at(one, "title"), VERDICT_FAIL, one);
+    }
+
+    const size_t judges_n = *n;
+    const bool failed = check_sum_up(results, judges_n) == VERDICT_FAIL;
+    const bool excused = json_is_true(json_object_get(steps, "leftover")) && !failed;
+    const bool unjudged =
+        json_is_true(json_object_get(steps, "unjudged")) && json_array_size(simulated) == 0;
+
+    if (skipped != NULL && *n < CHECK_RESULTS_MAX) {
+        results[(*n)++] = result_of(CHECK_SKIPPED, "Every fault of the file is made",
+                                    VERDICT_INCONCLUSIVE, skipped);
+    }
+    for (size_t i = 0; i < json_array_size(missed) && *n < CHECK_RESULTS_MAX; i++) {
+        results[(*n)++] = judge_missed(h, json_array_get(missed, i), excused);
+    }
+
+    const enum verdict verdict = check_sum_up(results, *n);
+    if (*n == judges_n || (verdict == VERDICT_FAIL && !unjudged && !excused)) {
+        return verdict;
+    }
+
+    /* The run did not go as planned. That is the reason, and not what the judges then lacked. */
+    for (size_t i = 0; i < *n; i++) {
+        results[i].decides = i >= judges_n;
+    }
+    return VERDICT_INCONCLUSIVE;
+}

@@ -1,0 +1,22 @@
+/* step_checks: what the playing of a scenario adds to the results of the judges. A simulation and
+ * its recorded run both take their verdict from here.
+ *
+ * It reads the `steps` of struct runfile_scenario, and these further keys of them:
+ *
+ *     "skipped"     the first fault of a file that was not made: {"observed", "advice"}
+ *     "simulated"   failed checks that only a simulation makes: [{"id", "title", "observed"}]
+ *     "is_lesson"   true: the run does not have to give every required invariant a case
+ *
+ * The run file may come from anyone, so any JSON is expected. */
+#ifndef CLUSTER_RECORDING_STEP_CHECKS_H
+#define CLUSTER_RECORDING_STEP_CHECKS_H
+
+#include "cluster/check/check.h"
+
+#include <jansson.h>
+
+/* Add to the `*n` results, and return the verdict of the run. `steps` may be NULL. */
+enum verdict step_checks_add(const struct history *h, const json_t *steps,
+                             struct check_result results[CHECK_RESULTS_MAX], size_t *n);
+
+#endif
