@@ -90,6 +90,7 @@ void audit_agents_shown(struct audit *a, const struct fleet *f, const struct age
     } else if (talks(agent->leg) && !talks(was->leg) && m->state != LEG_ENDED) {
         check_plan(a, f, agent);
         user->plan = agent->plan;
+        user->hangup_at = agent->hangup_at;
         user->pressed = 0;
         user->hindered = false;
     } else if (!call_id_some(was->call)) {
@@ -212,4 +213,10 @@ void audit_agents_look(struct audit *a, const struct fleet *f, const struct agen
     audit_rule_soon(c, AUDIT_CLEAR,
                     agent->leg != LEG_CONNECTED || audit_voice_is_set(agent->hangup_at),
                     "an agent will never hang up");
+    if (agent->leg == LEG_CONNECTED && user->plan == AGENT_PLAN_TALK && !user->hindered) {
+        audit_rule_always(c,
+                          agent->hangup_at.us == user->hangup_at.us &&
+                              !audit_voice_is_overdue(a, f->self, agent->hangup_at),
+                          "an agent talks longer than planned");
+    }
 }

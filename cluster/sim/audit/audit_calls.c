@@ -197,21 +197,18 @@ static void look_at_list(struct audit *a, const struct callmanager *cm, uint32_t
                       "a node lists its legs wrongly");
 }
 
-static uint32_t count_slots(const struct callmanager *cm)
+void audit_calls_restarts(struct audit *a, const struct callmanager *cm)
 {
     uint32_t n = 0;
     for (const struct call *call = cm->calls; call < cm->calls + CALLS_MAX; call++) {
         n += call_id_some(call->id);
     }
-    return n;
+    audit_rule_always(audit_case_of(a, cm->self, 0), n == 0, "a call outlives its CallManager");
 }
 
 void audit_calls_look(struct audit *a, struct callmanager *cm)
 {
     const struct audit_case c = audit_case_of(a, cm->self, 0);
-    if (a->rules.looks % AUDIT_THOROUGH_EVERY == 0) {
-        audit_rule_always(c, count_slots(cm) == cm->calls_n, "a node miscounts its calls");
-    }
     if (!cm->running) {
         audit_rule_always(c, cm->calls_n == 0 && cm->parties_n == 0,
                           "a CallManager that is down has calls");

@@ -262,11 +262,35 @@ void audit_devices_dialled(struct audit *a, struct fleet *f, const struct msg_st
                       "a device dials while it falls back");
 }
 
+static void check_end(struct audit *a, struct fleet *f, const struct phone *p,
+                      const struct event *e)
+{
+    const struct audit_case c = audit_case_of(a, f->self, e->device.v);
+    const struct msg_station_key *key = &a->voice->key;
+
+    if (e->reason == REASON_MEDIA_LOST && p->station.state == STATION_REGISTERED) {
+        audit_rule_always(c,
+                          key->key == KEY_HANGUP && call_id_eq(key->call, e->call) &&
+                              device_id_eq(key->device, e->device),
+                          "a phone leaves a silent call without a word");
+    } else if (p->srst.on && (e->reason == REASON_BUSY || e->reason == REASON_UNREGISTERED)) {
+        const struct phone *called = fleet_phone(f, topology_number(a->topology, p->legs[0].to));
+        const bool near = called != NULL && called->srst.on && called->srst.place == p->srst.place;
+        audit_rule_always(
+            c, e->reason == REASON_BUSY ? near && (called == p || !phone_idle(called)) : !near,
+            "a branch router refuses a call without cause");
+    }
+}
+
 void audit_devices_traced(struct audit *a, struct fleet *f, const struct event *e)
 {
     const struct audit_case c = audit_case_of(a, f->self, e->device.v);
-    if (fleet_phone(f, e->device) == NULL) {
+    const struct phone *p = fleet_phone(f, e->device);
+    if (p == NULL) {
         return;
+    }
+    if (e->kind == EVENT_CALL_END) {
+        check_end(a, f, p, e);
     }
 
     struct audit_user *user = &a->voice->procs[f->self.v].users[e->device.v];

@@ -128,6 +128,22 @@ static void remember(struct audit *a, uint32_t key, const char *number, struct e
     b->party.call.v = 0;
 }
 
+/* The other parties that hold, in the call of the key and in the one that is linked to it. */
+static uint32_t count_holders(struct callmanager *cm, const struct audit_before *b)
+{
+    const struct call_id ids[] = {b->call.id, b->call.consult, b->call.consult_of};
+    uint32_t n = 0;
+
+    for (size_t k = 0; k < sizeof ids / sizeof ids[0]; k++) {
+        const struct call *call = call_find(cm, ids[k]);
+        for (uint32_t i = 0; call != NULL && i < call->parties_n; i++) {
+            const struct party *p = &cm->parties[call->parties[i]];
+            n += p->state == LEG_HOLDING && !device_id_eq(p->device, b->party.device);
+        }
+    }
+    return n;
+}
+
 static void press(struct audit *a, struct callmanager *cm, const struct party *p,
                   enum msg_kind reply)
 {
@@ -141,6 +157,7 @@ static void press(struct audit *a, struct callmanager *cm, const struct party *p
     b->party = *p;
     b->call = *call;
     b->pressing = true;
+    b->holders = count_holders(cm, b);
     b->due = result_due(a, cm);
 }
 
@@ -269,6 +286,14 @@ static void read_result(struct audit *a, struct callmanager *cm, uint32_t reason
     }
     if (reason == REASON_NONE) {
         audit_rule_always(c, has_effect(cm, b), "a key is accepted without its effect");
+        audit_rule_always(c,
+                          p == NULL
+                              ? count_holders(cm, b) <= b->holders
+                              : count_holders(cm, b) == b->holders || b->key == KEY_TRANSFER_BLIND,
+                          "a key changes the hold of another party");
+        if (p != NULL && b->key == KEY_ROUTE) {
+            a->voice->procs[cm->self.v].manager.legs[party_index(cm, p)].parked = p->call;
+        }
         return;
     }
 

@@ -83,6 +83,8 @@ static void settle(struct audit_voice *v)
     }
     audit_rule_always(v->changed, missing == 0, "the change of a leg lacks its CTI event");
     audit_rule_always(v->changed, !v->owes_log, "a preserved leg is not logged");
+    audit_rule_always(v->changed, !call_id_some(v->owes_gone),
+                      "the owner of a call is not told of a lost device");
 
     memset(v->owed, 0, sizeof v->owed);
     v->changed.rules = NULL;
@@ -124,6 +126,11 @@ static void read_event(struct audit *a, struct callmanager *cm, const struct msg
         /* A device that has lost its session is not told. */
         audit_rule_always(c, ends && p->state != LEG_ENDED, "a CTI event reports no change");
     }
+
+    if (ends && p->state != LEG_ENDED && !proc_id_eq(p->owner, cm->self)) {
+        a->voice->changed = c;
+        a->voice->owes_gone = p->call;
+    }
 }
 
 /* -- A change. -- */
@@ -135,6 +142,14 @@ static void read_end(struct audit *a, struct callmanager *cm, const struct party
     const struct audit_case c = audit_case_of(a, cm->self, p->device.v);
     const struct audit_before *b = &a->voice->before;
     const struct call *call = call_find(cm, p->call);
+    if (call != NULL && reason == REASON_DROPPED_IN_SETUP) {
+        const struct call *other =
+            call_find(cm, call_id_some(call->consult) ? call->consult : call->consult_of);
+        audit_rule_always(c,
+                          other == NULL || other->initiator_lost ||
+                              party_find(cm, call->id, call->initiator) != NULL,
+                          "half of a transfer will be preserved");
+    }
     if (call == NULL || !device_id_some(call->routed_by) || reason == REASON_REDIRECTED ||
         reason == REASON_TRANSFERRED ||
         (proc_id_eq(call->routed_server, cm->self) && audit_legs_subscribers(cm) == 0)) {
@@ -145,6 +160,22 @@ static void read_end(struct audit *a, struct callmanager *cm, const struct party
     audit_rule_always(c,
                       call_id_eq(a->voice->procs[cm->self.v].manager.failed, p->call) != abandoned,
                       "a route point is misinformed about the failure of its call");
+}
+
+/* A node preserves or drops a leg, because it has lost the owner of the call. */
+static void check_orphan(struct audit *a, const struct callmanager *cm, const struct party *p,
+                         bool talked)
+{
+    const struct audit_case c = audit_case_of(a, cm->self, p->device.v);
+    bool consults = call_id_some(p->consult_of);
+    for (uint32_t i = cm->devices[p->device.v].parties; i != 0; i = cm->parties[i].next) {
+        consults = consults || call_id_eq(cm->parties[i].consult_of, p->call);
+    }
+
+    audit_rule_always(c, p->preserved == (talked && !consults),
+                      "a leg without an owner is wrongly preserved or dropped");
+    audit_rule_always(c, !cm->mesh[p->owner.v].up || call_id_eq(a->voice->gone, p->call),
+                      "a living owner is not told of a leg that was given up");
 }
 
 static void check_content(struct audit *a, const struct callmanager *cm, const struct party *p,
@@ -206,6 +237,11 @@ static void read_shown(struct audit *a, struct callmanager *cm, const struct msg
     }
 
     check_content(a, cm, p, &was, m);
+    if ((m->reason == REASON_PRESERVED || m->reason == REASON_DROPPED_IN_SETUP) &&
+        !proc_id_eq(p->owner, cm->self) && !audit_voice_handles(a, MSG_SDL_LEG)) {
+        check_orphan(a, cm, p, is_talk(was.state));
+    }
+
     if (was.state != m->state) {
         leg->since = cm->now;
     }
@@ -243,6 +279,9 @@ void audit_legs_sent(struct audit *a, struct callmanager *cm, const struct msg *
         read_relayed(a, cm, &msg->sdl_leg);
     } else if (msg->kind == MSG_SDL_EVENT) {
         read_event(a, cm, &msg->sdl_event.event);
+    } else if (msg->kind == MSG_SDL_GONE) {
+        a->voice->gone = msg->sdl_gone.call;
+        a->voice->owes_gone.v = 0;
     }
 }
 

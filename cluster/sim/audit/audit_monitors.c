@@ -11,6 +11,21 @@ static bool is_timed(const struct audit *a, const struct ctimanager *m, struct i
            !audit_voice_is_overdue(a, m->self, at);
 }
 
+/* A monitored route point without a holder. Only a new one waits for its first member. */
+static void look_at_point(struct audit *a, const struct ctimanager *m, struct device_id id)
+{
+    const struct audit_case c = audit_case_of(a, m->self, id.v);
+    const struct ctimanager_point *point = &m->points[id.v - m->points[0].device.v];
+    const struct proc_id first = a->topology->groups[point->group].members[0];
+    const bool waits =
+        registry_device(m->registry, id)->epoch == 0 && point->waits_until.us > m->now.us &&
+        !incarnation_some(registry_node(m->registry, first)->service[SERVICE_CALLMANAGER]);
+
+    audit_rule_always(
+        c, is_timed(a, m, m->points_at) && (point->asked != waits || m->points_at.us <= m->now.us),
+        "a monitored route point is not opened in time");
+}
+
 static void look_at_monitor(struct audit *a, const struct ctimanager *m, const struct provider *p,
                             struct device_id id)
 {
@@ -21,8 +36,9 @@ static void look_at_monitor(struct audit *a, const struct ctimanager *m, const s
     const bool point = row->kind == DEVICE_KIND_ROUTE_POINT;
     const bool served = proc_id_some(row->owner);
 
-    audit_rule_always(c, !point || served || is_timed(a, m, m->points_at),
-                      "a monitored route point is not opened");
+    if (point && !served) {
+        look_at_point(a, m, id);
+    }
     if (monitor->watch == PROVIDER_OPENING) {
         audit_rule_always(c, point && !served && is_timed(a, m, p->opening_until),
                           "a monitor waits for nothing");
@@ -34,6 +50,8 @@ static void look_at_monitor(struct audit *a, const struct ctimanager *m, const s
     if (p->state == PROVIDER_OPEN && told->known) {
         audit_rule_always(c, told->in_service == served && (!served || told->epoch == row->epoch),
                           "a PG side is not told of a change of service");
+        audit_rule_always(c, !told->needs_snapshot,
+                          "a device of another island comes into view without its calls");
     }
     if (served && (monitor->snapshot || m->devices[id.v].asked)) {
         audit_rule_always(c, m->devices[id.v].asked && is_timed(a, m, m->snapshots_at),

@@ -143,8 +143,10 @@ static void read_confirmed(struct audit *a, const struct ctimanager *m, struct a
     }
     audit_rule_always(c, !stale || audit_watch_watchers(m, id) > 1,
                       "a new monitor inherits old calls");
-    told->monitors[id.v] =
-        (struct audit_monitor){true, confirmed->in_service, confirmed->epoch, confirmed->owner};
+    told->monitors[id.v] = (struct audit_monitor){.known = true,
+                                                  .in_service = confirmed->in_service,
+                                                  .epoch = confirmed->epoch,
+                                                  .owner = confirmed->owner};
 }
 
 static void check_loss(struct audit_case c, const struct ctimanager *m, struct proc_id owner,
@@ -188,7 +190,19 @@ static void read_event(struct audit *a, const struct ctimanager *m, struct audit
     *monitor = (struct audit_monitor){.known = true, .in_service = in_service, .epoch = e->epoch};
     if (!replayed) {
         monitor->owner = registry_owner(m->registry, e->device);
+        monitor->needs_snapshot = in_service && topology_has_islands(a->topology);
     }
+}
+
+static bool has_expired(const struct ctimanager *m, uint64_t asked)
+{
+    for (const struct ctimanager_request *r = m->requests;
+         r < m->requests + CTIMANAGER_REQUESTS_MAX; r++) {
+        if (r->id != 0 && r->asked == asked && r->deadline.us <= m->now.us) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void audit_providers_sent(struct audit *a, const struct ctimanager *m, struct proc_id to,
@@ -196,6 +210,10 @@ void audit_providers_sent(struct audit *a, const struct ctimanager *m, struct pr
 {
     const struct audit_case c = audit_case_of(a, m->self, to.v);
     if (msg->kind == MSG_SDL_SNAPSHOT) {
+        for (uint32_t i = 0; i < m->providers_n; i++) {
+            struct audit_provider *told = &a->voice->procs[m->providers[i].peer.v].provider;
+            told->monitors[msg->sdl_snapshot.device.v].needs_snapshot = false;
+        }
         a->voice->listed.n = 0;
         audit_rule_always(c, audit_watch_watchers(m, msg->sdl_snapshot.device) > 0,
                           "a snapshot is asked for nobody");
@@ -220,6 +238,10 @@ void audit_providers_sent(struct audit *a, const struct ctimanager *m, struct pr
         told->reach = msg->provider_reach.devices;
     } else if (msg->kind == MSG_CTI_RESULT && told->requests > 0) {
         told->requests--;
+        audit_rule_always(c,
+                          msg->cti_result.reason != REASON_TIMEOUT || a->input != NULL ||
+                              has_expired(m, msg->cti_result.id),
+                          "a CTI request times out early");
     }
 }
 

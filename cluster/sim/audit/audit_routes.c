@@ -34,9 +34,7 @@ static void check_target(struct audit_case c, const struct callmanager *cm, cons
     } else {
         audit_rule_always(c, caller->state == LEG_QUEUED && target->state == LEG_QUEUED,
                           "a caller is not told of the queue");
-        audit_rule_always(c,
-                          call->deadline.us >= target->since.us + t->route_timeout.us &&
-                              (!target->asked || audit_voice_is_set(call->deadline)),
+        audit_rule_always(c, call->deadline.us >= target->since.us + t->route_timeout.us,
                           "a caller waits for a route for a wrong time");
     }
 }
@@ -66,6 +64,10 @@ void audit_routes_check(struct audit *a, struct callmanager *cm, const struct ca
             c, call->deadline.us <= cm->now.us + t->mesh_heartbeat.us * (t->mesh_misses + 1),
             "an offer has no timeout");
     } else if (call->parties_n > 1) {
+        const struct audit_leg *leg = &a->voice->procs[cm->self.v].manager.legs[call->parties[1]];
+        audit_rule_always(c,
+                          audit_voice_is_set(call->deadline) || call_id_eq(leg->parked, call->id),
+                          "a caller waits without a limit, and no router said so");
         check_target(c, cm, call);
     } else if (caller->state == LEG_QUEUED) {
         audit_rule_always(c, audit_voice_is_set(call->deadline),

@@ -47,6 +47,9 @@ static void read_registration(struct audit *a, struct audit_case c, const struct
 {
     const struct device *d = &cm->devices[m->device.v];
     struct audit_step *step = &a->voice->step;
+    a->voice->before.next_turn.us =
+        d->turn.us == 0 && d->pending != m->counter ? cm->next_turn.us : -1;
+
     struct device_info info;
     if (!topology_device_place(a->topology, m->device, &info) ||
         topology_rank(a->topology, info.group, cm->self) == GROUP_MEMBERS_MAX) {
@@ -136,15 +139,31 @@ void audit_sessions_handled(struct audit *a, struct callmanager *cm, const struc
         audit_rule_always(
             c, d->pending == s->awaited && cm->proposed_n > 0 && proc_id_eq(d->peer, in->from),
             "a registration is neither answered nor proposed");
+        audit_rule_always(c, cm->next_turn.us > a->voice->before.next_turn.us,
+                          "a registration does not count for the rate limit");
     }
+}
+
+/* Whether the device is in a call that outlives the loss of the other party. */
+static bool talks(const struct callmanager *cm, struct device_id device)
+{
+    const uint32_t i = cm->devices[device.v].parties;
+    if (i == 0 || cm->parties[i].state != LEG_CONNECTED) {
+        return false;
+    }
+    return cm->devices[device.v].kind == DEVICE_KIND_GATEWAY ||
+           !proc_id_eq(cm->parties[i].owner, cm->self);
 }
 
 void audit_sessions_link_down(struct audit *a, const struct callmanager *cm, struct proc_id fleet)
 {
     for (struct device_id id = {1}; id.v <= cm->devices_n; id.v++) {
         if (proc_id_eq(cm->devices[id.v].peer, fleet)) {
-            end(session_of(a, cm, id));
-            session_of(a, cm, id)->awaited = 0;
+            struct audit_session *s = session_of(a, cm, id);
+            const bool busy = s->epoch != 0 && talks(cm, id);
+            s->cut_busy = busy && !a->silent && audit_sessions_may_work(a, cm) ? a->changes : 0;
+            s->awaited = 0;
+            end(s);
         }
     }
 }
@@ -296,6 +315,11 @@ static void look_at_row(struct audit *a, const struct callmanager *cm, struct de
     }
     audit_rule_always(c, d->preserved == 0 || row->state != DEVICE_STATE_UNREGISTERED,
                       "a preserved call is not proposed");
+
+    if (d->orphan != 0 && a->changes > 0) {
+        audit_rule_soon(c, AUDIT_CLEAR, session_of(a, cm, id)->cut_busy != a->changes,
+                        "a device that lost its link in a call is not released at once");
+    }
 
     const struct station *s = station_of(a, d->peer, id);
     audit_rule_eventually(c, AUDIT_CLEAR, d->pending == 0, "a registration stays pending");

@@ -75,6 +75,7 @@ static void node_traced(struct audit *a, const struct node *n, const struct even
 
     if (e->kind == EVENT_SERVICE_START && strcmp(e->text, service_text(SERVICE_CALLMANAGER)) == 0) {
         forget_manager(a, m);
+        audit_calls_restarts(a, &n->callmanager);
     } else if (e->kind == EVENT_LINK_DOWN && strcmp(e->text, msg_link_name(LINK_STATION)) == 0) {
         audit_sessions_link_down(a, &n->callmanager, e->peer);
     } else if (e->kind == EVENT_CALL_PRESERVED) {
@@ -111,6 +112,7 @@ static void fleet_sent(struct audit *a, struct fleet *f, const struct msg *msg)
         audit_devices_dialled(a, f, &msg->station_dial);
     } else if (msg->kind == MSG_STATION_KEY) {
         const struct agent *agent = fleet_agent_at(f, msg->station_key.device);
+        a->voice->key = msg->station_key;
         if (agent != NULL) {
             audit_agents_pressed(a, f, agent, msg);
         }

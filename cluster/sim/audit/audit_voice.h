@@ -42,6 +42,7 @@ bool audit_voice_is_fair(struct audit_share *s, bool hit, uint32_t percent);
 /* -- A CallManager. -- */
 
 void audit_calls_check(struct audit *a, struct callmanager *cm, struct call_id id);
+void audit_calls_restarts(struct audit *a, const struct callmanager *cm);
 void audit_routes_check(struct audit *a, struct callmanager *cm, const struct call *call);
 
 bool audit_sessions_may_work(const struct audit *a, const struct callmanager *cm);

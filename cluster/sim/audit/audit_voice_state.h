@@ -11,8 +11,9 @@
 /* A device at one CallManager, according to the messages. */
 struct audit_session {
     uint32_t epoch;
-    uint64_t awaited; /* the counter of a registration without an answer */
-    bool leaves;      /* it has unregistered, and the registry does not show that yet */
+    uint64_t awaited;  /* the counter of a registration without an answer */
+    bool leaves;       /* it has unregistered, and the registry does not show that yet */
+    uint64_t cut_busy; /* `changes` of the audit when it lost its link in a call; or 0 */
     struct instant heard, moves_until;
     struct call_id joined; /* the consultation that it has just completed */
 };
@@ -23,6 +24,7 @@ struct audit_leg {
     struct instant since;
     bool preserved;
     uint64_t session;         /* the counter of the device's registration */
+    struct call_id parked;    /* a router has told it to wait without a limit */
     struct call_id published; /* the local CTI Manager has not heard of its end */
 };
 
@@ -38,7 +40,7 @@ struct audit_manager {
 
 /* A device, as one PG side was told. */
 struct audit_monitor {
-    bool known, in_service;
+    bool known, in_service, needs_snapshot;
     uint32_t epoch;
     struct proc_id owner; /* none: unknown */
 };
@@ -58,8 +60,9 @@ struct audit_share {
 
 /* The person or agent at a phone. */
 struct audit_user {
-    enum agent_plan plan; /* as drawn for the present call */
-    uint32_t pressed;     /* a bit for each key in that call */
+    enum agent_plan plan;     /* as drawn for the present call */
+    struct instant hangup_at; /* likewise */
+    uint32_t pressed;         /* a bit for each key in that call */
     enum key last_key;
     bool awaits;   /* its result */
     bool hindered; /* in that call, by a refusal or by another party's key */
@@ -83,9 +86,11 @@ struct audit_voice_proc {
 
 /* The state before the message that is being handled. Each topic fills in its own part. */
 struct audit_before {
-    enum service service; /* of a node, that takes the message */
-    uint64_t rejected;    /* what its count of invalid messages must be afterwards */
-    bool accepted;        /* the message belongs to a session that the receiver has */
+    enum service service;     /* of a node, that takes the message */
+    uint64_t rejected;        /* what its count of invalid messages must be afterwards */
+    bool accepted;            /* the message belongs to a session that the receiver has */
+    struct instant next_turn; /* of the rate limit; -1: the device has had its turn assigned */
+    uint32_t holders;         /* among the other parties */
     struct party party;
     struct call call;
     enum key key;
@@ -111,13 +116,15 @@ struct audit_before {
 struct audit_voice {
     struct audit_step step;
     struct audit_before before;
-    bool lost_link; /* of a provider, in this turn */
+    struct msg_station_key key; /* the last one of a fleet */
+    bool lost_link;             /* of a provider, in this turn */
     struct audit_voice_proc procs[PROCS_MAX + 1];
 
     /* What must follow the last change of a leg. */
     struct audit_case changed;
     uint32_t owed[DEVICE_EVENT_COUNT];
     bool owes_log;
+    struct call_id owes_gone, gone; /* the calls of the sdl_gone that is due, and of the last one */
 
     /* The snapshot rows that a CTI Manager has just taken in a row. */
     struct audit_case listed_at;

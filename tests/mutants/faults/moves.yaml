@@ -18,4 +18,4 @@ faults:
   - {at: 27s, for: 3s, fault: partition, sides: "sub1 / sub3"}
   - {at: 34s, for: 5s, fault: one_way, sides: "sub2 / fleet2"}
   - {at: 45s, for: 2s, fault: power, target: sub1}
-  - {at: 55s, for: 1s, fault: crash, target: fleet2}
+  - {at: 55s, for: 3s, fault: crash, target: fleet2}
