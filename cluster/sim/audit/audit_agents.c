@@ -1,5 +1,5 @@
-/* The audit of an agent at the phone. It plans holds, transfers and conferences as the traffic says,
- * and carries them out; otherwise a run would test less than it claims. */
+/* The audit of an agent at the phone. It plans holds, transfers and conferences as the traffic
+ * says, and carries them out; otherwise a run would test less than it claims. */
 #include "cluster/sim/audit/audit_voice.h"
 
 #define DESKTOP_PERCENT 50 /* of the holds and retrieves */
@@ -95,6 +95,7 @@ void audit_agents_shown(struct audit *a, const struct fleet *f, const struct age
         user->hindered = false;
     } else if (!call_id_some(was->call)) {
         user->plan = AGENT_PLAN_TALK;
+        user->awaits = false;
     }
 
     const bool sent_away = call_leg_established(&a->voice->before.leg) &&

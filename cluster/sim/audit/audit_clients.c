@@ -130,7 +130,9 @@ void audit_clients_handled(struct audit *a, struct fleet *f, const struct audit_
         check_result(c, f->now, &b->agent, agent, msg->desktop_result.reason);
     } else if (msg->kind == MSG_DESKTOP_CONTROL_RESULT) {
         const struct msg_desktop_control_result *m = &msg->desktop_control_result;
-        audit_agents_answered(a, f, agent, (enum key)m->key, (enum reason)m->reason);
+        if (call_id_eq(m->call, agent->call)) {
+            audit_agents_answered(a, f, agent, (enum key)m->key, (enum reason)m->reason);
+        }
     }
 }
 

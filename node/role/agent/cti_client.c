@@ -271,8 +271,9 @@ void cti_client_message(struct agent *a, struct agent_env *env, struct instant n
     } else if (msg->kind == MSG_DESKTOP_RESULT) {
         on_result(a, now, &msg->desktop_result);
     } else if (msg->kind == MSG_DESKTOP_CONTROL_RESULT) {
-        if (msg->desktop_control_result.reason != REASON_NONE) {
-            agent_refused(a, env, now, (enum key)msg->desktop_control_result.key);
+        const struct msg_desktop_control_result *m = &msg->desktop_control_result;
+        if (m->reason != REASON_NONE && call_id_eq(m->call, a->call)) {
+            agent_refused(a, env, now, (enum key)m->key);
         }
     } else if (msg->kind != MSG_DESKTOP_CALL) {
         /* desktop_call is expected but ignored, because the agent follows calls on the phone. */

@@ -460,3 +460,19 @@ TEST(test_agent__stays_in_the_state_that_an_operator_requested)
     assert_int_equal(agent_request(&a, &agent_env, at(90000), AGENT_REQUEST_WRAPUP_DONE, &asked),
                      REASON_BAD_STATE);
 }
+
+/* A key of the desktop may time out long after its call has ended. */
+TEST(test_agent__a_refusal_for_an_earlier_call_does_not_keep_it_from_answering)
+{
+    working();
+    phone(10, CALL2, LEG_RINGING, true);
+
+    m.kind = MSG_DESKTOP_CONTROL_RESULT;
+    m.desktop_control_result = (struct msg_desktop_control_result){
+        .agent = a.id, .call = CALL, .key = KEY_RETRIEVE, .reason = REASON_TIMEOUT};
+    agent_message(&a, &agent_env, at(11), FAKE_PGA, &m);
+
+    (void)run_until(10000, MSG_DESKTOP_REQUEST);
+    assert_int_equal(keys_n, 1);
+    assert_int_equal(keys[0], KEY_ANSWER);
+}
