@@ -30,6 +30,7 @@ SEEDS = {
 SITES = {
     "hectic": ("sides", "links", "takeovers", "controllers", "takeovers"),
     "policies": ("sides", "takeovers", "links"),
+    "branch": ("wan", "wan", "wan"),
     "wide": ("brief",),
     "crowd": ("brief",),
 }

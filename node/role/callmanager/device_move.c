@@ -1,5 +1,6 @@
 #include "node/role/callmanager/device_move.h"
 
+#include "node/base/valid.h"
 #include "node/role/callmanager/callmanager.h"
 
 #include <string.h>
@@ -10,16 +11,10 @@ struct duration device_move_timeout(const struct topology *t)
                              duration_ms(DEVICE_MOVE_SLACK_MS).us};
 }
 
-static struct device_move *move_at(struct callmanager *cm, uint32_t nth)
-{
-    ASSERT(nth < cm->moves_n);
-    return &cm->moves[nth];
-}
-
 void device_move_expire(struct callmanager *cm)
 {
     for (uint32_t i = 0; i < cm->moves_n; i++) {
-        struct device_move *t = move_at(cm, i);
+        struct device_move *t = &VALID_AT(cm->moves, i);
         struct device *d = &cm->devices[t->device.v];
         if (!device_id_some(t->device)) {
             continue;
@@ -37,8 +32,8 @@ void device_move_expire(struct callmanager *cm)
 void device_move_end(struct callmanager *cm, struct device_id device)
 {
     for (uint32_t i = 0; i < cm->moves_n; i++) {
-        if (device_id_eq(move_at(cm, i)->device, device)) {
-            move_at(cm, i)->device.v = 0;
+        if (device_id_eq(VALID_AT(cm->moves, i).device, device)) {
+            VALID_AT(cm->moves, i).device.v = 0;
         }
     }
 }
@@ -46,7 +41,7 @@ void device_move_end(struct callmanager *cm, struct device_id device)
 bool device_move_pending(const struct callmanager *cm, struct device_id device)
 {
     for (uint32_t i = 0; i < cm->moves_n; i++) {
-        const struct device_move *t = &cm->moves[i];
+        const struct device_move *t = &VALID_AT(cm->moves, i);
         if (device_id_eq(t->device, device)) {
             return !instant_reached(cm->now, t->until);
         }
@@ -82,7 +77,7 @@ static struct device_move *move_slot(struct callmanager *cm, struct device_id de
     uint32_t same_kind = 0;
     struct device_move *slot = NULL;
     for (uint32_t i = 0; i < cm->moves_n; i++) {
-        struct device_move *t = move_at(cm, i);
+        struct device_move *t = &VALID_AT(cm->moves, i);
         if (device_id_eq(t->device, device)) {
             return t;
         }

@@ -1,5 +1,7 @@
 #include "node/role/ctimanager/cti_view.h"
 
+#include "node/base/valid.h"
+
 #include <string.h>
 
 #define STEPS_MAX 2
@@ -255,18 +257,12 @@ static void begin(struct cti_view *t, const struct msg_device_event *row,
     add(t, row->device, row->call, now);
 }
 
-static const struct msg_device_event *row_at(const struct cti_view *t, uint32_t nth)
-{
-    ASSERT(nth < t->rows_n);
-    return &t->rows[nth];
-}
-
 void cti_view_expect(struct cti_view *t, struct device_id device)
 {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < t->rows_n; i++) {
-        if (!device_id_eq(row_at(t, i)->device, device)) {
-            t->rows[kept++] = *row_at(t, i);
+        if (!device_id_eq(VALID_AT(t->rows, i).device, device)) {
+            t->rows[kept++] = VALID_AT(t->rows, i);
         }
     }
     t->rows_n = kept;
@@ -336,7 +332,7 @@ void cti_view_end(struct cti_view *t, const struct msg_device_event *end,
 
     uint32_t kept = 0;
     for (uint32_t i = 0; i < t->rows_n; i++) {
-        struct msg_device_event row = *row_at(t, i);
+        struct msg_device_event row = VALID_AT(t->rows, i);
         if (!device_id_eq(row.device, end->device)) {
             t->rows[kept++] = row;
         } else if (find(t, row.device, row.call) == NULL) {

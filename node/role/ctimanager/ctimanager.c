@@ -1,6 +1,7 @@
 #include "node/role/ctimanager/ctimanager.h"
 
 #include "node/base/plant.h"
+#include "node/base/valid.h"
 #include "node/role/ctimanager/reach.h"
 #include "node/role/ctimanager/watch.h"
 
@@ -69,12 +70,6 @@ void ctimanager_deinit(struct ctimanager *m)
     m->providers_n = 0;
 }
 
-struct provider *ctimanager_provider_at(struct ctimanager *m, uint32_t nth)
-{
-    ASSERT(nth < m->providers_n);
-    return &m->providers[nth];
-}
-
 void ctimanager_reject(struct ctimanager *m, struct proc_id peer, enum reason reason,
                        const char *why)
 {
@@ -106,7 +101,7 @@ void ctimanager_reset(struct ctimanager *m)
     m->world->listen(m->world->context, LINK_JTAPI, false);
 
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        provider_forget(ctimanager_provider_at(m, i), m->devices_n);
+        provider_forget(&VALID_AT(m->providers, i), m->devices_n);
     }
 
     memset(m->requests, 0, sizeof m->requests);
@@ -123,7 +118,7 @@ void ctimanager_reset(struct ctimanager *m)
 void ctimanager_stop(struct ctimanager *m)
 {
     for (uint32_t i = 0; m->running && i < m->providers_n; i++) {
-        provider_service(m, ctimanager_provider_at(m, i), false, REASON_SHUTDOWN);
+        provider_service(m, &VALID_AT(m->providers, i), false, REASON_SHUTDOWN);
     }
 
     ctimanager_reset(m);
@@ -132,8 +127,8 @@ void ctimanager_stop(struct ctimanager *m)
 static struct provider *provider_of(struct ctimanager *m, struct proc_id peer)
 {
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        if (proc_id_eq(ctimanager_provider_at(m, i)->peer, peer)) {
-            return ctimanager_provider_at(m, i);
+        if (proc_id_eq(VALID_AT(m->providers, i).peer, peer)) {
+            return &VALID_AT(m->providers, i);
         }
     }
     return NULL;
@@ -155,8 +150,8 @@ static void send_result(struct ctimanager *m, const struct provider *p, uint64_t
 static void finish_request(struct ctimanager *m, struct ctimanager_request *r, enum reason reason)
 {
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        if (ctimanager_provider_at(m, i)->id == r->provider) {
-            send_result(m, ctimanager_provider_at(m, i), r->asked, reason);
+        if (VALID_AT(m->providers, i).id == r->provider) {
+            send_result(m, &VALID_AT(m->providers, i), r->asked, reason);
         }
     }
     r->id = 0;
@@ -322,15 +317,14 @@ void ctimanager_local_callmanager(struct ctimanager *m, struct instant now, bool
     }
 
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        provider_service(m, ctimanager_provider_at(m, i), up,
-                         up ? REASON_NONE : REASON_SERVICE_LOST);
+        provider_service(m, &VALID_AT(m->providers, i), up, up ? REASON_NONE : REASON_SERVICE_LOST);
     }
 }
 
-static bool wanted(struct ctimanager *m, struct device_id device)
+static bool wanted(const struct ctimanager *m, struct device_id device)
 {
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        const struct provider *p = ctimanager_provider_at(m, i);
+        const struct provider *p = &VALID_AT(m->providers, i);
         enum provider_watch watch = p->monitors[device.v].watch;
         if (p->state != PROVIDER_NONE &&
             (watch == PROVIDER_OPENING || watch == PROVIDER_CONFIRMED)) {
@@ -412,7 +406,7 @@ void ctimanager_registry_changed(struct ctimanager *m, struct instant now, struc
     ASSERT(last <= m->devices_n);
     for (uint32_t i = 0; i < m->providers_n; i++) {
         for (uint32_t v = first; v <= last; v++) {
-            provider_compare(m, ctimanager_provider_at(m, i), (struct device_id){v});
+            provider_compare(m, &VALID_AT(m->providers, i), (struct device_id){v});
         }
     }
 
@@ -435,7 +429,7 @@ struct instant ctimanager_deadline(const struct ctimanager *m)
     next = instant_min(next, m->reach_at);
     next = instant_min(next, m->snapshots_at);
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        next = instant_min(next, provider_deadline(&m->providers[i]));
+        next = instant_min(next, provider_deadline(&VALID_AT(m->providers, i)));
     }
     return next;
 }
@@ -461,7 +455,7 @@ void ctimanager_tick(struct ctimanager *m, struct instant now)
 
     m->now = now;
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        provider_tick(m, ctimanager_provider_at(m, i), now);
+        provider_tick(m, &VALID_AT(m->providers, i), now);
     }
     reach_tick(m, now);
     watch_tick(m);
@@ -478,7 +472,7 @@ uint32_t ctimanager_providers(const struct ctimanager *m)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        n += m->providers[i].state != PROVIDER_NONE;
+        n += VALID_AT(m->providers, i).state != PROVIDER_NONE;
     }
     return n;
 }
@@ -487,7 +481,7 @@ uint32_t ctimanager_monitors(const struct ctimanager *m)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        n += m->providers[i].confirmed;
+        n += VALID_AT(m->providers, i).confirmed;
     }
     return n;
 }

@@ -120,7 +120,6 @@ void ctimanager_tick(struct ctimanager *m, struct instant now);
 uint32_t ctimanager_providers(const struct ctimanager *m);
 uint32_t ctimanager_monitors(const struct ctimanager *m);
 
-struct provider *ctimanager_provider_at(struct ctimanager *m, uint32_t nth);
 /* For provider.c and watch.c: count and trace an invalid message from a peer. */
 void ctimanager_reject(struct ctimanager *m, struct proc_id peer, enum reason reason,
                        const char *why);

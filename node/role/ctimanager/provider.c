@@ -354,8 +354,6 @@ void provider_compare(struct ctimanager *m, struct provider *p, struct device_id
 
 struct instant provider_deadline(const struct provider *p)
 {
-    ASSERT(proc_id_some(p->peer));
-
     struct instant next = INSTANT_NEVER;
     if (p->state == PROVIDER_KEPT) {
         next = p->kept_until;

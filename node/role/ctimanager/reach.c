@@ -1,5 +1,6 @@
 #include "node/role/ctimanager/reach.h"
 
+#include "node/base/valid.h"
 #include "node/role/ctimanager/ctimanager.h"
 
 #include <string.h>
@@ -79,6 +80,6 @@ void reach_tick(struct ctimanager *m, struct instant now)
 
     m->reach_at = INSTANT_NEVER;
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        send_reach(m, ctimanager_provider_at(m, i));
+        send_reach(m, &VALID_AT(m->providers, i));
     }
 }

@@ -1,13 +1,14 @@
 #include "node/role/ctimanager/watch.h"
 
+#include "node/base/valid.h"
 #include "node/role/ctimanager/ctimanager.h"
 
 #define ASK_AGAIN_MS 500 /* an unanswered request is repeated after one or two such periods */
 
-static bool watched(struct ctimanager *m, struct device_id device)
+static bool watched(const struct ctimanager *m, struct device_id device)
 {
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        if (provider_watches(ctimanager_provider_at(m, i), device)) {
+        if (provider_watches(&VALID_AT(m->providers, i), device)) {
             return true;
         }
     }
@@ -19,8 +20,8 @@ static void forget_held(struct ctimanager *m, struct device_id device)
 {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < m->ahead_n; i++) {
-        if (!device_id_eq(m->ahead[i].device, device)) {
-            m->ahead[kept++] = m->ahead[i];
+        if (!device_id_eq(VALID_AT(m->ahead, i).device, device)) {
+            m->ahead[kept++] = VALID_AT(m->ahead, i);
         }
     }
     m->ahead_n = kept;
@@ -82,7 +83,7 @@ void watch_tick(struct ctimanager *m)
 static void publish(struct ctimanager *m, const struct msg_device_event *event)
 {
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        provider_event(m, ctimanager_provider_at(m, i), event);
+        provider_event(m, &VALID_AT(m->providers, i), event);
     }
 }
 
@@ -90,8 +91,8 @@ static void publish(struct ctimanager *m, const struct msg_device_event *event)
 static void publish_snapshot(struct ctimanager *m, const struct msg_device_event *event)
 {
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        if (provider_expects(ctimanager_provider_at(m, i), event->device)) {
-            provider_event(m, ctimanager_provider_at(m, i), event);
+        if (provider_expects(&VALID_AT(m->providers, i), event->device)) {
+            provider_event(m, &VALID_AT(m->providers, i), event);
         }
     }
 }
@@ -102,8 +103,8 @@ static void publish_missed(void *context, const struct msg_device_event *event, 
 {
     struct ctimanager *m = context;
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        if (!begins || !provider_expects(ctimanager_provider_at(m, i), event->device)) {
-            provider_event(m, ctimanager_provider_at(m, i), event);
+        if (!begins || !provider_expects(&VALID_AT(m->providers, i), event->device)) {
+            provider_event(m, &VALID_AT(m->providers, i), event);
         }
     }
 }
@@ -128,10 +129,10 @@ static void take_event(struct ctimanager *m, const struct msg_device_event *even
 }
 
 /* Whether some provider that monitors the device has not yet been sent this epoch. */
-static bool epoch_unreported(struct ctimanager *m, struct device_id device, uint32_t epoch)
+static bool epoch_unreported(const struct ctimanager *m, struct device_id device, uint32_t epoch)
 {
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        const struct provider *p = ctimanager_provider_at(m, i);
+        const struct provider *p = &VALID_AT(m->providers, i);
         if (provider_watches(p, device) && p->monitors[device.v].epoch != epoch) {
             return true;
         }
@@ -157,7 +158,8 @@ void watch_event(struct ctimanager *m, const struct msg_device_event *event)
         return;
     }
 
-    /* In an island an epoch may fall, so this one may never come. If it does, so does a snapshot. */
+    /* In an island an epoch may fall, so this one may never come. A snapshot follows if it
+     * does. */
     if (event->epoch > d->epoch && topology_has_islands(m->topology)) {
         return;
     }
@@ -180,7 +182,7 @@ void watch_registry_changed(struct ctimanager *m, struct device_id device)
     uint32_t last = device_id_some(device) ? device.v : m->devices_n;
 
     for (uint32_t i = 0; i < n; i++) {
-        struct msg_device_event event = m->ahead[i];
+        struct msg_device_event event = VALID_AT(m->ahead, i);
         /* Release only this change's devices. The registry may already show changes of other
          * devices that are reported next. Their events must follow that OUT_OF_SERVICE and
          * IN_SERVICE, which would otherwise end the new calls. */

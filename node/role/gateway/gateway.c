@@ -1,18 +1,13 @@
 #include "node/role/gateway/gateway.h"
 
 #include "node/base/ingress.h"
+#include "node/base/valid.h"
 #include "node/role/gateway/trunk.h"
 
 #include <string.h>
 
 #define CALLER_FIRST_PERCENT 25 /* the share of callers who hang up before the agent does */
 #define CALLER_TALKS_TIMES   6  /* the other callers stay at most this many mean talk times */
-
-static struct gateway_channel *channel_at(const struct gateway *g, uint32_t nth)
-{
-    ASSERT(nth < g->channels_n);
-    return &g->channels[nth];
-}
 
 void gateway_init(struct gateway *g, const struct station_env *env, struct device_id device,
                   struct gateway_channel *channels, uint32_t n)
@@ -31,7 +26,7 @@ void gateway_init(struct gateway *g, const struct station_env *env, struct devic
     g->channels_n = n;
 
     for (uint32_t i = 0; i < n; i++) {
-        *channel_at(g, i) =
+        VALID_AT(g->channels, i) =
             (struct gateway_channel){.hangup_at = INSTANT_NEVER, .dial_at = INSTANT_NEVER};
     }
 }
@@ -55,7 +50,8 @@ static struct duration draw(struct gateway *g, struct duration mean)
 static bool drained(const struct gateway *g)
 {
     for (uint32_t i = 0; i < g->channels_n; i++) {
-        if (channel_at(g, i)->leg.state != LEG_IDLE && !channel_at(g, i)->leg.preserved) {
+        if (VALID_AT(g->channels, i).leg.state != LEG_IDLE &&
+            !VALID_AT(g->channels, i).leg.preserved) {
             return false;
         }
     }
@@ -129,7 +125,7 @@ static void orphan_legs(struct gateway *g, struct station_env *env, struct insta
                         struct proc_id node, enum reason reason)
 {
     for (uint32_t i = 0; i < g->channels_n; i++) {
-        struct gateway_channel *c = channel_at(g, i);
+        struct gateway_channel *c = &VALID_AT(g->channels, i);
         if (!g->design->trunk || proc_id_eq(c->leg.server, node)) {
             gateway_orphan(g, env, now, c, reason);
         }
@@ -188,7 +184,7 @@ void gateway_keepalive(struct gateway *g, struct station_env *env, struct instan
 static void power_off(struct gateway *g, struct station_env *env, struct instant now)
 {
     for (uint32_t i = 0; i < g->channels_n; i++) {
-        clear(g, env, now, channel_at(g, i), REASON_OUT_OF_SERVICE);
+        clear(g, env, now, &VALID_AT(g->channels, i), REASON_OUT_OF_SERVICE);
     }
 
     const struct station was = g->station;
@@ -281,20 +277,20 @@ static bool is_served(const struct gateway *g, const struct station_env *env, st
 static struct gateway_channel *channel_of(struct gateway *g, const struct msg_station_call *m)
 {
     for (uint32_t i = 0; i < g->channels_n; i++) {
-        struct call_leg *leg = &channel_at(g, i)->leg;
+        struct call_leg *leg = &VALID_AT(g->channels, i).leg;
         if (leg->state == LEG_IDLE) {
             continue;
         }
         if (call_id_some(leg->call) ? call_id_eq(leg->call, m->call) : leg->line == m->line) {
-            return channel_at(g, i);
+            return &VALID_AT(g->channels, i);
         }
     }
 
     /* A transfer or conference may move a leg to another call; `consult_of` names its old call. */
     for (uint32_t i = 0; i < g->channels_n && call_id_some(m->consult_of); i++) {
-        struct call_leg *leg = &channel_at(g, i)->leg;
+        struct call_leg *leg = &VALID_AT(g->channels, i).leg;
         if (leg->state != LEG_IDLE && call_id_eq(leg->call, m->consult_of)) {
-            return channel_at(g, i);
+            return &VALID_AT(g->channels, i);
         }
     }
     return NULL;
@@ -381,7 +377,7 @@ static void on_key_result(struct gateway *g, struct station_env *env, struct ins
 
     struct gateway_channel *first = NULL;
     for (uint32_t i = 0; i < g->channels_n; i++) {
-        struct gateway_channel *c = channel_at(g, i);
+        struct gateway_channel *c = &VALID_AT(g->channels, i);
         if (c->leg.state == LEG_DIALING && !call_id_some(c->leg.call) &&
             (first == NULL || c->leg.line < first->leg.line)) {
             first = c;
@@ -424,7 +420,7 @@ bool gateway_media(struct gateway *g, struct station_env *env, struct instant no
                    const struct media_report *report)
 {
     for (uint32_t i = 0; i < g->channels_n; i++) {
-        struct gateway_channel *c = channel_at(g, i);
+        struct gateway_channel *c = &VALID_AT(g->channels, i);
         if (c->leg.state == LEG_IDLE || !call_id_eq(c->leg.call, report->call)) {
             continue;
         }
@@ -441,8 +437,8 @@ struct instant gateway_deadline(const struct gateway *g)
 {
     struct instant first = g->station.deadline;
     for (uint32_t i = 0; i < g->channels_n; i++) {
-        first =
-            instant_min(first, instant_min(channel_at(g, i)->hangup_at, channel_at(g, i)->dial_at));
+        first = instant_min(first, instant_min(VALID_AT(g->channels, i).hangup_at,
+                                               VALID_AT(g->channels, i).dial_at));
     }
     return first;
 }
@@ -452,7 +448,7 @@ void gateway_tick(struct gateway *g, struct station_env *env, struct instant now
     station_tick(&g->station, env, now, drained(g));
 
     for (uint32_t i = 0; i < g->channels_n; i++) {
-        struct gateway_channel *c = channel_at(g, i);
+        struct gateway_channel *c = &VALID_AT(g->channels, i);
         if (instant_reached(now, c->hangup_at)) {
             ASSERT(c->leg.state != LEG_IDLE || c->kept);
             bool answered = c->leg.answer.us != INSTANT_NEVER.us;
@@ -466,8 +462,8 @@ void gateway_tick(struct gateway *g, struct station_env *env, struct instant now
 static struct gateway_channel *free_channel(const struct gateway *g)
 {
     for (uint32_t i = 0; i < g->channels_n; i++) {
-        if (channel_at(g, i)->leg.state == LEG_IDLE && !channel_at(g, i)->kept) {
-            return channel_at(g, i);
+        if (VALID_AT(g->channels, i).leg.state == LEG_IDLE && !VALID_AT(g->channels, i).kept) {
+            return &VALID_AT(g->channels, i);
         }
     }
     return NULL;
