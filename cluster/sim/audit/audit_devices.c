@@ -27,11 +27,13 @@ static struct terminal terminal_of(const struct fleet *f, struct device_id devic
 
 static const struct call_leg *leg_at(struct terminal t, uint32_t i)
 {
+    ASSERT(t.phone != NULL || t.gateway != NULL);
     return t.phone != NULL ? &t.phone->legs[i] : &t.gateway->channels[i].leg;
 }
 
 static struct instant hangup_of(struct terminal t, uint32_t i)
 {
+    ASSERT(t.phone != NULL || t.gateway != NULL);
     return t.phone != NULL ? t.phone->person.hangup_at : t.gateway->channels[i].hangup_at;
 }
 
