@@ -165,8 +165,9 @@ void audit_mds_sent(struct audit_controller *k, struct proc_id to, const struct 
     if (msg->kind == MSG_PG_PATH) {
         audit_rule_always(k->c,
                           grants_of(&k->m->icm.grants, to) != NULL &&
-                              (!msg->pg_path.open || !proc_set_has(s->open, to)),
-                          "a path is opened twice, or for a stranger");
+                              (!msg->pg_path.open || !proc_set_has(s->open, to) ||
+                               (k->m->paths[to.v].active == k->m->side && k->audit->changes > 0)),
+                          "a path is opened again without a cause, or for a stranger");
         s->open = msg->pg_path.open ? s->open | proc_set_of(to) : s->open & ~proc_set_of(to);
     } else if (msg->kind == MSG_MDS_STATUS) {
         const bool same =

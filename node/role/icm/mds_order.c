@@ -186,12 +186,25 @@ static void side_lost(struct mds *m, struct instant at, enum side via)
     }
 }
 
+/* A hello may come late, over a path that the PG side has left. Opening the path that it uses again
+ * makes it send a new one. To ignore the late one would break the lockstep with older releases. */
+static void choose_path(struct mds *m, struct proc_id pg, enum side via, uint32_t hello)
+{
+    const struct grants_pair *p = grants_of(&m->icm.grants, pg);
+    const bool late = hello < p->hello[proc_id_eq(p->sides[1], pg) ? 1 : 0];
+    if (late && m->linked[pg.v] && via != m->side && m->paths[pg.v].active == m->side) {
+        mds_order_path(m, pg, true);
+    }
+
+    m->paths[pg.v].active = via;
+}
+
 static void apply_message(struct mds *m, struct instant at, const struct mds_item *item)
 {
     struct msg msg;
     body_to(item, &msg);
     if (item->kind == MSG_PG_HELLO && grants_of(&m->icm.grants, item->head.peer) != NULL) {
-        m->paths[item->head.peer.v].active = (enum side)item->head.via;
+        choose_path(m, item->head.peer, (enum side)item->head.via, item->pg_hello.number);
     }
     icm_message(&m->icm, at, item->head.peer, &msg);
 }

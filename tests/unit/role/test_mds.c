@@ -764,3 +764,21 @@ TEST(test_mds__a_side_notes_the_epochs_of_its_peer_even_if_its_status_came_first
     pair_hello(&pair, PAIR_PGA, PAIR_ICMA, PAIR_EPOCH + 1, true);
     assert_int_equal(pair_last(&pair, PAIR_PGA, MSG_PG_GRANT)->grant.epoch, 8);
 }
+
+TEST(test_mds__a_hello_that_comes_late_over_the_old_path_makes_the_side_greet_again)
+{
+    serving(PAIR_ICMA);
+    struct msg msg = {.kind = MSG_PG_HELLO};
+    msg.pg_hello = (struct msg_pg_hello){
+        .side = SIDE_A, .pair = 5000, .epoch = PAIR_EPOCH, .wants_active = true, .number = 3};
+    pair.received_n = 0;
+    pair_send(&pair, PAIR_PGA, PAIR_ICMB, &msg);
+    assert_null(pair_last(&pair, PAIR_PGA, MSG_PG_PATH));
+
+    msg.pg_hello.number = 2;
+    pair_send(&pair, PAIR_PGA, PAIR_ICMA, &msg);
+    const struct pair_received *path = pair_last(&pair, PAIR_PGA, MSG_PG_PATH);
+    assert_non_null(path);
+    assert_true(path->open && proc_id_eq(path->from, PAIR_ICMB));
+    assert_lockstep();
+}
