@@ -10,6 +10,7 @@ rehome_library(sim FLOOR 5
         audit/audit_entries.c
         audit/audit_fence.c
         audit/audit_fleet.c
+        audit/audit_followers.c
         audit/audit_heap.c
         audit/audit_hooks.c
         audit/audit_icm.c

@@ -213,8 +213,8 @@ void audit_entries_look(struct audit_node *n)
                               (row != NULL ? row->term : r->raft.trail.snapshot.term),
                       "the listed log does not end with the last entry");
     audit_rule_always(n->c,
-                      r->log.next - r->log.first == REPLICA_LOG_ROWS ||
-                          last == r->raft.trail.offset || last > REPLICA_LOG_ROWS ||
+
+                      last == r->raft.trail.offset || last > REPLICA_LOG_ROWS ||
                           replica_log_row(&r->log, r->raft.trail.offset + 1) != NULL,
                       "the listed log does not begin with the first entry");
     audit_rule_always(n->c,

@@ -19,6 +19,16 @@ struct instant audit_node_now(const struct audit_node *n)
     return sim_proc_clock_at(n->audit->sim_procs[n->c.proc.v], n->audit->shared->heap.now_us);
 }
 
+uint64_t audit_node_now_ms(const struct audit_node *n)
+{
+    return (uint64_t)audit_node_now(n).us / 1000;
+}
+
+uint64_t audit_node_election_ms(const struct audit_node *n)
+{
+    return (uint64_t)n->audit->topology->timers.raft_election.us / 1000;
+}
+
 static void start(struct audit *a, struct audit_node *n, struct proc_id self)
 {
     n->audit = a;

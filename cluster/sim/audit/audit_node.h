@@ -103,6 +103,8 @@ void audit_node_handled(struct audit *a, const struct audit_input *in);
 void audit_node_turn(struct audit *a, struct proc_id proc, struct instant now);
 
 struct instant audit_node_now(const struct audit_node *n);
+uint64_t audit_node_now_ms(const struct audit_node *n);
+uint64_t audit_node_election_ms(const struct audit_node *n);
 
 /* Between these two calls, libraft's memory is counted. The second asserts that none is left. */
 void audit_heap_begin(void);
@@ -113,6 +115,10 @@ void audit_raft_start(struct audit_node *n);
 void audit_raft_traced(struct audit_node *n, const struct event *e);
 void audit_raft_turn(struct audit_node *n, struct instant now);
 void audit_raft_look(struct audit_node *n);
+
+void audit_followers_heard(struct audit_node *n, uint64_t id, uint64_t stored);
+void audit_followers_traced(struct audit_node *n, const struct event *e);
+void audit_followers_look(struct audit_node *n, const struct replica *r);
 
 void audit_entries_traced(struct audit_node *n, const struct event *e);
 void audit_entries_applied(struct audit_node *n, uint64_t index, const struct msg_propose *batch);

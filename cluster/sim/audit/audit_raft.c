@@ -6,7 +6,6 @@
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 #include "node/replica/replica_members.h"
-#include "node/replica/replica_progress.h"
 #include "node/replica/replica_seam.h"
 
 #include <stdlib.h>
@@ -14,26 +13,16 @@
 
 #define PATIENCE_ELECTIONS 32 /* no wait of libraft is longer */
 #define LOST_LOG_ELECTIONS 4
-#define BEHIND_ENTRIES     2 /* a follower that lacks more is behind */
 
 static const struct replica *replica_of(const struct audit_node *n)
 {
     return &n->node->member.replica;
 }
 
-static uint64_t now_ms(const struct audit_node *n)
-{
-    return (uint64_t)audit_node_now(n).us / 1000;
-}
-
-static uint64_t election_ms(const struct audit_node *n)
-{
-    return (uint64_t)n->audit->topology->timers.raft_election.us / 1000;
-}
-
 static bool hears_leader(const struct audit_node *n)
 {
-    return n->raft.leader != 0 && now_ms(n) - n->raft.leader_ms < election_ms(n);
+    return n->raft.leader != 0 &&
+           audit_node_now_ms(n) - n->raft.leader_ms < audit_node_election_ms(n);
 }
 
 /* The term of a message that only a leader sends; else 0. */
@@ -49,38 +38,7 @@ static uint64_t led_term(const struct raft_message *m)
     }
 }
 
-static struct audit_peer *follower_of(struct audit_node *n, uint64_t id)
-{
-    struct audit_peer *f = &n->peers[id];
-    if (f->term != replica_of(n)->raft.current_term) {
-        f->term = replica_of(n)->raft.current_term;
-        f->heard_ms = f->stored = f->less_since_ms = 0;
-        f->lacked = 0;
-    }
-    return f;
-}
-
 /* -- Messages that arrive. -- */
-
-static void hear_follower(struct audit_node *n, struct audit_peer *f, uint64_t stored)
-{
-    const uint64_t now = now_ms(n);
-    if (f->heard_ms == 0 || now - f->heard_ms >= election_ms(n)) {
-        const uint64_t had = f->heard_ms != 0 ? min(stored, f->stored) : stored;
-        const uint64_t committed = replica_committed(replica_of(n));
-        if (f->lacked == 0 && had + BEHIND_ENTRIES < committed) {
-            f->lacked = committed - had;
-        }
-    }
-
-    f->heard_ms = now;
-    if (stored >= f->stored) {
-        f->stored = stored;
-        f->less_since_ms = 0;
-    } else if (f->less_since_ms == 0) {
-        f->less_since_ms = now;
-    }
-}
 
 static void on_received(void *context, const struct raft_message *m)
 {
@@ -96,11 +54,11 @@ static void on_received(void *context, const struct raft_message *m)
 
     if (m->type == RAFT_TIMEOUT_NOW) {
         s->may_ask_in = max(s->may_ask_in, (uint64_t)m->timeout_now.term + 1);
-        s->leader_ms = now_ms(n);
+        s->leader_ms = audit_node_now_ms(n);
     } else if (led_term(m) >= s->term_before) {
         s->leader = m->server_id;
         s->leader_term = led_term(m);
-        s->leader_ms = now_ms(n);
+        s->leader_ms = audit_node_now_ms(n);
         s->campaign_by_ms = 0;
     } else if (m->type == RAFT_REQUEST_VOTE) {
         s->had_leader = proc_id_some(replica_leader(r)) && hears_leader(n);
@@ -108,7 +66,7 @@ static void on_received(void *context, const struct raft_message *m)
         s->may_ask_in = s->term_before + 1;
     } else if (m->type == RAFT_APPEND_ENTRIES_RESULT && r->raft.state == RAFT_LEADER &&
                m->append_entries_result.term == s->term_before) {
-        hear_follower(n, follower_of(n, m->server_id), m->append_entries_result.last_log_index);
+        audit_followers_heard(n, m->server_id, m->append_entries_result.last_log_index);
     }
 }
 
@@ -124,8 +82,9 @@ static void judge_handled(struct audit_node *n, const struct raft *raft)
         audit_rule_always(n->c, s->campaigned || same_term, "a late pre-vote changes the term");
     } else if (m->type == RAFT_APPEND_ENTRIES_RESULT && m->append_entries_result.term == f->term &&
                f->term == s->term_before) {
-        const bool lost = f->less_since_ms != 0 &&
-                          f->heard_ms - f->less_since_ms >= LOST_LOG_ELECTIONS * election_ms(n);
+        const bool lost =
+            f->less_since_ms != 0 &&
+            f->heard_ms - f->less_since_ms >= LOST_LOG_ELECTIONS * audit_node_election_ms(n);
         audit_rule_always(n->c, same_term != lost,
                           "a leader is wrong about whether a follower has lost its log");
     } else if (s->open_change != 0 && raft->configuration_uncommitted_index > s->open_change) {
@@ -150,7 +109,7 @@ static void on_handled(void *context)
 
     n->raft.committed = r->raft.commit_index;
     if (r->raft.state == RAFT_LEADER && r->standing != RAFT_STATE_LEADER) {
-        n->raft.elected_ms = now_ms(n);
+        n->raft.elected_ms = audit_node_now_ms(n);
     }
     n->raft.in.type = 0;
 }
@@ -180,7 +139,7 @@ static void on_disconnected(void *context, struct proc_id peer)
 
     const uint64_t before = replica_members(r).voters & (proc_set_of(n->c.proc) - 1);
     const uint32_t rank = members_count(before & ~proc_set_of(peer));
-    n->raft.campaign_by_ms = now_ms(n) + rank * election_ms(n) / 8 + 2;
+    n->raft.campaign_by_ms = audit_node_now_ms(n) + rank * audit_node_election_ms(n) / 8 + 2;
     n->raft.leader = 0;
 }
 
@@ -228,7 +187,7 @@ static void read_request(struct audit_node *n, struct proc_id to, const struct r
 {
     struct audit_raft *s = &n->raft;
     const struct audit_ballot *logged = &n->peers[to.v].asked;
-    const uint64_t now = now_ms(n);
+    const uint64_t now = audit_node_now_ms(n);
 
     audit_rule_always(n->c, tells_of(logged, m) && (uint64_t)logged->value == m->last_log_index,
                       "a request for a vote is not logged");
@@ -239,7 +198,7 @@ static void read_request(struct audit_node *n, struct proc_id to, const struct r
     const bool hurried =
         n->ordered || m->disrupt_leader || audit_node_now(n).us < replica_of(n)->lost_until.us;
     if (m->pre_vote && now != s->quiet_ms && !hurried) {
-        audit_rule_always(n->c, now + 1 >= s->quiet_ms + election_ms(n),
+        audit_rule_always(n->c, now + 1 >= s->quiet_ms + audit_node_election_ms(n),
                           "a node campaigns before its timeout");
     }
     s->quiet_ms = now;
@@ -322,7 +281,7 @@ void audit_raft_start(struct audit_node *n)
     const struct sim_raft_tap tap = {n,       on_received,  on_handled,
                                      on_sent, on_truncated, on_disconnected};
     sim_raft_tap(n->node->config.io, &tap);
-    n->raft.quiet_ms = now_ms(n);
+    n->raft.quiet_ms = audit_node_now_ms(n);
 }
 
 /* -- Events. -- */
@@ -371,31 +330,6 @@ static void note_ballot(struct audit_node *n, struct audit_ballot *last, const s
     *last = is;
 }
 
-static void read_follower_event(struct audit_node *n, const struct event *e)
-{
-    const struct replica *r = replica_of(n);
-    struct audit_peer *f = follower_of(n, e->peer.v);
-    raft_index match = 0;
-    audit_rule_always(n->c, raft_match_index(&r->raft, e->peer.v, &match) == 0,
-                      "a node that is no follower is logged as one");
-
-    if (e->kind == EVENT_RAFT_CAUGHT_UP) {
-        audit_rule_always(
-            n->c, e->value > 0 && (uint64_t)e->value == f->lacked && match >= replica_committed(r),
-            "a follower is wrongly logged as having caught up");
-        f->lacked = 0;
-    } else if (e->kind == EVENT_RAFT_PROGRESS) {
-        audit_rule_always(
-            n->c, e->value2 == 0 || (match > 0 && match + (uint64_t)e->value2 == replica_last(r)),
-            "the logged lag of a follower is wrong");
-        f->progress = (enum progress)e->value;
-    } else {
-        audit_rule_always(n->c, e->value2 > e->value && (uint64_t)e->value2 <= replica_last(r) + 1,
-                          "the logged next index is not between the match and the end");
-        f->match = (uint64_t)e->value;
-    }
-}
-
 void audit_raft_traced(struct audit_node *n, const struct event *e)
 {
     if (e->kind == EVENT_RAFT_ASK) {
@@ -408,7 +342,7 @@ void audit_raft_traced(struct audit_node *n, const struct event *e)
                           "the logged reason for a vote is wrong");
     } else if (e->kind == EVENT_RAFT_CAUGHT_UP || e->kind == EVENT_RAFT_PROGRESS ||
                e->kind == EVENT_RAFT_FOLLOWER) {
-        read_follower_event(n, e);
+        audit_followers_traced(n, e);
     } else if (e->kind == EVENT_RAFT_MEMBERS) {
         /* A node that is added again begins without a past. */
         const uint64_t members = (uint64_t)e->value | (uint64_t)e->value2;
@@ -448,41 +382,6 @@ void audit_raft_turn(struct audit_node *n, struct instant now)
                       "a voter that has lost its leader misses its turn to campaign");
 }
 
-static void look_at_followers(struct audit_node *n, const struct replica *r)
-{
-    const struct members members = replica_members(r);
-    const uint64_t heard = replica_progress_heard(r);
-    const struct proc_id best = replica_progress_best(r);
-    raft_index best_match = 0;
-    (void)raft_match_index(&r->raft, best.v, &best_match);
-
-    struct msg_op_follower all[MAX_op_follower];
-    const uint32_t listed = replica_progress_list(r, all);
-    audit_rule_always(n->c, listed + 1 == members_count(members.voters | members.standbys),
-                      "the leader does not list its followers");
-
-    for (const struct msg_op_follower *row = all; row < all + listed; row++) {
-        const struct audit_case c = audit_case_of(n->audit, n->c.proc, row->node.v);
-        const struct audit_peer *f = follower_of(n, row->node.v);
-        const bool answers = f->heard_ms != 0 && now_ms(n) - f->heard_ms < election_ms(n);
-        const bool able = answers && proc_set_has(members.voters, row->node);
-
-        audit_rule_always(c,
-                          f->progress == row->progress &&
-                              (row->progress != PROGRESS_UNKNOWN || RAFT_VERSION_NUMBER != 2201) &&
-                              (!n->audit->shared->raft.trace_logs || f->match == row->match),
-                          "the logged progress of a follower is wrong");
-        audit_rule_soon(c, AUDIT_CLEAR, !answers || row->progress == PROGRESS_PIPELINE,
-                        "a follower that answers is still being probed");
-        audit_rule_always(c, proc_set_has(heard, row->node) == answers,
-                          "the leader is wrong about who answers");
-        audit_rule_always(c, f->lacked == 0 || row->match < replica_committed(r),
-                          "a follower has caught up, and that is not logged");
-        audit_rule_always(c, able ? row->match <= best_match : !proc_id_eq(row->node, best),
-                          "the leader would hand over to a wrong node");
-    }
-}
-
 void audit_raft_look(struct audit_node *n)
 {
     const struct replica *r = replica_of(n);
@@ -490,10 +389,10 @@ void audit_raft_look(struct audit_node *n)
     const struct topology *t = n->audit->topology;
 
     audit_rule_always(n->c,
-                      raft->election_timeout == election_ms(n) &&
+                      raft->election_timeout == audit_node_election_ms(n) &&
                           raft->heartbeat_timeout == duration_to_ms(t->timers.raft_heartbeat) &&
                           max(raft->install_snapshot_timeout, raft->max_catch_up_round_duration) <=
-                              PATIENCE_ELECTIONS * election_ms(n),
+                              PATIENCE_ELECTIONS * audit_node_election_ms(n),
                       "libraft does not run on the site's timers");
     audit_rule_always(n->c,
                       raft->legacy.snapshot_threshold <= r->snapshot_every &&
@@ -513,6 +412,6 @@ void audit_raft_look(struct audit_node *n)
 
         audit_rule_always(n->c, r->led_since == n->raft.elected_ms || n->raft.elected_ms == 0,
                           "a leader is wrong about the time of its election");
-        look_at_followers(n, r);
+        audit_followers_look(n, r);
     }
 }

@@ -1,0 +1,107 @@
+/* The audit of what a leader knows and logs of its followers, against their answers. */
+#include "cluster/sim/audit/audit_parts.h"
+
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
+#include "node/replica/replica_members.h"
+#include "node/replica/replica_progress.h"
+
+#define BEHIND_ENTRIES 2 /* a follower that lacks more is behind */
+
+static const struct replica *replica_of(const struct audit_node *n)
+{
+    return &n->node->member.replica;
+}
+
+static struct audit_peer *follower_of(struct audit_node *n, uint64_t id)
+{
+    struct audit_peer *f = &n->peers[id];
+    if (f->term != replica_of(n)->raft.current_term) {
+        f->term = replica_of(n)->raft.current_term;
+        f->heard_ms = f->stored = f->less_since_ms = 0;
+        f->lacked = 0;
+    }
+    return f;
+}
+
+void audit_followers_heard(struct audit_node *n, uint64_t id, uint64_t stored)
+{
+    struct audit_peer *f = follower_of(n, id);
+    const uint64_t now = audit_node_now_ms(n);
+    if (f->heard_ms == 0 || now - f->heard_ms >= audit_node_election_ms(n)) {
+        const uint64_t had = f->heard_ms != 0 ? min(stored, f->stored) : stored;
+        const uint64_t committed = replica_committed(replica_of(n));
+        if (f->lacked == 0 && had + BEHIND_ENTRIES < committed) {
+            f->lacked = committed - had;
+        }
+    }
+
+    f->heard_ms = now;
+    if (stored >= f->stored) {
+        f->stored = stored;
+        f->less_since_ms = 0;
+    } else if (f->less_since_ms == 0) {
+        f->less_since_ms = now;
+    }
+}
+
+void audit_followers_traced(struct audit_node *n, const struct event *e)
+{
+    const struct replica *r = replica_of(n);
+    struct audit_peer *f = follower_of(n, e->peer.v);
+    raft_index match = 0;
+    audit_rule_always(n->c, raft_match_index(&r->raft, e->peer.v, &match) == 0,
+                      "a node that is no follower is logged as one");
+
+    if (e->kind == EVENT_RAFT_CAUGHT_UP) {
+        audit_rule_always(
+            n->c, e->value > 0 && (uint64_t)e->value == f->lacked && match >= replica_committed(r),
+            "a follower is wrongly logged as having caught up");
+        f->lacked = 0;
+    } else if (e->kind == EVENT_RAFT_PROGRESS) {
+        audit_rule_always(
+            n->c, e->value2 == 0 || (match > 0 && match + (uint64_t)e->value2 == replica_last(r)),
+            "the logged lag of a follower is wrong");
+        f->progress = (enum progress)e->value;
+    } else {
+        audit_rule_always(n->c, e->value2 > e->value && (uint64_t)e->value2 <= replica_last(r) + 1,
+                          "the logged next index is not between the match and the end");
+        f->match = (uint64_t)e->value;
+    }
+}
+
+void audit_followers_look(struct audit_node *n, const struct replica *r)
+{
+    const struct members members = replica_members(r);
+    const uint64_t heard = replica_progress_heard(r);
+    const struct proc_id best = replica_progress_best(r);
+    raft_index best_match = 0;
+    (void)raft_match_index(&r->raft, best.v, &best_match);
+
+    struct msg_op_follower all[MAX_op_follower];
+    const uint32_t listed = replica_progress_list(r, all);
+    audit_rule_always(n->c, listed + 1 == members_count(members.voters | members.standbys),
+                      "the leader does not list its followers");
+
+    for (const struct msg_op_follower *row = all; row < all + listed; row++) {
+        const struct audit_case c = audit_case_of(n->audit, n->c.proc, row->node.v);
+        const struct audit_peer *f = follower_of(n, row->node.v);
+        const bool answers =
+            f->heard_ms != 0 && audit_node_now_ms(n) - f->heard_ms < audit_node_election_ms(n);
+        const bool able = answers && proc_set_has(members.voters, row->node);
+
+        audit_rule_always(c,
+                          f->progress == row->progress &&
+                              (row->progress != PROGRESS_UNKNOWN || RAFT_VERSION_NUMBER != 2201) &&
+                              (!n->audit->shared->raft.trace_logs || f->match == row->match),
+                          "the logged progress of a follower is wrong");
+        audit_rule_soon(c, AUDIT_CLEAR, !answers || row->progress == PROGRESS_PIPELINE,
+                        "a follower that answers is still being probed");
+        audit_rule_always(c, proc_set_has(heard, row->node) == answers,
+                          "the leader is wrong about who answers");
+        audit_rule_always(c, f->lacked == 0 || row->match < replica_committed(r),
+                          "a follower has caught up, and that is not logged");
+        audit_rule_always(c, able ? row->match <= best_match : !proc_id_eq(row->node, best),
+                          "the leader would hand over to a wrong node");
+    }
+}
