@@ -250,7 +250,7 @@ static bool is_overdue(const struct audit_node *n, struct instant since, struct 
     return now.us - since.us > n->node->member.give_up.us + timers_of(n)->lease_renew.us + 1000;
 }
 
-/* A pause of the leader is no silence of the others, but for the renewal that it was waiting for. */
+/* A pause of the leader is no silence of the others, apart from a few periods of renewal. */
 static void judge_death(struct audit_node *n, struct proc_id dead, struct instant now)
 {
     const struct audit_member *s = &n->member;

@@ -297,7 +297,7 @@ bool island_is_provisional(const struct island *is, struct device_id device)
         return false;
     }
 
-    /* The view's own counter is the highest ever seen, and may be that of a claim that has ended. */
+    /* The view's counter is the highest ever seen, and may be that of a claim that has ended. */
     const struct island_device *d = &is->devices[device.v];
     const struct claim *claim = &d->claims[topology_rank(is->topology, d->group, seen->owner)];
     const bool same_counter =
