@@ -224,6 +224,6 @@ steps_of() { [ "$(jq -Rr 'fromjson? | select(.kind == "clock_stepped") | .value 
     [ -z "$(find "$proc" -name 'fault.*')" ]
     "$REHOME" up --topology small --cluster degrade --quiet
     run -78 "$REHOME" disk sub1 --full
-    [[ "$output" == *"rehome up --disks"* ]]
+    [[ "$output" == *"rehome up --topology small --cluster degrade --disks"* ]]
     run -78 "$REHOME" slow "sub1 / pga" --latency 1ms
 }

@@ -381,7 +381,7 @@ controllers() {
         echo "$output"
         [ "$status" = 78 ]
         [[ "${lines[0]}" == *"the backend local has none" ]]
-        [[ "${lines[1]}" == *"rehome up --backend netns" ]]
+        [[ "${lines[1]}" == *"rehome up --topology small --backend netns" ]]
     done
     [ "$("$REHOME" faults --json | jq '.faults | length')" = 0 ]
     run "$REHOME" up --backend netsn

@@ -9,6 +9,7 @@
 #include "cluster/control/host/slowdown.h"
 #include "cluster/control/operator/membership.h"
 #include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/base/ingress.h"
 
@@ -34,8 +35,10 @@ int break_possible(const struct cluster *c, enum service service, enum fault_kin
 
     const enum fault_place place = fault_row(how)->place;
     if (place == FAULT_PLACE_DISKS && !c->disks) {
+        char next[ADVICE_MAX] = "as root: rehome down &&";
+        text_add(next, sizeof next, " %s --disks", c->again);
         return outcome_error(
-            OUTCOME_CONFIG, "rehome down; then, as root: rehome up --disks",
+            OUTCOME_CONFIG, next,
             "%s needs a disk of its own, and this cluster was started without --disks",
             fault_word(how));
     }
@@ -323,7 +326,9 @@ static int inject_listed(struct work *w, struct fault *f, struct fault *ret)
         logged = save(w);
     }
     if (logged != OUTCOME_DONE) {
-        outcome_progress("the fault was still injected, and is in the list of faults");
+        char undo[FAULTS_TEXT_LEN];
+        faults_undo(ret, undo);
+        outcome_done(undo, "the fault was still injected, and is in the list of faults");
     }
     return code == OUTCOME_DONE ? logged : code;
 }
@@ -610,6 +615,9 @@ static int undo(struct work *w, struct proc_id target, bool wake, enum service s
     halt_at("undo-told");
     if (logged == OUTCOME_DONE) {
         logged = save(w);
+    }
+    if (code == OUTCOME_DONE && logged != OUTCOME_DONE) {
+        outcome_progress("the fault was still undone; the next command records that");
     }
     return code == OUTCOME_DONE ? logged : code;
 }

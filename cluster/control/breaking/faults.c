@@ -2,6 +2,7 @@
 
 #include "cluster/control/host/slowdown.h"
 #include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
 
 #include <errno.h>
@@ -394,8 +395,12 @@ void faults_undo(const struct fault *f, char ret[FAULTS_TEXT_LEN])
         snprintf(ret, FAULTS_TEXT_LEN, "rehome heal %u", f->id);
         return;
     }
-    snprintf(ret, FAULTS_TEXT_LEN, "rehome start %s%s%s", faults_name(f),
-             f->service != SERVICE_NONE ? " --service " : "", faults_service(f));
+
+    snprintf(ret, FAULTS_TEXT_LEN, "rehome start");
+    (void)advice_add(ret, FAULTS_TEXT_LEN, faults_name(f));
+    if (f->service != SERVICE_NONE) {
+        text_add(ret, FAULTS_TEXT_LEN, " --service %s", faults_service(f));
+    }
 }
 
 void faults_print_lasting(const struct cluster *c)

@@ -178,11 +178,11 @@ int aftermath_follow(struct view *s, const struct options *o, const struct fault
     }
 
     if (o->json) {
-        char undo[FAULTS_TEXT_LEN];
+        char undo[FAULTS_TEXT_LEN], aimed[ADVICE_MAX];
         json_t *made = faults_one_json(t, f);
         faults_undo(f, undo);
         json_object_set_new(made, "schema", json_integer(1));
-        json_object_set_new(made, "undo", json_string(undo));
+        json_object_set_new(made, "undo", json_string(advice_aimed(undo, aimed)));
         table_json(made);
     }
 

@@ -58,11 +58,22 @@ static const struct word *word_named(const struct word *words, size_t n, const c
     return &words[options_choice(kind, text, choices)];
 }
 
+/* `command` with two arguments, which may be any text. */
+static const char *command_with(const char *command, const char *first, const char *second,
+                                char ret[FAULTS_TEXT_LEN])
+{
+    snprintf(ret, FAULTS_TEXT_LEN, "%s%s", command, second[0] == '-' ? " --" : "");
+    (void)advice_add(ret, FAULTS_TEXT_LEN, first);
+    (void)advice_add(ret, FAULTS_TEXT_LEN, second);
+    return ret;
+}
+
 static int done(const struct options *o, const char *what, const char *undo)
 {
     if (o->json) {
+        char aimed[ADVICE_MAX];
         table_json(json_pack("{s:i, s:b, s:o, s:o}", "schema", 1, "done", 1, "what",
-                             json_text_of(what), "undo", json_text_of(undo)));
+                             json_text_of(what), "undo", json_text_of(advice_aimed(undo, aimed))));
     } else if (!o->quiet) {
         outcome_done(undo, "%s.", what);
     }
@@ -210,7 +221,7 @@ int command_phone(const struct options *o, struct view *s)
                                      .key = key->value,
                                      .value = o->no_wait ? NO_WAIT : 0};
     char what[128];
-    char undo[128] = "";
+    char undo[FAULTS_TEXT_LEN] = "";
 
     if (!device_id_some(phone) || phone.v > t->phones_n) {
         return no_such_number("phone", number, t);
@@ -219,8 +230,8 @@ int command_phone(const struct options *o, struct view *s)
         return phone_account_run(o, &account, &s->cluster, phone);
     }
     if (!proc_id_some(fleet)) {
-        snprintf(what, sizeof what, "rehome phone %s account", number);
-        return outcome_error(OUTCOME_USAGE, what,
+        char next[FAULTS_TEXT_LEN];
+        return outcome_error(OUTCOME_USAGE, command_with("rehome phone", number, "account", next),
                              "%s is a SIP phone: press the key on the phone itself", number);
     }
 
@@ -230,7 +241,7 @@ int command_phone(const struct options *o, struct view *s)
 
     snprintf(what, sizeof what, "%s: %s%s%s", number, key->word, key->argument ? " " : "", to);
     if (key->undo != NULL) {
-        snprintf(undo, sizeof undo, "rehome phone %s %s", number, key->undo);
+        (void)command_with("rehome phone", number, key->undo, undo);
     }
     return done(o, what, undo);
 }
@@ -392,7 +403,7 @@ int command_config(const struct options *o, struct view *s)
 {
     const struct topology *t = &s->cluster.topology;
     struct proc_id publisher = topology_publisher(t);
-    char undo[2 * FAULTS_TEXT_LEN] = ""; /* stays empty if the old value is the same or unknown */
+    char undo[FAULTS_TEXT_LEN] = ""; /* stays empty if the old value is the same or unknown */
 
     outcome_need(config_known(t, setting.text));
     if (s->cluster_status.procs[publisher.v - 1].state == CLUSTER_STATUS_DOWN) {
@@ -404,8 +415,9 @@ int command_config(const struct options *o, struct view *s)
     struct msg_op_done was = write_at(s, publisher, &setting, !o->no_wait);
     const size_t length = strcspn(setting.text, "=");
     if (was.id != 0 && strcmp(setting.text + length + 1, was.text) != 0) {
-        snprintf(undo, sizeof undo, "rehome config set %.*s=%s", (int)length, setting.text,
-                 was.text);
+        char old[sizeof setting.text + sizeof was.text];
+        snprintf(old, sizeof old, "%.*s=%s", (int)length, setting.text, was.text);
+        (void)command_with("rehome config", "set", old, undo);
     }
     return done(o, setting.text, undo);
 }
@@ -444,8 +456,7 @@ int command_forward(const struct options *o, struct view *s)
              was.id == 0 ? "asked, and not confirmed yet: " : "", number,
              label_filled_or(to, "it again"));
     if (was.id != 0 && strcmp(to, was.text) != 0) {
-        snprintf(undo, sizeof undo, "rehome forward %s %s", number,
-                 label_filled_or(was.text, "off"));
+        (void)command_with("rehome forward", number, label_filled_or(was.text, "off"), undo);
     }
     return done(o, what, undo);
 }

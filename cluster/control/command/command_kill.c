@@ -6,6 +6,7 @@
 #include "cluster/control/host/backend.h"
 #include "cluster/control/query/label.h"
 #include "cluster/control/terminal/table.h"
+#include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/base/ingress.h"
 #include "node/base/plural.h"
@@ -151,10 +152,11 @@ int command_kill(const struct options *o, struct view *s)
     }
 
     if (o->json) {
+        char aimed[ADVICE_MAX];
         table_json(json_pack("{s:i, s:s, s:s, s:s, s:I, s:s}", "schema", 1, "target",
                              faults_name(&fault), "service", label_or(service_word, ""), "how",
                              fault_row(fault.kind)->how, "at_us", (json_int_t)fault.at_us, "undo",
-                             undo));
+                             advice_aimed(undo, aimed)));
     }
     return code;
 }
@@ -226,10 +228,48 @@ static bool start_process(const struct options *o, struct view *s, struct proc_i
     return true;
 }
 
+static void add_kill(char undo[ADVICE_MAX], const char *name)
+{
+    text_add(undo, ADVICE_MAX, "%srehome kill", undo[0] != '\0' ? " && " : "");
+    (void)advice_add(undo, ADVICE_MAX, name);
+}
+
+/* The commands that make again those faults of `before` that `start` has undone. */
+static void undo_of_start(const struct cluster *c, const struct faults *before, const char *name,
+                          char ret[ADVICE_MAX])
+{
+    struct faults left;
+    (void)faults_read(c, &left);
+    ret[0] = '\0';
+
+    for (uint32_t i = 0; i < before->n; i++) {
+        const struct fault *f = &before->at[i];
+        if (faults_find(&left, f->id) != NULL || strcmp(faults_command(f->kind), "kill") != 0) {
+            continue;
+        }
+
+        add_kill(ret, faults_name(f));
+        if (f->service != SERVICE_NONE) {
+            text_add(ret, ADVICE_MAX, " --service %s", faults_service(f));
+        }
+        if (f->kind != FAULT_ENTRY && strcmp(fault_row(f->kind)->how, "crash") != 0) {
+            text_add(ret, ADVICE_MAX, " --how %s", fault_row(f->kind)->how);
+        }
+    }
+    faults_free(&left);
+
+    if (ret[0] == '\0') {
+        add_kill(ret, name); /* it had ended by itself */
+    }
+}
+
 int command_start(const struct options *o, struct view *s)
 {
     const struct topology *t = &s->cluster.topology;
     const char *name = o->args[0];
+    static struct faults before;
+    outcome_need(faults_read(&s->cluster, &before));
+
     bool intact = false;
     if (is_entry(t, name)) {
         intact = !start_entry(s, name);
@@ -240,14 +280,16 @@ int command_start(const struct options *o, struct view *s)
         intact = !start_process(o, s, id);
     }
 
+    char undo[ADVICE_MAX];
+    undo_of_start(&s->cluster, &before, name, undo);
+    faults_free(&before);
+
     if (o->json) {
         table_json(json_pack("{s:i, s:s, s:s, s:b}", "schema", 1, "target", name, "state", "up",
                              "started", !intact));
     } else if (!o->quiet && intact) {
         outcome_progress("%s is up already", name);
     } else if (!o->quiet) {
-        char undo[NAME_LEN + 16];
-        snprintf(undo, sizeof undo, "rehome kill %s", name);
         outcome_done(undo, "%s is up again.", name);
     }
     return OUTCOME_DONE;

@@ -328,7 +328,7 @@ int command_open(const struct options *o, struct view *s)
         outcome_need(workdir_cluster(o->cluster, c));
     }
     if (c->name[0] != '\0' && !workdir_running(&c->workdir, c->name)) {
-        return outcome_error(OUTCOME_UNREACHABLE, "rehome up      rehome open",
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome up && rehome open",
                              "cluster '%s' is down", c->name);
     }
 

@@ -10,6 +10,7 @@
 #include "cluster/control/query/raft_show.h"
 #include "cluster/control/query/raft_trace.h"
 #include "cluster/control/terminal/table.h"
+#include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
 
 #include <stdio.h>
@@ -330,9 +331,15 @@ static int change_members(struct view *s, const struct options *o)
     }
 
     const enum membership is = members_of(s->cluster_status.members, change.node);
-    char undo[2 * NAME_LEN];
+    char undo[FAULTS_TEXT_LEN];
     snprintf(undo, sizeof undo, "rehome raft %s %s",
              action_for(is, is == was ? MEMBERSHIP_SPARE : was), name);
+    /* `add` gives a vote while there is room for one. */
+    if (is == MEMBERSHIP_SPARE && was == MEMBERSHIP_STANDBY &&
+        s->cluster_status.nodes < MEMBERS_VOTERS_MAX) {
+        text_add(undo, sizeof undo, " && rehome raft demote %s", name);
+    }
+
     if (o->json) {
         table_json(json_pack("{s:i, s:s, s:s, s:s, s:i}", "schema", 1, "node", name, "member",
                              membership_text(is), "before", membership_text(was), "voters",

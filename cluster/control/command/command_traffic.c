@@ -56,8 +56,9 @@ int command_traffic(const struct options *o, struct view *s)
     }
 
     if (o->json) {
+        char aimed[ADVICE_MAX];
         table_json(json_pack("{s:i, s:b, s:s, s:s}", "schema", 1, "done", 1, "what",
-                             on ? "traffic on" : "traffic off", "undo", undo));
+                             on ? "traffic on" : "traffic off", "undo", advice_aimed(undo, aimed)));
     } else if (!o->quiet && on) {
         outcome_done(undo, "%s", "calls begin again.");
     } else if (!o->quiet) {

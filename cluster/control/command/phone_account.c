@@ -44,10 +44,12 @@ void phone_account_check(const struct options *o, const struct phone_account_opt
 
 static int refuse_simulated(const struct topology *t, struct device_id phone)
 {
-    char next[ADVICE_MAX] = "rehome down      rehome up --topology sip";
+    char next[ADVICE_MAX] = "rehome down && rehome up --topology sip";
     for (struct device_id id = {1}; id.v <= t->phones_n; id.v++) {
         if (topology_sip_user(t, id)[0] != '\0') {
-            snprintf(next, sizeof next, "rehome phone %s account", topology_device_number(t, id));
+            snprintf(next, sizeof next, "rehome phone");
+            (void)advice_add(next, sizeof next, topology_device_number(t, id));
+            (void)advice_add(next, sizeof next, "account");
             break;
         }
     }

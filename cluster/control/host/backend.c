@@ -1,5 +1,6 @@
 #include "cluster/control/host/backend.h"
 
+#include "cluster/control/terminal/text.h"
 #include "node/base/nearest.h"
 
 #include <string.h>
@@ -52,9 +53,11 @@ int backend_cuts(const struct cluster *c, const char *what)
 {
     const struct backend *b = backend_of(c);
     if (b->cut == NULL) {
-        return outcome_error(
-            OUTCOME_CONFIG, "rehome down; then, as root: rehome up --backend netns",
-            "%s needs networks that can be cut, and the backend %s has none", what, b->word);
+        char next[ADVICE_MAX] = "as root: rehome down &&";
+        text_add(next, sizeof next, " %s --backend netns", c->again);
+        return outcome_error(OUTCOME_CONFIG, next,
+                             "%s needs networks that can be cut, and the backend %s has none", what,
+                             b->word);
     }
     return OUTCOME_DONE;
 }

@@ -91,7 +91,7 @@ static int check_port(struct endpoint at, int type)
     }
 
     char text[ENDPOINT_TEXT_LEN], next[64];
-    snprintf(next, sizeof next, "ss -ltunp 'sport = :%u' shows its owner", (unsigned)at.port);
+    snprintf(next, sizeof next, "ss -ltunp 'sport = :%u'  # shows its owner", (unsigned)at.port);
     return outcome_error(OUTCOME_EXISTS, next, "%s is in use", endpoint_text(at, text));
 }
 

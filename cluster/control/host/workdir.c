@@ -360,13 +360,27 @@ static int check_life_of_page(const struct cluster *c)
     return OUTCOME_DONE;
 }
 
+void workdir_advise_on(const struct cluster *c, bool named)
+{
+    struct workdir_names all = clusters(&c->workdir);
+    bool has_others = false;
+    for (uint32_t i = 0; i < all.n; i++) {
+        has_others = has_others || strcmp(all.at[i], c->name) != 0;
+    }
+    free(all.at);
+
+    advice_about(named && has_others ? c->name : NULL, c->again);
+}
+
 int workdir_cluster(const char *name_or_null, struct cluster *ret)
 {
     struct workdir h;
     TRY(workdir_find(&h));
     TRY(check_readable(&h));
     if (name_or_null != NULL) {
+        advice_about(name_or_null, "");
         TRY(workdir_load(&h, name_or_null, ret));
+        workdir_advise_on(ret, true);
         return check_life_of_page(ret);
     }
 
@@ -389,6 +403,7 @@ int workdir_cluster(const char *name_or_null, struct cluster *ret)
     int code = OUTCOME_DONE;
     if (best != NULL) {
         code = workdir_load(&h, best, ret);
+        advice_about(NULL, ret->again);
     } else {
         code = outcome_error(OUTCOME_UNREACHABLE, "rehome up", "there is no cluster in %s", h.root);
     }

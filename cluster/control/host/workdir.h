@@ -83,6 +83,8 @@ bool workdir_running_one(const struct workdir *h, char ret_name[NAME_LEN]);
 /* Load the cluster that a command means: the one named, else the one that runs, else the one that
  * was used last. Prints any error and returns an exit code. */
 MUST_CHECK int workdir_cluster(const char *name_or_null, struct cluster *ret);
+/* Aim all later advice at this cluster (advice.h). `named`: the user chose it with --cluster. */
+void workdir_advise_on(const struct cluster *c, bool named);
 /* Load a cluster by name; OUTCOME_USAGE with the nearest name if there is none. If its files are
  * damaged (OUTCOME_DATA, OUTCOME_CONFIG), ret->folder is still valid. `*ret` must be zeroed or
  * loaded; the caller releases its topology. */

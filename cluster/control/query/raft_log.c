@@ -217,8 +217,8 @@ void raft_log_show(const struct view *s, struct proc_id node, uint32_t tail,
     }
 
     if (unread > 0) {
-        char next[2 * NAME_LEN];
-        snprintf(next, sizeof next, "rehome registrations %s", look_device(t, device, "").name);
+        char next[ADVICE_MAX] = "rehome registrations";
+        (void)advice_add(next, sizeof next, look_device(t, device, "").name);
         outcome_progress("the oldest %llu entries are no longer in memory, and were not searched",
                          (unsigned long long)unread);
         outcome_advice("its whole history:", next);

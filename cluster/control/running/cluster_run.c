@@ -75,7 +75,7 @@ static int check_none_exited(const struct cluster *c)
     for (uint32_t i = 0; i < c->topology.procs_n; i++) {
         const char *name = c->topology.procs[i].name;
         if (proc_ended(c, name)) {
-            return proc_report_exit(c, name, c->again[0] != '\0' ? c->again : "rehome up");
+            return proc_report_exit(c, name, "rehome up");
         }
     }
     return OUTCOME_DONE;
@@ -319,7 +319,12 @@ static int read_all(const struct workdir *h, const struct cluster_run_options *o
     snprintf(c->folder, sizeof c->folder, "%.*s/clusters/%s", WORKDIR_PATH_MAX / 2 + 8, h->root,
              c->name);
     snprintf(c->backend, sizeof c->backend, "%s", backend->word);
-    snprintf(c->again, sizeof c->again, "%s", options->again != NULL ? options->again : "");
+    snprintf(c->again, sizeof c->again, "%s",
+             options->again != NULL ? options->again : "rehome up");
+    if (options->again != NULL) {
+        workdir_advise_on(c, options->cluster != NULL);
+    }
+
     c->disks = options->disks;
     if (options->lan != NULL) {
         TRY(sip_address_choose_lan(c, options->lan));

@@ -36,7 +36,7 @@ static int read_secret(const struct cluster *c, struct device_id phone, char ret
 
     const enum err err = sip_secrets_load(keys, &c->topology, &secrets);
     if (err != ERR_OK) {
-        return outcome_error(outcome_of_file(err), "rehome down      rehome up",
+        return outcome_error(outcome_of_file(err), "rehome down && rehome up",
                              "cannot read the secrets of the SIP phones in %s", keys);
     }
 

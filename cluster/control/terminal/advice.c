@@ -1,6 +1,7 @@
 #include "cluster/control/terminal/advice.h"
 
 #include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/text.h"
 #include "node/base/utf8.h"
 
 #include <ctype.h>
@@ -10,10 +11,20 @@
 #include <unistd.h>
 
 #define NAME        "rehome"
+#define UP          NAME " up"
+#define CLUSTER     " --cluster"
+#define OPTION_LEN  256
 #define CALLED      "REHOME_CALLED" /* set by the wrapper at the root of a checkout */
 #define PLAIN_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+./:,@%="
 
 static char own_name[ADVICE_MAX / 2] = NAME;
+static char cluster_option[OPTION_LEN]; /* " --cluster NAME", or empty */
+static char up_options[ADVICE_MAX];
+
+static bool begins_with(const char *text, const char *start)
+{
+    return strncmp(text, start, strlen(start)) == 0;
+}
 
 /* Whether a shell finds the program by its name alone. */
 static bool is_on_path(const char *program)
@@ -58,6 +69,17 @@ void advice_begin(const char *called)
     (void)unsetenv(CALLED); /* child processes are invoked under other names */
 }
 
+void advice_about(const char *cluster_or_null, const char *again)
+{
+    cluster_option[0] = '\0';
+    if (cluster_or_null != NULL) {
+        snprintf(cluster_option, sizeof cluster_option, CLUSTER);
+        (void)advice_add(cluster_option, sizeof cluster_option, cluster_or_null);
+    }
+
+    snprintf(up_options, sizeof up_options, "%s", begins_with(again, UP) ? again + strlen(UP) : "");
+}
+
 /* Skip one token: a quoted string, a backslash with the next character, or a single character. */
 static const char *skip_token(const char *text)
 {
@@ -79,16 +101,50 @@ static bool is_argument(const char *at, const char *word_before, const char *sub
            isalnum((unsigned char)at[-2]);
 }
 
-const char *advice_typed(const char *text, char ret[ADVICE_MAX])
+/* Two blanks separate alternatives. */
+static bool ends_command(const char *at)
 {
-    size_t n = 0;
+    return *at == '\0' || *at == ';' || *at == '\n' || begins_with(at, "  ") ||
+           begins_with(at, " &&");
+}
+
+static bool lacks_cluster(const char *subcommand)
+{
+    static const char *const unrelated[] = {
+        "-",   "bench",    "explain", "impact", "runs prune", "scenario list", "scenario show",
+        "sim", "topology", "up"};
+    for (size_t i = 0; i < sizeof unrelated / sizeof unrelated[0]; i++) {
+        if (begins_with(subcommand, unrelated[i])) {
+            return false;
+        }
+    }
+
+    for (const char *at = subcommand; !ends_command(at); at = skip_token(at)) {
+        if (begins_with(at, CLUSTER " ")) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* What is inserted after the subcommand. */
+static const char *aim_of(const char *subcommand)
+{
+    if (begins_with(subcommand, "up") && ends_command(subcommand + strlen("up"))) {
+        return up_options;
+    }
+    return lacks_cluster(subcommand) ? cluster_option : "";
+}
+
+static const char *rewrite(const char *text, const char *program, char ret[ADVICE_MAX])
+{
     bool at_word_start = true;
     const char *word = text;
     const char *subcommand = NULL;
     ret[0] = '\0';
 
-    while (*text != '\0' && n + 1 < ADVICE_MAX) {
-        bool command = at_word_start && strncmp(text, NAME " ", sizeof NAME) == 0 &&
+    while (*text != '\0') {
+        bool command = at_word_start && begins_with(text, NAME " ") &&
                        (subcommand == NULL || !is_argument(text, word, subcommand));
         if (at_word_start) {
             word = text;
@@ -97,15 +153,27 @@ const char *advice_typed(const char *text, char ret[ADVICE_MAX])
 
         if (command) {
             subcommand = text + sizeof NAME;
-            n += (size_t)snprintf(ret + n, ADVICE_MAX - n, "%s", own_name);
-            text += strlen(NAME);
+            word = subcommand;
+            text = subcommand + strspn(subcommand, "abcdefghijklmnopqrstuvwxyz");
+            text_add(ret, ADVICE_MAX, "%s %.*s%s", program, (int)(text - subcommand), subcommand,
+                     aim_of(subcommand));
         } else {
             const char *next = skip_token(text);
-            n += (size_t)snprintf(ret + n, ADVICE_MAX - n, "%.*s", (int)(next - text), text);
+            text_add(ret, ADVICE_MAX, "%.*s", (int)(next - text), text);
             text = next;
         }
     }
     return ret;
+}
+
+const char *advice_aimed(const char *text, char ret[ADVICE_MAX])
+{
+    return rewrite(text, NAME, ret);
+}
+
+const char *advice_typed(const char *text, char ret[ADVICE_MAX])
+{
+    return rewrite(text, own_name, ret);
 }
 
 /* Whether the word is valid UTF-8 without control characters (C0, DEL or C1). */

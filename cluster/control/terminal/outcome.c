@@ -5,6 +5,7 @@
 #include "cluster/control/terminal/wrap.h"
 #include "node/base/nearest.h"
 
+#include <errno.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -24,8 +25,9 @@ void outcome_capture(char *ret, size_t size)
     kept.size = size;
 }
 
-/* Print a message of any length on stderr, wrapped to the terminal. */
-__attribute__((format(printf, 2, 0))) static void put_line(const char *before, const char *format,
+/* Print a message of any length on stderr, wrapped to the terminal. Returns whether it reports a
+ * full disk; errno would not tell, because it may be that of an earlier call. */
+__attribute__((format(printf, 2, 0))) static bool put_line(const char *before, const char *format,
                                                            va_list args)
 {
     char *text = NULL;
@@ -35,8 +37,10 @@ __attribute__((format(printf, 2, 0))) static void put_line(const char *before, c
     vfprintf(out, format, args);
     memory_end(out);
 
+    const bool full = strstr(text, strerror(ENOSPC)) != NULL;
     wrap_line(stderr, text);
     free(text);
+    return full;
 }
 
 int outcome_error(enum outcome code, const char *next, const char *format, ...)
@@ -50,7 +54,9 @@ int outcome_error(enum outcome code, const char *next, const char *format, ...)
     }
 
     fflush(stdout);
-    put_line("rehome: ", format, args);
+    if (put_line("rehome: ", format, args) && next == NULL) {
+        next = OUTCOME_MAKE_ROOM;
+    }
     if (next != NULL) {
         char typed[ADVICE_MAX];
         fprintf(stderr, "  next:  %s\n", advice_typed(next, typed));
@@ -70,7 +76,7 @@ void outcome_progress(const char *format, ...)
 {
     va_list args;
     va_start(args, format);
-    put_line("", format, args);
+    (void)put_line("", format, args);
     va_end(args);
 }
 

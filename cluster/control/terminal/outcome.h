@@ -33,7 +33,10 @@
 enum outcome { OUTCOME_MAP(OUTCOME_ENUM) };
 #undef OUTCOME_ENUM
 
-/* Print "rehome: MESSAGE", then "  next:  NEXT" unless `next` is NULL. Returns `code`. */
+#define OUTCOME_MAKE_ROOM "make room on that disk, and repeat the command"
+
+/* Print "rehome: MESSAGE", then "  next:  NEXT". If `next` is NULL, only a full disk gets advice.
+ * Returns `code`. */
 int outcome_error(enum outcome code, const char *next, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* Return if the code is OUTCOME_DONE; otherwise exit with it, the error having been printed

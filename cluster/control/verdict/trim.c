@@ -362,7 +362,7 @@ int trim_cluster(const struct cluster *c)
     char path[WORKDIR_PATH_MAX];
     struct budget b;
     if (!budget_read(c->folder, &b)) {
-        return outcome_error(OUTCOME_DATA, "rehome down      rehome up",
+        return outcome_error(OUTCOME_DATA, "rehome down && rehome up",
                              "cluster '%s' has no " BUDGET_FILE " that this version can read",
                              c->name);
     }

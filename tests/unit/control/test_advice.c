@@ -105,3 +105,18 @@ TEST(test_advice__a_word_is_added_whole_or_not_at_all)
     assert_true(advice_add(command, sizeof command, "q"));
     assert_string_equal(command, "rehome up q");
 }
+
+TEST(test_advice__each_command_is_aimed_at_the_cluster_once)
+{
+    char aimed[ADVICE_MAX];
+    advice_about("my site", "rehome up --phones 9");
+    assert_string_equal(advice_aimed("rehome down --destroy      rehome runs prune", aimed),
+                        "rehome down --cluster 'my site' --destroy      rehome runs prune");
+    assert_string_equal(advice_aimed("rehome heal && rehome down --cluster b", aimed),
+                        "rehome heal --cluster 'my site' && rehome down --cluster b");
+    assert_string_equal(advice_aimed("rehome config set 'a= --cluster b'", aimed),
+                        "rehome config --cluster 'my site' set 'a= --cluster b'");
+    assert_string_equal(advice_aimed("rehome up; rehome up --topology sip", aimed),
+                        "rehome up --phones 9; rehome up --topology sip");
+    advice_about(NULL, "");
+}
