@@ -97,6 +97,15 @@ static int play_one(const struct campaign *c, uint64_t seed, char kept[PATH_MAX]
         return code;
     }
 
+    if (json_is_true(json_object_get(*ret_verdict, SCENARIO_RUN_UNPLAYED))) {
+        json_decref(*ret_verdict);
+        *ret_verdict = NULL;
+        return outcome_error((enum outcome)code, "rehome status      rehome heal",
+                             "seed %" PRIu64 " was not played, because the cluster was not ready "
+                                             "for its first fault; the same command tries it again",
+                             seed);
+    }
+
     if (code == judge_outcome(*ret_verdict)) {
         code = OUTCOME_DONE; /* a bad verdict does not stop the campaign */
     }

@@ -19,7 +19,21 @@ void descendants_adopt(void)
     (void)prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0);
 }
 
-/* 0 if the process is gone. */
+/* `stat` is the text of /proc/PID/stat from the name on. */
+static bool is_daemon(const char *stat)
+{
+    static const char *const names[] = {
+        "(rehome-node) ",    "(rehome-pg) ",       "(rehome-icm) ",  "(rehome-fleet) ",
+        "(rehome-desktop) ", "(rehome-recorder) ", "(rehome-link) ", "(rehome-disk) "};
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        if (strncmp(stat, names[i], strlen(names[i])) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* 0 if the process is gone, or is a daemon of a cluster. */
 static pid_t parent_of(pid_t pid)
 {
     char path[64], text[STAT_LEN];
@@ -34,7 +48,8 @@ static pid_t parent_of(pid_t pid)
 
     /* "PID (NAME) S PARENT …", where NAME can hold any character. */
     const char *name_end = strrchr(text, ')');
-    if (name_end == NULL || strlen(name_end) <= strlen(") S ")) {
+    if (name_end == NULL || strlen(name_end) <= strlen(") S ") ||
+        is_daemon(text + strcspn(text, "("))) {
         return 0;
     }
     return (pid_t)strtol(name_end + strlen(") S "), NULL, 10);
@@ -51,11 +66,11 @@ static bool is_descendant(pid_t pid)
     return false;
 }
 
-void descendants_signal(int number)
+size_t descendants_signal(int number)
 {
     DIR *list = opendir("/proc");
     if (list == NULL) {
-        return;
+        return 0;
     }
 
     /* Find all of them first: a signal changes who is whose parent. */
@@ -74,4 +89,5 @@ void descendants_signal(int number)
         (void)kill(found[i], number);
     }
     free(found);
+    return n;
 }

@@ -194,14 +194,24 @@ static void begin_to_stop(struct keeper *k)
     k->stopping_us = tick_now_us();
     k->lifeline = -1;
     k->ending->stopped = k->ending->at_us == 0;
-    descendants_signal(SIGTERM);
-    descendants_signal(SIGCONT);
+    (void)descendants_signal(SIGTERM);
+    (void)descendants_signal(SIGCONT);
+}
+
+/* A daemon that the program has started stays a child of the keeper, which must not wait for it.
+ * Look twice, because one look misses a process that forks and exits meanwhile. */
+static bool has_only_daemons(const struct keeper *k)
+{
+    if (k->stopping_us == 0 || k->ending->at_us == 0 || descendants_signal(0) > 0) {
+        return false;
+    }
+    return descendants_signal(0) == 0;
 }
 
 /* What the shell leaves in the background goes on, as it does after `program &` in a terminal. */
 static void watch(struct keeper *k)
 {
-    while (reap(k)) {
+    while (reap(k) && !has_only_daemons(k)) {
         struct pollfd fds[] = {{k->output, POLLIN, 0}, {k->lifeline, POLLIN, 0}};
         (void)poll(fds, 2, LOOK_MS);
         if (fds[0].revents != 0) {
@@ -216,7 +226,7 @@ static void watch(struct keeper *k)
             return;
         }
         if (waited_ms > USER_PROGRAM_GRACE_MS) {
-            descendants_signal(SIGKILL);
+            (void)descendants_signal(SIGKILL);
         }
     }
 }

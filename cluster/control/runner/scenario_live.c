@@ -5,6 +5,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 #define SURVEY_MS 500
 #define NOTICE_MS 200
@@ -67,7 +68,7 @@ static struct fault fault_of(const struct cluster *cluster, const struct scenari
 
 static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
 {
-    const struct scenario_live *live = context;
+    struct scenario_live *live = context;
     if (proc_id_some(f->target) && f->how != FAULT_SLOW) {
         TRY(break_possible(live->cluster, f->service, f->how));
     } else {
@@ -77,6 +78,10 @@ static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
     struct fault fault = fault_of(live->cluster, f);
     fault.params = f->params;
     const int code = break_make(live->client, live->cluster, &fault);
+    if (fault.id != 0) {
+        (void)faults_add(&live->made, &fault);
+    }
+
     f->id = fault.id;
     *ret_t0_us = fault.at_us;
     return code;
@@ -90,7 +95,13 @@ static int undo(void *context, const struct scenario_fault *f)
 
 static int change_member(void *context, struct proc_id node, bool joins)
 {
-    const struct scenario_live *live = context;
+    struct scenario_live *live = context;
+    if (!proc_set_has(live->changed, node)) {
+        live->changed |= proc_set_of(node);
+        live->before =
+            members_with(live->before, node, membership_of(live->client, live->cluster, node));
+    }
+
     const struct membership_change change = {.node = node,
                                              .wanted = joins ? MEMBERSHIP_VOTER : MEMBERSHIP_SPARE,
                                              .or_standby = joins,
@@ -125,4 +136,33 @@ struct scenario_step_ops scenario_live(struct scenario_live *live)
                                       .change_member = change_member,
                                       .notice_ms = NOTICE_MS,
                                       .writes_events = true};
+}
+
+int scenario_live_undo_all(struct scenario_live *live)
+{
+    int code = OUTCOME_DONE;
+    for (enum faults_rank rank = 0; rank < FAULTS_RANKS; rank++) {
+        for (uint32_t i = 0; i < live->made.n; i++) {
+            const struct fault *f = &live->made.at[i];
+            if (faults_rank(f) == rank &&
+                break_undo(live->client, live->cluster, f->id) != OUTCOME_DONE) {
+                code = OUTCOME_NO;
+            }
+        }
+    }
+
+    PROC_SET_EACH (node, live->changed) {
+        const enum membership was = members_of(live->before, node);
+        if (membership_of(live->client, live->cluster, node) != was &&
+            membership_return(live->client, live->cluster, node, was) != OUTCOME_DONE) {
+            code = OUTCOME_NO;
+        }
+    }
+    return code;
+}
+
+void scenario_live_deinit(struct scenario_live *live)
+{
+    tail_free(&live->tail);
+    faults_free(&live->made);
 }

@@ -8,11 +8,19 @@
 struct scenario_live {
     const struct cluster *cluster;
     struct operator_client *client;
-    const struct companions
-        *companions;   /* one that cannot start interrupts the steps; may be NULL */
-    struct tail *tail; /* NULL at first; freed by the caller */
+    /* One that cannot start interrupts the steps; may be NULL. */
+    const struct companions *companions;
+
+    struct tail *tail;     /* NULL at first */
+    struct faults made;    /* by this run; most are over */
+    uint64_t changed;      /* the nodes whose membership a step has changed */
+    struct members before; /* what those were at first */
 };
 
 struct scenario_step_ops scenario_live(struct scenario_live *live);
+/* Undo the faults and the changes of members that this run has made, and no others. Goes on after
+ * an error, and prints it. */
+MUST_CHECK int scenario_live_undo_all(struct scenario_live *live);
+void scenario_live_deinit(struct scenario_live *live);
 
 #endif

@@ -9,7 +9,6 @@
 #include "cluster/control/host/run_folder.h"
 #include "cluster/control/operator/call_traffic.h"
 #include "cluster/control/operator/membership.h"
-#include "cluster/control/runner/scenario_break.h"
 #include "cluster/control/runner/scenario_live.h"
 #include "cluster/control/runner/scenario_phases.h"
 #include "cluster/control/running/cluster_run.h"
@@ -49,6 +48,7 @@ struct run {
     struct scenario_step_ops ops;
     struct scenario_phases phases;
     struct companions companions;
+    bool undone;                /* it ended early, and has undone its faults */
     int64_t began_us, until_us; /* the period that is judged */
     int lock;                   /* descriptor of run.lock, taken for --here; -1: none */
 };
@@ -251,7 +251,6 @@ static int run_phases(struct run *r)
 
     if (companions_unstarted(&r->companions)) {
         code = companions_check_started(&r->companions);
-        TRY(scenario_break_undo(&r->phases.state, &(struct scenario_step){.step = SCENARIO_HEAL}));
     }
     return code;
 }
@@ -366,6 +365,10 @@ static int judge(struct run *r, json_t **ret_verdict)
     TRY(companions_judge(&r->companions));
     TRY(judge_recorded(&r->cluster, r->folder, ret_verdict));
 
+    if (r->options->here && r->phases.unjudged && r->phases.state.played == NULL &&
+        r->live.made.n == 0) {
+        json_object_set_new(*ret_verdict, SCENARIO_RUN_UNPLAYED, json_true());
+    }
     json_object_set_new(*ret_verdict, "trigger", json_string(r->options->trigger->name));
     json_object_set_new(*ret_verdict, "topology", json_text_of(topology_of(r)));
     json_object_set_new(*ret_verdict, "duration_ms",
@@ -382,6 +385,22 @@ static int judge(struct run *r, json_t **ret_verdict)
     return judge_outcome(*ret_verdict);
 }
 
+/* A run that does not reach its verdict leaves the user's cluster as it found it. */
+static void undo_own_faults(struct run *r)
+{
+    if (!r->options->here || r->undone) {
+        return;
+    }
+
+    /* The faults ended with the cluster if that was taken down meanwhile. */
+    char unsaid[1];
+    outcome_capture(unsaid, sizeof unsaid);
+    const bool gone = workdir_check_still_up(&r->cluster) != OUTCOME_DONE;
+    outcome_capture(NULL, 0);
+
+    r->undone = gone || scenario_live_undo_all(&r->live) == OUTCOME_DONE;
+}
+
 /* Run the steps, with registry lookups in the background, and end the period that is judged. */
 static int play(struct run *r)
 {
@@ -389,6 +408,9 @@ static int play(struct run *r)
     const int code = run_phases(r);
     if (code == OUTCOME_INTERRUPTED) {
         tick_forget_interrupt();
+    }
+    if (code != OUTCOME_DONE) {
+        undo_own_faults(r);
     }
     if (code == OUTCOME_DONE || r->options->here) {
         set_lookups(r, 0);
@@ -399,13 +421,16 @@ static int play(struct run *r)
     return end(r);
 }
 
-static void print_interrupted(bool here)
+static void print_interrupted(const struct run *r)
 {
-    if (here) {
-        (void)outcome_error(OUTCOME_INTERRUPTED, "rehome faults    rehome heal",
-                            "interrupted; the faults are left in place");
-    } else {
+    if (!r->options->here) {
         (void)outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted; the cluster is taken down");
+    } else if (r->undone) {
+        (void)outcome_error(OUTCOME_INTERRUPTED, NULL,
+                            "interrupted; the faults of this run are undone");
+    } else {
+        (void)outcome_error(OUTCOME_INTERRUPTED, "rehome faults      rehome heal",
+                            "interrupted; some faults of this run could not be undone");
     }
 }
 
@@ -413,7 +438,7 @@ static void print_interrupted(bool here)
 static int clean_up(struct run *r)
 {
     operator_close(&r->client);
-    tail_free(&r->live.tail);
+    scenario_live_deinit(&r->live);
     narrate_free(&r->phases.state.narrate);
 
     int code = OUTCOME_DONE;
@@ -462,7 +487,8 @@ int scenario_run(const struct workdir *h, const struct scenario_run_options *opt
     companions_deinit(&r->companions);
     if (code == OUTCOME_INTERRUPTED) {
         tick_forget_interrupt();
-        print_interrupted(options->here);
+        undo_own_faults(r);
+        print_interrupted(r);
         recorded = false; /* without the result of a --judge, it would be judged a pass */
     }
 

@@ -9,6 +9,9 @@
 
 #include <jansson.h>
 
+/* A key of the verdict: with --here, the cluster was not fit for the first fault. */
+#define SCENARIO_RUN_UNPLAYED "unplayed"
+
 struct scenario_run_options {
     const struct scenario *scenario;
     const char *word; /* the scenario's name on the command line; NULL: chaos drew it */
