@@ -68,7 +68,7 @@ static void find_cut(struct live *l)
     err_ignore(trimmed_of_run(l->config.file, l->config.settings.began_us, &t),
                "the page then begins with the start of the cluster");
 
-    l->trims = trimmed_followed(l->config.file);
+    err_ignore(trimmed_followed(l->config.file, &l->trims), "follow_trims asks again");
     l->cut_us = t != NULL ? t->cut_us : 0;
     trimmed_free(&t);
 }
@@ -89,10 +89,12 @@ static void begin_playback(struct live *l)
 static void follow_trims(struct live *l)
 {
     const int64_t known = l->trims;
-    if (trimmed_followed(l->config.file) != known) {
+    int64_t followed = 0, read_anew = 0;
+    if (trimmed_followed(l->config.file, &followed) == ERR_OK && followed != known &&
+        trimmed_read_anew(l->config.file, &read_anew) == ERR_OK) {
         find_cut(l);
 
-        const bool anew = trimmed_read_anew(l->config.file) > known;
+        const bool anew = read_anew > known;
         if (anew) {
             keep_last_row(l->config.file, l->config.settings.began_us, 0);
         }

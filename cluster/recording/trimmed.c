@@ -244,33 +244,38 @@ static enum err run_sql(struct runfile *r, const char *format, ...)
     return database_err(code);
 }
 
-static int64_t query(struct runfile *r, const char *sql, const char *text_or_null)
+/* Without a row, the answer is 0. */
+static enum err query(struct runfile *r, const char *sql, const char *text_or_null, int64_t *ret)
 {
     sqlite3_stmt *s = NULL;
-    int64_t answer = 0;
-    if (sqlite3_prepare_v2(runfile_db(r), sql, -1, &s, NULL) == SQLITE_OK) {
-        sqlite3_bind_text(s, 1, text_or_null, -1, SQLITE_STATIC);
-        if (sqlite3_step(s) == SQLITE_ROW) {
-            answer = sqlite3_column_int64(s, 0);
-        }
+    TRY(database_err(sqlite3_prepare_v2(runfile_db(r), sql, -1, &s, NULL)));
+    sqlite3_bind_text(s, 1, text_or_null, -1, SQLITE_STATIC);
+
+    const int code = sqlite3_step(s);
+    if (code == SQLITE_ROW) {
+        *ret = sqlite3_column_int64(s, 0);
+    } else if (code == SQLITE_DONE) {
+        *ret = 0;
     }
     sqlite3_finalize(s);
-    return answer;
+    return database_err(code);
 }
 
-int64_t trimmed_followed(struct runfile *r)
+enum err trimmed_followed(struct runfile *r, int64_t *ret)
 {
-    return query(r, "SELECT value FROM meta WHERE key = ?", META_TRIMS);
+    return query(r, "SELECT value FROM meta WHERE key = ?", META_TRIMS, ret);
 }
 
-int64_t trimmed_read_anew(struct runfile *r)
+enum err trimmed_read_anew(struct runfile *r, int64_t *ret)
 {
-    return query(r, "SELECT value FROM meta WHERE key = ?", META_ANEW);
+    return query(r, "SELECT value FROM meta WHERE key = ?", META_ANEW, ret);
 }
 
 enum err trimmed_keep(struct runfile *r, const struct trimmed *t)
 {
-    const int64_t last = query(r, "SELECT max(id) FROM event", NULL);
+    int64_t last = 0;
+    TRY(query(r, "SELECT max(id) FROM event", NULL, &last));
+
     for (size_t i = 0; i < t->carried_n; i++) {
         TRY(runfile_event(r, &t->carried[i]));
     }
@@ -297,7 +302,8 @@ static int64_t last_earlier_id(struct runfile *r, const struct trimmed *t)
     return strtoll(rest, NULL, 10);
 }
 
-/* Whether deleting rows leaves what a new reading would give. */
+/* Whether deleting rows leaves what a new reading would give. A new reading is always right, so
+ * the answer after an error is no. */
 static bool can_keep_rows(struct runfile *r, const struct trimmed *t, const char *procs)
 {
     const char *name = NULL;
@@ -306,14 +312,21 @@ static bool can_keep_rows(struct runfile *r, const struct trimmed *t, const char
     {
         char path[2 * PATH_MAX];
         snprintf(path, sizeof path, "%s/%s", procs, name);
-        if (query(r, "SELECT offset FROM source WHERE path = ?", path) <
-            json_integer_value(offset)) {
+        int64_t read_to = 0;
+        if (query(r, "SELECT offset FROM source WHERE path = ?", path, &read_to) != ERR_OK ||
+            read_to < json_integer_value(offset)) {
             return false;
         }
     }
 
-    return !t->earlier_lives || last_earlier_id(r, t) >= 0 ||
-           query(r, "SELECT value ->> 'began_us' FROM meta WHERE key = ?", META) == t->began_us;
+    if (!t->earlier_lives || last_earlier_id(r, t) >= 0) {
+        return true;
+    }
+
+    int64_t began_us = 0;
+    return query(r, "SELECT value ->> 'began_us' FROM meta WHERE key = ?", META, &began_us) ==
+               ERR_OK &&
+           began_us == t->began_us;
 }
 
 static enum err begin_anew(struct runfile *r, const struct trimmed *t, const char *procs)
@@ -366,7 +379,10 @@ static enum err replace_start(struct runfile *r, const struct trimmed *t, const 
  * after its budget was lowered. */
 static enum err give_back_room(struct runfile *r)
 {
-    if (3 * query(r, "PRAGMA freelist_count", NULL) > query(r, "PRAGMA page_count", NULL)) {
+    int64_t unused = 0, pages = 0;
+    TRY(query(r, "PRAGMA freelist_count", NULL, &unused));
+    TRY(query(r, "PRAGMA page_count", NULL, &pages));
+    if (3 * unused > pages) {
         TRY(run_sql(r, "VACUUM"));
     }
 
@@ -388,8 +404,10 @@ static enum err adopt(struct runfile *r, const struct trimmed *t, const char *pr
 bool trimmed_is_ahead(struct runfile *r, const char *procs)
 {
     struct trimmed *t = NULL;
-    const bool unreadable = trimmed_read(procs, NULL, &t) != ERR_OK;
-    const bool ahead = unreadable || (t != NULL && t->trims != trimmed_followed(r));
+    int64_t followed = 0;
+    const bool unreadable =
+        trimmed_read(procs, NULL, &t) != ERR_OK || trimmed_followed(r, &followed) != ERR_OK;
+    const bool ahead = unreadable || (t != NULL && t->trims != followed);
     trimmed_free(&t);
     return ahead;
 }
@@ -425,10 +443,12 @@ static enum err catch_up(struct runfile *r, const struct topology *topology, con
 {
     char whole[PATH_MAX];
     struct trimmed *head = NULL;
+    int64_t followed = 0;
+    TRY(trimmed_followed(r, &followed));
     TRY(trimmed_read(procs, NULL, &head));
 
     enum err err = ERR_OK;
-    *ret_changed = head != NULL && head->trims != trimmed_followed(r);
+    *ret_changed = head != NULL && head->trims != followed;
     if (*ret_changed) {
         err = realpath(procs, whole) != NULL ? approach(r, topology, whole, head, live) : ERR_IO;
     }
@@ -464,10 +484,16 @@ enum err trimmed_collect(struct runfile *r, const struct topology *topology,
 
 enum err trimmed_of_run(struct runfile *r, int64_t began_us, struct trimmed **ret)
 {
-    char *head = runfile_meta_copy(r, META);
+    int64_t rows = 0;
     *ret = NULL;
-    if (head == NULL) {
+    TRY(query(r, "SELECT count(*) FROM meta WHERE key = ?", META, &rows));
+    if (rows == 0) {
         return ERR_OK;
+    }
+
+    char *head = runfile_meta_copy(r, META);
+    if (head == NULL) {
+        return ERR_IO;
     }
 
     const enum err err = parse_head(head, ret);

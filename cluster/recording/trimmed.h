@@ -59,9 +59,9 @@ bool trimmed_is_ahead(struct runfile *r, const char *procs);
 /* Add the carried events and the description to a run file that has nothing before the cut. */
 MUST_CHECK enum err trimmed_keep(struct runfile *r, const struct trimmed *t);
 /* The number of the last trim that the run file followed, and of the last at which it was read
- * anew; 0: none. */
-int64_t trimmed_followed(struct runfile *r);
-int64_t trimmed_read_anew(struct runfile *r);
+ * anew; 0: none. After an error `*ret` is unchanged. */
+MUST_CHECK enum err trimmed_followed(struct runfile *r, int64_t *ret);
+MUST_CHECK enum err trimmed_read_anew(struct runfile *r, int64_t *ret);
 
 /* The description in a run file; NULL if nothing of the life since `began_us` was trimmed. */
 MUST_CHECK enum err trimmed_of_run(struct runfile *r, int64_t began_us, struct trimmed **ret);
