@@ -7,7 +7,7 @@ endfunction()
 room(terminal advice.c columns.c frame.c options.c outcome.c output.c question.c screen.c spreadsheet.c table.c tick.c wrap.c)
 room(host address.c backend.c backend_local.c backend_netns.c backend_ssh.c build_id.c clocks.c delivered.c deploy.c descendants.c
     disk_budget.c drift.c fetch.c fetchers.c loopback.c machines.c out_file.c owner.c page_server.c proc.c proc_local.c proc_remote.c
-    run_folder.c script.c sip_address.c slowdown.c ssh_path.c state_copy.c user_output.c user_program.c workdir.c)
+    run_folder.c script.c sip_address.c slowdown.c ssh_path.c state_copy.c unfinished.c user_output.c user_program.c workdir.c)
 room(site assumed.c bundle.c cdr.c cdr_calls.c export_link.c export_tables.c import_answers.c import_assumptions.c
     import_devices.c import_files.c import_names.c import_plan.c import_text.c name_index.c site_export.c topology_new.c
     topology_notes.c topology_text.c)
@@ -15,11 +15,11 @@ room(softphone baresip.c sip_account.c)
 rehome_embed(embedded baresip_start softphone/baresip_start)
 list(APPEND softphone ${embedded})
 room(operator call_traffic.c membership.c operator.c survey.c tail.c)
-room(state backup.c kept.c kept_changes.c kept_commit.c kept_edit.c kept_logs.c kept_raft.c kept_records.c)
+room(state backup.c kept.c kept_backup.c kept_changes.c kept_commit.c kept_edit.c kept_logs.c kept_raft.c kept_records.c kept_undo.c)
 room(breaking break.c cut_parts.c degrade.c ended.c fault_log.c faults.c injection.c narrate.c target.c)
 room(query browse.c event_text.c look.c raft_log.c raft_show.c raft_trace.c recorded_run.c run_time.c story.c story_words.c
     watch_screen.c)
-room(running cluster_down.c cluster_run.c rebuild.c startup.c)
+room(running cluster_down.c cluster_run.c rebuild.c startup.c stopping.c)
 room(scenario promised.c scenario.c scenario_checks.c scenario_entries.c scenario_file.c scenario_fit.c scenario_needs.c
     scenario_show.c scenario_site.c scenario_steps.c)
 room(verdict judge.c judge_print.c junit.c overview.c sim_run.c trim.c trim_reader.c)

@@ -1,6 +1,7 @@
 #include "cluster/page/recording_judge.h"
 
 #include "cluster/page/report.h"
+#include "cluster/recording/json_text.h"
 #include "node/base/memory.h"
 
 #include <stdio.h>
@@ -30,7 +31,7 @@ static enum err write_out(const struct judged *j, const char *run_dir, const cha
     }
 
     json_t *o = judged_json(j, run_dir, report);
-    if (report_or_null == NULL && json_dump_file(o, verdict, JSON_INDENT(1)) != 0) {
+    if (report_or_null == NULL && !json_text_save(o, verdict)) {
         json_decref(o);
         return ERR_IO;
     }

@@ -513,6 +513,7 @@ enum err report_write(const struct judged *j, const char *path)
     bool good = ferror(f) == 0;
     good = fclose(f) == 0 && good;
     if (!good || rename(temporary, path) != 0) {
+        (void)remove(temporary);
         return ERR_IO;
     }
     return ERR_OK;

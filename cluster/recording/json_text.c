@@ -4,6 +4,8 @@
 #include "node/base/memory.h"
 #include "node/base/utf8.h"
 
+#include <errno.h>
+#include <limits.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -55,4 +57,18 @@ void json_text_add(json_t *string, const char *format, ...)
     json_string_set(string, json_string_value(whole));
     json_decref(whole);
     free(bytes);
+}
+
+bool json_text_save(const json_t *value, const char *path)
+{
+    char draft[PATH_MAX + sizeof ".new"];
+    snprintf(draft, sizeof draft, "%s.new", path);
+    if (json_dump_file(value, draft, JSON_INDENT(1)) == 0 && rename(draft, path) == 0) {
+        return true;
+    }
+
+    const int why = errno;
+    (void)remove(draft);
+    errno = why;
+    return false;
 }

@@ -102,7 +102,7 @@ static int play_one(const struct campaign *c, uint64_t seed, char kept[PATH_MAX]
         *ret_verdict = NULL;
         return outcome_error((enum outcome)code, "rehome status      rehome heal",
                              "seed %" PRIu64 " was not played, because the cluster was not ready "
-                                             "for its first fault; the same command tries it again",
+                             "for its first fault; the same command tries it again",
                              seed);
     }
 
@@ -143,6 +143,8 @@ static int play_all(struct campaign *c, json_t *verdicts)
 
     for (uint64_t seed = c->first; seed - c->first < c->n; seed++) {
         snprintf(path, sizeof path, "%s/seed-%" PRIu64 ".json", c->folder, seed);
+        TRY(workdir_check_file(path));
+
         json_t *verdict = json_load_file(path, 0, NULL);
         if (verdict == NULL && go_on) {
             code = play_one(c, seed, kept, &verdict);

@@ -3,6 +3,7 @@
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/phone_account.h"
 #include "cluster/control/query/label.h"
+#include "cluster/control/state/kept_logs.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
@@ -137,6 +138,7 @@ static struct msg_op_done write_at(struct view *s, struct proc_id to,
                                    const struct msg_op_command *command, bool wait)
 {
     struct msg_op_done was = {.id = 0};
+    (void)kept_logs_warn_of_old_era(&s->cluster, &s->cluster_status);
     send_command(s, to, command, wait, &was);
     if (wait) {
         wait_for_nodes(s, was.value);

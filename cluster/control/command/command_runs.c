@@ -36,6 +36,7 @@ struct run {
     char verdict[16]; /* "": it has none */
     int64_t bytes;
     bool latest;
+    bool unreadable; /* its verdict is there, and may be a failure */
 };
 
 struct runs {
@@ -78,6 +79,7 @@ static void read_verdict(const struct runs *all, struct run *run)
     json_t *verdict = json_load_file(path, 0, NULL);
     const char *word = json_string_value(json_object_get(verdict, "verdict"));
     snprintf(run->verdict, sizeof run->verdict, "%s", word != NULL ? word : "");
+    run->unreadable = word == NULL && (access(path, F_OK) == 0 || errno != ENOENT);
     json_decref(verdict);
 }
 
@@ -216,6 +218,12 @@ static int prune(const struct options *o, struct runs *all)
         const bool spared = !failed_too && strcmp(run.verdict, "fail") == 0;
         failures += spared;
         if (spared || run.latest || !is_finished(&run)) {
+            continue;
+        }
+
+        if (run.unreadable && !failed_too) {
+            outcome_progress("kept %s, whose verdict cannot be read; --failed removes it too",
+                             run.name);
             continue;
         }
 

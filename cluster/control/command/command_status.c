@@ -7,6 +7,7 @@
 #include "cluster/control/query/label.h"
 #include "cluster/control/query/look.h"
 #include "cluster/control/query/raft_show.h"
+#include "cluster/control/state/kept_logs.h"
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"
@@ -379,6 +380,9 @@ int command_status(const struct options *o, struct view *s)
         }
     }
 
+    if (s->past == NULL) {
+        (void)kept_logs_warn_of_old_era(&s->cluster, &s->cluster_status);
+    }
     faults_free(&faults);
     return healthy ? OUTCOME_DONE : OUTCOME_NO;
 }

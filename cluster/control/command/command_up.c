@@ -6,6 +6,8 @@
 #include "cluster/control/host/sip_address.h"
 #include "cluster/control/query/label.h"
 #include "cluster/control/running/cluster_run.h"
+#include "cluster/control/running/stopping.h"
+#include "cluster/control/state/kept_undo.h"
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
@@ -193,14 +195,22 @@ int command_up(const struct options *o, struct view *s)
     }
     sip_address_warn(c);
 
+    static char undo[ADVICE_MAX];
+    const bool edited = kept_undo_find(c, undo);
     if (o->json) {
-        table_json(json_pack("{s:i, s:o, s:s, s:s, s:o, s:b, s:s?, s:O}", "schema", 1, "cluster",
-                             json_text_of(c->name), "backend", c->backend, "block", c->block,
-                             "folder", json_text_of(c->folder), "healthy", r.wait, "page", url,
-                             "changes", r.changes));
+        table_json(json_pack("{s:i, s:o, s:s, s:s, s:o, s:b, s:s?, s:O, s:o}", "schema", 1,
+                             "cluster", json_text_of(c->name), "backend", c->backend, "block",
+                             c->block, "folder", json_text_of(c->folder), "healthy", r.wait, "page",
+                             url, "changes", r.changes, "undo_edit",
+                             json_text_of(edited ? undo : NULL)));
     } else if (!o->quiet) {
         print_next(c);
+        if (edited) {
+            outcome_advice("undo the edit:", undo);
+        }
     }
+    fflush(stdout);
+    kept_undo_forget(c);
 
     json_decref(r.changes);
     return OUTCOME_DONE;
@@ -271,6 +281,30 @@ static void print_down(const struct options *o, const struct cluster *c, bool ra
     outcome_advice(destroy ? "again:" : "undo:", label_filled_or(c->again, "rehome up"));
 }
 
+static int stop_and_judge(const struct cluster *c, json_t **ret_verdict)
+{
+    int64_t until_us = stopping_since(c);
+    if (until_us == 0) {
+        until_us = tick_now_us();
+    }
+
+    const bool noted = stopping_note(c, until_us);
+    const int stopped = cluster_down(c, false);
+    if (!noted) {
+        (void)stopping_note(c, until_us); /* the processes have freed some space */
+    }
+    TRY(stopped);
+
+    const int code = judge_cluster(c, until_us, ret_verdict);
+    if (code == OUTCOME_DATA) {
+        stopping_forget(c); /* another try would fail, too */
+    } else if (code != OUTCOME_DONE) {
+        outcome_progress("The cluster was still stopped, and its state is kept. The same command "
+                         "judges it; --no-report does without a verdict.");
+    }
+    return code;
+}
+
 int command_down(const struct options *o, struct view *s)
 {
     struct cluster *c = &s->cluster;
@@ -294,17 +328,17 @@ int command_down(const struct options *o, struct view *s)
         faults_print_lasting(c);
     }
 
-    /* Judge only up to now, so that the shutdown does not count as a failure. */
-    int64_t until_us = tick_now_us();
-    outcome_need(cluster_down(c, false));
-    if (ran && !damaged && !unjudged) {
-        outcome_need(judge_cluster(c, until_us, &verdict));
+    const bool judges = !damaged && !unjudged && (ran || stopping_since(c) != 0);
+    if (judges) {
+        outcome_need(stop_and_judge(c, &verdict));
     }
-    if (destroy) {
-        outcome_need(cluster_down(c, true));
+    if (destroy || !judges) {
+        outcome_need(cluster_down(c, destroy));
     }
 
     print_down(o, c, ran, verdict);
+    fflush(stdout);
+    stopping_forget(c);
     if (!destroy) {
         outcome_need(load_code); /* damaged state is no error once it is destroyed */
     }

@@ -1,34 +1,54 @@
 #include "cluster/control/command/raft_rescue.h"
 
-#include "cluster/control/host/out_file.h"
+#include "cluster/control/host/backend.h"
+#include "cluster/control/host/state_copy.h"
+#include "cluster/control/host/unfinished.h"
 #include "cluster/control/running/rebuild.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/question.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/recording/json_text.h"
+#include "node/base/checksum.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
 #include "node/runtime/os/whole_file.h"
 
 #include <errno.h>
 #include <inttypes.h>
+#include <libgen.h>
 #include <strings.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
-#define COUNTS_LEN 64
+#define COUNTS_LEN   64
+#define COPY_MIB     64 /* enough for the copy of one log */
+#define SNAPSHOT_MIB 2
+#define RESTORE      "restore"
 
 /* One of the three commands. */
 struct rescue {
     const struct options *o;
     const struct cluster *c;
     struct rebuild rebuild;
-    struct kept_logs *logs; /* of all nodes; NULL until they are read */
-    struct backup content;  /* what is saved, or what the new era begins with */
-    struct backup newest;   /* of the most up-to-date log; empty if there is none */
+    struct kept_logs *logs;        /* of all nodes; NULL until they are read */
+    struct backup content;         /* what is saved, or what the new era begins with */
+    struct backup newest;          /* of the most up-to-date log; empty if there is none */
+    char before[WORKDIR_PATH_MAX]; /* the backup that undoes a restore; may be empty */
     struct proc_id survivor;
     bool agreed;
 };
+
+static const char *undo_of(const struct rescue *r, char ret[ADVICE_MAX])
+{
+    if (r->before[0] == '\0') {
+        return NULL;
+    }
+
+    snprintf(ret, ADVICE_MAX, "rehome raft restore");
+    (void)advice_add(ret, ADVICE_MAX, r->before);
+    return ret;
+}
 
 static int run(const struct options *o, const struct view *s, struct rescue *r,
                int (*work)(struct rescue *))
@@ -38,6 +58,10 @@ static int run(const struct options *o, const struct view *s, struct rescue *r,
     int code = rebuild_open(r->c, &r->rebuild);
     if (code == OUTCOME_DONE) {
         code = work(r);
+    }
+    if (code != OUTCOME_DONE && r->rebuild.committed) {
+        char undo[ADVICE_MAX];
+        outcome_done(undo_of(r, undo), "The registry was still replaced.");
     }
 
     if (r->logs != NULL) {
@@ -56,11 +80,6 @@ static bool is_running(const struct rescue *r)
 static const char *name_of(const struct rescue *r, struct proc_id id)
 {
     return topology_name(&r->c->topology, id);
-}
-
-static const char *up_again(const struct rescue *r)
-{
-    return r->c->again[0] != '\0' ? r->c->again : "rehome up";
 }
 
 static const char *counts(const struct backup *b, char ret[COUNTS_LEN])
@@ -89,16 +108,7 @@ static int read_logs(struct rescue *r)
     if (r->logs->newest.snapshot == NULL) {
         return OUTCOME_DONE;
     }
-    return rebuild_extract(r->c, &r->logs->newest, &r->newest);
-}
-
-static int save(const struct backup *b, const char *path)
-{
-    struct out_file file;
-    char *text = backup_format(b);
-    fprintf(out_file_begin(&file), "%s\n", text);
-    free(text);
-    return out_file_end(&file, path);
+    return kept_backup_extract(r->c, &r->logs->newest, &r->newest);
 }
 
 /* -- backup. -- */
@@ -107,13 +117,18 @@ static int save(const struct backup *b, const char *path)
 static int take(struct rescue *r, bool *ret_complete)
 {
     const struct cluster_status *s = &r->rebuild.status;
-    if (proc_id_some(s->leader) && s->procs[s->leader.v - 1].node.lease) {
+    const bool has_leader = proc_id_some(s->leader) && s->procs[s->leader.v - 1].node.lease &&
+                            !kept_logs_warn_of_old_era(r->c, s);
+
+    /* On a full disk the leader could not store a snapshot. */
+    if (has_leader && (backend_of(r->c)->away || !workdir_lacks_room(r->c->folder, SNAPSHOT_MIB))) {
         *ret_complete = true;
         return rebuild_extract_live(&r->rebuild, s->leader, &r->content);
     }
 
     TRY(read_logs(r));
     if (r->logs->newest.snapshot == NULL) {
+        TRY(kept_logs_refuse(r->logs, &r->c->topology, UINT64_MAX));
         return outcome_error(OUTCOME_DATA, "rehome raft restore FILE",
                              "no node of '%s' has a log that can be read", r->c->name);
     }
@@ -122,12 +137,28 @@ static int take(struct rescue *r, bool *ret_complete)
     return OUTCOME_DONE;
 }
 
+static bool can_copy_beside(const char *path)
+{
+    struct stat st;
+    if (lstat(path, &st) == 0) {
+        return S_ISREG(st.st_mode);
+    }
+
+    char folder[WORKDIR_PATH_MAX];
+    snprintf(folder, sizeof folder, "%s", path);
+    return access(dirname(folder), W_OK) == 0;
+}
+
 static int backup(struct rescue *r)
 {
     const char *path = r->o->args[1];
     bool complete = false;
+    if (workdir_lacks_room(r->c->folder, COPY_MIB) && can_copy_beside(path)) {
+        state_copy_beside(path);
+    }
+
     TRY(take(r, &complete));
-    TRY(save(&r->content, path));
+    TRY(kept_backup_save(&r->content, path));
     if (!complete) {
         outcome_progress(
             "the logs of a majority cannot be read, so the last changes may be missing");
@@ -188,7 +219,7 @@ static struct members members_to_keep(const struct rescue *r)
     return members_first(&r->c->topology);
 }
 
-static void tell_restored(const struct rescue *r, const char *before, uint32_t dropped)
+static void tell_restored(const struct rescue *r, uint32_t dropped)
 {
     if (dropped > 0) {
         outcome_progress("%u %s left out: the topology no longer has %s", dropped,
@@ -200,19 +231,53 @@ static void tell_restored(const struct rescue *r, const char *before, uint32_t d
         json_t *root = content_json(r, r->rebuild.era);
         json_object_set_new(root, "taken", json_string(r->content.taken));
         json_object_set_new(root, "left_out", json_integer(dropped));
-        json_object_set_new(root, "before", json_text_of(before[0] != '\0' ? before : NULL));
+        json_object_set_new(root, "before", json_text_of(r->before[0] != '\0' ? r->before : NULL));
         table_json(root);
     } else if (!r->o->quiet) {
         char text[COUNTS_LEN];
-        char undo[ADVICE_MAX] = "rehome raft restore";
-        (void)advice_add(undo, sizeof undo, before);
-        outcome_done(before[0] != '\0' ? undo : NULL,
+        char undo[ADVICE_MAX];
+        outcome_done(undo_of(r, undo),
                      "The registry is that of %s: %s. Every device registers again.",
                      r->content.taken, counts(&r->content, text));
         if (!is_running(r)) {
-            outcome_advice("next:", up_again(r));
+            outcome_advice("next:", "rehome up");
         }
     }
+}
+
+/* Refuse to replace entries that may exist, but cannot be saved. The machines of a minority may be
+ * lost for good, and must not keep the others from a restore. */
+static int refuse_unsaved(const struct rescue *r)
+{
+    const struct topology *t = &r->c->topology;
+    if (kept_logs_complete(r->logs, t)) {
+        return OUTCOME_DONE;
+    }
+
+    const bool enough_reached = members_majority(members_to_keep(r), ~r->logs->unreached);
+    return kept_logs_refuse(r->logs, t, enough_reached ? r->logs->unreadable : UINT64_MAX);
+}
+
+/* Save the registry that is replaced, unless an earlier try has saved and replaced it already. */
+static int save_before(struct rescue *r)
+{
+    const uint64_t key =
+        checksum_bytes(r->content.reached.index, r->content.taken, strlen(r->content.taken));
+    if (r->logs->newest.snapshot == NULL) {
+        return OUTCOME_DONE;
+    }
+
+    TRY(unfinished_read(r->c, RESTORE, key, r->before, sizeof r->before));
+    if (r->before[0] != '\0' && backup_differences(&r->newest, &r->content) == 0) {
+        return OUTCOME_DONE;
+    }
+
+    if (!kept_logs_complete(r->logs, &r->c->topology)) {
+        outcome_progress(
+            "the logs of a majority cannot be read, so the undo may lack the last changes");
+    }
+    TRY(kept_backup_save_before(r->c, &r->newest, r->before));
+    return unfinished_write(r->c, RESTORE, key, r->before);
 }
 
 static int restore(struct rescue *r)
@@ -230,19 +295,18 @@ static int restore(struct rescue *r)
     TRY(rebuild_stop(&r->rebuild));
     TRY(read_logs(r));
 
-    char before[WORKDIR_PATH_MAX] = "";
-    if (r->logs->newest.snapshot != NULL) {
-        workdir_path(r->c, before, sizeof before, "before-%" PRIu64 ".backup",
-                     r->newest.reached.index);
-        TRY(save(&r->newest, before));
-    }
+    const uint32_t dropped = rebuild_fit(r->c, &r->content);
+    TRY(refuse_unsaved(r));
+    TRY(save_before(r));
 
-    uint32_t dropped = 0;
     const struct members members = members_to_keep(r);
-    TRY(rebuild_write(&r->rebuild, r->logs, members, &r->content, &dropped));
+    TRY(rebuild_write(&r->rebuild, r->logs, members, &r->content));
     TRY(rebuild_start(&r->rebuild, members, answered | members.voters | members.standbys,
                       !r->o->no_wait));
-    tell_restored(r, before, dropped);
+
+    tell_restored(r, dropped);
+    fflush(stdout);
+    unfinished_remove(r->c, RESTORE);
     return OUTCOME_DONE;
 }
 
@@ -276,7 +340,11 @@ static int read_survivor(struct rescue *r)
     TRY(kept_logs_read_some(r->c, proc_set_of(r->survivor), &own));
 
     int code = OUTCOME_DONE;
-    if (own->read == 0) {
+    if ((own->unreadable | own->unreached) != 0) {
+        code = kept_logs_refuse(own, &r->c->topology, UINT64_MAX);
+    } else if (r->logs->read == 0 && (r->logs->unreadable | r->logs->unreached) != 0) {
+        code = kept_logs_refuse(r->logs, &r->c->topology, UINT64_MAX);
+    } else if (own->read == 0) {
         char next[MEMBERS_NAMES_LEN + 64] = "rehome raft restore FILE";
         if (r->logs->read != 0) {
             snprintf(next, sizeof next, "rehome raft recover %s",
@@ -288,7 +356,7 @@ static int read_survivor(struct rescue *r)
         code = outcome_error(OUTCOME_NO, "recover from a member", "%s is a spare, and gets no log",
                              name);
     } else {
-        code = rebuild_extract(r->c, &own->newest, &r->content);
+        code = kept_backup_extract(r->c, &own->newest, &r->content);
     }
 
     kept_logs_free(&own);
@@ -377,7 +445,7 @@ static void advise(const struct rescue *r, uint64_t answered, char ret[ADVICE_MA
 {
     const uint64_t in_turn[] = {other_members(r) & answered, other_members(r) & ~answered};
     uint32_t voters = 1;
-    snprintf(ret, ADVICE_MAX, "%s", is_running(r) ? "" : up_again(r));
+    snprintf(ret, ADVICE_MAX, "%s", is_running(r) ? "" : "rehome up");
 
     for (size_t i = 0; i < sizeof in_turn / sizeof in_turn[0]; i++) {
         PROC_SET_EACH (id, in_turn[i]) {
@@ -430,9 +498,13 @@ static int recover(struct rescue *r)
     TRY(refuse_majority(r));
     TRY(read_survivor(r));
     if (!is_running(r) && members_majority(r->logs->newest.members, r->logs->read)) {
-        return outcome_error(OUTCOME_NO, up_again(r),
+        return outcome_error(OUTCOME_NO, "rehome up",
                              "the cluster is down, but a majority of the voters has its log, so "
                              "there is nothing to recover");
+    }
+    if (!is_running(r) &&
+        members_majority(r->logs->newest.members, r->logs->read | r->logs->unreadable)) {
+        return kept_logs_refuse(r->logs, &r->c->topology, r->logs->unreadable);
     }
     TRY(ask(r));
 
@@ -443,9 +515,8 @@ static int recover(struct rescue *r)
     TRY(rebuild_stop(&r->rebuild));
     TRY(read_survivor(r));
 
-    uint32_t dropped = 0;
     const struct members members = members_recovered(r->logs->newest.members, r->survivor);
-    TRY(rebuild_write(&r->rebuild, r->logs, members, &r->content, &dropped));
+    TRY(rebuild_write(&r->rebuild, r->logs, members, &r->content));
     TRY(rebuild_start(&r->rebuild, members, answered | members.voters, !r->o->no_wait));
     tell_recovered(r, answered);
     return OUTCOME_DONE;

@@ -19,6 +19,7 @@
 
 static int held = -1; /* the page's socket, until address_take hands it over */
 static bool listens;
+static int held_port; /* while it listens */
 
 void address_hold(void)
 {
@@ -47,12 +48,18 @@ static bool listen_at(struct settings *s, int port)
     }
     if (listens) {
         s->port = ntohs(at.sin_port);
+        held_port = s->port;
     }
     return listens;
 }
 
 static int begin_listening(struct settings *s)
 {
+    if (listens) {
+        s->port = held_port;
+        return OUTCOME_DONE;
+    }
+
     if (listen_at(s, s->port) || (s->any_port && listen_at(s, 0))) {
         return OUTCOME_DONE;
     }
@@ -227,28 +234,38 @@ static int save_settings(const struct cluster *c, const struct settings *s)
     return OUTCOME_DONE;
 }
 
+static bool has_server(const struct cluster *c)
+{
+    return backend_of(c)->away || design_kind(&c->topology, PROC_RECORDER) != 0;
+}
+
+int address_reserve(const struct cluster *c, const struct address_options *wish)
+{
+    struct settings unused;
+    if (wish != NULL && has_server(c)) {
+        return address_make(c, wish, &unused);
+    }
+
+    if (wish != NULL && (wish->listen != NULL || wish->read_only)) {
+        return outcome_error(OUTCOME_USAGE,
+                             "give --listen and --read-only to `rehome open` instead",
+                             "this cluster has no recorder, which would serve the live page");
+    }
+    return OUTCOME_DONE;
+}
+
 int address_prepare(const struct cluster *c, const struct address_options *wish)
 {
     struct settings s;
     char path[WORKDIR_PATH_MAX];
     workdir_path(c, path, sizeof path, SETTINGS_FILE);
     (void)unlink(path);
-    if (wish == NULL) {
+    if (wish == NULL || !has_server(c)) {
         return OUTCOME_DONE;
     }
 
-    const bool has_server = backend_of(c)->away || design_kind(&c->topology, PROC_RECORDER) != 0;
-    if (has_server) {
-        TRY(address_make(c, wish, &s));
-        return save_settings(c, &s);
-    }
-
-    if (wish->listen != NULL || wish->read_only) {
-        return outcome_error(OUTCOME_USAGE,
-                             "give --listen and --read-only to `rehome open` instead",
-                             "this cluster has no recorder, which would serve the live page");
-    }
-    return OUTCOME_DONE;
+    TRY(address_make(c, wish, &s));
+    return save_settings(c, &s);
 }
 
 bool address_of(const struct cluster *c, struct settings *ret)

@@ -33,6 +33,9 @@ MUST_CHECK int address_check(const struct address_options *wish);
  * empty. Prints any error, as does the next function. */
 MUST_CHECK int address_make(const struct cluster *c, const struct address_options *wish,
                             struct settings *ret);
+/* Do all of address_prepare that may be refused: check the options against the cluster, and start
+ * listening. Writes no file. */
+MUST_CHECK int address_reserve(const struct cluster *c, const struct address_options *wish_or_null);
 /* As address_make, for a cluster that is about to start; with NULL it will have no page. */
 MUST_CHECK int address_prepare(const struct cluster *c, const struct address_options *wish_or_null);
 /* Hand the listening socket to the caller, which closes it. For a server that restarts, it listens

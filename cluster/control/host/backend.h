@@ -48,6 +48,9 @@ struct backend {
      * "". `*ret_hold` is a descriptor that reserves the addresses until it is closed; -1: no
      * reservation is needed. */
     int (*reserve)(struct cluster *c, const struct backend_place *place, int *ret_hold);
+    /* Record how the machines are reached; may be NULL. Until then, they are reached as at the last
+     * start. */
+    int (*remember)(const struct cluster *c, const struct backend_place *place);
     /* Create what the processes need before they start, after removing the remains of an earlier
      * start. */
     int (*make)(const struct cluster *c);

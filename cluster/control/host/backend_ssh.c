@@ -56,7 +56,7 @@ static int reserve(struct cluster *c, const struct backend_place *place, int *re
     snprintf(c->private_block, sizeof c->private_block, "%.*s", WORKDIR_BLOCK_LEN - 1,
              n->private_block);
     *ret_hold = -1;
-    return machines_remember(c, place);
+    return machines_check_place(place);
 }
 
 static int make(const struct cluster *c)
@@ -344,7 +344,7 @@ static int ask_vagrant(const struct cluster *c, const char *topology,
     return code;
 }
 
-static int reserve_vagrant(struct cluster *c, const struct backend_place *place, int *ret_hold)
+static int remember_vagrant(const struct cluster *c, const struct backend_place *place)
 {
     char config[WORKDIR_PATH_MAX];
     char program[WORKDIR_PATH_MAX];
@@ -358,7 +358,7 @@ static int reserve_vagrant(struct cluster *c, const struct backend_place *place,
         full.power = program;
     }
 
-    return reserve(c, &full, ret_hold);
+    return machines_remember(c, &full);
 }
 
 /* `vagrant up` starts a cluster on the machines themselves. Take that one down before deploying. */
@@ -390,11 +390,16 @@ static int make_vagrant(const struct cluster *c)
     .power_words = "The power of its machine is cut", .cut = cut, .counted = counted,    \
     .fetch = fetch_take
 
-const struct backend backend_ssh = {
-    .word = "ssh", .reserve = reserve, .make = make, .remove = remove_deployed, MACHINES};
+const struct backend backend_ssh = {.word = "ssh",
+                                    .reserve = reserve,
+                                    .remember = machines_remember,
+                                    .make = make,
+                                    .remove = remove_deployed,
+                                    MACHINES};
 const struct backend backend_vagrant = {.word = "vagrant",
                                         .topology = topology_of_vagrant,
-                                        .reserve = reserve_vagrant,
+                                        .reserve = reserve,
+                                        .remember = remember_vagrant,
                                         .make = make_vagrant,
                                         .remove = remove_nothing,
                                         MACHINES};

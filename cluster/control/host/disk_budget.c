@@ -5,16 +5,19 @@
 #include "cluster/control/terminal/text.h"
 #include "node/base/minmax.h"
 #include "node/runtime/call_log.h"
-#include "node/runtime/os/whole_file.h"
 #include "node/runtime/spine.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
+
+#define ROOM_FILE        "trim.room"
+#define ROOM_BYTES       500000 /* for the carried events of the processes */
+#define ROOM_PHONE_BYTES 2000   /* and of each phone */
 
 size_t disk_budget_files(const struct cluster *c,
                          struct disk_budget_file ret[DISK_BUDGET_FILES_MAX])
@@ -42,10 +45,39 @@ int disk_budget_read_trimmed(const struct cluster *c, bool carried, struct trimm
 
     const enum err err = trimmed_read(procs, carried ? &c->topology : NULL, ret);
     if (err != ERR_OK) {
-        return outcome_error(outcome_of_file(err), "rehome down --destroy --no-report",
+        return outcome_error(outcome_of_file(err),
+                             err == ERR_IO ? WORKDIR_MAKE_READABLE
+                                           : "rehome down --destroy --no-report",
                              "cannot read %s/" TRIMMED_FILE ": %s", procs, err_text(err));
     }
     return OUTCOME_DONE;
+}
+
+void disk_budget_hold_room(const struct cluster *c)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, ROOM_FILE);
+    const int fd = open(path, O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
+    if (fd < 0) {
+        return;
+    }
+
+    (void)fallocate(fd, 0, 0, ROOM_BYTES + (off_t)c->topology.phones_n * ROOM_PHONE_BYTES);
+    close(fd);
+}
+
+static enum err write_with_room(const struct cluster *c, const char *path, const char *text,
+                                size_t length)
+{
+    const enum err err = workdir_write(path, text, length);
+    if (err == ERR_OK || (errno != ENOSPC && errno != EDQUOT)) {
+        return err;
+    }
+
+    char room[WORKDIR_PATH_MAX];
+    workdir_path(c, room, sizeof room, ROOM_FILE);
+    (void)unlink(room);
+    return workdir_write(path, text, length);
 }
 
 int disk_budget_write_trimmed(const struct cluster *c, const struct trimmed *t)
@@ -66,7 +98,7 @@ int disk_budget_write_trimmed(const struct cluster *c, const struct trimmed *t)
 
     int code = OUTCOME_DONE;
     workdir_path(c, path, sizeof path, "proc/" TRIMMED_FILE);
-    if (whole_file_write(path, text, length, 0600) != ERR_OK) {
+    if (write_with_room(c, path, text, length) != ERR_OK) {
         code = outcome_error(OUTCOME_IO, "rehome runs prune", "cannot write %s: %s", path,
                              strerror(errno));
     }
@@ -134,6 +166,7 @@ int disk_budget_begin_life(const struct cluster *c, int64_t bytes)
         return outcome_error(OUTCOME_IO, NULL, "cannot find this program: %s", strerror(errno));
     }
 
+    disk_budget_hold_room(c);
     b.earlier = lengths_of(c);
     char *text = budget_text(&b);
     int code = forget_lost_files(c, b.earlier);
@@ -148,15 +181,6 @@ int disk_budget_begin_life(const struct cluster *c, int64_t bytes)
 }
 
 /* -- What `status` says. -- */
-
-static int64_t free_bytes(const char *path)
-{
-    struct statvfs fs;
-    if (statvfs(path, &fs) != 0 || fs.f_blocks == 0) {
-        return -1;
-    }
-    return (int64_t)((geteuid() == 0 ? fs.f_bfree : fs.f_bavail) * fs.f_frsize);
-}
 
 static void look_at_trims(const struct cluster *c, struct disk_budget_state *s)
 {
@@ -187,7 +211,7 @@ void disk_budget_look(const struct cluster *c, struct disk_budget_state *s)
 
     *s = (struct disk_budget_state){.budget_bytes = b.bytes,
                                     .used_bytes = budget_measure(c->folder).total,
-                                    .free_bytes = free_bytes(c->folder)};
+                                    .free_bytes = workdir_free_bytes(c->folder)};
     look_at_trims(c, s);
 
     const int64_t need = max(b.bytes - s->used_bytes, INT64_C(0)) + DISK_BUDGET_RESERVE;

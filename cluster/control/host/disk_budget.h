@@ -45,4 +45,7 @@ json_t *disk_budget_json(const struct disk_budget_state *s);
 /* "1.6 GB of 2.0 GB, trimmed before 2026-11-23T20:15:00Z" */
 const char *disk_budget_text(const struct disk_budget_state *s, char *ret, size_t size);
 
+/* A trim must write before it may free anything. Hold space back for that, if there is some. */
+void disk_budget_hold_room(const struct cluster *c);
+
 #endif

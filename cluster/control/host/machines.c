@@ -161,15 +161,22 @@ static int write_settings(const struct cluster *c, const char *prefix, const cha
     return write_file(c, "machines.json", text);
 }
 
-int machines_remember(const struct cluster *c, const struct backend_place *place)
+int machines_check_place(const struct backend_place *place)
 {
-    char path[WORKDIR_PATH_MAX];
-    char own[WORKDIR_PATH_MAX], power[WORKDIR_PATH_MAX], here[WORKDIR_PATH_MAX];
+    char unused[WORKDIR_PATH_MAX];
     if (place->prefix != NULL && (place->prefix[0] != '/' || strchr(place->prefix, '\'') != NULL)) {
         return outcome_error(OUTCOME_USAGE, "for example --prefix /opt/rehome",
                              "'%s' is not the path of a folder on the machines", place->prefix);
     }
 
+    TRY(absolute_path(place->ssh_config, "--ssh-config", unused));
+    return absolute_path(place->power, "--power", unused);
+}
+
+int machines_remember(const struct cluster *c, const struct backend_place *place)
+{
+    char path[WORKDIR_PATH_MAX];
+    char own[WORKDIR_PATH_MAX], power[WORKDIR_PATH_MAX], here[WORKDIR_PATH_MAX];
     TRY(absolute_path(place->ssh_config, "--ssh-config", own));
     TRY(absolute_path(place->power, "--power", power));
     TRY(absolute_path(".", "the folder", here));

@@ -30,6 +30,8 @@ struct machines_layout {
     char programs[WORKDIR_PATH_MAX];
 };
 
+/* Check the options that machines_remember takes, without any effect. Prints any error. */
+MUST_CHECK int machines_check_place(const struct backend_place *place);
 /* Record how to reach the machines. Prints any error. */
 MUST_CHECK int machines_remember(const struct cluster *c, const struct backend_place *place);
 /* Whether machines_remember was called for the cluster. */

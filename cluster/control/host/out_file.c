@@ -5,6 +5,8 @@
 #include "node/runtime/os/whole_file.h"
 
 #include <errno.h>
+#include <limits.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -14,7 +16,16 @@ FILE *out_file_begin(struct out_file *d)
     return d->out;
 }
 
-/* /dev/stdout, a pipe or a link is written to, and not replaced. */
+/* Follow a link to a plain file, so that a failed write cannot cut that file short. The links in
+ * /dev and /proc stand for open descriptors. */
+static const char *file_behind(const char *path, char room[PATH_MAX])
+{
+    const bool is_descriptor = strncmp(path, "/dev/", strlen("/dev/")) == 0 ||
+                               strncmp(path, "/proc/", strlen("/proc/")) == 0;
+    return !is_descriptor && realpath(path, room) != NULL ? room : path;
+}
+
+/* /dev/stdout or a pipe is written to, and not replaced. */
 static bool write_through(const struct out_file *d, const char *path)
 {
     FILE *f = fopen(path, "we");
@@ -31,11 +42,16 @@ int out_file_end(struct out_file *d, const char *path)
     struct stat st;
     memory_end(d->out);
 
+    char room[PATH_MAX];
+    const char *file = file_behind(path, room);
+    const bool exists = lstat(file, &st) == 0;
+
     bool written = false;
-    if (lstat(path, &st) == 0 && !S_ISREG(st.st_mode)) {
+    if (exists && !S_ISREG(st.st_mode)) {
         written = write_through(d, path);
     } else {
-        written = whole_file_write(path, d->text, d->length, 0644) == ERR_OK;
+        written =
+            whole_file_write(file, d->text, d->length, exists ? st.st_mode & 0777 : 0644) == ERR_OK;
     }
 
     int code = OUTCOME_DONE;

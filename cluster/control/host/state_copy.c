@@ -2,6 +2,7 @@
 
 #include "cluster/control/host/machines.h"
 #include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/text.h"
 #include "node/runtime/os/whole_file.h"
 
 #include <errno.h>
@@ -10,20 +11,40 @@
 #include <libgen.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #define FOLDER   ".copy" /* hidden, so that no run takes a copy for the file of a process */
 #define FETCH_MS 120000
+
+static char elsewhere[WORKDIR_PATH_MAX / 2];
+
+void state_copy_beside(const char *file)
+{
+    if (snprintf(elsewhere, sizeof elsewhere, "%s.rehome-copy", file) >= (int)sizeof elsewhere) {
+        elsewhere[0] = '\0';
+    }
+}
+
+static void folder_of(const struct cluster *c, char ret[WORKDIR_PATH_MAX])
+{
+    if (elsewhere[0] != '\0') {
+        snprintf(ret, WORKDIR_PATH_MAX, "%s", elsewhere);
+    } else {
+        workdir_path(c, ret, WORKDIR_PATH_MAX, FOLDER);
+    }
+}
 
 static int save(const struct cluster *c, const char *name, const char *bytes, size_t length)
 {
     char path[WORKDIR_PATH_MAX];
     char folder[WORKDIR_PATH_MAX];
-    workdir_path(c, path, sizeof path, FOLDER "/%s", name);
+    folder_of(c, path);
+    text_add(path, sizeof path, "/%s", name);
     memcpy(folder, path, sizeof folder);
     TRY(workdir_make_folder(dirname(folder)));
 
     if (workdir_write(path, bytes, length) != ERR_OK) {
-        return outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+        return outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", path, strerror(errno));
     }
     return OUTCOME_DONE;
 }
@@ -130,7 +151,12 @@ int state_copy_take(const struct cluster *c, struct proc_id id, const char *cons
                     char ret_folder[WORKDIR_PATH_MAX])
 {
     state_copy_remove(c);
-    workdir_path(c, ret_folder, WORKDIR_PATH_MAX, FOLDER);
+    folder_of(c, ret_folder);
+
+    /* What is left of the last copy would pass for files of this process. */
+    if (access(ret_folder, F_OK) == 0) {
+        return outcome_error(OUTCOME_EXISTS, NULL, "cannot remove %s", ret_folder);
+    }
 
     if (backend_of(c)->away) {
         return copy_there(c, id, patterns);
@@ -141,6 +167,6 @@ int state_copy_take(const struct cluster *c, struct proc_id id, const char *cons
 void state_copy_remove(const struct cluster *c)
 {
     char folder[WORKDIR_PATH_MAX];
-    workdir_path(c, folder, sizeof folder, FOLDER);
+    folder_of(c, folder);
     workdir_remove(folder);
 }

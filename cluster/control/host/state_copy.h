@@ -7,10 +7,15 @@
 
 /* Copy the files that match one of `patterns`: shell patterns relative to the process's state
  * folder, and a NULL. `ret_folder` then holds them under the same names, and exists only if there
- * are some. Prints any error. */
+ * are some. Prints any error.
+ * Errors  OUTCOME_EXISTS  the copy cannot be written, which says nothing about the files
+ *         OUTCOME_IO      one of them cannot be read
+ *         others          their machine does not answer */
 MUST_CHECK int state_copy_take(const struct cluster *c, struct proc_id id,
                                const char *const patterns[], char ret_folder[WORKDIR_PATH_MAX]);
 /* Remove the copy, also after an error. */
 void state_copy_remove(const struct cluster *c);
+/* From now on, make the copies beside this file instead. */
+void state_copy_beside(const char *file);
 
 #endif

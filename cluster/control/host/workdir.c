@@ -13,9 +13,11 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <fnmatch.h>
 #include <ftw.h>
 #include <inttypes.h>
 #include <jansson.h>
+#include <limits.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -24,7 +26,9 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-#define HASH_LEN 17
+#define HASH_LEN  17
+#define MIB       (INT64_C(1) << 20)
+#define DESTROYED ".destroyed"
 
 static int path_too_long(void)
 {
@@ -78,7 +82,9 @@ static int make_folder(const char *path, mode_t mode)
         if (mkdir(part, mode) == 0) {
             owner_inherit(part);
         } else if (errno != EEXIST) {
-            return outcome_error(OUTCOME_EXISTS, "set REHOME_HOME to a writable folder",
+            return outcome_error(OUTCOME_EXISTS,
+                                 errno == ENOSPC ? OUTCOME_MAKE_ROOM
+                                                 : "set REHOME_HOME to a writable folder",
                                  "cannot create %s: %s", part, strerror(errno));
         }
 
@@ -105,20 +111,41 @@ int workdir_make_output(const char *path)
     return make_folder(path, 0777);
 }
 
-int workdir_room(const char *path, uint32_t need_mib)
+int workdir_check_file(const char *path)
 {
-    struct statvfs fs;
-    if (statvfs(path, &fs) != 0) {
-        return outcome_error(OUTCOME_IO, NULL, "cannot look at %s: %s", path, strerror(errno));
+    char *text = NULL;
+    size_t length = 0;
+    if (whole_file_read(path, &text, &length) == ERR_IO && errno != EISDIR && errno != ENOTDIR) {
+        return outcome_error(OUTCOME_IO, WORKDIR_MAKE_READABLE, "cannot read %s: %s", path,
+                             strerror(errno));
     }
 
-    uint64_t blocks = geteuid() == 0 ? fs.f_bfree : fs.f_bavail;
-    uint64_t mib = (blocks * fs.f_frsize) >> 20;
-    bool known = fs.f_blocks > 0; /* ramfs and some FUSE file systems report no size */
-    if (known && mib < need_mib) {
+    free(text);
+    return OUTCOME_DONE;
+}
+
+/* ramfs and some FUSE file systems report no size. */
+int64_t workdir_free_bytes(const char *path)
+{
+    struct statvfs fs;
+    if (statvfs(path, &fs) != 0 || fs.f_blocks == 0) {
+        return -1;
+    }
+    return (int64_t)((geteuid() == 0 ? fs.f_bfree : fs.f_bavail) * fs.f_frsize);
+}
+
+bool workdir_lacks_room(const char *path, uint32_t need_mib)
+{
+    const int64_t bytes = workdir_free_bytes(path);
+    return bytes >= 0 && bytes < need_mib * MIB;
+}
+
+int workdir_room(const char *path, uint32_t need_mib)
+{
+    if (workdir_lacks_room(path, need_mib)) {
         return outcome_error(OUTCOME_EXISTS, "make room, or set REHOME_HOME to a larger disk",
-                             "%s has room for %" PRIu64 " MiB, and this cluster needs %u", path,
-                             mib, need_mib);
+                             "%s has room for %" PRId64 " MiB, and this cluster needs %u", path,
+                             workdir_free_bytes(path) / MIB, need_mib);
     }
     return OUTCOME_DONE;
 }
@@ -478,18 +505,19 @@ int workdir_destroy(const struct cluster *c)
     char next[ADVICE_MAX] = "rm -r";
     char gone[WORKDIR_PATH_MAX];
     const char *name = strrchr(c->folder, '/') + 1;
-    int n = snprintf(gone, sizeof gone, "%.*s.%s", (int)(name - c->folder), c->folder, name);
+    int n =
+        snprintf(gone, sizeof gone, "%.*s.%s" DESTROYED, (int)(name - c->folder), c->folder, name);
     ASSERT(n > 0 && (size_t)n < sizeof gone);
 
     workdir_remove(gone); /* the remains of an earlier attempt */
     if (rename(c->folder, gone) == 0) {
         workdir_remove(gone);
-    } else if (first_failure.error == 0) {
-        first_failure.error = errno;
-        snprintf(first_failure.path, sizeof first_failure.path, "%s", c->folder);
+    } else if (first_failure.error == 0 && errno != ENOENT) {
+        return outcome_error(OUTCOME_IO, NULL, "%s cannot be removed: %s", c->folder,
+                             strerror(errno));
     }
 
-    if (first_failure.error == 0 || first_failure.error == ENOENT) {
+    if (first_failure.error == 0) {
         return OUTCOME_DONE;
     }
     err_ignore(advice_add(next, sizeof next, gone) ? ERR_OK : ERR_FULL,
@@ -498,8 +526,29 @@ int workdir_destroy(const struct cluster *c)
                          strerror(first_failure.error));
 }
 
+static void sweep_destroyed(const struct workdir *h)
+{
+    char folder[WORKDIR_PATH_MAX];
+    folder_of(h, "", folder, sizeof folder);
+    DIR *dir = opendir(folder);
+    if (dir == NULL) {
+        return;
+    }
+
+    for (const struct dirent *e = readdir(dir); e != NULL; e = readdir(dir)) {
+        if (fnmatch(".*" DESTROYED, e->d_name, 0) == 0) {
+            char path[WORKDIR_PATH_MAX + NAME_MAX];
+            snprintf(path, sizeof path, "%s%s", folder, e->d_name);
+            workdir_remove(path);
+        }
+    }
+    closedir(dir);
+}
+
 void workdir_sweep(const struct workdir *h)
 {
+    sweep_destroyed(h);
+
     struct workdir_names names = clusters(h);
     for (uint32_t i = 0; i < names.n; i++) {
         struct cluster half = {.workdir = *h};

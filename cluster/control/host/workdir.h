@@ -3,7 +3,10 @@
  *     clusters/NAME/cluster.json      backend, addresses, state; written by up and down
  *                  topology.yaml      the effective topology
  *                  carried            Raft's state, as the last edit or recovery left it
- *                  before-N.backup    the registry that the restore at entry N replaced
+ *                  before-N.backup    the registry that a restore or an edit replaced at entry N
+ *                  before-HASH.yaml   the topology that an edit replaced
+ *                  unfinished-KIND    what a command that did not end left for its next try
+ *                  trim.room          space that is held back for a trim on a full disk
  *                  changing/          a change of the topology that is not finished (kept.h)
  *                  faults.json        what is broken on purpose at the moment; faults.lock
  *                  page.json          address and token of the live page; every `up` makes it anew
@@ -24,8 +27,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define WORKDIR_PATH_MAX  1024
-#define WORKDIR_BLOCK_LEN 16
+#define WORKDIR_PATH_MAX      1024
+#define WORKDIR_BLOCK_LEN     16
+#define WORKDIR_MAKE_READABLE "make it readable, and repeat the command"
 
 struct workdir {
     char root[WORKDIR_PATH_MAX];
@@ -60,6 +64,12 @@ MUST_CHECK int workdir_find(struct workdir *ret);
 MUST_CHECK int workdir_make_folder(const char *path);
 /* The same for a folder that the user named for results: its mode follows the umask. */
 MUST_CHECK int workdir_make_output(const char *path);
+/* Fail if the file is there but cannot be read, for a caller that would take it for missing. */
+MUST_CHECK int workdir_check_file(const char *path);
+/* The free space at `path`; -1: not known. */
+int64_t workdir_free_bytes(const char *path);
+/* Whether less than this is known to be free. */
+bool workdir_lacks_room(const char *path, uint32_t need_mib);
 /* Check for this much free space at `path`, which must exist. */
 MUST_CHECK int workdir_room(const char *path, uint32_t need_mib);
 /* Write a whole file atomically, by rename; mode 0600. */
@@ -94,8 +104,8 @@ MUST_CHECK int workdir_load(const struct workdir *h, const char *name, struct cl
 MUST_CHECK int workdir_check_still_up(const struct cluster *c);
 MUST_CHECK int workdir_save(const struct cluster *c, bool up);
 
-/* Remove the remains of clusters whose `up` was killed before they started. The caller ensures that
- * no other `up` is running. */
+/* Remove the remains of clusters whose `up` was killed before they started, or whose removal was
+ * killed. The caller ensures that no other `up` is running. */
 void workdir_sweep(const struct workdir *h);
 
 /* How long ago a file was written; INT64_MAX if it is not there. */

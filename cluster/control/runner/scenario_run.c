@@ -374,7 +374,7 @@ static int judge(struct run *r, json_t **ret_verdict)
     json_object_set_new(*ret_verdict, "duration_ms",
                         json_integer((tick_now_us() - r->began_us) / 1000));
     snprintf(path, sizeof path, "%s/verdict.json", r->folder);
-    if (json_dump_file(*ret_verdict, path, JSON_INDENT(1)) != 0) {
+    if (!json_text_save(*ret_verdict, path)) {
         return outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
     }
 

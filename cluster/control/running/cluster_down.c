@@ -78,6 +78,19 @@ static int stop_all(const struct cluster *c, const struct workdir_names *procs)
     return OUTCOME_DONE;
 }
 
+/* A process whose pid file cannot be read may still run, and must not be forgotten. */
+static int check_pid_files(const struct cluster *c, const struct workdir_names *procs)
+{
+    for (uint32_t i = 0; i < procs->n && !c->disks; i++) {
+        char path[WORKDIR_PATH_MAX];
+        workdir_proc_path(c, procs->at[i], "pid", path, sizeof path);
+        if (access(path, F_OK) == 0) {
+            TRY(workdir_check_file(path));
+        }
+    }
+    return OUTCOME_DONE;
+}
+
 static int take_down(const struct cluster *c, bool destroy)
 {
     struct workdir_names procs = workdir_procs(c);
@@ -86,6 +99,9 @@ static int take_down(const struct cluster *c, bool destroy)
     (void)cluster_down_disks(c, "off");
     degrade_clear(c);
     int code = stop_all(c, &procs);
+    if (code == OUTCOME_DONE) {
+        code = check_pid_files(c, &procs);
+    }
     free(procs.at);
 
     TRY(code);

@@ -13,6 +13,7 @@
 #include "cluster/control/running/cluster_down.h"
 #include "cluster/control/running/startup.h"
 #include "cluster/control/state/kept.h"
+#include "cluster/control/state/kept_undo.h"
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/text.h"
@@ -395,13 +396,18 @@ static int inherit(const struct cluster_run_options *options, struct cluster *c,
 }
 
 /* Whoever reaches a CTI Server sees every call, so only the loopback may go without a password. */
-static int check_cti_password(const struct cluster *c, const char *keys)
+static int check_cti_password(const struct cluster *c)
 {
-    char password[CTI_PASSWORD_LEN];
-    if (!c->topology.cti.on || !cti_password_needed(c->block)) {
+    if (!c->topology.cti.on || !cti_password_needed(c->block) ||
+        c->topology.cti.password[0] != '\0') {
         return OUTCOME_DONE;
     }
-    if (cti_password_load(keys, password) == ERR_OK && password[0] != '\0') {
+
+    char password[CTI_PASSWORD_LEN], keys[WORKDIR_PATH_MAX], file[WORKDIR_PATH_MAX];
+    workdir_path(c, keys, sizeof keys, "keys");
+    workdir_path(c, file, sizeof file, "keys/" CTI_PASSWORD_FILE);
+    if (access(file, F_OK) == 0 && cti_password_load(keys, password) == ERR_OK &&
+        password[0] != '\0') {
         return OUTCOME_DONE;
     }
 
@@ -429,16 +435,18 @@ static int prepare(const struct cluster_run_options *options, struct cluster *c,
     TRY(code);
     TRY(workdir_room(c->folder, room_mib(&c->topology)));
 
-    /* An edit of the topology cannot be taken back, so a wrong --block must fail before it. */
-    if (place.block != NULL) {
-        TRY(backend_of(c)->reserve(c, &place, ret_fd));
-    }
-    TRY(inherit(options, c, source));
-    if (place.block == NULL) {
-        read_old_block(c);
-        TRY(backend_of(c)->reserve(c, &place, ret_fd));
-    }
+    /* Whatever can be refused comes before the edit of a kept cluster. */
+    TRY(kept_check_readable(c));
+    read_old_block(c);
+    TRY(backend_of(c)->reserve(c, &place, ret_fd));
     TRY(sip_address_check_ports(c));
+    TRY(check_cti_password(c));
+    TRY(address_reserve(c, options->page));
+
+    TRY(inherit(options, c, source));
+    if (backend_of(c)->remember != NULL) {
+        TRY(backend_of(c)->remember(c, &place));
+    }
 
     workdir_path(c, path, sizeof path, "topology.yaml");
     if (workdir_write(path, source->text, source->length) != ERR_OK) {
@@ -450,7 +458,6 @@ static int prepare(const struct cluster_run_options *options, struct cluster *c,
         return outcome_error(err == ERR_CORRUPT ? OUTCOME_DATA : OUTCOME_EXISTS, NULL,
                              "cannot make keys in %s", path);
     }
-    TRY(check_cti_password(c, path));
 
     c->began_us = tick_now_us();
     c->wall_us = c->began_us + loop_wall_offset_us();
@@ -564,6 +571,11 @@ int cluster_run_up(const struct workdir *h, const struct cluster_run_options *op
             code = start_prepared(options, ret, began_us);
         } else {
             (void)rmdir(ret->folder); /* succeeds only if it is empty */
+        }
+
+        char undo[ADVICE_MAX];
+        if (code != OUTCOME_DONE && kept_undo_find(ret, undo)) {
+            outcome_done(undo, "The topology was still changed.");
         }
     }
 

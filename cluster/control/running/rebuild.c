@@ -5,8 +5,10 @@
 #include "cluster/control/host/slowdown.h"
 #include "cluster/control/host/state_copy.h"
 #include "cluster/control/running/cluster_run.h"
+#include "cluster/control/state/kept.h"
 #include "cluster/control/state/kept_commit.h"
 #include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/base/design.h"
 #include "node/base/minmax.h"
@@ -21,9 +23,8 @@
 #define WAIT_MS     20000
 #define POLL_MS     20
 #define COPIES      5  /* a snapshot may be replaced while it is copied */
+#define ROOM_MIB    8  /* for the copy of a log, the new state and the list of faults */
 #define STARTS_LEAP 16 /* a node may have started this often in entries that are lost */
-
-_Static_assert(BACKUP_TAKEN_LEN >= TICK_STAMP_LEN, "a stamp fits");
 
 static uint64_t nodes_of(const struct rebuild *r)
 {
@@ -52,6 +53,7 @@ int rebuild_open(const struct cluster *c, struct rebuild *ret)
 {
     *ret = (struct rebuild){.cluster = c, .lock = -1};
     TRY(cluster_run_lock(&c->workdir, &ret->lock));
+    TRY(kept_check_readable(c));
     if (!c->up || !workdir_running(&c->workdir, c->name)) {
         return kept_commit_resume(c);
     }
@@ -63,8 +65,27 @@ int rebuild_open(const struct cluster *c, struct rebuild *ret)
     return OUTCOME_DONE;
 }
 
+static void start_stopped(struct rebuild *r)
+{
+    char next[ADVICE_MAX] = "";
+    tick_forget_interrupt();
+    PROC_SET_EACH (id, r->stopped) {
+        if (break_start(r->client, r->cluster, id, SERVICE_NONE) != OUTCOME_DONE) {
+            text_add(next, sizeof next, "%srehome start %s", next[0] != '\0' ? "; " : "",
+                     topology_name(&r->cluster->topology, id));
+        }
+    }
+
+    outcome_done(next, "The registry is unchanged, %s.",
+                 next[0] == '\0' ? "and the nodes run again" : "but nodes are still stopped");
+}
+
 void rebuild_close(struct rebuild *r)
 {
+    if (r->stopped != 0 && !r->committed) {
+        start_stopped(r);
+    }
+
     operator_close(&r->client);
     if (r->lock >= 0) {
         close(r->lock);
@@ -93,31 +114,6 @@ static int wait_until(struct rebuild *r,
 
 /* -- Taking the registry out. -- */
 
-int rebuild_extract(const struct cluster *c, const struct raft_image *image, struct backup *ret)
-{
-    struct registry *registry = memory_new(1, sizeof *registry);
-    registry_init(registry, &c->topology, (struct registry_watch){.changed = NULL});
-    const enum err err = raft_image_restore(image, registry);
-
-    *ret = (struct backup){.reached = {.index = image->index,
-                                       .term = image->term,
-                                       .epoch = registry_era_epoch(registry)},
-                           .starts = image->starts,
-                           .forwards_n = registry->forwards_n,
-                           .settings_n = registry->settings_n};
-    snprintf(ret->cluster, sizeof ret->cluster, "%s", c->name);
-    (void)tick_stamp(tick_wall_us(), ret->taken);
-    memcpy(ret->forwards, registry->forwards, sizeof ret->forwards);
-    memcpy(ret->settings, registry->settings, sizeof ret->settings);
-    free(registry);
-
-    if (err != ERR_OK) {
-        return outcome_error(OUTCOME_DATA, NULL, "the registry in %s cannot be decoded: %s",
-                             c->folder, err_text(err));
-    }
-    return OUTCOME_DONE;
-}
-
 static bool has_snapshot(const struct rebuild *r, struct proc_id node, uint64_t index)
 {
     return r->status.procs[node.v - 1].node.snapshot >= index;
@@ -139,7 +135,7 @@ static int copy_snapshot(const struct cluster *c, struct proc_id node, uint64_t 
     }
 
     const int code = log.image.index >= index
-                         ? rebuild_extract(c, &log.image, ret)
+                         ? kept_backup_extract(c, &log.image, ret)
                          : outcome_error(OUTCOME_IO, NULL, "its newest snapshot is missing");
     raft_image_deinit(&log.image);
     return code;
@@ -162,7 +158,8 @@ int rebuild_extract_live(struct rebuild *r, struct proc_id node, struct backup *
     state_copy_remove(r->cluster);
 
     if (code != OUTCOME_DONE) {
-        return outcome_error((enum outcome)code, "the same command again",
+        return outcome_error(code == OUTCOME_EXISTS ? OUTCOME_IO : (enum outcome)code,
+                             code == OUTCOME_EXISTS ? OUTCOME_MAKE_ROOM : "the same command again",
                              "cannot copy the snapshot of %s: %s",
                              topology_name(&r->cluster->topology, node), why);
     }
@@ -179,32 +176,48 @@ int rebuild_stop(struct rebuild *r)
         return OUTCOME_DONE;
     }
 
+    if (workdir_lacks_room(c->folder, ROOM_MIB)) {
+        return outcome_error(
+            OUTCOME_IO, OUTCOME_MAKE_ROOM,
+            "%s has less than %d MiB free, so the nodes might not start again. Nothing was changed",
+            c->folder, ROOM_MIB);
+    }
+
     PROC_SET_EACH (id, nodes_of(r)) {
         ASSERT(id.v <= PROCS_MAX);
         const bool answers = proc_set_has(r->answering, id);
         const bool silent = backend_of(c)->away && machines_is_silent(c, id);
         if (answers || (r->status.procs[id.v - 1].state != CLUSTER_STATUS_DOWN && !silent)) {
             struct fault f = break_process(c, id, SERVICE_NONE, answers ? FAULT_STOP : FAULT_CRASH);
+            r->stopped |= r->answering & proc_set_of(id);
             TRY(break_make(r->client, c, &f));
         }
     }
     return OUTCOME_DONE;
 }
 
-static uint32_t fill(struct registry *first, struct backup *content)
+static void fill(struct registry *first, const struct backup *content)
 {
-    const uint32_t offered = content->forwards_n + content->settings_n;
     for (uint32_t i = 0; i < content->forwards_n; i++) {
         (void)registry_era_forward(first, &content->forwards[i]);
     }
     for (uint32_t i = 0; i < content->settings_n; i++) {
         (void)registry_era_setting(first, &content->settings[i]);
     }
+}
+
+uint32_t rebuild_fit(const struct cluster *c, struct backup *content)
+{
+    const uint32_t offered = content->forwards_n + content->settings_n;
+    struct registry *first = memory_new(1, sizeof *first);
+    registry_init(first, &c->topology, (struct registry_watch){.changed = NULL});
+    fill(first, content);
 
     content->forwards_n = first->forwards_n;
     content->settings_n = first->settings_n;
     memcpy(content->forwards, first->forwards, sizeof content->forwards);
     memcpy(content->settings, first->settings, sizeof content->settings);
+    free(first);
     return offered - content->forwards_n - content->settings_n;
 }
 
@@ -222,14 +235,31 @@ static int find_reached(const struct rebuild *r, const struct kept_logs *logs,
     }
 
     struct backup *newest = memory_new(1, sizeof *newest);
-    const int code = rebuild_extract(r->cluster, &logs->newest, newest);
+    const int code = kept_backup_extract(r->cluster, &logs->newest, newest);
     *ret = registry_era_max(*ret, newest->reached);
     free(newest);
     return code;
 }
 
+static int commit(struct rebuild *r, const struct raft_image *image)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(r->cluster, path, sizeof path, RAFT_IMAGE_CARRIED);
+    r->committed = raft_image_write(path, image) == ERR_OK;
+    if (r->committed) {
+        return OUTCOME_DONE;
+    }
+    const int code = outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+
+    /* If only the sync of the folder has failed, the nodes will find the new file. */
+    struct raft_image stored = {.snapshot = NULL};
+    r->committed = raft_image_read(path, &stored) == ERR_OK && stored.index == image->index;
+    raft_image_deinit(&stored);
+    return code;
+}
+
 int rebuild_write(struct rebuild *r, const struct kept_logs *logs, struct members members,
-                  struct backup *content, uint32_t *ret_dropped)
+                  const struct backup *content)
 {
     const struct cluster *c = r->cluster;
     struct registry_era reached;
@@ -240,7 +270,7 @@ int rebuild_write(struct rebuild *r, const struct kept_logs *logs, struct member
                              "the epochs of the devices are used up");
     }
     if (tick_interrupted()) {
-        return outcome_error(OUTCOME_INTERRUPTED, "rehome heal",
+        return outcome_error(OUTCOME_INTERRUPTED, NULL,
                              "interrupted before the registry was replaced");
     }
     r->era = registry_era_after(reached);
@@ -248,7 +278,7 @@ int rebuild_write(struct rebuild *r, const struct kept_logs *logs, struct member
     struct registry *first = memory_new(1, sizeof *first);
     registry_init(first, &c->topology, (struct registry_watch){.changed = NULL});
     registry_era_begin(first, r->era);
-    *ret_dropped = fill(first, content);
+    fill(first, content);
 
     struct raft_image image = {
         .stamp = {.roster = roster_hash(&c->topology), .generation = logs->generation + 1},
@@ -260,13 +290,7 @@ int rebuild_write(struct rebuild *r, const struct kept_logs *logs, struct member
     raft_image_take(&image, first);
     free(first);
 
-    char path[WORKDIR_PATH_MAX];
-    workdir_path(c, path, sizeof path, RAFT_IMAGE_CARRIED);
-    int code = OUTCOME_DONE;
-    if (raft_image_write(path, &image) != ERR_OK) {
-        code =
-            outcome_error(OUTCOME_IO, "rehome heal", "cannot write %s: %s", path, strerror(errno));
-    }
+    const int code = commit(r, &image);
     raft_image_deinit(&image);
     return code;
 }

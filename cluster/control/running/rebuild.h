@@ -11,7 +11,7 @@
 #define CLUSTER_CONTROL_RUNNING_REBUILD_H
 
 #include "cluster/control/operator/survey.h"
-#include "cluster/control/state/backup.h"
+#include "cluster/control/state/kept_backup.h"
 #include "cluster/control/state/kept_logs.h"
 
 struct rebuild {
@@ -21,26 +21,27 @@ struct rebuild {
     uint64_t answering;       /* the nodes that answered the last survey */
     struct registry_era seen; /* the highest index and term that any survey has shown */
     struct registry_era era;  /* set by rebuild_write */
+    uint64_t stopped;         /* the nodes that answered until rebuild_stop */
+    bool committed;           /* rebuild_write may fail and yet have committed */
     int lock;
 };
 
 /* Lock the workdir, and survey the cluster if it runs. Call rebuild_close also after an error. */
 MUST_CHECK int rebuild_open(const struct cluster *c, struct rebuild *ret);
+/* Without a commit, this starts the stopped nodes again. */
 void rebuild_close(struct rebuild *r);
 void rebuild_survey(struct rebuild *r);
 
-/* Fill a backup from an image of this cluster. */
-MUST_CHECK int rebuild_extract(const struct cluster *c, const struct raft_image *image,
-                               struct backup *ret);
-/* The same from a new snapshot of a node that answers; it holds only committed entries. */
+/* Fill a backup from a new snapshot of a node that answers; it holds only committed entries. */
 MUST_CHECK int rebuild_extract_live(struct rebuild *r, struct proc_id node, struct backup *ret);
 
 /* A hung node is killed. One whose machine does not answer is left as it is. */
 MUST_CHECK int rebuild_stop(struct rebuild *r);
-/* Begin an era above all of `logs` and `content`, with these members. The forwards and settings
- * that the topology has no place for are taken out of `content`, and counted in `*ret_dropped`. */
+/* Take out the forwards and settings that the topology has no place for; returns their number. */
+uint32_t rebuild_fit(const struct cluster *c, struct backup *content);
+/* Begin an era above all of `logs` and `content`, with these members. */
 MUST_CHECK int rebuild_write(struct rebuild *r, const struct kept_logs *logs,
-                             struct members members, struct backup *content, uint32_t *ret_dropped);
+                             struct members members, const struct backup *content);
 /* Start these nodes, and fail if those that run are no majority of `members`. With `wait`,
  * return when a leader of the new era holds its lease. */
 MUST_CHECK int rebuild_start(struct rebuild *r, struct members members, uint64_t nodes, bool wait);

@@ -6,6 +6,7 @@
 #include "node/config/topology_file.h"
 #include "node/runtime/os/whole_file.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
@@ -51,6 +52,24 @@ static bool is_text(const char *name)
     return same;
 }
 
+/* An import that was killed leaves its folder of drafts, and maybe the file of devices. */
+static bool has_drafts(const struct import_files *files)
+{
+    char folder[PATH_MAX];
+    snprintf(folder, sizeof folder, "%.*s.", files->folder_length, files->topology);
+    DIR *dir = opendir(folder);
+    if (dir == NULL) {
+        return false;
+    }
+
+    bool has = false;
+    for (const struct dirent *e = readdir(dir); e != NULL && !has; e = readdir(dir)) {
+        has = strncmp(e->d_name, DRAFT_FOLDER, strcspn(DRAFT_FOLDER, "X")) == 0;
+    }
+    closedir(dir);
+    return has;
+}
+
 int import_files_choose(const char *topology_path, struct import_files *ret)
 {
     const char *slash = strrchr(topology_path, '/');
@@ -71,7 +90,9 @@ int import_files_choose(const char *topology_path, struct import_files *ret)
     snprintf(ret->devices, PATH_MAX, "%.*s" DEVICES_END, (int)(end - topology_path), topology_path);
 
     TRY(check_absent(ret->topology));
-    TRY(check_absent(ret->devices));
+    if (!has_drafts(ret)) {
+        TRY(check_absent(ret->devices));
+    }
     return check_folder(ret);
 }
 
@@ -106,6 +127,16 @@ static int validate(const char *path, struct topology *ret)
     return OUTCOME_DONE;
 }
 
+static bool holds(const char *path, const char *text)
+{
+    char *stored = NULL;
+    size_t length = 0;
+    const bool same =
+        whole_file_read(path, &stored, &length) == ERR_OK && strcmp(stored, text) == 0;
+    free(stored);
+    return same;
+}
+
 static int write_through(const struct import_files *drafts, const struct import_files *files,
                          const char *topology, const char *devices, struct topology *ret)
 {
@@ -113,12 +144,15 @@ static int write_through(const struct import_files *drafts, const struct import_
     TRY(write_draft(drafts->topology, files->topology, topology));
     TRY(validate(drafts->topology, ret));
 
-    if (!move_new(drafts->devices, files->devices)) {
+    const bool was_there = holds(files->devices, devices);
+    if (!was_there && !move_new(drafts->devices, files->devices)) {
         return refuse(OUTCOME_IO, files->devices);
     }
     if (!move_new(drafts->topology, files->topology)) {
         const int code = refuse(OUTCOME_IO, files->topology);
-        (void)unlink(files->devices);
+        if (!was_there) {
+            (void)unlink(files->devices);
+        }
         return code;
     }
     return OUTCOME_DONE;

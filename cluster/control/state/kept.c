@@ -5,13 +5,27 @@
 #include "cluster/control/state/kept_commit.h"
 #include "cluster/control/state/kept_raft.h"
 #include "cluster/control/state/kept_records.h"
+#include "cluster/control/state/kept_undo.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
+#include "cluster/recording/budget.h"
 #include "node/base/proc_set.h"
 #include "node/config/topology_file.h"
 #include "node/runtime/os/whole_file.h"
 
 #include <errno.h>
+
+int kept_check_readable(const struct cluster *c)
+{
+    static const char *const names[] = {"cluster.json", KEPT_EDIT_TOPOLOGY, BUDGET_FILE,
+                                        "ssh/machines.json"};
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        char path[WORKDIR_PATH_MAX];
+        workdir_path(c, path, sizeof path, "%s", names[i]);
+        TRY(workdir_check_file(path));
+    }
+    return OUTCOME_DONE;
+}
 
 struct cluster *kept_load(const struct cluster *c)
 {
@@ -60,15 +74,16 @@ static void close_shells(const struct cluster *last)
 
 /* The caller deinits `carried`, also after an error. */
 static int check_and_commit(const struct kept_edit *edit, const char *kept_text, json_t *changes,
-                            struct raft_image *carried)
+                            struct raft_image *carried, struct backup *before)
 {
-    TRY(kept_raft_carry(edit, changes, carried));
+    TRY(kept_raft_carry(edit, changes, carried, before));
     TRY(kept_records_check(edit));
     if (tick_interrupted()) {
         return outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted");
     }
 
     TRY(kept_records_pin(edit));
+    TRY(kept_undo_prepare(edit, kept_text, changes, before));
     return kept_commit_make(edit, kept_text, carried->snapshot != NULL ? carried : NULL);
 }
 
@@ -76,7 +91,9 @@ static int follow(const struct kept_edit *edit, const char *kept_text)
 {
     json_t *changes = kept_changes_find(edit, kept_text);
     struct raft_image carried = {.snapshot = NULL};
-    const int code = check_and_commit(edit, kept_text, changes, &carried);
+    struct backup *before = memory_new(1, sizeof *before);
+    const int code = check_and_commit(edit, kept_text, changes, &carried, before);
+    free(before);
     raft_image_deinit(&carried);
     close_shells(edit->last);
 

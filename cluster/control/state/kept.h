@@ -3,6 +3,7 @@
  *     kept_raft, kept_records   read the state, and refuse what cannot be carried over
  *     kept_commit               replaces the topology and the state that depends on it, as one step
  *     kept_changes              says what has changed
+ *     kept_undo                 saves what it takes to go back
  *
  * The caller holds the lock of `up`. */
 #ifndef CLUSTER_CONTROL_STATE_KEPT_H
@@ -10,6 +11,9 @@
 
 #include "cluster/control/state/kept_edit.h"
 
+/* Fail if a file that describes the kept cluster cannot be read. It would be taken for missing, and
+ * be replaced. Prints any error. */
+MUST_CHECK int kept_check_readable(const struct cluster *c);
 /* The cluster that is kept in the folder of `c`; NULL if no topology can be read there. Release it
  * with kept_free. */
 struct cluster *kept_load(const struct cluster *c);

@@ -233,6 +233,18 @@ void kept_changes_add(json_t *changes, const char *what, const char *how, json_t
     json_decref(names);
 }
 
+const json_t *kept_changes_names(const json_t *changes, const char *what, const char *how)
+{
+    for (size_t i = 0; i < json_array_size(changes); i++) {
+        const json_t *change = json_array_get(changes, i);
+        if (strcmp(json_string_value(json_object_get(change, "what")), what) == 0 &&
+            strcmp(json_string_value(json_object_get(change, "how")), how) == 0) {
+            return json_object_get(change, "names");
+        }
+    }
+    return NULL;
+}
+
 static void print_one(const json_t *change)
 {
     const json_t *names = json_object_get(change, "names");

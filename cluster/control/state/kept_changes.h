@@ -11,6 +11,8 @@
 json_t *kept_changes_find(const struct kept_edit *edit, const char *kept_text);
 /* Add a difference, unless the array `names` is empty. Takes `names`. */
 void kept_changes_add(json_t *changes, const char *what, const char *how, json_t *names);
+/* The names of one difference; NULL if there is no such difference. */
+const json_t *kept_changes_names(const json_t *changes, const char *what, const char *how);
 /* A line of progress for each difference. */
 void kept_changes_print(const char *cluster, const json_t *changes);
 

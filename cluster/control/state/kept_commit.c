@@ -119,6 +119,10 @@ int kept_commit_make(const struct kept_edit *edit, const char *kept_text,
     const struct cluster *c = edit->last;
     char path[WORKDIR_PATH_MAX];
     workdir_path(c, path, sizeof path, CHANGING);
+    if (exists(path)) {
+        /* Its carried state would pass for that of this edit. */
+        return outcome_error(OUTCOME_IO, NULL, "cannot remove %s", path);
+    }
     TRY(workdir_make_folder(path));
 
     workdir_path(c, path, sizeof path, CHANGING "/" RAFT_IMAGE_CARRIED);

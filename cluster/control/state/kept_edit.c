@@ -28,8 +28,8 @@ int kept_edit_refuse(const struct kept_edit *edit, const char *then, const char 
     char next[ADVICE_MAX];
     kept_edit_as_kept(edit, next);
     if (then != NULL) {
-        add_command(next, "; ", then, c);
-        add_command(next, "; ", "rehome down", c);
+        add_command(next, " && ", then, c);
+        add_command(next, " && ", "rehome down", c);
     }
     add_command(next, "      ", "rehome down --destroy", c);
 

@@ -2,6 +2,7 @@
 
 #include "cluster/control/host/state_copy.h"
 #include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/text.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 #include "node/base/roster.h"
@@ -13,8 +14,9 @@
 
 #include <errno.h>
 
-#define FOLDER "raft"
-#define JOINED "joined"
+#define FOLDER   "raft"
+#define JOINED   "joined"
+#define LOAD_MIB 1 /* libraft writes test files into a folder that it loads */
 
 struct reading {
     const struct cluster *cluster;
@@ -63,6 +65,19 @@ static void offer(struct kept_logs *logs, struct raft_image *image)
     }
 }
 
+/* The cause of a failure to load a copy, as state_copy_take would code it. libraft tells of a full
+ * disk only in its text. */
+static enum outcome blame(enum err err, const char *copy, const char *text)
+{
+    if (err != ERR_IO && err != ERR_MEMORY) {
+        return OUTCOME_DATA;
+    }
+    if (strstr(text, " space ") != NULL || workdir_lacks_room(copy, LOAD_MIB)) {
+        return OUTCOME_EXISTS;
+    }
+    return OUTCOME_IO;
+}
+
 static int read_log(struct reading *r, struct proc_id id, const char *copy, const char *folder)
 {
     char text[RAFT_READ_TEXT_LEN];
@@ -75,7 +90,7 @@ static int read_log(struct reading *r, struct proc_id id, const char *copy, cons
     if (err != ERR_OK) {
         /* The text begins with the path of the copy, which would mislead. */
         const size_t skip = min(strlen(copy) + 1, strlen(text));
-        return outcome_error(OUTCOME_DATA, NULL, "%s", text + skip);
+        return outcome_error(blame(err, copy, text + skip), NULL, "%s", text + skip);
     }
 
     r->logs->read |= proc_set_of(id);
@@ -114,7 +129,7 @@ static int read_node(struct reading *r, struct proc_id id)
     TRY(state_copy_take(r->cluster, id, files, copy));
     snprintf(folder, sizeof folder, "%s/" FOLDER, copy);
     if (raft_install_resume(folder) != ERR_OK) {
-        return outcome_error(OUTCOME_IO, NULL, "cannot write in %s: %s", copy, strerror(errno));
+        return outcome_error(OUTCOME_EXISTS, NULL, "cannot write in %s: %s", copy, strerror(errno));
     }
 
     const bool has_vote = raft_disk_has_vote(folder);
@@ -133,7 +148,8 @@ static int read_node(struct reading *r, struct proc_id id)
     struct raft_stamp stamp = {.roster = r->roster};
     const enum err err = has_vote ? raft_stamp_read(folder, &stamp) : ERR_UNKNOWN;
     if (err != ERR_OK && err != ERR_UNKNOWN) {
-        return outcome_error(OUTCOME_DATA, NULL, FOLDER "/" RAFT_STAMP_FILE ": %s", err_text(err));
+        return outcome_error(outcome_of_file(err), NULL, FOLDER "/" RAFT_STAMP_FILE ": %s",
+                             err_text(err));
     }
     r->logs->generation = max(r->logs->generation, stamp.generation);
 
@@ -161,6 +177,29 @@ static uint64_t nodes_of(const struct topology *t)
     return nodes;
 }
 
+static int read_nodes(struct reading *r, uint64_t nodes)
+{
+    TRY(read_carried(r));
+
+    PROC_SET_EACH (id, nodes) {
+        outcome_capture(r->logs->why[id.v], KEPT_LOGS_WHY_LEN);
+        const int code = read_node(r, id);
+        outcome_capture(NULL, 0);
+
+        if (code == OUTCOME_EXISTS) {
+            return outcome_error(OUTCOME_IO, OUTCOME_MAKE_ROOM,
+                                 "the log of %s is read from a copy, which cannot be made: %s",
+                                 topology_name(&r->cluster->topology, id), r->logs->why[id.v]);
+        }
+        if (code == OUTCOME_IO) {
+            r->logs->unreadable |= proc_set_of(id);
+        } else if (code != OUTCOME_DONE && code != OUTCOME_DATA) {
+            r->logs->unreached |= proc_set_of(id);
+        }
+    }
+    return OUTCOME_DONE;
+}
+
 int kept_logs_read(const struct cluster *c, struct kept_logs **ret)
 {
     return kept_logs_read_some(c, nodes_of(&c->topology), ret);
@@ -170,18 +209,13 @@ int kept_logs_read_some(const struct cluster *c, uint64_t nodes, struct kept_log
 {
     struct reading r = {
         .cluster = c, .roster = roster_hash(&c->topology), .logs = memory_new(1, sizeof *r.logs)};
-    const int code = read_carried(&r);
+    const int code = read_nodes(&r, nodes);
+    state_copy_remove(c);
     if (code != OUTCOME_DONE) {
+        raft_image_deinit(&r.carried);
         kept_logs_free(&r.logs);
         return code;
     }
-
-    PROC_SET_EACH (id, nodes) {
-        outcome_capture(r.logs->why[id.v], KEPT_LOGS_WHY_LEN);
-        err_ignore(read_node(&r, id) == OUTCOME_DONE ? ERR_OK : ERR_IO, "`why` has the error");
-        outcome_capture(NULL, 0);
-    }
-    state_copy_remove(c);
 
     /* A node that was removed earlier is in no log's registry any more. */
     const uint64_t starts = r.carried.starts;
@@ -206,4 +240,53 @@ bool kept_logs_complete(const struct kept_logs *logs, const struct topology *t)
 {
     return members_majority(logs->newest.members, logs->read) ||
            (logs->read | logs->empty) == nodes_of(t);
+}
+
+const char *kept_logs_reasons(const struct kept_logs *logs, const struct topology *t,
+                              uint64_t nodes, char ret[KEPT_LOGS_REASONS_LEN])
+{
+    ret[0] = '\0';
+    PROC_SET_EACH (id, nodes) {
+        if (logs->why[id.v][0] != '\0') {
+            text_add(ret, KEPT_LOGS_REASONS_LEN, "%s%s: %s", ret[0] != '\0' ? "; " : "",
+                     topology_name(t, id), logs->why[id.v]);
+        }
+    }
+    return ret;
+}
+
+int kept_logs_refuse(const struct kept_logs *logs, const struct topology *t, uint64_t nodes)
+{
+    char reasons[KEPT_LOGS_REASONS_LEN];
+    if ((nodes & logs->unreadable) != 0) {
+        return outcome_error(OUTCOME_IO,
+                             "make it readable, or move its folder aside if it is lost for good",
+                             "a log that may be sound cannot be read (%s)",
+                             kept_logs_reasons(logs, t, nodes & logs->unreadable, reasons));
+    }
+    if ((nodes & logs->unreached) != 0) {
+        return outcome_error(OUTCOME_UNREACHABLE, "bring the machine back, and repeat the command",
+                             "a log that may be sound is out of reach (%s)",
+                             kept_logs_reasons(logs, t, nodes & logs->unreached, reasons));
+    }
+    return OUTCOME_DONE;
+}
+
+bool kept_logs_warn_of_old_era(const struct cluster *c, const struct cluster_status *s)
+{
+    char path[WORKDIR_PATH_MAX];
+    struct raft_image carried = {.snapshot = NULL};
+    workdir_path(c, path, sizeof path, RAFT_IMAGE_CARRIED);
+    if (!proc_id_some(s->leader) || raft_image_read(path, &carried) != ERR_OK) {
+        return false;
+    }
+
+    const bool old = carried.epoch != 0 && s->procs[s->leader.v - 1].node.last < carried.index;
+    raft_image_deinit(&carried);
+    if (old) {
+        outcome_progress("%s leads an era that is over: it has not heard of the last recovery or "
+                         "restore, and what it commits will be lost",
+                         topology_name(&c->topology, s->leader));
+    }
+    return old;
 }

@@ -4,9 +4,11 @@
 #define CLUSTER_CONTROL_STATE_KEPT_LOGS_H
 
 #include "cluster/control/host/workdir.h"
+#include "cluster/recording/cluster_status.h"
 #include "node/runtime/raft/raft_image.h"
 
-#define KEPT_LOGS_WHY_LEN 1024
+#define KEPT_LOGS_WHY_LEN     1024
+#define KEPT_LOGS_REASONS_LEN (4 * KEPT_LOGS_WHY_LEN)
 
 struct kept_logs {
     struct raft_image newest; /* of the most up-to-date log; without a snapshot if none was read */
@@ -17,10 +19,15 @@ struct kept_logs {
     uint64_t read;                /* the nodes whose log was read */
     uint64_t empty;               /* the nodes that have none, and would start without one */
     char why[PROCS_MAX + 1][KEPT_LOGS_WHY_LEN]; /* by node: why it is in neither set */
+
+    /* These logs were not read, but may be sound. The rest are damaged or gone. */
+    uint64_t unreadable; /* reading failed */
+    uint64_t unreached;  /* the machine does not answer */
 };
 
 /* Read what each node would start with: its own log, or the carried state if it has not installed
- * that yet. Fails, and prints the error, only if the carried state cannot be read. */
+ * that yet. Fails, and prints the error, only if the carried state cannot be read, or if a copy
+ * cannot be written. */
 MUST_CHECK int kept_logs_read(const struct cluster *c, struct kept_logs **ret);
 /* The same for some of the nodes. */
 MUST_CHECK int kept_logs_read_some(const struct cluster *c, uint64_t nodes, struct kept_logs **ret);
@@ -29,5 +36,14 @@ void kept_logs_free(struct kept_logs **logs);
 /* Whether `newest` holds every committed entry: a majority of its voters were read, or no node has
  * a log that was not. */
 bool kept_logs_complete(const struct kept_logs *logs, const struct topology *t);
+/* Why the logs of these nodes were not read: "sub1: its log is gone; sub2: …". */
+const char *kept_logs_reasons(const struct kept_logs *logs, const struct topology *t,
+                              uint64_t nodes, char ret[KEPT_LOGS_REASONS_LEN]);
+/* Print an error if the log of one of these nodes was not read, but may be sound. */
+MUST_CHECK int kept_logs_refuse(const struct kept_logs *logs, const struct topology *t,
+                                uint64_t nodes);
+
+/* Whether the leader has not heard of the last recovery or restore; if so, print a warning. */
+bool kept_logs_warn_of_old_era(const struct cluster *c, const struct cluster_status *s);
 
 #endif

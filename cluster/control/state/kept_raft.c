@@ -1,10 +1,10 @@
 #include "cluster/control/state/kept_raft.h"
 
 #include "cluster/control/host/machines.h"
+#include "cluster/control/state/kept_backup.h"
 #include "cluster/control/state/kept_changes.h"
 #include "cluster/control/state/kept_logs.h"
 #include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/text.h"
 #include "node/base/proc_set.h"
 #include "node/base/roster.h"
 #include "node/registry/registry_carry.h"
@@ -49,18 +49,13 @@ static bool same_demands(const struct topology *a, const struct topology *b)
 static int refuse_unread(const struct kept_edit *edit, const struct kept_logs *logs)
 {
     const struct topology *kept = &edit->last->topology;
-    char reasons[4 * KEPT_LOGS_WHY_LEN] = "";
-    PROC_SET_EACH (id, proc_set_all(kept)) {
-        if (logs->why[id.v][0] != '\0') {
-            text_add(reasons, sizeof reasons, "%s%s: %s", reasons[0] != '\0' ? "; " : "",
-                     topology_name(kept, id), logs->why[id.v]);
-        }
-    }
+    TRY(kept_logs_refuse(logs, kept, logs->unreadable));
 
+    char reasons[KEPT_LOGS_REASONS_LEN];
     return kept_edit_refuse(edit, NULL,
                             "the Raft logs of a majority of its voters are needed, and too few "
                             "can be read (%s)",
-                            reasons);
+                            kept_logs_reasons(logs, kept, proc_set_all(kept), reasons));
 }
 
 /* -- The members. -- */
@@ -219,7 +214,8 @@ static int carry(const struct kept_edit *edit, const struct kept_logs *logs, boo
     return carry_registry(edit, stored, changes, ret);
 }
 
-int kept_raft_carry(const struct kept_edit *edit, json_t *changes, struct raft_image *ret_carried)
+int kept_raft_carry(const struct kept_edit *edit, json_t *changes, struct raft_image *ret_carried,
+                    struct backup *ret_before)
 {
     const struct topology *kept = &edit->last->topology;
     const bool same_roster = roster_hash(kept) == roster_hash(edit->topology);
@@ -230,7 +226,10 @@ int kept_raft_carry(const struct kept_edit *edit, json_t *changes, struct raft_i
     struct kept_logs *logs = NULL;
     TRY(kept_logs_read(edit->last, &logs));
 
-    const int code = carry(edit, logs, same_roster, changes, ret_carried);
+    int code = carry(edit, logs, same_roster, changes, ret_carried);
+    if (code == OUTCOME_DONE && ret_carried->snapshot != NULL) {
+        code = kept_backup_extract(edit->last, &logs->newest, ret_before);
+    }
     kept_logs_free(&logs);
     return code;
 }

@@ -2,6 +2,7 @@
 #ifndef CLUSTER_CONTROL_STATE_KEPT_RAFT_H
 #define CLUSTER_CONTROL_STATE_KEPT_RAFT_H
 
+#include "cluster/control/state/backup.h"
 #include "cluster/control/state/kept_edit.h"
 #include "node/runtime/raft/raft_image.h"
 
@@ -9,8 +10,9 @@
  * error.
  *
  * changes      gets the changes of the members, and the forwards that go
- * ret_carried  unchanged if the stored state fits the new topology as it is */
+ * ret_carried  unchanged if the stored state fits the new topology as it is
+ * ret_before   the stored registry, if there is an image */
 MUST_CHECK int kept_raft_carry(const struct kept_edit *edit, json_t *changes,
-                               struct raft_image *ret_carried);
+                               struct raft_image *ret_carried, struct backup *ret_before);
 
 #endif

@@ -70,6 +70,11 @@ static int check_side(const struct kept_edit *edit, struct proc_id id, const cha
     outcome_capture(NULL, 0);
     state_copy_remove(edit->last);
 
+    if (code == OUTCOME_EXISTS || code == OUTCOME_IO) {
+        return outcome_error(OUTCOME_IO, NULL,
+                             "the records of %s cannot be counted (%s). Nothing was changed",
+                             p->name, why);
+    }
     if (code != OUTCOME_DONE) {
         return kept_edit_refuse(edit, NULL, "%s %s, but may hold call records (%s)", p->name, fate,
                                 why);

@@ -24,6 +24,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define TOPOLOGY_NAME "topology.yaml"
@@ -47,7 +48,8 @@ static int judge_folder(const struct topology *t, const char *folder, const char
     return OUTCOME_DONE;
 }
 
-int judge_copy(const char *from, const char *to)
+/* On failure, see errno. */
+static bool copy_bytes(const char *from, const char *to)
 {
     char text[16384];
     size_t n = 0;
@@ -63,12 +65,26 @@ int judge_copy(const char *from, const char *to)
         good = good && !ferror(in);
         fclose(in);
     }
-    good = (out == NULL || fclose(out) == 0) && good;
-    if (!good) {
-        return outcome_error(OUTCOME_IO, NULL, "cannot copy %s to %s: %s", from, to,
-                             strerror(errno));
+    return (out == NULL || fclose(out) == 0) && good;
+}
+
+/* A plain file is replaced only by a whole copy. Anything else, such as a pipe, is written to. */
+int judge_copy(const char *from, const char *to)
+{
+    struct stat st;
+    char draft[PATH_MAX + sizeof ".new"];
+    const bool plain = lstat(to, &st) != 0 || S_ISREG(st.st_mode);
+    snprintf(draft, sizeof draft, "%s%s", to, plain ? ".new" : "");
+    if (copy_bytes(from, draft) && (!plain || rename(draft, to) == 0)) {
+        return OUTCOME_DONE;
     }
-    return OUTCOME_DONE;
+
+    const int code =
+        outcome_error(OUTCOME_IO, NULL, "cannot copy %s to %s: %s", from, to, strerror(errno));
+    if (plain) {
+        (void)unlink(draft);
+    }
+    return code;
 }
 
 static int copy_topology(const struct cluster *c, const char *folder)
@@ -180,7 +196,7 @@ int judge_cluster(const struct cluster *c, int64_t until_us, json_t **ret_verdic
 
     if (code == OUTCOME_DONE) {
         run_folder_point(&c->workdir, folder);
-    } else if (code == OUTCOME_TIMEOUT) {
+    } else if (code == OUTCOME_TIMEOUT || code == OUTCOME_IO) {
         workdir_remove(folder);
     }
     return code;

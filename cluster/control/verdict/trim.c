@@ -334,6 +334,7 @@ static int take_step(struct step *s)
     s->t->trims++;
     TRY(disk_budget_write_trimmed(s->c, s->t));
     TRY(punch_lines(s->c, s->t));
+    disk_budget_hold_room(s->c);
     tell(s->t);
 
     if (backend_of(s->c)->away) {
@@ -361,6 +362,8 @@ int trim_cluster(const struct cluster *c)
 {
     char path[WORKDIR_PATH_MAX];
     struct budget b;
+    workdir_path(c, path, sizeof path, BUDGET_FILE);
+    TRY(workdir_check_file(path));
     if (!budget_read(c->folder, &b)) {
         return outcome_error(OUTCOME_DATA, "rehome down && rehome up",
                              "cluster '%s' has no " BUDGET_FILE " that this version can read",

@@ -1,0 +1,19 @@
+/* unfinished: a note that a command leaves for its next try, in case it fails or is killed.
+ *
+ * The command writes the note before its commit, and removes it when it has told the user
+ * everything. There is one note of each `kind`. Its `key` says what was tried, so that a command
+ * that does something else does not take it. */
+#ifndef CLUSTER_CONTROL_HOST_UNFINISHED_H
+#define CLUSTER_CONTROL_HOST_UNFINISHED_H
+
+#include "cluster/control/host/workdir.h"
+
+/* Prints any error. */
+MUST_CHECK int unfinished_write(const struct cluster *c, const char *kind, uint64_t key,
+                                const char *text);
+/* `ret` is empty if there is no note with this key. Prints any error. */
+MUST_CHECK int unfinished_read(const struct cluster *c, const char *kind, uint64_t key, char *ret,
+                               size_t size);
+void unfinished_remove(const struct cluster *c, const char *kind);
+
+#endif

@@ -1,0 +1,58 @@
+#include "cluster/control/running/stopping.h"
+
+#include "cluster/control/breaking/fault_log.h"
+#include "cluster/control/host/proc.h"
+#include "cluster/control/host/unfinished.h"
+#include "node/base/checksum.h"
+#include "node/base/design.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#define KIND     "down"
+#define TEXT_LEN 24
+
+/* Another life, or a later fault, makes another key. */
+static uint64_t key_of(const struct cluster *c)
+{
+    return checksum_number((uint64_t)c->began_us, fault_log_size(c));
+}
+
+/* The fleets are stopped first. While they all run, the cluster has gone on as before. */
+static bool has_begun(const struct cluster *c)
+{
+    PROC_SET_EACH (id, design_kind(&c->topology, PROC_FLEET)) {
+        struct proc_pid pid;
+        if (proc_read(c, topology_name(&c->topology, id), &pid) == PROC_STATE_DEAD) {
+            return true;
+        }
+    }
+    return !workdir_running(&c->workdir, c->name);
+}
+
+int64_t stopping_since(const struct cluster *c)
+{
+    char text[TEXT_LEN];
+    if (unfinished_read(c, KIND, key_of(c), text, sizeof text) != OUTCOME_DONE || text[0] == '\0' ||
+        !has_begun(c)) {
+        return 0;
+    }
+    return strtoll(text, NULL, 10);
+}
+
+bool stopping_note(const struct cluster *c, int64_t at_us)
+{
+    char text[TEXT_LEN], unsaid[1];
+    snprintf(text, sizeof text, "%" PRId64, at_us);
+
+    outcome_capture(unsaid, sizeof unsaid);
+    const int code = unfinished_write(c, KIND, key_of(c), text);
+    outcome_capture(NULL, 0);
+    return code == OUTCOME_DONE;
+}
+
+void stopping_forget(const struct cluster *c)
+{
+    unfinished_remove(c, KIND);
+}

@@ -1,0 +1,15 @@
+/* stopping: the moment at which `down` began. A cluster is judged up to then, so that its shutdown
+ * does not count as a failure. If `down` fails or is killed, the next one takes the same moment. */
+#ifndef CLUSTER_CONTROL_RUNNING_STOPPING_H
+#define CLUSTER_CONTROL_RUNNING_STOPPING_H
+
+#include "cluster/control/host/workdir.h"
+
+/* That of an earlier `down` that gave no verdict; 0 if there is none, or if the cluster was used
+ * since. */
+int64_t stopping_since(const struct cluster *c);
+/* Returns false, and prints nothing, if the disk is full: that must not keep a cluster running. */
+bool stopping_note(const struct cluster *c, int64_t at_us);
+void stopping_forget(const struct cluster *c);
+
+#endif

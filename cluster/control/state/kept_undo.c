@@ -1,0 +1,91 @@
+#include "cluster/control/state/kept_undo.h"
+
+#include "cluster/control/host/unfinished.h"
+#include "cluster/control/state/kept_backup.h"
+#include "cluster/control/state/kept_changes.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/text.h"
+#include "node/config/topology_file.h"
+
+#include <errno.h>
+#include <inttypes.h>
+
+#define KIND "edit"
+
+static void add_step(const struct kept_edit *edit, char undo[ADVICE_MAX], const char *command,
+                     const char *argument_or_null)
+{
+    text_add(undo, ADVICE_MAX, "%s%s --cluster", undo[0] != '\0' ? " && " : "", command);
+    (void)advice_add(undo, ADVICE_MAX, edit->last->name);
+    if (argument_or_null != NULL) {
+        (void)advice_add(undo, ADVICE_MAX, argument_or_null);
+    }
+}
+
+/* `down` also succeeds if the cluster is down, as it is after an `up` that failed. */
+static void add_restart(const struct kept_edit *edit, char undo[ADVICE_MAX], const char *topology)
+{
+    add_step(edit, undo, "rehome down", NULL);
+    add_step(edit, undo, edit->up, "--topology");
+    (void)advice_add(undo, ADVICE_MAX, topology);
+}
+
+/* The old topology would be refused while a node that it lacks has a vote. */
+static void add_removals(const struct kept_edit *edit, char undo[ADVICE_MAX], const json_t *voters)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(edit->last, path, sizeof path, KEPT_EDIT_TOPOLOGY);
+    add_restart(edit, undo, path);
+
+    for (size_t i = 0; i < json_array_size(voters); i++) {
+        add_step(edit, undo, "rehome raft remove", json_string_value(json_array_get(voters, i)));
+    }
+}
+
+int kept_undo_prepare(const struct kept_edit *edit, const char *kept_text, const json_t *changes,
+                      const struct backup *registry)
+{
+    const struct cluster *c = edit->last;
+    char undo[ADVICE_MAX] = "";
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, "before-%016" PRIx64 ".yaml", c->topology.hash);
+    if (workdir_write(path, kept_text, strlen(kept_text)) != ERR_OK) {
+        return outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+    }
+
+    const json_t *voters = kept_changes_names(changes, "voters", "added");
+    if (voters != NULL) {
+        add_removals(edit, undo, voters);
+    }
+    add_restart(edit, undo, path);
+
+    if (kept_changes_names(changes, "forwards", "removed") != NULL) {
+        TRY(kept_backup_save_before(c, registry, path));
+        add_step(edit, undo, "rehome raft restore", path);
+    }
+    return unfinished_write(c, KIND, edit->topology->hash, undo);
+}
+
+bool kept_undo_find(const struct cluster *c, char ret[ADVICE_MAX])
+{
+    if (unfinished_read(c, KIND, c->topology.hash, ret, ADVICE_MAX) != OUTCOME_DONE ||
+        ret[0] == '\0') {
+        return false;
+    }
+
+    /* Only the file tells whether the commit was reached. */
+    char path[WORKDIR_PATH_MAX];
+    struct topology *stored = memory_new(1, sizeof *stored);
+    workdir_path(c, path, sizeof path, KEPT_EDIT_TOPOLOGY);
+    const bool made =
+        topology_file_load(path, NULL, stored) == ERR_OK && stored->hash == c->topology.hash;
+
+    topology_deinit(stored);
+    free(stored);
+    return made;
+}
+
+void kept_undo_forget(const struct cluster *c)
+{
+    unfinished_remove(c, KIND);
+}

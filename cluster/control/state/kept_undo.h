@@ -1,0 +1,18 @@
+/* kept_undo: the commands that take back an edit of a kept cluster's topology, and the files that
+ * they need. They are noted before the commit, so they outlast an `up` that fails or is killed. */
+#ifndef CLUSTER_CONTROL_STATE_KEPT_UNDO_H
+#define CLUSTER_CONTROL_STATE_KEPT_UNDO_H
+
+#include "cluster/control/state/backup.h"
+#include "cluster/control/state/kept_edit.h"
+
+/* Save the old topology, `kept_text`, and the old registry if the `changes` remove forwards.
+ * Prints any error. */
+MUST_CHECK int kept_undo_prepare(const struct kept_edit *edit, const char *kept_text,
+                                 const json_t *changes, const struct backup *registry);
+/* The undo of the edit that made the stored topology; false if it has been forgotten. */
+bool kept_undo_find(const struct cluster *c, char ret[ADVICE_MAX]);
+/* For an `up` that has succeeded, and has printed the undo. */
+void kept_undo_forget(const struct cluster *c);
+
+#endif
