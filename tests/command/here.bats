@@ -64,7 +64,7 @@ calls_begin() {
     [ "$output" = 0 ]
 }
 
-@test "down says how to undo a removal that an interrupted run left" {
+@test "down says how to undo a removal that a killed run left" {
     cd "$BATS_TEST_TMPDIR"
     "$REHOME" chaos --backend sim --topology classroom --seed 1 --print | sed '/^faults:/q' >leave.yaml
     echo '  - {at: 0s, for: 60s, fault: remove, target: sub2}' >>leave.yaml
@@ -72,9 +72,60 @@ calls_begin() {
     "$REHOME" scenario run ./leave.yaml --here --quiet 3>&- &
     "$REHOME" wait 'faults.length > 0' --timeout 1m
     eventually 20 sh -c '"$REHOME" raft members | grep "^sub2 *spare"'
-    kill -TERM $!
-    wait $! || [ $? = 130 ]
+    kill -KILL $!
+    wait $! || [ $? = 137 ]
 
     run -0 "$REHOME" down --no-report
     [[ "$output" == *"removed sub2"*"raft add sub2"* ]]
+}
+
+@test "an interrupted run undoes its own faults, and no others" {
+    cd "$BATS_TEST_TMPDIR"
+    printf '%s\n' 'name: own' 'title: Two faults' 'topology: small' 'faults:' >own.yaml
+    echo '  - {at: 0s, for: 60s, fault: remove, target: pub}' >>own.yaml
+    echo '  - {at: 0s, for: 60s, fault: crash, target: icma}' >>own.yaml
+    "$REHOME" up --topology small --quiet
+    "$REHOME" scenario run ./own.yaml --here --quiet 2>said 3>&- &
+    "$REHOME" wait 'faults.length == 2' --timeout 1m
+    "$REHOME" kill pgb --no-wait --quiet
+    kill -TERM $!
+    wait $! || [ $? = 130 ]
+
+    grep "the faults of this run are undone" said
+    "$REHOME" status --json | jq_true '[.faults[].target] == ["pgb"] and .icm[0].state == "up"'
+    "$REHOME" raft members | grep "^pub *voter"
+}
+
+# bats test_tags=long
+@test "a campaign does not use up a seed that is interrupted, or that the cluster is not ready for" {
+    out=$BATS_TEST_TMPDIR/out
+    campaign=("$REHOME" chaos --here --duration 4s --rate 15 --faults hang --seeds 1..1 --report "$out" --quiet)
+    "$REHOME" up --topology small --quiet
+    "${campaign[@]}" 3>&- &
+    as_soon_as $! test -s "$REHOME_HOME/clusters/small/faults.json"
+    kill -TERM $!
+    wait $! || [ $? = 130 ]
+    "$REHOME" faults --json | jq_true '.faults == []'
+
+    "$REHOME" kill sub2 --no-wait --quiet
+    run -3 "${campaign[@]}"
+    [[ "$output" == *"seed 1 was not played"*"rehome heal"* ]]
+    [ ! -e "$out/seed-1.json" ]
+
+    "$REHOME" heal --quiet
+    "${campaign[@]}"
+    jq_true '.verdict == "pass"' "$out/seed-1.json"
+}
+
+@test "a node that a program or a judge restarts outlives it, unlike its other children" {
+    cd "$BATS_TEST_TMPDIR"
+    printf '%s\n' 'name: quick' 'title: One hang' 'topology: small' 'faults: [{at: 3s, for: 1s, fault: hang, target: icma}]' >quick.yaml
+    "$REHOME" up --topology small --quiet
+    run "$REHOME" scenario run ./quick.yaml --here --quiet \
+        --with 'sleep 600 & echo $! >child; "$REHOME" kill sub2 --no-wait && "$REHOME" start sub2 --no-wait && touch with' \
+        --judge '"$REHOME" kill pgb --no-wait && "$REHOME" heal --no-wait && touch judge'
+
+    ls with judge
+    run ! kill -0 "$(cat child)"
+    "$REHOME" wait healthy
 }

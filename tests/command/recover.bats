@@ -158,6 +158,12 @@ recovers_and_takes_back() {
     mv "$file.carried" "$cluster/carried"
     eventually 10 "$REHOME" forward 1011 1012 --node pub
 
+    # Their leader's word is not taken for the registry.
+    is_warned() { "$REHOME" "$@" 2>&1 | grep "leads an era that is over"; }
+    eventually 10 is_warned status
+    eventually 10 is_warned forward 1011 1012 --node pub
+    [ "$(forwards)" = '{"1005":"1006","1009":"1010"}' ]
+
     "$REHOME" start sub2 --no-wait --quiet
     healthy
     [ "$(members)" = "standby standby voter" ]

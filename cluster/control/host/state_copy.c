@@ -34,6 +34,18 @@ static void folder_of(const struct cluster *c, char ret[WORKDIR_PATH_MAX])
     }
 }
 
+/* A scratch file need not be synced. On failure, see errno. */
+static bool write_plainly(const char *path, const char *bytes, size_t length)
+{
+    FILE *out = fopen(path, "we");
+    if (out == NULL) {
+        return false;
+    }
+
+    const bool written = fwrite(bytes, 1, length, out) == length;
+    return fclose(out) == 0 && written;
+}
+
 static int save(const struct cluster *c, const char *name, const char *bytes, size_t length)
 {
     char path[WORKDIR_PATH_MAX];
@@ -43,7 +55,7 @@ static int save(const struct cluster *c, const char *name, const char *bytes, si
     memcpy(folder, path, sizeof folder);
     TRY(workdir_make_folder(dirname(folder)));
 
-    if (workdir_write(path, bytes, length) != ERR_OK) {
+    if (!write_plainly(path, bytes, length)) {
         return outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", path, strerror(errno));
     }
     return OUTCOME_DONE;
