@@ -5,6 +5,7 @@
 #include "cluster/control/host/proc.h"
 #include "cluster/control/host/proc_local.h"
 #include "cluster/control/host/slowdown.h"
+#include "cluster/control/host/unfinished.h"
 #include "cluster/control/operator/membership.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
@@ -111,6 +112,7 @@ int injection_wake(const struct cluster *c, struct proc_id target)
     const char *name = topology_name(&c->topology, target);
     enum proc_state state = proc_read(c, name, &pid);
     if (state == PROC_STATE_DEAD) {
+        unfinished_remove(c, UNFINISHED_DOWN); /* what happens from now on must be judged, too */
         return proc_start(c, target);
     }
     if (state == PROC_STATE_STOPPED && !proc_signal(c, name, SIGCONT, NULL)) {

@@ -24,7 +24,6 @@
 #define COUNTS_LEN   64
 #define COPY_MIB     64 /* enough for the copy of one log */
 #define SNAPSHOT_MIB 2
-#define RESTORE      "restore"
 
 /* One of the three commands. */
 struct rescue {
@@ -267,7 +266,7 @@ static int save_before(struct rescue *r)
         return OUTCOME_DONE;
     }
 
-    TRY(unfinished_read(r->c, RESTORE, key, r->before, sizeof r->before));
+    TRY(unfinished_read(r->c, UNFINISHED_RESTORE, key, r->before, sizeof r->before));
     if (r->before[0] != '\0' && backup_differences(&r->newest, &r->content) == 0) {
         return OUTCOME_DONE;
     }
@@ -277,7 +276,7 @@ static int save_before(struct rescue *r)
             "the logs of a majority cannot be read, so the undo may lack the last changes");
     }
     TRY(kept_backup_save_before(r->c, &r->newest, r->before));
-    return unfinished_write(r->c, RESTORE, key, r->before);
+    return unfinished_write(r->c, UNFINISHED_RESTORE, key, r->before);
 }
 
 static int restore(struct rescue *r)
@@ -306,7 +305,7 @@ static int restore(struct rescue *r)
 
     tell_restored(r, dropped);
     fflush(stdout);
-    unfinished_remove(r->c, RESTORE);
+    unfinished_remove(r->c, UNFINISHED_RESTORE);
     return OUTCOME_DONE;
 }
 

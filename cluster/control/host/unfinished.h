@@ -8,6 +8,10 @@
 
 #include "cluster/control/host/workdir.h"
 
+#define UNFINISHED_EDIT    "edit"
+#define UNFINISHED_RESTORE "restore"
+#define UNFINISHED_DOWN    "down"
+
 /* Prints any error. */
 MUST_CHECK int unfinished_write(const struct cluster *c, const char *kind, uint64_t key,
                                 const char *text);

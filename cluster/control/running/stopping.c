@@ -10,7 +10,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define KIND     "down"
 #define TEXT_LEN 24
 
 /* Another life, or a later fault, makes another key. */
@@ -34,8 +33,8 @@ static bool has_begun(const struct cluster *c)
 int64_t stopping_since(const struct cluster *c)
 {
     char text[TEXT_LEN];
-    if (unfinished_read(c, KIND, key_of(c), text, sizeof text) != OUTCOME_DONE || text[0] == '\0' ||
-        !has_begun(c)) {
+    if (unfinished_read(c, UNFINISHED_DOWN, key_of(c), text, sizeof text) != OUTCOME_DONE ||
+        text[0] == '\0' || !has_begun(c)) {
         return 0;
     }
     return strtoll(text, NULL, 10);
@@ -47,12 +46,12 @@ bool stopping_note(const struct cluster *c, int64_t at_us)
     snprintf(text, sizeof text, "%" PRId64, at_us);
 
     outcome_capture(unsaid, sizeof unsaid);
-    const int code = unfinished_write(c, KIND, key_of(c), text);
+    const int code = unfinished_write(c, UNFINISHED_DOWN, key_of(c), text);
     outcome_capture(NULL, 0);
     return code == OUTCOME_DONE;
 }
 
 void stopping_forget(const struct cluster *c)
 {
-    unfinished_remove(c, KIND);
+    unfinished_remove(c, UNFINISHED_DOWN);
 }

@@ -10,8 +10,6 @@
 #include <errno.h>
 #include <inttypes.h>
 
-#define KIND "edit"
-
 static void add_step(const struct kept_edit *edit, char undo[ADVICE_MAX], const char *command,
                      const char *argument_or_null)
 {
@@ -63,12 +61,12 @@ int kept_undo_prepare(const struct kept_edit *edit, const char *kept_text, const
         TRY(kept_backup_save_before(c, registry, path));
         add_step(edit, undo, "rehome raft restore", path);
     }
-    return unfinished_write(c, KIND, edit->topology->hash, undo);
+    return unfinished_write(c, UNFINISHED_EDIT, edit->topology->hash, undo);
 }
 
 bool kept_undo_find(const struct cluster *c, char ret[ADVICE_MAX])
 {
-    if (unfinished_read(c, KIND, c->topology.hash, ret, ADVICE_MAX) != OUTCOME_DONE ||
+    if (unfinished_read(c, UNFINISHED_EDIT, c->topology.hash, ret, ADVICE_MAX) != OUTCOME_DONE ||
         ret[0] == '\0') {
         return false;
     }
@@ -87,5 +85,5 @@ bool kept_undo_find(const struct cluster *c, char ret[ADVICE_MAX])
 
 void kept_undo_forget(const struct cluster *c)
 {
-    unfinished_remove(c, KIND);
+    unfinished_remove(c, UNFINISHED_EDIT);
 }
