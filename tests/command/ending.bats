@@ -68,6 +68,10 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
     [[ "${lines[1]}" == "TCD-1: 1 call record is lost: "*"number $phone, which ended "*" after sub1 was killed." ]]
     [[ "${lines[2]}" == *" --call $call "* ]]
     follow evidence | grep "$phone"
+
+    # The report does not know where it lies, so its command is for the folder of the run.
+    cd "my run"
+    eval "\"\$REHOME\" $(grep -oP '<code>rehome \Ktcd[^<]*' report.html)" | grep "$phone"
 }
 
 @test "a broken invariant names a process and a moment, and its command shows the events up to there" {

@@ -57,7 +57,8 @@ int recorded_run_find(const char *word_or_null, char *ret_path, size_t size)
     TRY(workdir_find(&h));
 
     int n = snprintf(path, sizeof path, "%.*s/runs/%s", WORKDIR_PATH_MAX / 2 + 8, h.root, word);
-    bool known = n > 0 && (size_t)n < sizeof path && realpath(path, real) != NULL;
+    /* "." and ".." exist among the runs too, but mean the user's folders. */
+    bool known = word[0] != '.' && n > 0 && (size_t)n < sizeof path && realpath(path, real) != NULL;
     if (word[0] == '\0' || (!known && realpath(word, real) == NULL) || strlen(real) >= size) {
         return no_such_run(&h, word);
     }

@@ -175,9 +175,7 @@ static void put_sentences(FILE *out, const json_t *verdict)
     for (size_t i = 0; json_is_string(json_array_get(programs, i)); i++) {
         put_text(out, "", json_string_value(json_array_get(programs, i)), 0);
     }
-    if (json_array_size(reasons) + json_array_size(programs) > 0) {
-        fputc('\n', out);
-    }
+    fputc('\n', out);
 
     /* A campaign may hold verdicts of a release that had no `ending`, but the same summary. */
     put_text(out, "", json_text_at(verdict, "summary"), 0);
