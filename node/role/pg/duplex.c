@@ -124,7 +124,8 @@ void duplex_controller(struct duplex *d, struct instant now, struct proc_id cont
     d->answered = false;
     d->reported_weight = 0;
     d->reported_apart = false;
-    d->controller_lost = proc_id_some(controller) ? INSTANT_NEVER : now;
+    d->controller_lost =
+        proc_id_some(controller) ? INSTANT_NEVER : instant_min(d->controller_lost, now);
 
     if (d->state == DUPLEX_ASKING) {
         d->state = DUPLEX_STANDBY;

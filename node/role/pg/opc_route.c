@@ -105,7 +105,15 @@ void opc_route_answered(struct opc *o, const struct msg_private_input *in)
     }
 
     struct opc_call *call = opc_table_call(o, in->event.call);
-    if (call == NULL || call->request != in->id || !call->waiting) {
+    const bool waits = call != NULL && call->waiting;
+    if (!waits && in->reason_code == ROUTE_QUEUED) {
+        /* A request that was sent again on a new path may have crossed its answer. */
+        opc_put(o, &(struct opc_output){.kind = OPC_ROUTE_CANCEL,
+                                        .call = in->event.call,
+                                        .request = in->id,
+                                        .reason = REASON_NO_CALL});
+    }
+    if (!waits || call->request != in->id) {
         return; /* the caller hung up, or a newer request replaced this one */
     }
 

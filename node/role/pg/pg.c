@@ -124,11 +124,23 @@ static void cut_for_peer(struct pg *pg)
     pg_inputs_drop_sync(pg);
 }
 
-static void begin(struct pg *pg)
+/* A side that is granted waits for its JTAPI link before it begins. Until then, its OPC still holds
+ * the copy of its peer's state. */
+static bool has_begun(const struct pg *pg)
+{
+    return pg->opc.epoch == pg->duplex.epoch;
+}
+
+static void drop_copy(struct pg *pg)
 {
     cut_for_peer(pg);
     pg_inputs_drop_sync(pg);
     opc_forget_calls(&pg->opc); /* stale: the peer has handled these calls since */
+}
+
+static void begin(struct pg *pg)
+{
+    drop_copy(pg);
     pg->peer_synced = false;
     pg->cancels_made = 0;
     if (pg->observer.context != NULL) {
@@ -165,6 +177,10 @@ static void give_up(struct pg *pg)
 {
     if (pg->observer.context != NULL) {
         pg->observer.active(pg->observer.context, false);
+    }
+
+    if (!has_begun(pg)) {
+        drop_copy(pg);
     }
 
     pg_inputs_cut(pg, pg->duplex.why);
@@ -663,7 +679,7 @@ void pg_stored(struct pg *pg, struct instant now, uint64_t ticket)
 /* Whether this side runs the OPC's timers: only an acting side that is not unsure does. */
 static bool runs_timers(const struct pg *pg)
 {
-    return duplex_acts(&pg->duplex) && !pg->duplex.unsure;
+    return duplex_acts(&pg->duplex) && has_begun(pg) && !pg->duplex.unsure;
 }
 
 struct instant pg_deadline(const struct pg *pg)

@@ -341,3 +341,32 @@ TEST(test_pg_flap__side_keeps_its_path_until_it_closes_and_resends_all_on_the_ne
     }
     pg_world_free(w);
 }
+
+TEST(test_pg_flap__a_further_loss_of_a_controller_does_not_delay_the_yield)
+{
+    struct pg_world *w = pair();
+    w->controller_linked[A] = false;
+
+    for (int i = 0; i < 2; i++) {
+        pg_link_down(&w->sides[A].pg, w->now, LINK_CONTROLLER, PG_WORLD_ICM, REASON_TIMEOUT);
+        pg_world_run(w, 500);
+    }
+
+    assert_false(pg_world_is_active(w, A));
+    pg_world_free(w);
+}
+
+TEST(test_pg_flap__a_caller_who_is_queued_after_the_route_is_withdrawn)
+{
+    struct pg_world *w = alone();
+    struct pg_world_side *s = &w->sides[A];
+    const struct msg queued = {
+        .kind = MSG_ROUTE_ANSWER,
+        .route_answer = {.request = 1, .call = {CALL}, .kind = ROUTE_QUEUED}};
+    s->sent_n = 0;
+
+    pg_message(&s->pg, w->now, LINK_CONTROLLER, PG_WORLD_ICM, &queued);
+
+    assert_int_equal(pg_world_sent(s, MSG_ROUTE_CANCEL), 1);
+    pg_world_free(w);
+}
