@@ -41,6 +41,22 @@ static bool was_listed(const struct history *h, struct device_id device, int64_t
     return proc_id_some(history_owner(h, device, at - DELAY_US));
 }
 
+/* Whether the phone's node had lost its link to the fleet, and still waited for the phone to come
+ * back (docs/protocol/station.md). The node looks for expired phones twice in a keepalive. */
+static bool had_grace(const struct history *h, struct device_id device, int64_t at)
+{
+    const struct topology *t = h->topology;
+    const struct proc_id owner = history_owner(h, device, at);
+    if (!proc_id_some(owner)) {
+        return false;
+    }
+
+    const struct event *down = ways_last(h, EVENT_LINK_DOWN, owner, t->phones[device.v - 1].fleet,
+                                         LINK_STATION, history_from(h, at + DELAY_US));
+    return down != NULL &&
+           at - down->at.us <= topology_expiry(t, device).us + t->timers.phone_keepalive.us / 2;
+}
+
 /* Why the router could not know at `at` that the phone was lost since `lost`; NULL if it had to. A
  * late request of the phone can make the registry list it (docs/protocol/station.md). In an island
  * a node may still claim the phone, as one does that returns from a hang. */
@@ -55,6 +71,9 @@ static const char *why_unknown(const struct history *h, struct device_id device,
     }
     if (history_missed_ack(h, device, at) || proc_id_some(claims_owner(h, device, at - DELAY_US))) {
         return "a node served the phone, which did not know it";
+    }
+    if (had_grace(h, device, at - DELAY_US)) {
+        return "its node had lost the link to the phone, and still waited for it";
     }
     return NULL;
 }

@@ -2,8 +2,8 @@
 name: moves
 title: Phones change their node under heavy traffic
 backends: [sim]
-site: {profile: lab, nodes: 4, pg_pairs: 1, controllers: 1, fleets: 2, groups: 3, phones: 72, sip_phones: 8, agents: 24, gateways: 3,
-       agent_calls_per_second: 5, phone_calls_per_second: 4, snapshot_every: 40}
+site: {profile: lab, nodes: 4, pg_pairs: 1, controllers: 1, fleets: 2, groups: 3, phones: 72, sip_phones: 8, agents: 36, gateways: 3,
+       agent_calls_per_second: 6, phone_calls_per_second: 4, snapshot_every: 40}
 lookups: 4
 exact: true
 lose_quorum: true
@@ -16,6 +16,6 @@ faults:
   - {at: 11s, for: 5s, fault: partition, sides: "fleet2 / sub2"}
   - {at: 22s, for: 800ms, fault: hang, target: sub3}
   - {at: 27s, for: 3s, fault: partition, sides: "sub1 / sub3"}
-  - {at: 34s, for: 5s, fault: one_way, sides: "sub2 / fleet2"}
+  - {at: 34s, for: 5s, fault: one_way, sides: "sub1 / fleet"}
   - {at: 45s, for: 2s, fault: power, target: sub1}
   - {at: 55s, for: 3s, fault: crash, target: fleet2}

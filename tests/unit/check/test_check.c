@@ -279,6 +279,42 @@ TEST(test_check__agt_1_catches_a_call_for_an_agent_without_a_phone)
     good_run_caught("AGT-1");
 }
 
+/* The phone and its node lose their link at 50 s, and the registry goes on listing the phone. */
+static void route_after_a_cut(int64_t at_ms)
+{
+    good_run_make();
+    struct event *e = good_run_event(EVENT_OWNER_CHANGED, GOOD_SUB2, 49000 * GOOD_MS);
+    e->device.v = 1;
+    e->peer = GOOD_SUB2;
+    e->epoch = 90;
+
+    good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, 50000 * GOOD_MS)->device.v = 1;
+    e = good_run_event(EVENT_REGISTERED, GOOD_FLEET, 49001 * GOOD_MS);
+    e->device.v = 1;
+    e->peer = GOOD_SUB2;
+    e->epoch = 90;
+
+    e = good_run_event(EVENT_LINK_DOWN, GOOD_SUB2, 50000 * GOOD_MS);
+    e->peer = GOOD_FLEET;
+    strcpy(e->text, "station");
+
+    e = good_run_event(EVENT_ROUTED, GOOD_ICMA, at_ms * GOOD_MS);
+    e->value = 5001;
+    e->value2 = ROUTE_LABEL;
+    e->device.v = 1;
+}
+
+TEST(test_check__agt_1_allows_a_call_for_a_lost_phone_only_during_its_grace)
+{
+    route_after_a_cut(54000);
+    good_run_finish();
+    assert_int_equal(good_run_judged("AGT-1")->verdict, VERDICT_PASS);
+    history_free(&good);
+
+    route_after_a_cut(56500);
+    good_run_caught("AGT-1");
+}
+
 TEST(test_check__agt_1_catches_a_logout_without_cause)
 {
     good_run_make();
