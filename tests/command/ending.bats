@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # How a run ends: the same sentences everywhere, no pass for a test that did not happen, and one verdict for a simulation.
+# shellcheck disable=SC2154  # bats sets $stderr
 # bats file_tags=computes
 
 bats_require_minimum_version 1.5.0

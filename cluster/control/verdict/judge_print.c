@@ -159,7 +159,7 @@ void judge_print_reason(FILE *out, const json_t *verdict, const json_t *reason)
     }
 }
 
-static void put_sentences(FILE *out, const json_t *verdict)
+void judge_print_sentences(FILE *out, const json_t *verdict)
 {
     const json_t *ending = json_object_get(verdict, "ending");
     const json_t *reasons = json_object_get(ending, "reasons");
@@ -194,7 +194,7 @@ static void put_report(FILE *out, const json_t *verdict)
 void judge_print_ending(FILE *out, const json_t *verdict)
 {
     char run[WORKDIR_PATH_MAX];
-    put_sentences(out, verdict);
+    judge_print_sentences(out, verdict);
     put_command(out, "  list them:", "rehome check --all-checks", path(verdict, "run", run));
     put_report(out, verdict);
 }
@@ -223,7 +223,7 @@ const json_t *judge_print_first_reason(const json_t *verdict)
 void judge_print(const json_t *verdict, struct judge_print_form form)
 {
     if (form.all_checks) {
-        put_sentences(stdout, verdict);
+        judge_print_sentences(stdout, verdict);
         print_checks(verdict);
         put_report(stdout, verdict);
     } else {

@@ -18,6 +18,8 @@ struct judge_print_form {
 void judge_print(const json_t *verdict, struct judge_print_form form);
 /* The ending in its usual form. */
 void judge_print_ending(FILE *out, const json_t *verdict);
+/* The same without its last lines, which lead to the run and its report. */
+void judge_print_sentences(FILE *out, const json_t *verdict);
 /* One of its reasons, with the evidence and the advice. */
 void judge_print_reason(FILE *out, const json_t *verdict, const json_t *reason);
 /* "subscriber-fails: pass, 38 of 38 checks passed" */

@@ -33,7 +33,8 @@ static void put_name(FILE *f, const json_t *verdict, bool with_seed)
     }
 }
 
-/* The ending as the terminal shows it, or only one of its reasons. */
+/* The ending as the terminal shows it, or only one of its reasons. It does not name the report,
+ * because a campaign removes the runs that pass. */
 static void put_ending(FILE *f, const json_t *verdict, const json_t *reason_or_null)
 {
     char *lines = NULL, *rest = NULL;
@@ -42,7 +43,7 @@ static void put_ending(FILE *f, const json_t *verdict, const json_t *reason_or_n
     if (reason_or_null != NULL) {
         judge_print_reason(out, verdict, reason_or_null);
     } else {
-        judge_print_ending(out, verdict);
+        judge_print_sentences(out, verdict);
     }
     memory_end(out);
 
