@@ -2,8 +2,11 @@ rehome_library(figures FLOOR 4
     SOURCES
         clients.c
         effects.c
+        effects_blame.c
+        effects_callers.c
         effects_cause.c
         effects_outages.c
+        effects_records.c
         fault_words.c
         routing_pause.c
         site_devices.c
@@ -11,6 +14,7 @@ rehome_library(figures FLOOR 4
         site_procs.c
         site_service.c
         site_state.c
+        stalls.c
         timings.c
         tradeoff.c
     USES base)

@@ -119,16 +119,30 @@ static void follow_sides(struct clients *all, const struct site_state *s, const 
 }
 
 /* The client that sent this OPEN_REQ; NULL if there is no room for another one. A refusal may lack
- * the phone, and then goes to an absent client of that name. */
+ * the phone, and then goes to a client of that name, an absent one first. */
 static struct clients_one *named(struct clients *all, uint32_t pair, const struct event *e)
 {
     const bool any_phone = e->kind == EVENT_CLIENT_REFUSED && !device_id_some(e->device);
+    struct clients_one *namesake = NULL;
     for (uint32_t i = 0; i < all->n; i++) {
         struct clients_one *c = &all->at[i];
-        const bool fits = device_id_eq(c->phone, e->device) || (any_phone && c->stranded);
-        if (fits && c->pair == pair && strcmp(c->name, e->text) == 0) {
+        if (c->pair != pair || strcmp(c->name, e->text) != 0) {
+            continue;
+        }
+
+        if (device_id_eq(c->phone, e->device) || (any_phone && c->stranded)) {
             return c;
         }
+        if (any_phone || (c->sessions == 0 && !device_id_some(c->phone))) {
+            namesake = c;
+        }
+    }
+
+    if (namesake != NULL) {
+        if (!any_phone) {
+            namesake->phone = e->device; /* so far it was only refused */
+        }
+        return namesake;
     }
     if (all->n == CLIENTS_MAX) {
         return NULL;

@@ -1,7 +1,11 @@
 #include "cluster/figures/effects.h"
 
+#include "cluster/figures/effects_blame.h"
+#include "cluster/figures/effects_callers.h"
 #include "cluster/figures/effects_cause.h"
 #include "cluster/figures/effects_outages.h"
+#include "cluster/figures/effects_records.h"
+#include "cluster/figures/site_procs.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -27,10 +31,13 @@ void effects_deinit(struct effects *all)
     }
     free(all->at);
     free(all->by_device);
+    free(all->cuts);
+    stalls_deinit(&all->stalls);
     site_state_deinit(&all->state);
 
     all->at = NULL;
     all->by_device = NULL;
+    all->cuts = NULL;
     all->n = 0;
 }
 
@@ -56,6 +63,11 @@ const struct effect *effects_numbered(const struct effects *all, uint64_t number
 
 bool effects_is_over(const struct effects *all, const struct effect *one, int64_t now_us)
 {
+    /* Another fault may keep its records from the loggers. */
+    if (one->records_awaited > 0 &&
+        now_us - all->state.topology->timers.live_bound.us <= one->fault.until_us) {
+        return false;
+    }
     return !effects_cause_is_recent(all, one, now_us) && one->timings.moved == one->timings.idle;
 }
 
@@ -80,8 +92,13 @@ static bool is_own_fault(const struct site_state *s, const struct site_fault *f)
 
 static void add_effect(struct effects *all, const struct site_fault *f)
 {
+    const bool stall = f->outside && f->kind == FAULT_HANG &&
+                       stalls_within(&all->stalls, f->from_us, f->from_us + 1).n > 0;
+    all->faults_n += !stall;
+
     all->at = grown(all->at, all->n, sizeof *all->at);
-    all->at[all->n++] = (struct effect){.fault = *f, .timings = timings_begin(f->from_us)};
+    all->at[all->n++] =
+        (struct effect){.fault = *f, .timings = timings_begin(f->from_us), .stall = stall};
 }
 
 static void take_fault(struct effects *all, int64_t at_us)
@@ -162,6 +179,13 @@ static uint32_t take_detection(struct effects *all, struct proc_id lost, const s
     return cause;
 }
 
+/* The fault behind an election or a PG switch; NULL if there is none. */
+static struct effect *behind_change(const struct effects *all, uint32_t cause, int64_t at_us)
+{
+    struct effect *f = effects_cause_effect(all, cause);
+    return f != NULL && effects_blame_is_stale(all, f, at_us) ? NULL : f;
+}
+
 static void take_raft_state(struct effects *all, const struct event *e)
 {
     if (event_raft_state_state(e) == RAFT_STATE_CANDIDATE) {
@@ -176,7 +200,7 @@ static void take_raft_state(struct effects *all, const struct event *e)
         cause = effects_cause_of(all, all->state.members.voters, e->at.us);
     }
 
-    struct effect *f = effects_cause_effect(all, cause);
+    struct effect *f = behind_change(all, cause, e->at.us);
     if (f != NULL) {
         timings_unsteady(&f->timings, e->at.us);
         if (!proc_id_eq(all->leader, e->proc)) {
@@ -197,7 +221,7 @@ static void take_active(struct effects *all, const struct event *e)
         cause = effects_cause_of(all, UINT64_MAX, e->at.us);
     }
 
-    struct effect *f = effects_cause_effect(all, cause);
+    struct effect *f = behind_change(all, cause, e->at.us);
     if (f != NULL) {
         timings_unsteady(&f->timings, e->at.us);
         if (!proc_id_eq(before, e->proc)) {
@@ -206,31 +230,46 @@ static void take_active(struct effects *all, const struct event *e)
     }
 }
 
-static void take_loss(struct effects *all, struct effects_device *d, const struct event *e)
+/* A device may lose several servers by one fault, and counts once. */
+static void count_loss(struct effects *all, struct effects_device *d, uint32_t cause, bool in_call)
 {
-    const bool in_call = event_device_lost_in_call(e);
-    d->lost_by = take_detection(all, e->peer, e);
-
-    /* A device may notice long after the fault that put it out of service. */
-    if (!d->own.worked && d->own.cause != 0) {
-        d->lost_by = d->own.cause;
-    }
-    if (in_call && all->n > 0 && !d->kept_call) {
+    if (in_call && all->faults_n > 0 && !d->kept_call &&
+        (d->own.worked || d->own.blame != EFFECTS_STALL)) {
         d->kept_call = true;
         all->kept_calls++;
     }
 
-    struct effect *f = effects_cause_effect(all, d->lost_by);
-    d->waits = f != NULL && !in_call;
-    if (f != NULL) {
+    d->went_home = false;
+    if (d->waits) {
+        return;
+    }
+
+    d->lost_by = cause;
+    struct effect *f = effects_cause_effect(all, cause);
+    uint32_t *counted_in = in_call ? &d->kept_in : &d->idle_in;
+    if (f != NULL && *counted_in != cause) {
+        *counted_in = cause;
+        d->waits = !in_call;
         f->timings.idle += !in_call;
         f->timings.kept_in_call += in_call;
     }
 }
 
-static void take_registration(struct effects *all, struct effects_device *d, const struct event *e)
+static void take_loss(struct effects *all, struct effects_device *d, const struct event *e)
 {
-    d->node = e->peer;
+    uint32_t cause = take_detection(all, e->peer, e);
+
+    /* A device may notice long after the fault that put it out of service. */
+    if (!d->own.worked && d->own.cause != 0) {
+        cause = d->own.cause;
+    }
+    count_loss(all, d, cause, event_device_lost_in_call(e));
+}
+
+static void take_registration(struct effects *all, struct effects_device *d, struct proc_id node,
+                              int64_t at_us)
+{
+    d->node = node;
     if (!d->waits) {
         return;
     }
@@ -238,19 +277,29 @@ static void take_registration(struct effects *all, struct effects_device *d, con
 
     struct effect *f = effects_cause_effect(all, d->lost_by);
     f->rehomed = grown(f->rehomed, f->timings.moved, sizeof *f->rehomed);
-    f->rehomed[f->timings.moved++] = max(e->at.us - f->fault.from_us, f->timings.last_rehome);
+    f->rehomed[f->timings.moved++] = max(at_us - f->fault.from_us, f->timings.last_rehome);
     timings_rehomed(&f->timings, f->rehomed);
-    timings_unsteady(&f->timings, e->at.us);
+    timings_unsteady(&f->timings, at_us);
 }
 
-/* The standby side of a pair logs the same records as the active one. */
-static void take_record(struct effects *all, const struct event *e)
+/* A SIP device logs neither a loss nor a registration, so both are read from the state. */
+static void follow_sip(struct effects *all, struct device_id id, int64_t at_us)
 {
-    if (event_tcd_written_partial(e)) {
-        struct effect *f = effects_cause_effect(all, effects_cause_of_record(all, e));
-        if (f != NULL) {
-            f->records_cut++;
+    const struct site_device *now = &all->state.devices[id.v];
+    struct effects_device *d = &all->by_device[id.v];
+
+    if (d->sip_served && !proc_id_eq(now->node, d->node)) {
+        const bool forced = !site_procs_serves(&all->state, d->node);
+        if (forced && d->own.counts) {
+            count_loss(all, d, d->own.cause, d->sip_talked);
         }
+        d->went_home = !forced;
+    }
+
+    d->sip_served = proc_id_some(now->node);
+    d->sip_talked = now->talks;
+    if (d->sip_served) {
+        take_registration(all, d, now->node, at_us);
     }
 }
 
@@ -277,13 +326,19 @@ static void take_stage(struct effects *all, const struct event *e)
         take_loss(all, d, e);
         break;
     case EVENT_REGISTERED:
-        take_registration(all, d, e);
+        take_registration(all, d, e->peer, e->at.us);
         break;
     case EVENT_FALLBACK:
-        d->home_at = e->at.us;
+    case EVENT_FALLBACK_ENDED:
+        d->went_home = e->kind == EVENT_FALLBACK;
         break;
-    case EVENT_TCD_WRITTEN:
-        take_record(all, e);
+    case EVENT_AGENT_STATE:
+        /* The login is under the phone's present epoch, so no logout is due for an earlier move. */
+        if (e->epoch >= all->state.devices[e->device.v].epoch &&
+            !all->state.devices[e->device.v].leaves &&
+            event_agent_state_state(e) != AGENT_STATE_LOGGED_OFF) {
+            d->went_home = false;
+        }
         break;
     default:
         break;
@@ -303,8 +358,16 @@ void effects_take(struct effects *all, const struct event *e)
     if (topology_proc_of(all->state.topology, e->proc) != NULL) {
         take_membership(all, e);
         take_stage(all, e);
+        effects_records_take(all, e);
     }
     effects_outages_take(all, e);
+    effects_callers_take(all, e);
+
+    for (uint32_t i = 0; i < all->state.changed_n; i++) {
+        if (all->state.devices[all->state.changed[i].v].sip) {
+            follow_sip(all, all->state.changed[i], e->at.us);
+        }
+    }
 }
 
 /* -- The end. -- */
@@ -340,8 +403,14 @@ static void mark_never_steady(struct effects *all, int64_t end_us)
 
 static int ordered_first(const void *a, const void *b)
 {
-    const struct site_fault *x = &((const struct effect *)a)->fault;
-    const struct site_fault *y = &((const struct effect *)b)->fault;
+    const struct effect *one = a;
+    const struct effect *other = b;
+    if (one->stall != other->stall) {
+        return one->stall ? 1 : -1;
+    }
+
+    const struct site_fault *x = &one->fault;
+    const struct site_fault *y = &other->fault;
     if (x->outside != y->outside) {
         return x->outside ? 1 : -1;
     }
@@ -354,6 +423,7 @@ static int ordered_first(const void *a, const void *b)
 void effects_finish(struct effects *all, int64_t end_us)
 {
     effects_outages_finish(all, end_us);
+    effects_callers_finish(all, end_us);
     mark_never_steady(all, end_us);
 
     if (all->n > 1) {
@@ -366,12 +436,17 @@ void effects_finish(struct effects *all, int64_t end_us)
 
 /* -- The timings of a run. -- */
 
-/* An outage that no fault explains counts for the run, too. */
 static void set_outages(const struct effects *all, struct timings *t)
 {
-    t->phones_out = all->devices.longest_us;
-    t->agents_out = all->agents.longest_us;
-    t->callers_out = all->callers.longest_us;
+    const struct effects_account *any = &all->by[EFFECTS_ANY];
+    t->phones_out = any->devices.longest_us;
+    t->agents_out = any->agents.longest_us;
+    t->callers_out = any->callers.longest_us;
+
+    const struct effects_account *cost = &all->by[EFFECTS_FAULT];
+    t->phones_cost = cost->devices.longest_us;
+    t->agents_cost = cost->agents.longest_us;
+    t->callers_cost = cost->callers.longest_us;
 }
 
 struct timings effects_from_first(const struct effects *all)
@@ -385,7 +460,7 @@ struct timings effects_from_first(const struct effects *all)
         t.steady = max(t.steady, t.detect);
     }
     for (const struct effect *f = all->at + 1; f < all->at + all->n; f++) {
-        if (f->fault.from_us >= t.fault_at) {
+        if (f->fault.from_us >= t.fault_at && !f->stall) {
             timings_add_later(&t, &f->timings);
         }
     }

@@ -5,13 +5,16 @@
 
 #include "cluster/figures/downtime.h"
 #include "cluster/figures/routing_pause.h"
+#include "cluster/figures/stalls.h"
 #include "cluster/figures/timings.h"
 
 struct effect {
     struct site_fault fault;
     struct timings timings;
+    bool stall; /* a hang that nobody ordered, and that is one of `stalls` */
     uint32_t logged_out, records_cut;
-    int64_t *rehomed; /* when each moved device was registered again, after the fault */
+    uint32_t records_awaited; /* cut, but no logger has seen them yet */
+    int64_t *rehomed;         /* when each moved device was registered again, after the fault */
 };
 
 /* The outages of one kind of user since the first fault. */
@@ -22,25 +25,51 @@ struct effects_outages {
     uint64_t cause; /* the number of the fault behind the longest; 0: none explains it */
 };
 
+/* What an outage is put down to. */
+enum effects_blame {
+    EFFECTS_UNEXPLAINED,
+    EFFECTS_FAULT,
+    EFFECTS_STALL,
+    EFFECTS_HOMING, /* an agent is logged out when its phone goes home */
+    EFFECTS_ANY,    /* all of these, at their full length */
+    EFFECTS_BLAMES
+};
+
+/* The outages with one blame. Except under STALL and ANY, their lengths are without stalls. */
+struct effects_account {
+    struct effects_outages devices; /* phones and gateways */
+    struct effects_outages agents, numbers;
+    struct effects_outages logouts; /* the outages of agents that included a forced logout */
+    struct effects_outages callers; /* the pauses of routing; `hit` counts them */
+    uint32_t gateways_hit;          /* the gateways among `devices.hit` */
+};
+
 /* A phone, gateway, agent or dialled number. */
 struct effects_user {
     struct downtime downtime;
     uint32_t cause; /* of its present outage: index into `at`, from 1; 0: none */
-    bool worked;    /* at the last event */
-    bool hit;
+    enum effects_blame blame;
+    bool worked; /* at the last event */
+    bool hit[EFFECTS_BLAMES];
+    bool crippled;   /* it counts in `crippled` */
     bool talking;    /* it counts in `phones_talking` */
-    bool counts;     /* its present outage began after the first fault */
+    bool counts;     /* its present outage began after the first fault, and against its will */
     bool after_call; /* that outage began with the end of a conversation */
 };
 
 struct effects_device {
     struct effects_user own, agent;
-    int64_t home_at;     /* its last return home; no fault is charged for that */
     struct proc_id node; /* that served it last */
     uint32_t lost_by;    /* the last fault that took its server: index into `at`, from 1 */
-    bool waits;          /* it was idle then, and has no new server yet */
-    bool kept_call;      /* it has lost its server in a call at some time */
-    bool logged_out, was_logged_out; /* for the loss of its phone: in this outage; ever */
+    uint32_t idle_in, kept_in, logged_out_in; /* likewise, the last fault that counted it so */
+    uint32_t last_cut;                        /* index into `cuts`, from 1 */
+    bool went_home;              /* since its agent's login; no fault is charged for that */
+    bool waits;                  /* it was idle when it lost its server, and has no new one yet */
+    bool kept_call;              /* it has lost its server in a call at some time */
+    bool sip_served, sip_talked; /* of a SIP device, at the last event */
+    bool logged_out;             /* its agent, for the loss of the phone, in this outage */
+    bool logged_out_homing;      /* that was because the phone went home */
+    bool was_logged_out[EFFECTS_BLAMES];
 };
 
 struct effects {
@@ -48,15 +77,15 @@ struct effects {
     struct effect *at; /* in the order of their start, until effects_finish */
     uint32_t n;
 
-    struct effects_outages devices; /* phones and gateways */
-    struct effects_outages agents, numbers;
-    struct effects_outages logouts; /* the outages of agents that included a forced logout */
-    struct effects_outages callers; /* the pauses of routing; `hit` counts them */
-    uint32_t phones_talking;        /* phones that are out of service now, but in a conversation */
-    uint32_t gateways_hit;          /* the gateways among `devices.hit` */
-    uint32_t kept_calls;            /* devices that lost their server in a call */
-    uint64_t reached;               /* calls that reached an agent */
-    uint32_t ordered_n;             /* after effects_finish: the leading faults that were ordered */
+    /* A process reports a stall only afterwards, so the caller adds all before the first event. */
+    struct stalls stalls;
+    bool stalled; /* a stall caused an outage, or was taken off one */
+    struct effects_account by[EFFECTS_BLAMES];
+    uint32_t phones_talking; /* phones that are out of service now, but in a conversation */
+    uint32_t kept_calls;     /* devices that lost their server in a call */
+    uint64_t reached;        /* calls that reached an agent */
+    uint32_t ordered_n;      /* after effects_finish: the leading faults that were ordered */
+    uint32_t faults_n;       /* likewise, those that are no stalls */
 
     struct effects_device *by_device; /* by device.v */
 
@@ -65,6 +94,11 @@ struct effects {
     uint32_t over; /* this many leading faults can have no further effect */
     struct routing_pause routing;
     uint32_t routing_cause;
+    enum effects_blame routing_blame;
+    uint32_t crippled;   /* agents, gateways and numbers that a fault keeps out of service now */
+    int64_t crippled_us; /* when there last was one */
+    struct effects_cut *cuts; /* one for each record that was cut short */
+    size_t cuts_n, cuts_room;
     uint64_t served; /* the nodes that have had a lease since they last joined */
     struct proc_id leader;
     struct proc_id active[PROCS_MAX + 1]; /* the last active side, by the first side of its pair */

@@ -62,9 +62,21 @@ uint32_t effects_cause_at_pg(const struct effects *all, struct proc_id side, int
     return effects_cause_of(all, proc_set_of(side) | proc_set_of(p->ctimanager_node), at_us);
 }
 
-/* The fault that the present event begins or extends, if it does. An outage that begins with that
- * event needs no guess. */
-static uint32_t present_fault(const struct effects *all)
+bool effects_cause_hits(const struct effects *all, const struct effect *f, enum site_kind kind,
+                        struct device_id id)
+{
+    const struct proc_id side = all->active[all->state.devices[id.v].agent.pg];
+    const struct topology_proc *pg = topology_proc_of(all->state.topology, side);
+
+    uint64_t needed = proc_set_of(all->by_device[id.v].node);
+    if (kind == SITE_AGENTS && pg != NULL) {
+        needed |= proc_set_of(side) | proc_set_of(pg->ctimanager_node);
+    }
+    return fault_row(f->fault.kind)->notice != FAULT_NOTICE_DELAY && f->fault.kind != FAULT_CLOCK &&
+           (fault_words_core(f->fault.parts[0], f->fault.parts[1]) & needed) != 0;
+}
+
+uint32_t effects_cause_present(const struct effects *all)
 {
     const struct site_fault *f = &all->state.last_fault;
     if (f->number == 0 || f->until_us != SITE_NEVER) {
@@ -93,14 +105,6 @@ static uint32_t cause_at_agent(const struct effects *all, struct device_id id, i
 {
     const struct effects_device *d = &all->by_device[id.v];
     const struct site_device *phone = &all->state.devices[id.v];
-    const int64_t keepalive_us = all->state.topology->timers.phone_keepalive.us;
-
-    if (!phone->works) {
-        return d->own.cause;
-    }
-    if (d->home_at != 0 && at_us - d->home_at <= keepalive_us) {
-        return 0;
-    }
 
     /* The PG may learn of the phone's loss when the phone has a server again. */
     if (phone->agent.state == AGENT_STATE_LOGGED_OFF && d->lost_by != 0 &&
@@ -113,8 +117,8 @@ static uint32_t cause_at_agent(const struct effects *all, struct device_id id, i
 uint32_t effects_cause_of_outage(const struct effects *all, enum site_kind kind,
                                  struct device_id id, int64_t at_us)
 {
-    if (present_fault(all) != 0) {
-        return present_fault(all);
+    if (effects_cause_present(all) != 0) {
+        return effects_cause_present(all);
     }
 
     if (kind == SITE_AGENTS) {
@@ -129,6 +133,10 @@ uint32_t effects_cause_of_outage(const struct effects *all, enum site_kind kind,
 /* The fault by which the PG switched, or is switching. */
 static uint32_t cause_of_switch(const struct effects *all, const struct event *e)
 {
+    if (e->kind != EVENT_TCD_WRITTEN) {
+        return 0;
+    }
+
     const struct proc_id pg = proc_set_first(design_sides(all->state.topology, e->proc));
     const uint32_t cause = effects_cause_at_pg(all, all->active[pg.v], e->at.us);
     if (cause != 0) {

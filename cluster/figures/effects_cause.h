@@ -13,11 +13,17 @@ struct effect *effects_cause_effect(const struct effects *all, uint32_t cause);
 /* Whether the fault can still have an effect: a silent peer is given up only a while later. */
 bool effects_cause_is_recent(const struct effects *all, const struct effect *f, int64_t at_us);
 
+/* Whether the fault is at a process that the device, or its agent, depends on. */
+bool effects_cause_hits(const struct effects *all, const struct effect *f, enum site_kind kind,
+                        struct device_id id);
+
+/* The fault that the present event begins or extends. An outage that begins then needs no guess. */
+uint32_t effects_cause_present(const struct effects *all);
 /* Of the loss of one of these processes. */
 uint32_t effects_cause_of(const struct effects *all, uint64_t lost, int64_t at_us);
 /* Of a PG pair's loss of control. */
 uint32_t effects_cause_at_pg(const struct effects *all, struct proc_id side, int64_t at_us);
-/* Of the present outage of a device, or of its agent. */
+/* Of the present outage of a device, or of the agent at a phone that works. */
 uint32_t effects_cause_of_outage(const struct effects *all, enum site_kind kind,
                                  struct device_id id, int64_t at_us);
 /* Of a call record that was cut short. */

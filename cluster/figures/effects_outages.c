@@ -1,16 +1,18 @@
 #include "cluster/figures/effects_outages.h"
 
+#include "cluster/figures/effects_blame.h"
 #include "cluster/figures/effects_cause.h"
+#include "cluster/figures/site_procs.h"
 #include "cluster/figures/site_service.h"
 
 /* -- Phones, gateways, agents and dialled numbers. -- */
 
-static struct effects_outages *outages_of(struct effects *all, enum site_kind kind)
+static struct effects_outages *outages_of(struct effects_account *account, enum site_kind kind)
 {
     if (kind == SITE_AGENTS) {
-        return &all->agents;
+        return &account->agents;
     }
-    return kind == SITE_NUMBERS ? &all->numbers : &all->devices;
+    return kind == SITE_NUMBERS ? &account->numbers : &account->devices;
 }
 
 static struct effects_user *user_of(struct effects *all, enum site_kind kind, struct device_id id)
@@ -18,61 +20,136 @@ static struct effects_user *user_of(struct effects *all, enum site_kind kind, st
     return kind == SITE_AGENTS ? &all->by_device[id.v].agent : &all->by_device[id.v].own;
 }
 
-static void add_outage(struct effects_outages *outages, int64_t length_us,
-                       const struct effect *cause_or_null)
+void effects_outages_add(struct effects_outages *outages, int64_t length_us,
+                         const struct effect *cause_or_null)
 {
     outages->total_us += length_us;
-    if (length_us > outages->longest_us) {
+    if (length_us > outages->longest_us || outages->total_us == 0) {
         outages->longest_us = length_us;
         outages->cause = cause_or_null != NULL ? cause_or_null->fault.number : 0;
     }
 }
 
+/* Each user counts once in an account, however many outages it has. */
+static void count_user(struct effects *all, enum effects_blame blame, enum site_kind kind,
+                       struct device_id id)
+{
+    struct effects_account *account = &all->by[blame];
+    struct effects_device *d = &all->by_device[id.v];
+    struct effects_user *user = user_of(all, kind, id);
+    if (!user->hit[blame]) {
+        user->hit[blame] = true;
+        outages_of(account, kind)->hit++;
+        account->gateways_hit += kind == SITE_GATEWAYS;
+    }
+
+    /* The logout is the fall-back's, even while a fault keeps the agent out. */
+    const bool homing = blame == EFFECTS_FAULT && d->logged_out_homing;
+    if (kind != SITE_AGENTS || !d->logged_out || homing) {
+        return;
+    }
+
+    account->logouts.hit += !d->was_logged_out[blame];
+    d->was_logged_out[blame] = true;
+    if (blame == EFFECTS_FAULT && d->logged_out_in != user->cause) {
+        d->logged_out_in = user->cause;
+        all->at[user->cause - 1].logged_out++;
+    }
+}
+
+/* Returns the length that was charged. */
+static int64_t charge(struct effects *all, enum effects_blame blame, enum site_kind kind,
+                      struct device_id id, int64_t until_us)
+{
+    const struct effects_user *user = user_of(all, kind, id);
+    const struct effect *f = effects_cause_effect(all, user->cause);
+    const int64_t us =
+        effects_blame_length_us(all, blame, user->cause, user->downtime.since_us, until_us);
+
+    count_user(all, blame, kind, id);
+    effects_outages_add(outages_of(&all->by[blame], kind), us, f);
+    if (kind == SITE_AGENTS && all->by_device[id.v].logged_out) {
+        effects_outages_add(&all->by[blame].logouts, us, f);
+    }
+    return us;
+}
+
 static void end_outage(struct effects *all, enum site_kind kind, struct device_id id,
                        int64_t length_us)
 {
-    const struct effects_user *user = user_of(all, kind, id);
+    struct effects_user *user = user_of(all, kind, id);
     struct effect *f = effects_cause_effect(all, user->cause);
+    const int64_t from_us = user->downtime.since_us;
+    const int64_t until_us = from_us + length_us;
 
-    add_outage(outages_of(all, kind), length_us, f);
-    if (kind == SITE_AGENTS && all->by_device[id.v].logged_out) {
-        add_outage(&all->logouts, length_us, f);
-    }
+    user->blame = effects_blame_at_end(all, user->blame, user->cause, from_us, until_us);
+    (void)charge(all, EFFECTS_ANY, kind, id, until_us);
+    const int64_t charged_us = charge(all, user->blame, kind, id, until_us);
+    effects_blame_note_stall(all, user->blame, from_us, until_us);
     if (f == NULL || kind == SITE_NUMBERS) {
         return;
     }
 
+    const int64_t cost_us = user->blame == EFFECTS_FAULT ? charged_us : 0;
     if (kind == SITE_AGENTS) {
         f->timings.agents_out = max(f->timings.agents_out, length_us);
+        f->timings.agents_cost = max(f->timings.agents_cost, cost_us);
         return;
     }
 
     f->timings.phones_out = max(f->timings.phones_out, length_us);
-    if (!user->after_call) { /* else the call decided when the outage began */
-        timings_unsteady(&f->timings, user->downtime.since_us + length_us);
+    f->timings.phones_cost = max(f->timings.phones_cost, cost_us);
+
+    /* After a call, the call decided when the outage began. */
+    if (!user->after_call && user->blame == EFFECTS_FAULT) {
+        timings_unsteady(&f->timings, until_us);
     }
 }
 
-static void note_logout(struct effects *all, struct device_id id)
+/* An agent logged out, or a SIP device left a node that works. */
+static bool is_own_doing(const struct effects *all, enum site_kind kind, struct device_id id)
 {
-    struct effects_device *d = &all->by_device[id.v];
-    const struct site_agent *agent = &all->state.devices[id.v].agent;
-    if (agent->works) {
-        d->logged_out = false;
+    const struct site_device *d = &all->state.devices[id.v];
+    if (kind == SITE_AGENTS && d->agent.off_duty) {
+        return true;
     }
-    if (d->logged_out || !d->agent.counts || agent->state != AGENT_STATE_LOGGED_OFF ||
-        agent->off_duty) {
-        return;
-    }
+    return d->sip && !d->works && site_procs_serves(&all->state, all->by_device[id.v].node);
+}
 
-    d->logged_out = true;
-    all->logouts.hit += !d->was_logged_out;
-    d->was_logged_out = true;
+static void find_blame(struct effects *all, enum site_kind kind, struct device_id id, int64_t at_us)
+{
+    const struct effects_device *d = &all->by_device[id.v];
+    const struct site_device *phone = &all->state.devices[id.v];
+    struct effects_user *user = user_of(all, kind, id);
 
-    struct effect *f = effects_cause_effect(all, d->agent.cause);
-    if (f != NULL) {
-        f->logged_out++;
+    if (kind == SITE_AGENTS && !phone->works) {
+        user->cause = d->own.cause;
+        user->blame = d->own.blame;
+    } else if (kind == SITE_AGENTS && d->went_home &&
+               phone->agent.state == AGENT_STATE_LOGGED_OFF) {
+        user->cause = 0;
+        user->blame = EFFECTS_HOMING;
+    } else {
+        user->cause = effects_cause_of_outage(all, kind, id, at_us);
+        user->blame = effects_blame_at_start(all, user->cause, at_us);
     }
+}
+
+/* A fault takes the outage over, so its first reason is charged with the time until then. */
+static void close_blame(struct effects *all, enum site_kind kind, struct device_id id,
+                        int64_t at_us)
+{
+    const struct effects_user *user = user_of(all, kind, id);
+    if (user->counts && user->downtime.running) {
+        (void)charge(all, user->blame, kind, id, max(at_us, user->downtime.since_us));
+    }
+}
+
+static void note_crippled(struct effects *all, struct effects_user *user, bool crippled)
+{
+    all->crippled -= user->crippled;
+    user->crippled = crippled;
+    all->crippled += user->crippled;
 }
 
 static void review_user(struct effects *all, enum site_kind kind, struct device_id id,
@@ -84,25 +161,29 @@ static void review_user(struct effects *all, enum site_kind kind, struct device_
     const bool missed = site_service_is_missed(s, kind, id);
 
     if (user->worked && !works) {
-        user->counts = all->n > 0 && !(kind == SITE_AGENTS && s->devices[id.v].agent.off_duty);
-        user->cause = effects_cause_of_outage(all, kind, id, at_us);
+        user->counts = all->n > 0 && !is_own_doing(all, kind, id);
+        find_blame(all, kind, id, at_us);
     }
 
     /* A fall-back logs an agent out for a moment. A fault that takes the phone meanwhile keeps the
      * agent out, and so is the cause. */
-    if (kind == SITE_AGENTS && !works && user->cause == 0 && !s->devices[id.v].works) {
-        user->cause = effects_cause_of_outage(all, kind, id, at_us);
+    if (kind == SITE_AGENTS && user->blame != EFFECTS_FAULT && !s->devices[id.v].works &&
+        all->by_device[id.v].own.blame == EFFECTS_FAULT) {
+        close_blame(all, kind, id, at_us);
+        find_blame(all, kind, id, at_us);
     }
-    if (user->counts && !user->hit) {
-        user->hit = true;
-        outages_of(all, kind)->hit++;
-        all->gateways_hit += kind == SITE_GATEWAYS;
+    if (user->counts && !works) {
+        count_user(all, EFFECTS_ANY, kind, id);
+        count_user(all, user->blame, kind, id);
     }
+
+    note_crippled(all, user,
+                  user->counts && missed && user->blame == EFFECTS_FAULT && kind != SITE_PHONES);
     if (missed && !user->downtime.running) {
         user->after_call = !user->worked;
     }
 
-    const bool talking = kind == SITE_PHONES && !works && !missed;
+    const bool talking = kind == SITE_PHONES && !works && !missed && !s->devices[id.v].sip;
     if (talking != user->talking) {
         user->talking = talking;
         all->phones_talking = talking ? all->phones_talking + 1 : all->phones_talking - 1;
@@ -115,78 +196,61 @@ static void review_user(struct effects *all, enum site_kind kind, struct device_
     user->worked = works;
 }
 
-static void review_changes(struct effects *all, int64_t at_us)
+static void review_agent(struct effects *all, struct device_id id, int64_t at_us)
 {
-    const struct site_state *s = &all->state;
+    struct effects_device *d = &all->by_device[id.v];
+    const struct site_agent *agent = &all->state.devices[id.v].agent;
+    if (agent->state == AGENT_STATE_LOGGED_OFF && agent->since_us != 0 && !agent->off_duty) {
+        d->logged_out = true;
+    }
 
-    for (const struct device_id *id = s->changed; id < s->changed + s->changed_n; id++) {
-        if (s->devices[id->v].sip) {
-            continue; /* its outages, and those of its agent, may be its own doing */
-        }
-
-        review_user(all, s->devices[id->v].kind, *id, at_us);
-        if (site_service_is(s, SITE_AGENTS, *id)) {
-            review_user(all, SITE_AGENTS, *id, at_us);
-            note_logout(all, *id);
-        }
+    review_user(all, SITE_AGENTS, id, at_us);
+    if (d->logged_out && d->agent.blame == EFFECTS_HOMING) {
+        d->logged_out_homing = true;
+    }
+    if (agent->works) {
+        d->logged_out = false;
+        d->logged_out_homing = false;
     }
 }
 
-/* -- Callers. -- */
-
-static void add_pause(struct effects *all, struct routing_span pause)
-{
-    if (all->n == 0 || pause.from_us == pause.until_us) {
-        return;
-    }
-
-    /* If the numbers stayed in service, a fault that was recent at either end may explain it. */
-    uint32_t cause = all->routing_cause;
-    if (cause == 0) {
-        cause = effects_cause_of(all, UINT64_MAX, pause.from_us + ROUTING_PAUSE_SETUP_US);
-    }
-    if (cause == 0) {
-        cause = effects_cause_of(all, UINT64_MAX, pause.until_us);
-    }
-
-    /* A caller may have waited for a free agent before the fault. */
-    struct effect *f = effects_cause_effect(all, cause);
-    const struct effect *first = f != NULL ? f : &all->at[0];
-    const int64_t length_us = pause.until_us - max(pause.from_us, first->fault.from_us);
-    if (length_us <= 0) {
-        return;
-    }
-
-    all->callers.hit++;
-    add_outage(&all->callers, length_us, f);
-    if (f != NULL && length_us > f->timings.callers_out) {
-        f->timings.callers_out = length_us;
-        f->timings.routed = pause.until_us - f->fault.from_us;
-    }
-}
-
-static void take_routing(struct effects *all, const struct event *e)
+/* A new fault keeps out those of its users who are out for another reason just then. */
+static void take_over(struct effects *all, uint32_t cause)
 {
     const struct site_state *s = &all->state;
-    if (all->n > 0) {
-        all->reached += s->total.reached - all->routing.reached;
-    }
 
-    const bool was_closed = all->routing.closed;
-    const struct routing_span ended = routing_pause_take(&all->routing, s, e);
-    add_pause(all, ended);
-
-    if (!all->routing.closed) {
-        all->routing_cause = 0;
-    } else if (!was_closed || ended.from_us < ended.until_us) {
-        all->routing_cause = effects_cause_of_outage(all, SITE_NUMBERS, e->device, e->at.us);
+    for (struct device_id id = {1}; id.v <= s->devices_n; id.v++) {
+        const enum site_kind kinds[] = {s->devices[id.v].kind, SITE_AGENTS};
+        for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+            struct effects_user *user = user_of(all, kinds[i], id);
+            if (user->counts && !user->worked && user->blame != EFFECTS_FAULT &&
+                effects_cause_hits(all, &all->at[cause - 1], kinds[i], id)) {
+                close_blame(all, kinds[i], id, all->at[cause - 1].fault.from_us);
+                user->cause = cause;
+                user->blame = EFFECTS_FAULT;
+            }
+        }
     }
 }
 
 void effects_outages_take(struct effects *all, const struct event *e)
 {
-    review_changes(all, e->at.us);
-    take_routing(all, e);
+    const struct site_state *s = &all->state;
+    if (all->crippled > 0) {
+        all->crippled_us = e->at.us;
+    }
+
+    const uint32_t present = effects_cause_present(all);
+    if (present != 0 && !all->at[present - 1].stall) {
+        take_over(all, present);
+    }
+
+    for (const struct device_id *id = s->changed; id < s->changed + s->changed_n; id++) {
+        review_user(all, s->devices[id->v].kind, *id, e->at.us);
+        if (site_service_is(s, SITE_AGENTS, *id)) {
+            review_agent(all, *id, e->at.us);
+        }
+    }
 }
 
 /* -- The end. -- */
@@ -200,7 +264,8 @@ static bool is_lost(const struct effects *all, struct device_id id, int64_t end_
 
     const bool without_server = !proc_id_some(d->node) || d->disowned;
     const bool had_time = !user->after_call || end_us - user->downtime.since_us > bound_us;
-    return d->kind != SITE_NUMBERS && without_server && user->downtime.running && had_time;
+    return d->kind != SITE_NUMBERS && without_server && user->counts && user->downtime.running &&
+           had_time;
 }
 
 static void finish_user(struct effects *all, enum site_kind kind, struct device_id id,
@@ -211,8 +276,9 @@ static void finish_user(struct effects *all, enum site_kind kind, struct device_
         return;
     }
 
-    outages_of(all, kind)->stranded++;
     end_outage(all, kind, id, downtime_set(&user->downtime, false, end_us));
+    outages_of(&all->by[EFFECTS_ANY], kind)->stranded++;
+    outages_of(&all->by[user->blame], kind)->stranded++;
 }
 
 static void finish_device(struct effects *all, struct device_id id, int64_t end_us)
@@ -232,10 +298,4 @@ void effects_outages_finish(struct effects *all, int64_t end_us)
     for (struct device_id id = {1}; id.v <= all->state.devices_n; id.v++) {
         finish_device(all, id, end_us);
     }
-
-    add_pause(all, routing_pause_open(&all->routing, &all->state, end_us));
-    if (all->routing_cause != 0 && site_service_is_closed(&all->state)) {
-        all->at[all->routing_cause - 1].timings.routed = TIMINGS_NONE;
-    }
-    all->callers.stranded = all->callers.hit > 0 && site_service_is_closed(&all->state);
 }

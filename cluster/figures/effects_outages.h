@@ -8,5 +8,7 @@
 void effects_outages_take(struct effects *all, const struct event *e);
 /* Count the outages that are still open at the end of the run. */
 void effects_outages_finish(struct effects *all, int64_t end_us);
+void effects_outages_add(struct effects_outages *outages, int64_t length_us,
+                         const struct effect *cause_or_null);
 
 #endif

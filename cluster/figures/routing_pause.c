@@ -43,7 +43,7 @@ int64_t routing_pause_usual_us(const struct topology *t)
 /* How long callers may wait before that counts as a pause. */
 static int64_t tolerance_us(const struct routing_pause *p, const struct site_state *s)
 {
-    if (!p->queued) {
+    if (p->queued == 0) {
         return ROUTING_PAUSE_SETUP_US;
     }
 
@@ -54,12 +54,16 @@ static int64_t tolerance_us(const struct routing_pause *p, const struct site_sta
 static struct routing_span span_until(const struct routing_pause *p, const struct site_state *s,
                                       int64_t until_us)
 {
-    struct routing_span span = {until_us, until_us};
+    struct routing_span span = {
+        .from_us = until_us, .until_us = until_us, .usual_us = tolerance_us(p, s)};
+
+    /* The last caller may be the one who got through. */
+    span.all_queued = !p->closed && p->queued > 0 && p->queued + 1 >= p->dialled;
 
     if (p->closed) {
         span.from_us = min(span.from_us, p->closed_us);
     }
-    if (p->tried && (p->closed || until_us - p->tried_us > tolerance_us(p, s))) {
+    if (p->tried && (p->closed || until_us - p->tried_us > span.usual_us)) {
         span.from_us = min(span.from_us, p->tried_us);
     }
     return span;
@@ -94,10 +98,11 @@ static void note_attempts(struct routing_pause *p, const struct site_state *s,
             p->tried_us = e->at.us;
         }
         p->failed_us = e->at.us;
+        p->dialled += e->kind != EVENT_ROUTED;
     }
 
     if (e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_QUEUED) {
-        p->queued = true;
+        p->queued++;
     } else if (e->kind == EVENT_CALL_END && e->reason == REASON_ABANDONED) {
         p->failed_us = e->at.us;
     }
@@ -139,7 +144,7 @@ struct routing_span routing_pause_take(struct routing_pause *p, const struct sit
     const bool reached = s->total.reached != p->reached;
     const bool was_over = ended_at_reopening(p, s, reached, e->at.us);
 
-    struct routing_span ended = {e->at.us, e->at.us};
+    struct routing_span ended = {.from_us = e->at.us, .until_us = e->at.us};
     if (reached || was_over) {
         ended = span_until(p, s, was_over ? p->reopened_us : e->at.us);
         *p = (struct routing_pause){.reached = s->total.reached};

@@ -14,11 +14,14 @@
 
 struct routing_span {
     int64_t from_us, until_us; /* equal: there is no pause */
+    int64_t usual_us;          /* a shorter wait would have been none */
+    bool all_queued; /* the numbers were in service, and the router queued those who called */
 };
 
 /* All zero at first. The times are since a caller last reached an agent. */
 struct routing_pause {
-    bool tried, queued, closed, reopened;
+    bool tried, closed, reopened;
+    uint32_t dialled, queued;    /* callers */
     int64_t tried_us, closed_us; /* the first attempt; the first moment without a number */
     int64_t reopened_us;         /* since when a number has been in service again */
     int64_t failed_us;           /* the last sign that callers did not get through */

@@ -249,7 +249,11 @@ static void end_leg(struct site_state *s, struct site_device *d, int64_t at_us)
 static bool is_seen_by_agent(const struct site_state *s, const struct site_device *d,
                              struct proc_id side)
 {
-    const uint64_t reached = s->procs[d->agent.fleet.v].reaches & design_sides(s->topology, side);
+    uint64_t reached = design_sides(s->topology, side);
+    if (proc_id_some(d->agent.fleet)) {
+        reached &= s->procs[d->agent.fleet.v].reaches;
+    }
+
     if ((reached & s->control) != 0) {
         return proc_set_has(reached & s->control, side);
     }

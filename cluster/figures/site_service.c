@@ -118,10 +118,14 @@ static bool server_works(const struct site_state *s, const struct site_proc *ser
 }
 
 /* An agent is in service if it gets calls, and its desktop is open at the same side, or at a
- * desktop server that serves that side. */
+ * desktop server that serves that side. One that a client drives has no desktop of a fleet. */
 static bool agent_works(const struct site_state *s, const struct site_device *d,
                         struct proc_id side)
 {
+    if (!proc_id_some(d->agent.fleet)) {
+        return proc_id_some(side);
+    }
+
     const struct site_proc *server = &s->procs[d->agent.desktop.v];
     if (proc_id_some(server->life.side)) {
         return server_works(s, server, side) && proc_set_has(server->reaches, d->agent.fleet);

@@ -17,6 +17,9 @@ struct timings timings_begin(int64_t fault_at)
     t.phones_out = 0;
     t.agents_out = 0;
     t.callers_out = 0;
+    t.phones_cost = 0;
+    t.agents_cost = 0;
+    t.callers_cost = 0;
     return t;
 }
 

@@ -24,6 +24,9 @@ struct timings {
     int64_t phones_out, agents_out, callers_out;
     int64_t client_back; /* of a CTI client (clients.h) */
 
+    /* The longest that a fault caused, without the stalls of the machine in it. */
+    int64_t phones_cost, agents_cost, callers_cost;
+
     uint64_t idle, moved;        /* devices that lost their server while idle; that found one */
     uint64_t kept_in_call, lost; /* devices that lost it in a call; that never found one */
 };
@@ -41,6 +44,9 @@ struct timings {
     X(phones_out, "phones_out_ms")     \
     X(agents_out, "agents_out_ms")     \
     X(callers_out, "callers_out_ms")   \
+    X(phones_cost, "phones_cost_ms")   \
+    X(agents_cost, "agents_cost_ms")   \
+    X(callers_cost, "callers_cost_ms") \
     X(client_back, "client_back_ms")
 
 /* Nothing has happened. */

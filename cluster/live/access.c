@@ -1,6 +1,7 @@
 #include "cluster/live/access.h"
 
 #include <limits.h>
+#include <stdio.h>
 #include <string.h>
 
 #define DIGITS "0123456789"
@@ -94,6 +95,21 @@ const struct access_command *access_command(const json_t *words)
         }
     }
     return NULL;
+}
+
+void access_forms(const json_t *words, char ret[ACCESS_FORMS_LEN])
+{
+    const char *verb = json_string_value(json_array_get(words, 0));
+    ret[0] = '\0';
+
+    for (size_t i = 0; i < sizeof commands / sizeof commands[0] && verb != NULL; i++) {
+        const char *pattern = commands[i].pattern;
+        const size_t used = strlen(ret);
+        if (is(pattern, strcspn(pattern, " "), verb)) {
+            snprintf(ret + used, ACCESS_FORMS_LEN - used, "%s`%s`", used > 0 ? " or " : "",
+                     pattern);
+        }
+    }
 }
 
 /* Compare in constant time, so that the duration does not reveal how much of the token matches. */

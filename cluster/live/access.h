@@ -6,6 +6,7 @@
 
 #include <jansson.h>
 
+#define ACCESS_FORMS_LEN 320
 #define ACCESS_WORDS_MAX 8
 
 /* The headers of a request; NULL: it has no such header. */
@@ -31,6 +32,8 @@ struct access_command {
 
 /* The command that an array of words names; NULL: a page may not run it. */
 const struct access_command *access_command(const json_t *words);
+/* The allowed commands that begin with the same word, as text; "" if there is none. */
+void access_forms(const json_t *words, char ret[ACCESS_FORMS_LEN]);
 /* Whether the name can only refer to a folder in runs/. */
 bool access_is_run(const char *name);
 

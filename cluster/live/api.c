@@ -266,13 +266,21 @@ static void name_given_run(const struct run_list *runs, json_t *words)
     }
 }
 
+static void refuse_command(const struct call *c, const json_t *words)
+{
+    char forms[ACCESS_FORMS_LEN], text[2 * ACCESS_FORMS_LEN];
+    access_forms(words, forms);
+    snprintf(text, sizeof text, "this is not a command that the page may run; %s%s",
+             forms[0] != '\0' ? "send " : "docs/live.md lists them", forms);
+    http_refuse(c->request, 400, text);
+}
+
 static void answer_command(const struct call *c)
 {
     json_t *words = json_loads(http_body(c->request), 0, NULL);
     const struct access_command *command = access_command(words);
     if (command == NULL) {
-        http_refuse(c->request, 400,
-                    "this is not a command that the page may run; docs/live.md lists them");
+        refuse_command(c, words);
     } else if (command->of_cluster && (c->api->playback == NULL || c->api->simulator != NULL)) {
         http_refuse(c->request, 404, NO_CLUSTER);
     } else if (admit(c, command->need)) {

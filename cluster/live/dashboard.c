@@ -10,6 +10,8 @@ struct dashboard *dashboard_new(const struct topology *t)
 {
     struct dashboard *d = memory_new(1, sizeof *d);
     site_state_init(&d->site, t);
+    d->news.devices_n = d->site.devices_n;
+    d->news.counted = memory_new(d->news.devices_n + 1, sizeof *d->news.counted);
     return d;
 }
 
@@ -17,6 +19,7 @@ void dashboard_free(struct dashboard **d)
 {
     if (*d != NULL) {
         site_state_deinit(&(*d)->site);
+        free((*d)->news.counted);
         free(*d);
         *d = NULL;
     }
@@ -25,7 +28,12 @@ void dashboard_free(struct dashboard **d)
 void dashboard_copy(struct dashboard *to, const struct dashboard *from)
 {
     site_state_copy(&to->site, &from->site);
+
+    uint64_t *counted = to->news.counted;
     to->news = from->news;
+    to->news.counted =
+        memcpy(counted, from->news.counted, (from->news.devices_n + 1) * sizeof *counted);
+
     to->raft_news = from->raft_news;
     to->raft_words = from->raft_words;
     to->raft = from->raft;
@@ -34,7 +42,8 @@ void dashboard_copy(struct dashboard *to, const struct dashboard *from)
 
 size_t dashboard_size(const struct topology *t)
 {
-    return sizeof(struct dashboard) - sizeof(struct site_state) + site_state_size(t);
+    return sizeof(struct dashboard) - sizeof(struct site_state) + site_state_size(t) +
+           (topology_devices(t) + 1) * sizeof(uint64_t);
 }
 
 static enum news_tone raft_tone(const struct event *e)

@@ -51,7 +51,7 @@ void news_add(struct news *all, const struct event *e, enum news_tone tone, cons
     va_end(args);
 }
 
-/* Count the event in the item of its wave (a burst of like events), and return that item. A new
+/* Put the event into the item of its wave (a burst of like events), and return that item. A new
  * fault ends all waves. */
 static struct news_item *wave(struct news *all, const struct event *e, enum news_tone tone,
                               uint64_t which, int64_t within_us)
@@ -71,16 +71,38 @@ static struct news_item *wave(struct news *all, const struct event *e, enum news
 
     item->key = key;
     item->last_us = e->at.us;
-    item->count++;
     return item;
 }
 
+_Static_assert(NEWS_MAX < 64, "each item can have a bit of its own");
+
+static uint64_t new_mark(struct news *all)
+{
+    uint64_t used = 0;
+    for (uint32_t i = 0; i < all->n; i++) {
+        used |= all->items[i].mark;
+    }
+
+    const uint64_t mark = ~used & (used + 1);
+    for (uint32_t v = 1; v <= all->devices_n; v++) {
+        all->counted[v] &= ~mark;
+    }
+    return mark;
+}
+
+/* A device counts once in a wave, although both PG sides log its agent, or it tries again. */
 static void count(struct news *all, const struct event *e, enum news_tone tone, const char *noun,
                   const char *what, const char *object)
 {
     struct news_item *item =
         wave(all, e, tone, (uint64_t)e->peer.v << 16 | (uint64_t)noun[0] << 8 | (uint64_t)what[0],
              WAVE_US);
+    if (item->mark == 0) {
+        item->mark = new_mark(all);
+    }
+
+    item->count += (all->counted[e->device.v] & item->mark) == 0;
+    all->counted[e->device.v] |= item->mark;
     write_text(item->text, "%llu %s%s %s%s", (unsigned long long)item->count, noun,
                plural_of(item->count, "", "s"), what, object);
 }
@@ -127,6 +149,10 @@ static const char *loss_words(const struct topology *t, const struct event *e)
 
 static void take_device(struct news *all, const struct topology *t, const struct event *e)
 {
+    if (e->device.v > all->devices_n) {
+        return;
+    }
+
     struct device_info info = {0};
     if (e->kind == EVENT_REGISTERED || e->kind == EVENT_DEVICE_LOST ||
         e->kind == EVENT_RESET_SENT || (e->kind == EVENT_REGISTER_ACKED && t->sip_n > 0)) {

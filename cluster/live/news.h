@@ -13,17 +13,20 @@ enum news_tone { NEWS_PLAIN, NEWS_FAULT, NEWS_BAD, NEWS_GOOD };
 struct news_item {
     int64_t at_us, last_us, wall_us;
     enum news_tone tone;
-    uint64_t key; /* identifies the wave (a burst of like events); 0: a single event */
-    uint64_t count;
+    uint64_t key;     /* identifies the wave (a burst of like events); 0: a single event */
+    uint64_t count;   /* of devices or agents */
+    uint64_t mark;    /* its bit in `counted`; 0: it counts nothing */
     uint64_t started; /* the processes of a wave of starts */
     char text[NEWS_TEXT_LEN];
 };
 
-/* All zero at first. */
+/* All zero at first. News about devices also need `counted`, which the owner provides. */
 struct news {
     struct news_item items[NEWS_MAX]; /* the oldest first */
     uint32_t n;
-    uint64_t added; /* items so far, including the dropped ones */
+    uint64_t added;    /* items so far, including the dropped ones */
+    uint64_t *counted; /* by device.v: the marks of the items that have counted it */
+    uint32_t devices_n;
 };
 
 /* Take any event of a process; it may be slightly out of time order. */

@@ -87,10 +87,11 @@ static void figures(FILE *f, const struct judged *a, const struct judged *b)
     time_row(f, "all have", x->last_rehome, y->last_rehome);
     time_row(f, "the other PG side has control", x->pg_active, y->pg_active);
     time_row(f, "phones, leader and PG are in place", x->steady, y->steady);
-    time_row(f, "the longest outage of a phone or gateway", x->phones_out, y->phones_out);
-    time_row(f, "the longest outage of an agent", x->agents_out, y->agents_out);
-    time_row(f, "the longest pause in which no caller reached an agent", x->callers_out,
-             y->callers_out);
+    time_row(f, "the longest that a fault kept a phone or gateway out", x->phones_cost,
+             y->phones_cost);
+    time_row(f, "the longest that a fault kept an agent out", x->agents_cost, y->agents_cost);
+    time_row(f, "the longest that a fault kept all callers from the agents", x->callers_cost,
+             y->callers_cost);
 
     count_row(f, "phones and gateways moved", x->moved, y->moved);
     count_row(f, "parties were cut off while a call was set up", a->figures.dropped_in_setup,

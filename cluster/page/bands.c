@@ -112,7 +112,7 @@ static void draw_role_bar(FILE *f, const struct judged *j, struct plot_span s,
                           const struct event *e, int64_t until_us, int y)
 {
     const struct topology_proc *p = topology_proc_of(j->run.history.topology, e->proc);
-    const char *colour = chart_colour(j, e->proc);
+    const char *colour = chart_colour(e->proc);
     if (e->kind == EVENT_PG_ACTIVE) {
         colour = p->side == SIDE_A ? "#44546a" : "#7d8ba1";
     }

@@ -11,7 +11,7 @@
 #define TOP     CHART_TOP
 #define BUCKETS PLOT_COLUMNS
 #define TALKING (NODES_MAX + 1) /* the layer of the phones that keep a call without a server */
-#define COLOURS 5
+#define COLOURS 9
 
 #define LANES       4
 #define LANE_HEIGHT 14
@@ -23,20 +23,13 @@ static int64_t time_origin(const struct judged *j)
     return j->timings.fault_at != TIMINGS_NONE ? j->timings.fault_at : j->run.history.begin_us;
 }
 
-static uint32_t node_index(const struct judged *j, struct proc_id node)
+const char *chart_colour(struct proc_id node)
 {
-    uint32_t place = 0;
-    for (uint16_t v = 1; v < node.v && v <= j->run.history.topology->procs_n; v++) {
-        place += j->run.history.topology->procs[v - 1].kind == PROC_NODE;
-    }
-    return place;
-}
-
-const char *chart_colour(const struct judged *j, struct proc_id node)
-{
-    static const char *const colours[COLOURS] = {"var(--n4)", "var(--n0)", "var(--n1)", "var(--n2)",
-                                                 "var(--n3)"};
-    return colours[node_index(j, node) % COLOURS];
+    /* The same as colourOf of the live page. */
+    static const char *const colours[COLOURS] = {"var(--n0)", "var(--n1)", "var(--n2)",
+                                                 "var(--n3)", "var(--n4)", "var(--n5)",
+                                                 "var(--n6)", "var(--n7)", "var(--n8)"};
+    return colours[(node.v + COLOURS - 1) % COLOURS];
 }
 
 void chart_legend(FILE *f, const struct judged *j)
@@ -46,8 +39,7 @@ void chart_legend(FILE *f, const struct judged *j)
 
     for (uint16_t v = 1; v <= t->procs_n; v++) {
         if (t->procs[v - 1].kind == PROC_NODE) {
-            fprintf(f, "<span><i style=\"background:%s\"></i>",
-                    chart_colour(j, (struct proc_id){v}));
+            fprintf(f, "<span><i style=\"background:%s\"></i>", chart_colour((struct proc_id){v}));
             page_text(f, t->procs[v - 1].name);
             fputs("</span>", f);
         }
@@ -308,7 +300,7 @@ void chart_stack(FILE *f, const struct judged *j, struct plot_span s)
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
         if (h->topology->procs[v - 1].kind == PROC_NODE) {
             layer(f, &counts[(size_t)v * (BUCKETS + 1)], base, total,
-                  chart_colour(j, (struct proc_id){v}));
+                  chart_colour((struct proc_id){v}));
         }
     }
     layer(f, &counts[TALKING * (BUCKETS + 1)], base, total, "var(--line)");
@@ -469,7 +461,7 @@ void chart_processes(FILE *f, const struct judged *j)
         page_text(f, h->topology->procs[v - 1].name);
         fprintf(f, "</text><rect x=%d y=%d width=%d height=14 rx=3 opacity=.75 fill=\"%s\"/>",
                 PLOT_LEFT, top, PLOT_COLUMNS,
-                node ? chart_colour(j, (struct proc_id){v}) : "var(--n4)");
+                node ? chart_colour((struct proc_id){v}) : "var(--n4)");
 
         draw_outages(f, h, s, v, top);
     }

@@ -8,7 +8,7 @@
 #include <stdio.h>
 
 /* The colour of a node: a CSS variable of page_style. */
-const char *chart_colour(const struct judged *judged, struct proc_id node);
+const char *chart_colour(struct proc_id node);
 /* The legend for the colours of the next two drawings. */
 void chart_legend(FILE *f, const struct judged *judged);
 /* Draw only the stacked devices per node, into an open SVG element, from CHART_TOP down. */

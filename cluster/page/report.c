@@ -73,10 +73,10 @@ static void cards(FILE *f, const struct judged *j)
     const struct timings t = effects_worst(&j->figures.effects);
 
     fputs("<div class=cards>", f);
-    card(f, page_time(t.callers_out, text),
-         "the longest pause in which no caller reached an agent");
-    card(f, page_time(t.phones_out, text), "the longest outage of a phone or gateway");
-    card(f, page_time(t.agents_out, text), "the longest outage of an agent");
+    card(f, page_time(t.callers_cost, text),
+         "the longest that a fault kept all callers from the agents");
+    card(f, page_time(t.phones_cost, text), "the longest that a fault kept a phone or gateway out");
+    card(f, page_time(t.agents_cost, text), "the longest that a fault kept an agent out");
     card_number(f, t.moved, "moves of idle phones and gateways");
     card_number(f, t.lost, "found no server");
     card_number(f, j->figures.preserved, "parties kept their call without a CallManager");

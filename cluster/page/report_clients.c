@@ -32,6 +32,10 @@ static void row(FILE *f, const json_t *client, const json_t *absence_or_null)
                                        "missed_agent_events"};
     fputs("<tr><td class=id>", f);
     page_printf(f, "%s %s", text_of(client, "client", ""), text_of(client, "phone", ""));
+    if (json_is_true(json_object_get(json_object_get(client, "agent"), "still_out"))) {
+        fputs("<br><b>its agent was logged out, and never came back</b>", f);
+    }
+
     if (absence_or_null == NULL) {
         const bool came = json_integer_value(json_object_get(client, "sessions")) > 0;
         fprintf(f, "<td colspan=8>%s</tr>", came ? "lost no side" : "was always refused");

@@ -101,9 +101,9 @@ static void row(FILE *f, const struct judged *j, const struct effect *e, bool wo
     for (size_t i = 0; i < sizeof times / sizeof times[0]; i++) {
         number(f, times[i] != TIMINGS_NONE, times[i] / 1000);
     }
-    number(f, t->phones_out > 0, t->phones_out / 1000);
-    number(f, t->agents_out > 0, t->agents_out / 1000);
-    number(f, t->callers_out > 0, t->callers_out / 1000);
+    number(f, t->phones_cost > 0, t->phones_cost / 1000);
+    number(f, t->agents_cost > 0, t->agents_cost / 1000);
+    number(f, t->callers_cost > 0, t->callers_cost / 1000);
     number(f, t->moved > 0, (int64_t)t->moved);
     number(f, e->logged_out > 0, e->logged_out);
     number(f, e->records_cut > 0, e->records_cut);

@@ -19,6 +19,21 @@ static json_t *client_json(const struct topology *t, const struct clients_one *c
                      milliseconds(c->longest_us), "still_out", c->stranded, "absences");
 }
 
+/* What became of the agent at a desktop's phone; null for another client. */
+static json_t *agent_json(const struct effects *all, struct device_id phone)
+{
+    struct agent_info agent;
+    if (!device_id_some(phone) || phone.v > all->state.devices_n ||
+        !topology_agent_by_device(all->state.topology, phone, &agent)) {
+        return json_null();
+    }
+
+    const struct effects_device *d = &all->by_device[phone.v];
+    const bool logged_out = d->was_logged_out[EFFECTS_ANY];
+    return json_pack("{s:I, s:b, s:b}", "id", (json_int_t)agent.id.v, "logged_out", logged_out,
+                     "still_out", logged_out && d->logged_out);
+}
+
 static json_t *absence_json(const struct judged *j, const struct clients_absence *a)
 {
     const struct topology *t = j->run.history.topology;
@@ -38,7 +53,9 @@ json_t *clients_json_of(const struct judged *j)
     const struct clients *all = &j->figures.clients;
     json_t *list = json_array();
     for (uint32_t i = 0; i < all->n; i++) {
-        json_array_append_new(list, client_json(j->run.history.topology, &all->at[i]));
+        json_t *client = client_json(j->run.history.topology, &all->at[i]);
+        json_object_set_new(client, "agent", agent_json(&j->figures.effects, all->at[i].phone));
+        json_array_append_new(list, client);
     }
 
     for (uint32_t i = 0; i < all->absences_n; i++) {

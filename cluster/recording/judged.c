@@ -135,7 +135,9 @@ static int64_t stood_still_after_fault_us(const struct history *h, int64_t us)
 static void judge_bound(const struct history *h, const char *key, long long ms, long long limit_ms,
                         struct check_result *r)
 {
-    const int64_t still_us = stood_still_after_fault_us(h, ms * 1000);
+    /* A cost is without the stalls already. */
+    const bool is_cost = strstr(key, "_cost_") != NULL;
+    const int64_t still_us = is_cost ? 0 : stood_still_after_fault_us(h, ms * 1000);
 
     check_report(r, check_pass_if(r, ms <= limit_ms), "%s is %lld, and may be %lld", key, ms,
                  limit_ms);
@@ -352,7 +354,7 @@ static json_t *faults_json(const struct judged *j)
 static json_t *devices_json(const struct judged *j)
 {
     const struct timings *t = &j->timings;
-    const struct effects_outages *out = &j->figures.effects.devices;
+    const struct effects_outages *out = &j->figures.effects.by[EFFECTS_ANY].devices;
     return json_pack("{s:I, s:I, s:I, s:i, s:i}", "moved", (json_int_t)t->moved, "kept_in_call",
                      (json_int_t)t->kept_in_call, "lost", (json_int_t)t->lost, "out_of_service",
                      (int)out->hit, "still_out", (int)out->stranded);
@@ -360,10 +362,18 @@ static json_t *devices_json(const struct judged *j)
 
 static json_t *agents_json(const struct effects *all)
 {
-    return json_pack("{s:i, s:o, s:o, s:i, s:i}", "logged_out", (int)all->logouts.hit,
-                     "longest_out_ms", milliseconds(all->logouts.longest_us), "together_out_ms",
-                     milliseconds(all->logouts.total_us), "out_of_service", (int)all->agents.hit,
-                     "still_out", (int)all->agents.stranded);
+    const struct effects_account *any = &all->by[EFFECTS_ANY];
+    return json_pack("{s:i, s:o, s:o, s:i, s:i, s:i}", "logged_out", (int)any->logouts.hit,
+                     "longest_out_ms", milliseconds(any->logouts.longest_us), "together_out_ms",
+                     milliseconds(any->logouts.total_us), "out_of_service", (int)any->agents.hit,
+                     "still_out", (int)any->agents.stranded, "logged_out_going_home",
+                     (int)all->by[EFFECTS_HOMING].agents.hit);
+}
+
+static json_t *stalls_json(const struct stalls_sum *stalls)
+{
+    return json_pack("{s:i, s:o, s:o}", "count", (int)stalls->n, "longest_ms",
+                     milliseconds(stalls->longest_us), "total_ms", milliseconds(stalls->total_us));
 }
 
 static json_t *calls_json(const struct run_figures *f)
@@ -420,6 +430,7 @@ json_t *judged_json(const struct judged *j, const char *run, const char *report)
     json_object_set_new(o, "devices", devices_json(j));
     json_object_set_new(o, "agents", agents_json(&j->figures.effects));
     json_object_set_new(o, "calls", calls_json(&j->figures));
+    json_object_set_new(o, "stalls", stalls_json(&j->figures.stalls));
     json_object_set_new(o, "partition", partition_json(j));
     json_object_set_new(o, "ledger", ledger_json(&j->run, &j->ledger, &j->wrong));
     json_object_set_new(o, "faults", faults_json(j));

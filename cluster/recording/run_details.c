@@ -62,7 +62,8 @@ static void take_sip(struct run_details_sip *s, const struct event *e)
 
 void run_details_take(struct run_details *d, const struct event *e)
 {
-    if (is_key_moment(e) && d->moments_n++ < RUN_DETAILS_MOMENTS_MAX) {
+    const bool echo = node_deaths_is_echo(&d->deaths, e);
+    if (is_key_moment(e) && !echo && d->moments_n++ < RUN_DETAILS_MOMENTS_MAX) {
         d->moments[d->moments_n - 1] = *e;
     }
     if (d->sip != NULL && e->device.v <= d->devices_n) {

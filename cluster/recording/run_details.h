@@ -3,6 +3,7 @@
 #define CLUSTER_RECORDING_RUN_DETAILS_H
 
 #include "cluster/check/history/history.h"
+#include "cluster/figures/node_deaths.h"
 #include "cluster/recording/numbers.h"
 
 #define RUN_DETAILS_MOMENTS_MAX 80
@@ -23,7 +24,8 @@ struct run_details {
     struct history_leg touched[RUN_DETAILS_TOUCHED_MAX]; /* preserved, or dropped in setup */
     uint64_t moments_n, touched_n;                       /* may be more than are kept */
     struct numbers answers, hang_ups; /* the times at which talks began and ended */
-    struct run_details_sip *sip;      /* by device.v; NULL if the site has no SIP device */
+    struct node_deaths deaths;
+    struct run_details_sip *sip; /* by device.v; NULL if the site has no SIP device */
     uint32_t devices_n;
 };
 

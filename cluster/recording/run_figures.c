@@ -1,6 +1,7 @@
 #include "cluster/recording/run_figures.h"
 
 #include "cluster/check/history/sip_history.h"
+#include "cluster/check/history/standstill.h"
 #include "cluster/check/invariant/judges.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -104,6 +105,45 @@ static void charge_absences(struct run_figures *f)
     }
 }
 
+static bool is_unordered_hang(const struct history_outage *o)
+{
+    return o->outside && o->fault == FAULT_HANG;
+}
+
+/* Whether a fault of the same process, such as a stalled disk, explains the hang. */
+static bool follows_from_fault(const struct history *h, const struct history_outage *hang)
+{
+    for (HISTORY_OUTAGES(i, h, hang->from, hang->until)) {
+        const struct history_outage *o = &h->outages[i];
+        if (o->injected && !o->outside && !fault_has_parts(o->fault) &&
+            proc_id_eq(o->proc, hang->proc) && o->from < hang->until && hang->from < o->until) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The loader takes a long stall of one process for a hang by another tool. That is the fault under
+ * test only in a run that ordered none. */
+static void find_stalls(struct stalls *stalls, const struct history *h)
+{
+    for (size_t i = 0; i < h->standstills_n; i++) {
+        stalls_add(stalls, h->standstills[i].from, h->standstills[i].until);
+    }
+
+    const bool ordered = history_fault(h) != NULL && !history_fault(h)->outside;
+    for (uint32_t i = 0; i < h->outages_n; i++) {
+        const struct history_outage *o = &h->outages[i];
+        if (!is_unordered_hang(o) || history_kind(h, o->proc) == PROC_RECORDER ||
+            o->until == HISTORY_FOREVER || follows_from_fault(h, o)) {
+            continue;
+        }
+        if (ordered || 2 * standstill_us(h, o->from, o->until) > o->until - o->from) {
+            stalls_add(stalls, o->from, o->until);
+        }
+    }
+}
+
 void run_figures_init(struct run_figures *f, const struct history *outline)
 {
     const int64_t from_us = max(outline->rehearsed_us, outline->part.cut_us);
@@ -113,6 +153,7 @@ void run_figures_init(struct run_figures *f, const struct history *outline)
     f->next_us = INT64_MIN;
 
     effects_init(&f->effects, outline->topology, from_us);
+    find_stalls(&f->effects.stalls, outline);
     tradeoff_init(&f->counter, outline->topology, from_us);
     run_details_init(&f->details, outline->topology);
     add_sample(f, outline->begin_us);
@@ -164,6 +205,10 @@ void run_figures_take_leg(struct run_figures *f, const struct history_leg *leg)
 void run_figures_finish(struct run_figures *f)
 {
     effects_finish(&f->effects, f->end_us);
+    if (f->effects.n > 0) {
+        f->stalls = stalls_within(&f->effects.stalls, f->effects.at[0].fault.from_us, f->end_us);
+    }
+
     charge_absences(f);
     run_details_finish(&f->details);
     f->tradeoff = f->counter.sum;

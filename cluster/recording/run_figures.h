@@ -21,6 +21,7 @@ struct run_sample {
 struct run_figures {
     int64_t end_us; /* as run_figures_end */
     struct effects effects;
+    struct stalls_sum stalls; /* since the first fault */
     struct clients clients;
     struct tradeoff tradeoff;
     struct run_sample *samples; /* one for each millisecond with a change */

@@ -9,6 +9,7 @@
 
 struct summary {
     const struct effects *effects;
+    const struct effects_account *cost; /* of the faults */
     char *text;
     size_t n;
     bool cause_named; /* one fault is behind every outage, and the first sentence names it */
@@ -35,7 +36,8 @@ static void add_clause(struct summary *s, const struct effect *e)
 /* The fault behind the longest outage of every kind; NULL if they differ, or there was none. */
 static const struct effect *common_cause(const struct effects *all)
 {
-    const struct effects_outages *kinds[] = {&all->devices, &all->agents, &all->callers};
+    const struct effects_account *cost = &all->by[EFFECTS_FAULT];
+    const struct effects_outages *kinds[] = {&cost->devices, &cost->agents, &cost->callers};
     const struct effects_outages *first = NULL;
 
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
@@ -60,13 +62,13 @@ static void add_only_fault(struct summary *s)
     if (strncmp(s->text + start, "the ", strlen("the ")) == 0) {
         s->text[start] = 'T';
     }
-    s->cause_named = common_cause(s->effects) != NULL;
+    s->cause_named = true;
 }
 
 static void add_fault_count(struct summary *s, const struct judged *j)
 {
     const struct effects *all = s->effects;
-    const uint32_t unordered = all->n - all->ordered_n;
+    const uint32_t unordered = all->faults_n - all->ordered_n;
 
     uint64_t kinds = 0;
     for (uint32_t i = 0; i < all->ordered_n; i++) {
@@ -82,13 +84,13 @@ static void add_fault_count(struct summary *s, const struct judged *j)
         add(s, "%u %s that nobody ordered", unordered, plural_of(unordered, "failure", "failures"));
     }
     if (j->left_out > 0) {
-        add(s, "; %zu more found no target", j->left_out);
+        add(s, "; %zu more %s skipped", j->left_out, plural_of(j->left_out, "was", "were"));
     }
 }
 
 static void add_faults(struct summary *s, const struct judged *j)
 {
-    if (s->effects->n == 1 && j->left_out == 0) {
+    if (s->effects->faults_n == 1 && j->left_out == 0) {
         add_only_fault(s);
         add(s, ". ");
         return;
@@ -112,14 +114,8 @@ static void add_cause(struct summary *s, const struct effects_outages *outages)
         return;
     }
 
-    const struct effect *cause = effects_numbered(s->effects, outages->cause);
-    if (cause == NULL) {
-        add(s, " (no fault explains it)");
-        return;
-    }
-
     add(s, " (");
-    add_clause(s, cause);
+    add_clause(s, effects_numbered(s->effects, outages->cause));
     add(s, ")");
 }
 
@@ -131,7 +127,7 @@ static void add_outages(struct summary *s, const struct effects_outages *outages
     char time[PAGE_TIME_LEN];
     add(s, "%u %s %s out of service", outages->hit, who, plural_of(outages->hit, "was", "were"));
 
-    if (outages->longest_us > 0) {
+    if (outages->cause != 0) {
         add(s, " for %s%s", outages->hit > 1 ? "up to " : "", page_time(outages->longest_us, time));
     } else if (outages->stranded == 0) {
         add(s, " only during a call");
@@ -148,48 +144,58 @@ static void end_outages(struct summary *s, const struct effects_outages *outages
     add(s, ". ");
 }
 
+/* The end of a sentence which says that the faults had no such cost. */
+static void end_denial(struct summary *s, const struct effects_outages *any)
+{
+    add(s, any->hit > 0 ? " because of a fault. " : ". ");
+}
+
 static void add_devices(struct summary *s)
 {
-    const struct effects *all = s->effects;
-    if (all->devices.hit == 0) {
-        add(s, "No phone was out of service. ");
+    const struct effects_account *cost = s->cost;
+    if (cost->devices.hit == 0) {
+        add(s, "No phone was out of service");
+        end_denial(s, &s->effects->by[EFFECTS_ANY].devices);
         return;
     }
 
-    const char *who = plural_of(all->devices.hit, "phone", "phones");
-    if (all->gateways_hit == all->devices.hit) {
-        who = plural_of(all->devices.hit, "gateway", "gateways");
-    } else if (all->gateways_hit > 0) {
+    const char *who = plural_of(cost->devices.hit, "phone", "phones");
+    if (cost->gateways_hit == cost->devices.hit) {
+        who = plural_of(cost->devices.hit, "gateway", "gateways");
+    } else if (cost->gateways_hit > 0) {
         who = "phones and gateways";
     }
-    add_outages(s, &all->devices, who);
+    add_outages(s, &cost->devices, who);
 
-    if (all->kept_calls > 0) {
-        add(s, "; %u kept %s call", all->kept_calls, plural_of(all->kept_calls, "its", "their"));
+    const uint32_t kept = s->effects->kept_calls;
+    if (kept > 0) {
+        add(s, "; %u kept %s call", kept, plural_of(kept, "its", "their"));
     }
-    end_outages(s, &all->devices);
+    end_outages(s, &cost->devices);
 }
 
 static void add_agents(struct summary *s)
 {
-    const struct effects *all = s->effects;
-    if (all->agents.hit == 0) {
-        add(s, "No agent was out of service. ");
+    const struct effects_account *cost = s->cost;
+    if (cost->agents.hit == 0) {
+        add(s, "No agent was out of service");
+        end_denial(s, &s->effects->by[EFFECTS_ANY].agents);
         return;
     }
 
-    add_outages(s, &all->agents, plural_of(all->agents.hit, "agent", "agents"));
-    if (all->logouts.hit > 0) {
-        add(s, "; %u %s logged out", all->logouts.hit, plural_of(all->logouts.hit, "was", "were"));
+    add_outages(s, &cost->agents, plural_of(cost->agents.hit, "agent", "agents"));
+    if (cost->logouts.hit > 0) {
+        add(s, "; %u %s logged out", cost->logouts.hit,
+            plural_of(cost->logouts.hit, "was", "were"));
     } else {
         add(s, "; none was logged out");
     }
-    end_outages(s, &all->agents);
+    end_outages(s, &cost->agents);
 }
 
 static void add_pauses(struct summary *s)
 {
-    const struct effects_outages *pauses = &s->effects->callers;
+    const struct effects_outages *pauses = &s->cost->callers;
     char time[PAGE_TIME_LEN];
 
     add(s, "For %s no caller reached an agent", page_time(pauses->longest_us, time));
@@ -204,22 +210,88 @@ static void add_pauses(struct summary *s)
 static void add_callers(struct summary *s)
 {
     const struct effects *all = s->effects;
-    if (all->callers.hit > 0) {
+    const struct effects_account *cost = s->cost;
+    if (cost->callers.hit > 0) {
         add_pauses(s);
-    } else if (all->reached > 0) {
-        add(s, "Callers kept reaching agents. ");
-    } else {
+    } else if (all->reached == 0) {
         add(s, "No call was routed to an agent after the first fault. ");
+    } else if (all->by[EFFECTS_STALL].callers.hit + all->by[EFFECTS_UNEXPLAINED].callers.hit > 0) {
+        add(s, "No fault kept callers from the agents. ");
+    } else {
+        add(s, "Callers kept reaching agents. ");
     }
 
     /* Callers of the other numbers got through, so the pauses do not show this. */
-    if (all->numbers.longest_us > all->callers.longest_us + ROUTING_PAUSE_SETUP_US) {
-        s->cause_named = s->cause_named && all->numbers.cause == common_cause(all)->fault.number;
-        add_outages(s, &all->numbers,
-                    plural_of(all->numbers.hit, "dialled number", "dialled numbers"));
-        end_outages(s, &all->numbers);
+    if (cost->numbers.longest_us > cost->callers.longest_us + ROUTING_PAUSE_SETUP_US) {
+        if (all->faults_n > 1 && effects_numbered(all, cost->numbers.cause) != common_cause(all)) {
+            s->cause_named = false;
+        }
+        add_outages(s, &cost->numbers,
+                    plural_of(cost->numbers.hit, "dialled number", "dialled numbers"));
+        end_outages(s, &cost->numbers);
     }
 }
+
+/* -- What the faults did not cause. -- */
+
+static void add_homing(struct summary *s)
+{
+    const struct effects_outages *agents = &s->effects->by[EFFECTS_HOMING].agents;
+    char time[PAGE_TIME_LEN];
+    if (agents->hit == 0) {
+        return;
+    }
+
+    add(s, "Phones that went home logged %u %s out for %s%s", agents->hit,
+        plural_of(agents->hit, "agent", "agents"), agents->hit > 1 ? "up to " : "",
+        page_time(agents->longest_us, time));
+    end_outages(s, agents);
+}
+
+/* List the outages of `other` that were longer than the cost of the faults, or never ended. Returns
+ * whether there was one; the caller then ends the sentence. */
+static bool add_longer(struct summary *s, const char *lead, const struct effects_account *other)
+{
+    const struct {
+        const char *what;
+        const struct effects_outages *other, *cost;
+    } kinds[] = {{"a phone or gateway was out", &other->devices, &s->cost->devices},
+                 {"an agent was out", &other->agents, &s->cost->agents},
+                 {"no caller reached an agent", &other->callers, &s->cost->callers}};
+    bool any = false;
+
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        const struct effects_outages *outages = kinds[i].other;
+        char time[PAGE_TIME_LEN];
+        if (outages->longest_us > kinds[i].cost->longest_us || outages->stranded > 0) {
+            add(s, "%s%s for %s%s", any ? ", and " : lead, kinds[i].what,
+                page_time(outages->longest_us, time),
+                outages->stranded > 0 ? " and at the end" : "");
+            any = true;
+        }
+    }
+    return any;
+}
+
+/* A busy machine has many short stalls, so they are named only if they touched an outage. */
+static void add_stalls(struct summary *s, const struct stalls_sum *stalls)
+{
+    char time[PAGE_TIME_LEN];
+    if (!s->effects->stalled || stalls->n == 0) {
+        return;
+    }
+
+    add(s, "Not counted: the machine stalled ");
+    if (stalls->n > 1) {
+        add(s, "%u times, for up to %s", stalls->n, page_time(stalls->longest_us, time));
+    } else {
+        add(s, "for %s", page_time(stalls->longest_us, time));
+    }
+    (void)add_longer(s, ", so that ", &s->effects->by[EFFECTS_STALL]);
+    add(s, ". ");
+}
+
+/* -- The whole. -- */
 
 static void add_records(struct summary *s, const struct ledger *l)
 {
@@ -247,7 +319,8 @@ static void add_records(struct summary *s, const struct ledger *l)
 const char *summary_of(const struct judged *j, char ret[SUMMARY_LEN])
 {
     const struct history *h = &j->run.history;
-    struct summary s = {.effects = &j->figures.effects, .text = ret};
+    struct summary s = {
+        .effects = &j->figures.effects, .cost = &j->figures.effects.by[EFFECTS_FAULT], .text = ret};
     ret[0] = '\0';
 
     if (h->gaps > 0 || h->lines_gone > 0) {
@@ -263,7 +336,7 @@ const char *summary_of(const struct judged *j, char ret[SUMMARY_LEN])
             trimmed_stamp(j->run.trimmed->cut_wall_us, cut));
     }
 
-    if (s.effects->n == 0) {
+    if (s.effects->faults_n == 0) {
         add(&s, j->run.trimmed != NULL ? "No fault began since. " : "Nothing was broken. ");
     } else {
         add_faults(&s, j);
@@ -274,7 +347,13 @@ const char *summary_of(const struct judged *j, char ret[SUMMARY_LEN])
         if (design_routes(h->topology)) {
             add_callers(&s);
         }
+        add_homing(&s);
     }
+
+    if (add_longer(&s, "No fault explains that ", &s.effects->by[EFFECTS_UNEXPLAINED])) {
+        add(&s, ". ");
+    }
+    add_stalls(&s, &j->figures.stalls);
     add_records(&s, &j->ledger);
 
     while (s.n > 0 && ret[s.n - 1] == ' ') {

@@ -4,7 +4,7 @@
 
 #include "cluster/recording/judged.h"
 
-#define SUMMARY_LEN 1600
+#define SUMMARY_LEN 2400
 
 const char *summary_of(const struct judged *judged, char ret[SUMMARY_LEN]);
 

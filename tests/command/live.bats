@@ -35,6 +35,8 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     for words in '["down"]' '["start", "--help", "--no-wait"]' '["scenario", "run", "../a.yaml", "--here"]' '["heal", "--no-wait", 1]' '{'; do
         answers 400 api/v1/commands -d "$words" -H "$bearer"
     done
+    answers 400 api/v1/commands -d '["kill", "sub1"]' -H "$bearer"
+    grep -F 'kill WORD --how WORD --no-wait' "$body"
     answers 413 api/v1/commands -d "$(printf '%3000s' x)" -H "$bearer"
     answers 404 'api/v1/frame?run=../clusters/small/proc/recorder'
     answers 400 'api/v1/frame?at_us=-1'

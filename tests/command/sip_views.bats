@@ -100,3 +100,20 @@ call_of() {
     run "$REHOME" sim --scenario subscriber-fails --topology "$BATS_TEST_TMPDIR/mixed.yaml" --seeds 1 --report "$BATS_TEST_TMPDIR/run"
     jq_true '(.checks | length > 10) and all(.checks[]; .id != "STEP")' <"$BATS_TEST_TMPDIR/run/verdict.json"
 }
+
+@test "two SIP phones whose node dies in their call are in the narration, the figures and the checks" {
+    sip_setup
+    sip_up
+    phone_start 7101 300
+    phone_start 7102 500
+    phone_call 7101 7102
+
+    run -0 "$REHOME" kill sub1
+    [[ "$output" == *"2 were in a call"*" of 2 SIP phones in service again"* ]]
+    eventually 30 sip_is_on 7101 sub2
+    eventually 30 sip_is_on 7102 sub2
+    "$REHOME" down --quiet || [ $? = 3 ]
+
+    jq_true '.devices.out_of_service == 23 and .devices.kept_in_call == 2 and .calls.preserved == 2 and
+        [.checks[] | select(.id == "CALL-2" or .id == "TCD-1").verdict] == ["pass", "does not apply"]' <"$REHOME_HOME/runs/latest/verdict.json"
+}

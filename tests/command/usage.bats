@@ -253,7 +253,7 @@ words() {
     [ "$(wc -l <"$BATS_TEST_TMPDIR/listed")" -ge 90 ]
     [[ "$("$REHOME" explain outbox)" == *"outbox (glossary): the records that a PG side has written"* ]]
     "$REHOME" sim --scenario subscriber-fails --topology small --seeds 1 --report "$BATS_TEST_TMPDIR/run" --quiet
-    keys=$(jq -r '.timings, .devices, .calls, .ledger | keys[]' "$BATS_TEST_TMPDIR/run/verdict.json")
+    keys=$(jq -r '[(.timings, .devices, .calls, .ledger | keys[]), (paths(numbers) | last | strings)] | unique[]' "$BATS_TEST_TMPDIR/run/verdict.json")
     [ "$(wc -l <<<"$keys")" -ge 20 ]
     for key in $keys; do
         "$REHOME" explain "$key"
@@ -302,4 +302,18 @@ words() {
     REHOME_HOME="$BATS_TEST_TMPDIR/file/home" run "$REHOME" up --topology small
     [ "$status" = 73 ]
     [[ "$output" == *"REHOME_HOME"* ]]
+}
+
+@test "explain knows every failure that a CTI client can get, and every number of the released JSON" {
+    local word
+    [[ "$("$REHOME" explain status 15)" == *"CTI_SERVER_OFFLINE = 15"* ]]
+    [[ "$("$REHOME" explain 34)" == *"RESOURCE_OUT_OF_SERVICE"* ]]
+
+    while read -r word; do
+        [[ "$("$REHOME" explain "$word")" == *"(GED-188 "* ]]
+    done < <(grep -ohP 'GED188_(E|CF)_\K\w+' node/edge/ged188/*.c | sort -u)
+
+    while read -r word; do
+        "$REHOME" explain "$word"
+    done < <(grep -ohP '\.\K\w+(?= number$)' tests/released/*/json.txt | grep -v '^sub[0-9]' | sort -u)
 }

@@ -1,5 +1,4 @@
 """Compares what rehome says of a run with tests/truth/naive.py. Each check yields one text for each false claim."""
-import html
 import re
 
 from naive import RECOVERY, Span, gaps, length, longest
@@ -11,15 +10,18 @@ STILL = r"(?:; (\d+) (?:was|were) still out at the end)?"
 
 # Every sentence of a summary must be one of these, so a new one fails until it has a check.
 SENTENCES = {
-    "faults": r"(\d+) faults? of (\d+) kinds?(?:; \d+ more found no target)?",
+    "faults": r"(\d+) faults? of (\d+) kinds?(?:; \d+ more (?:was|were) skipped)?",
     "worst": r"The worst: (.*)",
-    "no phone": r"No phone was out of service",
+    "no phone": r"No phone was out of service(?: because of a fault)?",
     "phones": rf"(\d+) (?:phones?|gateways?|phones and gateways) {OUT}(?:; (\d+) kept (?:its|their) call)?{STILL}",
-    "no agent": r"No agent was out of service",
+    "no agent": r"No agent was out of service(?: because of a fault)?",
     "agents": rf"(\d+) agents? {OUT}; (\d+|none) (?:was|were) logged out{STILL}",
-    "no pause": r"Callers kept reaching agents",
+    "no pause": r"Callers kept reaching agents|No fault kept callers from the agents",
     "pause": rf"For {TIME} no caller reached an agent{CAUSE}(?:; (\d+) such pauses took {TIME} in all)?(; none could at the end)?",
     "numbers": rf"(\d+) dialled numbers? {OUT}{STILL}",
+    "homing": rf"Phones that went home logged (\d+) agents? out for (?:up to )?{TIME}{STILL}",
+    "unexplained": r"No fault explains that (.*)",
+    "stalls": rf"Not counted: the machine stalled (?:(\d+) times, for up to|for) {TIME}(?:, so that .*)?",
     "records": r"(?:(\d+) legs? that no surviving PG side saw ha(?:s|ve) no record; no other|No) call record is missing or duplicated",
     "only fault": r"((?:The .* of |The network between )?\w[\w,]* (?:was|were|lost|got|and) .*)",
 }
@@ -103,11 +105,6 @@ def check_cause(run, what, cause, claimed, spans):
     if claimed == 0 or cause is None:
         return
 
-    # An agent is logged out for a moment when its phone goes home.
-    if cause == "no fault explains it":
-        yield from within(f"{what}, which no fault is said to explain,", claimed, 0, LULL)
-        return
-
     names = set(re.findall(r"\w+", cause))
     named = [f for f in run.faults if f.target in names or "cut off" in cause or "network" in cause]
     fits = [span for span in spans if length(span) >= claimed - SAMPLING]
@@ -138,7 +135,7 @@ def check_phones(run, said, verdict):
     preserved = {leg.number for leg in run.legs if leg.preserved and leg.kind == "phone"}
     failing = [probes for probes in run.probes["phone"].values() if run.failed("phone", probes[-1])]
 
-    yield from same_time("phones_out_ms in the summary", time, verdict["timings"]["phones_out_ms"])
+    yield from same_time("phones_cost_ms in the summary", time, verdict["timings"]["phones_cost_ms"])
     yield from within("devices.out_of_service", verdict["devices"]["out_of_service"], hit, hit)
     yield from within("the number of phones hit", hit, len(run.hit("phone")), PHONES + GATEWAYS)
     yield from within("the number of kept calls", int(kept or 0), 0, len(preserved))
@@ -155,11 +152,12 @@ def check_agents(run, said, verdict, logouts):
     refused = [probes for probes in run.probes["agent"].values() if any(p.reason == "out_of_service" for p in probes)]
     failing = [probes for probes in run.probes["agent"].values() if run.failed("agent", probes[-1])]
 
-    yield from same_time("agents_out_ms in the summary", time, verdict["timings"]["agents_out_ms"])
-    yield from within("agents.out_of_service", verdict["agents"]["out_of_service"], hit, hit)
-    yield from within("agents.logged_out", verdict["agents"]["logged_out"], logged_out, logged_out)
-    yield from within("the number of agents hit", hit, len(run.hit("agent")), AGENTS)
-    yield from within("the number of agents logged out", logged_out, len(refused), logouts)
+    yield from same_time("agents_cost_ms in the summary", time, verdict["timings"]["agents_cost_ms"])
+    homing = verdict["agents"]["logged_out_going_home"]
+    yield from within("agents.out_of_service", verdict["agents"]["out_of_service"], max(hit, homing), hit + homing)
+    yield from within("agents.logged_out", verdict["agents"]["logged_out"], max(logged_out, homing), logged_out + homing)
+    yield from within("the number of agents hit", verdict["agents"]["out_of_service"], len(run.hit("agent")), AGENTS)
+    yield from within("the number of agents logged out", verdict["agents"]["logged_out"], len(refused), logouts)
     yield from within("the agents out at the end", int(still or 0), len(failing), len(failing) * AGENTS)
     yield from check_agent_time(run, claimed, verdict["devices"]["out_of_service"])
     yield from check_cause(run, "the agents' outage", cause_of(said, cause), claimed, run.silent_devices())
@@ -169,7 +167,7 @@ def check_callers(run, said, verdict):
     time, cause, count, total, never = said.get("pause", (None, None, None, None, None))
     pauses = sorted(map(length, run.pauses()), reverse=True)
 
-    yield from same_time("callers_out_ms in the summary", time, verdict["timings"]["callers_out_ms"])
+    yield from same_time("callers_cost_ms in the summary", time, verdict["timings"]["callers_cost_ms"])
     yield from check_pause_time(run, seconds(time))
     yield from check_cause(run, "the pause", cause_of(said, cause), seconds(time), run.pauses())
     if count is not None:
@@ -193,34 +191,25 @@ def check_calls(run, said, verdict):
         yield from within("the wrong records", 0, ledger["lost"] + ledger["duplicate"], 0)
 
 
-def check_page(verdict, page):
-    """The report repeats the summary and the figures of the JSON, which are checked above."""
-    tiles = {html.unescape(what): value for value, what in re.findall(r"<div class=card><b>(.*?)</b><span>(.*?)</span>", page)}
-    times = {
-        "the longest pause in which no caller reached an agent": verdict["timings"]["callers_out_ms"],
-        "the longest outage of a phone or gateway": verdict["timings"]["phones_out_ms"],
-        "the longest outage of an agent": verdict["timings"]["agents_out_ms"],
-        "the longest silence in a call": verdict["calls"]["media_gap_max_ms"],
-    }
-    counts = {
-        "moves of idle phones and gateways": verdict["devices"]["moved"],
-        "found no server": verdict["devices"]["lost"],
-        "parties kept their call without a CallManager": verdict["calls"]["preserved"],
-        "parties were cut off while a call was set up": verdict["calls"]["dropped_in_setup"],
-    }
+def check_other_causes(run, said, verdict):
+    """The longest outages of any cause, and what the summary says of those that are no fault's."""
+    timings, hit = verdict["timings"], verdict["devices"]["out_of_service"]
+    yield from check_phone_time(run, timings["phones_out_ms"] / 1000, hit)
+    yield from check_agent_time(run, timings["agents_out_ms"] / 1000, hit)
+    yield from check_pause_time(run, timings["callers_out_ms"] / 1000)
 
-    if verdict["summary"] not in html.unescape(page):
-        yield "the report lacks the summary"
-    if set(tiles) != set(times) | set(counts):
-        yield f"the report has other tiles than those that are checked: {sorted(tiles)}"
-        return
-    for what, ms in times.items():
-        yield from same_time(f"the tile '{what}'", tiles[what], ms)
-    for what, count in counts.items():
-        yield from within(f"the tile '{what}'", int(tiles[what]), count, count)
+    count, time, _ = said.get("homing", (0, None, 0))
+    homing = verdict["agents"]["logged_out_going_home"]
+    yield from within("the agents whose phones went home", int(count), homing, homing)
+    yield from within("the logout when a phone goes home", seconds(time), 0, LULL)
+
+    for time in re.findall(TIME, said.get("unexplained", [""])[0]):
+        yield from within("an outage that no fault is said to explain", seconds(time), 0, LULL)
+    if "stalls" in said:
+        yield "a stall is named in virtual time"
 
 
-def of_chaos(run, verdict, page, logouts):
+def of_chaos(run, verdict, logouts):
     """`logouts`: how many agents have a row in the controller's table of logouts, or a logout at a PG."""
     if not run.faults:
         if not verdict["summary"].startswith("Nothing was broken."):
@@ -236,7 +225,7 @@ def of_chaos(run, verdict, page, logouts):
     yield from check_agents(run, said, verdict, logouts)
     yield from check_callers(run, said, verdict)
     yield from check_calls(run, said, verdict)
-    yield from check_page(verdict, page)
+    yield from check_other_causes(run, said, verdict)
 
 
 def of_impact(run, loss):

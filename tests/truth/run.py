@@ -12,11 +12,14 @@ import re
 import subprocess
 import sys
 import tempfile
+from pathlib import Path
 
 sys.dont_write_bytecode = True
 
 import claims  # noqa: E402
 import naive  # noqa: E402
+import pages  # noqa: E402
+import recount  # noqa: E402
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 PROGRAM = os.environ.get("REHOME_PROBED", f"{ROOT}/build/release/cluster/control/rehome-probed")
@@ -26,6 +29,9 @@ LOADS = (["--duration", "5s"], ["--duration", "15s"], ["--duration", "10s", "--r
 
 # Always played: a connection that stays silent after a heal, a node that wakes without its lease, a caller who is turned away.
 RARE_SEEDS = {258, 452, 986, 995, 953}
+
+CLIENTS = "cti_server: {drives: [{first: 5018, count: 3}], own_clients: {desktops: true, all_events: 1}}\n"
+NEWS_EVERY = 10  # the news of one seed in so many are checked, because they need a replay file
 
 
 def rehome(folder, *arguments):
@@ -40,19 +46,47 @@ def chaos_arguments(seed):
     return ["chaos", "--backend", "sim", "--topology", "small", "--seed", str(seed), *LOADS[seed % len(LOADS)]]
 
 
-def play_chaos(arguments):
-    """The arguments of claims.of_chaos."""
-    with tempfile.TemporaryDirectory() as folder:
-        verdict = rehome(folder, *arguments)
-        events = rehome(folder, "events", "--run", verdict["run"], "--kind", "agent_logout")["events"]
-        with open(verdict["report"], encoding="utf-8") as page:
-            return naive.Run(f"{folder}/probes"), verdict, page.read(), len({event["value"] for event in events})
+def play_chaos(folder, arguments):
+    """What the probes saw, the run's file, the verdict and the report."""
+    verdict = rehome(folder, *arguments)
+    return naive.Run(f"{folder}/probes"), recount.Recording(verdict["run"]), verdict, Path(verdict["report"]).read_text(encoding="utf-8")
+
+
+def news_of(folder, verdict):
+    rehome(folder, "report", verdict["run"], "--replay", "-o", f"{folder}/replay.html")
+    return pages.news_of(Path(folder, "replay.html").read_text(encoding="utf-8"))
+
+
+def false_claims_of(run, recording, verdict, page):
+    yield from recount.check(recording, verdict)
+    yield from claims.of_chaos(run, verdict, recording.devices("kind = 'agent_logout'", 0))
+    if run.faults:
+        yield from pages.check_report(recording, verdict, page)
 
 
 def check_chaos(seed):
     arguments = chaos_arguments(seed)
-    played = play_chaos(arguments)
-    return " ".join(arguments), played[1]["summary"], list(claims.of_chaos(*played))
+    with tempfile.TemporaryDirectory() as folder:
+        run, recording, verdict, page = play_chaos(folder, arguments)
+        found = list(false_claims_of(run, recording, verdict, page))
+        if seed % NEWS_EVERY == 0:
+            found += pages.check_news(recording, news_of(folder, verdict))
+    return " ".join(arguments), verdict["summary"], found
+
+
+def check_clients(_):
+    """CTI clients drive three agents, who must count like the others. No probe reaches them."""
+    arguments = ["chaos", "--backend", "sim", "--seed", "2", "--faults", "crash", "--duration", "5s", "--rate", "9"]
+    with tempfile.TemporaryDirectory() as folder:
+        site = Path(folder, "site.yaml")
+        site.write_text(Path(ROOT, "deploy/topologies/small.yaml").read_text(encoding="utf-8") + CLIENTS, encoding="utf-8")
+        _, recording, verdict, page = play_chaos(folder, [*arguments, "--topology", str(site)])
+        found = [*recount.check(recording, verdict), *pages.check_report(recording, verdict, page)]
+
+    desktops = [client for client in verdict["clients"] if client["agent"] and client["agent"]["logged_out"]]
+    found += claims.within("the driven agents who were logged out", len(desktops), 3, 3)
+    found += claims.within("all agents who were logged out", verdict["agents"]["logged_out"], claims.AGENTS, claims.AGENTS)
+    return "with clients: " + " ".join(arguments), verdict["summary"], found
 
 
 def impact_arguments(*more):
@@ -75,8 +109,8 @@ def losses():
 
 def falsified(verdict, page, key, ms):
     """The verdict and the page with one wrong time, the same in each place."""
-    sentence = {"phones_out_ms": "gateways were out of service for up to ", "agents_out_ms": "agents were out of service for up to ",
-                "callers_out_ms": "For "}[key]
+    sentence = {"phones_cost_ms": "gateways were out of service for up to ", "agents_cost_ms": "agents were out of service for up to ",
+                "callers_cost_ms": "For "}[key]
     true = re.search(re.escape(sentence) + claims.TIME, verdict["summary"])[1]
     false = f"{ms} ms" if ms < 1000 else f"{ms / 1000:.2f} s"
 
@@ -89,15 +123,40 @@ def falsified(verdict, page, key, ms):
 def check_plants(_):
     """A subscriber without a lease refuses every call for seconds."""
     arguments = ["chaos", "--backend", "sim", "--topology", "small", "--seed", "7", "--duration", "5s"]
-    run, verdict, page, logouts = play_chaos(arguments)
+    with tempfile.TemporaryDirectory() as folder:
+        run, recording, verdict, page = play_chaos(folder, arguments)
 
-    missed = list(claims.of_chaos(run, verdict, page, logouts))
-    for key in ("phones_out_ms", "agents_out_ms", "callers_out_ms"):
-        for ms in (2, verdict["timings"][key] // 2, verdict["timings"][key] * 2):
-            found = claims.of_chaos(run, *falsified(verdict, page, key, ms), logouts)
-            if not any(text.startswith("the longest") for text in found):
-                missed.append(f"{key} = {ms} was not noticed")
+        missed = list(false_claims_of(run, recording, verdict, page))
+        for key in ("phones_cost_ms", "agents_cost_ms", "callers_cost_ms"):
+            for ms in (2, verdict["timings"][key] // 2, verdict["timings"][key] * 2):
+                found = false_claims_of(run, recording, *falsified(verdict, page, key, ms))
+                if not any(text.startswith("the longest") for text in found):
+                    missed.append(f"{key} = {ms} was not noticed")
     return "planted figures: " + " ".join(arguments), verdict["summary"], missed
+
+
+def with_number(value, path, number):
+    value = copy.copy(value)
+    value[path[0]] = with_number(value[path[0]], path[1:], number) if path[1:] else number
+    return value
+
+
+def check_every_plant(_):
+    """A crash of the busy subscriber, with each number of the verdict and of the news made too large in turn."""
+    arguments = ["chaos", "--backend", "sim", "--topology", "small", "--seed", "2", "--faults", "crash", "--duration", "5s", "--rate", "9"]
+    with tempfile.TemporaryDirectory() as folder:
+        run, recording, verdict, page = play_chaos(folder, arguments)
+
+        missed = list(false_claims_of(run, recording, verdict, page))
+        for path, number in recount.numbers(verdict):
+            if not any(false_claims_of(run, recording, with_number(verdict, path, 100 * number + 1), page)):
+                missed.append(f"a false {path} was not noticed")
+
+        for item in news_of(folder, verdict):
+            doubled = re.sub(r"\b\d+", lambda number: str(2 * int(number[0])), item["text"])
+            if doubled != item["text"] and "setting" not in doubled and not any(pages.check_item(recording, item | {"text": doubled})):
+                missed.append(f"'{doubled}' was not noticed")
+    return "planted numbers: " + " ".join(arguments), verdict["summary"], missed
 
 
 def do(job):
@@ -106,7 +165,8 @@ def do(job):
 
 def main(seeds):
     first, last = map(int, seeds.split(".."))
-    jobs = [(check_plants, None)] + [(check_impact, name) for name in losses()]
+    jobs = [(check_plants, None), (check_every_plant, None), (check_clients, None)]
+    jobs += [(check_impact, name) for name in losses()]
     jobs += [(check_chaos, seed) for seed in sorted(RARE_SEEDS.union(range(first, last + 1)))]
 
     failed = 0

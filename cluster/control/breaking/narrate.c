@@ -14,7 +14,8 @@
 
 #define TEXT_LEN    320
 #define WAITING_MAX 64
-#define HOLD_US     400000 /* after this delay every process has written its events */
+#define SIP_WAIT_US 3000000 /* enough for a SIP phone with two flows to move */
+#define HOLD_US     400000  /* after this delay every process has written its events */
 
 /* A line that is held back until no earlier event can still arrive. */
 struct waiting {
@@ -25,7 +26,7 @@ struct waiting {
 struct narrate {
     const struct topology *topology;
     struct tail *tail;
-    int64_t t0_us;
+    int64_t t0_us, printed_from_us;
     bool quiet;
     struct effects effects;
     uint64_t last_fault;     /* the id and kind of the last event of a cut that was printed */
@@ -41,10 +42,14 @@ struct narrate *narrate_new(const struct cluster *c, int64_t t0_us, bool quiet)
 {
     struct narrate *u = memory_new(1, sizeof *u);
     u->topology = &c->topology;
-    u->tail = tail_new(c, t0_us);
     u->t0_us = t0_us;
     u->quiet = quiet;
-    effects_init(&u->effects, &c->topology, 0);
+
+    /* A SIP phone logs no loss, so only earlier events show where it was, and whether it talked. */
+    const bool sip = c->topology.sip_n > 0 && !quiet;
+    u->tail = tail_new(c, sip ? min(c->began_us, t0_us) : t0_us);
+    u->printed_from_us = sip ? t0_us : 0;
+    effects_init(&u->effects, &c->topology, u->printed_from_us);
     return u;
 }
 
@@ -189,7 +194,7 @@ static void print_event(struct narrate *u, const struct event *e)
                  (long long)event_raft_serving_term(e));
         break;
     case EVENT_NODE_DOWN:
-        if (!u->node_down) {
+        if (!u->node_down && !proc_id_eq(e->proc, e->peer)) {
             u->node_down = true;
             add_line(u, e->at.us, "raft", "the registry considers %s dead",
                      topology_name(u->topology, e->peer));
@@ -218,11 +223,53 @@ static void print_event(struct narrate *u, const struct event *e)
     }
 }
 
+static bool is_sip_out(const struct narrate *u, struct device_id id)
+{
+    const struct effects_user *own = &u->effects.by_device[id.v].own;
+    return u->effects.state.devices[id.v].sip && own->counts && !own->worked;
+}
+
+static uint32_t sip_out(const struct narrate *u)
+{
+    uint32_t n = 0;
+    for (struct device_id id = {1}; id.v <= u->topology->phones_n; id.v++) {
+        n += is_sip_out(u, id);
+    }
+    return n;
+}
+
+bool narrate_awaits_sip(const struct narrate *u)
+{
+    return tick_now_us() - u->t0_us < SIP_WAIT_US && sip_out(u) > 0;
+}
+
+static void summarise_sip(struct narrate *u)
+{
+    uint32_t hit = 0;
+    for (uint32_t v = 1; v <= u->topology->phones_n; v++) {
+        hit += u->effects.state.devices[v].sip && u->effects.by_device[v].own.hit[EFFECTS_ANY];
+    }
+
+    const uint32_t out = sip_out(u);
+    if (hit > 0) {
+        add_line(u, tick_now_us(), "phones", "%u of %u SIP %s in service again%s", hit - out, hit,
+                 plural_of(hit, "phone", "phones"),
+                 out > 0 ? "; a SIP phone returns by its own timers" : "");
+    }
+}
+
 static void each_event(void *context, const struct event *e, const char *line)
 {
     struct narrate *u = context;
     (void)line;
+    if (e->at.us < u->printed_from_us) {
+        effects_take(&u->effects, e);
+        return;
+    }
 
+    if (e->kind == EVENT_OWNER_CHANGED && proc_id_some(e->peer) && is_sip_out(u, e->device)) {
+        u->new_home = e->peer;
+    }
     if (e->kind == EVENT_REGISTERED && u->effects.by_device[e->device.v].waits) {
         u->new_home = e->peer;
     }
@@ -249,5 +296,6 @@ void narrate_end(struct narrate *u)
 {
     narrate_step(u);
     summarise(u);
+    summarise_sip(u);
     print_until(u, INT64_MAX);
 }

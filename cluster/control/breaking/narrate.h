@@ -18,5 +18,7 @@ void narrate_step(struct narrate *u);
 void narrate_flush(struct narrate *u, bool sum);
 /* Read new events, then print everything. */
 void narrate_end(struct narrate *u);
+/* Whether a SIP phone is out of service, and may yet be back in a moment. */
+bool narrate_awaits_sip(const struct narrate *u);
 
 #endif

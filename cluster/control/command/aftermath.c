@@ -111,7 +111,8 @@ void aftermath_watch(struct view *s, int64_t t0_us, uint32_t steady_ms, uint32_t
         } else if (settled_since == 0) {
             settled_since = tick_now_us();
         }
-        if (settled && tick_now_us() - settled_since > (int64_t)steady_ms * 1000) {
+        if (settled && tick_now_us() - settled_since > (int64_t)steady_ms * 1000 &&
+            !narrate_awaits_sip(u)) {
             break;
         }
 

@@ -2,15 +2,19 @@
 
 #include "cluster/check/check.h"
 #include "cluster/control/breaking/target.h"
+#include "cluster/control/query/explain_ged188.h"
+#include "cluster/control/query/explain_keys.h"
 #include "cluster/control/query/explain_records.h"
 #include "cluster/control/scenario/promised.h"
 #include "cluster/control/scenario/scenario_needs.h"
 #include "cluster/control/terminal/columns.h"
 #include "cluster/control/terminal/outcome.h"
+#include "cluster/figures/tradeoff.h"
 #include "cluster/page/glossary.h"
-#include "node/base/event.h"
+#include "node/base/event_values.h"
 #include "node/base/vocabulary.h"
 #include "node/config/topology_schema.h"
+#include "node/edge/ged188/ged188_words.h"
 #include "proto/msg.h"
 
 #include <ctype.h>
@@ -101,6 +105,14 @@ static const struct {
     {"state of a process", "down", "it does not run"},
     {"state of a process", "hung", "it lives and does not answer"},
     {"state of a process", "starting", "it has just begun, and does not answer yet"},
+    {"state of a process", "absent", "it has logged nothing yet"},
+    {"state of a process", "unreachable",
+     "its cable is out, or every peer has lost its link to it"},
+    {"state of a process", "impaired",
+     "it runs, but lacks a service, its CTI Manager or its lease, or is a disabled controller "
+     "side"},
+    {"check", "SIP-SIM", "in a simulation: every SIP phone that behaves is served"},
+    {"check", "STATE-SIM", "in a simulation: the audit finds the state of every process right"},
 };
 
 /* Compare without case, treating '-', '_' and ' ' alike, and allowing a plural "s" in `asked`. */
@@ -192,6 +204,59 @@ static void offer_codes(struct search *s)
 #define RECORD_CODE(number, kind, text) offer(s, kind, #number, text);
     RECORD_CODE_MAP(RECORD_CODE)
 #undef RECORD_CODE
+}
+
+#define SAME(field, prefix, name, number, text) \
+    _Static_assert(GED188_##prefix##_##name == (number), #name);
+GED188_CODE_MAP(SAME)
+#undef SAME
+
+static void offer_ged188(struct search *s)
+{
+#define ROW(field, prefix, name, number, text) \
+    {"GED-188 " #field, {#number, #field " " #number, #name}, #name " = " #number ": " text},
+    static const struct {
+        const char *kind, *words[3], *text;
+    } codes[] = {GED188_CODE_MAP(ROW)};
+#undef ROW
+
+    for (size_t i = 0; i < sizeof codes / sizeof codes[0]; i++) {
+        for (size_t k = 0; k < sizeof codes[i].words / sizeof codes[i].words[0]; k++) {
+            offer(s, codes[i].kind, codes[i].words[k], codes[i].text);
+        }
+    }
+}
+
+static void offer_json_keys(struct search *s)
+{
+#define KEY(key, text)          {key, text},
+#define FIGURE(name, key, text) {#key, text},
+    static const struct row keys[] = {JSON_KEY_MAP(KEY) JSON_IMPACT_KEY_MAP(KEY)
+                                          TRADEOFF_MAP(FIGURE)};
+#undef KEY
+#undef FIGURE
+
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        offer(s, "key in JSON", keys[i].word, keys[i].text);
+    }
+}
+
+/* The names in the lines of `rehome events`. Many are common words, so they come last, and only
+ * for a word that has no other meaning. */
+static void offer_event_values(struct search *s)
+{
+#define ROW(KIND, kind, member, name, FORM) \
+    {EVENT_##KIND, #member " of the event " #kind, #name, #name "_ms", #FORM},
+    static const struct {
+        enum event_kind event;
+        const char *kind, *word, *word_ms, *form;
+    } values[] = {EVENT_VALUE_MAP(ROW)};
+#undef ROW
+
+    for (size_t i = 0; i < sizeof values / sizeof values[0]; i++) {
+        const char *word = strcmp(values[i].form, "TIME") == 0 ? values[i].word_ms : values[i].word;
+        offer(s, values[i].kind, word, event_explanation(values[i].event));
+    }
 }
 
 /* The label to print for the words of one enum of the vocabulary. */
@@ -311,6 +376,8 @@ static void offer_everything(struct search *s)
     offer_scenario_words(s);
     offer_links(s);
     offer_glossary(s);
+    offer_ged188(s);
+    offer_json_keys(s);
 }
 
 void explain_all(void (*each)(const char *kind, const char *word, const char *text))
@@ -323,6 +390,10 @@ uint32_t explain_find(const char *word, struct explain_found ret_found[EXPLAIN_F
 {
     struct search s = {.word = word, .found = ret_found, .near = nearest_to(word)};
     offer_everything(&s);
+    if (s.n == 0) {
+        offer_event_values(&s);
+    }
+
     drop_trivial(&s);
     *ret_near = s.near;
     return s.n;

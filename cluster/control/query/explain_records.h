@@ -23,7 +23,8 @@
       "10 unanswered, 19 ring no answer, 26 ended by the system, 27 cut at a "                   \
       "failure, 28 blind transfer, 29 announced transfer, 30 conferenced")                       \
     X(CallDispositionFlag, "of a record: always 0")                                              \
-    X(DigitsDialed, "of a record: the number that was called")                                   \
+    X(DigitsDialed,                                                                              \
+      "of a record: the number that the caller dialled; after a PG switch, the phone")           \
     X(ANI, "of a record: the number that called")                                                \
     X(AgentSkillTargetID, "of a record: the agent")                                              \
     X(SkillGroupSkillTargetID, "of a record: the skill group")                                   \

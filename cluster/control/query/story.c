@@ -92,7 +92,7 @@ static bool of_cluster(enum event_kind kind)
 static bool of_device(enum event_kind kind)
 {
     return kind == EVENT_REGISTERED || kind == EVENT_DEVICE_LOST || kind == EVENT_AGENT_STATE ||
-           kind == EVENT_AGENT_AFTER || kind == EVENT_AGENT_LOGOUT;
+           kind == EVENT_AGENT_AFTER || kind == EVENT_AGENT_LOGOUT || kind == EVENT_FALLBACK;
 }
 
 static bool is_sip(const struct event *e)
@@ -134,6 +134,12 @@ static void insert(struct story *s, size_t at, const struct event *e)
     memmove(&s->events[at + 1], &s->events[at], (s->events_n - at) * sizeof s->events[0]);
     s->events[at] = *e;
     s->events_n++;
+
+    /* It is put first because it happened first, however late it was logged. */
+    if (at + 1 < s->events_n && e->wall_us > s->events[at + 1].wall_us) {
+        s->events[at].at = s->events[at + 1].at;
+        s->events[at].wall_us = s->events[at + 1].wall_us;
+    }
 }
 
 /* The INVITE of a SIP device and its first answer precede the call's id. Insert them before the
@@ -161,6 +167,10 @@ static void insert_invite(struct story *s, size_t at, const struct event *begin)
 void story_take(struct story *s, const struct event *e)
 {
     follow_links(s);
+    if (node_deaths_is_echo(&s->deaths, e)) {
+        return;
+    }
+
     if (is_sip(e) && !call_id_some(e->call) && strstr(e->text, "INVITE") != NULL) {
         s->unnamed[s->unnamed_n++ % STORY_UNNAMED_MAX] = *e;
     }

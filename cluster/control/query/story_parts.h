@@ -4,6 +4,7 @@
 #define CLUSTER_CONTROL_QUERY_STORY_PARTS_H
 
 #include "cluster/control/query/story.h"
+#include "cluster/figures/node_deaths.h"
 
 #define STORY_UNNAMED_MAX 64
 
@@ -39,6 +40,7 @@ struct story {
     size_t rows_n, rows_cap;
     struct story_part *parts; /* by device; `device` is none if it has no part yet */
     uint32_t devices_n;
+    struct node_deaths deaths;
     /* The latest messages of INVITEs that had no call id yet: a ring, and how many it has seen. */
     struct event unnamed[STORY_UNNAMED_MAX];
     size_t unnamed_n;

@@ -343,6 +343,30 @@ static bool agent_after(struct story *s, const struct event *e)
                event_agent_after_state(e) == AGENT_STATE_READY ? "ready" : "not ready");
 }
 
+static bool agent_logout(struct story *s, const struct event *e)
+{
+    const int64_t code = event_agent_logout_code(e);
+    put(s, "agent %u is logged out, reason code %lld", event_agent_logout_agent(e).v,
+        (long long)code);
+    if (code == LOGOUT_FAILOVER) {
+        return add(s, ": only for a moment, because the PG switched sides");
+    }
+    if (code != LOGOUT_PHONE_LOST) {
+        return true;
+    }
+
+    for (size_t i = (size_t)(e - s->events); i > 0; i--) {
+        const struct event *o = &s->events[i - 1];
+        if (device_id_eq(o->device, e->device) && o->kind == EVENT_FALLBACK) {
+            return add(s, ": its phone went home to %s", proc_of(s, o->peer));
+        }
+        if (device_id_eq(o->device, e->device) && o->kind == EVENT_DEVICE_LOST) {
+            return add(s, ": its phone lost %s", proc_of(s, o->peer));
+        }
+    }
+    return add(s, ": %s saw its phone go out of service", proc_of(s, e->proc));
+}
+
 static bool device_lost(struct story *s, const struct event *e)
 {
     struct story_part *part = story_part_of(s, e->device);
@@ -438,8 +462,7 @@ bool story_words(struct story *s, const struct event *e)
     case EVENT_AGENT_AFTER:
         return agent_after(s, e);
     case EVENT_AGENT_LOGOUT:
-        return put(s, "agent %u is logged out, reason code %lld", event_agent_logout_agent(e).v,
-                   (long long)event_agent_logout_code(e));
+        return agent_logout(s, e);
     case EVENT_DEVICE_LOST:
         return device_lost(s, e);
     case EVENT_REGISTERED:

@@ -85,7 +85,7 @@
     X(ELECTED, "ELECTED>", "how long after a fault a new leader served")                           \
     X(REHOMED, "REHOMED>", "how long after a fault the last idle phone had a server again")        \
     X(SWITCH, "SWITCH>", "how long after a fault the other PG side had control")                   \
-    X(OUT, "OUT>", "how often a fault logged an agent out")                                        \
+    X(OUT, "OUT>", "how many agents a fault logged out")                                           \
     X(CUT, "CUT>", "how many call records a fault cut short")                                      \
     X(MADE, "MADE>", "how many faults of a kind a campaign made")                                  \
     X(FELT, "FELT>",                                                                               \

@@ -2,9 +2,12 @@
 
 #include "cluster/check/check.h"
 #include "cluster/check/ledger/ledger.h"
+#include "cluster/control/impact/figures.h"
 #include "cluster/control/scenario/promised.h"
 #include "cluster/control/terminal/columns.h"
 #include "cluster/control/terminal/outcome.h"
+#include "cluster/figures/site_state.h"
+#include "cluster/figures/timings.h"
 
 #include "cluster/page/glossary.h"
 #include "cluster/recording/cluster_status.h"
@@ -175,7 +178,7 @@ TEST(test_explain__every_ledger_class_verdict_process_state_and_link_is_known)
 
 TEST(test_explain__a_word_may_mean_several_things)
 {
-    uint32_t n = explain_find("hold", found, &near);
+    uint32_t n = explain_find("hangup", found, &near);
     assert_int_equal(n, 1);
     n = explain_find("ready", found, &near);
     assert_true(n >= 1);
@@ -195,4 +198,18 @@ TEST(test_explain__an_unknown_word_suggests_the_nearest_one)
 {
     assert_int_equal(explain_find("raft_servin", found, &near), 0);
     assert_string_equal(near.best, "raft_serving");
+}
+
+TEST(test_explain__every_figure_and_every_word_of_the_time_bar_is_known)
+{
+#define WORD(name, word) #word,
+#define KEY(field, key)  key,
+    static const char *const words[] = {"left out", "stood_still_ms",
+                                        SITE_STATUS_MAP(WORD) FIGURES_MAP(WORD) TIMINGS_MAP(KEY)};
+#undef WORD
+#undef KEY
+
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
+        assert_true(explained(words[i], NULL, NULL));
+    }
 }

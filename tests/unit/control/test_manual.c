@@ -1,6 +1,7 @@
 /* Checks the tables in the docs that are generated from the code (manual.h). */
 #include "cluster/check/promise/promise.h"
 #include "cluster/control/breaking/target.h"
+#include "cluster/control/query/explain_ged188.h"
 #include "cluster/control/scenario/scenario_file.h"
 #include "cluster/control/scenario/scenario_needs.h"
 #include "node/config/topology_raw.h"
@@ -287,4 +288,18 @@ static void put_lessons(FILE *f)
 TEST(test_manual__the_page_about_replication_has_the_text_of_every_lesson)
 {
     check_part("docs/replication.md", "lessons", "", put_lessons);
+}
+
+static void put_ged188_codes(FILE *f)
+{
+#define CODE(field, prefix, name, number, text) \
+    fputs("| " #field " | " #number " | `" #name "` | " text " |\n", f);
+    GED188_CODE_MAP(CODE)
+#undef CODE
+}
+
+TEST(test_manual__the_numbers_of_ged188_are_documented)
+{
+    check_part("docs/protocol/ged188-messages.md", "numbers",
+               "| field | number | name | meaning |\n|---|---|---|---|\n", put_ged188_codes);
 }

@@ -21,11 +21,16 @@
 
 static struct topology topology;
 static char printed[4096];
+static int64_t last_us;
 
 static void collect(void *context, const struct event *e, const char *sentence)
 {
     (void)context;
-    (void)e;
+    if (e != NULL) {
+        assert_true(printed[0] == '\0' || e->wall_us >= last_us);
+        last_us = e->wall_us;
+    }
+
     strncat(printed, sentence, sizeof printed - strlen(printed) - 2);
     strcat(printed, "\n");
 }
@@ -350,4 +355,34 @@ TEST(test_story__a_later_call_of_the_phone_does_not_prolong_it)
 
     assert_non_null(strstr(STORY(events), "is out of the call"));
     assert_null(strstr(printed, "crash"));
+}
+
+TEST(test_story__a_returning_node_does_not_die_again_and_a_logout_has_its_cause)
+{
+    set_up();
+    const struct event events[] = {
+        {.kind = EVENT_RAFT_SERVING, .proc = PUB},
+        {.kind = EVENT_NODE_DOWN, .proc = PUB, .peer = SUB1, .value = 1},
+        AT_PHONE(CALL_BEGIN, FLEET, .peer = SUB2, .value = CALL_RANG),
+        {.kind = EVENT_NODE_DOWN, .proc = SUB1, .peer = SUB1, .value = 1},
+        {.kind = EVENT_NODE_DOWN, .proc = SUB1, .peer = SUB2, .value = 1},
+        {.kind = EVENT_FALLBACK, .proc = FLEET, .peer = SUB1, .device = {1}},
+        AT_PHONE(AGENT_LOGOUT, PGB, .value = 5001, .value2 = LOGOUT_PHONE_LOST),
+    };
+
+    assert_string_equal(
+        STORY(events),
+        "1001 rings, at sub2; it is the phone of agent 5001\n"
+        "agent 5001 is logged out, reason code 50003: its phone went home to sub1\n");
+}
+
+TEST(test_story__time_does_not_run_backwards_after_the_dialling)
+{
+    set_up();
+    const struct event events[] = {
+        {.kind = EVENT_ROUTE_REQUESTED, .proc = PGA, .call = CALL, .wall_us = 141, .text = "80001"},
+        AT_PHONE(CALL_BEGIN, FLEET, .peer = SUB1, .wall_us = 143, .value = CALL_DIALLED),
+    };
+
+    assert_ptr_equal(strstr(STORY(events), "1001 dials"), printed);
 }

@@ -1,6 +1,7 @@
 #include "cluster/figures/effects.h"
 
 #include "cluster/figures/fault_words.h"
+#include "node/base/directory.h"
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
 
@@ -9,10 +10,14 @@
 #define LATER (50000 * GOOD_MS) /* everything is at home again */
 
 static struct effects all;
+static const struct effects_account *const any = &all.by[EFFECTS_ANY];
+static const struct effects_account *const cost = &all.by[EFFECTS_FAULT];
+static struct stalls_one held;
 
 static int set_up(void **state)
 {
     (void)state;
+    held = (struct stalls_one){0};
     good_run_make();
     good_run_add_details();
     good_run_add_calls();
@@ -31,6 +36,10 @@ static void find(void)
 {
     good_run_finish();
     effects_init(&all, &good_topology, 0);
+    if (held.until_us != 0) {
+        stalls_add(&all.stalls, held.from_us, held.until_us);
+    }
+
     for (size_t i = 0; i < good.events_n; i++) {
         effects_take(&all, &good_events[i]);
     }
@@ -81,13 +90,13 @@ TEST_WITH(test_effects__the_time_of_a_kept_call_is_no_outage, set_up, tear_down)
     find();
 
     /* Phone 1 talks for eight seconds after the fault, and registers 102 ms after its call. */
-    assert_int_equal(all.devices.hit, GOOD_PHONES + GOOD_GATEWAYS);
+    assert_int_equal(any->devices.hit, GOOD_PHONES + GOOD_GATEWAYS);
     assert_int_equal(all.kept_calls, 1);
-    assert_int_equal(all.devices.longest_us, 276 * GOOD_MS);
-    assert_int_equal(all.logouts.hit, 10);
+    assert_int_equal(any->devices.longest_us, 276 * GOOD_MS);
+    assert_int_equal(any->logouts.hit, 10);
 
     /* Agents 5001 and 5005 count from the end of their calls. */
-    assert_int_equal(all.logouts.total_us, (8 * 3000 + 1000 + 1400) * GOOD_MS);
+    assert_int_equal(any->logouts.total_us, (8 * 3000 + 1000 + 1400) * GOOD_MS);
 }
 
 TEST_WITH(test_effects__phones_are_out_while_their_server_hangs_unnoticed, set_up, tear_down)
@@ -99,7 +108,7 @@ TEST_WITH(test_effects__phones_are_out_while_their_server_hangs_unnoticed, set_u
     assert_int_equal(all.at[1].timings.moved, 0);
     assert_int_equal(all.at[1].timings.phones_out, 900 * GOOD_MS);
     assert_int_equal(all.at[1].timings.steady, 900 * GOOD_MS);
-    assert_int_equal(all.devices.cause, all.at[1].fault.number);
+    assert_int_equal(any->devices.cause, all.at[1].fault.number);
 }
 
 static void stall(struct proc_id proc, struct proc_id peer, int64_t from, int64_t until)
@@ -137,9 +146,9 @@ TEST_WITH(test_effects__phones_and_callers_are_out_while_the_server_has_no_lease
     good_run_event(EVENT_LEASE_GOT, GOOD_SUB1, LATER + 6400 * GOOD_MS);
     find();
 
-    assert_int_equal(all.devices.longest_us, 6000 * GOOD_MS);
-    assert_int_equal(all.devices.cause, all.at[1].fault.number);
-    assert_int_equal(all.callers.longest_us, 6000 * GOOD_MS);
+    assert_int_equal(any->devices.longest_us, 6000 * GOOD_MS);
+    assert_int_equal(any->devices.cause, all.at[1].fault.number);
+    assert_int_equal(any->callers.longest_us, 6000 * GOOD_MS);
 }
 
 TEST_WITH(test_effects__a_newer_fault_elsewhere_gets_no_blame, set_up, tear_down)
@@ -164,9 +173,9 @@ TEST_WITH(test_effects__an_earlier_harmless_fault_gets_no_blame, set_up, tear_do
     find();
 
     assert_int_equal(all.at[0].timings.phones_out, 0);
-    assert_int_equal(all.devices.cause, all.at[1].fault.number);
-    assert_int_equal(all.agents.cause, all.at[1].fault.number);
-    assert_int_equal(all.callers.cause, all.at[1].fault.number);
+    assert_int_equal(any->devices.cause, all.at[1].fault.number);
+    assert_int_equal(any->agents.cause, all.at[1].fault.number);
+    assert_int_equal(any->callers.cause, all.at[1].fault.number);
 }
 
 TEST_WITH(test_effects__each_of_two_cuts_without_ids_has_its_own_end, set_up, tear_down)
@@ -219,7 +228,7 @@ TEST_WITH(test_effects__a_phone_that_never_comes_back_leaves_the_run_unsteady, s
     assert_true(worst.steady == TIMINGS_NONE);
     assert_true(effects_from_first(&all).steady == TIMINGS_NONE);
     assert_int_equal(worst.pg_active, all.at[0].timings.pg_active);
-    assert_int_equal(all.devices.stranded, GOOD_PHONES + GOOD_GATEWAYS);
+    assert_int_equal(any->devices.stranded, GOOD_PHONES + GOOD_GATEWAYS);
 }
 
 TEST_WITH(test_effects__a_leader_without_a_successor_leaves_the_run_unsteady, set_up, tear_down)
@@ -256,5 +265,139 @@ TEST_WITH(test_effects__a_node_that_is_removed_by_hand_is_one_fault, set_up, tea
 
     assert_int_equal(all.ordered_n, 2);
     assert_int_equal(all.at[1].fault.kind, FAULT_REMOVE);
-    assert_int_equal(all.devices.cause, all.at[1].fault.number);
+    assert_int_equal(any->devices.cause, all.at[1].fault.number);
+}
+
+/* -- What is the cost of a fault, and what is not. -- */
+
+#define SETTLED (GOOD_RETURN - 4000 * GOOD_MS) /* sub1 is still dead, and everybody has moved */
+
+static struct event *about(enum event_kind kind, struct proc_id proc, uint32_t device, int64_t at)
+{
+    struct event *e = good_run_event(kind, proc, at);
+    e->device.v = device;
+    return e;
+}
+
+TEST(test_effects__stalls_that_overlap_are_one)
+{
+    struct stalls stalls = {0};
+    stalls_add(&stalls, 50, 60);
+    stalls_add(&stalls, 10, 20);
+    stalls_add(&stalls, 30, 40);
+    stalls_add(&stalls, 15, 30);
+
+    const struct stalls_sum sum = stalls_within(&stalls, 12, 55);
+    assert_int_equal(sum.n, 2);
+    assert_int_equal(sum.longest_us, 28);
+    assert_int_equal(sum.total_us, 33);
+    stalls_deinit(&stalls);
+}
+
+TEST_WITH(test_effects__a_stall_in_a_failover_is_taken_off_its_cost, set_up, tear_down)
+{
+    held = (struct stalls_one){GOOD_FAULT - 500 * GOOD_MS, GOOD_FAULT + 100 * GOOD_MS};
+    find();
+
+    assert_int_equal(effects_from_first(&all).phones_out, 276 * GOOD_MS);
+    assert_int_equal(effects_from_first(&all).phones_cost, 176 * GOOD_MS);
+    assert_true(all.stalled);
+}
+
+TEST_WITH(test_effects__a_lease_that_a_stall_ends_is_no_cost_of_a_dead_node, set_up, tear_down)
+{
+    held = (struct stalls_one){SETTLED, SETTLED + 900 * GOOD_MS};
+    good_run_event(EVENT_LEASE_LOST, GOOD_SUB2, SETTLED + 400 * GOOD_MS);
+    elect(GOOD_PUB, SETTLED + 1300 * GOOD_MS);
+    good_run_event(EVENT_LEASE_GOT, GOOD_SUB2, SETTLED + 1400 * GOOD_MS);
+    find();
+
+    assert_int_equal(all.by[EFFECTS_STALL].devices.longest_us, 1000 * GOOD_MS);
+    assert_int_equal(cost->devices.longest_us, 276 * GOOD_MS);
+    assert_int_equal(cost->callers.hit, 1);
+    assert_int_equal(effects_from_first(&all).steady, 1900 * GOOD_MS);
+}
+
+TEST_WITH(test_effects__a_stall_does_not_hide_a_long_outage, set_up, tear_down)
+{
+    held = (struct stalls_one){LATER + 900 * GOOD_MS, LATER + 1200 * GOOD_MS};
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", LATER);
+    good_run_event(EVENT_LEASE_LOST, GOOD_SUB1, LATER + 1000 * GOOD_MS);
+    good_run_event(EVENT_LEASE_GOT, GOOD_SUB1, LATER + 7000 * GOOD_MS);
+    find();
+
+    assert_int_equal(cost->devices.longest_us, 5800 * GOOD_MS);
+}
+
+TEST_WITH(test_effects__a_crash_during_a_hang_of_the_machine_has_its_cost, set_up, tear_down)
+{
+    held = (struct stalls_one){GOOD_FAULT - 1500 * GOOD_MS, GOOD_FAULT + 2 * GOOD_MS};
+    good_run_fault(EVENT_FAULT, GOOD_FLEET, "hang", held.from_us);
+    good_events[good.events_n - 1].value = FAULT_PART_OUTSIDE;
+    good_run_fault(EVENT_HEAL, GOOD_FLEET, "hang", held.until_us);
+    good_events[good.events_n - 1].value = FAULT_PART_OUTSIDE;
+    find();
+
+    assert_int_equal(all.faults_n, 1);
+    assert_int_equal(cost->devices.hit, GOOD_PHONES + GOOD_GATEWAYS);
+    assert_int_equal(cost->devices.longest_us, 274 * GOOD_MS);
+    assert_int_equal(cost->logouts.hit, 10);
+    assert_int_equal(cost->callers.hit, 1);
+}
+
+TEST_WITH(test_effects__a_queue_while_all_agents_work_is_no_cost, set_up, tear_down)
+{
+    good_topology.traffic.talk_mean.us = 1000 * GOOD_MS;
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "hang", LATER);
+    about(EVENT_CALL_BEGIN, GOOD_FLEET, GOOD_GATEWAY, LATER + 1)->value = CALL_DIALLED;
+    good_run_event(EVENT_ROUTED, GOOD_ICMA, LATER + 2)->value2 = ROUTE_QUEUED;
+    about(EVENT_CALL_END, GOOD_FLEET, GOOD_GATEWAY, GOOD_END - 1)->reason = REASON_ABANDONED;
+    find();
+
+    assert_int_equal(all.at[1].timings.callers_out, GOOD_END - LATER - 2);
+    assert_int_equal(all.at[1].timings.callers_cost, 0);
+    assert_int_equal(all.by[EFFECTS_UNEXPLAINED].callers.hit, 0);
+}
+
+TEST_WITH(test_effects__a_logout_long_after_the_phone_went_home_is_no_cost, set_up, tear_down)
+{
+    about(EVENT_FALLBACK, GOOD_FLEET, 3, LATER);
+    struct event *out = about(EVENT_AGENT_STATE, GOOD_PGB, 3, LATER + 3000 * GOOD_MS);
+    snprintf(out->text, sizeof out->text, "%d", LOGOUT_PHONE_LOST);
+    about(EVENT_AGENT_STATE, GOOD_PGB, 3, LATER + 9000 * GOOD_MS)->value2 = AGENT_STATE_READY;
+    find();
+
+    assert_int_equal(all.by[EFFECTS_HOMING].agents.longest_us, 6000 * GOOD_MS);
+    assert_int_equal(cost->agents.longest_us, 3000 * GOOD_MS);
+}
+
+TEST_WITH(test_effects__a_cut_record_counts_once_and_only_if_it_is_stored, set_up, tear_down)
+{
+    good_run_fault(EVENT_FAULT, GOOD_PGB, "hang", LATER);
+    for (int64_t i = 0; i < 4; i++) {
+        struct event *e = about(EVENT_TCD_WRITTEN, i < 2 ? GOOD_PGA : GOOD_PGB, 3, LATER + 1 + i);
+        snprintf(e->text, sizeof e->text, "partial");
+        e->value = 7000 + i % 2;
+
+        e = about(i % 2 == 0 ? EVENT_TCD_STORED : EVENT_TCD_DUPLICATE, GOOD_ICMA, 3, LATER + 9 + i);
+        e->reason = REASON_PEER_LOST;
+        e->value = 7000 + i % 2;
+    }
+    find();
+
+    assert_int_equal(all.at[1].records_cut, 1);
+    assert_int_equal(all.at[1].records_awaited, 0);
+}
+
+TEST_WITH(test_effects__a_sip_phone_is_out_when_its_node_dies_but_not_when_it_leaves, set_up,
+          tear_down)
+{
+    directory_make_sip(&good_topology, (struct device_id){GOOD_PHONES}, "desk");
+    struct event *leaves = about(EVENT_OWNER_CHANGED, GOOD_SUB1, GOOD_PHONES, LATER);
+    leaves->value2 = DEVICE_STATE_UNREGISTERED;
+    leaves->epoch = 99;
+    find();
+
+    assert_int_equal(cost->devices.hit, GOOD_PHONES + GOOD_GATEWAYS);
+    assert_int_equal(any->devices.stranded, 0);
 }

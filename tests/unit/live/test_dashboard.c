@@ -93,3 +93,17 @@ TEST_WITH(test_dashboard__phones_that_move_together_are_one_item, set_up, tear_d
 
     assert_string_equal(newest(), "7 phones moved to the backup sub2");
 }
+
+TEST_WITH(test_dashboard__an_agent_whom_both_sides_log_out_counts_once, set_up, tear_down)
+{
+    const struct event logout = {
+        .kind = EVENT_AGENT_LOGOUT, .device = {1}, .value2 = LOGOUT_PHONE_LOST};
+
+    /* The later items reuse the marks of those that were dropped. */
+    for (uint32_t wave = 0; wave < 2 * NEWS_MAX; wave++) {
+        now_us += 10000000;
+        happens(PGA, logout);
+        happens(PGB, logout);
+        assert_string_equal(newest(), "1 agent got logged out when the phone left its server");
+    }
+}
