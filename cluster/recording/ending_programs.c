@@ -62,6 +62,13 @@ static json_t *tell_client(const json_t *c)
         json_text_add(text, "was always refused");
     }
 
+    const json_t *agent = json_object_get(c, "agent");
+    if (json_is_true(json_object_get(agent, "logged_out"))) {
+        const bool out = json_is_true(json_object_get(agent, "still_out"));
+        json_text_add(text, ". Its agent %lld was logged out, and %s", number_at(agent, "id"),
+                      out ? "never came back" : "logged in again");
+    }
+
     json_text_add(text, ".");
     return text;
 }

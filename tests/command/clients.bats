@@ -56,6 +56,23 @@ scenario() {
     is '.programs[0].last_line == "answered" and .ledger.lost == 0'
 }
 
+@test "a driven agent whom its desktop does not log in again is named, and is still out at the end" {
+    driven_site 1 1s
+    "$REHOME" up --backend local --topology "$site" --quiet
+    REHOME_CTI=$("$REHOME" status --json | jq_true -r '[.pg[].cti] | join(" ")') tests/command/cti_desktop.py stall >"$BATS_TEST_TMPDIR/said" 3>&- &
+    desktop=$!
+    as_soon_as "$desktop" grep -qs answered "$BATS_TEST_TMPDIR/said"
+
+    "$REHOME" kill sub1 --quiet
+    "$REHOME" wait 'agents.logged_in == 0' --timeout 60s
+    "$REHOME" wait 'devices.by_node.sub2 == 64' --timeout 60s
+    "$REHOME" down --quiet || [ $? = 3 ]
+
+    run --separate-stderr "$REHOME" check latest --json
+    is '.agents.logged_out == 1 and .agents.still_out == 1 and [.clients[].agent] == [{id: 5001, logged_out: true, still_out: true}]'
+    is '.ending | tostring | contains("Its agent 5001 was logged out, and never came back")'
+}
+
 @test "off the loopback a CTI Server needs a password" {
     needs_namespaces
 

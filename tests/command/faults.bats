@@ -157,8 +157,3 @@ open_in_spine() {
     # Its largest table has 16 MB.
     [ "$(memory_kb)" -lt $((before + 10000)) ]
 }
-
-@test "a paused process is named as a stall, and is no cost of the crash before it" {
-    run -0 tests/truth/paused.py
-    [[ "$output" == *"the machine stalled"* ]]
-}

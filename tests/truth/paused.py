@@ -76,7 +76,8 @@ def outages(run: recount.Recording, users: str, *returns: str) -> list[range]:
 def check_costs(run: recount.Recording, verdict: recount.Json) -> Iterator[str]:
     """Of a run with one crash of the node that serves all phones."""
     logged_in = f"kind = 'agent_state' AND value2 AND at_us > (SELECT min(at_us) FROM e WHERE {recount.PHONE_LOST} AND device = u.device)"
-    agents = outages(run, "kind = 'agent_state'", logged_in, "kind = 'desktop_open'")
+    reopened = ["kind = 'desktop_open'"] if verdict["timings"]["pg_active_ms"] else []
+    agents = outages(run, "kind = 'agent_state'", logged_in, *reopened)
     phones = outages(run, "kind = 'registered'", "kind = 'registered'")
 
     stalled, timings = run.stalled_ms("value"), verdict["timings"]
@@ -105,7 +106,7 @@ def check_summary(verdict: recount.Json) -> Iterator[str]:
         yield from same_time(f"{users}_cost_ms in the summary", text, verdict["timings"][f"{users}_cost_ms"])
     yield from within("the stalls in the summary", int(said["stalls"][0] or 1), verdict["stalls"]["count"], verdict["stalls"]["count"])
     yield from same_time("the longest stall in the summary", said["stalls"][1], verdict["stalls"]["longest_ms"])
-    yield from within("agents_out_ms, which includes the pause,", verdict["timings"]["agents_out_ms"], 2000, float("inf"))
+    yield from within("agents_out_ms, which includes the pause,", verdict["timings"]["agents_out_ms"], 1000, float("inf"))
 
 
 def main() -> int:

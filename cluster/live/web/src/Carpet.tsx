@@ -184,7 +184,9 @@ export function Carpet(frameProps: FrameProps) {
       <p class="key">
         <span>■ at home</span>
         <span>● on a backup</span>
-        <span><i class="in-call" /> in a call</span>
+        <span>
+          <i class="in-call" /> in a call
+        </span>
         <span>✕ no server</span>
         <span>▲ no server, call goes on</span>
         {site.phones.some((range) => range.sip) && <span>□ SIP, not registered</span>}

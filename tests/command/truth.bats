@@ -1,0 +1,13 @@
+#!/usr/bin/env bats
+# The figures of a run on real processes, against a count of their own (tests/truth).
+
+bats_require_minimum_version 1.5.0
+load helper
+
+@test "a paused process is named as a stall, and is no cost of the crash before it" {
+    rehome_find
+    rehome_daemons
+
+    run -0 tests/truth/paused.py
+    [[ "$output" == *"the machine stalled"* ]]
+}
