@@ -8,6 +8,8 @@ load helper
     rehome_find
     rehome_daemons
 
-    run -0 tests/truth/paused.py
+    run tests/truth/paused.py
+    echo "$output"
+    [ "$status" = 0 ]
     [[ "$output" == *"the machine stalled"* ]]
 }

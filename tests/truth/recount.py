@@ -254,6 +254,12 @@ def recount(run: Recording, verdict: Json) -> Iterator[tuple[Path, Allowed]]:
                        ("stalls", of_stalls), ("partition", of_partition), ("ledger", of_ledger)):
         yield (key,), count(run, verdict)
 
+    checks = [check["verdict"] for check in verdict["checks"] if "same_as" not in check]
+    passed = checks.count("pass")
+    yield ("ending",), {"passed": [passed], "counted": between(passed + checks.count("fail"), len(checks) - checks.count("does not apply"))}
+    for index, reason in enumerate(verdict["ending"]["reasons"]):
+        yield ("ending", "reasons", index), {"index": [at for at, check in enumerate(verdict["checks"]) if check["id"] == reason["check"]]}
+
     for index, (at, fault) in enumerate(zip(run.faults, verdict["faults"], strict=True)):
         yield ("faults", index), of_fault(run, at, verdict, fault)
         yield ("faults", index, "timings"), of_timings(run, at, fault["timings"], verdict["timings"])

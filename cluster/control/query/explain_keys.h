@@ -38,7 +38,8 @@
     X("first", "the first of a range of seeds or log entries")                                \
     X("last", "the last of a range of seeds or log entries")                                  \
     X("done", "of a campaign: the seeds that have a verdict")                                 \
-    X("passed", "of a campaign: the seeds that passed")                                       \
+    X("passed", "the checks of a run, or the seeds of a campaign, that passed")               \
+    X("counted", "the checks that passed, failed, or made the run inconclusive")              \
     X("played", "of a campaign: the seeds that this command played")                          \
     X("other_build", "of a campaign: the seeds that another build played")                    \
     X("hlc", "of an event: its hybrid logical clock")                                         \
