@@ -41,6 +41,8 @@ lacks() { comm -23 <(sort -u "$1") <(sort -u "$2"); }
 # Sample the cluster's output again; succeed once all released fields were seen. Some appear only by chance, such as
 # those of a call.
 says_all() {
+    # A frame shows the log entry of a registration only if it was the first of its batch. A busy phone refuses.
+    "$REHOME" phone 1050 register --quiet >/dev/null 2>&1 || true
     face_json >>"$BATS_TEST_TMPDIR/face"
     cat tests/released/*/http.txt | grep -E '^(GET|POST) ' | cut -d ' ' -f 1,2 | sort -u | face_http >>"$BATS_TEST_TMPDIR/face"
     lacks <(cat tests/released/*/{json,http}.txt) "$BATS_TEST_TMPDIR/face" | (! grep .)
