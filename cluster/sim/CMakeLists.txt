@@ -61,6 +61,7 @@ rehome_library(sim FLOOR 5
         sim_net.c
         sim_net_flight.c
         sim_proc.c
+        sim_proc_world.c
         sim_raft.c
         sim_store.c
         sim_topology.c

@@ -458,7 +458,11 @@ static void check_event(const struct change *x, const struct msg_device_event *e
                           "an agent has a wrong state after the snapshot");
     } else if (e->kind == DEVICE_EVENT_DISCONNECTED && call_id_some(x->was->leg.call)) {
         audit_rule_always(x->c, !call_id_some(x->is.leg.call), "a leg outlives its end");
-        (x->is.device.point ? check_left_point : check_left_phone)(x, e->reason);
+        if (x->is.device.point) {
+            check_left_point(x, e->reason);
+        } else {
+            check_left_phone(x, e->reason);
+        }
     } else if (!x->is.device.point) {
         check_phone_event(x, e);
     } else if (e->kind == DEVICE_EVENT_FAILED && e->reason != REASON_HUNG_UP) {

@@ -1,0 +1,42 @@
+/* sim_proc_parts: the state of a simulated process. For the files of sim_proc only. */
+#ifndef CLUSTER_SIM_SIM_PROC_PARTS_H
+#define CLUSTER_SIM_SIM_PROC_PARTS_H
+
+#include "cluster/sim/sim_proc.h"
+#include "node/hub/turn.h"
+
+/* An input that arrived while the process was paused. */
+struct pending {
+    struct sim_net_event event;
+    struct msg *order; /* an operator's message; if NULL, `event` holds a network event */
+};
+
+struct sim_proc {
+    struct sim_shared *shared;
+    struct proc_id self;
+    enum proc_kind kind;
+    struct sim_clock clock;
+    struct sim_db *store;
+    struct sim_disk *disk;
+    struct sim_wires_host *host;
+    uint64_t starts;
+    int64_t *skews; /* the wall clock's skew at each start, by incarnation */
+    struct rand_state rand;
+
+    bool alive, paused, stored_waits;
+    int64_t paused_at;
+    struct sim_life *life;
+    struct world world;
+    struct turn turn;
+    struct hlc hlc;
+    uint64_t event_seq;
+    int64_t wake_at; /* the earliest wake-up that is scheduled */
+    struct pending *pending;
+    size_t pending_n, pending_cap;
+};
+
+/* Fill in `world`, through which the roles and edges act. */
+void sim_proc_world_init(struct sim_proc *p,
+                         void (*trace)(void *context, const struct event *event));
+
+#endif
