@@ -82,7 +82,8 @@ uint64_t registry_row_hash(const struct registry *r)
     }
     for (uint16_t i = 0; i < PROCS_MAX; i++) {
         struct proc_id id = {(uint16_t)(i + 1)};
-        h ^= registry_row_node(id, &r->nodes[i]) ^ registry_row_batch(id, &r->batches[i]);
+        h ^= registry_row_node(id, &r->nodes[valid_index(i, PROCS_MAX)]) ^
+             registry_row_batch(id, &r->batches[valid_index(i, PROCS_MAX)]);
     }
 
     for (uint32_t i = 0; i < r->forwards_n; i++) {

@@ -118,7 +118,7 @@ static void write_nodes(struct writer *w, const struct registry *r)
 {
     struct msg_snapshot_rows *rows = &w->msg->snapshot_rows;
     for (uint16_t i = 0; i < PROCS_MAX; i++) {
-        const struct registry_node *n = &r->nodes[i];
+        const struct registry_node *n = &r->nodes[valid_index(i, PROCS_MAX)];
         if (!incarnation_some(n->incarnation)) {
             continue;
         }
@@ -163,7 +163,7 @@ static void write_texts(struct writer *w, const struct registry *r)
 static void write_batches(struct writer *w, const struct registry *r)
 {
     for (uint16_t i = 0; i < PROCS_MAX; i++) {
-        const struct registry_batch *b = &r->batches[i];
+        const struct registry_batch *b = &r->batches[valid_index(i, PROCS_MAX)];
         if (b->seq == 0) {
             continue;
         }

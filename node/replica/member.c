@@ -102,7 +102,7 @@ enum err member_init(struct member *m, const struct member_config *config)
     memset(m->services, 0, sizeof m->services);
 
     for (uint32_t i = 0; i < PROCS_MAX; i++) {
-        struct member_peer *p = &m->peers[i];
+        struct member_peer *p = &m->peers[valid_index(i, PROCS_MAX)];
         p->up = p->down_proposed = false;
         p->waits.commands_n = 0;
         p->queued_seq = p->read_seq = p->read_covered = 0;

@@ -217,7 +217,7 @@ void member_lead_tick(struct member *m, struct instant now)
     for (uint16_t i = 0; i < PROCS_MAX && m->serving; i++) {
         struct proc_id id = {(uint16_t)(i + 1)};
         const struct registry_node *n = registry_node(m->config.registry, id);
-        struct member_peer *p = &m->peers[i];
+        struct member_peer *p = peer_at(m, id);
         if (n == NULL || !n->up || p->down_proposed || proc_id_eq(id, m->config.self) ||
             instant_since(now, p->counted).us < m->config.topology->timers.node_down_after.us) {
             continue;
@@ -301,7 +301,7 @@ void member_lead_confirmed(struct member *m, bool ok, uint64_t index)
     m->confirm_busy = false;
 
     for (uint16_t i = 0; i < PROCS_MAX; i++) {
-        struct member_peer *p = &m->peers[i];
+        struct member_peer *p = peer_at(m, (struct proc_id){(uint16_t)(i + 1)});
         uint64_t seq = ok ? p->read_covered : p->read_seq;
         p->read_covered = 0;
         if (p->read_seq == 0 || seq == 0) {

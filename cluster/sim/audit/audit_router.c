@@ -102,6 +102,14 @@ static void read_label(struct audit_controller *k, struct proc_id to,
     if (m->request == 0) {
         audit_rule_always(c, own_pair,
                           "a call is announced to a pair that does not have its agent");
+
+        /* A state transfer does not carry the dialled number. */
+        struct device_info dialled;
+        audit_rule_when(
+            c, AUDIT_UNHURT,
+            topology_device_place(r->topology, topology_number(r->topology, m->label), &dialled) &&
+                dialled.kind == DEVICE_KIND_ROUTE_POINT,
+            "a call is announced without the number that was dialled");
         k->router.announced = m->call;
         return;
     }
