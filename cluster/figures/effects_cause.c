@@ -98,7 +98,12 @@ static uint32_t cause_at_device(const struct effects *all, struct device_id id, 
         return effects_cause_of(all, design_kind(s->topology, PROC_NODE) | s->members.voters,
                                 at_us);
     }
-    return effects_cause_of(all, proc_set_of(node) | proc_set_of(s->devices[id.v].fleet), at_us);
+
+    const struct site_device *d = &s->devices[id.v];
+    const uint32_t cause = effects_cause_of(all, proc_set_of(node) | proc_set_of(d->fleet), at_us);
+
+    /* On its way home a device also needs the node that it goes to. */
+    return cause != 0 ? cause : effects_cause_of(all, proc_set_of(d->first_choice), at_us);
 }
 
 static uint32_t cause_at_agent(const struct effects *all, struct device_id id, int64_t at_us)

@@ -27,8 +27,9 @@ PROGRAM = os.environ.get("REHOME_PROBED", f"{ROOT}/build/release/cluster/control
 # A seed takes these in turn: one fault, a few, and overlapping ones that may break the quorum.
 LOADS = (["--duration", "5s"], ["--duration", "15s"], ["--duration", "10s", "--rate", "30", "--lose-quorum"])
 
-# Always played: a connection that stays silent after a heal, a node that wakes without its lease, a caller who is turned away.
-RARE_SEEDS = {258, 452, 986, 995, 953}
+# Always played: a connection that stays silent after a heal, a node that wakes without its lease, a caller who is turned away,
+# and a phone whose home stalls while it goes there.
+RARE_SEEDS = {258, 452, 986, 995, 953, 286}
 
 CLIENTS = "cti_server: {drives: [{first: 5018, count: 3}], own_clients: {desktops: true, all_events: 1}}\n"
 NEWS_EVERY = 10  # the news of one seed in so many are checked, because they need a replay file

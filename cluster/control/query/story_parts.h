@@ -21,9 +21,6 @@ struct story_row_text {
 /* What is known of a device at a point of the story. */
 struct story_part {
     struct device_id device;
-    struct call_id call;
-    bool incoming;
-    enum leg state;
     bool followed; /* its agent's state changes are printed, until its record is written */
     bool lost;     /* it has no CallManager */
 };

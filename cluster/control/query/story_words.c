@@ -82,9 +82,6 @@ static bool call_begin(struct story *s, const struct event *e)
     struct agent_info agent;
     bool incoming = event_call_begin_how(e) == CALL_RANG;
     if (part != NULL) {
-        part->call = e->call;
-        part->incoming = incoming;
-        part->state = incoming ? LEG_RINGING : LEG_DIALING;
         part->followed = true;
     }
 
@@ -118,19 +115,32 @@ static bool connected(struct story *s, const char *name, enum leg before)
     }
 }
 
+/* The state of the event's leg before it. A phone that consults has two legs. */
+static enum leg state_before(const struct story *s, const struct event *e)
+{
+    for (size_t i = (size_t)(e - s->events); i > 0; i--) {
+        const struct event *o = &s->events[i - 1];
+        if (!device_id_eq(o->device, e->device) || !call_id_eq(o->call, e->call)) {
+            continue;
+        }
+
+        if (o->kind == EVENT_CALL_STATE) {
+            return event_call_state_leg(o);
+        }
+        if (o->kind == EVENT_CALL_BEGIN) {
+            return event_call_begin_how(o) == CALL_RANG ? LEG_RINGING : LEG_DIALING;
+        }
+    }
+    return LEG_IDLE;
+}
+
 static bool call_state(struct story *s, const struct event *e)
 {
-    struct story_part *part = story_need_part(s, e->device);
-    enum leg before = part != NULL ? part->state : LEG_IDLE;
+    (void)story_need_part(s, e->device);
     const enum leg traced = event_call_state_leg(e);
     const enum leg state = (unsigned)traced < LEG_COUNT ? traced : LEG_IDLE;
     const struct name name = name_of(s, e->device);
     const struct call_id left = event_call_state_left(e);
-
-    if (part != NULL) {
-        part->call = e->call;
-        part->state = state;
-    }
 
     if (call_id_some(left)) {
         return put(s, "%s goes on in call %016llx, from %016llx", name.text,
@@ -139,7 +149,7 @@ static bool call_state(struct story *s, const struct event *e)
 
     switch ((int)state) {
     case LEG_CONNECTED:
-        return connected(s, name.text, before);
+        return connected(s, name.text, state_before(s, e));
     case LEG_HOLDING:
         return put(s, "%s puts the call on hold", name.text);
     default:
@@ -149,11 +159,6 @@ static bool call_state(struct story *s, const struct event *e)
 
 static bool call_end(struct story *s, const struct event *e)
 {
-    struct story_part *part = story_part_of(s, e->device);
-    if (part != NULL) {
-        part->state = LEG_ENDED;
-    }
-
     put(s, "%s is out of the call: %s", name_of(s, e->device).text, reason_meaning(e->reason));
     const int64_t talked_us = event_call_end_talked(e);
     if (talked_us > 0) {

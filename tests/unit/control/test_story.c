@@ -386,3 +386,17 @@ TEST(test_story__time_does_not_run_backwards_after_the_dialling)
 
     assert_ptr_equal(strstr(STORY(events), "1001 dials"), printed);
 }
+
+TEST(test_story__an_answered_consultation_does_not_take_the_held_call_back)
+{
+    set_up();
+    const struct event events[] = {
+        AT_PHONE(CALL_BEGIN, FLEET, .peer = SUB1, .value = CALL_RANG),
+        {.kind = EVENT_CALL_BEGIN, .device = {1}, .call = CONSULT, .value = CALL_DIALLED},
+        AT_PHONE(CALL_STATE, FLEET, .value = LEG_HOLDING),
+        {.kind = EVENT_CALL_STATE, .device = {1}, .call = CONSULT, .value = LEG_CONNECTED},
+        {.kind = EVENT_CALL_STATE, .device = {2}, .call = CALL, .value2 = (int64_t)CONSULT.v},
+    };
+
+    assert_non_null(strstr(STORY(events), "1001 puts the call on hold\n1002 goes on"));
+}
