@@ -91,7 +91,7 @@ static bool saw_too_little(const struct check_result *r)
 /* "18 of 18 checks passed; 3 more had nothing to judge." */
 static void add_checks(const struct judged *j, json_t *ending)
 {
-    uint32_t passed = 0, missed = 0, doubtful = 0, idle = 0;
+    uint32_t passed = 0, missed = 0, failed = 0, doubtful = 0, idle = 0;
     json_t *ids = json_string("");
 
     for (const struct check_result *r = j->results; r < j->results + j->results_n; r++) {
@@ -103,6 +103,7 @@ static void add_checks(const struct judged *j, json_t *ending)
             passed++;
         } else if (rank_of(j, r) != RANK_NONE) {
             missed++;
+            failed += r->verdict == VERDICT_FAIL;
         } else if (saw_too_little(r)) {
             json_text_add(ids, "%s%s", doubtful > 0 ? ", " : "", r->id);
             doubtful++;
@@ -112,6 +113,12 @@ static void add_checks(const struct judged *j, json_t *ending)
     }
 
     json_t *text = json_sprintf("%u of %u checks passed", passed, passed + missed);
+    if (failed > 0) {
+        json_text_add(text, ", %u failed", failed);
+    }
+    if (missed > failed) {
+        json_text_add(text, ", %u inconclusive", missed - failed);
+    }
     if (doubtful > 0) {
         json_text_add(text, "; %u more saw too little to judge (%s)", doubtful,
                       json_string_value(ids));

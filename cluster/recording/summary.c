@@ -242,9 +242,13 @@ static void add_homing(struct summary *s)
         return;
     }
 
-    add(s, "Phones that went home logged %u %s out for %s%s", agents->hit,
-        plural_of(agents->hit, "agent", "agents"), agents->hit > 1 ? "up to " : "",
-        page_time(agents->longest_us, time));
+    add(s, "Phones that returned to their own server logged %u %s out", agents->hit,
+        plural_of(agents->hit, "agent", "agents"));
+
+    /* A stall of the machine may have covered the whole time. */
+    if (agents->longest_us > 0) {
+        add(s, " for %s%s", agents->hit > 1 ? "up to " : "", page_time(agents->longest_us, time));
+    }
     end_outages(s, agents);
 }
 

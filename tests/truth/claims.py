@@ -19,7 +19,7 @@ SENTENCES = {
     "no pause": r"Callers kept reaching agents|No fault kept callers from the agents",
     "pause": rf"For {TIME} no caller reached an agent{CAUSE}(?:; (\d+) such pauses took {TIME} in all)?(; none could at the end)?",
     "numbers": rf"(\d+) dialled numbers? {OUT}{STILL}",
-    "homing": rf"Phones that went home logged (\d+) agents? out for (?:up to )?{TIME}{STILL}",
+    "homing": rf"Phones that returned to their own server logged (\d+) agents? out(?: for (?:up to )?{TIME})?{STILL}",
     "unexplained": r"No fault explains that (.*)",
     "stalls": rf"Not counted: the machine stalled (?:(\d+) times, for up to|for) {TIME}(?:, so that .*)?",
     "records": r"(?:(\d+) legs? that no surviving PG side saw ha(?:s|ve) no record; no other|No) call record is missing or duplicated",

@@ -83,10 +83,10 @@ void check_tcd_2(const struct history *h, struct check_result *ret)
 
     if (changed + all.twice + all.gone_n > 0) {
         check_report(ret, VERDICT_FAIL,
-                     "%llu of %zu rows that were stored are gone, %llu have changed (for example "
-                     "RecoveryKey %lld), %llu RecoveryKeys were given twice",
-                     (unsigned long long)all.gone_n, all.rows_n, (unsigned long long)changed,
-                     (long long)example_key, (unsigned long long)all.twice);
+                     "of %zu stored rows, %llu vanished, %llu changed and %llu got a key twice "
+                     "(see RecoveryKey %lld)",
+                     all.rows_n, (unsigned long long)all.gone_n, (unsigned long long)changed,
+                     (unsigned long long)all.twice, (long long)example_key);
     } else {
         check_report(ret, check_verdict_of(compared, 0),
                      "%llu rows are unchanged since they were stored",

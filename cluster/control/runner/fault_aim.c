@@ -245,10 +245,11 @@ void fault_aim_foresee(const struct scenario_step_state *st)
         const struct scenario_entry *e = &s->faults[i];
         const struct hindrance hindrance = foresee(&paper, e);
         if (hindrance.why != NULL) {
-            outcome_progress("warning: the fault %s at %s will probably be skipped, because %s %s. "
-                             "The run then cannot pass. %s",
-                             fault_word(e->fault), e->at, scenario_entries_whom(e), hindrance.why,
-                             hindrance.advice);
+            outcome_progress(
+                "warning: the fault '%s' at %s will probably be skipped, because %s %s. "
+                "The run then cannot pass. %s",
+                fault_word(e->fault), e->at, scenario_entries_whom(e), hindrance.why,
+                hindrance.advice);
             break;
         }
     }

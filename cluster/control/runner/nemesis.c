@@ -78,7 +78,7 @@ static void postpone_or_skip(struct nemesis *n, uint32_t i, const char *advice)
 
     if (n->st->skipped[0] == '\0') {
         snprintf(n->st->skipped, sizeof n->st->skipped,
-                 "the fault %s of %s at %s was skipped, because %s", fault_word(e->fault),
+                 "the fault '%s' of %s at %s was skipped, because %s", fault_word(e->fault),
                  scenario_entries_whom(e), e->at, n->why);
         n->st->skipped_advice = advice;
     }
