@@ -171,7 +171,7 @@ void audit_traced(struct audit *a, const struct event *e)
     if (e->kind == EVENT_PROCESS_START) {
         memset(&a->procs[e->proc.v], 0, sizeof a->procs[0]);
         a->procs[e->proc.v].parts = sim_life_parts(sim_proc_life(a->sim_procs[e->proc.v]));
-        audit_fence(a, e->proc, true);
+        audit_fence_set(a, e->proc, true);
     }
     if (e->kind == EVENT_PROCESS_START || e->kind == EVENT_PROCESS_STOP) {
         disturb(a);
@@ -242,7 +242,7 @@ void audit_turn(struct audit *a, struct proc_id proc, struct instant now)
 void audit_ended(struct audit *a, struct proc_id proc)
 {
     if (a != NULL) {
-        audit_fence(a, proc, false);
+        audit_fence_set(a, proc, false);
         a->procs[proc.v].parts = (struct sim_life_parts){0};
     }
 }

@@ -53,7 +53,7 @@ static void fence_pg(const struct pg *pg, bool up)
     FENCE(pg->pim.monitors, pg->pim.monitors_n, up);
 }
 
-void audit_fence(const struct audit *a, struct proc_id proc, bool up)
+void audit_fence_set(const struct audit *a, struct proc_id proc, bool up)
 {
     const struct sim_life_parts *p = &a->procs[proc.v].parts;
     if (p->node != NULL) {

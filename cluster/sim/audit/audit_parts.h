@@ -70,7 +70,7 @@ static inline struct audit_case audit_case_of(struct audit *a, struct proc_id pr
 }
 
 /* Forbid or allow the first unused row of the tables of a running process. */
-void audit_fence(const struct audit *a, struct proc_id proc, bool up);
+void audit_fence_set(const struct audit *a, struct proc_id proc, bool up);
 
 /* The rules of a look. */
 void audit_replica_look(struct audit *a, struct node *n);
