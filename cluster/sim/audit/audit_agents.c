@@ -211,6 +211,11 @@ void audit_agents_look(struct audit *a, const struct fleet *f, const struct agen
                     "an agent is wrong about consulting");
     audit_rule_soon(c, AUDIT_CLEAR, !waits || user->awaits || audit_voice_is_set(agent->phone_at),
                     "an agent will never press the next key");
+    if (agent->consult_leg == LEG_RINGBACK && !user->hindered &&
+        (keys[agent->plan].first & (BIT(TRANSFER) | BIT(CONFERENCE))) != 0 && agent->step == 1) {
+        audit_rule_always(c, audit_voice_is_set(agent->phone_at),
+                          "an agent waits for a colleague for ever");
+    }
     audit_rule_soon(c, AUDIT_CLEAR,
                     agent->leg != LEG_CONNECTED || audit_voice_is_set(agent->hangup_at),
                     "an agent will never hang up");

@@ -50,8 +50,7 @@ static void look_at_monitor(struct audit *a, const struct ctimanager *m, const s
     if (p->state == PROVIDER_OPEN && told->known) {
         audit_rule_always(c, told->in_service == served && (!served || told->epoch == row->epoch),
                           "a PG side is not told of a change of service");
-        audit_rule_always(c, !told->needs_snapshot,
-                          "a device of another island comes into view without its calls");
+        audit_rule_always(c, !told->needs_snapshot, "a device comes into view without its calls");
     }
     if (served && (monitor->snapshot || m->devices[id.v].asked)) {
         audit_rule_always(c, m->devices[id.v].asked && is_timed(a, m, m->snapshots_at),

@@ -64,7 +64,9 @@ static void check_session(struct audit *a, const struct ctimanager *m,
     for (struct device_id id = {1}; s->up && id.v <= m->devices_n; id.v++) {
         if (proc_id_eq(registry_owner(m->registry, id), s->node) &&
             audit_watch_watchers(m, id) > 0) {
-            audit_rule_always(audit_case_of(a, m->self, id.v), m->devices[id.v].asked,
+            audit_rule_always(audit_case_of(a, m->self, id.v),
+                              m->devices[id.v].asked &&
+                                  audit_step_has_sent(&a->voice->step, MSG_SDL_SNAPSHOT),
                               "no snapshot makes up for a lost session");
         }
     }
@@ -159,9 +161,10 @@ static void check_loss(struct audit_case c, const struct ctimanager *m, struct p
                       "a device is out of service for a wrong reason");
 }
 
-static void read_event(struct audit *a, const struct ctimanager *m, struct audit_provider *told,
+static void read_event(struct audit *a, const struct ctimanager *m, const struct provider *p,
                        const struct msg *msg)
 {
+    struct audit_provider *told = &a->voice->procs[p->peer.v].provider;
     const struct msg_device_event *e = &msg->cti_event.event;
     const struct audit_case c = audit_case_of(a, m->self, e->device.v);
     const bool replayed = audit_voice_handles(a, MSG_PROVIDER_OPEN);
@@ -190,7 +193,8 @@ static void read_event(struct audit *a, const struct ctimanager *m, struct audit
     *monitor = (struct audit_monitor){.known = true, .in_service = in_service, .epoch = e->epoch};
     if (!replayed) {
         monitor->owner = registry_owner(m->registry, e->device);
-        monitor->needs_snapshot = in_service && topology_has_islands(a->topology);
+        monitor->needs_snapshot =
+            in_service && (topology_has_islands(a->topology) || p->monitors[e->device.v].snapshot);
     }
 }
 
@@ -230,7 +234,7 @@ void audit_providers_sent(struct audit *a, const struct ctimanager *m, struct pr
     } else if (msg->kind == MSG_MONITOR_CONFIRMED) {
         read_confirmed(a, m, told, &msg->monitor_confirmed);
     } else if (msg->kind == MSG_CTI_EVENT) {
-        read_event(a, m, told, msg);
+        read_event(a, m, p, msg);
     } else if (msg->kind == MSG_PROVIDER_STATE) {
         told->in_service = msg->provider_state.in_service;
         told->owed_goodbye = false;
