@@ -132,7 +132,7 @@ class FirstUp(Case):
 class Down(Case):
     words = "down"
     piecemeal = True
-    commit = r"at kill 8 |fail at write.*cluster.json"
+    commit = r"at kill 8 |(fail at write|unreadable).*cluster.json"
 
     def reset(self) -> None:
         super().reset()

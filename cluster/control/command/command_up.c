@@ -328,6 +328,11 @@ int command_down(const struct options *o, struct view *s)
         faults_print_lasting(c);
     }
 
+    /* The next `down` gives the verdict, if the files can be read by then. */
+    if (ran && damaged && !unjudged) {
+        (void)stopping_note(c, tick_now_us());
+    }
+
     const bool judges = !damaged && !unjudged && (ran || stopping_since(c) != 0);
     if (judges) {
         outcome_need(stop_and_judge(c, &verdict));
@@ -338,9 +343,9 @@ int command_down(const struct options *o, struct view *s)
 
     print_down(o, c, ran, verdict);
     fflush(stdout);
-    stopping_forget(c);
     if (!destroy) {
         outcome_need(load_code); /* damaged state is no error once it is destroyed */
+        stopping_forget(c);
     }
 
     int code = OUTCOME_DONE;

@@ -4,6 +4,7 @@
 #include "cluster/control/host/owner.h"
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/live/settings.h"
 #include "cluster/recording/json_text.h"
@@ -302,6 +303,15 @@ static int check_exists(const struct workdir *h, const char *name)
     return code;
 }
 
+/* Without cluster.json the options of the last start are unknown, but the topology is kept. */
+static void start_as_kept(struct cluster *c)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, "topology.yaml");
+    snprintf(c->again, sizeof c->again, "rehome up --topology");
+    (void)advice_add(c->again, sizeof c->again, path);
+}
+
 int workdir_load(const struct workdir *h, const char *name, struct cluster *ret)
 {
     char path[WORKDIR_PATH_MAX];
@@ -320,9 +330,13 @@ int workdir_load(const struct workdir *h, const char *name, struct cluster *ret)
     json_t *root = json_load_file(path, 0, &error);
     const char *block = json_string_value(json_object_get(root, "block"));
     if (block == NULL) {
+        char next[ADVICE_MAX] = "rehome down; ";
+        start_as_kept(ret);
+        text_add(next, sizeof next, "%s", ret->again);
+
         json_decref(root);
-        return outcome_error(OUTCOME_DATA, "rehome down; rehome up", "%s:%d:%d: %s", path,
-                             error.line, error.column, root == NULL ? error.text : "no block");
+        return outcome_error(OUTCOME_DATA, next, "%s:%d:%d: %s", path, error.line, error.column,
+                             root == NULL ? error.text : "no block");
     }
 
     snprintf(ret->block, sizeof ret->block, "%s", block);

@@ -12,6 +12,7 @@
 #include "cluster/control/host/slowdown.h"
 #include "cluster/control/running/cluster_down.h"
 #include "cluster/control/running/startup.h"
+#include "cluster/control/running/stopping.h"
 #include "cluster/control/state/kept.h"
 #include "cluster/control/state/kept_undo.h"
 #include "cluster/control/terminal/advice.h"
@@ -536,6 +537,7 @@ static int start_prepared(const struct cluster_run_options *options, struct clus
     cluster_down_forget_pids(c);
     faults_print_lasting(c);
     faults_forget(c);
+    stopping_forget(c);
 
     struct operator_client *o = NULL;
     int code = start_processes(options, c, began_us, &o);

@@ -3,7 +3,6 @@
 #include "cluster/control/breaking/fault_log.h"
 #include "cluster/control/host/proc.h"
 #include "cluster/control/host/unfinished.h"
-#include "node/base/checksum.h"
 #include "node/base/design.h"
 
 #include <inttypes.h>
@@ -12,10 +11,10 @@
 
 #define TEXT_LEN 24
 
-/* Another life, or a later fault, makes another key. */
+/* A later fault makes another key. */
 static uint64_t key_of(const struct cluster *c)
 {
-    return checksum_number((uint64_t)c->began_us, fault_log_size(c));
+    return (uint64_t)fault_log_size(c);
 }
 
 /* The fleets are stopped first. While they all run, the cluster has gone on as before. */
@@ -37,7 +36,9 @@ int64_t stopping_since(const struct cluster *c)
         text[0] == '\0' || !has_begun(c)) {
         return 0;
     }
-    return strtoll(text, NULL, 10);
+
+    const int64_t at_us = strtoll(text, NULL, 10);
+    return at_us > c->began_us ? at_us : 0;
 }
 
 bool stopping_note(const struct cluster *c, int64_t at_us)
