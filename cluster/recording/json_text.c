@@ -59,11 +59,23 @@ void json_text_add(json_t *string, const char *format, ...)
     free(bytes);
 }
 
+/* json_dump_file would overlook a write that fails in the middle of a key. */
+static bool dump(const json_t *value, const char *path)
+{
+    FILE *out = fopen(path, "we");
+    if (out == NULL) {
+        return false;
+    }
+
+    const bool written = json_dumpf(value, out, JSON_INDENT(1)) == 0 && ferror(out) == 0;
+    return fclose(out) == 0 && written;
+}
+
 bool json_text_save(const json_t *value, const char *path)
 {
     char draft[PATH_MAX + sizeof ".new"];
     snprintf(draft, sizeof draft, "%s.new", path);
-    if (json_dump_file(value, draft, JSON_INDENT(1)) == 0 && rename(draft, path) == 0) {
+    if (dump(value, draft) && rename(draft, path) == 0) {
         return true;
     }
 

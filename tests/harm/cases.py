@@ -178,7 +178,7 @@ class Trim(Kept):
 class Kill(Case):
     words = "kill sub2 --how hang --no-wait"
     done_already = 73
-    commit = r"at write.*events"
+    commit = r"at write.*events|unreadable.*sub2/pid"
 
     def prepare(self) -> None:
         self.do(SMALL, Kill.words)
@@ -239,7 +239,7 @@ class Prune(Files):
 class Check(Files):
     words = "check {root}/run"
     pattern = "run/*.[jh]???"
-    commit = r"write 1 .*verdict"
+    commit = r"at write .*verdict"
 
     def prepare(self) -> None:
         self.do("chaos --backend sim --topology small --duration 2s --seed 1 --report {root}/run", Check.words)

@@ -18,7 +18,8 @@ from cases import CASES, Case, RestoreRunning, Wrong
 from steps import CALLS, Step, steps_in
 
 Result = subprocess.CompletedProcess[str]
-CANNOT_WRITE = (73, 74)
+MISSES_FREE = 2
+CANNOT_WRITE =  (73, 74)
 CANNOT_READ = (65, 69, 73, 74, 75, 78)
 DESTRUCTIVE = re.compile(r"next:.*(--destroy|raft restore|raft recover)")
 
@@ -72,7 +73,7 @@ def check(case: Case, step: Step, first: Result, before: Any, after: Any) -> Non
         check_undo(case, [first, again], before)
 
 
-def try_case(name: str, case: Case, sample: int | None) -> Counter[str]:
+def try_case(name: str, case: Case, sample: int | None, only: str) -> Counter[str]:
     case.prepare()
     case.reset()
     before = case.state()
@@ -81,10 +82,11 @@ def try_case(name: str, case: Case, sample: int | None) -> Counter[str]:
     need(result.returncode == 0, f"{name} fails unharmed: {result.stderr}")
     after = case.state()
 
-    steps = every = steps_in(trace, case.root)
+    every = steps_in(trace, case.root)
+    steps = [step for step in every if re.search(only, str(step))]
     if sample is not None:
         drawn = random.Random(1).sample(every, min(sample, len(every)))
-        steps = [step for step in every if step in drawn or (case.commit and re.search(case.commit, str(step)))]
+        steps = [step for step in steps if step in drawn or (case.commit and re.search(case.commit, str(step)))]
 
     counts: Counter[str] = Counter()
     for step in steps:
@@ -102,7 +104,8 @@ def try_case(name: str, case: Case, sample: int | None) -> Counter[str]:
             counts["failed"] += 1
 
     print(f"{name}: {len(steps)} of {len(every)} steps, {dict(counts)}", flush=True)
-    need(2 * counts["missed"] <= len(steps) and steps, f"too few steps of {name} were reached")
+    # The few steps of a sample may all be missed by chance.
+    need(steps and counts["missed"] <= max(len(steps) // 4, MISSES_FREE), f"too few steps of {name} were reached")
     return counts
 
 
@@ -111,6 +114,7 @@ def main() -> int:
     parser.add_argument("program", type=Path)
     parser.add_argument("cases", nargs="*", help=f"default: {' '.join(CASES)}")
     parser.add_argument("--sample", type=int, metavar="N", help="only the steps around the commit, and N others")
+    parser.add_argument("--only", default="", metavar="PATTERN", help="only the steps that match, as a failure names them")
     options = parser.parse_args()
 
     if subprocess.run(["strace", "-o", "/dev/null", "true"]).returncode != 0:
@@ -122,7 +126,7 @@ def main() -> int:
         with tempfile.TemporaryDirectory() as folder:
             case = CASES[name](options.program.resolve(), Path(folder).resolve())
             try:
-                counts += try_case(name, case, options.sample)
+                counts += try_case(name, case, options.sample, options.only)
             except Wrong as wrong:
                 print(f"{name}: {wrong}")
                 counts["failed"] += 1

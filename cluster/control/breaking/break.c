@@ -387,6 +387,7 @@ static int make_one(struct work *w, struct fault *fault)
     if (tick_interrupted()) {
         return outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted before anything was broken");
     }
+    TRY(proc_check_pid_file(w->cluster, fault->target));
     TRY(admit(w, fault));
     if (faults_rank(fault) == FAULTS_RANK_MEMBERS) {
         TRY(note_membership(w, fault));
@@ -591,6 +592,10 @@ static int restore_process(struct work *w, struct proc_id target, bool wake, enu
  * parts. For `wake` and `service`, see restore_process. */
 static int undo(struct work *w, struct proc_id target, bool wake, enum service service)
 {
+    if (proc_id_some(target)) {
+        TRY(proc_check_pid_file(w->cluster, topology_name(&w->cluster->topology, target)));
+    }
+
     bool some = false;
     for (uint32_t i = 0; i < w->all.n; i++) {
         some = some || w->all.at[i].step == FAULT_ENDS;

@@ -5,6 +5,7 @@
 #include "node/runtime/os/whole_file.h"
 
 #include <errno.h>
+#include <fnmatch.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,12 +17,12 @@ FILE *out_file_begin(struct out_file *d)
     return d->out;
 }
 
-/* Follow a link to a plain file, so that a failed write cannot cut that file short. The links in
- * /dev and /proc stand for open descriptors. */
+/* Follow a link to a plain file, so that a failed write cannot cut that file short. Links such as
+ * /dev/stdout stand for open descriptors. */
 static const char *file_behind(const char *path, char room[PATH_MAX])
 {
-    const bool is_descriptor = strncmp(path, "/dev/", strlen("/dev/")) == 0 ||
-                               strncmp(path, "/proc/", strlen("/proc/")) == 0;
+    const bool is_descriptor =
+        fnmatch("/dev/std*", path, 0) == 0 || fnmatch("/*/fd/[0-9]*", path, 0) == 0;
     return !is_descriptor && realpath(path, room) != NULL ? room : path;
 }
 

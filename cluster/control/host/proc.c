@@ -221,3 +221,14 @@ int proc_report_exit(const struct cluster *c, const char *name, const char *then
                          outcome == OUTCOME_UNREACHABLE ? "it cannot be reached any more"
                                                         : outcome_meaning(outcome));
 }
+
+/* A disk of its own may be broken on purpose; the file then has a copy outside it. */
+int proc_check_pid_file(const struct cluster *c, const char *name)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_proc_path(c, name, "pid", path, sizeof path);
+    if (c->disks || access(path, F_OK) != 0) {
+        return OUTCOME_DONE;
+    }
+    return workdir_check_file(path);
+}

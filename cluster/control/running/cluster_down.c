@@ -69,23 +69,12 @@ static int stop_all(const struct cluster *c, const struct workdir_names *procs)
 
     for (uint32_t i = 0; i < procs->n; i++) {
         struct proc_pid pid;
+        TRY(proc_check_pid_file(c, procs->at[i]));
+
         /* No pid means that its machine does not answer, which has been reported already. */
         if (proc_read(c, procs->at[i], &pid) != PROC_STATE_DEAD && pid.pid > 0) {
             return outcome_error(OUTCOME_IO, NULL, "%s (pid %d) cannot be stopped", procs->at[i],
                                  (int)pid.pid);
-        }
-    }
-    return OUTCOME_DONE;
-}
-
-/* A process whose pid file cannot be read may still run, and must not be forgotten. */
-static int check_pid_files(const struct cluster *c, const struct workdir_names *procs)
-{
-    for (uint32_t i = 0; i < procs->n && !c->disks; i++) {
-        char path[WORKDIR_PATH_MAX];
-        workdir_proc_path(c, procs->at[i], "pid", path, sizeof path);
-        if (access(path, F_OK) == 0) {
-            TRY(workdir_check_file(path));
         }
     }
     return OUTCOME_DONE;
@@ -99,9 +88,6 @@ static int take_down(const struct cluster *c, bool destroy)
     (void)cluster_down_disks(c, "off");
     degrade_clear(c);
     int code = stop_all(c, &procs);
-    if (code == OUTCOME_DONE) {
-        code = check_pid_files(c, &procs);
-    }
     free(procs.at);
 
     TRY(code);

@@ -546,9 +546,8 @@ static int start_prepared(const struct cluster_run_options *options, struct clus
         code = page_server_start(c);
     }
 
-    if (code != OUTCOME_DONE) {
-        err_ignore(cluster_down(c, false) == OUTCOME_DONE ? ERR_OK : ERR_IO,
-                   "the first error is the one to report");
+    if (code != OUTCOME_DONE && cluster_down(c, false) != OUTCOME_DONE) {
+        outcome_done("rehome down", "What was still started may not have been stopped.");
     }
     return code;
 }
