@@ -178,7 +178,7 @@ class Trim(Kept):
 class Kill(Case):
     words = "kill sub2 --how hang --no-wait"
     done_already = 73
-    commit = r"at write.*events|unreadable.*sub2/pid"
+    commit = r"at write.*events|unreadable.*(sub2/pid|operator/events)"
 
     def prepare(self) -> None:
         self.do(SMALL, Kill.words)

@@ -237,6 +237,8 @@ static int settle_all(struct work *w, struct operator_client **ret_own)
 
 static int settle(struct work *w)
 {
+    TRY(fault_log_check(w->cluster));
+
     struct operator_client *own = NULL;
     const int code = settle_all(w, &own);
     if (own != NULL) {

@@ -51,6 +51,13 @@ static int64_t size_of(int fd)
     return n > 0 ? from + n : 0;
 }
 
+int fault_log_check(const struct cluster *c)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_proc_path(c, "operator", SPINE_FILE, path, sizeof path);
+    return workdir_check_file(path);
+}
+
 int64_t fault_log_size(const struct cluster *c)
 {
     char path[WORKDIR_PATH_MAX];

@@ -17,5 +17,7 @@ MUST_CHECK int fault_log_room(const struct cluster *c);
  * error; then nothing was logged. */
 MUST_CHECK int fault_log_write(const struct cluster *c, enum event_kind kind,
                                const struct fault *const *faults, uint32_t n);
+/* Fail if the log cannot be read, because its size would then pass for 0. Prints any error. */
+MUST_CHECK int fault_log_check(const struct cluster *c);
 
 #endif
