@@ -7,8 +7,10 @@ from pathlib import Path
 CALLS = "/^(openat|write|pwrite64|f(data)?sync|fallocate|ftruncate|(rename|mkdir|unlink|symlink)(at2?)?|rmdir|kill)$"
 # SQLite writes a file in hundreds of pages. Of one call on one file, the first and the last few are tried.
 REPEATS_MAX = 6
-# The name of a run has its time and pid, and that of a draft is random.
-VARYING = re.compile(r"\d{8}T\d{6}Z-[^/]*|latest\.\d+|\.import-\w+|before-\d+|\d{16}-\d{16}|snapshot-[\d-]+")
+# The name of a run has its time and pid, and that of a draft is random. The runs that a case prepares are of midnight.
+FRESH = re.compile(r"\d{8}T(?!000000)\d{6}Z-|latest\.\d+|\.import-")
+# These names have an index of the Raft log, which differs from run to run.
+INDEXED = re.compile(r"before-\d+|\d{16}-\d{16}|snapshot-")
 
 
 @dataclass
@@ -51,10 +53,10 @@ def steps_in(trace: str, root: Path) -> list[Step]:
         elif not path or " = -1 " in line or re.match(r"write\(\d+<pipe", line):
             continue
         elif call == "openat" and "O_CREAT" not in line:
-            if "O_DIRECTORY" not in line and path not in reads:
+            if "O_DIRECTORY" not in line and path not in reads and not FRESH.search(path):
                 reads.append(path)
         else:
-            by_path = call in ("openat", "write") and not VARYING.search(path)
+            by_path = call in ("openat", "write") and not FRESH.search(path) and not INDEXED.search(path)
             writes.setdefault((call, path), []).append((str(counts[call, path if by_path else ""]), by_path))
 
     steps = [Step("unreadable", "openat", path, "1+", True) for path in reads]

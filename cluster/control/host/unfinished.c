@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#define FILE_NAME "unfinished-%s"
+#define FILE_NAME UNFINISHED_FILE "%s"
 
 int unfinished_write(const struct cluster *c, const char *kind, uint64_t key, const char *text)
 {

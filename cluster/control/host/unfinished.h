@@ -8,6 +8,7 @@
 
 #include "cluster/control/host/workdir.h"
 
+#define UNFINISHED_FILE    "unfinished-" /* and the kind */
 #define UNFINISHED_EDIT    "edit"
 #define UNFINISHED_RESTORE "restore"
 #define UNFINISHED_DOWN    "down"

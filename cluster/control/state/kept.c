@@ -1,6 +1,7 @@
 #include "cluster/control/state/kept.h"
 
 #include "cluster/control/host/machines.h"
+#include "cluster/control/host/unfinished.h"
 #include "cluster/control/state/kept_changes.h"
 #include "cluster/control/state/kept_commit.h"
 #include "cluster/control/state/kept_raft.h"
@@ -18,7 +19,7 @@
 int kept_check_readable(const struct cluster *c)
 {
     static const char *const names[] = {"cluster.json", KEPT_EDIT_TOPOLOGY, BUDGET_FILE,
-                                        "ssh/machines.json"};
+                                        "ssh/machines.json", (UNFINISHED_FILE UNFINISHED_EDIT)};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         char path[WORKDIR_PATH_MAX];
         workdir_path(c, path, sizeof path, "%s", names[i]);
