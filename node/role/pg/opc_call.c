@@ -728,6 +728,7 @@ void opc_call_tick(struct opc *o)
         }
         left--;
 
+        opc_route_tick(o, call);
         if (call->linger_us == 0) {
             continue;
         }

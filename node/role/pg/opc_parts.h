@@ -74,6 +74,7 @@ void opc_call_tick(struct opc *o);
 
 /* opc_route: route requests and their answers. */
 void opc_route_ask(struct opc *o, struct opc_call *call);
+void opc_route_tick(struct opc *o, struct opc_call *call);
 void opc_route_answered(struct opc *o, const struct msg_private_input *in);
 void opc_route_failed(struct opc *o, const struct msg_private_input *in);
 /* The agent's reservation expired: reroute the call if it still waits at the route point. */

@@ -2,20 +2,37 @@
 
 #include <string.h>
 
+#define TURN_AWAY_AGAIN_US INT64_C(1000000)
+
+/* Whatever made the routes fail may also lose this request, so a tick repeats it. */
+static void turn_away(struct opc *o, struct opc_call *call)
+{
+    call->waiting = false;
+    call->agent = 0;
+    opc_put(o, &(struct opc_output){.kind = OPC_CTI,
+                                    .device = call->point,
+                                    .call = call->id,
+                                    .request = call->request,
+                                    .key = KEY_HANGUP,
+                                    .number = ""});
+    opc_wake(o, o->at_us + TURN_AWAY_AGAIN_US);
+}
+
+void opc_route_tick(struct opc *o, struct opc_call *call)
+{
+    if (call->tries == OPC_ROUTE_TRIES_MAX && !call->waiting && call->agent == 0 &&
+        opc_table_leg(o, call->id, call->point) != NULL) {
+        turn_away(o, call);
+    }
+}
+
 void opc_route_ask(struct opc *o, struct opc_call *call)
 {
     if (call->tries == OPC_ROUTE_TRIES_MAX) {
-        call->waiting = false;
-        opc_put(o, &(struct opc_output){.kind = OPC_CTI,
-                                        .device = call->point,
-                                        .call = call->id,
-                                        .request = call->request,
-                                        .key = KEY_HANGUP,
-                                        .number = ""});
+        turn_away(o, call);
         return;
     }
 
-    ASSERT(o != NULL);
     call->tries++;
     call->request = ++o->requests;
     call->waiting = true;

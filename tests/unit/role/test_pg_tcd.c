@@ -730,3 +730,24 @@ TEST(test_pg_tcd__a_routed_call_has_the_number_that_the_caller_dialled)
     assert_string_equal(only_row(w)->digits, "80001");
     pg_world_free(w);
 }
+
+TEST(test_pg_tcd__caller_whose_routes_all_fail_is_turned_away_until_gone)
+{
+    struct pg_world *w = ready();
+    struct pg_world_side *s = &w->sides[A];
+    pg_world_ask(w, A, 0, AGENT_REQUEST_NOT_READY);
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+    for (int i = 0; i < OPC_ROUTE_TRIES_MAX; i++) {
+        pg_world_label(w, A, 0);
+    }
+    const uint32_t asked = s->requests_n;
+
+    pg_world_run(w, 1000);
+    assert_int_equal(s->requests_n, asked + 1);
+    assert_int_equal(s->requests[asked].key, KEY_HANGUP);
+
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_HUNG_UP);
+    pg_world_run(w, 5000);
+    assert_int_equal(s->requests_n, asked + 1);
+    pg_world_free(w);
+}
