@@ -57,12 +57,29 @@ static bool had_grace(const struct history *h, struct device_id device, int64_t 
            at - down->at.us <= topology_expiry(t, device).us + t->timers.phone_keepalive.us / 2;
 }
 
-/* Why the router could not know at `at` that the phone was lost since `lost`; NULL if it had to. A
+/* Whether the router has just woken from a hang that began before it could hear of the loss. It
+ * first answers the requests that waited, from what it knew then. */
+static bool has_just_woken(const struct history *h, const struct event *routed, int64_t lost)
+{
+    const int64_t since = routed->at.us - DELAY_US;
+    for (HISTORY_OUTAGES(i, h, since, routed->at.us)) {
+        const struct history_outage *o = &h->outages[i];
+        if (proc_id_eq(o->proc, routed->proc) && history_hangs(o) && o->from <= lost + DELAY_US &&
+            o->until > since) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Why the router could not know that the phone was lost since `lost`; NULL if it had to. A
  * late request of the phone can make the registry list it (docs/protocol/station.md). In an island
  * a node may still claim the phone, as one does that returns from a hang. */
-static const char *why_unknown(const struct history *h, struct device_id device, int64_t lost,
-                               int64_t at)
+static const char *why_unknown(const struct history *h, const struct event *routed, int64_t lost)
 {
+    const struct device_id device = routed->device;
+    const int64_t at = routed->at.us;
+
     if (at - lost <= DELAY_US) {
         return "the phone had been lost for less than 1.5 s";
     }
@@ -71,6 +88,9 @@ static const char *why_unknown(const struct history *h, struct device_id device,
     }
     if (history_missed_ack(h, device, at) || proc_id_some(claims_owner(h, device, at - DELAY_US))) {
         return "a node served the phone, which did not know it";
+    }
+    if (has_just_woken(h, routed, lost)) {
+        return "the controller had hung since the phone was lost";
     }
     if (had_grace(h, device, at - DELAY_US)) {
         return "its node had lost the link to the phone, and still waited for it";
@@ -216,7 +236,7 @@ static void judge_route(const struct history *h, const struct event *e, struct t
     }
 
     const int64_t lost = lost_since(h, e->device, e->at.us);
-    const char *excuse = lost != HISTORY_FOREVER ? why_unknown(h, e->device, lost, e->at.us) : NULL;
+    const char *excuse = lost != HISTORY_FOREVER ? why_unknown(h, e, lost) : NULL;
     t->routed++;
 
     if (excuse != NULL) {

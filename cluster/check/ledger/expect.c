@@ -271,6 +271,24 @@ static int64_t missed_hangup_us(const struct history *h, const struct expect_leg
     return 0;
 }
 
+/* Whether the phone's hang-up went to a dead owner of the call, and a PG side found the leg after
+ * that. The phone's node keeps such a leg until it has noticed the death. */
+static bool outlived_hangup(const struct history *h, const struct expect_leg *what)
+{
+    const struct call_id call = what->leg->call;
+    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
+
+    for (uint32_t i = key_index_before(row, history_from(h, what->end_us)); i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_LEG_TRACKED && call_id_eq(e->call, call) &&
+            device_id_eq(e->device, what->device)) {
+            return e->at.us - what->end_us < expect_detection_us(h) &&
+                   !history_up(h, call_id_owner(call), SERVICE_CALLMANAGER, what->end_us);
+        }
+    }
+    return false;
+}
+
 /* Whether the leg may end with a truncated call record or none, instead of a complete one: a
  * CallManager failed at about that time, or the call never reached the route point. */
 static bool end_is_open(const struct history *h, const struct expect_leg *what)
@@ -537,6 +555,10 @@ uint64_t expect_rows(const struct history *h, const struct expect_leg *what, uin
     int64_t unheard = missed_hangup_us(h, what);
     if (unheard != 0) {
         set |= expect_sequence_outcome(h, what, what->begin_us, unheard, plain);
+    }
+    if (outlived_hangup(h, what)) {
+        const int64_t noticed = what->end_us + expect_detection_us(h);
+        set |= expect_sequence_outcome(h, what, what->begin_us, noticed, plain);
     }
     if (wrapup_unwritten(h, what)) {
         set |= without_whole(set);

@@ -113,8 +113,11 @@ static void read_label(struct audit_controller *k, struct proc_id to,
         k->router.announced = m->call;
         return;
     }
-    audit_rule_always(c, !is_direct(k->m) || own_pair != call_id_eq(k->router.announced, m->call),
-                      "a call is announced without need, or not at all");
+
+    /* During a fault, this side may have no path to the agent's pair. */
+    audit_rule_when(c, AUDIT_CLEAR,
+                    !is_direct(k->m) || own_pair != call_id_eq(k->router.announced, m->call),
+                    "a call is announced without need, or not at all");
     k->router.announced.v = 0;
 
     /* An answer that is given again has an older reservation. */

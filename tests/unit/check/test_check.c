@@ -304,6 +304,24 @@ static void route_after_a_cut(int64_t at_ms)
     e->device.v = 1;
 }
 
+TEST(test_check__agt_1_allows_a_hung_controller_only_what_it_could_not_hear)
+{
+    const struct {
+        int64_t from_ms, until_ms;
+        enum verdict verdict;
+    } hangs[] = {
+        {49500, 56500, VERDICT_PASS}, {49500, 54000, VERDICT_FAIL}, {56200, 56500, VERDICT_FAIL}};
+
+    for (size_t i = 0; i < sizeof hangs / sizeof hangs[0]; i++) {
+        route_after_a_cut(56500);
+        good_run_fault(EVENT_FAULT, GOOD_ICMA, "hang", hangs[i].from_ms * GOOD_MS);
+        good_run_fault(EVENT_HEAL, GOOD_ICMA, "hang", hangs[i].until_ms * GOOD_MS);
+        good_run_finish();
+        assert_int_equal(good_run_judged("AGT-1")->verdict, hangs[i].verdict);
+        history_free(&good);
+    }
+}
+
 TEST(test_check__agt_1_allows_a_call_for_a_lost_phone_only_during_its_grace)
 {
     route_after_a_cut(54000);

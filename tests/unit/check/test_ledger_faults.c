@@ -422,3 +422,30 @@ TEST(test_ledger_faults__a_fault_off_the_way_of_a_leg_explains_no_second_cut)
     good_rows[good.rows_n - 1].key = good_rows[good.rows_n - 2].key + (64 << 8);
     assert_int_equal(found_at(leg), LEDGER_UNEXPLAINED);
 }
+
+TEST(test_ledger_faults__only_a_dead_owner_lets_a_leg_outlive_its_hangup)
+{
+    const struct call_id call = {(uint64_t)GOOD_PUB.v << 56 | 0x700};
+    for (int dead = 0; dead <= 1; dead++) {
+        second_fault("crash");
+        good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 2500 * GOOD_MS);
+        if (dead) {
+            good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", T);
+        }
+
+        const uint32_t leg = leg_at(-5000, 100);
+        good_legs[leg].call = call;
+        for (int second = 0; second <= 1; second++) {
+            row_at(false, !second, second ? 4000 : 300);
+            struct history_row *row = &good_rows[good.rows_n - 1];
+            row->call = call;
+
+            struct event *e = good_run_event(EVENT_LEG_TRACKED, second ? GOOD_PGA : GOOD_PGB,
+                                             T + (second ? 2490 : -5000) * GOOD_MS);
+            e->call = call;
+            e->device = good_legs[leg].device;
+            e->value = row->key;
+        }
+        assert_int_equal(found_at(leg), dead ? LEDGER_SPLIT : LEDGER_DUPLICATE);
+    }
+}
