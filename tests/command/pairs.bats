@@ -131,7 +131,7 @@ END
 logged() { wc -l 2>/dev/null <"$proc/operator/events.jsonl" || echo 0; }
 has_logged() { [ "$(logged)" -gt "$1" ]; }
 
-# An interrupted run leaves its fault in place.
+# A killed run leaves its fault in place.
 inject_by_scenario() {
     local lines player
     lines=$(logged)
@@ -139,8 +139,8 @@ inject_by_scenario() {
     "$REHOME" scenario run "$BATS_TEST_TMPDIR/leave.yaml" --here --quiet 3>&- &
     player=$!
     eventually 30 has_logged "$lines"
-    kill -TERM "$player"
-    wait "$player" || [ $? = 130 ]
+    kill -KILL "$player"
+    wait "$player" || [ $? = 137 ]
 }
 
 inject() {

@@ -61,7 +61,7 @@ long proc_log_size(const char *path);
  * followed by `then`, the command that restarts the daemon. */
 MUST_CHECK int proc_report_exit(const struct cluster *c, const char *name, const char *then);
 
-/* Fail if the pid file of a process cannot be read: it would be taken for dead. Prints any error. */
+/* Fail if its pid file cannot be read: the process would be taken for dead. Prints any error. */
 MUST_CHECK int proc_check_pid_file(const struct cluster *c, const char *name);
 
 #endif
