@@ -2,6 +2,7 @@
 import json
 import os
 import shutil
+import signal
 import subprocess
 from pathlib import Path
 from typing import Any
@@ -27,6 +28,7 @@ class Case:
         self.root = folder / "root"
         self.home = self.root / "home"
         self.cluster = self.home / "clusters/small"
+        self.orphans = 0  # processes that `down` did not know of
         self.root.mkdir()
         (folder / "rehome").symlink_to(program)
         self.environment = {**os.environ, "REHOME_HOME": str(self.home), "PATH": f"{folder}:{os.environ['PATH']}"}
@@ -45,8 +47,14 @@ class Case:
                 raise Wrong(f"`{words}` ended with {result.returncode}: {result.stderr}")
         return result.stdout
 
+    def pids(self) -> list[int]:
+        return [int(pid) for pid in self.run(["pgrep", "-f", f"rehome-.*{self.home}"]).stdout.split()]
+
     def stop(self) -> None:
         self.run(self.argv("down --no-report --cluster small"))
+        for pid in self.pids():
+            os.kill(pid, signal.SIGKILL)
+            self.orphans += 1
 
     def forwards(self) -> Any:
         self.do("raft backup seen.backup")
@@ -140,8 +148,7 @@ class Down(Case):
 
     def state(self) -> Any:
         verdicts = [json.loads(path.read_text()) for path in self.home.glob("runs/*/verdict.json")]
-        running = self.run(["pgrep", "-f", f"rehome-.*{self.home}"]).returncode == 0
-        return running, {verdict["verdict"] == "fail" for verdict in verdicts}
+        return bool(self.pids()), {verdict["verdict"] == "fail" for verdict in verdicts}
 
 
 class Destroy(Kept):
@@ -207,7 +214,7 @@ class Start(Heal):
 
 
 class RestoreRunning(Restore):
-    commit = r"fail at rename.*carried"
+    commit = r"fail at rename.*carried|unreadable.*pub/pid"
 
     def reset(self) -> None:
         super().reset()

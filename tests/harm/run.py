@@ -133,6 +133,10 @@ def main() -> int:
             finally:
                 case.stop()
 
+        if case.orphans:
+            print(f"{name}: {case.orphans} processes outlived `down`")
+            counts["failed"] += 1
+
     print(f"{counts['passed']} passed, {counts['failed']} failed, {counts['missed']} skipped")
     return 1 if counts["failed"] else 0
 

@@ -2,6 +2,7 @@
 
 #include "cluster/control/breaking/break.h"
 #include "cluster/control/host/machines.h"
+#include "cluster/control/host/proc.h"
 #include "cluster/control/host/slowdown.h"
 #include "cluster/control/host/state_copy.h"
 #include "cluster/control/running/cluster_run.h"
@@ -56,6 +57,11 @@ int rebuild_open(const struct cluster *c, struct rebuild *ret)
     TRY(kept_check_readable(c));
     if (!c->up || !workdir_running(&c->workdir, c->name)) {
         return kept_commit_resume(c);
+    }
+
+    /* A node that is taken for dead would not be stopped, and would go on in the old era. */
+    PROC_SET_EACH (id, nodes_of(ret)) {
+        TRY(proc_check_pid_file(c, topology_name(&c->topology, id)));
     }
 
     TRY(operator_open(c, &ret->client));
