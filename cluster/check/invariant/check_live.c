@@ -74,6 +74,24 @@ static uint32_t unheld(const struct history *h)
     return n;
 }
 
+/* When the device was free to register after `calm`. A phone at its branch router may begin further
+ * calls while it watches a node, and leaves only after them. */
+static int64_t free_since(const struct history *h, struct device_id id, int64_t calm,
+                          int64_t served)
+{
+    int64_t idle_at = history_busy_until(h, id, calm);
+    const uint32_t begun = history_legs(h, id, served);
+
+    for (uint32_t i = history_legs(h, id, calm); i < begun; i++) {
+        const struct history_leg *leg = &h->legs[h->leg_index[h->legs_of[id.v].first + i]];
+        if (history_kind(h, call_id_owner(leg->call)) == PROC_FLEET &&
+            leg->begin_us - idle_at <= h->topology->timers.live_bound.us) {
+            idle_at = max(idle_at, history_busy_until(h, id, leg->begin_us));
+        }
+    }
+    return idle_at;
+}
+
 /* How long after `calm` the device last regained a CallManager; 0 if it never lacked one then. For
  * a busy device, the time counts from the end of its call. */
 static int64_t device_late(const struct history *h, struct device_id id, int64_t calm)
@@ -88,7 +106,7 @@ static int64_t device_late(const struct history *h, struct device_id id, int64_t
         }
     }
 
-    int64_t idle_at = history_busy_until(h, id, calm);
+    int64_t idle_at = free_since(h, id, calm, served);
     return served > idle_at ? served - idle_at : 0;
 }
 

@@ -351,6 +351,26 @@ TEST(test_check_home__live_1_is_inconclusive_if_the_run_ends_before_the_bound)
     history_free(&good);
 }
 
+TEST(test_check_home__live_1_waits_for_a_call_at_a_branch_router_that_began_in_time)
+{
+    for (int64_t begin_s = 52; begin_s <= 62; begin_s += 10) {
+        good_run_make();
+        good_run_fault(EVENT_FAULT, GOOD_FLEET, "unplug", 48000 * GOOD_MS);
+        good_run_fault(EVENT_HEAL, GOOD_FLEET, "unplug", 50000 * GOOD_MS);
+        good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, 49000 * GOOD_MS)->device.v = 3;
+        good_legs[good.legs_n++] = (struct history_leg){.device = {3},
+                                                        .call = {(uint64_t)GOOD_FLEET.v << 56 | 1},
+                                                        .begin_us = begin_s * 1000 * GOOD_MS,
+                                                        .end_us = 64000 * GOOD_MS};
+        good_run_registers(3, GOOD_SUB1, 90, 64001 * GOOD_MS, 900);
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("LIVE-1")->verdict,
+                         begin_s == 52 ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
+}
+
 TEST(test_check_home__home_1_exempts_devices_whose_backup_node_is_cut_off)
 {
     good_run_make();
