@@ -206,6 +206,26 @@ struct tally {
     struct check_example example;
 };
 
+/* Whether a process that carries the news of a phone from the registry to the router had a fault
+ * since `since`: a side of the agent's pair, the node of its CTI Manager, or a controller side. */
+static bool was_news_hindered(const struct history *h, const struct event *routed, int64_t since)
+{
+    struct agent_info agent;
+    if (!topology_agent_by_device(h->topology, routed->device, &agent)) {
+        return false;
+    }
+
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        const struct topology_proc *p = topology_proc_of(h->topology, id);
+        const bool side = p->kind == PROC_PG && p->pair == agent.pair;
+        if (((side || p->kind == PROC_ICM) && history_disturbed(h, id, since, routed->at.us)) ||
+            (side && history_disturbed(h, p->ctimanager_node, since, routed->at.us))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A SIP phone logs nothing, so it is lost when no node serves it. */
 static void judge_sip_route(const struct history *h, const struct event *e, struct tally *t)
 {
@@ -217,15 +237,15 @@ static void judge_sip_route(const struct history *h, const struct event *e, stru
     }
 
     const struct event *change = history_owner_given(h, e->device, at);
-    bool late = proc_id_some(history_owner(h, e->device, at - DELAY_US)) ||
-                (change != NULL && at - change->at.us <= DELAY_US);
-    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
-        late = late || history_disturbed(h, id, at - CAUSE_US, at);
+    const int64_t lost = change != NULL ? change->at.us : h->begin_us;
+    if (at - lost <= DELAY_US || proc_id_some(history_owner(h, e->device, at - DELAY_US))) {
+        cases_excuse(&t->cases, 1, "the phone had been lost for less than 1.5 s");
+    } else if (was_news_hindered(h, e, max(lost - DELAY_US, at - CAUSE_US))) {
+        cases_excuse(&t->cases, 1, "a fault may have kept the loss of a SIP phone from the router");
+    } else {
+        t->cases.judged++;
+        t->to_nobody += check_note_if(&t->example, true, e);
     }
-
-    cases_excuse(&t->cases, late, "a SIP phone had just left, or a fault may have hidden that");
-    t->cases.judged += !late;
-    t->to_nobody += !late;
 }
 
 static void judge_route(const struct history *h, const struct event *e, struct tally *t)
@@ -273,11 +293,12 @@ static void judge_logout(const struct history *h, const struct event *e, struct 
     const int64_t login = registered_us(h, info.device, e->epoch, e->at.us);
     const int64_t since = max(recent, login + 1);
 
-    /* A cut may hold a report back until the JTAPI link times out and is resumed. */
+    /* A cut may hold a report back until the JTAPI link times out and is resumed. The claim
+     * that a registration replaces ends a moment after it. */
     const int64_t held_us = h->topology->timers.jtapi_heartbeat.us * h->topology->timers.cti_misses;
     const bool caused =
         was_affected(h, e->proc, info.device, e->epoch, since, e->at.us) ||
-        left_view(h, e->proc, info.device, max(recent - held_us, login + 1), e->at.us) ||
+        left_view(h, e->proc, info.device, max(recent - held_us, login + DELAY_US), e->at.us) ||
         was_taken(h, info.device, e->epoch, recent - held_us, e->at.us) ||
         node_lagged(h, e->proc, info.device, e->epoch, e->at.us);
     t->cases.judged++;
