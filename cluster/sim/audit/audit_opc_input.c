@@ -222,7 +222,8 @@ static void check_answer(const struct change *x, const struct msg_route_answer *
     if (m->request == 0) {
         ok = !ready || device_id_some(x->was->call.point) || (reserved && keyed);
     } else if (!x->was->call.waiting || x->was->call.request != m->request) {
-        ok = x->did->sent[MSG_CTI_REQUEST] == 0;
+        const bool ghost = m->kind == ROUTE_QUEUED && !call->waiting;
+        ok = x->did->sent[MSG_CTI_REQUEST] == 0 && (x->did->sent[MSG_ROUTE_CANCEL] > 0) == ghost;
     } else if (m->kind == ROUTE_NONE) {
         ok = !call->waiting && has_pressed(x, KEY_HANGUP, "");
     } else if (m->kind != ROUTE_LABEL) {
@@ -386,6 +387,10 @@ static void check_new_leg(const struct change *x, const struct msg_device_event 
                 (leg->call_type == TCD_TYPE_TRANSFER_IN) == call->moved &&
                 (!(routed || call->moved) || call->segment != 0 || leg->key == call->key),
             "a leg that rings has a wrong type or router key");
+        audit_rule_always(x->c,
+                          !routed || !device_id_some(call->point) ||
+                              device_id_eq(topology_number(x->pg->topology, leg->to), call->point),
+                          "a routed leg lacks the number that was dialled");
     }
 }
 

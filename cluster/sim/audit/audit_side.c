@@ -52,6 +52,9 @@ void audit_side_traced(struct audit *a, const struct event *e)
     } else if (e->kind == EVENT_PROCESS_STOP) {
         audit_rule_always(c, !duplex_acts(&p->parts.pg->pg.duplex),
                           "a side that is stopped does not give up first");
+        audit_rule_always(
+            c, p->parts.pg->pg.now.us == sim_proc_clock_at(a->sim_procs[e->proc.v], e->at.us).us,
+            "a side stops with an old time");
     } else if (e->kind == EVENT_MESSAGE_REJECTED) {
         audit_rule_always(c, e->reason != REASON_BAD_REQUEST && e->reason != REASON_FULL,
                           "a side rejects a sound message");
