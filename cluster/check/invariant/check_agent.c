@@ -7,6 +7,8 @@
 
 /* How long the loss of a phone may take to reach the router, through registry, CTI and PG. */
 #define DELAY_US INT64_C(1500000)
+/* A controller that wakes has read all that waited within this time. */
+#define BACKLOG_US INT64_C(250000)
 /* A logout follows its cause within this time. */
 #define CAUSE_US INT64_C(15000000)
 
@@ -61,11 +63,11 @@ static bool had_grace(const struct history *h, struct device_id device, int64_t 
  * first answers the requests that waited, from what it knew then. */
 static bool has_just_woken(const struct history *h, const struct event *routed, int64_t lost)
 {
-    const int64_t since = routed->at.us - DELAY_US;
+    const int64_t since = routed->at.us - BACKLOG_US;
     for (HISTORY_OUTAGES(i, h, since, routed->at.us)) {
         const struct history_outage *o = &h->outages[i];
         if (proc_id_eq(o->proc, routed->proc) && history_hangs(o) && o->from <= lost + DELAY_US &&
-            o->until > since) {
+            o->until > since && o->until < routed->at.us + BACKLOG_US) {
             return true;
         }
     }

@@ -202,20 +202,6 @@ static bool separates_parties(int64_t key)
            key == KEY_TRANSFER_COMPLETE || key == KEY_CONFERENCE;
 }
 
-/* When the leg stopped its own media for good, as it does when it is told of a hold. */
-static int64_t listened_until(const struct history *h, const struct history_leg *leg)
-{
-    const struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
-    for (uint32_t i = row.n; i > 0; i--) {
-        const struct event *e = &h->events[row.at[i - 1]];
-        if ((e->kind == EVENT_MEDIA_BEGIN || e->kind == EVENT_MEDIA_END) &&
-            call_id_eq(e->call, leg->call) && device_id_eq(e->device, leg->device)) {
-            return e->kind == EVENT_MEDIA_END ? min(e->at.us, leg->end_us) : leg->end_us;
-        }
-    }
-    return leg->end_us;
-}
-
 /* How long the leg was silent because a hold or transfer stopped the other parties' media, and this
  * leg's CallManager died before it could stop this leg's media too. */
 static int64_t silence_of_parted(const struct history *h, const struct history_leg *leg)
@@ -239,11 +225,13 @@ static int64_t silence_of_parted(const struct history *h, const struct history_l
         } else if (e->kind == EVENT_MEDIA_END && other && asked && since == leg->end_us) {
             since = e->at.us;
         } else if (e->kind == EVENT_MEDIA_BEGIN && other) {
+            /* The end of the old stream is logged after the begin of the one that replaces it. */
+            asked = asked && e->value != leg->device.v;
             since = leg->end_us;
         }
     }
 
-    return listened_until(h, leg) - since;
+    return leg->end_us - since;
 }
 
 int64_t check_call_pause_max(const struct history *h)
