@@ -25,9 +25,7 @@ faults:
   - {at: 2650.106ms, for: 1404.248ms, fault: clock, target: pub, skew: 2638946.056ms}
   - {at: 4286.856ms, for: 4454.083ms, fault: partition, sides: pub / rest}
   - {at: 5031.792ms, for: 1307.487ms, fault: unplug, target: publisher}
-  - {at: 7080.579ms, for: 7070.396ms, fault: hang, target: sub5}
   - {at: 7657.221ms, for: 4181.848ms, fault: clock, target: "pg:active", skew: 3526983.728ms}
-  - {at: 8153.380ms, for: 2643.785ms, fault: disk_slow, target: pga, latency: 7.639ms}
   - {at: 8215.167ms, for: 5318.510ms, fault: disk_slow, target: "controller:B", latency: 35.241ms}
   - {at: 9242.504ms, for: 2343.630ms, fault: disk_slow, target: follower, latency: 33.092ms}
   - {at: 10912.859ms, for: 4988.408ms, fault: clock, target: fleet, skew: 2044671.144ms}

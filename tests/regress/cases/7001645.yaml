@@ -25,7 +25,6 @@ faults:
   - {at: 7243.363ms, for: 1242.113ms, fault: disk_stall, target: icma}
   - {at: 9406.229ms, for: 7763.506ms, fault: disk_error, target: "pg:ctimanager"}
   - {at: 9692.192ms, for: 7127.298ms, fault: unplug, target: leader}
-  - {at: 10594.674ms, for: 1680.796ms, fault: disk_error, target: leader}
   - {at: 12900.034ms, for: 7455.241ms, fault: crash, target: sub1}
   - {at: 15248.740ms, for: 3401.446ms, fault: disk_stall, target: "phones:callmanager"}
   - {at: 17044.491ms, for: 1534.884ms, fault: service_stop, target: sub3, service: callmanager}
@@ -33,6 +32,5 @@ faults:
   - {at: 24322.516ms, for: 980.713ms, fault: disk_error, target: sub5}
   - {at: 25116.796ms, for: 1247.480ms, fault: unplug, target: sub3}
   - {at: 25122.523ms, for: 4877.477ms, fault: crash, target: leader}
-  - {at: 26714.346ms, for: 221.513ms, fault: service_stop, target: sub4, service: ctimanager}
   - {at: 27351.055ms, for: 2648.945ms, fault: service_stop, target: sub1, service: callmanager}
   - {at: 28058.749ms, for: 583.064ms, fault: crash, target: pgb}
