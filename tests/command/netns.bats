@@ -114,7 +114,7 @@ remember_namespaces() {
     "$REHOME" up --topology small --backend netns --quiet 3>&- &
     up=$!
     as_soon_as "$up" eval '[ -n "$(namespaces 2>/dev/null)" ]'
-    kill -KILL "$up"
+    kill -KILL "$up" || wait "$up" # on a busy machine it may have succeeded already
     wait "$up" || true
     if [ -z "$(processes_of "$REHOME_HOME")" ]; then
         "$REHOME" up --topology small --backend local --quiet
