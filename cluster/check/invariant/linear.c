@@ -108,7 +108,8 @@ static bool step(const struct row *from, const struct linear_op *op, struct row 
 
     *ret = *from;
     if (op->kind == LINEAR_LOOKUP) {
-        bool fits = from->epoch == op->epoch && from->owner == op->node.v &&
+        const bool reveals = from->owner == SOMEBODY && proc_id_some(op->node);
+        bool fits = from->epoch == op->epoch && (from->owner == op->node.v || reveals) &&
                     from->state == (uint8_t)op->state;
         ret->epoch = op->epoch;
         ret->owner = op->node.v;
@@ -133,10 +134,9 @@ static bool step(const struct row *from, const struct linear_op *op, struct row 
     return !answered(op) || ret->epoch == op->epoch;
 }
 
-/* Apply spontaneous change `n` (0: the owner changes; 1: the device is in a preserved call), chosen
- * so that it can lead to the answer of `op`. Returns false if the row allows no such change. */
-static bool change(const struct linear *l, const struct row *from, const struct linear_op *op,
-                   int n, struct row *ret)
+/* Apply spontaneous change `n` (0: the owner changes; 1: the device is in a preserved call).
+ * Returns false if the row allows no such change. */
+static bool change(const struct linear *l, const struct row *from, int n, struct row *ret)
 {
     *ret = *from;
     if (!from->known) {
@@ -150,9 +150,7 @@ static bool change(const struct linear *l, const struct row *from, const struct 
         return true;
     }
     if (n == 0 && l->route_point) {
-        /* The route point opens at the node that `op` found, or at an unknown node if it was lost
-         * again. */
-        ret->owner = proc_id_some(op->node) ? op->node.v : SOMEBODY;
+        ret->owner = SOMEBODY; /* the next lookup may tell where it has opened */
         ret->state = DEVICE_STATE_REGISTERED;
         ret->epoch++;
         return true;
@@ -199,7 +197,7 @@ static bool expand(struct linear *l, uint32_t at, uint32_t target)
     }
 
     for (int n = 0; n < 2; n++) {
-        if (change(l, &from, wanted, n, &to) && !rows_add(l->looked_at, &to)) {
+        if (change(l, &from, n, &to) && !rows_add(l->looked_at, &to)) {
             return false;
         }
     }

@@ -213,6 +213,18 @@ TEST(test_linear__a_route_point_may_be_opened_and_lost_between_lookups)
     assert_int_equal(judged(false), LINEAR_NO);
 }
 
+TEST(test_linear__a_slow_lookup_may_reveal_one_owner_of_a_route_point)
+{
+    begin();
+    finds(SUB1, 1, 0, 10);
+    finds(SUB2, 3, 20, 50);
+    finds(NOONE, 4, 30, 40);
+    assert_int_equal(judged(true), LINEAR_YES);
+
+    finds(SUB1, 3, 25, 60);
+    assert_int_equal(judged(true), LINEAR_NO);
+}
+
 TEST(test_linear__too_many_pending_operations_exceed_the_search)
 {
     begin();
