@@ -305,7 +305,10 @@ static bool is_on_the_way(const struct history *h, const struct ledger_entry *en
 {
     const struct history_leg *leg = &h->legs[entry->leg];
     const struct device_id device = device_of(h, entry);
+
+    /* A node that wakes may ring a phone and reset it in one frame. */
     if (!proc_id_some(proc) || history_kind(h, proc) == PROC_FLEET ||
+        proc_id_eq(proc, history_leg_server(h, leg, leg->begin_us - 1)) ||
         proc_id_eq(proc, call_id_owner(leg->call)) ||
         proc_id_eq(proc, history_leg_server(h, leg, leg->begin_us)) ||
         proc_id_eq(proc, history_owner(h, device, leg->begin_us))) {
