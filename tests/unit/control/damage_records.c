@@ -361,9 +361,24 @@ static const char *tracker_died(const struct history *h, const struct event *sto
                : NULL;
 }
 
+static bool had_passed(const struct history *h, const struct event *stored)
+{
+    for (const struct event *e = h->events; e < stored; e++) {
+        if (e->kind == EVENT_LEG_PASSED && device_id_eq(e->device, stored->device) &&
+            tcd_key_call(e->value) == tcd_key_call(stored->value)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A side holds the record of a leg until its agent has finished the wrap-up. */
 static const char *record_not_owed(const struct history *h, const struct event *stored)
 {
+    if (had_passed(h, stored)) {
+        return "a standby wrote it from an old copy, after the call had left its route point";
+    }
+
     const struct event *written = last_of_record(h, stored, EVENT_TCD_WRITTEN);
     if (written == NULL || stored->device.v > h->topology->phones_n ||
         tracker_died(h, stored) != NULL) {
@@ -396,6 +411,18 @@ static const char *was_last_moment(const struct history *h, const struct event *
     return until >= h->end_us || outages_unlogged(h, e->proc, e->at.us, until)
                ? "the side or the run ended then, so the last events may be missing"
                : NULL;
+}
+
+/* The judge learns of a side's calls from the events that the side reports. */
+static const char *call_was_silent(const struct history *h, const struct event *sent)
+{
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        if (e->kind == EVENT_CLIENTS_TOLD && proc_id_eq(e->proc, sent->proc) &&
+            call_id_eq(e->call, sent->call)) {
+            return was_last_moment(h, sent);
+        }
+    }
+    return "the side found the call at its takeover, and never had an event of it";
 }
 
 static const char *state_is_inherited(const struct history *h, const struct event *sent)
@@ -431,7 +458,7 @@ const struct damage damage_records[] = {
     {"TCD-3", "the loggers store different records", EVENT_TCD_STORED, loggers_differ, NULL},
     {"CLI-1", "an agent's state is not sent", EVENT_CLIENT_SENT, state_withheld, was_last_moment},
     {"CLI-1", "a false state is sent", EVENT_CLIENT_SENT, false_state, state_is_inherited},
-    {"CLI-1", "the begin of a call is not sent", EVENT_CLIENT_SENT, call_withheld, was_last_moment},
+    {"CLI-1", "the begin of a call is not sent", EVENT_CLIENT_SENT, call_withheld, call_was_silent},
     {"CLI-1", "the end of a call is not sent", EVENT_CLIENT_SENT, end_withheld, NULL},
     {"CLI-1", "false variables are sent", EVENT_CLIENT_SENT, false_variables, setter_died},
     {0},
