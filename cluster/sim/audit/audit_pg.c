@@ -142,6 +142,13 @@ static bool is_queued(const struct router *r, struct call_id call)
     return false;
 }
 
+/* Whether the call was sent to an agent of another pair, and may still get there. */
+static bool is_sent_on(const struct pg *pg, const struct opc_call *call)
+{
+    const int64_t waited_us = pg->now.us + pg->clock_us - call->begin_us - call->queue_us;
+    return call->queue_us != 0 && waited_us < pg->topology->timers.reserve_timeout.us;
+}
+
 static void look_at_calls(struct audit *a, const struct pg *pg, const struct ctimanager *cti)
 {
     const struct opc *o = &pg->opc;
@@ -162,7 +169,8 @@ static void look_at_calls(struct audit *a, const struct pg *pg, const struct cti
         for (uint32_t k = call->legs; k != 0; k = o->legs[k].next) {
             look_at_leg(a, pg, cti, &o->legs[k]);
             audit_rule_eventually(c, AUDIT_CLEAR,
-                                  !o->legs[k].point || call->waiting || call->agent != 0,
+                                  !o->legs[k].point || call->waiting || call->agent != 0 ||
+                                      is_sent_on(pg, call),
                                   "no route is asked for a caller");
         }
     }

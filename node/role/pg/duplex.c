@@ -122,7 +122,11 @@ void duplex_controller(struct duplex *d, struct instant now, struct proc_id cont
 {
     d->controller = controller;
     d->answered = false;
-    d->reported_weight = 0;
+
+    /* A duplexed controller keeps the last report when the path changes, so even 0 is news. */
+    if (d->reported_weight != 0 || d->reported_apart) {
+        d->reported_weight = UINT32_MAX;
+    }
     d->reported_apart = false;
     d->controller_lost =
         proc_id_some(controller) ? INSTANT_NEVER : instant_min(d->controller_lost, now);

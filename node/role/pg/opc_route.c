@@ -20,9 +20,16 @@ static void turn_away(struct opc *o, struct opc_call *call)
 
 void opc_route_tick(struct opc *o, struct opc_call *call)
 {
-    if (call->tries == OPC_ROUTE_TRIES_MAX && !call->waiting && call->agent == 0 &&
-        opc_table_leg(o, call->id, call->point) != NULL) {
-        turn_away(o, call);
+    if (call->waiting || call->agent != 0 || opc_table_leg(o, call->id, call->point) == NULL) {
+        return;
+    }
+
+    /* No reservation expires here for a call that was sent to an agent of another pair. */
+    const int64_t due_us = call->begin_us + call->queue_us + o->topology->timers.reserve_timeout.us;
+    if (call->tries == OPC_ROUTE_TRIES_MAX || (call->queue_us != 0 && due_us <= o->at_us)) {
+        opc_route_ask(o, call);
+    } else if (call->queue_us != 0) {
+        opc_wake(o, due_us);
     }
 }
 
@@ -34,6 +41,7 @@ void opc_route_ask(struct opc *o, struct opc_call *call)
     }
 
     call->tries++;
+    call->queue_us = 0;
     call->request = ++o->requests;
     call->waiting = true;
     call->agent = 0;
@@ -143,6 +151,7 @@ void opc_route_answered(struct opc *o, const struct msg_private_input *in)
                              .number = ""};
     if (in->reason_code == ROUTE_LABEL && is_of_another_pair(o, in->agent)) {
         call->waiting = false;
+        call->queue_us = o->at_us - call->begin_us;
         cti.number = in->event.to;
     } else if (in->reason_code == ROUTE_LABEL) {
         uint32_t place = opc_place(o, in->agent);

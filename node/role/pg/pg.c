@@ -326,12 +326,23 @@ static void cti_result(struct pg *pg, const struct msg_cti_result *m)
     }
 }
 
+static void provider_opened(struct pg *pg, const struct msg_provider_opened *m)
+{
+    on_provider_change(pg, pim_opened(&pg->pim, pg->now, m));
+
+    /* A resumed provider repeats events, but no results. The tick gives each open route a timer. */
+    if (pg->duplex.state == DUPLEX_ACTIVE && pim_awaits_route(&pg->pim)) {
+        struct msg_private_input in = {.kind = OPC_INPUT_TICK};
+        pg_inputs_apply(pg, &in);
+    }
+}
+
 static void jtapi_message(struct pg *pg, struct proc_id peer, const struct msg *msg)
 {
     if (!proc_id_eq(peer, pg->pim.manager)) {
         pg_out_reject(pg, peer, REASON_BAD_REQUEST, "not our CTI Manager");
     } else if (msg->kind == MSG_PROVIDER_OPENED) {
-        on_provider_change(pg, pim_opened(&pg->pim, pg->now, &msg->provider_opened));
+        provider_opened(pg, &msg->provider_opened);
     } else if (msg->kind == MSG_PROVIDER_STATE) {
         on_provider_change(pg, pim_service(&pg->pim, &msg->provider_state));
     } else if (msg->kind == MSG_PROVIDER_REACH) {

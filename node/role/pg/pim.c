@@ -294,6 +294,16 @@ bool pim_result(struct pim *p, const struct msg_cti_result *m, struct pim_reques
     return true;
 }
 
+bool pim_awaits_route(const struct pim *p)
+{
+    for (uint32_t i = 0; i < PIM_REQUESTS_MAX; i++) {
+        if (p->requests[i].id != 0 && p->requests[i].route) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void pim_monitor_all(struct pim *p)
 {
     ASSERT(p->state == PIM_OPEN);

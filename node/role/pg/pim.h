@@ -73,6 +73,7 @@ enum pim_change pim_event(struct pim *p, struct instant now, const struct msg_ct
                           bool *ret_apply);
 /* Find the request that a result answers; false if it is unknown. */
 bool pim_result(struct pim *p, const struct msg_cti_result *m, struct pim_request *ret_request);
+bool pim_awaits_route(const struct pim *p);
 
 /* Ask for all monitors of the pair. */
 void pim_monitor_all(struct pim *p);
