@@ -13,7 +13,10 @@
 /* The time of the input that the router handles. */
 static struct instant routers_now(const struct audit_controller *k)
 {
-    return proc_id_some(k->m->peer) ? (struct instant){k->m->at_us} : audit_controller_now(k);
+    if (proc_id_some(k->m->peer)) {
+        return (struct instant){k->m->at_us};
+    }
+    return audit_controller_now(k);
 }
 
 static bool is_direct(const struct mds *m)

@@ -363,7 +363,7 @@ TEST_WITH(test_effects__a_logout_long_after_the_phone_went_home_is_no_cost, set_
 {
     about(EVENT_FALLBACK, GOOD_FLEET, 3, LATER);
     struct event *out = about(EVENT_AGENT_STATE, GOOD_PGB, 3, LATER + 3000 * GOOD_MS);
-    snprintf(out->text, sizeof out->text, "%d", LOGOUT_PHONE_LOST);
+    snprintf(out->text, sizeof out->text, "%u", LOGOUT_PHONE_LOST);
     about(EVENT_AGENT_STATE, GOOD_PGB, 3, LATER + 9000 * GOOD_MS)->value2 = AGENT_STATE_READY;
     find();
 
