@@ -1,4 +1,4 @@
-# rehome: one static library per floor and per role, linked downward only (docs/style.md).
+# rehome: one static library per floor and per role, linked downward only (docs/development/style.md).
 #
 # A folder has a CMakeLists.txt of its own, which names its sources and its tests; the functions are in
 # deploy/cmake/rehome.cmake.

@@ -1,4 +1,4 @@
-# The image that runs rehome on any system. docs/containers.md says how to use it.
+# The image that runs rehome on any system. docs/reference/containers.md says how to use it.
 #
 # Docker's classic builder must be able to read this file, so it has no `RUN --mount` and no here-documents.
 # The engines pass http_proxy and its kin without an ARG. With one, the image's history would keep the proxy's password.

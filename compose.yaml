@@ -1,4 +1,4 @@
-# `docker compose up` starts a cluster and prints the address of its live page; ^C stops it. See docs/containers.md.
+# `docker compose up` starts a cluster and prints the address of its live page; ^C stops it. See docs/reference/containers.md.
 name: rehome
 
 services:

@@ -7,7 +7,7 @@
  * asserted on input and nothing is allocated.
  *
  * Adjacent versions interoperate: fields and messages added by the next version are skipped.
- * docs/packages.md says what else they may differ in.
+ * docs/reference/packages.md says what else they may differ in.
  *
  * The numbers of kinds are their places in MSG_MAP, which is append-only for that reason;
  * tests/unit/golden/messages.txt holds the bytes of every kind. */

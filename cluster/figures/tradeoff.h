@@ -1,5 +1,5 @@
 /* tradeoff: what the policy `partition` cost in a run: availability under `refuse`, consistency
- * under `islands` (docs/islands.md). */
+ * under `islands` (docs/reference/policies.md). */
 #ifndef CLUSTER_FIGURES_TRADEOFF_H
 #define CLUSTER_FIGURES_TRADEOFF_H
 

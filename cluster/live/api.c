@@ -271,7 +271,7 @@ static void refuse_command(const struct call *c, const json_t *words)
     char forms[ACCESS_FORMS_LEN], text[2 * ACCESS_FORMS_LEN];
     access_forms(words, forms);
     snprintf(text, sizeof text, "this is not a command that the page may run; %s%s",
-             forms[0] != '\0' ? "send " : "docs/live.md lists them", forms);
+             forms[0] != '\0' ? "send " : "docs/reference/live.md lists them", forms);
     http_refuse(c->request, 400, text);
 }
 
@@ -460,7 +460,7 @@ void api_answer(void *context, struct http_request *r, const char *method, const
     }
 
     if (route == end) {
-        http_refuse(r, 404, "there is no such address; docs/live.md lists them");
+        http_refuse(r, 404, "there is no such address; docs/reference/live.md lists them");
     } else if (strcmp(strcmp(method, "HEAD") == 0 ? "GET" : method, route->method) != 0) {
         http_refuse(r, 405, "this address takes another method");
     } else if (!admit(&c, route->need) ||

@@ -1,4 +1,4 @@
-/* frame_json: a site and its dashboard as the JSON of the API (docs/live.md). */
+/* frame_json: a site and its dashboard as the JSON of the API (docs/reference/live.md). */
 #ifndef CLUSTER_LIVE_FRAME_JSON_H
 #define CLUSTER_LIVE_FRAME_JSON_H
 

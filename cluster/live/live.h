@@ -1,4 +1,4 @@
-/* live: the server of the live page (docs/live.md).
+/* live: the server of the live page (docs/reference/live.md).
  *
  *     event files --> run file --> playback --> dashboard --> api --> http --> web/
  *          ^                                               |

@@ -1,4 +1,4 @@
-/* clients_json: the list `clients` of a verdict (docs/clients.md). */
+/* clients_json: the list `clients` of a verdict (docs/reference/clients.md). */
 #ifndef CLUSTER_RECORDING_CLIENTS_JSON_H
 #define CLUSTER_RECORDING_CLIENTS_JSON_H
 

@@ -10,7 +10,7 @@ function(rehome_package name module)
     pkg_check_modules(${name} REQUIRED IMPORTED_TARGET GLOBAL ${module})
 endfunction()
 
-# libraft before 0.17.1 can lose committed data (docs/adr/0001-libraft-from-backports.md).
+# libraft before 0.17.1 can lose committed data (docs/development/adr/0001-libraft-from-backports.md).
 rehome_package(raft "raft>=0.22.1")
 rehome_package(uv libuv)
 rehome_package(zmq libzmq)

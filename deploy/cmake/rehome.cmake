@@ -14,12 +14,12 @@ cmake_path(NORMAL_PATH REHOME_SOURCE_DIR)
 
 option(REHOME_SANITIZE "AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
 option(REHOME_SLOW_ASSERTS "check whole tables after every step (ASSERT_SLOW)" OFF)
-option(REHOME_PLANTS "bugs that can be planted, for the tests of the judges (docs/adr/0013-planted-bugs.md)" OFF)
-option(REHOME_NEXT_WIRE "take the part of the next version of the protocol (docs/packages.md)" OFF)
+option(REHOME_PLANTS "bugs that can be planted, for the tests of the judges (docs/development/adr/0013-planted-bugs.md)" OFF)
+option(REHOME_NEXT_WIRE "take the part of the next version of the protocol (docs/reference/packages.md)" OFF)
 option(REHOME_COVERAGE "count lines and branches (gcov)" OFF)
 option(REHOME_FUZZ "libFuzzer drives the targets of tests/fuzz (clang)" OFF)
 
-# Where installed daemons and their units are (docs/packages.md).
+# Where installed daemons and their units are (docs/reference/packages.md).
 set(REHOME_DAEMON_DIR ${CMAKE_INSTALL_LIBEXECDIR}/rehome)
 set(REHOME_UNIT_DIR lib/systemd/system CACHE STRING "the folder for units of systemd")
 
@@ -86,7 +86,7 @@ function(rehome_link target floor)
         # The one exception: replica uses registry, although both are on floor 2 (tests/lint/floors.txt).
         if(NOT floor GREATER below AND NOT "${target}:${name}" STREQUAL "rehome_replica:registry")
             message(FATAL_ERROR "${target} is on floor ${floor} and uses `${name}` of floor ${below}: "
-                                "a library links to lower floors only (docs/style.md)")
+                                "a library links to lower floors only (docs/development/style.md)")
         endif()
         target_link_libraries(${target} PUBLIC rehome_${name})
     endforeach()

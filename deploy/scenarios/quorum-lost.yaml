@@ -1,5 +1,5 @@
 # Scenario 8: the publisher and a subscriber die, two of three nodes. The last one has no quorum: it answers its phones and lets
-# calls in progress end, and accepts nothing new. What the field's product does instead is told in docs/adr/0005.
+# calls in progress end, and accepts nothing new. What the field's product does instead is told in docs/development/adr/0005.
 name: quorum-lost
 number: 8
 title: The publisher and a subscriber die; without a quorum calls go on, and nothing new begins

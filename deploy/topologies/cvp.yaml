@@ -1,4 +1,4 @@
-# Callers come in through two trunks and CVP, and reach the agents of two PG pairs (docs/entries.md).
+# Callers come in through two trunks and CVP, and reach the agents of two PG pairs (docs/reference/places.md).
 name: cvp
 profile: lab
 

@@ -1,4 +1,4 @@
-# Two rooms with a link between them (docs/islands.md). East has pub, sub1 and the fleet east; west has sub2 and the fleet west.
+# Two rooms with a link between them (docs/reference/policies.md). East has pub, sub1 and the fleet east; west has sub2 and the fleet west.
 name: two-rooms
 profile: lab
 policies: {partition: islands}

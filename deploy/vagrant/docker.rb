@@ -1,4 +1,4 @@
-# docker: the machines as containers, for `vagrant up --provider docker` (docs/adr/0025). podman may stand behind the name docker.
+# docker: the machines as containers, for `vagrant up --provider docker` (docs/development/adr/0025). podman may stand behind the name docker.
 #
 # Vagrant starts and stops the containers. The image and the networks are made here: Vagrant would build the image once for each
 # machine, and its code for networks cannot read what podman answers.

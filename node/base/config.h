@@ -1,6 +1,6 @@
 /* config: what configuration can be written while the cluster runs.
  *
- *     fallback=graceful|auto|manual  how devices go home (docs/policies.md)
+ *     fallback=graceful|auto|manual  how devices go home (docs/reference/policies.md)
  *     recovery.NUMBER=TO             where calls to NUMBER go while no node serves it
  *     note.NAME=TEXT                 never read: a write that changes nothing
  *

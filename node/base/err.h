@@ -1,8 +1,8 @@
 /* err: the one list of errors, and the macros that keep an error from being ignored.
  *
- * There are three kinds of failure, each with its own response (docs/style.md): a bug trips an
- * ASSERT, which is on in every build; a failure of the environment returns an `enum err`; a peer
- * that misbehaves is rejected, counted and traced, never asserted on. */
+ * There are three kinds of failure, each with its own response (docs/development/style.md): a bug
+ * trips an ASSERT, which is on in every build; a failure of the environment returns an `enum err`;
+ * a peer that misbehaves is rejected, counted and traced, never asserted on. */
 #ifndef NODE_BASE_ERR_H
 #define NODE_BASE_ERR_H
 

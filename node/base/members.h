@@ -5,7 +5,7 @@
 #include "node/base/topology.h"
 
 #define MEMBERS_VOTERS_MAX 5
-#define MEMBERS_VOTERS_MIN 2 /* in a cluster of several nodes; see docs/raft.md */
+#define MEMBERS_VOTERS_MIN 2 /* in a cluster of several nodes; see docs/reference/raft.md */
 #define MEMBERS_NAMES_LEN  (NODES_MAX * (NAME_LEN + 1))
 
 /* Sets of nodes: bit v stands for the process v. */

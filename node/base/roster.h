@@ -1,7 +1,7 @@
 /* roster: what the ids in the nodes' stored state stand for.
  *
  * An id is a position in the topology, so stored state is valid only under the roster with which it
- * was written (docs/adr/0029-state-is-carried-by-name.md). */
+ * was written (docs/development/adr/0029-state-is-carried-by-name.md). */
 #ifndef NODE_BASE_ROSTER_H
 #define NODE_BASE_ROSTER_H
 

@@ -127,7 +127,7 @@ struct topology_agent {
 
 struct topology_place {
     char name[NAME_LEN];
-    bool srst; /* its router serves the phones that reach no node (docs/places.md) */
+    bool srst; /* its router serves the phones that reach no node (docs/reference/places.md) */
     /* The router's timers as the file gives them, or 0; see topology_srst_times. */
     struct duration srst_delay, connection_monitor;
 };
@@ -167,7 +167,7 @@ struct topology_traffic {
     uint32_t conference_percent; /* of agent calls */
 };
 
-/* Behaviour on which the published sources disagree (docs/policies.md). */
+/* Behaviour on which the published sources disagree (docs/reference/policies.md). */
 struct topology_policies {
     enum fallback fallback; /* configuration may override it: registry_config() */
     enum control control;
@@ -204,7 +204,7 @@ struct topology_own_clients {
     bool misbehaving;    /* three more for each pair: a slow, a mute and a garbling one */
 };
 
-/* The CTI Server of the PG sides (docs/protocol/ged188.md). */
+/* The CTI Server of the PG sides (docs/reference/protocol/ged188.md). */
 struct topology_cti {
     bool on;
     /* Empty: none. No text that is made from a topology has it, so a real process reads it from
@@ -221,7 +221,7 @@ struct topology_cti {
 /* How often a PG side doubles its hold-down; the result stays below the bound of LIVE-1. */
 #define TOPOLOGY_HOLD_DOUBLINGS 3
 
-/* One row of the table of time profiles (docs/protocol.md). */
+/* One row of the table of time profiles (docs/reference/protocol.md). */
 struct topology_timers {
     char profile[NAME_LEN];
     struct duration phone_keepalive, standby_keepalive;
@@ -323,7 +323,7 @@ struct duration topology_expiry(const struct topology *t, struct device_id devic
 /* The longest time until a simulated device of the site gives up a silent CallManager. */
 struct duration topology_silence(const struct topology *t);
 
-/* Whether nodes go on without a quorum (docs/islands.md). */
+/* Whether nodes go on without a quorum (docs/reference/policies.md). */
 static inline bool topology_has_islands(const struct topology *t)
 {
     return t->policies.partition == PARTITION_ISLANDS;

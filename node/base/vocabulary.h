@@ -294,8 +294,8 @@
     X(PROTOCOL, SCCP, sccp, "frequent keepalives, of which several may be missed") \
     X(PROTOCOL, SIP, sip, "rare keepalives, of which none may be missed")
 
-/* Policies, where the published sources disagree (docs/policies.md). The first value of each is the
- * default. */
+/* Policies, where the published sources disagree (docs/reference/policies.md). The first value of
+ * each is the default. */
 #define FALLBACK_MAP(X)                                                     \
     X(FALLBACK, GRACEFUL, graceful, "idle devices go home in small groups") \
     X(FALLBACK, AUTO, auto, "idle devices go home, all at once")            \

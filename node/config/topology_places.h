@@ -1,4 +1,4 @@
-/* topology_places: the `branches` and `links` of a topology file (docs/places.md). */
+/* topology_places: the `branches` and `links` of a topology file (docs/reference/places.md). */
 #ifndef NODE_CONFIG_TOPOLOGY_PLACES_H
 #define NODE_CONFIG_TOPOLOGY_PLACES_H
 

@@ -1,7 +1,7 @@
 /* topology_schema: every key of a topology file, with its description for users.
  *
  * The schema (topology_raw) defines the keys and their types; a test keeps the two consistent.
- * `rehome explain` and docs/topology.md are made from this list. */
+ * `rehome explain` and docs/reference/topology.md are made from this list. */
 #ifndef NODE_CONFIG_TOPOLOGY_SCHEMA_H
 #define NODE_CONFIG_TOPOLOGY_SCHEMA_H
 
@@ -75,7 +75,7 @@
     X("gateways", "place", "the same as for phones")                                               \
     X("gateways", "sip", "makes it a real SIP trunk (docs/sip.md)")                                \
     X("sip", "address", "the address of its peer, such as 127.0.0.9:5070")                         \
-    X("gateways", "trunk", "with `true` it does not register (docs/entries.md)")                   \
+    X("gateways", "trunk", "with `true` it does not register (docs/reference/places.md)")          \
     X("gateways", "cvp", "the names of up to 4 CVP servers behind it; makes it a trunk")           \
     X("", "skills", "skill groups")                                                                \
     X("skills", "name", "a skill group")                                                           \
@@ -93,7 +93,7 @@
     X("agents", "skill", "their skill group")                                                      \
     X("agents", "spread", "with `true` they take all skill groups in turn, from theirs on")        \
     X("agents", "pair", "the PG pair that they log in to")                                         \
-    X("", "branches", "places without servers (docs/places.md)")                                   \
+    X("", "branches", "places without servers (docs/reference/places.md)")                         \
     X("branches", "name", "a new place, or without devices one that the file has already")         \
     X("branches", "count", "how many equal branches; their names end with 1, 2 and so on")         \
     X("branches", "first", "the number of the first phone of the first branch")                    \
@@ -107,7 +107,7 @@
       "in `srnd`, how long the router takes to accept them (default: 10s)")                        \
     X("branches", "connection_monitor",                                                            \
       "in `srnd`, their wait to return (default: `fallback_watch`)")                               \
-    X("", "links", "WAN links, which `rehome impact` loses one by one (docs/places.md)")           \
+    X("", "links", "WAN links, which `rehome impact` loses one by one (docs/reference/places.md)") \
     X("links", "name", "the name of a link")                                                       \
     X("links", "between", "its two places; at least one has servers")                              \
     X("links", "carries", "which networks it carries (default: both)")                             \
@@ -123,13 +123,13 @@
     X("traffic", "hold_percent", "how many of the calls are put on hold once")                     \
     X("traffic", "transfer_percent", "how many are transferred")                                   \
     X("traffic", "conference_percent", "how many become a conference")                             \
-    X("", "policies", "behaviour that differs between releases (docs/policies.md)")                \
+    X("", "policies", "behaviour that differs between releases (docs/reference/policies.md)")      \
     X("policies", "fallback", "how devices go home when their server is back")                     \
     X("policies", "control", "which calls a PG side controls after taking over")                   \
     X("policies", "login", "whether agents log in again by themselves")                            \
     X("policies", "cut_row", "the CallDisposition of a record that was cut by a failure")          \
     X("policies", "partition",                                                                     \
-      "whether a node without a quorum goes on serving (docs/islands.md)")                         \
+      "whether a node without a quorum goes on serving (docs/reference/policies.md)")              \
     X("policies", "pg_counts_once",                                                                \
       "with `true` the controller's device majority counts PG pairs, not their sides")             \
     X("", "networks", "only for machines with addresses of their own (docs/vagrant.md)")           \
@@ -164,7 +164,7 @@
     X("srnd_timers", "sign_ins_per_s", "that one desktop server accepts (default: 40)")            \
     X("srnd_timers", "login_retry", "between the tries of `login: retry` (default: 60s)")          \
     X("srnd_timers", "login_tries", "how many tries it makes (default: 3)")                        \
-    X("", "raft", "how the log of Raft is compacted (docs/raft.md)")                               \
+    X("", "raft", "how the log of Raft is compacted (docs/reference/raft.md)")                     \
     X("raft", "snapshot_every", "entries between two snapshots (default: 1024)")                   \
     X("raft", "snapshot_keeps", "entries before a snapshot that stay in the log (default: 64)")    \
     X("", "cti_server", "serves CTI clients by GED-188 at every PG side; may be empty: `{}`")      \

@@ -162,7 +162,7 @@ static void watch_clock(const char *state_dir)
 }
 
 /* Select the bug that REHOME_PLANT names, in builds that have them
- * (docs/adr/0013-planted-bugs.md). */
+ * (docs/development/adr/0013-planted-bugs.md). */
 static void plant_from_environment(void)
 {
 #ifdef REHOME_PLANTS

@@ -1,5 +1,5 @@
 /* node_state: brings a node's Raft folder into agreement with its topology, before libraft opens
- * it (docs/changing.md). */
+ * it (docs/reference/running.md). */
 #ifndef NODE_MAIN_NODE_STATE_H
 #define NODE_MAIN_NODE_STATE_H
 

@@ -1,4 +1,5 @@
-/* without_aio: a node writes its log without the kernel's asynchronous I/O (docs/adr/0020).
+/* without_aio: a node writes its log without the kernel's asynchronous I/O
+ * (docs/development/adr/0020).
  *
  * libraft reaches that interface through syscall(), so this program defines its own syscall(). It
  * refuses non-blocking writes. libraft then falls back as it does on tmpfs: a thread of the pool

@@ -2,7 +2,8 @@
  *
  * Entries may have been lost that nodes, phones and judges have seen. So an era begins far above
  * the highest index, term and epoch that can still be read. No number is then used twice, and
- * whoever compares two of them prefers the new era (docs/adr/0039-a-recovery-begins-an-era.md). */
+ * whoever compares two of them prefers the new era
+ * (docs/development/adr/0039-a-recovery-begins-an-era.md). */
 #ifndef NODE_REGISTRY_REGISTRY_ERA_H
 #define NODE_REGISTRY_REGISTRY_ERA_H
 

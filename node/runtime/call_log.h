@@ -1,8 +1,8 @@
 /* call_log: the fleet's calls.log: one JSON object a line for each leg that is over.
  *
- * The fields are in docs/protocol/call-log.md. Lines are collected and written with one write() by
- * call_log_flush, once a turn of the loop; the file holds whole lines, except for the last one
- * after a crash. A gap in `seq` marks lines lost to a full disk. */
+ * The fields are in docs/reference/protocol/call-log.md. Lines are collected and written with one
+ * write() by call_log_flush, once a turn of the loop; the file holds whole lines, except for the
+ * last one after a crash. A gap in `seq` marks lines lost to a full disk. */
 #ifndef NODE_RUNTIME_CALL_LOG_H
 #define NODE_RUNTIME_CALL_LOG_H
 

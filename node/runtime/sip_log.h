@@ -3,7 +3,7 @@
  * Credentials are blanked. In `text`, each character is one byte of the message. The log is only
  * for people: it is never synced, and a line that cannot be written is lost.
  *
- * Source: docs/live.md, "SIP". */
+ * Source: docs/reference/live.md, "SIP". */
 #ifndef NODE_RUNTIME_SIP_LOG_H
 #define NODE_RUNTIME_SIP_LOG_H
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# Foreign clients in a run: a CTI desktop, a client that is cut off, and a SIP phone (docs/clients.md).
+# Foreign clients in a run: a CTI desktop, a client that is cut off, and a SIP phone (docs/reference/clients.md).
 # shellcheck disable=SC2016  # the commands expand their variables themselves
 
 bats_require_minimum_version 1.5.0

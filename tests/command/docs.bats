@@ -70,13 +70,13 @@ page() {
 }
 
 @test "the commands in the tutorial work as shown" {
-    page docs/tutorial.md
+    page docs/reference/tutorial.md
 }
 
 # bats test_tags=long
 @test "the commands on the page about faults work as shown" {
     unshare --net true 2>/dev/null || skip "network namespaces are for root"
-    page docs/faults.md
+    page docs/reference/faults.md
 }
 
 # bats test_tags=long
@@ -87,25 +87,25 @@ page() {
 
 @test "the commands in the sentences about faults and chaos exist" {
     # The transcripts of these pages need root and run in the long tests above. The copies have none.
-    for name in faults chaos; do
-        sed -E 's/^```(console|sh)$/```text/' "docs/$name.md" >"$BATS_TEST_TMPDIR/$name.md"
+    for name in reference/faults chaos; do
+        sed -E 's/^```(console|sh)$/```text/' "docs/$name.md" >"$BATS_TEST_TMPDIR/${name##*/}.md"
     done
     page "$BATS_TEST_TMPDIR/faults.md" "$BATS_TEST_TMPDIR/chaos.md"
 }
 
 # bats test_tags=long
 @test "the commands in the tutorial about replication work as shown" {
-    page docs/replication-terminal.md
+    page docs/reference/replication-terminal.md
 }
 
 # bats test_tags=long
 @test "the commands in the guide to impact work as shown" {
-    page docs/impact.md
+    page docs/reference/impact.md
 }
 
 # bats test_tags=long
 @test "the commands on the page about clients work as shown" {
-    page docs/clients.md
+    page docs/reference/clients.md
 }
 
 @test "the commands on all other pages work as shown" {
@@ -121,9 +121,9 @@ page() {
     run python3 tests/docs/fsm.py .
     echo "$output"
     [ "$status" = 0 ]
-    mkdir -p "$place/docs.d/docs/fsm"
+    mkdir -p "$place/docs.d/docs/development/fsm"
     ln -s "$PWD/node" "$place/docs.d/node"
-    sed -e 's/registered --> preserved/registered --> unregistered/' docs/fsm/phone.md >"$place/docs.d/docs/fsm/phone.md"
+    sed -e 's/registered --> preserved/registered --> unregistered/' docs/development/fsm/phone.md >"$place/docs.d/docs/development/fsm/phone.md"
     run python3 tests/docs/fsm.py "$place/docs.d"
     [ "$status" = 1 ]
     [[ "$output" == *"phone.md:6: the diagram is not the table of node/station/station.c"* ]]
@@ -133,9 +133,9 @@ page() {
 @test "the page about ZeroMQ names every option that is set, and no other, and every port" {
     set_in_code=$(grep -rhoP '\bz(sock|sys)_set_\K(?!logstream)\w+(?=\()|zmq_(setsockopt|ctx_set)\([^,]*, *ZMQ_\K\w+' node/runtime |
         sed -e 's/.*/ZMQ_\U&/' | sort -u)
-    on_page=$(sed -n '/^## Options/,/^Not set/p' docs/zeromq.md | grep -oE 'ZMQ_[A-Z0-9_]+' | sort -u)
+    on_page=$(sed -n '/^## Options/,/^Not set/p' docs/development/zeromq.md | grep -oE 'ZMQ_[A-Z0-9_]+' | sort -u)
     diff <(echo "$set_in_code") <(grep -v HEARTBEAT <<<"$on_page")
     links=$(sed -n '/define LINK_MAP/,/OPERATOR/p' proto/msg.h | sed -nE 's/ *X\(([A-Z]+), [a-z]+, ([0-9]+), ([0-9]+),.*/| \1 | \2 | \3 |/p' | grep -v LOCAL)
     [ "$(wc -l <<<"$links")" = 8 ]
-    while read -r row; do grep -qF -- "$row" docs/zeromq.md; done <<<"$links"
+    while read -r row; do grep -qF -- "$row" docs/development/zeromq.md; done <<<"$links"
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# A command that fails has changed nothing, and its advice is safe (docs/failing.md).
+# A command that fails has changed nothing, and its advice is safe (docs/reference/failing.md).
 
 bats_require_minimum_version 1.5.0
 load helper

@@ -97,7 +97,7 @@ END
 
 # bats test_tags=docs
 @test "the example scenario of the manual passes" {
-    sed -n '/^# mine.yaml/,/^```/p' docs/scenarios.md | grep -v '```' >"$BATS_TEST_TMPDIR/mine.yaml"
+    sed -n '/^# mine.yaml/,/^```/p' docs/reference/scenarios.md | grep -v '```' >"$BATS_TEST_TMPDIR/mine.yaml"
     run "$REHOME" sim --scenario "$BATS_TEST_TMPDIR/mine.yaml" --seeds 1 --report "$FOLDER"
     echo "$output"
     [ "$status" = 0 ]

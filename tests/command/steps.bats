@@ -84,13 +84,13 @@ ran() {
 }
 
 @test "a change of documents voids only the parts that read them, with git and without" {
-    mkdir -p docs/adr docs/pictures
+    mkdir -p docs/development/adr docs/reference docs/pictures
     export reading_documents=second
     for _ in git none; do
         run -0 bash check build/passed
         ran "builds first second"
 
-        for document in README.md docs/raft.md docs/adr/0001.md docs/pictures/live.png; do
+        for document in README.md docs/reference/raft.md docs/development/adr/0001.md docs/pictures/live.png; do
             echo more >>"$document"
             run -0 bash check build/passed
             ran "builds second"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The example of docs/clients.md: the naive wallboard fails its run, and the correct one passes.
+# The example of docs/reference/clients.md: the naive wallboard fails its run, and the correct one passes.
 
 bats_require_minimum_version 1.5.0
 load helper

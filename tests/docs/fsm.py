@@ -1,4 +1,4 @@
-"""fsm.py ROOT [--fix]: the state tables of the code, as the diagrams of docs/fsm.
+"""fsm.py ROOT [--fix]: the state tables of the code, as the diagrams of docs/development/fsm.
 
 A page says `<!-- table: FILE -->` before a mermaid fence; the fence has to hold the transitions of the table `moves` of
 that file, in its order. --fix writes them there. Exit 0: all pages are as the code is; 1: not, each with page and line;
@@ -43,7 +43,7 @@ def diagram(path):
 def main(root, fix):
     """Compare, or fix, all pages."""
     seen, wrong = 0, 0
-    for page in sorted(glob.glob(os.path.join(root, "docs", "fsm", "*.md"))):
+    for page in sorted(glob.glob(os.path.join(root, "docs", "development", "fsm", "*.md"))):
         with open(page, encoding="utf-8") as source:
             old = source.read()
         new = old

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Harms each command that changes stored state at each of its steps, and holds it to the rules of docs/failing.md.
+"""Harms each command that changes stored state at each of its steps, and holds it to the rules of docs/reference/failing.md.
 
 Prints what does not hold, a line for each command, and `N passed, M failed`."""
 import argparse

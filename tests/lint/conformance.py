@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""conformance.py [--write] ROOT: generates docs/conformance.md from the checklist and the `conforms:` marks of the tests.
+"""conformance.py [--write] ROOT: generates docs/development/conformance.md from the checklist and the `conforms:` marks of the tests.
 
 A comment `conforms: 5, 23` on the line above a test declares that it covers these rows of the checklist (conformance.txt):
 
@@ -19,7 +19,7 @@ import sys
 from lint import Findings, files
 
 ROWS = "tests/lint/conformance.txt"
-PAGE = "docs/conformance.md"
+PAGE = "docs/development/conformance.md"
 TAG = re.compile(r"^\s*(?:/\*|#)\s*conforms:\s*([0-9, ]+?)\s*(?:\*/)?\s*$")
 SUBJECTS = [  # what may follow a mark: the files, the pattern of the line, and the format of its name on the page
     (re.compile(r"^tests/unit/\w+/test_\w+\.c$"), re.compile(r"^TEST(?:_WITH)?\(\s*(test_\w+__\w+)"), "`{}`"),
@@ -30,7 +30,7 @@ SUBJECTS = [  # what may follow a mark: the files, the pattern of the line, and 
 HEAD = """# Conformance
 
 Each row is a statement about redundancy from Cisco's design guide, with the tests that show it in rehome.
-`tests/lint/conformance.py --write .` generates this page from [the checklist](../tests/lint/conformance.txt) and the tests, and a lint
+`tests/lint/conformance.py --write .` generates this page from [the checklist](../../tests/lint/conformance.txt) and the tests, and a lint
 keeps it current. A name in `code` is a unit test; a check (`rehome explain S1-PHONES`) is judged in every run of its scenario, on
 real processes and in the simulation; the others are files of `tests/command`.
 
@@ -83,7 +83,7 @@ def read_tags(root, rows, found):
 
 def adr_of(root, number):
     """The file of an ADR, or None."""
-    folder = os.path.join(root, "docs/adr")
+    folder = os.path.join(root, "docs/development/adr")
     names = os.listdir(folder) if os.path.isdir(folder) else []
     return next((name for name in sorted(names) if number and name.startswith(number + "-")), None)
 

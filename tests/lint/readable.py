@@ -1,4 +1,4 @@
-"""readable ROOT [PATH...]: the rules of docs/style.md for `?:` and for blank lines, in C sources.
+"""readable ROOT [PATH...]: the rules of docs/development/style.md for `?:` and for blank lines, in C sources.
 
 With PATHs, only the files below them are read.
 """
@@ -147,7 +147,7 @@ def main(root: str, below: list[str]) -> None:
     density = 1000 * conditionals // max(lines, 1)
     print(f"{conditionals} ?: in {lines} lines of product code, {density} in 1,000")
     if density > CONDITIONALS_PER_1000_MAX:
-        findings.add("docs/style.md", 0, f"more than {CONDITIONALS_PER_1000_MAX} ?: in 1,000 lines")
+        findings.add("docs/development/style.md", 0, f"more than {CONDITIONALS_PER_1000_MAX} ?: in 1,000 lines")
     findings.end("files")
 
 

@@ -1,4 +1,4 @@
-# upgrade: the stages of tests/packages/run that upgrade a running cluster from each release in tests/released, as docs/packages.md
+# upgrade: the stages of tests/packages/run that upgrade a running cluster from each release in tests/released, as docs/reference/packages.md
 # says. A release's packages are built from its commit, once, and kept in ~/.cache/rehome.
 #
 # shellcheck disable=SC2154 # the names of tests/packages/run

@@ -1,4 +1,4 @@
-"""The table of published failures: reads rows.toml, and writes its part of docs/published.md."""
+"""The table of published failures: reads rows.toml, and writes its part of docs/reference/published.md."""
 
 import re
 from collections import Counter
@@ -9,7 +9,7 @@ import tomllib
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
-PAGE = ROOT / "docs" / "published.md"
+PAGE = ROOT / "docs" / "reference" / "published.md"
 GENERATED = re.compile(r"(?<=<!-- begin: tests/published/run --write -->\n).*(?=<!-- end -->\n)", re.DOTALL)
 
 

@@ -1,4 +1,4 @@
-# Every key of this file: docs/topology.md
+# Every key of this file: docs/reference/topology.md
 name: "Branch"
 profile: lab # how quickly a loss is noticed; srnd: as at a real site
 

@@ -1,4 +1,5 @@
-/* bench: the measurements. docs/performance.md says what each figure counts, from when to when. */
+/* bench: the measurements. docs/development/performance.md says what each figure counts, from when
+ * to when. */
 #ifndef CLUSTER_CONTROL_BENCH_BENCH_H
 #define CLUSTER_CONTROL_BENCH_BENCH_H
 

@@ -396,7 +396,7 @@ const struct options_spec command_config_spec = {
     .doc = "Writes configuration on the publisher: fallback (how devices go home), recovery.NUMBER "
            "(where calls to a dialled number go that no node serves), or note.NAME, which nothing "
            "reads. An empty value clears the key. The other policies are chosen in the topology "
-           "file (docs/policies.md).",
+           "file (docs/reference/policies.md).",
     .args_min = 2,
     .args_max = 3,
     .check = read_setting};

@@ -595,7 +595,8 @@ const struct options_spec command_sim_spec = {
         {"report", 'r', "DIR", "keep the run of one seed, or those that fail, as folders below DIR",
          NULL, &words.report},
 #ifdef REHOME_PLANTS
-        {"plant", 0, "NAME", "with this bug planted (docs/simulation.md)", NULL, &words.plant},
+        {"plant", 0, "NAME", "with this bug planted (docs/reference/simulation.md)", NULL,
+         &words.plant},
 #endif
     }};
 

@@ -1,5 +1,5 @@
-/* assumptions: what the figures depend on: the timers, with their sources (docs/calibration.md),
- * and the assumptions that apply to a site. */
+/* assumptions: what the figures depend on: the timers, with their sources
+ * (docs/reference/impact.md), and the assumptions that apply to a site. */
 #ifndef CLUSTER_CONTROL_IMPACT_ASSUMPTIONS_H
 #define CLUSTER_CONTROL_IMPACT_ASSUMPTIONS_H
 

@@ -1,5 +1,5 @@
-/* figures: the cost of one loss in one run, computed from its history. docs/impact.md defines each
- * figure. */
+/* figures: the cost of one loss in one run, computed from its history. docs/reference/impact.md
+ * defines each figure. */
 #ifndef CLUSTER_CONTROL_IMPACT_FIGURES_H
 #define CLUSTER_CONTROL_IMPACT_FIGURES_H
 

@@ -1,4 +1,5 @@
-/* links: which processes lose contact when a connection between places is cut (docs/places.md).
+/* links: which processes lose contact when a connection between places is cut
+ * (docs/reference/places.md).
  *
  * Traffic takes the way with the fewest links, and only data centres (places with servers) forward
  * it. Another way of the same length is a backup; a longer one is not. A place that no link names

@@ -1,4 +1,5 @@
-/* rebuild: takes the registry out of a cluster, and begins a new era with one (docs/worst-day.md).
+/* rebuild: takes the registry out of a cluster, and begins a new era with one
+ * (docs/reference/running.md).
  *
  *     1. rebuild_stop   stops every node that can be reached
  *     2. rebuild_write  replaces the carried state; this is the commit

@@ -1,4 +1,4 @@
-/* cdr: finds the busy hour in Unified CM's call detail records (docs/traffic.md).
+/* cdr: finds the busy hour in Unified CM's call detail records (docs/reference/import.md).
  *
  * It reads identifiers, times and the name of the called device, and never a telephone number. */
 #ifndef CLUSTER_CONTROL_SITE_CDR_H

@@ -60,7 +60,8 @@ static void write_nodes(FILE *f, const struct import_plan *p)
     }
 
     if (p->islands) {
-        fputs("\n# Either of two servers goes on alone, as in Unified CM: docs/islands.md\n"
+        fputs("\n# Either of two servers goes on alone, as in Unified CM: "
+              "docs/reference/policies.md\n"
               "policies: {partition: islands}\n",
               f);
     }
@@ -194,7 +195,8 @@ char *import_text_topology(const struct import_plan *p, const char *devices_name
     FILE *f = memory_text(&text, &length);
 
     fputs(
-        "# Imported from an export of Unified CM. Every key of this file: docs/topology.md\n"
+        "# Imported from an export of Unified CM. Every key of this file: "
+        "docs/reference/topology.md\n"
         "# Check each assumption, correct the file, and then delete the comment. `rehome impact`\n"
         "# shows those that are left.\n",
         f);

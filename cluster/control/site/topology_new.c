@@ -306,7 +306,7 @@ static void write_rate(const char *key, uint32_t thousandths, FILE *f)
 void site_write(const struct site_answers *s, FILE *f)
 {
     fprintf(f,
-            "# Every key of this file: docs/topology.md\n"
+            "# Every key of this file: docs/reference/topology.md\n"
             "name: %s\nprofile: lab # how quickly a loss is noticed; srnd: as at a real site\n\n",
             topology_text_quote(s->name).text);
 

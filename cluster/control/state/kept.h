@@ -1,4 +1,4 @@
-/* kept: lets a cluster that is down follow an edit of its topology (docs/changing.md).
+/* kept: lets a cluster that is down follow an edit of its topology (docs/reference/running.md).
  *
  *     kept_raft, kept_records   read the state, and refuse what cannot be carried over
  *     kept_commit               replaces the topology and the state that depends on it, as one step

@@ -134,7 +134,7 @@
     X(DROPS, "DROPS>", "calls in progress that a loss drops")                                      \
     X(SITE, "SITE~", "what a loss does to the site that `rehome impact` was given first")          \
     X(AGAINST, "AGAINST~", "what the same loss does to the site of --against")                     \
-    X(FIGURE, "FIGURE", "a figure of a loss; docs/impact.md defines each")                         \
+    X(FIGURE, "FIGURE", "a figure of a loss; docs/reference/impact.md defines each")               \
     X(COMPUTED, "COMPUTED", "a figure's minimum and maximum over the seeds, in virtual time")      \
     X(MEASURED, "MEASURED", "a figure's value on real processes")                                  \
     X(AGREES, "AGREES",                                                                            \

@@ -5,7 +5,7 @@
  * The judges of cluster/check see what a run recorded. They miss a leak, a standby with a wrong
  * copy or a lost answer, unless a later fault happens to expose it.
  *
- * Source: docs/simulation.md, "The audit". */
+ * Source: docs/reference/simulation.md, "The audit". */
 #ifndef CLUSTER_SIM_AUDIT_AUDIT_H
 #define CLUSTER_SIM_AUDIT_AUDIT_H
 

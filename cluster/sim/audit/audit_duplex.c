@@ -1,6 +1,6 @@
 /* The audit of a PG side's role: when it asks for the grant, acts, doubts and gives up.
  *
- * Source: docs/protocol/private.md. */
+ * Source: docs/reference/protocol/private.md. */
 #include "cluster/sim/audit/audit_parts.h"
 
 #define DRIFT_PERCENT 2 /* more than a simulated clock differs from true time */

@@ -1,5 +1,6 @@
 /* The audit of what a CallManager announces: the device hears of each change of a leg, and every
- * subscriber gets exactly the events for it. Source: docs/protocol/sdl.md, "Device events". */
+ * subscriber gets exactly the events for it. Source: docs/reference/protocol/sdl.md, "Device
+ * events". */
 #include "cluster/sim/audit/audit_voice.h"
 #include "node/base/minmax.h"
 

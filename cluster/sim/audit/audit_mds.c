@@ -1,5 +1,6 @@
-/* The audit of a duplexed controller (docs/protocol/mds.md): from the links and the messages alone,
- * it follows in which state a side must be, and what it must have told the others. */
+/* The audit of a duplexed controller (docs/reference/protocol/mds.md): from the links and the
+ * messages alone, it follows in which state a side must be, and what it must have told the
+ * others. */
 #include "cluster/sim/audit/audit_parts.h"
 
 #include "node/base/proc_set.h"

@@ -1,6 +1,7 @@
 /* The audit of what one message does to the agents and calls of an acting PG side.
  *
- * Source: docs/protocol/desktop.md, docs/protocol/call-records.md, docs/fsm/agent.md. */
+ * Source: docs/reference/protocol/desktop.md, docs/reference/protocol/call-records.md,
+ * docs/development/fsm/agent.md. */
 #include "cluster/sim/audit/audit_parts.h"
 
 #include "node/role/pg/tcd.h"

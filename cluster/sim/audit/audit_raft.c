@@ -1,5 +1,5 @@
 /* The audit of Raft's messages: the rules of the protocol that libraft keeps only with the help of
- * the replica (docs/raft.md), and the events that tell of votes and followers. */
+ * the replica (docs/reference/raft.md), and the events that tell of votes and followers. */
 #include "cluster/sim/audit/audit_parts.h"
 
 #include "cluster/sim/sim_raft.h"

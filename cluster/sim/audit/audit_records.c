@@ -1,7 +1,7 @@
 /* The audit of the records. TCD-1 counts call records; this compares their content with the fleet's
  * call log, and follows the records of agents, which no judge reads.
  *
- * Source: docs/protocol/call-records.md. */
+ * Source: docs/reference/protocol/call-records.md. */
 #include "cluster/sim/audit/audit_parts.h"
 
 #include "node/base/memory.h"

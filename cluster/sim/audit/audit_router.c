@@ -1,5 +1,6 @@
-/* The audit of the controller's answers to PG sides (docs/protocol/controller.md). The effect of a
- * message is judged where the router gets it at once: in a simplex controller, or a lone side. */
+/* The audit of the controller's answers to PG sides (docs/reference/protocol/controller.md). The
+ * effect of a message is judged where the router gets it at once: in a simplex controller, or a
+ * lone side. */
 #include "cluster/sim/audit/audit_parts.h"
 
 #include "node/base/minmax.h"

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A wallboard that shows the calls that are up, from a CTI Server (GED-188). See docs/clients.md.
+"""A wallboard that shows the calls that are up, from a CTI Server (GED-188). See docs/reference/clients.md.
 
 REHOME_CTI has the addresses of the sides, separated by blanks, and CTI_PASSWORD their password, if any."""
 import itertools

@@ -1,4 +1,4 @@
-# A small site with a CTI Server, for the wallboard of docs/clients.md.
+# A small site with a CTI Server, for the wallboard of docs/reference/clients.md.
 name: wallboard
 profile: lab
 

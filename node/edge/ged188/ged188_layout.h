@@ -1,8 +1,8 @@
 /* ged188_layout: the layouts of GED-188's messages, in versions 15 to 25.
  *
  * This one table drives the encoder, the decoder, the fuzz target and the reference page
- * (docs/protocol/ged188-messages.md). To add a message, give it a row here and one in the .c
- * file. */
+ * (docs/reference/protocol/ged188-messages.md). To add a message, give it a row here and one in the
+ * .c file. */
 #ifndef NODE_EDGE_GED188_GED188_LAYOUT_H
 #define NODE_EDGE_GED188_GED188_LAYOUT_H
 

@@ -4,7 +4,7 @@
  *   clients <── tell (who hears what) <── calls, agents <────────── the PG role
  *
  * It keeps its own view of agents and calls, which the acting side feeds.
- * Source: docs/protocol/ged188.md. */
+ * Source: docs/reference/protocol/ged188.md. */
 #ifndef NODE_EDGE_GED188_GED188_SERVER_H
 #define NODE_EDGE_GED188_GED188_SERVER_H
 

@@ -11,7 +11,7 @@
  * Modules: sip_call (the table, the leg), sip_call_setup (the first INVITE), sip_call_media
  * (re-INVITE, hold), sip_call_refer (transfer), sip_call_hooks (inputs), sip_trunk.
  *
- * Source: docs/protocol/sip-calls.md. */
+ * Source: docs/reference/protocol/sip-calls.md. */
 #ifndef NODE_EDGE_SIP_SIP_CALL_H
 #define NODE_EDGE_SIP_SIP_CALL_H
 

@@ -1,6 +1,6 @@
 /* sip_call_refer: blind transfer by REFER (RFC 3515), and the NOTIFYs that report its result.
  *
- * Source: docs/protocol/sip-calls.md, "Transfer". */
+ * Source: docs/reference/protocol/sip-calls.md, "Transfer". */
 #ifndef NODE_EDGE_SIP_SIP_CALL_REFER_H
 #define NODE_EDGE_SIP_SIP_CALL_REFER_H
 

@@ -4,7 +4,7 @@
  *   bytes --> sip_stream --> sip_guard --> sip_message --> sip_transaction --> the hooks (calls)
  *                                               '--> sip_login --> sip_registrar --> sip_binding
  *
- * Source: docs/protocol/sip.md. */
+ * Source: docs/reference/protocol/sip.md. */
 #ifndef NODE_EDGE_SIP_SIP_EDGE_H
 #define NODE_EDGE_SIP_SIP_EDGE_H
 

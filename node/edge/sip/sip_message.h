@@ -3,7 +3,7 @@
  * This module cuts the message into header lines, and libre parses their values. It allocates
  * nothing: every text points into the caller's bytes.
  *
- * Source: docs/protocol/sip.md, "Bad input". */
+ * Source: docs/reference/protocol/sip.md, "Bad input". */
 #ifndef NODE_EDGE_SIP_SIP_MESSAGE_H
 #define NODE_EDGE_SIP_SIP_MESSAGE_H
 

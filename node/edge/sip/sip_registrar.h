@@ -1,7 +1,7 @@
 /* sip_registrar: the requests that need a phone's login: REGISTER, and the INVITE that begins a
  * call. It turns them into flows; sip_binding answers them once the phone has an owner.
  *
- * Source: docs/protocol/sip.md, "Registration". */
+ * Source: docs/reference/protocol/sip.md, "Registration". */
 #ifndef NODE_EDGE_SIP_SIP_REGISTRAR_H
 #define NODE_EDGE_SIP_SIP_REGISTRAR_H
 

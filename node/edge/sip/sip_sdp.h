@@ -3,7 +3,7 @@
  * No description travels through the cluster. The edge reads the address and the direction from
  * that of a device, and writes its own from the address that the CallManager gives.
  *
- * Source: RFC 3264; docs/protocol/sip-calls.md, "Media". */
+ * Source: RFC 3264; docs/reference/protocol/sip-calls.md, "Media". */
 #ifndef NODE_EDGE_SIP_SIP_SDP_H
 #define NODE_EDGE_SIP_SIP_SDP_H
 

@@ -12,7 +12,8 @@
  * call and feature (calls owned here), route (ringing and queueing), party (legs), dialplan
  * (numbers), mesh (other CallManagers), broker (CTI Managers).
  *
- * Source: docs/protocol/station.md, docs/protocol/calls.md, docs/protocol/route-points.md. */
+ * Source: docs/reference/protocol/station.md, docs/reference/protocol/calls.md,
+ * docs/reference/protocol/route-points.md. */
 #ifndef NODE_ROLE_CALLMANAGER_CALLMANAGER_H
 #define NODE_ROLE_CALLMANAGER_CALLMANAGER_H
 

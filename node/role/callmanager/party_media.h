@@ -3,7 +3,7 @@
  * Two devices of fleets find each other in the topology. A SIP device names its address when it
  * dials or presses a key; the owner of the call keeps that, and tells the other parties.
  *
- * Source: docs/protocol/calls.md, "Media addresses". */
+ * Source: docs/reference/protocol/calls.md, "Media addresses". */
 #ifndef NODE_ROLE_CALLMANAGER_PARTY_MEDIA_H
 #define NODE_ROLE_CALLMANAGER_PARTY_MEDIA_H
 

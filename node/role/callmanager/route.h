@@ -11,7 +11,7 @@
  * retried. A caller stays at the route point until the phone rings, so a busy phone on any node
  * does not end the call.
  *
- * Source: docs/protocol/calls.md, docs/protocol/route-points.md. */
+ * Source: docs/reference/protocol/calls.md, docs/reference/protocol/route-points.md. */
 #ifndef NODE_ROLE_CALLMANAGER_ROUTE_H
 #define NODE_ROLE_CALLMANAGER_ROUTE_H
 

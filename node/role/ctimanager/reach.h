@@ -4,7 +4,7 @@
  * CallManager has a session with. The count is sent to the side when it has changed, at most every
  * REACH_EVERY_MS.
  *
- * Source: docs/protocol/private.md, "Side weight". */
+ * Source: docs/reference/protocol/private.md, "Side weight". */
 #ifndef NODE_ROLE_CTIMANAGER_REACH_H
 #define NODE_ROLE_CTIMANAGER_REACH_H
 

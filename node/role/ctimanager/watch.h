@@ -5,7 +5,8 @@
  *             --------------> cti_view --> providers
  *   sdl_session, a monitor, a lost event --> a snapshot is asked for --> the difference
  *
- * Source: docs/protocol/sdl.md, "Device events"; docs/protocol/jtapi.md, "Events". */
+ * Source: docs/reference/protocol/sdl.md, "Device events"; docs/reference/protocol/jtapi.md,
+ * "Events". */
 #ifndef NODE_ROLE_CTIMANAGER_WATCH_H
 #define NODE_ROLE_CTIMANAGER_WATCH_H
 

@@ -4,7 +4,7 @@
  * that member does not take the call. A CVP server also keeps a caller whose call fails later,
  * before an agent has answered, and dials again until the caller gives up.
  *
- * Source: docs/entries.md. Only gateway.c calls these. */
+ * Source: docs/reference/places.md. Only gateway.c calls these. */
 #ifndef NODE_ROLE_GATEWAY_TRUNK_H
 #define NODE_ROLE_GATEWAY_TRUNK_H
 

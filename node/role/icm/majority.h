@@ -5,7 +5,7 @@
  * the visible network. B yields to A if A has the majority; A, if it is not enabled, yields to an
  * enabled B. After a start or a long pause, a side first waits a while for the private link.
  *
- * Source: docs/adr/0015-duplexed-controller.md */
+ * Source: docs/development/adr/0015-duplexed-controller.md */
 #ifndef NODE_ROLE_ICM_MAJORITY_H
 #define NODE_ROLE_ICM_MAJORITY_H
 

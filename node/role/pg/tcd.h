@@ -4,7 +4,7 @@
 
 #include "node/role/pg/opc.h"
 
-/* CallDisposition (docs/protocol/call-records.md). */
+/* CallDisposition (docs/reference/protocol/call-records.md). */
 enum tcd_disposition {
     TCD_NONE = 0,
     TCD_ABANDONED_IN_NETWORK = 1, /* routed to an agent, never arrived */

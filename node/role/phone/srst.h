@@ -7,7 +7,7 @@
  *
  * At the router the phone's station rests in UNREGISTERED, without a deadline.
  *
- * Source: docs/places.md, "SRST". */
+ * Source: docs/reference/places.md, "SRST". */
 #ifndef NODE_ROLE_PHONE_SRST_H
 #define NODE_ROLE_PHONE_SRST_H
 

@@ -1,9 +1,9 @@
 /* link: the ZeroMQ socket that carries sessions: a listener (ROUTER) or a connector (DEALER),
  * always encrypted with CURVE.
  *
- * The options are those that measurements showed to be necessary (docs/zeromq.md): handover and
- * mandatory routing, linger 0, limits on messages and handshakes, no ZMTP heartbeats. Frames are
- * opaque here. Monitor events are hints, never proof. */
+ * The options are those that measurements showed to be necessary (docs/development/zeromq.md):
+ * handover and mandatory routing, linger 0, limits on messages and handshakes, no ZMTP heartbeats.
+ * Frames are opaque here. Monitor events are hints, never proof. */
 #ifndef NODE_RUNTIME_ZMQ_LINK_H
 #define NODE_RUNTIME_ZMQ_LINK_H
 

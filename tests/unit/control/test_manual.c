@@ -13,7 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SCENARIOS "docs/scenarios.md"
+#define SCENARIOS "docs/reference/scenarios.md"
 
 struct file_key {
     const char *where, *key, *meaning;
@@ -110,7 +110,7 @@ TEST(test_manual__every_topology_key_is_documented)
     assert_int_equal(fclose(f), 0);
 
     assert_int_equal(n, TOPOLOGY_KEYS);
-    manual_check("docs/topology.md", "keys", text);
+    manual_check("docs/reference/topology.md", "keys", text);
     free(text);
 }
 
@@ -227,7 +227,7 @@ static void put_codes(FILE *f)
 
 TEST(test_manual__every_fault_and_exit_code_is_documented)
 {
-    check_part("docs/faults.md", "faults",
+    check_part("docs/reference/faults.md", "faults",
                "| fault | says | needs | what happens |\n|---|---|---|---|\n", put_faults);
     check_part("docs/chaos.md", "codes", "| code | meaning |\n|---|---|\n", put_codes);
 }
@@ -300,6 +300,6 @@ static void put_ged188_codes(FILE *f)
 
 TEST(test_manual__the_numbers_of_ged188_are_documented)
 {
-    check_part("docs/protocol/ged188-messages.md", "numbers",
+    check_part("docs/reference/protocol/ged188-messages.md", "numbers",
                "| field | number | name | meaning |\n|---|---|---|---|\n", put_ged188_codes);
 }

@@ -311,7 +311,7 @@ static void check_part(const char *name, void (*put)(FILE *f))
     put(f);
     assert_int_equal(fclose(f), 0);
 
-    manual_check("docs/protocol/ged188-messages.md", name, text);
+    manual_check("docs/reference/protocol/ged188-messages.md", name, text);
     free(text);
 }
 

@@ -1,4 +1,4 @@
-// What the API answers (docs/live.md). Times that end in _us are on the clock of the run.
+// What the API answers (docs/reference/live.md). Times that end in _us are on the clock of the run.
 
 export interface Session {
   cluster: string | null;
