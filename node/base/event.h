@@ -237,7 +237,10 @@
     X(LEG_TRACKED, leg_tracked,                                                                    \
       "the active PG side tracks a leg, and owes a record; value: its key, as in tcd_written")     \
     X(LEG_PASSED, leg_passed,                                                                      \
-      "a call went on from a route point, so no record is owed there; value: its key")
+      "a call went on from a route point, so no record is owed there; value: its key")             \
+    X(SIP_REFUSED, sip_refused,                                                                    \
+      "a node refused a SIP message; text: its user, and why; value: the sender's endpoint; "      \
+      "value2: the status of the response, or 0 if it got none")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };

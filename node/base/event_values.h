@@ -113,6 +113,8 @@
     X(SIP_RECEIVED, sip_received, value2, tcp, FLAG)                 \
     X(SIP_SENT, sip_sent, value, to, ENDPOINT)                       \
     X(SIP_SENT, sip_sent, value2, tcp, FLAG)                         \
+    X(SIP_REFUSED, sip_refused, value, from, ENDPOINT)               \
+    X(SIP_REFUSED, sip_refused, value2, status, NUMBER)              \
     X(SIP_TRUNK, sip_trunk, value, up, FLAG)                         \
     X(CLIENT_OPENED, client_opened, value, from, ENDPOINT)           \
     X(CLIENT_OPENED, client_opened, value2, masks, HEX)              \
