@@ -14,6 +14,7 @@ rehome_library(base FLOOR 0
         err.c
         event.c
         fault.c
+        guess.c
         ingress.c
         session.c
         lookup.c

@@ -75,6 +75,7 @@ struct topology_proc {
     enum side side;                 /* PG and central controller sides */
     uint32_t pair;                  /* PGs, desktop servers: the PeripheralID, from 5000 */
     struct proc_id ctimanager_node; /* PGs: the one CTI Manager that this side is wired to */
+    uint32_t guessed;               /* a set of GUESS_SERVER_MAP (guess.h) */
 };
 
 struct topology_group {
@@ -276,6 +277,7 @@ struct topology {
     struct topology_raft raft;
     struct topology_timers timers;
     struct topology_cti cti;
+    uint32_t guessed; /* a set of GUESS_SITE_MAP (guess.h) */
 };
 
 struct device_info {

@@ -1,6 +1,7 @@
 #include "node/config/topology_file.h"
 
 #include "node/base/checksum.h"
+#include "node/base/design.h"
 #include "node/base/members.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -33,12 +34,22 @@ static struct topology_proc *add_proc(struct topology *t, enum proc_kind kind, c
     return p;
 }
 
+static uint32_t set_of(const enum guess *guesses, uint32_t n)
+{
+    uint32_t set = 0;
+    for (uint32_t i = 0; i < n; i++) {
+        set |= guess_bit(guesses[i]);
+    }
+    return set;
+}
+
 static void build_procs(const struct raw_topology *raw, struct topology *t)
 {
     for (uint32_t i = 0; i < raw->nodes_count; i++) {
         const struct raw_node *n = &raw->nodes[i];
         struct topology_proc *p = add_proc(t, PROC_NODE, n->name, n->host, n->place);
         p->capacity = n->capacity != NULL ? *n->capacity : 0;
+        p->guessed = set_of(n->guessed, n->guessed_count);
         p->publisher = n->role == RAW_PUBLISHER;
         p->spare = n->member != NULL && !*n->member;
         for (uint32_t k = 0; k < n->services_count; k++) {
@@ -53,11 +64,14 @@ static void build_procs(const struct raw_topology *raw, struct topology *t)
         p->side = s->side;
         p->pair = s->pair;
         p->ctimanager_node = topology_proc_named(t, s->ctimanager);
+        p->guessed = set_of(s->guessed, s->guessed_count);
     }
 
     for (uint32_t i = 0; i < raw->controllers_count; i++) {
         const struct raw_side *s = &raw->controllers[i];
-        add_proc(t, PROC_ICM, s->name, s->host, s->place)->side = s->side;
+        struct topology_proc *p = add_proc(t, PROC_ICM, s->name, s->host, s->place);
+        p->side = s->side;
+        p->guessed = set_of(s->guessed, s->guessed_count);
     }
 
     for (uint32_t i = 0; i < raw->desktop_servers_count; i++) {
@@ -74,6 +88,18 @@ static void build_procs(const struct raw_topology *raw, struct topology *t)
     }
     for (uint32_t i = 0; i < raw->recorders_count; i++) {
         add_proc(t, PROC_RECORDER, raw->recorders[i].name, raw->recorders[i].host, NULL);
+    }
+}
+
+static void build_guesses(const struct raw_topology *raw, struct topology *t)
+{
+    t->guessed = set_of(raw->guessed, raw->guessed_count);
+
+    PROC_SET_EACH (id, design_servers(t)) {
+        struct topology_proc *p = &t->procs[id.v - 1];
+        if (guess_has(t->guessed, GUESS_PLACES) && p->place[0] == '\0') {
+            p->guessed |= guess_bit(GUESS_PLACE);
+        }
     }
 }
 
@@ -232,6 +258,7 @@ static enum err build_as_written(struct yaml_file *f, struct raw_topology *raw,
     }
 
     build_procs(raw, t);
+    build_guesses(raw, t);
     build_groups(raw, t);
     topology_lists_unify(f, raw);
     build_rows(f, raw, t);

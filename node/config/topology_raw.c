@@ -44,6 +44,25 @@ static const cyaml_schema_value_t service_schema = {
 static const cyaml_schema_value_t name_schema = {
     CYAML_VALUE_STRING(CYAML_FLAG_DEFAULT, char[NAME_LEN], 1, NAME_LEN - 1)};
 
+#define WORD(name, word, meaning) {word, GUESS_##name},
+static const cyaml_strval_t site_guesses[] = {GUESS_SITE_MAP(WORD)};
+#undef WORD
+static const cyaml_strval_t node_guesses[] = {
+    {"server", GUESS_SERVER}, {"place", GUESS_PLACE}, {"role", GUESS_ROLE}};
+static const cyaml_strval_t pg_guesses[] = {
+    {"server", GUESS_SERVER}, {"place", GUESS_PLACE}, {"ctimanager", GUESS_CTIMANAGER}};
+static const cyaml_strval_t controller_guesses[] = {{"server", GUESS_SERVER},
+                                                    {"place", GUESS_PLACE}};
+
+#define GUESS(words) CYAML_VALUE_ENUM(CYAML_FLAG_STRICT, enum guess, words, COUNT(words))
+static const cyaml_schema_value_t site_guess = {GUESS(site_guesses)};
+static const cyaml_schema_value_t node_guess = {GUESS(node_guesses)};
+static const cyaml_schema_value_t pg_guess = {GUESS(pg_guesses)};
+static const cyaml_schema_value_t controller_guess = {GUESS(controller_guesses)};
+#define GUESSED(type, kind)                                                          \
+    CYAML_FIELD_SEQUENCE("guessed", MAYLIST | CYAML_FLAG_FLOW, struct type, guessed, \
+                         &kind##_guess, 0, COUNT(kind##_guesses))
+
 static const cyaml_schema_field_t node_fields[] = {
     NAME("name", raw_node, name, ALWAYS),
     CYAML_FIELD_ENUM("role", CYAML_FLAG_STRICT, struct raw_node, role, roles, COUNT(roles)),
@@ -53,6 +72,7 @@ static const cyaml_schema_field_t node_fields[] = {
     CYAML_FIELD_BOOL_PTR("member", CYAML_FLAG_POINTER | MAYBE, struct raw_node, member),
     PLACE(raw_node),
     CYAML_FIELD_UINT_PTR("capacity", CYAML_FLAG_POINTER | MAYBE, struct raw_node, capacity),
+    GUESSED(raw_node, node),
     CYAML_FIELD_END};
 static const cyaml_schema_field_t pg_fields[] = {
     NAME("name", raw_side, name, ALWAYS),
@@ -61,11 +81,15 @@ static const cyaml_schema_field_t pg_fields[] = {
     UINT("pair", raw_side, pair, ALWAYS),
     NAME("ctimanager", raw_side, ctimanager, ALWAYS),
     PLACE(raw_side),
+    GUESSED(raw_side, pg),
     CYAML_FIELD_END};
 static const cyaml_schema_field_t controller_fields[] = {
     NAME("name", raw_side, name, ALWAYS),
     CYAML_FIELD_ENUM("side", CYAML_FLAG_STRICT, struct raw_side, side, sides, COUNT(sides)),
-    UINT("host", raw_side, host, ALWAYS), PLACE(raw_side), CYAML_FIELD_END};
+    UINT("host", raw_side, host, ALWAYS),
+    PLACE(raw_side),
+    GUESSED(raw_side, controller),
+    CYAML_FIELD_END};
 static const cyaml_schema_field_t desktop_server_fields[] = {
     NAME("name", raw_side, name, ALWAYS), UINT("host", raw_side, host, ALWAYS),
     UINT("pair", raw_side, pair, ALWAYS), PLACE(raw_side), CYAML_FIELD_END};
@@ -257,6 +281,7 @@ static const cyaml_schema_field_t topology_fields[] = {
                             raft_fields),
     CYAML_FIELD_MAPPING_PTR("cti_server", CYAML_FLAG_POINTER | MAYBE, struct raw_topology,
                             cti_server, cti_server_fields),
+    GUESSED(raw_topology, site),
     CYAML_FIELD_END};
 
 const cyaml_schema_value_t topology_raw_schema = {

@@ -6,6 +6,7 @@
 #ifndef NODE_CONFIG_TOPOLOGY_RAW_H
 #define NODE_CONFIG_TOPOLOGY_RAW_H
 
+#include "node/base/guess.h"
 #include "node/base/timer_keys.h"
 #include "node/base/topology.h"
 #include "node/config/yaml_schema.h"
@@ -28,6 +29,8 @@ struct raw_node {
     bool *member; /* NULL means true */
     char *place;  /* NULL if not given; likewise in the other structs */
     uint32_t *capacity;
+    enum guess *guessed;
+    uint32_t guessed_count;
 };
 
 /* A PG side, a central controller side, or a desktop server, which has no side. */
@@ -38,6 +41,8 @@ struct raw_side {
     uint32_t pair;
     char ctimanager[NAME_LEN];
     char *place;
+    enum guess *guessed;
+    uint32_t guessed_count;
 };
 
 struct raw_proc {
@@ -215,6 +220,8 @@ struct raw_topology {
     struct raw_timers *srnd_timers;
     struct raw_cti_server *cti_server;
     char *devices; /* the name of a CSV file, or its text (topology_csv.h) */
+    enum guess *guessed;
+    uint32_t guessed_count;
 };
 
 /* The schema of a topology file. */

@@ -19,6 +19,7 @@
     X("nodes", "member", "with `false` it is a spare until `rehome raft add`")                     \
     X("nodes", "place", "the building or data centre where it stands, for `rehome impact`")        \
     X("nodes", "capacity", "how many phones it can carry, for `rehome impact`")                    \
+    X("nodes", "guessed", "what is only guessed about it; delete a word to confirm it")            \
     X("", "peripheral_gateways", "the sides of the Peripheral Gateways")                           \
     X("peripheral_gateways", "name", "the name of a PG side")                                      \
     X("peripheral_gateways", "side", "a pair has a side A and a side B")                           \
@@ -27,11 +28,13 @@
     X("peripheral_gateways", "ctimanager",                                                         \
       "the node whose CTI Manager this side uses, and never another")                              \
     X("peripheral_gateways", "place", "the same as for a node")                                    \
+    X("peripheral_gateways", "guessed", "the same as for a node")                                  \
     X("", "controllers", "the central controller, which routes calls and keeps their records")     \
     X("controllers", "name", "the name of a side of the central controller")                       \
     X("controllers", "side", "a controller has one side, or A and B")                              \
     X("controllers", "host", "the same as for a node")                                             \
     X("controllers", "place", "the same as for a node")                                            \
+    X("controllers", "guessed", "the same as for a node")                                          \
     X("", "desktop_servers", "Finesse servers, one or two for a PG pair; both are active")         \
     X("desktop_servers", "name", "the name of a desktop server")                                   \
     X("desktop_servers", "host", "the same as for a node")                                         \
@@ -175,6 +178,8 @@
     X("cti_server", "own_clients", "rehome's own CTI clients, which the first fleet runs")         \
     X("own_clients", "all_events", "how many follow all agents, for each PG pair; up to 16")       \
     X("own_clients", "desktops", "a desktop works as each agent of `drives`")                      \
-    X("own_clients", "misbehaving", "adds a slow, a mute and a garbling client to each pair")
+    X("own_clients", "misbehaving", "adds a slow, a mute and a garbling client to each pair")      \
+    X("", "guessed",                                                                               \
+      "what is only guessed about the site; no finding of `rehome impact` rests on it")
 
 #endif

@@ -3,6 +3,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "node/base/design.h"
 #include "node/base/directory.h"
+#include "node/base/guess.h"
 #include "node/base/name.h"
 #include "node/base/number.h"
 #include "node/base/timer_keys.h"
@@ -27,6 +28,36 @@ struct topology_text_quoted topology_text_quote(const char *name)
 static void begin_list(FILE *f, const char *key, uint32_t n)
 {
     fprintf(f, "%s:%s\n", key, n == 0 ? " []" : "");
+}
+
+/* Writes nothing for an empty set. */
+static void write_guesses(FILE *f, const char *before, uint32_t set, const char *after)
+{
+    if (set == 0) {
+        return;
+    }
+
+    const char *gap = "";
+    fprintf(f, "%sguessed: [", before);
+    for (enum guess guess = 0; guess < GUESSES; guess++) {
+        if (guess_has(set, guess)) {
+            fprintf(f, "%s%s", gap, guess_word(guess));
+            gap = ", ";
+        }
+    }
+    fprintf(f, "]%s", after);
+}
+
+/* The guesses about a server that do not follow from those about the site. */
+static uint32_t own_guesses(const struct topology *t, const struct topology_proc *p)
+{
+    if (p->kind != PROC_NODE && p->kind != PROC_PG && p->kind != PROC_ICM) {
+        return 0;
+    }
+    if (guess_has(t->guessed, GUESS_PLACES) && p->place[0] == '\0') {
+        return p->guessed & ~guess_bit(GUESS_PLACE);
+    }
+    return p->guessed;
 }
 
 void topology_text_proc(FILE *f, const struct topology *t, const struct topology_proc *p)
@@ -55,6 +86,7 @@ void topology_text_proc(FILE *f, const struct topology *t, const struct topology
     if (p->capacity > 0) {
         fprintf(f, ", capacity: %u", p->capacity);
     }
+    write_guesses(f, ", ", own_guesses(t, p), "");
     fputs("}\n", f);
 }
 
@@ -338,6 +370,7 @@ void topology_text_write(FILE *f, const struct topology *t)
 {
     const struct topology_traffic *r = &t->traffic;
     fprintf(f, "name: %s\nprofile: %s\n", topology_text_quote(t->name).text, t->timers.profile);
+    write_guesses(f, "", t->guessed, "\n");
 
     write_procs(f, t, "nodes", PROC_NODE);
     write_procs(f, t, "peripheral_gateways", PROC_PG);
