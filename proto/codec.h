@@ -22,7 +22,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define CODEC_VERSION    1     /* of the protocol */
+#define CODEC_VERSION    2     /* of the protocol */
 #define CODEC_ITEM_MAX   65536 /* bytes in one message; a full propose has 40 kB */
 #define CODEC_ITEMS_MAX  256   /* messages in one batch */
 #define CODEC_HEADER_MAX 256   /* bytes in a frame without its batch */

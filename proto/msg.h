@@ -166,6 +166,8 @@ enum link { LINK_MAP(LINK_ENUM) LINK_COUNT };
 enum msg_kind { MSG_NONE, MSG_MAP(MSG_ENUM) MSG_COUNT };
 #undef MSG_ENUM
 
+#define CODECS_LEN 512 /* the list of a party's audio codecs, with its NUL */
+
 /* How many of a part one message may carry. */
 #define MAX_device_ref      256
 #define MAX_claim           256

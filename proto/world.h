@@ -25,12 +25,13 @@
 
 #define MEDIA_PORT 16384 /* of every fleet */
 
-/* An order for a flow that runs already only changes `at`. */
+/* An order for a flow that runs already only changes `at` and `pcma`. */
 struct media_order {
     struct device_id device;
     struct call_id call;
     struct device_id peer; /* none: stop all media of this device in this call */
     struct endpoint at;    /* where the peer takes media, if it is in no fleet */
+    bool pcma;             /* that peer takes PCMA instead of PCMU */
 };
 
 /* Media statistics of one (device, call, peer), reported when the flow falls silent and when it is

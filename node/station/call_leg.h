@@ -23,6 +23,7 @@ struct call_leg {
     bool silent;                       /* no media arrives from the other party */
     struct device_id peer, peer2;      /* its media peers */
     struct endpoint peer_at, peer2_at; /* where they take media, if they are SIP devices */
+    bool pcma, pcma2;                  /* they take PCMA instead of PCMU */
     bool sip_peer;                     /* `peer` is a SIP device */
     uint32_t media_open;               /* streams whose last report is still to come */
     struct instant begin, answer;      /* answer is NEVER before the first CONNECTED */

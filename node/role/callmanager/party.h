@@ -32,13 +32,15 @@ struct party {
     struct device_id peer, peer2; /* its media peers */
     struct endpoint media; /* where this party takes media; known to the owner, of a SIP device */
     struct endpoint peer_at, peer2_at; /* what it is told of its peers (party_media.h) */
-    struct device_id other;            /* the other party, as events name it */
-    struct call_id consult_of;         /* in a consultation: the call that is on hold for it */
-    struct instant since;              /* when `state` last changed */
-    uint32_t next;           /* the device's next leg; in a free slot, the next free slot */
-    uint32_t previous;       /* the device's leg before this one; 0: none */
-    char own[NUMBER_LEN];    /* the number of this party */
-    char number[NUMBER_LEN]; /* the number of the other party */
+    /* On the owner, as hashes: its own codecs, and those that it was told of its peers. 0: none. */
+    uint32_t codecs, peer_codecs;
+    struct device_id other;    /* the other party, as events name it */
+    struct call_id consult_of; /* in a consultation: the call that is on hold for it */
+    struct instant since;      /* when `state` last changed */
+    uint32_t next;             /* the device's next leg; in a free slot, the next free slot */
+    uint32_t previous;         /* the device's leg before this one; 0: none */
+    char own[NUMBER_LEN];      /* the number of this party */
+    char number[NUMBER_LEN];   /* the number of the other party */
     char from[NUMBER_LEN], to[NUMBER_LEN];
 };
 
@@ -49,6 +51,7 @@ struct party_change {
     const char *number; /* the other party's number; NULL: unchanged */
     struct device_id peer, peer2, other;
     struct endpoint peer_at, peer2_at; /* from the owner's message; the owner itself finds them */
+    const char *codecs, *codecs2;      /* likewise; may be NULL */
     struct call_id consult_of;         /* the consultation that ended this leg or joined its call */
 };
 

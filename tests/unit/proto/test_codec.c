@@ -427,7 +427,10 @@ TEST(test_codec__a_frame_of_the_next_version_is_understood)
     static const struct {
         uint32_t version;
         enum err plain, more;
-    } cases[] = {{1, ERR_OK, ERR_UNKNOWN}, {2, ERR_OK, ERR_OK}, {3, ERR_VERSION, ERR_VERSION}};
+    } cases[] = {{CODEC_VERSION - 1, ERR_OK, ERR_UNKNOWN},
+                 {CODEC_VERSION, ERR_OK, ERR_UNKNOWN},
+                 {CODEC_VERSION + 1, ERR_OK, ERR_OK},
+                 {CODEC_VERSION + 2, ERR_VERSION, ERR_VERSION}};
 
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         Rehome__Frame pb;
@@ -439,7 +442,7 @@ TEST(test_codec__a_frame_of_the_next_version_is_understood)
 
         assert_int_equal(codec_frame_unpack(LINK_STATION, again, len, r, &got), cases[i].plain);
         if (cases[i].plain == ERR_OK) {
-            assert_int_equal(got.newer, cases[i].version == 2);
+            assert_int_equal(got.newer, cases[i].version > CODEC_VERSION);
             assert_true(got.ack == 7);
         }
 
