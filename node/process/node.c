@@ -151,7 +151,7 @@ bool node_service_end(struct node *n, enum service service, bool graceful)
         /* Unsubscribe on the CTI Manager's behalf: there is no link whose loss would do that. */
         n->out.kind = MSG_SDL_SUBSCRIBE;
         n->out.correlation = 0;
-        n->out.sdl_subscribe.on = false;
+        n->out.sdl_subscribe = (struct msg_sdl_subscribe){.on = false};
         callmanager_message(&n->callmanager, n->now, LINK_LOCAL, n->config.self, &n->out);
     }
 
