@@ -27,7 +27,8 @@
     X(LINK_DOWN, link_down,                                                                        \
       "a session with peer is down; text: the link; reason: why; value: for how many us peer was " \
       "silent")                                                                                    \
-    X(SERVICE_START, service_start, "a service started; value: its incarnation; text: which")      \
+    X(SERVICE_START, service_start,                                                                \
+      "a service started; value: its incarnation; value2: the revision of its rules; text: which") \
     X(SERVICE_CRASH, service_crash, "a service crashed; text: which")                              \
     X(SERVICE_STOP, service_stop,                                                                  \
       "a service stopped cleanly; text: which; reason: its node is a spare")                       \
@@ -240,11 +241,25 @@
       "a call went on from a route point, so no record is owed there; value: its key")             \
     X(SIP_REFUSED, sip_refused,                                                                    \
       "a node refused a SIP message; text: its user, and why; value: the sender's endpoint; "      \
-      "value2: the status of the response, or 0 if it got none")
+      "value2: the status of the response, or 0 if it got none")                                   \
+    X(CALL_RETURNED, call_returned,                                                                \
+      "an agent's phone did not take a routed call, so the caller is back at the route point "     \
+      "value; reason: why")                                                                        \
+    X(TALK_SHARED, talk_shared,                                                                    \
+      "a node told the others of a call on an agent's SIP phone; value: which dialog")             \
+    X(TALK_AWAITED, talk_awaited,                                                                  \
+      "a SIP phone may be in a preserved call, so its node gives it no other; value: which "       \
+      "dialog")                                                                                    \
+    X(TALK_OVER, talk_over,                                                                        \
+      "a node found a call of talk_shared to be over; value: which dialog; reason: how")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };
 #undef EVENT_ENUM
+
+/* What a service of this version does, so that a check does not ask it of an older one.
+ *   1  it returns unanswered callers to the queue, and awaits the preserved calls of SIP phones */
+#define EVENT_SERVICE_REVISION 1
 
 /* How a leg began. */
 enum call_origin { CALL_DIALLED = 1, CALL_RANG, CALL_AT_ROUTE_POINT };

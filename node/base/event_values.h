@@ -19,6 +19,7 @@
     X(PROCESS_START, process_start, value2, clock, HEX)              \
     X(LINK_DOWN, link_down, value, silent, TIME)                     \
     X(SERVICE_START, service_start, value, incarnation, NUMBER)      \
+    X(SERVICE_START, service_start, value2, revision, NUMBER)        \
     X(MESSAGE_REJECTED, message_rejected, value, times, NUMBER)      \
     X(MDS_STATE, mds_state, value, state, MDS_STATE)                 \
     X(RECOVERED, recovered, value, rows, NUMBER)                     \
@@ -71,6 +72,10 @@
     X(CALL_STATE, call_state, value, leg, LEG)                       \
     X(CALL_STATE, call_state, value2, left, CALL)                    \
     X(CALL_END, call_end, value, talked, TIME)                       \
+    X(CALL_RETURNED, call_returned, value, point, DEVICE)            \
+    X(TALK_SHARED, talk_shared, value, dialog, HEX)                  \
+    X(TALK_AWAITED, talk_awaited, value, dialog, HEX)                \
+    X(TALK_OVER, talk_over, value, dialog, HEX)                      \
     X(KEY_REFUSED, key_refused, value, key, KEY)                     \
     X(KEY_TAKEN, key_taken, value, key, KEY)                         \
     X(MEDIA_BEGIN, media_begin, value, with, DEVICE)                 \

@@ -41,6 +41,10 @@
     X(AMEND, "amend", "TCD-2", "a call record is amended")                                         \
     X(ROUTE_TO_NOBODY, "route-to-nobody", "AGT-1", "an agent whose phone is lost is ready again")  \
     X(LOG_OUT, "log-out", "AGT-1", "every PG switch logs out all agents")                          \
+    X(DROP_CALLER, "drop-caller", "AGT-2", "a call ends when the agent's phone does not take it")  \
+    X(STAY_READY, "stay-ready", "AGT-2",                                                           \
+      "an agent whose phone did not take a call is ready again")                                   \
+    X(RING_PRESERVED, "ring-preserved", "AGT-2", "a SIP phone is rung during its preserved call")  \
     X(USURP, "usurp", "RAFT-1", "a leader that was replaced goes on in the new term")              \
     X(FORGET_TERM, "forget-term", "RAFT-2", "the disk forgets the last term and its vote")         \
     X(SERVE_EARLY, "serve-early", "RAFT-3", "a leader serves before it has applied everything")    \
