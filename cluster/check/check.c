@@ -231,7 +231,7 @@ static bool applies(const struct history *h, const struct promise *p, struct che
         return false;
     }
 
-    check_report(result, VERDICT_DOES_NOT_APPLY, "this is promised when %s", when->meaning);
+    check_report(result, VERDICT_DOES_NOT_APPLY, "this check applies when %s", when->meaning);
     return when->holds(h);
 }
 
@@ -296,7 +296,7 @@ static void judge_promise(const struct history *h, struct cut_run *cut_run, cons
         }
     }
 
-    check_report(result, VERDICT_INCONCLUSIVE, "this version has no judge '%s'", p->judge);
+    check_report(result, VERDICT_INCONCLUSIVE, "this version has no rule '%s'", p->judge);
 }
 
 size_t check_part(const struct history *h, struct check_result results[CHECK_RESULTS_MAX])

@@ -206,7 +206,7 @@ static void section(FILE *f, const struct axis *a, const struct program *p, size
 static void judge_section(FILE *f, const struct program *p, size_t number)
 {
     const size_t n = json_array_size(p->lines);
-    fprintf(f, "<section class=\"long program\" id=judge-%zu><h2>What your judge %zu wrote</h2>",
+    fprintf(f, "<section class=\"long program\" id=judge-%zu><h2>What your check %zu wrote</h2>",
             number, number);
     fputs("<p class=lead><code>", f);
     page_text(f, p->command);

@@ -77,7 +77,7 @@ static json_t *tell_judge(const struct program *p)
 {
     const char *last = programs_last_line(p);
     json_t *text = json_string("");
-    json_text_add(text, "Your judge `%s` passed%s%s", p->command, last[0] != '\0' ? ": " : ".",
+    json_text_add(text, "Your check `%s` passed%s%s", p->command, last[0] != '\0' ? ": " : ".",
                   last);
     return text;
 }

@@ -123,7 +123,7 @@ static bool tell_judge(struct telling *t)
         return false;
     }
 
-    json_text_add(t->text, "Your judge `%s` ", p.command);
+    json_text_add(t->text, "Your check `%s` ", p.command);
     if (p.stopped) {
         json_text_add(t->text, "did not end, and was stopped after %s",
                       page_time(p.ended_us - p.began_us, took));
@@ -241,7 +241,7 @@ static void tell_failure(struct telling *t)
     if (tell_judge(t)) {
         if (t->advice[0] == '\0' && only_users_failed(t->j)) {
             t->advice =
-                "No check of the cluster failed, so look at your program and your judge first.";
+                "No check of the cluster failed, so look at your program and your check first.";
         }
         return;
     }
@@ -253,7 +253,7 @@ static void tell_failure(struct telling *t)
     if (is(t, CHECK_AT_MOST)) {
         json_text_add(t->text, "Your bound of --at-most was missed");
     } else {
-        json_text_add(t->text, "The promise \"%s\" was broken", t->r->title);
+        json_text_add(t->text, "The check \"%s\" failed", t->r->title);
     }
     add_fault(t);
     json_text_add(t->text, ": %s.", t->r->observed);

@@ -33,7 +33,7 @@ finally:
   - {step: quiet, within: 40s, text: all calls are over and all records delivered}
   - {step: settled, within: 10s, text: all nodes hold the same state}
 
-# What must follow, and who judges it (rehome explain JUDGE).
+# The checks of this scenario; `rehome explain WORD` explains the rule after `judge:`.
 promises:
   # conforms: 3
   - {id: S6-PHONES, judge: idle_phones_rehome, must: true,

@@ -30,7 +30,7 @@ finally:
   - {step: traffic_off, within: 5s, text: no new calls}
   - {step: quiet, within: 40s, text: all calls are over and all records delivered}
 
-# What must follow, and who judges it (rehome explain JUDGE).
+# The checks of this scenario; `rehome explain WORD` explains the rule after `judge:`.
 promises:
   - {id: CC-ALONE, judge: controller_alone, must: true, text: The other side serves alone as soon as it has missed its partner}
   - {id: CC-PG, judge: controller_pg_stays, must: true, text: No PG side becomes active or gives up}

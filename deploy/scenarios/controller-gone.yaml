@@ -31,7 +31,7 @@ finally:
   - {step: traffic_off, within: 5s, text: no new calls}
   - {step: quiet, within: 40s, text: all calls are over and all records delivered}
 
-# What must follow, and who judges it (rehome explain JUDGE).
+# The checks of this scenario; `rehome explain WORD` explains the rule after `judge:`.
 promises:
   - {id: S14-NO-ROUTE, judge: gone_none_routed, must: true, text: While there is no controller no call is routed}
   - {id: S14-WAIT, judge: gone_wait, must: true, text: Callers wait at the route point for as long as an answer may take}

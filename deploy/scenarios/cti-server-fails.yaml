@@ -31,7 +31,7 @@ finally:
   - {step: quiet, within: 40s, text: all calls are over and all records delivered}
   - {step: settled, within: 10s, text: all nodes hold the same state}
 
-# What must follow, and who judges it (rehome explain JUDGE).
+# The checks of this scenario; `rehome explain WORD` explains the rule after `judge:`.
 promises:
   # conforms: 19, 20
   - {id: S17-PG-LOST, judge: provider_lost, must: true,

@@ -30,7 +30,7 @@ finally:
   - {step: traffic_off, within: 5s, text: no new calls}
   - {step: quiet, within: 40s, text: all calls are over and all records delivered}
 
-# What must follow, and who judges it (rehome explain JUDGE).
+# The checks of this scenario; `rehome explain WORD` explains the rule after `judge:`.
 promises:
   # conforms: 19, 20
   - {id: S4-PG-A, judge: provider_lost, must: true, text: The active side loses its provider and never connects to another CTI Manager}

@@ -28,7 +28,7 @@ finally:
   - {step: traffic_off, within: 5s, text: no new calls}
   - {step: quiet, within: 40s, text: all calls are over and all records delivered}
 
-# What must follow, and who judges it (rehome explain JUDGE).
+# The checks of this scenario; `rehome explain WORD` explains the rule after `judge:`.
 promises:
   - {id: S16-FLAPS, judge: flap_noticed, must: true,
      text: The side that was active notices again and again that its link is gone}

@@ -30,7 +30,7 @@ finally:
   - {step: traffic_off, within: 5s, text: no new calls}
   - {step: quiet, within: 40s, text: all calls are over and all records delivered}
 
-# What must follow, and who judges it (rehome explain JUDGE).
+# The checks of this scenario; `rehome explain WORD` explains the rule after `judge:`.
 promises:
   # conforms: 31
   - {id: S2-NOTICED, judge: heartbeats_missed, must: true, text: The other side misses the private heartbeats in time}

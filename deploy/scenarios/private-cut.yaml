@@ -37,7 +37,7 @@ finally:
   - {step: traffic_off, within: 5s, text: no new calls}
   - {step: quiet, within: 40s, text: all calls are over and all records delivered}
 
-# What must follow, and who judges it (rehome explain JUDGE).
+# The checks of this scenario; `rehome explain WORD` explains the rule after `judge:`.
 promises:
   # conforms: 31
   - {id: S9-NOTICED, judge: cut_noticed, must: true, text: Both sides miss the heartbeats of the other one in time}

@@ -39,7 +39,7 @@ finally:
   - {step: quiet, within: 40s, text: all calls are over and all records delivered}
   - {step: settled, within: 10s, text: all nodes hold the same state}
 
-# What must follow, and who judges it (rehome explain JUDGE).
+# The checks of this scenario; `rehome explain WORD` explains the rule after `judge:`.
 promises:
   - {id: S7-LEADER, judge: new_leader, must: true, text: "If the publisher led the registry, another node does at once"}
   - {id: S7-PHONES, judge: nobody_else_moves, must: true, text: No phone and no gateway moves}

@@ -38,7 +38,7 @@ finally:
   - {step: quiet, within: 40s, text: all calls are over and all records delivered}
   - {step: settled, within: 10s, text: all nodes hold the same state}
 
-# What must follow, and who judges it (rehome explain JUDGE).
+# The checks of this scenario; `rehome explain WORD` explains the rule after `judge:`.
 promises:
   - {id: S8-NO-LEADER, judge: no_leader, must: true, text: "There is no leader, and every running node loses its lease"}
   - {id: S8-PHONES, judge: nobody_else_moves, must: true, text: Phones and gateways of the CallManager that lives stay with it}

@@ -28,7 +28,7 @@ finally:
   - {step: quiet, within: 40s, text: all calls are over and all records delivered}
   - {step: settled, within: 10s, text: all nodes hold the same state}
 
-# What must follow, and who judges it (rehome explain JUDGE).
+# The checks of this scenario; `rehome explain WORD` explains the rule after `judge:`.
 promises:
   - {id: S12-ALL, judge: all_restarted, must: true, text: "Every node, PG side and controller is started anew, one at a time"}
   - {id: S12-MEDIA, judge: CALL-1, must: true, text: The media of calls in progress never pauses}

@@ -30,7 +30,7 @@ finally:
   - {step: quiet, within: 40s, text: all calls are over and all records delivered}
   - {step: settled, within: 10s, text: all nodes hold the same state}
 
-# What must follow, and who judges it (rehome explain JUDGE).
+# The checks of this scenario; `rehome explain WORD` explains the rule after `judge:`.
 promises:
   # conforms: 5, 23
   - {id: S1-PHONES, judge: idle_phones_rehome, must: true, text: Every phone without a call re-homes to the backup by itself}

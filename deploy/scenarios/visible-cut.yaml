@@ -30,7 +30,7 @@ finally:
   - {step: traffic_off, within: 5s, text: no new calls}
   - {step: quiet, within: 40s, text: all calls are over and all records delivered}
 
-# What must follow, and who judges it (rehome explain JUDGE).
+# The checks of this scenario; `rehome explain WORD` explains the rule after `judge:`.
 promises:
   - {id: S10-LETS-GO, judge: cut_lets_go, must: true,
      text: "The active side loses its CTI Manager and the controller, and lets go"}

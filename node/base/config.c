@@ -43,7 +43,7 @@ const char *config_problem(const struct topology *t, const char *text)
     char key[CONFIG_KEY_LEN] = "";
     size_t length = strcspn(text, "=");
     if (text[length] == '\0' || length >= sizeof key) {
-        return "it is not KEY=VALUE, or the key is too long";
+        return "it is not NAME=VALUE, or the name is too long";
     }
 
     memcpy(key, text, length);

@@ -66,9 +66,9 @@
       "a leg changed; value: the leg state; value2: the call that it left for this one")           \
     X(CALL_PRESERVED, call_preserved, "a call lost its CallManager, its media stays")              \
     X(CALL_END, call_end, "a leg ended; reason: why; value: talk time in us")                      \
-    X(KEY_REFUSED, key_refused, "a key was refused; value: the key; reason: why")                  \
+    X(KEY_REFUSED, key_refused, "a button was refused; value: the button; reason: why")            \
     X(KEY_TAKEN, key_taken,                                                                        \
-      "a CallManager does what a device asked for under an epoch; value: the key")                 \
+      "a CallManager does what a device asked for under an epoch; value: the button")              \
     X(MEDIA_BEGIN, media_begin, "a device exchanges media with another; value: the other device")  \
     X(MEDIA_END, media_end, "media ended; value: datagrams received; value2: longest gap in us")   \
     X(PROVIDER_UP, provider_up, "a PG side opened its provider at peer")                           \
@@ -97,15 +97,15 @@
       "OPC wrote a record; value: ICRCallKey * 2^16 + leg * 2^8 + segment; value2: disposition; "  \
       "text: partial")                                                                             \
     X(TCD_STORED, tcd_stored,                                                                      \
-      "the logger stored a record; value: its key as above; value2: RecoveryKey; text: hash of "   \
+      "the logger stored a record; value: its id as above; value2: RecoveryKey; text: hash of "    \
       "the content")                                                                               \
     X(TCD_DUPLICATE, tcd_duplicate,                                                                \
-      "the logger saw a record again and changed nothing; value: its key")                         \
+      "the logger saw a record again and changed nothing; value: its id")                          \
     X(WRAPUP_ENTERED, wrapup_entered,                                                              \
       "an agent entered wrap-up data; value: agent; text: the data")                               \
-    X(CONFIG_WRITTEN, config_written, "configuration or user data changed; text: key=value")       \
+    X(CONFIG_WRITTEN, config_written, "configuration or user data changed; text: name=value")      \
     X(WRITE_REFUSED, write_refused,                                                                \
-      "a write of configuration or user data was refused; text: key=value; reason: why")           \
+      "a write of configuration or user data was refused; text: name=value; reason: why")          \
     X(LOOP_LATE, loop_late,                                                                        \
       "the process found its own loop late; value: by how many us; value2: for how many of them "  \
       "the machine did not let it run")                                                            \
@@ -236,9 +236,9 @@
       "peer has not acknowledged a message for 200 ms or more; text: the link")                    \
     X(LINK_RESUMED, link_resumed, "peer answers again after link_stalled; text: the link")         \
     X(LEG_TRACKED, leg_tracked,                                                                    \
-      "the active PG side tracks a leg, and owes a record; value: its key, as in tcd_written")     \
+      "the active PG side tracks a leg, and owes a record; value: its id, as in tcd_written")      \
     X(LEG_PASSED, leg_passed,                                                                      \
-      "a call went on from a route point, so no record is owed there; value: its key")             \
+      "a call went on from a route point, so no record is owed there; value: its id")              \
     X(SIP_REFUSED, sip_refused,                                                                    \
       "a node refused a SIP message; text: its user, and why; value: the sender's endpoint; "      \
       "value2: the status of the response, or 0 if it got none")                                   \

@@ -36,7 +36,7 @@
     X(TWO_ACTIVE, "two-active", "PG-1", "the controller grants one epoch to both sides")           \
     X(FAIL_BACK, "fail-back", "PG-2", "side B gives up when side A is well again")                 \
     X(MINORITY, "minority", "MDS-1", "a lone controller side never counts its paths again")        \
-    X(ROW_TWICE, "row-twice", "TCD-1", "a call record is written twice, under two keys")           \
+    X(ROW_TWICE, "row-twice", "TCD-1", "a call record is written twice, under two ids")            \
     X(ROW_LOST, "row-lost", "TCD-1", "some call records are not written")                          \
     X(AMEND, "amend", "TCD-2", "a call record is amended")                                         \
     X(ROUTE_TO_NOBODY, "route-to-nobody", "AGT-1", "an agent whose phone is lost is ready again")  \

@@ -56,14 +56,14 @@
     X(REASON, NOT_MEMBER, not_member,                                                           \
       "the node is a spare: it serves no devices until it is added")                            \
     X(REASON, ORDERED, ordered, "an operator told the phone to register again")                 \
-    X(REASON, UNSUPPORTED, unsupported, "a SIP device does this only at its own keys")          \
+    X(REASON, UNSUPPORTED, unsupported, "a SIP device does this only at its own buttons")       \
     X(REASON, PLANNED, planned, "an operator made the PG side hand over")                       \
     X(REASON, DUPLICATE, duplicate, "two nodes had the device when their islands met")          \
     X(REASON, SRST, srst, "the branch router that serves the phone does not offer this")
 
 /* A key on a phone, or the equivalent CTI request. */
 #define KEY_MAP(X)                                                                       \
-    X(KEY, NONE, none, "no key")                                                         \
+    X(KEY, NONE, none, "no button")                                                      \
     X(KEY, ANSWER, answer, "answer")                                                     \
     X(KEY, HOLD, hold, "hold")                                                           \
     X(KEY, RETRIEVE, retrieve, "retrieve")                                               \
@@ -140,7 +140,7 @@
       "a node was silent past its lease, as reported by the leader")                              \
     X(COMMAND, ROUTE_POINT_OPEN, route_point_open, "a CTI Manager opens a route point at a node") \
     X(COMMAND, FORWARD, forward, "user data: calls to a number go to another")                    \
-    X(COMMAND, CONFIG, config, "configuration: a key gets a value")                               \
+    X(COMMAND, CONFIG, config, "configuration: a setting gets a value")                           \
     X(COMMAND, RESTORE, restore, "a node records a registration that it kept without a quorum")
 
 /* The state of an agent, numbered as in Agent_State_Trace. */
@@ -267,9 +267,9 @@
     X(OP_VERB, SERVICE_STOP, service_stop, "stop a service cleanly")                           \
     X(OP_VERB, SERVICE_CRASH, service_crash, "crash a service")                                \
     X(OP_VERB, SERVICE_START, service_start, "start a service")                                \
-    X(OP_VERB, PHONE, phone, "press a key on a phone (number, key, to)")                       \
+    X(OP_VERB, PHONE, phone, "press a button on a phone (number, button, to)")                 \
     X(OP_VERB, AGENT, agent, "send an agent request")                                          \
-    X(OP_VERB, CONFIG_SET, config_set, "write configuration (text: key=value)")                \
+    X(OP_VERB, CONFIG_SET, config_set, "write configuration (text: name=value)")               \
     X(OP_VERB, FORWARD, forward, "forward a number")                                           \
     X(OP_VERB, TRAFFIC, traffic,                                                               \
       "set the calls per second in thousandths: value agents, to phones")                      \

@@ -401,10 +401,10 @@ static const char *check_event(struct walk *w, yaml_event_type_t type, const cha
         return "this is a second document, a file has one";
     }
     if (w->depth > YAML_FILE_DEPTH_MAX) {
-        return "lists and keys are nested too deeply";
+        return "lists and fields are nested too deeply";
     }
     if (w->values > YAML_FILE_VALUES_MAX) {
-        return "no file needs that many keys and values";
+        return "no file needs that many fields and values";
     }
     return NULL;
 }

@@ -69,7 +69,7 @@ static void complain_of_key(struct yaml_file *f, const yaml_node_t *name,
     }
 
     yaml_file_complain(f, name, did_you_mean(&near, hint, sizeof hint),
-                       "unknown key '%s'; known here: %s", near.word, known);
+                       "unknown field '%s'; known here: %s", near.word, known);
 }
 
 /* Read a list into a new array. Returns the number of entries. */
@@ -143,8 +143,8 @@ static void read_mapping(struct yaml_file *f, const yaml_node_t *node, const cha
 {
     const yaml_node_t *seen[FIELDS_MAX] = {NULL};
     if (node->type != YAML_MAPPING_NODE) {
-        yaml_file_complain(f, node, "write `key: value` lines here", "%s must hold keys and values",
-                           key);
+        yaml_file_complain(f, node, "write `field: value` lines here",
+                           "%s must hold fields and values", key);
         return;
     }
 
@@ -161,7 +161,7 @@ static void read_mapping(struct yaml_file *f, const yaml_node_t *node, const cha
             complain_of_key(f, name, fields);
         } else if (seen[i] != NULL) {
             yaml_file_complain(f, name, "leave one of them out",
-                               "key '%s' is here twice, first in line %zu", fields[i].key,
+                               "field '%s' is here twice, first in line %zu", fields[i].key,
                                seen[i]->start_mark.line + 1);
         } else {
             seen[i] = name;

@@ -55,7 +55,7 @@ only_that="$failed - [\"TCD-1\"] == [\"TCD-2\"]"
     run "$REHOME" status
     [[ "$output" == *"WARNING events and logs take more than their budget"* ]]
     run -75 "$REHOME" runs trim
-    [[ "$output" == *"the judges need the last 62 s of events"* ]]
+    [[ "$output" == *"the checks need the last 62 s of events"* ]]
     "$REHOME" logs pga >"$out/log"
     [ "$(head -1 "$out/log")" -gt 200000 ]
     grep -qx 300000 "$out/log"

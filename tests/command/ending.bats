@@ -98,7 +98,7 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
     echo 'promises: [{id: MINE, judge: idle_phones_rehome, at_most: 1ms, text: "<b>They move"}]' >>mine.yaml
     run -1 --separate-stderr play --at-most steady_ms=1,pg_active_ms=1,last_rehome_ms=1
     told_alike
-    [[ "${lines[1]}" == 'MINE: The promise "<b>They move" was broken'* && "$output" == *"Also not passed: AT-MOST"* ]]
+    [[ "${lines[1]}" == 'MINE: The check "<b>They move" failed'* && "$output" == *"Also not passed: AT-MOST"* ]]
 }
 
 @test "a fault that would cost the quorum is foreseen and makes the run inconclusive, and the advised key allows it" {

@@ -61,7 +61,7 @@ is_gone() { ! kill -0 "$(cat "$1")" 2>/dev/null; }
 
     # The user's programs come first, and the reason leads to all that the judge wrote.
     run -1 "$REHOME" check out
-    [[ "${lines[1]}" == "USER-2: Your judge "*"(exit 3): 2 calls <lost>" && "${lines[2]}" == "  evidence: cat "*out/judge-2.log ]]
+    [[ "${lines[1]}" == "USER-2: Your check "*"(exit 3): 2 calls <lost>" && "${lines[2]}" == "  evidence: cat "*out/judge-2.log ]]
     [[ "$output" == *"passed: true"*"exited with 7"*"ran to the end"*"pub was killed"* ]]
     grep -q 'class=why>USER-2: .*href="#judge-2".* id=judge-2>.*first<br>2 calls &lt;lost' out/report.html
 
@@ -80,7 +80,7 @@ END
 @test "a program that cannot be started stops the run, also if the shell is slow to say so" {
     for command in ./missing ./short.yaml '"$REHOME" wait "calls.active > 0" && ./missing'; do
         run -64 "$REHOME" scenario run ./short.yaml --with 'sleep 600' --with "$command" --judge ./absent --junit out.xml
-        [[ "$output" == "warning: your judge ./absent "*"could not be started (exit 12"[67]"): "*"${command##*/}"* ]]
+        [[ "$output" == "warning: your check ./absent "*"could not be started (exit 12"[67]"): "*"${command##*/}"* ]]
         [[ "$output" != *"all calls are over"* ]]
         grep -q '<error ' out.xml
         [ -z "$(processes_of "$REHOME_HOME")" ]

@@ -133,7 +133,7 @@ refuses() {
     printf 'promises:\n  - {id: MINE, judge: idle_phones_rehome, text: they move}\n' >>"$FILE"
     run --separate-stderr "$REHOME" scenario list
     [ "$status" = 0 ]
-    refuses 22:23 "judge: idle_phones_rehome" "judge: idle_phones_rehomed" "there is no judge 'idle_phones_rehomed'"
+    refuses 22:23 "judge: idle_phones_rehome" "judge: idle_phones_rehomed" "there is no rule 'idle_phones_rehomed'"
     [[ "$stderr" == *"did you mean 'idle_phones_rehome'?"* ]]
     refuses 22:10 "id: MINE, judge: idle_phones_rehomed" "id: HOME-1, judge: idle_phones_rehome" "every run has a check 'HOME-1'"
     refuses 22:69 "id: HOME-1, judge: idle_phones_rehome, text: they move" "id: MINE, judge: idle_phones_rehome, text: they move, at_most: soon" "at_most 'soon' is not a time"
@@ -156,7 +156,7 @@ EOF
     [ "$status" = 1 ]
     grep -E '^fail +MY-PHONES .*wanted: at most 1ms' <<<"$output"
     grep -E '^pass +MY-MOST ' <<<"$output"
-    grep -E '^does not apply +MY-SIDE +this is promised when the fault takes the active PG side' <<<"$output"
+    grep -E '^does not apply +MY-SIDE +this check applies when the fault takes the active PG side' <<<"$output"
     [ "$(grep -c "legs: " <<<"$output")" = 1 ]
     grep -E '^pass +TCD-1, MY-LEDGER +' <<<"$output"
     grep -q 'TCD-1<br>MY-LEDGER' "$BATS_TEST_TMPDIR/run/report.html"

@@ -431,6 +431,6 @@ void check_call_2(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_verdict(ret, preserved, 0),
-                 "%llu preserved legs, %llu keys refused with a reason, none done",
+                 "%llu preserved legs, %llu button presses refused with a reason, none done",
                  (unsigned long long)preserved, (unsigned long long)refused);
 }

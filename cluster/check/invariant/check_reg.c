@@ -381,11 +381,11 @@ static void check_claimed_work(const struct history *h, struct check_result *ret
         return;
     }
 
-    check_report(
-        ret, check_verdict(ret, acks + presses, 0),
-        "%llu acknowledgements and %llu keys, each under the node's own claim, which in an "
-        "island takes the place of the lease",
-        (unsigned long long)acks, (unsigned long long)presses);
+    check_report(ret, check_verdict(ret, acks + presses, 0),
+                 "%llu acknowledgements and %llu button presses, each under the node's own claim, "
+                 "which in an "
+                 "island takes the place of the lease",
+                 (unsigned long long)acks, (unsigned long long)presses);
 }
 
 void check_reg_2(const struct history *h, struct check_result *ret)
@@ -414,10 +414,11 @@ void check_reg_2(const struct history *h, struct check_result *ret)
                      (unsigned long long)f.old_epoch, (unsigned long long)f.unleased,
                      topology_name(h->topology, f.first->proc), f.first->device.v);
     } else {
-        check_report(ret, check_verdict(ret, f.acks + f.presses, 0),
-                     "%llu acknowledgements and %llu keys, each under the newest epoch and with a "
-                     "lease",
-                     (unsigned long long)f.acks, (unsigned long long)f.presses);
+        check_report(
+            ret, check_verdict(ret, f.acks + f.presses, 0),
+            "%llu acknowledgements and %llu button presses, each under the newest epoch and with a "
+            "lease",
+            (unsigned long long)f.acks, (unsigned long long)f.presses);
     }
 }
 

@@ -83,7 +83,7 @@ void check_tcd_2(const struct history *h, struct check_result *ret)
 
     if (changed + all.twice + all.gone_n > 0) {
         check_report(ret, VERDICT_FAIL,
-                     "of %zu stored rows, %llu vanished, %llu changed and %llu got a key twice "
+                     "of %zu stored rows, %llu vanished, %llu changed and %llu got an id twice "
                      "(see RecoveryKey %lld)",
                      all.rows_n, (unsigned long long)all.gone_n, (unsigned long long)changed,
                      (unsigned long long)all.twice, (long long)example_key);

@@ -62,7 +62,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(calls_go_on, promise_calls_go_on, NONE,                                                      \
       "connected calls with a running CallManager continue, and no media pauses")                  \
     X(features_work, promise_calls_features_stay, NONE,                                            \
-      "calls from before the fault are put on hold and colleagues consulted, and no key is "       \
+      "calls from before the fault are put on hold and colleagues consulted, and no button is "    \
       "refused for want of a CallManager")                                                         \
     /* call records */                                                                             \
     X(records_at_fault, promise_calls_records, SHARE,                                              \

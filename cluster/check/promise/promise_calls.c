@@ -138,7 +138,7 @@ void promise_calls_features(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_verdict(ret, refused, done.verdict == VERDICT_FAIL),
-                 "%llu keys refused (%llu hold, %llu transfer, %llu conference); %s",
+                 "%llu button presses refused (%llu hold, %llu transfer, %llu conference); %s",
                  (unsigned long long)refused, (unsigned long long)holds,
                  (unsigned long long)transfers, (unsigned long long)conferences,
                  done.verdict == VERDICT_FAIL ? "but some were done" : "none was done");
@@ -671,9 +671,10 @@ void promise_calls_features_stay(const struct history *h, struct check_result *r
         preserved += e->kind == EVENT_CALL_PRESERVED;
     }
 
-    check_report(
-        ret, check_verdict(ret, done, refused + preserved),
-        "%llu times a call from before was put on hold or a colleague consulted; %llu keys "
-        "were refused for want of a CallManager, %llu calls lost theirs",
-        (unsigned long long)done, (unsigned long long)refused, (unsigned long long)preserved);
+    check_report(ret, check_verdict(ret, done, refused + preserved),
+                 "%llu times a call from before was put on hold or a colleague consulted; %llu "
+                 "button presses "
+                 "were refused for want of a CallManager, %llu calls lost theirs",
+                 (unsigned long long)done, (unsigned long long)refused,
+                 (unsigned long long)preserved);
 }

@@ -130,7 +130,7 @@ struct call_id call_records_call(const json_t *row)
 
 /* -- One call. -- */
 
-/* "2 s (ring 1, talk 1), key 20786-200, partial, FailCause timeout" */
+/* "2 s (ring 1, talk 1), call 20786-200, partial, FailCause timeout" */
 static void row_text(const json_t *row, char *ret, size_t size)
 {
     static const struct {
@@ -151,7 +151,7 @@ static void row_text(const json_t *row, char *ret, size_t size)
              call_records_number(row, "CallDisposition"));
 
     if (call_records_number(row, "RouterCallKey") > 0) {
-        text_add(ret, size, ", key %" PRId64 "-%" PRId64,
+        text_add(ret, size, ", call %" PRId64 "-%" PRId64,
                  call_records_number(row, "RouterCallKeyDay"),
                  call_records_number(row, "RouterCallKey"));
     }

@@ -12,7 +12,7 @@
 #define COMMANDS_RUN(X)                                           \
     X(up, NOTHING, "start a cluster; returns when it is healthy") \
     X(down, NOTHING, "stop it; --destroy also removes its state") \
-    X(wait, ASKED, "return when a key of the status has a value")
+    X(wait, ASKED, "return when a field of the status has a value")
 
 #define COMMANDS_LOOK(X)                                                         \
     X(status, ALIVE, "one screen: nodes, Raft, phones, calls, PG sides, faults") \
@@ -27,11 +27,11 @@
     X(events, FILES, "what happened, and why")                                   \
     X(logs, FILES, "the log of a process")
 
-#define COMMANDS_USE(X)                                                       \
-    X(phone, ALIVE, "press the keys of a phone; print a SIP phone's account") \
-    X(agent, ALIVE, "log an agent in or out, or change its state")            \
-    X(traffic, ALIVE, "stop or resume the calls of the fleets")               \
-    X(forward, ALIVE, "send the calls of a number to another")                \
+#define COMMANDS_USE(X)                                                     \
+    X(phone, ALIVE, "press a phone's buttons; print a SIP phone's account") \
+    X(agent, ALIVE, "log an agent in or out, or change its state")          \
+    X(traffic, ALIVE, "stop or resume the calls of the fleets")             \
+    X(forward, ALIVE, "send the calls of a number to another")              \
     X(config, ALIVE, "write configuration, on the publisher")
 
 #define COMMANDS_BREAK(X)                                                    \

@@ -99,7 +99,7 @@ const struct options_spec command_chaos_spec = {
               &words.report},
              {"all-checks", 0, NULL, JUDGE_PRINT_ALL_CHECKS, &form.all_checks, NULL},
              {"junit", 0, "FILE", VERDICTS_JUNIT, NULL, &words.junit},
-             {"at-most", 0, "KEY=MS,...", VERDICTS_AT_MOST, NULL, &words.at_most},
+             {"at-most", 0, "FIELD=MS,...", VERDICTS_AT_MOST, NULL, &words.at_most},
              {"with", 0, "COMMAND...", OWN_PROGRAMS_WITH, NULL, run.companions.with},
              {"judge", 0, "COMMAND...", OWN_PROGRAMS_JUDGE, NULL, run.companions.judge}},
     .check = check_words};

@@ -180,7 +180,7 @@ static bool wants_account(void)
 static void read_key(const struct options *o)
 {
     const bool number = o->args_n == 3;
-    key = word_named(keys, sizeof keys / sizeof keys[0], o->args[1], "key of a phone");
+    key = word_named(keys, sizeof keys / sizeof keys[0], o->args[1], "button of a phone");
 
     if (key->argument != number) {
         exit(outcome_error(OUTCOME_USAGE, NULL, "%s %s", key->word,
@@ -196,7 +196,7 @@ const struct options_spec command_phone_spec = {
     .examples = "rehome phone 1200 dial 1201\nrehome phone 1201 answer\nrehome phone 1200 hangup\n"
                 "rehome phone 7101 account\nrehome phone 7101 account --baresip phone-7101",
     .args_doc = "NUMBER KEY [NUMBER]",
-    .doc = "Presses a key of a phone: dial NUMBER, answer, hold, retrieve, transfer NUMBER, "
+    .doc = "Presses a button of a phone: dial NUMBER, answer, hold, retrieve, transfer NUMBER, "
            "complete (the transfer), blind NUMBER, conference NUMBER, join, hangup. `register` "
            "makes an idle phone register again. `account` prints the settings of a real SIP phone, "
            "with its secret.",
@@ -347,7 +347,7 @@ int command_agent(const struct options *o, struct view *s)
     return done(o, what, undo);
 }
 
-/* Check that KEY=VALUE is a valid setting; if not, print an error with the nearest valid one. */
+/* Check that NAME=VALUE is a valid setting; if not, print an error with the nearest valid one. */
 static int config_known(const struct topology *t, const char *text)
 {
     static char known[DIALLED_MAX + FALLBACK_COUNT][NAME_LEN];
@@ -386,17 +386,18 @@ static void read_setting(const struct options *o)
 
     if (strchr(setting.text, '=') == NULL || n >= (int)sizeof setting.text) {
         exit(outcome_error(OUTCOME_USAGE, "rehome config set recovery.80001=1005",
-                           "'%s' is not KEY=VALUE, or too long", o->args[1]));
+                           "'%s' is not NAME=VALUE, or too long", o->args[1]));
     }
 }
 
 const struct options_spec command_config_spec = {
     .examples = "rehome config set recovery.80001=1005\nrehome config set fallback=graceful",
-    .args_doc = "set KEY=VALUE",
-    .doc = "Writes configuration on the publisher: fallback (how devices go home), recovery.NUMBER "
-           "(where calls to a dialled number go that no node serves), or note.NAME, which nothing "
-           "reads. An empty value clears the key. The other policies are chosen in the topology "
-           "file (docs/reference/policies.md).",
+    .args_doc = "set NAME=VALUE",
+    .doc =
+        "Writes configuration on the publisher: fallback (how devices go home), recovery.NUMBER "
+        "(where calls to a dialled number go that no node serves), or note.NAME, which nothing "
+        "reads. An empty value clears the setting. The other policies are chosen in the topology "
+        "file (docs/reference/policies.md).",
     .args_min = 2,
     .args_max = 3,
     .check = read_setting};

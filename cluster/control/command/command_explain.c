@@ -78,7 +78,8 @@ int command_explain(const struct options *o, struct view *s)
 
     for (uint32_t i = 0; i < n; i++) {
         char text[TEXT_LEN];
-        snprintf(text, sizeof text, "%s (%s): %s", found[i].word, found[i].kind, found[i].text);
+        snprintf(text, sizeof text, "%s (%s): %s", found[i].word, explain_label(found[i].kind),
+                 found[i].text);
         wrap_put_within(stdout, text, wrap_room(stdout), 0, 0);
     }
     return OUTCOME_DONE;

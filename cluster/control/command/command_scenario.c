@@ -515,7 +515,7 @@ const struct options_spec command_scenario_spec = {
              {"seed", 0, "N", "of the traffic", NULL, &seed},
              {"report", 0, "DIR", "put the report there, too", NULL, &report},
              {"junit", 0, "FILE", VERDICTS_JUNIT, NULL, &junit},
-             {"at-most", 0, "KEY=MS,...", VERDICTS_AT_MOST, NULL, &at_most},
+             {"at-most", 0, "FIELD=MS,...", VERDICTS_AT_MOST, NULL, &at_most},
              {"with", 0, "COMMAND...", OWN_PROGRAMS_WITH, NULL, companions.with},
              {"judge", 0, "COMMAND...", OWN_PROGRAMS_JUDGE, NULL, companions.judge},
              {"here", 0, NULL, "in the cluster that is up", &here, NULL}},

@@ -307,7 +307,7 @@ const struct options_spec command_tcd_spec = {
     .lacks = OPTIONS_NO_WAIT,
     .doc = "The call records.",
     .rows = {{"check", 0, NULL, "judge them against what the fleet saw", &check, NULL},
-             {"call", 0, "KEY",
+             {"call", 0, "CALL",
               "the story of one call: RouterCallKeyDay-RouterCallKey, CallReferenceID, a "
               "RecoveryKey, or last",
               NULL, &call},

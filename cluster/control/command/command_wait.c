@@ -26,10 +26,11 @@ const struct options_spec command_wait_spec = {
     .examples = "rehome wait healthy\nrehome wait 'devices.registered == 1004' --timeout "
                 "30s\nrehome wait 'nodes.sub2.phones >= 500'",
     .lacks = OPTIONS_NO_WAIT,
-    .args_doc = "'KEY [== != < <= > >= VALUE]'",
-    .doc = "Returns when a key of `rehome status --json` has a value (exit 0), or when the time is "
-           "over (75). In a list, an entry is found by its name or its place, and `length` counts "
-           "them.",
+    .args_doc = "'FIELD [== != < <= > >= VALUE]'",
+    .doc =
+        "Returns when a field of `rehome status --json` has a value (exit 0), or when the time is "
+        "over (75). In a list, an entry is found by its name or its place, and `length` counts "
+        "them.",
     .rows = {{"timeout", 0, "TIME", "the time limit (default: 30s)", NULL, &timeout}},
     .args_min = 1,
     .args_max = 1,

@@ -50,7 +50,7 @@ int condition_read(const char *text, struct condition *ret)
     if ((parts != 3 && !key_alone) || ret->value == NULL ||
         strstr(" == != < <= > >= ", known) == NULL) {
         return outcome_error(OUTCOME_USAGE, EXAMPLE,
-                             "'%.255s' is not a key, one of == != < <= > >=, and a value", text);
+                             "'%.255s' is not a field, one of == != < <= > >=, and a value", text);
     }
 
     ret->less = sign[0] == '<' || sign[0] == '!';
@@ -147,7 +147,7 @@ int condition_test(const struct condition *c, json_t *object, json_t **ret_found
         struct nearest near = nearest_to(step);
         json_t *inner = step_into(*ret_found, &near);
         if (inner == NULL) {
-            return outcome_no_near("key", &near, "rehome status --json");
+            return outcome_no_near("field", &near, "rehome status --json");
         }
         json_decref(*ret_found);
         *ret_found = inner;

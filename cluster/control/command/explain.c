@@ -62,7 +62,7 @@ static const struct {
     {"verdict", "inconclusive", "the run could not be judged"},
     {"verdict", "unfinished", "of a campaign: all seeds passed so far, and some are left"},
     {"verdict", "does not apply",
-     "the condition of a promise does not hold, which does not affect the verdict"},
+     "the condition of a check does not hold, which does not affect the verdict"},
     {"invariant, at length", "HOME-1",
      "when faults end, every idle phone is registered with the first living member of "
      "its group within the bound; busy ones after hang-up"},
@@ -397,6 +397,32 @@ uint32_t explain_find(const char *word, struct explain_found ret_found[EXPLAIN_F
     drop_trivial(&s);
     *ret_near = s.near;
     return s.n;
+}
+
+const char *explain_label(const char *kind)
+{
+    static const struct {
+        const char *kind, *label;
+    } labels[] = {
+        {"invariant", "check"},
+        {"invariant, at length", "check, at length"},
+        {"judge of a promise", "rule for a check"},
+        {"judge of a promise; takes at_most", "rule for a check; takes at_most"},
+        {"judge of a promise; takes at_least", "rule for a check; takes at_least"},
+        {"judge of a promise; takes at_most and at_least",
+         "rule for a check; takes at_most and at_least"},
+        {"when a promise counts", "when a check applies"},
+        {"key", "button"},
+        {"key of a topology", "field of a topology"},
+        {"key in JSON", "field in JSON"},
+    };
+
+    for (size_t i = 0; i < sizeof labels / sizeof labels[0]; i++) {
+        if (strcmp(labels[i].kind, kind) == 0) {
+            return labels[i].label;
+        }
+    }
+    return kind;
 }
 
 static json_t *all_words;

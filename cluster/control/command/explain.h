@@ -28,4 +28,7 @@ json_t *explain_all_json(void);
 uint32_t explain_find(const char *word, struct explain_found ret_found[EXPLAIN_FOUND_MAX],
                       struct nearest *ret_near);
 
+/* What people read for a kind. The JSON keeps the kinds under their released names. */
+const char *explain_label(const char *kind);
+
 #endif

@@ -50,7 +50,7 @@ static void warn_of_judge(const char *command)
 
     const bool plain = command[length] == '\0' || command[length] == ' ';
     if (plain && strchr(path, '/') != NULL && access(path, X_OK) != 0) {
-        outcome_progress("warning: your judge %s cannot be started now (%s); the run fails if that "
+        outcome_progress("warning: your check %s cannot be started now (%s); the run fails if that "
                          "is still so at its end",
                          path, strerror(errno));
     }

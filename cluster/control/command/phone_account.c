@@ -54,9 +54,10 @@ static int refuse_simulated(const struct topology *t, struct device_id phone)
         }
     }
 
-    return outcome_error(OUTCOME_USAGE, next,
-                         "%s is a simulated phone; only a phone with the key `sip` has an account",
-                         topology_device_number(t, phone));
+    return outcome_error(
+        OUTCOME_USAGE, next,
+        "%s is a simulated phone; only a phone with the field `sip` has an account",
+        topology_device_number(t, phone));
 }
 
 static void print_written(const struct sip_account *account, const char *folder)

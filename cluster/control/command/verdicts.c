@@ -38,7 +38,7 @@ json_t *verdicts_bounds(const char *text_or_null)
         char *ms = strchr(word, '=');
         if (ms == NULL) {
             exit(outcome_error(OUTCOME_USAGE, "for example --at-most pg_active_ms=1000",
-                               "'%s' is not of the form KEY=MILLISECONDS", word));
+                               "'%s' is not of the form FIELD=MILLISECONDS", word));
         }
         *ms++ = '\0';
 
@@ -46,7 +46,7 @@ json_t *verdicts_bounds(const char *text_or_null)
 #define OFFER(field, key) nearest_offer(&near, key);
         TIMINGS_MAP(OFFER)
         if (near.distance != 0) {
-            exit(outcome_no_such("key of timings", &near));
+            exit(outcome_no_such("field of timings", &near));
         }
 
         if (json_object_get(bounds, near.best) != NULL) {

@@ -4,7 +4,7 @@
 
 /* X(key, meaning) */
 #define JSON_KEY_MAP(X)                                                                       \
-    X("schema", "the version of the JSON; keys may be added without a new one")               \
+    X("schema", "the version of the JSON; fields may be added without a new one")             \
     X("id", "the name of a check, or the number of a fault or an agent")                      \
     X("at_ms", "when it began, after the first fault")                                        \
     X("at_us", "when it happened, on the machine's monotonic clock")                          \

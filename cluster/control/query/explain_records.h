@@ -8,7 +8,7 @@
     X(RecoveryKey, "of a record: the number that the logger gave it; it rises with each record") \
     X(DateTime, "of a record: when it was written, UTC; of a leg, that is its end")              \
     X(PeripheralID, "of a record: the PG pair, from 5000")                                       \
-    X(RouterCallKeyDay, "of a record: the day part of the router's key of the call")             \
+    X(RouterCallKeyDay, "of a record: the day part of the router's number of the call")          \
     X(RouterCallKey,                                                                             \
       "of a record: the call's number of that day, from 200; null if the router did "            \
       "not see it")                                                                              \

@@ -223,8 +223,9 @@ int companions_judge(struct companions *c)
 
     const enum err err = recording_programs(c->folder, &c->cluster->topology, c->results);
     if (err != ERR_OK) {
-        return outcome_error(outcome_of_file(err), NULL, "%s: cannot store the judges' results: %s",
-                             c->folder, err_text(err));
+        return outcome_error(outcome_of_file(err), NULL,
+                             "%s: cannot store the results of your checks: %s", c->folder,
+                             err_text(err));
     }
     return OUTCOME_DONE;
 }

@@ -323,7 +323,7 @@ static void judge_id(struct yaml_file *f, const struct promise *promises, uint32
 
     for (uint32_t k = 0; k < i; k++) {
         if (strcmp(promises[k].id, id) == 0) {
-            yaml_file_complain(f, at, "take another one", "there are two promises '%s'", id);
+            yaml_file_complain(f, at, "take another one", "there are two checks '%s'", id);
             return;
         }
     }
@@ -338,7 +338,7 @@ static void judge_word(struct yaml_file *f, uint32_t i, const char *key, const s
         snprintf(hint, sizeof hint, "did you mean '%s'?", likely != NULL ? likely : "");
         yaml_file_complain(f, yaml_file_at(f, "promises[%u].%s", i, key),
                            likely != NULL ? hint : NULL, "there is no %s '%s'",
-                           strcmp(key, "when") == 0 ? "condition" : key, near->word);
+                           strcmp(key, "when") == 0 ? "condition" : "rule", near->word);
     }
 }
 
@@ -388,7 +388,7 @@ static void judge_bound(struct yaml_file *f, const struct promise *p, uint32_t i
     }
 
     if (judge == NULL || (judge->bounds & kind) == 0) {
-        yaml_file_complain(f, at, NULL, "the judge %s has no %s", p->judge, key);
+        yaml_file_complain(f, at, NULL, "the rule %s has no %s", p->judge, key);
     } else if (!promise_bounds(&one, &unused)) {
         yaml_file_complain(f, at, time ? "for example 200ms" : "for example 99%",
                            "%s '%s' is not a %s", key, text, time ? "time" : "share");

@@ -115,7 +115,7 @@
       "allow")                                                                                     \
     X(RESULT, "RESULT~", "of a scenario: the checks that judge it; explain knows each")            \
     X(VERDICT, "VERDICT", "of a check: pass, fail, or inconclusive (it saw too little to judge)")  \
-    X(CHECK, "CHECK", "an invariant, or a promise of a scenario; explain knows each")              \
+    X(CHECK, "CHECK", "a standard check, or one of a scenario; explain knows each")                \
     X(OBSERVED, "OBSERVED~", "what a check saw")                                                   \
     X(SIZE, "SIZE>", "what a recorded run takes on disk")                                          \
     X(RUN, "RUN", "the id of a recorded run, for `rehome report` and `rehome check`")              \

@@ -280,7 +280,7 @@ static int cut_oldest(struct step *s)
     const int64_t latest_us = s->now_us - 2 * margin_us;
     if (oldest == NULL || oldest->at_us >= latest_us) {
         return outcome_error(OUTCOME_TIMEOUT, "give `rehome up` a larger --budget",
-                             "the judges need the last %lld s of events, and there are no older",
+                             "the checks need the last %lld s of events, and there are no older",
                              (long long)(2 * margin_us / 1000000));
     }
 

@@ -46,7 +46,7 @@ TEST_WITH(test_config__unknown_keys_and_invalid_values_are_refused_with_a_reason
                {"recovery.1001=1010", "dialled number"},
                {"recovery.80001=1011", "no device"},
                {"recovery.80001=ten", "no device"},
-               {"fallback", "KEY=VALUE"},
+               {"fallback", "NAME=VALUE"},
                {"note.a-name-that-is-longer-than-any=1", "too long"}};
 
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {

@@ -105,7 +105,7 @@ static void expect_complaint(const char *promises, const char *place, const char
 TEST(test_promise__an_unknown_judge_is_refused_with_its_position_and_a_suggestion)
 {
     expect_complaint("  - {id: A, judge: idle_phone_rehome, text: a}\n",
-                     "mine.yaml:13:20: ", "there is no judge 'idle_phone_rehome'");
+                     "mine.yaml:13:20: ", "there is no rule 'idle_phone_rehome'");
     expect_complaint("  - {id: A, judge: idle_phone_rehome, text: a}\n",
                      "mine.yaml:13:20: ", "did you mean 'idle_phones_rehome'?");
     expect_complaint("  - {id: A, judge: TDC-1, text: a}\n",
@@ -119,7 +119,7 @@ TEST(test_promise__a_malformed_or_duplicate_id_is_refused)
     expect_complaint("  - {id: TCD-1, judge: TCD-1, text: a}\n",
                      "mine.yaml:13:10: ", "every run has a check 'TCD-1'");
     expect_complaint("  - {id: A, judge: TCD-1, text: a}\n  - {id: A, judge: TCD-2, text: b}\n",
-                     "mine.yaml:14:10: ", "there are two promises 'A'");
+                     "mine.yaml:14:10: ", "there are two checks 'A'");
 }
 
 TEST(test_promise__an_unknown_condition_is_refused)
@@ -137,7 +137,7 @@ TEST(test_promise__a_bound_that_the_judge_cannot_use_is_refused)
     expect_complaint("  - {id: A, judge: pg_switches, text: a, at_most: 0s}\n",
                      "mine.yaml:13:51: ", "for example 200ms");
     expect_complaint("  - {id: A, judge: no_device_lost, text: a, at_most: 1s}\n",
-                     "mine.yaml:13:54: ", "the judge no_device_lost has no at_most");
+                     "mine.yaml:13:54: ", "the rule no_device_lost has no at_most");
     expect_complaint("  - {id: A, judge: TCD-1, text: a, at_least: 99%}\n",
                      "mine.yaml:13:46: ", "the judge TCD-1 has no at_least");
 
@@ -258,7 +258,7 @@ TEST(test_promise__a_promise_whose_condition_is_false_does_not_apply)
     snprintf(p.when, sizeof p.when, "pg_lost");
     const struct check_result *r = judged_by(&p, &whole);
     assert_int_equal(r->verdict, VERDICT_DOES_NOT_APPLY);
-    assert_string_equal(r->observed, "this is promised when the fault takes the active PG side");
+    assert_string_equal(r->observed, "this check applies when the fault takes the active PG side");
     assert_int_equal(whole, VERDICT_PASS);
     history_free(&good);
 }

@@ -194,7 +194,7 @@ TEST(test_topology_file__a_file_over_the_size_limit_is_refused)
 TEST(test_topology_file__a_byte_order_mark_is_ignored)
 {
     static const char marked[] = "\xef\xbb\xbfname: a\nshcema: 1\n";
-    expect_error_at(marked, sizeof marked - 1, ":2:1: unknown key 'shcema'");
+    expect_error_at(marked, sizeof marked - 1, ":2:1: unknown field 'shcema'");
 }
 
 TEST(test_topology_file__an_error_quotes_its_line_in_utf16_and_cr_files)
@@ -202,7 +202,7 @@ TEST(test_topology_file__an_error_quotes_its_line_in_utf16_and_cr_files)
     static const char wide[] = "\xff\xfen\0a\0m\0e\0:\0 \0\xfc\0\r\0\n\0x\0:\0 \0\x31\0\r\0\n\0";
     static const char old[] = "name: a\rx: 1\r";
     const char want[] =
-        ":2:1: unknown key 'x'; known here: name, profile, nodes, "
+        ":2:1: unknown field 'x'; known here: name, profile, nodes, "
         "peripheral_gateways, controllers, desktop_servers, admin_servers, "
         "fleets, recorders, groups, phones, "
         "gateways, skills, dialled, agents, branches, links, devices, traffic, policies, networks, "
@@ -221,7 +221,7 @@ TEST(test_topology_file__an_error_replaces_terminal_escape_characters)
     expect_error_at(escapes, sizeof escapes - 1,
                     ":2:18: not YAML: control characters are not allowed\n"
                     "    2 | \"\\e[2J\\u009b2J\": ?[2J\n");
-    expect_error_at(written, sizeof written - 1, ":2:1: unknown key '?[2J?2J'; known");
+    expect_error_at(written, sizeof written - 1, ":2:1: unknown field '?[2J?2J'; known");
 }
 
 static const char odd_site[] =

@@ -228,7 +228,7 @@ TEST(test_report__verdict_anatomy_and_timeline_come_first)
 {
     static const char *const order[] = {"class=\"banner pass\"", "Anatomy of the failover",
                                         "Which nodes served the phones", "class=cards",
-                                        "What was promised"};
+                                        "What was checked"};
     good_run_make();
     judge_run();
 
