@@ -30,7 +30,7 @@ SUBJECTS = [  # what may follow a mark: the files, the pattern of the line, and 
 HEAD = """# Conformance
 
 Each row is a statement about redundancy from Cisco's design guide, with the tests that show it in rehome.
-`tests/lint/conformance.py --write .` generates this page from [the checklist](../../tests/lint/conformance.txt) and the tests, and a lint
+`tests/lint/conformance.py --write .` generates this page from `tests/lint/conformance.txt` and the tests, and a lint
 keeps it current. A name in `code` is a unit test; a check (`rehome explain S1-PHONES`) is judged in every run of its scenario, on
 real processes and in the simulation; the others are files of `tests/command`.
 

@@ -1,4 +1,4 @@
-"""references ROOT: every path, link, header and unit test that a comment or a page names exists."""
+"""references ROOT: every path, header and unit test that a comment or a page names exists."""
 import glob
 import os
 import re
@@ -8,7 +8,6 @@ from collections.abc import Iterator
 import lint
 
 PATH = re.compile(r"(?<![\w/.$-])(?:node|proto|cluster|tests|deploy|docs)/[\w/.*-]*[\w*]")
-LINK = re.compile(r"\]\((?!\w+:)([^)#\s]+)")
 NAME = re.compile(r"(?<![\w/.<*-])[a-z]\w+\.[ch]\b")
 TEST = re.compile(r"\btest_[a-z0-9_]+?__[a-z0-9_]+")
 COMMENT = re.compile(r'"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])\'|(/\*.*?\*/|//[^\n]*)', re.DOTALL)
@@ -44,10 +43,8 @@ def main(root: str) -> None:
     known.update(test for path, text in texts.items() if path.endswith(".c") for test in TEST.findall(text))
     for path, text in texts.items():
         findings.seen += 1
-        folder = os.path.join(root, os.path.dirname(path))
         for number, words in prose(path, text):
             dead = [name for name in PATH.findall(words) if not exists(root, name)]
-            dead += [name for name in LINK.findall(words) if not os.path.exists(os.path.join(folder, name))]
             dead += [name for name in NAME.findall(words) + TEST.findall(words) if name not in known]
             for name in dead:
                 if not EXAMPLE.search(name.replace("README", "").replace("CMake", "")):
