@@ -65,52 +65,77 @@ page() {
     run -2 compare
 }
 
+@test "a wrong figure in the transcript of a simulation is found, and renewed" {
+    stale=$BATS_TEST_TMPDIR/stale.md
+    printf '%s\n' 'Before.' '```console' '$ ./rehome sim --seeds 1..2 --profile lab --faults none' '3 seeds, 0 failed: …' '10 faults, …' '```' 'After.' >"$stale"
+    sed 's/^3 seeds/2 seeds/; s/^10 faults/0 faults/' "$stale" >"$stale.right"
+
+    run -1 python3 tests/docs/run.py "$place" "$stale"
+    [[ "$output" == *"stale.md:3: "*"does not print: 3 seeds, 0 failed:"* ]]
+
+    REHOME_WRITE=1 page "$stale"
+    diff "$stale" "$stale.right"
+    page "$stale"
+
+    # Other words are not guessed.
+    sed -i 's/^0 faults, …/all is well/' "$stale"
+    REHOME_WRITE=1 run -1 python3 tests/docs/run.py "$place" "$stale"
+    grep 'all is well' "$stale"
+}
+
+# bats test_tags=pages
 @test "the commands in the README work as shown" {
     page README.md
 }
 
-@test "the commands in the tutorial work as shown" {
-    page docs/reference/tutorial.md
-}
-
-# bats test_tags=long
-@test "the commands on the page about faults work as shown" {
-    unshare --net true 2>/dev/null || skip "network namespaces are for root"
-    page docs/reference/faults.md
-}
-
-# bats test_tags=long
-@test "the commands on the page about chaos work as shown" {
-    unshare --net true 2>/dev/null && [ -w /dev/fuse ] || skip "network namespaces and disks are for root"
+# bats test_tags=pages
+@test "the guide to chaos testing works as shown" {
     page docs/chaos.md
 }
 
-@test "the commands in the sentences about faults and chaos exist" {
-    # The transcripts of these pages need root and run in the long tests above. The copies have none.
-    for name in reference/faults chaos; do
+# bats test_tags=pages
+@test "the guide to replication works as shown" {
+    page docs/replication.md
+}
+
+# bats test_tags=pages
+@test "the guide to your own site works as shown" {
+    page docs/site.md
+}
+
+# bats test_tags=pages
+@test "the guide to your own phone or client works as shown" {
+    page docs/sip.md
+}
+
+# bats test_tags=pages,long
+@test "the commands on the page about faults work as shown" {
+    unshare --net true 2>/dev/null && [ -w /dev/fuse ] || skip "network namespaces and disks are for root"
+    page docs/reference/faults.md
+}
+
+@test "the commands in the sentences about faults and Vagrant exist" {
+    # The transcripts of these pages run in the long test above, and in tests/vagrant/containers. The copies have none.
+    for name in reference/faults vagrant; do
         sed -E 's/^```(console|sh)$/```text/' "docs/$name.md" >"$BATS_TEST_TMPDIR/${name##*/}.md"
     done
-    page "$BATS_TEST_TMPDIR/faults.md" "$BATS_TEST_TMPDIR/chaos.md"
+    page "$BATS_TEST_TMPDIR/faults.md" "$BATS_TEST_TMPDIR/vagrant.md"
 }
 
-# bats test_tags=long
-@test "the commands in the tutorial about replication work as shown" {
-    page docs/reference/replication-terminal.md
-}
-
-# bats test_tags=long
-@test "the commands in the guide to impact work as shown" {
+# bats test_tags=pages,long
+@test "the commands on the page about impact work as shown" {
     page docs/reference/impact.md
 }
 
-# bats test_tags=long
+# bats test_tags=pages,long
 @test "the commands on the page about clients work as shown" {
     page docs/reference/clients.md
 }
 
+# bats test_tags=pages
 @test "the commands on all other pages work as shown" {
-    others=$(find docs SECURITY.md CHANGELOG.md -name '*.md' ! -name tutorial.md ! -name faults.md ! -name chaos.md ! -name replication-terminal.md \
-        ! -name impact.md ! -name clients.md | sort)
+    others=$(find docs SECURITY.md CHANGELOG.md -name '*.md' |
+        grep -vE '^docs/(vagrant|chaos|replication|site|sip|reference/(faults|impact|clients))\.md$' | sort)
     [ "$(wc -l <<<"$others")" -ge 20 ]
     # shellcheck disable=SC2086
     page $others

@@ -7,7 +7,10 @@ streams). It is found again if some line of the real output is the same but for 
 commands of one page are run in order by one shell, in a folder that looks like the root of the repository. A reader takes seconds between
 two commands, so a command that only looks at the cluster is repeated until it shows its lines, for ten seconds at most.
 
-Some are run in another way: scenarios in virtual time, because there are many and each takes a minute; `watch` and
+The transcript of a simulation, of `impact` or of `topology` must have the very figures (transcript.py). With REHOME_WRITE=1 they are
+written into the page instead. A fence of the kind `yaml` whose first line is `# NAME.yaml` is saved under that name.
+
+Some are run in another way: a scenario whose output is not shown runs in virtual time, because each takes a minute; `watch` and
 `--follow` for a moment; ./demo and ./check not at all. A fence of any other kind is not looked at, but a
 `rehome` command in the text itself has to exist, with its options.
 
@@ -21,14 +24,21 @@ import os
 import re
 import subprocess
 import sys
+import textwrap
 import time
 from pathlib import Path
+
+import transcript
 
 MARK = "@@@ "
 COMMAND_S = 120
 READER_S = 0 if os.environ.get("REHOME_STUB") else 10  # the stub of tests/stub/run never changes its answer
 AGAIN_S = 0.2
-LOOKS = re.compile(r"\./rehome (status|calls|agents|pg|tcd|events|registrations|raft( log| trace| members|$))\b[^;&]*$")
+LOOKS = re.compile(r"(\./|vagrant ssh \w+ -c \")rehome (status|calls|agents|pg|tcd|events|registrations|raft( log| trace| members|$))\b[^;&]*$")
+EXACT = re.compile(r"\./rehome (sim|impact(?!.* --confirm)|topology|.* --backend sim)\b")
+FILE = re.compile(r"^```yaml\n(# ([\w-]+\.yaml)\n.*?)^```", re.M | re.S)
+WRITE = bool(os.environ.get("REHOME_WRITE"))
+WIDTH = 110
 INLINE = re.compile(r"`(?:\./)?rehome ([a-z]+)((?: [^`]*)?)`")
 PLURAL = re.compile(r'plural_of\([^"]*"([^"]+)",\s*"([^"]+)"')
 
@@ -82,7 +92,7 @@ class Step:
         command = self.command
         if re.match(r"\./(demo|check)\b", command):
             return "true"
-        if "scenario run" in command:
+        if command.startswith("./rehome scenario run") and not self.shown and not EXACT.match(command):
             command = command.replace("scenario run", "sim --seeds 1 --scenario")
             return re.sub(r" --here\b", "", command)
         if re.match(r"\./rehome watch\b", command):
@@ -90,6 +100,11 @@ class Step:
         if "--follow" in command:
             return f"timeout --preserve-status -s INT 2 {command} >/dev/null || [ $? = 130 ]"
         return command
+
+    def texts(self):
+        """What the page shows, and what was printed."""
+        wrapped = [textwrap.fill(line, WIDTH, break_long_words=False, break_on_hyphens=False) for line in self.printed]
+        return "\n".join(line for _, line in self.shown), "\n".join(wrapped)
 
     def complaints(self):
         """Yield each difference between the page and the real result."""
@@ -100,9 +115,15 @@ class Step:
             yield f"ends with {self.ended}, not {' or '.join(self.exits)}: {' / '.join(self.printed[-3:])}"
         if self.to_run() != self.command:
             return  # what it prints then is another matter
-        for number, line in self.shown:
-            parts = shape(line)
-            if any(parts) and not any(like(parts, real) for real in self.printed):
+        if EXACT.match(self.command):
+            if line := transcript.first_difference(*self.texts()):
+                yield f"does not print: {line} (tests/docs/renew transcripts)"
+            return
+
+        # A page wraps the long sentences that a pipe gets as one line.
+        lines = [line for paragraph in paragraphs(self.shown) if not is_among(unwrapped(paragraph), self.printed) for line in paragraph]
+        for number, line in lines:
+            if not is_among(line, self.printed):
                 near = difflib.get_close_matches(line, self.printed, 1, 0.4)
                 yield f"line {number} is not what it prints: {line.strip()}" + "".join(f" (but: {other.strip()})" for other in near)
 
@@ -151,6 +172,18 @@ def play(root, steps):
                 type_in(shell, step)
             if step.ended is None:
                 return
+
+
+def renew(page, steps):
+    """Write the real figures into the exact transcripts of a page."""
+    lines = Path(page).read_text(encoding="utf-8").split("\n")
+    for step in reversed(steps):
+        if not step.shown or not EXACT.match(step.command) or step.ended not in step.exits:
+            continue
+        if text := transcript.renewed(*step.texts()):
+            lines[step.number:step.shown[-1][0]] = text.split("\n")
+            step.shown = list(enumerate(text.split("\n"), step.number + 1))
+    Path(page).write_text("\n".join(lines), encoding="utf-8")
 
 
 def unknown(root, named):
@@ -204,7 +237,15 @@ def main(root, pages):
     for page in pages:
         steps, named = read(page)
         seen += len(steps) + len(named)
+        if WRITE and not any(step.shown and EXACT.match(step.command) for step in steps):
+            continue
+
+        for text, name in FILE.findall(Path(page).read_text(encoding="utf-8")):
+            Path(root, name).write_text(text, encoding="utf-8")
         play(root, steps)
+        if WRITE:
+            renew(page, steps)
+
         found = [(step.number, f"{step.command}: {text}") for step in steps for text in step.complaints()]
         found += unknown(root, named)
         wrong += len(found)
