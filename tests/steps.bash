@@ -9,8 +9,8 @@ steps_files() {
     } | LC_ALL=C sort -zu
 }
 
-# Pages and their pictures. The glossary is none, because it is compiled into the command.
-steps_documents='^(?!docs/glossary\.md$)([^/]+\.md|docs/.+\.md|docs/pictures/.+)$'
+# Pages and their pictures. The lists of terms are none, because they are compiled into the command.
+steps_documents='^(?!docs/(glossary|reference/terms|development/words)\.md$)([^/]+\.md|docs/.+\.md|docs/pictures/.+)$'
 
 steps_sum() { xargs -0 -r sha256sum 2>/dev/null | sha256sum | cut -c 1-12; }
 

@@ -1,6 +1,6 @@
 /* site_service: the one definition of "in service", for phones, gateways, agents and dialled
  * numbers. It follows from the rest of the state, so an outage begins with its cause, however late
- * the device notices. docs/glossary.md has the same definitions in words. */
+ * the device notices. docs/reference/terms.md has the same definitions in words. */
 #ifndef CLUSTER_FIGURES_SITE_SERVICE_H
 #define CLUSTER_FIGURES_SITE_SERVICE_H
 

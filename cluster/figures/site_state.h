@@ -32,7 +32,8 @@
 enum site_status { SITE_STATUS_MAP(SITE_ENUM) };
 #undef SITE_ENUM
 
-/* What can be in service; docs/glossary.md has the definitions, site_service.c computes them. */
+/* What can be in service; docs/reference/terms.md has the definitions, site_service.c computes
+ * them. */
 enum site_kind { SITE_PHONES, SITE_GATEWAYS, SITE_AGENTS, SITE_NUMBERS, SITE_KINDS };
 
 /* What a process loses when it ends. */

@@ -1,5 +1,5 @@
 /* timings: how long each stage of a failover took, and how long users were out of service.
- * docs/glossary.md defines each under its key. */
+ * docs/reference/terms.md defines each under its key. */
 #ifndef CLUSTER_FIGURES_TIMINGS_H
 #define CLUSTER_FIGURES_TIMINGS_H
 

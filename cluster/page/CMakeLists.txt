@@ -1,7 +1,9 @@
-# Generate glossary.c from docs/glossary.md, whose table rows are "| word, word | meaning |".
-set(glossary ${PROJECT_SOURCE_DIR}/docs/glossary.md)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${glossary})
-file(STRINGS ${glossary} rows ENCODING UTF-8 REGEX "^\\| [^-].* \\| .* \\|$")
+# Generate glossary.c from the lists of terms, whose table rows are "| word, word | meaning |".
+foreach(page docs/glossary.md docs/reference/terms.md docs/development/words.md)
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${page})
+    file(STRINGS ${PROJECT_SOURCE_DIR}/${page} page_rows ENCODING UTF-8 REGEX "^\\| [^-].* \\| .* \\|$")
+    list(APPEND rows "${page_rows}")
+endforeach()
 foreach(row IN LISTS rows)
     string(REGEX REPLACE "^\\| (.*) \\| .* \\|$" "\\1" words "${row}")
     string(REGEX REPLACE "^\\| .* \\| (.*) \\|$" "\\1" meaning "${row}")

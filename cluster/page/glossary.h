@@ -1,5 +1,4 @@
-/* glossary: the words of docs/glossary.md; CMakeLists.txt generates the source file from that
- * page. */
+/* glossary: the terms that the docs list; CMakeLists.txt generates the source file from them. */
 #ifndef CLUSTER_PAGE_GLOSSARY_H
 #define CLUSTER_PAGE_GLOSSARY_H
 

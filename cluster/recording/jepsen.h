@@ -1,5 +1,6 @@
 /* jepsen: the registrations and lookups of a run in the form that Jepsen writes, and Knossos and
- * Porcupine read (docs/chaos.md). A device is a register that holds the name of its node. */
+ * Porcupine read (docs/reference/chaos.md). A device is a register that holds the name of its
+ * node. */
 #ifndef CLUSTER_RECORDING_JEPSEN_H
 #define CLUSTER_RECORDING_JEPSEN_H
 

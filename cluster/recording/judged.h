@@ -46,8 +46,8 @@ void judged_free(struct judged *judged);
 json_t *judged_ledger(const struct load *run, const struct ledger *ledger);
 /* {"calls_refused": 3, ...}, a new reference. */
 json_t *judged_tradeoff(const struct tradeoff *tradeoff);
-/* The object of `rehome scenario run --json` (docs/chaos.md), a new reference; `run` and `report`
- * are paths. */
+/* The object of `rehome scenario run --json` (docs/reference/chaos.md), a new reference; `run` and
+ * `report` are paths. */
 json_t *judged_json(const struct judged *judged, const char *run, const char *report);
 
 #endif

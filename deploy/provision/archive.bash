@@ -1,4 +1,4 @@
-# archive: how apt gets to the distribution's archive, and what to say if it does not (docs/vagrant.md, "Proxies and mirrors").
+# archive: how apt gets to the distribution's archive, and what to say if it does not (docs/reference/machines.md, "Proxies and mirrors").
 #
 #   archive_begin FOLDER      take the proxy and the mirror from the environment; FOLDER is an empty one that the caller removes
 #   archive_leave_container   in the build of an image: look for the host's loopback where the engine offers it

@@ -1,4 +1,4 @@
-# The cluster of the Vagrantfile, in sizes for a laptop. A node more is a machine more; the others share two (docs/vagrant.md).
+# The cluster of the Vagrantfile, in sizes for a laptop. A node more is a machine more; the others share two (docs/reference/machines.md).
 # `host` is the last number of a process's two addresses.
 name: vagrant
 profile: lab

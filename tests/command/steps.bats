@@ -96,7 +96,7 @@ ran() {
             ran "builds second"
         done
 
-        for input in docs/glossary.md docs/example.yaml; do
+        for input in docs/glossary.md docs/reference/terms.md docs/example.yaml; do
             echo more >>"$input"
             run -0 bash check build/passed
             ran "builds first second"

@@ -249,7 +249,7 @@ words() {
     "$REHOME" explain --json | jq -r '.words[] | select(.kind == "glossary") | "\(.word): \(.text)"' >"$BATS_TEST_TMPDIR/listed"
     awk -F ' *[|] *' '/^[|] [^-]/ && $2 != "word" {
         gsub(/[*`]/, "", $3); n = split($2, words, ", "); for (i = 1; i <= n; i++) print words[i] ": " $3
-    }' docs/glossary.md | diff - "$BATS_TEST_TMPDIR/listed"
+    }' docs/glossary.md docs/reference/terms.md docs/development/words.md | diff - "$BATS_TEST_TMPDIR/listed"
     [ "$(wc -l <"$BATS_TEST_TMPDIR/listed")" -ge 90 ]
     [[ "$("$REHOME" explain outbox)" == *"outbox (glossary): the records that a PG side has written"* ]]
     "$REHOME" sim --scenario subscriber-fails --topology small --seeds 1 --report "$BATS_TEST_TMPDIR/run" --quiet

@@ -13,6 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define RULES     "docs/reference/rules.md"
 #define SCENARIOS "docs/reference/scenarios.md"
 
 struct file_key {
@@ -194,9 +195,8 @@ TEST(test_manual__every_scenario_keyword_is_documented)
     check_part(SCENARIOS, "steps", "| step | says | what it does |\n|---|---|---|\n", put_steps);
     check_part(SCENARIOS, "roles", "| target | who it is |\n|---|---|\n", put_roles);
     check_part(SCENARIOS, "needs", "| need | the site has it if |\n|---|---|\n", put_needs);
-    check_part(SCENARIOS, "judges", "| judge | takes | what must be so |\n|---|---|---|\n",
-               put_judges);
-    check_part(SCENARIOS, "conditions", "| when | |\n|---|---|\n", put_conditions);
+    check_part(RULES, "judges", "| rule | takes | what must be so |\n|---|---|---|\n", put_judges);
+    check_part(RULES, "conditions", "| when | |\n|---|---|\n", put_conditions);
 }
 
 static void put_faults(FILE *f)
@@ -229,7 +229,7 @@ TEST(test_manual__every_fault_and_exit_code_is_documented)
 {
     check_part("docs/reference/faults.md", "faults",
                "| fault | says | needs | what happens |\n|---|---|---|---|\n", put_faults);
-    check_part("docs/chaos.md", "codes", "| code | meaning |\n|---|---|\n", put_codes);
+    check_part("docs/reference/chaos.md", "codes", "| code | meaning |\n|---|---|\n", put_codes);
 }
 
 static void put_texts(FILE *f, const struct scenario *s, const char *policy)
