@@ -1,5 +1,6 @@
 #include "node/runtime/driver.h"
 
+#include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/hub/turn.h"
@@ -68,6 +69,15 @@ static int64_t wall_at(struct driver *d, struct instant now)
     return d->wall_read_us + instant_since(now, d->wall_read_at).us;
 }
 
+/* Whoever sets up a phone looks into the log first. The edge limits the rate, and cleans the text. */
+static void log_refusal(const struct event *e)
+{
+    char from[ENDPOINT_TEXT_LEN];
+    log_line(LOG_INFO, "event=sip_refused from=%s status=%d what=\"%s\"",
+             endpoint_text(event_sip_refused_from(e), from), (int)event_sip_refused_status(e),
+             e->text);
+}
+
 static void trace(void *context, const struct event *event)
 {
     struct driver *d = context;
@@ -86,6 +96,9 @@ static void trace(void *context, const struct event *event)
 
     spine_write(d->spine, &e);
     journal_event(d->config.topology, &e);
+    if (e.kind == EVENT_SIP_REFUSED) {
+        log_refusal(&e);
+    }
 }
 
 /* -- The functions of `struct world`, which the roles call. -- */

@@ -101,18 +101,32 @@ static void blank_words(char *at, const char *end)
     }
 }
 
+static bool is_one_of(const char *at, const char *end, char a, char b)
+{
+    return at < end && (*at == a || *at == b);
+}
+
+/* Refused messages are kept too, so the header may be indented, or follow a bare CR. */
 static void blank_credentials(char *text, size_t length)
 {
-    char *const end = text + length;
+    const char *end = text + length;
     bool secret = false;
 
     for (char *line = text; line < end;) {
-        char *newline = memchr(line, '\n', (size_t)(end - line));
-        char *next = newline != NULL ? newline + 1 : end;
+        const bool folded = is_one_of(line, end, ' ', '\t');
+        while (is_one_of(line, end, ' ', '\t')) {
+            line++;
+        }
+
+        char *next = line;
+        while (next < end && !is_one_of(next, end, '\r', '\n')) {
+            next++;
+        }
+        next += next < end && *next == '\r';
+        next += next < end && *next == '\n';
+
         const size_t name = max(prefix_of(line, next, "Authorization"),
                                 prefix_of(line, next, "Proxy-Authorization"));
-
-        const bool folded = *line == ' ' || *line == '\t';
         secret = name > 0 || (secret && folded);
         if (secret) {
             blank_words(line + name, next);
@@ -133,6 +147,24 @@ static void blank_password(char *at, const char *end)
 
     if (colon != NULL && at < end && *at == '@') {
         memset(colon + 1, BLANK, (size_t)(at - colon - 1));
+    }
+}
+
+/* A malformed message may have a digest outside its header, as after a fold without its blank. */
+static void blank_responses(char *text, size_t length)
+{
+    const size_t name = strlen("response");
+    const char *end = text + length;
+    for (char *at = text; (at = memchr(at, '=', (size_t)(end - at))) != NULL; at++) {
+        if ((size_t)(at - text) < name || prefix_of(at - name, end, "response=") == 0) {
+            continue;
+        }
+
+        const char *stop = at;
+        while (stop < end && !separates(*stop)) {
+            stop++;
+        }
+        blank_word(at - name, stop);
     }
 }
 
@@ -181,6 +213,7 @@ static size_t make_line(struct sip_log *log, const struct sip_log_message *m)
     const size_t length = min(m->length, sizeof log->text);
     memcpy(log->text, m->bytes, length);
     blank_credentials(log->text, length);
+    blank_responses(log->text, length);
     blank_passwords(log->text, length);
 
     const int head =

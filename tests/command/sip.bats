@@ -370,7 +370,7 @@ passwd=$(sip_account "$1" .secret)
 reg_proxy=<sip:$server;transport=tcp>
 reg_route=<sip:$server;transport=tcp;lr>
 reg_identity=sip:$1@${server%:*}
-reg_expires=60
+reg_expires=10
 reg_sendregister=1
 END
 

@@ -45,7 +45,7 @@ static void print_accounts(const struct phone *p, FILE *out)
 
     fprintf(out, MARK ".\n<sip:%s@" SIP_ACCOUNT_DOMAIN ">;auth_user=%s;auth_pass=\"%s\"", a->number,
             a->user, a->secret);
-    fprintf(out, ";regint=%d;sipnat=outbound", SIP_ACCOUNT_EXPIRES_S);
+    fprintf(out, ";regint=%u;sipnat=outbound", a->quick_s);
     for (uint32_t i = 0; i < a->flows_n; i++) {
         fprintf(out, ";outbound%u=\"sip:%s;transport=tcp\"", i + 1, a->flows[i]);
     }

@@ -3,6 +3,7 @@
 #include "cluster/control/host/sip_address.h"
 #include "cluster/recording/json_text.h"
 #include "node/base/minmax.h"
+#include "node/edge/sip/sip_registrar.h"
 #include "node/runtime/sip_secrets.h"
 
 #include <string.h>
@@ -57,6 +58,7 @@ int sip_account_read(const struct cluster *c, struct device_id phone, struct sip
                                 .user = topology_sip_user(t, phone),
                                 .servers_n = group->members_n,
                                 .flows_n = min(group->members_n, (uint32_t)SIP_ACCOUNT_FLOWS_MAX)};
+    ret->quick_s = min(sip_registrar_expires_s(&t->timers), (uint32_t)SIP_ACCOUNT_EXPIRES_S);
 
     for (uint32_t i = 0; i < ret->servers_n; i++) {
         const struct topology_proc *node = topology_proc_of(t, group->members[i]);
@@ -138,7 +140,11 @@ void sip_account_print(const struct sip_account *a, FILE *out)
                 a->servers[i].node);
     }
     fputs("transport    TCP; UDP works too, but a phone then notices a dead node later\n", out);
-    fprintf(out, "expiry       %d s; a node may grant less\n", SIP_ACCOUNT_EXPIRES_S);
+    fprintf(out, "expiry       %d s", SIP_ACCOUNT_EXPIRES_S);
+    if (a->quick_s < SIP_ACCOUNT_EXPIRES_S) {
+        fprintf(out, "; with %u s, a phone finds its backup sooner", a->quick_s);
+    }
+    fputs("\n", out);
     fputs("codec        PCMU (G.711 u-law)\n", out);
     fprintf(out, "RTP timeout  %d s\n", SIP_ACCOUNT_RTP_TIMEOUT_S);
 

@@ -28,6 +28,7 @@ struct sip_account {
     struct device_id device;
     const char *number, *user;
     char secret[SIP_SECRET_LEN];
+    uint32_t quick_s; /* an expiry that suits the cluster's timers; at most the usual one */
     uint32_t servers_n, flows_n;
     struct sip_account_server servers[GROUP_MEMBERS_MAX]; /* in the order of preference */
     char flows[SIP_ACCOUNT_FLOWS_MAX][SIP_ACCOUNT_NAME_LEN];

@@ -1,17 +1,22 @@
 rehome_library(sip FLOOR 3
     SOURCES
         sip_binding.c
+        sip_body.c
         sip_call.c
         sip_call_hooks.c
         sip_call_media.c
         sip_call_refer.c
         sip_call_setup.c
+        sip_credentials.c
         sip_dialog.c
         sip_digest.c
         sip_edge.c
         sip_guard.c
+        sip_intake.c
+        sip_invite.c
         sip_login.c
         sip_message.c
+        sip_refusal.c
         sip_registrar.c
         sip_sdp.c
         sip_store.c
@@ -19,9 +24,13 @@ rehome_library(sip FLOOR 3
         sip_text.c
         sip_transaction.c
         sip_trunk.c
+        sip_uri.c
         sip_writer.c
     USES registry
     PACKAGES re)
 
 rehome_test(sip_sdp USES base sip)
 rehome_test(sip_edge USES sip callmanager)
+rehome_test(sip_message USES base sip)
+rehome_test(sip_refusal USES sip callmanager)
+rehome_test(sip_transaction USES sip callmanager)

@@ -3,6 +3,7 @@
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
 #include "node/edge/sip/sip_edge.h"
+#include "node/edge/sip/sip_invite.h"
 
 #define RETRY_MS      50   /* between claims, and between looks for a lease while a request waits */
 #define NO_LEASE_MS   250  /* between looks for a lease while none waits */
@@ -11,6 +12,7 @@
 #define GRACE_MIN_MS  3000
 #define GRACE_PARTS   8  /* Unified CM waits about 15 s beyond its 120 */
 #define ASK_PARTS     12 /* of fallback_watch; as for a fleet's phones */
+#define HOLD_WAITS    2  /* registration timeouts for which a request waits for an owner */
 
 static bool is_phone(const struct sip_edge *e, struct device_id device)
 {
@@ -109,40 +111,57 @@ static void trace_bound(struct sip_edge *e, struct device_id phone, const struct
         event.epoch = registry_device(e->config.registry, phone)->epoch;
     }
 
-    const struct world *world = e->config.world;
-    world_trace(world, &event);
-    if (world->wire.keep != NULL) {
-        world->wire.keep(world->context, path, true, e->writer.bytes, e->writer.n);
+    world_trace(e->config.world, &event);
+    sip_edge_keep(e, path, true, sip_writer_all(&e->writer));
+}
+
+static int64_t grace_ms(const struct sip_flow *f)
+{
+    return max(f->granted_s * 1000LL / GRACE_PARTS, GRACE_MIN_MS);
+}
+
+int64_t sip_binding_left_s(const struct sip_edge *e, const struct sip_flow *flow)
+{
+    return (duration_to_ms(instant_since(flow->expires, e->now)) - grace_ms(flow) + 999) / 1000;
+}
+
+static void grant(struct sip_edge *e, struct device_id phone, struct sip_flow *f)
+{
+    f->expires = instant_add(e->now, duration_ms(f->granted_s * 1000LL + grace_ms(f)));
+
+    sip_store_get(e->store, f->answer.text, sip_edge_begin_response(e, 200));
+    sip_edge_end_reply(e, &f->path);
+    sip_store_drop(e->store, &f->answer.text);
+    if (f->refresh) {
+        return;
+    }
+
+    trace_bound(e, phone, &f->path);
+    if (binding_of(e, phone)->epoch != 0 && e->config.hooks.registered != NULL) {
+        e->config.hooks.registered(e->config.hooks.self, phone);
     }
 }
 
-static void answer(struct sip_edge *e, struct device_id phone, struct sip_flow *f, uint32_t status)
+static void refuse(struct sip_edge *e, struct device_id phone, struct sip_flow *f,
+                   struct sip_refusal refusal)
 {
-    struct sip_stored headers = f->answer.text;
-    if (status == 200) {
-        const int64_t ms = f->granted_s * 1000LL;
-        f->expires = instant_add(e->now, duration_ms(ms + max(ms / GRACE_PARTS, GRACE_MIN_MS)));
-    } else {
-        headers.n = f->echo_n;
-        f->request = 0; /* a retransmission must not get 200 */
-    }
-
-    sip_store_get(e->store, headers, sip_edge_begin_response(e, status));
+    struct sip_writer *w = sip_edge_begin_response(e, refusal.status);
+    sip_store_get(e->store, (struct sip_stored){f->answer.text.first, f->echo_n}, w);
+    sip_refusal_write(w, refusal);
     sip_edge_end_reply(e, &f->path);
-    sip_store_drop(e->store, &f->answer.text);
 
-    if (status != 200) {
-        sip_edge_trace_response(e, &f->path, status, SIP_METHOD_REGISTER,
-                                (struct sip_owner){.device = phone});
-    } else if (!f->refresh) {
-        trace_bound(e, phone, &f->path);
-    }
+    sip_store_drop(e->store, &f->answer.text);
+    f->request = 0; /* a retransmission must not get 200 */
+
+    const struct sip_owner owner = {.device = phone};
+    sip_refusal_trace(e, &f->path, owner, refusal);
+    sip_edge_trace_response(e, &f->path, refusal.status, SIP_METHOD_REGISTER, owner);
 }
 
 void sip_binding_end_flow(struct sip_edge *e, struct device_id phone, struct sip_flow *flow)
 {
     if (flow->answer.text.n > 0) {
-        answer(e, phone, flow, 503);
+        refuse(e, phone, flow, SIP_REFUSAL(503, "the phone has unregistered or moved since"));
     }
 
     sip_store_drop(e->store, &flow->contact);
@@ -290,6 +309,23 @@ static struct instant pursue(struct sip_edge *e, struct device_id phone, bool wo
 
 /* ---- Requests that wait ---- */
 
+/* A lease often lapses for a moment during an election, and some phones stay away for a minute
+ * after a 503, so a node that had a lease just now waits too. */
+struct instant sip_binding_hold_until(struct sip_edge *e)
+{
+    const struct duration wait = topology_register_wait(&e->config.topology->timers);
+    if (sip_edge_may_work(e)) {
+        return instant_add(e->now, (struct duration){HOLD_WAITS * wait.us});
+    }
+    return instant_add(e->worked_at, wait);
+}
+
+static struct sip_refusal why_unserved(bool works)
+{
+    return works ? SIP_REFUSAL(503, "this node could not take the phone in time")
+                 : SIP_REFUSAL_NO_LEASE;
+}
+
 /* A claim always gets an answer, so a request outwaits it. */
 static bool is_overdue(const struct sip_edge *e, const struct sip_binding *b, struct sip_held held)
 {
@@ -306,36 +342,22 @@ static void settle_answers(struct sip_edge *e, struct device_id phone, bool work
 
         const bool stands_by = (f->outbound || b->refused) && proc_id_some(other_owner(e, phone));
         if (works && (b->epoch != 0 || stands_by || PLANTED(SIP_ACK_EARLY))) {
-            answer(e, phone, f, 200);
+            grant(e, phone, f);
         } else if (is_overdue(e, b, f->answer)) {
-            answer(e, phone, f, 503);
+            refuse(e, phone, f, why_unserved(works));
         }
     }
 }
 
 static void settle_invite(struct sip_edge *e, struct device_id phone, bool works)
 {
-    struct sip_binding *b = binding_of(e, phone);
+    const struct sip_binding *b = binding_of(e, phone);
     const bool served = works && b->epoch != 0;
     if (b->invite.text.n == 0 || (!served && flows_n(b) > 0 && !is_overdue(e, b, b->invite))) {
         return;
     }
 
-    struct sip_writer bytes;
-    sip_writer_reset(&bytes);
-    sip_store_get(e->store, b->invite.text, &bytes);
-    sip_store_drop(e->store, &b->invite.text);
-
-    struct sip_message m;
-    const enum sip_parsed parsed = sip_message_parse(sip_writer_all(&bytes), &m);
-    ASSERT(parsed == SIP_PARSED_GOOD); /* as it was when it arrived */
-
-    const struct sip_input in = {.message = &m, .path = b->invite_path, .device = phone};
-    if (served) {
-        sip_edge_request(e, &in);
-    } else {
-        sip_edge_reply(e, &in, 503, NULL);
-    }
+    sip_invite_settle(e, phone, served ? (struct sip_refusal){0} : why_unserved(works));
 }
 
 static struct instant next_review(const struct sip_edge *e, const struct sip_binding *b)

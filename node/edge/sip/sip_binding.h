@@ -11,7 +11,7 @@
 #ifndef NODE_EDGE_SIP_SIP_BINDING_H
 #define NODE_EDGE_SIP_SIP_BINDING_H
 
-#include "node/edge/sip/sip_hooks.h"
+#include "node/edge/sip/sip_refusal.h"
 #include "node/edge/sip/sip_store.h"
 
 #define SIP_FLOWS_MAX   2
@@ -29,11 +29,13 @@ struct sip_flow {
     struct wire_path path;
     struct sip_stored contact; /* its URI; empty: there is no flow */
     struct instant expires;
-    uint64_t request;       /* a hash of the last REGISTER, to detect its retransmission */
+    uint64_t request; /* a hash of the last REGISTER, to detect its retransmission */
+    uint64_t call_id; /* a hash of its Call-ID */
+    uint32_t cseq;
     struct sip_held answer; /* the headers of the 200 for that REGISTER */
     uint16_t echo_n;        /* how many bytes of them a 503 needs */
     uint32_t granted_s;
-    bool refresh;  /* that REGISTER changed neither path nor contact */
+    bool refresh;  /* that REGISTER changed neither path, Contact nor Call-ID */
     bool outbound; /* it has a reg-id, so the phone may have another flow elsewhere */
 };
 
@@ -47,7 +49,7 @@ struct sip_binding {
     bool refused;              /* the owner has refused the fall-back */
     struct sip_held invite;
     struct wire_path invite_path;
-    uint64_t invite_request; /* its hash */
+    uint64_t invite_request; /* a hash of what its retransmissions and its CANCEL repeat */
 
     /* For sip_login.c: the latest nonces that the phone used, each with its highest count. */
     uint64_t nonces[SIP_NONCES_KEPT];
@@ -64,6 +66,10 @@ bool sip_binding_reach(const struct sip_edge *e, struct device_id phone, struct 
 
 bool sip_binding_has_flow(const struct sip_edge *e, struct device_id phone,
                           const struct wire_path *path);
+/* The seconds until the expiry that the phone was told, rounded up; not positive after it. */
+int64_t sip_binding_left_s(const struct sip_edge *e, const struct sip_flow *flow);
+/* Until when a request that arrives now may wait for an owner; that time may be over. */
+struct instant sip_binding_hold_until(struct sip_edge *e);
 /* A REGISTER now waits on the flow: decide how to get the phone. Review the binding afterwards. */
 void sip_binding_registers(struct sip_edge *e, struct device_id phone, const struct sip_flow *flow);
 /* The device's row in the registry changed. */

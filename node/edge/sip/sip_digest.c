@@ -93,12 +93,12 @@ void sip_digest_nonce(const uint8_t key[SIP_KEY_BYTES], uint64_t serial, uint32_
 bool sip_digest_serial(const uint8_t key[SIP_KEY_BYTES], struct sip_text nonce, uint32_t ip,
                        uint64_t *ret_serial)
 {
-    if (nonce.n != SIP_NONCE_LEN - 1) {
+    if (nonce.n != SIP_NONCE_LEN - 1 ||
+        !sip_text_hex((struct sip_text){nonce.at, SERIAL_DIGITS}, ret_serial)) {
         return false;
     }
 
     char expected[SIP_NONCE_LEN];
-    *ret_serial = pl_x64(&(struct pl){nonce.at, SERIAL_DIGITS});
     sip_digest_nonce(key, *ret_serial, ip, expected);
     return same_in_constant_time(nonce, expected);
 }

@@ -7,8 +7,6 @@
 #define SIP_DIGEST_LEN 33 /* hexadecimal, with its NUL */
 #define SIP_NONCE_LEN  49
 #define SIP_KEY_BYTES  32
-/* The same at every node, since a phone takes its credentials from one node to the next. */
-#define SIP_REALM "rehome"
 
 /* The `response` that belongs to the other fields of `c`. With an empty `qop` it has the form of
  * RFC 2069. */

@@ -3,24 +3,13 @@
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/edge/sip/sip_guard.h"
-#include "node/edge/sip/sip_registrar.h"
+#include "node/edge/sip/sip_intake.h"
 #include "node/edge/sip/sip_stream.h"
 #include "proto/lan.h"
 
-#include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 
-#define SWEEP_MS  250
-#define REPORT_MS 5000 /* between events about rejected messages */
-
-static const char *const rejections[SIP_COUNT_REFRESHES] = {
-    [SIP_COUNT_MALFORMED] = "sip: malformed",
-    [SIP_COUNT_FAILED_LOGINS] = "sip: login failed",
-    [SIP_COUNT_FLOODED] = "sip: too many from one peer",
-    [SIP_COUNT_NO_ROOM] = "sip: a table is full",
-    [SIP_COUNT_CLOSED] = "sip: a connection exceeded a limit",
-};
+#define SWEEP_MS 250
 
 /* ---- Services for the other modules ---- */
 
@@ -56,9 +45,25 @@ uint64_t sip_edge_token(struct sip_edge *e)
     return sip_digest_token(e->config.key, sip_edge_serial(e));
 }
 
+static struct sip_text write_tag(uint64_t number, char ret[SIP_TAG_LEN])
+{
+    for (size_t i = SIP_TAG_LEN - 1; i > 0; number >>= 4) {
+        ret[--i] = "0123456789abcdef"[number & 0xf];
+    }
+
+    ret[SIP_TAG_LEN - 1] = '\0';
+    return (struct sip_text){ret, SIP_TAG_LEN - 1};
+}
+
 void sip_edge_tag(struct sip_edge *e, char ret[SIP_TAG_LEN])
 {
-    snprintf(ret, SIP_TAG_LEN, "%016" PRIx64, sip_edge_token(e));
+    write_tag(sip_edge_token(e), ret);
+}
+
+struct sip_text sip_edge_tag_of(const struct sip_edge *e, const struct sip_message *request,
+                                char ret[SIP_TAG_LEN])
+{
+    return write_tag(sip_text_hash(e->ip + request->cseq, request->call_id), ret);
 }
 
 bool sip_edge_same_path(const struct wire_path *a, const struct wire_path *b)
@@ -73,16 +78,10 @@ void sip_edge_send(struct sip_edge *e, const struct wire_path *path, struct sip_
 
 /* ---- Responses without a transaction ---- */
 
-/* The tag follows from the request, so that a retransmission gets the same one. */
 void sip_edge_echo(const struct sip_edge *e, const struct sip_input *in, struct sip_writer *w)
 {
-    char tag[SIP_TAG_LEN - 1];
-    uint64_t hash = sip_text_hash(e->ip + in->message->cseq, in->message->call_id);
-    for (size_t i = 0; i < sizeof tag; i++, hash >>= 4) {
-        tag[i] = "0123456789abcdef"[hash & 0xf];
-    }
-
-    sip_writer_echo(w, in->message, in->path.peer, (struct sip_text){tag, sizeof tag});
+    char tag[SIP_TAG_LEN];
+    sip_writer_echo(w, in->message, in->path.peer, sip_edge_tag_of(e, in->message, tag));
 }
 
 struct sip_writer *sip_edge_begin_response(struct sip_edge *e, uint32_t status)
@@ -108,6 +107,7 @@ void sip_edge_end_reply(struct sip_edge *e, const struct wire_path *path)
     sip_writer_end(&e->writer, NULL, (struct sip_text){0});
     if (e->writer.overflow) {
         e->counts[SIP_COUNT_NO_ROOM]++;
+        sip_refusal_drop(e, path, "the response would be too long");
     } else {
         sip_edge_send(e, path, sip_writer_all(&e->writer));
     }
@@ -121,6 +121,15 @@ void sip_edge_reply(struct sip_edge *e, const struct sip_input *in, uint32_t sta
 }
 
 /* ---- Events ---- */
+
+void sip_edge_keep(struct sip_edge *e, const struct wire_path *path, bool sent,
+                   struct sip_text bytes)
+{
+    const struct world *world = e->config.world;
+    if (world->wire.keep != NULL) {
+        world->wire.keep(world->context, path, sent, bytes.at, bytes.n);
+    }
+}
 
 /* The first line is rebuilt from its parts. The original could hold a password in its URI, or
  * characters that a terminal obeys. */
@@ -137,18 +146,23 @@ static void trace(struct sip_edge *e, enum event_kind kind, const struct wire_pa
                           .call = owner.call,
                           .value = endpoint_pack(path->peer),
                           .value2 = path->stream != 0 ? 1 : 0};
-    if (status == 0) {
-        snprintf(event.text, sizeof event.text, "%s", sip_message_method(method));
-    } else {
-        snprintf(event.text, sizeof event.text, "%u %s (%s)", status, sip_message_phrase(status),
-                 sip_message_method(method));
-    }
 
-    const struct world *world = e->config.world;
-    world_trace(world, &event);
-    if (world->wire.keep != NULL) {
-        world->wire.keep(world->context, path, kind == EVENT_SIP_SENT, whole.at, whole.n);
+    struct sip_writer line;
+    sip_writer_reset(&line);
+    if (status == 0) {
+        sip_writer_add(&line, sip_message_method(method));
+    } else {
+        sip_writer_number(&line, status);
+        sip_writer_add(&line, " ");
+        sip_writer_add(&line, sip_message_phrase(status));
+        sip_writer_add(&line, " (");
+        sip_writer_add(&line, sip_message_method(method));
+        sip_writer_add(&line, ")");
     }
+    sip_text_copy(sip_writer_all(&line), event.text, sizeof event.text);
+
+    world_trace(e->config.world, &event);
+    sip_edge_keep(e, path, kind == EVENT_SIP_SENT, whole);
 }
 
 void sip_edge_trace_input(struct sip_edge *e, const struct sip_input *in, struct sip_owner owner)
@@ -168,142 +182,15 @@ void sip_edge_trace_response(struct sip_edge *e, const struct wire_path *path, u
     trace(e, EVENT_SIP_SENT, path, owner, status, method, sip_writer_all(&e->writer));
 }
 
-static void report_rejections(struct sip_edge *e)
-{
-    if (!instant_reached(e->now, e->report_at)) {
-        return;
-    }
-
-    for (size_t i = 0; i < SIP_COUNT_REFRESHES; i++) {
-        struct event event = {.kind = EVENT_MESSAGE_REJECTED,
-                              .value = (int64_t)(e->counts[i] - e->reported[i])};
-        if (event.value == 0) {
-            continue;
-        }
-
-        snprintf(event.text, sizeof event.text, "%s", rejections[i]);
-        world_trace(e->config.world, &event);
-        e->reported[i] = e->counts[i];
-        e->report_at = instant_add(e->now, duration_ms(REPORT_MS));
-    }
-}
-
 /* ---- Messages from outside ---- */
-
-static uint32_t hash_of(struct endpoint peer)
-{
-    return lookup_hash_number(peer.ip ^ (uint32_t)peer.port << 16);
-}
-
-static struct device_id trunk_at(const struct sip_edge *e, struct endpoint peer)
-{
-    LOOKUP_EACH (row, &e->trunks, hash_of(peer)) {
-        if (endpoint_eq(e->config.topology->gateways[row - 1].sip, peer)) {
-            return topology_gateway(e->config.topology, row - 1);
-        }
-    }
-    return (struct device_id){0};
-}
-
-/* A request may come from another port than the one on which its sender listens, which Via names.
- * The response to a datagram goes there, and a trunk is known by it. */
-static struct sip_input input_of(const struct sip_edge *e, const struct wire_path *path,
-                                 const struct sip_message *m)
-{
-    struct sip_input in = {.message = m, .path = *path, .device = trunk_at(e, path->peer)};
-    if (m->status != 0 || m->branch.n == 0) {
-        return in;
-    }
-
-    const struct endpoint via = {path->peer.ip, m->via_port != 0 ? m->via_port : SIP_PORT};
-    if (path->stream == 0 && !m->rport) {
-        in.path.peer = via;
-    }
-    if (!device_id_some(in.device)) {
-        in.device = trunk_at(e, via);
-    }
-    return in;
-}
 
 void sip_edge_request(struct sip_edge *e, const struct sip_input *in)
 {
     if (e->config.hooks.request != NULL) {
         e->config.hooks.request(e->config.hooks.self, in);
     } else if (in->message->method != SIP_METHOD_ACK) {
-        sip_edge_reply(e, in, 501, NULL);
+        sip_refusal_reply(e, in, SIP_REFUSAL(501, "this edge takes no calls"));
     }
-}
-
-static void take_request(struct sip_edge *e, const struct sip_input *in, struct endpoint source)
-{
-    const struct sip_message *m = in->message;
-    const struct sip_text required = sip_message_header(m, "Require");
-    const bool in_dialog = m->to.tag.n > 0;
-    if (m->method == SIP_METHOD_ACK) {
-        return; /* for a response without a transaction, such as a 401 */
-    }
-
-    if (m->method == SIP_METHOD_CANCEL) {
-        sip_edge_reply(e, in, 481, NULL);
-    } else if (required.n > 0 && !sip_text_is_like(required, "outbound")) {
-        sip_writer_header(sip_edge_begin_reply(e, in, 420), "Unsupported", required);
-        sip_edge_end_reply(e, &in->path);
-    } else if (m->method == SIP_METHOD_REGISTER) {
-        sip_registrar_register(e, in, source);
-    } else if (m->method == SIP_METHOD_OPTIONS && !in_dialog) {
-        e->counts[SIP_COUNT_KEEPALIVES]++;
-        sip_edge_reply(e, in, sip_edge_may_work(e) ? 200 : 503,
-                       SIP_ALLOW "Accept: application/sdp\r\n");
-    } else if (m->method == SIP_METHOD_INVITE && !in_dialog && !device_id_some(in->device)) {
-        sip_registrar_invite(e, in, source);
-    } else {
-        sip_edge_request(e, in);
-    }
-}
-
-static bool admit(struct sip_edge *e, const struct wire_path *path, struct sip_text bytes)
-{
-    const bool admitted = sip_guard_admit(e->guard, e->now, path->peer, bytes.n);
-    e->counts[SIP_COUNT_FLOODED] += !admitted;
-    return admitted;
-}
-
-void sip_edge_refuse(struct sip_edge *e, const struct wire_path *path, struct sip_text bytes)
-{
-    struct sip_message m;
-    if (admit(e, path, bytes) && sip_message_parse(bytes, &m) != SIP_PARSED_GARBAGE &&
-        m.status == 0 && m.method != SIP_METHOD_ACK) {
-        sip_edge_reply(e, &(struct sip_input){.message = &m, .path = *path}, 400, NULL);
-    }
-}
-
-bool sip_edge_input(struct sip_edge *e, const struct wire_path *path, struct sip_text bytes)
-{
-    if (!admit(e, path, bytes)) {
-        return false;
-    }
-
-    struct sip_message m;
-    const enum sip_parsed parsed = sip_message_parse(bytes, &m);
-    const struct sip_input in = input_of(e, path, &m);
-    if (parsed != SIP_PARSED_GOOD) {
-        e->counts[SIP_COUNT_MALFORMED]++;
-        sip_guard_blame(e->guard, e->now, path->peer);
-        if (parsed == SIP_PARSED_BAD) {
-            sip_edge_reply(e, &in, 400, NULL);
-        }
-        return true;
-    }
-
-    if (device_id_some(in.device)) {
-        sip_guard_trust(e->guard, path->peer);
-        sip_stream_trust(e, path->stream, in.device);
-    }
-
-    if (!sip_transaction_match(e, &in) && m.status == 0) {
-        take_request(e, &in, path->peer);
-    }
-    return true;
 }
 
 void sip_edge_opened(struct sip_edge *e, struct instant now, const struct wire_path *path)
@@ -328,7 +215,7 @@ void sip_edge_bytes(struct sip_edge *e, struct instant now, const struct wire_pa
     } else if (length <= sizeof "\r\n\r\n" && sip_text_trim(text).n == 0) {
         e->counts[SIP_COUNT_KEEPALIVES]++;
     } else {
-        sip_edge_input(e, path, text);
+        sip_intake_message(e, path, text);
     }
 }
 
@@ -426,7 +313,7 @@ void sip_edge_tick(struct sip_edge *e, struct instant now)
         e->sweep_at = instant_add(now, duration_ms(SWEEP_MS));
         sip_edge_may_work(e); /* keeps `worked_at` current */
         sip_stream_sweep(e);
-        report_rejections(e);
+        sip_refusal_sum_up(e);
     }
 }
 
@@ -450,14 +337,7 @@ static void allocate(struct sip_edge *e)
     e->streams = sip_stream_table_new();
     e->guard = memory_new(1, sizeof *e->guard);
     e->guard->seed = sip_edge_token(e);
-
-    for (uint32_t i = 0; i < t->gateways_n; i++) {
-        const struct topology_gateway *g = &t->gateways[i];
-        if (g->sip.ip != 0 && topology_rank(t, g->group, e->config.self) < GROUP_MEMBERS_MAX) {
-            lookup_add(&e->trunks, hash_of(g->sip), i + 1);
-            sip_guard_trust(e->guard, g->sip);
-        }
-    }
+    sip_intake_start(e);
 }
 
 void sip_edge_start(struct sip_edge *e, struct instant now)
@@ -498,6 +378,7 @@ void sip_edge_deinit(struct sip_edge *e)
     }
 
     e->running = false;
+    e->inviting_n = 0;
     free(e->bindings);
     free(e->reviews_memory);
     free(e->store);

@@ -1,8 +1,8 @@
 /* sip_edge: a node's port for real SIP phones and trunks. It starts and ends with the CallManager
  * service, and is the STATION client of every SIP device towards that CallManager.
  *
- *   bytes --> sip_stream --> sip_guard --> sip_message --> sip_transaction --> the hooks (calls)
- *                                               '--> sip_login --> sip_registrar --> sip_binding
+ *   bytes --> sip_stream --> sip_intake --> sip_transaction --> the hooks (calls)
+ *                                '--> sip_registrar, sip_invite --> sip_binding
  *
  * Source: docs/reference/protocol/sip.md. */
 #ifndef NODE_EDGE_SIP_SIP_EDGE_H
@@ -15,8 +15,10 @@
 #include "node/registry/registry.h"
 #include "proto/world.h"
 
-#define SIP_ALLOW         "Allow: INVITE, ACK, CANCEL, BYE, OPTIONS, REFER, NOTIFY, REGISTER\r\n"
+#define SIP_ALLOW \
+    "Allow: INVITE, ACK, CANCEL, BYE, OPTIONS, REFER, NOTIFY, UPDATE, INFO, REGISTER\r\n"
 #define SIP_RETRY_AFTER_S 2
+#define SIP_INVITING_MAX  1024 /* INVITEs that wait for their phone's owner */
 
 /* All that it points to must outlive the edge. */
 struct sip_config {
@@ -41,6 +43,7 @@ enum sip_count {
     SIP_COUNT_FLOODED,   /* messages that were dropped unread */
     SIP_COUNT_NO_ROOM,   /* messages that a full table or buffer turned away */
     SIP_COUNT_CLOSED,    /* streams that a limit closed */
+    SIP_COUNT_UNTRACED,  /* refusals beyond the rate of sip_refused */
     SIP_COUNT_REFRESHES, /* this and the next are no rejections */
     SIP_COUNT_KEEPALIVES,
     SIP_COUNTS
@@ -70,6 +73,9 @@ struct sip_edge {
     struct sip_streams *streams;
     struct sip_guard *guard;
     struct lookup trunks; /* those of this node's groups, by their address */
+    /* The phones whose INVITE waits, in no order. */
+    struct device_id inviting[SIP_INVITING_MAX];
+    uint32_t inviting_n;
 
     struct sip_writer writer; /* the edge's own; any of its functions may overwrite it */
     struct msg out;
@@ -112,6 +118,10 @@ void sip_edge_reply(struct sip_edge *e, const struct sip_input *in, uint32_t sta
 void sip_edge_tag(struct sip_edge *e, char ret[SIP_TAG_LEN]);
 /* The same as a number. */
 uint64_t sip_edge_token(struct sip_edge *e);
+/* The To tag of a response that begins no dialog. It follows from the request, so a retransmission,
+ * a CANCEL and an ACK give the same one. */
+struct sip_text sip_edge_tag_of(const struct sip_edge *e, const struct sip_message *request,
+                                char ret[SIP_TAG_LEN]);
 /* The time in microseconds, but higher with every call. */
 uint64_t sip_edge_serial(struct sip_edge *e);
 bool sip_edge_same_path(const struct wire_path *a, const struct wire_path *b);
@@ -125,6 +135,9 @@ struct sip_writer *sip_edge_begin_reply(struct sip_edge *e, const struct sip_inp
 void sip_edge_echo(const struct sip_edge *e, const struct sip_input *in, struct sip_writer *w);
 void sip_edge_end_reply(struct sip_edge *e, const struct wire_path *path);
 
+/* Keep a message for `rehome pcap`. */
+void sip_edge_keep(struct sip_edge *e, const struct wire_path *path, bool sent,
+                   struct sip_text bytes);
 /* Trace a message that was received, or sent; one that was sent must still be in the edge's writer.
  * Transactions do this themselves. */
 void sip_edge_trace_input(struct sip_edge *e, const struct sip_input *in, struct sip_owner owner);
@@ -133,10 +146,6 @@ void sip_edge_trace_request(struct sip_edge *e, const struct sip_request *r,
 void sip_edge_trace_response(struct sip_edge *e, const struct wire_path *path, uint32_t status,
                              enum sip_method method, struct sip_owner owner);
 
-/* Handle one message from outside. Returns false if its sender floods, and it was dropped. */
-bool sip_edge_input(struct sip_edge *e, const struct wire_path *path, struct sip_text bytes);
-/* Answer the start of a message that cannot be framed with 400, if it is a request. */
-void sip_edge_refuse(struct sip_edge *e, const struct wire_path *path, struct sip_text bytes);
 /* Pass a request to its hook. */
 void sip_edge_request(struct sip_edge *e, const struct sip_input *in);
 

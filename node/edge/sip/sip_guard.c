@@ -9,6 +9,8 @@
 #define PEER_US     (SECOND_US / SIP_GUARD_PEER_PER_S)
 #define ADDRESS_US  (SECOND_US / SIP_GUARD_ADDRESS_PER_S)
 #define LOGIN_US    (SECOND_US * SIP_GUARD_LOGIN_PAUSE_S)
+#define ALIKE_US    (SECOND_US * SIP_GUARD_ALIKE_PAUSE_S)
+#define TRACE_US    (SECOND_US / SIP_GUARD_TRACES_PER_S)
 #define LOGIN_UNITS 2 /* the challenged request, and the one with credentials */
 
 static uint64_t hash_of(const struct sip_guard *g, uint32_t ip, uint32_t detail)
@@ -105,4 +107,17 @@ void sip_guard_login_failed(struct sip_guard *g, struct instant now, uint32_t ip
     if (second != first) {
         charge(&g->logins[second], now, LOGIN_US);
     }
+}
+
+bool sip_guard_may_trace(struct sip_guard *g, struct instant now, uint32_t ip, uint32_t what)
+{
+    struct instant *alike = &g->alike[account_of(g, ip, what)];
+    if (!has_credit(*alike, now, ALIKE_US, SIP_GUARD_ALIKE_BURST) ||
+        !has_credit(g->traces, now, TRACE_US, SIP_GUARD_TRACES_BURST)) {
+        return false;
+    }
+
+    charge(alike, now, ALIKE_US);
+    charge(&g->traces, now, TRACE_US);
+    return true;
 }

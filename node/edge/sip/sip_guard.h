@@ -24,6 +24,11 @@
 /* Failed logins as one phone from one address: this many at once, then one in each pause. */
 #define SIP_GUARD_LOGINS        5
 #define SIP_GUARD_LOGIN_PAUSE_S 10
+/* Refusals that are traced: those with the same address, user and cause, and all together. */
+#define SIP_GUARD_ALIKE_BURST   3
+#define SIP_GUARD_ALIKE_PAUSE_S 5
+#define SIP_GUARD_TRACES_BURST  100
+#define SIP_GUARD_TRACES_PER_S  2
 
 #define SIP_GUARD_ACCOUNTS 4096 /* of each kind; those with the same hash share one */
 #define SIP_GUARD_SETS     16384
@@ -34,6 +39,7 @@ struct sip_guard {
     uint64_t seed; /* secret, so that nobody can choose whose account to share */
     struct instant strangers[SIP_GUARD_ACCOUNTS], friends[SIP_GUARD_ACCOUNTS];
     struct instant addresses[SIP_GUARD_ACCOUNTS], logins[SIP_GUARD_ACCOUNTS];
+    struct instant alike[SIP_GUARD_ACCOUNTS], traces;
     uint32_t known[SIP_GUARD_SETS][SIP_GUARD_WAYS]; /* hashes of known peers, the latest first */
 };
 
@@ -48,5 +54,8 @@ bool sip_guard_may_login(const struct sip_guard *g, struct instant now, uint32_t
                          struct device_id phone);
 void sip_guard_login_failed(struct sip_guard *g, struct instant now, uint32_t ip,
                             struct device_id phone);
+
+/* Whether to trace a refusal, which is then charged. `what` is a hash of its user and cause. */
+bool sip_guard_may_trace(struct sip_guard *g, struct instant now, uint32_t ip, uint32_t what);
 
 #endif

@@ -46,7 +46,8 @@ struct sip_hooks {
     /* A CANCEL matched an INVITE that has no final response yet. Answer the INVITE with 487. */
     void (*cancelled)(void *self, struct sip_transaction_id invite, struct sip_owner owner);
     /* A provisional response, or the first final one. The edge acknowledges a failed INVITE; a 2xx
-     * needs sip_transaction_ack. Responses to a CANCEL do not arrive here. */
+     * needs sip_transaction_ack. Responses to a CANCEL do not arrive here. A later 2xx with
+     * another To tag does, without an `id` and with a `ref` of 0. */
     void (*response)(void *self, struct sip_transaction_id id, struct sip_owner owner,
                      const struct sip_input *in);
     /* A request of ours got no final response, or a 2xx of ours to an INVITE got no ACK. The
@@ -57,6 +58,9 @@ struct sip_hooks {
     void (*station)(void *self, const struct msg *msg);
     /* This node now serves the phone. */
     void (*bound)(void *self, struct device_id device);
+    /* A phone that this node serves has got its 200 for a new path, Contact or Call-ID, so it may
+     * have restarted. */
+    void (*registered)(void *self, struct device_id device);
     /* This node no longer serves the phone, and the CallManager drops its legs. */
     void (*lost)(void *self, struct device_id device, enum reason reason);
     /* Whether the phone has a call here. Its registration does not expire during one. */

@@ -1,7 +1,6 @@
-/* sip_libre: the headers of libre that the edge uses, in the order that they need.
+/* sip_libre: the headers of libre that we use, in the order that they need.
  *
- * The edge calls only functions that need no event loop and allocate nothing. That rules out
- * sip_msg_decode, which also draws a random number for each message. */
+ * The edge takes only MD5 from libre. Its parsers serve the tests, as a second opinion. */
 #ifndef NODE_EDGE_SIP_SIP_LIBRE_H
 #define NODE_EDGE_SIP_SIP_LIBRE_H
 

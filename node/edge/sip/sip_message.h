@@ -1,20 +1,20 @@
 /* sip_message: finds one SIP message in bytes from outside, and parses it (RFC 3261, section 7).
  *
- * This module cuts the message into header lines, and libre parses their values. It allocates
- * nothing: every text points into the caller's bytes.
+ * It allocates nothing: every text points into the caller's bytes. Its time is linear in their
+ * number.
  *
  * Source: docs/reference/protocol/sip.md, "Bad input". */
 #ifndef NODE_EDGE_SIP_SIP_MESSAGE_H
 #define NODE_EDGE_SIP_SIP_MESSAGE_H
 
-#include "node/edge/sip/sip_text.h"
+#include "node/edge/sip/sip_credentials.h"
+#include "node/edge/sip/sip_uri.h"
 
 #define SIP_MESSAGE_MAX 8192 /* bytes, with the body */
-#define SIP_HEADERS_MAX 64
-#define SIP_HOPS_MAX    8 /* values of Via, of Route, and of Record-Route */
-/* libre's time for a value grows with the square of its length, so the lengths are limited. */
-#define SIP_URI_MAX   256
-#define SIP_VALUE_MAX 640 /* of a Via, an address or credentials */
+#define SIP_HEADERS_MAX 256
+#define SIP_HOPS_MAX    70 /* values of Via, of Route, of Record-Route, and of Contact */
+
+#define SIP_MESSAGE_TOO_LONG "the message has more than 8192 bytes"
 
 enum sip_method {
     SIP_METHOD_OTHER,
@@ -29,23 +29,6 @@ enum sip_method {
     SIP_METHOD_UPDATE,
     SIP_METHOD_INFO,
     SIP_METHOD_COUNT
-};
-
-/* `"Pia" <sip:7101@10.0.0.1:5062;transport=tcp>;tag=1`. All is empty if the header is absent. */
-struct sip_address {
-    struct sip_text value;  /* all of it */
-    struct sip_text uri;    /* sip:7101@10.0.0.1:5062;transport=tcp */
-    struct sip_text user;   /* 7101 */
-    struct sip_text host;   /* 10.0.0.1 */
-    uint16_t port;          /* 0: not given */
-    struct sip_text params; /* ;tag=1 */
-    struct sip_text tag;    /* 1 */
-};
-
-/* The fields of an Authorization header, or of a challenge; without their quotes. */
-struct sip_credentials {
-    struct sip_text user, realm, nonce, uri, response, qop, nc, cnonce;
-    bool stale; /* of a challenge */
 };
 
 struct sip_list {
@@ -66,24 +49,28 @@ struct sip_message {
     struct sip_text method_name; /* from CSeq */
     struct sip_address target;   /* the Request-URI */
 
-    struct sip_list vias, routes, record_routes;
-    struct sip_text branch; /* of the first Via */
-    uint16_t via_port;      /* of the first Via; 0: not given */
-    bool rport;             /* the first Via asks for the response at its source port */
+    struct sip_text via_host; /* of the first Via; empty if that is malformed */
+    struct sip_text branch;   /* of the first Via */
+    uint16_t via_port;        /* of the first Via; 0: not given */
+    bool rport;               /* the first Via asks for the response at its source port */
 
     struct sip_address from, to, refer_to;
     struct sip_address contact; /* the first; of "Contact: *", only `value` is set */
-    uint32_t contacts_n;
     struct sip_text call_id;
     uint32_t cseq;
     bool has_expires;
     uint32_t expires;
-    struct sip_text authorization; /* or the challenge of a response; see sip_message_credentials */
-    struct sip_text content_type;  /* without its parameters */
+    struct sip_text content_type; /* without its parameters */
     struct sip_text body;
 
+    /* Unless the message is GOOD: its first flaw, and the status that refuses it. */
+    const char *flaw;
+    uint32_t flaw_status;
+
+    /* The tables come last, so that only the rows in use are written. */
     uint32_t headers_n;
-    struct sip_header headers[SIP_HEADERS_MAX]; /* last, so that only those in use are written */
+    struct sip_header headers[SIP_HEADERS_MAX];
+    struct sip_list vias, routes, record_routes, contacts;
 };
 
 enum sip_parsed {
@@ -95,7 +82,8 @@ enum sip_parsed {
 enum sip_framed { SIP_FRAMED_WHOLE, SIP_FRAMED_PART, SIP_FRAMED_BROKEN };
 
 /* Find the length of the message with which a stream's bytes begin. BROKEN means that it is too
- * long or has no valid Content-Length, so the next message cannot be found either. */
+ * long or has no valid Content-Length, so the next message cannot be found either; the length then
+ * exceeds SIP_MESSAGE_MAX only in the first case. */
 enum sip_framed sip_message_frame(struct sip_text bytes, size_t *ret_length);
 /* Parse a datagram, or one whole message of a stream. A folded value keeps its line ends. */
 enum sip_parsed sip_message_parse(struct sip_text bytes, struct sip_message *ret);
@@ -104,7 +92,8 @@ enum sip_parsed sip_message_parse(struct sip_text bytes, struct sip_message *ret
 struct sip_text sip_message_header(const struct sip_message *m, const char *name);
 /* Parse an address, such as a value of Record-Route. Returns false if it is malformed. */
 bool sip_message_address(struct sip_text value, struct sip_address *ret);
-/* Parse m->authorization. Returns false if it is absent, malformed, or not of the scheme Digest. */
+/* Find the digest for SIP_REALM among the Authorization headers of a request, or among the
+ * challenges of a response. Returns false if there is none. */
 bool sip_message_credentials(const struct sip_message *m, struct sip_credentials *ret);
 
 /* "INVITE"; "?" for SIP_METHOD_OTHER. */

@@ -3,6 +3,7 @@
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/edge/sip/sip_edge.h"
+#include "node/edge/sip/sip_intake.h"
 
 #define ADDRESS_COUNTS 4096 /* addresses with the same hash share a count */
 #define EVICT_LOOKS    256  /* slots searched for a stream to replace */
@@ -86,6 +87,12 @@ static void shut(struct sip_edge *e, struct stream *s, enum sip_count why)
     forget(e, s);
 }
 
+static void shut_at_limit(struct sip_edge *e, struct stream *s, const char *why)
+{
+    sip_refusal_trace(e, &s->path, (struct sip_owner){.device = s->device}, SIP_REFUSAL(0, why));
+    shut(e, s, SIP_COUNT_CLOSED);
+}
+
 /* Close a stream without a login: one from `ip`, or any if that is 0. */
 static bool evict(struct sip_edge *e, uint32_t ip)
 {
@@ -95,7 +102,7 @@ static bool evict(struct sip_edge *e, uint32_t ip)
         struct stream *s = &t->slots[t->hand];
         if (s->path.stream != 0 && !device_id_some(s->device) &&
             (ip == 0 || s->path.peer.ip == ip)) {
-            shut(e, s, SIP_COUNT_CLOSED);
+            shut_at_limit(e, s, "too many connections");
             return true;
         }
     }
@@ -130,7 +137,7 @@ void sip_stream_opened(struct sip_edge *e, const struct wire_path *path)
     ++*count_of(e, path->peer.ip);
 
     if (!room) {
-        shut(e, s, SIP_COUNT_CLOSED);
+        shut_at_limit(e, s, "too many connections");
     }
 }
 
@@ -172,17 +179,14 @@ void sip_stream_sweep(struct sip_edge *e)
     for (uint32_t slot = 1; slot <= e->streams->slots_n; slot++) {
         struct stream *s = &e->streams->slots[slot];
         if (s->path.stream != 0 && instant_reached(e->now, s->until)) {
-            shut(e, s, SIP_COUNT_CLOSED);
+            shut_at_limit(e, s,
+                          device_id_some(s->device) ? "the connection was silent for too long"
+                                                    : "the connection had no login in time");
         }
     }
 }
 
 /* ---- Framing ---- */
-
-static struct sip_text after(struct sip_text t, size_t n)
-{
-    return (struct sip_text){t.at + n, t.n - n};
-}
 
 /* Skip the line ends between messages. Pings that arrive together get one pong. */
 static struct sip_text skip_pings(struct sip_edge *e, struct stream *s, struct sip_text bytes)
@@ -198,7 +202,7 @@ static struct sip_text skip_pings(struct sip_edge *e, struct stream *s, struct s
     }
 
     s->ping_n = n < bytes.n ? 0 : (uint8_t)((s->ping_n + n) % PING_BYTES);
-    return after(bytes, n);
+    return sip_text_after(bytes, n);
 }
 
 static bool keep_part(struct sip_edge *e, struct stream *s, struct sip_text part)
@@ -230,19 +234,22 @@ static bool take_message(struct sip_edge *e, struct stream *s, struct sip_text *
     size_t length = 0;
     switch (sip_message_frame(text, &length)) {
     case SIP_FRAMED_WHOLE:
-        *bytes = after(*bytes, length - stored_n);
-        if (sip_edge_input(e, &s->path, (struct sip_text){text.at, length})) {
+        *bytes = sip_text_after(*bytes, length - stored_n);
+        if (sip_intake_message(e, &s->path, (struct sip_text){text.at, length})) {
             return true;
         }
         shut(e, s, SIP_COUNT_CLOSED);
         return false;
     case SIP_FRAMED_PART:
         if (!keep_part(e, s, text)) {
-            shut(e, s, SIP_COUNT_CLOSED);
+            shut_at_limit(e, s, "too many incomplete messages");
         }
         return false;
     case SIP_FRAMED_BROKEN:
-        sip_edge_refuse(e, &s->path, (struct sip_text){text.at, min(text.n, SIP_MESSAGE_MAX)});
+        sip_intake_refuse(e, &s->path, (struct sip_text){text.at, min(text.n, SIP_MESSAGE_MAX)},
+                          length > SIP_MESSAGE_MAX
+                              ? SIP_REFUSAL(513, SIP_MESSAGE_TOO_LONG)
+                              : SIP_REFUSAL(400, "TCP needs one valid Content-Length"));
         shut(e, s, SIP_COUNT_MALFORMED);
         return false;
     }

@@ -20,7 +20,7 @@ struct sip_edge;
 
 struct sip_streams *sip_stream_table_new(void);
 void sip_stream_opened(struct sip_edge *e, const struct wire_path *path);
-/* Pass each message that is now whole to sip_edge_input. */
+/* Pass each message that is now whole to sip_intake_message. */
 void sip_stream_bytes(struct sip_edge *e, const struct wire_path *path, struct sip_text bytes);
 void sip_stream_closed(struct sip_edge *e, const struct wire_path *path);
 /* The device has logged in on this stream, or is the trunk at its address. Ignores datagrams. */

@@ -25,13 +25,15 @@ struct transaction {
     enum state state;
     enum sip_method method;
     bool client;
-    bool cancelled;  /* client: a CANCEL was sent, or waits for a provisional response */
-    uint32_t status; /* of the last response */
-    uint32_t next;   /* in its bucket, or among the free slots */
-    uint64_t key;    /* see server_key and client_key */
-    uint64_t branch; /* server: a hash of it; client: its digits */
+    bool cancelled;    /* client: a CANCEL was sent, or waits for a provisional response */
+    uint32_t status;   /* of the last response */
+    uint32_t next;     /* in its bucket, or among the free slots */
+    uint64_t key;      /* see server_key and client_key */
+    uint64_t branch;   /* server: a hash of it; client: its digits */
+    uint64_t answerer; /* client: a hash of the To tag of the last response */
     struct wire_path path;
     struct sip_owner owner;
+    char tag[SIP_TAG_LEN];  /* server: for a To that has none */
     struct sip_stored echo; /* server: the headers that every response has */
     struct sip_stored last; /* the message to repeat */
     struct duration pause;  /* before the next repetition; 0: none follows */
@@ -162,7 +164,10 @@ static bool send_and_keep(struct sip_edge *e, struct transaction *t)
         sip_store_drop(e->store, &t->last);
     }
 
-    if (!e->writer.overflow) {
+    if (e->writer.overflow) {
+        sip_refusal_trace(e, &t->path, t->owner,
+                          SIP_REFUSAL(0, "the node's own message would be too long"));
+    } else {
         sip_edge_send(e, &t->path, text);
     }
     return !e->writer.overflow;
@@ -215,12 +220,13 @@ struct sip_transaction_id sip_transaction_accept(struct sip_edge *e, const struc
             end(e, t);
         }
         e->counts[SIP_COUNT_NO_ROOM]++;
-        sip_edge_reply(e, in, 503, NULL);
+        sip_refusal_reply(e, in, SIP_REFUSAL_NO_ROOM);
         return (struct sip_transaction_id){0};
     }
 
     t->method = in->message->method;
     t->branch = sip_text_hash(e->seed, in->message->branch);
+    sip_text_copy(tag, t->tag, sizeof t->tag);
     t->path = in->path;
     t->owner = owner;
     wait_for(e, t, t->method == SIP_METHOD_INVITE ? SIP_RINGING_MS : SIP_TIMEOUT_MS, false);
@@ -259,13 +265,45 @@ void sip_transaction_reply(struct sip_edge *e, struct sip_transaction_id id, uin
     }
 }
 
+void sip_transaction_refuse(struct sip_edge *e, struct sip_transaction_id id,
+                            struct sip_refusal refusal)
+{
+    const struct transaction *t = find(e, id);
+    if (t == NULL || t->state != OPEN) {
+        return;
+    }
+
+    struct sip_writer headers;
+    sip_writer_reset(&headers);
+    sip_refusal_write(&headers, refusal);
+
+    sip_refusal_trace(e, &t->path, t->owner, refusal);
+    sip_transaction_reply(e, id, refusal.status,
+                          &(struct sip_content){.headers = sip_writer_all(&headers)});
+}
+
+void sip_transaction_turn_down(struct sip_edge *e, const struct sip_input *in,
+                               struct sip_refusal refusal)
+{
+    char tag[SIP_TAG_LEN];
+    const struct sip_transaction_id id = sip_transaction_accept(
+        e, in, sip_edge_tag_of(e, in->message, tag), (struct sip_owner){.device = in->device});
+    sip_transaction_refuse(e, id, refusal);
+}
+
 static void take_ack(struct sip_edge *e, struct transaction *t, const struct sip_input *in)
 {
     if (t->state != UNACKNOWLEDGED) {
         return;
     }
 
+    /* The ACK for the 482 to a copy of the INVITE differs only in its To tag. */
+    char tag[SIP_TAG_LEN];
     const bool accepted = t->status < 300;
+    if (accepted && sip_text_eq(in->message->to.tag, sip_edge_tag_of(e, in->message, tag))) {
+        return;
+    }
+
     sip_edge_trace_input(e, in, t->owner);
     sip_store_drop(e->store, &t->echo);
     sip_store_drop(e->store, &t->last);
@@ -278,7 +316,9 @@ static void take_ack(struct sip_edge *e, struct transaction *t, const struct sip
 
 static void take_cancel(struct sip_edge *e, const struct transaction *t, const struct sip_input *in)
 {
-    sip_edge_reply(e, in, 200, NULL);
+    sip_writer_echo(sip_edge_begin_response(e, 200), in->message, in->path.peer,
+                    sip_text_of(t->tag));
+    sip_edge_end_reply(e, &in->path);
     if (t->state != OPEN) {
         return;
     }
@@ -295,11 +335,16 @@ static bool match_request(struct sip_edge *e, const struct sip_input *in)
     const struct sip_message *m = in->message;
     const uint64_t key = server_key(e, m);
     const uint64_t branch = sip_text_hash(e->seed, m->branch);
+    bool merged = false;
 
     struct sip_transactions *all = e->transactions;
     for (uint32_t slot = all->buckets[key % BUCKETS]; slot != 0; slot = all->slots[slot].next) {
         struct transaction *t = &all->slots[slot];
-        if (t->client || t->key != key || (t->branch != branch && m->method != SIP_METHOD_ACK)) {
+        if (t->client || t->key != key) {
+            continue;
+        }
+        if (t->branch != branch && m->method != SIP_METHOD_ACK) {
+            merged = merged || t->status < 300;
             continue;
         }
 
@@ -310,6 +355,12 @@ static bool match_request(struct sip_edge *e, const struct sip_input *in)
         } else {
             repeat(e, t);
         }
+        return true;
+    }
+
+    /* A proxy has forked the INVITE, and two of its ways lead here (section 8.2.2.2). */
+    if (merged && m->method == SIP_METHOD_INVITE && m->to.tag.n == 0) {
+        sip_refusal_reply(e, in, SIP_REFUSAL(482, "this INVITE has already come by another way"));
         return true;
     }
     return false;
@@ -474,6 +525,8 @@ static void take_provisional(struct sip_edge *e, struct transaction *t)
         send_cancel(e, t);
     } else if (t->method == SIP_METHOD_INVITE) {
         wait_for(e, t, SIP_RINGING_MS, false);
+    } else if (by_udp(t)) {
+        t->pause = duration_ms(SIP_T2_MS);
     }
 }
 
@@ -490,11 +543,24 @@ static void take_final(struct sip_edge *e, struct transaction *t, const struct s
     }
 }
 
+/* A proxy has forked our INVITE, and a second device has answered it. */
+static void take_fork(struct sip_edge *e, const struct transaction *t, const struct sip_input *in)
+{
+    const struct sip_owner owner = {.device = t->owner.device, .call = t->owner.call};
+    sip_edge_trace_input(e, in, owner);
+    if (e->config.hooks.response != NULL) {
+        e->config.hooks.response(e->config.hooks.self, (struct sip_transaction_id){0}, owner, in);
+    }
+}
+
 static void take_response(struct sip_edge *e, struct transaction *t, const struct sip_input *in)
 {
     const struct sip_message *m = in->message;
+    const uint64_t answerer = sip_text_hash(e->seed, m->to.tag);
     if (t->state == DONE) {
-        if (m->status >= 200) {
+        if (m->status / 100 == 2 && answerer != t->answerer) {
+            take_fork(e, t, in);
+        } else if (m->status >= 200) {
             repeat(e, t); /* the ACK */
         }
         return;
@@ -507,6 +573,7 @@ static void take_response(struct sip_edge *e, struct transaction *t, const struc
     }
 
     t->status = m->status;
+    t->answerer = answerer;
     if (m->status < 200) {
         take_provisional(e, t);
     } else {
@@ -520,13 +587,13 @@ static void take_response(struct sip_edge *e, struct transaction *t, const struc
 
 static bool match_response(struct sip_edge *e, const struct sip_input *in)
 {
-    char branch[BRANCH_LEN];
-    if (in->message->branch.n != sizeof branch - 1) {
+    const struct sip_text branch = in->message->branch;
+    uint64_t digits = 0;
+    if (in->message->vias.n > 1 || branch.n != BRANCH_LEN - 1 ||
+        !sip_text_hex(sip_text_after(branch, strlen(BRANCH_PREFIX)), &digits)) {
         return false;
     }
 
-    sip_text_copy(in->message->branch, branch, sizeof branch);
-    const uint64_t digits = strtoull(branch + strlen(BRANCH_PREFIX), NULL, 16);
     const uint64_t key = client_key(digits, in->message->method);
 
     struct sip_transactions *all = e->transactions;

@@ -6,11 +6,11 @@
  * Over UDP, a transaction repeats its last message until that is answered. One that is done stays
  * to absorb the peer's retransmissions, but gives up its slot if the table is full.
  *
- * Source: docs/reference/protocol/sip.md, "Transactions". */
+ * Source: docs/reference/protocol/sip.md, "RFC 3261". */
 #ifndef NODE_EDGE_SIP_SIP_TRANSACTION_H
 #define NODE_EDGE_SIP_SIP_TRANSACTION_H
 
-#include "node/edge/sip/sip_hooks.h"
+#include "node/edge/sip/sip_refusal.h"
 
 #define SIP_TRANSACTIONS_MAX 16384
 #define SIP_T1_MS            500
@@ -48,6 +48,13 @@ struct sip_transaction_id sip_transaction_accept(struct sip_edge *e, const struc
  * INVITE is repeated until its ACK arrives. */
 void sip_transaction_reply(struct sip_edge *e, struct sip_transaction_id id, uint32_t status,
                            const struct sip_content *content);
+/* Give a final response that says why the request is refused. */
+void sip_transaction_refuse(struct sip_edge *e, struct sip_transaction_id id,
+                            struct sip_refusal refusal);
+/* Accept a request of `in->device` only to refuse it. A request that has used up its nonce needs
+ * this, since its retransmission would otherwise be challenged. */
+void sip_transaction_turn_down(struct sip_edge *e, const struct sip_input *in,
+                               struct sip_refusal refusal);
 
 /* Send a request other than ACK and CANCEL. Returns none, and sends nothing, if there is no room.
  * Otherwise a final `response` or a `timeout` follows. */
@@ -63,7 +70,7 @@ void sip_transaction_cancel(struct sip_edge *e, struct sip_transaction_id invite
 /* Change the owner, such as when the call gets its id. */
 void sip_transaction_own(struct sip_edge *e, struct sip_transaction_id id, struct sip_owner owner);
 
-/* ---- For sip_edge.c ---- */
+/* ---- For sip_edge.c and sip_intake.c ---- */
 
 struct sip_transactions *sip_transaction_table_new(void);
 /* Handle a response, or a request that belongs to a transaction: a retransmission, an ACK or a

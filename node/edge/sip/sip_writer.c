@@ -17,16 +17,6 @@ struct sip_text sip_writer_all(const struct sip_writer *w)
     return (struct sip_text){w->bytes, w->n};
 }
 
-void sip_writer_text(struct sip_writer *w, struct sip_text text)
-{
-    if (text.n > sizeof w->bytes - w->n) {
-        w->overflow = true;
-    } else if (text.n > 0) {
-        memcpy(w->bytes + w->n, text.at, text.n);
-        w->n += text.n;
-    }
-}
-
 void sip_writer_number(struct sip_writer *w, uint64_t number)
 {
     char digits[DIGITS_MAX];
@@ -78,14 +68,6 @@ void sip_writer_format(struct sip_writer *w, const char *format, ...)
     }
 }
 
-void sip_writer_header(struct sip_writer *w, const char *name, struct sip_text value)
-{
-    sip_writer_add(w, name);
-    sip_writer_add(w, ": ");
-    sip_writer_text(w, value);
-    sip_writer_add(w, "\r\n");
-}
-
 void sip_writer_status(struct sip_writer *w, uint32_t status)
 {
     sip_writer_add(w, "SIP/2.0 ");
@@ -103,6 +85,11 @@ static void first_via(struct sip_writer *w, struct sip_text via, struct endpoint
 
     while (via.n > 0) {
         const struct sip_text param = sip_text_next(&via, ';');
+        struct sip_text value = param;
+        if (sip_text_is_like(sip_text_cut(&value, '='), "received")) {
+            continue;
+        }
+
         sip_writer_add(w, ";");
         sip_writer_text(w, param);
         if (sip_text_is_like(param, "rport")) {
@@ -123,7 +110,8 @@ void sip_writer_echo(struct sip_writer *w, const struct sip_message *request, st
     for (uint32_t i = 1; i < request->vias.n; i++) {
         sip_writer_header(w, "Via", request->vias.values[i]);
     }
-    for (uint32_t i = 0; i < request->record_routes.n; i++) {
+    for (uint32_t i = 0; i < request->record_routes.n && request->method != SIP_METHOD_REGISTER;
+         i++) {
         sip_writer_header(w, "Record-Route", request->record_routes.values[i]);
     }
 
@@ -142,6 +130,11 @@ void sip_writer_echo(struct sip_writer *w, const struct sip_message *request, st
     sip_writer_add(w, " ");
     sip_writer_text(w, request->method_name);
     sip_writer_add(w, "\r\n");
+
+    const struct sip_text timestamp = sip_message_header(request, "Timestamp");
+    if (timestamp.n > 0) {
+        sip_writer_header(w, "Timestamp", timestamp);
+    }
 }
 
 void sip_writer_end(struct sip_writer *w, const char *content_type, struct sip_text body)

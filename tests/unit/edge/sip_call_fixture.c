@@ -378,7 +378,7 @@ struct ua *ua_phone(uint32_t device, uint16_t node, bool tcp)
 
     char number[NUMBER_LEN];
     snprintf(number, sizeof number, "%u", 1000 + device);
-    begin(u, "REGISTER", number, "Expires: 3600\r\n", "");
+    begin(u, "REGISTER", number, "", "");
     ua_expect(u, "200");
     return u;
 }

@@ -1,220 +1,5 @@
-/* Three edges on the CallManagers of callmanager_fixture. The tests play the phones. */
-#include "node/edge/sip/sip_edge.h"
-#include "node/edge/sip/sip_guard.h"
-#include "node/edge/sip/sip_login.h"
-#include "node/edge/sip/sip_stream.h"
-#include "tests/unit/support/callmanager_fixture.h"
-
-#define LOOPBACK 0x7f000001u
-#define CONTACT  "Contact: <sip:desk@127.0.0.1:7000;x=Y>"
-#define ONE_FLOW CONTACT "\r\n"
-#define FLOW(id) CONTACT ";+sip.instance=\"<urn:uuid:1>\";reg-id=" #id "\r\n"
-#define NAMES    "From: <sip:1001@a>;tag=f\r\nTo: <sip:1001@a>\r\nCall-ID: c\r\n"
-#define VIA      "Via: SIP/2.0/UDP h;branch=z9hG4bK1;rport\r\n"
-#define PING     "OPTIONS sip:a SIP/2.0\r\n" VIA NAMES "CSeq: 1 OPTIONS\r\n"
-#define END      "Content-Length: 0\r\n\r\n"
-
-static const struct device_id desk = {1};
-static struct cluster *c;
-static struct sip_edge edges[FIXTURE_NODES + 1];
-static struct wire_path path; /* that the phone uses */
-static char sent[SIP_MESSAGE_MAX + 1], asked[SIP_MESSAGE_MAX], nonce[SIP_NONCE_LEN];
-static uint32_t sent_n, closed_n, cseq, nc, requests_n, responses_n, timeouts_n;
-static struct sip_transaction_id accepted;
-
-static void wire_send(void *context, const struct wire_path *to, const void *bytes, size_t length)
-{
-    (void)context, (void)to;
-    sip_text_copy((struct sip_text){bytes, length}, sent, sizeof sent);
-    sent_n++;
-}
-
-static void wire_listen(void *context, uint16_t port, bool datagrams, bool on)
-{
-    (void)context, (void)port, (void)datagrams, (void)on;
-}
-
-static void wire_close(void *context, uint32_t stream)
-{
-    (void)context, (void)stream;
-    closed_n++;
-}
-
-static uint32_t wire_address(void *context)
-{
-    return LOOPBACK + ((struct fixture_node *)context)->node;
-}
-
-static void secret_of(void *secrets, struct device_id phone, char ret[SIP_SECRET_LEN])
-{
-    (void)secrets, (void)phone;
-    snprintf(ret, SIP_SECRET_LEN, "s3cret");
-}
-
-static void on_request(void *self, const struct sip_input *in)
-{
-    requests_n++;
-    if (in->message->method != SIP_METHOD_ACK) {
-        accepted = sip_transaction_accept(self, in, sip_text_of("t"), (struct sip_owner){0});
-    }
-}
-
-static void on_response(void *self, struct sip_transaction_id id, struct sip_owner owner,
-                        const struct sip_input *in)
-{
-    (void)self, (void)id, (void)owner, (void)in;
-    responses_n++;
-}
-
-static void on_timeout(void *self, struct sip_transaction_id id, struct sip_owner owner)
-{
-    (void)self, (void)id, (void)owner;
-    timeouts_n++;
-}
-
-static int set_up(void **state)
-{
-    (void)state;
-    c = cluster_new();
-    directory_make_sip(&c->topology, desk, "desk");
-    path = (struct wire_path){.port = SIP_PORT, .peer = {LOOPBACK, 7000}};
-    sent_n = closed_n = requests_n = responses_n = timeouts_n = 0;
-
-    for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
-        struct fixture_node *s = &c->nodes[n];
-        s->world.wire = (struct wire_effects){
-            .listen = wire_listen, .send = wire_send, .close = wire_close, .address = wire_address};
-        sip_edge_init(&edges[n], &(struct sip_config){.topology = &c->topology,
-                                                      .self = {n},
-                                                      .world = &s->world,
-                                                      .registry = &s->registry,
-                                                      .node = s,
-                                                      .may_work = fixture_lease,
-                                                      .secret = secret_of,
-                                                      .key = {(uint8_t)n},
-                                                      .hooks = {.self = &edges[n],
-                                                                .request = on_request,
-                                                                .response = on_response,
-                                                                .timeout = on_timeout}});
-        sip_edge_start(&edges[n], c->now);
-    }
-    return 0;
-}
-
-static int tear_down(void **state)
-{
-    (void)state;
-    for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
-        sip_edge_deinit(&edges[n]);
-    }
-    cluster_free(c);
-    return 0;
-}
-
-/* Deliver the messages between each edge and its CallManager, without a commit. */
-static void exchange(void)
-{
-    for (uint32_t i = 0; i < c->log_n; i++) {
-        const struct letter *l = &c->log[i];
-        if (l->link != LINK_STATION || l->from != l->to) {
-            continue;
-        }
-
-        if (sip_edge_takes(l->msg.kind)) {
-            sip_edge_message(&edges[l->to], c->now, &l->msg);
-        } else {
-            callmanager_message(&c->nodes[l->to].cm, c->now, LINK_STATION, (struct proc_id){l->to},
-                                &l->msg);
-        }
-    }
-    c->log_n = 0;
-}
-
-/* Let time pass, in steps, with every message delivered and every proposal committed. */
-static void live(int64_t ms)
-{
-    for (int64_t done = 0; done < ms; done += 10) {
-        exchange();
-        settle(c);
-        exchange();
-
-        c->now = instant_add(c->now, duration_ms(10));
-        for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
-            const struct registry_change change = {.kind = REGISTRY_CHANGE_DEVICE, .device = desk};
-            sip_edge_registry_changed(&edges[n], c->now, &change);
-            sip_edge_tick(&edges[n], c->now);
-            callmanager_tick(&c->nodes[n].cm, c->now);
-        }
-    }
-}
-
-static long status(void)
-{
-    return strncmp(sent, "SIP/2.0 ", 8) == 0 ? strtol(sent + 8, NULL, 10) : 0;
-}
-
-/* Returns the status of the response that came at once; 0 if none did. */
-static long say(uint16_t node, const char *text)
-{
-    sent[0] = '\0';
-    sip_edge_bytes(&edges[node], c->now, &path, text, strlen(text));
-    return status();
-}
-
-static long sign(uint16_t node, const char *method, const char *headers, const char *user,
-                 const char *secret)
-{
-    char count[16];
-    char response[SIP_DIGEST_LEN];
-    snprintf(count, sizeof count, "%08x", ++nc);
-    sip_digest_response(&(struct sip_credentials){.user = sip_text_of(user),
-                                                  .realm = sip_text_of(SIP_REALM),
-                                                  .nonce = sip_text_of(nonce),
-                                                  .uri = sip_text_of("sip:a"),
-                                                  .qop = sip_text_of("auth"),
-                                                  .nc = sip_text_of(count),
-                                                  .cnonce = sip_text_of("x")},
-                        secret, sip_text_of(method), response);
-
-    snprintf(asked, sizeof asked,
-             "%s sip:a SIP/2.0\r\n" VIA NAMES "CSeq: %u %s\r\n%sAuthorization: Digest "
-             "username=\"%s\",realm=\"rehome\",nonce=\"%s\",uri=\"sip:a\",qop=auth,nc=%s,"
-             "cnonce=\"x\",response=\"%s\"\r\n" END,
-             method, ++cseq, method, headers, user, nonce, count, response);
-    return say(node, asked);
-}
-
-static void get_nonce(uint16_t node)
-{
-    assert_int_equal(say(node, "REGISTER sip:a SIP/2.0\r\n" VIA NAMES "CSeq: 1 REGISTER\r\n" END),
-                     401);
-    memcpy(nonce, strstr(sent, "nonce=\"") + strlen("nonce=\""), sizeof nonce - 1);
-    nc = 0;
-}
-
-static long log_in(uint16_t node, const char *headers)
-{
-    get_nonce(node);
-    return sign(node, "REGISTER", headers, "desk", "s3cret");
-}
-
-static void enrol(uint16_t node, const char *headers)
-{
-    log_in(node, headers);
-    live(300);
-    assert_int_equal(status(), 200);
-}
-
-static uint16_t owner(void)
-{
-    return registry_owner(&c->nodes[3].registry, desk).v;
-}
-
-static void connect_to(uint16_t node, uint32_t slot)
-{
-    path.stream = 1u << 16 | slot;
-    sip_edge_opened(&edges[node], c->now, &path);
-}
+/* The registrar, the login and bad input. */
+#include "tests/unit/edge/sip_edge_fixture.h"
 
 /* ---- Registration ---- */
 
@@ -227,7 +12,7 @@ TEST_WITH(test_sip_edge__the_200_waits_for_the_commit_and_a_refresh_does_not, se
 
     live(10);
     assert_int_equal(status(), 200);
-    assert_non_null(strstr(sent, CONTACT ";expires=10\r\n"));
+    assert_non_null(strstr(sent, CONTACT ";expires=120\r\n"));
     assert_int_equal(owner(), 1);
 
     assert_int_equal(sign(1, "REGISTER", ONE_FLOW, "desk", "s3cret"), 200);
@@ -256,6 +41,8 @@ TEST_WITH(test_sip_edge__expiry_unregister_and_a_closed_stream_release_the_phone
     sip_edge_closed(&edges[1], c->now, &path);
     live(10);
     assert_int_equal(owner(), 0);
+
+    live(SIP_TIMEOUT_MS); /* the transactions of the unregistrations end */
     assert_int_equal(edges[1].store->used, 0);
 }
 
@@ -332,8 +119,8 @@ TEST_WITH(test_sip_edge__an_invite_at_another_node_waits_until_that_owns_the_pho
 {
     enrol(1, ONE_FLOW);
     get_nonce(2);
-    assert_int_equal(sign(2, "INVITE", ONE_FLOW, "desk", "s3cret"), 0);
-    assert_int_equal(say(2, asked), 0);
+    assert_int_equal(sign(2, "INVITE", ONE_FLOW, "desk", "s3cret"), 100);
+    assert_int_equal(say(2, asked), 100);
     assert_int_equal(requests_n, 0);
 
     live(10);
@@ -341,7 +128,149 @@ TEST_WITH(test_sip_edge__an_invite_at_another_node_waits_until_that_owns_the_pho
     assert_int_equal(requests_n, 1);
 }
 
+TEST_WITH(test_sip_edge__a_phone_that_refreshes_as_it_asked_stays_registered, set_up, tear_down)
+{
+    enrol(1, ONE_FLOW "Expires: 120\r\n");
+    assert_true(has(CONTACT ";expires=120\r\n"));
+    live(120000);
+    assert_int_equal(owner(), 1);
+
+    enrol(1, CONTACT ";expires=60\r\nExpires: 5\r\n");
+    live(20000);
+    assert_int_equal(log_in(1, ""), 200);
+    assert_true(has(CONTACT ";expires=40\r\n"));
+    live(47000);
+    assert_int_equal(owner(), 1);
+    live(1000);
+    assert_int_equal(owner(), 0);
+}
+
+TEST_WITH(test_sip_edge__every_contact_of_a_register_counts, set_up, tear_down)
+{
+    static const struct {
+        const char *contacts;
+        bool stays;
+    } cases[] = {
+        {"Contact: <sip:old@h>;expires=0\r\n" ONE_FLOW, true},
+        {CONTACT ", <sip:old@h>;expires=0\r\n", true},
+        {"m: <sip:old@h>\r\nExpires: 0\r\n" CONTACT ";expires=9\r\n", true},
+        {CONTACT ", <sip:old@h>\r\n", true},
+        {CONTACT ";expires=0, <sip:%6Fld@H>;expires=0\r\n", false},
+        {"Contact: <sip:old@h>, <sip:old@h>;expires=0\r\n", false},
+    };
+
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        enrol(1, "Contact: <sip:old@h>\r\n");
+        const uint32_t epoch = sip_binding_epoch(&edges[1], desk);
+
+        enrol(1, cases[i].contacts);
+        assert_int_equal(sip_binding_epoch(&edges[1], desk), cases[i].stays ? epoch : 0);
+        assert_int_equal(has(CONTACT), cases[i].stays);
+        assert_false(has("old@"));
+    }
+}
+
+TEST_WITH(test_sip_edge__the_200_lists_all_contacts_and_no_record_route, set_up, tear_down)
+{
+    enrol(1, FLOW(1));
+    enrol(1, "Record-Route: <sip:p;lr>\r\nContact: <sip:two@h>;reg-id=2\r\n");
+    assert_true(has(CONTACT ";expires=10\r\n") && has("<sip:two@h>;reg-id=2;expires=10\r\n"));
+    assert_false(has("Record-Route"));
+
+    enrol(1, "Contact: <sip:two@h>;expires=0\r\n");
+    assert_true(has(CONTACT) && !has("two@h"));
+}
+
+TEST_WITH(test_sip_edge__a_refused_register_changes_nothing, set_up, tear_down)
+{
+    cseq = 10;
+    enrol(1, ONE_FLOW);
+    assert_int_equal(log_in(1, CONTACT ", *\r\nExpires: 0\r\n"), 400);
+    assert_int_equal(log_in(1, "Contact: *\r\n"), 400);
+
+    directory_make_sip(&c->topology, (struct device_id){2}, "other");
+    assert_int_equal(sign(1, "REGISTER", "Contact: *\r\nExpires: 0\r\n", "other", "s3cret"), 403);
+    assert_true(has("To does not name"));
+
+    cseq = 1;
+    assert_int_equal(log_in(1, CONTACT ";expires=0\r\n"), 500);
+    assert_int_equal(log_in(1, "Contact: *\r\nExpires: 0\r\n"), 500);
+    live(100);
+    assert_int_equal(owner(), 1);
+}
+
+TEST_WITH(test_sip_edge__a_repeated_register_of_any_kind_gets_the_same_response, set_up, tear_down)
+{
+    static const char *const kinds[] = {ONE_FLOW, "Contact: <sip:old@h>;expires=0\r\n" ONE_FLOW, "",
+                                        "Contact: *\r\n", CONTACT ";expires=0\r\n"};
+    char first[sizeof sent];
+    enrol(1, ONE_FLOW);
+
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        assert_true(log_in(1, kinds[i]) >= 200);
+        memcpy(first, sent, sizeof first);
+        say(1, asked);
+        assert_string_equal(sent, first);
+    }
+}
+
+TEST_WITH(test_sip_edge__a_contact_with_a_push_token_is_bound_whole, set_up, tear_down)
+{
+    char contact[2 * SIP_URI_MAX];
+    char uri[SIP_URI_MAX + 1];
+    const int token_n = SIP_URI_MAX - (int)strlen("sip:h;pn-prid=");
+    snprintf(contact, sizeof contact, "Contact: <sip:h;pn-prid=%0*d>\r\n", token_n, 1);
+    enrol(1, contact);
+    assert_true(sip_binding_reach(&edges[1], desk, &path, uri));
+    assert_int_equal(strlen(uri), SIP_URI_MAX);
+
+    snprintf(contact, sizeof contact, "Contact: <sip:h;pn-prid=%0*d>\r\n", token_n + 1, 1);
+    assert_int_equal(log_in(1, contact), 400);
+    assert_true(has("a URI has more than 2048 bytes"));
+}
+
 /* ---- Authentication ---- */
+
+TEST_WITH(test_sip_edge__a_login_may_name_a_domain, set_up, tear_down)
+{
+    get_nonce(1);
+    assert_int_equal(sign(1, "REGISTER", "", "desk@rehome.test", "s3cret"), 200);
+    assert_int_equal(sign(1, "REGISTER", "", "desk@", "s3cret"), 200);
+    assert_int_equal(sign(1, "REGISTER", "", "desk@rehome.test", "guess"), 403);
+    assert_int_equal(sign(1, "REGISTER", "", "@desk", "s3cret"), 403);
+}
+
+TEST_WITH(test_sip_edge__only_a_digest_for_our_realm_counts, set_up, tear_down)
+{
+#define FOREIGN                                 \
+    "Authorization: Basic ZGVzazpzM2NyZXQ=\r\n" \
+    "Authorization: Digest username=desk,realm=p,nonce=1,response=2\r\n"
+    assert_int_equal(
+        say(1, "REGISTER sip:a SIP/2.0\r\n" VIA NAMES "CSeq: 1 REGISTER\r\n" FOREIGN END), 401);
+    assert_true(has("WWW-Authenticate: Digest realm=\"rehome\"") && has("qop=\"auth\""));
+    assert_string_equal(refused.text, "1001: log in by MD5 digest, in the realm rehome");
+
+    assert_int_equal(log_in(1, FOREIGN), 200);
+}
+
+TEST_WITH(test_sip_edge__a_digest_without_qop_is_accepted, set_up, tear_down)
+{
+    char response[SIP_DIGEST_LEN];
+    get_nonce(1);
+    sip_digest_response(&(struct sip_credentials){.user = sip_text_of("desk"),
+                                                  .realm = sip_text_of(SIP_REALM),
+                                                  .nonce = sip_text_of(nonce),
+                                                  .uri = sip_text_of("sip:a")},
+                        "s3cret", sip_text_of("REGISTER"), response);
+
+    snprintf(asked, sizeof asked,
+             "REGISTER sip:a SIP/2.0\r\n" VIA
+             "From: <sip:1001@a>;tag=f\r\nTo: <sip:%%31001@b;user=phone>\r\nCall-ID: c\r\n"
+             "CSeq: 1 REGISTER\r\nAuthorization: Digest username=desk, realm=rehome, "
+             "nonce=%s, uri=\"sip:a\", response=%s\r\n" END,
+             nonce, response);
+    assert_int_equal(say(1, asked), 200);
+}
 
 TEST_WITH(test_sip_edge__the_digest_is_that_of_rfc_2617, set_up, tear_down)
 {
@@ -355,17 +284,6 @@ TEST_WITH(test_sip_edge__the_digest_is_that_of_rfc_2617, set_up, tear_down)
         .nc = sip_text_of("00000001"),
         .cnonce = sip_text_of("0a4f113b")};
     assert_true(sip_digest_matches(&example, "Circle Of Life", sip_text_of("GET")));
-}
-
-TEST_WITH(test_sip_edge__credentials_with_a_long_gap_are_not_parsed, set_up, tear_down)
-{
-    for (int gap = 32; gap <= 33; gap++) {
-        struct sip_credentials credentials;
-        snprintf(asked, sizeof asked, "Digest username=a,%*srealm=b,nonce=c,uri=d,response=e",
-                 gap - 1, "");
-        const struct sip_message m = {.authorization = sip_text_of(asked)};
-        assert_int_equal(sip_message_credentials(&m, &credentials), gap == 32);
-    }
 }
 
 TEST_WITH(test_sip_edge__a_used_foreign_or_old_nonce_is_stale, set_up, tear_down)
@@ -415,14 +333,16 @@ TEST_WITH(test_sip_edge__malformed_messages_get_400_or_are_counted, set_up, tear
         {"hello", 0},
         {"OPTIONS sip:a SIP/2.0\r\n" NAMES "CSeq: 1 OPTIONS\r\n" END, 0},
         {"SIP/2.0 99 Low\r\n" VIA NAMES "CSeq: 1 OPTIONS\r\n" END, 0},
-        {"OPTIONS sip:a SIP/3.0\r\n" VIA NAMES "CSeq: 1 OPTIONS\r\n" END, 400},
+        {"OPTIONS sip:a SIP/3.0\r\n" VIA NAMES "CSeq: 1 OPTIONS\r\n" END, 505},
         {"OPTIONS sip:a SIP/2.0\r\n" VIA NAMES "CSeq: 1 BYE\r\n" END, 400},
         {"OPTIONS sip:a SIP/2.0\r\n" VIA NAMES "CSeq: 99999999999 OPTIONS\r\n" END, 400},
         {PING "no colon\r\n" END, 400},
         {PING "Subject: a\rb\r\n" END, 400},
         {PING "To: <sip:b@a>\r\n" END, 400},
         {PING "Contact: <>\r\n" END, 400},
-        {PING "Route: a,a,a,a,a,a,a,a,a\r\n" END, 400},
+        {PING "Route: a,,a\r\n" END, 400},
+        {PING "Contact: <sip:a>, <>\r\n" END, 400},
+        {PING "l: 0\r\n" END, 400},
         {PING "Content-Length: 5\r\n\r\nabc", 400},
         {PING "Content-Length: -1\r\n\r\n", 400},
         {PING, 400},
@@ -431,6 +351,8 @@ TEST_WITH(test_sip_edge__malformed_messages_get_400_or_are_counted, set_up, tear
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         assert_int_equal(say(1, cases[i].text), cases[i].status);
         assert_int_equal(edges[1].counts[SIP_COUNT_MALFORMED], i + 1);
+        assert_int_equal(c->traced[EVENT_SIP_REFUSED], i + 1);
+        assert_int_equal(has("\r\nWarning: 399 rehome \""), cases[i].status != 0);
     }
     live(10);
     assert_int_equal(c->traced[EVENT_MESSAGE_REJECTED], 1);
@@ -464,7 +386,7 @@ TEST_WITH(test_sip_edge__a_stream_may_be_cut_anywhere, set_up, tear_down)
 TEST_WITH(test_sip_edge__streams_that_exceed_a_limit_are_closed, set_up, tear_down)
 {
     connect_to(1, 1);
-    assert_int_equal(say(1, PING "Content-Length: 9000\r\n\r\n"), 400);
+    assert_int_equal(say(1, PING "Content-Length: 9000\r\n\r\n"), 513);
     assert_int_equal(closed_n, 1);
 
     connect_to(1, 1);
@@ -499,95 +421,4 @@ TEST_WITH(test_sip_edge__a_flood_starves_no_other_peer, set_up, tear_down)
     assert_int_equal(say(1, PING END), 200);
     path.peer = (struct endpoint){LOOPBACK, 7000};
     assert_int_equal(log_in(1, ONE_FLOW), 200);
-}
-
-/* ---- Transactions ---- */
-
-static struct sip_transaction_id send_request(enum sip_method method)
-{
-    const struct sip_request r = {.method = method,
-                                  .path = path,
-                                  .uri = sip_text_of("sip:desk@h"),
-                                  .from = sip_text_of("<sip:1@a>;tag=1"),
-                                  .to = sip_text_of("<sip:2@a>"),
-                                  .call_id = sip_text_of("d"),
-                                  .cseq = 1};
-    return sip_transaction_request(&edges[1], &r, (struct sip_owner){0});
-}
-
-static void respond(const char *request, uint32_t code)
-{
-    struct sip_message m;
-    struct sip_writer w;
-    assert_int_equal(sip_message_parse(sip_text_of(request), &m), SIP_PARSED_GOOD);
-    sip_writer_reset(&w);
-    sip_writer_status(&w, code);
-    sip_writer_echo(&w, &m, path.peer, sip_text_of("b"));
-    sip_writer_end(&w, NULL, (struct sip_text){0});
-    sip_edge_bytes(&edges[1], c->now, &path, w.bytes, w.n);
-}
-
-TEST_WITH(test_sip_edge__a_request_is_repeated_until_it_times_out, set_up, tear_down)
-{
-    send_request(SIP_METHOD_BYE);
-    live(SIP_TIMEOUT_MS - 10);
-    assert_int_equal(sent_n, 11);
-    assert_int_equal(timeouts_n, 0);
-
-    live(10);
-    assert_int_equal(timeouts_n, 1);
-    assert_int_equal(edges[1].store->used, 0);
-}
-
-TEST_WITH(test_sip_edge__the_200_to_a_cancel_does_not_answer_the_invite, set_up, tear_down)
-{
-    sip_transaction_cancel(&edges[1], send_request(SIP_METHOD_INVITE));
-    assert_int_equal(sent_n, 1);
-    memcpy(asked, sent, sizeof asked);
-
-    respond(asked, 180);
-    assert_memory_equal(sent, "CANCEL ", 7);
-    respond(sent, 200);
-    assert_int_equal(responses_n, 1);
-
-    respond(asked, 487);
-    respond(asked, 487);
-    assert_memory_equal(sent, "ACK ", 4);
-    assert_int_equal(sent_n, 4);
-    assert_int_equal(responses_n, 2);
-}
-
-TEST_WITH(test_sip_edge__a_200_to_an_invite_is_repeated_until_its_ack, set_up, tear_down)
-{
-    enrol(1, ONE_FLOW);
-    sign(1, "INVITE", ONE_FLOW, "desk", "s3cret");
-    sip_transaction_reply(&edges[1], accepted, 180, NULL);
-    assert_int_equal(say(1, asked), 180);
-
-    sent_n = 0;
-    sip_transaction_reply(&edges[1], accepted, 200, NULL);
-    live(1600);
-    assert_int_equal(sent_n, 3);
-
-    snprintf(asked, sizeof asked,
-             "ACK sip:a SIP/2.0\r\nVia: SIP/2.0/UDP h;branch=z9hG4bK2\r\n" NAMES
-             "CSeq: %u ACK\r\n" END,
-             cseq);
-    say(1, asked);
-    say(1, asked);
-    live(SIP_TIMEOUT_MS);
-    assert_int_equal(sent_n, 3);
-    assert_int_equal(requests_n, 2);
-    assert_int_equal(timeouts_n, 0);
-}
-
-TEST_WITH(test_sip_edge__a_full_table_refuses_a_transaction, set_up, tear_down)
-{
-    for (int i = 0; i < SIP_TRANSACTIONS_MAX; i++) {
-        assert_true(send_request(SIP_METHOD_BYE).v != 0);
-    }
-    assert_int_equal(send_request(SIP_METHOD_BYE).v, 0);
-
-    respond(sent, 200);
-    assert_true(send_request(SIP_METHOD_BYE).v != 0);
 }

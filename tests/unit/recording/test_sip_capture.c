@@ -97,6 +97,7 @@ TEST_WITH(test_sip_capture__credentials_are_blanked_in_every_form, set_up, tear_
     keep("proxy-authorization :Digest nc=1,\r\n\tRESPONSE = 0af\r\nTo: b\r\n c\r\n");
     keep("Authorization: Basic czNjcmV0\n");
     keep("BYE sip:a:s3cret@b:5060 SIP/2.0\r\nTo: <sip:b:5060>;x=a@b\r\nf: SIPS:a:pw@b");
+    keep("a\r\n Authorization: Basic a\r\nb\rAuthorization: c\r\nresponse=\"0af\", nc=1");
 
     read_all();
     check_message(
@@ -105,6 +106,8 @@ TEST_WITH(test_sip_capture__credentials_are_blanked_in_every_form, set_up, tear_
     check_message(1, "proxy-authorization :Digest nc=1,\r\n\txxxxxxxx x xxx\r\nTo: b\r\n c\r\n");
     check_message(2, "Authorization: xxxxx xxxxxxxx\n");
     check_message(3, "BYE sip:a:xxxxxx@b:5060 SIP/2.0\r\nTo: <sip:b:5060>;x=a@b\r\nf: SIPS:a:xx@b");
+    check_message(4,
+                  "a\r\n Authorization: xxxxx x\r\nb\rAuthorization: x\r\nresponse=\"xxx\", nc=1");
 }
 
 TEST_WITH(test_sip_capture__a_storm_is_counted_instead_of_kept, set_up, tear_down)
