@@ -124,6 +124,7 @@ static void begin_flow(struct media *m, struct instant now, const struct media_o
                      .call = order->call,
                      .form = RTP_PLAIN,
                      .to = order->at,
+                     .pcma = order->pcma,
                      .next = now,
                      .arrived = now};
     if (!peer.sip) {
@@ -164,6 +165,7 @@ void media_order(struct media *m, struct instant now, const struct media_order *
 
     struct flow *f = media_flows_find(&m->flows, order->device, order->call, order->peer);
     if (f != NULL) {
+        f->pcma = order->pcma;
         redirect_flow(m, f, now, order->at);
     } else {
         begin_flow(m, now, order);
@@ -221,6 +223,7 @@ static void burst_add(struct burst *b, struct flow *f, struct instant due)
 {
     const struct rtp_packet packet = {.form = f->form,
                                       .first = !f->sent,
+                                      .pcma = f->pcma,
                                       .seq = f->seq++,
                                       .stamp = (uint32_t)(due.us / RTP_SAMPLE_US),
                                       .ssrc = f->ssrc,

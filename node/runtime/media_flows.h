@@ -21,6 +21,7 @@ struct flow {
     struct endpoint to; /* none: a SIP peer has not said yet where it takes media */
     uint32_t ssrc;
     uint16_t seq;
+    bool pcma;
     bool sent;
     bool silent;
     uint32_t heard_ip, heard_ssrc; /* of a SIP peer's packets; the address is 0 before the first */

@@ -10,6 +10,7 @@
 #define HAS_EXTENSION   0x10
 #define MARKER          0x80
 #define TYPE_PCMU       0
+#define TYPE_PCMA       8
 #define TYPE_RTCP_FIRST 64 /* RFC 5761, section 4 */
 #define TYPE_RTCP_LAST  95
 
@@ -22,6 +23,9 @@
 /* One period of a sine of RTP_TONE_HZ at a quarter of full scale. A packet holds whole periods. */
 static const uint8_t period[] = {0xff, 0xbb, 0xac, 0xa5, 0xa1, 0x9f, 0xa1, 0xa5, 0xac, 0xbb,
                                  0xff, 0x3b, 0x2c, 0x25, 0x21, 0x1f, 0x21, 0x25, 0x2c, 0x3b};
+static const uint8_t period_pcma[sizeof period] = {0xd5, 0x96, 0x87, 0x8c, 0x88, 0xb5, 0x88,
+                                                   0x8c, 0x87, 0x96, 0xd5, 0x16, 0x07, 0x0c,
+                                                   0x08, 0x35, 0x08, 0x0c, 0x07, 0x16};
 
 _Static_assert(sizeof period *RTP_SAMPLE_US *RTP_TONE_HZ == 1000000, "one period");
 _Static_assert(TONE_BYTES % sizeof period == 0, "whole periods");
@@ -51,7 +55,8 @@ static uint32_t word_at(const uint8_t *at)
 
 static void put_header(uint8_t *at, const struct rtp_packet *p, uint32_t flags)
 {
-    const uint32_t type = p->first ? MARKER | TYPE_PCMU : TYPE_PCMU;
+    const uint32_t codec = p->pcma ? TYPE_PCMA : TYPE_PCMU;
+    const uint32_t type = p->first ? MARKER | codec : codec;
     put_word(at, (VERSION_2 | flags) << 24 | type << 16 | p->seq);
     put_word(at + 4, p->stamp);
     put_word(at + 8, p->ssrc);
@@ -75,7 +80,7 @@ static size_t write_tone(const struct rtp_packet *p, uint8_t *ret)
 {
     put_header(ret, p, 0);
     for (size_t at = 0; at < TONE_BYTES; at += sizeof period) {
-        memcpy(ret + HEADER_BYTES + at, period, sizeof period);
+        memcpy(ret + HEADER_BYTES + at, p->pcma ? period_pcma : period, sizeof period);
     }
     return HEADER_BYTES + TONE_BYTES;
 }

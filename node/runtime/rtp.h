@@ -1,4 +1,4 @@
-/* rtp: the packets of a fleet's media socket: RTP with PCMU (RFC 3550, RFC 3551).
+/* rtp: the packets of a fleet's media socket: RTP with G.711 (RFC 3550, RFC 3551).
  *
  * A SIP peer gets 20 ms of a tone in each packet. Another fleet gets one millisecond of silence,
  * and a header extension that names the flow, because all its flows share one socket. */
@@ -25,6 +25,7 @@ enum rtp_form {
 struct rtp_packet {
     enum rtp_form form;
     bool first; /* of its stream; only written */
+    bool pcma;  /* the tone is in PCMA instead of PCMU; only written */
     uint16_t seq;
     uint32_t stamp; /* in samples */
     uint32_t ssrc;

@@ -1,6 +1,7 @@
 #include "node/station/call_leg.h"
 
 #include "node/base/minmax.h"
+#include "proto/audio.h"
 
 #include <string.h>
 
@@ -73,9 +74,10 @@ static void trace_begin(struct call_leg *leg, struct station_env *env, struct de
 }
 
 static void media_begin(struct call_leg *leg, struct station_env *env, struct device_id device,
-                        struct device_id peer, struct endpoint at)
+                        struct device_id peer, struct endpoint at, bool pcma)
 {
-    struct media_order order = {.device = device, .call = leg->call, .peer = peer, .at = at};
+    struct media_order order = {
+        .device = device, .call = leg->call, .peer = peer, .at = at, .pcma = pcma};
     struct event e = {
         .kind = EVENT_MEDIA_BEGIN, .device = device, .call = leg->call, .value = peer.v};
     station_env_trace(env, &e);
@@ -97,9 +99,11 @@ static void media_stop(struct call_leg *leg, struct station_env *env, struct dev
 }
 
 static void media_redirect(const struct call_leg *leg, struct station_env *env,
-                           struct device_id device, struct device_id peer, struct endpoint at)
+                           struct device_id device, struct device_id peer, struct endpoint at,
+                           bool pcma)
 {
-    const struct media_order order = {.device = device, .call = leg->call, .peer = peer, .at = at};
+    const struct media_order order = {
+        .device = device, .call = leg->call, .peer = peer, .at = at, .pcma = pcma};
     if (device_id_some(peer)) {
         env->world->media(env->world->context, &order);
     }
@@ -120,9 +124,12 @@ static void media_set(struct call_leg *leg, struct station_env *env, struct devi
     struct device_id peer2 = m->peer2;
     struct endpoint at = endpoint_of(m->media_ip, m->media_port);
     const struct endpoint at2 = endpoint_of(m->media2_ip, m->media2_port);
+    bool pcma = audio_needs_pcma(m->codecs);
+    const bool pcma2 = audio_needs_pcma(m->codecs2);
     if (!device_id_some(peer)) {
         peer = peer2;
         at = at2;
+        pcma = pcma2;
         peer2 = (struct device_id){0};
     }
 
@@ -143,22 +150,24 @@ static void media_set(struct call_leg *leg, struct station_env *env, struct devi
         leg->silent = false;
         leg->sip_peer = is_sip(env->topology, peer);
         if (device_id_some(peer)) {
-            media_begin(leg, env, device, peer, at);
+            media_begin(leg, env, device, peer, at, pcma);
         }
-    } else if (!endpoint_eq(at, leg->peer_at)) {
-        media_redirect(leg, env, device, peer, at);
+    } else if (!endpoint_eq(at, leg->peer_at) || pcma != leg->pcma) {
+        media_redirect(leg, env, device, peer, at, pcma);
     }
     leg->peer_at = at;
+    leg->pcma = pcma;
 
     if (!device_id_eq(peer2, leg->peer2)) {
         leg->peer2 = peer2;
         if (device_id_some(peer2)) {
-            media_begin(leg, env, device, peer2, at2);
+            media_begin(leg, env, device, peer2, at2, pcma2);
         }
-    } else if (!endpoint_eq(at2, leg->peer2_at)) {
-        media_redirect(leg, env, device, peer2, at2);
+    } else if (!endpoint_eq(at2, leg->peer2_at) || pcma2 != leg->pcma2) {
+        media_redirect(leg, env, device, peer2, at2, pcma2);
     }
     leg->peer2_at = at2;
+    leg->pcma2 = pcma2;
 }
 
 static void move(struct call_leg *leg, struct instant now, enum leg state)

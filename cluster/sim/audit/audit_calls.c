@@ -94,7 +94,9 @@ static void check_member(struct audit *a, struct callmanager *cm, const struct c
                       "a party is wrong about being preserved");
     audit_rule_always(c, p->consult_of.v == (initiates ? call->consult_of.v : 0),
                       "a party is wrong about consulting");
-    audit_rule_always(c, !call_id_some(call->consult) || !initiates || p->state == LEG_HOLDING,
+    audit_rule_always(c,
+                      !call_id_some(call->consult) || !initiates || p->state == LEG_HOLDING ||
+                          topology_sip_user(a->topology, p->device)[0] != '\0',
                       "a party consults without holding");
     if (call->lost > 0) {
         return;

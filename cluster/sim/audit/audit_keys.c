@@ -46,7 +46,8 @@ static bool fits_state(struct callmanager *cm, const struct call *call, const st
     case KEY_HOLD:
         return p->state == LEG_CONNECTED;
     case KEY_RETRIEVE:
-        return p->state == LEG_HOLDING && !call_id_some(call->consult);
+        return p->state == LEG_HOLDING && (!call_id_some(call->consult) ||
+                                           topology_sip_user(cm->topology, p->device)[0] != '\0');
     case KEY_TRANSFER:
     case KEY_TRANSFER_BLIND:
     case KEY_CONFERENCE:
@@ -282,7 +283,9 @@ static void read_result(struct audit *a, struct callmanager *cm, uint32_t reason
         c, audit_step_has_logged(&a->voice->step, EVENT_KEY_REFUSED) == (reason != REASON_NONE),
         "the log is wrong about the refusal of a key");
     if (p != NULL && b->media.ip != 0 && !p->preserved && b->key != KEY_TRANSFER_BLIND) {
-        audit_rule_always(c, endpoint_eq(p->media, b->media), "a new media address is ignored");
+        const bool consults = b->key == KEY_TRANSFER && b->party.state == LEG_HOLDING;
+        audit_rule_always(c, endpoint_eq(p->media, consults ? b->party.media : b->media),
+                          "a new media address is ignored");
     }
     if (reason == REASON_NONE) {
         audit_rule_always(c, has_effect(cm, b), "a key is accepted without its effect");

@@ -11,6 +11,7 @@ rehome_library(callmanager FLOOR 3
         keypad.c
         mesh.c
         party.c
+        party_codecs.c
         party_media.c
         route.c
     USES registry)

@@ -145,7 +145,7 @@ static enum reason perform(struct callmanager *cm, const struct msg_sdl_request 
         if (reason != REASON_NONE) {
             return reason;
         }
-        return call_dial(cm, r->device, cm->self, 0, r->number, "", (struct endpoint){0}, NULL);
+        return call_dial(cm, r->device, cm->self, 0, r->number, "", PARTY_NO_AUDIO, NULL);
     }
 
     struct call *call = call_find(cm, r->call);

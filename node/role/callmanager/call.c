@@ -192,7 +192,7 @@ void call_fail(struct callmanager *cm, struct call *call, enum reason reason)
 }
 
 enum reason call_dial(struct callmanager *cm, struct device_id device, struct proc_id server,
-                      uint32_t line, const char *number, const char *ani, struct endpoint media,
+                      uint32_t line, const char *number, const char *ani, struct party_audio media,
                       struct call *consult_of)
 {
     if (!party_has_room(cm)) {

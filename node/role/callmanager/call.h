@@ -55,12 +55,12 @@ struct party *call_party(struct callmanager *cm, struct call *call, struct devic
 
 /* Dial for a device of this node (`server` = self), or for a consulting device of another node.
  *
- * media       where a SIP device takes media, if it has said so
+ * media       where a SIP device takes media and with which codecs, if it has said so
  * consult_of  the held call, if this one is a consultation; else NULL
  * Returns     NONE: the leg exists and its device was sent DIALING, and then ENDED if the number
  *             cannot be reached. FULL: nothing has changed */
 enum reason call_dial(struct callmanager *cm, struct device_id device, struct proc_id server,
-                      uint32_t line, const char *number, const char *ani, struct endpoint media,
+                      uint32_t line, const char *number, const char *ani, struct party_audio media,
                       struct call *consult_of);
 /* Handle a key pressed on a leg, by its user or by CTI. Returns NONE, or why the key is refused. */
 enum reason call_key(struct callmanager *cm, struct call *call, struct party *p, enum key key,

@@ -20,6 +20,7 @@ void callmanager_init(struct callmanager *cm, const struct topology *topology, s
     cm->world = world;
     cm->registry = registry;
     cm->raft = *raft;
+    cm->codecs.used = 0;
     cm->devices_n = topology_devices(topology);
     ASSERT(cm->devices_n <= DEVICES_MAX);
 }

@@ -26,6 +26,7 @@
 #include "node/role/callmanager/keypad.h"
 #include "node/role/callmanager/mesh.h"
 #include "node/role/callmanager/party.h"
+#include "node/role/callmanager/party_codecs.h"
 #include "node/role/callmanager/route.h"
 #include "proto/world.h"
 
@@ -44,7 +45,7 @@ struct callmanager_raft {
     bool (*lease)(void *context, struct instant now);
 };
 
-/* About 10 MiB, provided by the caller; nothing else is allocated. */
+/* About 8 MiB, provided by the caller; nothing else is allocated. */
 struct callmanager {
     const struct topology *topology;
     struct proc_id self;
@@ -83,7 +84,7 @@ struct callmanager {
     /* These large arrays come last, so that callmanager_init clears only the part in use. */
     struct device devices[DEVICES_MAX + 1];
     struct party parties[PARTIES_MAX];
-    char codecs[PARTIES_MAX][CODECS_LEN]; /* by party; written only for those of SIP devices */
+    struct party_codecs codecs;
 };
 
 /* The topology, world and registry must outlive the CallManager. */

@@ -1,6 +1,7 @@
 #include "node/role/callmanager/feature.h"
 
 #include "node/role/callmanager/callmanager.h"
+#include "node/role/callmanager/party_media.h"
 
 #include <string.h>
 
@@ -60,7 +61,9 @@ enum reason feature_retrieve(struct callmanager *cm, struct call *call, struct p
 {
     (void)number;
     ASSERT(p->state == LEG_HOLDING);
-    if (call_id_some(call->consult)) {
+
+    /* A SIP phone changes between its two calls without asking. */
+    if (call_id_some(call->consult) && !party_media_is_sip(cm, p->device)) {
         return REASON_BAD_STATE; /* the consultation must be ended or completed first */
     }
 
@@ -90,7 +93,8 @@ enum reason feature_consult(struct callmanager *cm, struct call *call, struct pa
     if (p->state == LEG_CONNECTED) {
         hold(cm, call, p);
     }
-    return call_dial(cm, p->device, p->server, 0, number, "", p->media, call);
+    const struct party_audio media = {p->media, party_codecs_text(&cm->codecs, p->codecs)};
+    return call_dial(cm, p->device, p->server, 0, number, "", media, call);
 }
 
 /* A held call, its consultation, and their parties. */

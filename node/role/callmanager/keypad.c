@@ -4,6 +4,7 @@
 #include "node/role/callmanager/party_media.h"
 
 #include <stdio.h>
+#include <string.h>
 
 static const struct call_id no_call = {0};
 
@@ -30,7 +31,8 @@ void keypad_dial(struct callmanager *cm, struct proc_id peer, const struct msg_s
     }
     if (reason == REASON_NONE) {
         reason = call_dial(cm, m->device, cm->self, m->line, m->number, m->ani,
-                           endpoint_of(m->media_ip, m->media_port), NULL);
+                           (struct party_audio){endpoint_of(m->media_ip, m->media_port), m->codecs},
+                           NULL);
     }
 
     if (reason != REASON_NONE) {
@@ -94,8 +96,9 @@ void keypad_key(struct callmanager *cm, struct proc_id peer, const struct msg_st
     } else if (p != NULL && proc_id_eq(p->owner, cm->self)) {
         struct call *call = call_find(cm, m->call);
         ASSERT(call != NULL);
-        reason = party_media_key(cm, call, p, m->key, m->number,
-                                 endpoint_of(m->media_ip, m->media_port));
+        reason = party_media_key(
+            cm, call, p, m->key, m->number,
+            (struct party_audio){endpoint_of(m->media_ip, m->media_port), m->codecs});
     } else if (p != NULL && mesh_is_up(cm, p->owner) && (!p->preserved || m->key == KEY_HANGUP)) {
         struct msg *out = callmanager_out(cm, MSG_SDL_KEY, m->call.v);
         out->sdl_key = (struct msg_sdl_key){.call = m->call,
@@ -104,6 +107,7 @@ void keypad_key(struct callmanager *cm, struct proc_id peer, const struct msg_st
                                             .media_ip = m->media_ip,
                                             .media_port = m->media_port};
         snprintf(out->sdl_key.number, NUMBER_LEN, "%s", m->number);
+        strcpy(out->sdl_key.codecs, m->codecs);
         world_send(cm->world, LINK_SDL, p->owner, out);
         trace_taken(cm, m->device, m->call, m->epoch, (enum key)m->key);
         p->hung_up = p->hung_up || m->key == KEY_HANGUP;

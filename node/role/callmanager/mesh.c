@@ -172,6 +172,7 @@ void mesh_offer(struct callmanager *cm, const struct party *p)
                                           .media_port = p->peer_at.port};
     memcpy(m->sdl_offer.from, p->from, NUMBER_LEN);
     memcpy(m->sdl_offer.to, p->to, NUMBER_LEN);
+    party_media_codecs(cm, p, m->sdl_offer.codecs, NULL);
     world_send(cm->world, LINK_SDL, p->server, m);
 }
 
@@ -204,7 +205,9 @@ static void take_offer(struct callmanager *cm, struct proc_id peer, const struct
     struct party_change c = {.state = point ? LEG_QUEUED : LEG_RINGING,
                              .number = o->from,
                              .other = o->from_device,
-                             .peer_at = endpoint_of(o->media_ip, o->media_port)};
+                             .peer_at = endpoint_of(o->media_ip, o->media_port),
+                             .codecs = o->codecs,
+                             .codecs2 = ""};
     party_show(cm, p, &c, no_call);
 }
 
@@ -288,6 +291,8 @@ static void take_leg(struct callmanager *cm, struct proc_id peer, const struct m
                              .peer2 = m->peer2,
                              .peer_at = endpoint_of(m->media_ip, m->media_port),
                              .peer2_at = endpoint_of(m->media2_ip, m->media2_port),
+                             .codecs = m->codecs,
+                             .codecs2 = m->codecs2,
                              .consult_of = m->consult_of};
     party_show(cm, p, &c, moved);
     if (p->state == LEG_ENDED) {
@@ -311,8 +316,9 @@ static void take_key(struct callmanager *cm, struct proc_id peer, const struct m
     struct party *p = party_of(cm, peer, m->call, m->device);
     enum reason reason = REASON_NO_CALL;
     if (p != NULL) {
-        reason = party_media_key(cm, call_find(cm, m->call), p, m->key, m->number,
-                                 endpoint_of(m->media_ip, m->media_port));
+        reason = party_media_key(
+            cm, call_find(cm, m->call), p, m->key, m->number,
+            (struct party_audio){endpoint_of(m->media_ip, m->media_port), m->codecs});
     }
 
     struct msg *out = callmanager_out(cm, MSG_SDL_KEY_RESULT, m->call.v);

@@ -19,6 +19,7 @@ static void copy_number(char *to, const char *from)
 void party_forget_all(struct callmanager *cm)
 {
     cm->parties_n = cm->parties_free = cm->parties_used = 0;
+    cm->codecs.used = 0;
 }
 
 bool party_has_room(const struct callmanager *cm)
@@ -94,6 +95,7 @@ void party_drop(struct callmanager *cm, struct party *p)
         party_at(cm, p->next)->previous = p->previous;
     }
     d->parties_n--;
+    party_codecs_release(&cm->codecs, p->codecs);
 
     *p = (struct party){.next = cm->parties_free};
     cm->parties_free = index;
@@ -232,14 +234,14 @@ static void publish_change(struct callmanager *cm, const struct party *p, const 
     UNREACHABLE("every state of a leg is listed");
 }
 
-static void show_device(struct callmanager *cm, const struct party *p, enum reason reason,
-                        struct call_id consult_of)
+static void show_device(struct callmanager *cm, const struct party *p,
+                        const struct party_change *change, struct call_id consult_of)
 {
     struct msg_station_call c = {.device = p->device,
                                  .call = p->call,
                                  .line = p->line,
                                  .state = p->state,
-                                 .reason = reason,
+                                 .reason = change->reason,
                                  .peer = p->peer,
                                  .peer2 = p->peer2,
                                  .media_ip = p->peer_at.ip,
@@ -249,6 +251,13 @@ static void show_device(struct callmanager *cm, const struct party *p, enum reas
                                  .consult_of =
                                      call_id_some(consult_of) ? consult_of : p->consult_of};
     copy_number(c.number, p->number);
+
+    if (proc_id_eq(p->owner, cm->self)) {
+        party_media_codecs(cm, p, c.codecs, c.codecs2);
+    } else if (change->codecs != NULL) {
+        strcpy(c.codecs, change->codecs);
+        strcpy(c.codecs2, change->codecs2);
+    }
     device_show(cm, &c);
 }
 
@@ -292,7 +301,7 @@ void party_show(struct callmanager *cm, struct party *p, const struct party_chan
         p->consult_of = no_call;
     }
 
-    show_device(cm, p, change->reason, call_id_some(moved) ? moved : change->consult_of);
+    show_device(cm, p, change, call_id_some(moved) ? moved : change->consult_of);
     publish_change(cm, p, &was, change, moved);
 }
 
@@ -331,6 +340,7 @@ void party_set(struct callmanager *cm, struct party *p, const struct party_chang
                                       .media2_port = p->peer2_at.port,
                                       .consult_of = consult_of};
     copy_number(m->sdl_leg.number, p->number);
+    party_media_codecs(cm, p, m->sdl_leg.codecs, m->sdl_leg.codecs2);
     world_send(cm->world, LINK_SDL, p->server, m);
 }
 
@@ -343,7 +353,7 @@ void party_preserve(struct callmanager *cm, struct party *p)
 
     p->preserved = true;
     if (proc_id_eq(p->server, cm->self)) {
-        show_device(cm, p, REASON_PRESERVED, no_call);
+        show_device(cm, p, &(struct party_change){.reason = REASON_PRESERVED}, no_call);
         callmanager_trace(cm, &(struct event){.kind = EVENT_CALL_PRESERVED,
                                               .device = p->device,
                                               .call = p->call,

@@ -32,9 +32,9 @@ struct party {
     struct device_id peer, peer2; /* its media peers */
     struct endpoint media; /* where this party takes media; known to the owner, of a SIP device */
     struct endpoint peer_at, peer2_at; /* what it is told of its peers (party_media.h) */
-    /* On the owner, as hashes: its own codecs, and those that it was told of its peers. 0: none. */
-    uint32_t codecs, peer_codecs;
-    struct device_id other;    /* the other party, as events name it */
+    uint32_t codecs;                   /* goes with `media`: a row of party_codecs.h */
+    uint32_t peer_codecs;   /* on the owner: a hash of the codecs that it was told of its peers */
+    struct device_id other; /* the other party, as events name it */
     struct call_id consult_of; /* in a consultation: the call that is on hold for it */
     struct instant since;      /* when `state` last changed */
     uint32_t next;             /* the device's next leg; in a free slot, the next free slot */
@@ -44,6 +44,14 @@ struct party {
     char from[NUMBER_LEN], to[NUMBER_LEN];
 };
 
+/* What a SIP device says of its media. An empty part says nothing. */
+struct party_audio {
+    struct endpoint at;
+    const char *codecs;
+};
+
+#define PARTY_NO_AUDIO ((struct party_audio){.codecs = ""})
+
 /* The new state of a leg. */
 struct party_change {
     enum leg state;
@@ -51,7 +59,7 @@ struct party_change {
     const char *number; /* the other party's number; NULL: unchanged */
     struct device_id peer, peer2, other;
     struct endpoint peer_at, peer2_at; /* from the owner's message; the owner itself finds them */
-    const char *codecs, *codecs2;      /* likewise; may be NULL */
+    const char *codecs, *codecs2;      /* likewise; both may be NULL */
     struct call_id consult_of;         /* the consultation that ended this leg or joined its call */
 };
 

@@ -101,7 +101,7 @@ TEST(test_audit__a_cti_event_without_a_change_fails)
     struct sim_world *w = rested(true);
     struct callmanager *cm = &parts(w, SUB1).node->callmanager;
     const struct device_id phone = {30};
-    assert_int_equal(call_dial(cm, phone, cm->self, 0, "1031", "", (struct endpoint){0}, NULL),
+    assert_int_equal(call_dial(cm, phone, cm->self, 0, "1031", "", PARTY_NO_AUDIO, NULL),
                      REASON_NONE);
 
     party_publish(cm, party_at(cm, cm->devices[phone.v].parties), DEVICE_EVENT_HELD, REASON_NONE,
