@@ -111,6 +111,7 @@ bool node_service_start(struct node *n, enum service service)
             island_start(&n->island, n->now, s->incarnation);
         }
         callmanager_start(&n->callmanager, n->now, s->incarnation);
+        n->callmanager.calls_made = node_calls_before(s->incarnation);
         sip_edge_start(&n->sip, n->now);
     } else {
         ctimanager_start(&n->ctimanager, n->now, s->incarnation);

@@ -122,4 +122,14 @@ bool node_service_end(struct node *n, enum service service, bool graceful);
 MUST_CHECK enum err node_propose(struct node *n, const struct msg_command *command,
                                  uint64_t ticket);
 
+/* The number from which a CallManager counts its calls. A CTI client sees 24 bits of the count, and
+ * may still show a preserved call of an earlier life. So 16 starts of the service, in each of 16
+ * starts of the process, have a block of 65,536 each. */
+static inline uint64_t node_calls_before(struct incarnation callmanager)
+{
+    const uint64_t process = callmanager.v / NODE_STARTS_MAX - 1;
+    const uint64_t service = callmanager.v % NODE_STARTS_MAX - 1;
+    return (process % 16 * 16 + service % 16) << 16;
+}
+
 #endif

@@ -3,7 +3,12 @@
 #include "node/edge/ged188/ged188_agents.h"
 #include "node/edge/ged188/ged188_calls.h"
 #include "node/edge/ged188/ged188_control.h"
+#include "node/edge/ged188/ged188_devices.h"
+#include "node/edge/ged188/ged188_precall.h"
 #include "node/role/pg/opc_data.h"
+#include "node/role/pg/opc_parts.h"
+
+#include <string.h>
 
 static struct ged188_server *server_at(void *process, struct instant now)
 {
@@ -27,15 +32,35 @@ static void on_begin(void *process)
 
 static void on_device(void *process, const struct msg_device_event *event)
 {
-    ged188_calls_event(server(process), event);
+    ged188_devices_event(server(process), event);
+}
+
+static struct ged188_route route_of(struct opc *opc, const struct opc_agent *a)
+{
+    const struct opc_call *call = opc_table_call(opc, a->reserved);
+    if (a->state != AGENT_STATE_RESERVED || call == NULL) {
+        return (struct ged188_route){.call = {0}};
+    }
+
+    struct ged188_route route = {.call = call->id,
+                                 .day = call->day,
+                                 .key = call->key,
+                                 .sequence = call->key_seq,
+                                 .skill = call->skill};
+    memcpy(route.from, call->from, sizeof route.from);
+    memcpy(route.to, call->to, sizeof route.to);
+    return route;
 }
 
 static void on_agent(void *process, const struct opc_agent *a)
 {
-    const struct pg *pg = &((const struct pg_process *)process)->pg;
+    struct pg *pg = &((struct pg_process *)process)->pg;
     ged188_agents_set(server(process), a->info.nth, a->state, a->reason_code,
                       pg->opc.devices[a->info.device.v].in_service,
                       (struct instant){a->since_us - pg->clock_us});
+
+    const struct ged188_route route = route_of(&pg->opc, a);
+    ged188_precall_set(server(process), a->info.nth, &route);
 }
 
 static void on_active(void *process, bool active)

@@ -112,3 +112,24 @@ sip_run() {
     needs_namespaces
     sip_run netns '{at: 5s, for: 30s, fault: partition, sides: client / sub1}'
 }
+
+# A client may still show a preserved call of an earlier life.
+@test "calls keep distinct ConnectionCallIDs when a node restarts, and then its CallManager" {
+    local here=$BATS_TEST_TMPDIR
+    cat >"$here/mine.yaml" <<'EOF'
+name: mine
+title: Two restarts
+topology: tests/transcripts/failover.yaml
+faults:
+  - {at: 40s, for: 1s, fault: crash, target: sub1}
+  - {at: 45s, for: 1s, fault: service_crash, target: sub1, service: callmanager}
+  - {at: 120s, for: 1s, fault: crash, target: pub}
+EOF
+    "$REHOME" sim --scenario "$here/mine.yaml" --seeds 1 --report "$here/run"
+    "$REHOME" calls --run "$here/run" --csv | cut -d, -f1,2 | grep '^02' | sort -u >"$here/calls"
+
+    # Node 2 in the incarnations 1001 and 2002.
+    grep '^0203e9' "$here/calls"
+    grep '^0207d2' "$here/calls"
+    [ -z "$(cut -d, -f2 "$here/calls" | sort | uniq -d)" ]
+}

@@ -7,6 +7,8 @@
 #include "node/edge/ged188/ged188_agents.h"
 #include "node/edge/ged188/ged188_calls.h"
 #include "node/edge/ged188/ged188_control.h"
+#include "node/edge/ged188/ged188_devices.h"
+#include "node/edge/ged188/ged188_precall.h"
 #include "proto/codec.h"
 #include "tests/fuzz/draw_ged188.h"
 
@@ -174,7 +176,7 @@ static void phone_reports(struct tape *t)
     if (tape_below(t, 4) == 3) {
         e.old_call = draw_call(t);
     }
-    ged188_calls_event(&server, &e);
+    ged188_devices_event(&server, &e);
 }
 
 static void step(struct tape *t)
@@ -192,6 +194,9 @@ static void step(struct tape *t)
         const enum agent_state state = (enum agent_state)tape_below(t, AGENT_STATE_COUNT);
         ged188_agents_set(&server, path.stream % topology.agents_n, state, 0, choice == 58,
                           server.now);
+
+        const struct ged188_route route = {.call = draw_call(t), .from = "555", .to = "800"};
+        ged188_precall_set(&server, path.stream % topology.agents_n, &route);
     } else if (choice < 62) {
         ged188_server_enter(&server,
                             instant_add(server.now, duration_ms(tape_byte(t) * INT64_C(50))), 0);

@@ -14,7 +14,8 @@
     X(Status, E, INVALID_PERIPHERAL_ID, 7, "PeripheralID is not that of this PG pair")             \
     X(Status, E, INVALID_AGENT_DATA, 8,                                                            \
       "the agent's id, extension or instrument names no agent of this pair")                       \
-    X(Status, E, NEW_SESSION_OPENED, 11, "a newer session has taken this agent")                   \
+    X(Status, E, DEVICE_IN_USE, 10, "a session with another ClientID has this agent")              \
+    X(Status, E, NEW_SESSION_OPENED, 11, "a newer session of this client has taken the agent")     \
     X(Status, E, FUNCTION_NOT_AVAILABLE, 12,                                                       \
       "rehome lacks this request, or the session lacks the service for it")                        \
     X(Status, E, INVALID_CALLID, 13, "the PG knows no such call")                                  \
@@ -29,6 +30,8 @@
       "the message is malformed, as when it ends within a field")                                  \
     X(Status, E, INVALID_TAG_FOR_MSG_TYPE, 26, "this message has no such field")                   \
     X(Status, E, INVALID_NUM_PARTIES, 30, "the count of parties is wrong")                         \
+    X(Status, E, INCONSISTENT_AGENT_DATA, 32,                                                      \
+      "the id, extension and instrument name different agents")                                    \
     X(Status, E, NOT_CALL_PARTY, 35, "the session's agent is not in that call")                    \
     X(Status, E, INVALID_PASSWORD, 36, "ClientPassword is not that of cti_server")                 \
     X(Status, E, CLIENT_DISCONNECTED, 37, "the client hung up, or did not read")                   \
@@ -45,6 +48,8 @@
     X(Status, E, MONITOR_ALREADY_EXISTS, 89, "the session has that monitor already")               \
     X(Status, E, SERVER_NOT_MASTER, 92,                                                            \
       "this side is the standby; send the request to the active one")                              \
+    X(Status, E, INVALID_CLIENT_FOR_STANDBY, 107,                                                  \
+      "this side is the standby; connect to the other one, or ask for ACTIVE_STANDBY")             \
     X(FailureCode, CF, GENERIC_OPERATION, 1, "the request failed for another reason")              \
     X(FailureCode, CF, VALUE_OUT_OF_RANGE, 3, "a client cannot ask for that AgentState")           \
     X(FailureCode, CF, PRIVILEGE_VIOLATION_ON_SPECIFIED_DEVICE, 8,                                 \
@@ -55,6 +60,8 @@
     X(FailureCode, CF, INVALID_OBJECT_STATE, 22,                                                   \
       "the state of the agent or the call does not allow it")                                      \
     X(FailureCode, CF, NO_HELD_CALL, 25, "the request needs a held call")                          \
+    X(FailureCode, CF, NO_CALL_TO_ANSWER, 28,                                                      \
+      "the request names no call, and the phone does not ring")                                    \
     X(FailureCode, CF, SERVICE_BUSY, 32, "the line is busy, or too many requests are open")        \
     X(FailureCode, CF, RESOURCE_OUT_OF_SERVICE, 34,                                                \
       "the phone or the PG side is out of service, as during a failover; try again")               \

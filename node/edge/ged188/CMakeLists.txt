@@ -7,11 +7,15 @@ rehome_library(ged188 FLOOR 3
         ged188_control.c
         ged188_data.c
         ged188_desk.c
+        ged188_devices.c
+        ged188_events.c
         ged188_layout.c
         ged188_picture.c
+        ged188_precall.c
         ged188_query.c
         ged188_server.c
         ged188_tell.c
+        ged188_update.c
     USES proto)
 
 rehome_test(ged188 USES ged188 SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/manual.c)

@@ -41,41 +41,66 @@ struct ged188_agent *ged188_agents_at(struct ged188_server *s, struct device_id 
     return place != 0 && t->agents[place - 1].pair == s->pair ? &s->agents[place - 1] : NULL;
 }
 
-static struct device_id phone_of_id(const struct topology *t, const char *text)
+bool ged188_agents_obeys(const struct ged188_server *s, const struct ged188_agent *a,
+                         const struct ged188_session *session)
 {
+    return (session->agent == 0 || a == &s->agents[session->agent - 1]) &&
+           topology_driven(s->topology, ged188_agents_row(s, a)->id);
+}
+
+static struct device_id phone_of_id(const struct topology *t, uint64_t id)
+{
+    struct agent_info info;
+    const bool known =
+        id <= UINT32_MAX && topology_agent_by_id(t, (struct agent_id){(uint32_t)id}, &info);
+    return known ? info.device : (struct device_id){0};
+}
+
+static struct device_id phone_named(const struct topology *t, enum ged188_tag tag, const char *text)
+{
+    if (tag == GED188_TAG_AGENT_EXTENSION || tag == GED188_TAG_AGENT_INSTRUMENT) {
+        return topology_number(t, text);
+    }
+
     uint64_t id = 0;
     size_t n = 0;
     for (; n < ID_DIGITS && text[n] >= '0' && text[n] <= '9'; n++) {
         id = id * 10 + (uint64_t)(text[n] - '0');
     }
-
-    struct agent_info info;
-    const bool known = text[n] == '\0' && id <= UINT32_MAX &&
-                       topology_agent_by_id(t, (struct agent_id){(uint32_t)id}, &info);
-    return known ? info.device : (struct device_id){0};
+    return text[n] == '\0' ? phone_of_id(t, id) : (struct device_id){0};
 }
 
-struct ged188_agent *ged188_agents_named(struct ged188_server *s, const struct ged188_message *m)
+enum ged188_status ged188_agents_named(struct ged188_server *s, const struct ged188_message *m,
+                                       struct ged188_agent **ret)
 {
-    static const enum ged188_tag tags[] = {GED188_TAG_AGENT_ID, GED188_TAG_AGENT_EXTENSION,
-                                           GED188_TAG_AGENT_INSTRUMENT};
-    struct ged188_agent *found = NULL;
+    static const enum ged188_tag tags[] = {GED188_TAG_AGENT_ID, GED188_TAG_AGENT_ID_LONG,
+                                           GED188_TAG_AGENT_EXTENSION, GED188_TAG_AGENT_INSTRUMENT};
+    *ret = NULL;
     for (size_t i = 0; i < sizeof tags / sizeof tags[0]; i++) {
         const char *text = ged188_text(m, tags[i]);
         if (text == NULL || text[0] == '\0') {
             continue;
         }
 
-        const struct device_id phone = tags[i] == GED188_TAG_AGENT_ID
-                                           ? phone_of_id(s->topology, text)
-                                           : topology_number(s->topology, text);
-        struct ged188_agent *a = ged188_agents_at(s, phone);
-        if (a == NULL || (found != NULL && a != found)) {
-            return NULL;
+        struct ged188_agent *a = ged188_agents_at(s, phone_named(s->topology, tags[i], text));
+        if (a == NULL) {
+            return GED188_E_INVALID_AGENT_DATA;
         }
-        found = a;
+        if (*ret != NULL && a != *ret) {
+            return GED188_E_INCONSISTENT_AGENT_DATA;
+        }
+        *ret = a;
     }
-    return found;
+    if (*ret != NULL) {
+        return GED188_E_NO_ERROR;
+    }
+
+    /* The guide has no value for "no ICMAgentID", so the field counts only without a name. */
+    if (m->type != GED188_QUERY_AGENT_STATE_REQ || m->icm_agent_id == GED188_NONE32) {
+        return GED188_E_REQUIRED_DATA_MISSING;
+    }
+    *ret = ged188_agents_at(s, phone_of_id(s->topology, m->icm_agent_id));
+    return *ret != NULL ? GED188_E_NO_ERROR : GED188_E_INVALID_AGENT_DATA;
 }
 
 void ged188_agents_add_names(const struct ged188_server *s, const struct ged188_agent *a,
@@ -124,6 +149,7 @@ static void tell_service(struct ged188_server *s, struct device_id phone, bool i
                                   : GED188_SYS_INSTRUMENT_OUT_OF_SERVICE,
                        &m);
     m.event_device_type = GED188_DEVID_AGENT_DEVICE;
+    ged188_add_text(&m, GED188_TAG_TEXT, topology_device_number(s->topology, phone));
     ged188_add_text(&m, GED188_TAG_EVENT_DEVICE_ID, topology_device_number(s->topology, phone));
     ged188_tell_all(s, &m, GED188_BRIDGES | GED188_DEVICE, phone, NULL);
 }

@@ -10,13 +10,17 @@ void ged188_agents_set(struct ged188_server *s, uint32_t nth, enum agent_state s
 
 /* The agent of this pair at a device; NULL if there is none. */
 struct ged188_agent *ged188_agents_at(struct ged188_server *s, struct device_id device);
-/* The agent that a request names by AgentID, AgentExtension or AgentInstrument. NULL if it names
- * none of this pair, or if the names disagree. */
-struct ged188_agent *ged188_agents_named(struct ged188_server *s, const struct ged188_message *m);
+/* Find the agent that a request names by AgentID, AgentExtension, AgentInstrument or ICMAgentID, or
+ * return why it names no single agent of this pair. */
+enum ged188_status ged188_agents_named(struct ged188_server *s, const struct ged188_message *m,
+                                       struct ged188_agent **ret);
+/* A desktop drives only its own agent, and nobody drives an agent of the fleet. */
+bool ged188_agents_obeys(const struct ged188_server *s, const struct ged188_agent *a,
+                         const struct ged188_session *session);
 const struct topology_agent *ged188_agents_row(const struct ged188_server *s,
                                                const struct ged188_agent *a);
 
-/* Add those three names to a message. */
+/* Add AgentID, AgentExtension and AgentInstrument to a message. */
 void ged188_agents_add_names(const struct ged188_server *s, const struct ged188_agent *a,
                              struct ged188_message *m);
 /* Write an AGENT_STATE_EVENT or a QUERY_AGENT_STATE_CONF. */

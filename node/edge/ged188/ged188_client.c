@@ -17,7 +17,7 @@
 /* The InvokeID of a request about a seat is this plus the seat. */
 #define INVOKE_SEAT 0x80000000u
 
-#define CALL_EVENTS  0x7ffffu /* every bit of CallMsgMask up to CALL_DEQUEUED_MASK */
+#define CALL_EVENTS  0x1fffffu /* every bit of CallMsgMask up to AGENT_PRE_CALL_ABORT_MASK */
 #define AGENT_EVENTS 0x3ffu
 
 static bool is_desktop(const struct ged188_client *c)

@@ -4,19 +4,11 @@
 #include "node/edge/ged188/ged188_calls.h"
 #include "node/edge/ged188/ged188_data.h"
 #include "node/edge/ged188/ged188_tell.h"
+#include "node/edge/ged188/ged188_update.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #define CONSULT_FOR_CONFERENCE 2 /* Cisco's ConsultType */
-
-/* A desktop drives only its own agent, and nobody drives an agent of the fleet. */
-static bool may_drive(const struct ged188_server *s, const struct ged188_session *session,
-                      const struct ged188_agent *a)
-{
-    return (session->agent == 0 || a == &s->agents[session->agent - 1]) &&
-           topology_driven(s->topology, ged188_agents_row(s, a)->id);
-}
 
 static enum ged188_control_failure failure_of(enum reason reason)
 {
@@ -81,12 +73,13 @@ static enum ged188_status set_state(struct ged188_server *s, struct ged188_sessi
                                                   [GED188_AGENT_NOT_READY] =
                                                       AGENT_REQUEST_NOT_READY,
                                                   [GED188_AGENT_AVAILABLE] = AGENT_REQUEST_READY};
-    const struct ged188_agent *a = ged188_agents_named(s, request);
     const uint32_t wanted = request->agent_state;
-    if (a == NULL) {
-        return GED188_E_INVALID_AGENT_DATA;
+    struct ged188_agent *a;
+    const enum ged188_status status = ged188_agents_named(s, request, &a);
+    if (status != GED188_E_NO_ERROR) {
+        return status;
     }
-    if (!may_drive(s, session, a)) {
+    if (!ged188_agents_obeys(s, a, session)) {
         return refuse(s, session, request->invoke_id,
                       GED188_CF_PRIVILEGE_VIOLATION_ON_SPECIFIED_DEVICE);
     }
@@ -108,74 +101,6 @@ static enum ged188_status set_state(struct ged188_server *s, struct ged188_sessi
     return GED188_E_NO_ERROR;
 }
 
-/* -- Call variables. -- */
-
-static void tell_update(struct ged188_server *s, const struct ged188_call *call,
-                        struct device_id phone)
-{
-    struct ged188_message m;
-    ged188_calls_begin(s, GED188_CALL_DATA_UPDATE_EVENT, call, phone, &m);
-    m.new_connection_call_id = m.connection_call_id;
-    ged188_add_text(&m, GED188_TAG_NEW_CONNECTION_DEVICE_ID,
-                    topology_device_number(s->topology, phone));
-    ged188_calls_add_context(s, call, &m);
-    ged188_tell_all(s, &m, GED188_BRIDGES | GED188_PARTIES, phone, call);
-}
-
-/* Wrap-up data go into the call record, which takes only printable ASCII from a client. */
-static enum reason enter_wrapup(struct ged188_server *s, const struct ged188_agent *a,
-                                struct call_id call, const char *text)
-{
-    struct msg_desktop_wrapup data = {.agent = ged188_agents_row(s, a)->id, .call = call};
-    snprintf(data.text, sizeof data.text, "%s", text);
-    for (char *c = data.text; *c != '\0'; c++) {
-        if ((unsigned char)*c < ' ' || (unsigned char)*c > '~') {
-            *c = '?';
-        }
-    }
-    return s->pg.wrapup(s->pg.context, &data);
-}
-
-static enum ged188_status set_data(struct ged188_server *s, struct ged188_session *session,
-                                   const struct ged188_message *request)
-{
-    const struct device_id phone =
-        topology_number(s->topology, ged188_text(request, GED188_TAG_CONNECTION_DEVICE_ID));
-    const struct ged188_agent *a = ged188_agents_at(s, phone);
-    if (a == NULL || !may_drive(s, session, a)) {
-        return GED188_E_NOT_CALL_PARTY;
-    }
-
-    struct ged188_call *call = ged188_calls_find(s, request->connection_call_id);
-    const char *wrapup = ged188_text(request, GED188_TAG_WRAPUP_DATA);
-    const bool live = ged188_calls_party(call, phone) != NULL;
-    const bool wrapping =
-        (a->state == GED188_AGENT_WORK_READY || a->state == GED188_AGENT_WORK_NOT_READY) &&
-        ged188_calls_number(a->last_call) == request->connection_call_id;
-    if (!live && !(wrapping && wrapup != NULL)) {
-        return GED188_E_INVALID_CALLID;
-    }
-
-    struct call_data changes;
-    enum ged188_status status = ged188_data_read(request, &changes);
-    if (status == GED188_E_NO_ERROR && live) {
-        status = ged188_data_store(s, call->id, &changes);
-    }
-    if (status != GED188_E_NO_ERROR) {
-        return status;
-    }
-    if (wrapup != NULL &&
-        enter_wrapup(s, a, live ? call->id : a->last_call, wrapup) != REASON_NONE) {
-        return GED188_E_UNSPECIFIED_FAILURE;
-    }
-
-    ged188_tell_done(s, session, request);
-    if (live) {
-        tell_update(s, call, phone);
-    }
-    return GED188_E_NO_ERROR;
-}
-
 /* -- Keys. -- */
 
 /* What a request for call control comes to. */
@@ -189,7 +114,6 @@ static struct press press_of(const struct ged188_message *m)
 {
     const enum ged188_tag own = GED188_TAG_CONNECTION_DEVICE_ID;
     const enum ged188_tag active = GED188_TAG_ACTIVE_CONNECTION_DEVICE_ID;
-    const char *number = ged188_text(m, GED188_TAG_DIALED_NUMBER);
 
     switch (m->type) {
     case GED188_ANSWER_CALL_REQ:
@@ -209,22 +133,25 @@ static struct press press_of(const struct ged188_message *m)
                                                                         : KEY_TRANSFER,
                               active, m->active_connection_call_id};
     case GED188_TRANSFER_CALL_REQ:
-        if (m->held_connection_call_id == GED188_NONE32 && number != NULL) {
+        if (!ged188_calls_is_named(m->held_connection_call_id)) {
             return (struct press){KEY_TRANSFER_BLIND, active, m->active_connection_call_id};
         }
         return (struct press){KEY_TRANSFER_COMPLETE, active, m->held_connection_call_id};
     case GED188_RECONNECT_CALL_REQ:
         return (struct press){KEY_HANGUP, active, m->active_connection_call_id};
     case GED188_CONFERENCE_CALL_REQ:
+        if (!ged188_calls_is_named(m->held_connection_call_id)) {
+            return (struct press){KEY_CONFERENCE, active, m->active_connection_call_id};
+        }
         return (struct press){KEY_CONFERENCE_COMPLETE, active, m->held_connection_call_id};
     default:
         return (struct press){KEY_NONE, own, GED188_NONE32};
     }
 }
 
-static bool begins_call(uint32_t type)
+static bool begins_call(uint32_t key)
 {
-    return type == GED188_MAKE_CALL_REQ || type == GED188_CONSULTATION_CALL_REQ;
+    return key == KEY_DIAL || key == KEY_TRANSFER || key == KEY_CONFERENCE;
 }
 
 static struct ged188_order *order_of(struct ged188_server *s, uint64_t ticket)
@@ -289,24 +216,52 @@ void ged188_control_result(struct ged188_server *s, uint64_t ticket, enum reason
         if (session != NULL) {
             refuse(s, session, o->invoke_id, failure_of(reason));
         }
-    } else if (!begins_call(o->type)) {
+    } else if (!o->dials) {
         confirm(s, o);
     } /* else the confirmation names the new call, so it waits for the phone's event */
 }
 
-void ged188_control_dialled(struct ged188_server *s, struct device_id phone,
+bool ged188_control_dialled(struct ged188_server *s, struct device_id phone,
                             struct ged188_call *call)
 {
     const struct ged188_agent *a = ged188_agents_at(s, phone);
     struct ged188_order *o = a != NULL ? order_of(s, a->dialling) : NULL;
     if (o == NULL) {
-        return;
+        return false;
     }
 
     /* The call exists, so it is confirmed even if its variables find no room. */
     (void)ged188_data_store(s, call->id, &o->data);
-    o->call = call->id;
+    if (o->type == GED188_CONFERENCE_CALL_REQ) {
+        call->joins = o->call;
+        call->controller = phone;
+    } else {
+        o->call = call->id;
+    }
+
     confirm(s, o);
+    return true;
+}
+
+/* No order has this ticket, so its result goes to no client. */
+static enum reason press_unasked(struct ged188_server *s, struct device_id phone, enum key key,
+                                 struct call_id call)
+{
+    const struct msg_desktop_control control = {
+        .agent = ged188_agents_row(s, ged188_agents_at(s, phone))->id, .key = key, .call = call};
+    return s->pg.press(s->pg.context, &control, ++s->tickets);
+}
+
+void ged188_control_consulted(struct ged188_server *s, struct device_id phone,
+                              struct ged188_call *call, bool answered)
+{
+    if (!device_id_eq(call->controller, phone)) {
+        return;
+    }
+
+    /* If this fails, the agent is left with calls that its client knows and can control. */
+    call->controller = (struct device_id){0};
+    (void)press_unasked(s, phone, answered ? KEY_CONFERENCE_COMPLETE : KEY_RETRIEVE, call->joins);
 }
 
 static void place_order(struct ged188_server *s, struct ged188_session *session,
@@ -314,7 +269,7 @@ static void place_order(struct ged188_server *s, struct ged188_session *session,
                         const struct msg_desktop_control *key, const struct call_data *data)
 {
     struct ged188_order *o = &s->orders[++s->tickets % GED188_ORDERS_MAX];
-    if (o->ticket != 0 || (begins_call(request->type) && order_of(s, a->dialling) != NULL)) {
+    if (o->ticket != 0 || (begins_call(key->key) && order_of(s, a->dialling) != NULL)) {
         refuse(s, session, request->invoke_id, GED188_CF_SERVICE_BUSY);
         return;
     }
@@ -325,12 +280,16 @@ static void place_order(struct ged188_server *s, struct ged188_session *session,
                                .type = request->type,
                                .device = ged188_agents_row(s, a)->phone,
                                .call = key->call,
+                               .dials = begins_call(key->key),
                                .until = instant_add(s->now, duration_ms(GED188_ORDER_WAIT_MS))};
-    if (begins_call(request->type)) {
+    if (o->dials) {
         o->data = *data;
         a->dialling = o->ticket;
     } else if (request->type == GED188_RECONNECT_CALL_REQ) {
         o->held = ged188_calls_find(s, request->held_connection_call_id)->id;
+
+        /* This request ends a single-step conference, and retrieves the held call by itself. */
+        ged188_calls_of(s, key->call)->controller = (struct device_id){0};
     }
     ged188_tell_wake(s);
 
@@ -355,16 +314,60 @@ static bool holds(struct ged188_server *s, struct device_id phone, uint32_t call
     return party != NULL && party->state == GED188_LCS_HOLD;
 }
 
+/* A client that does not know the connection may name its instrument instead. */
+static struct device_id phone_of(const struct ged188_server *s,
+                                 const struct ged188_message *request, enum ged188_tag tag)
+{
+    const char *number = ged188_text(request, tag);
+    const char *instrument = ged188_text(request, GED188_TAG_AGENT_INSTRUMENT);
+    return topology_number(s->topology,
+                           number[0] == '\0' && instrument != NULL ? instrument : number);
+}
+
+static struct ged188_call *alerting_call(struct ged188_server *s, const struct ged188_agent *a)
+{
+    for (uint32_t i = 0; i < a->calls_n; i++) {
+        struct ged188_call *call = &s->calls[a->calls[i]];
+        if (ged188_calls_party(call, ged188_agents_row(s, a)->phone)->state ==
+            GED188_LCS_ALERTING) {
+            return call;
+        }
+    }
+    return NULL;
+}
+
+/* The variables of a transfer or conference are set first, so that they go with the call. `ret` has
+ * those for a call that the request begins: a consultation inherits from the active call. */
+static enum ged188_status take_variables(struct ged188_server *s,
+                                         const struct ged188_message *request,
+                                         const struct msg_desktop_control *key,
+                                         struct device_id phone, struct call_data *ret)
+{
+    enum ged188_status status = ged188_data_read(request, ret);
+    if (status != GED188_E_NO_ERROR || key->key == KEY_DIAL) {
+        return status;
+    }
+
+    if (request->type != GED188_CONSULTATION_CALL_REQ && ret->text[0] != '\0') {
+        status = ged188_data_store(s, key->call, ret);
+        if (status != GED188_E_NO_ERROR) {
+            return status;
+        }
+        ged188_events_update(s, ged188_calls_of(s, key->call), phone);
+    }
+    return begins_call(key->key) ? ged188_data_inherit(s, key->call, ret) : GED188_E_NO_ERROR;
+}
+
 static enum ged188_status press_key(struct ged188_server *s, struct ged188_session *session,
                                     const struct ged188_message *request, struct press press)
 {
     const uint32_t id = request->invoke_id;
-    const struct device_id phone = topology_number(s->topology, ged188_text(request, press.device));
+    const struct device_id phone = phone_of(s, request, press.device);
     struct ged188_agent *a = ged188_agents_at(s, phone);
     if (a == NULL) {
         return refuse(s, session, id, GED188_CF_INVALID_CSTA_DEVICE_IDENTIFIER);
     }
-    if (!may_drive(s, session, a)) {
+    if (!ged188_agents_obeys(s, a, session)) {
         return refuse(s, session, id, GED188_CF_PRIVILEGE_VIOLATION_ON_SPECIFIED_DEVICE);
     }
 
@@ -374,8 +377,15 @@ static enum ged188_status press_key(struct ged188_server *s, struct ged188_sessi
         return refuse(s, session, id, GED188_CF_NO_HELD_CALL);
     }
 
-    struct msg_desktop_control key = {.agent = ged188_agents_row(s, a)->id, .key = press.key};
     struct ged188_call *call = ged188_calls_find(s, press.call);
+    if (press.key == KEY_ANSWER && press.call == GED188_NONE32) {
+        call = alerting_call(s, a);
+        if (call == NULL) {
+            return refuse(s, session, id, GED188_CF_NO_CALL_TO_ANSWER);
+        }
+    }
+
+    struct msg_desktop_control key = {.agent = ged188_agents_row(s, a)->id, .key = press.key};
     if (press.key != KEY_DIAL) {
         if (ged188_calls_party(call, phone) == NULL) {
             return refuse(s, session, id, GED188_CF_INVALID_CSTA_CALL_IDENTIFIER);
@@ -383,22 +393,19 @@ static enum ged188_status press_key(struct ged188_server *s, struct ged188_sessi
         key.call = call->id;
     }
 
-    if (begins_call(request->type) || press.key == KEY_TRANSFER_BLIND) {
+    if (begins_call(press.key) || press.key == KEY_TRANSFER_BLIND) {
         const char *number = ged188_text(request, GED188_TAG_DIALED_NUMBER);
+        if (number == NULL) {
+            return GED188_E_REQUIRED_DATA_MISSING;
+        }
         if (!is_number(number)) {
             return GED188_E_INVALID_DIGITS;
         }
         memcpy(key.number, number, strlen(number) + 1);
     }
 
-    /* The variables of a transfer or conference are set first, so that they go with the call. */
     struct call_data data;
-    enum ged188_status status = ged188_data_read(request, &data);
-    if (status == GED188_E_NO_ERROR && !begins_call(request->type) && data.text[0] != '\0') {
-        status = ged188_data_store(s, call->id, &data);
-        tell_update(s, call, phone);
-    }
-
+    const enum ged188_status status = take_variables(s, request, &key, phone, &data);
     if (status == GED188_E_NO_ERROR) {
         place_order(s, session, request, a, &key, &data);
     }
@@ -410,7 +417,7 @@ enum ged188_status ged188_control_request(struct ged188_server *s, struct ged188
 {
     const bool updates = (session->services & GED188_SERVICE_CALL_DATA_UPDATE) != 0;
     if (request->type == GED188_SET_CALL_DATA_REQ && updates) {
-        return set_data(s, session, request);
+        return ged188_update_request(s, session, request);
     }
     if ((session->services & GED188_SERVICE_CLIENT_CONTROL) == 0) {
         return GED188_E_FUNCTION_NOT_AVAILABLE;
@@ -435,10 +442,7 @@ enum reason ged188_control_dismiss(struct ged188_server *s, struct device_id pho
         return s->pg.request(s->pg.context, agent, AGENT_REQUEST_LOGOUT, 0);
     }
 
-    /* No order has this ticket, so its result goes to no client. */
-    const struct msg_desktop_control key = {
-        .agent = agent, .key = KEY_HANGUP, .call = s->calls[a->calls[0]].id};
-    return s->pg.press(s->pg.context, &key, ++s->tickets);
+    return press_unasked(s, phone, KEY_HANGUP, s->calls[a->calls[0]].id);
 }
 
 bool ged188_control_sweep(struct ged188_server *s)

@@ -10,9 +10,14 @@ enum ged188_status ged188_control_request(struct ged188_server *s, struct ged188
                                           const struct ged188_message *request);
 /* The CTI Manager's answer to a key. */
 void ged188_control_result(struct ged188_server *s, uint64_t ticket, enum reason reason);
-/* A phone began a call. If a client ordered that, confirm it and give the call its variables. */
-void ged188_control_dialled(struct ged188_server *s, struct device_id phone,
+/* A phone began a call. If a client ordered that, confirm it and give the call its variables.
+ * Returns whether one did. */
+bool ged188_control_dialled(struct ged188_server *s, struct device_id phone,
                             struct ged188_call *call);
+/* A phone's call was answered, or has ended. If it was dialled for a single-step conference, join
+ * the held call, or else retrieve it. */
+void ged188_control_consulted(struct ged188_server *s, struct device_id phone,
+                              struct ged188_call *call, bool answered);
 /* Fail the requests that waited too long. Returns whether some still wait. */
 bool ged188_control_sweep(struct ged188_server *s);
 /* Hang up a call at the phone of an agent of this pair, or log the agent out if it has none. */

@@ -116,23 +116,42 @@ enum ged188_status ged188_data_read(const struct ged188_message *request, struct
     return GED188_E_NO_ERROR;
 }
 
-/* Whether the call has room for the changes, and one message still has room for its variables. */
-static bool fits(const struct call_data *old, const struct call_data *changes)
+/* Apply the changes. Returns whether a call, and one message, have room for the result. */
+static bool merge(struct call_data *all, const struct call_data *changes)
 {
-    struct call_data all = old != NULL ? *old : (struct call_data){""};
     struct call_variable v;
     for (size_t at = 0; call_data_next(changes, &at, &v);) {
-        if (!call_data_set(&all, &v)) {
+        if (!call_data_set(all, &v)) {
             return false;
         }
     }
 
     struct field f;
     size_t named = 0;
-    for (size_t at = 0; call_data_next(&all, &at, &v);) {
+    for (size_t at = 0; call_data_next(all, &at, &v);) {
         named += field_of(&v, &f) && is_named(f.tag) ? f.length : 0;
     }
     return named <= GED188_NAMED_BYTES_MAX;
+}
+
+enum ged188_status ged188_data_inherit(const struct ged188_server *s, struct call_id call,
+                                       struct call_data *data)
+{
+    const struct call_data *old = s->pg.variables(s->pg.context, call);
+    struct call_data all = {""};
+    struct call_variable v;
+    struct field f;
+    for (size_t at = 0; old != NULL && call_data_next(old, &at, &v);) {
+        if (field_of(&v, &f) && !call_data_set(&all, &v)) {
+            return GED188_E_TOO_MUCH_DATA;
+        }
+    }
+
+    if (!merge(&all, data)) {
+        return GED188_E_TOO_MUCH_DATA;
+    }
+    *data = all;
+    return GED188_E_NO_ERROR;
 }
 
 static void trace_set(const struct ged188_server *s, struct call_id call,
@@ -157,7 +176,9 @@ static void trace_set(const struct ged188_server *s, struct call_id call,
 enum ged188_status ged188_data_store(struct ged188_server *s, struct call_id call,
                                      const struct call_data *changes)
 {
-    if (!fits(s->pg.variables(s->pg.context, call), changes)) {
+    const struct call_data *old = s->pg.variables(s->pg.context, call);
+    struct call_data all = old != NULL ? *old : (struct call_data){""};
+    if (!merge(&all, changes)) {
         return GED188_E_TOO_MUCH_DATA;
     }
 
@@ -183,7 +204,7 @@ void ged188_data_add(const struct ged188_server *s, struct call_id call, struct 
     struct call_variable v;
     struct field f;
     for (size_t at = 0; data != NULL && call_data_next(data, &at, &v);) {
-        if (!field_of(&v, &f)) {
+        if (!field_of(&v, &f) || !ged188_layout_takes(ged188_layout_of(m->type), f.tag)) {
             continue;
         }
 

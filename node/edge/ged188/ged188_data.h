@@ -7,7 +7,10 @@
 
 /* Take the variables of a request, or return why they are refused. */
 enum ged188_status ged188_data_read(const struct ged188_message *request, struct call_data *ret);
-/* Set them in a call: all, or none. */
+/* Add those variables of a call that `data` lacks. A failure leaves it unchanged. */
+enum ged188_status ged188_data_inherit(const struct ged188_server *s, struct call_id call,
+                                       struct call_data *data);
+/* Set variables in a call: all, or none. */
 enum ged188_status ged188_data_store(struct ged188_server *s, struct call_id call,
                                      const struct call_data *changes);
 /* Add the variables of a call, if the message's layout has such fields. */

@@ -82,6 +82,7 @@
     X(agent_mode, AgentMode, 2, 1, 15, NONE)                                          \
     X(max_task_limit, MaxTaskLimit, 4, 1, 15, NONE)                                   \
     X(icm_agent_id, ICMAgentID, 4, GED188_NONE32, 15, NONE)                           \
+    X(agent_skill_target_id, AgentSkillTargetID, 4, GED188_NONE32, 20, NONE)          \
     X(agent_availability_status, AgentAvailabilityStatus, 4, 0, 15, NONE)             \
     X(system_event_id, SystemEventID, 4, 0, 15, NONE)                                 \
     X(system_event_arg1, SystemEventArg1, 4, 0, 15, NONE)                             \
@@ -197,11 +198,14 @@
     X(TRUNK_GROUP_NUMBER, 122, TrunkGroupNumber, NUMBER, 4, 15)                      \
     X(NEXT_AGENT_STATE, 123, NextAgentState, NUMBER, 2, 15)                          \
     X(DURATION, 150, Duration, NUMBER, 4, 15)                                        \
+    X(AGENT_ID_LONG, 194, AgentIDLong, TEXT, 64, 15)                                 \
     X(EVENT_DEVICE_ID, 206, EventDeviceID, TEXT, 64, 15)                             \
     X(PERIPHERAL_ID, 208, FltPeripheralID, NUMBER, 4, 15)                            \
+    X(ANI_II, 215, ANI_II, BYTES, 3, 15)                                             \
     X(CTIOS_CLIENT_ID, 217, CTIOSCILClientID, TEXT, 64, 15)                          \
     X(SILENT_MONITOR_STATUS, 218, SilentMonitorStatus, NUMBER, 2, 15)                \
     X(REQUESTING_DEVICE_ID, 219, RequestingDeviceID, TEXT, 64, 15)                   \
+    X(REQUESTING_DEVICE_ID_TYPE, 220, RequestingDeviceIDType, NUMBER, 2, 15)         \
     X(CALL_REFERENCE_ID, 223, CallReferenceID, BYTES, 32, 15)                        \
     X(MULTILINE_AGENT_CONTROL, 224, MultilineAgentControl, NUMBER, 2, 15)            \
     X(NUM_PERIPHERALS, 228, NumPeripherals, NUMBER, 2, 15)                           \

@@ -76,11 +76,12 @@ static const char *const names[GED188_TYPE_MAX + 1] = {
 /* The same for floating fields. */
 #define AGENT_NAMES MAY(AGENT_EXTENSION), MAY(AGENT_ID), MAY(AGENT_INSTRUMENT)
 #define CALLER MAY(ANI), MAY(DNIS), MAY(DIALED_NUMBER), MAY(CED)
-#define CALL_DATA \
+#define VARIABLES \
     MAY(UUI), MAY(CALL_VARIABLE_1), MAY(CALL_VARIABLE_2), MAY(CALL_VARIABLE_3), \
     MAY(CALL_VARIABLE_4), MAY(CALL_VARIABLE_5), MAY(CALL_VARIABLE_6), MAY(CALL_VARIABLE_7), \
-    MAY(CALL_VARIABLE_8), MAY(CALL_VARIABLE_9), MAY(CALL_VARIABLE_10), MAY(WRAPUP_DATA), \
+    MAY(CALL_VARIABLE_8), MAY(CALL_VARIABLE_9), MAY(CALL_VARIABLE_10), \
     MAY(NAMED_VARIABLE), MAY(NAMED_ARRAY)
+#define CALL_DATA VARIABLES, MAY(WRAPUP_DATA)
 #define ROUTER_KEY \
     MAY(ROUTER_CALL_KEY_DAY), MAY(ROUTER_CALL_KEY_CALL_ID), MAY(ROUTER_CALL_KEY_SEQUENCE)
 #define CUSTOMER MAY(CUSTOMER_PHONE_NUMBER), MAY(CUSTOMER_ACCOUNT_NUMBER)
@@ -103,7 +104,7 @@ static const struct ged188_layout layouts[GED188_TYPE_MAX + 1] = {
               F(services_requested), F(call_msg_mask), F(agent_state_mask), F(config_msg_mask),
               F(reserved1), F(reserved2), F(reserved3)),
         FLOATING(MUST(CLIENT_ID), MUST(CLIENT_PASSWORD), MAY(CLIENT_SIGNATURE), AGENT_NAMES,
-                 MAY(APPLICATION_PATH_ID))},
+                 MAY(AGENT_ID_LONG), MAY(APPLICATION_PATH_ID))},
     [GED188_OPEN_CONF] = {
         FIXED(F(invoke_id), F(services_granted), F(monitor_id), F(pg_status), F(controller_time),
               F(peripheral_online), F(peripheral_type), F(agent_state), F(department_id),
@@ -199,7 +200,7 @@ static const struct ged188_layout layouts[GED188_TYPE_MAX + 1] = {
         FIXED(REQUEST, F(connection_device_id_type), F(connection_call_id), NAMED_COUNTS,
               F(call_type), F(called_party_disposition), F(campaign_id), F(query_rule_id)),
         FLOATING(MUST(CONNECTION_DEVICE_ID), MAY(ANI), MAY(CED), CALL_DATA, CUSTOMER, ROUTER_KEY,
-                 MAY(CALL_ORIGINATED_FROM), MAY(CTIOS_CLIENT_ID))},
+                 MAY(ANI_II), MAY(CALL_ORIGINATED_FROM), MAY(CTIOS_CLIENT_ID))},
     [GED188_SET_CALL_DATA_CONF] = {FIXED(F(invoke_id)), NO_FLOATING},
     [GED188_RELEASE_CALL_REQ] = {
         FIXED(REQUEST, F(connection_device_id_type), F(connection_call_id)),
@@ -225,14 +226,14 @@ static const struct ged188_layout layouts[GED188_TYPE_MAX + 1] = {
         FLOATING(MAY(CTIOS_CLIENT_ID))},
     [GED188_QUERY_AGENT_STATE_REQ] = {
         FIXED(REQUEST, F(mrd_id), F(icm_agent_id)),
-        FLOATING(AGENT_NAMES)},
+        FLOATING(AGENT_NAMES, MAY(AGENT_ID_LONG))},
     [GED188_QUERY_AGENT_STATE_CONF] = {
         FIXED(F(invoke_id), F(agent_state), F(num_skill_groups), TASKS, F(department_id)),
         FLOATING(AGENT_NAMES, SKILL_GROUPS, MAY(SKILL_GROUP_STATE), MAY(MAX_BEYOND_TASK_LIMIT))},
     [GED188_SET_AGENT_STATE_REQ] = {
         FIXED(REQUEST, F(agent_state), F(agent_work_mode), F(num_skill_groups),
               F(event_reason_code), F(forced_flag), F(agent_service_req)),
-        FLOATING(MUST(AGENT_INSTRUMENT), MAY(ACTIVE_TERMINAL), MAY(AGENT_ID),
+        FLOATING(MUST(AGENT_INSTRUMENT), MAY(ACTIVE_TERMINAL), MAY(AGENT_ID), MAY(AGENT_ID_LONG),
                  MAY(AGENT_PASSWORD), MAY(POSITION_ID), MAY(SUPERVISOR_ID), MAY(SSO_ENABLED),
                  MAY(SKILL_GROUP_NUMBER), MAY(SKILL_GROUP_PRIORITY))},
     [GED188_SET_AGENT_STATE_CONF] = {FIXED(F(invoke_id)), NO_FLOATING},
@@ -251,7 +252,8 @@ static const struct ged188_layout layouts[GED188_TYPE_MAX + 1] = {
     [GED188_CLEAR_CALL_CONF] = {FIXED(F(invoke_id)), NO_FLOATING},
     [GED188_CLEAR_CONNECTION_REQ] = {
         FIXED(CALL_REQUEST, F(requesting_device_id_type)),
-        FLOATING(MUST(CONNECTION_DEVICE_ID), MAY(REQUESTING_DEVICE_ID), SENDER)},
+        FLOATING(MUST(CONNECTION_DEVICE_ID), MAY(REQUESTING_DEVICE_ID),
+                 MAY(REQUESTING_DEVICE_ID_TYPE), SENDER)},
     [GED188_CLEAR_CONNECTION_CONF] = {FIXED(F(invoke_id)), NO_FLOATING},
     [GED188_CONFERENCE_CALL_REQ] = {
         FIXED(REQUEST, F(held_connection_call_id), F(active_connection_call_id),
@@ -298,7 +300,7 @@ static const struct ged188_layout layouts[GED188_TYPE_MAX + 1] = {
         FLOATING(MUST(NEW_CONNECTION_DEVICE_ID), PARTIES)},
     [GED188_SNAPSHOT_CALL_REQ] = {
         FIXED(CALL_REQUEST),
-        FLOATING(MUST(CONNECTION_DEVICE_ID))},
+        FLOATING(MUST(CONNECTION_DEVICE_ID), MAY(ANI_II))},
     [GED188_SNAPSHOT_CALL_CONF] = {
         FIXED(F(invoke_id), F(call_type), F(num_cti_clients), F(num_call_devices), NAMED_COUNTS,
               F(called_party_disposition)),
@@ -327,6 +329,16 @@ static const struct ged188_layout layouts[GED188_TYPE_MAX + 1] = {
         FIXED(F(invoke_id), F(monitor_id), F(call_msg_mask), F(agent_state_mask)),
         FLOATING(MAY(CTIOS_CLIENT_ID))},
     [GED188_CHANGE_MONITOR_MASK_CONF] = {FIXED(F(invoke_id)), NO_FLOATING},
+    [GED188_AGENT_PRE_CALL_EVENT] = {
+        .mask = 0x80000,
+        FIXED(F(monitor_id), NAMED_COUNTS, SERVICE, SKILL_GROUP, F(mrd_id),
+              F(agent_skill_target_id)),
+        FLOATING(MUST(AGENT_INSTRUMENT), ROUTER_KEY, MAY(ANI), MAY(DIALED_NUMBER), MAY(CED),
+                 VARIABLES)},
+    [GED188_AGENT_PRE_CALL_ABORT_EVENT] = {
+        .mask = 0x100000,
+        FIXED(F(monitor_id), F(mrd_id)),
+        FLOATING(MUST(AGENT_INSTRUMENT), ROUTER_KEY)},
     [GED188_STANDBY_ACTIVE_EVENT] = {.since = GED188_VERSION_STANDBY, FIXED(0), NO_FLOATING},
 };
 /* clang-format on */

@@ -91,6 +91,8 @@
     X(MONITOR_STOP_CONF, 96)             \
     X(CHANGE_MONITOR_MASK_REQ, 97)       \
     X(CHANGE_MONITOR_MASK_CONF, 98)      \
+    X(AGENT_PRE_CALL_EVENT, 105)         \
+    X(AGENT_PRE_CALL_ABORT_EVENT, 106)   \
     X(STANDBY_ACTIVE_EVENT, 277)
 
 enum ged188_type {

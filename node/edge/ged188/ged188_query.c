@@ -13,8 +13,8 @@ static void greet_call(struct ged188_server *s, struct ged188_session *session,
     }
 
     struct ged188_message m;
-    ged188_calls_begin(s, GED188_BEGIN_CALL_EVENT, call, device, &m);
-    ged188_calls_add_context(s, call, &m);
+    ged188_events_begin(s, GED188_BEGIN_CALL_EVENT, call, device, &m);
+    ged188_events_add_context(s, call, &m);
     ged188_tell_if_asked(s, session, &m);
 }
 
@@ -33,8 +33,7 @@ static void greet_bridge(struct ged188_server *s, struct ged188_session *session
 
     for (const struct ged188_call *call = s->calls + 1; call <= s->calls + s->calls_used; call++) {
         if (call_id_some(call->id)) {
-            greet_call(s, session, call,
-                       call->parties_n > 0 ? call->parties[0].device : call->first);
+            greet_call(s, session, call, ged188_calls_device(call));
         }
     }
 }
@@ -75,9 +74,10 @@ static void send_snapshot(struct ged188_server *s, struct ged188_session *sessio
 static enum ged188_status query_agent(struct ged188_server *s, struct ged188_session *session,
                                       const struct ged188_message *request)
 {
-    const struct ged188_agent *a = ged188_agents_named(s, request);
-    if (a == NULL) {
-        return GED188_E_INVALID_AGENT_DATA;
+    struct ged188_agent *a;
+    const enum ged188_status status = ged188_agents_named(s, request, &a);
+    if (status != GED188_E_NO_ERROR) {
+        return status;
     }
 
     struct ged188_message m;
@@ -96,24 +96,46 @@ static void add_connection(const struct ged188_server *s, const struct ged188_ca
                     topology_device_number(s->topology, device));
 }
 
+static bool is_monitored(struct ged188_server *s, struct device_id device)
+{
+    return ged188_events_device_type(s, device) == GED188_DEVID_ROUTE_POINT ||
+           ged188_agents_at(s, device) != NULL;
+}
+
+static void add_queue(struct ged188_server *s, struct device_id point, struct ged188_message *m)
+{
+    uint32_t listed = 0;
+    for (uint32_t i = 1; i <= s->calls_used && listed < GED188_SNAPSHOT_MAX; i++) {
+        if (ged188_calls_party(&s->calls[i], point) != NULL) {
+            add_connection(s, &s->calls[i], point, m);
+            ged188_add_number(m, GED188_TAG_CALL_STATE, GED188_LCS_QUEUED);
+            listed++;
+        }
+    }
+}
+
 static enum ged188_status snapshot_device(struct ged188_server *s, struct ged188_session *session,
                                           const struct ged188_message *request)
 {
-    const struct ged188_agent *a = ged188_agents_named(s, request);
-    if (a == NULL) {
+    const struct device_id device =
+        topology_number(s->topology, ged188_text(request, GED188_TAG_AGENT_INSTRUMENT));
+    if (!is_monitored(s, device)) {
         return GED188_E_INVALID_DEVICE;
     }
 
-    const struct device_id phone = ged188_agents_row(s, a)->phone;
+    const struct ged188_agent *a = ged188_agents_at(s, device);
     struct ged188_message m;
     ged188_init(&m, GED188_SNAPSHOT_DEVICE_CONF);
-    for (uint32_t i = 0; i < a->calls_n && !PLANTED(UNTOLD_CALL); i++) {
+    if (a == NULL) {
+        add_queue(s, device, &m);
+    }
+    for (uint32_t i = 0; a != NULL && i < a->calls_n && !PLANTED(UNTOLD_CALL); i++) {
         struct ged188_call *call = &s->calls[a->calls[i]];
-        add_connection(s, call, phone, &m);
-        ged188_add_number(&m, GED188_TAG_CALL_STATE, ged188_calls_party(call, phone)->state);
+        add_connection(s, call, device, &m);
+        ged188_add_number(&m, GED188_TAG_CALL_STATE, ged188_calls_party(call, device)->state);
     }
 
-    send_snapshot(s, session, request, &m, (struct event){.device = phone});
+    send_snapshot(s, session, request, &m, (struct event){.device = device});
     return GED188_E_NO_ERROR;
 }
 
@@ -128,10 +150,10 @@ static enum ged188_status snapshot_call(struct ged188_server *s, struct ged188_s
     struct ged188_message m;
     ged188_init(&m, GED188_SNAPSHOT_CALL_CONF);
     m.call_type = call->type;
-    ged188_calls_add_context(s, call, &m);
+    ged188_events_add_context(s, call, &m);
     for (const struct ged188_party *p = call->parties; p < call->parties + call->parties_n; p++) {
         add_connection(s, call, p->device, &m);
-        ged188_add_number(&m, GED188_TAG_CALL_DEVICE_TYPE, ged188_calls_device_type(s, p->device));
+        ged188_add_number(&m, GED188_TAG_CALL_DEVICE_TYPE, ged188_events_device_type(s, p->device));
         ged188_add_text(&m, GED188_TAG_CALL_DEVICE_ID,
                         topology_device_number(s->topology, p->device));
         ged188_add_number(&m, GED188_TAG_CALL_DEVICE_CONNECTION_STATE, p->state);
@@ -157,16 +179,14 @@ static enum ged188_status aim(struct ged188_server *s, const struct ged188_messa
                               struct ged188_monitor *ret)
 {
     const char *number = ged188_text(request, GED188_TAG_MONITORED_DEVICE_ID);
-    const bool names_call = request->connection_call_id != GED188_NONE32;
-    if (number != NULL && names_call) {
+    const bool names_device = number != NULL && number[0] != '\0';
+    if (names_device && ged188_calls_is_named(request->connection_call_id)) {
         return GED188_E_MUTUALLY_EXCLUS_DEVICEID_TYPES;
     }
 
-    if (number != NULL) {
+    if (names_device) {
         ret->device = topology_number(s->topology, number);
-        const bool point = ged188_calls_device_type(s, ret->device) == GED188_DEVID_ROUTE_POINT;
-        const bool known = point || ged188_agents_at(s, ret->device) != NULL;
-        return known ? GED188_E_NO_ERROR : GED188_E_INVALID_DEVICE;
+        return is_monitored(s, ret->device) ? GED188_E_NO_ERROR : GED188_E_INVALID_DEVICE;
     }
 
     const struct ged188_call *call = ged188_calls_find(s, request->connection_call_id);

@@ -6,6 +6,7 @@
 #include "node/edge/ged188/ged188_query.h"
 #include "node/edge/ged188/ged188_tell.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #define WATCHING ((uint32_t)(GED188_SERVICE_ALL_EVENTS | GED188_SERVICE_PERIPHERAL_MONITOR))
@@ -163,8 +164,28 @@ static bool is_our_peripheral(const struct ged188_server *s, const struct ged188
     return request->peripheral_id == s->pair || request->peripheral_id == GED188_NONE32;
 }
 
+static enum ged188_status judge_desktop(struct ged188_server *s,
+                                        const struct ged188_message *request,
+                                        struct ged188_agent **ret)
+{
+    if (!is_our_peripheral(s, request)) {
+        return GED188_E_INVALID_PERIPHERAL_ID;
+    }
+
+    const enum ged188_status status = ged188_agents_named(s, request, ret);
+    if (status != GED188_E_NO_ERROR) {
+        return status;
+    }
+
+    const char *client = ged188_text(request, GED188_TAG_CLIENT_ID);
+    const bool taken = (*ret)->desktop != NULL && strcmp((*ret)->client, client) != 0;
+    return taken ? GED188_E_DEVICE_IN_USE : GED188_E_NO_ERROR;
+}
+
+/* `ret_agent` is set only for a desktop. */
 static enum ged188_status judge_open(struct ged188_server *s, struct endpoint from,
-                                     const struct ged188_message *request)
+                                     const struct ged188_message *request,
+                                     struct ged188_agent **ret_agent)
 {
     const uint32_t services = services_for(request);
     const bool desktop = (services & GED188_SERVICE_CLIENT_EVENTS) != 0;
@@ -174,21 +195,17 @@ static enum ged188_status judge_open(struct ged188_server *s, struct endpoint fr
         return status;
     }
     if (!s->active && (services & GED188_SERVICE_ACTIVE_STANDBY) == 0) {
-        return GED188_E_CTI_SERVER_OFFLINE;
+        return request->version_number >= GED188_VERSION_STANDBY
+                   ? GED188_E_INVALID_CLIENT_FOR_STANDBY
+                   : GED188_E_CTI_SERVER_OFFLINE;
     }
     if (request->idle_timeout < GED188_IDLE_TIMEOUT_MIN_S) {
         return GED188_E_INVALID_TIMEOUT;
     }
-    if (desktop && !is_our_peripheral(s, request)) {
-        return GED188_E_INVALID_PERIPHERAL_ID;
-    }
-    if (desktop && ged188_agents_named(s, request) == NULL) {
-        return GED188_E_INVALID_AGENT_DATA;
-    }
     if ((services & WATCHING) != 0 && s->watchers_n == GED188_WATCHERS_MAX) {
         return GED188_E_UNSPECIFIED_FAILURE;
     }
-    return GED188_E_NO_ERROR;
+    return desktop ? judge_desktop(s, request, ret_agent) : GED188_E_NO_ERROR;
 }
 
 static void confirm_open(struct ged188_server *s, struct ged188_session *session,
@@ -215,13 +232,15 @@ static void confirm_open(struct ged188_server *s, struct ged188_session *session
 }
 
 /* An agent has one desktop, so a client that comes back need not wait for its old session's end. */
-static void seat(struct ged188_server *s, struct ged188_session *session, struct ged188_agent *a)
+static void seat(struct ged188_server *s, struct ged188_session *session, struct ged188_agent *a,
+                 const char *client)
 {
     if (a->desktop != NULL) {
         fail(s, a->desktop, GED188_E_NEW_SESSION_OPENED, "a new session took its agent");
     }
 
     a->desktop = session;
+    snprintf(a->client, sizeof a->client, "%s", client);
     session->agent = (uint32_t)(a - s->agents) + 1;
 }
 
@@ -229,7 +248,8 @@ static void open_session(struct ged188_server *s, struct ged188_session *session
                          const struct ged188_message *request)
 {
     const char *client = ged188_text(request, GED188_TAG_CLIENT_ID);
-    const enum ged188_status status = judge_open(s, session->path.peer, request);
+    struct ged188_agent *a = NULL;
+    const enum ged188_status status = judge_open(s, session->path.peer, request, &a);
     session->version = request->version_number;
     if (status != GED188_E_NO_ERROR) {
         refuse(s, session, request->invoke_id, status, client);
@@ -246,8 +266,8 @@ static void open_session(struct ged188_server *s, struct ged188_session *session
                           .epoch = session->version,
                           .value2 =
                               (int64_t)((uint64_t)session->call_mask << 32 | session->services)};
-    if ((session->services & GED188_SERVICE_CLIENT_EVENTS) != 0) {
-        seat(s, session, ged188_agents_named(s, request));
+    if (a != NULL) {
+        seat(s, session, a, client);
         event.device = s->topology->agents[session->agent - 1].phone;
     }
     if ((session->services & WATCHING) != 0) {
@@ -276,14 +296,18 @@ static enum ged188_status serve(struct ged188_server *s, struct ged188_session *
         hang_up(s, session, request->status, "it closed the session");
         return GED188_E_NO_ERROR;
     }
-    if (request->type == GED188_HEARTBEAT_REQ || request->type == GED188_CLIENT_EVENT_REPORT_REQ ||
-        request->type == GED188_RELEASE_CALL_REQ) {
+    if (request->type == GED188_HEARTBEAT_REQ) {
         ged188_tell_done(s, session, request);
         return GED188_E_NO_ERROR;
     }
 
     if (!s->active) {
         return GED188_E_SERVER_NOT_MASTER;
+    }
+    if (request->type == GED188_CLIENT_EVENT_REPORT_REQ ||
+        request->type == GED188_RELEASE_CALL_REQ) {
+        ged188_tell_done(s, session, request);
+        return GED188_E_NO_ERROR;
     }
 
     const bool names_peripheral =

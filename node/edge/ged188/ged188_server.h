@@ -1,7 +1,7 @@
 /* ged188_server: the CTI Server of a PG side, which speaks GED-188 to foreign clients.
  *
  *   clients ── server (sessions) ── query, control ── ged188_pg ──> the PG role
- *   clients <── tell (who hears what) <── calls, agents <────────── the PG role
+ *   clients <── tell (who hears what) <── events <── calls, agents <── the PG role
  *
  * It keeps its own view of agents and calls, which the acting side feeds.
  * Source: docs/reference/protocol/ged188.md. */
@@ -39,6 +39,7 @@ struct ged188_server {
     uint64_t tickets;
     struct instant forgiven[GED188_GUESSERS]; /* when all wrong passwords are forgotten */
     uint32_t buckets[GED188_BUCKETS];
+    uint16_t queued[DIALLED_MAX]; /* the calls at each route point */
     uint16_t readers_free[GED188_READERS_MAX];
     struct ged188_order orders[GED188_ORDERS_MAX];
     struct ged188_session sessions[WIRE_STREAMS_MAX + 1]; /* by the slot of the stream */

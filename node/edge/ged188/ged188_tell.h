@@ -9,6 +9,7 @@ enum ged188_audience {
     GED188_BRIDGES = 1, /* ALL_EVENTS sessions, and monitors of the call */
     GED188_DEVICE = 2,  /* the desktop and the monitors of the device */
     GED188_PARTIES = 4, /* those of every device in the call */
+    GED188_EVERYONE = GED188_BRIDGES | GED188_PARTIES,
 };
 
 void ged188_tell_one(struct ged188_server *s, struct ged188_session *to,

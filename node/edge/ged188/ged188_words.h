@@ -158,6 +158,7 @@ enum ged188_call_type {
 };
 
 enum ged188_cause {
+    GED188_CEC_NONE = GED188_NONE16,
     GED188_CEC_BUSY = 3,
     GED188_CEC_CALL_NOT_ANSWERED = 10,
     GED188_CEC_DEST_NOT_OBTAINABLE = 13,

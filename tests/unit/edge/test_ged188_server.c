@@ -1,221 +1,7 @@
 /* The CTI Server alone: the tests play its clients, its driver and the PG role. */
 #include "node/base/rand.h"
-#include "node/config/topology_file.h"
-#include "node/edge/ged188/ged188_agents.h"
-#include "node/edge/ged188/ged188_calls.h"
-#include "node/edge/ged188/ged188_control.h"
 #include "node/process/node.h"
-#include "tests/unit/unit.h"
-
-#include <stdio.h>
-#include <string.h>
-
-#define STREAMS   (GED188_READERS_MAX + 2)
-#define HEARD_MAX 128
-#define BRIDGE \
-    (GED188_SERVICE_ALL_EVENTS | GED188_SERVICE_CLIENT_CONTROL | GED188_SERVICE_CALL_DATA_UPDATE)
-#define DESKTOP (GED188_SERVICE_CLIENT_EVENTS | GED188_SERVICE_CLIENT_CONTROL)
-
-static const char site[] =
-    "name: site\n"
-    "nodes: [{name: pub, role: publisher, host: 1, services: [callmanager, ctimanager]}]\n"
-    "peripheral_gateways: [{name: pga, side: A, host: 4, pair: 5000, ctimanager: pub}]\n"
-    "controllers: [{name: icma, side: A, host: 5}]\n"
-    "fleets: [{name: floor, host: 6}]\n"
-    "groups: [{name: east, members: [pub]}]\n"
-    "skills: [{name: sales, number: 1}]\n"
-    "phones: [{first: 1001, count: 3, group: east}]\n"
-    "dialled: [{number: '800', group: east, skill: sales, pair: 5000}]\n"
-    "agents: [{first: 51, count: 3, phone: 1001, skill: sales, pair: 5000}]\n"
-    "cti_server: {password: s3cret, drives: [{first: 51, count: 2}]}\n";
-
-static struct topology topology;
-static struct ged188_server server;
-static struct ged188_message m, last; /* the next request; the last message to any client */
-static const struct call_id call = {UINT64_C(0x0100010000000007)};
-
-static struct {
-    struct {
-        uint32_t heard_n, heard[HEARD_MAX];
-        bool closed;
-    } streams[STREAMS];
-    struct msg_desktop_control key;
-    struct msg_desktop_wrapup wrapup;
-    uint64_t ticket;
-    enum agent_request request;
-    uint32_t code;
-    struct call_data data;
-} seen;
-
-static void on_send(void *context, const struct wire_path *path, const void *bytes, size_t length)
-{
-    (void)context;
-    assert_int_equal(ged188_decode(bytes, length, GED188_VERSION_MAX, &last), GED188_E_NO_ERROR);
-    assert_true(seen.streams[path->stream].heard_n < HEARD_MAX);
-    seen.streams[path->stream].heard[seen.streams[path->stream].heard_n++] = last.type;
-}
-
-static void on_close(void *context, uint32_t stream)
-{
-    (void)context;
-    seen.streams[stream].closed = true;
-}
-
-static void on_trace(void *context, const struct event *event)
-{
-    (void)context;
-    (void)event;
-}
-
-static enum reason on_request(void *context, struct agent_id agent, enum agent_request request,
-                              uint32_t code)
-{
-    (void)context;
-    (void)agent;
-    seen.request = request;
-    seen.code = code;
-    return request == AGENT_REQUEST_LOGOUT ? REASON_BAD_STATE : REASON_NONE;
-}
-
-static enum reason on_press(void *context, const struct msg_desktop_control *key, uint64_t ticket)
-{
-    (void)context;
-    seen.key = *key;
-    seen.ticket = ticket;
-    return REASON_NONE;
-}
-
-static enum reason on_wrapup(void *context, const struct msg_desktop_wrapup *data)
-{
-    (void)context;
-    seen.wrapup = *data;
-    return REASON_NONE;
-}
-
-static enum reason on_set(void *context, struct call_id id, const struct call_variable *v)
-{
-    (void)context;
-    if (call_id_eq(id, call)) {
-        assert_true(call_data_set(&seen.data, v));
-    }
-    return REASON_NONE;
-}
-
-static const struct call_data *on_variables(void *context, struct call_id id)
-{
-    (void)context;
-    return call_id_eq(id, call) ? &seen.data : NULL;
-}
-
-static int set_up(void **state)
-{
-    (void)state;
-    static const struct world world = {.trace = on_trace,
-                                       .wire = {.send = on_send, .close = on_close}};
-    memset(&seen, 0, sizeof seen);
-    assert_int_equal(topology_file_parse("a.yaml", site, stderr, &topology), ERR_OK);
-
-    ged188_server_init(
-        &server, &topology, topology_proc_named(&topology, "pga"), &world,
-        (struct ged188_pg){NULL, on_request, on_press, on_wrapup, on_set, on_variables});
-    ged188_server_side(&server, true);
-    return 0;
-}
-
-/* Check the types that a stream was sent since the last check. */
-#define HEARD(stream, ...) heard(stream, (const uint32_t[]){__VA_ARGS__, 0})
-static void heard(uint32_t stream, const uint32_t *types)
-{
-    uint32_t n = 0;
-    for (; types[n] != 0; n++) {
-        assert_true(n < seen.streams[stream].heard_n);
-        assert_int_equal(seen.streams[stream].heard[n], types[n]);
-    }
-    assert_int_equal(seen.streams[stream].heard_n, n);
-    seen.streams[stream].heard_n = 0;
-}
-
-static void send_bytes(uint32_t stream, const void *bytes, size_t length)
-{
-    ged188_server_bytes(&server, &(struct wire_path){.stream = stream}, bytes, length);
-}
-
-static void send_request(uint32_t stream)
-{
-    uint8_t bytes[GED188_MESSAGE_MAX];
-    m.invoke_id = 77;
-    const size_t length = ged188_encode(&m, GED188_VERSION_MAX, bytes);
-    send_bytes(stream, bytes, length);
-}
-
-static void write_open(uint32_t stream, uint32_t services, const char *password)
-{
-    ged188_server_opened(&server, &(struct wire_path){.stream = stream});
-    ged188_init(&m, GED188_OPEN_REQ);
-    m.version_number = GED188_VERSION_MAX;
-    m.idle_timeout = GED188_IDLE_TIMEOUT_MIN_S;
-    m.services_requested = services;
-    m.call_msg_mask = m.agent_state_mask = UINT32_MAX;
-    ged188_add_text(&m, GED188_TAG_CLIENT_ID, "test");
-    ged188_add_bytes(&m, GED188_TAG_CLIENT_PASSWORD, password, strlen(password));
-}
-
-static void open_as(uint32_t stream, uint32_t services, const char *extension)
-{
-    write_open(stream, services, "s3cret");
-    ged188_add_text(&m, GED188_TAG_AGENT_EXTENSION, extension);
-    send_request(stream);
-
-    assert_int_equal(seen.streams[stream].heard[0], GED188_OPEN_CONF);
-    seen.streams[stream].heard_n = 0;
-}
-
-static void refused(uint32_t stream, enum ged188_status status)
-{
-    HEARD(stream, GED188_FAILURE_CONF);
-    assert_int_equal(last.status, status);
-    assert_true(seen.streams[stream].closed);
-}
-
-static void happen(enum device_event kind, const char *number, enum reason reason)
-{
-    const struct msg_device_event e = {.device = topology_number(&topology, number),
-                                       .call = call,
-                                       .kind = kind,
-                                       .reason = reason,
-                                       .from = "555",
-                                       .to = "800"};
-    ged188_calls_event(&server, &e);
-}
-
-static void set_agent(uint32_t nth, enum agent_state state)
-{
-    ged188_agents_set(&server, nth, state, 0, false, server.now);
-}
-
-static void pass_ms(int64_t ms)
-{
-    ged188_server_enter(&server, instant_add(server.now, duration_ms(ms)), 0);
-    if (instant_reached(server.now, ged188_server_deadline(&server))) {
-        ged188_server_tick(&server);
-    }
-}
-
-static void write_about_call(enum ged188_type type, const char *number)
-{
-    ged188_init(&m, type);
-    m.connection_call_id = ged188_calls_number(call);
-    ged188_add_text(&m, GED188_TAG_CONNECTION_DEVICE_ID, number);
-}
-
-static void ask_state(uint32_t stream, const char *number, enum ged188_agent_state state)
-{
-    ged188_init(&m, GED188_SET_AGENT_STATE_REQ);
-    m.agent_state = state;
-    m.event_reason_code = 17;
-    ged188_add_text(&m, GED188_TAG_AGENT_INSTRUMENT, number);
-    send_request(stream);
-}
+#include "tests/unit/edge/ged188_fixture.h"
 
 TEST_WITH(test_ged188_server__a_wrong_open_request_is_refused_and_closed, set_up, NULL)
 {
@@ -238,7 +24,16 @@ TEST_WITH(test_ged188_server__a_wrong_open_request_is_refused_and_closed, set_up
 
     write_open(3, DESKTOP, "s3cret");
     send_request(3);
-    refused(3, GED188_E_INVALID_AGENT_DATA);
+    refused(3, GED188_E_REQUIRED_DATA_MISSING);
+
+    for (uint32_t stream = 5; stream <= 6; stream++) {
+        write_open(stream, DESKTOP, "s3cret");
+        ged188_add_text(&m, GED188_TAG_AGENT_INSTRUMENT, "1001");
+        ged188_add_text(&m, GED188_TAG_AGENT_ID, stream == 5 ? "99" : "52");
+        send_request(stream);
+        refused(stream,
+                stream == 5 ? GED188_E_INVALID_AGENT_DATA : GED188_E_INCONSISTENT_AGENT_DATA);
+    }
 
     write_open(4, BRIDGE, "s3cret");
     ged188_init(&m, GED188_HEARTBEAT_REQ);
@@ -280,35 +75,24 @@ TEST_WITH(test_ged188_server__the_standby_keeps_only_active_standby_clients, set
     assert_true(last.status == GED188_E_CTI_SERVER_OFFLINE && seen.streams[1].closed);
 
     write_open(2, BRIDGE, "s3cret");
+    m.version_number = GED188_VERSION_STANDBY - 1;
     send_request(2);
     refused(2, GED188_E_CTI_SERVER_OFFLINE);
+    write_open(4, BRIDGE, "s3cret");
+    m.version_number = GED188_VERSION_STANDBY;
+    send_request(4);
+    refused(4, GED188_E_INVALID_CLIENT_FOR_STANDBY);
+
     open_as(3, BRIDGE | GED188_SERVICE_ACTIVE_STANDBY, "");
     assert_int_equal(last.session_type, GED188_SESSION_STANDBY);
+    write_about_call(GED188_RELEASE_CALL_REQ, "1001");
+    send_request(3);
+    HEARD(3, GED188_FAILURE_CONF);
 
     happen(DEVICE_EVENT_SNAPSHOT, "1001", REASON_NONE);
     ged188_server_side(&server, true);
     HEARD(3, GED188_STANDBY_ACTIVE_EVENT, GED188_SYSTEM_EVENT, GED188_AGENT_STATE_EVENT,
           GED188_AGENT_STATE_EVENT, GED188_AGENT_STATE_EVENT, GED188_BEGIN_CALL_EVENT);
-}
-
-TEST_WITH(test_ged188_server__a_routed_call_reaches_bridges_and_its_own_desktop, set_up, NULL)
-{
-    open_as(1, BRIDGE, "");
-    open_as(2, DESKTOP, "1001");
-    open_as(3, DESKTOP, "1002");
-
-    happen(DEVICE_EVENT_OFFERED, "800", REASON_NONE);
-    happen(DEVICE_EVENT_DISCONNECTED, "800", REASON_REDIRECTED);
-    happen(DEVICE_EVENT_RINGING, "1001", REASON_NONE);
-    happen(DEVICE_EVENT_CONNECTED, "1001", REASON_NONE);
-    happen(DEVICE_EVENT_OUT_OF_SERVICE, "1001", REASON_NODE_LOST);
-
-    HEARD(1, GED188_BEGIN_CALL_EVENT, GED188_CALL_QUEUED_EVENT, GED188_CALL_DIVERTED_EVENT,
-          GED188_CALL_DELIVERED_EVENT, GED188_CALL_ESTABLISHED_EVENT,
-          GED188_CALL_CONNECTION_CLEARED_EVENT, GED188_CALL_CLEARED_EVENT, GED188_END_CALL_EVENT);
-    HEARD(2, GED188_BEGIN_CALL_EVENT, GED188_CALL_DELIVERED_EVENT, GED188_CALL_ESTABLISHED_EVENT,
-          GED188_CALL_CONNECTION_CLEARED_EVENT, GED188_END_CALL_EVENT);
-    HEARD(3, 0);
 }
 
 TEST_WITH(test_ged188_server__a_diverted_call_that_never_arrives_ends, set_up, NULL)
@@ -326,6 +110,7 @@ TEST_WITH(test_ged188_server__a_monitor_hears_its_device_within_its_masks, set_u
 {
     open_as(1, GED188_SERVICE_PERIPHERAL_MONITOR, "");
     ged188_init(&m, GED188_MONITOR_START_REQ);
+    m.connection_call_id = 0; /* as the guide demands for a device */
     m.agent_state_mask = ged188_agent_mask(GED188_AGENT_AVAILABLE);
     ged188_add_text(&m, GED188_TAG_MONITORED_DEVICE_ID, "1002");
     send_request(1);
@@ -345,10 +130,15 @@ TEST_WITH(test_ged188_server__a_monitor_hears_its_device_within_its_masks, set_u
     HEARD(1, GED188_MONITOR_STOP_CONF);
 }
 
-TEST_WITH(test_ged188_server__a_second_desktop_replaces_the_first, set_up, NULL)
+TEST_WITH(test_ged188_server__only_the_same_client_replaces_a_desktop, set_up, NULL)
 {
     open_as(1, DESKTOP, "1001");
     open_as(2, DESKTOP, "1001");
+    seen.client = "other";
+    write_open(3, DESKTOP, "s3cret");
+    ged188_add_text(&m, GED188_TAG_AGENT_ID_LONG, "51");
+    send_request(3);
+    refused(3, GED188_E_DEVICE_IN_USE);
 
     set_agent(0, AGENT_STATE_READY);
 
@@ -411,8 +201,9 @@ TEST_WITH(test_ged188_server__variables_stay_with_the_call_that_a_client_made, s
     write_about_call(GED188_SNAPSHOT_CALL_REQ, "1001");
     send_request(1);
 
-    HEARD(1, GED188_MAKE_CALL_CONF, GED188_BEGIN_CALL_EVENT, GED188_CALL_ORIGINATED_EVENT,
-          GED188_SET_CALL_DATA_CONF, GED188_CALL_DATA_UPDATE_EVENT, GED188_SNAPSHOT_CALL_CONF);
+    HEARD(1, GED188_MAKE_CALL_CONF, GED188_BEGIN_CALL_EVENT, GED188_CALL_SERVICE_INITIATED_EVENT,
+          GED188_CALL_ORIGINATED_EVENT, GED188_SET_CALL_DATA_CONF, GED188_CALL_DATA_UPDATE_EVENT,
+          GED188_SNAPSHOT_CALL_CONF);
     assert_string_equal(ged188_text(&last, GED188_TAG_CALL_VARIABLE_1), "one");
     assert_string_equal(ged188_text(&last, GED188_TAG_CALL_VARIABLE_10), "ten");
 }
@@ -501,7 +292,7 @@ TEST_WITH(test_ged188_server__any_requests_and_events_yield_readable_messages, s
                 .old_call = {call.v + (uint64_t)rand_below(&rand, 12)},
                 .kind = (uint32_t)rand_below(&rand, DEVICE_EVENT_COUNT),
                 .reason = rand_below(&rand, 2) == 0 ? REASON_REDIRECTED : REASON_HUNG_UP};
-            ged188_calls_event(&server, &e);
+            ged188_devices_event(&server, &e);
             ged188_control_result(&server, seen.ticket, REASON_NONE);
         }
 
@@ -594,7 +385,7 @@ TEST_WITH(test_ged188_server__reconnect_ends_the_consultation_and_then_retrieves
     const struct msg_device_event consult = {
         .device.v = 1, .call.v = call.v + 1, .kind = DEVICE_EVENT_CONNECTED};
     happen(DEVICE_EVENT_CONNECTED, "1001", REASON_NONE);
-    ged188_calls_event(&server, &consult);
+    ged188_devices_event(&server, &consult);
     open_as(1, DESKTOP, "1001");
 
     ged188_init(&m, GED188_RECONNECT_CALL_REQ);
@@ -616,19 +407,88 @@ TEST_WITH(test_ged188_server__reconnect_ends_the_consultation_and_then_retrieves
     HEARD(1, GED188_RECONNECT_CALL_CONF);
 }
 
-static uint32_t first_call_of(uint64_t process, uint64_t start)
+TEST_WITH(test_ged188_server__an_answer_needs_no_call_id, set_up, NULL)
 {
-    const uint64_t incarnation = (process * NODE_STARTS_MAX + start) & 0xffff;
-    return ged188_calls_number((struct call_id){UINT64_C(2) << 56 | incarnation << 40 | 1});
+    open_as(1, DESKTOP, "1001");
+    ged188_init(&m, GED188_ANSWER_CALL_REQ);
+    ged188_add_text(&m, GED188_TAG_CONNECTION_DEVICE_ID, "");
+    ged188_add_text(&m, GED188_TAG_AGENT_INSTRUMENT, "1001");
+    send_request(1);
+    assert_int_equal(last.failure_code, GED188_CF_NO_CALL_TO_ANSWER);
+
+    happen(DEVICE_EVENT_RINGING, "1001", REASON_NONE);
+    send_request(1);
+
+    assert_true(seen.key.key == KEY_ANSWER && call_id_eq(seen.key.call, call));
 }
 
-/* A preserved call of the last life may still be on a client's screen. */
+TEST_WITH(test_ged188_server__an_agent_is_found_by_its_icm_agent_id, set_up, NULL)
+{
+    open_as(1, BRIDGE, "");
+    ged188_init(&m, GED188_QUERY_AGENT_STATE_REQ);
+    m.icm_agent_id = 52;
+    send_request(1);
+    assert_string_equal(ged188_text(&last, GED188_TAG_AGENT_EXTENSION), "1002");
+
+    m.icm_agent_id = 0;
+    send_request(1);
+    assert_int_equal(last.status, GED188_E_INVALID_AGENT_DATA);
+
+    ged188_add_text(&m, GED188_TAG_AGENT_EXTENSION, "1003");
+    send_request(1);
+    assert_int_equal(last.icm_agent_id, 53);
+}
+
+TEST_WITH(test_ged188_server__the_snapshot_of_a_route_point_lists_its_calls, set_up, NULL)
+{
+    open_as(1, BRIDGE, "");
+    ged188_init(&m, GED188_SNAPSHOT_DEVICE_REQ);
+    ged188_add_text(&m, GED188_TAG_AGENT_INSTRUMENT, "800");
+
+    for (uint32_t n = 1; n <= GED188_SNAPSHOT_MAX + 1; n++) {
+        const struct msg_device_event e = {.device = topology_number(&topology, "800"),
+                                           .call.v = call.v + n,
+                                           .kind = DEVICE_EVENT_OFFERED};
+        ged188_devices_event(&server, &e);
+        assert_int_equal(last.num_queued, n);
+
+        send_request(1);
+        assert_int_equal(last.num_calls, n <= GED188_SNAPSHOT_MAX ? n : GED188_SNAPSHOT_MAX);
+    }
+}
+
+TEST_WITH(test_ged188_server__a_request_that_lacks_its_call_or_number_gets_its_status, set_up, NULL)
+{
+    happen(DEVICE_EVENT_CONNECTED, "1001", REASON_NONE);
+    open_as(1, BRIDGE, "");
+
+    write_about_call(GED188_SET_CALL_DATA_REQ, "1002");
+    send_request(1);
+    assert_int_equal(last.status, GED188_E_NOT_CALL_PARTY);
+
+    ged188_init(&m, GED188_CONFERENCE_CALL_REQ);
+    m.active_connection_call_id = ged188_calls_number(call);
+    ged188_add_text(&m, GED188_TAG_ACTIVE_CONNECTION_DEVICE_ID, "1001");
+    send_request(1);
+    assert_int_equal(last.status, GED188_E_REQUIRED_DATA_MISSING);
+}
+
+static uint32_t first_call_of(uint64_t process, uint64_t start)
+{
+    const struct incarnation life = {process * NODE_STARTS_MAX + start};
+    return ged188_calls_number((struct call_id){UINT64_C(2) << 56 | (life.v & 0xffff) << 40 |
+                                                (node_calls_before(life) + 1)});
+}
+
+/* A preserved call of an earlier life may still be on a client's screen. */
 TEST(test_ged188_server__a_restart_does_not_repeat_connection_call_ids)
 {
     for (uint64_t process = 1; process < 200; process++) {
-        for (uint64_t start = 1; start <= 4; start++) {
-            assert_int_not_equal(first_call_of(process, start), first_call_of(process, start + 1));
-            assert_int_not_equal(first_call_of(process, start), first_call_of(process + 1, 1));
+        for (uint64_t start = 1; start <= 16; start++) {
+            for (uint64_t later = start; later < 256; later++) {
+                assert_int_not_equal(first_call_of(process, start),
+                                     first_call_of(process + later / 16, later % 16 + 1));
+            }
         }
     }
 }
