@@ -1,6 +1,6 @@
 /* audio: the field `codecs` of the messages about calls, which lists the codecs of one party.
  *
- *   -cp|9 G722/8000|0 PCMU/8000|101 telephone-event/8000 0-16
+ *   -cop|9 G722/8000|0 PCMU/8000|101 telephone-event/8000 0-16
  *
  * A hyphen and marks come first. Each codec follows with its payload type, its name as in SDP, and
  * its parameters. Only the SIP edge takes a list apart (node/edge/sip/sip_codecs.h). Protocol

@@ -444,6 +444,18 @@ static void time_out(struct node *n, struct proc_id peer, uint64_t id)
     }
 }
 
+static void hang_up(struct node *n, struct proc_id peer, const struct msg_op_command *c)
+{
+    const struct device_id phone = topology_number(n->config.topology, c->number);
+    if (c->key != KEY_HANGUP || topology_sip_user(n->config.topology, phone)[0] == '\0') {
+        done(n, peer, c->id, REASON_BAD_REQUEST, 0, "a node can only hang up a SIP phone");
+        return;
+    }
+
+    const uint32_t calls = sip_call_hooks_hang_up(&n->sip_calls, n->now, phone);
+    done(n, peer, c->id, REASON_NONE, calls, "");
+}
+
 static void run_command(struct node *n, struct proc_id peer, const struct msg_op_command *c)
 {
     /* A spare runs no services. Whoever starts one may not have heard of the removal yet. */
@@ -478,13 +490,15 @@ static void run_command(struct node *n, struct proc_id peer, const struct msg_op
     case OP_VERB_FORWARD:
         forward(n, peer, c);
         return;
+    case OP_VERB_PHONE:
+        hang_up(n, peer, c);
+        return;
     case OP_VERB_SHUTDOWN:
         done(n, peer, c->id, REASON_NONE, 0, "");
         n->ended = true;
         return;
     case OP_VERB_NONE:
     case OP_VERB_HAND_OVER:
-    case OP_VERB_PHONE:
     case OP_VERB_REGISTER:
     case OP_VERB_AGENT:
     case OP_VERB_TRAFFIC:

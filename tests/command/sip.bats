@@ -102,7 +102,7 @@ with_own_secret() {
     run -64 "$REHOME" phone 1001 account
     [[ "$output" == *"simulated phone"*"phone 7101 account"* ]]
     run -64 "$REHOME" phone 80001 account
-    run -64 "$REHOME" phone 7101 hangup
+    run -64 "$REHOME" phone 7101 hold
     [[ "$output" == *"on the phone itself"* ]]
     run -64 "$REHOME" phone 7101 account --tone 500
     run -64 "$REHOME" phone 7101 account --baresip "$PHONES/7101" --tone 5

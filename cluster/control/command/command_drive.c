@@ -199,7 +199,7 @@ const struct options_spec command_phone_spec = {
     .doc = "Presses a button of a phone: dial NUMBER, answer, hold, retrieve, transfer NUMBER, "
            "complete (the transfer), blind NUMBER, conference NUMBER, join, hangup. `register` "
            "makes an idle phone register again. `account` prints the settings of a real SIP phone, "
-           "with its secret.",
+           "with its secret; `hangup` frees such a phone's line.",
     .rows = {{"baresip", 0, "DIR",
               "with `account`: write the files of the softphone baresip instead; - prints them as "
               "a tar archive",
@@ -210,6 +210,29 @@ const struct options_spec command_phone_spec = {
     .args_min = 2,
     .args_max = 3,
     .check = read_key};
+
+/* Every node is asked, because the registry may be behind, or have no quorum. */
+static int hang_up_sip(const struct view *s, const struct msg_op_command *command)
+{
+    const struct topology *t = &s->cluster.topology;
+    uint64_t calls = 0;
+    for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
+        const struct topology_proc *p = topology_proc_of(t, id);
+        if (p->kind == PROC_NODE && p->callmanager &&
+            !cluster_status_spare(&s->cluster_status, t, id) &&
+            s->cluster_status.procs[id.v - 1].state == CLUSTER_STATUS_UP) {
+            struct msg_op_done answer = {.value = 0};
+            send_command(s, id, command, true, &answer);
+            calls += answer.value;
+        }
+    }
+
+    if (calls == 0) {
+        return outcome_error(OUTCOME_NO, "rehome calls", "no running node has a call of %s",
+                             command->number);
+    }
+    return OUTCOME_DONE;
+}
 
 int command_phone(const struct options *o, struct view *s)
 {
@@ -231,7 +254,7 @@ int command_phone(const struct options *o, struct view *s)
     if (wants_account()) {
         return phone_account_run(o, &account, &s->cluster, phone);
     }
-    if (!proc_id_some(fleet)) {
+    if (!proc_id_some(fleet) && key->value != KEY_HANGUP) {
         char next[FAULTS_TEXT_LEN];
         return outcome_error(OUTCOME_USAGE, command_with("rehome phone", number, "account", next),
                              "%s is a SIP phone: press the key on the phone itself", number);
@@ -239,7 +262,11 @@ int command_phone(const struct options *o, struct view *s)
 
     snprintf(command.number, sizeof command.number, "%.23s", number);
     snprintf(command.to, sizeof command.to, "%.23s", to);
-    send_command(s, fleet, &command, true, NULL);
+    if (proc_id_some(fleet)) {
+        send_command(s, fleet, &command, true, NULL);
+    } else {
+        TRY(hang_up_sip(s, &command));
+    }
 
     snprintf(what, sizeof what, "%s: %s%s%s", number, key->word, key->argument ? " " : "", to);
     if (key->undo != NULL) {

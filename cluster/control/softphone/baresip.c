@@ -49,7 +49,7 @@ static void print_accounts(const struct phone *p, FILE *out)
     for (uint32_t i = 0; i < a->flows_n; i++) {
         fprintf(out, ";outbound%u=\"sip:%s;transport=tcp\"", i + 1, a->flows[i]);
     }
-    fprintf(out, ";audio_codecs=PCMU;answermode=%s\n", p->tone_hz != 0 ? "auto" : "manual");
+    fprintf(out, ";audio_codecs=PCMU,PCMA;answermode=%s\n", p->tone_hz != 0 ? "auto" : "manual");
 }
 
 static void print_audio(const struct phone *p, FILE *out)

@@ -145,7 +145,7 @@ void sip_account_print(const struct sip_account *a, FILE *out)
         fprintf(out, "; with %u s, a phone finds its backup sooner", a->quick_s);
     }
     fputs("\n", out);
-    fputs("codec        PCMU (G.711 u-law)\n", out);
+    fputs("codec        PCMU or PCMA (G.711); with a real phone, any that both have\n", out);
     fprintf(out, "RTP timeout  %d s\n", SIP_ACCOUNT_RTP_TIMEOUT_S);
 
     fputs("\nA phone that finds its servers by DNS SRV takes these outbound proxies instead:\n",

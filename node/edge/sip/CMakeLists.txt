@@ -3,11 +3,15 @@ rehome_library(sip FLOOR 3
         sip_binding.c
         sip_body.c
         sip_call.c
+        sip_call_dial.c
+        sip_call_flow.c
         sip_call_hooks.c
         sip_call_media.c
+        sip_call_method.c
         sip_call_refer.c
         sip_call_setup.c
         sip_credentials.c
+        sip_codecs.c
         sip_dialog.c
         sip_digest.c
         sip_edge.c

@@ -363,7 +363,7 @@ static void settle_invite(struct sip_edge *e, struct device_id phone, bool works
 static struct instant next_review(const struct sip_edge *e, const struct sip_binding *b)
 {
     struct instant next = INSTANT_NEVER;
-    bool waits = b->invite.text.n > 0;
+    bool waits = b->invite.text.n > 0 || b->flowless_until.us != 0;
     for (const struct sip_flow *f = b->flows; f < b->flows + SIP_FLOWS_MAX; f++) {
         if (f->answer.text.n > 0) {
             waits = true;
@@ -378,6 +378,18 @@ static struct instant next_review(const struct sip_edge *e, const struct sip_bin
     return next;
 }
 
+/* A call belongs to the phone, and not to the flow that the phone has just lost or removed. */
+static bool awaits_flow(struct sip_edge *e, struct device_id phone)
+{
+    struct sip_binding *b = binding_of(e, phone);
+    if (flows_n(b) > 0 || !in_call(e, phone)) {
+        b->flowless_until.us = 0;
+    } else if (b->flowless_until.us == 0) {
+        b->flowless_until = instant_add(e->now, duration_ms(SIP_RECONNECT_MS));
+    }
+    return !instant_reached(e->now, b->flowless_until);
+}
+
 void sip_binding_review(struct sip_edge *e, struct device_id phone)
 {
     struct sip_binding *b = binding_of(e, phone);
@@ -385,7 +397,7 @@ void sip_binding_review(struct sip_edge *e, struct device_id phone)
 
     settle_answers(e, phone, works);
     expire_flows(e, phone);
-    if (flows_n(b) == 0 && b->epoch != 0) {
+    if (!awaits_flow(e, phone) && flows_n(b) == 0 && b->epoch != 0) {
         release(e, phone);
     }
     settle_invite(e, phone, works);

@@ -14,8 +14,9 @@
 #include "node/edge/sip/sip_refusal.h"
 #include "node/edge/sip/sip_store.h"
 
-#define SIP_FLOWS_MAX   2
-#define SIP_NONCES_KEPT 4 /* that one phone may use side by side */
+#define SIP_FLOWS_MAX    2
+#define SIP_RECONNECT_MS 32000 /* a phone in a call stays served this long without a flow */
+#define SIP_NONCES_KEPT  4     /* that one phone may use side by side */
 
 struct sip_edge;
 
@@ -46,7 +47,9 @@ struct sip_binding {
     struct instant retry_at;   /* no claim before this */
     struct instant ask_at;     /* when to ask the owner for a fall-back; 0: not planned */
     struct instant take_until; /* until then, it is claimed even though it has another owner */
-    bool refused;              /* the owner has refused the fall-back */
+    struct instant
+        flowless_until; /* a phone in a call may open a new flow until then; 0: it has one */
+    bool refused;       /* the owner has refused the fall-back */
     struct sip_held invite;
     struct wire_path invite_path;
     uint64_t invite_request; /* a hash of what its retransmissions and its CANCEL repeat */

@@ -2,8 +2,6 @@
 
 #include "node/base/memory.h"
 
-#include <stdio.h>
-
 #define SLOT_BITS   16
 #define SLOT_DIGITS 4 /* the first of a tag, which name its slot */
 
@@ -47,12 +45,14 @@ struct sip_call *sip_call_new(struct sip_calls *all, struct device_id device,
     struct sip_call *c = &all->calls[slot];
     all->free = c->next;
     all->counts[device.v]++;
-    *c = (struct sip_call){.state = state,
-                           .device = device,
-                           .line = ++all->made << SLOT_BITS | (slot + 1),
-                           .incoming = state == SIP_CALL_RINGING,
-                           .talk_at = INSTANT_NEVER,
-                           .limit = INSTANT_NEVER};
+    *c = (struct sip_call){
+        .state = state,
+        .device = device,
+        .line = ++all->made << SLOT_BITS | (slot + 1),
+        .incoming = state == SIP_CALL_RINGING,
+        .media = {.own_codecs = SIP_CODECS_UNKNOWN, .far_codecs = SIP_CODECS_UNKNOWN},
+        .talk_at = INSTANT_NEVER,
+        .limit = INSTANT_NEVER};
 
     /* With the slot in our tag, a request finds its dialog without a search. */
     sip_edge_tag(all->edge, c->dialog.tag);
@@ -101,6 +101,7 @@ void sip_call_free(struct sip_calls *all, struct sip_call *c)
     ASSERT(c->state != SIP_CALL_FREE);
     set_call(all, c, (struct call_id){0});
     sip_dialog_drop(&c->dialog, all->edge);
+    sip_store_drop(all->edge->store, &c->media.layout);
     alarm_set(&all->alarm, slot_of(all, c), INSTANT_NEVER);
 
     all->counts[c->device.v]--;
@@ -139,9 +140,9 @@ struct sip_call *sip_call_of_leg(struct sip_calls *all, struct device_id device,
     return NULL;
 }
 
-struct sip_call *sip_call_of_dialog(struct sip_calls *all, const struct sip_message *request)
+struct sip_call *sip_call_of_dialog(struct sip_calls *all, struct sip_dialog_id id)
 {
-    const struct sip_text tag = request->to.tag;
+    const struct sip_text tag = id.our_tag;
     uint32_t slot = 0;
     for (uint32_t i = 0; i < SLOT_DIGITS; i++) {
         const char *digit = i < tag.n ? memchr(hex, tag.at[i], sizeof hex - 1) : NULL;
@@ -151,7 +152,7 @@ struct sip_call *sip_call_of_dialog(struct sip_calls *all, const struct sip_mess
         slot |= (uint32_t)(digit - hex) << 4 * i;
     }
 
-    const bool found = slot < all->touched && sip_dialog_matches(&all->calls[slot].dialog, request);
+    const bool found = slot < all->touched && sip_dialog_matches(&all->calls[slot].dialog, id);
     return found ? &all->calls[slot] : NULL;
 }
 
@@ -176,6 +177,11 @@ static void trace(const struct sip_calls *all, const struct sip_call *c, struct 
     world_trace(all->edge->config.world, &event);
 }
 
+bool sip_call_is_phone(const struct sip_calls *all, const struct sip_call *c)
+{
+    return c->device.v <= all->edge->config.topology->phones_n;
+}
+
 bool sip_call_established(const struct sip_call *c)
 {
     return c->leg == LEG_CONNECTED || c->leg == LEG_HOLDING || c->leg == LEG_HELD;
@@ -189,7 +195,7 @@ static void begin(struct sip_calls *all, struct sip_call *c, const struct msg_st
     struct event e = {.kind = EVENT_CALL_BEGIN,
                       .peer = all->edge->config.self,
                       .value = c->incoming ? CALL_RANG : CALL_DIALLED};
-    snprintf(e.text, sizeof e.text, "%s", m->number);
+    strcpy(e.text, m->number);
     trace(all, c, e);
 }
 
@@ -198,10 +204,19 @@ static void set_far(struct sip_call *c, const struct msg_station_call *m)
 {
     const struct endpoint first = endpoint_of(m->media_ip, m->media_port);
     const struct endpoint second = endpoint_of(m->media2_ip, m->media2_port);
+    const bool stays = second.ip != 0 && endpoint_eq(second, c->media.far);
     if (!sip_call_established(c) && c->leg != LEG_RINGING) {
         c->media.far = (struct endpoint){0};
-    } else if (second.ip == 0 || !endpoint_eq(second, c->media.far)) {
+    } else if (!stays && !endpoint_eq(first, c->media.far)) {
         c->media.far = first;
+        c->media.lessons = 0;
+    }
+
+    /* An established dialog keeps its codec while it has no far end. */
+    if (c->media.far.ip != 0) {
+        strcpy(c->media.far_codecs, stays ? m->codecs2 : m->codecs);
+    } else if (c->state != SIP_CALL_TALKING) {
+        strcpy(c->media.far_codecs, m->codecs[0] != '\0' ? m->codecs : SIP_CODECS_UNKNOWN);
     }
 }
 
@@ -210,7 +225,7 @@ static void press_again(struct sip_call *c)
 {
     if (c->pressed) {
         c->pressed = false;
-        c->media.reported = (struct endpoint){0};
+        c->media.unreported = true;
     }
     if (c->refer.step == SIP_CALL_REFER_PRESSED) {
         c->refer.step = SIP_CALL_REFER_WANTED;
@@ -269,16 +284,28 @@ static struct msg *key_message(struct sip_edge *e, struct device_id device, stru
     return m;
 }
 
-void sip_call_press(struct sip_calls *all, struct sip_call *c, enum key key, const char *number)
+static void press(struct sip_calls *all, struct sip_call *c, enum key key, const char *number,
+                  const struct sip_call_media *media)
 {
     struct msg *m = key_message(all->edge, c->device, c->call, key);
-    snprintf(m->station_key.number, NUMBER_LEN, "%s", number);
-    m->station_key.media_ip = c->media.own.ip;
-    m->station_key.media_port = c->media.own.port;
+    strcpy(m->station_key.number, number);
+    strcpy(m->station_key.codecs, media->own_codecs);
+    m->station_key.media_ip = media->own.ip;
+    m->station_key.media_port = media->own.port;
 
-    c->media.reported = c->media.own;
     c->pressed = true;
     sip_edge_station(all->edge, m);
+}
+
+void sip_call_press(struct sip_calls *all, struct sip_call *c, enum key key, const char *number)
+{
+    c->media.unreported = false;
+    press(all, c, key, number, &c->media);
+}
+
+void sip_call_consult(struct sip_calls *all, struct sip_call *held, const struct sip_call *c)
+{
+    press(all, held, KEY_TRANSFER, c->dial.number, &c->media);
 }
 
 void sip_call_decline(struct sip_calls *all, struct device_id device, struct call_id call)
@@ -311,22 +338,37 @@ void sip_call_hang_up(struct sip_calls *all, struct sip_call *c, enum reason rea
     sip_call_end(all, c, reason);
 }
 
-uint32_t sip_call_status(enum reason reason)
+void sip_call_fail(struct sip_calls *all, struct sip_call *c, enum reason reason,
+                   struct sip_refusal refusal)
+{
+    c->refusal = refusal;
+    sip_call_hang_up(all, c, reason);
+}
+
+/* After a 503, the device may try another node. */
+struct sip_refusal sip_call_refusal(enum reason reason)
 {
     switch ((int)reason) {
     case REASON_UNKNOWN_NUMBER:
-        return 404;
+        return SIP_REFUSAL(404, "the site has no such number");
     case REASON_BUSY:
-    case REASON_HUNG_UP: /* the called party rejected the call */
-        return 486;
-    case REASON_ABANDONED:
-        return 487;
+        return SIP_REFUSAL(486, "the line is busy");
+    case REASON_HUNG_UP:
+        return SIP_REFUSAL(486, "the call was rejected or hung up");
+    case REASON_BAD_STATE:
+        return SIP_REFUSAL(403, "the state of the call does not allow this");
+    case REASON_PRESERVED:
+        return SIP_REFUSAL(500, "the call is preserved: you can only hang up");
     case REASON_NO_QUORUM:
+        return SIP_REFUSAL_NO_LEASE;
     case REASON_FULL:
+        return SIP_REFUSAL_NO_ROOM;
     case REASON_NOT_OWNER:
-        return 503; /* the device may try another node */
+        return SIP_REFUSAL(503, "this node no longer serves the phone");
+    case REASON_DROPPED_IN_SETUP:
+        return SIP_REFUSAL(480, "a node or a phone was lost during the setup");
     default:
-        return 480;
+        return SIP_REFUSAL(480, reason_meaning(reason));
     }
 }
 
@@ -334,7 +376,9 @@ uint32_t sip_call_status(enum reason reason)
 
 struct sip_owner sip_call_owner(const struct sip_call *c)
 {
-    return (struct sip_owner){.device = c->device, .call = c->call, .ref = c->line};
+    return (struct sip_owner){.device = c->device,
+                              .call = c->call,
+                              .ref = c->media.asks ? SIP_CALL_ASKED | c->line : c->line};
 }
 
 struct sip_transaction_id sip_call_request(struct sip_calls *all, struct sip_call *c,
@@ -343,16 +387,23 @@ struct sip_transaction_id sip_call_request(struct sip_calls *all, struct sip_cal
 {
     const struct sip_request r =
         sip_dialog_request(&c->dialog, all->edge, method, content, &all->writer);
-    if (all->writer.overflow) {
-        return (struct sip_transaction_id){0};
+    struct sip_transaction_id id = {0};
+    if (!all->writer.overflow) {
+        id = sip_transaction_request(all->edge, &r, sip_call_owner(c));
     }
-    return sip_transaction_request(all->edge, &r, sip_call_owner(c));
+
+    if (id.v == 0) {
+        c->dialog.cseq--; /* the device must see no gap */
+    }
+    return id;
 }
 
-void sip_call_ack(struct sip_calls *all, struct sip_call *c, const struct sip_message *ok)
+void sip_call_ack(struct sip_calls *all, struct sip_call *c, const struct sip_message *ok,
+                  struct sip_text sdp)
 {
+    const struct sip_content answer = {.type = SIP_SDP_TYPE, .body = sdp};
     struct sip_request r =
-        sip_dialog_request(&c->dialog, all->edge, SIP_METHOD_ACK, NULL, &all->writer);
+        sip_dialog_request(&c->dialog, all->edge, SIP_METHOD_ACK, &answer, &all->writer);
     r.cseq = ok->cseq;
     sip_transaction_ack(all->edge, c->ours, &r);
 }
@@ -367,13 +418,14 @@ void sip_call_reply(struct sip_calls *all, const struct sip_call *c, struct sip_
     sip_transaction_reply(all->edge, id, status, &content);
 }
 
-bool sip_call_respond(struct sip_calls *all, const struct sip_call *c, const struct sip_input *in,
-                      uint32_t status, const char *headers)
+struct sip_transaction_id sip_call_accept(struct sip_calls *all, const struct sip_call *c,
+                                          const struct sip_input *in)
 {
-    const struct sip_transaction_id id =
-        sip_transaction_accept(all->edge, in, sip_text_of(c->dialog.tag), sip_call_owner(c));
+    return sip_transaction_accept(all->edge, in, sip_text_of(c->dialog.tag), sip_call_owner(c));
+}
 
-    const struct sip_content content = {.headers = sip_text_of(headers)};
-    sip_transaction_reply(all->edge, id, status, &content);
-    return id.v != 0;
+void sip_call_refuse(struct sip_calls *all, const struct sip_call *c, const struct sip_input *in,
+                     struct sip_refusal refusal)
+{
+    sip_transaction_refuse(all->edge, sip_call_accept(all, c, in), refusal);
 }

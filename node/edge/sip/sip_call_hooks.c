@@ -1,69 +1,70 @@
 #include "node/edge/sip/sip_call_hooks.h"
 
 #include "node/base/memory.h"
+#include "node/edge/sip/sip_call_dial.h"
+#include "node/edge/sip/sip_call_flow.h"
 #include "node/edge/sip/sip_call_media.h"
+#include "node/edge/sip/sip_call_method.h"
 #include "node/edge/sip/sip_call_refer.h"
 #include "node/edge/sip/sip_call_setup.h"
 #include "node/edge/sip/sip_trunk.h"
 
 /* ---- What follows from an input ---- */
 
-/* A BYE must not overtake the last NOTIFY, or a 200 (RFC 3261, section 15). The limit is for an ACK
- * that ends its transaction but does not match the dialog. */
+/* A BYE must not overtake the last NOTIFY, or a 200 (RFC 3261, section 15), and needs a connection.
+ * The limit is for an ACK that ends its transaction but does not match the dialog. */
 static bool bye_waits(struct sip_calls *all, struct sip_call *c)
 {
     const bool notifies = sip_call_refer_advance(all, c);
-    return (notifies || c->theirs.v != 0) && !instant_reached(all->edge->now, c->limit);
+    return (notifies || c->theirs.v != 0 || c->dialog.cut) &&
+           !instant_reached(all->edge->now, c->limit);
+}
+
+static void send_bye(struct sip_calls *all, struct sip_call *c)
+{
+    sip_writer_reset(&all->body);
+    if (c->refusal.status != 0) {
+        sip_writer_format(&all->body, "Reason: SIP;cause=%u;text=\"%s\"\r\n", c->refusal.status,
+                          c->refusal.why);
+    }
+
+    const struct sip_content content = {.headers = sip_writer_all(&all->body)};
+    (void)sip_call_request(all, c, SIP_METHOD_BYE, &content); /* no call waits for its response */
 }
 
 /* End the dialog of a leg that has ended. */
 static void clear(struct sip_calls *all, struct sip_call *c)
 {
     if (c->state == SIP_CALL_CALLING) {
-        sip_transaction_reply(all->edge, c->theirs, sip_call_status(c->reason), NULL);
+        sip_call_setup_refuse(all, c);
     } else if (c->state == SIP_CALL_RINGING) {
         sip_call_setup_cancel(all, c);
     } else if (bye_waits(all, c)) {
         sip_call_arm(all, c);
         return;
     } else {
-        (void)sip_call_request(all, c, SIP_METHOD_BYE, NULL); /* no call waits for its response */
+        send_bye(all, c);
     }
     sip_call_free(all, c);
 }
 
-/* If a cut loses the BYEs of both sides, or both restart, their phones would stay busy for ever. So
- * ask now and then whether the device still knows the dialog. Only a 481 ends the call: a device
- * that does not answer may still be talking. */
-static void probe(struct sip_calls *all, struct sip_call *c)
-{
-    if (!instant_reached(all->edge->now, c->probe_at)) {
-        return;
-    }
-
-    if (c->probe_at.us != 0 && c->ours.v == 0 && c->theirs.v == 0 && c->refer.notify.v == 0) {
-        (void)sip_call_request(all, c, SIP_METHOD_OPTIONS, NULL);
-    }
-    c->probe_at = instant_add(all->edge->now, duration_ms(SIP_CALL_PROBE_MS));
-}
-
-/* Call this after every change of a call. It may free the call. */
+/* Call this after every change of a call. It may free the call. Each step may end the leg. */
 static void advance(struct sip_calls *all, struct sip_call *c)
 {
-    if (c->leg == LEG_ENDED) {
-        clear(all, c);
-        return;
-    }
-
-    if (c->state == SIP_CALL_CALLING) {
+    if (c->leg != LEG_ENDED && c->state == SIP_CALL_CALLING) {
         sip_call_setup_advance(all, c);
     }
-    if (c->state == SIP_CALL_TALKING) {
+    if (c->leg != LEG_ENDED && c->state == SIP_CALL_TALKING) {
         (void)sip_call_refer_advance(all, c);
         sip_call_media_advance(all, c);
-        probe(all, c);
+        sip_call_flow_probe(all, c);
     }
-    sip_call_arm(all, c);
+
+    if (c->leg == LEG_ENDED) {
+        clear(all, c);
+    } else {
+        sip_call_arm(all, c);
+    }
 }
 
 /* End the call without a BYE, because the device has sent one, or may still be talking. */
@@ -78,43 +79,30 @@ static void forget(struct sip_calls *all, struct sip_call *c)
 
 /* ---- Requests ---- */
 
-/* The status for a method that no dialog supports. */
-static uint32_t unsupported(const struct sip_message *m)
-{
-    static const char *const known[] = {"MESSAGE", "PRACK", "PUBLISH"};
-    if (m->method == SIP_METHOD_NOTIFY || sip_text_is(m->method_name, "SUBSCRIBE")) {
-        return 489;
-    }
-
-    for (size_t i = 0; i < sizeof known / sizeof known[0]; i++) {
-        if (sip_text_is(m->method_name, known[i])) {
-            return 405;
-        }
-    }
-    return m->method == SIP_METHOD_OTHER ? 501 : 405;
-}
-
 static void outside_dialog(struct sip_calls *all, const struct sip_input *in)
 {
-    const enum sip_method method = in->message->method;
-    if (method == SIP_METHOD_INVITE) {
-        sip_call_setup_dial(all, in);
-    } else if (method == SIP_METHOD_BYE || method == SIP_METHOD_UPDATE ||
-               method == SIP_METHOD_INFO || method == SIP_METHOD_REFER) {
-        sip_edge_reply(all->edge, in, 481, NULL);
-    } else {
-        sip_edge_reply(all->edge, in, unsupported(in->message), SIP_ALLOW);
+    if (in->message->method != SIP_METHOD_INVITE) {
+        sip_call_method_outside(all, in);
+        return;
+    }
+
+    struct sip_call *c = sip_call_setup_dial(all, in);
+    if (c != NULL) {
+        advance(all, c);
     }
 }
 
-static void acknowledged(struct sip_calls *all, struct sip_call *c, const struct sip_message *ack)
+static void acknowledged(struct sip_calls *all, struct sip_call *c, const struct sip_input *in)
 {
+    const struct sip_message *ack = in->message;
     if (c->state != SIP_CALL_TALKING || c->theirs.v == 0 || ack->cseq != c->theirs_cseq) {
         return;
     }
 
+    /* The ACK passes only the proxies that have asked to stay in the dialog. */
+    sip_dialog_follow(&c->dialog, &in->path);
     c->theirs.v = 0;
-    if (c->media.answer_due && !sip_call_media_answered(c, ack)) {
+    if (c->media.answer_due && !sip_call_media_answered(all, c, ack)) {
         sip_call_hang_up(all, c, REASON_BAD_REQUEST);
     }
     advance(all, c);
@@ -122,28 +110,14 @@ static void acknowledged(struct sip_calls *all, struct sip_call *c, const struct
 
 static void within_dialog(struct sip_calls *all, struct sip_call *c, const struct sip_input *in)
 {
-    const struct sip_message *m = in->message;
-    const bool offers = m->method == SIP_METHOD_INVITE || m->method == SIP_METHOD_UPDATE;
-    if (m->method == SIP_METHOD_BYE) {
-        (void)sip_call_respond(all, c, in, 200, "");
+    if (in->message->method == SIP_METHOD_BYE) {
+        sip_transaction_reply(all->edge, sip_call_accept(all, c, in), 200, NULL);
         sip_call_hang_up(all, c, c->state == SIP_CALL_CALLING ? REASON_ABANDONED : REASON_HUNG_UP);
         forget(all, c);
         return;
     }
 
-    if (m->method == SIP_METHOD_OPTIONS) {
-        sip_edge_reply(all->edge, in, 200, SIP_ALLOW);
-    } else if (m->method == SIP_METHOD_INFO) {
-        (void)sip_call_respond(all, c, in, m->body.n == 0 ? 200 : 415, "Accept:\r\n");
-    } else if (!offers && m->method != SIP_METHOD_REFER) {
-        (void)sip_call_respond(all, c, in, unsupported(m), SIP_ALLOW);
-    } else if (c->state != SIP_CALL_TALKING || c->leg == LEG_ENDED) {
-        (void)sip_call_respond(all, c, in, 500, "Retry-After: 1\r\n");
-    } else if (offers) {
-        sip_call_media_request(all, c, in);
-    } else {
-        sip_call_refer_request(all, c, in);
-    }
+    sip_call_method_within(all, c, in);
     advance(all, c);
 }
 
@@ -151,22 +125,22 @@ static void on_request(void *self, const struct sip_input *in)
 {
     const struct sip_call_hooks *h = self;
     const struct sip_message *m = in->message;
-    struct sip_call *c = sip_call_of_dialog(h->calls, m);
+    struct sip_call *c =
+        sip_call_of_dialog(h->calls, (struct sip_dialog_id){m->call_id, m->to.tag, m->from.tag});
     sip_trunk_heard(h->trunks, in->device);
 
     if (m->method == SIP_METHOD_ACK) {
         if (c != NULL) {
-            acknowledged(h->calls, c, m);
+            acknowledged(h->calls, c, in);
         }
     } else if (m->to.tag.n == 0) {
         outside_dialog(h->calls, in);
     } else if (c == NULL) {
-        /* The dialog may have died with another node. 481 would make the device end its call. */
-        sip_edge_reply(h->edge, in, m->method == SIP_METHOD_BYE ? 200 : 500, NULL);
+        sip_call_method_unknown(h->calls, in);
     } else if (sip_dialog_take(&c->dialog, h->edge, in)) {
         within_dialog(h->calls, c, in);
     } else {
-        sip_edge_reply(h->edge, in, 500, NULL);
+        sip_refusal_reply(h->edge, in, SIP_REFUSAL(500, "the CSeq is out of order"));
     }
 }
 
@@ -187,36 +161,34 @@ static void on_response(void *self, struct sip_transaction_id id, struct sip_own
 {
     const struct sip_call_hooks *h = self;
     const struct sip_message *m = in->message;
-    if (m->status < 200) {
-        return;
-    }
     if (sip_trunk_owns(owner)) {
-        sip_trunk_probed(h->trunks, owner, true);
-        return;
-    }
-
-    struct sip_call *c = sip_call_of_line(h->calls, (uint32_t)owner.ref);
-    if (c == NULL) {
-        if (m->method == SIP_METHOD_INVITE && m->status < 300) {
-            sip_call_setup_stray(h->calls, id, owner, in);
+        if (m->status >= 200) {
+            sip_trunk_probed(h->trunks, owner, true);
         }
         return;
     }
 
-    if (m->method == SIP_METHOD_OPTIONS && m->status == 481) {
-        sip_call_hang_up(h->calls, c, REASON_HUNG_UP);
-        forget(h->calls, c);
+    struct sip_call *c = sip_call_of_line(h->calls, (uint32_t)owner.ref);
+    const bool ours = c != NULL && id.v == c->ours.v;
+    if (!ours && m->method == SIP_METHOD_INVITE && m->status / 100 == 2) {
+        sip_call_setup_stray(h->calls, id, owner, in);
         return;
     }
 
-    if (id.v == c->refer.notify.v) {
-        c->refer.notify.v = 0;
-    } else if (id.v == c->ours.v && c->state == SIP_CALL_RINGING) {
+    const bool probes = m->method == SIP_METHOD_OPTIONS || m->method == SIP_METHOD_INFO;
+    if (ours && c->state == SIP_CALL_RINGING) {
         sip_call_setup_response(h->calls, c, m);
-        c->ours.v = 0;
-    } else if (id.v == c->ours.v) {
+    } else if (c == NULL || m->status < 200) {
+        return;
+    } else if (ours) {
         sip_call_media_response(h->calls, c, m);
         c->ours.v = 0;
+    } else if (id.v == c->refer.notify.v) {
+        c->refer.notify.v = 0;
+    } else if (probes && !sip_call_flow_probed(h->calls, c, id, m)) {
+        sip_call_hang_up(h->calls, c, REASON_HUNG_UP);
+        forget(h->calls, c);
+        return;
     }
     advance(h->calls, c);
 }
@@ -236,6 +208,8 @@ static void on_timeout(void *self, struct sip_transaction_id id, struct sip_owne
 
     if (id.v == c->refer.notify.v) {
         c->refer.notify.v = 0;
+    } else if (id.v == c->doubt.v) {
+        c->doubt.v = 0;
     } else if (id.v == c->ours.v || id.v == c->theirs.v) {
         c->ours.v = c->theirs.v = 0;
         sip_call_hang_up(h->calls, c, REASON_TIMEOUT);
@@ -245,18 +219,35 @@ static void on_timeout(void *self, struct sip_transaction_id id, struct sip_owne
 
 /* ---- The CallManager ---- */
 
-static void leg_changed(struct sip_calls *all, const struct msg_station_call *m)
+/* `consult_of` names the held call in a consultation, and the old call of a leg that a transfer has
+ * moved. */
+static struct sip_call *call_of(struct sip_calls *all, const struct msg_station_call *m)
 {
     struct sip_call *c = sip_call_of_line(all, m->line);
     if (c == NULL) {
         c = sip_call_of_leg(all, m->device, m->call);
     }
-    if (c == NULL) {
-        c = sip_call_of_leg(all, m->device, m->consult_of); /* a transfer has moved the leg */
+    if (c != NULL || !call_id_some(m->consult_of)) {
+        return c;
     }
 
+    c = sip_call_of_leg(all, m->device, m->consult_of);
+    if (m->state == LEG_DIALING) {
+        if (c != NULL) {
+            c->consult = m->call;
+        }
+        return sip_call_dial_consulted(all, m->device);
+    }
+    return c != NULL && !call_id_eq(c->consult, m->call) ? c : NULL;
+}
+
+static void leg_changed(struct sip_calls *all, const struct msg_station_call *m)
+{
+    struct sip_call *c = call_of(all, m);
     if (c != NULL && c->leg != LEG_ENDED) {
-        sip_call_show(all, c, m);
+        if (!sip_call_dial_retries(all, c, m)) {
+            sip_call_show(all, c, m);
+        }
         advance(all, c);
     } else if (c == NULL && m->state == LEG_RINGING) {
         sip_call_setup_ring(all, m);
@@ -268,6 +259,14 @@ static void leg_changed(struct sip_calls *all, const struct msg_station_call *m)
 static void key_answered(struct sip_calls *all, const struct msg_station_key_result *m)
 {
     const enum reason reason = (enum reason)m->reason;
+    if (reason != REASON_NONE && m->key == KEY_TRANSFER) {
+        struct sip_call *second = sip_call_dial_consulted(all, m->device);
+        if (second != NULL) {
+            sip_call_end(all, second, reason);
+            advance(all, second);
+        }
+    }
+
     struct sip_call *c = sip_call_of_leg(all, m->device, m->call);
     if (c == NULL) {
         return;
@@ -276,7 +275,8 @@ static void key_answered(struct sip_calls *all, const struct msg_station_key_res
     c->pressed = false;
     if (reason != REASON_NONE && m->key == KEY_ANSWER) {
         sip_call_hang_up(all, c, reason);
-    } else if (reason != REASON_NONE && m->key == KEY_TRANSFER_BLIND) {
+    } else if (reason != REASON_NONE &&
+               (m->key == KEY_TRANSFER_BLIND || m->key == KEY_TRANSFER_COMPLETE)) {
         sip_call_refer_refused(c, reason);
     } else if (reason != REASON_NONE) {
         c->refused = true;
@@ -313,7 +313,7 @@ static bool on_busy(const void *self, struct device_id device)
     return h->calls->counts[device.v] > 0;
 }
 
-/* ---- Peers that are gone ---- */
+/* ---- Peers that move or are gone ---- */
 
 /* Nobody would hear the answer to a call that the trunk is still setting up. */
 static void trunk_down(void *self, struct device_id trunk)
@@ -328,18 +328,13 @@ static void trunk_down(void *self, struct device_id trunk)
     }
 }
 
-/* Find another way to the device: the flow of a phone, or datagrams to a trunk. */
-static void find_path(struct sip_edge *e, struct sip_call *c)
+static void on_registered(void *self, struct device_id phone)
 {
-    const struct topology *t = e->config.topology;
-    struct device_info info;
-    struct wire_path path;
-    char uri[SIP_URI_MAX + 1];
-
-    if (topology_device_place(t, c->device, &info) && info.kind == DEVICE_KIND_GATEWAY) {
-        c->dialog.path = (struct wire_path){.port = e->port, .peer = t->gateways[info.index].sip};
-    } else if (sip_binding_reach(e, c->device, &path, uri)) {
-        c->dialog.path = path;
+    const struct sip_call_hooks *h = self;
+    struct sip_call *c = NULL;
+    while ((c = sip_call_of_device(h->calls, phone, c)) != NULL) {
+        sip_call_flow_registered(h->calls, c);
+        advance(h->calls, c);
     }
 }
 
@@ -348,17 +343,26 @@ static void on_closed(void *self, const struct wire_path *path)
     const struct sip_call_hooks *h = self;
     for (uint32_t i = 0; i < h->calls->touched; i++) {
         struct sip_call *c = &h->calls->calls[i];
-        if (c->state == SIP_CALL_FREE || c->dialog.path.stream != path->stream) {
-            continue;
-        }
-
-        if (c->state == SIP_CALL_TALKING) {
-            find_path(h->edge, c);
-        } else {
-            sip_call_hang_up(h->calls, c, REASON_DROPPED_IN_SETUP);
+        if (c->state != SIP_CALL_FREE && c->dialog.path.stream == path->stream) {
+            sip_call_flow_closed(h->calls, c);
             advance(h->calls, c);
         }
     }
+}
+
+uint32_t sip_call_hooks_hang_up(const struct sip_call_hooks *h, struct instant now,
+                                struct device_id phone)
+{
+    uint32_t n = 0;
+    struct sip_call *c = NULL;
+    h->edge->now = now;
+
+    while (h->calls != NULL && (c = sip_call_of_device(h->calls, phone, c)) != NULL) {
+        n += c->leg != LEG_ENDED;
+        sip_call_fail(h->calls, c, REASON_HUNG_UP, SIP_REFUSAL(487, "an operator ended the call"));
+        advance(h->calls, c);
+    }
+    return n;
 }
 
 /* ---- Time, start and end ---- */
@@ -411,6 +415,7 @@ struct sip_hooks sip_call_hooks_init(struct sip_call_hooks *h, struct sip_edge *
                               .response = on_response,
                               .timeout = on_timeout,
                               .station = on_station,
+                              .registered = on_registered,
                               .lost = on_lost,
                               .busy = on_busy,
                               .closed = on_closed,

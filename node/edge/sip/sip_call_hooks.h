@@ -15,6 +15,9 @@ struct sip_call_hooks {
 
 /* The hooks for the configuration of `edge`, which need not be initialized yet. */
 struct sip_hooks sip_call_hooks_init(struct sip_call_hooks *h, struct sip_edge *edge);
+/* For an operator: end every call of the phone, with a BYE. Returns how many it had. */
+uint32_t sip_call_hooks_hang_up(const struct sip_call_hooks *h, struct instant now,
+                                struct device_id phone);
 /* Release the memory, also while the edge runs, without any effect on the world. */
 void sip_call_hooks_deinit(struct sip_call_hooks *h);
 

@@ -1,4 +1,5 @@
-/* sip_call_refer: blind transfer by REFER (RFC 3515), and the NOTIFYs that report its result.
+/* sip_call_refer: blind and attended transfer by REFER (RFC 3515, RFC 5589), and the NOTIFYs that
+ * report its result.
  *
  * Source: docs/reference/protocol/sip-calls.md, "Transfer". */
 #ifndef NODE_EDGE_SIP_SIP_CALL_REFER_H
@@ -8,7 +9,7 @@
 
 /* A REFER in a call that is TALKING. */
 void sip_call_refer_request(struct sip_calls *all, struct sip_call *c, const struct sip_input *in);
-/* The CallManager has refused TRANSFER_BLIND. */
+/* The CallManager has refused the key. */
 void sip_call_refer_refused(struct sip_call *c, enum reason reason);
 /* Press the key, or send the last NOTIFY, when its time has come. Returns true while the transfer
  * still needs the dialog. */

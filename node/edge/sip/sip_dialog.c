@@ -1,7 +1,5 @@
 #include "node/edge/sip/sip_dialog.h"
 
-#include "node/base/number.h"
-
 static uint64_t identity_of(struct sip_text call_id, struct sip_text tag)
 {
     return sip_text_hash(sip_text_hash(call_id.n, call_id), tag) | 1;
@@ -20,7 +18,14 @@ static bool keep_routes(struct sip_dialog *d, struct sip_edge *e, const struct s
 
     /* The nearest proxy is the first in a request, and the last in a response. */
     for (uint32_t i = 0; i < hops->n; i++) {
-        sip_writer_header(&e->writer, "Route", hops->values[m->status == 0 ? i : hops->n - 1 - i]);
+        const struct sip_text hop = hops->values[m->status == 0 ? i : hops->n - 1 - i];
+        struct sip_address proxy;
+        if (i > 0 || !sip_message_address(hop, &proxy) ||
+            sip_text_param(proxy.uri_params, "lr", NULL)) {
+            sip_writer_header(&e->writer, "Route", hop);
+        } else if (!sip_store_put(e->store, &d->strict, sip_text_cut(&proxy.uri, '?'))) {
+            return false;
+        }
     }
     return keep(e, &d->routes);
 }
@@ -34,7 +39,8 @@ bool sip_dialog_accept(struct sip_dialog *d, struct sip_edge *e, const struct si
 
     sip_writer_reset(&e->writer);
     sip_writer_text(&e->writer, m->to.value);
-    sip_writer_format(&e->writer, ";tag=%s", d->tag);
+    sip_writer_add(&e->writer, ";tag=");
+    sip_writer_add(&e->writer, d->tag);
     return keep(e, &d->from) && keep_routes(d, e, m) &&
            sip_store_put(e->store, &d->to, m->from.value) &&
            sip_store_put(e->store, &d->call_id, m->call_id) &&
@@ -73,30 +79,42 @@ bool sip_dialog_open(struct sip_dialog *d, struct sip_edge *e, struct device_id 
     }
 
     write_address(e, from);
-    sip_writer_format(&e->writer, ";tag=%s", d->tag);
+    sip_writer_add(&e->writer, ";tag=");
+    sip_writer_add(&e->writer, d->tag);
     return keep(e, &d->from);
 }
 
-static bool keep_target(struct sip_dialog *d, struct sip_edge *e, const struct sip_message *m)
+/* If the store is exhausted, the old target will do, since the path decides. */
+void sip_dialog_retarget(struct sip_dialog *d, struct sip_edge *e, struct sip_text uri)
 {
     struct sip_stored target = {0};
-    if (m->contact.uri.n == 0) {
-        return true;
+    if (uri.n > 0 && sip_store_put(e->store, &target, uri)) {
+        sip_store_drop(e->store, &d->target);
+        d->target = target;
     }
-    if (!sip_store_put(e->store, &target, m->contact.uri)) {
-        return false;
-    }
+}
 
-    sip_store_drop(e->store, &d->target);
-    d->target = target;
-    return true;
+void sip_dialog_follow(struct sip_dialog *d, const struct wire_path *path)
+{
+    d->path = *path;
+    d->cut = false;
 }
 
 bool sip_dialog_confirm(struct sip_dialog *d, struct sip_edge *e, const struct sip_message *ok)
 {
     d->identity = identity_of(ok->call_id, ok->to.tag);
-    return sip_store_put(e->store, &d->to, ok->to.value) && keep_routes(d, e, ok) &&
-           keep_target(d, e, ok);
+    sip_dialog_retarget(d, e, ok->contact.uri);
+    return sip_store_put(e->store, &d->to, ok->to.value) && keep_routes(d, e, ok);
+}
+
+bool sip_dialog_adopt(struct sip_dialog *d, struct sip_edge *e, const struct sip_input *ok)
+{
+    const struct sip_message *m = ok->message;
+    d->path = ok->path;
+    d->cseq = m->cseq;
+    return sip_store_put(e->store, &d->call_id, m->call_id) &&
+           sip_store_put(e->store, &d->from, m->from.value) &&
+           sip_store_put(e->store, &d->target, m->to.uri) && sip_dialog_confirm(d, e, m);
 }
 
 void sip_dialog_drop(struct sip_dialog *d, struct sip_edge *e)
@@ -106,12 +124,12 @@ void sip_dialog_drop(struct sip_dialog *d, struct sip_edge *e)
     sip_store_drop(e->store, &d->to);
     sip_store_drop(e->store, &d->target);
     sip_store_drop(e->store, &d->routes);
+    sip_store_drop(e->store, &d->strict);
 }
 
-bool sip_dialog_matches(const struct sip_dialog *d, const struct sip_message *request)
+bool sip_dialog_matches(const struct sip_dialog *d, struct sip_dialog_id id)
 {
-    return sip_text_is(request->to.tag, d->tag) &&
-           d->identity == identity_of(request->call_id, request->from.tag);
+    return sip_text_is(id.our_tag, d->tag) && d->identity == identity_of(id.call_id, id.their_tag);
 }
 
 bool sip_dialog_take(struct sip_dialog *d, struct sip_edge *e, const struct sip_input *request)
@@ -122,9 +140,9 @@ bool sip_dialog_take(struct sip_dialog *d, struct sip_edge *e, const struct sip_
     }
 
     d->remote_cseq = m->cseq;
-    d->path = request->path;
+    sip_dialog_follow(d, &request->path);
     if (m->method == SIP_METHOD_INVITE || m->method == SIP_METHOD_UPDATE) {
-        (void)keep_target(d, e, m); /* the old one will do, since the path decides */
+        sip_dialog_retarget(d, e, m->contact.uri);
     }
     return true;
 }
@@ -158,49 +176,22 @@ struct sip_request sip_dialog_request(struct sip_dialog *d, const struct sip_edg
     }
 
     sip_writer_reset(w);
-    r.uri = fetch(e, d->target, w);
+    r.uri = fetch(e, d->strict.n > 0 ? d->strict : d->target, w);
     r.from = fetch(e, d->from, w);
     r.to = fetch(e, d->to, w);
     r.call_id = fetch(e, d->call_id, w);
 
     const size_t start = w->n;
     sip_store_get(e->store, d->routes, w);
+    if (d->strict.n > 0) {
+        sip_writer_add(w, "Route: <");
+        sip_store_get(e->store, d->target, w);
+        sip_writer_add(w, ">\r\n");
+    }
     if (method == SIP_METHOD_INVITE || method == SIP_METHOD_NOTIFY) {
         sip_dialog_contact(d, e, w);
     }
     sip_writer_text(w, r.content.headers);
     r.content.headers = (struct sip_text){w->bytes + start, w->n - start};
     return r;
-}
-
-/* The key that the text begins with, which it then loses. A URI may escape any of * # +. */
-static char next_key(struct sip_text *text)
-{
-    static const char *const escapes[] = {"*%2A", "#%23", "+%2B"};
-    char key = text->at[0];
-    size_t n = 1;
-    for (size_t i = 0; i < sizeof escapes / sizeof escapes[0] && text->n >= 3; i++) {
-        if (sip_text_is_like((struct sip_text){text->at, 3}, escapes[i] + 1)) {
-            key = escapes[i][0];
-            n = 3;
-        }
-    }
-
-    *text = (struct sip_text){text->at + n, text->n - n};
-    return key;
-}
-
-bool sip_dialog_number(struct sip_text user, char ret[NUMBER_LEN])
-{
-    struct sip_text keys = sip_text_next(&user, ';'); /* parameters may follow the number */
-    size_t n = 0;
-    while (keys.n > 0 && n < NUMBER_LEN - 1) {
-        ret[n++] = next_key(&keys);
-    }
-    ret[n] = '\0';
-
-    if (keys.n > 0 || strlen(ret) != n || !number_is_dialable(ret, false)) {
-        ret[0] = '\0';
-    }
-    return ret[0] != '\0';
 }

@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #define ADDRESS_LEN 80
-#define PROBE       (UINT64_C(1) << 32) /* in the `ref` of an OPTIONS, above the trunk's index */
+#define PROBE       (UINT64_C(1) << 40) /* in the `ref` of an OPTIONS: above that of any call */
 
 void sip_trunk_start(struct sip_trunks *all, struct sip_edge *e, void *self,
                      void (*down)(void *self, struct device_id trunk))

@@ -259,7 +259,7 @@ static struct wire_path path_of(const struct ua *u)
 static void send_text(const struct ua *u, struct sip_writer *w, const char *sdp)
 {
     const struct wire_path path = path_of(u);
-    sip_writer_end(w, SIP_SDP_TYPE, sip_text_of(sdp));
+    sip_writer_end(w, u->type != NULL ? u->type : SIP_SDP_TYPE, sip_text_of(sdp));
     sip_edge_bytes(&site->edges[u->node], site->c->now, &path, w->bytes, w->n);
     site_settle();
 }
@@ -363,6 +363,33 @@ void ua_dial(struct ua *u, const char *number, const char *headers, const char *
     begin(u, "INVITE", number, headers, sdp);
 }
 
+struct ua_dialog ua_dialog(const struct ua *u)
+{
+    struct ua_dialog d;
+    strcpy(d.call_id, u->call_id);
+    strcpy(d.from, u->from);
+    strcpy(d.to, u->to);
+    return d;
+}
+
+void ua_return_to(struct ua *u, const struct ua_dialog *d)
+{
+    strcpy(u->call_id, d->call_id);
+    strcpy(u->from, d->from);
+    strcpy(u->to, d->to);
+}
+
+void ua_register(struct ua *u)
+{
+    const struct ua_dialog call = ua_dialog(u);
+    char number[NUMBER_LEN];
+    snprintf(number, sizeof number, "%u", 1000 + u->device);
+
+    begin(u, "REGISTER", number, "", "");
+    ua_expect(u, "200");
+    ua_return_to(u, &call);
+}
+
 struct ua *ua_phone(uint32_t device, uint16_t node, bool tcp)
 {
     struct ua *u = &site->uas[device];
@@ -376,10 +403,7 @@ struct ua *ua_phone(uint32_t device, uint16_t node, bool tcp)
         sip_edge_opened(&site->edges[node], site->c->now, &path);
     }
 
-    char number[NUMBER_LEN];
-    snprintf(number, sizeof number, "%u", 1000 + device);
-    begin(u, "REGISTER", number, "", "");
-    ua_expect(u, "200");
+    ua_register(u);
     return u;
 }
 
@@ -394,11 +418,11 @@ struct ua *ua_trunk(uint16_t node)
 
 const char *ua_sdp(const struct ua *u, uint16_t port, const char *direction)
 {
-    static char text[SIP_SDP_TEXT_LEN];
+    static char text[TEXT_LEN];
     char ip[ENDPOINT_TEXT_LEN];
     snprintf(text, sizeof text,
              "v=0\r\no=- 1 1 IN IP4 0.0.0.0\r\ns=-\r\nc=IN IP4 %s\r\nt=0 0\r\n"
-             "m=audio %u RTP/AVP 8 0\r\na=%s\r\n",
+             "m=audio %u RTP/AVP 0 8\r\na=%s\r\n",
              endpoint_text((struct endpoint){.ip = u->at.ip}, ip), port, direction);
     return text;
 }
@@ -409,7 +433,9 @@ static void respond(struct ua *u, const struct sip_message *request, uint32_t st
     static struct sip_writer w;
     sip_writer_reset(&w);
     sip_writer_status(&w, status);
-    sip_writer_echo(&w, request, (struct endpoint){NODE_IP(u->node), SIP_PORT}, sip_text_of("ua"));
+    sip_writer_echo(&w, request, (struct endpoint){NODE_IP(u->node), SIP_PORT},
+                    sip_text_of(u->tag != NULL ? u->tag : "ua"));
+    sip_writer_add(&w, u->lines != NULL ? u->lines : "");
     write_contact(u, &w);
     send_text(u, &w, sdp);
 }
@@ -476,10 +502,11 @@ bool ua_got(const struct ua *u, const char *text)
 
 void ua_check_media(const struct ua *u, uint16_t port, const char *direction)
 {
-    char lines[SIP_SDP_TEXT_LEN];
-    snprintf(lines, sizeof lines, "m=audio %u RTP/AVP 0\r\na=rtpmap:0 PCMU/8000\r\na=%s\r\n", port,
-             direction);
-    if (!ua_got(u, lines)) {
+    char stream[64];
+    char way[64];
+    snprintf(stream, sizeof stream, "m=audio %u RTP/AVP 0", port);
+    snprintf(way, sizeof way, "\r\na=%s\r\n", direction);
+    if (!ua_got(u, stream) || !ua_got(u, "a=rtpmap:0 PCMU/8000\r\n") || !ua_got(u, way)) {
         fail_msg("device %u got this instead of %u %s:\n%s", u->device, port, direction,
                  u->got.bytes.at);
     }
@@ -531,4 +558,15 @@ void ua_follow(struct ua *u, uint16_t port, const char *direction, const char *s
     ua_check_media(u, port, direction);
     ua_respond(u, 200, sdp);
     ua_expect(u, "ACK");
+}
+
+void ua_expect_notify(struct ua *u, const char *status, const char *subscription)
+{
+    const struct sip_message *m = ua_expect(u, "NOTIFY");
+    const struct sip_text got = sip_message_header(m, "Subscription-State");
+    assert_memory_equal(m->body.at, status, strlen(status));
+    assert_memory_equal(got.at, subscription, strlen(subscription));
+
+    ua_expect_nothing(u); /* the next request waits for this response */
+    ua_respond(u, 200, "");
 }

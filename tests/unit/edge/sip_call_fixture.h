@@ -16,7 +16,12 @@
 #define NODE_IP(n)   (0x7f000100u + (n))
 #define UA_IP(n)     (0x7f000200u + (n))
 
-/* One SIP device with at most one dialog. */
+/* A dialog that a UA has put aside. */
+struct ua_dialog {
+    char call_id[64], from[128], to[128];
+};
+
+/* One SIP device, which acts in one dialog at a time. */
 struct ua {
     uint32_t device;
     struct endpoint at;
@@ -24,6 +29,9 @@ struct ua {
     uint32_t stream; /* 0: UDP */
     bool mute;       /* a trunk that answers no OPTIONS */
     uint32_t options;
+    const char *type;  /* of its bodies; NULL: SDP */
+    const char *lines; /* more headers for its responses, or NULL */
+    const char *tag;   /* for its responses; NULL: "ua" */
 
     char call_id[64], from[128], to[128]; /* as in its own requests */
     uint32_t cseq, branch;
@@ -66,6 +74,10 @@ const struct party *site_leg(uint16_t node, uint32_t device);
 /* Register a SIP phone at a node, by UDP or TCP. */
 struct ua *ua_phone(uint32_t device, uint16_t node, bool tcp);
 struct ua *ua_trunk(uint16_t node);
+/* Register again, from the UA's present port or stream. It keeps its dialog. */
+void ua_register(struct ua *u);
+struct ua_dialog ua_dialog(const struct ua *u);
+void ua_return_to(struct ua *u, const struct ua_dialog *d);
 
 /* A description of the UA's media at `port`, valid until the next call. */
 const char *ua_sdp(const struct ua *u, uint16_t port, const char *direction);
@@ -82,7 +94,8 @@ void ua_respond_invite(struct ua *u, uint32_t status, const char *sdp);
 /* The next message must begin with this method or status, such as "BYE" or "180". */
 const struct sip_message *ua_expect(struct ua *u, const char *what);
 void ua_expect_nothing(const struct ua *u);
-/* The description in the message that was expected last must have this port and direction. */
+/* The description in the message that was expected last must have this port and direction,
+ * and PCMU first. */
 void ua_check_media(const struct ua *u, uint16_t port, const char *direction);
 bool ua_got(const struct ua *u, const char *text);
 
@@ -94,5 +107,7 @@ struct call_id ua_talk_to_fleet(struct ua *a, uint32_t phone);
 void ua_reinvite(struct ua *u, uint16_t port, const char *direction);
 /* Expect a re-INVITE with this media, and accept it. */
 void ua_follow(struct ua *u, uint16_t port, const char *direction, const char *sdp);
+/* Expect a NOTIFY that begins with this status and state, and accept it. */
+void ua_expect_notify(struct ua *u, const char *status, const char *subscription);
 
 #endif

@@ -18,6 +18,7 @@ static void check_fails(struct ua *u, const char *number, const char *status)
     ua_dial(u, number, "", ua_sdp(u, 4000, "sendrecv"));
     ua_expect(u, "100");
     ua_expect(u, status);
+    assert_true(ua_got(u, "Warning: 399 "));
     ua_ack_refusal(u);
 }
 
@@ -129,8 +130,9 @@ TEST(test_sip_call__an_invite_that_cannot_be_served_is_refused_before_it_dials)
     struct ua *a = ua_phone(1, 2, false);
     ua_dial(a, "bob", "", ua_sdp(a, 4000, "sendrecv"));
     ua_expect(a, "404");
-    ua_dial(a, "1002", "", "v=0\r\nc=IN IP4 127.0.2.1\r\nm=audio 4000 RTP/AVP 8\r\n");
+    ua_dial(a, "1002", "", "v=0\r\nc=IN IP4 127.0.2.1\r\nm=audio 4000 RTP/SAVP 8\r\n");
     ua_expect(a, "488");
+    assert_true(ua_got(a, "Warning: 302 "));
 
     assert_null(site_event(EVENT_CALL_BEGIN, 1));
     check_idle();
@@ -140,12 +142,15 @@ TEST(test_sip_call__an_invite_that_cannot_be_served_is_refused_before_it_dials)
 TEST(test_sip_call__a_number_may_have_escapes_and_parameters)
 {
     site_open();
-    char number[NUMBER_LEN];
-    assert_true(sip_dialog_number(sip_text_of("%2b49*1%23;phone-context=x"), number));
-    assert_string_equal(number, "+49*1#");
-    assert_false(sip_dialog_number(sip_text_of("123456789012345678901234"), number));
-    assert_false(sip_dialog_number(sip_text_of("12%2"), number));
-    assert_false(sip_dialog_number((struct sip_text){0}, number));
+    struct ua *a = ua_trunk(2);
+    check_fails(a, "%2b49*1%23;phone-context=x", "404");
+    assert_string_equal(site_event(EVENT_CALL_BEGIN, GATEWAY)->text, "+49*1#");
+
+    static const char *const others[] = {"123456789012345678901234", "12%41"};
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
+        ua_dial(a, others[i], "", ua_sdp(a, 4000, "sendrecv"));
+        ua_expect(a, "404");
+    }
     site_close();
 }
 
@@ -224,7 +229,7 @@ TEST(test_sip_call__a_rejected_call_is_busy_for_the_caller)
     site_close();
 }
 
-TEST(test_sip_call__an_answer_without_pcmu_ends_the_call)
+TEST(test_sip_call__an_answer_without_audio_ends_the_call)
 {
     site_open();
     struct ua *a = ua_phone(1, 2, false);

@@ -1,17 +1,6 @@
 /* Offers and answers, hold and transfer in calls of SIP phones. */
 #include "tests/unit/edge/sip_call_fixture.h"
 
-static void check_notify(struct ua *u, const char *status, const char *subscription)
-{
-    const struct sip_message *m = ua_expect(u, "NOTIFY");
-    const struct sip_text got = sip_message_header(m, "Subscription-State");
-    assert_memory_equal(m->body.at, status, strlen(status));
-    assert_memory_equal(got.at, subscription, strlen(subscription));
-
-    ua_expect_nothing(u); /* the next request waits for this response */
-    ua_respond(u, 200, "");
-}
-
 TEST(test_sip_call_media__an_invite_without_an_offer_gets_one_in_the_200)
 {
     site_open();
@@ -189,8 +178,8 @@ TEST(test_sip_call_media__refer_sends_the_other_party_to_the_number)
 
     ua_request(a, "REFER", "Refer-To: <sip:1003@test>\r\n", "");
     ua_expect(a, "202");
-    check_notify(a, "SIP/2.0 100", "active");
-    check_notify(a, "SIP/2.0 200", "terminated");
+    ua_expect_notify(a, "SIP/2.0 100", "active");
+    ua_expect_notify(a, "SIP/2.0 200", "terminated");
     ua_expect(a, "BYE");
     assert_int_equal(site_event(EVENT_CALL_END, 1)->reason, REASON_TRANSFERRED);
 
@@ -210,10 +199,10 @@ TEST(test_sip_call_media__a_refer_that_fails_leaves_the_call_up)
 
     ua_request(a, "REFER", "Refer-To: <sip:9999@test>\r\n", "");
     ua_expect(a, "202");
-    check_notify(a, "SIP/2.0 100", "active");
-    check_notify(a, "SIP/2.0 404", "terminated");
+    ua_expect_notify(a, "SIP/2.0 100", "active");
+    ua_expect_notify(a, "SIP/2.0 404", "terminated");
     ua_request(a, "REFER", "Refer-To: <sip:1003@test?Replaces=x%3Bto-tag%3D1>\r\n", "");
-    ua_expect(a, "501");
+    ua_expect(a, "403");
     ua_request(a, "REFER", "", "");
     ua_expect(a, "400");
 

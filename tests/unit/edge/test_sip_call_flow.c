@@ -1,0 +1,200 @@
+/* Calls of phones that change their port or connection, or restart. */
+#include "node/edge/sip/sip_call_dial.h"
+#include "tests/unit/edge/sip_call_fixture.h"
+
+static void answer_doubt(struct ua *u, uint32_t status)
+{
+    ua_expect(u, "OPTIONS");
+    ua_respond(u, 200, "");
+    ua_expect(u, "INFO");
+    ua_respond(u, status, "");
+}
+
+static void disconnect(struct ua *u)
+{
+    sip_edge_closed(&site->edges[u->node], site->c->now,
+                    &(struct wire_path){u->stream, SIP_PORT, u->at});
+    site_settle();
+    u->stream += 1u << 16;
+}
+
+static void reconnect(struct ua *u)
+{
+    sip_edge_opened(&site->edges[u->node], site->c->now,
+                    &(struct wire_path){u->stream, SIP_PORT, u->at});
+    ua_register(u);
+}
+
+TEST(test_sip_call_flow__a_phone_on_a_new_port_keeps_its_call_and_gets_the_bye)
+{
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, false);
+    ua_talk(a, b);
+
+    b->at.port++;
+    ua_register(b);
+    answer_doubt(b, 200);
+    ua_expect_nothing(a);
+
+    ua_request(a, "BYE", "", "");
+    ua_expect(b, "BYE sip:ua@127.0.2.2:5063");
+    site_close();
+}
+
+TEST(test_sip_call_flow__a_restarted_phone_loses_its_call_when_it_registers)
+{
+    for (uint16_t step = 0; step <= 1; step++) {
+        site_open();
+        struct ua *a = ua_phone(1, 2, false);
+        struct ua *b = ua_phone(2, 3, false);
+        ua_talk(a, b);
+
+        b->at.port += step;
+        ua_register(b);
+        answer_doubt(b, 481);
+
+        ua_expect(a, "BYE");
+        ua_expect_nothing(b);
+        assert_null(site_leg(3, 2));
+        site_close();
+    }
+}
+
+TEST(test_sip_call_flow__a_restarted_phone_may_dial_at_once)
+{
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, false);
+    struct ua *c = ua_phone(3, 3, false);
+    ua_talk(a, b);
+
+    b->at.port++;
+    ua_dial(b, "1003", "", ua_sdp(b, 5000, "sendrecv"));
+    ua_expect(b, "100");
+    ua_expect(b, "OPTIONS");
+    ua_respond(b, 481, "");
+    site_run(100);
+
+    ua_expect(a, "BYE");
+    ua_expect(b, "180");
+    ua_expect(c, "INVITE");
+    site_close();
+}
+
+TEST(test_sip_call_flow__a_phone_that_talks_or_is_silent_keeps_its_call_and_cannot_dial)
+{
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, false);
+    ua_talk(a, b);
+
+    ua_dial(b, "1003", "", ua_sdp(b, 5000, "sendrecv"));
+    ua_expect(b, "100");
+    answer_doubt(b, 200);
+    site_run(100);
+    ua_expect(b, "486");
+    assert_true(ua_got(b, "not on hold"));
+    ua_ack_refusal(b);
+
+    b->mute = true;
+    ua_dial(b, "1003", "", ua_sdp(b, 5000, "sendrecv"));
+    site_run(SIP_CALL_DIAL_WAIT_MS);
+    ua_expect(b, "100");
+    ua_expect(b, "486");
+    ua_expect_nothing(a);
+    site_close();
+}
+
+TEST(test_sip_call_flow__a_call_in_setup_ends_when_its_port_changes)
+{
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, false);
+    ua_dial(a, "1002", "", ua_sdp(a, 4000, "sendrecv"));
+    ua_expect(a, "100");
+    ua_expect(a, "180");
+    ua_expect(b, "INVITE");
+    ua_respond(b, 180, "");
+
+    a->at.port++;
+    ua_register(a);
+    ua_expect(b, "CANCEL");
+    assert_null(site_leg(2, 1));
+    site_close();
+}
+
+TEST(test_sip_call_flow__a_call_outlasts_its_connection_and_its_requests_wait)
+{
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, true);
+    ua_talk(a, b);
+    ua_reinvite(a, 4000, "sendonly");
+    ua_expect(b, "INVITE");
+
+    disconnect(b);
+    site_run(SIP_RECONNECT_MS - 1000);
+    reconnect(b);
+    ua_expect(b, "OPTIONS");
+    ua_follow(b, 4000, "sendonly", ua_sdp(b, 5000, "recvonly"));
+    site_run(2000);
+    assert_false(site_leg(2, 1)->preserved);
+
+    disconnect(b);
+    ua_request(a, "BYE", "", "");
+    reconnect(b);
+    ua_expect(b, "BYE");
+    site_close();
+}
+
+TEST(test_sip_call_flow__a_phone_that_stays_away_is_released_and_its_call_preserved)
+{
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, true);
+    ua_talk(a, b);
+
+    disconnect(b);
+    site_run(SIP_RECONNECT_MS + 100);
+    assert_null(site_leg(3, 2));
+    assert_true(site_leg(2, 1)->preserved);
+    ua_expect_nothing(a);
+    site_close();
+}
+
+TEST(test_sip_call_flow__requests_go_where_the_ack_came_from)
+{
+    site_open();
+    struct ua *trunk = ua_trunk(2);
+    struct ua *b = ua_phone(2, 2, false);
+    ua_dial(trunk, "1002", "", ua_sdp(trunk, 4000, "sendrecv"));
+    ua_follow(b, 4000, "sendrecv", ua_sdp(b, 5000, "sendrecv"));
+    ua_expect(trunk, "100");
+    ua_expect(trunk, "180");
+    ua_expect(trunk, "200");
+
+    trunk->at.ip++;
+    ua_request(trunk, "ACK", "", "");
+    ua_request(b, "BYE", "", "");
+    ua_expect(trunk, "BYE");
+    site_close();
+}
+
+TEST(test_sip_call_flow__an_operator_frees_the_line)
+{
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, false);
+    ua_talk(a, b);
+
+    const struct device_id phone = {2};
+    assert_int_equal(sip_call_hooks_hang_up(&site->hooks[2], site->c->now, phone), 0);
+    assert_int_equal(sip_call_hooks_hang_up(&site->hooks[3], site->c->now, phone), 1);
+    site_settle();
+
+    ua_expect(a, "BYE");
+    ua_expect(b, "BYE");
+    ua_talk(b, a);
+    site_close();
+}
