@@ -74,6 +74,13 @@ void audit_routes_check(struct audit *a, struct callmanager *cm, const struct ca
                           "a party is alone in a call for ever");
         audit_rule_always(c, retries || !is_reachable(cm, caller->other),
                           "a caller is not offered to the holder of the route point");
+    } else if (caller->state == LEG_DIALING) {
+        const struct device_id called = topology_number(a->topology, call->again);
+        audit_rule_always(c,
+                          topology_sip_user(a->topology, called)[0] != '\0' &&
+                              call->again_until.us <= cm->now.us + t->raft_election.us &&
+                              call->again_until.us + RETRY_US > call->deadline.us,
+                          "a caller waits for an owner too long, or not for a SIP phone's");
     } else {
         audit_rule_always(c,
                           caller->state == LEG_RINGBACK && retries &&

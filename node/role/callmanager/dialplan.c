@@ -41,6 +41,7 @@ enum reason dialplan_resolve(const struct callmanager *cm, const char *number,
 
             to = t.kind == DEVICE_KIND_ROUTE_POINT ? dialplan_recovery(cm, t.number) : NULL;
             if (to == NULL) {
+                *ret_target = t;
                 return REASON_UNREGISTERED;
             }
         }

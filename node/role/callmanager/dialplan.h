@@ -18,7 +18,7 @@ struct dialplan_target {
 /* Follow the registry's forwards, look the number up in the topology, and find the device's owner.
  * A route point without an owner leads to its recovery number (configuration recovery.<number>).
  *
- * ret_target  set only if the result is NONE
+ * ret_target  set only if the result is NONE or UNREGISTERED
  * Returns     NONE, UNKNOWN_NUMBER, UNREGISTERED, BUSY (a forwarding loop) */
 enum reason dialplan_resolve(const struct callmanager *cm, const char *number,
                              struct dialplan_target *ret_target);

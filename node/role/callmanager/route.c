@@ -182,11 +182,36 @@ static enum reason retry_later(struct callmanager *cm, struct call *call, const 
     return REASON_NONE;
 }
 
+/* A SIP phone must be reachable once it has its 200, but a follower hears of that commit only with
+ * the leader's next message. So the caller waits, without ringback, for as long as a leader may be
+ * silent. Returns UNREGISTERED after that. */
+static enum reason await_owner(struct callmanager *cm, struct call *call,
+                               const struct dialplan_target *t)
+{
+    if (party_at(cm, call->parties[0])->state != LEG_DIALING ||
+        topology_sip_user(cm->topology, t->device)[0] == '\0') {
+        return REASON_UNREGISTERED;
+    }
+
+    if (call->again_until.us == 0) {
+        call->again_until = instant_add(cm->now, cm->topology->timers.raft_election);
+    } else if (instant_reached(cm->now, call->again_until)) {
+        return REASON_UNREGISTERED;
+    }
+
+    memcpy(call->again, t->number, sizeof call->again);
+    call_arm(cm, call, duration_ms(ROUTE_RETRY_MS));
+    return REASON_NONE;
+}
+
 enum reason route_begin(struct callmanager *cm, struct call *call, const char *number)
 {
     ASSERT(call->parties_n >= 1);
     struct dialplan_target t;
     enum reason reason = dialplan_resolve(cm, number, &t);
+    if (reason == REASON_UNREGISTERED) {
+        return await_owner(cm, call, &t);
+    }
     if (reason != REASON_NONE) {
         return reason;
     }

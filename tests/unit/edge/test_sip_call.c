@@ -117,7 +117,6 @@ TEST(test_sip_call__a_call_that_fails_gets_the_status_of_its_reason)
     struct ua *c = ua_phone(3, 2, false);
 
     check_fails(c, "1001", "486");
-    check_fails(c, "1004", "480");
     check_fails(c, "9999", "404");
     site->c->nodes[2].lease = false;
     check_fails(ua_trunk(2), "1003", "503");

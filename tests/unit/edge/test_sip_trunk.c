@@ -1,6 +1,28 @@
 /* SIP trunks: calls through any node, channels, and OPTIONS. */
 #include "tests/unit/edge/sip_call_fixture.h"
 
+TEST(test_sip_trunk__a_call_waits_briefly_for_news_of_a_sip_phone_s_owner)
+{
+    site_open();
+    struct ua *trunk = ua_trunk(2);
+    const int64_t wait_ms = duration_to_ms(site->c->topology.timers.raft_election);
+
+    ua_dial(trunk, "1004", "", ua_sdp(trunk, 4000, "sendrecv"));
+    ua_expect(trunk, "100");
+    site_run(2 * wait_ms);
+    ua_expect(trunk, "480");
+    ua_ack_refusal(trunk);
+
+    ua_dial(trunk, "1004", "", ua_sdp(trunk, 4000, "sendrecv"));
+    ua_expect(trunk, "100");
+    site_run(wait_ms / 2);
+    struct ua *phone = ua_phone(4, 3, false);
+    site_run(wait_ms);
+    ua_expect(phone, "INVITE");
+    ua_expect(trunk, "180");
+    site_close();
+}
+
 TEST(test_sip_trunk__a_trunk_calls_without_a_login_and_names_the_caller)
 {
     site_open();
