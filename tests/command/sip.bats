@@ -116,6 +116,11 @@ with_own_secret() {
     run -1 sipp_register 7103 wrong u1
     grep -qE '^SIP/2.0 40[13]' "$BATS_TEST_TMPDIR/sipp.log"
     run ! sip_is_on 7103 sub1
+    "$REHOME" logs sub1 | grep -E 'event=sip_refused from=127[0-9.:]+ status=403 what="7103: wrong secret"'
+    "$REHOME" events --kind sip_refused | grep -F '7103: wrong secret'
+    "$REHOME" pcap -o "$BATS_TEST_TMPDIR/sip.pcap"
+    grep -aq '^Warning: 399 rehome "wrong user or secret' "$BATS_TEST_TMPDIR/sip.pcap"
+    grep -aqE 'response="x{32}"' "$BATS_TEST_TMPDIR/sip.pcap"
 
     sipp_register 7101 "$(sip_account 7101 .secret)" u1
     eventually "$SIP_WAIT_S" sip_is_on 7101 sub1

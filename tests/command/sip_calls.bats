@@ -71,6 +71,9 @@ event_of() {
     eventually "$SIP_WAIT_S" records_have '.rows | length == 4'
     "$REHOME" tcd --check
     "$REHOME" status | grep -F '0 of 7 devices registered; 1 trunk needs no registration'
+    "$REHOME" registrations | grep -E '^carrier +gateway .* trunk '
+    "$REHOME" registrations carrier | grep -F 'a trunk, which needs no registration'
+    "$REHOME" registrations --json | jq_true '[.registrations[] | select(.trunk).device] == ["carrier"]'
 }
 
 @test "a trunk gives up while the phone rings" {
@@ -124,6 +127,7 @@ event_of() {
     eventually "$SIP_WAIT_S" agent_is 5101 ready
     "$REHOME" agent 5101 notready
     "$REHOME" tcd --check
+    "$REHOME" tcd --check --json | jq_true '.ledger.calls == 1 and .ledger.ok == 1'
 }
 
 @test "the death of an agent's node cuts the record, and the trunk on another node gets no BYE" {

@@ -25,6 +25,20 @@ static const char *kind_word(enum device_kind kind)
     return kind == DEVICE_KIND_ROUTE_POINT ? "route_point" : device_kind_text(kind);
 }
 
+static bool is_trunk(const struct device_info *info)
+{
+    return info->kind == DEVICE_KIND_GATEWAY && (info->trunk || info->sip);
+}
+
+/* A trunk never registers, so "unregistered" would look like a fault. */
+static const char *state_word(const struct device_info *info, const struct msg_op_device *d)
+{
+    if (is_trunk(info)) {
+        return "trunk";
+    }
+    return d->provisional ? "provisional" : device_state_text((enum device_state)d->state);
+}
+
 static json_t *device_json(const struct view *s, const struct msg_op_device *d)
 {
     const struct topology *t = &s->cluster.topology;
@@ -37,11 +51,12 @@ static json_t *device_json(const struct view *s, const struct msg_op_device *d)
     const char *node = label_proc_or(t, d->node, NULL);
     const char *number = label_filled_or(info.number, NULL);
     const char *since = d->since_us != 0 ? look_stamp(s, d->since_us, stamp, sizeof stamp) : NULL;
-    return json_pack("{s:s, s:s, s:s?, s:s?, s:i, s:s, s:s?, s:o*, s:o*}", "device", info.name,
-                     "kind", kind_word(info.kind), "number", number, "node", node, "epoch",
-                     (int)d->epoch, "state", device_state_text((enum device_state)d->state),
-                     "since", since, "sip", info.sip ? json_true() : NULL, "provisional",
-                     d->provisional ? json_true() : NULL);
+    return json_pack(
+        "{s:s, s:s, s:s?, s:s?, s:i, s:s, s:s?, s:o*, s:o*, s:o*}", "device", info.name, "kind",
+        kind_word(info.kind), "number", number, "node", node, "epoch", (int)d->epoch, "state",
+        device_state_text((enum device_state)d->state), "since", since, "sip",
+        info.sip ? json_true() : NULL, "provisional", d->provisional ? json_true() : NULL, "trunk",
+        is_trunk(&info) ? json_true() : NULL);
 }
 
 struct device_history {
@@ -84,7 +99,10 @@ static void one_device(const struct view *s, const struct msg_op_device *rows, u
         }
     }
 
-    if (!json && now != NULL) {
+    if (!json && json_is_true(json_object_get(now, "trunk"))) {
+        printf("%s (gateway): a trunk, which needs no registration\n",
+               json_string_value(json_object_get(now, "device")));
+    } else if (!json && now != NULL) {
         const char *node = json_string_value(json_object_get(now, "node"));
         const bool provisional = json_is_true(json_object_get(now, "provisional"));
         printf("%s (%s): %s%s%s%s, epoch %d\n", json_string_value(json_object_get(now, "device")),
@@ -123,9 +141,7 @@ static void devices_table(const struct view *s, const struct msg_op_device *rows
         table_cell(table, "%s", label_filled_or(info.number, "-"));
         table_cell(table, "%s", label_proc_or(t, rows[i].node, "-"));
         table_cell(table, "%u", rows[i].epoch);
-        table_cell(table, "%s",
-                   rows[i].provisional ? "provisional"
-                                       : device_state_text((enum device_state)rows[i].state));
+        table_cell(table, "%s", state_word(&info, &rows[i]));
         look_stamp(s, rows[i].since_us, stamp, sizeof stamp);
         table_cell(table, "%s", stamp + (rows[i].since_us != 0 ? year : 0));
     }

@@ -13,7 +13,7 @@
     X(STATE, "STATE~",                                                                             \
       "of a process: up, down, hung (it lives and does not answer) or starting; of a "             \
       "device, a leg or an agent: its state; a registration that Raft has not committed is "       \
-      "provisional; of a log entry: appended, committed or "                                       \
+      "provisional; a trunk needs none; of a log entry: appended, committed or "                   \
       "applied on this node")                                                                      \
     X(ROLE, "ROLE", "publisher (writes configuration) or subscriber")                              \
     X(RAFT, "RAFT", "the node's Raft state: leader, follower, candidate or unavailable")           \
