@@ -42,6 +42,7 @@ struct driver {
     struct media *media;     /* only for fleets */
     struct wires *wires;     /* NULL until an edge opens a port */
     struct sip_log *sip_log; /* NULL until an edge has a message to keep */
+    uint32_t wire_ip;        /* on which `wires` listen */
     struct incarnation incarnation;
     enum err failure; /* the first fatal error */
     uint64_t seed, event_seq;
@@ -234,8 +235,9 @@ static void on_wire_refused(void *context, enum err why)
 
 static enum err open_wires(struct driver *d)
 {
+    d->wire_ip = wire_address(d);
     const struct wires_config config = {.loop = &d->loop,
-                                        .ip = wire_address(d),
+                                        .ip = d->wire_ip,
                                         .entries = &d->turn.process->wire,
                                         .self = d->turn.process->self,
                                         .context = d,
@@ -285,7 +287,7 @@ static void wire_keep(void *context, const struct wire_path *path, bool sent, co
                                  topology_name(d->config.topology, d->config.self), d->incarnation);
     }
 
-    const struct endpoint own = {wire_address(d), path->port};
+    const struct endpoint own = {d->wire_ip, path->port};
     const struct sip_log_message message = {.at = d->turn.now,
                                             .wall_us = loop_wall_us(),
                                             .from = sent ? own : path->peer,
