@@ -74,6 +74,20 @@ static void read_lines(FILE *f, struct sip_secrets *s)
     }
 }
 
+struct sip_secrets *sip_secrets_peek(const char *dir, const struct topology *topology)
+{
+    char path[WHOLE_FILE_PATH_LEN];
+    snprintf(path, sizeof path, "%s/" SIP_SECRETS_FILE, dir);
+
+    struct sip_secrets *s = secrets_new(topology);
+    FILE *f = fopen(path, "re");
+    if (f != NULL) {
+        read_lines(f, s);
+        fclose(f);
+    }
+    return s;
+}
+
 /* People type these into desk phones, so there are no letters that look like digits. */
 static const char *random_secret(char ret[RANDOM_LEN + 1])
 {

@@ -25,6 +25,8 @@ MUST_CHECK enum err sip_secrets_load(const char *dir, const struct topology *top
                                      struct sip_secrets **ret);
 /* The secret of a phone; empty for any other device. `secrets` is a struct sip_secrets. */
 void sip_secrets_of(void *secrets, struct device_id phone, char ret[SIP_SECRET_LEN]);
+/* The secrets that are stored, which may be none. It reports no error. */
+struct sip_secrets *sip_secrets_peek(const char *dir, const struct topology *topology);
 void sip_secrets_free(struct sip_secrets **secrets);
 
 /* Fill `ret` with random bytes, for the key of a registrar's nonces. */

@@ -370,3 +370,23 @@ prepare_to_kill() {
 @test "many more random edits" {
     tests/command/random_edits.py "$REHOME" 3..22 25
 }
+
+@test "up lists new secrets, a forward to a removed number, a name in another case, and a new name of the site" {
+    edit 's/^phones:/&\n  - {number: 7101, name: DESK, group: home, sip: {secret: first}}/; $a cti_server: {password: first}'
+    up
+    "$REHOME" forward 1040 1060 --quiet
+    down
+
+    edit 's/: first}/: second}/'
+    up --json | jq_true '[.changes[] | [.what, .names]] == [["sip_secrets", ["DESK"]], ["cti_password", []]]'
+    down
+
+    edit 's/DESK/desk/; s/count: 60/count: 59/'
+    run -0 "$REHOME" up --topology "$site"
+    [[ "$output" == *"epochs removed: DESK"*"forward_targets removed: 1040 to 1060"* && "$output" != *secret* ]]
+    down
+
+    edit 's/^name: small/name: other/'
+    run -0 "$REHOME" up --topology "$site" --no-wait
+    [[ "$output" == *"'other' is new and starts empty; the state of 'small' stays"* ]]
+}

@@ -261,6 +261,26 @@ bool workdir_running_one(const struct workdir *h, char ret_name[NAME_LEN])
     return found;
 }
 
+bool workdir_started_by(const struct workdir *h, const char *again, char ret_name[NAME_LEN])
+{
+    struct workdir_names all = clusters(h);
+    bool found = false;
+    for (uint32_t i = 0; i < all.n && !found; i++) {
+        char folder[WORKDIR_PATH_MAX];
+        char path[WORKDIR_PATH_MAX + 16];
+        folder_of(h, all.at[i], folder, sizeof folder);
+        snprintf(path, sizeof path, "%s/cluster.json", folder);
+
+        json_t *root = json_load_file(path, 0, NULL);
+        const char *command = json_string_value(json_object_get(root, "again"));
+        found = command != NULL && strcmp(command, again) == 0;
+        json_decref(root);
+        memcpy(ret_name, all.at[i], NAME_LEN);
+    }
+    free(all.at);
+    return found;
+}
+
 static time_t last_used(const struct workdir *h, const char *name)
 {
     char folder[WORKDIR_PATH_MAX];

@@ -89,6 +89,8 @@ struct workdir_names workdir_procs(const struct cluster *c);
 bool workdir_running(const struct workdir *h, const char *name);
 /* The name of a running cluster, in ret_name; false if no cluster is running. */
 bool workdir_running_one(const struct workdir *h, char ret_name[NAME_LEN]);
+/* The same for a kept cluster that was started by this command. */
+bool workdir_started_by(const struct workdir *h, const char *again, char ret_name[NAME_LEN]);
 
 /* Load the cluster that a command means: the one named, else the one that runs, else the one that
  * was used last. Prints any error and returns an exit code. */

@@ -382,12 +382,25 @@ static int follow_kept(const struct cluster_run_options *options, const struct c
     return kept_follow(&edit);
 }
 
+/* The same command starts another cluster if the `name` in its file has changed. */
+static void note_new_name(const struct cluster_run_options *options, const struct cluster *c)
+{
+    char old[NAME_LEN];
+    if (!options->quiet && options->changes != NULL &&
+        workdir_started_by(&c->workdir, c->again, old) && strcmp(old, c->name) != 0) {
+        outcome_progress(
+            "the cluster '%s' is new and starts empty; the state of '%s' stays under that name",
+            c->name, old);
+    }
+}
+
 /* Take over what an earlier life of the cluster has left, if there was one. */
 static int inherit(const struct cluster_run_options *options, struct cluster *c,
                    struct source *source)
 {
     struct cluster *last = kept_load(c);
     if (last == NULL) {
+        note_new_name(options, c);
         return backend_remove_all(c, false);
     }
 

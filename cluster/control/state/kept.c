@@ -88,6 +88,17 @@ static int check_and_commit(const struct kept_edit *edit, const char *kept_text,
     return kept_commit_make(edit, kept_text, carried->snapshot != NULL ? carried : NULL);
 }
 
+static void report(const struct kept_edit *edit, json_t *changes)
+{
+    kept_changes_secrets(edit, changes);
+    if (!edit->quiet) {
+        kept_changes_print(edit->last->name, changes);
+    }
+    if (edit->changes != NULL) {
+        json_array_extend(edit->changes, changes);
+    }
+}
+
 static int follow(const struct kept_edit *edit, const char *kept_text)
 {
     json_t *changes = kept_changes_find(edit, kept_text);
@@ -98,13 +109,9 @@ static int follow(const struct kept_edit *edit, const char *kept_text)
     raft_image_deinit(&carried);
     close_shells(edit->last);
 
-    if (code == OUTCOME_DONE && !edit->quiet) {
-        kept_changes_print(edit->last->name, changes);
+    if (code == OUTCOME_DONE) {
+        report(edit, changes);
     }
-    if (code == OUTCOME_DONE && edit->changes != NULL) {
-        json_array_extend(edit->changes, changes);
-    }
-
     json_decref(changes);
     return code;
 }
@@ -113,6 +120,9 @@ int kept_follow(const struct kept_edit *edit)
 {
     TRY(kept_commit_resume(edit->last));
     if (edit->topology->hash == edit->last->topology.hash) {
+        json_t *changes = json_array();
+        report(edit, changes);
+        json_decref(changes);
         return OUTCOME_DONE;
     }
 

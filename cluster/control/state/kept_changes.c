@@ -2,6 +2,11 @@
 
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/text.h"
+#include "node/base/directory.h"
+#include "node/runtime/cti_password.h"
+#include "node/runtime/sip_secrets.h"
+
+#include <unistd.h>
 
 #define NAMES_SHOWN 4
 #define LINE_LEN    (NAMES_SHOWN * (NAME_LEN + 2) + 64)
@@ -29,10 +34,10 @@ static void list_servers(const struct topology *t, json_t *table)
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct topology_proc *p = &t->procs[i];
         add_row(table, p->name,
-                json_pack("{s:[i,s], s:[i,b,b,b,b,i,i,i,s]}", "moved", (int)p->host, p->place,
+                json_pack("{s:[i,s], s:[i,b,b,b,b,i,i,i,i,s]}", "moved", (int)p->host, p->place,
                           "changed", (int)p->kind, p->publisher, p->spare, p->callmanager,
                           p->ctimanager, (int)p->capacity, (int)p->side, (int)p->pair,
-                          name_or_empty(t, p->ctimanager_node)));
+                          (int)p->guessed, name_or_empty(t, p->ctimanager_node)));
     }
 }
 
@@ -194,7 +199,7 @@ static void compare_settings(const char *was_text, const char *is_text, json_t *
 {
     static const char *const keys[] = {"profile",  "srnd_timers", "monitors", "traffic",
                                        "policies", "raft",        "networks", "cti_server",
-                                       "branches", "links"};
+                                       "branches", "links",       "guessed"};
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         char *was = section_of(was_text, keys[i]);
         char *is = section_of(is_text, keys[i]);
@@ -203,6 +208,54 @@ static void compare_settings(const char *was_text, const char *is_text, json_t *
         }
         free(was);
         free(is);
+    }
+}
+
+/* A name in another case is another device, although commands find it by either. */
+static void note_new_epochs(const struct kept_edit *edit, json_t *changes)
+{
+    json_t *names = json_array();
+    struct device_info was;
+    for (struct device_id id = {1}; topology_device(&edit->last->topology, id, &was); id.v++) {
+        const struct device_id is = directory_named(edit->topology, was.name);
+        if (device_id_some(is) && strcmp(topology_device_name(edit->topology, is), was.name) != 0) {
+            json_array_append_new(names, json_string(was.name));
+        }
+    }
+    kept_changes_add(changes, "epochs", "removed", names);
+}
+
+static json_t *phones_with_new_secrets(const char *keys, const struct topology *t)
+{
+    struct sip_secrets *stored = sip_secrets_peek(keys, t);
+    json_t *names = json_array();
+
+    for (struct device_id id = {1}; id.v <= t->phones_n; id.v++) {
+        char was[SIP_SECRET_LEN];
+        sip_secrets_of(stored, id, was);
+        if (was[0] != '\0' && directory_secret(t, id)[0] != '\0' &&
+            strcmp(was, directory_secret(t, id)) != 0) {
+            json_array_append_new(names, json_string(topology_device_name(t, id)));
+        }
+    }
+    sip_secrets_free(&stored);
+    return names;
+}
+
+void kept_changes_secrets(const struct kept_edit *edit, json_t *changes)
+{
+    char keys[WORKDIR_PATH_MAX];
+    workdir_path(edit->last, keys, sizeof keys, "keys");
+    kept_changes_add(changes, "sip_secrets", "changed",
+                     phones_with_new_secrets(keys, edit->topology));
+
+    const char *is = edit->topology->cti.password;
+    char was[CTI_PASSWORD_LEN];
+    char file[WORKDIR_PATH_MAX];
+    workdir_path(edit->last, file, sizeof file, "keys/" CTI_PASSWORD_FILE);
+    if (is[0] != '\0' && access(file, F_OK) == 0 && cti_password_load(keys, was) == ERR_OK &&
+        strcmp(was, is) != 0) {
+        add_unnamed(changes, "cti_password", "changed");
     }
 }
 
@@ -220,6 +273,7 @@ json_t *kept_changes_find(const struct kept_edit *edit, const char *kept_text)
         json_decref(is);
     }
 
+    note_new_epochs(edit, changes);
     compare_settings(kept_text, edit->text, changes);
     return changes;
 }

@@ -9,6 +9,8 @@
 
 /* `kept_text` is that of the kept topology.yaml. The caller owns the result. */
 json_t *kept_changes_find(const struct kept_edit *edit, const char *kept_text);
+/* Add the secrets that the new file replaces. No hash or text of a topology covers them. */
+void kept_changes_secrets(const struct kept_edit *edit, json_t *changes);
 /* Add a difference, unless the array `names` is empty. Takes `names`. */
 void kept_changes_add(json_t *changes, const char *what, const char *how, json_t *names);
 /* The names of one difference; NULL if there is no such difference. */

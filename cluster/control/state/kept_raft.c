@@ -153,6 +153,16 @@ static void note_forwards(const struct registry *was, const struct registry *is,
         }
     }
     kept_changes_add(changes, "forwards", "removed", numbers);
+
+    /* Such a forward stays, because a forward may lead to any number. */
+    json_t *orphans = json_array();
+    for (const struct registry_forward *f = is->forwards; f < is->forwards + is->forwards_n; f++) {
+        if (device_id_some(topology_number(was->topology, f->to)) &&
+            !device_id_some(topology_number(is->topology, f->to))) {
+            json_array_append_new(orphans, json_sprintf("%s to %s", f->number, f->to));
+        }
+    }
+    kept_changes_add(changes, "forward_targets", "removed", orphans);
 }
 
 static int carry_registry(const struct kept_edit *edit, const struct raft_image *stored,
