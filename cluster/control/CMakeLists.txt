@@ -8,9 +8,10 @@ room(terminal advice.c columns.c frame.c options.c outcome.c output.c question.c
 room(host address.c backend.c backend_local.c backend_netns.c backend_ssh.c build_id.c clocks.c delivered.c deploy.c descendants.c
     disk_budget.c drift.c fetch.c fetchers.c loopback.c machines.c out_file.c owner.c page_server.c proc.c proc_local.c proc_remote.c
     run_folder.c script.c sip_address.c slowdown.c ssh_path.c state_copy.c unfinished.c user_output.c user_program.c workdir.c)
-room(site assumed.c bundle.c cdr.c cdr_calls.c export_link.c export_tables.c import_answers.c import_assumptions.c
-    import_devices.c import_files.c import_names.c import_plan.c import_text.c name_index.c site_export.c topology_new.c
-    topology_notes.c topology_text.c)
+room(site assumed.c bundle.c cdr.c cdr_calls.c device_rows.c export_gateways.c export_link.c export_purpose.c export_tables.c gunzip.c
+    import_again.c import_agents.c import_answers.c import_assumptions.c import_calls.c import_devices.c import_files.c
+    import_gateways.c import_names.c import_plan.c import_record.c import_text.c import_users.c import_where.c merge.c name_index.c
+    site_export.c site_file.c site_model.c topology_new.c topology_notes.c topology_text.c yaml_edit.c)
 room(softphone baresip.c sip_account.c)
 rehome_embed(embedded baresip_start softphone/baresip_start)
 list(APPEND softphone ${embedded})
@@ -48,7 +49,7 @@ rehome_program(rehome
     SOURCES ${terminal} ${host} ${site} ${softphone} ${operator} ${state} ${breaking} ${query} ${running} ${scenario}
         ${verdict} ${runner} ${chaos} ${classroom} ${bench} ${impact} ${command}
     USES base proto runtime_raft runtime config check figures recording page live sim fault shell
-    PACKAGES archive cyaml yaml jansson smartcols sqlite3 uv)
+    PACKAGES archive z cyaml yaml jansson smartcols sqlite3 uv)
 
 # The command once more, with probe calls in every simulation (tests/truth). Only its test builds it.
 # The sources of an image or a package have no tests.
@@ -85,7 +86,7 @@ rehome_test(run_time USES recording SOURCES query/run_time.c)
 rehome_test(manual USES check fault config PACKAGES cyaml yaml
     SOURCES scenario/scenario_entries.c scenario/scenario_file.c scenario/scenario_needs.c scenario/scenario_site.c
     scenario/scenario_steps.c ${PROJECT_SOURCE_DIR}/tests/unit/support/manual.c)
-rehome_test(topology_new USES config SOURCES site/topology_new.c site/topology_text.c)
+rehome_test(topology_new USES config SOURCES site/site_file.c site/site_model.c site/topology_new.c site/topology_text.c)
 rehome_test(branches USES base SOURCES impact/branches.c impact/links.c)
 rehome_test(links USES config SOURCES impact/branches.c impact/links.c impact/loss.c impact/loss_entries.c
     impact/loss_links.c)
@@ -100,11 +101,13 @@ rehome_test(frame SOURCES terminal/frame.c)
 rehome_test(pool USES base SOURCES runner/pool.c terminal/tick.c)
 set(outcome terminal/advice.c terminal/wrap.c terminal/outcome.c)
 rehome_test(outcome USES base SOURCES ${outcome})
-rehome_test(bundle USES config PACKAGES archive SOURCES ${outcome} site/bundle.c)
-rehome_test(cdr USES config PACKAGES archive SOURCES ${outcome} site/bundle.c site/cdr.c site/cdr_calls.c)
+rehome_test(bundle USES config PACKAGES archive z SOURCES ${outcome} site/bundle.c site/gunzip.c)
+rehome_test(cdr USES config PACKAGES archive z SOURCES ${outcome} site/bundle.c site/gunzip.c site/cdr.c site/cdr_calls.c)
 rehome_test(assumed USES base PACKAGES jansson SOURCES site/assumed.c)
-rehome_bench(cdr USES config PACKAGES archive SOURCES ${outcome} site/bundle.c site/cdr.c site/cdr_calls.c)
-rehome_test(import TIMEOUT 60 USES config recording runtime PACKAGES archive jansson
+rehome_bench(cdr USES config PACKAGES archive z SOURCES ${outcome} site/bundle.c site/gunzip.c site/cdr.c site/cdr_calls.c)
+rehome_test(merge USES config PACKAGES jansson yaml
+    SOURCES site/device_rows.c site/merge.c site/name_index.c site/topology_text.c site/yaml_edit.c)
+rehome_test(import TIMEOUT 60 USES config recording runtime PACKAGES archive z jansson yaml
     SOURCES ${outcome} ${site} ${PROJECT_SOURCE_DIR}/tests/unit/support/export_text.c)
 rehome_test(advice USES base SOURCES terminal/advice.c)
 rehome_test(cut_parts USES base SOURCES ${outcome} breaking/cut_parts.c breaking/target.c terminal/tick.c)
@@ -124,7 +127,7 @@ rehome_test(break TIMEOUT 60 ${on_host}
     breaking/break.c breaking/degrade.c breaking/injection.c breaking/faults.c operator/operator.c breaking/fault_log.c
     operator/membership.c operator/survey.c breaking/ended.c USES check)
 rehome_test(call_traffic ${on_host} operator/call_traffic.c operator/operator.c operator/survey.c breaking/faults.c breaking/ended.c USES check)
-set(on_scenario USES base proto runtime_raft runtime config check recording live sim fault PACKAGES archive cyaml yaml jansson smartcols sqlite3 uv
+set(on_scenario USES base proto runtime_raft runtime config check recording live sim fault PACKAGES archive z cyaml yaml jansson smartcols sqlite3 uv
     SOURCES ${terminal} ${host} ${site} ${operator} ${state} ${breaking} ${query} ${running} ${scenario} ${verdict} ${runner}
     ${chaos})
 rehome_test(sim_seeds TIMEOUT 1200 ${on_scenario})

@@ -2,6 +2,7 @@
 
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/config/csv_lines.h"
 
 #include <csv.h>
 #include <ctype.h>
@@ -15,6 +16,8 @@ struct search {
     struct csv_heading *heading;
     size_t places_n;
     size_t places_room;
+    size_t titles_room;
+    bool wants_all;
 };
 
 static bool is_blank(char c)
@@ -81,6 +84,29 @@ static bool matches(const char *wanted, const char *cell, size_t length, uint32_
            read_number(cell + stem, length - stem, ret_number);
 }
 
+static void add_place(struct search *search, struct csv_heading_place place)
+{
+    struct csv_heading *heading = search->heading;
+    heading->places =
+        memory_grow(heading->places, search->places_n, &search->places_room, sizeof place);
+    heading->places[search->places_n++] = place;
+}
+
+static void add_title(struct search *search, uint32_t position, const char *cell, size_t length)
+{
+    struct csv_heading *heading = search->heading;
+    char *title = memory_new(length * CSV_LINES_UTF8_FACTOR + 1, 1);
+    if (length > 0) {
+        (void)csv_lines_to_utf8(cell, length, title);
+    }
+
+    heading->titles =
+        memory_grow(heading->titles, position, &search->titles_room, sizeof *heading->titles);
+    heading->titles[position] = title;
+    add_place(search,
+              (struct csv_heading_place){search->reader->columns_n - 1, position + 1, position});
+}
+
 static void on_cell(void *bytes, size_t length, void *context)
 {
     struct search *search = context;
@@ -89,17 +115,19 @@ static void on_cell(void *bytes, size_t length, void *context)
 
     const char *cell = bytes;
     csv_heading_trim(&cell, &length);
+    if (search->wants_all) {
+        add_title(search, position, cell, length);
+    }
     if (length == 0) {
         return;
     }
     heading->named_n = heading->cells_n;
 
-    for (uint32_t column = 0; column < search->reader->columns_n; column++) {
+    const uint32_t named_n = search->reader->columns_n - (search->wants_all ? 1 : 0);
+    for (uint32_t column = 0; column < named_n; column++) {
         struct csv_heading_place place = {.column = column, .position = position};
         if (matches(search->reader->columns[column].heading, cell, length, &place.number)) {
-            heading->places =
-                memory_grow(heading->places, search->places_n, &search->places_room, sizeof place);
-            heading->places[search->places_n++] = place;
+            add_place(search, place);
         }
     }
 }
@@ -151,6 +179,7 @@ static struct csv_heading split(const struct csv_table_reader *reader, const cha
         .first = memory_new(reader->columns_n + 1, sizeof *heading.first),
     };
     struct search search = {.reader = reader, .heading = &heading};
+    search.wants_all = strcmp(reader->columns[reader->columns_n - 1].heading, CSV_TABLE_ALL) == 0;
 
     struct csv_parser parser;
     memory_need(csv_init(&parser, 0) == 0);
@@ -194,6 +223,10 @@ void csv_heading_init(const struct csv_table_reader *reader, const char *line, s
 
 void csv_heading_deinit(struct csv_heading *heading)
 {
+    for (uint32_t i = 0; heading->titles != NULL && i < heading->cells_n; i++) {
+        free(heading->titles[i]);
+    }
+    free(heading->titles);
     free(heading->places);
     free(heading->first);
     *heading = (struct csv_heading){0};

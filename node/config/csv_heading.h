@@ -18,6 +18,7 @@ struct csv_heading {
     /* Sorted by column and number. Those of column c are places[first[c]] up to first[c + 1]. */
     struct csv_heading_place *places;
     uint32_t *first;
+    char **titles; /* of all cells, if the reader wants CSV_TABLE_ALL; else NULL */
 
     uint32_t found_n;   /* wanted columns that the line has */
     uint32_t missing_n; /* required columns that it lacks */

@@ -1,6 +1,7 @@
 #include "node/config/csv_table.h"
 
 #include "node/base/memory.h"
+#include "node/base/minmax.h"
 #include "node/config/csv_heading.h"
 #include "node/config/csv_lines.h"
 
@@ -401,6 +402,15 @@ long csv_table_from_file(void *file, char *bytes, size_t room)
     return ferror(file) ? -1 : (long)got;
 }
 
+long csv_table_from_text(void *text, char *bytes, size_t room)
+{
+    struct csv_table_text *s = text;
+    const size_t n = min(room, (size_t)(s->end - s->at));
+    memcpy(bytes, s->at, n);
+    s->at += n;
+    return (long)n;
+}
+
 /* ---- What a caller asks of a row ---- */
 
 uint32_t csv_table_count(const struct csv_table_row *row, uint32_t column)
@@ -417,6 +427,12 @@ const char *csv_table_nth(const struct csv_table_row *row, uint32_t column, uint
 
     const uint32_t position = row->heading.places[row->heading.first[column] + nth].position;
     return position < row->cells_n ? row->text + row->cells[position].offset : "";
+}
+
+const char *csv_table_title(const struct csv_table_row *row, uint32_t column, uint32_t nth)
+{
+    ASSERT(nth < csv_table_count(row, column) && row->heading.titles != NULL);
+    return row->heading.titles[nth];
 }
 
 const char *csv_table_cell(const struct csv_table_row *row, uint32_t column)

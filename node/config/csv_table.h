@@ -16,6 +16,8 @@
 #define CSV_TABLE_ROW_MAX  ((size_t)16 * 1024 * 1024) /* bytes; the number of cells has no limit */
 #define CSV_TABLE_CELL_MAX ((size_t)64 * 1024)        /* bytes, in a column that the caller names */
 
+#define CSV_TABLE_ALL "*" /* as the last heading: the family of all columns, from left to right */
+
 struct csv_table_column {
     /* Compared without regard to case or outer blanks. A heading that ends in " #" stands for a
      * family of numbered columns: "DEVICE NAME #" matches DEVICE NAME 1, DEVICE NAME 2, and so on.
@@ -48,6 +50,11 @@ MUST_CHECK enum err csv_table_read(const struct csv_table_reader *reader,
 
 /* A `read` function whose source is a FILE. */
 long csv_table_from_file(void *file, char *bytes, size_t room);
+/* One whose source is in memory. */
+struct csv_table_text {
+    const char *at, *end;
+};
+long csv_table_from_text(void *text, char *bytes, size_t room);
 
 /* The cell of `columns[column]`, as UTF-8 without outer blanks; empty if the row or the table lacks
  * it. For a family, the cell with the lowest number. Valid until `row` returns. */
@@ -56,6 +63,8 @@ const char *csv_table_cell(const struct csv_table_row *row, uint32_t column);
  * includes empty cells. For any other column it is 1, or 0 if the table lacks the column. */
 uint32_t csv_table_count(const struct csv_table_row *row, uint32_t column);
 const char *csv_table_nth(const struct csv_table_row *row, uint32_t column, uint32_t nth);
+/* The heading of such a cell, in the family CSV_TABLE_ALL. */
+const char *csv_table_title(const struct csv_table_row *row, uint32_t column, uint32_t nth);
 /* The line on which the row begins, from 1. */
 uint64_t csv_table_line(const struct csv_table_row *row);
 /* Whether the row has more cells than the heading. */

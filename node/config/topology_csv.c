@@ -1,7 +1,6 @@
 #include "node/config/topology_csv.h"
 
 #include "node/base/memory.h"
-#include "node/base/minmax.h"
 #include "node/base/number.h"
 #include "node/config/csv_table.h"
 
@@ -212,28 +211,15 @@ static FILE *open_beside(struct yaml_file *f, const char *name, char ret_path[PA
     return NULL;
 }
 
-struct text_source {
-    const char *at, *end;
-};
-
-static long from_text(void *source, char *bytes, size_t room)
-{
-    struct text_source *s = source;
-    const size_t n = min(room, (size_t)(s->end - s->at));
-    memcpy(bytes, s->at, n);
-    s->at += n;
-    return (long)n;
-}
-
 static void read_table(struct reading *c, const char *devices)
 {
     struct yaml_file *f = c->rows->f;
     char path[PATH_MAX];
-    struct text_source text = {devices, devices + strlen(devices)};
+    struct csv_table_text text = {devices, devices + strlen(devices)};
     struct csv_table_reader reader = {.name = path,
                                       .columns = columns,
                                       .columns_n = COLUMNS,
-                                      .read = from_text,
+                                      .read = csv_table_from_text,
                                       .source = &text,
                                       .row = take_row,
                                       .context = c};

@@ -10,10 +10,10 @@
 #include <sys/resource.h>
 #include <time.h>
 
-static bool is_agent(void *context, const char *device_name)
+static bool is_agent(void *context, const struct cdr_parties *parties)
 {
     const unsigned long *agents = context;
-    return strncmp(device_name, "SEP", 3) == 0 && strtoul(device_name + 3, NULL, 16) <= *agents;
+    return strncmp(parties->to, "SEP", 3) == 0 && strtoul(parties->to + 3, NULL, 16) <= *agents;
 }
 
 static double seconds(clockid_t clock)

@@ -63,7 +63,7 @@ refused() {
     holds '.schema == 1 and .ok and .file == "site.yaml" and .devices_file == "site-devices.csv" and .places == 2'
     holds '.assumptions | any(. == "cucm-pub.voice.example.com is the publisher.")'
 
-    grep -Fx '  - {name: cucm-pub.voice.example.com, role: publisher, host: 1, services: []}' site.yaml
+    grep -Fx '  - {name: cucm-pub.voice.example.com, role: publisher, host: 1, services: [], guessed: [role]}' site.yaml
     grep -Fx '  - {name: "CMG Voice 2", members: [cucm-sub2.voice.example.com, cucm-sub1.voice.example.com]}' site.yaml
     grep -Fx '  phone_keepalive: 20s' site.yaml
     grep -Fx '  fallback_watch: 90s' site.yaml
@@ -100,7 +100,7 @@ refused() {
 }
 
 @test "on a terminal the import asks until an answer is valid, and an accepted guess stays an assumption" {
-    printf '%s\n' nobody cucm-sub1 '' 'cucm-sub2 cucm-sub1' | script -qec "$REHOME topology import export" /dev/null >screen
+    printf '%s\n' nobody cucm-sub1 '' 'cucm-sub2 cucm-sub1' '' '' | script -qec "$REHOME topology import export" /dev/null >screen
     grep -F "the publisher [cucm-pub.voice.example.com]: " screen
     grep -F "'nobody' is not one of the servers" screen
     grep -F "application users that control phones: recording, pguser" screen
@@ -178,7 +178,7 @@ refused() {
     [ "$(grep -l "$SECRET" export/* | wc -l)" -ge 6 ]
     import export -o text.yaml >screen 2>&1
     import export -o json.yaml --json >>screen 2>&1
-    run -1 grep -i "$SECRET" screen text.yaml text-devices.csv json.yaml json-devices.csv
+    run -1 grep -i "$SECRET" screen text.yaml text-devices.csv json.yaml json-devices.csv .text.yaml.import
 
     # Without its quotes, the description moves a first name into the column of the pool.
     sed -i "3s/\"$SECRET, Zoë \([0-9]*\)\"/Zoë,$SECRET/" export/phone.csv
@@ -189,6 +189,7 @@ refused() {
     run -0 --separate-stderr import export --anonymize --json
     counts_agree
     echo "$output" >screen
+    [ ! -e .site.yaml.import ]
     run -1 grep -iE 'cucm|example|VoiceCluster|CMG|DP_|branch [0-9]|harbour|SEP0|queue|carrier|pguser|4420|0800|198\.51|192\.0' \
         screen site.yaml site-devices.csv
 
@@ -237,7 +238,7 @@ refused() {
     refused 65 "Device Pool" export
 }
 
-@test "the import replaces no file, and refuses a wrong option" {
+@test "the import replaces no file of another origin, and refuses a wrong option" {
     echo mine | tee taken.yaml >other-devices.csv
     ln -s nowhere link.yaml
     refused 73 "taken.yaml is there already" export -o taken.yaml
@@ -256,7 +257,7 @@ refused() {
 @test "a failed write leaves neither file" {
     import export -o whole.yaml
     [ "$(wc -c <whole-devices.csv)" -gt 1024 ]
-    rm whole.yaml whole-devices.csv
+    rm whole.yaml whole-devices.csv .whole.yaml.import
 
     limited() { trap '' XFSZ && ulimit -f 1 && import export; }
     run -74 limited

@@ -29,13 +29,19 @@ rehome_fuzz(scenario USES check fault config PACKAGES cyaml yaml SEEDS 1000 CORP
 rehome_fuzz(backup USES base proto PACKAGES jansson SEEDS 2000 SOURCES ${PROJECT_SOURCE_DIR}/cluster/control/state/backup.c)
 rehome_fuzz(sdp USES sip SEEDS 5000)
 rehome_fuzz(csv_table USES config SEEDS 5000)
-set(cdr site/bundle.c site/cdr.c site/cdr_calls.c terminal/advice.c terminal/outcome.c terminal/wrap.c)
+set(cdr site/bundle.c site/gunzip.c site/cdr.c site/cdr_calls.c terminal/advice.c terminal/outcome.c terminal/wrap.c)
 list(TRANSFORM cdr PREPEND ${PROJECT_SOURCE_DIR}/cluster/control/)
-rehome_fuzz(cdr USES config PACKAGES archive SOURCES ${cdr} SEEDS 2000)
+rehome_fuzz(cdr USES config PACKAGES archive z SOURCES ${cdr} SEEDS 2000)
 
-set(import terminal/advice.c terminal/outcome.c terminal/wrap.c site/assumed.c site/bundle.c site/cdr.c site/cdr_calls.c
-    site/export_link.c site/export_tables.c site/import_answers.c site/import_assumptions.c site/import_devices.c
-    site/import_names.c site/import_plan.c site/import_text.c site/name_index.c site/site_export.c)
+set(merge device_rows.c merge.c name_index.c topology_text.c yaml_edit.c)
+list(TRANSFORM merge PREPEND ${PROJECT_SOURCE_DIR}/cluster/control/site/)
+rehome_fuzz(merge USES config PACKAGES jansson yaml SOURCES ${merge} SEEDS 2000)
+
+set(import terminal/advice.c terminal/outcome.c terminal/wrap.c site/assumed.c site/bundle.c site/device_rows.c site/export_gateways.c
+    site/export_link.c site/export_purpose.c site/export_tables.c site/gunzip.c site/import_agents.c site/import_answers.c
+    site/import_assumptions.c site/import_devices.c site/import_gateways.c site/import_names.c site/import_plan.c site/import_text.c
+    site/import_users.c site/import_where.c site/name_index.c site/site_export.c site/site_file.c site/site_model.c
+    site/topology_text.c)
 list(TRANSFORM import PREPEND ${PROJECT_SOURCE_DIR}/cluster/control/)
-rehome_fuzz(export USES config PACKAGES archive jansson SEEDS 1000
+rehome_fuzz(export USES config PACKAGES archive z jansson SEEDS 1000
     SOURCES ${import} ${PROJECT_SOURCE_DIR}/tests/unit/support/export_text.c)

@@ -8,10 +8,10 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-static bool is_agent(void *context, const char *device_name)
+static bool is_agent(void *context, const struct cdr_parties *parties)
 {
     (void)context;
-    return device_name[0] == 'A';
+    return parties->to[0] == 'A';
 }
 
 static void check_result(const struct cdr_result *r)

@@ -282,6 +282,17 @@ class Import(New):
     commit = "renameat2"
 
 
+class ImportAgain(Files):
+    words = Import.words + " --places Leeds"
+    pattern = "site*"
+    commit = r"rename.*site.yaml"
+
+    def prepare(self) -> None:
+        self.do(Import.words)
+        with open(self.root / "site.yaml", "a", encoding="utf-8") as file:
+            file.write("# an edit\nprofile: slow\n")
+
+
 class Keys(Case):
     words = "topology keys {checkout}/deploy/topologies/small.yaml {root}/keys"
     piecemeal = True
@@ -293,5 +304,5 @@ class Keys(Case):
 CASES: dict[str, type[Case]] = {
     "backup": Backup, "restore": Restore, "recover": Recover, "edit": Edit, "up": FirstUp, "down": Down, "destroy": Destroy,
     "trim": Trim, "kill": Kill, "heal": Heal, "start": Start, "restore-running": RestoreRunning, "prune": Prune, "check": Check,
-    "report": Report, "campaign": Campaign, "new": New, "import": Import, "keys": Keys,
+    "report": Report, "campaign": Campaign, "new": New, "import": Import, "import-again": ImportAgain, "keys": Keys,
 }

@@ -211,6 +211,8 @@ static int check_options(enum action action)
     } of_import[] = {{"output", import.output != NULL},
                      {"publisher", import.answers[IMPORT_PUBLISHER] != NULL},
                      {"pg-user", import.answers[IMPORT_PG_USERS] != NULL},
+                     {"places", import.answers[IMPORT_PLACES] != NULL},
+                     {"callers", import.answers[IMPORT_CALLERS] != NULL},
                      {"cdr", import.cdr != NULL},
                      {"anonymize", import.anonymize}};
     for (size_t i = 0; i < sizeof of_import / sizeof of_import[0]; i++) {
@@ -228,6 +230,7 @@ static int check_options(enum action action)
      NULL,     &answers[SITE_##name]},
 const struct options_spec command_topology_spec = {
     .examples = "rehome topology import export.tar -o my.yaml\n"
+                "rehome topology import export.tar --places pub=East,sub1=East,sub2=West\n"
                 "rehome topology import export.tar --pg-user pguser --ctimanagers sub1,sub2\n"
                 "rehome topology new my.yaml\n"
                 "rehome topology new my.yaml --servers PUB,SUB1,SUB2 --phones 700 --agents 350\n"
@@ -236,18 +239,24 @@ const struct options_spec command_topology_spec = {
     .args_doc = ARGS,
     .doc = "Makes a topology file (" NEW_FILE "): `import` from the export of Unified CM's Bulk "
            "Administration, as an archive or a folder, and `new` from your description of a site. "
-           "On a terminal they ask for missing options. `check` validates a file without starting "
+           "On a terminal they ask for missing options. A second import keeps your answers and "
+           "edits. `check` validates a file without starting "
            "anything. `keys` creates the missing process keys in a folder, for hosts that are set "
            "up by hand.",
     .rows = {{"output", 'o', "FILE", "import: write the topology there, and the devices beside it",
               NULL, &import.output},
+             {"places", 0, "SERVER=PLACE,...",
+              "import: where the servers stand, or one place for all", NULL,
+              &import.answers[IMPORT_PLACES]},
+             {"callers", 0, "NAME,...", "import: the trunks and gateways that bring callers", NULL,
+              &import.answers[IMPORT_CALLERS]},
              {"publisher", 0, "SERVER", "import: the publisher", NULL,
               &import.answers[IMPORT_PUBLISHER]},
              {"pg-user", 0, "NAME,...",
               "import: the application user of each PG pair, or " IMPORT_NO_PG, NULL,
               &import.answers[IMPORT_PG_USERS]},
-             {"cdr", 0, "PATH", "import: take the traffic from these call records", NULL,
-              &import.cdr},
+             {"cdr", 0, "PATH", "import: take the traffic and --callers from these call records",
+              NULL, &import.cdr},
              {"anonymize", 0, NULL, "import: replace all names and numbers", &import.anonymize,
               NULL},
              SITE_QUESTION_MAP(ROW)},

@@ -3,8 +3,12 @@
 #include "cluster/control/site/assumed.h"
 #include "cluster/control/site/export_link.h"
 #include "cluster/control/site/export_tables.h"
-#include "cluster/control/site/import_files.h"
+#include "cluster/control/site/import_again.h"
+#include "cluster/control/site/import_assumptions.h"
+#include "cluster/control/site/import_calls.h"
+#include "cluster/control/site/import_record.h"
 #include "cluster/control/site/import_text.h"
+#include "cluster/control/site/import_where.h"
 #include "cluster/control/site/topology_notes.h"
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/outcome.h"
@@ -12,6 +16,10 @@
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/wrap.h"
 #include "cluster/recording/json_text.h"
+#include "node/base/design.h"
+#include "node/base/guess.h"
+#include "node/base/members.h"
+#include "node/base/minmax.h"
 #include "node/base/name.h"
 #include "node/base/plural.h"
 
@@ -28,8 +36,13 @@ static const struct {
     [IMPORT_PUBLISHER] = {"publisher", "the publisher", "servers"},
     [IMPORT_PG_USERS] = {"pg-user", "the application user of each PG pair, or " IMPORT_NO_PG,
                          "application users that control phones"},
-    [IMPORT_CTIMANAGERS] = {
-        "ctimanagers", "the servers whose CTI Managers PG side A and PG side B use", "servers"}};
+    [IMPORT_CTIMANAGERS] = {"ctimanagers",
+                            "the servers whose CTI Managers PG side A and PG side B use",
+                            "servers"},
+    [IMPORT_PLACES] = {"places", "where the servers stand: one place for all, or SERVER=PLACE,...",
+                       "servers"},
+    [IMPORT_CALLERS] = {"callers", "the trunks and gateways that bring callers",
+                        "trunks and gateways"}};
 
 /* -- Reading -- */
 
@@ -98,7 +111,10 @@ static const char *take_line(void *context, const char *line)
 static int ask(struct import_answers *answers, enum import_question q, const char *choices)
 {
     struct asking asking = {.answers = answers, .q = q};
-    struct question question = {.text = questions[q].text, .take = take_line, .context = &asking};
+    struct question question = {.text = questions[q].text,
+                                .take = take_line,
+                                .context = &asking,
+                                .optional = q >= IMPORT_PLACES};
 
     char usual[IMPORT_TEXT_LEN];
     if (import_answers_assume(answers, q, asking.why)) {
@@ -107,10 +123,16 @@ static int ask(struct import_answers *answers, enum import_question q, const cha
     }
 
     outcome_progress("%s: %s", questions[q].choices, choices);
+    if (q == IMPORT_PLACES) {
+        char places[IMPORT_TEXT_LEN] = "";
+        import_where_list_places(answers->export, places);
+        outcome_progress("places of the devices: %s", places[0] != '\0' ? places : "none");
+    }
     return question_ask(&question);
 }
 
-static int answer(struct import_answers *answers, enum import_question q, const char *given)
+static int answer(struct import_answers *answers, enum import_question q, const char *given,
+                  const json_t *record)
 {
     char why[IMPORT_TEXT_LEN];
     if (given != NULL) {
@@ -118,6 +140,17 @@ static int answer(struct import_answers *answers, enum import_question q, const 
             return outcome_error(OUTCOME_USAGE, "rehome topology --help", "--%s: %s",
                                  questions[q].option, why);
         }
+        return OUTCOME_DONE;
+    }
+
+    const char *earlier = import_record_answer(record, q);
+    if (earlier != NULL && (q != IMPORT_CTIMANAGERS || answers->pairs_n > 0) &&
+        !import_answers_take(answers, q, earlier, why)) {
+        return outcome_error(OUTCOME_USAGE, "repeat the import with that option",
+                             "your earlier answer to --%s no longer fits: %s", questions[q].option,
+                             why);
+    }
+    if (!answers->assumed[q]) {
         return OUTCOME_DONE;
     }
 
@@ -153,7 +186,7 @@ static void note_loose_ends(const struct import_plan *p)
     for (uint32_t i = 0; i < p->pairs_n; i++) {
         if (p->pairs[i].unknown_devices > 0) {
             note(e, EXPORT_USERS, p->answers->pairs[i].user,
-                 "the user controls a device that is in neither phone.csv nor ctiroutepoint.csv");
+                 "the user controls a device that is in no table of the export");
         }
     }
 
@@ -177,75 +210,155 @@ struct count {
 /* It outlives the export, whose memory then serves to load the topology. */
 struct result {
     struct import_files files;
-    char *topology_text, *devices_text;
+    struct import_again again;
+    char *texts[IMPORT_FILES];
+    uint32_t own_groups; /* of trunks on all nodes */
+    bool express;
     struct count counts[COUNTS];
     json_t *assumed;
     struct topology topology;
 };
 
-static void count_all(const struct import_plan *p, struct result *r)
+static void count_all(struct result *r)
 {
-    uint32_t groups = 0;
-    for (uint32_t i = 0; i < p->groups_n; i++) {
-        groups += p->groups[i].members_n > 0;
-    }
-
+    const struct topology *t = &r->topology;
     const struct count counts[COUNTS] = {
-        {"servers", "server", "servers", p->nodes_n},
-        {"groups", "group", "groups", groups},
-        {"phones", "phone", "phones", p->phones.n},
-        {"agents", "agent", "agents", p->agents_n},
-        {"gateways", "gateway", "gateways", p->gateways.n},
-        {"route_points", "route point", "route points", p->points.n},
-        {"places", "place", "places", p->real_places.n}};
+        {"servers", "server", "servers", members_count(design_kind(t, PROC_NODE))},
+        {"groups", "group", "groups", t->groups_n - min(r->own_groups, t->groups_n)},
+        {"phones", "phone", "phones", t->phones_n},
+        {"agents", "agent", "agents", t->agents_n},
+        {"gateways", "gateway", "gateways", t->gateways_n},
+        {"route_points", "route point", "route points", t->dialled_n},
+        {"places", "place", "places", t->places_n}};
     memcpy(r->counts, counts, sizeof counts);
 }
 
 static void print_json(const struct result *r)
 {
-    json_t *json = json_pack("{s:i, s:o, s:b, s:o, s:O, s:o}", "schema", 1, "file",
-                             json_text_of(r->files.topology), "ok", true, "devices_file",
-                             json_text_of(r->files.devices), "assumptions", r->assumed, "warnings",
-                             topology_notes_json(&r->topology));
+    json_t *json =
+        json_pack("{s:i, s:o, s:b, s:o, s:O, s:o}", "schema", 1, "file",
+                  json_text_of(r->files.at[IMPORT_FILE_TOPOLOGY].path), "ok", true, "devices_file",
+                  json_text_of(r->files.at[IMPORT_FILE_DEVICES].path), "assumptions", r->assumed,
+                  "warnings", topology_notes_json(&r->topology));
     for (size_t i = 0; i < COUNTS; i++) {
         json_object_set_new(json, r->counts[i].key, json_integer(r->counts[i].n));
+    }
+
+    json_t *guessed = json_array();
+    for (enum guess guess = 0; guess < GUESSES; guess++) {
+        if (guess_has(r->topology.guessed, guess)) {
+            json_array_append_new(guessed, json_string(guess_word(guess)));
+        }
+    }
+    json_object_set_new(json, "guessed", guessed);
+    json_object_set_new(json, "changes",
+                        r->files.again ? json_incref(r->again.changes) : json_array());
+    if (r->express) {
+        json_array_append_new(json_object_get(json, "warnings"), json_string(IMPORT_EXPRESS));
     }
     table_json(json);
 }
 
+static bool contains(const json_t *array, const json_t *value)
+{
+    for (size_t i = 0; i < json_array_size(array); i++) {
+        if (json_equal(json_array_get(array, i), value)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void print_assumed(const struct result *r)
+{
+    json_t *known = assumed_parse(r->files.again ? r->again.file.text : "");
+    const char *heading =
+        r->files.again ? "\nNewly assumed:\n" : "\nAssumed, and marked in the file:\n";
+
+    for (size_t i = 0; i < json_array_size(r->assumed); i++) {
+        const json_t *sentence = json_array_get(r->assumed, i);
+        if (!contains(known, sentence)) {
+            fputs(heading, stdout);
+            wrap_put(stdout, json_string_value(sentence), 2, printf("- "));
+            heading = "";
+        }
+    }
+    json_decref(known);
+}
+
+static void print_guessed(const struct topology *t)
+{
+    static const char *const options[GUESSES] = {[GUESS_PLACES] = " (--places)",
+                                                 [GUESS_GATEWAYS] = " (--callers or --cdr)",
+                                                 [GUESS_TRAFFIC] = " (--cdr)"};
+    if (t->guessed != 0) {
+        puts("\nStill guessed; answer in the file, or import again with the option:");
+    }
+
+    for (enum guess guess = 0; guess < GUESSES; guess++) {
+        if (guess_has(t->guessed, guess)) {
+            printf("- %s: %s%s\n", guess_word(guess), guess_meaning(guess),
+                   options[guess] != NULL ? options[guess] : "");
+        }
+    }
+}
+
 static void print_text(const struct result *r)
 {
-    printf("wrote %s and %s\n", r->files.topology, r->files.devices);
+    printf("%s %s and %s\n", r->files.again ? "updated" : "wrote",
+           r->files.at[IMPORT_FILE_TOPOLOGY].path, r->files.at[IMPORT_FILE_DEVICES].path);
     for (size_t i = 0; i < COUNTS; i++) {
         const struct count *count = &r->counts[i];
         printf("%u %s%s", count->n, plural_of(count->n, count->one, count->many),
                i + 1 < COUNTS ? ", " : "\n");
     }
 
-    puts("\nAssumed, and marked in the file:");
-    for (size_t i = 0; i < json_array_size(r->assumed); i++) {
-        wrap_put(stdout, json_string_value(json_array_get(r->assumed, i)), 2, printf("- "));
+    if (r->files.again) {
+        import_again_print(&r->again);
     }
+    print_assumed(r);
+    print_guessed(&r->topology);
+
     fflush(stdout);
+    if (r->express) {
+        fputs("warning: " IMPORT_EXPRESS "\n", stderr);
+    }
     topology_notes_print(&r->topology, stderr);
 
     char command[ADVICE_MAX] = "rehome impact";
-    if (advice_add(command, sizeof command, r->files.topology)) {
+    if (advice_add(command, sizeof command, r->files.at[IMPORT_FILE_TOPOLOGY].path)) {
         outcome_advice("next:", command);
     }
 }
 
-static void fill_result(const struct import_plan *p, struct result *r)
+static void fill_result(const struct import_plan *p, const char *name_or_null, struct result *r)
 {
-    r->topology_text = import_text_topology(p, r->files.devices + r->files.folder_length);
-    r->devices_text = import_text_devices(p);
-    r->assumed = assumed_parse(r->topology_text);
-    count_all(p, r);
+    char *topology =
+        import_text_topology(p, r->files.at[IMPORT_FILE_DEVICES].path + r->files.folder_length);
+    char *devices = import_text_devices(p);
+    r->texts[IMPORT_FILE_TOPOLOGY] = topology;
+    r->texts[IMPORT_FILE_DEVICES] = devices;
+
+    /* The answers have real names. */
+    if (!p->anonymous) {
+        r->texts[IMPORT_FILE_RECORD] =
+            import_record_text(p->answers, name_or_null, topology, devices);
+    }
+
+    r->own_groups = p->site.groups_n - site_export_count(p->answers->export, EXPORT_GROUPS);
+    r->express = p->tally.express;
 }
 
 static int write_result(struct result *r, bool as_json)
 {
-    TRY(import_files_write(&r->files, r->topology_text, r->devices_text, &r->topology));
+    if (r->files.again) {
+        TRY(import_again_merge(&r->again, r->texts));
+    }
+    TRY(import_files_write(&r->files, r->texts, &r->topology));
+
+    const char *text = r->texts[IMPORT_FILE_TOPOLOGY];
+    r->assumed = assumed_parse(text != NULL ? text : r->again.file.text);
+    count_all(r);
 
     if (as_json) {
         print_json(r);
@@ -257,35 +370,57 @@ static int write_result(struct result *r, bool as_json)
 
 /* -- The steps -- */
 
-static int add_calls(const char *path, struct import_plan *p)
+static int answer_all(const struct topology_import *request, const json_t *record,
+                      struct import_answers *answers)
 {
-    static struct cdr_result calls;
-    const struct cdr_site site = {.is_agent = import_plan_is_agent, .context = p};
-    TRY(cdr_busy_hour(path, &site, &calls));
+    if (record != NULL && !import_record_fits(record, answers->export)) {
+        return outcome_error(OUTCOME_EXISTS, IMPORT_FILES_ANOTHER,
+                             "%s is there already, from an export with other servers",
+                             request->output);
+    }
+    if (record != NULL) {
+        import_record_recall(record, answers);
+    }
 
-    p->calls = &calls;
+    for (enum import_question q = 0; q < IMPORT_QUESTIONS; q++) {
+        if (q == IMPORT_CALLERS && request->cdr != NULL) {
+            TRY(import_calls_read(answers, request->cdr));
+        }
+        TRY(answer(answers, q, request->answers[q], record));
+    }
     return OUTCOME_DONE;
+}
+
+static int make_texts(const struct topology_import *request, struct import_answers *answers,
+                      struct result *r)
+{
+    TRY(answer_all(request, r->again.record, answers));
+
+    const char *name =
+        request->name != NULL ? request->name : import_record_get(r->again.record, "name");
+    struct import_plan plan;
+    const int code = import_plan_init(&plan, answers, name, request->anonymize, r->again.earlier);
+    if (code == OUTCOME_DONE) {
+        note_loose_ends(&plan);
+        fill_result(&plan, name, r);
+    }
+
+    import_plan_deinit(&plan);
+    return code;
 }
 
 static int convert(const struct topology_import *request, struct site_export *e, struct result *r)
 {
-    struct import_answers answers = {.export = e};
+    TRY(import_files_choose(request->output, !request->anonymize, &r->files));
+    if (r->files.again) {
+        TRY(import_again_open(&r->again, &r->files));
+    }
     TRY(read_export(request->export, e));
-    for (enum import_question q = 0; q < IMPORT_QUESTIONS; q++) {
-        TRY(answer(&answers, q, request->answers[q]));
-    }
 
-    struct import_plan plan;
-    int code = import_plan_init(&plan, &answers, request->name, request->anonymize);
-    if (code == OUTCOME_DONE && request->cdr != NULL) {
-        code = add_calls(request->cdr, &plan);
-    }
-    if (code == OUTCOME_DONE) {
-        note_loose_ends(&plan);
-        fill_result(&plan, r);
-    }
-
-    import_plan_deinit(&plan);
+    struct import_answers answers;
+    import_answers_init(&answers, e);
+    const int code = make_texts(request, &answers, r);
+    import_answers_deinit(&answers);
     return code;
 }
 
@@ -298,8 +433,6 @@ int topology_import_run(const struct topology_import *request)
     }
 
     struct result result = {0};
-    TRY(import_files_choose(request->output, &result.files));
-
     struct site_export *e = site_export_new(stderr);
     int code = convert(request, e, &result);
     site_export_free(e);
@@ -309,7 +442,10 @@ int topology_import_run(const struct topology_import *request)
 
     topology_deinit(&result.topology);
     json_decref(result.assumed);
-    free(result.devices_text);
-    free(result.topology_text);
+    import_again_close(&result.again);
+    import_files_deinit(&result.files);
+    for (size_t i = 0; i < IMPORT_FILES; i++) {
+        free(result.texts[i]);
+    }
     return code;
 }

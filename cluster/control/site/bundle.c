@@ -1,5 +1,6 @@
 #include "cluster/control/site/bundle.h"
 
+#include "cluster/control/site/gunzip.h"
 #include "cluster/control/terminal/outcome.h"
 #include "node/base/memory.h"
 
@@ -25,9 +26,10 @@ struct stream {
     const char *path;
     unsigned depth;
 
-    int fd;               /* of a file on disk */
-    struct stream *outer; /* or the archive whose current member this is */
-    char *block;          /* what was last read from `outer` */
+    int fd;                /* of a file on disk */
+    struct stream *outer;  /* or the archive whose current member this is */
+    struct gunzip *gunzip; /* reads either; NULL: libarchive reads the file itself */
+    int read_errno;        /* why `gunzip` could not read the file */
 
     struct archive *archive;
 };
@@ -114,23 +116,33 @@ static int refuse_depth(const char *path)
                          BUNDLE_DEPTH_MAX);
 }
 
+/* NULL if the stream knows no cause of a failure. */
+static const char *cause_of(const struct stream *stream)
+{
+    if (stream->gunzip != NULL && gunzip_damage(stream->gunzip) != NULL) {
+        return gunzip_damage(stream->gunzip);
+    }
+    return archive_error_string(stream->archive);
+}
+
 static int refuse_stream(const struct stream *stream)
 {
     /* The outermost failure is the cause of the others. */
     for (const struct stream *outer = stream->outer; outer != NULL; outer = outer->outer) {
-        if (archive_error_string(outer->archive) != NULL) {
+        if (cause_of(outer) != NULL || outer->read_errno != 0) {
             stream = outer;
         }
     }
 
     /* libarchive reports bad data with EILSEQ, EINVAL or no errno. */
-    const int number = archive_errno(stream->archive);
+    const int number =
+        stream->read_errno != 0 ? stream->read_errno : archive_errno(stream->archive);
     if (number > 0 && number != EILSEQ && number != EINVAL) {
         errno = number;
         return refuse_path(stream->path);
     }
 
-    const char *cause = archive_error_string(stream->archive);
+    const char *cause = cause_of(stream);
     return outcome_error(OUTCOME_DATA, NULL, "%s is damaged or cut short: %s", stream->path,
                          cause != NULL ? cause : "it cannot be unpacked");
 }
@@ -156,13 +168,32 @@ static long read_stream(void *source, char *bytes, size_t room)
     return got < 0 ? -1 : got;
 }
 
-static la_ssize_t read_outer(struct archive *archive, void *context, const void **ret_bytes)
+static long read_packed(void *source, char *bytes, size_t room)
 {
-    struct stream *stream = context;
-    (void)archive;
+    struct stream *stream = source;
+    if (stream->outer != NULL) {
+        return read_stream(stream->outer, bytes, room);
+    }
 
-    *ret_bytes = stream->block;
-    return read_stream(stream->outer, stream->block, BLOCK_BYTES);
+    const ssize_t got = read(stream->fd, bytes, room);
+    if (got < 0) {
+        stream->read_errno = errno;
+    }
+    return got;
+}
+
+static la_ssize_t read_unpacked(struct archive *archive, void *gunzip, const void **ret_bytes)
+{
+    (void)archive;
+    return gunzip_next(gunzip, ret_bytes);
+}
+
+/* libarchive seeks in such a file, to skip members and to find the directory of a zip. */
+static bool is_plain_file(const struct stream *stream)
+{
+    unsigned char first[2] = {0};
+    return stream->outer == NULL && pread(stream->fd, first, sizeof first, 0) >= 0 &&
+           !gunzip_begins(first);
 }
 
 /* Whatever is not an archive has the format "raw": one member, with the decompressed bytes. */
@@ -182,11 +213,11 @@ static bool stream_open(struct stream *stream, enum treatment treatment)
         archive_read_support_format_zip(archive);
     }
 
-    if (stream->outer == NULL) {
+    if (is_plain_file(stream)) {
         return archive_read_open_fd(archive, stream->fd, BLOCK_BYTES) == ARCHIVE_OK;
     }
-    stream->block = memory_bytes(BLOCK_BYTES);
-    return archive_read_open(archive, stream, NULL, read_outer, NULL) == ARCHIVE_OK;
+    stream->gunzip = gunzip_new(read_packed, stream);
+    return archive_read_open(archive, stream->gunzip, NULL, read_unpacked, NULL) == ARCHIVE_OK;
 }
 
 /* `*ret_entry` is NULL after the last. */
@@ -286,9 +317,12 @@ static int walk_stream(const struct bundle_visitor *visitor, struct stream *stre
     } else {
         code = refuse_stream(stream);
     }
+    if (code == OUTCOME_DONE && stream->gunzip != NULL && !gunzip_finish(stream->gunzip)) {
+        code = refuse_stream(stream);
+    }
 
     archive_read_free(stream->archive);
-    free(stream->block);
+    gunzip_free(stream->gunzip);
     return code;
 }
 

@@ -15,13 +15,29 @@
 #include <strings.h>
 #include <time.h>
 
-#define END_CALL_RECORD "1" /* the cdrRecordType of a CDR; quality records have 2 */
+#define END_CALL_RECORD "1"   /* the cdrRecordType of a CDR; quality records have 2 */
+#define RECORDING       "354" /* the redirect reason of a stream to a recorder */
 
 /* Records that span less than this cannot show a whole hour. It is under an hour, because the first
  * and the last call of a whole hour are less than an hour apart. */
 #define SHORT_SAMPLE_S (50 * 60)
 
-enum column { MANAGER, CALL, BEGIN, ANSWER, END, DEVICE, TYPE, PKID, CLUSTER, COLUMNS };
+enum column {
+    MANAGER,
+    CALL,
+    BEGIN,
+    ANSWER,
+    END,
+    DEVICE,
+    TYPE,
+    PKID,
+    CLUSTER,
+    ORIGIN,
+    NUMBER,
+    FIRST_REASON,
+    LAST_REASON,
+    COLUMNS
+};
 
 static const struct csv_table_column columns[COLUMNS] = {
     [MANAGER] = {"globalCallID_callManagerId", true},
@@ -33,6 +49,10 @@ static const struct csv_table_column columns[COLUMNS] = {
     [TYPE] = {"cdrRecordType", false},
     [PKID] = {"pkid", false},
     [CLUSTER] = {"globalCallId_ClusterID", false},
+    [ORIGIN] = {"origDeviceName", false},
+    [NUMBER] = {"finalCalledPartyNumber", false},
+    [FIRST_REASON] = {"origCalledPartyRedirectReason", false},
+    [LAST_REASON] = {"lastRedirectRedirectReason", false},
 };
 
 struct reading {
@@ -97,7 +117,9 @@ static enum err read_record(struct reading *r, const struct csv_table_row *row,
 
     /* Two clusters number their calls independently. */
     ret->manager += hash_cell(row, CLUSTER);
-    ret->mark = (hash_cell(row, PKID) ^ hash_cell(row, DEVICE)) & INT32_MAX;
+    ret->mark = (hash_cell(row, PKID) ^ hash_cell(row, DEVICE)) & (UINT32_MAX >> 2);
+    ret->recording = strcmp(csv_table_cell(row, FIRST_REASON), RECORDING) == 0 ||
+                     strcmp(csv_table_cell(row, LAST_REASON), RECORDING) == 0;
 
     /* A clock that was set back during the call must not make a time negative. */
     if (ret->answer_s != 0) {
@@ -105,9 +127,12 @@ static enum err read_record(struct reading *r, const struct csv_table_row *row,
     }
     ret->end_s = max(ret->end_s, max(ret->begin_s, ret->answer_s));
 
-    const char *device = csv_table_cell(row, DEVICE);
-    if (ret->answer_s != 0 && device[0] != '\0' && r->site->is_agent != NULL) {
-        ret->to_agent = r->site->is_agent(r->site->context, device);
+    const struct cdr_parties parties = {.from = csv_table_cell(row, ORIGIN),
+                                        .to = csv_table_cell(row, DEVICE),
+                                        .number = csv_table_cell(row, NUMBER)};
+    if (ret->answer_s != 0 && !ret->recording && parties.to[0] != '\0' &&
+        r->site->is_agent != NULL) {
+        ret->to_agent = r->site->is_agent(r->site->context, &parties);
     }
     return ERR_OK;
 }
@@ -201,6 +226,12 @@ static int take_file(void *context, const struct bundle_member *member)
 
 static int refuse_empty(const struct reading *r, const char *path)
 {
+    if (r->result->recordings + r->result->stuck > 0) {
+        return outcome_error(
+            OUTCOME_DATA, NULL,
+            "%s has no answered call, apart from recording streams and calls of over %u hours",
+            path, CDR_STUCK_HOURS);
+    }
     if (r->result->calls > 0) {
         return outcome_error(OUTCOME_DATA, NULL, "no call in %s was answered", path);
     }
@@ -262,6 +293,14 @@ static void add_source(char *text, const struct cdr_result *result)
     add_count(text, " in ", result->records, "record", "records");
     add_count(text, " of ", result->files, "file", "files");
 
+    if (result->recordings > 0) {
+        add_count(text, "; ", result->recordings, "recording stream", "recording streams");
+        text_add(text, CDR_SENTENCE_LEN, " left out");
+    }
+    if (result->stuck > 0) {
+        add_count(text, "; ", result->stuck, "call", "calls");
+        text_add(text, CDR_SENTENCE_LEN, " of over %u hours left out", CDR_STUCK_HOURS);
+    }
     if (result->duplicates > 0) {
         add_count(text, "; ", result->duplicates, "repeated record", "repeated records");
         text_add(text, CDR_SENTENCE_LEN, " left out");

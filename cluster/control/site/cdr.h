@@ -1,19 +1,25 @@
 /* cdr: finds the busy hour in Unified CM's call detail records (docs/reference/import.md).
  *
- * It reads identifiers, times and the name of the called device, and never a telephone number. */
+ * It keeps identifiers and times, and never a telephone number. */
 #ifndef CLUSTER_CONTROL_SITE_CDR_H
 #define CLUSTER_CONTROL_SITE_CDR_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#define CDR_SENTENCE_LEN 512
+#define CDR_SENTENCE_LEN 768
 #define CDR_RECORDS_MAX  50000000
+#define CDR_STUCK_HOURS  2u /* a longer call was never cleared, or has a wrong time */
+
+/* The devices of a record, and the number that answered. Only `to` is never empty. */
+struct cdr_parties {
+    const char *from, *to, *number;
+};
 
 struct cdr_site {
-    /* Whether the device is an agent's phone. It is asked for each answered record, so it must be
-     * fast. NULL: no device is. */
-    bool (*is_agent)(void *context, const char *device_name);
+    /* Whether an agent answered. It is asked for each answered record, so it must be fast. NULL:
+     * no agent did. */
+    bool (*is_agent)(void *context, const struct cdr_parties *parties);
     void *context;
 };
 
@@ -24,12 +30,14 @@ struct cdr_result {
     uint64_t records;     /* without those that are skipped or repeated */
     uint64_t skipped;     /* records that are not of a call, or have no time */
     uint64_t duplicates;  /* records that were read before */
-    uint64_t calls;
+    uint64_t recordings;  /* streams to a recorder, which have call identifiers of their own */
+    uint64_t stuck;
+    uint64_t calls; /* without those two kinds */
     uint64_t answered;
 
     /* The clock hour in which most answered calls began; the earliest of equals. */
     uint32_t hour_unix_s;
-    uint32_t covered_s; /* from the first call of all records to the last */
+    uint32_t covered_s; /* from the first end of a call to the last: a record is written then */
     uint32_t agent_calls;
     uint32_t other_calls;
     uint32_t agent_calls_mps; /* thousandths of a call per second; not 0 if there was a call */

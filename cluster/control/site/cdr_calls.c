@@ -40,6 +40,7 @@ struct hour {
 struct sums {
     struct hour *hours;
     uint32_t first_hour; /* since 1970 */
+    uint32_t first_end_s, last_end_s;
     struct cdr_result *result;
 };
 
@@ -122,10 +123,22 @@ static void extend(struct cdr_calls_record *call, const struct cdr_calls_record 
     }
     call->end_s = max(call->end_s, record->end_s);
     call->to_agent = call->to_agent || record->to_agent;
+    call->recording = call->recording || record->recording;
 }
 
-static void count_call(const struct sums *sums, const struct cdr_calls_record *call)
+static void count_call(struct sums *sums, const struct cdr_calls_record *call)
 {
+    if (call->recording) {
+        sums->result->recordings++;
+        return;
+    }
+    if (call->end_s - call->begin_s > CDR_STUCK_HOURS * HOUR_S) {
+        sums->result->stuck++;
+        return;
+    }
+
+    sums->first_end_s = min(sums->first_end_s, call->end_s);
+    sums->last_end_s = max(sums->last_end_s, call->end_s);
     sums->result->calls++;
     if (call->answer_s == 0) {
         return;
@@ -144,7 +157,7 @@ static void count_call(const struct sums *sums, const struct cdr_calls_record *c
     }
 }
 
-static void join(const struct sums *sums, struct cdr_calls_record *records, size_t n)
+static void join(struct sums *sums, struct cdr_calls_record *records, size_t n)
 {
     qsort(records, n, sizeof *records, by_call);
 
@@ -168,7 +181,7 @@ static void join(const struct sums *sums, struct cdr_calls_record *records, size
     count_call(sums, &call);
 }
 
-static void join_bucket(const struct sums *sums, const struct chunk *bucket)
+static void join_bucket(struct sums *sums, const struct chunk *bucket)
 {
     size_t n = 0;
     for (const struct chunk *chunk = bucket; chunk != NULL; chunk = chunk->next) {
@@ -206,8 +219,7 @@ static uint32_t mean_ms(uint64_t sum_s, uint32_t calls)
         return 0;
     }
 
-    const uint64_t mean = sum_s / calls * 1000 + (sum_s % calls * 1000 + calls / 2) / calls;
-    return (uint32_t)min(mean, (uint64_t)UINT32_MAX);
+    return (uint32_t)((sum_s * 1000 + calls / 2) / calls);
 }
 
 static void choose_hour(const struct sums *sums, uint32_t hours_n)
@@ -236,14 +248,19 @@ void cdr_calls_sum(const struct cdr_calls *calls, struct cdr_result *ret)
     if (calls->first_s > calls->last_s) {
         return;
     }
-    ret->covered_s = calls->last_s - calls->first_s;
 
     const uint32_t first_hour = calls->first_s / HOUR_S;
     const uint32_t hours_n = calls->last_s / HOUR_S - first_hour + 1;
-    const struct sums sums = {memory_new(hours_n, sizeof *sums.hours), first_hour, ret};
+    struct sums sums = {.hours = memory_new(hours_n, sizeof *sums.hours),
+                        .first_hour = first_hour,
+                        .first_end_s = UINT32_MAX,
+                        .result = ret};
 
     for (size_t i = 0; i < BUCKETS; i++) {
         join_bucket(&sums, calls->buckets[i]);
+    }
+    if (ret->calls > 0) {
+        ret->covered_s = sums.last_end_s - sums.first_end_s;
     }
     choose_hour(&sums, hours_n);
     free(sums.hours);

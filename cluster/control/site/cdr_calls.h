@@ -18,8 +18,9 @@ struct cdr_calls_record {
     uint32_t begin_s;
     uint32_t answer_s; /* 0 if nobody answered */
     uint32_t end_s;
-    unsigned mark : 31;    /* a hash that tells apart two records with the same times */
-    unsigned to_agent : 1; /* an agent answered */
+    unsigned mark : 30;     /* a hash that tells apart two records with the same times */
+    unsigned to_agent : 1;  /* an agent answered */
+    unsigned recording : 1; /* it is a stream to a recorder */
 };
 
 struct cdr_calls;

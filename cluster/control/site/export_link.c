@@ -1,5 +1,7 @@
 #include "cluster/control/site/export_link.h"
 
+#include "cluster/control/site/export_gateways.h"
+#include "cluster/control/site/export_purpose.h"
 #include "node/base/memory.h"
 
 static void check_tables(struct site_export *e)
@@ -18,13 +20,9 @@ static void check_tables(struct site_export *e)
 /* Stand in for a row that the export lacks. */
 static void imply(struct site_export *e, enum export_kind kind, const char *name)
 {
-    struct export_table *table = &e->tables[kind];
-    if (name[0] == '\0' || name_index_find(&table->index, name) != EXPORT_NONE) {
-        return;
+    if (name[0] != '\0' && name_index_find(&e->tables[kind].index, name) == EXPORT_NONE) {
+        (void)site_export_add(e, kind, name);
     }
-
-    table->rows = memory_grow(table->rows, table->index.n, &table->cap, sizeof *table->rows);
-    table->rows[name_index_add(&table->index, name)] = (struct export_row){0};
 }
 
 /* Link a reference in `row` of the table `from` to a row of the table `to`, or complain. */
@@ -127,13 +125,17 @@ static void link_control(struct site_export *e, struct export_control *control)
     imply(e, EXPORT_USERS, control->user.name);
     control->user.row = name_index_find(&e->tables[EXPORT_USERS].index, control->user.name);
 
-    control->kind = EXPORT_PHONES;
-    control->device.row = name_index_find(&e->tables[EXPORT_PHONES].index, control->device.name);
-    if (control->device.row == EXPORT_NONE) {
-        control->kind = EXPORT_POINTS;
-        control->device.row =
-            name_index_find(&e->tables[EXPORT_POINTS].index, control->device.name);
+    static const enum export_kind kinds[] = {EXPORT_PHONES, EXPORT_POINTS, EXPORT_PROFILES};
+    for (size_t k = 0; k < sizeof kinds / sizeof kinds[0]; k++) {
+        control->device.row = name_index_find(&e->tables[kinds[k]].index, control->device.name);
+        if (control->device.row != EXPORT_NONE) {
+            control->kind = kinds[k];
+            return;
+        }
     }
+
+    control->kind = EXPORT_KINDS;
+    control->port = name_index_find(&e->ports, control->device.name) != EXPORT_NONE;
 }
 
 enum err export_link_all(struct site_export *e)
@@ -149,6 +151,8 @@ enum err export_link_all(struct site_export *e)
         link_group(e, &e->tables[EXPORT_GROUPS].rows[i]);
     }
     link_devices(e);
+    export_purpose_link(e);
+    export_gateways_link(e);
     for (uint32_t i = 0; i < e->controls_n; i++) {
         link_control(e, &e->controls[i]);
     }

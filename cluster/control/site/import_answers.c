@@ -1,5 +1,8 @@
 #include "cluster/control/site/import_answers.h"
 
+#include "cluster/control/site/import_agents.h"
+#include "cluster/control/site/import_users.h"
+#include "cluster/control/site/import_where.h"
 #include "cluster/control/terminal/text.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -13,11 +16,6 @@
 struct words {
     char at[WORDS_MAX][WORD_LEN];
     uint32_t n; /* WORDS_MAX + 1: there are more */
-};
-
-/* What an application user controls. */
-struct reach {
-    bool phones, points;
 };
 
 /* Split at any of the separators, and drop the blanks around each word. */
@@ -38,7 +36,7 @@ static void split(const char *list, const char *separators, struct words *ret)
     }
 }
 
-static void list_add(char list[IMPORT_TEXT_LEN], uint32_t *listed, const char *name)
+void import_answers_list(char list[IMPORT_TEXT_LEN], uint32_t *listed, const char *name)
 {
     if (*listed < LISTED_MAX) {
         text_add(list, IMPORT_TEXT_LEN, "%s%s", *listed > 0 ? ", " : "", name);
@@ -69,32 +67,18 @@ static void list_servers(const struct site_export *e, char list[IMPORT_TEXT_LEN]
 {
     uint32_t listed = 0;
     for (uint32_t i = 0; i < site_export_count(e, EXPORT_MANAGERS); i++) {
-        list_add(list, &listed, site_export_name(e, EXPORT_SERVERS, server_of(e, i)));
+        import_answers_list(list, &listed, site_export_name(e, EXPORT_SERVERS, server_of(e, i)));
     }
 }
 
-/* The one server whose name begins with `host` and a dot. */
-static uint32_t server_by_host(const struct site_export *e, const char *host)
-{
-    uint32_t found = EXPORT_NONE;
-    uint32_t matches = 0;
-    for (uint32_t i = 0; i < site_export_count(e, EXPORT_SERVERS); i++) {
-        const char *name = site_export_name(e, EXPORT_SERVERS, i);
-        if (strcspn(name, ".") == strlen(host) && strncasecmp(name, host, strlen(host)) == 0) {
-            found = i;
-            matches++;
-        }
-    }
-    return matches == 1 ? found : EXPORT_NONE;
-}
-
-/* A server is named in full, by its CallManager, or without its domain. */
-static bool find_server(const struct site_export *e, const char *name, uint32_t *ret, char *ret_why)
+bool import_answers_server(const struct site_export *e, const char *name, uint32_t *ret,
+                           char *ret_why)
 {
     const uint32_t manager = name_index_find(&e->tables[EXPORT_MANAGERS].index, name);
     uint32_t server = name_index_find(&e->tables[EXPORT_SERVERS].index, name);
     if (server == EXPORT_NONE) {
-        server = manager != EXPORT_NONE ? server_of(e, manager) : server_by_host(e, name);
+        server = manager != EXPORT_NONE ? server_of(e, manager)
+                                        : site_export_find_host(e, EXPORT_SERVERS, name);
     }
 
     if (server == EXPORT_NONE) {
@@ -130,97 +114,31 @@ static void assume_publisher(struct import_answers *a)
 
 /* -- The users of the PGs -- */
 
-/* A CTI port has no person: it belongs to an IVR or to a similar application. */
-static bool is_usable(const struct site_export *e, const struct export_control *control)
-{
-    return control->device.row != EXPORT_NONE &&
-           !e->tables[control->kind].rows[control->device.row].device.cti_port;
-}
-
-/* One entry for each application user; the caller frees them. */
-static struct reach *reach_of_users(const struct site_export *e)
-{
-    struct reach *reach = memory_new(site_export_count(e, EXPORT_USERS) + 1, sizeof *reach);
-    for (uint32_t i = 0; i < e->controls_n; i++) {
-        const struct export_control *control = &e->controls[i];
-        if (is_usable(e, control) && control->kind == EXPORT_PHONES) {
-            reach[control->user.row].phones = true;
-        } else if (is_usable(e, control)) {
-            reach[control->user.row].points = true;
-        }
-    }
-    return reach;
-}
-
-/* How much a user looks like that of a PG. A recorder controls only phones, and an IVR none. */
-enum likeness { NO_PHONES, ONLY_PHONES, WITH_POINTS, NAMED_PG };
-
-static enum likeness likeness_of(const struct site_export *e, const struct reach *reach,
-                                 uint32_t user)
-{
-    if (!reach[user].phones) {
-        return NO_PHONES;
-    }
-    if (strcasestr(site_export_name(e, EXPORT_USERS, user), "pg") != NULL) {
-        return NAMED_PG;
-    }
-    return reach[user].points ? WITH_POINTS : ONLY_PHONES;
-}
-
-/* List the users who are at least that much like a PG's. Returns their number; `*ret_last` is the
- * last one. */
-static uint32_t list_users(const struct site_export *e, enum likeness least,
-                           char list[IMPORT_TEXT_LEN], uint32_t *ret_last)
-{
-    struct reach *reach = reach_of_users(e);
-    uint32_t listed = 0;
-    for (uint32_t i = 0; i < site_export_count(e, EXPORT_USERS); i++) {
-        if (likeness_of(e, reach, i) >= least) {
-            list_add(list, &listed, site_export_name(e, EXPORT_USERS, i));
-            *ret_last = i;
-        }
-    }
-
-    free(reach);
-    return listed;
-}
-
 static bool assume_users(struct import_answers *a, char *ret_why)
 {
     snprintf(ret_why, IMPORT_TEXT_LEN, "several application users could be those of PGs: ");
-    uint32_t found = list_users(a->export, NAMED_PG, ret_why, &a->pairs[0].user);
-    if (found == 0) {
-        found = list_users(a->export, WITH_POINTS, ret_why, &a->pairs[0].user);
+    uint32_t found = 0;
+    for (enum import_likeness least = IMPORT_NAMED_PG; least > IMPORT_ONLY_PHONES && found == 0;
+         least--) {
+        found = import_users_list(a->export, least, ret_why, &a->pairs[0].user);
     }
 
     a->pairs_n = found == 1 ? 1 : 0;
     return found <= 1;
 }
 
-uint8_t *import_answers_pairs(const struct import_answers *a, enum export_kind kind)
+/* A later user's own phones may be the seats that an earlier one had. */
+static uint32_t first_pair_without_phones(const struct import_answers *a)
 {
-    const struct site_export *e = a->export;
-    uint8_t *pairs = memory_new(site_export_count(e, kind) + 1, sizeof *pairs);
-
-    for (uint32_t pair = 0; pair < a->pairs_n; pair++) {
-        for (uint32_t i = 0; i < e->controls_n; i++) {
-            const struct export_control *control = &e->controls[i];
-            if (control->user.row == a->pairs[pair].user && control->kind == kind &&
-                is_usable(e, control) && pairs[control->device.row] == 0) {
-                pairs[control->device.row] = (uint8_t)(pair + 1);
-            }
-        }
+    uint8_t *pairs = import_agents_phones(a);
+    uint32_t pair = 0;
+    while (pair < a->pairs_n &&
+           memchr(pairs, (int)pair + 1, site_export_count(a->export, EXPORT_PHONES)) != NULL) {
+        pair++;
     }
-    return pairs;
-}
 
-static bool last_pair_has_phones(const struct import_answers *a)
-{
-    uint8_t *pairs = import_answers_pairs(a, EXPORT_PHONES);
-    const bool has =
-        memchr(pairs, (int)a->pairs_n, site_export_count(a->export, EXPORT_PHONES)) != NULL;
     free(pairs);
-    return has;
+    return pair;
 }
 
 static void add_user_choices(const struct import_answers *a, char *ret_why)
@@ -244,9 +162,11 @@ static bool take_user(struct import_answers *a, const char *name, char *ret_why)
     }
 
     a->pairs[a->pairs_n++].user = user;
-    if (!last_pair_has_phones(a)) {
-        snprintf(ret_why, IMPORT_TEXT_LEN, "'%s' controls no phone%s", name,
-                 a->pairs_n > 1 ? " besides those of the users before it" : "");
+    const uint32_t idle = first_pair_without_phones(a);
+    if (idle < a->pairs_n) {
+        snprintf(ret_why, IMPORT_TEXT_LEN, "'%s' controls no phone%s",
+                 site_export_name(a->export, EXPORT_USERS, a->pairs[idle].user),
+                 a->pairs_n > 1 ? " besides those of the other users" : "");
         add_user_choices(a, ret_why);
         return false;
     }
@@ -311,7 +231,7 @@ static uint32_t other_server(const struct import_answers *a, uint32_t taken)
 static void assume_ctimanagers(struct import_answers *a)
 {
     const struct site_export *e = a->export;
-    uint8_t *pairs = import_answers_pairs(a, EXPORT_PHONES);
+    uint8_t *pairs = import_agents_phones(a);
 
     for (uint32_t pair = 0; pair < a->pairs_n; pair++) {
         const struct export_reference *members =
@@ -346,7 +266,7 @@ static bool take_ctimanagers(struct import_answers *a, const char *answer, char 
     for (uint32_t i = 0; i < 2 * a->pairs_n; i++) {
         const char *name = names.at[i % names.n];
         uint32_t *server = &a->pairs[i / 2].ctimanagers[i % 2];
-        if (!find_server(a->export, name, server, ret_why)) {
+        if (!import_answers_server(a->export, name, server, ret_why)) {
             return false;
         }
         if (!has_manager(a->export, *server)) {
@@ -360,17 +280,35 @@ static bool take_ctimanagers(struct import_answers *a, const char *answer, char 
 
 /* -- Any question -- */
 
+void import_answers_init(struct import_answers *a, const struct site_export *e)
+{
+    *a = (struct import_answers){.export = e, .places = json_object(), .callers = json_object()};
+    for (enum import_question q = 0; q < IMPORT_QUESTIONS; q++) {
+        a->assumed[q] = true;
+    }
+}
+
+void import_answers_deinit(struct import_answers *a)
+{
+    json_decref(a->places);
+    json_decref(a->callers);
+}
+
 bool import_answers_take(struct import_answers *a, enum import_question q, const char *answer,
                          char ret_why[IMPORT_TEXT_LEN])
 {
     a->assumed[q] = false;
     switch (q) {
     case IMPORT_PUBLISHER:
-        return find_server(a->export, answer, &a->publisher, ret_why);
+        return import_answers_server(a->export, answer, &a->publisher, ret_why);
     case IMPORT_PG_USERS:
         return take_users(a, answer, ret_why);
     case IMPORT_CTIMANAGERS:
         return take_ctimanagers(a, answer, ret_why);
+    case IMPORT_PLACES:
+        return import_where_take_places(a, answer, ret_why);
+    case IMPORT_CALLERS:
+        return import_where_take_callers(a, answer, ret_why);
     case IMPORT_QUESTIONS:
         break;
     }
@@ -390,6 +328,9 @@ bool import_answers_assume(struct import_answers *a, enum import_question q,
     case IMPORT_CTIMANAGERS:
         assume_ctimanagers(a);
         return true;
+    case IMPORT_PLACES:
+    case IMPORT_CALLERS:
+        return true;
     case IMPORT_QUESTIONS:
         break;
     }
@@ -407,6 +348,12 @@ void import_answers_text(const struct import_answers *a, enum import_question q,
                          char ret[IMPORT_TEXT_LEN])
 {
     ret[0] = '\0';
+    if (q == IMPORT_PLACES || q == IMPORT_CALLERS) {
+        if (q == IMPORT_PLACES || import_where_list_gateways(a, true, ret) == 0) {
+            snprintf(ret, IMPORT_TEXT_LEN, "not known");
+        }
+        return;
+    }
     if (q == IMPORT_PUBLISHER) {
         add_name(a, EXPORT_SERVERS, a->publisher, ret);
         return;
@@ -431,7 +378,11 @@ void import_answers_choices(const struct import_answers *a, enum import_question
     uint32_t last = 0;
     ret[0] = '\0';
     if (q == IMPORT_PG_USERS) {
-        (void)list_users(a->export, ONLY_PHONES, ret, &last);
+        (void)import_users_list(a->export, IMPORT_ONLY_PHONES, ret, &last);
+    } else if (q == IMPORT_CALLERS) {
+        for (uint32_t listed = 0; listed < site_export_count(a->export, EXPORT_TRUNKS);) {
+            import_answers_list(ret, &listed, site_export_name(a->export, EXPORT_TRUNKS, listed));
+        }
     } else {
         list_servers(a->export, ret);
     }

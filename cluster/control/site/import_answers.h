@@ -6,13 +6,27 @@
 #ifndef CLUSTER_CONTROL_SITE_IMPORT_ANSWERS_H
 #define CLUSTER_CONTROL_SITE_IMPORT_ANSWERS_H
 
+#include "cluster/control/site/cdr.h"
 #include "cluster/control/site/site_export.h"
 
 #define IMPORT_PAIRS_MAX 8
 #define IMPORT_NO_PG     "none" /* the answer for a site without a contact centre */
 #define IMPORT_TEXT_LEN  2048
 
-enum import_question { IMPORT_PUBLISHER, IMPORT_PG_USERS, IMPORT_CTIMANAGERS, IMPORT_QUESTIONS };
+enum import_question {
+    IMPORT_PUBLISHER,
+    IMPORT_PG_USERS,
+    IMPORT_CTIMANAGERS,
+    IMPORT_PLACES,
+    IMPORT_CALLERS,
+    IMPORT_QUESTIONS
+};
+
+/* The busy hour of the call records. */
+struct import_traffic {
+    char sentence[CDR_SENTENCE_LEN]; /* empty: there are no records */
+    uint32_t agent_calls_mps, other_calls_mps, talk_ms, ring_ms;
+};
 
 struct import_answers {
     const struct site_export *export; /* linked */
@@ -24,7 +38,16 @@ struct import_answers {
         uint32_t user;           /* a row of the application users */
         uint32_t ctimanagers[2]; /* rows of the servers, for the sides A and B */
     } pairs[IMPORT_PAIRS_MAX];
+
+    json_t *places;  /* by the name of a server of the export, or of a side (import_where.h) */
+    json_t *callers; /* true or false, by the name of a trunk or gateway */
+    bool callers_recorded; /* the call records gave that answer */
+    struct import_traffic traffic;
 };
+
+/* No question is answered at first. */
+void import_answers_init(struct import_answers *a, const struct site_export *e);
+void import_answers_deinit(struct import_answers *a);
 
 /* Returns false if the answer is invalid; `ret_why` then gives the reason, without a full stop. */
 bool import_answers_take(struct import_answers *a, enum import_question q, const char *answer,
@@ -33,15 +56,17 @@ bool import_answers_take(struct import_answers *a, enum import_question q, const
 bool import_answers_assume(struct import_answers *a, enum import_question q,
                            char ret_why[IMPORT_TEXT_LEN]);
 
-/* The answer that was taken or assumed, as one would type it. */
+/* The answer that was taken or assumed, as one would type it. For IMPORT_PLACES, only the guess. */
 void import_answers_text(const struct import_answers *a, enum import_question q,
                          char ret[IMPORT_TEXT_LEN]);
 /* The names from which to choose an answer, separated by commas; empty if there are none. */
 void import_answers_choices(const struct import_answers *a, enum import_question q,
                             char ret[IMPORT_TEXT_LEN]);
 
-/* For each phone or route point, the PG pair that controls it, from 1; 0: none. A device of two PG
- * users belongs to the first. The caller frees the array. */
-uint8_t *import_answers_pairs(const struct import_answers *a, enum export_kind kind);
+/* Find a server by its full name, its CallManager, or its name without the domain. */
+bool import_answers_server(const struct site_export *e, const char *name, uint32_t *ret,
+                           char *ret_why);
+/* Add a name to a list for a message, and count it. A long list ends in "and more". */
+void import_answers_list(char list[IMPORT_TEXT_LEN], uint32_t *listed, const char *name);
 
 #endif

@@ -1,15 +1,16 @@
-/* import_assumptions: says where an imported site is a guess, or simpler than its export. Each
- * function writes the `# assumed:` comments (assumed.h) that stand before one key of the file. */
+/* import_assumptions: says where an imported site is a guess, or simpler than its export. */
 #ifndef CLUSTER_CONTROL_SITE_IMPORT_ASSUMPTIONS_H
 #define CLUSTER_CONTROL_SITE_IMPORT_ASSUMPTIONS_H
 
 #include "cluster/control/site/import_plan.h"
+#include "cluster/control/site/site_file.h"
 
-void import_assumptions_nodes(FILE *f, const struct import_plan *p);
-void import_assumptions_pgs(FILE *f, const struct import_plan *p);
-void import_assumptions_devices(FILE *f, const struct import_plan *p);
-void import_assumptions_srst(FILE *f, const struct import_plan *p);
-void import_assumptions_timers(FILE *f, const struct import_plan *p);
-void import_assumptions_traffic(FILE *f, const struct import_plan *p);
+#define IMPORT_EXPRESS                                                                          \
+    "the application users look like those of Contact Center Express. rehome models Contact "   \
+    "Center Enterprise, so only its results for phones, gateways and Unified CM hold for this " \
+    "site"
+
+/* Write the comments (assumed.h) before one part of the file. `plan` is a struct import_plan. */
+void import_assumptions_write(FILE *f, enum site_file_part part, const void *plan);
 
 #endif

@@ -1,13 +1,18 @@
 #include "cluster/control/site/import_devices.h"
 
+#include "cluster/control/site/device_rows.h"
+#include "cluster/control/site/import_agents.h"
+#include "cluster/control/site/import_gateways.h"
+#include "cluster/control/site/import_where.h"
+#include "cluster/control/site/site_model.h"
 #include "cluster/control/terminal/outcome.h"
+#include "node/base/design.h"
+#include "node/base/guess.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/number.h"
 
-#include <strings.h>
-
-#define CHANNELS_PER_AGENT 2 /* one for the caller who talks, and one for the next */
-#define CHANNELS_LEAST     30u
+#define FIRST_AGENT 900001u
 
 static struct import_device *append(struct import_devices *list, struct import_device device)
 {
@@ -16,26 +21,8 @@ static struct import_device *append(struct import_devices *list, struct import_d
     return &list->at[list->n++];
 }
 
-/* A device's own location overrides that of its pool, as in Unified CM. Without either, the devices
- * that share an SRST router form a place. */
-static const char *real_place(const struct site_export *e, enum export_kind kind, uint32_t row)
+static const char *place_of(struct import_plan *p, const char *real)
 {
-    const struct export_pool *pool = site_export_pool(e, kind, row);
-    const char *location = e->tables[kind].rows[row].device.location;
-    if (pool->physical_location[0] != '\0') {
-        return pool->physical_location;
-    }
-    if (location[0] != '\0') {
-        return location;
-    }
-
-    const bool names_router = strcasecmp(pool->srst, EXPORT_SRST_DEFAULT) != 0;
-    return pool->location[0] == '\0' && names_router ? pool->srst : pool->location;
-}
-
-static const char *place_of(struct import_plan *p, enum export_kind kind, uint32_t row)
-{
-    const char *real = real_place(p->answers->export, kind, row);
     if (real[0] == '\0') {
         return "";
     }
@@ -59,8 +46,9 @@ static struct import_device device_of(struct import_plan *p, enum export_kind ki
     return (struct import_device){
         .name = import_names_of(&p->device_names, site_export_name(e, kind, row), stand_in),
         .number = "",
-        .group = p->groups[site_export_pool(e, kind, row)->group.row].name,
-        .place = kind == EXPORT_POINTS ? "" : place_of(p, kind, row)};
+        .group = p->site.groups[site_export_group(e, kind, row)].name,
+        .place = kind == EXPORT_POINTS ? "" : place_of(p, site_export_place(e, kind, row)),
+        .fleet = ""};
 }
 
 /* Empty if the device has no such line. */
@@ -73,7 +61,8 @@ static const char *real_number(const struct site_export *e, const struct export_
 static void add_phones(struct import_plan *p)
 {
     const struct site_export *e = p->answers->export;
-    uint8_t *pairs = import_answers_pairs(p->answers, EXPORT_PHONES);
+    uint8_t *pairs = import_agents_phones(p->answers);
+    uint8_t *controlled = import_agents_controlled(p->answers, EXPORT_PHONES);
 
     for (uint32_t i = 0; i < site_export_count(e, EXPORT_PHONES); i++) {
         const struct export_row *row = &e->tables[EXPORT_PHONES].rows[i];
@@ -87,7 +76,10 @@ static void add_phones(struct import_plan *p)
 
         p->agents_n += phone->pair != 0;
         p->tally.sip_phones += row->device.sip;
+        p->tally.seats += pairs[i] != controlled[i];
+        p->tally.placeless += phone->place[0] == '\0';
     }
+    free(controlled);
     free(pairs);
 }
 
@@ -110,7 +102,7 @@ static void add_point(struct import_plan *p, uint32_t row, uint32_t pair)
 
 static void add_points(struct import_plan *p)
 {
-    uint8_t *pairs = import_answers_pairs(p->answers, EXPORT_POINTS);
+    uint8_t *pairs = import_agents_controlled(p->answers, EXPORT_POINTS);
     for (uint32_t i = 0; i < site_export_count(p->answers->export, EXPORT_POINTS); i++) {
         if (pairs[i] != 0) {
             add_point(p, i, pairs[i]);
@@ -139,7 +131,8 @@ static struct import_device made_up(struct import_plan *p, const char *name, uin
     return (struct import_device){.name = import_names_own(&p->device_names, name),
                                   .number = "",
                                   .group = agent->group,
-                                  .place = ""};
+                                  .place = "",
+                                  .fleet = ""};
 }
 
 /* Where calls enter through CVP, a PG has no route point, but rehome needs one to route calls. */
@@ -153,12 +146,54 @@ static void add_missing_points(struct import_plan *p)
     }
 }
 
-static void add_gateways(struct import_plan *p)
+/* Without an answer, a PG side is guessed to stand with its CTI Manager, and a side of the controller
+ * with that side of the first PG. */
+static void place_servers(struct import_plan *p)
+{
+    struct topology *t = &p->site;
+    PROC_SET_EACH (id, design_servers(t)) {
+        struct topology_proc *server = &t->procs[id.v - 1];
+        if (p->real_places_of[id.v - 1] != NULL) {
+            snprintf(server->place, NAME_LEN, "%s", place_of(p, p->real_places_of[id.v - 1]));
+            continue;
+        }
+
+        struct proc_id beside = server->ctimanager_node;
+        if (server->kind == PROC_ICM) {
+            beside = topology_proc_named(t, p->pairs[0].sides[server->side - SIDE_A]);
+        }
+        if (proc_id_some(beside)) {
+            memcpy(server->place, topology_proc_of(t, beside)->place, NAME_LEN);
+            server->guessed |= guess_bit(GUESS_PLACE);
+        }
+    }
+}
+
+static int add_gateway(struct import_plan *p, uint32_t row)
+{
+    char stand_in[NAME_LEN];
+    snprintf(stand_in, sizeof stand_in, "gateway%u", row + 1);
+
+    struct import_device *gateway =
+        append(&p->gateways, device_of(p, EXPORT_TRUNKS, row, stand_in));
+    gateway->trunk = !p->answers->export->tables[EXPORT_TRUNKS].rows[row].device.registers;
+    gateway->group = import_gateways_group(p, row);
+    p->tally.placeless += gateway->place[0] == '\0';
+
+    if (gateway->group == NULL) {
+        return outcome_error(
+            OUTCOME_DATA, "delete unused rows of callmanagergroup.csv",
+            "rehome takes at most %d groups, and the trunks on all nodes need more", GROUPS_MAX);
+    }
+    return OUTCOME_DONE;
+}
+
+static int add_gateways(struct import_plan *p)
 {
     for (uint32_t i = 0; i < site_export_count(p->answers->export, EXPORT_TRUNKS); i++) {
-        char stand_in[NAME_LEN];
-        snprintf(stand_in, sizeof stand_in, "gateway%u", i + 1);
-        (void)append(&p->gateways, device_of(p, EXPORT_TRUNKS, i, stand_in));
+        if (import_where_brings_callers(p->answers, i)) {
+            TRY(add_gateway(p, i));
+        }
     }
 
     if (p->gateways.n == 0 && p->pairs_n > 0) {
@@ -167,10 +202,9 @@ static void add_gateways(struct import_plan *p)
     }
 
     if (p->gateways.n > 0) {
-        const uint32_t share =
-            (CHANNELS_PER_AGENT * p->agents_n + p->gateways.n - 1) / p->gateways.n;
-        p->channels = min(max(share, CHANNELS_LEAST), (uint32_t)CHANNELS_MAX);
+        p->channels = site_model_channels(p->agents_n, p->gateways.n);
     }
+    return OUTCOME_DONE;
 }
 
 /* Clear the number of each device of the PGs, or of each other one, that cannot keep it. Returns
@@ -189,6 +223,60 @@ static uint32_t claim_numbers(struct import_plan *p, struct import_devices *list
     return lost;
 }
 
+/* Empty if the earlier import had no such device or cell. */
+static const char *earlier_cell(const struct import_plan *p, const char *device, const char *column)
+{
+    return device_rows_cell(json_object_get(p->earlier, device), column);
+}
+
+static void keep_numbers(struct import_plan *p, struct import_devices *list)
+{
+    for (uint32_t i = 0; i < list->n; i++) {
+        const char *number = earlier_cell(p, list->at[i].name, "number");
+        if (list->at[i].number[0] == '\0' && import_names_is_made_up(number) &&
+            import_names_claim(&p->numbers, number, false)) {
+            list->at[i].number = number;
+        }
+    }
+}
+
+/* 0: none. */
+static uint32_t earlier_agent(const struct import_plan *p, const char *device)
+{
+    uint64_t id = 0;
+    return number_read(earlier_cell(p, device, "agent"), INT32_MAX, &id) ? (uint32_t)id : 0;
+}
+
+static void number_agents(struct import_plan *p)
+{
+    uint32_t next = FIRST_AGENT;
+    for (void *at = json_object_iter(p->earlier); at != NULL;
+         at = json_object_iter_next(p->earlier, at)) {
+        next = max(next, earlier_agent(p, json_object_iter_key(at)) + 1);
+    }
+
+    for (uint32_t i = 0; i < p->phones.n; i++) {
+        struct import_device *phone = &p->phones.at[i];
+        phone->agent = earlier_agent(p, phone->name);
+        if (phone->pair != 0 && phone->agent == 0) {
+            phone->agent = next++;
+        }
+    }
+}
+
+/* The fleets take the devices in turn, so that each gets its share of the agents' calls. */
+static void choose_fleets(const struct import_plan *p, struct import_devices *list)
+{
+    for (uint32_t i = 0; i < list->n; i++) {
+        list->at[i].fleet = p->fleets[i % p->fleets_n];
+        for (uint32_t k = 0; k < p->fleets_n; k++) {
+            if (strcmp(p->fleets[k], earlier_cell(p, list->at[i].name, "fleet")) == 0) {
+                list->at[i].fleet = p->fleets[k];
+            }
+        }
+    }
+}
+
 static void fill_numbers(struct import_plan *p, struct import_devices *list)
 {
     for (uint32_t i = 0; i < list->n; i++) {
@@ -202,11 +290,7 @@ static void count_unknown_devices(struct import_plan *p)
 {
     const struct site_export *e = p->answers->export;
     for (uint32_t pair = 0; pair < p->pairs_n; pair++) {
-        for (uint32_t i = 0; i < e->controls_n; i++) {
-            p->pairs[pair].unknown_devices +=
-                e->controls[i].user.row == p->answers->pairs[pair].user &&
-                e->controls[i].device.row == EXPORT_NONE;
-        }
+        p->pairs[pair].unknown_devices = import_agents_unknown(e, p->answers->pairs[pair].user);
     }
 }
 
@@ -223,7 +307,8 @@ static int check_limit(const char *file, uint32_t n, const char *what, uint32_t 
 int import_devices_add(struct import_plan *p)
 {
     add_phones(p);
-    add_gateways(p);
+    place_servers(p);
+    TRY(add_gateways(p));
     add_points(p);
     count_unknown_devices(p);
 
@@ -233,9 +318,16 @@ int import_devices_add(struct import_plan *p)
     p->tally.phone_numbers += claim_numbers(p, &p->phones, false);
 
     add_missing_points(p);
+    keep_numbers(p, &p->phones);
+    keep_numbers(p, &p->points);
     fill_numbers(p, &p->phones);
     fill_numbers(p, &p->points);
 
+    number_agents(p);
+    choose_fleets(p, &p->phones);
+    choose_fleets(p, &p->gateways);
+
+    TRY(check_limit("gateway.csv", p->gateways.n, "trunks and gateways", GATEWAYS_MAX));
     TRY(check_limit("phone.csv", p->agents_n, "agents' phones", AGENTS_MAX));
     TRY(check_limit("ctiroutepoint.csv", p->points.n, "dialled numbers", DIALLED_MAX));
     return check_limit("devicepool.csv", p->real_places.n, "places", PLACES_MAX);

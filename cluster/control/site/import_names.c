@@ -3,6 +3,7 @@
 #include "node/base/id.h"
 #include "node/base/name.h"
 #include "node/base/number.h"
+#include "node/base/topology.h"
 #include "node/base/utf8.h"
 
 #include <stdio.h>
@@ -97,6 +98,12 @@ bool import_names_claim(struct import_numbers *numbers, const char *real, bool w
 
     const uint32_t before = numbers->taken.n;
     return name_index_add(&numbers->taken, real) == before;
+}
+
+bool import_names_is_made_up(const char *number)
+{
+    uint64_t value = 0;
+    return number_read(number, MADE_UP_FROM + 2 * DEVICES_MAX, &value) && value > MADE_UP_FROM;
 }
 
 const char *import_names_free_number(struct import_numbers *numbers)

@@ -39,6 +39,8 @@ struct import_numbers {
 /* Claim a number of the export for one device. Returns false if it is invalid or already claimed.
  * `wildcards` allows X. */
 bool import_names_claim(struct import_numbers *numbers, const char *real, bool wildcards);
+/* Whether the number has the form of those that are made up. */
+bool import_names_is_made_up(const char *number);
 /* A number that is not claimed. Call it only after the last claim. */
 const char *import_names_free_number(struct import_numbers *numbers);
 

@@ -4,30 +4,18 @@
 #ifndef CLUSTER_CONTROL_SITE_IMPORT_PLAN_H
 #define CLUSTER_CONTROL_SITE_IMPORT_PLAN_H
 
-#include "cluster/control/site/cdr.h"
 #include "cluster/control/site/import_answers.h"
 #include "cluster/control/site/import_names.h"
+#include "node/base/timer_keys.h"
 
 #define IMPORT_FLEET_PHONES 10000
 #define IMPORT_FLEETS_MAX   (PHONES_MAX / IMPORT_FLEET_PHONES)
-
-struct import_node {
-    const char *name;
-    bool publisher;
-    bool serves; /* a group or a PG side names it */
-};
-
-struct import_group {
-    const char *name;
-    const char *members[GROUP_MEMBERS_MAX];
-    uint32_t members_n;
-};
 
 struct import_pair {
     const char *user; /* NULL if the plan is anonymous */
     const char *sides[2], *ctimanagers[2];
     const char *skill;
-    uint32_t unknown_devices; /* of its user; they are neither phones nor route points */
+    uint32_t unknown_devices; /* of its user; no table of the export has them */
     bool overlong_user;       /* its user's row has more cells than the heading */
     bool made_up_point;       /* its user controls no route point */
 };
@@ -37,6 +25,9 @@ struct import_device {
     const char *place; /* empty: none */
     uint32_t pair;     /* from 1; 0: none. A phone with a pair is an agent's. */
     bool sip;          /* a phone that speaks SIP */
+    bool trunk;        /* a gateway that does not register */
+    uint32_t agent;    /* the id of the agent at a phone */
+    const char *fleet; /* empty for a route point */
 };
 
 struct import_devices {
@@ -64,22 +55,25 @@ struct import_tally {
     uint32_t phone_numbers, point_numbers; /* that were missing, invalid or shared */
     uint32_t other_monitors;               /* phones with another connection monitor duration */
     uint32_t renamed;
-    uint32_t srst_placeless; /* phones with an SRST reference, but no place */
-    uint32_t srst_given;     /* phones without one, in a place where others have one */
-    bool made_up_gateway, monitor_cut;
+    uint32_t srst_placeless;   /* phones with an SRST reference, but no place */
+    uint32_t srst_given;       /* phones without one, in a place where others have one */
+    uint32_t seats;            /* agents whose phone is guessed */
+    uint32_t narrowed_trunks;  /* that run on more nodes than a group can have */
+    uint32_t other_sip_timers; /* SIP phones whose profile has other timers than the site */
+    uint32_t placeless;        /* phones and gateways */
+    bool made_up_gateway, monitor_cut, timer_cut, express;
 };
 
 struct import_plan {
     const struct import_answers *answers;
     bool anonymous;
-    const char *name;
+    json_t *earlier; /* see import_plan_init */
 
-    struct import_node nodes[NODES_MAX];
-    struct import_group groups[GROUPS_MAX];
+    struct topology site; /* without the devices; its first groups are the rows of the export */
+    const char *real_places_of[PROCS_MAX]; /* the answer for each process, or NULL */
     struct import_pair pairs[IMPORT_PAIRS_MAX];
-    bool islands; /* two servers have no quorum once either is lost */
-    const char *controllers[2], *fleets[IMPORT_FLEETS_MAX], *recorder;
-    uint32_t nodes_n, groups_n, pairs_n, fleets_n;
+    const char *fleets[IMPORT_FLEETS_MAX];
+    uint32_t nodes_n, pairs_n, fleets_n;
 
     struct import_devices phones, gateways, points; /* the phones are in the order of their rows */
     uint32_t agents_n;
@@ -87,8 +81,8 @@ struct import_plan {
     struct import_srst *srsts;     /* one for each of real_srsts */
     struct import_router *routers; /* one for each of real_places */
 
-    uint32_t keepalive_s, monitor_s; /* EXPORT_NONE: unknown */
-    const struct cdr_result *calls;  /* NULL: there are no call records */
+    uint32_t monitor_s;             /* EXPORT_NONE: unknown */
+    uint32_t timers_ms[TIMER_KEYS]; /* as in struct site_file */
     struct import_tally tally;
 
     struct import_names process_names, device_names, group_names, place_names;
@@ -99,12 +93,12 @@ struct import_plan {
 
 /* Make the plan, which borrows the answers and their export. `name_or_null` names the site. Returns
  * an exit code, and has printed the error: OUTCOME_DATA if the site exceeds a limit. Call deinit
- * in either case. */
+ * in either case.
+ *
+ * `earlier_or_null` has the rows of an earlier import (device_rows.h) by their names. These devices
+ * keep what that import made up for them. */
 int import_plan_init(struct import_plan *p, const struct import_answers *answers,
-                     const char *name_or_null, bool anonymous);
+                     const char *name_or_null, bool anonymous, json_t *earlier_or_null);
 void import_plan_deinit(struct import_plan *p);
-
-/* Whether the export's phone of that name is an agent's; `plan` is a struct import_plan. */
-bool import_plan_is_agent(void *plan, const char *device_name);
 
 #endif

@@ -1,6 +1,9 @@
 #include "cluster/control/site/topology_new.h"
 
-#include "cluster/control/site/topology_text.h"
+#include "cluster/control/site/site_file.h"
+#include "cluster/control/site/site_model.h"
+#include "node/base/directory.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/name.h"
 #include "node/base/number.h"
@@ -8,18 +11,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define FIRST_PHONE    1001
-#define FIRST_AGENT    5001
-#define GATEWAYS       4
-#define DIALLED        8
-#define CHANNELS_LEAST 60
-#define CHANNELS_MOST  1000
-
-/* Call rates, in thousandths of a call per second. Calls are short, so that a minute shows many: an
- * agent has one every 12 s. */
-#define CALLS_PER_AGENT_M 80
-#define CALLS_PER_PHONE_M 12
-#define CALLS_MAX_M       180000 /* for each rate: one fleet carries the media of 2,048 calls */
+#define FIRST_PHONE   1001
+#define FIRST_AGENT   5001
+#define GATEWAYS      4
+#define DIALLED       8
+#define FIRST_DIALLED 80001
 
 static const char *const skills[] = {"sales", "service", "billing", "support"};
 #define SKILLS (sizeof skills / sizeof skills[0])
@@ -30,7 +26,7 @@ static uint32_t subscribers(const struct site_answers *s)
 }
 
 /* The other processes of the file; a server cannot have their names. */
-static const char *const others[] = {"pga", "pgb", "icma", "icmb", "fleet", "recorder", "witness"};
+static const char *const others[] = {"pga", "pgb", "icma", "icmb", "fleet", "recorder"};
 
 static bool is_other(const char *name)
 {
@@ -197,128 +193,90 @@ static uint32_t share(const struct site_answers *s, uint32_t n, uint32_t i)
     return n / homes(s) + (i < n % homes(s) ? 1 : 0);
 }
 
-static void write_servers(const struct site_answers *s, FILE *f)
+static struct proc_id node_of(uint32_t server)
 {
-    fputs("nodes:\n", f);
+    return (struct proc_id){(uint16_t)(server + 1)};
+}
+
+static void add_processes(const struct site_answers *s, struct topology *t)
+{
     for (uint32_t i = 0; i < s->servers_n; i++) {
-        const uint32_t host = i < 20 ? i + 1 : i + 3; /* the PG sides have 21 and 22 */
-        fprintf(f, "  - {name: %s, role: %s, host: %u, services: [callmanager, ctimanager]}\n",
-                s->servers[i], i == 0 ? "publisher" : "subscriber", host);
+        (void)site_model_add(t, PROC_NODE, s->servers[i]);
     }
 
-    if (s->servers_n == 2) {
-        fputs("  # No server of the site: the registry needs a majority when one of the two dies, "
-              "and\n"
-              "  # Unified CM needs none.\n"
-              "  - {name: witness, role: subscriber, host: 3, services: [ctimanager]}\n",
-              f);
-    }
-
-    fprintf(f,
-            "\n# A PG side is wired to the CTI Manager of one server, and to no other.\n"
-            "peripheral_gateways:\n"
-            "  - {name: pga, side: A, host: 21, pair: 5000, ctimanager: %s}\n"
-            "  - {name: pgb, side: B, host: 22, pair: 5000, ctimanager: %s}\n",
-            s->servers[s->ctimanagers[0]], s->servers[s->ctimanagers[1]]);
-
-    fputs(
-        "\n# The central controller with the call records.\n"
-        "controllers:\n"
-        "  - {name: icma, side: A, host: 31}\n"
-        "  - {name: icmb, side: B, host: 32}\n"
-        "\n# Phones, gateways and agents live in a fleet; the recorder writes down what happens.\n"
-        "fleets:\n  - {name: fleet, host: 41}\n"
-        "recorders:\n  - {name: recorder, host: 51}\n",
-        f);
+    site_model_add(t, PROC_PG, "pga")->ctimanager_node = node_of(s->ctimanagers[0]);
+    site_model_add(t, PROC_PG, "pgb")->ctimanager_node = node_of(s->ctimanagers[1]);
+    (void)site_model_add(t, PROC_ICM, "icma");
+    (void)site_model_add(t, PROC_ICM, "icmb");
+    (void)site_model_add(t, PROC_FLEET, "fleet");
+    (void)site_model_add(t, PROC_RECORDER, "recorder");
 }
 
-static void write_groups(const struct site_answers *s, FILE *f)
+static void add_groups(const struct site_answers *s, struct topology *t)
 {
-    fputs("\n# Devices register with the first living member of their group.\ngroups:\n", f);
     for (uint32_t i = 0; i < homes(s); i++) {
-        fprintf(f, "  - {name: %s, members: [%s", home_name(s, i), home_name(s, i));
-        for (uint32_t k = 1; k < GROUP_MEMBERS_MAX && k < subscribers(s); k++) {
-            fprintf(f, ", %s", s->servers[1 + (i + k) % subscribers(s)]);
+        struct topology_group *group = site_model_group(t, home_name(s, i));
+        for (uint32_t k = 0; k < GROUP_MEMBERS_MAX && k < subscribers(s); k++) {
+            group->members[group->members_n++] = node_of(1 + (i + k) % subscribers(s));
         }
-        if (subscribers(s) == 1) {
-            fprintf(f, ", %s", s->servers[0]);
+        if (subscribers(s) < 2) {
+            group->members[group->members_n++] = node_of(0);
         }
-        fputs("]}\n", f);
     }
 }
 
-static void write_devices(const struct site_answers *s, FILE *f)
+static void add_people(const struct site_answers *s, struct topology *t)
 {
-    const uint32_t channels =
-        min(max(s->agents / GATEWAYS, (uint32_t)CHANNELS_LEAST), (uint32_t)CHANNELS_MOST);
-
-    uint32_t first = FIRST_PHONE;
-    fputs("\nphones:\n", f);
-    for (uint32_t i = 0; i < homes(s) && share(s, s->phones, i) > 0; i++) {
-        fprintf(f, "  - {first: %u, count: %u, group: %s, fleet: fleet}\n", first,
-                share(s, s->phones, i), home_name(s, i));
-        first += share(s, s->phones, i);
-    }
-
-    fputs("\ngateways:\n", f);
-    for (uint32_t i = 0; i < GATEWAYS; i++) {
-        fprintf(f, "  - {name: gw%u, channels: %u, group: %s, fleet: fleet}\n", i + 1, channels,
-                home_name(s, i % homes(s)));
-    }
-}
-
-static void write_agents(const struct site_answers *s, FILE *f)
-{
-    uint32_t first = FIRST_AGENT;
-    uint32_t phone = FIRST_PHONE;
-
-    fputs("\nskills:\n", f);
     for (uint32_t i = 0; i < SKILLS; i++) {
-        fprintf(f, "  - {name: %s, number: %u}\n", skills[i], 5101 + i);
+        site_model_skill(t, skills[i]);
     }
 
-    fputs("\n# What callers dial: each is a CTI route point, answered by a skill group.\n"
-          "dialled:\n",
-          f);
-    for (uint32_t i = 0; i < DIALLED; i++) {
-        fprintf(f, "  - {number: \"%u\", group: %s, skill: %s, pair: 5000}\n", 80001 + i,
-                home_name(s, i % homes(s)), skills[i % SKILLS]);
-    }
+    for (uint32_t i = 0; i < homes(s); i++) {
+        const struct topology_phone where = {.group = (uint16_t)i,
+                                             .fleet = topology_proc_named(t, "fleet")};
+        const struct topology_agent agent = {.id = {FIRST_AGENT + t->agents_n},
+                                             .phone = {t->phones_n + 1},
+                                             .pair = SITE_MODEL_FIRST_PAIR};
+        char first[NUMBER_LEN];
+        snprintf(first, sizeof first, "%u", FIRST_PHONE + t->phones_n);
 
-    fputs(
-        "\n# An agent for each of these phones; with `spread` they take the skill groups in turn.\n"
-        "agents:\n",
-        f);
-    for (uint32_t i = 0; i < homes(s) && share(s, s->agents, i) > 0; i++) {
-        fprintf(f, "  - {first: %u, count: %u, phone: %u, skill: %s, spread: true, pair: 5000}\n",
-                first, share(s, s->agents, i), phone, skills[0]);
-        first += share(s, s->agents, i);
-        phone += share(s, s->phones, i);
+        directory_add_phones(t, first, share(s, s->phones, i), where);
+        directory_add_agents(t, agent, share(s, s->agents, i), true);
     }
 }
 
-static void write_rate(const char *key, uint32_t thousandths, FILE *f)
+static void add_entries(const struct site_answers *s, struct topology *t)
 {
-    thousandths = min(thousandths, (uint32_t)CALLS_MAX_M);
-    fprintf(f, "  %s: %u.%03u\n", key, thousandths / 1000, thousandths % 1000);
+    for (uint32_t i = 0; i < GATEWAYS; i++) {
+        struct topology_gateway gateway = {.group = i % homes(s),
+                                           .channels = site_model_channels(s->agents, GATEWAYS),
+                                           .fleet = topology_proc_named(t, "fleet")};
+        snprintf(gateway.name, sizeof gateway.name, "gw%u", i + 1);
+        directory_add_gateway(t, gateway);
+    }
+
+    for (uint32_t i = 0; i < DIALLED; i++) {
+        struct topology_dialled dialled = {
+            .group = i % homes(s), .skill = i % SKILLS, .pair = SITE_MODEL_FIRST_PAIR};
+        snprintf(dialled.number, sizeof dialled.number, "%u", FIRST_DIALLED + i);
+        directory_add_dialled(t, dialled);
+    }
 }
 
 void site_write(const struct site_answers *s, FILE *f)
 {
-    fprintf(f,
-            "# Every key of this file: docs/reference/topology.md\n"
-            "name: %s\nprofile: lab # how quickly a loss is noticed; srnd: as at a real site\n\n",
-            topology_text_quote(s->name).text);
+    struct topology *t = memory_new(1, sizeof *t);
+    memcpy(t->name, s->name, sizeof t->name);
+    err_ignore(topology_profile("lab", &t->timers), "it is built in");
+    t->traffic = site_model_traffic(s->phones, s->agents);
 
-    write_servers(s, f);
-    write_groups(s, f);
-    write_devices(s, f);
-    write_agents(s, f);
+    add_processes(s, t);
+    add_groups(s, t);
+    add_people(s, t);
+    add_entries(s, t);
+    site_model_finish(t);
 
-    fputs("\n# Calls are short, so that a minute shows many.\ntraffic:\n  seed: 7\n", f);
-    write_rate("agent_calls_per_second", s->agents * CALLS_PER_AGENT_M, f);
-    write_rate("phone_calls_per_second", s->phones * CALLS_PER_PHONE_M, f);
-    fputs("  talk: 5s\n  wrapup: 3s\n  ring: 1s\n  patience: 20s\n"
-          "  hold_percent: 20\n  transfer_percent: 5\n  conference_percent: 2\n",
-          f);
+    site_file_write(f, &(struct site_file){.site = t});
+    topology_deinit(t);
+    free(t);
 }

@@ -11,6 +11,20 @@
 #include <inttypes.h>
 #include <string.h>
 
+static bool is_escaped(unsigned char byte)
+{
+    return byte < 0x20 || byte == 0x7f || byte == '"' || byte == '\\';
+}
+
+void topology_text_string(FILE *f, const char *text)
+{
+    fputc('"', f);
+    for (const unsigned char *c = (const unsigned char *)text; *c != '\0'; c++) {
+        fprintf(f, is_escaped(*c) ? "\\x%02x" : "%c", *c);
+    }
+    fputc('"', f);
+}
+
 struct topology_text_quoted topology_text_quote(const char *name)
 {
     struct topology_text_quoted q;
@@ -18,8 +32,8 @@ struct topology_text_quoted topology_text_quote(const char *name)
     q.text[n++] = '"';
     for (const char *p = name; *p != '\0'; p++) {
         unsigned char byte = (unsigned char)*p;
-        bool escaped = byte < 0x20 || byte == 0x7f || byte == '"' || byte == '\\';
-        n += (size_t)snprintf(q.text + n, sizeof q.text - n, escaped ? "\\x%02x" : "%c", byte);
+        n += (size_t)snprintf(q.text + n, sizeof q.text - n, is_escaped(byte) ? "\\x%02x" : "%c",
+                              byte);
     }
     snprintf(q.text + n, sizeof q.text - n, "\"");
     return q;
@@ -46,6 +60,11 @@ static void write_guesses(FILE *f, const char *before, uint32_t set, const char 
         }
     }
     fprintf(f, "]%s", after);
+}
+
+void topology_text_guessed(FILE *f, const struct topology *t)
+{
+    write_guesses(f, "", t->guessed, "\n");
 }
 
 /* The guesses about a server that do not follow from those about the site. */
@@ -184,13 +203,16 @@ static void write_phones(FILE *f, const struct topology *t, struct device_id fir
     fputs("}\n", f);
 }
 
-static void write_devices(FILE *f, const struct topology *t)
+static void write_groups(FILE *f, const struct topology *t)
 {
     fputs("groups:\n", f);
     for (uint32_t i = 0; i < t->groups_n; i++) {
         topology_text_group(f, t, &t->groups[i]);
     }
+}
 
+void topology_text_devices(FILE *f, const struct topology *t)
+{
     begin_list(f, "phones", t->phones_n);
     for (struct device_id first = {1}; first.v <= t->phones_n;) {
         const uint32_t count = directory_phone_range(t, first, PHONES_MAX);
@@ -237,14 +259,17 @@ static uint32_t agent_range(const struct topology *t, const struct topology_agen
     return n;
 }
 
-static void write_centre(FILE *f, const struct topology *t)
+void topology_text_skills(FILE *f, const struct topology *t)
 {
     begin_list(f, "skills", t->skills_n);
     for (uint32_t i = 0; i < t->skills_n; i++) {
         fprintf(f, "  - {name: %s, number: %u}\n", topology_text_quote(t->skills[i].name).text,
                 t->skills[i].number);
     }
+}
 
+void topology_text_routing(FILE *f, const struct topology *t)
+{
     begin_list(f, "dialled", t->dialled_n);
     for (uint32_t i = 0; i < t->dialled_n; i++) {
         write_dialled(f, t, &t->dialled[i]);
@@ -370,7 +395,7 @@ void topology_text_write(FILE *f, const struct topology *t)
 {
     const struct topology_traffic *r = &t->traffic;
     fprintf(f, "name: %s\nprofile: %s\n", topology_text_quote(t->name).text, t->timers.profile);
-    write_guesses(f, "", t->guessed, "\n");
+    topology_text_guessed(f, t);
 
     write_procs(f, t, "nodes", PROC_NODE);
     write_procs(f, t, "peripheral_gateways", PROC_PG);
@@ -381,8 +406,10 @@ void topology_text_write(FILE *f, const struct topology *t)
     }
     write_procs(f, t, "fleets", PROC_FLEET);
     write_procs(f, t, "recorders", PROC_RECORDER);
-    write_devices(f, t);
-    write_centre(f, t);
+    write_groups(f, t);
+    topology_text_devices(f, t);
+    topology_text_skills(f, t);
+    topology_text_routing(f, t);
     write_places(f, t);
 
     fprintf(f,

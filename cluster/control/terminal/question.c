@@ -30,6 +30,8 @@ int question_ask(const struct question *q)
     while (!answered) {
         prompt(q);
         if (getline(&line, &room, stdin) < 0) {
+            answered = q->optional && feof(stdin) && q->take(q->context, "") == NULL;
+            fputc('\n', stderr);
             break;
         }
 

@@ -10,6 +10,7 @@ struct question {
     /* Take the line as it was typed. Returns NULL, or why the answer is not valid. */
     const char *(*take)(void *context, const char *answer);
     void *context;
+    bool optional; /* the end of the input counts as an empty answer */
 };
 
 /* Whether somebody can see a question and answer it. */

@@ -181,3 +181,31 @@ TEST_WITH(test_bundle__the_visitor_can_end_the_walk, set_up, tear_down)
     assert_int_equal(walk("", false), OUTCOME_NO);
     assert_string_equal(seen, "stop=here ");
 }
+
+static void flip(const char *name, long from_end)
+{
+    FILE *f = fopen(at(name), "r+e");
+    assert_non_null(f);
+    assert_int_equal(fseek(f, -from_end, SEEK_END), 0);
+    const int byte = fgetc(f);
+    assert_int_equal(fseek(f, -from_end, SEEK_END), 0);
+    fputc(byte ^ 1, f);
+    assert_int_equal(fclose(f), 0);
+}
+
+TEST_WITH(test_bundle__a_gzip_file_with_a_wrong_crc_or_length_is_refused, set_up, tear_down)
+{
+    /* The trailer lies far behind the last byte that the visitor wants. */
+    static char padding[300000];
+    const struct packed_file files[] = {
+        {"a", "one", 0}, {"unwanted", padding, sizeof padding}, {NULL, NULL, 0}};
+    packed_archive(at("x.tgz"), "pax", "gzip", files);
+    expect("x.tgz", "a=one ");
+
+    for (long from_end = 1; from_end <= 8; from_end++) {
+        flip("x.tgz", from_end);
+        assert_int_equal(walk("x.tgz", false), OUTCOME_DATA);
+        assert_non_null(strstr(error, "x.tgz is damaged"));
+        flip("x.tgz", from_end);
+    }
+}

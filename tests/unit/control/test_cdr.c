@@ -56,9 +56,9 @@ static void add(unsigned manager, unsigned call, unsigned begin_s, unsigned ring
              call, begin_s, answer_s, end_s, pkid++, device);
 }
 
-static bool is_agent(void *context, const char *device_name)
+static bool is_agent(void *context, const struct cdr_parties *parties)
 {
-    return strcmp(device_name, context) == 0;
+    return strcmp(parties->to, context) == 0;
 }
 
 static int read_at(const char *name)
@@ -238,7 +238,7 @@ TEST_WITH(test_cdr__the_sentence_says_where_the_figures_mislead, set_up, tear_do
     read_text();
 
     assert_non_null(strstr(sentence, "agents lasted 300 s on average, and all calls 160 s."));
-    assert_non_null(strstr(sentence, "span only 10 minutes"));
+    assert_non_null(strstr(sentence, "span only 6 minutes"));
 }
 
 TEST_WITH(test_cdr__a_bad_record_is_reported_with_file_and_line, set_up, tear_down)
@@ -255,4 +255,35 @@ TEST_WITH(test_cdr__records_without_an_answered_call_give_no_hour, set_up, tear_
     expect_refusal(HEADING, "has no call records");
     expect_refusal(HEADING "1,1,7,1772442000,5550100,0,1772442009", "was answered");
     assert_int_equal(read_at("nowhere"), OUTCOME_IO);
+}
+
+TEST_WITH(test_cdr__a_stream_to_a_recorder_is_no_call, set_up, tear_down)
+{
+    snprintf(text, sizeof text,
+             "globalCallID_callManagerId,globalCallID_callId,dateTimeOrigination,dateTimeConnect,"
+             "dateTimeDisconnect,destDeviceName,origCalledPartyRedirectReason,"
+             "lastRedirectRedirectReason\n"
+             "1,1,100,104,164,AGENT,0,4\n"
+             "1,2,104,104,104,AGENT,0,0\n1,2,104,104,164,RECORDER,354,0\n"
+             "1,3,104,104,104,AGENT,0,0\n1,3,104,104,164,RECORDER,0,354\n");
+    read_text();
+
+    assert_non_null(strstr(sentence, "with 1 answered call, 1 of them to agents"));
+    assert_non_null(strstr(sentence, "; 2 recording streams left out"));
+}
+
+TEST_WITH(test_cdr__long_calls_neither_distort_the_mean_nor_hide_a_short_sample, set_up, tear_down)
+{
+    begin();
+    add(1, 1, NINE, 2, 98, "AGENT");
+    add(1, 2, NINE + 5, 2, 98, "AGENT");
+    add(1, 3, NINE - HOUR, 2, HOUR + 98, "AGENT");
+    add(1, 4, NINE, 2, 72 * HOUR, "AGENT");
+    add(1, 5, NINE, 72 * HOUR, 1, "AGENT");
+    read_text();
+
+    assert_int_equal(result.talk_ms, 98000);
+    assert_int_equal(result.ring_ms, 2000);
+    assert_non_null(
+        strstr(sentence, "; 2 calls of over 2 hours left out. The records span only 1 minute"));
 }

@@ -67,7 +67,9 @@ TEST_WITH(test_import__a_site_without_a_pg_user_is_plain_unified_cm, NULL, reset
 {
     import(PHONES "one,P,1001,recorder\n" POINTS "rp,p,8000,ivr\n" TWO_POOLS);
 
-    expect_in(x.topology, "{name: hq-pub.example.com, role: publisher, host: 1, services: []}");
+    expect_in(
+        x.topology,
+        "{name: hq-pub.example.com, role: publisher, host: 1, services: [], guessed: [role]}");
     expect_in(x.topology,
               "{name: a.example.com, role: subscriber, host: 2, services: [callmanager]}");
     assert_null(strstr(x.topology, "peripheral_gateways"));
@@ -85,8 +87,9 @@ TEST_WITH(test_import__the_pg_is_guessed_unless_it_is_answered, NULL, reset)
     assert_true(is_assumed("The PG logs in as cce."));
     assert_true(
         is_assumed("pga uses the CTI Manager of b.example.com, and pgb that of a.example.com"));
-    expect_in(x.devices,
-              "phone,three,3,ba,,fleet,,900003,agents,5000\nphone,port,4,ab,,fleet,,,,\n");
+    expect_in(x.devices, "phone,three,3,ba,,fleet,,900003,agents,5000\n");
+    assert_null(strstr(x.devices, "port"));
+    assert_true(is_assumed("1 CTI port or remote device is left out"));
 
     x.answers[IMPORT_PUBLISHER] = "A";
     x.answers[IMPORT_PG_USERS] = "CCE";
@@ -95,7 +98,8 @@ TEST_WITH(test_import__the_pg_is_guessed_unless_it_is_answered, NULL, reset)
     expect_in(x.topology, "{name: a.example.com, role: publisher");
     expect_in(x.topology, "{name: hq-pub.example.com, role: subscriber, host: 3, services: "
                           "[callmanager, ctimanager]}");
-    expect_in(x.topology, "side: A, host: 31, pair: 5000, ctimanager: hq-pub.example.com}");
+    expect_in(x.topology,
+              "side: A, host: 31, pair: 5000, ctimanager: hq-pub.example.com, guessed: [server]}");
     assert_false(is_assumed("publisher") || is_assumed("logs in") || is_assumed("uses the CTI"));
 }
 
@@ -106,7 +110,8 @@ TEST_WITH(test_import__several_pg_users_must_be_named_and_get_a_pair_each, NULL,
 
     x.answers[IMPORT_PG_USERS] = "pg1, pg2";
     import(text);
-    expect_in(x.topology, "{name: pg2a, side: A, host: 33, pair: 5001, ctimanager: b.example.com}");
+    expect_in(x.topology, "{name: pg2a, side: A, host: 33, pair: 5001, ctimanager: b.example.com, "
+                          "guessed: [server, ctimanager]}");
     expect_in(x.devices, "gateway,pstn,,ab,,fleet,30,,,\n");
     expect_in(x.devices, "route_point,callers,99000001,ba,,,,,agents2,5001\n");
     assert_true(is_assumed("pg2a and pg2b through one made-up route point"));
@@ -121,6 +126,12 @@ TEST_WITH(test_import__a_wrong_answer_is_refused_with_the_choices, NULL, reset)
         {{"d"}, "'d' is not one of the servers: a.example.com, b.example.com, hq-pub.example.com"},
         {{NULL, "pgx"}, "no application user 'pgx'; these control phones: pg"},
         {{NULL, "ivr"}, "'ivr' controls no phone;"},
+        {{[IMPORT_PLACES] = "d=X"}, "hq-pub.example.com, pga, pgb, icma, icmb"},
+        {{[IMPORT_PLACES] = "a=X,b,CM_c=Y"}, "'X,b' cannot be a place"},
+        {{[IMPORT_PLACES] = "a=X b=Y"}, "'X b=Y' cannot be a place"},
+        {{[IMPORT_PLACES] = "a="}, "'' cannot be a place"},
+        {{[IMPORT_PLACES] = "a=X,CM_a=Y"}, "is there twice"},
+        {{[IMPORT_CALLERS] = "t"}, "the export has none"},
         {{NULL, "pg,pg"}, "'pg' controls no phone besides"},
         {{NULL, ","}, "name one user"},
         {{NULL, "none", "a,b"}, "there is no PG"},
@@ -129,7 +140,7 @@ TEST_WITH(test_import__a_wrong_answer_is_refused_with_the_choices, NULL, reset)
 
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         memcpy(x.answers, wrong[i].answers, sizeof x.answers);
-        expect_refusal(TWO_POOLS PHONES "one,p,1,pg\n" POINTS "rp,p,80,ivr\n", wrong[i].why);
+        expect_refusal(TWO_POOLS PHONES "one,p,1,pg\nport,p,2,ivr,CTI Port\n", wrong[i].why);
     }
 }
 
@@ -312,4 +323,121 @@ TEST_WITH(test_import__an_srst_reference_gives_the_place_a_router, NULL, reset)
     assert_true(is_assumed("1 phone without a place has no SRST"));
     assert_true(is_assumed("although 1 has no SRST reference"));
     assert_false(is_assumed("in a pool that sets its own"));
+}
+
+#define TRUNKS \
+    "=== trunk.csv\nDEVICE NAME,DEVICE POOL,RUN ON ALL ACTIVE UNIFIED CM NODES,DESCRIPTION\n"
+
+TEST_WITH(test_import__an_answer_turns_a_guess_into_a_fact, NULL, reset)
+{
+    const char *const text =
+        TWO_GROUPS POOLS "p,ab,\"Leeds, UK\"\n" PHONES "one,p,1,pg\n" TRUNKS "t,p\n";
+    import(text);
+    expect_in(x.topology, "\nguessed: [places, links, gateways, channels, traffic, timers]\n");
+
+    x.answers[IMPORT_PLACES] = "a = leeds, uk, b=York,hq-pub=York,icmb=Hull";
+    x.answers[IMPORT_CALLERS] = "T";
+    import(text);
+    expect_in(x.topology, "\nguessed: [links, channels, traffic, timers]\n");
+    expect_in(x.topology, "ctimanager], place: \"Leeds, UK\"}");
+    expect_in(x.topology, "b.example.com, place: \"York\", guessed: [server, place, ctimanager]}");
+    expect_in(x.topology, "host: 52, place: \"Hull\", guessed: [server]}");
+
+    x.anonymous = true;
+    import(text);
+    assert_null(strstr(x.topology, "York"));
+}
+
+TEST_WITH(test_import__a_trunk_to_a_service_of_the_site_brings_no_callers, NULL, reset)
+{
+    import(
+        TWO_POOLS PHONES
+        "one,p,1,pg\n" TRUNKS "Simple,p\nPSTN_VM,p\nto-CUC1,p\nt1,p,f,Voicemail\nt2,p\nt3,p\nt4,p\n"
+        "=== voicemailpilot.csv\nDIRECTORY NUMBER\n+4470\n"
+        "=== routepattern.csv\nROUTE PATTERN,GATEWAY/ROUTE LIST\n\\+4470,t2\n\\+4470,t4\n9.!,t4\n"
+        "=== conferencebridge.csv\nSIPTRUNK NAME\nt3\n");
+    assert_true(is_assumed("are left out: to-CUC1, t1, t2, t3. "));
+    assert_null(strstr(x.devices, "t3"));
+}
+
+TEST_WITH(test_import__a_trunk_on_all_nodes_gets_servers_in_two_places, NULL, reset)
+{
+    x.answers[IMPORT_PLACES] = "a=X,b=Y,c=X,d=X";
+    import(MANAGERS "a,a\nb,b\nc,c\nd,d\n" GROUPS "g,a\nh,b\ni,c,d\n" POOLS "p,g\n" PHONES
+                    "one,p\n" TRUNKS "t,p,t\nu,p,f\nv,p,TRUE\n");
+    expect_in(x.topology, "{name: \"All nodes\", members: [a, b, d]}");
+    expect_in(x.devices, "t,,All nodes,,fleet,30,,,\ntrunk,u,,g,,fleet,30,,,\ntrunk,v,,All nodes,");
+    assert_true(is_assumed("2 trunks run on all nodes"));
+}
+
+TEST_WITH(test_import__agents_with_extension_mobility_get_phones_that_allow_it, NULL, reset)
+{
+#define SITE                                                             \
+    TWO_POOLS POINTS "rp,p,80,pg\n"                                      \
+                     "=== phone.csv\nDevice Name,Device Pool,Extension " \
+                     "Mobility\na,p,t\nb,p,t\nc,q,t\nd,q,t\ne,q,f\n"
+#define USERS    "=== appuser.csv\nAPPLICATION USER NAME,DEVICE NAME 1,DEVICE NAME 2,DEVICE NAME 3\n"
+#define PROFILES "=== deviceprofile.csv\nDevice Profile Name\nSmith\nJones\nother\n"
+    import(SITE PROFILES USERS "pg,Smith,Jones\n");
+    expect_in(x.devices, "phone,b,99000002,ab,,fleet,,900001,");
+    expect_in(x.devices, "phone,d,99000004,ba,,fleet,,900002,");
+    expect_in(x.topology, "channels, agents, ");
+
+    import(SITE PROFILES USERS "pg,Smith,Jones,a\n");
+    assert_true(is_assumed("at work, 2 in all") && is_assumed("1 agent's phone is guessed"));
+    import(SITE USERS "pg,Smith,Jones\n");
+    assert_true(is_assumed("at work, 2 in all"));
+    import(SITE);
+    assert_true(is_assumed("at work, 4 in all"));
+#undef SITE
+}
+
+TEST_WITH(test_import__the_tables_of_gateway_csv_are_joined_by_name, NULL, reset)
+{
+#define SITE                                                                                     \
+    TWO_GROUPS POOLS "p,ab,York\n" PHONES "one,p\n=== gateway.csv\n"                             \
+                     "Entity:GATEWAY\nDOMAIN NAME,CALL MANAGER GROUP\nvg1,ba\nvg2,ba\nlift,ab\n" \
+                     "Entity:ANALOG\nGATEWAY NAME,DEVICE POOL\nlift,p\nvg1,p\n"                  \
+                     "Entity:PRI\nDEVICE NAME,DEVICE POOL\nS0/DS1-0@VG1,p\n"                     \
+                     "\"Entity: H323\",\nDEVICE POOL,DEVICE NAME\np,192.0.2.1\n"
+    import(SITE);
+    expect_in(x.devices, "gateway,vg1,,ba,York,fleet,30,,,\ngateway,vg2,,ba,,fleet,30,,,\ntrunk,"
+                         "192.0.2.1,,ab,York,");
+    assert_true(is_assumed("left out: lift."));
+    assert_false(is_assumed("gateway.csv"));
+
+    import(SITE "gone,vg3\n");
+    assert_true(is_assumed("A part of gateway.csv is left out"));
+    import(SITE "Entity:NEW\nA,B\n1,2\n");
+    assert_true(is_assumed("A part of gateway.csv is left out"));
+#undef SITE
+}
+
+TEST_WITH(test_import__every_failover_timer_of_the_export_is_taken, NULL, reset)
+{
+    import(TWO_POOLS "=== phone.csv\nDevice Name,Device Pool,Device Protocol,SIP "
+                     "Profile\na,p,SIP,Standard\nb,p,SIP,quick\nc,p,SIP,quick\n"
+                     "=== sipprofile.csv\nNAME,TIMER REGISTER EXPIRES (SECONDS),TIMER T1 "
+                     "(MSEC)\nquick,70,200\n" ENTERPRISE "ConnectionMonitorDuration,90\n"
+                     "=== serviceparameter.csv\nPARAM NAME,PARAM "
+                     "VALUE\nStationKeepaliveInterval,20\nStation2ndKeepaliveInterval,"
+                     "45\nSIPStationKeepaliveInterval,150\n");
+    expect_in(x.topology, "  phone_keepalive: 20s\n  standby_keepalive: 45s\n  fallback_watch: "
+                          "90s\n  sip_keepalive: 70s\n  sip_timeout: 12800ms\n");
+    expect_in(x.topology, "guessed: [places, links, traffic]");
+    assert_true(is_assumed("although 1 has others"));
+}
+
+TEST_WITH(test_import__express_is_named_and_not_taken_for_a_pg, NULL, reset)
+{
+    import(TWO_POOLS PHONES "one,p,1,RmCmUser\n" POINTS "rp,p,80,RmCmUser\n");
+    assert_true(is_assumed("rehome models Contact Center Enterprise"));
+    assert_null(strstr(x.topology, "peripheral_gateways"));
+
+    import(TWO_POOLS PHONES "one,p,1,desks\nport,p,2,jtapi_1,CTI Port\n" POINTS
+                            "rp,p,80,jtapi_1\n");
+    assert_true(is_assumed("Express"));
+    import(TWO_POOLS PHONES "one,p,1,pguser\nport,p,2,jtapi_1,CTI Port\n" POINTS
+                            "rp,p,80,jtapi_1\n");
+    assert_false(is_assumed("Express"));
 }

@@ -108,7 +108,7 @@ static void must_load(const struct export_text *x)
 static void write_texts(struct export_text *x, const struct import_answers *answers)
 {
     struct import_plan plan;
-    if (import_plan_init(&plan, answers, NULL, x->anonymous) == OUTCOME_DONE) {
+    if (import_plan_init(&plan, answers, NULL, x->anonymous, NULL) == OUTCOME_DONE) {
         x->topology = import_text_topology(&plan, "site-devices.csv");
         x->devices = import_text_devices(&plan);
         must_load(x);
@@ -125,11 +125,13 @@ bool export_text_import(struct export_text *x, const char *text, size_t length)
     outcome_capture(x->why, sizeof x->why);
 
     struct site_export *e = site_export_new(f);
-    struct import_answers answers = {.export = e};
+    struct import_answers answers;
+    import_answers_init(&answers, e);
     if (read_members(e, (struct span){text, text + length}) && answer_all(x, &answers)) {
         write_texts(x, &answers);
     }
 
+    import_answers_deinit(&answers);
     site_export_free(e);
     outcome_capture(NULL, 0);
     fclose(f);

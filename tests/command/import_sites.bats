@@ -1,0 +1,170 @@
+#!/usr/bin/env bats
+# Imports of ordinary sites (tests/site/ordinary): the two questions, call records, and a second import into the same file.
+
+bats_require_minimum_version 1.5.0
+load helper
+
+setup() {
+    rehome_find
+    root=$PWD
+    mkdir "$BATS_TEST_TMPDIR/work"
+    cd "$BATS_TEST_TMPDIR/work" || return 1
+}
+
+# ordinary KIND [--flaw]: writes the folder `export`, and sets `answers`.
+ordinary() { read -ra answers < <("$root/tests/site/ordinary" "$1" export "${@:2}"); }
+import() { "$REHOME" topology import export "$@" </dev/null; }
+holds() { jq_true "$1" <<<"$output" >/dev/null || { echo "not so: $1"; echo "$output"; return 1; }; }
+entries() { grep -E '^(trunk|gateway),' site-devices.csv | cut -d, -f2 | xargs; }
+sums() { find . -path ./export -prune -o -type f -exec sha256sum {} + | sort; }
+
+# unchanged CODE TEXT COMMAND...: it fails with this message, and leaves the files as they were.
+unchanged() {
+    local before
+    before=$(sums)
+    run "-$1" "${@:3}"
+    [[ "$output" == *"$2"* ]] || { echo "$output"; return 1; }
+    [ "$(sums)" = "$before" ]
+}
+
+# calls FROM TO NUMBER: appends 36 calls of one hour to calls.csv.
+calls() {
+    local call begin
+    local columns=(globalCallID_{callManagerId,callId} dateTime{Origination,Connect,Disconnect} {orig,dest}DeviceName finalCalledPartyNumber)
+    tr ' ' , <<<"${columns[*]}" >>calls.csv
+    manager=$((${manager:-0} + 1))
+    for call in $(seq 36); do
+        begin=$((1772442000 + call * 95))
+        echo "$manager,$call,$begin,$((begin + 4)),$((begin + 64)),$1,$2,$3"
+    done >>calls.csv
+}
+
+@test "on a terminal the import asks the two questions, and asks them only once" {
+    ordinary centres
+    printf '%s\n' '' '' '' 'sub3=West' 'pub=east, sub1=East, sub2=West' Carrier2 | script -qec "$REHOME topology import export" /dev/null >screen
+    grep -F "places of the devices: East, West" screen
+    grep -F "'sub3' is not one of the servers" screen
+    grep -F "bring callers [Carrier1, Carrier2]: " screen
+    grep 'name: pub.*place: "East"' site.yaml
+    [ "$(entries)" = Carrier2 ]
+
+    printf '\n\n\n' | script -qec "$REHOME topology import export" /dev/null >screen
+    grep -F "No value has changed" screen
+    run -1 grep -E "where the servers stand|bring callers" screen
+}
+
+@test "the call records say which gateways bring callers, unless the user does" {
+    ordinary mgcp
+    calls S0/SU0/DS1-0@vg2.example.com SEP00AB00004001 4001
+    calls S0/SU0/DS1-0@vg1.example.com SEP00AB00004012 4012
+    calls Trunk9 SEP00AB00004002 4002
+    run -0 --separate-stderr import --cdr calls.csv --json
+    holds '.guessed == ["places", "links", "channels"]'
+    [ "$(entries)" = vg2.example.com ]
+
+    import --callers vg1,vg2
+    grep -Fx '  agent_calls_per_second: 0.020' site.yaml
+    import --cdr calls.csv
+    [ "$(entries)" = "vg2.example.com vg1.example.com" ]
+}
+
+@test "with Extension Mobility, a call is an agent's by its number at whichever phone" {
+    ordinary mobility
+    calls Carrier1 SEP00AB00004012 5001
+    calls Carrier1 SEP00AB00004011 5002
+    calls Carrier1 SEP00AB00004001 4001
+    import --cdr calls.csv
+    grep -Fx '  agent_calls_per_second: 0.020' site.yaml
+}
+
+@test "a second import keeps answers and edits, and shows what changed" {
+    ordinary branches --flaw
+    import "${answers[@]}" --ctimanagers sub2,sub1 --name Mine
+    sed -i 's/host: 2,/& capacity: 500,/; s/^groups:/# ask Facilities\n&/; s/phone_keepalive: 30s/phone_keepalive: 15s/; s/\[links, /[/' site.yaml
+    sed -i '/SEP00AB00004006/d; /Carrier1/s/,30,/,90,/' site-devices.csv
+    chmod 600 site.yaml
+
+    ordinary branches
+    sed -i 's/SEP00AB00004001/SEP00AB00009001/' export/*.csv
+    sed -i 's/,30$/,20/' export/serviceparameter.csv
+    run -0 import
+    diff - <(sed -n '/^Since/,/^$/p' <<<"$output") <<'END'
+Since the last import:
+- groups, Shops, members: [sub2.example.com] -> [sub2.example.com, sub1.example.com]
+- srnd_timers, phone_keepalive: your edit stays (15s); the import has 20s
+- devices, SEP00AB00004001: removed
+- devices, SEP00AB00009001: added
+
+END
+    [ "$(grep -cE '^name: "Mine"|capacity: 500.*East|# ask Facilities|: 15s$|^guessed: .channels|side: A.*ctimanager: sub2' site.yaml)" = 6 ]
+    [ "$(grep -cE 'Carrier1.*,90,|4002,.*,900002,|9001,.*,900009,|4006' site-devices.csv)" = 3 ]
+    [ "$(stat -c %a site.yaml)" = 600 ]
+
+    unchanged 0 '"changes"' import --json
+    holds '.changes == [] and .phones == 15'
+}
+
+@test "answers give the same site whether they come with the first import or with later ones" {
+    ordinary centres
+    mkdir once
+    import "${answers[@]}" -o once/site.yaml
+    import
+    import --places pub=East --callers Carrier1
+    import --places sub1=East,sub2=West --callers Carrier1,Carrier2
+
+    words() { tr -s '"{}, ' '\n' <"$1" | sort; }
+    diff <(words once/site.yaml) <(words site.yaml)
+    diff <(sort once/site-devices.csv) <(sort site-devices.csv)
+    grep 'name: sub2.*place: West' site.yaml
+}
+
+@test "an answer about the trunks outlasts a removed one, and does not cover a new one" {
+    ordinary building
+    echo Partner,Floor >>export/trunk.csv
+    import "${answers[@]}"
+
+    sed -i /Carrier2/d export/trunk.csv
+    import --json | jq_true '.gateways == 1 and .guessed == ["channels", "traffic"]'
+    echo Carrier3,Floor >>export/trunk.csv
+    import --json | jq_true '.guessed | any(. == "gateways")'
+    [ "$(entries)" = "Carrier1 Carrier3" ]
+}
+
+@test "a second import that fails changes no file" {
+    ordinary branches
+    import --pg-user pguser
+    echo 'phone,mine,9999,Shops' >>site-devices.csv
+    limited() { trap '' XFSZ && ulimit -f 1 && import --places East; }
+    unchanged 74 "File too large" limited
+    unchanged 73 "is there already" import --anonymize
+    unchanged 73 "with other servers" "$REHOME" topology import "$root/docs/example-export"
+
+    ordinary centres
+    unchanged 78 "there is no group 'Shops'" import
+    sed -i 's/^pguser/other/' export/appuser.csv
+    unchanged 64 "your earlier answer to --pg-user no longer fits" import
+    echo 'a: [' >>site.yaml
+    unchanged 78 "site.yaml cannot be read" import
+    truncate -s 100 .site.yaml.import
+    unchanged 65 ".site.yaml.import is damaged" import
+}
+
+@test "the record of an import in format 1 is read" {
+    tar -xJf "$root/tests/released/import-1.tar.xz"
+    sed -i '/SEP00AB00004006/d' export/phone.csv
+    run -0 --separate-stderr import --json
+    holds '.phones == 11 and .guessed - ["places", "gateways"] == .guessed'
+    [ "$(grep -cE 'capacity: 500.*East|side: A.*ctimanager: sub2' site.yaml)" = 2 ]
+}
+
+@test "topology new and topology import give one site the same servers, policies and traffic" {
+    model() { grep -E 'host: |^policies|^  [a-z_]+: ' "$1" | sed -E '/keepalive|fallback/d; s/\.voice\.example\.com//g; s/, guessed: \[.*\]//'; }
+    for servers in cucm-pub,cucm-sub1 cucm-pub,cucm-sub1,cucm-sub2; do
+        n=$(tr , '\n' <<<"$servers" | wc -l)
+        "$root/tests/site/export" export --servers "$n"
+        import -o "import$n.yaml" --ctimanagers cucm-sub1,cucm-sub1
+        "$REHOME" topology new "new$n.yaml" --servers "$servers" --phones 40 --agents 10 --ctimanagers cucm-sub1,cucm-sub1 </dev/null
+        diff <(model "import$n.yaml") <(model "new$n.yaml")
+    done
+    grep -Fx 'policies: {partition: islands}' new2.yaml
+}
