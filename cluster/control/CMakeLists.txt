@@ -32,7 +32,8 @@ room(classroom classroom.c classroom_script.c)
 room(bench bench.c bench_clients.c bench_load.c bench_machine.c bench_site.c)
 room(impact assumptions.c branches.c card.c confirm.c call_outcomes.c description.c figures.c findings.c fold.c
     impact_files.c impact_json.c impact_page.c impact_text.c loss.c model.c phrase.c play.c progress.c redesign.c
-    links.c loss_entries.c loss_links.c sheet.c study.c symmetry.c wiring_svg.c)
+    links.c loss_entries.c loss_links.c sheet.c study.c symmetry.c wiring_svg.c baseline.c doubt.c flaws.c
+    headline.c pauses.c questions.c rounds.c short_names.c)
 foreach(file impact_prose.html impact_summary.css impact_cards.css impact_media.css)
     string(MAKE_C_IDENTIFIER ${file} symbol)
     rehome_embed(embedded ${symbol} impact/${file})

@@ -357,10 +357,19 @@ uint32_t site_service_unrouted(const struct site_state *s)
         return 0;
     }
 
+    /* Many gateways share a node, which is asked only once. */
+    uint64_t asked = 0;
+    uint64_t routed = 0;
     uint32_t n = 0;
     for (uint32_t i = 0; i < s->topology->gateways_n; i++) {
         const uint64_t nodes = nodes_of_gateway(s, &s->devices[topology_gateway(s->topology, i).v]);
-        n += nodes != 0 && !reaches_a_number(s, nodes);
+        PROC_SET_EACH (node, nodes & ~asked) {
+            if (reaches_a_number(s, proc_set_of(node))) {
+                routed |= proc_set_of(node);
+            }
+        }
+        asked |= nodes;
+        n += nodes != 0 && (nodes & routed) == 0;
     }
     return n;
 }

@@ -94,7 +94,7 @@ def markdown(table: Table) -> str:
         return [row.id, row.failure, row.outcome, row.source]
 
     def test(row: Row) -> str:
-        return f"[{row.design}](../{row.design_path.relative_to(ROOT)}), `{row.loss}`"
+        return f"[{row.design}](../../{row.design_path.relative_to(ROOT)}), `{row.loss}`"
 
     columns = ["row", "what fails", "published outcome", "source"]
     differing = [[*facts(row), test(row), row.differs] for row in table.rows if row.differs]
@@ -105,7 +105,7 @@ def markdown(table: Table) -> str:
         + section("Where rehome differs", [*columns, "design and loss", "in rehome"], differing)
         + section("What cannot be expressed", [*columns, "why"], missing)
         + section("Where rehome agrees", [*columns, "design and loss"], agreeing)
-        + section("Sources", ["key", "document"], [list(source) for source in table.sources.items()])
+        + section("Sources", ["short", "document"], [list(source) for source in table.sources.items()])
         + "\n"
     )
 

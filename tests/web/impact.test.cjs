@@ -67,7 +67,7 @@ async function fits(page, json) {
   const text = await sheet.innerText();
   const more = Number(/has (\d+) more finding/.exec(text)?.[1] ?? 0);
   assert.equal((await sheet.locator("ol li").count()) + more, json.findings.length);
-  if (losses.some((loss) => loss.effect === "outage")) {
+  if (losses.some((loss) => loss.effect === "outage" && loss.depends_on === null)) {
     assert.match(await sheet.locator("tr[data-losses]").first().innerText(), /outage/);
     assert.ok(json.findings.length > 0);
     assert.doesNotMatch(text, /None\.|recovers by itself from every/);
@@ -93,3 +93,14 @@ test("the summary of a large site with long names and many flaws fits one sheet,
     assert.match(text, /has \d+ more findings/);
     assert.match(text, /only in the appendix: \d+/);
   }));
+
+test("a large site with every guess fits one sheet, with all its questions", () => {
+  const marked = sprawl(9)
+    .replaceAll("side: A, host: 2", "guessed: [server, place, ctimanager], side: A, host: 2")
+    .replace("role: publisher", "role: publisher, guessed: [role]");
+  return study(`${marked}guessed: [links, gateways, channels, agents, traffic, timers]\n`, async (page, json) => {
+    assert.equal(json.questions.length, 10);
+    assert.equal(await page.locator(".sheet .questions b").count(), 10);
+    await fits(page, json);
+  });
+});

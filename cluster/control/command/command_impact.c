@@ -1,12 +1,15 @@
 /* impact: what the loss of each server does to a site. */
+#include "cluster/control/breaking/target.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/impact/impact_files.h"
 #include "cluster/control/impact/loss_entries.h"
 #include "cluster/control/impact/loss_links.h"
 #include "cluster/control/impact/phrase.h"
 #include "cluster/control/impact/progress.h"
+#include "cluster/control/impact/rounds.h"
 #include "cluster/control/query/label.h"
 #include "cluster/control/site/assumed.h"
+#include "cluster/control/site/topology_notes.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
@@ -135,20 +138,37 @@ static void load(struct impact_site *site, const char *word)
 
     site->study = study_new(&topology, lost_by);
     site->assumed = assumed_read(path);
+    site->warnings = topology_notes_warnings(&topology);
     const bool namesake = strcmp(topology.name, impact.site.label) == 0;
     snprintf(site->label, sizeof site->label, "%s%s", topology.name, namesake ? " (other)" : "");
+}
+
+/* The loss that the user named, with the full name of each server: "sub1:network", "sub1+pgb". */
+static struct phrase loss_in_full(const struct topology *t)
+{
+    if (strlen(loss) >= LOSS_ID_LEN) {
+        return phrase_of("%s", "");
+    }
+
+    const char *rest = loss + strcspn(loss, ":+");
+    const struct phrase first = phrase_of("%.*s", (int)(rest - loss), loss);
+    if (*rest == '+') {
+        return phrase_of("%s+%s", target_in_full(first.text, t), target_in_full(rest + 1, t));
+    }
+    return phrase_of("%s%s", target_in_full(first.text, t), rest);
 }
 
 /* The row of the loss that the user named. A pair of servers may be named in either order. */
 static const struct study_row *find_loss(const struct study *s)
 {
+    const struct phrase full = loss_in_full(&s->site);
     struct nearest near = nearest_to(loss);
     STUDY_EACH (row, s) {
         const char *id = row->loss.id;
         const char *plus = row->loss.kind == LOSS_PAIR ? strchr(id, '+') : NULL;
-        if (strcmp(id, loss) == 0 ||
+        if (strcmp(id, loss) == 0 || strcmp(id, full.text) == 0 ||
             (plus != NULL &&
-             strcmp(phrase_of("%s+%.*s", plus + 1, (int)(plus - id), id).text, loss) == 0)) {
+             strcmp(phrase_of("%s+%.*s", plus + 1, (int)(plus - id), id).text, full.text) == 0)) {
             return row;
         }
         nearest_offer(&near, id);
@@ -178,16 +198,17 @@ static void check_output(void)
 static int run_study(struct impact_site *site, bool watched)
 {
     if (watched) {
-        TRY(study_first_look(site->study, &work));
+        TRY(rounds_first_look(site->study, &work));
     }
-    TRY(study_singles(site->study, &work));
+    TRY(rounds_singles(site->study, &work));
+    questions_find(site->study, &site->questions);
     if (work.only != NULL) {
         return OUTCOME_DONE;
     }
 
     TRY(findings_find(site->study, &work, &site->findings));
     if (!quick && site == &impact.site) {
-        TRY(study_pairs(site->study, &work));
+        TRY(rounds_pairs(site->study, &work));
     }
     return OUTCOME_DONE;
 }

@@ -181,8 +181,8 @@ json_t *assumptions_list(const struct study *s)
     assume(all, routes,
            phrase_of("%s %s times an hour and talk for %s on average. Routing pauses below %s can "
                      "hide in this traffic.",
-                     s->traffic_assumed
-                         ? "The file names no customer calls, so we assume that they call"
+                     study_calls_are_guessed(s)
+                         ? "The real traffic is not known, so we assume that customers call"
                          : "Customers call",
                      phrase_number((int64_t)r->agent_calls_mps * 18 / 5).text,
                      phrase_time(duration_to_ms(r->talk_mean)).text,
@@ -224,7 +224,8 @@ json_t *assumptions_list(const struct study *s)
                .text);
     assume(all, true,
            "Calls in progress include those between two phones. Dropped calls are those of the "
-           "moment of the loss, not the callers who fail to get through afterwards.");
+           "moment of the loss, not the callers who fail to get through afterwards, "
+           "nor those who give up even without the loss.");
     assume_left_out(all, t);
     return all;
 }

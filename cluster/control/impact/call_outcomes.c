@@ -94,7 +94,8 @@ static int by_call(const void *a, const void *b)
 }
 
 void call_outcomes_count(const struct history *h, const struct loss *loss, int64_t lost_us,
-                         struct routing_span paused, int64_t figures[FIGURE_COUNT])
+                         struct routing_span paused, const struct baseline *baseline,
+                         struct figures *ret)
 {
     struct history_leg *up = NULL;
     size_t n = 0, cap = 0;
@@ -117,7 +118,11 @@ void call_outcomes_count(const struct history *h, const struct loss *loss, int64
         for (; i < n && call_id_eq(up[i].call, call.id); i++) {
             add_leg(&call, h, &up[i], loss, &apart, lost_us, paused);
         }
-        figures[outcome_of(&call, loss)]++;
+
+        const enum figure alone = outcome_of(&call, loss);
+        call.waited = call.waited && !baseline_loses(baseline, call.id);
+        ret->of[outcome_of(&call, loss)]++;
+        ret->left_anyway += outcome_of(&call, loss) != alone;
     }
     free(up);
 }

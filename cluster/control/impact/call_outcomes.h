@@ -6,8 +6,10 @@
 #include "cluster/figures/routing_pause.h"
 
 /* Adds each call to FIGURE_CALLS_GO_ON, _PRESERVED or _DROPPED. A queued call that is abandoned
- * counts as dropped only within `paused`: from the first routing pause to the end of the last. */
+ * counts as dropped only within `paused`: from the first routing pause to the end of the last.
+ * Even then it does not count if the baseline loses it, too. */
 void call_outcomes_count(const struct history *h, const struct loss *loss, int64_t lost_us,
-                         struct routing_span paused, int64_t figures[FIGURE_COUNT]);
+                         struct routing_span paused, const struct baseline *baseline,
+                         struct figures *ret);
 
 #endif

@@ -1,6 +1,7 @@
 #include "cluster/control/impact/card.h"
 
 #include "cluster/control/impact/description.h"
+#include "cluster/control/impact/short_names.h"
 #include "cluster/control/impact/wiring_svg.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/page/page.h"
@@ -28,16 +29,25 @@ void card_effect(FILE *f, enum study_effect effect)
     fprintf(f, "<span class='pill e%d'>%s</span>", (int)effect, study_effect_text(effect));
 }
 
+void card_result(FILE *f, const struct study_row *row)
+{
+    if (row->doubt.open) {
+        fprintf(f, "<span class='pill open'>%s</span>", phrase_effect(row).text);
+    } else {
+        card_effect(f, row->effect);
+    }
+}
+
 void card_link(FILE *f, const struct study *s, const struct study_row *row)
 {
     fprintf(f, "<a href=#l%d>", (int)(row - s->rows));
-    page_text(f, row->loss.title);
+    short_names_write(f, &s->site, row->loss.title);
     fputs("</a>", f);
 }
 
 static void write_cell(FILE *f, const char *label, struct phrase value)
 {
-    if (strcmp(value.text, "-") == 0 || strcmp(value.text, "0") == 0) {
+    if (strcmp(value.text, "-") == 0) {
         fputs("<td class=nil>–", f);
     } else {
         fprintf(f, "<td data-l='%s'>%s", label, value.text);
@@ -49,8 +59,8 @@ void card_cells(FILE *f, const struct study_row *row)
     write_cell(f, "No routing", phrase_routing(row));
     write_cell(f, "Phones out", phrase_out(row, SITE_PHONES));
     write_cell(f, "Agents out", phrase_out(row, SITE_AGENTS));
-    write_cell(f, "Calls dropped", phrase_number(row->median[FIGURE_CALLS_DROPPED]));
-    write_cell(f, "Records missing", phrase_number(row->median[FIGURE_RECORDS_MISSING]));
+    write_cell(f, "Calls dropped", phrase_calls(row, FIGURE_CALLS_DROPPED));
+    write_cell(f, "Records missing", phrase_calls(row, FIGURE_RECORDS_MISSING));
 }
 
 /* Writes the text with a no-break space between a number and its unit. */
@@ -226,9 +236,9 @@ static void write_card(FILE *f, const struct study *s, struct wording *first,
     const struct study_row *row = first->row;
     struct card card = {f, &s->site, NULL};
     fprintf(f, "<article class=e%d><h3>", (int)row->effect);
-    card_effect(f, row->effect);
+    card_result(f, row);
 
-    fputs("<span>The loss of ", f);
+    fprintf(f, "<span>%s", phrase_lead(row));
     if (write_names(f, s, first, end) > 1) {
         card.shown = row->loss.title;
     }

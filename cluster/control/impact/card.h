@@ -12,6 +12,8 @@ void card_write_all(FILE *f, const struct study *s);
 void card_link(FILE *f, const struct study *s, const struct study_row *row);
 /* An effect as a sign, a word and a colour. */
 void card_effect(FILE *f, enum study_effect effect);
+/* The effect of a loss. One that depends on a guess has a question mark, and no colour. */
+void card_result(FILE *f, const struct study_row *row);
 /* The five cells with the figures of a loss, in a table of losses. */
 void card_cells(FILE *f, const struct study_row *row);
 

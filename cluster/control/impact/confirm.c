@@ -9,6 +9,7 @@
 #include "cluster/control/verdict/judge.h"
 #include "cluster/figures/routing_pause.h"
 #include "cluster/recording/json_text.h"
+#include "node/base/minmax.h"
 #include "node/runtime/os/cleanup.h"
 
 #include <stdlib.h>
@@ -187,7 +188,15 @@ static void measure(struct confirm *c)
     outcome_need(recorded_run_open(
         json_text_bytes(json_object_get(verdict, "run"), c->run, sizeof c->run), &past));
 
-    figures_find(&past->load.history, &live.play, &c->row->loss, &c->measured);
+    figures_find(&past->load.history, &live.play, &c->row->loss, &(struct baseline){0},
+                 &c->measured);
+
+    /* Real processes cannot play the same calls twice, so the model's baseline stands in. */
+    int64_t *of = c->measured.of;
+    const int64_t anyway = min((int64_t)c->row->typical->left_anyway, of[FIGURE_CALLS_DROPPED]);
+    of[FIGURE_CALLS_DROPPED] -= anyway;
+    of[FIGURE_CALLS_GO_ON] += anyway;
+
     recorded_run_close(&past);
     json_decref(verdict);
 }

@@ -63,9 +63,24 @@ static int64_t recovered(const struct writer *w, enum site_kind kind)
            w->of[figures_like(FIGURE_PHONES_STRANDED, kind)];
 }
 
+static bool is_felt(const struct writer *w, enum figure time)
+{
+    return figures_felt(w->of[time]) > 0;
+}
+
+/* Whether a time is worth a sentence beside the routing gap. */
+static bool outlasts(const struct writer *w, enum figure time, int64_t gap)
+{
+    return is_felt(w, time) && w->of[time] > gap + gap / 10;
+}
+
 /* " (98 s to 104 s in different runs)", if the seeds differ. */
 static struct phrase spread(const struct writer *w, enum figure figure)
 {
+    if (figures_felt(w->row->min[figure]) == 0) {
+        return phrase_of(" (no time at all in some runs)");
+    }
+
     const struct phrase range = phrase_range(w->row, figure);
     if (strstr(range.text, " to ") == NULL) {
         return (struct phrase){""};
@@ -82,7 +97,7 @@ static void write_pause(struct writer *w, enum site_kind kind, const char *noun,
     fprintf(w->f, "%s cannot %s for up to %s%s", phrase_count(recovered(w, kind), noun).text, verb,
             longest.text, spread(w, max).text);
 
-    if (median == 0 && w->of[max] > 0) {
+    if (figures_felt(median) == 0) {
         fputs("; at least half of them lose no time", w->f);
     } else if (strcmp(phrase_time(median).text, longest.text) != 0) {
         fprintf(w->f, "; half of them are back within %s", phrase_time(median).text);
@@ -148,14 +163,14 @@ static void write_phones(struct writer *w)
         }
     }
 
-    if (recovered(w, SITE_PHONES) > 0) {
+    if (is_felt(w, FIGURE_PHONES_MAX)) {
         write_pause(w, SITE_PHONES, "phone", "call");
     }
     write_stranded(w);
     write_srst(w);
 
-    cite_silence(w, recovered(w, SITE_PHONES) > 0, true);
-    cite_if(w, recovered(w, SITE_PHONES) > 0, ASSUMPTIONS_REGISTRATIONS);
+    cite_silence(w, is_felt(w, FIGURE_PHONES_MAX), true);
+    cite_if(w, is_felt(w, FIGURE_PHONES_MAX), ASSUMPTIONS_REGISTRATIONS);
 }
 
 static void write_calls(struct writer *w)
@@ -187,12 +202,18 @@ static void write_calls(struct writer *w)
 static void write_carrier(struct writer *w, uint32_t closed, int64_t channels)
 {
     const struct topology *t = w->site;
-    fprintf(w->f, "The carrier sends new calls to %s, with %s. ",
-            phrase_count(t->gateways_n - closed, "other gateway").text,
-            phrase_count(channels, "channel").text);
+    fprintf(w->f, "%s sends new calls to %s",
+            guess_has(t->guessed, GUESS_GATEWAYS) ? "If every gateway leads to the carrier, it"
+                                                  : "The carrier",
+            phrase_count(t->gateways_n - closed, "other gateway").text);
+    if (guess_has(t->guessed, GUESS_CHANNELS)) {
+        fputs(". ", w->f);
+        return;
+    }
+    fprintf(w->f, ", with %s. ", phrase_count(channels, "channel").text);
 
     const int64_t needed = (int64_t)ingress_channels_needed(t);
-    if (needed > channels) {
+    if (needed > channels && !w->row->calls_guessed) {
         fprintf(w->f, "The traffic needs %s, so not all callers get through. ",
                 phrase_number(needed).text);
     }
@@ -215,7 +236,7 @@ static void write_numbers(struct writer *w, int64_t gap)
     if (w->of[FIGURE_NUMBERS_STRANDED] > 0) {
         fprintf(w->f, "Calls to %s reach no agent until the repair. ",
                 phrase_share(w->of[FIGURE_NUMBERS_STRANDED], all, "dialled number").text);
-    } else if (w->of[FIGURE_NUMBERS_MAX] > gap + gap / 10) {
+    } else if (outlasts(w, FIGURE_NUMBERS_MAX, gap)) {
         fprintf(w->f, "Calls to %s reach no agent for up to %s. ",
                 phrase_share(w->of[FIGURE_NUMBERS_HIT], all, "dialled number").text,
                 TIME(w, NUMBERS_MAX));
@@ -236,8 +257,11 @@ static void write_gateways(struct writer *w, int64_t gap)
     if (w->of[FIGURE_GATEWAYS_UNROUTED] > 0) {
         fprintf(w->f, "Calls through %s reach no agent until the repair. ",
                 phrase_share(w->of[FIGURE_GATEWAYS_UNROUTED], all, "gateway").text);
+    } else if (outlasts(w, FIGURE_UNROUTED_TIME, gap)) {
+        fprintf(w->f, "Calls through some gateways reach no agent for %s. ",
+                TIME(w, UNROUTED_TIME));
     }
-    if (w->of[FIGURE_GATEWAYS_MAX] > gap + gap / 10) {
+    if (outlasts(w, FIGURE_GATEWAYS_MAX, gap)) {
         fprintf(w->f, "Calls through %s fail for up to %s. ",
                 phrase_share(recovered(w, SITE_GATEWAYS), all, "gateway").text,
                 TIME(w, GATEWAYS_MAX));
@@ -245,22 +269,35 @@ static void write_gateways(struct writer *w, int64_t gap)
     }
 }
 
-static void write_customers(struct writer *w)
+static void write_gap(struct writer *w, int64_t gap)
 {
-    const int64_t gap = w->of[FIGURE_ROUTING_GAP];
     const int64_t mps = w->site->traffic.agent_calls_mps; /* calls in 1,000 s */
     if (gap == FIGURES_NEVER) {
-        fprintf(w->f, "No new call reaches an agent. That costs about %s an hour. ",
-                phrase_count(mps * 18 / 5, "call").text);
+        fputs("No new call reaches an agent. ", w->f);
+        if (!w->row->calls_guessed) {
+            fprintf(w->f, "That costs about %s an hour. ", phrase_count(mps * 18 / 5, "call").text);
+        }
         return;
     }
 
-    /* Each caller of an unrouted gateway begins a pause, so their sum says nothing. */
-    if (gap > 0 && w->of[FIGURE_GATEWAYS_UNROUTED] == 0) {
-        fprintf(w->f, "No new call reaches an agent for %s%s. That affects about %s. ",
-                TIME(w, ROUTING_GAP), spread(w, FIGURE_ROUTING_GAP).text,
-                phrase_count((gap * mps + 999999) / 1000000, "call").text);
+    fprintf(w->f, "No new call reaches an agent for %s%s. ", TIME(w, ROUTING_GAP),
+            spread(w, FIGURE_ROUTING_GAP).text);
+    const int64_t calls = (gap * mps + 500000) / 1000000;
+    if (calls > 0 && !w->row->calls_guessed) {
+        fprintf(w->f, "That affects about %s. ", phrase_count(calls, "call").text);
     }
+}
+
+static void write_customers(struct writer *w)
+{
+    const int64_t gap = figures_felt(w->of[FIGURE_ROUTING_GAP]);
+    if (gap > 0) {
+        write_gap(w, gap);
+    }
+    if (gap == FIGURES_NEVER) {
+        return;
+    }
+
     if (loss_entries_is(w->loss)) {
         write_entry(w);
     }
@@ -285,9 +322,11 @@ static void write_handover(struct writer *w)
         return;
     }
 
-    fprintf(w->f,
-            "Control passes to %s, which takes its monitors beforehand. No side is active for %s. ",
-            names(w, to, " and "), TIME(w, CONTROL_GAP));
+    fprintf(w->f, "Control passes to %s, which takes its monitors beforehand. ",
+            names(w, to, " and "));
+    if (is_felt(w, FIGURE_CONTROL_GAP)) {
+        fprintf(w->f, "No side is active for %s. ", TIME(w, CONTROL_GAP));
+    }
 }
 
 static void write_control(struct writer *w)
@@ -298,8 +337,11 @@ static void write_control(struct writer *w)
     } else if (w->loss->kind == LOSS_PLANNED) {
         write_handover(w);
     } else if (run->took_over != 0) {
-        fprintf(w->f, "Control passes to %s after %s. ", names(w, run->took_over, " and "),
-                TIME(w, CONTROL_GAP));
+        fprintf(w->f, "Control passes to %s", names(w, run->took_over, " and "));
+        if (is_felt(w, FIGURE_CONTROL_GAP)) {
+            fprintf(w->f, " after %s", TIME(w, CONTROL_GAP));
+        }
+        fputs(". ", w->f);
         cite_if(w, takes_silently(w, PROC_NODE) && !takes_silently(w, PROC_PG), ASSUMPTIONS_JTAPI);
         cite_if(w, takes_silently(w, PROC_PG), ASSUMPTIONS_VISIBLE);
         cite_if(w, true, ASSUMPTIONS_POINT_MONITORS);
@@ -377,7 +419,7 @@ static void write_logouts(struct writer *w)
 
 static void write_agents(struct writer *w)
 {
-    if (recovered(w, SITE_AGENTS) > 0) {
+    if (is_felt(w, FIGURE_AGENTS_MAX)) {
         write_pause(w, SITE_AGENTS, "agent", "work");
         write_desktops(w);
     }
@@ -426,18 +468,18 @@ static void write_refused(struct writer *w)
     if (proc_set_has(loss_takes(w->loss, SERVICE_NONE), topology_publisher(w->site))) {
         fputs("Changes to the configuration, which need the publisher. ", w->f);
     }
-    if (w->of[FIGURE_PHONES_HIT] > 0) {
+    if (is_felt(w, FIGURE_PHONES_MAX) || w->of[FIGURE_PHONES_STRANDED] > 0) {
         fputs("Calls from and to a phone without a CallManager. ", w->f);
     }
-    if (w->of[FIGURE_CONTROL_GAP] > 0) {
+    if (is_felt(w, FIGURE_CONTROL_GAP)) {
         fputs("Logins and call control from desktops without an active PG side. ", w->f);
     }
 }
 
-/* Whether the time is above zero and finite. */
+/* Whether the time is felt, and finite. */
 static bool is_finite(const struct writer *w, enum figure figure)
 {
-    return w->of[figure] > 0 && w->of[figure] != FIGURES_NEVER;
+    return is_felt(w, figure) && w->of[figure] != FIGURES_NEVER;
 }
 
 static void write_repair(struct writer *w)
@@ -521,6 +563,18 @@ static void write_island(struct writer *w)
     }
 }
 
+static void write_guessed(struct writer *w)
+{
+    const struct doubt doubt = w->row->doubt;
+    if (doubt.open) {
+        fprintf(w->f, "This result depends on a guess%s: %s. ",
+                doubt.guess < GUESS_PLACES ? " about a server" : "", guess_meaning(doubt.guess));
+    }
+    if (w->row->calls_guessed && w->row->effect != STUDY_NONE) {
+        fputs("The counts of calls and records are of made-up traffic. ", w->f);
+    }
+}
+
 static void write_caveat(struct writer *w)
 {
     if (w->loss->alike > 0) {
@@ -572,7 +626,8 @@ static void write_topic(const struct study *s, const struct study_row *row, stru
 void description_write(const struct study *s, const struct study_row *row, description_line *each,
                        void *context)
 {
-    static const struct topic topics[] = {{"Islands", write_island},
+    static const struct topic topics[] = {{"Guessed", write_guessed},
+                                          {"Islands", write_island},
                                           {"Customers", write_customers},
                                           {"Phones", write_phones},
                                           {"Calls in progress", write_calls},

@@ -2,13 +2,15 @@
 
 #include "cluster/check/ledger/ledger.h"
 #include "cluster/control/impact/call_outcomes.h"
+#include "cluster/control/impact/pauses.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/figures/downtime.h"
-#include "cluster/figures/routing_pause.h"
 #include "cluster/figures/site_procs.h"
 #include "cluster/figures/site_service.h"
 #include "node/base/ingress.h"
 #include "node/base/percentile.h"
+
+#define UNROUTED_STEP_US 100000 /* counting unrouted gateways at every event would be too slow */
 
 #define KEY(name, key) [FIGURE_##name] = #key,
 static const char *const keys[] = {FIGURES_MAP(KEY)};
@@ -21,6 +23,11 @@ const char *figures_key(enum figure figure)
 bool figures_is_time(enum figure figure)
 {
     return strstr(keys[figure], "_ms") != NULL;
+}
+
+int64_t figures_felt(int64_t ms)
+{
+    return ms >= FIGURES_FELT_MS ? ms : 0;
 }
 
 enum figure figures_like(enum figure of_phones, enum site_kind kind)
@@ -40,8 +47,8 @@ struct user {
 /* One part of the run: without what was lost, or after the repair. */
 struct part {
     int64_t from_us;
-    int64_t sampled_us; /* the end of the time that the next four and `timeline` cover */
-    int64_t uncontrolled_us, broken_us, away_us;
+    int64_t sampled_us; /* the end of the time that the next five and `timeline` cover */
+    int64_t uncontrolled_us, unrouted_us, broken_us, away_us;
     bool was_whole;
     int64_t paused_us;
     struct routing_span pauses; /* from the first one to the end of the last; 0: there was none */
@@ -55,8 +62,10 @@ struct reading {
     const struct loss *loss;
     size_t next; /* event */
     struct site_state site;
-    struct routing_pause routing;
-    uint32_t pairs;                /* that had an active side before the loss */
+    struct pauses pauses;
+    uint32_t unrouted; /* gateways */
+    uint32_t avoided;  /* lost gateways, whose callers the carrier sends to the others */
+    uint32_t pairs;    /* that had an active side before the loss */
     struct user *devices, *agents; /* both by device.v */
     struct part part;
 };
@@ -76,6 +85,20 @@ static uint8_t percent(uint32_t part, uint32_t whole)
     return (uint8_t)(whole > 0 ? 100 * part / whole : 100);
 }
 
+/* The share that is in service. A call to a number needs a gateway that reaches it, too. */
+static uint8_t share_of(const struct reading *r, enum site_kind kind)
+{
+    const struct site_state *s = &r->site;
+    const uint8_t works = percent(s->count[kind] - site_service_down(s, kind), s->count[kind]);
+    if (kind != SITE_NUMBERS) {
+        return works;
+    }
+
+    const uint32_t tried = s->count[SITE_GATEWAYS] - min(r->avoided, s->out[SITE_GATEWAYS]);
+    const uint32_t up = s->count[SITE_GATEWAYS] - s->out[SITE_GATEWAYS];
+    return (uint8_t)(works * percent(up - min(up, r->unrouted), tried) / 100);
+}
+
 /* The present state has lasted until then. */
 static void sample_until(struct reading *r, int64_t until_us)
 {
@@ -85,10 +108,16 @@ static void sample_until(struct reading *r, int64_t until_us)
         return;
     }
 
+    if (until_us / UNROUTED_STEP_US != part->sampled_us / UNROUTED_STEP_US) {
+        r->unrouted = site_service_unrouted(s);
+    }
+    if (r->unrouted > 0) {
+        part->unrouted_us += until_us - part->sampled_us;
+    }
+
     for (size_t i = point_at(part, part->sampled_us); i <= point_at(part, until_us); i++) {
         for (int kind = 0; kind < SITE_KINDS; kind++) {
-            const uint32_t down = site_service_down(s, (enum site_kind)kind);
-            const uint8_t works = percent(s->count[kind] - down, s->count[kind]);
+            const uint8_t works = share_of(r, (enum site_kind)kind);
             part->timeline.works[kind][i] = (uint8_t)min(part->timeline.works[kind][i], works);
         }
         part->timeline.away[i] = percent(s->away, s->count[SITE_PHONES] + s->count[SITE_GATEWAYS]);
@@ -107,17 +136,22 @@ static void sample_until(struct reading *r, int64_t until_us)
     part->sampled_us = until_us;
 }
 
-static void add_pause(struct part *part, struct routing_span pause)
+static void add_pause(struct part *part, struct pauses_found found)
 {
+    if (found.some.until_us <= max(found.some.from_us, part->from_us)) {
+        return;
+    }
+    if (part->pauses.until_us == 0) {
+        part->pauses.from_us = max(found.some.from_us, part->from_us);
+    }
+    part->pauses.until_us = found.some.until_us;
+
+    const struct routing_span pause = found.all;
     const int64_t from_us = max(pause.from_us, part->from_us);
     if (pause.until_us <= from_us) {
         return;
     }
 
-    if (part->paused_us == 0) {
-        part->pauses.from_us = from_us;
-    }
-    part->pauses.until_us = pause.until_us;
     part->paused_us += pause.until_us - from_us;
     memset(&part->timeline.works[SITE_NUMBERS][point_at(part, from_us)], 0,
            point_at(part, pause.until_us) - point_at(part, from_us) + 1);
@@ -187,14 +221,14 @@ static void read_part(struct reading *r, int64_t from_us, int64_t until_us)
         sample_until(r, e->at.us);
         site_state_take(s, e);
         note_failover(r, e);
-        add_pause(part, routing_pause_take(&r->routing, s, e));
+        add_pause(part, pauses_take(&r->pauses, s, e, r->unrouted > 0));
         for (uint32_t i = 0; i < s->changed_n; i++) {
             review_device(r, s->changed[i], e->at.us);
         }
     }
 
     sample_until(r, until_us);
-    add_pause(part, routing_pause_open(&r->routing, s, until_us));
+    add_pause(part, pauses_open(&r->pauses, s, until_us));
 }
 
 static int64_t ms_of(int64_t us, bool ended)
@@ -208,10 +242,11 @@ static int64_t routing_gap(const struct reading *r)
 {
     const struct site_state *s = &r->site;
     const int64_t end_us = r->part.from_us + r->part.timeline.length_us;
-    const struct routing_span open = routing_pause_open(&r->routing, s, end_us);
+    const struct routing_span open = pauses_open(&r->pauses, s, end_us).some;
 
     const bool remnant = s->reached_us > s->moved_us && s->out[SITE_AGENTS] < s->count[SITE_AGENTS];
-    const bool stuck = open.from_us < open.until_us && !remnant;
+    const bool busy = pauses_is_busy(&r->pauses, s, end_us);
+    const bool stuck = open.from_us < open.until_us && !remnant && !busy;
     return ms_of(r->part.paused_us, !site_service_is_closed(s) && !stuck);
 }
 
@@ -277,6 +312,7 @@ static void read_loss(struct reading *r, const struct play *p, struct figures *r
     const struct site_state *s = &r->site;
     const uint64_t control = s->control;
     r->pairs = members_count(control);
+    r->avoided = r->loss->rerouted + ingress_closed_by(s->topology, r->loss->entry);
     read_part(r, p->lost_us, p->back_us);
 
     count_arrivals(r, p->lost_us, ret);
@@ -291,6 +327,8 @@ static void read_loss(struct reading *r, const struct play *p, struct figures *r
     ret->of[FIGURE_GATEWAYS_STRANDED] -= closed;
 
     ret->of[FIGURE_GATEWAYS_UNROUTED] = site_service_unrouted(s);
+    ret->of[FIGURE_UNROUTED_TIME] =
+        ms_of(r->part.unrouted_us, ret->of[FIGURE_GATEWAYS_UNROUTED] == 0);
     ret->of[FIGURE_ROUTING_GAP] = routing_gap(r);
     ret->of[FIGURE_CONTROL_GAP] =
         ms_of(r->part.uncontrolled_us, members_count(s->control) >= r->pairs);
@@ -347,10 +385,11 @@ static void count_records(const struct history *h, const struct play *p, int64_t
 }
 
 void figures_find(const struct history *h, const struct play *p, const struct loss *loss,
-                  struct figures *ret)
+                  const struct baseline *baseline, struct figures *ret)
 {
     struct reading r = {.h = h,
                         .loss = loss,
+                        .pauses.history = h,
                         .devices = memory_new(h->devices_n + 1, sizeof(struct user)),
                         .agents = memory_new(h->devices_n + 1, sizeof(struct user))};
     site_state_init(&r.site, h->topology);
@@ -363,7 +402,7 @@ void figures_find(const struct history *h, const struct play *p, const struct lo
     if (ret->of[FIGURE_ROUTING_GAP] == FIGURES_NEVER) {
         paused.until_us = INT64_MAX;
     }
-    call_outcomes_count(h, loss, p->lost_us, paused, ret->of);
+    call_outcomes_count(h, loss, p->lost_us, paused, baseline, ret);
 
     if (p->end_us > p->back_us) {
         read_return(&r, p, ret);

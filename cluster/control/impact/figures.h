@@ -4,11 +4,13 @@
 #define CLUSTER_CONTROL_IMPACT_FIGURES_H
 
 #include "cluster/check/history/history.h"
+#include "cluster/control/impact/baseline.h"
 #include "cluster/control/impact/play.h"
 #include "node/base/group_set.h"
 
-#define FIGURES_NEVER  INT64_MAX /* a time: the outage had not ended when the site settled */
-#define FIGURES_POINTS 60
+#define FIGURES_NEVER   INT64_MAX /* a time: the outage had not ended when the site settled */
+#define FIGURES_POINTS  60
+#define FIGURES_FELT_MS 100 /* nobody notices a shorter time, so only the JSON has it */
 
 /* X(NAME, key). Five figures for each site_kind come first, in the order of that enum: how many
  * were out of service, how many of those did not recover, and three times for the others. */
@@ -24,6 +26,7 @@
     X(ROUTING_GAP, routing_gap_ms)                   \
     X(CONTROL_GAP, control_gap_ms)                   \
     X(GATEWAYS_UNROUTED, gateways_unrouted)          \
+    X(UNROUTED_TIME, gateways_unrouted_ms)           \
     X(PHONES_SRST, phones_srst)                      \
     X(LOGGED_OUT, agents_logged_out)                 \
     X(LOGGED_OUT_BRIEFLY, agents_logged_out_briefly) \
@@ -66,15 +69,18 @@ struct figures {
     bool split_brain;                 /* a controller side serves in each part of a cut */
     struct topology_srst_times srst;  /* the longest of the routers that serve phones */
     bool restless;
+    uint32_t left_anyway; /* callers who gave up in a routing pause, but also do in the baseline */
 };
 
 const char *figures_key(enum figure figure);
 bool figures_is_time(enum figure figure);
+/* The time, or 0 if it is too short to notice. */
+int64_t figures_felt(int64_t ms);
 /* The same figure of another kind: figures_like(FIGURE_PHONES_MAX, SITE_AGENTS). */
 enum figure figures_like(enum figure of_phones, enum site_kind kind);
 
 /* `h` is the history of the run that `p` played, after history_prepare. */
 void figures_find(const struct history *h, const struct play *p, const struct loss *loss,
-                  struct figures *ret);
+                  const struct baseline *baseline, struct figures *ret);
 
 #endif

@@ -3,7 +3,7 @@
  * A flaw is reported only if it is in the site's file and a simulated loss shows its harm. All
  * remedies go into one mended site, because one flaw can hide another, and every single loss is
  * simulated again on that site. A loss that leaves something down and fits no known flaw is a
- * finding, too. */
+ * finding, too. A flaw that depends on a guess is none: questions.h asks about it. */
 #ifndef CLUSTER_CONTROL_IMPACT_FINDINGS_H
 #define CLUSTER_CONTROL_IMPACT_FINDINGS_H
 
@@ -13,10 +13,30 @@
 #define FINDINGS_TEXT_LEN  (12 * NAME_LEN)
 #define FINDINGS_NO_CHANGE "We found no change that mends this."
 
+/* The change that should mend a flaw, as the arguments of a function of redesign.h. */
+struct remedy {
+    enum {
+        REMEDY_NONE,
+        REMEDY_BACKUP,
+        REMEDY_PARTNER,
+        REMEDY_MOVE,
+        REMEDY_WIRING,
+        REMEDY_GATEWAY,
+        REMEDY_SECOND_GATEWAY,
+        REMEDY_SECOND_CVP,
+        REMEDY_SECOND_LINK,
+        REMEDY_LOGIN
+    } kind;
+    uint64_t servers;
+    uint32_t index; /* of a group or a link */
+};
+
 struct finding {
     const char *kind;            /* "one_ctimanager" */
     const struct study_row *row; /* the loss that shows it */
     char reason[FINDINGS_TEXT_LEN], harm[FINDINGS_TEXT_LEN];
+    bool guessed; /* findings_find returns none of these */
+    struct remedy remedy;
     struct redesign change;        /* its text is empty if no change helped */
     char after[FINDINGS_TEXT_LEN]; /* what the same loss does to the mended site */
 };
@@ -28,8 +48,10 @@ struct findings {
     struct study *trial; /* the study of `mended`; NULL: nothing was changed */
 };
 
-/* Reports errors as study_trial does. `ret` holds pointers to itself, so it must not be moved. */
+/* Reports errors as rounds_trial does. `ret` holds pointers to itself, so it must not be moved. */
 MUST_CHECK int findings_find(const struct study *s, const struct study_work *work,
                              struct findings *ret);
+/* How many findings have a change. */
+uint32_t findings_changes(const struct findings *all);
 
 #endif

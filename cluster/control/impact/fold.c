@@ -12,6 +12,9 @@ static int worst_first(const void *a, const void *b)
 {
     const struct study_row *x = *(const struct study_row *const *)a;
     const struct study_row *y = *(const struct study_row *const *)b;
+    if (x->doubt.open != y->doubt.open) {
+        return x->doubt.open ? 1 : -1;
+    }
     if (x->effect != y->effect) {
         return compare((int)y->effect, (int)x->effect);
     }
@@ -39,6 +42,9 @@ static bool users_alike(const struct study_row *a, const struct study_row *b, en
     if (x[FIGURE_PHONES_STRANDED] + y[FIGURE_PHONES_STRANDED] > 0) {
         return x[FIGURE_PHONES_STRANDED] == y[FIGURE_PHONES_STRANDED];
     }
+    if (figures_felt(x[FIGURE_PHONES_MAX]) + figures_felt(y[FIGURE_PHONES_MAX]) == 0) {
+        return true;
+    }
     return x[FIGURE_PHONES_HIT] == y[FIGURE_PHONES_HIT] &&
            is_near(x[FIGURE_PHONES_MAX], y[FIGURE_PHONES_MAX]);
 }
@@ -52,8 +58,9 @@ static bool routing_alike(const struct study_row *a, const struct study_row *b)
 
 static bool is_alike(const struct study_row *a, const struct study_row *b)
 {
-    return a->effect == b->effect && routing_alike(a, b) && users_alike(a, b, SITE_PHONES) &&
-           users_alike(a, b, SITE_AGENTS);
+    return a->effect == b->effect && a->doubt.open == b->doubt.open &&
+           a->median[FIGURE_PHONES_SRST] == b->median[FIGURE_PHONES_SRST] && routing_alike(a, b) &&
+           users_alike(a, b, SITE_PHONES) && users_alike(a, b, SITE_AGENTS);
 }
 
 static void add(struct fold_list *list, const struct study_row *row)

@@ -5,12 +5,17 @@
 
 #include "cluster/control/impact/confirm.h"
 #include "cluster/control/impact/findings.h"
+#include "cluster/control/impact/questions.h"
 
 #include <jansson.h>
+
+#define IMPACT_WARNING "Warning: even without a loss, " /* begins each of `warnings` */
 
 struct impact_site {
     struct study *study; /* NULL: there is no such site */
     struct findings findings;
+    struct questions questions;
+    json_t *warnings;         /* those of `topology check`, about too much traffic */
     json_t *assumed;          /* the sentences of the file's `# assumed:` comments */
     char label[NAME_LEN + 8]; /* its name, made unique if both sites have the same name */
 };

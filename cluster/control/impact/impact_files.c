@@ -108,7 +108,7 @@ int impact_files_keep(const struct workdir *h, struct impact *i, const char *cop
     impact_files_path(h, site, "impact.html", i->page);
     TRY(save(i->page, page_of(i)));
 
-    if (i->site.findings.n > 0) {
+    if (findings_changes(&i->site.findings) > 0) {
         impact_files_path(h, site, "mended.yaml", i->mended);
         TRY(save(i->mended, topology_text_of(&i->site.findings.mended)));
     }

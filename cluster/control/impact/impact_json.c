@@ -59,11 +59,13 @@ static json_t *loss_json(const struct study *s, const struct study_row *row)
     json_t *json =
         json_pack("{s:o, s:s, s:s, s:s++++, s:i, s:b, s:b, s:o, s:o, s:o, s:o}", "loss",
                   json_text_of(row->loss.id), "kind", loss_word(row->loss.kind), "effect",
-                  study_effect_word(row->effect), "summary", "The loss of ", row->loss.title, " ",
+                  study_effect_word(row->effect), "summary", phrase_lead(row), row->loss.title, " ",
                   phrase_harm(row).text, ".", "seeds", (int)row->seeds, "stands",
                   study_is_stable(row), "modelled", true, "same_as", same_as, "phones_move_to",
                   moves, "figures", figures, "account", description);
     json_object_set_new(json, "stands_for", json_integer(row->loss.twins + 1));
+    json_object_set_new(json, "depends_on",
+                        json_text_of(row->doubt.open ? guess_word(row->doubt.guess) : NULL));
     json_object_set_new(json, "mirrors", json_text_of(original != NULL ? original->loss.id : NULL));
     return json;
 }
@@ -77,6 +79,19 @@ static json_t *finding_json(const struct finding *f)
                              "lines", text_or_null(lines), "after", text_or_null(f->after));
     free(lines);
     return json;
+}
+
+static json_t *questions_json(const struct questions *all)
+{
+    json_t *array = json_array();
+    for (const struct question *q = all->at; q < all->at + all->n; q++) {
+        json_t *loss = json_text_of(q->row != NULL ? q->row->loss.id : NULL);
+        json_array_append_new(
+            array, json_pack("{s:s, s:o, s:o, s:s, s:o}", "guess", guess_word(q->guess), "question",
+                             json_text_of(q->ask), "meanwhile", json_text_of(q->meanwhile),
+                             "answer", q->answer, "loss", loss));
+    }
+    return array;
 }
 
 static json_t *site_json(const struct impact_site *site, const struct study_row *only)
@@ -110,11 +125,11 @@ static json_t *site_json(const struct impact_site *site, const struct study_row 
     json_array_extend(assumptions, of_model);
     json_decref(of_model);
 
-    return json_pack("{s:o, s:s, s:s, s:o*, s:o, s:o, s:o, s:o, s:O}", "site",
+    return json_pack("{s:o, s:s, s:s, s:o*, s:o, s:o, s:o, s:o, s:O, s:o, s:O}", "site",
                      json_text_of(s->site.name), "profile", s->site.timers.profile, "how",
                      loss_how_word(s->how), "findings", findings, "losses", losses, "pairs", pairs,
-                     "timers", timers, "assumptions", assumptions, "assumed_in_file",
-                     site->assumed);
+                     "timers", timers, "assumptions", assumptions, "assumed_in_file", site->assumed,
+                     "questions", questions_json(&site->questions), "warnings", site->warnings);
 }
 
 static json_t *confirm_json(const struct confirm *c, const struct study *s)

@@ -2,22 +2,16 @@
 
 #include "cluster/control/impact/assumptions.h"
 #include "cluster/control/impact/card.h"
-#include "cluster/control/impact/loss_entries.h"
+#include "cluster/control/impact/headline.h"
 #include "cluster/control/impact/sheet.h"
+#include "cluster/control/impact/short_names.h"
 #include "cluster/control/impact/wiring_svg.h"
 #include "cluster/control/site/topology_text.h"
-#include "cluster/control/terminal/memory.h"
 #include "cluster/page/page.h"
 #include "cluster/page/page_style.h"
-#include "node/base/minmax.h"
 
 #include <stdlib.h>
 #include <string.h>
-
-/* In the answer at the top, which must leave room on the first sheet. */
-#define BRANCHES_NAMED_MAX 3
-#define PLACES_NAMED_MAX   4
-#define SERVERS_NAMED_MAX  4
 
 #define PAIRS_WITH_WORDS 8 /* with more servers, a cell of the pairs table shows only a sign */
 
@@ -50,120 +44,6 @@ static void write_lines(FILE *f, char *text)
     free(text);
 }
 
-/* The servers whose loss leaves something down until the repair. */
-static uint64_t critical(const struct study *s)
-{
-    uint64_t set = 0;
-    STUDY_EACH (row, s) {
-        if (row->loss.kind == LOSS_SERVER && row->effect >= STUDY_PARTIAL) {
-            set |= row->loss.procs;
-        }
-    }
-    return set;
-}
-
-static void write_harm(FILE *f, const struct study_row *row)
-{
-    element(f, "The loss of ", row->loss.title, " ");
-    fprintf(f, "%s. ", phrase_harm(row).text);
-}
-
-/* Summarizes the losses of single servers, except `worst`, which the page has just described.
- * `worst` is NULL if no loss leaves anything down. */
-static void write_servers(FILE *f, const struct study *s, const struct study_row *worst)
-{
-    uint64_t weak = critical(s);
-    const char *end = ". ";
-    if (worst != NULL && worst->loss.kind == LOSS_SERVER) {
-        weak &= ~worst->loss.procs;
-        end = " either. ";
-    }
-    if (members_count(weak) > SERVERS_NAMED_MAX) {
-        fprintf(f, "The site does not recover by itself from the loss of any of %u %s. ",
-                members_count(weak), weak == critical(s) ? "servers" : "other servers");
-    } else if (weak != 0) {
-        char names[DESIGN_NAMES_LEN];
-        element(f, "The site does not recover by itself from the loss of ",
-                design_names(&s->site, weak, " or ", names), end);
-    }
-    if (critical(s) == design_servers(&s->site)) {
-        return;
-    }
-
-    int64_t longest = 0;
-    STUDY_EACH (row, s) {
-        if (row->loss.kind == LOSS_SERVER && row->effect == STUDY_RECOVERS) {
-            longest = max(longest, study_longest_ms(row));
-        }
-    }
-
-    if (worst == NULL) {
-        fputs("<b>The site survives the loss of any one server</b>", f);
-    } else {
-        fprintf(f, "The site survives the loss of any %s server",
-                critical(s) != 0 ? "other" : "one");
-    }
-    if (longest > 0) {
-        fprintf(f, ", with interruptions of up to about %s", phrase_time(longest).text);
-    }
-    fputs(". ", f);
-}
-
-static bool is_branch(const struct study *s, const struct study_row *row)
-{
-    return study_is_listed(row) && !loss_entries_is(&row->loss) && row->loss.procs != 0 &&
-           (row->loss.procs & design_servers(&s->site)) == 0;
-}
-
-/* Describes the loss of every place, of each link that makes an island, and of each link to a place
- * without servers. Of those, many that harm nobody else get one sentence together. */
-static void write_places(FILE *f, const struct study *s, const struct study_row *worst)
-{
-    uint32_t contained = 0;
-    STUDY_EACH (row, s) {
-        contained += is_branch(s, row) && !study_spreads(row) && row != worst;
-    }
-
-    const bool together = contained > BRANCHES_NAMED_MAX;
-    uint32_t places = 0;
-    STUDY_EACH (row, s) {
-        const bool branch = is_branch(s, row) && (!together || study_spreads(row));
-        const bool named = row->loss.kind == LOSS_PLACE || row->loss.island || branch;
-        if (named && study_is_listed(row) && row != worst && ++places <= PLACES_NAMED_MAX) {
-            write_harm(f, row);
-        }
-    }
-    if (places > PLACES_NAMED_MAX) {
-        fputs("The tables have the other places. ", f);
-    }
-
-    if (together) {
-        fprintf(f, "When one of %u further places is cut off, only its own devices stay down. ",
-                contained);
-    }
-    if (s->places_left_out > 0) {
-        element(f, "", phrase_left_out(s).text, " ");
-    }
-}
-
-static void write_answer(FILE *f, const struct impact_site *site)
-{
-    const struct study_row *worst = study_worst(site->study);
-    fputs("<p class=answer>", f);
-    if (worst != NULL) {
-        fputs("<b>", f);
-        write_harm(f, worst);
-        fputs("</b>", f);
-    }
-
-    write_servers(f, site->study, worst);
-    write_places(f, site->study, worst);
-    if (site->findings.n > 0) {
-        fprintf(f, "The design has %s.", phrase_count(site->findings.n, "flaw").text);
-    }
-    fputs("</p>", f);
-}
-
 static void write_head(FILE *f, const struct impact *i, const char *answer)
 {
     static const char *const meanings[STUDY_EFFECTS] = {
@@ -172,8 +52,10 @@ static void write_head(FILE *f, const struct impact *i, const char *answer)
     const struct study *s = i->site.study;
     uint32_t counts[STUDY_EFFECTS] = {0};
     uint32_t all = 0;
+    uint32_t open = 0;
     STUDY_EACH (row, s) {
-        counts[row->effect] += study_is_listed(row);
+        counts[row->effect] += study_is_fact(row);
+        open += study_is_listed(row) && row->doubt.open;
         all += study_is_listed(row);
     }
 
@@ -187,6 +69,9 @@ static void write_head(FILE *f, const struct impact *i, const char *answer)
         fprintf(f, "<div class=card><b>%u</b>", counts[effect]);
         card_effect(f, (enum study_effect)effect);
         fprintf(f, "<small>%s</small></div>", meanings[effect]);
+    }
+    if (open > 0) {
+        write_prose(f, "open", (const char *[]){phrase_number(open).text});
     }
     fputs("</div>\n", f);
 }
@@ -216,6 +101,22 @@ static void write_findings(FILE *f, const struct impact_site *site, bool named)
     fputs("</ol></section>\n", f);
 }
 
+static void write_questions(FILE *f, const struct impact_site *site)
+{
+    const struct questions *all = &site->questions;
+    if (all->n == 0) {
+        return;
+    }
+
+    write_prose(f, "answers", (const char *[]){site->label});
+    for (const struct question *q = all->at; q < all->at + all->n; q++) {
+        element(f, "<li><b>", q->ask, "</b> ");
+        element(f, "", q->meanwhile, "<br>");
+        element(f, "<span class=why>", q->answer, "</span>");
+    }
+    fputs("</ul></section>\n", f);
+}
+
 static void write_matrix(FILE *f, const struct study *s)
 {
     write_prose(f, "matrix", NULL);
@@ -234,7 +135,7 @@ static void write_matrix(FILE *f, const struct study *s)
         fputs("<tr><td>", f);
         card_link(f, s, row);
         fputs("<td>", f);
-        card_effect(f, row->effect);
+        card_result(f, row);
         card_cells(f, row);
     }
     fputs("</table></section>\n", f);
@@ -247,7 +148,7 @@ static void write_both(void *context, const struct study_row *one, const struct 
     for (int n = 0; n < 2; n++) {
         fputs("<td>", context);
         if (rows[n] != NULL) {
-            card_effect(context, rows[n]->effect);
+            card_result(context, rows[n]);
         }
         if (rows[n] == NULL || rows[n]->effect == STUDY_RECOVERS) {
             element(context, " ", phrase_brief(rows[n]).text, "");
@@ -266,15 +167,15 @@ static void write_against(FILE *f, const struct impact *i)
 
 static void write_pair_cell(FILE *f, const struct study_row *row, bool sign_only)
 {
-    fprintf(f, "<td class=e%d>", (int)row->effect);
+    fprintf(f, "<td class='e%d%s'>", (int)row->effect, row->doubt.open ? " open" : "");
     if (sign_only) {
         return;
     }
 
-    if (row->effect == STUDY_RECOVERS) {
+    if (row->effect == STUDY_RECOVERS && study_longest_ms(row) > 0) {
         fputs(phrase_time(study_longest_ms(row)).text, f);
     } else {
-        fputs(study_effect_text(row->effect), f);
+        fputs(phrase_effect(row).text, f);
     }
 }
 
@@ -301,7 +202,8 @@ static void write_pairs(FILE *f, const struct study *s)
 
     /* A triangle: the first server has no row, and the last has no column. */
     PROC_SET_EACH (id, servers & (servers - 1)) {
-        element(f, "<tr><th>", topology_name(&s->site, id), "");
+        fputs("<tr><th>", f);
+        short_names_write(f, &s->site, topology_name(&s->site, id));
         PROC_SET_EACH (earlier, servers & (proc_set_of(id) - 1)) {
             write_pair_cell(f, study_of(s, proc_set_of(id) | proc_set_of(earlier)), many);
         }
@@ -311,7 +213,7 @@ static void write_pairs(FILE *f, const struct study *s)
     PROC_SET_EACH (id, servers) {
         fputs("<th>", f);
         if (proc_id_some(proc_set_next(servers, id))) {
-            page_text(f, topology_name(&s->site, id));
+            short_names_write(f, &s->site, topology_name(&s->site, id));
         }
     }
     fputs("</table></div></section>\n", f);
@@ -390,15 +292,16 @@ static void write_footer(FILE *f, const struct impact *i)
     fputs("</p>", f);
 }
 
+static void write_legend(FILE *f, const struct topology *t)
+{
+    const char *guesses = doubt_about_design(t) ? "What is dotted or has a ? is guessed." : "";
+    write_prose(f, "wiring", (const char *[]){guesses});
+}
+
 static void write_sheet(FILE *f, const struct impact *i)
 {
     const struct study *s = i->site.study;
-    char *answer = NULL;
-    size_t length = 0;
-    FILE *text = memory_text(&answer, &length);
-    write_answer(text, &i->site);
-    memory_end(text);
-
+    char *answer = headline_of(&i->site);
     struct sheet sheet = sheet_begin(f, s, answer);
     fputs("<div class=sheet>", f);
     write_head(f, i, answer);
@@ -407,9 +310,10 @@ static void write_sheet(FILE *f, const struct impact *i)
     fputs("<section><h2>Findings</h2>", f);
     sheet_write_findings(&sheet, &i->site);
     fputs("</section>\n", f);
+    sheet_write_questions(&sheet, &i->site.questions);
 
-    write_prose(f, "wiring", NULL);
-    wiring_svg_draw_sheet(f, &s->site, critical(s));
+    write_legend(f, &s->site);
+    wiring_svg_draw_sheet(f, &s->site, headline_critical(s));
     fputs("</section>\n", f);
 
     write_prose(f, "folds", NULL);
@@ -433,11 +337,13 @@ static void write_appendix(FILE *f, const struct impact *i)
         fputs("<a id=findings></a>", f);
         write_findings(f, &i->site, i->against.study != NULL);
     }
+    write_questions(f, &i->site);
+    write_questions(f, &i->against);
     write_matrix(f, s);
 
     if (wiring_svg_is_large(&s->site)) {
-        write_prose(f, "wiring", NULL);
-        wiring_svg_draw(f, &s->site, critical(s));
+        write_legend(f, &s->site);
+        wiring_svg_draw(f, &s->site, headline_critical(s));
         fputs("</section>\n", f);
     }
 

@@ -27,12 +27,11 @@ static void add_row(struct table *t, const struct study_row *row)
 {
     table_row(t);
     table_cell(t, "%s", row->loss.id);
-    table_cell(t, "%s", study_effect_text(row->effect));
+    table_cell(t, "%s", phrase_effect(row).text);
     table_cell(t, "%s", phrase_routing(row).text);
     table_cell(t, "%s", phrase_out(row, SITE_PHONES).text);
     table_cell(t, "%s", phrase_out(row, SITE_AGENTS).text);
-    table_number(t, row->median[FIGURE_CALLS_DROPPED] > 0,
-                 (uint64_t)row->median[FIGURE_CALLS_DROPPED]);
+    table_cell(t, "%s", phrase_calls(row, FIGURE_CALLS_DROPPED).text);
 }
 
 uint32_t impact_text_table(const struct study *s, uint32_t lines_max)
@@ -70,7 +69,7 @@ static void print_losses(const struct study *s, const char *lead,
     FILE *f = memory_text(&text, &length);
     STUDY_EACH (row, s) {
         if (matches(s, row)) {
-            fprintf(f, ", %s", row->loss.id);
+            fprintf(f, ", %s%s", row->loss.id, row->doubt.open ? "?" : "");
         }
     }
     memory_end(f);
@@ -81,10 +80,31 @@ static void print_losses(const struct study *s, const char *lead,
     free(text);
 }
 
+static void print_warnings(const struct impact_site *site)
+{
+    for (size_t n = 0; n < json_array_size(site->warnings); n++) {
+        print_paragraph(0, "", IMPACT_WARNING "%s.",
+                        json_string_value(json_array_get(site->warnings, n)));
+    }
+}
+
+static void print_questions(const struct questions *all)
+{
+    if (all->n == 0) {
+        return;
+    }
+
+    puts("\nQuestions (the page says how to answer them):");
+    for (const struct question *q = all->at; q < all->at + all->n; q++) {
+        print_paragraph(4, "  ?", "%s %s", q->ask, q->meanwhile);
+    }
+}
+
 static void print_findings(const struct impact_site *site)
 {
     print_paragraph(0, "", "%s: %s, timers %s", site->label, phrase_size(site->study).text,
                     site->study->site.timers.profile);
+    print_warnings(site);
     if (site->findings.n == 0) {
         print_paragraph(0, "", "No findings. %s", phrase_no_findings(site->study));
     }
@@ -93,6 +113,7 @@ static void print_findings(const struct impact_site *site)
         print_paragraph(4, phrase_of("%2u. ", n + 1).text, "%s %s\n%s %s", f->reason, f->harm,
                         f->change.text[0] != '\0' ? f->change.text : FINDINGS_NO_CHANGE, f->after);
     }
+    print_questions(&site->questions);
     putchar('\n');
 }
 
@@ -155,8 +176,9 @@ void impact_text_print(const struct impact *i)
 {
     struct study *s = i->site.study;
     if (i->only != NULL) {
-        print_paragraph(0, "", "The loss of %s %s.", i->only->loss.title,
+        print_paragraph(0, "", "%s%s %s.", phrase_lead(i->only), i->only->loss.title,
                         phrase_harm(i->only).text);
+        print_warnings(&i->site);
     } else {
         print_findings(&i->site);
     }
@@ -178,6 +200,9 @@ void impact_text_print(const struct impact *i)
         putchar('\n');
         print_losses(s, "No effect", is_harmless);
         print_losses(s, "Pairs of servers that must not fail together", is_fatal_pair);
+        if (doubt_about_design(&s->site)) {
+            puts("A result with ? depends on a guess.");
+        }
     }
 
     print_paragraph(0, "", "%s%s",

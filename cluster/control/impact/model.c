@@ -7,9 +7,10 @@
 
 #include <string.h>
 
-#define DELAY_MIN_US    60 /* network delay, as on a LAN */
-#define DELAY_MAX_US    300
-#define START_ELECTIONS 20
+#define DELAY_MIN_US     60 /* network delay, as on a LAN */
+#define DELAY_MAX_US     300
+#define START_ELECTIONS  20
+#define BASELINE_STEP_US 250000
 
 struct model {
     struct topology topology;
@@ -171,7 +172,27 @@ void model_free(struct model **model)
     *model = NULL;
 }
 
-void model_lose(struct model *m, const struct loss *loss, bool and_back, struct figures *ret)
+struct baseline model_waiting(const struct model *m)
+{
+    const struct sim_history *recording = sim_world_recording(m->world);
+    return baseline_begin(&m->play.site, recording->events, recording->events_n);
+}
+
+void model_go_on(struct model *m, struct baseline *baseline)
+{
+    const struct sim_history *recording = sim_world_recording(m->world);
+    const int64_t until_us = sim_world_now(m->world) + 2 * m->topology.traffic.patience.us;
+
+    while (baseline->waiting > 0 && sim_world_now(m->world) < until_us) {
+        sim_world_run(m->world, sim_world_now(m->world) + BASELINE_STEP_US);
+        for (; m->events_read < recording->events_n; m->events_read++) {
+            baseline_take(baseline, &recording->events[m->events_read]);
+        }
+    }
+}
+
+void model_lose(struct model *m, const struct loss *loss, bool and_back,
+                const struct baseline *baseline, struct figures *ret)
 {
     struct history h;
     struct history_row *rows = NULL;
@@ -186,7 +207,7 @@ void model_lose(struct model *m, const struct loss *loss, bool and_back, struct 
     sim_world_finish(m->world);
     sim_world_history(m->world, &h, &rows);
     history_prepare(&h);
-    figures_find(&h, &m->play, loss, ret);
+    figures_find(&h, &m->play, loss, baseline, ret);
     history_free(&h);
     free(rows);
 }

@@ -11,7 +11,13 @@ struct model;
 MUST_CHECK const char *model_new(const struct topology *site, uint64_t seed,
                                  struct model **ret_model);
 void model_free(struct model **model);
-/* Runs one loss. The model cannot be used afterwards, so call this in a forked child. */
-void model_lose(struct model *m, const struct loss *loss, bool and_back, struct figures *ret);
+/* The callers who wait after the warm-up; see baseline_begin. */
+struct baseline model_waiting(const struct model *m);
+
+/* These run on without a loss, and with one. The model cannot be used afterwards, so call them in a
+ * forked child. */
+void model_go_on(struct model *m, struct baseline *baseline);
+void model_lose(struct model *m, const struct loss *loss, bool and_back,
+                const struct baseline *baseline, struct figures *ret);
 
 #endif

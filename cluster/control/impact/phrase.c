@@ -1,8 +1,11 @@
 #include "cluster/control/impact/phrase.h"
 
+#include "cluster/control/impact/loss_entries.h"
 #include "cluster/control/terminal/text.h"
 #include "node/base/members.h"
 #include "node/base/minmax.h"
+
+#define BRIEF_MS 1000 /* beside a shorter interruption, dropped calls are the greater harm */
 
 static const char *const nouns[SITE_KINDS] = {"phone", "gateway", "agent", "dialled number"};
 
@@ -90,6 +93,34 @@ struct phrase phrase_range(const struct study_row *row, enum figure figure)
     return phrase_of("%s to %s", low.text, high.text);
 }
 
+const char *phrase_lead(const struct study_row *row)
+{
+    return row->doubt.open ? "If the guesses are right, the loss of " : "The loss of ";
+}
+
+struct phrase phrase_effect(const struct study_row *row)
+{
+    return phrase_of("%s%s", study_effect_text(row->effect), row->doubt.open ? "?" : "");
+}
+
+const char *phrase_noun(enum site_kind kind)
+{
+    return nouns[kind];
+}
+
+struct phrase phrase_calls(const struct study_row *row, enum figure figure)
+{
+    if (row->median[figure] == 0) {
+        return phrase_of("-");
+    }
+    return row->calls_guessed ? phrase_of("some") : phrase_number(row->median[figure]);
+}
+
+static struct phrase joined(struct phrase first, struct phrase second)
+{
+    return phrase_of("%s%s%s", first.text, first.text[0] != '\0' ? " and " : "", second.text);
+}
+
 static struct phrase lasting_harm(const int64_t *of)
 {
     const bool stops = of[FIGURE_ROUTING_GAP] == FIGURES_NEVER;
@@ -108,39 +139,83 @@ static struct phrase lasting_harm(const int64_t *of)
 
     if (of[FIGURE_PHONES_SRST] > 0) {
         const struct phrase phones = phrase_count(of[FIGURE_PHONES_SRST], "phone");
-        p = phrase_of("%s%sleaves %s in SRST", p.text, p.text[0] != '\0' ? " and " : "",
-                      phones.text);
+        p = joined(p, phrase_of("leaves %s in SRST", phones.text));
     }
     if (of[FIGURE_GATEWAYS_UNROUTED] > 0 && !stops && !by_hand) {
         const struct phrase gateways = phrase_count(of[FIGURE_GATEWAYS_UNROUTED], "gateway");
-        p = phrase_of("%s%sstops the calls through %s", p.text, p.text[0] != '\0' ? " and " : "",
-                      gateways.text);
+        p = joined(p, phrase_of("stops the calls through %s", gateways.text));
     }
     return phrase_of("%s until %s", p.text, by_hand ? "the agents log in" : "the repair");
 }
 
-struct phrase phrase_harm(const struct study_row *row)
+/* The interruption that matters most; empty if none is felt. */
+static struct phrase interruption(const struct study_row *row)
 {
     const int64_t *of = row->median;
-    if (row->effect >= STUDY_PARTIAL) {
-        return lasting_harm(of);
+    const int64_t longest = study_longest_ms(row);
+    if (longest == 0) {
+        return phrase_of("%s", "");
     }
 
-    if (of[FIGURE_ROUTING_GAP] > 0 && 2 * of[FIGURE_ROUTING_GAP] > of[FIGURE_PHONES_MAX]) {
-        return phrase_of("pauses routing for %s", phrase_time(of[FIGURE_ROUTING_GAP]).text);
+    const int64_t gap = figures_felt(of[FIGURE_ROUTING_GAP]);
+    if (2 * gap > of[FIGURE_PHONES_MAX] && (gap >= BRIEF_MS || 2 * gap > longest)) {
+        return phrase_of("pauses routing for %s", phrase_time(gap).text);
     }
+
     for (enum site_kind kind = 0; kind < SITE_KINDS; kind++) {
-        const int64_t n = of[figures_like(FIGURE_PHONES_HIT, kind)];
-        if (n > 0) {
+        const int64_t *users = &of[figures_like(FIGURE_PHONES_HIT, kind)];
+        const int64_t ms = figures_felt(users[FIGURE_PHONES_MAX]);
+        if (ms >= BRIEF_MS || 2 * ms > longest) {
+            const int64_t n = users[FIGURE_PHONES_HIT] - users[FIGURE_PHONES_STRANDED];
             return phrase_of("interrupts %s for up to %s", phrase_count(n, nouns[kind]).text,
-                             phrase_time(of[figures_like(FIGURE_PHONES_MAX, kind)]).text);
+                             phrase_time(ms).text);
         }
     }
+    return phrase_of("stops the calls through some gateways for %s", phrase_time(longest).text);
+}
 
+/* The effect of a loss that interrupts nobody. */
+static struct phrase slight_harm(const struct study_row *row)
+{
+    const int64_t *of = row->median;
+    if (study_moved(row->typical) > 0) {
+        return phrase_of("moves %s to a backup without a pause",
+                         phrase_count(study_moved(row->typical), "phone").text);
+    }
+    if (of[FIGURE_LOGGED_OUT] > 0) {
+        return phrase_of("logs out %s for a moment",
+                         phrase_count(of[FIGURE_LOGGED_OUT], "agent").text);
+    }
+
+    const int64_t calls =
+        of[FIGURE_CALLS_DROPPED] + of[FIGURE_CALLS_PRESERVED] + of[FIGURE_CALLS_KEPT];
+    const int64_t records =
+        of[FIGURE_RECORDS_CUT] + of[FIGURE_RECORDS_DOUBLED] + of[FIGURE_RECORDS_MISSING];
+    return phrase_of("affects only %s",
+                     calls == 0 && records > 0 ? "call records" : "calls in progress");
+}
+
+struct phrase phrase_harm(const struct study_row *row)
+{
+    if (row->effect >= STUDY_PARTIAL) {
+        return lasting_harm(row->median);
+    }
     if (row->effect == STUDY_NONE) {
         return phrase_of("has no measurable effect on callers or agents");
     }
-    return phrase_of("affects only calls in progress");
+
+    struct phrase p = interruption(row);
+    const int64_t dropped = row->median[FIGURE_CALLS_DROPPED];
+    const bool splits = row->typical->split_brain;
+    if (dropped > 0 && (splits || study_longest_ms(row) < BRIEF_MS) &&
+        !loss_entries_is(&row->loss)) {
+        const struct phrase calls = phrase_count(dropped, "call");
+        p = joined(p, phrase_of("drops %s", row->calls_guessed ? "some calls" : calls.text));
+    }
+    if (splits) {
+        return phrase_of("%s%ssplits the controller", p.text, p.text[0] != '\0' ? ", and " : "");
+    }
+    return p.text[0] != '\0' ? p : slight_harm(row);
 }
 
 struct phrase phrase_out(const struct study_row *row, enum site_kind kind)
@@ -152,7 +227,7 @@ struct phrase phrase_out(const struct study_row *row, enum site_kind kind)
     if (kind == SITE_PHONES && of[FIGURE_PHONES_SRST] > 0) {
         return phrase_of("%s in SRST", phrase_number(of[FIGURE_PHONES_SRST]).text);
     }
-    if (of[FIGURE_PHONES_HIT] > 0) {
+    if (figures_felt(of[FIGURE_PHONES_MAX]) > 0) {
         return phrase_of("%s for %s", phrase_number(of[FIGURE_PHONES_HIT]).text,
                          phrase_time(of[FIGURE_PHONES_MAX]).text);
     }
@@ -178,11 +253,12 @@ struct phrase phrase_brief(const struct study_row *row)
         return phrase_of("not in this design");
     }
 
-    const int64_t phones = row->median[FIGURE_PHONES_HIT];
+    const bool felt = figures_felt(row->median[FIGURE_PHONES_MAX]) > 0;
+    const int64_t phones = felt ? row->median[FIGURE_PHONES_HIT] : 0;
     const struct phrase routing = phrase_routing(row);
     const bool pauses = routing.text[0] != '-';
     if (row->effect != STUDY_RECOVERS || (!pauses && phones <= 0)) {
-        return phrase_of("%s", study_effect_text(row->effect));
+        return phrase_effect(row);
     }
 
     if (phones <= 0) {
@@ -197,13 +273,22 @@ struct phrase phrase_brief(const struct study_row *row)
 struct phrase phrase_size(const struct study *s)
 {
     const struct topology *t = &s->site;
-    return phrase_of("%s, %s, %s", phrase_count(t->phones_n, "phone").text,
-                     phrase_count(topology_agents_total(t), "agent").text,
-                     phrase_count(members_count(design_servers(t)), "server").text);
+    const uint32_t guessed = members_count(doubt_servers(t, GUESS_SERVER));
+    const uint32_t known = members_count(design_servers(t)) - guessed;
+    const char *agent = guess_has(t->guessed, GUESS_AGENTS) ? "guessed agent" : "agent";
+
+    const struct phrase size = phrase_of("%s, %s, %s", phrase_count(t->phones_n, "phone").text,
+                                         phrase_count(topology_agents_total(t), agent).text,
+                                         phrase_count(known, "server").text);
+    return guessed > 0 ? joined(size, phrase_count(guessed, "guessed one")) : size;
 }
 
 const char *phrase_no_findings(const struct study *s)
 {
+    if (doubt_about_design(&s->site)) {
+        return "What is known shows no flaw, but the answers to the questions may.";
+    }
+
     /* Any other loss that spreads is a finding. */
     STUDY_EACH (row, s) {
         if (study_is_listed(row) && study_spreads(row)) {
@@ -240,7 +325,7 @@ struct phrase phrase_seeds(const struct study *s)
         least < most ? phrase_of("%u to %u", least, most) : phrase_number(most);
     return phrase_of("Each figure is the median of %s seeds. The times of phones, agents and "
                      "routing differ between seeds by at most %s.",
-                     seeds.text, phrase_time(spread).text);
+                     seeds.text, phrase_time(max(spread, FIGURES_FELT_MS)).text);
 }
 
 struct phrase phrase_left_out(const struct study *s)

@@ -25,6 +25,14 @@ struct phrase phrase_devices(int64_t phones, int64_t gateways);
 struct phrase phrase_figure(enum figure figure, int64_t value);
 struct phrase phrase_range(const struct study_row *row, enum figure figure);
 
+/* "The loss of ", or "If the guesses are right, the loss of " */
+const char *phrase_lead(const struct study_row *row);
+/* "outage"; "outage?" if that depends on a guess */
+struct phrase phrase_effect(const struct study_row *row);
+/* "phone", "dialled number" */
+const char *phrase_noun(enum site_kind kind);
+/* A count of calls or records: "12"; "some" if the traffic is made up; "-" */
+struct phrase phrase_calls(const struct study_row *row, enum figure figure);
 /* What follows "The loss of sub1": "stops all routing until the repair". */
 struct phrase phrase_harm(const struct study_row *row);
 /* "1,000 for 99 s", "500 stay out"; "-" */
@@ -33,7 +41,7 @@ struct phrase phrase_out(const struct study_row *row, enum site_kind kind);
 struct phrase phrase_routing(const struct study_row *row);
 /* "outage", "106 s pause, 500 phones out"; for NULL, "not in this design" */
 struct phrase phrase_brief(const struct study_row *row_or_null);
-/* "1,000 phones, 350 agents, 7 servers" */
+/* "1,000 phones, 350 agents, 7 servers"; "..., 3 servers and 4 guessed ones" */
 struct phrase phrase_size(const struct study *s);
 /* The sentence that reports print when there are no findings. */
 const char *phrase_no_findings(const struct study *s);

@@ -5,6 +5,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/text.h"
 #include "node/base/directory.h"
+#include "node/base/guess.h"
 #include "node/base/ingress.h"
 #include "node/base/members.h"
 #include "node/base/name.h"
@@ -24,6 +25,7 @@
 
 static struct topology_proc *touch(struct redesign *r, struct proc_id id)
 {
+    ASSERT(id.v >= 1 && id.v <= PROCS_MAX);
     r->procs |= proc_set_of(id);
     return &r->site->procs[id.v - 1];
 }
@@ -68,6 +70,7 @@ static struct proc_id add_twin(struct redesign *r, struct proc_id of, const char
 
     design_make_unique(t, &twin, name);
     twin.publisher = false;
+    twin.guessed = 0;
     place_apart(t, of, twin.place);
     const struct proc_id id = {(uint16_t)++t->procs_n};
     *touch(r, id) = twin;
@@ -127,6 +130,7 @@ void redesign_move(struct redesign *r, struct proc_id server)
 {
     struct topology_proc *p = touch(r, server);
     place_apart(r->site, server, p->place);
+    p->guessed &= ~guess_bit(GUESS_PLACE);
     DESCRIBE(r, "Move %s to %s.", p->name, p->place);
 }
 
@@ -207,6 +211,7 @@ static void wire(struct redesign *r, struct proc_id side, struct proc_id node)
     }
     if (!proc_id_eq(topology_proc_of(r->site, side)->ctimanager_node, node)) {
         touch(r, side)->ctimanager_node = node;
+        touch(r, side)->guessed &= ~guess_bit(GUESS_CTIMANAGER);
         DESCRIBE(r, "Wire %s to %s.", topology_name(r->site, side), topology_name(r->site, node));
     }
 }

@@ -1,16 +1,11 @@
 #include "cluster/control/impact/study.h"
 
 #include "cluster/control/impact/branches.h"
-#include "cluster/control/impact/model.h"
-#include "cluster/control/runner/pool.h"
 #include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/outcome.h"
-#include "cluster/control/terminal/tick.h"
 #include "cluster/figures/routing_pause.h"
 #include "node/base/directory.h"
 #include "node/base/minmax.h"
 
-#define RUN_LIMIT_S  3600
 #define BUSY_PERCENT 70 /* of the agents, where traffic is assumed */
 #define SPREAD_PART  5
 #define SPREAD_MS    1000
@@ -54,6 +49,23 @@ struct study *study_new(const struct topology *site, enum loss_how how)
     return s;
 }
 
+void study_free(struct study **study)
+{
+    struct study *s = *study;
+    if (s == NULL) {
+        return;
+    }
+
+    STUDY_EACH (row, s) {
+        free(row->runs);
+    }
+    free(s->rows);
+    free(s->symmetries);
+    topology_deinit(&s->site);
+    free(s);
+    *study = NULL;
+}
+
 /* -- Combining the seeds of one loss. -- */
 
 static int64_t sum_of_kinds(const int64_t *of, enum figure of_phones)
@@ -65,9 +77,31 @@ static int64_t sum_of_kinds(const int64_t *of, enum figure of_phones)
     return sum;
 }
 
-static enum study_effect effect_of(const struct topology *t, const struct loss *loss,
-                                   const int64_t *of)
+static int64_t longest_ms(const int64_t *of)
 {
+    int64_t ms = of[FIGURE_ROUTING_GAP];
+    if (of[FIGURE_UNROUTED_TIME] != FIGURES_NEVER) {
+        ms = max(ms, of[FIGURE_UNROUTED_TIME]);
+    }
+    for (enum site_kind kind = 0; kind < SITE_KINDS; kind++) {
+        ms = max(ms, of[figures_like(FIGURE_PHONES_MAX, kind)]);
+    }
+    return figures_felt(ms);
+}
+
+uint32_t study_moved(const struct figures *run)
+{
+    uint32_t phones = 0;
+    for (uint32_t v = 1; v <= PROCS_MAX; v++) {
+        phones += run->arrived[v];
+    }
+    return phones;
+}
+
+static enum study_effect effect_of(const struct topology *t, const struct loss *loss,
+                                   const struct figures *run)
+{
+    const int64_t *of = run->of;
     const int64_t phones = t->phones_n;
     if (of[FIGURE_ROUTING_GAP] == FIGURES_NEVER ||
         (phones > 0 && of[FIGURE_PHONES_STRANDED] == phones)) {
@@ -78,10 +112,10 @@ static enum study_effect effect_of(const struct topology *t, const struct loss *
         return STUDY_PARTIAL;
     }
 
-    const int64_t affected = sum_of_kinds(of, FIGURE_PHONES_HIT) + of[FIGURE_ROUTING_GAP] +
-                             of[FIGURE_CALLS_DROPPED] + of[FIGURE_CALLS_PRESERVED] +
-                             of[FIGURE_CALLS_KEPT] + of[FIGURE_RECORDS_CUT] +
-                             of[FIGURE_RECORDS_MISSING];
+    const int64_t affected =
+        longest_ms(of) + study_moved(run) + loss->rerouted + of[FIGURE_LOGGED_OUT] +
+        of[FIGURE_RECORDS_DOUBLED] + of[FIGURE_CALLS_DROPPED] + of[FIGURE_CALLS_PRESERVED] +
+        of[FIGURE_CALLS_KEPT] + of[FIGURE_RECORDS_CUT] + of[FIGURE_RECORDS_MISSING];
     return affected > 0 ? STUDY_RECOVERS : STUDY_NONE;
 }
 
@@ -94,17 +128,15 @@ static const struct figures *median_run(const struct topology *t, const struct s
         for (const struct figures *other = row->runs; other < row->runs + row->seeds; other++) {
             const bool less = other->of[figure] < run->of[figure] ||
                               (other->of[figure] == run->of[figure] && other < run);
-            before += less && effect_of(t, &row->loss, other->of) == row->effect;
+            before += less && effect_of(t, &row->loss, other) == row->effect;
         }
-        if (before == row->seeds_worst / 2 && effect_of(t, &row->loss, run->of) == row->effect) {
+        if (before == row->seeds_worst / 2 && effect_of(t, &row->loss, run) == row->effect) {
             return run;
         }
     }
 }
 
-/* The number of runs that include the repair. A run of study_first_look has none, and is replaced
- * by the first complete run. */
-static uint32_t whole_runs(const struct study_row *row)
+uint32_t study_whole_runs(const struct study_row *row)
 {
     if (row->seeds == 0 || row->typical->back.length_us <= 0) {
         return 0;
@@ -112,10 +144,11 @@ static uint32_t whole_runs(const struct study_row *row)
     return row->seeds;
 }
 
-static void add_run(const struct topology *t, struct study_row *row, const struct figures *run)
+void study_add_run(const struct study *s, struct study_row *row, const struct figures *run)
 {
-    const enum study_effect effect = effect_of(t, &row->loss, run->of);
-    if (whole_runs(row) == 0) {
+    const struct topology *t = &s->site;
+    const enum study_effect effect = effect_of(t, &row->loss, run);
+    if (study_whole_runs(row) == 0) {
         *row = (struct study_row){.loss = row->loss, .runs = row->runs};
     }
     row->runs = memory_append(row->runs, &row->seeds, run, 1, sizeof *run);
@@ -133,6 +166,9 @@ static void add_run(const struct topology *t, struct study_row *row, const struc
         row->min[f] = row->seeds == 1 ? run->of[f] : min(row->min[f], run->of[f]);
         row->max[f] = max(row->max[f], run->of[f]);
     }
+
+    row->doubt = doubt_of(t, &row->loss, row->median);
+    row->calls_guessed = study_calls_are_guessed(s);
 }
 
 static const enum figure leading[] = {FIGURE_ROUTING_GAP, FIGURE_PHONES_MAX, FIGURE_AGENTS_MAX};
@@ -164,150 +200,12 @@ bool study_is_stable(const struct study_row *row)
     return stable;
 }
 
-/* -- One seed for many losses. -- */
-
-struct round {
-    struct study *study;
-    const struct study_work *work;
-    char what[NAME_LEN];
-    uint32_t seed;
-    bool pairs, and_back, trial;
-    struct model *model;
-    uint32_t *rows, rows_n, done;
-    int code;
-};
-
-static void run(void *context, uint64_t piece, void *ret_result)
-{
-    const struct round *r = context;
-    model_lose(r->model, &r->study->rows[r->rows[piece]].loss, r->and_back, ret_result);
-}
-
-static bool stop(void *context)
-{
-    const struct round *r = context;
-    return r->code != OUTCOME_DONE || tick_interrupted();
-}
-
-/* Whether the row gets the runs of an equal loss. One that the user names is played itself. */
-static bool is_mirrored(const struct round *r, uint32_t i)
-{
-    return r->work->only == NULL && r->study->symmetries[i].original != i;
-}
-
-static void take(const struct round *r, struct study_row *row, const struct figures *run)
-{
-    const bool first = row->seeds == 0;
-    add_run(&r->study->site, row, run);
-    if (first && study_is_listed(row) && !r->trial && r->work->only == NULL) {
-        r->work->played(r->work->context, row);
-    }
-}
-
-static void done(void *context, uint64_t piece, const void *result, const char *error)
-{
-    struct round *r = context;
-    struct study_row *row = &r->study->rows[r->rows[piece]];
-    if (stop(r)) {
-        return;
-    }
-    if (result == NULL) {
-        r->work->progress(r->work->context, NULL, 0, 0);
-        r->code = outcome_error(OUTCOME_BUG, "if memory ran out, try again with --jobs 1",
-                                "cannot compute the loss of %s with seed %u: %s", row->loss.title,
-                                r->seed, error);
-        return;
-    }
-
-    take(r, row, result);
-    for (uint32_t i = 0; i < r->study->rows_n; i++) {
-        if (is_mirrored(r, i) && r->study->symmetries[i].original == r->rows[piece]) {
-            struct figures mirrored;
-            symmetry_apply(&r->study->symmetries[i], &r->study->site, result, &mirrored);
-            take(r, &r->study->rows[i], &mirrored);
-        }
-    }
-    r->work->progress(r->work->context, r->what, ++r->done, r->rows_n);
-}
-
-static bool is_due(const struct round *r, const struct study_row *row)
-{
-    const struct study_work *w = r->work;
-    const bool is_pair = row->loss.kind == LOSS_PAIR;
-    const bool repeats = row->loss.kind == LOSS_LINK && row->loss.alias;
-    const bool selected = w->only != NULL ? row == w->only : is_pair == r->pairs && !repeats;
-    return selected && whole_runs(row) + 1 == r->seed && (w->seeds > 0 || !study_is_stable(row));
-}
-
-static int play_round(struct round r)
-{
-    for (uint32_t i = 0; i < r.study->rows_n; i++) {
-        if (is_due(&r, &r.study->rows[i]) && !is_mirrored(&r, i)) {
-            r.rows = memory_append(r.rows, &r.rows_n, &i, 1, sizeof i);
-        }
-    }
-
-    if (r.rows == NULL) {
-        return OUTCOME_DONE;
-    }
-
-    r.work->progress(r.work->context, r.what, 0, r.rows_n);
-    const char *why = model_new(&r.study->site, r.seed, &r.model);
-    if (why != NULL) {
-        r.work->progress(r.work->context, NULL, 0, 0);
-        r.code = outcome_error(
-            OUTCOME_CONFIG,
-            "check the `ctimanager` of each PG side, and the skills of agents and dialled numbers",
-            "the site '%s' does not work even without a loss: %s", r.study->site.name, why);
-    }
-
-    const struct pool_work pool = {.context = &r,
-                                   .n = r.rows_n,
-                                   .jobs = r.work->jobs,
-                                   .limit_s = RUN_LIMIT_S,
-                                   .result_size = sizeof(struct figures),
-                                   .run = run,
-                                   .done = done,
-                                   .stop = stop};
-    if (!stop(&r) && !pool_run(&pool) && !stop(&r)) {
-        r.code =
-            outcome_error(OUTCOME_IO, "try again with --jobs 1", "cannot start one more process");
-    }
-
-    model_free(&r.model);
-    free(r.rows);
-    return tick_interrupted() ? OUTCOME_INTERRUPTED : r.code;
-}
-
-int study_singles(struct study *s, const struct study_work *work)
-{
-    struct round r = {.study = s, .work = work, .and_back = true};
-    const uint32_t seeds = work->seeds > 0 ? work->seeds : STUDY_SEEDS_MOST;
-    for (r.seed = 1; r.seed <= seeds && r.code == OUTCOME_DONE; r.seed++) {
-        snprintf(r.what, sizeof r.what, "seed %u", r.seed);
-        r.code = play_round(r);
-    }
-    return r.code;
-}
-
-int study_pairs(struct study *s, const struct study_work *work)
-{
-    return play_round((struct round){
-        .study = s, .work = work, .what = "pairs of servers", .seed = 1, .pairs = true});
-}
-
-int study_first_look(struct study *s, const struct study_work *work)
-{
-    return play_round((struct round){.study = s, .work = work, .what = "first look", .seed = 1});
-}
-
-int study_trial(struct study *s, const struct study_work *work)
-{
-    return play_round((struct round){
-        .study = s, .work = work, .what = "trying the changes", .seed = 1, .trial = true});
-}
-
 /* -- Queries. -- */
+
+bool study_calls_are_guessed(const struct study *s)
+{
+    return s->traffic_assumed || guess_has(s->site.guessed, GUESS_TRAFFIC);
+}
 
 const struct study_row *study_find(const struct study *s, const char *id)
 {
@@ -346,6 +244,11 @@ bool study_is_listed(const struct study_row *row)
     return study_is_single(row) && !row->loss.alias;
 }
 
+bool study_is_fact(const struct study_row *row)
+{
+    return study_is_listed(row) && !row->doubt.open;
+}
+
 bool study_spreads(const struct study_row *row)
 {
     const int64_t *of = row->median;
@@ -360,7 +263,7 @@ const struct study_row *study_worst(const struct study *s)
     const struct study_row *worst = NULL;
     int64_t most = 0;
     STUDY_EACH (row, s) {
-        if (study_is_listed(row) && study_harm(row) > most) {
+        if (study_is_fact(row) && study_harm(row) > most) {
             worst = row;
             most = study_harm(row);
         }
@@ -388,7 +291,7 @@ int64_t study_harm(const struct study_row *row)
 struct study_routing study_routing_of(const struct study_row *row)
 {
     const int64_t *of = row->median;
-    const int64_t gap = of[FIGURE_ROUTING_GAP];
+    const int64_t gap = figures_felt(of[FIGURE_ROUTING_GAP]);
     if (gap == FIGURES_NEVER) {
         return (struct study_routing){false, gap};
     }
@@ -397,7 +300,8 @@ struct study_routing study_routing_of(const struct study_row *row)
         return (struct study_routing){true, FIGURES_NEVER};
     }
 
-    const int64_t part = max(of[FIGURE_NUMBERS_MAX], of[FIGURE_GATEWAYS_MAX]);
+    const int64_t gateways = max(of[FIGURE_GATEWAYS_MAX], of[FIGURE_UNROUTED_TIME]);
+    const int64_t part = figures_felt(max(of[FIGURE_NUMBERS_MAX], gateways));
     if (part > 2 * gap) {
         return (struct study_routing){true, part};
     }
@@ -406,11 +310,7 @@ struct study_routing study_routing_of(const struct study_row *row)
 
 int64_t study_longest_ms(const struct study_row *row)
 {
-    int64_t ms = row->median[FIGURE_ROUTING_GAP];
-    for (enum site_kind kind = 0; kind < SITE_KINDS; kind++) {
-        ms = max(ms, row->median[figures_like(FIGURE_PHONES_MAX, kind)]);
-    }
-    return ms;
+    return longest_ms(row->median);
 }
 
 /* The lasting part of a figure: a count as it is, and for a time 1 if it never ends, else 0. */

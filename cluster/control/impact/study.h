@@ -1,7 +1,8 @@
-/* study: simulates all losses of one site, each with as many seeds as stable figures need. */
+/* study: all losses of one site, with the figures of their seeds. rounds.h plays them. */
 #ifndef CLUSTER_CONTROL_IMPACT_STUDY_H
 #define CLUSTER_CONTROL_IMPACT_STUDY_H
 
+#include "cluster/control/impact/doubt.h"
 #include "cluster/control/impact/symmetry.h"
 
 #define STUDY_SEEDS_LEAST 3
@@ -27,6 +28,8 @@ struct study_row {
     const struct figures *typical; /* the run with the median routing gap */
     int64_t median[FIGURE_COUNT];
     int64_t min[FIGURE_COUNT], max[FIGURE_COUNT]; /* of all seeds */
+    struct doubt doubt;
+    bool calls_guessed; /* its counts of calls are not those of the site */
 };
 
 struct study {
@@ -54,17 +57,15 @@ struct study_work {
     void (*played)(void *context, const struct study_row *row);
 };
 
-/* The study is never freed: it is needed until the command exits. */
 struct study *study_new(const struct topology *site, enum loss_how how);
+void study_free(struct study **study);
 
-/* These print every error except OUTCOME_INTERRUPTED, and keep partial results. */
-MUST_CHECK int study_singles(struct study *s, const struct study_work *work);
-/* These run one seed, without the repair: study_pairs for each pair of servers, and the other two
- * for each single loss. */
-MUST_CHECK int study_pairs(struct study *s, const struct study_work *work);
-MUST_CHECK int study_first_look(struct study *s, const struct study_work *work);
-MUST_CHECK int study_trial(struct study *s, const struct study_work *work);
+void study_add_run(const struct study *s, struct study_row *row, const struct figures *run);
+/* The number of runs that include the repair. A first look has none, and is replaced by the first
+ * complete run. */
+uint32_t study_whole_runs(const struct study_row *row);
 
+bool study_calls_are_guessed(const struct study *s);
 /* NULL: the site has no such loss. */
 const struct study_row *study_find(const struct study *s, const char *id);
 /* The equal loss whose runs this one took over; NULL: it was played itself. */
@@ -77,7 +78,9 @@ bool study_is_single(const struct study_row *row);
 bool study_is_listed(const struct study_row *row);
 /* Whether the loss leaves more down than the devices that it takes itself. */
 bool study_spreads(const struct study_row *row);
-/* The listed loss that leaves the most down; NULL: none leaves anything down. */
+/* Whether it is listed, and depends on no guess. */
+bool study_is_fact(const struct study_row *row);
+/* The fact that leaves the most down; NULL: none leaves anything down. */
 const struct study_row *study_worst(const struct study *s);
 /* The row that is listed for this loss: itself, or the other end of its link. */
 const struct study_row *study_listed(const struct study *s, const struct study_row *row);
@@ -94,8 +97,10 @@ struct study_routing {
     int64_t ms; /* 0: none fail; FIGURES_NEVER: until the repair */
 };
 struct study_routing study_routing_of(const struct study_row *row);
-/* The longest interruption of routing, or of a user who comes back. */
+/* The longest interruption of routing, or of a user who comes back; 0: none is felt. */
 int64_t study_longest_ms(const struct study_row *row);
+/* The phones that registered with another node. */
+uint32_t study_moved(const struct figures *run);
 /* The servers whose loss together with this one is worse than either alone: it raises a count, or
  * makes a time endless. */
 uint64_t study_further(const struct study *s, const struct study_row *row, enum figure figure);

@@ -82,6 +82,7 @@
     X("phones_srst", "phones that a branch router serves at the repair")                        \
     X("calls_srst", "the calls that phones made at a branch router")                            \
     X("gateways_unrouted", "gateways in service that reach no dialled number, while others do") \
+    X("gateways_unrouted_ms", "how long some gateway reached no dialled number")                \
     X("routing_gap_ms", "the sum of the routing pauses")                                        \
     X("control_gap_ms", "how long a PG had no active side")                                     \
     X("agents_logged_out", "agents whom the PG logged out before the repair")                   \

@@ -120,12 +120,17 @@ static void note_missing_vru_pg(const struct notes *notes, const struct topology
     }
 }
 
+static void note_overload(const struct notes *notes, const struct topology *t)
+{
+    note_few_agents(notes, t);
+    note_few_channels(notes, t);
+}
+
 static void note_all(const struct notes *notes, const struct topology *t)
 {
     note_idle_agents(notes, t);
     note_missing_vru_pg(notes, t);
-    note_few_agents(notes, t);
-    note_few_channels(notes, t);
+    note_overload(notes, t);
 }
 
 void topology_notes_print(const struct topology *t, FILE *f)
@@ -139,5 +144,14 @@ json_t *topology_notes_json(const struct topology *t)
     memory_need(notes.array != NULL);
 
     note_all(&notes, t);
+    return notes.array;
+}
+
+json_t *topology_notes_warnings(const struct topology *t)
+{
+    const struct notes notes = {.array = json_array()};
+    memory_need(notes.array != NULL);
+
+    note_overload(&notes, t);
     return notes.array;
 }

@@ -13,5 +13,7 @@ void topology_notes_print(const struct topology *t, FILE *f);
 
 /* The same sentences as a new array of strings, without their labels. */
 json_t *topology_notes_json(const struct topology *t);
+/* As topology_notes_json, but only the warnings. */
+json_t *topology_notes_warnings(const struct topology *t);
 
 #endif

@@ -1,0 +1,153 @@
+#include "cluster/control/impact/doubt.h"
+
+static const struct doubt certain = {0};
+
+static struct doubt doubt_if(bool open, enum guess guess)
+{
+    return open ? (struct doubt){true, guess} : certain;
+}
+
+static struct doubt of_site(const struct topology *t, enum guess guess)
+{
+    return doubt_if(guess_has(t->guessed, guess), guess);
+}
+
+static struct doubt of_servers(const struct topology *t, uint64_t servers, enum guess guess)
+{
+    return doubt_if((doubt_servers(t, guess) & servers) != 0, guess);
+}
+
+static struct doubt either(struct doubt first, struct doubt second)
+{
+    return first.open ? first : second;
+}
+
+uint64_t doubt_servers(const struct topology *t, enum guess guess)
+{
+    uint64_t set = 0;
+    PROC_SET_EACH (id, design_servers(t)) {
+        if (guess_has(topology_proc_of(t, id)->guessed, guess)) {
+            set |= proc_set_of(id);
+        }
+    }
+    return set;
+}
+
+bool doubt_about_design(const struct topology *t)
+{
+    const uint64_t servers = doubt_servers(t, GUESS_SERVER) | doubt_servers(t, GUESS_PLACE) |
+                             doubt_servers(t, GUESS_CTIMANAGER);
+    const bool calls = guess_has(t->guessed, GUESS_GATEWAYS) || guess_has(t->guessed, GUESS_AGENTS);
+    return servers != 0 || (calls && t->gateways_n > 0) ||
+           (guess_has(t->guessed, GUESS_LINKS) && t->places_n > 0);
+}
+
+bool doubt_is_only_centre(const struct topology *t, const struct loss *loss)
+{
+    return loss->kind == LOSS_PLACE && (design_kind(t, PROC_NODE) & ~loss->procs) == 0;
+}
+
+/* Whether the loss takes every CTI Manager of a PG whose wiring is known. */
+static bool takes_known_wiring(const struct topology *t, const struct loss *loss)
+{
+    uint64_t hit = 0;
+    PROC_SET_EACH (side, design_kind(t, PROC_PG) & ~doubt_servers(t, GUESS_CTIMANAGER)) {
+        if (proc_set_has(loss->procs, topology_proc_of(t, side)->ctimanager_node)) {
+            hit |= proc_set_of(side);
+        }
+    }
+
+    PROC_SET_EACH (side, hit) {
+        if ((design_sides(t, side) & ~hit) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool strands_all_phones(const struct topology *t, const int64_t *of)
+{
+    return t->phones_n > 0 && of[FIGURE_PHONES_STRANDED] == t->phones_n;
+}
+
+/* The groups alone decide which phones stay out, but routing also depends on the PG's wiring, on
+ * the gateways and on the agents' phones. */
+static struct doubt of_routing(const struct topology *t, const struct loss *loss, const int64_t *of)
+{
+    if (strands_all_phones(t, of) || takes_known_wiring(t, loss)) {
+        return certain;
+    }
+
+    struct doubt doubt = certain;
+    if (of[FIGURE_CONTROL_GAP] == FIGURES_NEVER) {
+        doubt = of_servers(t, design_servers(t), GUESS_CTIMANAGER);
+    }
+    if (of[FIGURE_GATEWAYS_STRANDED] + of[FIGURE_GATEWAYS_UNROUTED] > 0) {
+        doubt = either(doubt, of_site(t, GUESS_GATEWAYS));
+    }
+    if (of[FIGURE_PHONES_STRANDED] + of[FIGURE_PHONES_SRST] > 0 && of[FIGURE_AGENTS_STRANDED] > 0 &&
+        of[FIGURE_NUMBERS_STRANDED] > 0) {
+        doubt = either(doubt, of_site(t, GUESS_AGENTS));
+    }
+    return doubt;
+}
+
+static struct doubt of_place(const struct topology *t, const struct loss *loss, const int64_t *of)
+{
+    const struct doubt places = of_servers(t, design_servers(t), GUESS_PLACE);
+    if (doubt_is_only_centre(t, loss)) {
+        /* Until every server is known, there may be a second data centre. */
+        return either(places, of_servers(t, loss->procs, GUESS_SERVER));
+    }
+
+    struct doubt doubt = of_servers(t, design_kind(t, PROC_NODE), GUESS_PLACE);
+    if (loss->beyond != 0) {
+        doubt = either(doubt, of_site(t, GUESS_LINKS));
+    }
+
+    /* These stop the routing wherever the PGs and the controller stand. */
+    const bool no_gateway = t->gateways_n > 0 && of[FIGURE_GATEWAYS_STRANDED] == t->gateways_n;
+    if (no_gateway || strands_all_phones(t, of) || takes_known_wiring(t, loss)) {
+        return doubt;
+    }
+    return either(doubt, places);
+}
+
+static struct doubt of_link(const struct topology *t, const struct loss *loss)
+{
+    /* A server without a known place may stand at either end. */
+    uint64_t anywhere = design_kind(t, PROC_NODE);
+    PROC_SET_EACH (id, design_servers(t)) {
+        if (topology_proc_of(t, id)->place[0] == '\0') {
+            anywhere |= proc_set_of(id);
+        }
+    }
+
+    const struct doubt doubt =
+        either(of_servers(t, anywhere, GUESS_PLACE), of_site(t, GUESS_LINKS));
+    const bool to_branch = loss->procs != 0 && (loss->procs & design_servers(t)) == 0;
+    return to_branch ? doubt : either(doubt, of_servers(t, design_servers(t), GUESS_PLACE));
+}
+
+struct doubt doubt_of(const struct topology *t, const struct loss *loss, const int64_t *of)
+{
+    const struct doubt routing = of_routing(t, loss, of);
+    switch (loss->kind) {
+    case LOSS_SERVER:
+    case LOSS_SERVICE:
+    case LOSS_NETWORK:
+    case LOSS_PRIVATE:
+    case LOSS_PLANNED:
+    case LOSS_PAIR:
+        return either(of_servers(t, loss->procs, GUESS_SERVER), routing);
+    case LOSS_GATEWAY:
+    case LOSS_CVP:
+        return of_site(t, GUESS_GATEWAYS);
+    case LOSS_PLACE:
+        return either(of_place(t, loss, of), routing);
+    case LOSS_WAN:
+    case LOSS_LINK:
+        return either(of_link(t, loss), routing);
+    }
+    UNREACHABLE("every kind of loss is listed");
+}

@@ -1,0 +1,24 @@
+/* doubt: which results of a study depend on a guess of the site's file (node/base/guess.h). */
+#ifndef CLUSTER_CONTROL_IMPACT_DOUBT_H
+#define CLUSTER_CONTROL_IMPACT_DOUBT_H
+
+#include "cluster/control/impact/figures.h"
+#include "node/base/guess.h"
+
+/* All zero: the result is a fact. */
+struct doubt {
+    bool open;
+    enum guess guess; /* the one to check first */
+};
+
+/* The servers that carry this mark. */
+uint64_t doubt_servers(const struct topology *t, enum guess guess);
+/* Whether other answers could change what stays down, and not only times and counts of calls. */
+bool doubt_about_design(const struct topology *t);
+/* Whether the loss takes the only place that has nodes. */
+bool doubt_is_only_centre(const struct topology *t, const struct loss *loss);
+/* Whether the thing that is lost, or what stays down without it, depends on a guess. `of` has the
+ * figures of the loss. */
+struct doubt doubt_of(const struct topology *t, const struct loss *loss, const int64_t *of);
+
+#endif

@@ -1,0 +1,129 @@
+#!/usr/bin/env bats
+# What rehome impact concludes: no artefact counts as harm, and no finding or headline rests on a guess.
+
+bats_require_minimum_version 1.5.0
+load helper
+
+# bats file_tags=computes
+
+setup() {
+    rehome_find
+    sound=tests/impact/two-places.yaml
+    site=$BATS_TEST_TMPDIR/site.yaml
+    json=$BATS_TEST_TMPDIR/impact.json
+    unplaced='s/, place: (East|West)//'
+    overloaded='s/^traffic:.*/traffic: {agent_calls_per_second: 1, talk: 20s, wrapup: 60s, patience: 30s}/; s/channels: 10/channels: 40/'
+}
+
+# variant SCRIPT…: the sound site, changed by these scripts of sed.
+variant() { sed -E "$(printf '%s\n' "$@")" "$sound" >"$site"; }
+impact() { "$REHOME" impact "$site" --quiet --json --quick --profile lab "$@" >"$json"; }
+holds() { jq -en "input | ($1)" "$json" >/dev/null || { echo "not so: $1"; jq -c '.findings, .questions, .losses[0]' "$json"; return 1; }; }
+figures() { holds ".losses[0].figures | map_values(.max) | $1"; }
+sheet() { tr -d '\n' <"$(jq -r .page "$json")" | sed 's/.*<main>//; s/<div class=appendix>.*//'; }
+
+@test "on random sites, words match figures, losses stay within reach, and remedies help" {
+    python3 -B tests/impact/properties.py 1..8
+}
+
+# bats test_tags=long
+@test "the same holds for many more sites, and with Cisco's timers" {
+    python3 -B tests/impact/properties.py 9..60
+    python3 -B tests/impact/properties.py 61..66 --profile srnd
+}
+
+@test "agents who are all busy after a PG switch are no routing pause, and the overload is named" {
+    variant "$overloaded"
+    impact --profile srnd --loss pga:planned --seeds 3
+    figures '.routing_gap_ms < 100 and .calls_dropped == 0'
+    holds '.warnings | length == 1 and (.[0] | test("but the site has 20, so callers queue"))'
+    impact --profile srnd --loss sub1:ctimanager
+    figures '.routing_gap_ms >= .control_gap_ms and .routing_gap_ms < .control_gap_ms + 1000'
+
+    run -0 "$REHOME" impact "$site" --quick --loss pub
+    [[ "$output" == *"no measurable effect"*"Warning: even without a loss, the traffic needs"* ]]
+}
+
+@test "of the callers who give up in a pause, only those count who would have been answered" {
+    # With one agent and long calls, nobody in the queue has a chance.
+    variant "$overloaded" 's/talk: 20s/talk: 10m/; s/patience: 30s/patience: 10s/; /first: 2001,/d; s/count: 10, phone/count: 1, phone/'
+    impact --profile srnd --loss pga
+    figures '.routing_gap_ms > 2000 and .calls_go_on > 5 and .calls_dropped == 0'
+
+    variant 's/^traffic:.*/traffic: {agent_calls_per_second: 10, talk: 2s, patience: 2s}/; s/channels: 10/channels: 40/'
+    impact --profile srnd --loss pga
+    figures '.calls_dropped > 0'
+}
+
+@test "gateways that reach no agent are a part of the routing, in the figures and in the timeline" {
+    variant '/first: 20001/s/group: two/group: one/; /08002/s/group: two/group: one/'
+    impact
+    holds '.losses[] | select(.loss == "visible:East") | .figures | map_values(.max) |
+        .gateways_unrouted == 2 and .gateways_unrouted_ms == null and .routing_gap_ms < 1000'
+    lane=$(grep '<article.*the visible network between' "$(jq -r .page "$json")" | sed 's/.*<b>Routing//; s/<\/svg>.*//')
+    [[ "$lane" == *"V5H60V10"* && "$lane" != *V0* ]]
+}
+
+@test "a cut that interrupts nobody is named by the calls that it drops" {
+    site=tests/published/designs/local-agents.yaml
+    impact --profile srnd --loss wan:South
+    holds '.losses[0].summary | test("drops [0-9]+ calls, and splits the controller") and (test(" 0 s") | not)'
+}
+
+@test "a change that does not help is neither shown nor written, while one that helps is" {
+    variant '/first: [12]0001, count: 20|name: gw/s/}/, place: Office}/; s/, capacity: 40//; /icmb/d' \
+        '/^gateways:/i\  - {first: 30001, count: 3, group: one, place: Shop}'
+    impact
+    holds '.findings | map([.kind, .change != null]) == [["gateways_in_one_place", false], ["controller_without_partner", true]]'
+    holds '.findings[1].after | startswith("With this change")'
+    [ "$(grep -c 'gw[1-4].*Office' "$(jq -r .mended "$json")")" = 4 ]
+}
+
+@test "two groups without a backup each count their own phones" {
+    variant "$unplaced" 's/members: .*/members: [sub1]}/; /first: 20001/s/count: 20/count: 14/'
+    impact
+    holds '[.findings[].harm | capture("leaves (?<n>[0-9]+) phones").n] == ["20", "14"]'
+}
+
+@test "--loss takes short host names, and the first sheet shows them" {
+    variant "$unplaced" 's/(sub[12]|pga)/\1.example.net/g'
+    for loss in sub2 sub2:ctimanager pga:planned pga+sub2 sub2.example.net+pga; do
+        impact --loss "$loss"
+        holds '.losses[0].loss | test("example.net")'
+    done
+    impact
+    [[ "$(sheet)" == *">the network of sub2<"* && "$(sheet)" != *example.net* ]]
+
+    variant 's/sub([12])/sub.site\1.net/g'
+    run -64 "$REHOME" impact "$site" --loss sub
+}
+
+@test "while the servers have no known place, the link to an office is a question and no flaw" {
+    variant "$unplaced" '/name: fleet,/s/}/, place: Town}/' '1i guessed: [places, traffic]'
+    impact
+    holds '.findings == [] and (.questions | map([.guess, .loss])) == [["place", "wan:Town"], ["traffic", null]]'
+    holds '.losses[] | select(.loss == "wan:Town") | .depends_on == "place" and all(.account[]; .text | test("an hour") | not)'
+    [[ "$(sheet)" == *"<b>What is known of the site shows no single point of failure."* ]]
+    [[ "$(sheet)" == *"<b>0</b><span class='pill e3'>"*"Where do the servers stand?</b> If none is in Town, the loss of"*"outage?"* ]]
+}
+
+@test "guessed wiring is a question and dotted in the picture, and a finding once the mark is deleted" {
+    variant "$unplaced" 's/ctimanager: sub./ctimanager: sub2, guessed: [server, ctimanager]/'
+    run -0 "$REHOME" impact "$site" --quick --quiet --profile lab
+    [[ "$(tr -s ' \n' ' ' <<<"$output")" == *"5 servers and 2 guessed ones"*"No findings."*"Which CTI Manager do pga and pgb use?"*"sub2 outage?"* ]]
+    impact --last
+    [[ "$(sheet)" == *"wire cti guessed"*"box guessed"* && "$(sheet)" != *critical* && "$(sheet)" != *survives* ]]
+
+    sed -i 's/server, ctimanager]/server]/' "$site"
+    impact
+    holds '.findings | map(.kind) == ["one_ctimanager"]'
+    [[ "$(sheet)" == *"<b>The loss of sub2 stops all routing"* && "$(sheet)" != *"wire cti guessed"* ]]
+}
+
+@test "a group in one place is a finding although the places of the PG are guessed" {
+    variant 's/\[sub1, sub2\]/[sub1, pub]/; /side: /s/}/, guessed: [server, place]}/'
+    impact
+    holds '.findings | map([.kind, .harm]) == [["group_in_one_place",
+        "The loss of all servers in East leaves 20 phones and 2 gateways of this group without a CallManager until the repair."]]'
+    [[ "$(sheet)" == *"<p class=answer><b>All CallManagers of group"*">East?<"* ]]
+}

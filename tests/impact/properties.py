@@ -1,0 +1,198 @@
+#!/usr/bin/env python3
+"""Check what `rehome impact` says about random sites.
+
+No sentence contradicts its figures, no loss harms what it cannot reach, every remedy improves the loss that it names, and
+no finding rests on a guess. Exits with 1 if one of these fails, or if a planted error goes unnoticed.
+"""
+
+import argparse
+import copy
+import json
+import math
+import os
+import re
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterator
+from pathlib import Path
+
+import sites
+from sites import Row
+
+Figures = dict[str, float]
+KINDS = ("phones", "gateways", "agents", "numbers")
+TIME = r"([\d.]+ (?:s|min))\b"
+NOTHING = re.compile(r"\d\sms\b|(?<![\d.,])0\s(s|phones|agents|gateways|dialled|calls?)\b")
+
+# A sentence, and the figure of each of its numbers. `_back` counts those that were hit and did not stay out.
+SENTENCES = (
+    (rf"pauses routing for {TIME}", "routing_gap_ms"),
+    (rf"No new call reaches an agent for {TIME}", "routing_gap_ms"),
+    (rf"(\d+) phones? cannot call for up to {TIME}", "phones_back phones_max_ms"),
+    (rf"(\d+) agents? cannot work for up to {TIME}", "agents_back agents_max_ms"),
+    (r"(\d+) agents? cannot work until", "agents_stranded"),
+    (r"stops the calls through (\d+) gateway", "gateways_unrouted"),
+    (rf"through some gateways (?:reach no agent )?for {TIME}", "gateways_unrouted_ms"),
+    (rf"Control passes to \w+ after {TIME}", "control_gap_ms"),
+    (r"drops (\d+) call", "calls_dropped"),
+    (r"Undisturbed: (\d+)\. Voice only[^:]*: (\d+)\. Dropped[^:]*: (\d+)", "calls_go_on calls_preserved calls_dropped"),
+    *((rf"interrupts (\d+) (?:dialled )?{kind}? for up to {TIME}", f"{kind}_back {kind}_max_ms") for kind in KINDS),
+    *((rf"leaves (\d+) (?:dialled )?{kind}? out of service", f"{kind}_stranded") for kind in KINDS),
+)
+
+# The guess that rules out a kind of finding.
+RESTS_ON = {"pg_without_partner": "server", "controller_without_partner": "server", "pg_in_one_place": "place",
+            "controller_in_one_place": "place", "one_ctimanager": "ctimanager", "wiring_through_one_place": "ctimanager",
+            "one_gateway": "gateways", "gateways_in_one_place": "gateways"}
+
+
+def figures_of(loss: Row) -> Figures:
+    of = {name: math.inf if spread["median"] is None else spread["median"] for name, spread in loss["figures"].items()}
+    return {**of, **{f"{kind}_back": of[f"{kind}_hit"] - of[f"{kind}_stranded"] for kind in KINDS}}
+
+
+def agrees(said: str, figure: float) -> bool:
+    number, _, unit = said.partition(" ")
+    if not unit:
+        return int(number) == figure
+    if unit == "min":
+        return abs(float(number) * 60000 - figure) <= 30000
+    return abs(float(number) * 1000 - figure) <= (51 if figure < 10000 else 501)
+
+
+def check_words(loss: Row) -> Iterator[str]:
+    of = figures_of(loss)
+    summary = loss["summary"]
+    card = " ".join([summary] + [line["text"] for line in loss["account"]])
+    for pattern, names in SENTENCES:
+        for match in re.finditer(pattern, card):
+            if not all(agrees(said, of[name]) for said, name in zip(match.groups(), names.split())):
+                yield f"'{match[0]}' contradicts {names}"
+
+    if nothing := NOTHING.search(card):
+        yield f"the card says '{nothing[0]}'"
+    if ("stops all routing" in summary) != (of["routing_gap_ms"] == math.inf):
+        yield "the summary and the figures disagree on whether routing stops"
+    if (" until " in summary) != ("outage" in loss["effect"]):
+        yield "the summary and the effect disagree on whether something stays down"
+
+    longest = max(of["routing_gap_ms"], *(of[f"{kind}_max_ms"] for kind in KINDS))
+    if re.search("no measurable|affects only|without a pause", summary) and longest >= 100:
+        yield f"the summary hides an interruption of {longest} ms"
+    if re.search("no measurable|only call records", summary) and of["calls_dropped"] > 0:
+        yield "the summary hides dropped calls"
+
+
+def check_reach(site: Row, loss: Row) -> Iterator[str]:
+    of = figures_of(loss)
+    first, _, second = loss["loss"].partition(":")
+    homes = {group["name"]: group["members"][0] for group in site["groups"]}
+    servers = site["nodes"] + site["peripheral_gateways"] + site["controllers"]
+    place = second if first in ("place", "wan") else None
+    lost = {server["name"] for server in servers if server["name"] == first or (place and server.get("place") == place)}
+    if second == "ctimanager":
+        lost = set()
+
+    phones = sum(row["count"] for row in site["phones"] if homes[row["group"]] in lost or (place and row.get("place") == place))
+    if first != "visible" and of["phones_hit"] > phones:
+        yield f"it hits {of['phones_hit']} phones, but reaches only {phones}"
+
+    used = {*homes.values(), site["peripheral_gateways"][0]["ctimanager"]}
+    idle = {node["name"] for node in site["nodes"]} - used | {"pgb"}
+    if first in idle and loss["effect"] != "none":
+        yield f"an idle server has an effect: {loss['summary']}"
+    if second == "planned" and (of["calls_dropped"] > 0 or of["routing_gap_ms"] >= 1000):
+        yield f"a planned switch harms callers: {loss['summary']}"
+
+
+def lasting(loss: Row) -> tuple[bool, float]:
+    """What stays down, as a user compares it. Without routing, only phones are of any use."""
+    of = figures_of(loss)
+    if of["routing_gap_ms"] == math.inf:
+        return True, of["phones_stranded"]
+    return False, sum(of[f"{kind}_stranded"] for kind in KINDS) + of["gateways_unrouted"]
+
+
+def check_remedy(finding: Row, before: Row, after: Row) -> Iterator[str]:
+    if lasting(after) >= lasting(before):
+        yield f"'{finding['change']}' does not help: {after['summary']}"
+
+    result = finding["after"].partition("the same loss ")[2].removesuffix(".").removesuffix(", if the guesses are right")
+    if not result.startswith("no longer") and not after["summary"].endswith(f" {result}."):
+        yield f"'{finding['after']}', but the mended site says: {after['summary']}"
+
+
+def check_guesses(site: Row, study: Row) -> Iterator[str]:
+    marks = {*site.get("guessed", []), *site["peripheral_gateways"][0].get("guessed", [])}
+    for finding in study["findings"]:
+        if RESTS_ON.get(finding["kind"]) in marks or ("links" in marks and finding["loss"].startswith("wan:")):
+            yield f"a finding rests on a guess: {finding['reason']}"
+
+    asked = {question["guess"] for question in study["questions"]}
+    if bool(asked) != bool(marks) or {loss["depends_on"] for loss in study["losses"]} - asked - {None}:
+        yield "the questions are not those of the guesses"
+
+
+def check_planted(site: Row, study: Row) -> Iterator[str]:
+    """Each check must notice an error of its kind."""
+    pub = study["losses"][0]
+    wrong = copy.deepcopy(pub)
+    wrong["summary"] = "The loss of pub pauses routing for 3 s."
+    wrong["figures"]["phones_hit"]["median"] = 1
+    useless = {"change": "Wait.", "after": "With this change, the same loss no longer matters."}
+    unasked = {**study, "losses": [{"depends_on": "timers"}]}
+
+    for check in (check_words(wrong), check_reach(site, wrong), check_remedy(useless, pub, pub), check_guesses(site, unasked)):
+        if not list(check):
+            yield "a planted error went unnoticed"
+
+
+def check_site(site: Row, folder: Path, profile: str) -> Iterator[str]:
+    def impact(*arguments: str) -> Row:
+        program = os.environ.get("REHOME", str(Path(__file__).parents[2] / "rehome"))
+        command = [program, "impact", *arguments, "--quick", "--quiet", "--json", "--profile", profile]
+        return dict(json.loads(subprocess.check_output(command, env={**os.environ, "REHOME_HOME": str(folder)})))
+
+    (folder / "site.yaml").write_text(json.dumps(site), encoding="utf-8")
+    study = impact(str(folder / "site.yaml"))
+    losses = {loss["loss"]: loss for loss in study["losses"]}
+    for name, loss in losses.items():
+        yield from (f"{name}: {error}" for error in (*check_words(loss), *check_reach(site, loss)))
+
+    remedies = [finding for finding in study["findings"] if finding["change"]]
+    if bool(remedies) != bool(study["mended"]):
+        yield "mended.yaml and the findings disagree on whether anything changes"
+    for finding in remedies:
+        after = impact(study["mended"], "--loss", finding["loss"])["losses"][0]
+        yield from check_remedy(finding, losses[finding["loss"]], after)
+
+    sheet = Path(study["page"]).read_text(encoding="utf-8").partition("<main>")[2].partition("<div class=appendix>")[0]
+    if nothing := NOTHING.search(re.sub("<[^>]*>", "|", sheet)):
+        yield f"the first sheet says '{nothing[0]}'"
+    yield from check_guesses(site, study)
+    yield from check_planted(site, study)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("seeds", metavar="FIRST..LAST")
+    parser.add_argument("--profile", default="lab")
+    parser.add_argument("--show", action="store_true", help="only print the topologies")
+    options = parser.parse_args()
+    first, _, last = options.seeds.partition("..")
+
+    failed = False
+    for seed in range(int(first), int(last or first) + 1):
+        if options.show:
+            print(json.dumps(sites.draw(seed)))
+            continue
+        with tempfile.TemporaryDirectory() as folder:
+            errors = list(check_site(sites.draw(seed), Path(folder), options.profile))
+        print(f"{'not ok' if errors else 'ok'} {seed}", *errors, sep="\n# ", flush=True)
+        failed = failed or bool(errors)
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
