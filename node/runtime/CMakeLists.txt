@@ -26,6 +26,7 @@ rehome_library(runtime_raft FLOOR 5
 
 rehome_library(runtime FLOOR 5
     SOURCES
+        datagrams.c
         driver.c
         media.c
         media_flows.c

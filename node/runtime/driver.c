@@ -328,9 +328,6 @@ static struct instant deadline_of(const struct driver *d)
     if (d->media != NULL) {
         at = instant_min(at, media_deadline(d->media));
     }
-    if (d->wires != NULL) {
-        at = instant_min(at, wires_deadline(d->wires));
-    }
     if (d->store != NULL) {
         at = instant_min(at, store_deadline(d->store));
     }
@@ -379,6 +376,7 @@ static struct instant turn(void *context, struct instant now, struct duration la
         wires_turn(d->wires);
     }
     turn_end(&d->turn);
+    const struct instant wires_at = d->wires != NULL ? wires_end_turn(d->wires) : INSTANT_NEVER;
     if (d->spine != NULL) {
         spine_flush(d->spine);
     }
@@ -387,7 +385,7 @@ static struct instant turn(void *context, struct instant now, struct duration la
     if (d->after_turn != NULL) {
         d->after_turn(d->after_context);
     }
-    return deadline_of(d);
+    return instant_min(wires_at, deadline_of(d));
 }
 
 /* -- Start and stop. -- */

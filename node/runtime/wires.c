@@ -2,6 +2,7 @@
 
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/runtime/datagrams.h"
 #include "node/runtime/os/ipv4.h"
 #include "node/runtime/os/listen.h"
 #include "node/runtime/zmq/listener.h"
@@ -14,7 +15,7 @@
 #include <unistd.h>
 
 #define BATCH_SOCKETS 8    /* sockets served between two looks at the clock */
-#define BATCH_ITEMS   16   /* datagrams or connections that one socket yields in a batch */
+#define BATCH_ITEMS   16   /* connections that one socket yields in a batch */
 #define BATCH_BYTES   8192 /* bytes that one stream yields in a batch */
 #define SWEEP_MS      250
 
@@ -55,7 +56,8 @@ struct wires {
     uint32_t first_free; /* 0: none */
     size_t unsent_n;
     struct instant sweep_at;
-    uint8_t buffer[UINT16_MAX];
+    struct datagrams *datagrams;
+    uint8_t buffer[BATCH_BYTES];
     struct stream streams[WIRE_STREAMS_MAX + 1]; /* by slot */
 };
 
@@ -198,7 +200,8 @@ void wires_send(struct wires *w, const struct wire_path *path, const void *bytes
     if (path->stream == 0) {
         const struct port *port = port_of(w, path->port);
         if (port != NULL && port->number != 0 && port->datagrams >= 0) {
-            ipv4_send(port->datagrams, path->peer, bytes, length);
+            datagrams_send(w->datagrams, port->datagrams,
+                           &(struct datagrams_item){path->peer, bytes, length});
         }
         return;
     }
@@ -352,14 +355,17 @@ static void serve_listener(struct wires *w, uint32_t index)
 
 static void serve_datagrams(struct wires *w, const struct port *port)
 {
+    if (port->number == 0) {
+        return;
+    }
+
     const struct wires_config *c = &w->config;
-    for (unsigned i = 0; i < BATCH_ITEMS && port->number != 0; i++) {
-        struct wire_path path = {.port = port->number};
-        const ssize_t n = ipv4_receive(port->datagrams, w->buffer, sizeof w->buffer, &path.peer);
-        if (n < 0) {
-            return;
-        }
-        c->entries->bytes(c->self, c->now(c->context), &path, w->buffer, (size_t)n);
+    struct datagrams_item items[DATAGRAMS_BATCH];
+    const size_t n = datagrams_receive(w->datagrams, port->datagrams, items);
+
+    for (size_t i = 0; i < n && port->number != 0; i++) {
+        const struct wire_path path = {.port = port->number, .peer = items[i].peer};
+        c->entries->bytes(c->self, c->now(c->context), &path, items[i].bytes, items[i].length);
     }
 }
 
@@ -421,8 +427,9 @@ void wires_turn(struct wires *w)
     }
 }
 
-struct instant wires_deadline(const struct wires *w)
+struct instant wires_end_turn(struct wires *w)
 {
+    datagrams_flush(w->datagrams);
     return w->sweep_at;
 }
 
@@ -441,6 +448,7 @@ static void port_close(struct wires *w, struct port *port)
         close(port->listener);
     }
     if (port->datagrams >= 0) {
+        datagrams_drain(w->datagrams);
         close(port->datagrams);
     }
     port->number = 0;
@@ -529,6 +537,7 @@ enum err wires_new(const struct wires_config *config, struct wires **ret_wires)
     const int rc = uv_poll_start(&w->poll, UV_READABLE, on_ready);
     ASSERT(rc == 0);
 
+    w->datagrams = datagrams_new();
     *ret_wires = w;
     return ERR_OK;
 }
@@ -552,6 +561,7 @@ void wires_free(struct wires **wires)
             port_close(w, &w->ports[i]);
         }
     }
+    datagrams_free(&w->datagrams);
     uv_close((uv_handle_t *)&w->poll, on_closed);
     *wires = NULL;
 }

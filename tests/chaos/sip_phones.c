@@ -173,7 +173,7 @@ static struct instant turn(void *context, struct instant now, struct duration la
         if (instant_reached(loop_now(), sim_ua_deadline(p->ua))) {
             sim_ua_tick(p->ua, loop_now());
         }
-        next = instant_min(next, instant_min(sim_ua_deadline(p->ua), wires_deadline(p->wires)));
+        next = instant_min(next, instant_min(sim_ua_deadline(p->ua), wires_end_turn(p->wires)));
     }
     return next;
 }

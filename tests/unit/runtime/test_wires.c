@@ -1,5 +1,6 @@
 #include "node/runtime/wires.h"
 
+#include "node/runtime/datagrams.h"
 #include "node/runtime/os/ipv4.h"
 #include "tests/unit/unit.h"
 
@@ -156,10 +157,42 @@ TEST(test_wires__a_datagram_is_answered_at_its_source)
     ipv4_send(fd, t.at, "ping", 4);
     await(&t.bytes, 4);
     wires_send(t.wires, &t.last, "pong", 4);
+    wires_end_turn(t.wires);
 
     expect(fd, "pong");
     assert_int_equal(t.last.stream, 0);
     assert_int_equal(t.last.peer.port, PORT + 1);
+    close(fd);
+    end();
+}
+
+TEST(test_wires__datagrams_leave_in_order_past_a_bad_one_and_before_their_port_closes)
+{
+    begin();
+    const struct wire_path good = {.port = PORT, .peer = {t.at.ip, PORT + 1}};
+    const struct wire_path bad = {.port = PORT, .peer = {t.at.ip, 0}};
+    const int fd = ipv4_datagrams(good.peer);
+
+    /* The bad ones take the ring round many times, and leave the receiver's buffer alone. */
+    const uint32_t n = 200;
+    for (uint32_t i = 0; i < n; i++) {
+        for (uint32_t k = 0; k < i % (2 * DATAGRAMS_BATCH); k++) {
+            wires_send(t.wires, &bad, bulk, i % 7 == 0 ? 30000 : 1);
+        }
+        wires_send(t.wires, &good, &i, sizeof i);
+        if (i % 50 < 10) {
+            wires_end_turn(t.wires);
+        }
+    }
+    assert_int_equal(wires_listen(t.wires, PORT, true, false), ERR_OK);
+
+    for (uint32_t i = 0; i < n; i++) {
+        uint32_t got = 0;
+        struct endpoint from;
+        assert_int_equal(poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, 10000), 1);
+        assert_int_equal(ipv4_receive(fd, &got, sizeof got, &from), sizeof got);
+        assert_int_equal(got, i);
+    }
     close(fd);
     end();
 }
@@ -192,7 +225,7 @@ TEST(test_wires__a_close_waits_for_the_unsent_bytes)
 
     wires_send(t.wires, &t.last, bulk, sizeof bulk);
     wires_close(t.wires, t.last.stream);
-    assert_true(wires_deadline(t.wires).us != INSTANT_NEVER.us);
+    assert_true(wires_end_turn(t.wires).us != INSTANT_NEVER.us);
 
     static uint8_t got[sizeof bulk + 1];
     size_t total = 0;
@@ -217,7 +250,7 @@ TEST(test_wires__a_peer_that_does_not_read_is_closed_in_the_next_turn)
         wires_send(t.wires, &t.last, bulk, sizeof bulk);
     }
     assert_int_equal(t.closed, 0);
-    assert_true(instant_reached(loop_now(), wires_deadline(t.wires)));
+    assert_true(instant_reached(loop_now(), wires_end_turn(t.wires)));
     turn();
 
     assert_int_equal(t.closed, 1);
