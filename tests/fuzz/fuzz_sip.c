@@ -42,6 +42,13 @@ static void on_bytes(void *context, const struct wire_path *path, const void *by
     size_t framed = 0;
     const enum sip_framed how = sip_message_frame((struct sip_text){bytes, length}, &framed);
     ASSERT(length == 2 || (how == SIP_FRAMED_WHOLE && framed == length));
+
+    /* Every refusal says why. */
+    struct sip_message m;
+    if (sip_message_parse((struct sip_text){bytes, length}, &m) == SIP_PARSED_GOOD &&
+        m.status >= 300) {
+        ASSERT(m.status == 401 || m.status == 487 || sip_message_header(&m, "Warning").n > 0);
+    }
 }
 
 static void on_close(void *context, uint32_t stream)

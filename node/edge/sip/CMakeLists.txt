@@ -23,6 +23,7 @@ rehome_library(sip FLOOR 3
         sip_refusal.c
         sip_registrar.c
         sip_sdp.c
+        sip_slot.c
         sip_store.c
         sip_stream.c
         sip_text.c

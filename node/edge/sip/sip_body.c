@@ -57,7 +57,9 @@ static bool next_part(struct sip_text *rest, struct sip_text boundary, struct si
         const bool closes = skip(&line, sip_text_of(DASHES));
         if (sip_text_trim(line).n == 0) {
             *ret = without_line_end((struct sip_text){all.at, before});
-            rest->n = closes ? 0 : rest->n;
+            if (closes) {
+                rest->n = 0;
+            }
             return true;
         }
     }

@@ -4,6 +4,7 @@
 #include "node/base/minmax.h"
 #include "node/edge/sip/sip_guard.h"
 #include "node/edge/sip/sip_intake.h"
+#include "node/edge/sip/sip_slot.h"
 #include "node/edge/sip/sip_stream.h"
 #include "proto/lan.h"
 
@@ -333,7 +334,7 @@ static void allocate(struct sip_edge *e)
     alarm_init(&e->reviews, t->phones_n + 1, e->reviews_memory);
 
     e->store = memory_new(1, sizeof *e->store);
-    e->transactions = sip_transaction_table_new();
+    e->transactions = sip_slot_table_new();
     e->streams = sip_stream_table_new();
     e->guard = memory_new(1, sizeof *e->guard);
     e->guard->seed = sip_edge_token(e);

@@ -111,7 +111,7 @@ bool sip_edge_may_work(struct sip_edge *e);
 struct msg *sip_edge_out(struct sip_edge *e, enum msg_kind kind, uint64_t correlation);
 void sip_edge_station(struct sip_edge *e, const struct msg *msg);
 /* Answer a request without a transaction, and without a trace. `headers` are whole lines, or NULL.
- * A 503 gets its Retry-After here, as in sip_transaction_reply. */
+ * To refuse it, use sip_refusal_reply. */
 void sip_edge_reply(struct sip_edge *e, const struct sip_input *in, uint32_t status,
                     const char *headers);
 /* Sixteen new characters that outsiders cannot guess, for a tag or a Call-ID. */

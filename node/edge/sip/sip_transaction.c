@@ -1,185 +1,15 @@
 #include "node/edge/sip/sip_transaction.h"
 
-#include "node/base/memory.h"
 #include "node/base/minmax.h"
-#include "node/edge/sip/sip_edge.h"
+#include "node/edge/sip/sip_slot.h"
 
-#include <stdlib.h>
-
-#define BUCKETS       (2 * SIP_TRANSACTIONS_MAX)
 #define BRANCH_PREFIX "z9hG4bK"
 #define BRANCH_LEN    (sizeof BRANCH_PREFIX + 16)
 #define T4_MS         5000 /* how long the network may hold a message */
 
-enum state {
-    FREE,
-    OPEN,           /* server: no final response yet */
-    UNACKNOWLEDGED, /* server: an INVITE has its final response */
-    CALLING,        /* client: no response yet */
-    PROCEEDING,     /* client: a provisional response */
-    DONE,
-};
-
-struct transaction {
-    struct sip_transaction_id id; /* its slot in the low 16 bits, the slot's uses above */
-    enum state state;
-    enum sip_method method;
-    bool client;
-    bool cancelled;    /* client: a CANCEL was sent, or waits for a provisional response */
-    uint32_t status;   /* of the last response */
-    uint32_t next;     /* in its bucket, or among the free slots */
-    uint64_t key;      /* see server_key and client_key */
-    uint64_t branch;   /* server: a hash of it; client: its digits */
-    uint64_t answerer; /* client: a hash of the To tag of the last response */
-    struct wire_path path;
-    struct sip_owner owner;
-    char tag[SIP_TAG_LEN];  /* server: for a To that has none */
-    struct sip_stored echo; /* server: the headers that every response has */
-    struct sip_stored last; /* the message to repeat */
-    struct duration pause;  /* before the next repetition; 0: none follows */
-    struct instant until;
-};
-
-struct sip_transactions {
-    uint32_t free;
-    uint32_t slots_n; /* high-water mark */
-    uint32_t done_n;
-    uint32_t hand; /* the slot that was last looked at for reuse */
-    struct alarm alarm;
-    uint32_t buckets[BUCKETS];
-    struct transaction slots[SIP_TRANSACTIONS_MAX + 1];
-    int64_t alarm_memory[];
-};
-
-struct sip_transactions *sip_transaction_table_new(void)
-{
-    struct sip_transactions *all =
-        memory_new(1, sizeof *all + alarm_size(SIP_TRANSACTIONS_MAX + 1));
-    alarm_init(&all->alarm, SIP_TRANSACTIONS_MAX + 1, all->alarm_memory);
-    return all;
-}
-
-/* ---- The table ---- */
-
-static uint32_t slot_of(struct sip_transaction_id id)
-{
-    return id.v & UINT16_MAX;
-}
-
-static struct transaction *find(const struct sip_edge *e, struct sip_transaction_id id)
-{
-    if (!e->running || slot_of(id) > SIP_TRANSACTIONS_MAX) {
-        return NULL;
-    }
-
-    struct transaction *t = &e->transactions->slots[slot_of(id)];
-    return t->id.v == id.v && t->state != FREE ? t : NULL;
-}
-
-static void end(struct sip_edge *e, struct transaction *t)
-{
-    struct sip_transactions *all = e->transactions;
-    uint32_t *link = &all->buckets[t->key % BUCKETS];
-    while (*link != slot_of(t->id)) {
-        link = &all->slots[*link].next;
-    }
-    *link = t->next;
-
-    sip_store_drop(e->store, &t->echo);
-    sip_store_drop(e->store, &t->last);
-    alarm_set(&all->alarm, slot_of(t->id), INSTANT_NEVER);
-
-    all->done_n -= t->state == DONE;
-    t->state = FREE;
-    t->next = all->free;
-    all->free = slot_of(t->id);
-}
-
-/* Returns NULL if every slot has a transaction that is not done. */
-static struct transaction *begin(struct sip_edge *e, enum state state, uint64_t key)
-{
-    struct sip_transactions *all = e->transactions;
-    while (all->free == 0 && all->slots_n == SIP_TRANSACTIONS_MAX && all->done_n > 0) {
-        all->hand = all->hand % SIP_TRANSACTIONS_MAX + 1;
-        if (all->slots[all->hand].state == DONE) {
-            end(e, &all->slots[all->hand]);
-        }
-    }
-
-    uint32_t slot = all->free;
-    if (slot != 0) {
-        all->free = all->slots[slot].next;
-    } else if (all->slots_n < SIP_TRANSACTIONS_MAX) {
-        slot = ++all->slots_n;
-    } else {
-        return NULL;
-    }
-
-    struct transaction *t = &all->slots[slot];
-    const uint32_t uses = (t->id.v >> 16) + 1;
-    uint32_t *bucket = &all->buckets[key % BUCKETS];
-    *t = (struct transaction){
-        .id = {uses << 16 | slot}, .state = state, .key = key, .next = *bucket};
-    *bucket = slot;
-    return t;
-}
-
-static void arm(struct sip_edge *e, const struct transaction *t)
-{
-    const struct instant repeat = t->pause.us > 0 ? instant_add(e->now, t->pause) : INSTANT_NEVER;
-    alarm_set(&e->transactions->alarm, slot_of(t->id), instant_min(repeat, t->until));
-}
-
-/* Stay in the present state for `limit_ms`; with `repeats`, repeat the last message. */
-static void wait_for(struct sip_edge *e, struct transaction *t, int64_t limit_ms, bool repeats)
-{
-    t->until = instant_add(e->now, duration_ms(limit_ms));
-    t->pause = duration_ms(repeats ? SIP_T1_MS : 0);
-    arm(e, t);
-}
-
-static void finish(struct sip_edge *e, struct transaction *t, int64_t linger_ms)
-{
-    if (linger_ms == 0) {
-        end(e, t);
-        return;
-    }
-
-    t->state = DONE;
-    e->transactions->done_n++;
-    wait_for(e, t, linger_ms, false);
-}
-
-static bool by_udp(const struct transaction *t)
+static bool by_udp(const struct sip_slot *t)
 {
     return t->path.stream == 0;
-}
-
-/* Send what is in the edge's writer, and keep it for repetition. Returns false if it overflowed. */
-static bool send_and_keep(struct sip_edge *e, struct transaction *t)
-{
-    const struct sip_text text = sip_writer_all(&e->writer);
-    if (e->writer.overflow || !sip_store_put(e->store, &t->last, text)) {
-        e->counts[SIP_COUNT_NO_ROOM]++;
-        sip_store_drop(e->store, &t->last);
-    }
-
-    if (e->writer.overflow) {
-        sip_refusal_trace(e, &t->path, t->owner,
-                          SIP_REFUSAL(0, "the node's own message would be too long"));
-    } else {
-        sip_edge_send(e, &t->path, text);
-    }
-    return !e->writer.overflow;
-}
-
-static void repeat(struct sip_edge *e, const struct transaction *t)
-{
-    if (t->last.n > 0) {
-        sip_writer_reset(&e->writer);
-        sip_store_get(e->store, t->last, &e->writer);
-        sip_edge_send(e, &t->path, sip_writer_all(&e->writer));
-    }
 }
 
 static void write_content(struct sip_writer *w, const struct sip_content *c)
@@ -190,7 +20,7 @@ static void write_content(struct sip_writer *w, const struct sip_content *c)
 
 void sip_transaction_own(struct sip_edge *e, struct sip_transaction_id id, struct sip_owner owner)
 {
-    struct transaction *t = find(e, id);
+    struct sip_slot *t = sip_slot_find(e, id);
     if (t != NULL) {
         t->owner = owner;
     }
@@ -211,13 +41,13 @@ struct sip_transaction_id sip_transaction_accept(struct sip_edge *e, const struc
                                                  struct sip_text tag, struct sip_owner owner)
 {
     struct sip_writer *w = &e->writer;
-    struct transaction *t = begin(e, OPEN, server_key(e, in->message));
+    struct sip_slot *t = sip_slot_begin(e, SIP_SLOT_OPEN, server_key(e, in->message));
     sip_writer_reset(w);
     sip_writer_echo(w, in->message, in->path.peer, tag);
 
     if (t == NULL || w->overflow || !sip_store_put(e->store, &t->echo, sip_writer_all(w))) {
         if (t != NULL) {
-            end(e, t);
+            sip_slot_end(e, t);
         }
         e->counts[SIP_COUNT_NO_ROOM]++;
         sip_refusal_reply(e, in, SIP_REFUSAL_NO_ROOM);
@@ -229,7 +59,7 @@ struct sip_transaction_id sip_transaction_accept(struct sip_edge *e, const struc
     sip_text_copy(tag, t->tag, sizeof t->tag);
     t->path = in->path;
     t->owner = owner;
-    wait_for(e, t, t->method == SIP_METHOD_INVITE ? SIP_RINGING_MS : SIP_TIMEOUT_MS, false);
+    sip_slot_wait(e, t, t->method == SIP_METHOD_INVITE ? SIP_RINGING_MS : SIP_TIMEOUT_MS, false);
 
     sip_edge_trace_input(e, in, owner);
     return t->id;
@@ -238,15 +68,15 @@ struct sip_transaction_id sip_transaction_accept(struct sip_edge *e, const struc
 void sip_transaction_reply(struct sip_edge *e, struct sip_transaction_id id, uint32_t status,
                            const struct sip_content *content)
 {
-    struct transaction *t = find(e, id);
-    if (t == NULL || t->state != OPEN) {
+    struct sip_slot *t = sip_slot_find(e, id);
+    if (t == NULL || t->state != SIP_SLOT_OPEN) {
         return;
     }
 
     struct sip_writer *w = sip_edge_begin_response(e, status);
     sip_store_get(e->store, t->echo, w);
     write_content(w, content != NULL ? content : &(struct sip_content){0});
-    if (send_and_keep(e, t)) {
+    if (sip_slot_send(e, t)) {
         sip_edge_trace_response(e, &t->path, status, t->method, t->owner);
     }
 
@@ -257,19 +87,19 @@ void sip_transaction_reply(struct sip_edge *e, struct sip_transaction_id id, uin
 
     if (t->method == SIP_METHOD_INVITE) {
         /* A 2xx is repeated on a stream too, because a later hop may be UDP. */
-        t->state = UNACKNOWLEDGED;
-        wait_for(e, t, SIP_TIMEOUT_MS, by_udp(t) || status < 300);
+        t->state = SIP_SLOT_UNACKNOWLEDGED;
+        sip_slot_wait(e, t, SIP_TIMEOUT_MS, by_udp(t) || status < 300);
     } else {
         sip_store_drop(e->store, &t->echo);
-        finish(e, t, by_udp(t) ? SIP_TIMEOUT_MS : 0);
+        sip_slot_finish(e, t, by_udp(t) ? SIP_TIMEOUT_MS : 0);
     }
 }
 
 void sip_transaction_refuse(struct sip_edge *e, struct sip_transaction_id id,
                             struct sip_refusal refusal)
 {
-    const struct transaction *t = find(e, id);
-    if (t == NULL || t->state != OPEN) {
+    const struct sip_slot *t = sip_slot_find(e, id);
+    if (t == NULL || t->state != SIP_SLOT_OPEN) {
         return;
     }
 
@@ -291,9 +121,9 @@ void sip_transaction_turn_down(struct sip_edge *e, const struct sip_input *in,
     sip_transaction_refuse(e, id, refusal);
 }
 
-static void take_ack(struct sip_edge *e, struct transaction *t, const struct sip_input *in)
+static void take_ack(struct sip_edge *e, struct sip_slot *t, const struct sip_input *in)
 {
-    if (t->state != UNACKNOWLEDGED) {
+    if (t->state != SIP_SLOT_UNACKNOWLEDGED) {
         return;
     }
 
@@ -307,19 +137,19 @@ static void take_ack(struct sip_edge *e, struct transaction *t, const struct sip
     sip_edge_trace_input(e, in, t->owner);
     sip_store_drop(e->store, &t->echo);
     sip_store_drop(e->store, &t->last);
-    finish(e, t, by_udp(t) ? T4_MS : 0);
+    sip_slot_finish(e, t, by_udp(t) ? T4_MS : 0);
 
     if (accepted) {
         sip_edge_request(e, in);
     }
 }
 
-static void take_cancel(struct sip_edge *e, const struct transaction *t, const struct sip_input *in)
+static void take_cancel(struct sip_edge *e, const struct sip_slot *t, const struct sip_input *in)
 {
     sip_writer_echo(sip_edge_begin_response(e, 200), in->message, in->path.peer,
                     sip_text_of(t->tag));
     sip_edge_end_reply(e, &in->path);
-    if (t->state != OPEN) {
+    if (t->state != SIP_SLOT_OPEN) {
         return;
     }
 
@@ -338,8 +168,9 @@ static bool match_request(struct sip_edge *e, const struct sip_input *in)
     bool merged = false;
 
     struct sip_transactions *all = e->transactions;
-    for (uint32_t slot = all->buckets[key % BUCKETS]; slot != 0; slot = all->slots[slot].next) {
-        struct transaction *t = &all->slots[slot];
+    for (uint32_t slot = all->buckets[key % SIP_SLOT_BUCKETS]; slot != 0;
+         slot = all->slots[slot].next) {
+        struct sip_slot *t = &all->slots[slot];
         if (t->client || t->key != key) {
             continue;
         }
@@ -353,7 +184,7 @@ static bool match_request(struct sip_edge *e, const struct sip_input *in)
         } else if (m->method == SIP_METHOD_CANCEL) {
             take_cancel(e, t, in);
         } else {
-            repeat(e, t);
+            sip_slot_repeat(e, t);
         }
         return true;
     }
@@ -404,7 +235,7 @@ static void write_request(struct sip_edge *e, const struct sip_request *r, uint6
 static struct sip_transaction_id send_request(struct sip_edge *e, const struct sip_request *r,
                                               struct sip_owner owner, uint64_t branch)
 {
-    struct transaction *t = begin(e, CALLING, client_key(branch, r->method));
+    struct sip_slot *t = sip_slot_begin(e, SIP_SLOT_CALLING, client_key(branch, r->method));
     if (t == NULL) {
         e->counts[SIP_COUNT_NO_ROOM]++;
         return (struct sip_transaction_id){0};
@@ -417,13 +248,13 @@ static struct sip_transaction_id send_request(struct sip_edge *e, const struct s
     t->owner = owner;
 
     write_request(e, r, branch);
-    if (!send_and_keep(e, t)) {
-        end(e, t);
+    if (!sip_slot_send(e, t)) {
+        sip_slot_end(e, t);
         return (struct sip_transaction_id){0};
     }
 
     sip_edge_trace_request(e, r, owner);
-    wait_for(e, t, SIP_TIMEOUT_MS, by_udp(t));
+    sip_slot_wait(e, t, SIP_TIMEOUT_MS, by_udp(t));
     return t->id;
 }
 
@@ -434,19 +265,18 @@ struct sip_transaction_id sip_transaction_request(struct sip_edge *e, const stru
     return send_request(e, r, owner, sip_edge_token(e));
 }
 
-static void send_ack(struct sip_edge *e, struct transaction *t, const struct sip_request *ack,
+static void send_ack(struct sip_edge *e, struct sip_slot *t, const struct sip_request *ack,
                      uint64_t branch)
 {
     write_request(e, ack, branch);
-    if (send_and_keep(e, t)) {
+    if (sip_slot_send(e, t)) {
         sip_edge_trace_request(e, ack, t->owner);
     }
 }
 
 /* Send the CANCEL of an INVITE, or with `failure` the ACK for that response. Both repeat the
  * INVITE's branch and most of its headers. */
-static void follow_invite(struct sip_edge *e, struct transaction *t,
-                          const struct sip_message *failure)
+static void follow_invite(struct sip_edge *e, struct sip_slot *t, const struct sip_message *failure)
 {
     struct sip_writer bytes;
     struct sip_message invite;
@@ -478,21 +308,21 @@ static void follow_invite(struct sip_edge *e, struct transaction *t,
     }
 }
 
-static void send_cancel(struct sip_edge *e, struct transaction *t)
+static void send_cancel(struct sip_edge *e, struct sip_slot *t)
 {
     follow_invite(e, t, NULL);
-    wait_for(e, t, SIP_TIMEOUT_MS, false);
+    sip_slot_wait(e, t, SIP_TIMEOUT_MS, false);
 }
 
 void sip_transaction_cancel(struct sip_edge *e, struct sip_transaction_id invite)
 {
-    struct transaction *t = find(e, invite);
+    struct sip_slot *t = sip_slot_find(e, invite);
     if (t == NULL || !t->client || t->method != SIP_METHOD_INVITE || t->cancelled) {
         return;
     }
 
     t->cancelled = true;
-    if (t->state == PROCEEDING) {
+    if (t->state == SIP_SLOT_PROCEEDING) {
         send_cancel(e, t);
     }
 }
@@ -500,8 +330,8 @@ void sip_transaction_cancel(struct sip_edge *e, struct sip_transaction_id invite
 void sip_transaction_ack(struct sip_edge *e, struct sip_transaction_id invite,
                          const struct sip_request *ack)
 {
-    struct transaction *t = find(e, invite);
-    if (t != NULL && t->client && t->state == DONE) {
+    struct sip_slot *t = sip_slot_find(e, invite);
+    if (t != NULL && t->client && t->state == SIP_SLOT_DONE) {
         t->path = ack->path;
         send_ack(e, t, ack, sip_edge_token(e));
         return;
@@ -514,37 +344,37 @@ void sip_transaction_ack(struct sip_edge *e, struct sip_transaction_id invite,
     }
 }
 
-static void take_provisional(struct sip_edge *e, struct transaction *t)
+static void take_provisional(struct sip_edge *e, struct sip_slot *t)
 {
-    if (t->state != CALLING) {
+    if (t->state != SIP_SLOT_CALLING) {
         return;
     }
 
-    t->state = PROCEEDING;
+    t->state = SIP_SLOT_PROCEEDING;
     if (t->cancelled) {
         send_cancel(e, t);
     } else if (t->method == SIP_METHOD_INVITE) {
-        wait_for(e, t, SIP_RINGING_MS, false);
+        sip_slot_wait(e, t, SIP_RINGING_MS, false);
     } else if (by_udp(t)) {
         t->pause = duration_ms(SIP_T2_MS);
     }
 }
 
-static void take_final(struct sip_edge *e, struct transaction *t, const struct sip_message *m)
+static void take_final(struct sip_edge *e, struct sip_slot *t, const struct sip_message *m)
 {
     if (t->method != SIP_METHOD_INVITE) {
-        end(e, t); /* a repeated response then matches nothing, and is dropped */
+        sip_slot_end(e, t); /* a repeated response then matches nothing, and is dropped */
     } else if (m->status < 300) {
         sip_store_drop(e->store, &t->last);
-        finish(e, t, SIP_TIMEOUT_MS);
+        sip_slot_finish(e, t, SIP_TIMEOUT_MS);
     } else {
         follow_invite(e, t, m);
-        finish(e, t, by_udp(t) ? SIP_TIMEOUT_MS : 0);
+        sip_slot_finish(e, t, by_udp(t) ? SIP_TIMEOUT_MS : 0);
     }
 }
 
 /* A proxy has forked our INVITE, and a second device has answered it. */
-static void take_fork(struct sip_edge *e, const struct transaction *t, const struct sip_input *in)
+static void take_fork(struct sip_edge *e, const struct sip_slot *t, const struct sip_input *in)
 {
     const struct sip_owner owner = {.device = t->owner.device, .call = t->owner.call};
     sip_edge_trace_input(e, in, owner);
@@ -553,15 +383,15 @@ static void take_fork(struct sip_edge *e, const struct transaction *t, const str
     }
 }
 
-static void take_response(struct sip_edge *e, struct transaction *t, const struct sip_input *in)
+static void take_response(struct sip_edge *e, struct sip_slot *t, const struct sip_input *in)
 {
     const struct sip_message *m = in->message;
     const uint64_t answerer = sip_text_hash(e->seed, m->to.tag);
-    if (t->state == DONE) {
+    if (t->state == SIP_SLOT_DONE) {
         if (m->status / 100 == 2 && answerer != t->answerer) {
             take_fork(e, t, in);
         } else if (m->status >= 200) {
-            repeat(e, t); /* the ACK */
+            sip_slot_repeat(e, t); /* the ACK */
         }
         return;
     }
@@ -597,8 +427,9 @@ static bool match_response(struct sip_edge *e, const struct sip_input *in)
     const uint64_t key = client_key(digits, in->message->method);
 
     struct sip_transactions *all = e->transactions;
-    for (uint32_t slot = all->buckets[key % BUCKETS]; slot != 0; slot = all->slots[slot].next) {
-        struct transaction *t = &all->slots[slot];
+    for (uint32_t slot = all->buckets[key % SIP_SLOT_BUCKETS]; slot != 0;
+         slot = all->slots[slot].next) {
+        struct sip_slot *t = &all->slots[slot];
         if (t->client && t->key == key && t->branch == digits) {
             take_response(e, t, in);
             return true;
@@ -614,12 +445,13 @@ bool sip_transaction_match(struct sip_edge *e, const struct sip_input *in)
 
 /* ---- Timers ---- */
 
-static void expire(struct sip_edge *e, struct transaction *t)
+static void expire(struct sip_edge *e, struct sip_slot *t)
 {
-    const struct transaction was = *t;
-    const bool unanswered = was.client && was.state != DONE && was.method != SIP_METHOD_CANCEL;
-    const bool unacknowledged = was.state == UNACKNOWLEDGED && was.status < 300;
-    end(e, t);
+    const struct sip_slot was = *t;
+    const bool unanswered =
+        was.client && was.state != SIP_SLOT_DONE && was.method != SIP_METHOD_CANCEL;
+    const bool unacknowledged = was.state == SIP_SLOT_UNACKNOWLEDGED && was.status < 300;
+    sip_slot_end(e, t);
 
     if ((unanswered || unacknowledged) && e->config.hooks.timeout != NULL) {
         e->config.hooks.timeout(e->config.hooks.self, was.id, was.owner);
@@ -635,17 +467,17 @@ void sip_transaction_tick(struct sip_edge *e)
 {
     uint32_t slot = 0;
     while (alarm_due(&e->transactions->alarm, e->now, &slot)) {
-        struct transaction *t = &e->transactions->slots[slot];
+        struct sip_slot *t = &e->transactions->slots[slot];
         if (instant_reached(e->now, t->until)) {
             expire(e, t);
             continue;
         }
 
-        repeat(e, t);
+        sip_slot_repeat(e, t);
         t->pause.us *= 2;
-        if (t->state != CALLING || t->method != SIP_METHOD_INVITE) {
+        if (t->state != SIP_SLOT_CALLING || t->method != SIP_METHOD_INVITE) {
             t->pause.us = min(t->pause.us, duration_ms(SIP_T2_MS).us);
         }
-        arm(e, t);
+        sip_slot_arm(e, t);
     }
 }

@@ -72,7 +72,6 @@ void sip_transaction_own(struct sip_edge *e, struct sip_transaction_id id, struc
 
 /* ---- For sip_edge.c and sip_intake.c ---- */
 
-struct sip_transactions *sip_transaction_table_new(void);
 /* Handle a response, or a request that belongs to a transaction: a retransmission, an ACK or a
  * CANCEL. Returns false if the message matches none. */
 bool sip_transaction_match(struct sip_edge *e, const struct sip_input *in);
