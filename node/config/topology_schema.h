@@ -67,7 +67,7 @@
     X("phones", "name", "the name of the first phone; the others count on from its last digits")   \
     X("phones", "place", "where they stand, if not where their fleet does")                        \
     X("phones", "protocol", "whose timers these simulated phones follow (default: `sccp`)")        \
-    X("phones", "sip", "makes them real SIP phones (docs/sip.md); may be empty: `{}`")             \
+    X("phones", "sip", "makes them real SIP phones (docs/reference/sip.md); may be empty: `{}`")   \
     X("sip", "user", "the login of the first phone (default: its number)")                         \
     X("sip", "secret", "their password (default: a random one for each)")                          \
     X("", "gateways", "voice gateways, through which callers come in")                             \
@@ -76,7 +76,7 @@
     X("gateways", "group", "its CallManager group")                                                \
     X("gateways", "fleet", "the fleet that it lives in (default: the first)")                      \
     X("gateways", "place", "the same as for phones")                                               \
-    X("gateways", "sip", "makes it a real SIP trunk (docs/sip.md)")                                \
+    X("gateways", "sip", "makes it a real SIP trunk (docs/reference/sip.md)")                      \
     X("sip", "address", "the address of its peer, such as 127.0.0.9:5070")                         \
     X("gateways", "trunk", "with `true` it does not register (docs/reference/places.md)")          \
     X("gateways", "cvp", "the names of up to 4 CVP servers behind it; makes it a trunk")           \

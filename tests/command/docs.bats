@@ -104,8 +104,9 @@ page() {
 }
 
 # bats test_tags=pages
-@test "the guide to your own phone or client works as shown" {
-    page docs/sip.md
+@test "the half about phones of the guide to your own phone or client works as shown" {
+    sed '/^## 4\. /,$d' docs/sip.md >"$BATS_TEST_TMPDIR/sip.md"
+    page "$BATS_TEST_TMPDIR/sip.md"
 }
 
 # bats test_tags=pages,long
@@ -128,14 +129,14 @@ page() {
 }
 
 # bats test_tags=pages,long
-@test "the commands on the page about clients work as shown" {
-    page docs/reference/clients.md
+@test "the whole guide to your own phone or client works as shown" {
+    page docs/sip.md
 }
 
 # bats test_tags=pages
 @test "the commands on all other pages work as shown" {
     others=$(find docs SECURITY.md CHANGELOG.md -name '*.md' |
-        grep -vE '^docs/(vagrant|chaos|replication|site|sip|reference/(faults|impact|clients))\.md$' | sort)
+        grep -vE '^docs/(vagrant|chaos|replication|site|sip|reference/(faults|impact))\.md$' | sort)
     [ "$(wc -l <<<"$others")" -ge 20 ]
     # shellcheck disable=SC2086
     page $others

@@ -25,6 +25,7 @@ phone_with() {
 }
 
 calls_have() { "$REHOME" calls --json | jq_true ".calls | $1"; }
+records_have() { "$REHOME" tcd --json | jq_true ".rows | $1"; }
 agent_is() { "$REHOME" agents --json | jq_true "any(.agents[]; .agent == $1 and .state == \"$2\")"; }
 
 # digit_arrives FROM TO DIGIT
@@ -60,7 +61,7 @@ header_of() {
     phone_hears 7101 400
 }
 
-@test "an agent's softphone consults and makes an attended transfer, DTMF follows, and the run passes" {
+@test "an agent's softphone consults and makes an attended transfer, DTMF follows, and the record shows it" {
     phone_start 7201 500
     phone_start 7105 700
     phone_start 7102 900
@@ -87,7 +88,28 @@ header_of() {
     phone_press 7201 hangup
     phone_says 7102 '^BYE '
     eventually "$SIP_WAIT_S" agent_is 5101 ready
-    "$REHOME" down --json | tee /dev/stderr | jq_true '.verdict == "pass"'
+    eventually "$SIP_WAIT_S" records_have 'any(.[]; .AgentPeripheralNumber == "5101" and .ANI == "7201" and .CallDisposition == 29)'
+    "$REHOME" tcd --check 2>&1 | grep -F 'legs of SIP devices are left out'
+
+    run -0 "$REHOME" down --json
+    [[ "$output" == *"0 unexplained; legs of SIP devices are left out"* ]]
+}
+
+@test "a softphone is told that its preserved call cannot be held, consulted about or transferred" {
+    phone_start 7201 700
+    phone_call 7201 1012
+    "$REHOME" kill sub1 --quiet
+
+    eventually "$SIP_WAIT_S" calls_have 'length == 2 and all(.[]; .preserved)'
+    phone_press 7201 hold
+    phone_says 7201 '^Warning: .*the call is preserved'
+    phone_press 7201 dial 1011
+    phone_says 7201 '^Warning: .*your other call is preserved'
+
+    # This comes last, because baresip 1.0 hangs up when a transfer fails.
+    phone_press 7201 line 1
+    phone_press 7201 transfer 1011
+    phone_says 7201 '^Warning: .*the call is preserved' 2
 }
 
 @test "a softphone that is killed in a call can call again as soon as it is back" {

@@ -110,6 +110,7 @@ call_of() {
 
     run -0 "$REHOME" kill sub1
     [[ "$output" == *"2 were in a call"*" of 2 SIP phones in service again"* ]]
+    [ "$("$REHOME" calls 2>&1)" = "no running process knows of a call" ]
     eventually 30 sip_is_on 7101 sub2
     eventually 30 sip_is_on 7102 sub2
     "$REHOME" down --quiet || [ $? = 3 ]

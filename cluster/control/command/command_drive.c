@@ -205,7 +205,8 @@ const struct options_spec command_phone_spec = {
               "a tar archive",
               NULL, &account.baresip},
              {"tone", 0, "HZ",
-              "with --baresip: use no sound card; send this tone, answer every call and record it",
+              "with --baresip: use no sound card; send this tone, answer every call and record it "
+              "until a hold",
               NULL, &account.tone}},
     .args_min = 2,
     .args_max = 3,

@@ -325,7 +325,9 @@ int command_calls(const struct options *o, struct view *s)
     if (o->json) {
         table_json(look_add_moment(s, json_pack("{s:i, s:o}", "schema", 1, "calls", list)));
     } else {
-        table_end_or(&table, "no call is up");
+        /* Two SIP devices may talk on after the death of the only node that knew of their call. */
+        table_end_or(&table, s->cluster.topology.sip_n > 0 ? "no running process knows of a call"
+                                                           : "no call is up");
     }
     return OUTCOME_DONE;
 }

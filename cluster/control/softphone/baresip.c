@@ -63,18 +63,19 @@ static void print_audio(const struct phone *p, FILE *out)
         return;
     }
 
-    fprintf(out,
-            "# No sound card: send a tone, and record each call in dump-TIME-dec.wav.\n"
-            "module        ausine.so\n"
-            "module        aubridge.so\n"
-            "module        sndfile.so\n"
-            "audio_source  ausine,%u\n"
-            "audio_player  aubridge,speaker\n"
-            "audio_alert   aubridge,bell\n"
-            "ausrc_srate   48000\n"
-            "ausrc_channels 2\n"
-            "snd_path      .\n",
-            p->tone_hz);
+    fprintf(
+        out,
+        "# No sound card: send a tone, and record each call, until a hold, in dump-TIME-dec.wav.\n"
+        "module        ausine.so\n"
+        "module        aubridge.so\n"
+        "module        sndfile.so\n"
+        "audio_source  ausine,%u\n"
+        "audio_player  aubridge,speaker\n"
+        "audio_alert   aubridge,bell\n"
+        "ausrc_srate   48000\n"
+        "ausrc_channels 2\n"
+        "snd_path      .\n",
+        p->tone_hz);
 }
 
 static void print_config(const struct phone *p, FILE *out)

@@ -20,7 +20,7 @@ bool sip_call_dial_retries(struct sip_calls *all, struct sip_call *c,
 /* The CallManager has begun or refused a consultation of the phone. Returns the call that waited
  * for that; NULL if it has ended. */
 struct sip_call *sip_call_dial_consulted(struct sip_calls *all, struct device_id phone);
-/* Another call of the same phone whose leg has not ended. NULL if there is none, and for a trunk. */
+/* Another call of the same phone whose leg has not ended. NULL if none, and for a trunk. */
 struct sip_call *sip_call_dial_other(struct sip_calls *all, const struct sip_call *c,
                                      const struct sip_call *after);
 

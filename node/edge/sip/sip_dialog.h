@@ -47,7 +47,7 @@ bool sip_dialog_matches(const struct sip_dialog *d, struct sip_dialog_id id);
 /* Take the CSeq, the path and any new Contact of a request that matches. Returns false, and changes
  * nothing, if it is out of order. */
 bool sip_dialog_take(struct sip_dialog *d, struct sip_edge *e, const struct sip_input *request);
-/* Take the Contact of a target refresh, or of a phone that has moved. An empty one changes nothing. */
+/* Take the Contact of a target refresh, or of a phone that has moved. It may be empty. */
 void sip_dialog_retarget(struct sip_dialog *d, struct sip_edge *e, struct sip_text uri);
 /* Send its requests over this path from now on. */
 void sip_dialog_follow(struct sip_dialog *d, const struct wire_path *path);

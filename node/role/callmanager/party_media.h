@@ -1,7 +1,7 @@
 /* party_media: where the parties of a call take media, if one of them is a SIP device.
  *
  * Two devices of fleets find each other in the topology. A SIP device names its address and its
- * codecs when it dials or presses a key; the owner of the call keeps them, and tells the other parties.
+ * codecs when it dials or presses a key; the owner of the call keeps them, and tells the others.
  *
  * Source: docs/reference/protocol/calls.md, "Media addresses". */
 #ifndef NODE_ROLE_CALLMANAGER_PARTY_MEDIA_H

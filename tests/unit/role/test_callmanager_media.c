@@ -168,3 +168,19 @@ TEST_WITH(test_callmanager_media__a_preserved_call_keeps_its_addresses, mixed_si
     check_told(c, 11, LEG_CONNECTED, desk);
     assert_int_equal(press_from(c, 11, KEY_NONE, desk), REASON_PRESERVED);
 }
+
+TEST(test_callmanager_media__parties_share_a_list_of_codecs_and_a_full_table_recovers)
+{
+    static struct party_codecs all;
+    char text[CODECS_LEN];
+    for (uint32_t row = 1; row <= PARTY_CODECS_MAX; row++) {
+        snprintf(text, sizeof text, "list %u", row);
+        assert_int_equal(party_codecs_take(&all, text), row);
+    }
+    assert_int_equal(party_codecs_take(&all, "list 7"), 7);
+
+    party_codecs_release(&all, 7);
+    assert_string_equal(party_codecs_text(&all, party_codecs_take(&all, "new")), "");
+    party_codecs_release(&all, 7);
+    assert_string_equal(party_codecs_text(&all, party_codecs_take(&all, "new")), "new");
+}
