@@ -2,17 +2,15 @@
  * subscriber gets exactly the events for it. Source: docs/reference/protocol/sdl.md, "Device
  * events". */
 #include "cluster/sim/audit/audit_voice.h"
+#include "node/base/members.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 #include <string.h>
 
-uint32_t audit_legs_subscribers(const struct callmanager *cm)
+uint32_t audit_legs_subscribers(const struct callmanager *cm, struct device_id device)
 {
-    uint32_t n = cm->local_subscribed ? 1 : 0;
-    for (uint32_t v = 1; v <= cm->topology->procs_n; v++) {
-        n += cm->mesh[v].subscribed;
-    }
-    return n;
+    return members_count(cm->subscribers.of[device.v]);
 }
 
 uint32_t audit_legs_served(const struct callmanager *cm, struct device_id device)
@@ -117,7 +115,7 @@ static void read_event(struct audit *a, struct callmanager *cm, const struct msg
     }
 
     struct audit_leg *leg = leg_of(a, cm, p);
-    leg->published.v = cm->local_subscribed && !ends && !d->trunk ? e->call.v : 0;
+    leg->published.v = !ends && !d->trunk ? e->device.v : 0;
     if (point) {
         audit_rule_always(c, ends || e->kind == DEVICE_EVENT_OFFERED,
                           "a route point has the event of a phone");
@@ -153,7 +151,8 @@ static void read_end(struct audit *a, struct callmanager *cm, const struct party
     }
     if (call == NULL || !device_id_some(call->routed_by) || reason == REASON_REDIRECTED ||
         reason == REASON_TRANSFERRED ||
-        (proc_id_eq(call->routed_server, cm->self) && audit_legs_subscribers(cm) == 0)) {
+        (proc_id_eq(call->routed_server, cm->self) &&
+         audit_legs_subscribers(cm, call->routed_by) == 0)) {
         return;
     }
 
@@ -250,7 +249,7 @@ static void read_shown(struct audit *a, struct callmanager *cm, const struct msg
     leg->session = session;
     leg->preserved = m->reason == REASON_PRESERVED || (leg->preserved && was.state != LEG_IDLE);
 
-    const uint32_t subscribers = audit_legs_subscribers(cm);
+    const uint32_t subscribers = audit_legs_subscribers(cm, m->device);
     v->changed = c;
     v->owes_log = m->reason == REASON_PRESERVED;
     if (m->state == LEG_ENDED) {
@@ -286,6 +285,16 @@ void audit_legs_sent(struct audit *a, struct callmanager *cm, const struct msg *
     }
 }
 
+void audit_legs_unsubscribed(struct audit *a, const struct callmanager *cm, struct proc_id leaving)
+{
+    struct audit_manager *m = &a->voice->procs[cm->self.v].manager;
+    for (struct audit_leg *leg = m->legs; leg < m->legs + m->legs_n; leg++) {
+        if ((cm->subscribers.of[leg->published.v] & ~proc_set_of(leaving)) == 0) {
+            leg->published.v = 0;
+        }
+    }
+}
+
 void audit_legs_look(struct audit *a, const struct callmanager *cm)
 {
     settle(a->voice);
@@ -294,7 +303,7 @@ void audit_legs_look(struct audit *a, const struct callmanager *cm)
         const struct audit_case c = audit_case_of(a, cm->self, p->device.v);
         const bool served = proc_id_eq(p->server, cm->self);
 
-        audit_rule_always(c, served || !call_id_some(leg->published),
+        audit_rule_always(c, served || !device_id_some(leg->published),
                           "a leg ends without a CTI event");
         if (served && cm->devices[p->device.v].kind != DEVICE_KIND_ROUTE_POINT) {
             audit_rule_always(c,

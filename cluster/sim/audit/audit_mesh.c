@@ -44,7 +44,7 @@ static void read_leg(struct audit *a, struct callmanager *cm, const struct msg_s
     const struct device *d = &cm->devices[m->device.v];
     const struct party *p = party_find(cm, m->call, m->device);
     if (d->kind == DEVICE_KIND_ROUTE_POINT) {
-        if (m->state == LEG_ENDED && audit_legs_subscribers(cm) > 0) {
+        if (m->state == LEG_ENDED && audit_legs_subscribers(cm, m->device) > 0) {
             expect(a, MSG_SDL_EVENT, REASON_NONE,
                    "the end of a call is not reported at its route point");
         }
@@ -189,6 +189,8 @@ void audit_mesh_handled(struct audit *a, struct callmanager *cm, const struct au
             "a leg outlives its call");
     } else if (msg->kind == MSG_SDL_SNAPSHOT) {
         audit_rule_always(c, a->voice->before.rows == 0, "a snapshot has a wrong number of rows");
+    } else if (msg->kind == MSG_SDL_SUBSCRIBE) {
+        audit_legs_unsubscribed(a, cm, (struct proc_id){0});
     }
 }
 
@@ -196,7 +198,6 @@ void audit_mesh_sent(struct audit *a, struct callmanager *cm, struct proc_id to,
                      const struct msg *msg)
 {
     const struct audit_case c = audit_case_of(a, cm->self, to.v);
-    const bool local = proc_id_eq(to, cm->self);
 
     if (msg->kind == MSG_SDL_REQUEST || msg->kind == MSG_SDL_REQUEST_RESULT) {
         a->voice->procs[cm->self.v].manager.requests--;
@@ -215,7 +216,8 @@ void audit_mesh_sent(struct audit *a, struct callmanager *cm, struct proc_id to,
         if (kind == DEVICE_EVENT_SNAPSHOT || kind == DEVICE_EVENT_SNAPSHOT_END) {
             a->voice->before.rows--;
         } else {
-            audit_rule_always(c, local ? cm->local_subscribed : cm->mesh[to.v].subscribed,
+            audit_rule_always(c,
+                              proc_set_has(cm->subscribers.of[msg->sdl_event.event.device.v], to),
                               "an event goes to no subscriber");
         }
     }
@@ -249,6 +251,41 @@ static void look_at_shared_leg(struct audit *a, const struct callmanager *cm, co
                       "a leg waits for a lost node");
 }
 
+static bool knows_subscription(const struct callmanager *cm, const struct callmanager *other)
+{
+    uint64_t different = 0;
+    for (uint32_t v = 1; v <= cm->devices_n; v++) {
+        different |= cm->subscribers.of[v] ^ other->subscribers.of[v];
+    }
+    return !proc_set_has(different, other->self);
+}
+
+static void look_at_subscribers(struct audit *a, const struct callmanager *cm)
+{
+    const struct audit_case c = audit_case_of(a, cm->self, 0);
+    const struct ctimanager *cti = &a->procs[cm->self.v].parts.node->ctimanager;
+    const uint64_t self = proc_set_of(cm->self);
+    uint64_t nodes = 0;
+    uint32_t wrong = 0;
+
+    for (uint32_t v = 1; v <= cm->devices_n; v++) {
+        bool monitored = false;
+        for (uint32_t i = 0; i < cti->providers_n; i++) {
+            monitored = monitored || cti->providers[i].monitors[v].watch != PROVIDER_UNWATCHED;
+        }
+        wrong += monitored != ((cm->subscribers.of[v] & self) != 0);
+        nodes |= cm->subscribers.of[v];
+    }
+
+    /* A CTI Manager sends nothing to a CallManager that does not serve. */
+    if ((cti->callmanager_up || !cti->running) && !sim_proc_paused(a->sim_procs[cm->self.v])) {
+        audit_rule_soon(c, AUDIT_ROUGH, wrong == 0, "a subscription differs from the monitors");
+    }
+    PROC_SET_EACH (peer, nodes & ~self) {
+        audit_rule_always(c, cm->mesh[peer.v].up, "a subscription outlives its session");
+    }
+}
+
 static void look_at_peer(struct audit *a, const struct callmanager *cm, struct proc_id id)
 {
     const struct audit_case c = audit_case_of(a, cm->self, id.v);
@@ -262,8 +299,7 @@ static void look_at_peer(struct audit *a, const struct callmanager *cm, struct p
                           registry_service_up(cm->registry, id, SERVICE_CALLMANAGER) ==
                               (other != NULL),
                           "a CallManager's registry is wrong about another");
-    audit_rule_soon(c, AUDIT_CLEAR,
-                    !peer->up || other == NULL || peer->subscribed == other->local_subscribed,
+    audit_rule_soon(c, AUDIT_CLEAR, !peer->up || other == NULL || knows_subscription(cm, other),
                     "a CallManager is wrong about a subscription");
     if (cti->callmanager_up && !sim_proc_paused(a->sim_procs[cm->self.v])) {
         audit_rule_soon(c, AUDIT_ROUGH, cti->sessions[id.v] == peer->up,
@@ -279,6 +315,8 @@ void audit_mesh_look(struct audit *a, const struct callmanager *cm)
             look_at_shared_leg(a, cm, p);
         }
     }
+
+    look_at_subscribers(a, cm);
 
     m->serving = 0;
     m->looked = cm->now;

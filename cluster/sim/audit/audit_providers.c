@@ -193,8 +193,7 @@ static void read_event(struct audit *a, const struct ctimanager *m, const struct
     *monitor = (struct audit_monitor){.known = true, .in_service = in_service, .epoch = e->epoch};
     if (!replayed) {
         monitor->owner = registry_owner(m->registry, e->device);
-        monitor->needs_snapshot =
-            in_service && (topology_has_islands(a->topology) || p->monitors[e->device.v].snapshot);
+        monitor->needs_snapshot = in_service;
     }
 }
 

@@ -78,6 +78,8 @@ static void node_traced(struct audit *a, const struct node *n, const struct even
         audit_calls_restarts(a, &n->callmanager);
     } else if (e->kind == EVENT_LINK_DOWN && strcmp(e->text, msg_link_name(LINK_STATION)) == 0) {
         audit_sessions_link_down(a, &n->callmanager, e->peer);
+    } else if (e->kind == EVENT_LINK_DOWN && strcmp(e->text, msg_link_name(LINK_SDL)) == 0) {
+        audit_legs_unsubscribed(a, &n->callmanager, e->peer);
     } else if (e->kind == EVENT_CALL_PRESERVED) {
         a->voice->owes_log = false;
     }

@@ -62,7 +62,9 @@ void audit_mesh_sent(struct audit *a, struct callmanager *cm, struct proc_id to,
                      const struct msg *msg);
 void audit_mesh_look(struct audit *a, const struct callmanager *cm);
 
-uint32_t audit_legs_subscribers(const struct callmanager *cm);
+uint32_t audit_legs_subscribers(const struct callmanager *cm, struct device_id device);
+/* A subscription has changed, or that of `leaving` is about to end. */
+void audit_legs_unsubscribed(struct audit *a, const struct callmanager *cm, struct proc_id leaving);
 uint32_t audit_legs_served(const struct callmanager *cm, struct device_id device);
 void audit_legs_sent(struct audit *a, struct callmanager *cm, const struct msg *msg);
 void audit_legs_look(struct audit *a, const struct callmanager *cm);

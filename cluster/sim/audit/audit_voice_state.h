@@ -23,9 +23,9 @@ struct audit_leg {
     struct msg_station_call shown;
     struct instant since;
     bool preserved;
-    uint64_t session;         /* the counter of the device's registration */
-    struct call_id parked;    /* a router has told it to wait without a limit */
-    struct call_id published; /* the local CTI Manager has not heard of its end */
+    uint64_t session;           /* the counter of the device's registration */
+    struct call_id parked;      /* a router has told it to wait without a limit */
+    struct device_id published; /* its device, while a subscriber has not heard of its end */
 };
 
 struct audit_manager {

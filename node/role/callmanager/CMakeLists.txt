@@ -14,6 +14,7 @@ rehome_library(callmanager FLOOR 3
         party_codecs.c
         party_media.c
         route.c
+        subscribers.c
     USES registry)
 
 rehome_test(callmanager_broker USES callmanager)

@@ -7,13 +7,6 @@
 
 /* ---- Events ---- */
 
-static void send_subscribe(struct callmanager *cm, struct proc_id peer)
-{
-    struct msg *m = callmanager_out(cm, MSG_SDL_SUBSCRIBE, 0);
-    m->sdl_subscribe = (struct msg_sdl_subscribe){.on = cm->local_subscribed};
-    world_send(cm->world, LINK_SDL, peer, m);
-}
-
 static void report_session(struct callmanager *cm, struct proc_id peer, bool up)
 {
     if (cm->local_subscribed) {
@@ -26,13 +19,14 @@ static void report_session(struct callmanager *cm, struct proc_id peer, bool up)
 void broker_link_up(struct callmanager *cm, struct proc_id peer)
 {
     if (cm->local_subscribed) {
-        send_subscribe(cm, peer);
+        subscribers_send_own(cm, peer);
     }
     report_session(cm, peer, true);
 }
 
 void broker_link_down(struct callmanager *cm, struct proc_id peer)
 {
+    subscribers_forget(cm, proc_set_of(peer));
     report_session(cm, peer, false);
 }
 
@@ -45,27 +39,37 @@ static void send_event(struct callmanager *cm, struct proc_id to, const struct m
 
 void broker_publish(struct callmanager *cm, const struct msg_device_event *event)
 {
-    if (cm->local_subscribed) {
-        send_event(cm, cm->self, event);
-    }
-    PROC_SET_EACH (node, proc_set_all(cm->topology)) {
-        if (cm->mesh[node.v].up && cm->mesh[node.v].subscribed) {
-            send_event(cm, node, event);
-        }
+    const uint64_t subscribers = subscribers_of(cm, event->device);
+    PROC_SET_EACH (node, subscribers) {
+        send_event(cm, node, event);
     }
 }
 
-static void subscribe(struct callmanager *cm, enum link link, struct proc_id peer, bool on)
+static void subscribe(struct callmanager *cm, enum link link, struct proc_id peer,
+                      const struct msg_sdl_subscribe *s)
 {
     if (link == LINK_SDL) {
-        cm->mesh[peer.v].subscribed = on;
+        subscribers_take(cm, peer, s);
         return;
     }
 
-    cm->local_subscribed = on;
+    const bool anew = !subscribers_is_change(s);
+    if (anew) {
+        cm->local_subscribed = s->on;
+    } else if (!cm->local_subscribed) {
+        return; /* the CTI Manager has stopped since it sent this */
+    }
+    subscribers_take(cm, cm->self, s);
+
     PROC_SET_EACH (node, proc_set_all(cm->topology)) {
-        if (cm->mesh[node.v].up) {
-            send_subscribe(cm, node);
+        if (!cm->mesh[node.v].up) {
+            continue;
+        }
+
+        struct msg *m = callmanager_out(cm, MSG_SDL_SUBSCRIBE, 0);
+        m->sdl_subscribe = *s;
+        world_send(cm->world, LINK_SDL, node, m);
+        if (anew) {
             report_session(cm, node, true);
         }
     }
@@ -221,7 +225,7 @@ bool broker_message(struct callmanager *cm, enum link link, struct proc_id peer,
                     const struct msg *msg)
 {
     if (msg->kind == MSG_SDL_SUBSCRIBE) {
-        subscribe(cm, link, peer, msg->sdl_subscribe.on);
+        subscribe(cm, link, peer, &msg->sdl_subscribe);
     } else if (msg->kind == MSG_SDL_REQUEST) {
         request(cm, link, peer, &msg->sdl_request);
     } else if (msg->kind == MSG_SDL_SNAPSHOT) {

@@ -3,7 +3,7 @@
  *   CTI Manager --LOCAL--> its own CallManager --SDL--> the one that owns the device or the call
  *               <--LOCAL--                     <--SDL--
  *
- * An event goes to every node whose CTI Manager subscribed. Events are lost while a mesh session is
+ * An event goes to its device's subscribers (subscribers.h). Events are lost while a mesh session is
  * down, so a new session is reported to the local CTI Manager (sdl_session), which then requests
  * snapshots.
  *
@@ -23,7 +23,7 @@ void broker_link_down(struct callmanager *cm, struct proc_id peer);
  * Returns false for any other message. */
 bool broker_message(struct callmanager *cm, enum link link, struct proc_id peer,
                     const struct msg *msg);
-/* Send an event to every subscribed CTI Manager. */
+/* Send an event to the CTI Managers that monitor its device. */
 void broker_publish(struct callmanager *cm, const struct msg_device_event *event);
 /* Send the result of a request to the CTI Manager of `origin`. */
 void broker_answer(struct callmanager *cm, uint64_t id, struct proc_id origin, enum reason reason);

@@ -29,6 +29,7 @@ void callmanager_init(struct callmanager *cm, const struct topology *topology, s
 static void clear_state(struct callmanager *cm)
 {
     cm->local_subscribed = false;
+    subscribers_forget(cm, UINT64_MAX);
 
     memset(cm->devices, 0, (cm->devices_n + 1) * sizeof cm->devices[0]);
     memset(cm->moves, 0, sizeof cm->moves);

@@ -10,7 +10,7 @@
  *
  * Modules: device (registrations), device_move (fall-backs), keypad (dialling and key presses),
  * call and feature (calls owned here), route (ringing and queueing), party (legs), dialplan
- * (numbers), mesh (other CallManagers), broker (CTI Managers).
+ * (numbers), mesh (other CallManagers), broker and subscribers (CTI Managers).
  *
  * Source: docs/reference/protocol/station.md, docs/reference/protocol/calls.md,
  * docs/reference/protocol/route-points.md. */
@@ -28,6 +28,7 @@
 #include "node/role/callmanager/party.h"
 #include "node/role/callmanager/party_codecs.h"
 #include "node/role/callmanager/route.h"
+#include "node/role/callmanager/subscribers.h"
 #include "proto/world.h"
 
 /* The width of a proposal's tag. The process may use the bits above it to route the result. */
@@ -85,6 +86,7 @@ struct callmanager {
     struct device devices[DEVICES_MAX + 1];
     struct party parties[PARTIES_MAX];
     struct party_codecs codecs;
+    struct subscribers subscribers;
 };
 
 /* The topology, world and registry must outlive the CallManager. */

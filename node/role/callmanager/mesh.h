@@ -13,8 +13,7 @@
 #include "proto/msg.h"
 
 struct mesh_peer {
-    bool up;         /* the SDL session with this node is up */
-    bool subscribed; /* the node's CTI Manager has subscribed to our device events */
+    bool up; /* the SDL session with this node is up */
 };
 
 #define MESH_ANY_INCARNATION 0x10000u

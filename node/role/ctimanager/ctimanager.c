@@ -101,7 +101,7 @@ void ctimanager_reset(struct ctimanager *m)
     m->world->listen(m->world->context, LINK_JTAPI, false);
 
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        provider_forget(&VALID_AT(m->providers, i), m->devices_n);
+        provider_forget(m, &VALID_AT(m->providers, i));
     }
 
     memset(m->requests, 0, sizeof m->requests);
@@ -230,7 +230,7 @@ static void jtapi_message(struct ctimanager *m, struct instant now, struct proc_
         provider_open(m, p, &msg->provider_open);
     } else if (msg->kind == MSG_PROVIDER_CLOSE) {
         if (msg->provider_close.provider == p->id) {
-            provider_forget(p, m->devices_n);
+            provider_forget(m, p);
         }
     } else if (msg->kind == MSG_MONITOR) {
         provider_monitor(m, p, now, &msg->monitor);
@@ -297,12 +297,7 @@ void ctimanager_local_callmanager(struct ctimanager *m, struct instant now, bool
 
     if (up) {
         reach_changed(m, now);
-
-        struct msg out;
-        out.kind = MSG_SDL_SUBSCRIBE;
-        out.correlation = 0;
-        out.sdl_subscribe = (struct msg_sdl_subscribe){.on = true};
-        world_send(m->world, LINK_LOCAL, m->self, &out);
+        watch_subscribe(m);
     } else {
         for (uint32_t i = 0; i < CTIMANAGER_REQUESTS_MAX; i++) {
             if (m->requests[i].id != 0) {

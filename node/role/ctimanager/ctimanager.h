@@ -74,6 +74,7 @@ struct ctimanager {
     bool sessions[PROCS_MAX + 1]; /* the local CallManager has a session with that node */
     struct instant reach_at;      /* when to send provider_reach; NEVER: nothing changed */
     struct ctimanager_device devices[DEVICES_MAX + 1];
+    bool subscribed[DEVICES_MAX + 1]; /* as the local CallManager was told since it came up */
     struct instant snapshots_at; /* when to look for unanswered requests; NEVER: none is open */
     struct cti_view view;
     uint32_t ahead_n;

@@ -29,9 +29,11 @@ void provider_init(struct provider *p, struct proc_id peer, const struct topolog
     forget_monitors(p, topology_devices(topology));
 }
 
-void provider_forget(struct provider *p, uint32_t devices_n)
+void provider_forget(struct ctimanager *m, struct provider *p)
 {
-    forget_monitors(p, devices_n);
+    forget_monitors(p, m->devices_n);
+    watch_monitors_changed(m);
+
     p->state = PROVIDER_NONE;
     p->id = 0;
     p->seq = 0;
@@ -72,7 +74,7 @@ static void number_event(struct ctimanager *m, struct provider *p,
             send_state(m, p, false, REASON_OVERFLOW);
         }
         ctimanager_reject(m, p->peer, REASON_OVERFLOW, "events not acknowledged");
-        provider_forget(p, m->devices_n);
+        provider_forget(m, p);
         return;
     }
 
@@ -94,7 +96,7 @@ void provider_open(struct ctimanager *m, struct provider *p, const struct msg_pr
     if (resumed) {
         p->acked = open->applied;
     } else {
-        provider_forget(p, m->devices_n);
+        provider_forget(m, p);
         m->providers_made++;
         p->id = (m->incarnation.v << 24) | (m->providers_made & 0xffffff);
         p->in_service = m->callmanager_up;
@@ -194,6 +196,7 @@ void provider_monitor(struct ctimanager *m, struct provider *p, struct instant n
             queue_monitor(m, p, now, device);
         }
     }
+    watch_monitors_changed(m);
 }
 
 void provider_ack(struct ctimanager *m, struct provider *p, const struct msg_cti_event_ack *ack)
@@ -215,7 +218,7 @@ void provider_service(struct ctimanager *m, struct provider *p, bool up, enum re
     if (p->state == PROVIDER_KEPT) {
         if (!up) {
             /* Without a link, the PG side cannot be notified that it misses events. */
-            provider_forget(p, m->devices_n);
+            provider_forget(m, p);
         }
         return;
     }
@@ -241,7 +244,7 @@ void provider_link_down(struct ctimanager *m, struct provider *p, struct instant
     p->kept_until = instant_add(
         now, (struct duration){timers->jtapi_heartbeat.us * (int64_t)timers->cti_misses});
     if (!p->in_service || p->lapsed) {
-        provider_forget(p, m->devices_n);
+        provider_forget(m, p);
     }
 }
 
@@ -346,8 +349,11 @@ void provider_compare(struct ctimanager *m, struct provider *p, struct device_id
     }
     if (p->state != PROVIDER_NONE && now.in_service && (!was.in_service || moved)) {
         report_service(m, p, device, DEVICE_EVENT_IN_SERVICE, now.epoch, REASON_NONE);
-        if (provider_expects(p, device)) {
-            watch_ask(m, device); /* the former owner never sent the snapshot */
+
+        /* The subscription may have reached the new owner after the device did. Under `islands`,
+         * watch_registry_changed asks after each change of a device anyway. */
+        if (provider_expects(p, device) || !topology_has_islands(m->topology)) {
+            watch_ask(m, device);
         }
     }
 }
@@ -391,7 +397,7 @@ static void confirm_next(struct ctimanager *m, struct provider *p)
 void provider_tick(struct ctimanager *m, struct provider *p, struct instant now)
 {
     if (p->state == PROVIDER_KEPT && instant_reached(now, p->kept_until)) {
-        provider_forget(p, m->devices_n);
+        provider_forget(m, p);
     }
     if (p->state == PROVIDER_NONE) {
         return;

@@ -56,7 +56,7 @@ struct provider {
 
 void provider_init(struct provider *p, struct proc_id peer, const struct topology *topology);
 /* Drop the provider without notifying the PG side. */
-void provider_forget(struct provider *p, uint32_t devices_n);
+void provider_forget(struct ctimanager *m, struct provider *p);
 
 /* Handle provider_open from `p->peer`: resume the provider, or open a new one. */
 void provider_open(struct ctimanager *m, struct provider *p, const struct msg_provider_open *open);

@@ -3,7 +3,67 @@
 #include "node/base/valid.h"
 #include "node/role/ctimanager/ctimanager.h"
 
+#include <string.h>
+
 #define ASK_AGAIN_MS 500 /* an unanswered request is repeated after one or two such periods */
+
+/* ---- The subscription ---- */
+
+static void begin_subscribe(struct msg *out)
+{
+    out->kind = MSG_SDL_SUBSCRIBE;
+    out->correlation = 0;
+    out->sdl_subscribe = (struct msg_sdl_subscribe){.on = true, .selective = true};
+}
+
+void watch_subscribe(struct ctimanager *m)
+{
+    memset(m->subscribed, 0, (m->devices_n + 1) * sizeof m->subscribed[0]);
+
+    struct msg out;
+    begin_subscribe(&out);
+    world_send(m->world, LINK_LOCAL, m->self, &out);
+}
+
+/* A monitor counts from its request on, so that the subscription precedes its first snapshot. */
+static bool has_monitor(const struct ctimanager *m, struct device_id device)
+{
+    for (uint32_t i = 0; i < m->providers_n; i++) {
+        if (VALID_AT(m->providers, i).monitors[device.v].watch != PROVIDER_UNWATCHED) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void watch_monitors_changed(struct ctimanager *m)
+{
+    if (!m->callmanager_up) {
+        return;
+    }
+
+    struct msg out;
+    struct msg_sdl_subscribe *change = &out.sdl_subscribe;
+    begin_subscribe(&out);
+
+    for (struct device_id id = {1}; id.v <= m->devices_n; id.v++) {
+        const bool wanted = has_monitor(m, id);
+        if (wanted && !m->subscribed[id.v]) {
+            change->add[change->add_n++].device = id;
+        } else if (!wanted && m->subscribed[id.v]) {
+            change->drop[change->drop_n++].device = id;
+        }
+        m->subscribed[id.v] = wanted;
+
+        const uint32_t n = change->add_n + change->drop_n;
+        if (n == MAX_device_ref || (n > 0 && id.v == m->devices_n)) {
+            world_send(m->world, LINK_LOCAL, m->self, &out);
+            begin_subscribe(&out);
+        }
+    }
+}
+
+/* ---- Events and snapshots ---- */
 
 static bool watched(const struct ctimanager *m, struct device_id device)
 {

@@ -3,7 +3,7 @@
  *   sdl_event --older epoch--> dropped
  *             --newer epoch--> held back until the registry shows the owner
  *             --------------> cti_view --> providers
- *   sdl_session, a monitor, a lost event --> a snapshot is asked for --> the difference
+ *   sdl_session, a monitor, a new owner, a lost event --> a snapshot is asked for --> the difference
  *
  * Source: docs/reference/protocol/sdl.md, "Device events"; docs/reference/protocol/jtapi.md,
  * "Events". */
@@ -15,6 +15,10 @@
 
 struct ctimanager;
 
+/* The local CallManager has begun to serve: subscribe anew, to no device yet. */
+void watch_subscribe(struct ctimanager *m);
+/* Monitors were requested or have ended: tell the CallManagers which devices that adds or drops. */
+void watch_monitors_changed(struct ctimanager *m);
 /* A provider is about to watch this device. The first watcher starts with an empty view. */
 void watch_begin(struct ctimanager *m, struct device_id device);
 /* Ask for a snapshot of the device's calls. */

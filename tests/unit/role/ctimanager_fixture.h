@@ -50,6 +50,7 @@ struct cluster {
     uint32_t proposed;
     struct msg_command last, pending[DIALLED * 4];
     uint32_t pending_n;
+    uint32_t subscribed; /* devices */
     uint32_t sent_n;
     struct sent sent[SENT_MAX];
 };
@@ -83,6 +84,10 @@ static inline void on_send(void *context, enum link link, struct proc_id peer,
         s->snapshot = msg->sdl_snapshot;
     } else if (msg->kind == MSG_PROVIDER_REACH) {
         s->reach = msg->provider_reach;
+    } else if (msg->kind == MSG_SDL_SUBSCRIBE) {
+        const struct msg_sdl_subscribe *m = &msg->sdl_subscribe;
+        assert_true(m->on && m->selective); /* without `on`, version 1 would stop all events */
+        c->subscribed = m->add_n + m->drop_n > 0 ? c->subscribed + m->add_n - m->drop_n : 0;
     }
 }
 

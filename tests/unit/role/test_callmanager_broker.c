@@ -153,3 +153,126 @@ TEST(test_callmanager_broker__a_snapshot_goes_to_the_sender_of_the_request)
     assert_int_equal(c->letters[0].to, 1);
     cluster_free(c);
 }
+
+static void subscribe(struct cluster *c, uint16_t node, const struct msg_sdl_subscribe *s)
+{
+    static struct msg m;
+    m.kind = MSG_SDL_SUBSCRIBE;
+    m.sdl_subscribe = *s;
+    callmanager_message(&c->nodes[node].cm, c->now, LINK_LOCAL, (struct proc_id){node}, &m);
+    settle(c);
+}
+
+/* Add one device and drop another; 0: none. With neither, the subscription begins anew. */
+static void change(struct cluster *c, uint16_t node, uint32_t add, uint32_t drop)
+{
+    struct msg_sdl_subscribe s = {.on = true, .selective = true};
+    if (add != 0) {
+        s.add[s.add_n++].device.v = add;
+    }
+    if (drop != 0) {
+        s.drop[s.drop_n++].device.v = drop;
+    }
+    subscribe(c, node, &s);
+}
+
+static void watch_only(struct cluster *c, uint16_t node, uint32_t device)
+{
+    change(c, node, 0, 0);
+    change(c, node, device, 0);
+}
+
+/* A bit for each node whose CTI Manager got an event of the device. */
+static uint32_t hearers(const struct cluster *c, uint32_t device)
+{
+    uint32_t nodes = 0;
+    for (uint32_t i = 0; i < c->log_n; i++) {
+        const struct msg *m = &c->log[i].msg;
+        if (m->kind == MSG_SDL_EVENT && m->sdl_event.event.device.v == device) {
+            nodes |= 1u << c->log[i].from;
+        }
+    }
+    return nodes;
+}
+
+TEST(test_callmanager_broker__events_go_only_to_the_subscribers_of_the_device)
+{
+    struct cluster *c = two_nodes();
+    watch_only(c, 1, 11);
+    watch_only(c, 2, 11);
+    watch_only(c, 3, 11);
+    change(c, 3, 1, 11);
+
+    talk(c, 11, 12);
+    talk(c, 1, 2);
+
+    assert_int_equal(hearers(c, 11), 1u << 1 | 1u << 2);
+    assert_int_equal(hearers(c, 1), 1u << 3);
+    assert_int_equal(hearers(c, 2) | hearers(c, 12), 0);
+    cluster_free(c);
+}
+
+TEST(test_callmanager_broker__a_subscription_follows_a_phone_to_its_next_node)
+{
+    struct cluster *c = two_nodes();
+    watch_only(c, 1, 11);
+
+    put(c, 3, 11);
+    talk(c, 11, 12);
+
+    assert_non_null(heard(c, 11, DEVICE_EVENT_ORIGINATED));
+    assert_int_equal(hearers(c, 11), 1u << 1);
+    cluster_free(c);
+}
+
+TEST(test_callmanager_broker__a_new_session_gets_the_present_subscription)
+{
+    struct cluster *c = two_nodes();
+    watch_only(c, 1, 11);
+
+    sdl(c, 1, 2, false);
+    change(c, 1, 12, 11);
+    sdl(c, 1, 2, true);
+    settle(c);
+    talk(c, 11, 12);
+
+    assert_int_equal(hearers(c, 11), 0);
+    assert_int_equal(hearers(c, 12), 1u << 1);
+    cluster_free(c);
+}
+
+TEST(test_callmanager_broker__a_subscriber_of_version_1_gets_all_events)
+{
+    struct cluster *c = two_nodes();
+    watch_only(c, 1, 11);
+    subscribe(c, 3, &(struct msg_sdl_subscribe){.on = true});
+
+    talk(c, 11, 12);
+
+    assert_int_equal(hearers(c, 11), 1u << 1 | 1u << 3);
+    assert_int_equal(hearers(c, 12), 1u << 3);
+    cluster_free(c);
+}
+
+TEST(test_callmanager_broker__a_late_change_does_not_revive_a_subscription)
+{
+    struct cluster *c = two_nodes();
+    watch_only(c, 1, 1);
+
+    subscribe(c, 1, &(struct msg_sdl_subscribe){.on = false});
+    change(c, 1, 2, 0);
+    talk(c, 1, 2);
+
+    assert_int_equal(count(c, MSG_SDL_EVENT), 0);
+    cluster_free(c);
+}
+
+TEST(test_callmanager_broker__a_subscription_to_an_unknown_device_is_rejected)
+{
+    struct cluster *c = two_nodes();
+
+    watch_only(c, 1, UINT32_MAX);
+
+    assert_int_equal(c->nodes[2].cm.rejected, 1);
+    cluster_free(c);
+}

@@ -692,3 +692,39 @@ TEST(test_ctimanager_watch__in_an_island_no_event_waits_for_its_epoch)
     assert_int_equal(last_of(c, MSG_CTI_EVENT)->event.event.kind, DEVICE_EVENT_IN_SERVICE);
     stop(c);
 }
+
+TEST(test_ctimanager_watch__the_subscription_follows_the_monitors)
+{
+    struct cluster *c = start();
+    const uint64_t provider = open_provider(c, 0, 0);
+    assert_int_equal(c->subscribed, 0);
+
+    monitor_all(c, provider);
+    monitor_all(c, provider);
+    assert_int_equal(c->subscribed, PHONES + DIALLED);
+
+    ctimanager_local_callmanager(&c->m, c->now, false);
+    ctimanager_local_callmanager(&c->m, c->now, true);
+    assert_int_equal(c->subscribed, 0);
+
+    /* A provider without a link keeps its monitors for a while. */
+    monitor_all(c, provider);
+    ctimanager_link_down(&c->m, c->now, LINK_JTAPI, PGA, REASON_TIMEOUT);
+    assert_int_equal(c->subscribed, PHONES + DIALLED);
+    run(c, 4000);
+    assert_int_equal(c->subscribed, 0);
+    stop(c);
+}
+
+TEST(test_ctimanager_watch__a_new_owner_is_asked_for_a_snapshot)
+{
+    struct cluster *c = start();
+    (void)ready(c);
+    c->sent_n = 0;
+
+    register_phone(c, 1, SUB2, 2);
+
+    assert_int_equal(count(c, MSG_SDL_SNAPSHOT), 1);
+    assert_int_equal(last_of(c, MSG_SDL_SNAPSHOT)->snapshot.device.v, 1);
+    stop(c);
+}
