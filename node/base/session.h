@@ -157,11 +157,18 @@ static inline bool session_is_up(const struct session *s)
     return s->state == SESSION_UP || s->state == SESSION_LOST;
 }
 
-/* Whether a frame was sent, and its acknowledgement is overdue. No deadline watches for this. */
+/* When the acknowledgement of a sent frame becomes overdue. No deadline watches for this. */
+static inline struct instant session_stalls_at(const struct session *s)
+{
+    if (s->tx_una > s->tx_high) {
+        return INSTANT_NEVER;
+    }
+    return instant_add(s->waits_since, duration_ms(SESSION_STALL_MS));
+}
+
 static inline bool session_is_stalled(const struct session *s, struct instant now)
 {
-    return s->tx_una <= s->tx_high &&
-           now.us - s->waits_since.us >= duration_ms(SESSION_STALL_MS).us;
+    return instant_reached(now, session_stalls_at(s));
 }
 
 /* The next two are inline shortcuts: in most turns of a process, most sessions have nothing to do.

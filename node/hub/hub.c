@@ -13,6 +13,7 @@
 
 struct peer {
     struct hub *hub;
+    size_t place; /* in `list` and `rests` */
     enum link link;
     struct proc_id proc;
     char routing[HUB_ROUTING_LEN]; /* identifies the peer's connection at our listener */
@@ -29,6 +30,13 @@ struct peer {
     struct instant idle_since; /* when the peer was created, or last lost its session */
 };
 
+/* In most turns, most sessions have nothing to do. Such a peer rests: no turn reads it, until a
+ * timer is due or something happens to it. */
+struct rest {
+    struct instant until;    /* 0: the peer is awake */
+    struct instant deadline; /* of its session */
+};
+
 struct hub {
     struct hub_config config;
     uint64_t stalled[LINK_COUNT]; /* sets of processes, because a stall outlives its session */
@@ -36,6 +44,9 @@ struct hub {
     struct peer *peers[LINK_COUNT][PROC_SLOTS];
     struct peer *list[LINK_COUNT * PROC_SLOTS]; /* the same peers, as a compact list */
     size_t list_n;
+    bool has_dead;
+    struct instant turned_at;
+    struct rest rests[LINK_COUNT * PROC_SLOTS];
     struct msg message; /* the message that is being delivered */
     uint8_t packed[CODEC_ITEM_MAX + CODEC_HEADER_MAX];
 };
@@ -130,7 +141,9 @@ static struct peer *peer_new(struct hub *hub, enum link link, struct proc_id pro
 
     ASSERT(hub->peers[link][proc.v] == NULL);
     hub->peers[link][proc.v] = p;
-    hub->list[hub->list_n++] = p;
+    p->place = hub->list_n++;
+    hub->list[p->place] = p;
+    hub->rests[p->place].until.us = 0;
     return p;
 }
 
@@ -150,22 +163,52 @@ static void peer_free(struct peer *p)
     free(p);
 }
 
-static struct peer *peer_of(const struct hub *hub, enum link link, struct proc_id proc)
+/* This must precede any change of the peer or its session. */
+static void wake(struct peer *p)
+{
+    struct rest *rest = &p->hub->rests[p->place];
+    if (rest->until.us != 0) {
+        rest->until.us = 0;
+        (void)session_idle(&p->session, p->hub->turned_at); /* the ticks that it was spared */
+    }
+}
+
+static void rest_if_idle(struct peer *p, struct instant now)
+{
+    struct session *s = &p->session;
+    if (p->down_pending || p->redial || proc_set_has(p->hub->stalled[p->link], p->proc) ||
+        !session_is_mute(s, now) || !session_idle(s, now)) {
+        return;
+    }
+
+    const struct instant deadline = session_deadline(s);
+    p->hub->rests[p->place] = (struct rest){instant_min(deadline, session_stalls_at(s)), deadline};
+}
+
+/* Find a peer, and wake it. */
+static struct peer *peer_of(struct hub *hub, enum link link, struct proc_id proc)
 {
     if (proc.v >= PROC_SLOTS) {
         return NULL;
     }
 
     struct peer *p = hub->peers[link][proc.v];
-    return p != NULL && !p->dead ? p : NULL;
+    if (p == NULL || p->dead) {
+        return NULL;
+    }
+
+    wake(p);
+    return p;
 }
 
 /* Drop the peer: it receives no more frames and causes no more events. It is freed at the end of
  * the turn, because a caller may still hold it. */
 static void peer_kill(struct peer *p, bool linger)
 {
+    wake(p);
     hang_up(p, linger);
     p->dead = true;
+    p->hub->has_dead = true;
     p->down_pending = false;
     p->hub->peers[p->link][p->proc.v] = NULL;
 }
@@ -177,10 +220,13 @@ static void free_dead_peers(struct hub *hub)
         if (hub->list[i]->dead) {
             peer_free(hub->list[i]);
         } else {
+            hub->list[i]->place = kept;
+            hub->rests[kept] = hub->rests[i];
             hub->list[kept++] = hub->list[i];
         }
     }
     hub->list_n = kept;
+    hub->has_dead = false;
 }
 
 /* -- Session events. A callback may kill the peer, so `dead` is checked after each one. -- */
@@ -338,7 +384,7 @@ static void flush(struct peer *p, struct instant now)
 /* -- Dialling. -- */
 
 /* The peer that a socket event refers to; NULL if we have hung up in the meantime. */
-static struct peer *dialled(const struct hub *hub, enum link link, struct proc_id proc)
+static struct peer *dialled(struct hub *hub, enum link link, struct proc_id proc)
 {
     struct peer *p = peer_of(hub, link, proc);
     return p != NULL && p->dials ? p : NULL;
@@ -510,6 +556,7 @@ void hub_connection_closed(struct hub *hub, enum link link)
     for (size_t i = 0; i < hub->list_n; i++) {
         struct peer *p = hub->list[i];
         if (p->link == link && !p->dials && !p->dead) {
+            wake(p);
             session_probe(&p->session);
         }
     }
@@ -576,7 +623,12 @@ static struct instant give_up_at(const struct peer *p)
 void hub_turn(struct hub *hub, struct instant now)
 {
     for (size_t i = 0; i < hub->list_n; i++) {
+        if (!instant_reached(now, hub->rests[i].until)) {
+            continue;
+        }
+
         struct peer *p = hub->list[i];
+        wake(p);
         review_stall(p, now);
         if (p->dead || (!p->down_pending && !p->redial && session_idle(&p->session, now))) {
             continue;
@@ -599,18 +651,31 @@ void hub_turn(struct hub *hub, struct instant now)
     }
 
     for (size_t i = 0; i < hub->list_n; i++) {
-        if (!hub->list[i]->dead && !session_is_mute(&hub->list[i]->session, now)) {
+        if (hub->rests[i].until.us != 0 || hub->list[i]->dead) {
+            continue;
+        }
+
+        if (!session_is_mute(&hub->list[i]->session, now)) {
             flush(hub->list[i], now);
         }
+        rest_if_idle(hub->list[i], now);
     }
 
-    free_dead_peers(hub);
+    hub->turned_at = now;
+    if (hub->has_dead) {
+        free_dead_peers(hub);
+    }
 }
 
 struct instant hub_deadline(const struct hub *hub)
 {
     struct instant at = INSTANT_NEVER;
     for (size_t i = 0; i < hub->list_n; i++) {
+        if (hub->rests[i].until.us != 0) {
+            at = instant_min(at, hub->rests[i].deadline);
+            continue;
+        }
+
         const struct peer *p = hub->list[i];
         if (p->down_pending || p->redial) {
             return (struct instant){0};

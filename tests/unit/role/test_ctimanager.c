@@ -261,7 +261,7 @@ TEST(test_ctimanager__a_moved_device_goes_out_of_service_and_back_in)
     ready(c);
 
     register_phone(c, 7, SUB2, 2);
-    assert_int_equal(c->sent_n, 2);
+    assert_int_equal(count(c, MSG_CTI_EVENT), 2);
     assert_int_equal(c->sent[0].event.event.kind, DEVICE_EVENT_OUT_OF_SERVICE);
     assert_int_equal(c->sent[0].event.event.epoch, 1);
     assert_int_equal(c->sent[1].event.event.kind, DEVICE_EVENT_IN_SERVICE);

@@ -311,7 +311,7 @@ TEST(test_ctimanager_watch__an_event_does_not_overtake_the_registration)
     c->sent_n = 0;
 
     register_phone(c, 7, SUB2, 2);
-    assert_int_equal(c->sent_n, 4);
+    assert_int_equal(count(c, MSG_CTI_EVENT), 4);
     assert_int_equal(nth_event(c, 0)->kind, DEVICE_EVENT_OUT_OF_SERVICE);
     assert_int_equal(nth_event(c, 1)->kind, DEVICE_EVENT_IN_SERVICE);
     check_nth(c, 2, DEVICE_EVENT_RINGING, CALL(1));
@@ -383,7 +383,7 @@ TEST(test_ctimanager_watch__early_events_of_a_skipped_epoch_are_dropped)
     c->m.running = true;
     commit(c, SUB1, &twice);
 
-    assert_int_equal(c->sent_n, 2);
+    assert_int_equal(count(c, MSG_CTI_EVENT), 2);
     assert_int_equal(nth_event(c, 1)->kind, DEVICE_EVENT_IN_SERVICE);
     stop(c);
 }
@@ -433,7 +433,8 @@ TEST(test_ctimanager_watch__a_missing_first_snapshot_is_requested_again)
 
     c->sent_n = 0;
     register_phone(c, 7, SUB1, 3);
-    assert_int_equal(count(c, MSG_SDL_SNAPSHOT), 0);
+    send_end(c, 7);
+    assert_int_equal(count(c, MSG_CTI_EVENT), 2); /* only the first snapshot is passed on */
     stop(c);
 }
 
@@ -483,7 +484,7 @@ TEST(test_ctimanager_watch__a_new_provider_gets_no_early_events_of_the_last)
 
     c->sent_n = 0;
     register_phone(c, 7, SUB2, 2);
-    assert_int_equal(c->sent_n, 2);
+    assert_int_equal(count(c, MSG_CTI_EVENT), 2);
     assert_int_equal(nth_event(c, 0)->kind, DEVICE_EVENT_OUT_OF_SERVICE);
     assert_int_equal(nth_event(c, 1)->kind, DEVICE_EVENT_IN_SERVICE);
     stop(c);
@@ -661,6 +662,7 @@ TEST(test_ctimanager_watch__an_unanswered_snapshot_is_requested_again)
     struct cluster *c = start();
     ready(c);
     register_phone(c, 7, SUB2, 2);
+    c->sent_n = 0;
     reconnect(c, SUB2);
     assert_int_equal(count(c, MSG_SDL_SNAPSHOT), 1);
 
