@@ -1,5 +1,6 @@
 rehome_library(gateway FLOOR 3
     SOURCES
+        channels.c
         gateway.c
         trunk.c
     USES base proto station)

@@ -24,11 +24,7 @@ void gateway_init(struct gateway *g, const struct station_env *env, struct devic
     g->design = &env->topology->gateways[info.index];
     g->channels = channels;
     g->channels_n = n;
-
-    for (uint32_t i = 0; i < n; i++) {
-        VALID_AT(g->channels, i) =
-            (struct gateway_channel){.hangup_at = INSTANT_NEVER, .dial_at = INSTANT_NEVER};
-    }
+    channels_init(g);
 }
 
 static struct device_id device_of(const struct gateway *g)
@@ -69,6 +65,7 @@ static void clear(struct gateway *g, struct station_env *env, struct instant now
     if (c->leg.state != LEG_IDLE) {
         call_leg_end(&c->leg, env, now, device_of(g), reason);
     }
+    channels_changed(g, c);
 }
 
 static void check_drained(struct gateway *g, struct station_env *env, struct instant now)
@@ -90,6 +87,7 @@ void gateway_fail(struct gateway *g, struct station_env *env, struct instant now
 {
     if (g->design->trunk && c->leg.state != LEG_IDLE && trunk_keeps(g, env, now, c, reason)) {
         call_leg_end(&c->leg, env, now, device_of(g), reason);
+        channels_changed(g, c);
     } else {
         clear(g, env, now, c, reason);
     }
@@ -102,6 +100,7 @@ static void preserve(struct gateway *g, struct station_env *env, struct instant 
     call_leg_preserve(&c->leg, env, device_of(g), reason);
     struct instant latest = instant_add(now, draw(g, env->topology->traffic.talk_mean));
     c->hangup_at = instant_min(c->hangup_at, latest);
+    channels_changed(g, c);
 }
 
 void gateway_orphan(struct gateway *g, struct station_env *env, struct instant now,
@@ -274,26 +273,15 @@ static bool is_served(const struct gateway *g, const struct station_env *env, st
     return station_served(&g->station, peer, epoch);
 }
 
-static struct gateway_channel *channel_of(struct gateway *g, const struct msg_station_call *m)
+static struct gateway_channel *channel_of(const struct gateway *g, const struct msg_station_call *m)
 {
-    for (uint32_t i = 0; i < g->channels_n; i++) {
-        struct call_leg *leg = &VALID_AT(g->channels, i).leg;
-        if (leg->state == LEG_IDLE) {
-            continue;
-        }
-        if (call_id_some(leg->call) ? call_id_eq(leg->call, m->call) : leg->line == m->line) {
-            return &VALID_AT(g->channels, i);
-        }
-    }
+    struct gateway_channel *c = channels_find_leg(g, m->call, &m->line);
 
     /* A transfer or conference may move a leg to another call; `consult_of` names its old call. */
-    for (uint32_t i = 0; i < g->channels_n && call_id_some(m->consult_of); i++) {
-        struct call_leg *leg = &VALID_AT(g->channels, i).leg;
-        if (leg->state != LEG_IDLE && call_id_eq(leg->call, m->consult_of)) {
-            return &VALID_AT(g->channels, i);
-        }
+    if (c == NULL && call_id_some(m->consult_of)) {
+        c = channels_find_leg(g, m->consult_of, NULL);
     }
-    return NULL;
+    return c;
 }
 
 /* Set a new hang-up time when the call connects, or goes back to waiting after a transfer. */
@@ -348,6 +336,7 @@ static void on_call(struct gateway *g, struct station_env *env, struct instant n
                       trunk_keeps(g, env, now, c, (enum reason)m->reason);
     call_leg_apply(&c->leg, env, now, device_of(g), m);
     if (kept) {
+        channels_changed(g, c);
         return;
     }
     if (c->leg.state == LEG_IDLE) {
@@ -357,6 +346,8 @@ static void on_call(struct gateway *g, struct station_env *env, struct instant n
 
     c->dial_at = INSTANT_NEVER;
     update_caller(g, env, now, c, was);
+    channels_changed(g, c);
+
     bool orphaned = m->reason == REASON_NODE_LOST || m->reason == REASON_SERVICE_LOST ||
                     m->reason == REASON_PRESERVED;
     if (orphaned && call_leg_established(&c->leg)) {
@@ -419,54 +410,33 @@ void gateway_message(struct gateway *g, struct station_env *env, struct instant 
 bool gateway_media(struct gateway *g, struct station_env *env, struct instant now,
                    const struct media_report *report)
 {
-    for (uint32_t i = 0; i < g->channels_n; i++) {
-        struct gateway_channel *c = &VALID_AT(g->channels, i);
-        if (c->leg.state == LEG_IDLE || !call_id_eq(c->leg.call, report->call)) {
-            continue;
-        }
-
-        if (call_leg_media(&c->leg, report) && !device_id_some(c->leg.peer2)) {
-            hang_up(g, env, now, c, REASON_MEDIA_LOST);
-        }
-        return true;
+    struct gateway_channel *c = channels_find_leg(g, report->call, NULL);
+    if (c != NULL && call_leg_media(&c->leg, report) && !device_id_some(c->leg.peer2)) {
+        hang_up(g, env, now, c, REASON_MEDIA_LOST);
     }
-    return false;
+    return c != NULL;
 }
 
 struct instant gateway_deadline(const struct gateway *g)
 {
-    struct instant first = g->station.deadline;
-    for (uint32_t i = 0; i < g->channels_n; i++) {
-        first = instant_min(first, instant_min(VALID_AT(g->channels, i).hangup_at,
-                                               VALID_AT(g->channels, i).dial_at));
-    }
-    return first;
+    return instant_min(g->station.deadline, channels_deadline(g));
 }
 
 void gateway_tick(struct gateway *g, struct station_env *env, struct instant now)
 {
     station_tick(&g->station, env, now, drained(g));
 
-    for (uint32_t i = 0; i < g->channels_n; i++) {
-        struct gateway_channel *c = &VALID_AT(g->channels, i);
+    struct gateway_channel *c = channels_find_due(g, g->channels, now);
+    for (; c != NULL; c = channels_find_due(g, c + 1, now)) {
         if (instant_reached(now, c->hangup_at)) {
             ASSERT(c->leg.state != LEG_IDLE || c->kept);
             bool answered = c->leg.answer.us != INSTANT_NEVER.us;
             hang_up(g, env, now, c, answered ? REASON_HUNG_UP : REASON_ABANDONED);
-        } else if (instant_reached(now, c->dial_at)) {
+        } else {
             trunk_tick(g, env, now, c);
+            channels_changed(g, c);
         }
     }
-}
-
-static struct gateway_channel *free_channel(const struct gateway *g)
-{
-    for (uint32_t i = 0; i < g->channels_n; i++) {
-        if (VALID_AT(g->channels, i).leg.state == LEG_IDLE && !VALID_AT(g->channels, i).kept) {
-            return &VALID_AT(g->channels, i);
-        }
-    }
-    return NULL;
 }
 
 static bool draining(const struct gateway *g)
@@ -484,7 +454,7 @@ static bool is_in_service(const struct gateway *g, const struct station_env *env
 
 bool gateway_can_call(const struct gateway *g, const struct station_env *env)
 {
-    return is_in_service(g, env) && !draining(g) && free_channel(g) != NULL;
+    return is_in_service(g, env) && !draining(g) && channels_find_free(g) != NULL;
 }
 
 enum reason gateway_call(struct gateway *g, struct station_env *env, struct instant now,
@@ -499,7 +469,7 @@ enum reason gateway_call(struct gateway *g, struct station_env *env, struct inst
         return REASON_BUSY;
     }
 
-    struct gateway_channel *c = free_channel(g);
+    struct gateway_channel *c = channels_find_free(g);
     if (c == NULL) {
         return REASON_FULL;
     }
@@ -508,11 +478,13 @@ enum reason gateway_call(struct gateway *g, struct station_env *env, struct inst
     c->hangup_at = instant_add(now, draw(g, env->topology->traffic.patience));
     if (g->design->trunk) {
         trunk_call(g, env, now, c, number, ani);
+        channels_changed(g, c);
         return REASON_NONE;
     }
 
     g->lines = call_leg_next_line(g->lines);
     call_leg_begin(&c->leg, now, g->station.owner, g->lines, false, ani, number);
+    channels_changed(g, c);
 
     struct msg_station_dial *m = &env->msg.station_dial;
     *m = (struct msg_station_dial){

@@ -8,19 +8,20 @@
 #ifndef NODE_ROLE_GATEWAY_GATEWAY_H
 #define NODE_ROLE_GATEWAY_GATEWAY_H
 
+#include "node/role/gateway/channels.h"
 #include "node/station/call_leg.h"
 #include "node/station/station.h"
 
 /* A channel and its simulated caller from the public telephone network. */
 struct gateway_channel {
-    struct call_leg leg;
     struct instant hangup_at; /* when the caller gives up waiting or ends the conversation */
     bool orphaned;            /* its own CallManager was lost, not only the other party's */
-    /* The others are those of a trunk. */
+    /* The next four are those of a trunk. */
     struct instant dial_at; /* when it dials again: after no answer, or after a pause */
     bool kept;              /* the caller has no leg now, and waits at a CVP server */
     uint8_t tried;          /* a bit for each member of the group that failed this caller */
     uint8_t cvp;            /* the bit of the caller's CVP server (ingress.h); 0: none */
+    struct call_leg leg;    /* last, so that a search finds all that it reads close together */
 };
 
 /* What a trunk knows of a member of its group. */
@@ -40,6 +41,8 @@ struct gateway {
     uint32_t channels_n;
     uint32_t lines;
     uint64_t called; /* calls that its callers made */
+    uint32_t block_len, blocks_n;
+    struct channels_block blocks[CHANNELS_BLOCKS];
 };
 
 /* `channels` has room for `n` and outlives the gateway. */

@@ -33,8 +33,8 @@ faults:
   - {at: 19475.277ms, for: 4784.031ms, fault: hang, target: pgc}
   - {at: 19592.635ms, for: 6195.028ms, fault: hang, target: sub2}
   - {at: 21328.584ms, for: 861.725ms, fault: disk_error, target: pga}
-  - {at: 23465.135ms, for: 2761.274ms, fault: hang, target: "pg:active"}
-  - {at: 24126.480ms, for: 3419.738ms, fault: unplug, target: "pg:standby"}
+  - {at: 23465.135ms, for: 2761.274ms, fault: hang, target: pga}
+  - {at: 24126.480ms, for: 3419.738ms, fault: unplug, target: pgb}
   - {at: 26490.992ms, for: 3509.008ms, fault: disk_error, target: "pg:ctimanager"}
   - {at: 26850.411ms, for: 2895.485ms, fault: hang, target: follower}
   - {at: 27260.442ms, for: 2739.558ms, fault: hang, target: pga}
