@@ -26,7 +26,8 @@ uint64_t design_servers(const struct topology *t)
 static uint64_t sides_of(const struct topology *t, enum proc_kind kind, uint32_t pair)
 {
     uint64_t set = 0;
-    PROC_SET_EACH (id, design_kind(t, kind)) {
+    const uint64_t all = design_kind(t, kind);
+    PROC_SET_EACH (id, all) {
         if (topology_proc_of(t, id)->pair == pair) {
             set |= proc_set_of(id);
         }

@@ -244,6 +244,16 @@ struct device_id directory_numbered(const struct topology *t, const char *number
     return (struct device_id){0};
 }
 
+const struct topology_agent *directory_agent(const struct topology *t, struct agent_id id)
+{
+    LOOKUP_EACH (row, &t->index.agents, lookup_hash_number(id.v)) {
+        if (agent_id_eq(t->agents[row - 1].id, id)) {
+            return &t->agents[row - 1];
+        }
+    }
+    return NULL;
+}
+
 struct device_id directory_named(const struct topology *t, const char *name)
 {
     LOOKUP_EACH (entry, &t->index.names, lookup_hash(name)) {

@@ -41,6 +41,8 @@ void directory_add_link(struct topology *t, struct topology_link link);
 /* Search the indexes; id 0 if there is no such device. The case of a name does not matter. */
 struct device_id directory_numbered(const struct topology *t, const char *number);
 struct device_id directory_named(const struct topology *t, const char *name);
+/* The row of an agent; NULL if there is none. */
+const struct topology_agent *directory_agent(const struct topology *t, struct agent_id id);
 
 /* Copy a topology, with tables of its own. */
 void directory_copy(const struct topology *from, struct topology *ret);

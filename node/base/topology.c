@@ -469,12 +469,8 @@ bool topology_agent(const struct topology *t, uint32_t nth, struct agent_info *r
 
 bool topology_agent_by_id(const struct topology *t, struct agent_id id, struct agent_info *ret_info)
 {
-    LOOKUP_EACH (row, &t->index.agents, lookup_hash_number(id.v)) {
-        if (agent_id_eq(t->agents[row - 1].id, id)) {
-            return topology_agent(t, row - 1, ret_info);
-        }
-    }
-    return false;
+    const struct topology_agent *a = directory_agent(t, id);
+    return a != NULL && topology_agent(t, (uint32_t)(a - t->agents), ret_info);
 }
 
 bool topology_agent_by_device(const struct topology *t, struct device_id device,

@@ -1,5 +1,6 @@
 #include "node/process/fleet.h"
 
+#include "node/base/directory.h"
 #include "node/base/minmax.h"
 #include "node/process/fleet_keepalive.h"
 #include "node/process/fleet_op.h"
@@ -525,13 +526,12 @@ static void on_station(struct fleet *f, struct proc_id peer, const struct msg *m
 static void on_desktop(struct fleet *f, struct proc_id peer, const struct msg *msg)
 {
     /* `agent` is the first field of every DESKTOP message, so any member of the union will do. */
-    struct agent_info info;
-    struct agent *a = NULL;
-    if (msg->kind >= MSG_DESKTOP_OPEN && msg->kind <= MSG_DESKTOP_CLOSED &&
-        topology_agent_by_id(f->topology, msg->desktop_open.agent, &info)) {
-        a = fleet_agent_at(f, info.device);
+    const struct topology_agent *row = NULL;
+    if (msg->kind >= MSG_DESKTOP_OPEN && msg->kind <= MSG_DESKTOP_CLOSED) {
+        row = directory_agent(f->topology, msg->desktop_open.agent);
     }
 
+    struct agent *a = row != NULL ? fleet_agent_at(f, row->phone) : NULL;
     if (a == NULL) {
         station_env_reject(&f->env, (struct device_id){0}, peer, "no such agent in this fleet");
         return;

@@ -39,9 +39,9 @@ static void look_at_router(struct audit *a, const struct mds *m)
                       "the status has a wrong epoch or number of ready agents");
 
     for (uint32_t i = 0; i < r->calls_n; i++) {
-        const struct router_call *call = &r->calls[i];
+        const struct router_call *call = router_call_at(r, i);
         const struct audit_case c = audit_case_of(a, m->self, call->call.v);
-        audit_rule_always(c, i == 0 || r->calls[i - 1].skill <= call->skill,
+        audit_rule_always(c, i == 0 || router_call_at(r, i - 1)->skill <= call->skill,
                           "the router's queues are mixed");
     }
 }

@@ -135,7 +135,7 @@ static void look_at_leg(struct audit *a, const struct pg *pg, const struct ctima
 static bool is_queued(const struct router *r, struct call_id call)
 {
     for (uint32_t i = 0; i < r->calls_n; i++) {
-        if (call_id_eq(r->calls[i].call, call)) {
+        if (call_id_eq(router_call_at(r, i)->call, call)) {
             return true;
         }
     }
@@ -176,7 +176,7 @@ static void look_at_calls(struct audit *a, const struct pg *pg, const struct cti
     }
 
     for (uint32_t i = 0; router != NULL && i < router->calls_n; i++) {
-        const struct router_call *queued = &router->calls[i];
+        const struct router_call *queued = router_call_at(router, i);
         const struct opc_call *call = audit_opc_call(o, queued->call);
         audit_rule_soon(audit_case_of(a, pg->controller, queued->call.v), AUDIT_CLEAR,
                         queued->pair != o->pair || call->waiting,

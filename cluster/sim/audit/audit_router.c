@@ -46,8 +46,8 @@ static struct place place_of(const struct router *r, struct call_id call)
         }
     }
     for (uint32_t i = 0; i < r->calls_n; i++) {
-        if (call_id_eq(r->calls[i].call, call)) {
-            place = (struct place){place.count + 1, r->calls[i].key, NULL};
+        if (call_id_eq(router_call_at(r, i)->call, call)) {
+            place = (struct place){place.count + 1, router_call_at(r, i)->key, NULL};
         }
     }
     return place;
@@ -61,7 +61,7 @@ static bool has_forgotten(const struct router *r, uint32_t pair)
                                   (agent->state == AGENT_STATE_UNKNOWN && agent->link == NULL));
     }
     for (uint32_t i = 0; i < r->calls_n; i++) {
-        forgotten = forgotten && r->calls[i].pair != pair;
+        forgotten = forgotten && router_call_at(r, i)->pair != pair;
     }
     return forgotten;
 }
@@ -79,7 +79,8 @@ static void judge_choice(struct audit_controller *k, struct audit_case c,
                               (chosen->since.us == other->since.us && chosen < other),
                           "a call passes the agent who has waited longest");
     }
-    for (const struct router_call *call = r->calls; call < r->calls + r->calls_n; call++) {
+    for (uint32_t i = 0; i < r->calls_n; i++) {
+        const struct router_call *call = router_call_at(r, i);
         audit_rule_always(c,
                           call->skill != chosen->info.skill || call->day != chosen->day ||
                               call->key > chosen->key,
@@ -388,7 +389,8 @@ static void judge_queues(struct audit_controller *k, struct instant now)
 
     uint32_t keyless = 0;
     bool served = true;
-    for (const struct router_call *call = r->calls; call < r->calls + r->calls_n; call++) {
+    for (uint32_t i = 0; i < r->calls_n; i++) {
+        const struct router_call *call = router_call_at(r, i);
         keyless += call->key == 0;
         served = served && (call->key == 0 || (call->queued_sent && r->free[call->skill] == NULL));
     }

@@ -40,8 +40,8 @@ bool audit_transfer_is_same(const struct icm *x, const struct icm *y)
         same = is_same_agent(&rx->agents[i], &ry->agents[i]);
     }
     for (uint32_t i = 0; i < rx->calls_n && same; i++) {
-        same = call_id_eq(rx->calls[i].call, ry->calls[i].call) &&
-               rx->calls[i].key == ry->calls[i].key;
+        same = call_id_eq(router_call_at(rx, i)->call, router_call_at(ry, i)->call) &&
+               router_call_at(rx, i)->key == router_call_at(ry, i)->key;
     }
     return same;
 }
@@ -91,7 +91,7 @@ void audit_transfer_try(struct audit *a, const struct mds *m)
               audit_transfer_is_same(&m->icm, t.to);
 
     /* The checksum must notice each kind of row. */
-    uint32_t *const fields[] = {&t.to->grants.pairs[0].hello[0], &t.to->router.calls[0].seq};
+    uint32_t *const fields[] = {&t.to->grants.pairs[0].hello[0], &t.to->router.slots[0].seq};
     for (size_t i = 0; i < (t.to->router.calls_n > 0 ? 2u : 1u); i++) {
         ++*fields[i];
         t.right = t.right && icm_state_import_end(t.to, &end) != ERR_OK;

@@ -77,7 +77,8 @@ struct callmanager {
 
     /* For party.c. */
     uint32_t parties_n, parties_free;
-    uint32_t parties_used; /* the highest slot that ever held a party */
+    uint32_t parties_used;                 /* the highest slot that ever held a party */
+    uint32_t party_buckets[PARTY_BUCKETS]; /* by call, because a gateway has hundreds of legs */
 
     /* For mesh.c. */
     struct mesh_peer mesh[PROCS_MAX + 1];

@@ -154,7 +154,7 @@ static bool move_target(struct callmanager *cm, struct call_pair *j, enum reason
     call_end(cm, j->second, j->second_leg, reason, no_call);
     call_free(cm, j->second);
 
-    j->target->call = first;
+    party_move(cm, j->target, first);
     ASSERT(j->first->parties_n < CALL_PARTIES_MAX);
     j->first->parties[j->first->parties_n++] = index;
     return holds;

@@ -272,7 +272,7 @@ static void take_leg(struct callmanager *cm, struct proc_id peer, const struct m
         /* A transfer or conference moves the leg from its previous call into this one. */
         p = previous;
         moved = m->consult_of;
-        p->call = m->call;
+        party_move(cm, p, m->call);
     }
     if (p == NULL || !proc_id_eq(p->owner, peer)) {
         send_gone(cm, peer, m->call, m->device, REASON_NO_CALL);

@@ -1,5 +1,6 @@
 #include "node/role/callmanager/party.h"
 
+#include "node/base/lookup.h"
 #include "node/role/callmanager/callmanager.h"
 #include "node/role/callmanager/party_media.h"
 
@@ -20,6 +21,7 @@ void party_forget_all(struct callmanager *cm)
 {
     cm->parties_n = cm->parties_free = cm->parties_used = 0;
     cm->codecs.used = 0;
+    memset(cm->party_buckets, 0, sizeof cm->party_buckets);
 }
 
 bool party_has_room(const struct callmanager *cm)
@@ -39,6 +41,35 @@ struct party *party_at(struct callmanager *cm, uint32_t index)
     ASSERT(index > 0);
     ASSERT(index <= cm->parties_used);
     return &cm->parties[index];
+}
+
+static uint32_t *bucket_of(struct callmanager *cm, struct call_id call)
+{
+    const uint32_t hash = lookup_hash_number((uint32_t)(call.v ^ call.v >> 32));
+    return &cm->party_buckets[hash % PARTY_BUCKETS];
+}
+
+static void enter_bucket(struct callmanager *cm, struct party *p)
+{
+    uint32_t *first = bucket_of(cm, p->call);
+    p->next_in_bucket = *first;
+    *first = party_index(cm, p);
+}
+
+static void leave_bucket(struct callmanager *cm, const struct party *p)
+{
+    uint32_t *link = bucket_of(cm, p->call);
+    while (party_at(cm, *link) != p) {
+        link = &party_at(cm, *link)->next_in_bucket;
+    }
+    *link = p->next_in_bucket;
+}
+
+void party_move(struct callmanager *cm, struct party *p, struct call_id call)
+{
+    leave_bucket(cm, p);
+    p->call = call;
+    enter_bucket(cm, p);
 }
 
 struct party *party_add(struct callmanager *cm, struct call_id call, struct device_id device,
@@ -73,12 +104,10 @@ struct party *party_add(struct callmanager *cm, struct call_id call, struct devi
     }
     d->parties = index;
     d->parties_n++;
+    enter_bucket(cm, p);
 
     p->server_inc = (uint16_t)registry_device(cm->registry, device)->incarnation.v;
-    struct device_info info;
-    if (topology_device(cm->topology, device, &info)) {
-        copy_number(p->own, info.number);
-    }
+    copy_number(p->own, topology_device_number(cm->topology, device));
     return p;
 }
 
@@ -96,6 +125,7 @@ void party_drop(struct callmanager *cm, struct party *p)
     }
     d->parties_n--;
     party_codecs_release(&cm->codecs, p->codecs);
+    leave_bucket(cm, p);
 
     *p = (struct party){.next = cm->parties_free};
     cm->parties_free = index;
@@ -107,8 +137,9 @@ struct party *party_find(struct callmanager *cm, struct call_id call, struct dev
     if (!device_exists(cm, device) || !call_id_some(call)) {
         return NULL;
     }
-    for (uint32_t i = cm->devices[device.v].parties; i != 0; i = party_at(cm, i)->next) {
-        if (call_id_eq(party_at(cm, i)->call, call)) {
+    for (uint32_t i = *bucket_of(cm, call); i != 0; i = party_at(cm, i)->next_in_bucket) {
+        if (call_id_eq(party_at(cm, i)->call, call) &&
+            device_id_eq(party_at(cm, i)->device, device)) {
             return party_at(cm, i);
         }
     }

@@ -13,13 +13,15 @@
 #include "node/base/topology.h"
 #include "proto/msg.h"
 
-#define PARTIES_MAX 12288 /* index 0 means no party */
+#define PARTIES_MAX   12288 /* index 0 means no party */
+#define PARTY_BUCKETS 4096  /* of the index by call */
 
 struct callmanager;
 
 struct party {
     struct call_id call; /* none: this slot is free */
     struct device_id device;
+    uint32_t next_in_bucket;
     struct proc_id server; /* the node that serves the device */
     struct proc_id owner;  /* the node that owns the call */
     uint16_t server_inc;   /* low bits of the incarnation of the server's CallManager */
@@ -68,6 +70,8 @@ bool party_has_room(const struct callmanager *cm);
 /* Add an IDLE leg to `device`. Returns NULL, and changes nothing, if the table is full. */
 struct party *party_add(struct callmanager *cm, struct call_id call, struct device_id device,
                         struct proc_id server, struct proc_id owner);
+/* Put the leg into another call. */
+void party_move(struct callmanager *cm, struct party *p, struct call_id call);
 /* Forget the party without sending any message. */
 void party_drop(struct callmanager *cm, struct party *p);
 struct party *party_find(struct callmanager *cm, struct call_id call, struct device_id device);

@@ -17,11 +17,10 @@ static bool reached(const struct ctimanager *m, struct device_id device)
 static uint32_t count(const struct ctimanager *m, uint32_t pair)
 {
     const struct topology *t = m->topology;
-    struct agent_info agent;
     uint32_t n = 0;
 
-    for (uint32_t i = 0; topology_agent(t, i, &agent); i++) {
-        n += agent.pair == pair && reached(m, agent.device);
+    for (uint32_t i = 0; i < t->agents_n; i++) {
+        n += t->agents[i].pair == pair && reached(m, t->agents[i].phone);
     }
     for (uint32_t i = 0; i < t->dialled_n; i++) {
         n += t->dialled[i].pair == pair && reached(m, topology_route_point(t, i));

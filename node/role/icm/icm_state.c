@@ -123,7 +123,7 @@ static void put_all(const struct icm *icm, struct out *out)
         }
     }
     for (uint32_t i = 0; i < icm->router.calls_n; i++) {
-        put_call(out, &VALID_AT(icm->router.calls, i));
+        put_call(out, router_call_at(&icm->router, i));
     }
 }
 

@@ -1,8 +1,11 @@
 #include "node/role/icm/router.h"
 
+#include "node/base/directory.h"
 #include "node/base/valid.h"
 
 #include <string.h>
+
+_Static_assert(SKILLS_MAX <= UINT16_MAX && ROUTER_CALLS_MAX <= UINT16_MAX, "they fit a place");
 
 void router_init(struct router *r, const struct topology *topology, const struct world *world,
                  const struct grants *grants)
@@ -25,8 +28,8 @@ void router_init(struct router *r, const struct topology *topology, const struct
 
 struct router_agent *router_agent_numbered(struct router *r, struct agent_id id)
 {
-    struct agent_info info;
-    return topology_agent_by_id(r->topology, id, &info) ? &r->agents[info.nth] : NULL;
+    const struct topology_agent *row = directory_agent(r->topology, id);
+    return row != NULL ? &r->agents[row - r->topology->agents] : NULL;
 }
 
 static bool is_free(const struct router_agent *a)
@@ -191,7 +194,7 @@ static uint32_t queue_at(const struct router *r, uint32_t skill)
     uint32_t high = r->calls_n;
     while (low < high) {
         const uint32_t middle = low + (high - low) / 2;
-        if (r->calls[middle].skill < skill) {
+        if (r->places[middle].skill < skill) {
             low = middle + 1;
         } else {
             high = middle;
@@ -207,8 +210,15 @@ bool router_enqueue(struct router *r, const struct router_call *call)
         return false;
     }
 
-    memmove(&r->calls[end + 1], &r->calls[end], (r->calls_n - end) * sizeof r->calls[0]);
-    r->calls[end] = *call;
+    if (r->calls_n == r->slots_n) {
+        r->places[r->calls_n].slot = (uint16_t)r->slots_n++;
+    }
+    const uint16_t slot = r->places[r->calls_n].slot;
+    r->slots[slot] = *call;
+
+    memmove(&r->places[end + 1], &r->places[end], (r->calls_n - end) * sizeof r->places[0]);
+    r->places[end] = (struct router_place){
+        .skill = (uint16_t)call->skill, .slot = slot, .tag = (uint16_t)call->call.v};
     r->calls_n++;
     r->keyless += call->key == 0;
     return true;
@@ -216,10 +226,12 @@ bool router_enqueue(struct router *r, const struct router_call *call)
 
 static void dequeue(struct router *r, uint32_t nth)
 {
-    ASSERT(nth < r->calls_n);
-    r->keyless -= r->calls[nth].key == 0;
+    r->keyless -= router_call_at(r, nth)->key == 0;
     r->calls_n--;
-    memmove(&r->calls[nth], &r->calls[nth + 1], (r->calls_n - nth) * sizeof r->calls[0]);
+
+    const struct router_place freed = r->places[nth];
+    memmove(&r->places[nth], &r->places[nth + 1], (r->calls_n - nth) * sizeof r->places[0]);
+    r->places[r->calls_n] = freed;
 }
 
 /* Answer the callers of one skill group in the order of arrival. */
@@ -227,8 +239,13 @@ static void serve(struct router *r, struct instant now, uint32_t skill)
 {
     uint32_t i = queue_at(r, skill);
     bool all_busy = false;
-    while (i < r->calls_n && VALID_AT(r->calls, i).skill == skill) {
-        struct router_call *c = &VALID_AT(r->calls, i);
+    while (i < r->calls_n && r->places[i].skill == skill) {
+        if (all_busy && r->places[i].settled) {
+            i++;
+            continue;
+        }
+
+        struct router_call *c = &VALID_AT(r->slots, r->places[i].slot);
         if (c->key == 0) {
             if (!call_keys_take(&r->call_keys, now, &c->day, &c->key)) {
                 return; /* no call key is durable yet, so all later callers wait too */
@@ -249,14 +266,14 @@ static void serve(struct router *r, struct instant now, uint32_t skill)
             c->queued_sent = true;
             answer(r, c, ROUTE_QUEUED, NULL, skill);
         }
-        i++;
+        r->places[i++].settled = true;
     }
 }
 
 void router_serve(struct router *r, struct instant now)
 {
     for (uint32_t i = 0; i < r->calls_n;) {
-        const uint32_t skill = VALID_AT(r->calls, i).skill;
+        const uint32_t skill = r->places[i].skill;
         serve(r, now, skill);
         i = queue_at(r, skill + 1);
     }
@@ -272,7 +289,7 @@ void router_forget(struct router *r, uint32_t pair)
     }
 
     for (uint32_t i = r->calls_n; i > 0; i--) {
-        if (r->calls[i - 1].pair == pair) {
+        if (router_call_at(r, i - 1)->pair == pair) {
             dequeue(r, i - 1);
         }
     }
@@ -319,12 +336,16 @@ static bool dialled_skill(const struct topology *t, const char *number, uint32_t
     return true;
 }
 
-static struct router_call *find_call(struct router *r, uint32_t skill, struct call_id call)
+static bool is_place_of(const struct router *r, uint32_t nth, struct call_id call)
 {
-    for (uint32_t i = queue_at(r, skill); i < r->calls_n && VALID_AT(r->calls, i).skill == skill;
-         i++) {
-        if (call_id_eq(VALID_AT(r->calls, i).call, call)) {
-            return &VALID_AT(r->calls, i);
+    return r->places[nth].tag == (uint16_t)call.v && call_id_eq(router_call_at(r, nth)->call, call);
+}
+
+static struct router_place *find_place(struct router *r, uint32_t skill, struct call_id call)
+{
+    for (uint32_t i = queue_at(r, skill); i < r->calls_n && r->places[i].skill == skill; i++) {
+        if (is_place_of(r, i, call)) {
+            return &r->places[i];
         }
     }
     return NULL;
@@ -357,9 +378,11 @@ void router_request(struct router *r, struct instant now, struct proc_id pg, uin
     }
 
     c.skill = skill;
-    struct router_call *waiting = find_call(r, skill, request->call);
-    if (waiting != NULL) {
+    struct router_place *place = find_place(r, skill, request->call);
+    if (place != NULL) {
         /* A repeated request for a queued call keeps its position. */
+        struct router_call *waiting = &VALID_AT(r->slots, place->slot);
+        place->settled = false;
         waiting->request = request->request;
         waiting->pg = pg;
         waiting->queued_sent = false;
@@ -374,7 +397,7 @@ void router_cancel(struct router *r, struct instant now, uint32_t pair,
                    const struct msg_route_cancel *cancel)
 {
     for (uint32_t i = r->calls_n; i > 0; i--) {
-        if (r->calls[i - 1].pair == pair && call_id_eq(r->calls[i - 1].call, cancel->call)) {
+        if (is_place_of(r, i - 1, cancel->call) && router_call_at(r, i - 1)->pair == pair) {
             dequeue(r, i - 1);
         }
     }

@@ -45,6 +45,15 @@ struct router_call {
     char dialled[NUMBER_LEN]; /* empty after a state transfer */
 };
 
+/* A caller's place in the queues. It is small, because each arrival and departure moves all later
+ * places, and it has what a search needs. */
+struct router_place {
+    uint16_t skill;
+    uint16_t slot; /* in `slots` */
+    uint16_t tag;  /* the low bits of the call's id */
+    bool settled;  /* it is known to have its call key and the answer QUEUED */
+};
+
 struct router {
     const struct topology *topology;
     const struct world *world;
@@ -52,13 +61,23 @@ struct router {
     struct call_keys call_keys;
     struct instant first_due; /* the earliest expiry of a reservation */
     uint64_t routed;
-    uint32_t agents_n, calls_n;
+    uint32_t agents_n, calls_n, slots_n;
     uint32_t keyless;                                 /* the callers that have no call key yet */
     struct router_agent *reserved, *free[SKILLS_MAX]; /* lists, in no order */
     /* The tables come last: router_init does not clear them, so unused pages stay untouched. */
     struct router_agent agents[AGENTS_MAX];
-    struct router_call calls[ROUTER_CALLS_MAX]; /* by skill group, then in the order of arrival */
+    /* By skill group, then in the order of arrival. Those from `calls_n` up to `slots_n` hold the
+     * free slots. */
+    struct router_place places[ROUTER_CALLS_MAX];
+    struct router_call slots[ROUTER_CALLS_MAX];
 };
+
+/* The waiting call at one of the `calls_n` places. */
+static inline const struct router_call *router_call_at(const struct router *r, uint32_t nth)
+{
+    ASSERT(nth < r->calls_n);
+    return &r->slots[r->places[nth].slot];
+}
 
 void router_init(struct router *r, const struct topology *topology, const struct world *world,
                  const struct grants *grants);

@@ -1,5 +1,6 @@
 #include "node/role/pg/opc_parts.h"
 
+#include "node/base/directory.h"
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
 #include "node/role/pg/opc_data.h"
@@ -111,16 +112,11 @@ int64_t opc_deadline(const struct opc *o)
 
 uint32_t opc_place(const struct opc *o, struct agent_id agent)
 {
-    struct agent_info info;
-    if (!topology_agent_by_id(o->topology, agent, &info) || info.pair != o->pair) {
+    const struct topology_agent *a = directory_agent(o->topology, agent);
+    if (a == NULL || a->pair != o->pair || !device_id_some(a->phone)) {
         return 0;
     }
-    if (!device_id_some(info.device)) {
-        return 0;
-    }
-
-    uint32_t place = o->devices[info.device.v].agent;
-    return place != 0 && agent_id_eq(o->agents[place - 1].info.id, agent) ? place : 0;
+    return o->devices[a->phone.v].agent; /* a phone has at most one */
 }
 
 static void activate(struct opc *o, uint32_t epoch, bool planned)

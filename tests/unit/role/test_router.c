@@ -272,9 +272,9 @@ TEST(test_router__each_skill_group_has_its_own_queue_and_limit)
 
     assert_false(router_enqueue(&router, &(struct router_call){.skill = 0}));
     assert_true(router_enqueue(&router, &(struct router_call){.call = {9999}, .skill = 1}));
-    assert_int_equal(router.calls[0].call.v, 2);
-    assert_int_equal(router.calls[ROUTER_QUEUE_MAX].call.v, 9999);
-    assert_int_equal(router.calls[ROUTER_QUEUE_MAX + 1].call.v, 1);
+    assert_int_equal(router_call_at(&router, 0)->call.v, 2);
+    assert_int_equal(router_call_at(&router, ROUTER_QUEUE_MAX)->call.v, 9999);
+    assert_int_equal(router_call_at(&router, ROUTER_QUEUE_MAX + 1)->call.v, 1);
 }
 
 TEST(test_router__an_agent_of_another_pair_gets_the_call_and_its_pair_is_told)
