@@ -70,7 +70,7 @@ static int64_t wall_at(struct driver *d, struct instant now)
     return d->wall_read_us + instant_since(now, d->wall_read_at).us;
 }
 
-/* Whoever sets up a phone looks into the log first. The edge limits the rate, and cleans the text. */
+/* Whoever sets up a phone reads the log first. The edge limits the rate, and cleans the text. */
 static void log_refusal(const struct event *e)
 {
     char from[ENDPOINT_TEXT_LEN];

@@ -47,7 +47,7 @@ void wires_close(struct wires *w, uint32_t stream);
 
 /* Deliver what has arrived. Call it in every turn of the loop. */
 void wires_turn(struct wires *w);
-/* Send the datagrams of this turn. Returns when the next turn is needed, even if nothing arrives. */
+/* Send the datagrams of this turn. Returns when the next turn is needed, even without input. */
 struct instant wires_end_turn(struct wires *w);
 
 #endif

@@ -1,4 +1,4 @@
-/* sip_credentials: reads the value of Authorization or WWW-Authenticate (RFC 3261, section 22.4). */
+/* sip_credentials: reads Authorization or WWW-Authenticate (RFC 3261, section 22.4). */
 #ifndef NODE_EDGE_SIP_SIP_CREDENTIALS_H
 #define NODE_EDGE_SIP_SIP_CREDENTIALS_H
 

@@ -68,7 +68,7 @@ static bool admit(struct sip_edge *e, const struct wire_path *path, struct sip_t
 
 /* ---- Requests ---- */
 
-/* List the values of all headers with this name, except `known`. Returns false if there are none. */
+/* List the values of all headers with this name, except `known`. Returns false for none. */
 static bool list_unknown(const struct sip_message *m, const char *name, const char *known,
                          struct sip_writer *ret)
 {

@@ -7,8 +7,8 @@
 
 #include "node/edge/sip/sip_writer.h"
 
-#define SIP_STORE_BLOCKS      262144 /* 64 MiB */
-#define SIP_STORE_BLOCK_BYTES 252    /* each link of a chain is a cache miss */
+#define SIP_STORE_BLOCKS      262144 /* 16 MiB */
+#define SIP_STORE_BLOCK_BYTES 60
 
 /* A zeroed one is the empty text. */
 struct sip_stored {

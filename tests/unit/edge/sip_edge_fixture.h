@@ -1,4 +1,4 @@
-/* sip_edge_fixture: three edges on the CallManagers of callmanager_fixture. Tests play the phones. */
+/* sip_edge_fixture: three edges on the nodes of callmanager_fixture. Tests play the phones. */
 #ifndef TESTS_UNIT_EDGE_SIP_EDGE_FIXTURE_H
 #define TESTS_UNIT_EDGE_SIP_EDGE_FIXTURE_H
 
