@@ -20,6 +20,7 @@ rehome_library(check FLOOR 4
         history/windows.c
         invariant/agreement.c
         invariant/check_agent.c
+        invariant/check_answer.c
         invariant/check_call.c
         invariant/check_client.c
         invariant/check_sent_order.c
@@ -48,6 +49,7 @@ rehome_library(check FLOOR 4
         ledger/ledger.c
         ledger/match.c
         ledger/missed.c
+        ledger/stays.c
         ledger/stored.c
         ledger/tracked.c
         ledger/twins.c

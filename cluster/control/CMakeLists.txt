@@ -132,7 +132,7 @@ set(on_scenario USES base proto runtime_raft runtime config check recording live
     SOURCES ${terminal} ${host} ${site} ${operator} ${state} ${breaking} ${query} ${running} ${scenario} ${verdict} ${runner}
     ${chaos})
 rehome_test(sim_seeds TIMEOUT 1200 ${on_scenario})
-set(damage cut_run.c damage.c damage_control.c damage_homes.c damage_records.c damage_registry.c drawn_run.c)
+set(damage cut_run.c damage.c damage_agents.c damage_control.c damage_homes.c damage_records.c damage_registry.c drawn_run.c)
 list(TRANSFORM damage PREPEND ${PROJECT_SOURCE_DIR}/tests/unit/control/)
 rehome_test(damage TIMEOUT 1200 ${on_scenario} ${damage})
 rehome_test(pieces TIMEOUT 1200 ${on_scenario} ${damage})

@@ -69,6 +69,7 @@ rehome_library(sim FLOOR 5
         sim_ua_call.c
         sim_ua_flow.c
         sim_ua_media.c
+        sim_ua_mishap.c
         sim_ua_send.c
         sim_db.c
         sim_wires.c

@@ -6,6 +6,7 @@
 #include <stdio.h>
 
 #define CALL_OVER_US INT64_C(130000000) /* two probes of a dialog, and a little */
+#define TALK_OVER_US INT64_C(10000000)  /* a few questions about a preserved call */
 
 struct phone {
     struct sim_shared *shared;
@@ -190,6 +191,21 @@ static bool has_call(const struct history *h, struct device_id phone, struct pro
     return false;
 }
 
+/* Whether `node` still waits for the end of a call that the phone had at an earlier node. */
+static bool awaits_talk(const struct history *h, struct device_id phone, struct proc_id node)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_device, phone.v);
+    for (uint32_t i = row.n; i > 0; i--) {
+        const struct event *e = &h->events[row.at[i - 1]];
+        if (device_id_eq(e->device, phone) && proc_id_eq(e->proc, node) &&
+            (e->kind == EVENT_TALK_AWAITED || e->kind == EVENT_TALK_OVER ||
+             e->kind == EVENT_REGISTER_ACKED)) {
+            return e->kind == EVENT_TALK_AWAITED && e->at.us < h->end_us - TALK_OVER_US;
+        }
+    }
+    return false;
+}
+
 /* What is wrong with a phone that has no vice; NULL if nothing is. Counts it if it is due. */
 static const char *find_wrong(const struct phone *p, const struct history *h, int64_t calm_us,
                               uint32_t *due)
@@ -214,6 +230,11 @@ static const char *find_wrong(const struct phone *p, const struct history *h, in
     if (max(sim_ua_idle_since(p->ua).us, calm_us) < h->end_us - CALL_OVER_US &&
         has_call(h, p->config.device, owner)) {
         return "has hung up long ago, but its node still has the call";
+    }
+
+    if (sim_ua_idle_since(p->ua).us < h->end_us - TALK_OVER_US &&
+        awaits_talk(h, p->config.device, owner)) {
+        return "has left its preserved call, but its agent still gets no other";
     }
 
     /* After a call, it may be on its way home. */
@@ -243,7 +264,8 @@ bool sim_phones_judge(const struct sim_phones *all, const struct history *h,
     uint32_t due = 0;
     for (const struct phone *p = all->all; p < all->all + all->n; p++) {
         const struct sim_ua_make *make = &p->config.make;
-        const char *wrong = make->vice == SIM_UA_GOOD ? find_wrong(p, h, calm_us, &due) : NULL;
+        const int64_t steady_us = max(calm_us, sim_ua_steady_since(p->ua).us);
+        const char *wrong = make->vice == SIM_UA_GOOD ? find_wrong(p, h, steady_us, &due) : NULL;
         if (wrong != NULL) {
             check_report(ret, VERDICT_FAIL, "phone %s (device %u, %s, %s) %s",
                          topology_device_number(h->topology, p->config.device), p->config.device.v,

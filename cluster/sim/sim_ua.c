@@ -142,8 +142,19 @@ const struct wire_entries *sim_ua_entries(void)
 
 /* -- Time. -- */
 
-/* The streams of an earlier boot are abandoned, so the servers see no close. */
-static void boot(struct sim_ua *ua)
+void sim_ua_listen(struct sim_ua *ua, uint16_t port)
+{
+    const struct sim_ua_config *c = &ua->config;
+    if (ua->port != 0) {
+        c->wire.listen(c->wire_context, ua->port, !c->make.tcp, false);
+    }
+
+    ua->port = port;
+    endpoint_text((struct endpoint){ua->ip, port}, ua->self);
+    c->wire.listen(c->wire_context, port, !c->make.tcp, true);
+}
+
+void sim_ua_boot(struct sim_ua *ua)
 {
     const enum sim_ua_vice vice = ua->config.make.vice;
     ua->boot = rand_next(&ua->rand);
@@ -164,7 +175,8 @@ static void boot(struct sim_ua *ua)
 
 struct instant sim_ua_deadline(const struct sim_ua *ua)
 {
-    struct instant at = instant_min(ua->reboot_at, sim_ua_call_deadline(ua));
+    struct instant at =
+        instant_min(instant_min(ua->reboot_at, ua->mishap_at), sim_ua_call_deadline(ua));
     for (uint32_t i = 0; i < ua->config.make.flows; i++) {
         at = instant_min(at, instant_min(ua->flows[i].ask_at, sim_ua_due(&ua->flows[i].request)));
     }
@@ -175,8 +187,9 @@ void sim_ua_tick(struct sim_ua *ua, struct instant now)
 {
     ua->now = now;
     if (instant_reached(now, ua->reboot_at)) {
-        boot(ua);
+        sim_ua_boot(ua);
     }
+    sim_ua_mishap_tick(ua);
 
     for (uint32_t i = 0; i < ua->config.make.flows; i++) {
         sim_ua_flow_tick(ua, &ua->flows[i]);
@@ -208,6 +221,7 @@ struct sim_ua_make sim_ua_draw(const struct topology *t, uint64_t seed, bool vic
     if (vices && rand_below(&rand, 6) == 0) {
         make.vice = (enum sim_ua_vice)rand_between(&rand, SIM_UA_GOOD + 1, SIM_UA_VICES - 1);
     }
+    make.restless = vices && make.vice == SIM_UA_GOOD && rand_below(&rand, 3) == 0;
     return make;
 }
 
@@ -225,10 +239,11 @@ struct sim_ua *sim_ua_new(const struct sim_ua_config *config, struct instant now
     ua->phones_mps = t->traffic.phone_calls_mps;
 
     ua->ip = config->wire.address(config->wire_context);
-    endpoint_text((struct endpoint){ua->ip, config->port}, ua->self);
-    config->wire.listen(config->wire_context, config->port, !config->make.tcp, true);
+    sim_ua_listen(ua, config->port);
+    ua->mishap_at = INSTANT_NEVER;
+    sim_ua_mishap_plan(ua, duration_ms(UA_MISHAP_MS));
 
-    boot(ua);
+    sim_ua_boot(ua);
     return ua;
 }
 
@@ -236,7 +251,7 @@ void sim_ua_free(struct sim_ua **ret_ua)
 {
     struct sim_ua *ua = *ret_ua;
     ua->config.speak = NULL;
-    boot(ua); /* releases all that it holds */
+    sim_ua_boot(ua); /* releases all that it holds */
     free(ua);
     *ret_ua = NULL;
 }
@@ -256,6 +271,11 @@ struct instant sim_ua_idle_since(const struct sim_ua *ua)
     return ua->call.state == UA_IDLE ? ua->idle_since : INSTANT_NEVER;
 }
 
+struct instant sim_ua_steady_since(const struct sim_ua *ua)
+{
+    return ua->steady_since;
+}
+
 void sim_ua_count(const struct sim_ua *ua, struct sim_ua_counts *sum)
 {
     sum->registered += ua->counts.registered;
@@ -264,6 +284,7 @@ void sim_ua_count(const struct sim_ua *ua, struct sim_ua_counts *sum)
     sum->talked += ua->counts.talked;
     sum->held += ua->counts.held;
     sum->referred += ua->counts.referred;
+    sum->mishaps += ua->counts.mishaps;
 }
 
 const char *sim_ua_fault(const struct sim_ua *ua)

@@ -35,6 +35,7 @@ struct sim_ua_make {
     uint32_t flows; /* 1 or 2 */
     uint32_t expires_s;
     struct duration timeout; /* for the answer to a REGISTER */
+    bool restless;           /* it has the mishaps of sim_ua_mishap.c, which are no vice */
     enum sim_ua_vice vice;
 };
 
@@ -44,7 +45,7 @@ struct sim_ua_config {
     char secret[SIP_SECRET_LEN];
     struct sim_ua_make make;
     uint64_t seed;
-    uint16_t port;
+    uint16_t port; /* its first; a restless phone also takes the next 7 in steps of 1,000 */
     struct endpoint servers[GROUP_MEMBERS_MAX]; /* the members of its group */
     struct wire_effects wire;
     void *wire_context;
@@ -54,12 +55,13 @@ struct sim_ua_config {
 };
 
 struct sim_ua_counts {
-    uint64_t registered, dialled, rang, talked, held, referred;
+    uint64_t registered, dialled, rang, talked, held, referred, mishaps;
 };
 
 struct sim_ua;
 
-/* Draw a make that suits the timers of the site. With `vices`, one phone in six has one. */
+/* Draw a make that suits the timers of the site. With `vices`, one phone in six has one, and
+ * one in three is restless. */
 struct sim_ua_make sim_ua_draw(const struct topology *t, uint64_t seed, bool vices);
 /* Switch a phone on: it opens its port at once, and registers within a second. */
 struct sim_ua *sim_ua_new(const struct sim_ua_config *config, struct instant now);
@@ -78,6 +80,8 @@ void sim_ua_traffic(struct sim_ua *ua, struct instant now, uint32_t agents_mps,
 bool sim_ua_registered(const struct sim_ua *ua, struct instant now, uint32_t rank);
 /* Since when it has had no call; INSTANT_NEVER if it has one. */
 struct instant sim_ua_idle_since(const struct sim_ua *ua);
+/* When it last restarted or changed its flows of its own accord; 0: never. */
+struct instant sim_ua_steady_since(const struct sim_ua *ua);
 /* Add what it has done to `sum`. */
 void sim_ua_count(const struct sim_ua *ua, struct sim_ua_counts *sum);
 /* The first thing that a server did wrong to a phone without a vice; empty if there is none. */

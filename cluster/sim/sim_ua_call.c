@@ -184,6 +184,7 @@ static void begin_talk(struct sim_ua *ua)
     c->end_at = about(ua, talk);
     c->act_at = sim_ua_one_in(ua, 2) ? sim_ua_after(ua, 0, duration_to_ms(talk)) : INSTANT_NEVER;
 
+    sim_ua_mishap_plan(ua, (struct duration){2 * talk.us});
     ua->counts.talked++;
     sim_ua_speak(ua);
 }
@@ -413,6 +414,7 @@ static void ring(struct sim_ua *ua, const struct ua_input *in)
     if (!sim_ua_one_in(ua, 15)) {
         c->act_at = about(ua, ua->config.topology->traffic.ring_mean);
     }
+    sim_ua_mishap_plan(ua, (struct duration){10 * ua->config.topology->traffic.ring_mean.us});
     ua->counts.rang++;
     sim_ua_reply(ua, in, 180, c->tag);
 }
@@ -431,6 +433,8 @@ static void on_new_call(struct sim_ua *ua, const struct ua_input *in)
 
     if (repeated || ua->call.state != UA_IDLE || sim_ua_one_in(ua, 15)) {
         sim_ua_reply(ua, in, 486, hash);
+    } else if (!instant_reached(ua->now, ua->refuses_until)) {
+        sim_ua_reply(ua, in, sim_ua_mishap_refusal(ua), hash);
     } else {
         ring(ua, in);
     }

@@ -10,6 +10,7 @@
 #define UA_WORD_LEN       128
 #define UA_CHALLENGES_MAX 3 /* in a row, for one request */
 #define UA_INVITES_KEPT   8
+#define UA_MISHAP_MS      40000 /* at most, between two mishaps */
 
 /* A message that is repeated until it is answered: a request, or the 200 for an INVITE. */
 struct ua_pending {
@@ -74,6 +75,9 @@ struct sim_ua {
     uint64_t invites[UA_INVITES_KEPT]; /* hashes of the Call-IDs that it was last called with */
     uint32_t agents_mps, phones_mps;
     struct instant dial_at, reboot_at, idle_since;
+    struct instant mishap_at, steady_since;
+    struct instant refuses_until; /* "do not disturb" */
+    uint16_t port;
     struct sim_ua_counts counts;
     char fault[SIM_UA_FAULT_LEN];
 };
@@ -91,6 +95,18 @@ bool sim_ua_one_in(struct sim_ua *ua, uint64_t n);
 /* A random time from `least_ms` to `most_ms` after now. */
 struct instant sim_ua_after(struct sim_ua *ua, int64_t least_ms, int64_t most_ms);
 void sim_ua_complain(struct sim_ua *ua, const char *what, const struct sip_message *m);
+/* Listen on this port instead of the present one, whose streams are reset. */
+void sim_ua_listen(struct sim_ua *ua, uint16_t port);
+/* Forget the registrations and the call. Streams are abandoned, so the servers see no close. */
+void sim_ua_boot(struct sim_ua *ua);
+
+/* -- sim_ua_mishap.c -- */
+
+/* Let a restless phone have its next mishap within `most`, if it has none before. */
+void sim_ua_mishap_plan(struct sim_ua *ua, struct duration most);
+void sim_ua_mishap_tick(struct sim_ua *ua);
+/* One of the ways in which phones say no. */
+uint32_t sim_ua_mishap_refusal(struct sim_ua *ua);
 
 /* -- sim_ua_send.c -- */
 

@@ -17,9 +17,9 @@ struct wire_path sim_ua_path(struct sim_ua *ua, uint32_t server)
     const struct sim_ua_config *c = &ua->config;
     struct ua_server *s = &ua->servers[server];
     if (c->make.tcp && s->stream == 0) {
-        s->stream = c->wire.dial(c->wire_context, c->port, c->servers[server]);
+        s->stream = c->wire.dial(c->wire_context, ua->port, c->servers[server]);
     }
-    return (struct wire_path){s->stream, c->port, c->servers[server]};
+    return (struct wire_path){s->stream, ua->port, c->servers[server]};
 }
 
 /* Change one byte, or cut the message short. Returns its new length. */

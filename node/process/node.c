@@ -1,5 +1,6 @@
 #include "node/process/node.h"
 
+#include "node/edge/sip/sip_preserved.h"
 #include "node/process/node_op.h"
 
 #include <stdio.h>
@@ -79,6 +80,7 @@ static void trace_service(struct node *n, enum event_kind kind, enum service ser
 {
     struct event e = {.kind = kind, .value = (int64_t)n->services[service].incarnation.v};
     e.reason = n->spare ? REASON_NOT_MEMBER : REASON_NONE;
+    e.value2 = kind == EVENT_SERVICE_START ? EVENT_SERVICE_REVISION : 0;
     snprintf(e.text, sizeof e.text, "%s", service_text(service));
     world_trace(n->config.world, &e);
 }
@@ -376,6 +378,8 @@ static void message(void *self, struct instant now, enum link link, struct proc_
 
     if (link == LINK_STATION && proc_id_eq(peer, n->config.self) && sip_edge_takes(msg->kind)) {
         sip_edge_message(&n->sip, now, msg);
+    } else if (link == LINK_SDL && msg->kind == MSG_SDL_DIALOG) {
+        sip_preserved_take(n->sip_calls.preserved, now, &msg->sdl_dialog);
     } else if (link == LINK_SDL && has_islands(n) && island_takes(msg->kind)) {
         island_message(&n->island, now, peer, msg);
     } else if (link == LINK_STATION || link == LINK_SDL) {
@@ -407,6 +411,9 @@ static void link_up(void *self, struct instant now, enum link link, struct proc_
     if (link == LINK_SDL && has_islands(n)) {
         island_link_up(&n->island, now, peer);
     }
+    if (link == LINK_SDL) {
+        sip_preserved_link(n->sip_calls.preserved, peer, true);
+    }
 
     if (link == LINK_STATION || link == LINK_SDL) {
         callmanager_link_up(&n->callmanager, now, link, peer);
@@ -435,6 +442,9 @@ static void link_down(void *self, struct instant now, enum link link, struct pro
 
     if (link == LINK_SDL && has_islands(n)) {
         island_link_down(&n->island, now, peer, reason == REASON_STALE_LINK);
+    }
+    if (link == LINK_SDL) {
+        sip_preserved_link(n->sip_calls.preserved, peer, false);
     }
 
     node_poll(n, now);

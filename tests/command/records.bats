@@ -97,13 +97,18 @@ routed() {
     phone 1050 hangup
     leaves "3 2 5001 routed1 N"
 
-    # Nobody answers.
+    # Nobody answers, so the caller waits again, until the agent is back.
     at_rest
     phone 1050 dial 80001
     rings 1001
     eventually 30 agrees "19 2 5001 routed1 N"
     leaves "19 2 5001 routed1 N"
     [ "$("$REHOME" events --kind agent_state --json | jq -r '[.events[] | select(.text == "32767")] | length')" = 1 ]
+    rings 1001
+    phone 1001 answer
+    phone 1050 hangup
+    at_rest
+    leaves "13 2 5001 routed1 N"
 
     # Transfers: blind, and announced; the consultation is a call of its own, and its row is the child's.
     routed

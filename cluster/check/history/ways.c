@@ -88,8 +88,8 @@ static bool was_blocked(const struct history *h, struct proc_id proc, struct pro
     return resumed == NULL || resumed < stalled || resumed->at.us > from;
 }
 
-static bool was_open(const struct history *h, struct proc_id a, struct proc_id b, enum link link,
-                     int64_t from, int64_t until)
+bool ways_open(const struct history *h, struct proc_id a, struct proc_id b, enum link link,
+               int64_t from, int64_t until)
 {
     return proc_id_eq(a, b) ||
            (!ways_hindered(h, a, b, from, until) && !ways_hindered(h, b, a, from, until) &&
@@ -158,8 +158,8 @@ bool ways_watched(const struct history *h, const struct event *active, struct de
 
     const struct proc_id fleet = h->topology->phones[phone.v - 1].fleet;
     const struct proc_id manager = topology_proc_of(h->topology, active->proc)->ctimanager_node;
-    return was_open(h, fleet, node, LINK_STATION, from, until) &&
-           was_open(h, node, manager, LINK_SDL, from, until) &&
-           was_open(h, manager, active->proc, LINK_JTAPI, from, until) &&
+    return ways_open(h, fleet, node, LINK_STATION, from, until) &&
+           ways_open(h, node, manager, LINK_SDL, from, until) &&
+           ways_open(h, manager, active->proc, LINK_JTAPI, from, until) &&
            knew_owner(h, manager, phone, from) && !may_be_unsure(h, active, from);
 }

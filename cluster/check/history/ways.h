@@ -22,6 +22,9 @@ bool ways_node_sound(const struct history *h, struct proc_id node, int64_t from,
 const struct event *ways_last(const struct history *h, enum event_kind kind, struct proc_id proc,
                               struct proc_id peer, enum link link, size_t end);
 
+/* Whether the link between two processes worked throughout from..until. */
+bool ways_open(const struct history *h, struct proc_id a, struct proc_id b, enum link link,
+               int64_t from, int64_t until);
 /* Whether all from an agent's phone to a PG side worked throughout from..until, so that the side
  * had to hear of the phone's calls. `active` is the side's EVENT_PG_ACTIVE; NULL gives false. */
 bool ways_watched(const struct history *h, const struct event *active, struct device_id phone,

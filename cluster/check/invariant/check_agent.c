@@ -203,6 +203,23 @@ static bool left_view(const struct history *h, struct proc_id side, struct devic
     return false;
 }
 
+/* Whether the agent logged in (`epoch`) before the news that the SIP phone was still in a call. */
+static bool was_still_talking(const struct history *h, struct device_id device, uint32_t epoch,
+                              int64_t since, int64_t at)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_device, device.v);
+    for (uint32_t i = key_index_before(row, history_from(h, at + DELAY_US)); i > 0; i--) {
+        const struct event *e = &h->events[row.at[i - 1]];
+        if (!device_id_eq(e->device, device) || e->epoch != epoch) {
+            continue;
+        }
+        if (e->kind == EVENT_TALK_AWAITED || (e->kind == EVENT_TALK_OVER && e->at.us < since)) {
+            return e->kind == EVENT_TALK_AWAITED;
+        }
+    }
+    return false;
+}
+
 struct tally {
     uint64_t routed, to_nobody, logouts, causeless;
     struct cases cases;
@@ -303,7 +320,8 @@ static void judge_logout(const struct history *h, const struct event *e, struct 
         was_affected(h, e->proc, info.device, e->epoch, since, e->at.us) ||
         left_view(h, e->proc, info.device, max(recent - held_us, login + DELAY_US), e->at.us) ||
         was_taken(h, info.device, e->epoch, recent - held_us, e->at.us) ||
-        node_lagged(h, e->proc, info.device, e->epoch, e->at.us);
+        node_lagged(h, e->proc, info.device, e->epoch, e->at.us) ||
+        was_still_talking(h, info.device, e->epoch, recent - held_us, e->at.us);
     t->cases.judged++;
     t->causeless += check_note_if(&t->example, !caused, e);
 }

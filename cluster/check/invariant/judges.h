@@ -72,6 +72,9 @@ check_judge check_tcd_3;
 /* No call goes to an agent whose phone is out of service, and every logout with reason code 50003
  * (phone lost) has a cause. */
 check_judge check_agent_1;
+/* A routed call that an agent's phone does not take returns to the queue, and the agent becomes
+ * NOT_READY. An agent's SIP phone does not ring during its preserved call. */
+check_judge check_answer;
 
 /* Each term has at most one leader, and only the leader serves. */
 check_judge check_raft_1;

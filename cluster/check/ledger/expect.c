@@ -104,23 +104,26 @@ static bool is_taken_over(const struct history *h, struct device_id point, struc
  * over before the call ended, as happens without a quorum. A hung owner counts only if the call was
  * refused: if the caller hangs up instead, the owner processes the call when it resumes. */
 static bool had_no_owner(const struct history *h, struct device_id point,
-                         const struct history_leg *leg)
+                         const struct history_leg *leg, int64_t since_us)
 {
-    struct proc_id owner = history_owner(h, point, leg->begin_us);
+    struct proc_id owner = history_owner(h, point, since_us);
     bool dead = leg->reason == REASON_NO_CONTROLLER
-                    ? !history_up(h, owner, SERVICE_CALLMANAGER, leg->begin_us)
-                    : is_dead(h, owner, leg->begin_us);
-    return leg->answer_us == 0 && proc_id_some(owner) && dead &&
-           !is_taken_over(h, point, owner, leg->begin_us, leg->end_us);
+                    ? !history_up(h, owner, SERVICE_CALLMANAGER, since_us)
+                    : is_dead(h, owner, since_us);
+
+    /* A new call to a route point without an owner is refused, but one that returns waits. */
+    const bool missing = proc_id_some(owner) ? dead : since_us > leg->begin_us;
+    return leg->answer_us == 0 && missing && !is_taken_over(h, point, owner, since_us, leg->end_us);
 }
 
 /* Whether the controller routed the call to `agent` (none: to any agent) by time `by`. The call
  * then belongs to the agent, even if the phone never rings. */
-static bool was_routed(const struct history *h, const struct history_leg *leg,
+static bool was_routed(const struct history *h, const struct expect_leg *what,
                        struct agent_id agent, int64_t by)
 {
+    const struct history_leg *leg = what->leg;
     struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
-    for (uint32_t i = key_index_before(row, history_from(h, leg->begin_us)); i < row.n; i++) {
+    for (uint32_t i = key_index_before(row, history_from(h, what->begin_us)); i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
         if (e->at.us > by) {
             return false;
@@ -139,6 +142,11 @@ static void note_ring(const struct history *h, struct expect_leg *what, struct a
                       int64_t at)
 {
     const struct history_leg *leg = what->leg;
+    if (what->begin_us > leg->begin_us &&
+        (at < what->begin_us || !was_routed(h, what, agent, h->end_us))) {
+        return; /* that ended an earlier stay at the route point */
+    }
+
     if (at <= leg->end_us) {
         what->went_on = true;
         what->end_us = min(what->end_us, at);
@@ -147,7 +155,7 @@ static void note_ring(const struct history *h, struct expect_leg *what, struct a
     }
 
     if (what->rang_late && at <= leg->end_us + expect_slack_us(h) &&
-        was_routed(h, leg, agent, leg->end_us)) {
+        was_routed(h, what, agent, leg->end_us)) {
         what->crossed = true;
     }
 }
@@ -176,18 +184,18 @@ static void note_sip_rings(const struct history *h, struct expect_leg *what)
 }
 
 struct expect_leg expect_at_point(const struct history *h, const struct history_leg *leg,
-                                  uint32_t pair, struct device_id point)
+                                  uint32_t pair, struct device_id point, int64_t since_us)
 {
     struct expect_leg what = {.leg = leg,
                               .pair = pair,
                               .device = point,
                               .at_point = true,
-                              .begin_us = leg->begin_us,
-                              .end_us = leg->end_us,
-                              .went_on = leg->answer_us != 0,
-                              .never_offered =
-                                  never_offered(leg->reason) || had_no_owner(h, point, leg)};
-    if (leg->answer_us != 0) {
+                              .begin_us = since_us,
+                              .end_us = max(leg->end_us, since_us),
+                              .went_on = leg->answer_us != 0 && leg->answer_us >= since_us,
+                              .never_offered = never_offered(leg->reason) ||
+                                               had_no_owner(h, point, leg, since_us)};
+    if (what.went_on) {
         what.end_us = leg->answer_us;
     }
 
@@ -201,7 +209,7 @@ struct expect_leg expect_at_point(const struct history *h, const struct history_
     note_sip_rings(h, &what);
 
     what.sent_on =
-        !what.went_on && !what.rang_late && was_routed(h, leg, (struct agent_id){0}, h->end_us);
+        !what.went_on && !what.rang_late && was_routed(h, &what, (struct agent_id){0}, h->end_us);
     return what;
 }
 

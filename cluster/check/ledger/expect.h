@@ -59,9 +59,10 @@ int64_t expect_wrapup_left_us(const struct history *h, const struct history_leg 
 int64_t expect_detection_us(const struct history *h);
 /* Describe a leg at a phone that this PG pair monitors. */
 struct expect_leg expect_at_phone(const struct history_leg *leg, uint32_t pair);
-/* Describe the time at the route point of a leg that dialled it, from a gateway or a phone. */
+/* Describe the time at the route point of a leg that dialled it, from a gateway or a phone.
+ * `since_us` is the start of the leg, or a time at which its call returned there. */
 struct expect_leg expect_at_point(const struct history *h, const struct history_leg *leg,
-                                  uint32_t pair, struct device_id point);
+                                  uint32_t pair, struct device_id point, int64_t since_us);
 /* The set of outcomes (EXPECT_BIT) that the leg may have. *ret_exact is the single outcome that
  * follows from the logged times without any tolerance. */
 uint64_t expect_rows(const struct history *h, const struct expect_leg *what, uint64_t *ret_exact);

@@ -4,6 +4,7 @@
 #include "cluster/check/ledger/custody.h"
 #include "cluster/check/ledger/match.h"
 #include "cluster/check/ledger/missed.h"
+#include "cluster/check/ledger/stays.h"
 #include "cluster/check/ledger/stored.h"
 #include "cluster/check/ledger/tracked.h"
 #include "cluster/check/ledger/twins.h"
@@ -92,10 +93,11 @@ static bool before_the_start(const struct history *h, const struct history_leg *
 }
 
 static void add_entry(const struct history *h, struct ledger *l, uint32_t index,
-                      const struct expect_leg *what)
+                      struct expect_leg *what)
 {
     struct ledger_entry *entry = &l->entries[l->entries_n++];
     uint64_t exact = 0;
+    const uint64_t outcomes = stays_rows(h, what, &exact);
     *entry = (struct ledger_entry){.leg = index,
                                    .pair = what->pair,
                                    .at_route_point = what->at_point,
@@ -103,7 +105,7 @@ static void add_entry(const struct history *h, struct ledger *l, uint32_t index,
                                                what->never_offered,
                                    .found = LEDGER_LEFT_OUT};
 
-    entry->outcomes = expect_rows(h, what, &exact);
+    entry->outcomes = outcomes;
     entry->allowed = classes_of(entry->outcomes);
     for (uint32_t c = 0; c < LEDGER_CLASSES; c++) {
         if (classes_of(exact) == BIT(c)) {
@@ -135,8 +137,9 @@ static void add_entries(const struct history *h, struct ledger *l, uint32_t inde
 
     for (uint32_t i = 0; i < h->topology->dialled_n && !leg->incoming; i++) {
         if (strcmp(h->topology->dialled[i].number, leg->to) == 0) {
-            struct expect_leg what = expect_at_point(h, leg, h->topology->dialled[i].pair,
-                                                     topology_route_point(h->topology, i));
+            struct expect_leg what =
+                expect_at_point(h, leg, h->topology->dialled[i].pair,
+                                topology_route_point(h->topology, i), leg->begin_us);
             add_entry(h, l, index, &what);
             return;
         }

@@ -15,6 +15,11 @@ static const struct agent *agent_of(struct fleet *f, const struct msg *msg)
                : NULL;
 }
 
+static bool pauses(const struct agent *agent)
+{
+    return agent->state == AGENT_STATE_NOT_READY && agent->reason_code == RONA_CODE;
+}
+
 /* -- Messages of a server. -- */
 
 void audit_clients_received(struct audit *a, struct fleet *f, const struct audit_input *in)
@@ -66,6 +71,11 @@ static void check_state(struct audit *a, const struct fleet *f, const struct age
         audit_rule_always(
             c, audit_voice_is_drawn(agent->desktop_at, f->now, a->topology->traffic.wrapup_mean),
             "a wrap-up takes a wrong time");
+    }
+
+    if (pauses(agent) && was->state != m->state) {
+        audit_rule_always(c, agent->desktop_at.us >= f->now.us + RETRY_US,
+                          "an agent who took no call goes ready at once");
     }
 
     const bool gives_up = lost && a->topology->policies.login == LOGIN_MANUAL;
@@ -203,10 +213,12 @@ static void look_at_server(struct audit *a, struct audit_case c, const struct ag
                         !audit_voice_is_set(agent->login_at),
                     "a desktop retries against the policy");
 
+    const bool will_return = pauses(agent) && audit_voice_is_set(agent->desktop_at) &&
+                             !audit_voice_is_overdue(a, c.proc, agent->desktop_at);
     c.subject = (uint64_t)agent->since.us;
     audit_rule_eventually(c, AUDIT_CLEAR,
-                          !rests || agent->goal != AGENT_GOAL_WORK || !agent->in_service ||
-                              audit_voice_is_set(agent->login_at),
+                          !rests || will_return || agent->goal != AGENT_GOAL_WORK ||
+                              !agent->in_service || audit_voice_is_set(agent->login_at),
                           "an agent does not go to work");
 }
 

@@ -69,8 +69,8 @@ static enum reason result_due(const struct audit *a, struct callmanager *cm)
     const struct audit_before *b = &a->voice->before;
     const bool calls = b->key == KEY_TRANSFER || b->key == KEY_CONFERENCE ||
                        b->key == KEY_TRANSFER_BLIND || b->key == KEY_ROUTE;
-    const bool fits =
-        b->key == KEY_NONE ? b->media.ip != 0 : fits_state(cm, &b->call, &b->party, b->key);
+    const bool fits = b->key == KEY_NONE ? b->media.ip != 0 || b->names_codecs
+                                         : fits_state(cm, &b->call, &b->party, b->key);
 
     if (b->party.preserved && b->key != KEY_HANGUP) {
         return REASON_PRESERVED;
@@ -126,6 +126,7 @@ static void remember(struct audit *a, uint32_t key, const char *number, struct e
     b->key = (enum key)key;
     b->number = number;
     b->media = media;
+    b->names_codecs = false;
     b->party.call.v = 0;
 }
 
@@ -167,6 +168,7 @@ static void read_station_key(struct audit *a, struct callmanager *cm,
 {
     const struct party *p = party_find(cm, m->call, m->device);
     remember(a, m->key, m->number, endpoint_of(m->media_ip, m->media_port));
+    a->voice->before.names_codecs = m->codecs[0] != '\0';
 
     if (p == NULL || proc_id_eq(p->owner, cm->self)) {
         press(a, cm, p, MSG_STATION_KEY_RESULT);
@@ -215,6 +217,7 @@ void audit_keys_received(struct audit *a, struct callmanager *cm, const struct a
         const struct msg_sdl_key *m = &msg->sdl_key;
         const struct party *p = party_find(cm, m->call, m->device);
         remember(a, m->key, m->number, endpoint_of(m->media_ip, m->media_port));
+        a->voice->before.names_codecs = m->codecs[0] != '\0';
         press(a, cm, p != NULL && proc_id_eq(p->server, in->from) ? p : NULL, MSG_SDL_KEY_RESULT);
     } else if (msg->kind == MSG_SDL_REQUEST) {
         read_request(a, cm, in->link, &msg->sdl_request);
@@ -248,7 +251,8 @@ static bool has_effect(struct callmanager *cm, const struct audit_before *b)
 
     switch ((int)b->key) {
     case KEY_HANGUP:
-        return p == NULL && (call != NULL) == goes_on;
+        return p == NULL &&
+               (call != NULL) == (goes_on || audit_routes_returns(cm, &b->call, &b->party));
     case KEY_ANSWER:
     case KEY_RETRIEVE:
         return state == LEG_CONNECTED || state == LEG_HELD;
@@ -329,6 +333,8 @@ static void read_change(struct audit *a, struct callmanager *cm, const struct pa
         enum reason due = gives_up && !own ? REASON_ABANDONED : REASON_HUNG_UP;
         if (cm->devices[b->party.device.v].kind == DEVICE_KIND_ROUTE_POINT) {
             due = REASON_NO_AGENT;
+        } else if (audit_routes_returns(cm, &b->call, &b->party)) {
+            due = own ? REASON_NO_ANSWER : REASON_REDIRECTED;
         }
         audit_rule_always(c, reason == due, "a hang-up ends a leg with a wrong reason");
     }

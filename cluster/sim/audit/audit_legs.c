@@ -99,6 +99,13 @@ static void read_event(struct audit *a, struct callmanager *cm, const struct msg
     if (e->kind == DEVICE_EVENT_SNAPSHOT_END) {
         return;
     }
+    if (audit_voice_is_of_talk(e)) {
+        audit_rule_always(c,
+                          (e->kind == DEVICE_EVENT_OUT_OF_SERVICE) == d->talks_elsewhere &&
+                              e->epoch == d->epoch,
+                          "CTI is misinformed about the preserved call of a SIP phone");
+        return;
+    }
     if (point && e->kind == DEVICE_EVENT_FAILED) {
         a->voice->procs[cm->self.v].manager.failed = e->call;
         audit_rule_always(c, p == NULL || p->state != LEG_ENDED,

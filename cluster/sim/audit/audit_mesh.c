@@ -30,7 +30,7 @@ static void read_offer(struct audit *a, struct callmanager *cm, const struct msg
         due = held && callmanager_serving(cm) ? REASON_NONE : REASON_UNREGISTERED;
     } else if (d->epoch == 0) {
         due = REASON_UNREGISTERED;
-    } else if (d->parties != 0) {
+    } else if (d->parties != 0 || d->talks_elsewhere) {
         due = REASON_BUSY;
     } else if (s->moves_until.us > a->procs[cm->self.v].now.us) {
         due = REASON_THROTTLED;
@@ -154,7 +154,9 @@ static void check_gone(struct audit *a, struct callmanager *cm, const struct msg
         goes_on = was->parties_n > 1 && !call_id_some(was->consult) &&
                   !call_id_some(was->consult_of) && !was->initiator_lost;
     } else if (b->party.state == LEG_RINGING) {
-        goes_on = was->routing || retries;
+        const bool left = m->reason != REASON_DROPPED_IN_SETUP &&
+                          topology_sip_user(a->topology, m->device)[0] != '\0';
+        goes_on = was->routing || retries || (left && audit_routes_returns(cm, was, &b->party));
     }
 
     audit_rule_always(c, p == NULL || !proc_id_eq(p->server, b->party.server),
@@ -215,7 +217,8 @@ void audit_mesh_sent(struct audit *a, struct callmanager *cm, struct proc_id to,
         const uint32_t kind = msg->sdl_event.event.kind;
         if (kind == DEVICE_EVENT_SNAPSHOT || kind == DEVICE_EVENT_SNAPSHOT_END) {
             a->voice->before.rows--;
-        } else {
+        } else if (!audit_voice_handles(a, MSG_SDL_SNAPSHOT) ||
+                   !audit_voice_is_of_talk(&msg->sdl_event.event)) {
             audit_rule_always(c,
                               proc_set_has(cm->subscribers.of[msg->sdl_event.event.device.v], to),
                               "an event goes to no subscriber");

@@ -297,9 +297,11 @@ static void look_at_agent(struct audit_case c, const struct opc *o, const struct
 
     if (agent->deadline_us != 0) {
         const struct opc_call *call = audit_opc_call(o, agent->reserved);
+        const int64_t reserved_us = agent->deadline_us - o->topology->timers.reserve_timeout.us;
+        const bool returned = call->begin_us > reserved_us;
         audit_rule_always(c,
                           s == AGENT_STATE_RESERVED &&
-                              (!call_id_some(call->id) || call->agent == phone->agent),
+                              (!call_id_some(call->id) || returned || call->agent == phone->agent),
                           "an agent is reserved for a call that goes elsewhere");
     }
 }

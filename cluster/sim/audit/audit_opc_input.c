@@ -202,9 +202,9 @@ static bool has_pressed(const struct change *x, enum key key, const char *number
     return x->pg->pim.state != PIM_OPEN || (r->key == key && strcmp(r->number, number) == 0);
 }
 
-static bool asks_again(const struct change *x)
+static bool asks_again(const struct change *x, bool limited)
 {
-    if (x->was->call.tries == OPC_ROUTE_TRIES_MAX) {
+    if (limited && x->was->call.tries == OPC_ROUTE_TRIES_MAX) {
         return has_pressed(x, KEY_HANGUP, "");
     }
     return x->is.call.waiting && x->is.call.request != x->was->call.request;
@@ -230,7 +230,7 @@ static void check_answer(const struct change *x, const struct msg_route_answer *
     } else if (m->kind != ROUTE_LABEL) {
         ok = keyed && call->waiting && has_pressed(x, KEY_ROUTE, "");
     } else if (own && !ready) {
-        ok = asks_again(x);
+        ok = asks_again(x, true);
     } else {
         ok = keyed && !call->waiting && reserved == own && has_pressed(x, KEY_ROUTE, m->label);
     }
@@ -256,10 +256,12 @@ static void check_result(const struct change *x, const struct msg_cti_result *m)
         return;
     }
 
+    const bool of_phone =
+        call->agent != 0 && (m->reason == REASON_BUSY || m->reason == REASON_UNREGISTERED);
     const bool waits = m->reason != REASON_NO_CALL &&
                        call_id_some(audit_opc_leg(&x->pg->opc, call->id, call->point)->call);
     audit_rule_always(x->c,
-                      (waits ? asks_again(x) : !x->is.call.waiting) &&
+                      (waits ? asks_again(x, !of_phone) : !x->is.call.waiting) &&
                           !call_id_eq(agent->reserved, call->id),
                       "a route that failed is not taken back");
 
@@ -269,7 +271,7 @@ static void check_result(const struct change *x, const struct msg_cti_result *m)
         if (m->reason == REASON_BUSY) {
             code = OPC_REASON_BUSY;
         } else if (m->reason == REASON_UNREGISTERED) {
-            code = OPC_REASON_RONA;
+            code = RONA_CODE;
         }
         audit_rule_always(x->c, agent->reason_code == code,
                           "an agent whose phone took no call has a wrong reason code");
@@ -313,14 +315,16 @@ static void check_left_point(const struct change *x, uint32_t reason)
                       "the route of a caller who left is not taken back");
 }
 
-static void check_left_phone(const struct change *x, uint32_t reason)
+static void check_left_phone(const struct change *x, const struct msg_device_event *e)
 {
+    const uint32_t reason = e->reason;
     const struct opc_leg *leg = &x->was->leg;
     const struct opc_agent *agent = &x->is.agent;
     const bool works = agent_id_some(leg->agent) && is_logged_in(agent) && !is_failure(reason);
     const bool wraps = works && leg->inbound && leg->answer_us != 0 && x->was->agent.wrapping == 0;
-    const bool missed = works && reason == REASON_NO_ANSWER && leg->call_type == TCD_TYPE_ROUTED &&
-                        leg->answer_us == 0;
+    const bool routed = leg->call_type == TCD_TYPE_ROUTED ||
+                        e->other.v >= topology_route_point(x->pg->topology, 0).v;
+    const bool missed = reason == REASON_NO_ANSWER && routed && leg->inbound && leg->answer_us == 0;
 
     audit_rule_always(
         x->c, wraps != call_id_some(x->did->row.call) && x->did->row.partial == is_failure(reason),
@@ -338,7 +342,7 @@ static void check_left_phone(const struct change *x, uint32_t reason)
             agent->wrapping != 0 ? wraps_up(agent->state) : agent->state == x->was->agent.before;
         audit_rule_always(x->c,
                           !call_id_some(agent->reserved) &&
-                              (missed ? agent->reason_code == OPC_REASON_RONA : settled),
+                              (missed ? agent->reason_code == RONA_CODE : settled),
                           "an agent has a wrong state after the call");
     }
 }
@@ -381,7 +385,8 @@ static void check_new_leg(const struct change *x, const struct msg_device_event 
         audit_rule_always(x->c, leg->parent != 0 && leg->parent != leg->icr_call_key,
                           "a consultation is not linked to its call");
     } else if (e->kind == DEVICE_EVENT_RINGING) {
-        const bool routed = call->agent == x->is.device.agent && !call->moved;
+        const bool reserved = call->key != 0 && call_id_eq(x->was->agent.reserved, call->id);
+        const bool routed = (call->agent == x->is.device.agent || reserved) && !call->moved;
         audit_rule_always(
             x->c,
             (leg->call_type == TCD_TYPE_ROUTED) == routed &&
@@ -467,7 +472,7 @@ static void check_event(const struct change *x, const struct msg_device_event *e
         if (x->is.device.point) {
             check_left_point(x, e->reason);
         } else {
-            check_left_phone(x, e->reason);
+            check_left_phone(x, e);
         }
     } else if (!x->is.device.point) {
         check_phone_event(x, e);

@@ -80,7 +80,9 @@ static void look_at_device(struct audit *a, const struct pg *pg, const struct ct
                         "its CTI Manager is wrong about a leg");
     }
 
-    audit_rule_soon(c, AUDIT_CLEAR, d->in_service == proc_id_some(owner),
+    const bool talks = cm != NULL && cm->devices[id.v].talks_elsewhere;
+    audit_rule_soon(c, AUDIT_CLEAR,
+                    d->in_service == (proc_id_some(owner) && !talks) || (talks && legs > 0),
                     "a PG is wrong about the service of a device");
     audit_rule_soon(c, AUDIT_CLEAR, d->legs == legs, "a PG has a wrong number of legs at a device");
     audit_rule_soon(c, AUDIT_CLEAR, viewed == legs,

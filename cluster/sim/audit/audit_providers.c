@@ -179,7 +179,7 @@ static void read_event(struct audit *a, const struct ctimanager *m, const struct
     }
 
     told->newest = told->seq;
-    if (!monitor->known ||
+    if (!monitor->known || audit_voice_is_of_talk(e) ||
         (e->kind != DEVICE_EVENT_IN_SERVICE && e->kind != DEVICE_EVENT_OUT_OF_SERVICE)) {
         return;
     }

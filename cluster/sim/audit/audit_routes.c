@@ -12,6 +12,13 @@ static bool is_reachable(const struct callmanager *cm, struct device_id device)
     return proc_id_eq(owner, cm->self) || cm->mesh[owner.v].up;
 }
 
+bool audit_routes_returns(const struct callmanager *cm, const struct call *call,
+                          const struct party *p)
+{
+    return p->state == LEG_RINGING && (device_id_some(call->routed_by) || call->routing) &&
+           cm->topology->phones[p->device.v - 1].agent != 0;
+}
+
 static void check_target(struct audit_case c, const struct callmanager *cm, const struct call *call)
 {
     const struct topology_timers *t = &cm->topology->timers;

@@ -131,6 +131,9 @@ void audit_sessions_handled(struct audit *a, struct callmanager *cm, const struc
                           "a device cannot unregister");
         audit_rule_owe(c, unregistering);
         *s = (struct audit_session){.leaves = true};
+    } else if (kind == MSG_STATION_PRESERVED && proc_id_eq(in->from, in->at)) {
+        audit_rule_always(c, d->talks_elsewhere == call_id_some(in->msg->station_preserved.call),
+                          "a node ignores the preserved call of a SIP phone");
     } else if (kind == MSG_STATION_PRESERVED) {
         check_preserved(c, cm, &in->msg->station_preserved);
     } else if (kind == MSG_STATION_REGISTER && !audit_step_has_sent(step, MSG_STATION_REFUSED) &&

@@ -26,6 +26,12 @@ static inline bool audit_voice_is_set(struct instant at)
     return at.us != INSTANT_NEVER.us;
 }
 
+/* Whether a CallManager reports the service of a SIP phone that may be in a preserved call. */
+static inline bool audit_voice_is_of_talk(const struct msg_device_event *e)
+{
+    return e->reason == REASON_PRESERVED && !call_id_some(e->call);
+}
+
 /* Whether the message that is being handled is of this kind. */
 static inline bool audit_voice_handles(const struct audit *a, enum msg_kind kind)
 {
@@ -43,6 +49,9 @@ bool audit_voice_is_fair(struct audit_share *s, bool hit, uint32_t percent);
 
 void audit_calls_check(struct audit *a, struct callmanager *cm, struct call_id id);
 void audit_calls_restarts(struct audit *a, const struct callmanager *cm);
+/* Whether the caller must return to a route point if this party does not take the call. */
+bool audit_routes_returns(const struct callmanager *cm, const struct call *call,
+                          const struct party *p);
 void audit_routes_check(struct audit *a, struct callmanager *cm, const struct call *call);
 
 bool audit_sessions_may_work(const struct audit *a, const struct callmanager *cm);

@@ -98,6 +98,7 @@ struct audit_before {
     enum reason due;
     const char *number;
     struct endpoint media;
+    bool names_codecs;
     uint32_t rows; /* of a snapshot that are still due, with its end */
 
     struct audit_view view;

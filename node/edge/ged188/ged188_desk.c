@@ -1,5 +1,7 @@
 #include "node/edge/ged188/ged188_desk.h"
 
+#include "node/base/rona.h"
+
 #include <stdio.h>
 
 #define CLICK_MS 300 /* for a step that takes no thought */
@@ -19,6 +21,9 @@ struct duration ged188_desk_pause(const struct ged188_picture *p, struct rand_st
     const struct topology_traffic *traffic = &p->topology->traffic;
     const struct ged188_seat *s = &p->seats[0];
 
+    if (s->calls_n == 0 && s->state == GED188_AGENT_NOT_READY && s->code == RONA_CODE) {
+        return rona_pause(p->topology, p->topology->agents[p->first].phone);
+    }
     if (s->calls_n == 0) {
         return about(wraps_up(s) ? traffic->wrapup_mean : duration_ms(CLICK_MS), rand);
     }

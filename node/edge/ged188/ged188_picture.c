@@ -106,6 +106,7 @@ static void set_state(struct ged188_picture *p, uint32_t seat, const struct ged1
 {
     if (seat != NO_SEAT && p->seats[seat].state != m->agent_state) {
         p->seats[seat].state = m->agent_state;
+        p->seats[seat].code = m->event_reason_code;
         p->changed(p->context, seat, m->type);
     }
 }

@@ -15,6 +15,7 @@ struct ged188_connection {
 /* One agent. */
 struct ged188_seat {
     uint32_t state; /* enum ged188_agent_state */
+    uint32_t code;  /* the reason code that came with it */
     uint32_t calls_n;
     struct ged188_connection calls[GED188_PICTURE_CALLS_MAX];
 };

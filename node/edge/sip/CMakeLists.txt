@@ -20,6 +20,7 @@ rehome_library(sip FLOOR 3
         sip_invite.c
         sip_login.c
         sip_message.c
+        sip_preserved.c
         sip_refusal.c
         sip_registrar.c
         sip_sdp.c

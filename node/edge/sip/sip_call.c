@@ -1,6 +1,7 @@
 #include "node/edge/sip/sip_call.h"
 
 #include "node/base/memory.h"
+#include "node/edge/sip/sip_preserved.h"
 
 #define SLOT_BITS   16
 #define SLOT_DIGITS 4 /* the first of a tag, which name its slot */
@@ -99,6 +100,7 @@ static void set_call(struct sip_calls *all, struct sip_call *c, struct call_id c
 void sip_call_free(struct sip_calls *all, struct sip_call *c)
 {
     ASSERT(c->state != SIP_CALL_FREE);
+    sip_preserved_end(all->preserved, c);
     set_call(all, c, (struct call_id){0});
     sip_dialog_drop(&c->dialog, all->edge);
     sip_store_drop(all->edge->store, &c->media.layout);

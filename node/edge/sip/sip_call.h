@@ -112,6 +112,7 @@ struct sip_call {
 /* Allocated while the service runs. Slots beyond `touched` are never written. */
 struct sip_calls {
     struct sip_edge *edge;
+    struct sip_preserved *preserved; /* borrowed */
     uint32_t free, touched, made;
     struct rand_state rand;
     struct alarm alarm; /* by slot */

@@ -7,6 +7,7 @@
 #include "node/edge/sip/sip_call_method.h"
 #include "node/edge/sip/sip_call_refer.h"
 #include "node/edge/sip/sip_call_setup.h"
+#include "node/edge/sip/sip_preserved.h"
 #include "node/edge/sip/sip_trunk.h"
 
 /* ---- What follows from an input ---- */
@@ -55,6 +56,7 @@ static void advance(struct sip_calls *all, struct sip_call *c)
         sip_call_setup_advance(all, c);
     }
     if (c->leg != LEG_ENDED && c->state == SIP_CALL_TALKING) {
+        sip_preserved_share(all->preserved, c);
         (void)sip_call_refer_advance(all, c);
         sip_call_media_advance(all, c);
         sip_call_flow_probe(all, c);
@@ -129,6 +131,10 @@ static void on_request(void *self, const struct sip_input *in)
         sip_call_of_dialog(h->calls, (struct sip_dialog_id){m->call_id, m->to.tag, m->from.tag});
     sip_trunk_heard(h->trunks, in->device);
 
+    if (m->method == SIP_METHOD_BYE && c == NULL) {
+        sip_preserved_bye(h->preserved, m);
+    }
+
     if (m->method == SIP_METHOD_ACK) {
         if (c != NULL) {
             acknowledged(h->calls, c, in);
@@ -161,6 +167,10 @@ static void on_response(void *self, struct sip_transaction_id id, struct sip_own
 {
     const struct sip_call_hooks *h = self;
     const struct sip_message *m = in->message;
+    if (sip_preserved_owns(owner)) {
+        sip_preserved_response(h->preserved, owner, m);
+        return;
+    }
     if (sip_trunk_owns(owner)) {
         if (m->status >= 200) {
             sip_trunk_probed(h->trunks, owner, true);
@@ -196,6 +206,9 @@ static void on_response(void *self, struct sip_transaction_id id, struct sip_own
 static void on_timeout(void *self, struct sip_transaction_id id, struct sip_owner owner)
 {
     const struct sip_call_hooks *h = self;
+    if (sip_preserved_owns(owner)) {
+        return; /* a silent phone may still be talking */
+    }
     if (sip_trunk_owns(owner)) {
         sip_trunk_probed(h->trunks, owner, false);
         return;
@@ -299,12 +312,19 @@ static void on_lost(void *self, struct device_id device, enum reason reason)
 {
     const struct sip_call_hooks *h = self;
     (void)reason; /* whatever it is, another node may serve the device */
+    sip_preserved_moved(h->preserved, device);
 
     struct sip_call *c = NULL;
     while ((c = sip_call_of_device(h->calls, device, c)) != NULL) {
         sip_call_end(h->calls, c, REASON_NOT_OWNER);
         forget(h->calls, c);
     }
+}
+
+static void on_bound(void *self, struct device_id device)
+{
+    const struct sip_call_hooks *h = self;
+    sip_preserved_moved(h->preserved, device);
 }
 
 static bool on_busy(const void *self, struct device_id device)
@@ -362,6 +382,8 @@ uint32_t sip_call_hooks_hang_up(const struct sip_call_hooks *h, struct instant n
         sip_call_fail(h->calls, c, REASON_HUNG_UP, SIP_REFUSAL(487, "an operator ended the call"));
         advance(h->calls, c);
     }
+
+    n += h->preserved != NULL && sip_preserved_hang_up(h->preserved, phone);
     return n;
 }
 
@@ -370,7 +392,8 @@ uint32_t sip_call_hooks_hang_up(const struct sip_call_hooks *h, struct instant n
 static struct instant on_deadline(const void *self)
 {
     const struct sip_call_hooks *h = self;
-    return instant_min(alarm_next(&h->calls->alarm), h->trunks->round_at);
+    return instant_min(alarm_next(&h->calls->alarm),
+                       instant_min(h->trunks->round_at, sip_preserved_deadline(h->preserved)));
 }
 
 static void on_tick(void *self)
@@ -378,6 +401,7 @@ static void on_tick(void *self)
     const struct sip_call_hooks *h = self;
     const struct instant now = h->edge->now;
     sip_trunk_tick(h->trunks);
+    sip_preserved_tick(h->preserved);
 
     uint32_t slot = 0;
     while (alarm_due(&h->calls->alarm, now, &slot)) {
@@ -395,6 +419,7 @@ static void on_start(void *self)
 {
     struct sip_call_hooks *h = self;
     h->calls = sip_call_table_new(h->edge);
+    h->calls->preserved = h->preserved = sip_preserved_new(h->edge);
     h->trunks = memory_new(1, sizeof *h->trunks);
     sip_trunk_start(h->trunks, h->edge, h, trunk_down);
 }
@@ -416,6 +441,7 @@ struct sip_hooks sip_call_hooks_init(struct sip_call_hooks *h, struct sip_edge *
                               .timeout = on_timeout,
                               .station = on_station,
                               .registered = on_registered,
+                              .bound = on_bound,
                               .lost = on_lost,
                               .busy = on_busy,
                               .closed = on_closed,
@@ -427,6 +453,8 @@ void sip_call_hooks_deinit(struct sip_call_hooks *h)
 {
     sip_call_table_free(h->calls);
     free(h->trunks);
+    sip_preserved_free(h->preserved);
+    h->preserved = NULL;
     h->calls = NULL;
     h->trunks = NULL;
 }

@@ -10,6 +10,7 @@ struct sip_call_hooks {
     struct sip_edge *edge;
     /* Allocated while the edge runs. */
     struct sip_calls *calls;
+    struct sip_preserved *preserved;
     struct sip_trunks *trunks;
 };
 

@@ -1,5 +1,7 @@
 #include "node/role/agent/cti_client.h"
 
+#include "node/base/rona.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -152,7 +154,9 @@ static void plan_next_request(struct agent *a, struct agent_env *env, struct ins
         return;
     case AGENT_STATE_LOGGED_ON:
     case AGENT_STATE_NOT_READY:
-        if (a->goal == AGENT_GOAL_WORK) {
+        if (a->goal == AGENT_GOAL_WORK && a->reason_code == RONA_CODE) {
+            a->desktop_at = instant_add(now, rona_pause(env->topology, a->device));
+        } else if (a->goal == AGENT_GOAL_WORK) {
             a->desktop_at = soon(a, now, 0, OPEN_AGAIN_MIN_MS);
         }
         return;

@@ -5,6 +5,7 @@ rehome_library(callmanager FLOOR 3
         callmanager.c
         device.c
         device_move.c
+        device_talk.c
         device_trunk.c
         dialplan.c
         feature.c

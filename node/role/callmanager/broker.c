@@ -2,6 +2,7 @@
 
 #include "node/base/proc_set.h"
 #include "node/role/callmanager/callmanager.h"
+#include "node/role/callmanager/device_talk.h"
 
 #include <string.h>
 
@@ -99,6 +100,11 @@ static void answer_snapshot(struct callmanager *cm, struct proc_id origin, struc
 
     e.kind = DEVICE_EVENT_SNAPSHOT_END;
     send_event(cm, origin, &e);
+
+    /* A CTI Manager drops this event while it waits for a snapshot. */
+    if (device_talk_event(cm, device, &e)) {
+        send_event(cm, origin, &e);
+    }
 }
 
 /* Only the device's owner knows its calls. A restarted CallManager must not answer, although the

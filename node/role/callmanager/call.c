@@ -94,7 +94,7 @@ void call_arm(struct callmanager *cm, struct call *call, struct duration limit)
     cm->calls_at = instant_min(cm->calls_at, call->deadline);
 }
 
-static void remove_party(struct callmanager *cm, struct call *call, struct party *p)
+void call_remove(struct callmanager *cm, struct call *call, struct party *p)
 {
     uint32_t index = party_index(cm, p);
     uint32_t kept = 0;
@@ -114,7 +114,7 @@ void call_end(struct callmanager *cm, struct call *call, struct party *p, enum r
 {
     struct party_change c = {.state = LEG_ENDED, .reason = reason, .consult_of = consult};
     party_set(cm, p, &c, no_call);
-    remove_party(cm, call, p);
+    call_remove(cm, call, p);
 }
 
 void call_end_all(struct callmanager *cm, struct call *call, enum reason reason)
@@ -266,7 +266,14 @@ void call_party_gone(struct callmanager *cm, struct call *call, struct party *p,
     memcpy(number, p->to, sizeof number);
 
     mark_initiator_lost(cm, call, device);
-    remove_party(cm, call, p);
+    call_remove(cm, call, p);
+
+    /* A SIP phone may leave a node that is well. Only the loss of that node drops the caller. */
+    const bool left = rang && reason != REASON_DROPPED_IN_SETUP &&
+                      topology_sip_user(cm->topology, device)[0] != '\0';
+    if (left && route_return(cm, call, device, reason)) {
+        return;
+    }
 
     if (call->parties_n == 0) {
         call_free(cm, call);
@@ -325,6 +332,9 @@ static enum reason key_release_setup(struct callmanager *cm, struct call *call, 
 {
     (void)number;
     bool caller = call->parties[0] == party_index(cm, p);
+    if (!caller && route_return(cm, call, p->device, REASON_HUNG_UP)) {
+        return REASON_NONE;
+    }
     if (!caller) {
         route_report_failure(cm, call, REASON_HUNG_UP);
     }

@@ -74,6 +74,8 @@ struct instant call_expire(struct callmanager *cm);
 /* For feature.c and route.c. */
 struct call *call_new(struct callmanager *cm);
 void call_free(struct callmanager *cm, struct call *call);
+/* Take a party out of its call, and tell nobody. */
+void call_remove(struct callmanager *cm, struct call *call, struct party *p);
 /* End a party and take it out of its call. `consult`: the consultation that ended it, or none. */
 void call_end(struct callmanager *cm, struct call *call, struct party *p, enum reason reason,
               struct call_id consult);

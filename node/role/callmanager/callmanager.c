@@ -1,6 +1,7 @@
 #include "node/role/callmanager/callmanager.h"
 
 #include "node/base/plant.h"
+#include "node/role/callmanager/device_talk.h"
 #include "node/role/callmanager/device_trunk.h"
 
 #include <string.h>
@@ -104,6 +105,8 @@ static void station_message(struct callmanager *cm, struct proc_id peer, const s
         device_register(cm, peer, &msg->station_register);
     } else if (msg->kind == MSG_STATION_UNREGISTER) {
         device_unregister(cm, peer, &msg->station_unregister);
+    } else if (msg->kind == MSG_STATION_PRESERVED && proc_id_eq(peer, cm->self)) {
+        device_talk_report(cm, &msg->station_preserved);
     } else if (msg->kind == MSG_STATION_PRESERVED) {
         device_preserved(cm, peer, &msg->station_preserved);
     } else if (msg->kind == MSG_STATION_FALLBACK) {

@@ -3,6 +3,7 @@
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
 #include "node/role/callmanager/callmanager.h"
+#include "node/role/callmanager/device_talk.h"
 
 /* The tag of a proposal holds its kind (4 bits), the low bits of the incarnation (16), the device
  * (24) and the low bits of the counter (16). */
@@ -186,6 +187,7 @@ static void begin_session(struct callmanager *cm, struct device_id device, uint3
                                           .peer = d->peer,
                                           .value = (int64_t)d->counter});
     acknowledge(cm, device);
+    device_talk_review(cm, device);
 }
 
 /* Queue a registration until it can be proposed. The queue is linked through the devices (four
@@ -625,7 +627,7 @@ enum reason device_may_ring(const struct callmanager *cm, struct device_id devic
     if (d->epoch == 0 || d->kind != DEVICE_KIND_PHONE) {
         return REASON_UNREGISTERED;
     }
-    if (d->parties != 0) {
+    if (d->parties != 0 || d->talks_elsewhere) {
         return REASON_BUSY;
     }
     return device_move_pending(cm, device) ? REASON_THROTTLED : REASON_NONE;

@@ -34,7 +34,8 @@ struct device {
     uint32_t preserved;       /* epoch of a preserved call that the phone reported; 0: none */
     struct call_id preserved_call;
     enum device_kind kind;
-    bool trunk;    /* a SIP trunk of this node's group: served without a session (ADR 0030) */
+    bool trunk; /* a SIP trunk of this node's group: served without a session (ADR 0030) */
+    bool talks_elsewhere; /* a SIP phone whose call has no leg here (device_talk.h) */
     bool given_up; /* a trunk that fell silent, and has not heard yet that its legs are gone */
     uint32_t queue_next; /* the next device in the queue; itself if last; 0 if not queued */
 };

@@ -190,6 +190,8 @@ enum reason feature_transfer(struct callmanager *cm, struct call *call, struct p
     }
 
     struct call_id second = j.second->id;
+    j.first->routed_by = j.second->routed_by;
+    j.first->routed_server = j.second->routed_server;
     bool holds = move_target(cm, &j, REASON_TRANSFERRED);
     call_end(cm, j.first, j.first_leg, REASON_TRANSFERRED, second);
     if (alerting) {

@@ -2,6 +2,7 @@
 
 #include "node/base/lookup.h"
 #include "node/role/callmanager/callmanager.h"
+#include "node/role/callmanager/device_talk.h"
 #include "node/role/callmanager/party_media.h"
 
 #include <stdio.h>
@@ -126,6 +127,7 @@ void party_drop(struct callmanager *cm, struct party *p)
     d->parties_n--;
     party_codecs_release(&cm->codecs, p->codecs);
     leave_bucket(cm, p);
+    device_talk_review(cm, p->device);
 
     *p = (struct party){.next = cm->parties_free};
     cm->parties_free = index;

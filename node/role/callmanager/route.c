@@ -1,5 +1,6 @@
 #include "node/role/callmanager/route.h"
 
+#include "node/base/plant.h"
 #include "node/role/callmanager/callmanager.h"
 #include "node/role/callmanager/party_media.h"
 
@@ -373,6 +374,43 @@ void route_node_up(struct callmanager *cm, struct proc_id node)
     }
 }
 
+/* ---- Agents who do not take their call ---- */
+
+bool route_return(struct callmanager *cm, struct call *call, struct device_id phone,
+                  enum reason reason)
+{
+    const struct device_id point = call->routed_by;
+    const struct call_id id = call->id;
+    struct agent_info agent;
+    if (!device_id_some(point) || call->routing ||
+        !topology_agent_by_device(cm->topology, phone, &agent) || PLANTED(DROP_CALLER)) {
+        return false;
+    }
+
+    callmanager_trace(cm, &(struct event){.kind = EVENT_CALL_RETURNED,
+                                          .device = phone,
+                                          .call = id,
+                                          .reason = reason,
+                                          .value = point.v});
+    call->routed_by = (struct device_id){0};
+    const struct party_change waits = {
+        .state = LEG_QUEUED, .number = topology_device_number(cm->topology, point), .other = point};
+    party_set(cm, call_party_at(cm, call, 0), &waits, no_call);
+
+    /* The offer goes first, because a PG forgets a call with its last leg. */
+    offer_point(cm, call);
+    struct party *rung = party_find(cm, id, phone);
+    if (rung != NULL) {
+        /* The route point becomes `other` in the phone's event. The agent's PG pair may have no
+         * other sign that the call was routed. */
+        const struct party_change ends = {
+            .state = LEG_ENDED, .reason = REASON_NO_ANSWER, .peer = point};
+        party_set(cm, rung, &ends, no_call);
+        call_remove(cm, call, rung);
+    }
+    return true;
+}
+
 /* ---- Timeouts ---- */
 
 static struct party *offered_party(struct callmanager *cm, const struct call *call)
@@ -427,7 +465,7 @@ void route_expire(struct callmanager *cm, struct call *call)
 
     if (queued) {
         route_timed_out(cm, call);
-    } else {
+    } else if (!route_return(cm, call, caller->other, REASON_NO_ANSWER)) {
         call_fail(cm, call, REASON_NO_ANSWER);
     }
 }

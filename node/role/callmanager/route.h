@@ -9,7 +9,7 @@
  *
  * A phone of another node gets the offer by sdl_offer. An offer to a phone that is falling back is
  * retried. A caller stays at the route point until the phone rings, so a busy phone on any node
- * does not end the call.
+ * does not end the call. If an agent's phone rings in vain, the caller returns there.
  *
  * Source: docs/reference/protocol/calls.md, docs/reference/protocol/route-points.md. */
 #ifndef NODE_ROLE_CALLMANAGER_ROUTE_H
@@ -33,6 +33,11 @@ void route_taken(struct callmanager *cm, struct call *call, struct party *p);
 /* The party that was offered the call has left it without ringing. The call may be freed. */
 void route_refused(struct callmanager *cm, struct call *call, const char *number,
                    enum reason reason);
+/* The phone that rang did not take the call. If it is an agent's, and a route point sent the call,
+ * the caller waits there again, and the phone's leg ends with NO_ANSWER; the call may be freed.
+ * Otherwise this returns false, and nothing has changed. */
+bool route_return(struct callmanager *cm, struct call *call, struct device_id phone,
+                  enum reason reason);
 /* Answer a pending ROUTE with NO_CALL, because the call is ending. */
 void route_forget(struct callmanager *cm, struct call *call);
 /* Handle the timeout of a call that is not established. The call may be freed. */

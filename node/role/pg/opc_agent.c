@@ -207,11 +207,12 @@ void opc_agent_service(struct opc *o, struct opc_agent *a, bool in_service, uint
     }
 }
 
-void opc_agent_leg_ended(struct opc *o, struct opc_agent *a, struct opc_leg *leg)
+void opc_agent_leg_ended(struct opc *o, struct opc_agent *a, struct opc_leg *leg, bool returned)
 {
     ASSERT(leg->state == LEG_ENDED);
     bool has_agent = agent_id_some(leg->agent) && a->state != AGENT_STATE_LOGGED_OFF;
-    bool rona = leg->disposition == TCD_RING_NO_ANSWER && leg->call_type == TCD_TYPE_ROUTED;
+    bool rona =
+        leg->disposition == TCD_RING_NO_ANSWER && (returned || leg->call_type == TCD_TYPE_ROUTED);
     bool wrap = has_agent && leg->inbound && leg->answer_us != 0 && a->wrapping == 0;
 
     if (wrap) {
@@ -229,10 +230,10 @@ void opc_agent_leg_ended(struct opc *o, struct opc_agent *a, struct opc_leg *leg
         return;
     }
 
-    if (has_agent && rona) {
+    if (rona && !PLANTED(STAY_READY)) {
         forget_reservation(a);
         a->before = AGENT_STATE_NOT_READY;
-        opc_agent_set(o, a, AGENT_STATE_NOT_READY, OPC_REASON_RONA);
+        opc_agent_set(o, a, AGENT_STATE_NOT_READY, RONA_CODE);
     } else {
         opc_agent_settle(o, a);
     }

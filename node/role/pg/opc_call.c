@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#define LEGS_OF_A_KEY 200
+
 /* Whether the reason for the end of a leg is a failure, rather than a person's action. */
 static bool is_cut(enum reason reason)
 {
@@ -126,8 +128,11 @@ static struct opc_leg *begin_leg(struct opc *o, const struct msg_device_event *e
         return leg;
     }
 
+    /* A refused call may be back at its route point before the news that it rang. */
+    const bool routed = a != NULL && (call->agent == o->devices[e->device.v].agent ||
+                                      (call->key != 0 && call_id_eq(a->reserved, call->id)));
+
     /* The event names the agent's extension, which the caller of a routed call never dialled. */
-    const bool routed = a != NULL && call->agent != 0 && &o->agents[call->agent - 1] == a;
     if (routed) {
         memcpy(leg->to, call->to, sizeof leg->to);
     }
@@ -146,12 +151,25 @@ static struct opc_leg *begin_leg(struct opc *o, const struct msg_device_event *e
     return leg;
 }
 
+/* A caller may return to the queue without limit, but the key of a row has 8 bits for its leg. */
+static void renew_key(struct opc *o, struct opc_call *call)
+{
+    if (call != NULL && call->legs_made >= LEGS_OF_A_KEY) {
+        opc_call_arrives(o, call);
+        call->linger_us = 0;
+        o->last_icr_call_key = key_after(o->last_icr_call_key);
+        call->icr_call_key = o->last_icr_call_key;
+        call->legs_made = 0;
+    }
+}
+
 static void offered(struct opc *o, const struct msg_device_event *e, bool snapshot)
 {
     if (opc_table_leg(o, e->call, e->device) != NULL) {
         return;
     }
 
+    renew_key(o, opc_table_call(o, e->call));
     struct opc_leg *leg = begin_leg(o, e, snapshot);
     if (leg == NULL) {
         return;
@@ -310,8 +328,17 @@ static uint32_t disposition_of(const struct opc_leg *leg, enum reason reason)
     return reason == REASON_NO_ANSWER ? TCD_RING_NO_ANSWER : TCD_ABANDONED_RING;
 }
 
-static void left_phone(struct opc *o, struct opc_leg *leg, enum reason reason)
+/* The route point may be one of another pair. */
+static bool has_returned(const struct opc *o, const struct msg_device_event *e)
 {
+    struct device_info other;
+    return e->reason == REASON_NO_ANSWER && topology_device_place(o->topology, e->other, &other) &&
+           other.kind == DEVICE_KIND_ROUTE_POINT;
+}
+
+static void left_phone(struct opc *o, struct opc_leg *leg, const struct msg_device_event *e)
+{
+    const enum reason reason = (enum reason)e->reason;
     struct opc_agent *a = opc_agent_on(o, leg->device);
     if (is_cut(reason)) {
         cut(o, leg, reason);
@@ -333,7 +360,7 @@ static void left_phone(struct opc *o, struct opc_leg *leg, enum reason reason)
     opc_table_end_leg(o, leg);
 
     if (a != NULL) {
-        opc_agent_leg_ended(o, a, leg);
+        opc_agent_leg_ended(o, a, leg, has_returned(o, e));
     } else {
         write_row(o, leg, REASON_NONE);
         opc_table_drop_leg(o, leg);
@@ -350,7 +377,7 @@ static void disconnected(struct opc *o, const struct msg_device_event *e)
     if (leg->point) {
         left_point(o, leg, (enum reason)e->reason);
     } else {
-        left_phone(o, leg, (enum reason)e->reason);
+        left_phone(o, leg, e);
     }
 }
 

@@ -42,8 +42,8 @@ void opc_agent_release(struct opc *o, struct opc_agent *a);
  * began. The agent's events come from another node, so they may overtake the redirection. */
 bool opc_agent_was_rung(const struct opc *o, const struct opc_call *call,
                         const struct opc_leg *point);
-/* Whether the failure means that the agent's SIP phone refused the call. It does so at once, so the
- * events of its leg may still be on their way. */
+/* Whether the failure means that the agent's SIP phone refused the call, which a node of an older
+ * release then ends. The events of the phone's leg may still be on their way. */
 bool opc_agent_has_refused(const struct opc *o, const struct opc_call *call,
                            const struct msg_device_event *failed);
 /* Write the row of the leg in wrap-up, if there is one. `keep`: with its wrap-up data. */
@@ -51,8 +51,8 @@ void opc_agent_finish(struct opc *o, struct opc_agent *a, bool keep);
 /* The phone came into service or went out of it. `epoch` is its device epoch. */
 void opc_agent_service(struct opc *o, struct opc_agent *a, bool in_service, uint32_t epoch);
 /* A leg on the agent's phone ended. The agent enters wrap-up, becomes NOT_READY after an unanswered
- * routed call, or returns to the earlier state. */
-void opc_agent_leg_ended(struct opc *o, struct opc_agent *a, struct opc_leg *leg);
+ * routed call, or returns to the earlier state. `returned`: the caller is back in a queue. */
+void opc_agent_leg_ended(struct opc *o, struct opc_agent *a, struct opc_leg *leg, bool returned);
 struct opc_agent *opc_agent_on(struct opc *o, struct device_id device);
 /* Report a logout at a fail-over, and begin a new login. The agent keeps its state (Cisco's
  * reporting guide, "Data Loss and Component Failover"). */

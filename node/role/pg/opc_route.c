@@ -184,7 +184,12 @@ static void pass_over(struct opc *o, struct opc_call *call, enum reason reason)
     if (reason == REASON_BUSY && a->state == AGENT_STATE_READY) {
         opc_agent_set(o, a, AGENT_STATE_NOT_READY, OPC_REASON_BUSY);
     } else if (reason == REASON_UNREGISTERED && a->state == AGENT_STATE_READY) {
-        opc_agent_set(o, a, AGENT_STATE_NOT_READY, OPC_REASON_RONA);
+        opc_agent_set(o, a, AGENT_STATE_NOT_READY, RONA_CODE);
+    }
+
+    /* The caller is not turned away for a desktop that goes ready again and again. */
+    if (reason == REASON_BUSY || reason == REASON_UNREGISTERED) {
+        call->tries = 0;
     }
 }
 

@@ -23,6 +23,7 @@ static enum verdict due(const struct check_result *result, enum verdict usual)
 TEST(test_check__a_good_run_passes_every_check)
 {
     good_run_make();
+    good_run_event(EVENT_CALL_RETURNED, GOOD_SUB1, 5000 * GOOD_MS)->device.v = 1;
     good_run_finish();
     results_n = good_run_results(results, &whole);
     assert_true(results_n > 16);

@@ -160,16 +160,76 @@ TEST(test_check_sip__call_2_catches_a_hold_in_a_preserved_call)
     good_run_caught("CALL-2");
 }
 
-TEST(test_check_sip__agt_1_catches_a_logout_without_cause)
+/* The good run, in which the agent's phone is a SIP phone. Its logout then needs an epoch. */
+static void make_sip_agent(void)
 {
     good_run_make();
     silence(AGENT_PHONE, false);
     make_sip(AGENT_PHONE);
+
+    for (struct event *e = good_events; e < good_events + good.events_n; e++) {
+        if (e->kind == EVENT_AGENT_LOGOUT) {
+            e->epoch = 1;
+        }
+    }
+}
+
+TEST(test_check_sip__agt_1_catches_a_logout_without_cause)
+{
+    make_sip_agent();
     struct event *e = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGA, GOOD_FAULT - 3000 * GOOD_MS);
     e->value = 5000 + AGENT_PHONE;
     e->value2 = LOGOUT_PHONE_LOST;
     e->epoch = 1;
     good_run_caught("AGT-1");
+}
+
+TEST(test_check_sip__a_preserved_call_explains_a_logout_only_until_it_is_over)
+{
+    for (int over = 0; over < 2; over++) {
+        make_sip_agent();
+        good_topology.timers.cti_misses = 0;
+        for (int i = 0; i <= over; i++) {
+            struct event *talk = good_run_event(i == 0 ? EVENT_TALK_AWAITED : EVENT_TALK_OVER,
+                                                GOOD_SUB1, (3000 + i) * GOOD_MS);
+            talk->device.v = AGENT_PHONE;
+            talk->epoch = 1;
+        }
+
+        struct event *e = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGA, GOOD_FAULT - 1600 * GOOD_MS);
+        e->value = 5000 + AGENT_PHONE;
+        e->value2 = LOGOUT_PHONE_LOST;
+        e->epoch = 1;
+        good_run_finish();
+        expect("AGT-1", over ? VERDICT_FAIL : VERDICT_PASS, "");
+        history_free(&good);
+    }
+}
+
+TEST(test_check_sip__agt_2_excuses_a_lost_caller_only_at_a_node_of_an_older_release)
+{
+    const struct call_id call = {(uint64_t)GOOD_PUB.v << CALL_ID_NODE_SHIFT | 9999};
+    for (int revision = 0; revision < 2; revision++) {
+        good_run_make();
+        struct event *e = good_run_event(EVENT_SERVICE_START, GOOD_PUB, 4000 * GOOD_MS);
+        strcpy(e->text, "callmanager");
+        e->value2 = revision;
+
+        good_run_routed(5000 + AGENT_PHONE, GOOD_PGA, call.v, 5000 * GOOD_MS);
+        e = good_run_event(EVENT_CALL_BEGIN, GOOD_FLEET, 5100 * GOOD_MS);
+        e->device.v = AGENT_PHONE;
+        e->call = call;
+        e->value = CALL_RANG;
+
+        e = good_run_event(EVENT_CALL_END, GOOD_FLEET, 17100 * GOOD_MS);
+        e->device.v = GOOD_GATEWAY;
+        e->call = call;
+        e->reason = REASON_NO_ANSWER;
+        good_run_finish();
+        expect("AGT-2", revision == 0 ? VERDICT_INCONCLUSIVE : VERDICT_FAIL,
+               revision == 0 ? "" : "1 caller was lost");
+        history_free(&good);
+    }
 }
 
 TEST(test_check_sip__agt_1_catches_a_call_for_a_phone_that_is_not_registered)

@@ -34,7 +34,8 @@ struct tally {
 struct measurement {
     struct tally kinds[KINDS_MAX];
     struct rand_state rand;
-    char run[64]; /* the run in hand, for messages */
+    char run[64];     /* the run in hand, for messages */
+    const char *only; /* the one check that this run is for; or NULL */
 };
 
 /* -- Judging. -- */
@@ -201,7 +202,8 @@ static void damage_history(struct measurement *m, const struct history *h)
     for (size_t nth = 0; damage_kind(nth) != NULL; nth++) {
         const struct check_result before = result_of(sound, n, damage_kind(nth)->check);
         assert_true(nth < KINDS_MAX);
-        if (before.verdict == VERDICT_DOES_NOT_APPLY || !is_chosen(damage_kind(nth))) {
+        if (before.verdict == VERDICT_DOES_NOT_APPLY || !is_chosen(damage_kind(nth)) ||
+            (m->only != NULL && strcmp(m->only, before.id) != 0)) {
             continue;
         }
 
@@ -260,6 +262,19 @@ static void damage_seed(struct measurement *m, uint64_t seed)
     damage_scenario(m, s, seed, exact);
 }
 
+/* In few drawn runs does an agent talk at a SIP phone just as its node dies. */
+static void damage_sip_agents(struct measurement *m, uint64_t seed)
+{
+    struct scenario *s = NULL;
+    assert_int_equal(scenario_file_load("tests/unit/control/damage_agents.yaml", stderr, &s),
+                     ERR_OK);
+    snprintf(m->run, sizeof m->run, "damage_agents.yaml seed %llu", (unsigned long long)seed);
+
+    m->only = "AGT-2";
+    damage_scenario(m, s, seed, seed % 2 == 0);
+    m->only = NULL;
+}
+
 /* Print the kind's row, and return whether it meets the target. In a short run, that allows one
  * miss. */
 static bool report(const struct damage *kind, const struct tally *t)
@@ -286,6 +301,7 @@ TEST(test_damage__the_judges_catch_99_of_100_of_each_kind)
 
     for (uint64_t seed = first; seed <= last; seed++) {
         damage_seed(&m, seed);
+        damage_sip_agents(&m, seed);
     }
 
     unsigned long long tried = 0, missed = 0;

@@ -252,6 +252,36 @@ TEST(test_plants__agt_1_catches_log_out)
     expect_caught(PLANT_LOG_OUT, BIT(CRASH));
 }
 
+static void expect_caught_at_sip_agents(enum plant plant)
+{
+    bool caught = false;
+    for (uint64_t seed = 1; seed <= SEEDS_MAX && !caught; seed++) {
+        struct scenario *s = chaos_draw_with_site(seed, "lab", BIT(CRASH));
+        const bool small = adapt(s, 0);
+        s->site.sip_phones = s->site.phones;
+
+        caught = small && verdict_of(s, seed, plant, "AGT-2") == VERDICT_FAIL;
+        assert_true(!caught || verdict_of(s, seed, PLANT_NONE, "AGT-2") == VERDICT_PASS);
+        scenario_file_free(&s);
+    }
+    assert_true(caught);
+}
+
+TEST(test_plants__agt_2_catches_drop_caller)
+{
+    expect_caught_at_sip_agents(PLANT_DROP_CALLER);
+}
+
+TEST(test_plants__agt_2_catches_stay_ready)
+{
+    expect_caught_at_sip_agents(PLANT_STAY_READY);
+}
+
+TEST(test_plants__agt_2_catches_ring_preserved)
+{
+    expect_caught_at_sip_agents(PLANT_RING_PRESERVED);
+}
+
 TEST(test_plants__raft_1_catches_usurp)
 {
     expect_caught(PLANT_USURP, BIT(HANG));

@@ -1,5 +1,7 @@
 #include "tests/unit/edge/sip_call_fixture.h"
 
+#include "node/edge/sip/sip_preserved.h"
+
 #define TRUNK_UA (SIP_PHONES + 1)
 #define STEP_MS  100
 
@@ -10,13 +12,13 @@ struct site *site;
 static void on_send(void *context, enum link link, struct proc_id peer, const struct msg *msg)
 {
     const struct fixture_node *s = context;
-    if (link != LINK_STATION || peer.v != s->node) {
+    if (msg->kind != MSG_SDL_DIALOG && (link != LINK_STATION || peer.v != s->node)) {
         fixture_send(context, link, peer, msg);
         return;
     }
 
     assert_true(site->mail_n < QUEUE_MAX);
-    site->mail[site->mail_n++] = (struct letter){link, s->node, s->node, *msg};
+    site->mail[site->mail_n++] = (struct letter){link, s->node, peer.v, *msg};
 }
 
 static void on_trace(void *context, const struct event *event)
@@ -140,6 +142,8 @@ void site_open(void)
         snprintf(user, sizeof user, "%u", 1000 + v);
         directory_make_sip(t, (struct device_id){v}, user);
     }
+    directory_add_agents(t, (struct topology_agent){.id = {5001}, .phone = {AGENT_PHONE}}, 1,
+                         false);
     t->gateways[0].fleet.v = 0;
     t->gateways[0].channels = 2;
     t->gateways[0].sip = (struct endpoint){UA_IP(TRUNK_UA), 5070};
@@ -173,7 +177,9 @@ static void deliver_mail(struct cluster *c)
 
     for (uint32_t i = 0; i < site->mail_n; i++) {
         const struct letter *l = &site->mail[i];
-        if (sip_edge_takes(l->msg.kind)) {
+        if (l->msg.kind == MSG_SDL_DIALOG) {
+            sip_preserved_take(site->hooks[l->to].preserved, c->now, &l->msg.sdl_dialog);
+        } else if (sip_edge_takes(l->msg.kind)) {
             sip_edge_message(&site->edges[l->to], c->now, &l->msg);
         } else {
             callmanager_message(&c->nodes[l->to].cm, c->now, l->link, (struct proc_id){l->to},

@@ -9,6 +9,7 @@
 #include "tests/unit/support/callmanager_fixture.h"
 
 #define SIP_PHONES   4u
+#define AGENT_PHONE  4u  /* 1004 */
 #define FLEET_PHONE  11u /* 1011 */
 #define FLEET_PHONE2 12u
 #define INBOX_MAX    32u

@@ -133,6 +133,17 @@ TEST(test_agent__opens_the_desktop_logs_in_and_goes_ready)
     assert_null(run_until(60000, MSG_DESKTOP_REQUEST));
 }
 
+TEST(test_agent__after_an_unanswered_call_it_stays_not_ready_for_a_while)
+{
+    setup();
+    link(FAKE_PGA, 1, true);
+    opened(FAKE_PGA, 2, REASON_NONE, AGENT_STATE_RESERVED, true);
+
+    report_state(FAKE_PGA, 1000, AGENT_STATE_NOT_READY, 32767, true);
+    assert_null(run_until(5900, MSG_DESKTOP_REQUEST));
+    assert_non_null(run_until(6100, MSG_DESKTOP_REQUEST));
+}
+
 /* conforms: 52 */
 TEST(test_agent__tries_the_other_side_when_this_one_is_not_active)
 {

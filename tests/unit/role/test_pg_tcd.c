@@ -233,6 +233,43 @@ TEST(test_pg_tcd__ring_no_answer_sets_the_agent_not_ready)
     pg_world_free(w);
 }
 
+/* The agent is sent the waiting call and refuses it. The route point's events come first. */
+static void refuse_call(struct pg_world *w)
+{
+    pg_world_label(w, A, 0);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_REDIRECTED);
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+    pg_world_event(w, A, DEVICE_EVENT_RINGING, phone, CALL, REASON_NONE);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_NO_ANSWER);
+}
+
+TEST(test_pg_tcd__a_return_that_overtakes_the_ring_leaves_the_same_row)
+{
+    struct pg_world *w = ready();
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+
+    refuse_call(w);
+    assert_int_equal(only_row(w)->disposition, 19);
+    assert_int_equal(only_row(w)->call_type, 2);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_NOT_READY);
+    assert_true(w->sides[A].pg.opc.calls[1].waiting);
+    pg_world_free(w);
+}
+
+TEST(test_pg_tcd__a_caller_who_keeps_returning_gets_a_new_key_before_the_legs_run_out)
+{
+    struct pg_world *w = ready();
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+    struct opc_call *call = &w->sides[A].pg.opc.calls[1];
+    const uint64_t key = call->icr_call_key;
+    call->legs_made = 250;
+
+    refuse_call(w);
+    assert_true(only_row(w)->icr_call_key > key);
+    assert_int_equal(only_row(w)->leg, 2);
+    pg_world_free(w);
+}
+
 TEST(test_pg_tcd__not_ready_requested_during_a_call_is_traced_and_applied_after_it)
 {
     struct pg_world *w = ready();

@@ -1,0 +1,287 @@
+/* AGT-2: agents who cannot answer. Source: docs/reference/protocol/route-points.md,
+ * docs/reference/protocol/sip-agents.md. */
+#include "cluster/check/invariant/judges.h"
+
+#include "cluster/check/history/outages.h"
+#include "cluster/check/history/ways.h"
+#include "node/base/event_values.h"
+#include "node/base/minmax.h"
+
+/* A message has arrived by then, or its link has logged a stall. */
+#define TRANSIT_US INT64_C(250000)
+
+#define RING_NO_ANSWER 19 /* the CallDisposition */
+#define OLD_RELEASE    "the node was of an older release, which lacks this rule"
+
+struct tally {
+    uint64_t returned, lost, still_ready, preserved, rung;
+    struct cases cases;
+    struct check_example example;
+};
+
+static size_t index_of(const struct history *h, const struct event *e)
+{
+    return (size_t)(e - h->events);
+}
+
+static bool is_ring(const struct event *e)
+{
+    return e->kind == EVENT_CALL_BEGIN && event_call_begin_how(e) == CALL_RANG;
+}
+
+/* The start of the CallManager that ran at the node at the time of `e`; or NULL. */
+static const struct event *start_before(const struct history *h, struct proc_id node,
+                                        const struct event *e)
+{
+    do {
+        e = history_last(h, EVENT_SERVICE_START, node, index_of(h, e));
+    } while (e != NULL && strcmp(e->text, service_text(SERVICE_CALLMANAGER)) != 0);
+    return e;
+}
+
+static bool is_old(const struct event *start)
+{
+    return start == NULL || event_service_start_revision(start) < 1;
+}
+
+/* -- The caller. -- */
+
+/* What followed the last route of a call that nobody answered. */
+struct outcome {
+    const struct event *ring, *refusal; /* at the agent's phone */
+    const struct event *end;            /* of the caller's leg */
+    bool gave_up;
+};
+
+/* Whether the event shows that the call got further than the phone of this route. */
+static bool goes_on(const struct event *routed, const struct event *e)
+{
+    switch ((int)e->kind) {
+    case EVENT_CALL_RETURNED:
+        return true;
+    case EVENT_ROUTED:
+        return event_routed_how(e) == ROUTE_LABEL;
+    case EVENT_KEY_TAKEN:
+        return event_key_taken_key(e) == KEY_ANSWER;
+    case EVENT_CALL_STATE:
+        return event_call_state_leg(e) == LEG_CONNECTED;
+    default:
+        return is_ring(e) && !device_id_eq(e->device, routed->device);
+    }
+}
+
+/* Returns false if the call went on. */
+static bool find_outcome(const struct history *h, const struct event *routed, struct outcome *ret)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_call, routed->call.v);
+    const size_t first =
+        history_from(h, routed->at.us - history_clock_error_us(h, routed->proc, routed->at.us) -
+                            history_clock_error_us(h, call_id_owner(routed->call), routed->at.us));
+    *ret = (struct outcome){0};
+
+    for (uint32_t i = key_index_before(row, first); i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        const bool hangs_up = e->kind == EVENT_KEY_TAKEN && event_key_taken_key(e) == KEY_HANGUP;
+        if (!call_id_eq(e->call, routed->call) || (e->kind == EVENT_ROUTED && e <= routed)) {
+            continue;
+        }
+        if (goes_on(routed, e)) {
+            return false;
+        }
+
+        if (!device_id_eq(e->device, routed->device)) {
+            ret->gave_up = ret->gave_up || hangs_up;
+            if (e->kind == EVENT_CALL_END) {
+                ret->end = e;
+            }
+        } else if (hangs_up) {
+            ret->refusal = e;
+        } else if (is_ring(e)) {
+            ret->ring = e;
+        }
+    }
+    return ret->ring != NULL && ret->end != NULL && ret->ring < ret->end;
+}
+
+/* A caller's own hang-up ends the leg for the same reason as a refusal would. No node logs it if
+ * it comes by CTI, or is lost. */
+static bool may_have_given_up(const struct history *h, const struct outcome *o)
+{
+    const struct proc_id owner = call_id_owner(o->end->call);
+    const int64_t from = o->ring->at.us;
+    const int64_t until = max(o->end->at.us, o->refusal->at.us) + TRANSIT_US;
+    struct agent_info caller;
+
+    return until > h->end_us || outages_unlogged(h, owner, from, until) ||
+           history_disturbed(h, owner, from, until) ||
+           !ways_open(h, o->refusal->proc, owner, LINK_SDL, from, until) ||
+           (topology_agent_by_device(h->topology, o->end->device, &caller) &&
+            topology_driven(h->topology, caller.id));
+}
+
+static void judge_route(const struct history *h, const struct event *routed, struct tally *t)
+{
+    struct outcome o;
+    if (!find_outcome(h, routed, &o)) {
+        return;
+    }
+
+    const bool refused = o.end->reason == REASON_HUNG_UP && o.refusal != NULL && !o.gave_up;
+    if (!refused && o.end->reason != REASON_NO_ANSWER) {
+        return;
+    }
+
+    if (is_old(start_before(h, call_id_owner(routed->call), routed))) {
+        cases_excuse(&t->cases, 1, OLD_RELEASE);
+    } else if (refused && may_have_given_up(h, &o)) {
+        cases_excuse(&t->cases, 1, "the caller may have hung up just as the phone refused");
+    } else {
+        t->cases.judged++;
+        t->lost += check_note_if(&t->example, true, o.ring);
+    }
+}
+
+/* -- The agent. -- */
+
+/* Whether the call of the record returned from its phone, after it last rang there. */
+static bool has_returned(const struct history *h, const struct event *written)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_call, written->call.v);
+    bool returned = false;
+
+    for (uint32_t i = 0; i < row.n && row.at[i] < index_of(h, written); i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (call_id_eq(e->call, written->call) && device_id_eq(e->device, written->device) &&
+            (e->kind == EVENT_CALL_RETURNED || is_ring(e))) {
+            returned = e->kind == EVENT_CALL_RETURNED;
+        }
+    }
+    return returned;
+}
+
+/* Whether the side had the agent RESERVED. One in wrap-up, or logged out, stays so. */
+static bool was_reserved(const struct history *h, const struct event *written)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_device, written->device.v);
+    for (uint32_t i = key_index_before(row, index_of(h, written)); i > 0; i--) {
+        const struct event *e = &h->events[row.at[i - 1]];
+        if (e->kind == EVENT_AGENT_STATE && device_id_eq(e->device, written->device)) {
+            return proc_id_eq(e->proc, written->proc) &&
+                   event_agent_state_state(e) == AGENT_STATE_RESERVED;
+        }
+    }
+    return false;
+}
+
+/* A side changes the agent's state in the step in which it writes the record. */
+static void judge_record(const struct history *h, const struct event *written, struct tally *t)
+{
+    const struct event *next =
+        history_next(h, EVENT_AGENT_STATE, written->proc, index_of(h, written));
+    if (next == NULL || !device_id_eq(next->device, written->device) ||
+        next->at.us - written->at.us > TRANSIT_US || !has_returned(h, written) ||
+        !was_reserved(h, written)) {
+        return;
+    }
+
+    t->cases.judged++;
+    t->still_ready +=
+        check_note_if(&t->example, event_agent_state_state(next) == AGENT_STATE_READY, next);
+}
+
+/* -- Preserved calls of SIP phones. -- */
+
+/* Why the node that registered the phone need not have known of its call; NULL if it had to. */
+static const char *why_unknown(const struct history *h, const struct event *shared,
+                               const struct event *acked)
+{
+    const struct event *start = start_before(h, acked->proc, acked);
+    const int64_t arrived = shared->at.us + TRANSIT_US;
+    if (is_old(start)) {
+        return OLD_RELEASE;
+    }
+    if (start > shared || acked->at.us < arrived ||
+        !ways_open(h, shared->proc, acked->proc, LINK_SDL, shared->at.us, arrived)) {
+        return "a fault may have kept the news of the call from the phone's next node";
+    }
+    return NULL;
+}
+
+/* A call is a case if its phone registers anew before any node has found it to be over. */
+static void judge_talk(const struct history *h, const struct event *shared, struct tally *t)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_device, shared->device.v);
+    const struct event *acked = NULL;
+    const struct event *ring = NULL;
+
+    for (uint32_t i = key_index_before(row, index_of(h, shared)); i < row.n && ring == NULL; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (!device_id_eq(e->device, shared->device)) {
+            continue;
+        }
+
+        if (e->kind == EVENT_TALK_OVER &&
+            event_talk_over_dialog(e) == event_talk_shared_dialog(shared)) {
+            break;
+        }
+        if (e->kind == EVENT_REGISTER_ACKED) {
+            acked = e;
+        } else if (is_ring(e) && acked != NULL && proc_id_eq(e->proc, acked->proc)) {
+            ring = e;
+        }
+    }
+    if (acked == NULL || !history_covers(h, (ring != NULL ? ring : acked)->at.us)) {
+        return;
+    }
+
+    const char *excuse = ring != NULL ? why_unknown(h, shared, acked) : NULL;
+    if (excuse != NULL) {
+        cases_excuse(&t->cases, 1, excuse);
+        return;
+    }
+
+    t->cases.judged++;
+    t->preserved++;
+    if (ring != NULL) {
+        t->rung += check_note_if(&t->example, true, ring);
+    }
+}
+
+void check_answer(const struct history *h, struct check_result *ret)
+{
+    struct tally t = {0};
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        if (e->kind == EVENT_TALK_SHARED) {
+            judge_talk(h, e, &t);
+        }
+        if (!history_covers(h, e->at.us)) {
+            continue;
+        }
+
+        if (e->kind == EVENT_CALL_RETURNED) {
+            t.returned++;
+            t.cases.judged++;
+        } else if (e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL) {
+            judge_route(h, e, &t);
+        } else if (e->kind == EVENT_TCD_WRITTEN &&
+                   event_tcd_written_disposition(e) == RING_NO_ANSWER) {
+            judge_record(h, e, &t);
+        }
+    }
+
+    ret->cases = t.cases;
+    ret->example = t.example;
+    if (t.lost + t.still_ready + t.rung > 0) {
+        check_report(ret, VERDICT_FAIL,
+                     "%llu callers were lost to an agent's phone that took no call, %llu agents "
+                     "stayed ready after that, %llu phones rang in a preserved call",
+                     (unsigned long long)t.lost, (unsigned long long)t.still_ready,
+                     (unsigned long long)t.rung);
+        return;
+    }
+
+    check_report(ret, check_verdict_of(t.cases.judged, 0),
+                 "%llu returns of a caller to the queue; %llu calls during which an agent's "
+                 "SIP phone registered again, and was not rung",
+                 (unsigned long long)t.returned, (unsigned long long)t.preserved);
+}

@@ -1,0 +1,17 @@
+/* rona: "redirection on no answer", Cisco's name for what follows when an agent's phone does not
+ * take a routed call. Source: docs/reference/protocol/desktop.md. */
+#ifndef NODE_BASE_RONA_H
+#define NODE_BASE_RONA_H
+
+#include "node/base/topology.h"
+
+#define RONA_CODE 32767u /* the reason code of the agent's NOT_READY */
+
+/* How long our automatic desktops then leave the agent NOT_READY. A simulated agent is always at
+ * the desk; the person at a SIP phone may have left it. */
+static inline struct duration rona_pause(const struct topology *t, struct device_id phone)
+{
+    return duration_ms(topology_sip_user(t, phone)[0] != '\0' ? 30000 : 5000);
+}
+
+#endif
