@@ -13,6 +13,7 @@ rehome_library(check FLOOR 4
         history/key_index.c
         history/margin.c
         history/outages.c
+        history/raft_safety.c
         history/sip_history.c
         history/standstill.c
         history/verdict.c
@@ -70,6 +71,7 @@ rehome_library(check FLOOR 4
         promise/promise_registry.c
         promise/promise_return.c
         promise/promise_rolling.c
+        promise/promise_safety.c
         promise/promise_split.c
     USES base proto)
 
@@ -116,6 +118,7 @@ judge_test(promise_flap)
 judge_test(promise_gone good_icm.c)
 judge_test(promise_registry)
 judge_test(promise_rolling)
+rehome_test(promise_safety USES check SOURCES ${unit}/support/good_run.c)
 judge_test(promise_split good_icm.c)
 judge_test(standstill)
 judge_test(stored good_icm.c)

@@ -10,6 +10,7 @@
 #define CHECK_RECORD  "RECORD"  /* the recording is incomplete */
 #define CHECK_STEP    "STEP"    /* a step of the scenario did not happen in time */
 #define CHECK_SKIPPED "SKIPPED" /* a fault of a scenario file was not made */
+#define CHECK_CLAIM   "CLAIM"   /* what a lesson says that it has shown */
 #define CHECK_AT_MOST "AT-MOST" /* a time limit from the command line */
 
 #define CHECK_FINDINGS_MAX \

@@ -28,7 +28,7 @@ room(runner companions.c fault_aim.c fault_lines.c nemesis.c policies.c pool.c s
     scenario_live.c scenario_order.c scenario_phases.c scenario_run.c scenario_sim.c scenario_step.c
     scenario_virtual.c scenario_write.c)
 room(chaos campaign.c campaign_sum.c chaos_draw.c scenario_shrink.c sim_seed.c sim_verdict.c)
-room(classroom classroom.c classroom_script.c)
+room(classroom classroom.c classroom_script.c course.c)
 room(bench bench.c bench_clients.c bench_load.c bench_machine.c bench_site.c)
 room(impact assumptions.c branches.c card.c confirm.c call_outcomes.c description.c figures.c findings.c fold.c
     impact_files.c impact_json.c impact_page.c impact_text.c loss.c model.c phrase.c play.c progress.c redesign.c
@@ -44,7 +44,7 @@ room(command aftermath.c call_log.c call_records.c command_bench.c command_chaos
     command_partition.c command_pcap.c command_raft.c command_runs.c pg_switch.c raft_rescue.c
     command_scenario.c command_sim.c command_status.c command_tcd.c command_topology.c command_traffic.c command_up.c
     command_wait.c command_watch.c condition.c degrading.c explain.c main.c run_replay.c status_json.c topology_import.c
-    own_programs.c phone_account.c verdicts.c)
+    course_file.c own_programs.c phone_account.c verdicts.c)
 
 rehome_program(rehome
     SOURCES ${terminal} ${host} ${site} ${softphone} ${operator} ${state} ${breaking} ${query} ${running} ${scenario}

@@ -35,7 +35,7 @@ static void write_base64(FILE *out, const void *bytes, size_t length)
 }
 
 /* Takes the value. As base64, no text of the run can end the element. */
-static void write_part(FILE *out, const char *name, size_t nth, json_t *value)
+static void write_part(FILE *out, const char *run, const char *name, size_t nth, json_t *value)
 {
     char *text = json_dumps(value, JSON_COMPACT);
     memory_need(text != NULL);
@@ -46,7 +46,8 @@ static void write_part(FILE *out, const char *name, size_t nth, json_t *value)
     memory_need(compress2(packed, &length, (const Bytef *)text, strlen(text), Z_BEST_COMPRESSION) ==
                 Z_OK);
 
-    fprintf(out, "<script type=text/plain id=%s-%zu>", name, nth);
+    fprintf(out, "<script type=text/plain id=%s-%zu%s%s>", name, nth, run[0] != '\0' ? "/" : "",
+            run);
     write_base64(out, packed, length);
     fputs("</script>\n", out);
 
@@ -58,6 +59,7 @@ static void write_part(FILE *out, const char *name, size_t nth, json_t *value)
 
 struct frames {
     FILE *out;
+    const char *run;
     const struct playback *playback;
     struct playback_cursor cursor;
     json_t *part;     /* pairs of a time and a patch; the first patch is a whole frame */
@@ -70,7 +72,7 @@ struct frames {
 
 static void end_part(struct frames *f)
 {
-    write_part(f->out, "frames", json_array_size(f->begins) - 1, f->part);
+    write_part(f->out, f->run, "frames", json_array_size(f->begins) - 1, f->part);
     json_decref(f->previous);
     f->part = NULL;
     f->previous = NULL;
@@ -143,6 +145,7 @@ static enum err write_frames(FILE *out, const struct replay_file *r, json_t *ind
     TRY(playback_seek(r->playback, r->from_us, &first));
 
     struct frames f = {.out = out,
+                       .run = r->name,
                        .playback = r->playback,
                        .cursor = {dashboard_new(r->playback->config.topology), r->from_us, 0, 0},
                        .begins = json_array()};
@@ -157,7 +160,7 @@ static enum err write_frames(FILE *out, const struct replay_file *r, json_t *ind
     const enum err err = playback_between(r->playback, r->from_us, r->until_us, take, &f);
     end_moment(&f, INT64_MAX);
     end_part(&f);
-    write_part(out, "stops", 0, stops);
+    write_part(out, r->name, "stops", 0, stops);
 
     json_object_set_new(index, "frames_us", f.begins);
     json_object_set_new(index, "wall_offset_us",
@@ -174,13 +177,13 @@ static enum err write_messages(FILE *out, const struct replay_file *r)
         json_t *messages = NULL;
         const enum err err =
             raft_traffic_json(r->playback, from_us, from_us + MESSAGES_US - 1, SIZE_MAX, &messages);
-        write_part(out, "messages", nth++, messages);
+        write_part(out, r->name, "messages", nth++, messages);
         TRY(err);
     }
     return ERR_OK;
 }
 
-static enum err write_run(FILE *out, const struct replay_file *r)
+enum err replay_file_add(FILE *out, const struct replay_file *r)
 {
     const struct playback *t = r->playback;
     json_t *timeline = timeline_json(t->timeline, t->config.topology, r->from_us, r->until_us,
@@ -190,14 +193,14 @@ static enum err write_run(FILE *out, const struct replay_file *r)
                               "site", frame_json_run(t), "course", timeline, "verdict", r->verdict);
 
     const enum err err = write_frames(out, r, index);
-    write_part(out, "index", 0, index);
+    write_part(out, r->name, "index", 0, index);
     TRY(err);
 
-    write_part(out, "calls", 0, json_incref(r->calls));
+    write_part(out, r->name, "calls", 0, json_incref(r->calls));
     return write_messages(out, r);
 }
 
-enum err replay_file_write(FILE *out, const struct replay_file *replay)
+void replay_file_begin(FILE *out)
 {
     fputs(head, out);
     fputs("<link rel=icon href='data:image/svg+xml;base64,", out);
@@ -205,11 +208,15 @@ enum err replay_file_write(FILE *out, const struct replay_file *replay)
     fputs("'>\n<style>\n", out);
     page_style_rules(out);
     fputs("</style>\n", out);
+}
 
-    TRY(write_run(out, replay));
+void replay_file_end(FILE *out, json_t *lessons_or_null)
+{
+    if (lessons_or_null != NULL) {
+        write_part(out, "", "lessons", 0, json_incref(lessons_or_null));
+    }
 
     fputs("<body><noscript>This replay needs JavaScript.</noscript>\n<script>", out);
     fwrite(api_script, 1, api_script_size, out);
     fputs("</script>\n", out);
-    return ERR_OK;
 }

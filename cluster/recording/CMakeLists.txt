@@ -4,7 +4,7 @@ rehome_library(recording FLOOR 5
         carried.c
         cases_json.c
         clients_json.c
-        ending.c
+        ending.c ending_lesson.c
         ending_programs.c
         ending_reason.c
         jepsen.c

@@ -1,6 +1,7 @@
 #include "cluster/recording/ending.h"
 
 #include "cluster/check/history/standstill.h"
+#include "cluster/recording/ending_lesson.h"
 #include "cluster/recording/ending_programs.h"
 #include "cluster/recording/ending_reason.h"
 #include "cluster/recording/json_text.h"
@@ -29,7 +30,7 @@ enum rank { RANK_USER, RANK_CAUSE, RANK_DECIDES, RANK_BESIDES, RANK_NONE };
 
 static enum rank rank_of(const struct judged *j, const struct check_result *r)
 {
-    if (is_repeat(r)) {
+    if (is_repeat(r) || (r->decides && ending_lesson_omits(j, r))) {
         return RANK_NONE;
     }
     if (!decides(j, r)) {
@@ -92,10 +93,11 @@ static bool saw_too_little(const struct check_result *r)
 static void add_checks(const struct judged *j, json_t *ending)
 {
     uint32_t passed = 0, missed = 0, failed = 0, doubtful = 0, idle = 0;
+    const bool is_lesson = json_object_get(ending, "lesson") != NULL;
     json_t *ids = json_string("");
 
     for (const struct check_result *r = j->results; r < j->results + j->results_n; r++) {
-        if (is_repeat(r)) {
+        if (is_lesson ? ending_lesson_omits(j, r) : is_repeat(r)) {
             continue;
         }
 
@@ -142,6 +144,7 @@ json_t *ending_json(const struct judged *j)
     add_reasons(j, ending);
     json_object_set_new(ending, "programs", ending_programs_json(j));
     json_object_set_new(ending, "cost", json_text_of(summary_of(j, summary)));
+    json_object_set_new(ending, "lesson", ending_lesson_json(j));
     add_checks(j, ending);
     return ending;
 }

@@ -6,6 +6,7 @@
  *     "programs"   a sentence for each of the user's programs and CTI clients
  *     "cost"       what the faults cost (summary.h)
  *     "checks"     all checks in one line; "passed" and "counted" are its first two numbers
+ *     "lesson"     only of a lesson: its checks (ending_lesson.h), which stand in for the cost
  *
  * It does not name the folder of the run, which may be copied elsewhere. */
 #ifndef CLUSTER_RECORDING_ENDING_H

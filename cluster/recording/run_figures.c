@@ -179,6 +179,7 @@ void run_figures_take(struct run_figures *f, const struct history *piece)
                               is_shutdown(history_ending(piece), e);
 
         run_details_take(&f->details, e);
+        f->tampered += e->kind == EVENT_RAFT_TAMPERED;
         if (e->at.us <= f->end_us && !ends_run) {
             take_event(f, e);
         }

@@ -29,6 +29,7 @@ struct run_figures {
     uint64_t preserved, dropped_in_setup; /* legs */
     int64_t media_gap_us;                 /* the longest pause of an established call's media */
     int64_t clock_margin_us;              /* as history_clock_margin_us */
+    uint32_t tampered; /* how often a Raft message was dropped, delayed or duplicated */
     struct run_details details;
 
     /* The remaining fields are private. */

@@ -78,6 +78,13 @@ enum verdict step_checks_add(const struct history *h, const json_t *steps,
         release_invariants(results, *n);
     }
 
+    const json_t *claim = json_object_get(steps, "claim");
+    if (claim != NULL && *n < CHECK_RESULTS_MAX) {
+        struct check_result *r = &results[(*n)++];
+        *r = result_of(CHECK_CLAIM, json_text_at(claim, "text"), VERDICT_FAIL, claim);
+        r->verdict = check_pass_if(r, json_is_true(json_object_get(claim, "holds")));
+    }
+
     for (size_t i = 0; i < json_array_size(simulated) && *n < CHECK_RESULTS_MAX; i++) {
         const json_t *one = json_array_get(simulated, i);
         results[(*n)++] =

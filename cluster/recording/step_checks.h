@@ -6,6 +6,7 @@
  *     "skipped"     the first fault of a file that was not made: {"observed", "advice"}
  *     "simulated"   failed checks that only a simulation makes: [{"id", "title", "observed"}]
  *     "is_lesson"   true: the run does not have to give every required invariant a case
+ *     "claim"       the end of a lesson: {"text", "holds", "observed", "fails": [id]}
  *
  * The run file may come from anyone, so any JSON is expected. */
 #ifndef CLUSTER_RECORDING_STEP_CHECKS_H

@@ -1,6 +1,7 @@
 #include "cluster/recording/summary.h"
 
 #include "cluster/figures/fault_words.h"
+#include "cluster/recording/json_text.h"
 #include "cluster/recording/page_time.h"
 #include "node/base/plural.h"
 
@@ -327,6 +328,13 @@ const char *summary_of(const struct judged *j, char ret[SUMMARY_LEN])
         .effects = &j->figures.effects, .cost = &j->figures.effects.by[EFFECTS_FAULT], .text = ret};
     ret[0] = '\0';
 
+    /* What its faults cost the phones is not the subject of a lesson. */
+    const json_t *claim = json_object_get(j->steps, "claim");
+    if (json_is_true(json_object_get(claim, "holds"))) {
+        add(&s, "%s", json_text_at(claim, "text"));
+        return ret;
+    }
+
     if (h->gaps > 0 || h->lines_gone > 0) {
         add(&s, "The recording is incomplete, so this run cannot rule out a violation. ");
     }
@@ -340,9 +348,15 @@ const char *summary_of(const struct judged *j, char ret[SUMMARY_LEN])
             trimmed_stamp(j->run.trimmed->cut_wall_us, cut));
     }
 
-    if (s.effects->faults_n == 0) {
+    const uint32_t tampered = j->figures.tampered;
+    if (tampered > 0) {
+        add(&s, "%u Raft %s dropped, delayed or duplicated. ", tampered,
+            plural_of(tampered, "message was", "messages were"));
+    } else if (s.effects->faults_n == 0) {
         add(&s, j->run.trimmed != NULL ? "No fault began since. " : "Nothing was broken. ");
-    } else {
+    }
+
+    if (s.effects->faults_n > 0) {
         add_faults(&s, j);
         add_devices(&s);
         if (topology_agents_total(h->topology) > 0) {

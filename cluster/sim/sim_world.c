@@ -256,9 +256,10 @@ static void on_start(void *self, void *data, uint64_t number)
 
 void sim_world_start(struct sim_world *w)
 {
+    const int64_t spread = w->config.start_together ? 0 : START_SPREAD;
     for (uint16_t v = 1; v <= w->config.topology->procs_n; v++) {
         if (w->procs[v] != NULL) {
-            int64_t at = w->shared.heap.now_us + rand_between(&w->shared.rand, 0, START_SPREAD);
+            int64_t at = w->shared.heap.now_us + rand_between(&w->shared.rand, 0, spread);
             sim_heap_push(&w->shared.heap, at, on_start, w, NULL, v);
         }
     }

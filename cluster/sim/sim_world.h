@@ -13,11 +13,12 @@
 struct sim_world_config {
     const struct topology *topology; /* borrowed */
     uint64_t seed;
-    bool keep;        /* store the history; else only its digest */
-    bool true_clocks; /* no drift and no offsets */
-    bool sip_vices;   /* some SIP phones misbehave */
-    bool audited;     /* make the check of audit/audit.h */
-    uint32_t lookups; /* registration lookups a second, for REG-3; 0: none */
+    bool keep;           /* store the history; else only its digest */
+    bool true_clocks;    /* no drift and no offsets */
+    bool sip_vices;      /* some SIP phones misbehave */
+    bool start_together; /* so no first connection fails and waits for its retry */
+    bool audited;        /* make the check of audit/audit.h */
+    uint32_t lookups;    /* registration lookups a second, for REG-3; 0: none */
     struct duration delay_min, delay_max;
     struct sim_raft_options raft;
     void *context;

@@ -1,47 +1,123 @@
-# A follower misses entries and an election, and the new leader finds where the logs agree.
+# A follower misses three entries, and the leader finds where the logs agree.
 name: catch-up
-lesson: 4
+lesson: 5
 title: A follower catches up
-topology: classroom
+topology: lesson-three
+start_together: true
 
 given:
+  - {step: look_on, within: 50ms, text: the servers are connected}
+  - {step: time_out, target: S1}
+  - {step: until, within: 2s, text: "S1 has a majority, and leads term 2"}
   - {step: healthy, within: 30s, text: the cluster is healthy}
-  - {step: lead, target: pub, within: 5s, text: pub leads}
-  - {step: look_on, within: 300ms, text: all logs are equal}
+  - {step: look_on, within: 200ms, text: all logs are equal}
 
 when:
   - step: say
+    show: servers
     text: >-
-      Two of three nodes are a majority, so the cluster can write without the third. We kill sub2 and write three
-      entries.
-  - {step: break, target: sub2}
+      A follower that has crashed misses entries. How does it get them when it is back?
+  - {step: break, target: S2}
   - {step: look_on, within: 30ms, text: time passes}
-  - {step: write, target: pub}
-  - {step: until, within: 2s, text: "pub commits"}
-  - {step: write, target: pub}
-  - {step: until, within: 2s, text: "pub commits"}
-  - {step: write, target: pub}
-  - {step: until, within: 2s, text: "pub commits"}
-  - {step: look_on, within: 40ms, text: time passes}
+  - {step: write, target: S1}
+  - {step: until, within: 3s, text: "S1 commits up to entry 5"}
+  - {step: write, target: S1}
+  - {step: until, within: 3s, text: "S1 commits up to entry 6"}
+  - {step: write, target: S1}
+  - {step: until, within: 3s, text: "S3 learns that entry 7"}
+
+  - step: say
+    show: roles terms logs commits messages
+    text: >-
+      S2 has crashed. S1 and S3 are a majority, and have committed three entries without it. Each forwards the phone's
+      calls to another telephone number.
 
   - step: ask
+    show: roles terms logs commits messages match
     text: >-
-      Under a follower's log, ▲ marks the last entry that the leader knows to match, and ▷ its guess at what to send
-      next. We now restart sub2, which has missed our three entries and a phone's; does it get the whole log?
-    choices: Yes | Only the entries that it lacks
-    answer: Only the entries that it lacks
-  - {step: heal, target: sub2}
-  - {step: until, within: 2s, text: "pub sends sub2 entry"}
-  - {step: look_on, within: 4ms, text: time passes}
+      The mark ▲ shows how far the leader knows a follower's log to equal its own. A log survives a crash. What will
+      S1 send when we restart S2?
+    choices: "The whole log | Only entries 5 to 7"
+    answer: "Only entries 5 to 7"
+  - {step: heal, target: S2}
+  - {step: until, within: 3s, text: "S1 sends S2 entry 5"}
+  - {step: look_on, within: 5ms, text: time passes}
 
   - step: say
     text: >-
-      sub2 forgot its commit index, but kept its log. Each message names the index and term of the entry before it, and
-      a follower that lacks that entry refuses, so one acknowledgement proves that the logs are equal up to there.
-  - {step: until, within: 2s, text: "pub has brought sub2 up to date"}
-  - {step: look_on, within: 40ms, text: time passes}
+      S2 is back, and S1 goes on after the ▲, with entry 5. The box of S2 is hollow: a restarted server must learn
+      again what is committed.
+  - {step: until, within: 3s, text: "S1 sends S2 entry 6"}
+  - {step: look_on, within: 5ms, text: time passes}
+
+  - step: choose
+    text: >-
+      S2 has stored entry 5, and its ▲ has moved on. Now entry 6 is on its way. What shall happen to it?
+    choices: "Lose it | Let it arrive"
+  - {branch: 1, step: drop, sides: "S1 / S2"}
+  - {branch: 1, step: look_on, within: 1ms, text: time passes}
+
+  - step: say
+    branch: 1
+    text: >-
+      Entry 6 is lost, and S1 does not know that.
+  - {branch: 1, step: until, within: 3s, text: "S1 sends S2 a heartbeat"}
+  - {branch: 1, step: look_on, within: 5ms, text: time passes}
+
+  - step: say
+    branch: 1
+    show: roles terms logs commits messages match heartbeats
+    text: >-
+      But each message of S1, even a heartbeat, names the entry that it sent before: here "entry 6, of term 2".
+  - {branch: 1, step: until, within: 3s, text: "S2 sends S1 a refusal at entry 6"}
+  - {branch: 1, step: look_on, within: 5ms, text: time passes}
+
+  - step: say
+    branch: 1
+    show: roles terms logs commits messages match
+    text: >-
+      S2 has no such entry, so it refuses the message, and answers "lacks 6". That rule keeps gaps out of a log.
+  - {branch: 1, step: until, within: 3s, text: "S1 sends S2 entry 6"}
+  - {branch: 1, step: look_on, within: 5ms, text: time passes}
+
+  - step: say
+    branch: 1
+    text: >-
+      So the leader sends entry 6 again.
+  - {branch: 2, step: until, within: 3s, text: "S2 sends S1 an ack of entry 6"}
+  - {branch: 2, step: look_on, within: 5ms, text: time passes}
+
+  - step: say
+    branch: 2
+    text: >-
+      The message also named the entry before it: "entry 5, of term 2". S2 accepted it only because it has that one.
+      So "has 6" proves that the logs are equal up to 6.
+  - {step: until, within: 3s, text: "S1 notes for S2: match 7"}
 
   - step: say
     text: >-
-      sub2 is up to date. In the classroom a message holds one entry, so that you can follow it; a real leader sends up
-      to 32 without waiting.
+      S2 has caught up: all three logs are equal.
+
+  - step: claim
+    branch: 1
+    text: >-
+      The follower noticed the lost entry, and got the rest of the log without a gap.
+    evidence: >-
+      S2 sends S1 a refusal at entry 6 | not S2 appends entry 7 | S2 appends entry 6 | S2 appends entry 7
+
+  - step: claim
+    branch: 2
+    text: >-
+      The follower kept its log through the crash, and got only what it had missed.
+    evidence: >-
+      S2 has loaded its log up to entry 4 | not S1 sends S2 entry 4 | S1 sends S2 entry 5 | S2 has entry 7
+
+promises:
+  - {id: ELECTION-SAFETY, judge: election_safety, must: true,
+     text: "Election Safety: a term has at most one leader."}
+  - {id: LEADER-APPEND-ONLY, judge: leader_append_only, must: true,
+     text: "Leader Append-Only: a leader only adds to its log, and never changes an entry."}
+  - {id: LOG-MATCHING, judge: log_matching, must: true,
+     text: "Log Matching: logs with an entry of the same number and term are equal up to it."}
+  - {id: STATE-MACHINE-SAFETY, judge: state_machine_safety, must: true,
+     text: "State Machine Safety: no two servers apply different entries with the same number."}

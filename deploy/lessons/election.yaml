@@ -1,61 +1,143 @@
-# The leader is killed, and the follower with the longer log wins.
+# The leader loses its power, and only the follower with the longer log can win.
 name: election
-lesson: 2
+lesson: 3
 title: An election
-topology: classroom
+topology: lesson-three
+seed: 5
+start_together: true
 
 given:
+  - {step: look_on, within: 50ms, text: the servers are connected}
+  - {step: time_out, target: S1}
+  - {step: until, within: 2s, text: "S1 has a majority, and leads term 2"}
   - {step: healthy, within: 30s, text: the cluster is healthy}
-  - {step: lead, target: pub, within: 5s, text: pub leads}
-  - {step: look_on, within: 300ms, text: all logs are equal}
+  - {step: look_on, within: 200ms, text: all logs are equal}
 
 when:
   - step: say
+    show: servers
     text: >-
-      A term has at most one leader, and the number in each cell is the term of the leader that wrote it. We first let
-      sub1 miss one entry.
-  - {step: write, target: pub}
-  - {step: drop, sides: "pub / sub1"}
-  - {step: until, within: 2s, text: "pub commits up to entry"}
-  - {step: break, target: pub}
-  - {step: look_on, within: 1ms, text: time passes}
+      If the leader crashes, the other servers choose a new one by voting. That is an *election*. But how do they
+      notice the crash?
+  - {step: until, within: 3s, text: "S1 sends S2 a heartbeat"}
+  - {step: look_on, within: 5ms, text: time passes}
 
-  - step: ask
+  - step: say
+    show: roles messages heartbeats
     text: >-
-      pub has committed that entry with sub2, and is now killed. Who can win the next election?
-    choices: sub1 | sub2 | Either of them
-    answer: sub2
-  - {step: until, within: 2s, text: "sub1 asks sub2 for a pre-vote"}
+      Again and again, the leader sends a *heartbeat* (♥): a message that says "I am still here".
+  - {step: look_on, within: 20ms, text: time passes}
+
+  - step: say
+    show: roles messages heartbeats timers
+    text: >-
+      The ring around a follower is its *timer*. It runs down, and each message from the leader fills it again. If it
+      runs out, the follower starts an election.
+
+  - step: say
+    show: roles messages timers terms
+    text: >-
+      Each election begins a new numbered period, a *term*. The servers started in term 1, and S1 has won term 2. Each
+      shows the latest term that it knows.
+  - {step: write, target: S1}
   - {step: look_on, within: 4ms, text: time passes}
 
   - step: say
+    show: roles timers terms logs commits messages
     text: >-
-      sub1 saw the connection to pub close, so it does not wait for its timer. It first asks whether it would get a
-      vote; this pre-vote changes nothing, so a node that cannot win disturbs nobody.
-  - {step: until, within: 2s, text: "no: my log is longer"}
-  - {step: look_on, within: 4ms, text: time passes}
+      A new change: "calls to 21" forwards the phone's calls to telephone number 21. An entry keeps the term in which
+      it was made: here term 2, in blue. The setup spans terms 1 and 2, and stays grey.
+  - {step: drop, sides: "S1 / S2"}
+  - {step: until, within: 3s, text: "S1 commits up to entry 5"}
 
   - step: say
     text: >-
-      sub2 refuses: a node never votes for a log that is behind its own, by the term of the last entry and then by
-      length. That rule keeps the committed entry safe.
-  - {step: until, within: 2s, text: "sub2 asks sub1 for a vote"}
-  - {step: look_on, within: 4ms, text: time passes}
+      The message to S2 was lost. But S3 has stored entry 5, so S1 has committed it.
+  - {step: break, target: S1, how: power}
+  - {step: look_on, within: 138ms, text: time passes}
+
+  - step: choose
+    text: >-
+      S1 has crashed, so no heartbeats come, and the timers run down. Which timer shall we make run out first?
+    choices: "That of S2, which lacks entry 5 | That of S3, which has it"
+  - {branch: 1, step: time_out, target: S2}
+  - {branch: 1, step: until, within: 3s, text: "S2 asks S3 for a pre-vote"}
+  - {branch: 1, step: look_on, within: 5ms, text: time passes}
+
+  - step: say
+    branch: 1
+    text: >-
+      S2 is now a *candidate*: it wants to lead. It restarts its timer, and first asks "would you vote for me?". This
+      trial is a *pre-vote*.
+  - {branch: 1, step: until, within: 3s, text: "no: my log is longer"}
+  - {branch: 1, step: look_on, within: 5ms, text: time passes}
+
+  - step: say
+    branch: 1
+    text: >-
+      S3 says no. A server never votes for a candidate whose log is *behind* its own: it ends in an earlier term, or
+      in the same term but is shorter. That protects entry 5.
+  - {branch: 1, step: until, within: 3s, text: "S3 asks S2 for a pre-vote"}
+  - {branch: 1, step: look_on, within: 5ms, text: time passes}
+
+  - step: say
+    branch: 1
+    text: >-
+      Now the timer of S3 has run out, and S3 asks for a pre-vote.
+  - {branch: 2, step: time_out, target: S3}
+  - {branch: 2, step: until, within: 3s, text: "S3 asks S2 for a pre-vote"}
+  - {branch: 2, step: look_on, within: 5ms, text: time passes}
+
+  - step: say
+    branch: 2
+    text: >-
+      S3 is now a *candidate*: it wants to lead. It restarts its timer, and first asks "would you vote for me?". This
+      trial is a *pre-vote*.
+  - {step: until, within: 3s, text: "S3 asks S2 for a vote in term 3"}
+  - {step: look_on, within: 5ms, text: time passes}
+
+  - step: say
+    show: roles timers terms logs commits messages votes
+    text: >-
+      S2 has said yes, because the log of S3 is at least as new as its own. So S3 begins term 3, votes for itself, and
+      asks for the real vote (Raft calls that RequestVote).
+  - {step: until, within: 3s, text: "S3 has a majority"}
+  - {step: until, within: 3s, text: "S3 has entry 7"}
 
   - step: say
     text: >-
-      sub2 got its pre-vote, so it has begun a new term, voted for itself, and asks for real votes. One more makes a
-      majority.
-  - {step: until, within: 2s, text: "sub2 has a majority"}
+      Two votes of three are a majority: S3 leads. A new leader appends one or two *empty* entries, which change
+      nothing. Committing them also commits all before them.
+  - {step: until, within: 3s, text: "S2 learns that entry 7"}
 
   - step: say
+    show: roles timers terms logs commits messages
     text: >-
-      sub2 leads. At once it appends barriers, entries of its own term that change nothing, and it serves only when they
-      are committed.
-  - {step: until, within: 2s, text: "sub2 takes requests"}
-  - {step: look_on, within: 40ms, text: time passes}
+      S3 has sent S2 what it lacked. Entry 5 has survived the crash of the leader that made it.
 
-  - step: say
+  - step: claim
+    branch: 1
     text: >-
-      sub1 has received the entry that it had missed. To see all votes at once, choose "the last election" in the
-      diagram below the logs.
+      The server that lacked a committed entry asked first, and still could not win.
+    evidence: >-
+      S1 commits up to entry 5 | no: my log is longer | not S2 has a majority | S3 has a majority | S2 appends entry 5
+      of term 2
+
+  - step: claim
+    branch: 2
+    text: >-
+      The server that had the committed entry won, and passed the entry on.
+    evidence: >-
+      S1 commits up to entry 5 | S3 has a majority | S2 appends entry 5 of term 2
+
+promises:
+  - {id: ELECTION-SAFETY, judge: election_safety, must: true,
+     text: "Election Safety: a term has at most one leader."}
+  - {id: LEADER-APPEND-ONLY, judge: leader_append_only, must: true,
+     text: "Leader Append-Only: a leader only adds to its log, and never changes an entry."}
+  - {id: LOG-MATCHING, judge: log_matching, must: true,
+     text: "Log Matching: logs with an entry of the same number and term are equal up to it."}
+  - {id: LEADER-COMPLETENESS, judge: leader_completeness, must: true,
+     text: "Leader Completeness: a new leader has every committed entry."}
+  - {id: STATE-MACHINE-SAFETY, judge: state_machine_safety, must: true,
+     text: "State Machine Safety: no two servers apply different entries with the same number."}

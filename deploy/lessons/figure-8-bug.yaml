@@ -1,80 +1,101 @@
 # Figure 8 with a leader that commits old entries by counting copies. The verdict is fail.
 name: figure-8-bug
-lesson: 8
+lesson: 9
 title: Figure 8 with a bug
-topology: classroom
+topology: lesson-three
+raft_bug: counts-old-terms
+start_together: true
 
 given:
+  - {step: look_on, within: 50ms, text: the servers are connected}
+  - {step: time_out, target: S1}
+  - {step: until, within: 2s, text: "S1 has a majority, and leads term 2"}
   - {step: healthy, within: 30s, text: the cluster is healthy}
-  - {step: lead, target: pub, within: 5s, text: pub leads}
-  - {step: look_on, within: 300ms, text: all logs are equal}
+  - {step: look_on, within: 200ms, text: all logs are equal}
 
 when:
   - step: say
+    show: servers
     text: >-
-      This is Figure 8 again, with a bug planted in libraft: a leader commits any entry that a majority holds, whatever
-      its term. Watch the commit index of pub.
-  - {step: write, target: pub}
-  - {step: drop, sides: "pub / sub1,sub2"}
-  - {step: until, within: 2s, text: "pub has entry"}
-  - {step: break, target: pub}
+      We play Figure 8 again, with a bug that we have planted: a leader commits any entry that a majority holds,
+      whatever its term.
+  - {step: write, target: S1}
+  - {step: look_on, within: 4ms, text: time passes}
+  - {step: drop, sides: "S1 / S2,S3"}
+  - {step: break, target: S1}
+  - {step: look_on, within: 1ms, text: time passes}
+
+  - step: say
+    show: roles terms logs commits messages
+    text: >-
+      (a) S1 led term 2, and appended entry 5. Both messages were lost, and then S1 crashed.
+  - {step: until, within: 3s, text: "S2 has a majority, and leads term 3"}
+  - {step: until, within: 3s, text: "S2 has entry 5"}
+  - {step: drop, sides: "S2 / S3"}
+  - {step: break, target: S2}
   - {step: look_on, within: 1ms, text: time passes}
 
   - step: say
     text: >-
-      (a) pub has appended an entry, and was killed. We dropped both copies.
-  - {step: until, within: 2s, text: "sub1 has a majority"}
-  - {step: until, within: 2s, text: "sub1 has entry"}
-  - {step: drop, sides: "sub1 / sub2"}
-  - {step: break, target: sub1}
-  - {step: look_on, within: 1ms, text: time passes}
+      (b) S2 won term 3 with the vote of S3. It appended another entry 5, and crashed before that reached anyone.
+  - {step: heal, target: S1}
+  - {step: until, within: 3s, text: "S1 has a majority, and leads term 4"}
+  - {step: until, within: 3s, text: "S1 has entry 7"}
 
   - step: say
     text: >-
-      (b) sub1 has won the next term with the vote of sub2, appended another entry at the same index, and was killed
-      before that reached anyone.
-  - {step: heal, target: pub}
-  - {step: until, within: 2s, text: "pub has a majority"}
-  - {step: look_on, within: 2ms, text: time passes}
-
-  - step: say
-    text: >-
-      pub is back, has won a new term, and has appended barriers, entries that change nothing. Its cells are pale because
-      a node does not keep its commit index on disk.
-  - {step: until, within: 2s, text: "sub2 has entry"}
-  - {step: until, within: 2s, text: "pub notes for sub2"}
-  - {step: drop, sides: "pub / sub2"}
-  - {step: look_on, within: 1ms, text: time passes}
+      S1 is back, has won term 4, and has appended its empty entries. Its first box is hollow: a restarted server must
+      learn again what is committed.
+  - {step: until, within: 3s, text: "S1 notes for S3: match 5"}
+  - {step: look_on, within: 4ms, text: time passes}
 
   - step: ask
     text: >-
-      (c) pub has copied its old entry 15 to sub2, and we dropped the message with entry 16. Because of the bug, pub has
-      committed entry 15; can it still be lost?
-    choices: Yes | No
-    answer: Yes
-  - {step: break, target: pub}
-  - {step: heal, target: sub1}
-  - {step: until, within: 2s, text: "sub1 has a majority"}
-
-  - step: say
-    text: >-
-      (d) pub was killed again, and sub1 is back and has won. sub2 voted for it, because the last entry of sub1 has a
-      later term than the last entry of sub2.
-  - {step: until, within: 2s, text: "sub2 drops 1 uncommitted entry"}
+      (c) S1 has copied its old entry 5 to S3. Because of the bug it has committed and applied it: the box is filled.
+      Can the entry still be lost?
+    choices: "Yes | No"
+    answer: "Yes"
+  - {step: drop, sides: "S1 / S3"}
+  - {step: break, target: S1}
+  - {step: heal, target: S2}
+  - {step: until, within: 3s, text: "S2 has a majority"}
   - {step: look_on, within: 2ms, text: time passes}
 
   - step: say
     text: >-
-      sub1 overwrites the entry that pub had committed and applied, which breaks Raft's central promise. The nodes call
-      it uncommitted, because only pub knew better, and pub has forgotten.
-  - {step: until, within: 2s, text: "sub1 takes requests"}
-  - {step: heal, target: pub}
-  - {step: until, within: 2s, text: "pub drops"}
-  - {step: look_on, within: 300ms, text: time passes}
+      (d) Entry 6 was lost, and S1 has crashed. S2 is back, and has won as before. It leads without the committed
+      entry.
+  - {step: until, within: 3s, text: "S3 drops 1 uncommitted entry"}
+  - {step: until, within: 3s, text: "S2 takes requests"}
 
   - step: say
     text: >-
-      The logs are equal again, and nothing in them shows the loss. Open the verdict: the check RAFT-3 names the lost
-      entry.
+      S2 has committed its own entry 5. Two filled boxes with one number now differ: the very thing that Raft exists
+      to prevent.
+  - {step: heal, target: S1}
+  - {step: until, within: 3s, text: "S1 drops"}
+  - {step: until, within: 3s, text: "S1 learns that entry 7"}
 
-raft_bug: counts-old-terms
+  - step: say
+    text: >-
+      S1 is back, has forgotten its commit, and has overwritten the entry. The logs are equal, and hide the loss. Will
+      the checks find it?
+
+  - step: claim
+    text: >-
+      A leader that commits an old entry by counting its copies can lose a committed entry.
+    evidence: >-
+      S1 commits up to entry | S2 has a majority | S1 drops
+    fails: LEADER-COMPLETENESS STATE-MACHINE-SAFETY RAFT-3
+
+promises:
+  - {id: ELECTION-SAFETY, judge: election_safety, must: true,
+     text: "Election Safety: a term has at most one leader."}
+  - {id: LEADER-APPEND-ONLY, judge: leader_append_only, must: true,
+     text: "Leader Append-Only: a leader only adds to its log, and never changes an entry."}
+  - {id: LOG-MATCHING, judge: log_matching, must: true,
+     text: "Log Matching: logs with an entry of the same number and term are equal up to it."}
+  - {id: LEADER-COMPLETENESS, judge: leader_completeness, must: true,
+     text: "Leader Completeness: a new leader has every committed entry."}
+  - {id: STATE-MACHINE-SAFETY, judge: state_machine_safety, must: true,
+     text: "State Machine Safety: no two servers apply different entries with the same number."}

@@ -1,59 +1,132 @@
 # One phone registers, and its entry is appended, copied, committed and applied.
 name: one-registration
-lesson: 1
+lesson: 2
 title: One registration, three copies
-topology: classroom
+topology: lesson-phone
+start_together: true
 
 given:
+  - {step: look_on, within: 50ms, text: the servers are connected}
+  - {step: time_out, target: S1}
+  - {step: until, within: 2s, text: "S1 has a majority, and leads term 2"}
   - {step: healthy, within: 30s, text: the cluster is healthy}
-  - {step: lead, target: pub, within: 5s, text: pub leads}
-  - {step: look_on, within: 300ms, text: all logs are equal}
+  - {step: look_on, within: 200ms, text: all logs are equal}
 
 when:
   - step: say
+    show: servers
     text: >-
-      Three phone servers, pub, sub1 and sub2, must agree on which of them serves which phone; the two spares take no
-      part. Each keeps a copy of one log, and the leader, pub, decides what goes into it.
-  - {step: until, within: 2s, text: "pub sends sub1 a heartbeat"}
-  - {step: look_on, within: 5ms, text: time passes}
+      How do three servers keep their copies equal? They make the same changes, in the same order.
 
   - step: say
+    show: roles
     text: >-
-      Even with nothing to write, the leader sends heartbeats. Each one refills the ring around a follower, which is its
-      election timer.
-  - {step: register}
-  - {step: until, within: 2s, text: "pub appends entry"}
-  - {step: look_on, within: 4ms, text: time passes}
+      One server, the *leader* (green), decides the order. The others are *followers*. The next lesson shows how the
+      leader is chosen.
 
-  - step: ask
+  - step: say
+    show: roles logs
     text: >-
-      A phone has asked sub1 to register it. pub has appended an entry for that and is sending it to both followers;
-      when does the phone get its answer?
-    choices: Now | When pub knows that two disks have it | When all three disks have it
-    answer: When pub knows that two disks have it
-  - {step: delay, sides: "pub / sub2", by: 35ms}
-  - {step: until, within: 2s, text: "sub1 has entry"}
+      Each server stores the changes in a numbered list, its *log*. One change is an *entry*. Entries 1 to 4 set the
+      servers up, so we draw them as one box.
+  - {step: register}
+  - {step: until, within: 3s, text: "S1 sends S3 entry 5"}
   - {step: look_on, within: 3ms, text: time passes}
 
   - step: say
+    show: roles logs phone
     text: >-
-      We have delayed the copy for sub2. sub1 has the entry on its disk and acknowledges it, but the phone still waits,
-      because pub does not know that yet.
-  - {step: until, within: 2s, text: "pub commits up to entry"}
-
-  - step: say
-    text: >-
-      pub now counts two disks of three, so the entry is committed: every later leader will have it. sub2 was not
-      needed.
-  - {step: until, within: 2s, text: "sub1 learns that entry"}
+      The phone registers again, as it does when it is plugged in. The leader *appends* entry 5 for that: it adds it
+      at the end of its log.
   - {step: look_on, within: 2ms, text: time passes}
 
-  - step: say
+  - step: choose
+    show: roles logs phone messages
     text: >-
-      sub1 has learnt of the commit, applied the entry to its registry, and answered the phone. A server that dies now
-      cannot make the cluster forget this registration.
-  - {step: until, within: 2s, text: "sub2 learns that entry"}
+      The leader sends each follower a *message* with the entry (Raft calls it AppendEntries). Messages can get lost
+      on the way. Which shall we lose?
+    choices: "Lose the one to S3 | Lose both"
+  - {branch: 1, step: drop, sides: "S1 / S3"}
+  - {branch: 1, step: until, within: 3s, text: "S2 sends S1 an ack of entry 5"}
+  - {branch: 1, step: look_on, within: 5ms, text: time passes}
 
   - step: say
+    branch: 1
     text: >-
-      sub2 has caught up, so all three disks hold entry 15. Point at a cell of a log to read its entry.
+      The red message is lost. S2 has stored entry 5, and answers "has 5". The phone still waits: the leader does not
+      know yet that a majority has the entry.
+  - {branch: 1, step: until, within: 3s, text: "S1 commits up to entry 5"}
+
+  - step: say
+    branch: 1
+    show: roles logs phone messages commits
+    text: >-
+      Now the leader counts two copies of three, and *commits* the entry: it declares it final. We fill a box when its
+      server knows that the entry is committed.
+  - {branch: 1, step: until, within: 3s, text: "a phone is registered with S1"}
+
+  - step: say
+    branch: 1
+    text: >-
+      Only now does S1 *apply* the entry: it makes the change in its registry, and answers the phone. It did not have
+      to wait for S3.
+  - {branch: 1, step: until, within: 3s, text: "S3 learns that entry 5"}
+  - {branch: 1, step: look_on, within: 15ms, text: time passes}
+
+  - step: say
+    branch: 1
+    text: >-
+      The leader has sent S3 the entry again, and told both followers that it is committed. They apply it too.
+
+  - step: claim
+    branch: 1
+    text: >-
+      The phone got its answer when two of three servers had the entry, and no earlier.
+    evidence: >-
+      not a phone is registered | S2 has entry 5 | S1 commits up to entry 5 | a phone is registered | S3 has entry 5
+  - {branch: 2, step: drop, sides: "S1 / S2,S3"}
+  - {branch: 2, step: look_on, within: 6ms, text: time passes}
+
+  - step: say
+    branch: 2
+    text: >-
+      Both messages are lost (red), so only the leader has entry 5. One of three is no majority, so the phone must
+      wait.
+  - {branch: 2, step: until, within: 3s, text: "S1 sends S2 entry 5"}
+  - {branch: 2, step: look_on, within: 5ms, text: time passes}
+
+  - step: say
+    branch: 2
+    text: >-
+      The leader keeps asking the followers how far their logs go. It has found that they lack entry 5, and sends it
+      again.
+  - {branch: 2, step: until, within: 3s, text: "S1 commits up to entry 5"}
+
+  - step: say
+    branch: 2
+    show: roles logs phone messages commits
+    text: >-
+      A follower has answered "has 5". With two copies of three, the leader *commits* the entry: it declares it final.
+      We fill a box when its server knows that.
+  - {branch: 2, step: until, within: 3s, text: "a phone is registered with S1"}
+  - {branch: 2, step: look_on, within: 70ms, text: time passes}
+
+  - step: say
+    branch: 2
+    text: >-
+      Each server has learnt of that, and *applies* the entry: it makes the change in its registry. The phone has its
+      answer.
+
+  - step: claim
+    branch: 2
+    text: >-
+      Lost messages only delay the phone's answer: the leader sends the entry again.
+    evidence: >-
+      is dropped | not a phone is registered | S1 sends S2 entry 5 | not a phone is registered | S1 commits up to
+      entry 5 | a phone is registered
+
+promises:
+  - {id: LEADER-APPEND-ONLY, judge: leader_append_only, must: true,
+     text: "Leader Append-Only: a leader only adds to its log, and never changes an entry."}
+  - {id: STATE-MACHINE-SAFETY, judge: state_machine_safety, must: true,
+     text: "State Machine Safety: no two servers apply different entries with the same number."}

@@ -168,7 +168,7 @@ enum reason replica_members_step(struct replica *r, struct proc_id node, enum me
     return with_reason(ret_why, REASON_BUSY, "a change of the members is under way");
 }
 
-/* -- Workarounds for the membership bugs of libraft 0.22.1 (docs/reference/raft.md). -- */
+/* -- Workarounds for the membership bugs of libraft 0.22.1 (docs/development/libraft.md). -- */
 
 /* Cut an AppendEntries short before a membership entry, in two cases.
  *

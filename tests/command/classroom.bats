@@ -37,7 +37,7 @@ unpacked() {
     python3 -c '
 import base64, re, sys, zlib
 text = open(sys.argv[1]).read()
-print(re.sub(r"(?<=id=)[a-z]+-\d+>([^<]+)", lambda part: zlib.decompress(base64.b64decode(part[1])).decode(), text))' "$1"
+print(re.sub(r"(?<=id=)[a-z]+-\d+[^>\s]*>([^<]+)", lambda part: zlib.decompress(base64.b64decode(part[1])).decode(), text))' "$1"
 }
 
 # bats test_tags=computes
@@ -46,7 +46,7 @@ print(re.sub(r"(?<=id=)[a-z]+-\d+>([^<]+)", lambda part: zlib.decompress(base64.
         name=$(basename "$lesson" .yaml)
         run --separate-stderr "$REHOME" sim --scenario "$name" --json --quiet
         expected='.failed == [] and .verdict == "pass"'
-        [ "$name" != figure-8-bug ] || expected='.failures[0] | .check == "RAFT-3" and (.observed | test("^entry [0-9]+ of term .* is lost[^;]*$"))'
+        [ "$name" != figure-8-bug ] || expected='.failures[0] | .check == "RAFT-3" and (.observed | test("^entry [0-9]+ of term .* is lost[^;]*; LEADER-COMPLETENESS, too; STATE-MACHINE-SAFETY, too$"))'
         jq_true "$expected" <<<"$output"
         [ "$("$sanitized" sim --scenario "$name" --json --quiet 2>/dev/null | jq .digest)" = "$(jq .digest <<<"$output")" ]
     done
@@ -54,14 +54,77 @@ print(re.sub(r"(?<=id=)[a-z]+-\d+>([^<]+)", lambda part: zlib.decompress(base64.
 
 # bats test_tags=computes
 @test "a lesson ends where something that it waits for does not happen, and shows no later text" {
-    sed 's/sub2 has a majority/sub4 has a majority/' deploy/lessons/election.yaml >"$file"
+    sed 's/S3 has a majority/S4 has a majority/' deploy/lessons/election.yaml >"$file"
     run -3 "$REHOME" sim --scenario "$file" --report "$folder" --quiet
-    [[ "$output" == *"sub4 has a majority: it cannot be done: no sentence of the Raft view said so"* ]]
+    [[ "$output" == *"S4 has a majority: it cannot be done: no sentence of the Raft view said so"* ]]
 
     "$REHOME" report "$folder" --replay
     unpacked "$folder/replay.html" >"$body"
-    grep -q "sub2 refuses" "$body"
-    run -1 grep -q "sub2 leads. It appends" "$body"
+    grep -q "S3 says no" "$body"
+    run -1 grep -q "Two votes of three" "$body"
+}
+
+# bats test_tags=computes
+@test "a lesson ends with its claim and Raft's properties, and says what a recovery gave up" {
+    run -0 "$REHOME" sim --scenario election --quiet
+    [[ "$output" == *"pass: The server that lacked"*"pass: Election Safety"*"pass: Leader Completeness"*"6 of 6 checks passed."* ]]
+    run -1 "$REHOME" sim --scenario figure-8-bug --quiet
+    [[ "$output" == *"fail: Leader Completeness"*"fail: State Machine Safety"*"The lesson intends this failure."* ]]
+
+    "$REHOME" sim --scenario worst-day --report "$folder" --quiet
+    run -0 "$REHOME" check "$folder"
+    [[ "$output" == *"1 committed entry was given up by the recovery"* && "$output" != *"Leader Completeness"* ]]
+    jq_true '.checks[] | select(.id == "RAFT-3") | .observed | startswith("1 committed entry was given up")' "$folder/verdict.json"
+}
+
+# bats test_tags=computes
+@test "a claim fails if its evidence is missing, out of order or ruled out, and mistakes in a lesson are named" {
+    spoiled() { # spoiled STATUS EDIT TEXT
+        sed "$2" deploy/lessons/election.yaml >"$file"
+        run "-$1" "$REHOME" sim --scenario "$file" --quiet
+        [[ "$output" == *"$3"* ]]
+    }
+    spoiled 1 's/not S2 has/S2 has/' 'CLAIM: the run lacks "S2 has a majority"'
+    spoiled 1 's/not S2 has a majority/S1 commits/' 'CLAIM: the run lacks "S1 commits"'
+    spoiled 1 's/not S2 has a majority/not S3 asks/' 'which the claim rules out'
+    spoiled 0 '1a branch: 2' 'pass: The server that had the committed entry'
+    spoiled 78 '1a branch: 3' 'no step choose has a choice 3'
+    spoiled 78 's/branch: 2/branch: 3/' 'no step choose before this one has a choice 3'
+    spoiled 78 's/show: servers/show: server/' "cannot show 'server'"
+    spoiled 78 '1a partition: [refuse, islands]' 'branches only once'
+}
+
+# bats test_tags=computes
+@test "the course is written only if every branch ends as it intends" {
+    "$REHOME" report --lessons -o "$body"
+    grep -q 'id=index-0/figure-8/2>' "$body"
+    [ "$(unpacked "$body" | grep -cF -e "$BATS_TEST_TMPDIR" -e "$PWD/")" = 0 ]
+    run -64 "$REHOME" report latest --lessons
+
+    mkdir -p "$folder/lessons"
+    sed '/fails:/s/LEADER-COMPLETENESS//' deploy/lessons/figure-8-bug.yaml >"$folder/lessons/figure-8-bug.yaml"
+    REHOME_SHARE=$folder run -1 "$REHOME" report --lessons -o "$file"
+    [[ "$output" == *"figure-8-bug does not end as it intends"* && ! -e "$file" ]]
+}
+
+# bats test_tags=no-program,docs
+@test "the file of the course is as new as the lessons and the page, and has at most 3 MB" {
+    tests/web/course --check
+    [ "$(stat -c %s docs/classroom.html)" -le 3000000 ]
+
+    mkdir "$folder"
+    cp -r --parents tests/web/course docs/classroom.html deploy/{lessons,topologies} cluster/live/live.js "$folder"
+    "$folder/tests/web/course" --check
+    echo '# changed' >>"$folder/deploy/lessons/election.yaml"
+    run -1 "$folder/tests/web/course" --check
+}
+
+# bats test_tags=computes
+@test "a run with dropped messages does not say that nothing was broken" {
+    printf '%s\n' 'name: mine' 'title: Mine' 'topology: lesson-three' 'lesson: 1' 'when:' '  - {step: say, text: Look.}' \
+        '  - {step: until, within: 1s, text: sends}' '  - {step: write, target: leader}' '  - {step: drop, sides: "leader / rest"}' >"$file"
+    run -0 "$REHOME" sim --scenario "$file" --quiet
+    [[ "$output" == *"Raft messages were dropped"* && "$output" != *"Nothing was broken"* ]]
 }
 
 # bats test_tags=computes

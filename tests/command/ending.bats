@@ -158,8 +158,9 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
 }
 
 @test "a lesson needs no phone to move, but any other scenario does" {
-    "$REHOME" sim --scenario election --print | grep -v '^lesson:' >plain.yaml
+    lesson=$BATS_TEST_DIRNAME/../classroom/election-1.0.0.yaml
+    "$REHOME" sim --scenario "$lesson" --print | grep -v '^lesson:' >plain.yaml
     echo 'actions: [{step: end, at: 4s}]' >>plain.yaml
     "$REHOME" sim --scenario plain.yaml --json | jq_true '.verdict == "inconclusive"'
-    "$REHOME" sim --scenario election --json | jq_true '.verdict == "pass"'
+    "$REHOME" sim --scenario "$lesson" --json | jq_true '.verdict == "pass"'
 }

@@ -68,12 +68,12 @@ provisional() { "$REHOME" registrations --json "${@:2}" | jq_true "[.registratio
     "$REHOME" sim --scenario split-brain --report "$folder" --quiet
     then=(--run "$folder/islands" --at fault+3.9s)
 
-    provisional 0 --node sub1 "${then[@]}"
-    "$REHOME" registrations --node sub2 --json "${then[@]}" | jq_true '.registrations |
-        all(.[] | select(.number < "2000"); .node == null) and any(.[]; .number > "3000" and .node == "sub2" and .provisional)'
+    provisional 0 --node S2 "${then[@]}"
+    "$REHOME" registrations --node S3 --json "${then[@]}" | jq_true '.registrations |
+        all(.[] | select(.number < "2000"); .node == null) and any(.[]; .number > "3000" and .node == "S3" and .provisional)'
     run "$REHOME" status --json "${then[@]}"
-    jq_true '.devices | .registered == 44 and .by_node == {sub1: 16, sub2: 28}' <<<"$output"
-    provisional 0 --node sub2 --run "$folder/islands"
+    jq_true '.devices | .registered == 44 and .by_node == {S2: 16, S3: 28}' <<<"$output"
+    provisional 0 --node S3 --run "$folder/islands"
 }
 
 a_new_call_is_up() {

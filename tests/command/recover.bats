@@ -327,7 +327,9 @@ failing() {
 
 # bats test_tags=computes
 @test "the bug of Figure 8 is still caught after a recovery" {
-    sed '/step: healthy/r tests/command/recover/prelude.txt' deploy/lessons/figure-8-bug.yaml >"$file.yaml"
+    # The new era has other numbers than those that the lesson waits for.
+    sed -E -e '/step: healthy/r tests/command/recover/prelude.txt' -e '/step: until/s/(, and leads term|: match)? [0-9]"/"/' \
+        -e 's/^.*S1 notes for S3.*/  - {step: until, within: 3s, text: S3 has entry}\n&/' deploy/lessons/figure-8-bug.yaml >"$file.yaml"
     run -1 "$REHOME" sim --scenario "$file.yaml" --quiet
     [[ "$output" == *"RAFT-3: entry 20000"*" is lost"* ]]
 }

@@ -1,9 +1,8 @@
-// node tests/web/bench.cjs [live] [classroom]: the figures of the page in docs/development/performance.md. `live` needs 2 GB of disk.
+// node tests/web/bench.cjs [live] [classroom] [course]: the figures of the page in docs/development/performance.md. `live` needs 2 GB of disk.
 const { execFileSync } = require("node:child_process");
 const { mkdirSync, readFileSync } = require("node:fs");
-const { join } = require("node:path");
-const { pathToFileURL } = require("node:url");
-const { classroom, stage } = require("./stage.cjs");
+const { classroom, stage, visit } = require("./stage.cjs");
+const { courseUrl, walk } = require("./walk.cjs");
 
 const HOUR = 3600e6;
 const TEN_MINUTES = 600e6;
@@ -22,8 +21,8 @@ function watchTexts() {
   const asked = new Set();
   new MutationObserver(() => {
     for (const text of document
-      .querySelector("main")
-      ?.textContent.match(/note\.n=\d+x|one cell each|each cell shows its term/g) ?? []) {
+      .querySelector("main, .contents, .stage")
+      ?.textContent.match(/note\.n=\d+x|one cell each|The worst day|log of S3/g) ?? []) {
       if (!asked.has(text))
         requestAnimationFrame(() => {
           window.seen[text] = Date.now();
@@ -98,10 +97,40 @@ async function measureClassroom({ page, url, sees, press }) {
     await bar.click({ position: { x: (width * (i + 0.5)) / 10, y: 20 } });
     return shown;
   });
+}
+
+/** In the page: notes the time from each key until the step that it leads to is painted. */
+function watchSteps() {
+  window.took = [];
+  let began;
+  addEventListener(
+    "keydown",
+    (e) => {
+      began = e.timeStamp;
+    },
+    true,
+  );
+  new MutationObserver(() => {
+    if (!began || !document.querySelector(".stage[aria-busy=false]") || document.querySelector(".outcome:empty"))
+      return;
+
+    const from = began;
+    began = undefined;
+    requestAnimationFrame(() => setTimeout(() => window.took.push(performance.now() - from)));
+  }).observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true });
+}
+
+async function measureCourse({ page }) {
+  await page.evaluate(watchSteps);
+  for await (const _ of walk(page));
+  const took = await page.evaluate(() => window.took);
+  await spread("a step of the course, without its animation", took.length, (i) => took[i]);
 
   await page.addInitScript(watchTexts);
-  const sample = pathToFileURL(join(__dirname, "../../docs/figure-8.html")).href;
-  await spread("first paint of the sample replay", 5, () => paintTime(page, sample, "each cell shows its term"));
+  await spread("first paint of the course", 5, () => paintTime(page, courseUrl, "The worst day"));
+  await spread("first paint of a link to a step", 5, () =>
+    paintTime(page, `${courseUrl}#run=figure-8&step=6`, "log of S3"),
+  );
 }
 
 async function measureLive({ page, url, home, rehome }) {
@@ -161,5 +190,6 @@ async function measureLive({ page, url, home, rehome }) {
 (async () => {
   const wanted = (part) => process.argv.length === 2 || process.argv.includes(part);
   if (wanted("classroom")) await classroom([], measureClassroom);
+  if (wanted("course")) await visit(courseUrl, measureCourse, { reducedMotion: "reduce" });
   if (wanted("live")) await stage(["--phones", "10000", "--agents", "1000", "--calls-per-second", "190"], measureLive);
 })();

@@ -1,9 +1,10 @@
 const assert = require("node:assert/strict");
-const { readdirSync, rmSync } = require("node:fs");
+const { rmSync } = require("node:fs");
 const { join } = require("node:path");
 const { test } = require("node:test");
 const { pathToFileURL } = require("node:url");
-const { classroom, makeHome, visit } = require("./stage.cjs");
+const { classroom, makeHome, offline } = require("./stage.cjs");
+const { courseUrl } = require("./walk.cjs");
 
 const root = join(__dirname, "../..");
 const STEPS_MAX = 200;
@@ -133,86 +134,121 @@ test("a message is decoded, delayed and duplicated, and Play lets the time pass"
     await sees(/^[5-9]\.\d+ s$|^\d\d+\.\d+ s$/);
   }));
 
-test("every lesson leads to its end, and the judge names the entry that the planted bug loses", () =>
-  classroom([], async ({ page, press, sees }) => {
-    const lesson = page.locator(".lesson");
-    await page.getByLabel("Lessons").selectOption("one-registration");
+/** Goes on to a step of the lesson, with the key of a remote. */
+async function goTo({ page }, nth) {
+  for (;;) {
+    const count = await page.locator(".stage[aria-busy=false] .count").innerText();
+    if (count.startsWith(`step ${nth} `)) return;
+    await page.keyboard.press("PageDown");
+  }
+}
 
-    // The lesson before the last has a part for each policy.
-    for (let left = readdirSync(join(root, "deploy/lessons")).length + 1; left > 0; left--) {
-      await sees(/, 1 of \d+\./);
-      const steps = Number((await lesson.innerText()).match(/1 of (\d+)/)[1]);
-      let questions = 0;
+const STILL = { reducedMotion: "reduce" };
 
-      for (let nth = 2; nth <= steps; nth++) {
-        if (await lesson.locator(".choices").count()) {
-          await lesson.locator(".choices button").first().click();
-          await lesson.locator(".choices .pass").waitFor();
-          questions++;
-        }
-        await press("Next");
-        await page.evaluate(() =>
-          [...document.querySelectorAll("button")].find((b) => b.textContent === "Skip")?.click(),
-        );
-        await sees(`, ${nth} of ${steps}.`);
-      }
+test("a simulation offers the first lesson, leads on to the next, and plays the branch that is chosen", () =>
+  classroom(
+    [],
+    async (tools) => {
+      const { page, press, sees } = tools;
+      await press("New to Raft? Start lesson 1");
+      await goTo(tools, 7);
+      await sees("With one server, a crash");
+      await press("Next →");
+      await sees("We try again");
+      await goTo(tools, 4);
+      await page.keyboard.press("2");
+      await sees("one of three is no majority");
 
-      assert.equal(questions, 1);
-      if (left === 4) {
-        await lesson.getByRole("link", { name: "Verdict" }).click();
-        await sees(/^RAFT-3: .*entry \d+ of term \d+ \(calls to 1012 go to 1001\) is lost: pub committed it/);
-      }
-      if (left === 2) {
-        const table = await lesson.locator(".comparison").innerText();
-        assert.match(table, /calls refused for want of a quorum\s+[1-9]\d*\s+0/);
-        assert.match(table, /because of a duplicate\s+0\s+[1-9]/);
-      }
-      if (left > 1) await press(left === 3 ? "Again under islands" : "Next lesson");
-    }
-  }));
+      await page.getByLabel("Lessons").selectOption("figure-8-bug");
+      await sees("We play Figure 8 again");
+      await goTo(tools, 9);
+      await sees(/entry 5 of term 2 .* is lost: S1 committed it/);
 
-test("after the recovery of the worst day the phones are served, and the long numbers of the new era fit", () =>
-  classroom(["--scenario", "worst-day"], async ({ page, press, sees }) => {
-    await page.getByLabel("Speed").selectOption("10");
-    for (let nth = 2; nth <= 4; nth++) {
+      await page.getByLabel("Lessons").selectOption("split-brain/islands");
+      await sees("The same rooms again");
+      await goTo(tools, 6);
+      const table = await page.locator(".comparison").innerText();
+      assert.match(table, /calls refused for want of a quorum\s+[1-9]\d*\s+0/);
+      assert.match(table, /because of a duplicate\s+0\s+[1-9]/);
+    },
+    STILL,
+  ));
+
+test("after the recovery of the worst day the phone is served, and the long numbers of the new era fit", () =>
+  classroom(
+    ["--scenario", "worst-day"],
+    async (tools) => {
+      const { page, sees } = tools;
+      await goTo(tools, 5);
+      await page.getByText("Show everything").click();
+      await sees("each cell shows its term");
+
+      const labels = page.locator(".log tbody th small");
+      assert.equal(await labels.evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).length), 0);
+      const leader = page.getByRole("button", { name: /^S3: leader/ });
+      const widthOf = (part) =>
+        leader
+          .locator(part)
+          .first()
+          .evaluate((one) => one.getBBox().width);
+      assert.ok((await widthOf(".term")) < 0.8 * (await widthOf("circle")));
+
+      await page.keyboard.press("1");
+      await sees(/^1 on S3/, 5000);
+    },
+    STILL,
+  ));
+
+test("a user who takes over from Figure 8 at (c) sees the entry committed, and S2 lose", () =>
+  classroom(
+    ["--scenario", "figure-8"],
+    async (tools) => {
+      const { page, press, sees } = tools;
+      await goTo(tools, 5);
+      await page.getByText("Show everything").click();
+      await press("Take over");
+      await sees("You have taken over");
+
+      const { stepUntil, on } = handsOf(tools);
+      await stepUntil("event", "S1 commits up to entry");
+      await on("S1", "Kill");
+      await on("S2", "Restart");
+      await stepUntil("election", "S3 has a majority");
+      await saveAndReplay(tools);
+    },
+    STILL,
+  ));
+
+test("as the guide says, an entry survives its leader if one copy arrives, and is overwritten if none does", () =>
+  classroom(
+    ["--scenario", "one-registration"],
+    async (tools) => {
+      const { page, press, sees } = tools;
+      const { stepUntil, on, drop } = handsOf(tools);
+      const lose = async (...followers) => {
+        await goTo(tools, 5);
+        await page.getByText("Show everything").click();
+        await press("Take over");
+        await sees("You have taken over");
+        for (const name of followers) await drop(`S1 to ${name}: entry 5`);
+        await on("S1", "Kill");
+      };
+
+      await lose("S2");
+      await stepUntil("event", "no: my log is longer");
+      await stepUntil("election", "S3 has a majority");
+      await stepUntil("event", "S2 appends entry 5 of term 2");
+
+      await press("Start the lesson again");
+      await lose("S2", "S3");
+      await stepUntil("election", "has a majority");
+      await on("S1", "Restart");
+      await page.getByLabel("Speed").selectOption("1");
       await press("Play");
-      await sees(`, ${nth} of 6.`);
-    }
-    await sees("serves the phones again");
-
-    const labels = page.locator(".log tbody th small");
-    assert.equal(await labels.evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).length), 0);
-    const leader = page.getByRole("button", { name: /^sub2: leader/ });
-    const widthOf = (part) =>
-      leader
-        .locator(part)
-        .first()
-        .evaluate((one) => one.getBBox().width);
-    assert.ok((await widthOf(".term")) < 0.8 * (await widthOf("circle")));
-
-    await page.keyboard.press("1");
-    await sees(/^12 on sub2/, 5000);
-  }));
-
-test("a user who takes over from Figure 8 at (c) sees the entry committed, and sub1 lose", () =>
-  classroom(["--scenario", "figure-8"], async (tools) => {
-    const { page, press, sees } = tools;
-    await page.getByLabel("Speed").selectOption("10");
-    for (let nth = 2; nth <= 5; nth++) {
-      await press("Play");
-      await sees(`, ${nth} of 8.`);
-    }
-    await sees("Is entry 15 committed?");
-
-    await press("Take over");
-    await sees("You have taken over");
-    const { stepUntil, on } = handsOf(tools);
-    await stepUntil("event", "pub commits up to entry");
-    await on("pub", "Kill");
-    await on("sub1", "Restart");
-    await stepUntil("election", "sub2 has a majority");
-    await saveAndReplay(tools);
-  }));
+      await sees("S1 drops 1 uncommitted entry from index 5");
+    },
+    STILL,
+  ));
 
 test("nine nodes fit 1280 by 720 without scrolling, and 400 pixels without scrolling sideways", () =>
   classroom([join(root, "tests/sites/nine.yaml")], async (tools) => {
@@ -236,49 +272,39 @@ test("nine nodes fit 1280 by 720 without scrolling, and 400 pixels without scrol
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 400);
   }));
 
-/** Opens a replay file with the network switched off, and fails if it asks for anything. */
-const offline = (file, play) =>
-  visit(
-    pathToFileURL(file).href,
-    async (tools) => {
-      await play(tools);
-      assert.deepEqual(await tools.page.evaluate(() => performance.getEntriesByType("resource").length), 0);
-    },
-    { offline: true },
-  );
-
 async function windThroughFigure8(tools) {
   const { page, press, sees } = tools;
   const { moving, stepUntil } = handsOf(tools);
-  await sees("Figure 8, 1 of 8.");
+  await page.getByText("Show everything").click();
+  await sees("Figure 8, 1 of 10.");
   await moving("Next message");
-  await stepUntil("election", "sub1 asks sub2 for a pre-vote");
+  await stepUntil("election", "S2 asks S3 for a pre-vote");
   await page.locator(".in-flight button").first().click();
   await sees("lastLogIndex");
-  await stepUntil("election", "sub1 has a majority");
+  await stepUntil("election", "S2 has a majority");
 
   await page.getByLabel("Speed").selectOption("10");
   await press("Play");
-  await sees("(b) sub1 has won");
+  await page.locator(".lesson > div:not(.coming)").getByText("(b) S2 won").waitFor();
 
   const bar = await page.getByRole("slider").boundingBox();
-  await page.mouse.click(bar.x + bar.width / 2, bar.y + 10);
+  await page.mouse.click(bar.x + bar.width / 6, bar.y + 10);
   await page.getByRole("link", { name: "Cluster" }).click();
   await sees("All servers are up");
   await press("End");
-  await sees("Figure 8, 8 of 8.");
+  await sees("Figure 8, 10 of 10.");
   await page.getByRole("link", { name: "Verdict" }).first().click();
   await sees(/^\d+ of \d+ checks passed/);
   await page.getByText("All checks").click();
   await sees("At most one leader per term");
 }
 
-test("the sample replay opens offline, and so does a new one of the same lesson", async () => {
+test("the course has the full views offline, and so has a replay of one lesson", async () => {
   const { home, rehome } = makeHome();
   try {
     rehome("sim", "--scenario", "figure-8", "--report", join(home, "run"));
-    await offline(rehome("report", join(home, "run"), "--replay").report, windThroughFigure8);
-    await offline(join(root, "docs/figure-8.html"), windThroughFigure8);
+    await offline(pathToFileURL(rehome("report", join(home, "run"), "--replay").report).href, windThroughFigure8);
+    await offline(`${courseUrl}#run=figure-8`, windThroughFigure8);
   } finally {
     rmSync(home, { recursive: true });
   }
@@ -289,7 +315,7 @@ test("a replay of a contact centre shows its failover, its records and the story
   try {
     const run = join(home, "run");
     rehome("sim", "--scenario", "subscriber-fails", "--topology", "small", "--seeds", "1", "--report", run);
-    await offline(rehome("report", run, "--replay").report, async ({ page, press, sees }) => {
+    await offline(pathToFileURL(rehome("report", run, "--replay").report).href, async ({ page, press, sees }) => {
       await sees("60 on sub1");
       await press("Replay the fault");
       await sees("pgb is now the active PG side");

@@ -1,9 +1,11 @@
 // node tests/web/pictures.cjs FOLDER: the pictures of the documentation, and some more, from real runs. Needs root and ImageMagick.
-// With a second argument `impact`, it makes only impact.png, which needs neither.
+// With a second argument `impact` or `classroom`, it makes only that picture, which needs neither.
+// With `steps [LAST_LESSON]`, it makes one of each step of docs/classroom.html, or of the file $COURSE.
 const { execFileSync } = require("node:child_process");
 const { rmSync } = require("node:fs");
 const { join } = require("node:path");
-const { classroom, makeHome, stage, visit } = require("./stage.cjs");
+const { courseUrl, stepAfter, walk } = require("./walk.cjs");
+const { makeHome, stage, visit } = require("./stage.cjs");
 
 const folder = process.argv[2];
 const FILM_FRAMES = 48;
@@ -36,17 +38,20 @@ async function film({ page, home, sees, press, strike }) {
   execFileSync("convert", [...timed, ...small, "-loop", "0", join(folder, "failover.gif")]);
 }
 
-async function figure8({ page, press }) {
-  const lesson = page.locator(".lesson");
-  await lesson.waitFor();
-  for (let nth = 2; !(await lesson.innerText()).includes("(c)"); nth++) {
-    if (await lesson.locator(".choices").count()) await lesson.locator(".choices button").first().click();
-    await press("Next");
-    await lesson.getByText(`, ${nth} of`).waitFor();
-  }
-  await page.mouse.move(0, 0);
-  await page.waitForTimeout(1100);
+/** The moment of Figure 8 at which the reader chooses. */
+async function figure8({ page }) {
+  await stepAfter(page);
   await page.screenshot({ path: join(folder, "classroom.png") });
+}
+
+async function steps({ page }) {
+  let nth = 0;
+  for await (const step of walk(page)) {
+    if (step.lesson > Number(process.argv[4] ?? Infinity)) return;
+
+    const name = `${`${++nth}`.padStart(3, "0")}-${step.run.replace("/", "-")}-step-${step.nth}.png`;
+    await page.screenshot({ path: join(folder, name) });
+  }
 }
 
 const shots = async ({ page, rehome, sees, press, strike }) => {
@@ -102,11 +107,13 @@ async function impact() {
 }
 
 (async () => {
-  await impact();
-  if (process.argv[3] === "impact") return;
-
+  const only = process.argv[3];
   const sharp = { deviceScaleFactor: 1.5 };
-  await classroom(["--scenario", "figure-8"], figure8, sharp);
+  if (only === "steps") await visit(courseUrl, steps, { reducedMotion: "reduce" });
+  if (!only || only === "impact") await impact();
+  if (!only || only === "classroom") await visit(`${courseUrl}#run=figure-8&step=6`, figure8, sharp);
+  if (only) return;
+
   await stage(["--topology", "balanced"], film);
   await stage(["--topology", "balanced", "--backend", "netns"], shots, sharp);
 })();

@@ -32,6 +32,18 @@ exports.visit = async (url, play, browsing = {}) => {
   }
 };
 
+/** As visit, for a file with the network switched off. It fails if the file asks for anything. */
+exports.offline = (url, play, browsing = {}) =>
+  exports.visit(
+    url,
+    async (tools) => {
+      await play(tools);
+      if (await tools.page.evaluate(() => performance.getEntriesByType("resource").length))
+        throw new Error("the file has loaded something");
+    },
+    { offline: true, ...browsing },
+  );
+
 /** A new REHOME_HOME, and a function that runs `rehome WORDS --json` in it. */
 function makeHome() {
   const home = mkdtempSync(join(tmpdir(), "rehome-web-"));

@@ -1,6 +1,7 @@
 #include "cluster/check/invariant/judges.h"
 
 #include "cluster/check/history/eras.h"
+#include "cluster/check/history/raft_safety.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -234,6 +235,12 @@ void check_raft_3(const struct history *h, struct check_result *ret)
     } else if (judged == 0) {
         check_report(ret, VERDICT_INCONCLUSIVE,
                      "no leader began to serve after something was applied");
+    } else if (eras_next(h, NULL) != NULL) {
+        const struct raft_safety found = raft_safety_of(h);
+        check_report(
+            ret, VERDICT_PASS,
+            "%s; apart from that, each leader began to serve with everything that was applied",
+            found.loss);
     } else {
         check_report(ret, VERDICT_PASS,
                      "%llu leaders began to serve, each with everything that was applied before "

@@ -180,6 +180,16 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "the node that was removed stopped its services, and is a member again in the end")          \
     X(same_state, promise_return_hash, NONE,                                                       \
       "after recovery, all nodes hold the same state of the registry")                             \
+    /* the safety properties of the Raft paper */                                                  \
+    X(election_safety, promise_safety_election, NONE, "a term has at most one leader")             \
+    X(leader_append_only, promise_safety_append_only, NONE,                                        \
+      "a leader never overwrites an entry of its own log")                                         \
+    X(log_matching, promise_safety_matching, NONE,                                                 \
+      "two logs with an entry of the same index and term are equal up to it")                      \
+    X(leader_completeness, promise_safety_completeness, NONE,                                      \
+      "an elected leader holds every entry that was committed in an earlier term")                 \
+    X(state_machine_safety, promise_safety_state_machine, NONE,                                    \
+      "no two nodes commit, and so apply, different entries at one index")                         \
     /* restarts */                                                                                 \
     X(all_restarted, promise_rolling_all, NONE,                                                    \
       "every node, PG side and controller side is restarted, and never two at once")               \

@@ -1,4 +1,4 @@
-/* The judges of the scenarios about Raft itself (docs/reference/replication-terminal.md). */
+/* The judges of the scenarios about Raft itself (docs/reference/raft.md). */
 #include "cluster/check/promise/incident.h"
 #include "cluster/check/promise/promise.h"
 

@@ -1,8 +1,8 @@
 #include "cluster/control/classroom/classroom.h"
 
 #include "cluster/control/classroom/classroom_script.h"
+#include "cluster/control/classroom/course.h"
 #include "cluster/control/host/run_folder.h"
-#include "cluster/control/runner/policies.h"
 #include "cluster/control/runner/scenario_phases.h"
 #include "cluster/control/runner/scenario_sim.h"
 #include "cluster/control/scenario/scenario_entries.h"
@@ -22,14 +22,12 @@
 #define RUN_WALL_US    50000   /* one request runs for at most this long, in real time */
 #define SEARCH_WALL_US 1000000 /* or this long, if it looks for an event */
 #define LAST_US        (SCENARIO_STEPS_RUN_US - 1) /* the saved file needs a microsecond to end */
-#define PART_NAME_LEN  (2 * NAME_LEN)
 #define SAVED_FILE     "scenario.yaml"
 
 /* One scenario, from its opening until another one is opened. */
 struct session {
     struct classroom_script script;
-    char source[PART_NAME_LEN]; /* its name in the list of lessons */
-    json_t *comparison;         /* only of the last part of a scenario with several policies */
+    struct course_part part;
     struct scenario_sim_options options;
     struct scenario_sim *sim; /* NULL: it must be played again */
     struct topology topology;
@@ -303,7 +301,7 @@ static void session_free(struct session **session)
     if (s != NULL) {
         scenario_sim_close(&s->sim);
         runfile_free(&s->file);
-        json_decref(s->comparison);
+        json_decref(s->part.comparison);
         classroom_script_deinit(&s->script);
         topology_deinit(&s->topology);
         free(s);
@@ -311,62 +309,12 @@ static void session_free(struct session **session)
     }
 }
 
-/* A scenario with several policies has one part for each: "split-brain/islands". */
-static void name_part(const struct scenario *s, uint32_t part, char ret[PART_NAME_LEN])
-{
-    if (policies_are_compared(s)) {
-        snprintf(ret, PART_NAME_LEN, "%s/%s", s->name, partition_text(s->partition[part]));
-    } else {
-        snprintf(ret, PART_NAME_LEN, "%s", s->name);
-    }
-}
-
-/* Play the scenario under all its policies, for the table at its end. */
-static int compare_policies(struct session *s)
-{
-    static struct sim_outcome outcome;
-    TRY(policies_simulate(&s->options, &outcome));
-
-    s->comparison = json_array();
-    for (enum tradeoff_figure f = 0; f < TRADEOFF_FIGURES; f++) {
-        json_t *row = json_pack("{s:s}", "what", tradeoff_text(f));
-        for (enum partition p = 0; p < PARTITION_COUNT; p++) {
-            json_object_set_new(row, partition_text(p),
-                                json_integer((json_int_t)outcome.tradeoffs[p].count[f]));
-        }
-        json_array_append_new(s->comparison, row);
-    }
-    return OUTCOME_DONE;
-}
-
-static int choose_part(struct session *s, uint32_t part)
-{
-    struct scenario *scenario = &s->script.scenario;
-    if (part > 0 && part >= scenario->partition_count) {
-        return outcome_error(OUTCOME_CONFIG, NULL, "the file of the lesson has changed");
-    }
-
-    name_part(scenario, part, s->source);
-    if (!policies_are_compared(scenario)) {
-        return OUTCOME_DONE;
-    }
-
-    if (part + 1 == scenario->partition_count) {
-        TRY(compare_policies(s));
-    }
-    *scenario = policies_narrow(scenario, part);
-    return OUTCOME_DONE;
-}
-
 static int session_begin(struct session *s, const char *topology, const char *scenario,
                          uint32_t part)
 {
     TRY(classroom_script_init(&s->script, topology, scenario));
-    s->options = (struct scenario_sim_options){.scenario = &s->script.scenario,
-                                               .trigger = &s->script.scenario.triggers[0],
-                                               .seed = s->script.seed,
-                                               .quiet = true};
-    TRY(choose_part(s, part));
+    s->options = classroom_script_options(&s->script);
+    TRY(course_narrow(&s->script.scenario, &s->options, part, &s->part));
     TRY(replay(s, 0));
 
     directory_copy(sim_world_topology(scenario_sim_world(s->sim)), &s->topology);
@@ -412,36 +360,6 @@ static int open_lesson(struct classroom *c, const char *name)
         }
     }
     return outcome_error(OUTCOME_USAGE, NULL, "there is no such lesson");
-}
-
-static json_t *part_json(const struct scenario *s, uint32_t part)
-{
-    char name[PART_NAME_LEN];
-    const char *policy = policies_are_compared(s) ? partition_text(s->partition[part]) : NULL;
-    name_part(s, part, name);
-
-    return json_pack("{s:s, s:o, s:s, s:I, s:i, s:s*}", "name", name, "title",
-                     json_text_of(s->title), "scenario", s->name, "number", (json_int_t)s->lesson,
-                     "part", (int)part, "policy", policy);
-}
-
-static json_t *list_lessons(void)
-{
-    struct scenario_all all;
-    json_t *lessons = json_array();
-    scenario_load_lessons(&all);
-
-    for (uint32_t i = 0; i < all.n; i++) {
-        for (uint32_t part = 0; part < max(all.at[i]->partition_count, 1u); part++) {
-            json_array_append_new(lessons, part_json(all.at[i], part));
-        }
-    }
-    if (all.complaints != NULL) {
-        fputs(all.complaints, stderr);
-    }
-
-    scenario_free(&all);
-    return lessons;
 }
 
 /* -- The simulator's functions. Errors go to the page, and not to the terminal. -- */
@@ -491,9 +409,9 @@ static json_t *on_describe(struct simulator *s)
 {
     const struct classroom *c = classroom_of(s);
     const struct scenario *scenario = &c->session->script.scenario;
-    return json_pack("{s:s, s:o, s:O, s:i, s:O*}", "scenario", c->session->source, "title",
+    return json_pack("{s:s, s:o, s:O, s:i, s:O*}", "scenario", c->session->part.name, "title",
                      json_text_of(scenario->title), "lessons", c->lessons, "actions",
-                     (int)scenario->actions_count, "comparison", c->session->comparison);
+                     (int)scenario->actions_count, "comparison", c->session->part.comparison);
 }
 
 int classroom_open(const struct workdir *workdir, const char *topology, const char *scenario,
@@ -508,7 +426,7 @@ int classroom_open(const struct workdir *workdir, const char *topology, const ch
                             .workdir = workdir,
                             .topology = topology,
                             .scenario = scenario,
-                            .lessons = list_lessons()};
+                            .lessons = course_list()};
     *ret = c;
     return open_session(c, topology, scenario, 0);
 }

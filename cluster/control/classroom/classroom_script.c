@@ -62,6 +62,14 @@ void classroom_script_deinit(struct classroom_script *s)
     scenario_file_free(&s->frame);
 }
 
+struct scenario_sim_options classroom_script_options(const struct classroom_script *s)
+{
+    return (struct scenario_sim_options){.scenario = &s->scenario,
+                                         .trigger = &s->scenario.triggers[0],
+                                         .seed = s->seed,
+                                         .quiet = true};
+}
+
 /* The first complaint about a file, without its place, which the page's user never saw. */
 static int refuse(const char *complaints)
 {

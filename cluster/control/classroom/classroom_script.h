@@ -2,7 +2,7 @@
 #ifndef CLUSTER_CONTROL_CLASSROOM_CLASSROOM_SCRIPT_H
 #define CLUSTER_CONTROL_CLASSROOM_CLASSROOM_SCRIPT_H
 
-#include "cluster/control/scenario/scenario.h"
+#include "cluster/control/runner/scenario_sim.h"
 
 #include <jansson.h>
 
@@ -18,6 +18,8 @@ struct classroom_script {
 MUST_CHECK int classroom_script_init(struct classroom_script *s, const char *topology,
                                      const char *scenario);
 void classroom_script_deinit(struct classroom_script *s);
+/* The options that play it quietly. They borrow from `s`. */
+struct scenario_sim_options classroom_script_options(const struct classroom_script *s);
 
 /* Read a step as the page sends it, with the keys of a scenario file. Prints any error. */
 MUST_CHECK int classroom_script_read(const json_t *step, int64_t at_us, struct scenario_step *ret);

@@ -1,5 +1,6 @@
 /* check, report: judge a recorded run, or the running cluster so far. */
 #include "cluster/control/command/command.h"
+#include "cluster/control/command/course_file.h"
 #include "cluster/control/command/run_replay.h"
 #include "cluster/control/command/verdicts.h"
 #include "cluster/control/host/backend.h"
@@ -19,7 +20,7 @@
 static const char *output; /* NULL: beside the run */
 static const char *junit, *against;
 static struct judge_print_form form;
-static bool export_history, replay;
+static bool export_history, replay, lessons;
 static struct run_replay_window window;
 
 /* If no run is named, judge what the running cluster has recorded so far. NULL if a run is named
@@ -109,7 +110,11 @@ int command_check(const struct options *o, struct view *s)
 
 static void check_report_options(const struct options *o)
 {
-    (void)o;
+    if (lessons && (replay || against != NULL || o->args_n > 0)) {
+        exit(outcome_error(
+            OUTCOME_USAGE, "rehome report --lessons -o classroom.html",
+            "--lessons plays runs of its own, so it excludes a run, --replay and --against"));
+    }
     if (replay && against != NULL) {
         exit(outcome_error(OUTCOME_USAGE, NULL, "--replay shows one run, and --against two"));
     }
@@ -135,7 +140,9 @@ const struct options_spec command_report_spec = {
               &window.fault},
              {"from", 0, "T", "with --replay: begin at this moment, such as 10s or fault-2s", NULL,
               &window.from},
-             {"until", 0, "T", "with --replay: end at this moment", NULL, &window.until}},
+             {"until", 0, "T", "with --replay: end at this moment", NULL, &window.until},
+             {"lessons", 0, NULL, "write the course on Raft instead, with all its lessons",
+              &lessons, NULL}},
     .args_max = 1,
     .check = check_report_options};
 
@@ -209,7 +216,10 @@ int command_report(const struct options *o, struct view *s)
 {
     (void)s;
     char path[WORKDIR_PATH_MAX] = "";
-    if (replay) {
+    if (lessons) {
+        snprintf(path, sizeof path, "%s", output != NULL ? output : "classroom.html");
+        TRY(course_file_write(path));
+    } else if (replay) {
         report_replay(o, path);
     } else if (against != NULL) {
         report_two(o, path);

@@ -217,6 +217,9 @@ static int serve(const struct options *o, const struct cluster *c, const struct 
         show(o, settings);
         outcome_progress("Serving %s; ^C ends it.", subject_of(c, simulator));
     }
+    if (simulator != NULL && scenario == NULL) {
+        outcome_progress("New to Raft? Press \"Start lesson 1\" on the page.");
+    }
     const int code = run_loop(c, config.loop);
 
     fetchers_stop();

@@ -55,6 +55,7 @@ static const struct {
     {"class of the ledger", "unexplained", "a row that no leg accounts for; must be zero"},
     {"check", CHECK_STEP, "only if a step of the scenario timed out, or could not be done"},
     {"check", CHECK_SKIPPED, "every fault that a scenario file lists was made"},
+    {"check", CHECK_CLAIM, "the run of a lesson shows what its last step says"},
     {"check", CHECK_AT_MOST, "a time of the run is no longer than --at-most allows"},
     {"check", "USER-1", "the first --judge exited with 0; USER-2 is the second, and so on"},
     {"verdict", "pass", "every check held"},

@@ -6,6 +6,7 @@
 #include "cluster/control/query/recorded_run.h"
 #include "cluster/live/replay_file.h"
 #include "cluster/live/run_list.h"
+#include "cluster/recording/json_text.h"
 #include "node/base/minmax.h"
 #include "node/base/plural.h"
 
@@ -122,7 +123,8 @@ static int add_calls(const struct view *s, const struct replay_file *r)
     }
 
     json_object_set_new(r->calls, "stories", stories_of(s, rows));
-    json_object_set_new(r->calls, "words", explain_all_json());
+    json_object_set_new(r->calls, "words",
+                        json_array_size(rows) > 0 ? explain_all_json() : json_array());
 
     json_t *ledger = NULL;
     TRY(call_records_ledger(s, &ledger));
@@ -137,8 +139,8 @@ static int unreadable(const char *path, enum err err)
     return outcome_error(outcome_of_file(err), NULL, "cannot read %s: %s", path, err_text(err));
 }
 
-static int write_file(const struct view *s, const struct run_replay_window *window,
-                      struct replay_file *r, const char *path)
+static int add_opened(const struct view *s, const struct run_replay_window *window,
+                      struct replay_file *r, FILE *out)
 {
     enum err err = ERR_OK;
     while (err == ERR_OK && r->playback->head.at_us < r->playback->end_us) {
@@ -151,16 +153,12 @@ static int write_file(const struct view *s, const struct run_replay_window *wind
     TRY(choose_window(s->past, window, r));
     TRY(add_calls(s, r));
 
-    struct out_file file;
-    err = replay_file_write(out_file_begin(&file), r);
-    if (err != ERR_OK) {
-        exit(unreadable(s->past->path, err));
-    }
-    return out_file_end(&file, path);
+    err = replay_file_add(out, r);
+    return err == ERR_OK ? OUTCOME_DONE : unreadable(s->past->path, err);
 }
 
-int run_replay_write(const char *folder, const json_t *verdict,
-                     const struct run_replay_window *window, const char *path)
+static int add_run(FILE *out, const char *folder, const json_t *verdict,
+                   const struct run_replay_window *window, json_t *listed_or_null)
 {
     static struct view view;
     outcome_need(look_open(NULL, &(struct options){.run = folder}, LOOK_NOTHING, &view));
@@ -171,13 +169,39 @@ int run_replay_write(const char *folder, const json_t *verdict,
         return unreadable(view.past->path, err);
     }
 
-    struct replay_file replay = {
-        .playback = &run->playback, .verdict = verdict_of(verdict), .calls = json_object()};
-    const int code = write_file(&view, window, &replay, path);
+    struct replay_file replay = {.name = json_text_at(listed_or_null, "name"),
+                                 .playback = &run->playback,
+                                 .verdict = verdict_of(verdict),
+                                 .calls = json_object()};
+    const int code = add_opened(&view, window, &replay, out);
+
+    if (listed_or_null != NULL) {
+        json_t *steps = runfile_steps(run->playback.config.file);
+        json_object_set(listed_or_null, "steps",
+                        json_object_get(json_object_get(steps, "lesson"), "steps"));
+        json_decref(steps);
+    }
 
     json_decref(replay.verdict);
     json_decref(replay.calls);
     run_list_close(&run);
     look_close(&view);
     return code;
+}
+
+int run_replay_add_lesson(FILE *out, const char *folder, const json_t *verdict, json_t *listed)
+{
+    return add_run(out, folder, verdict, &(struct run_replay_window){0}, listed);
+}
+
+int run_replay_write(const char *folder, const json_t *verdict,
+                     const struct run_replay_window *window, const char *path)
+{
+    struct out_file file;
+    FILE *out = out_file_begin(&file);
+
+    replay_file_begin(out);
+    outcome_need(add_run(out, folder, verdict, window, NULL));
+    replay_file_end(out, NULL);
+    return out_file_end(&file, path);
 }

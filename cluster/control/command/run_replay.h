@@ -15,5 +15,8 @@ struct run_replay_window {
 /* Write the replay of the run in `folder` to `path`. Prints any error. */
 MUST_CHECK int run_replay_write(const char *folder, const json_t *verdict,
                                 const struct run_replay_window *window, const char *path);
+/* Add the run of a part of the course (course.h) to a replay file, and its `steps` to the part. */
+MUST_CHECK int run_replay_add_lesson(FILE *out, const char *folder, const json_t *verdict,
+                                     json_t *listed);
 
 #endif

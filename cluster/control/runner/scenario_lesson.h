@@ -1,5 +1,5 @@
-/* scenario_lesson: the steps of a lesson: its texts, and waiting for a sentence of the Raft
- * view. */
+/* scenario_lesson: the steps of a lesson: its texts, its claim, and waiting for a sentence of the
+ * Raft view. */
 #ifndef CLUSTER_CONTROL_RUNNER_SCENARIO_LESSON_H
 #define CLUSTER_CONTROL_RUNNER_SCENARIO_LESSON_H
 
@@ -12,13 +12,15 @@ struct sim_world;
 
 /* All zero at first. */
 struct scenario_lesson {
-    json_t
-        *steps; /* {at_us, text, choices, answer} for each SAY and ASK so far; the owner frees it */
+    json_t *steps; /* {step, at_us, text, show, choices, answer} for each text so far */
+    json_t *claim; /* as step_checks.h has it; NULL: none yet */
+    size_t first;  /* the first event after the first text */
+    int64_t setup; /* the last entry that a node had stored at the first text */
     struct raft_words words;
     size_t read; /* the events that `words` has taken */
 };
 
-/* Add the text of a SAY or ASK step at the world's present time. Later UNTIL steps look only at
+/* Add the text of a caption at the world's present time. Later UNTIL steps look only at
  * what happens after it. */
 void scenario_lesson_say(struct scenario_lesson *l, const struct sim_world *world,
                          const struct scenario_step *step);
@@ -26,5 +28,6 @@ void scenario_lesson_say(struct scenario_lesson *l, const struct sim_world *worl
  * one. */
 bool scenario_lesson_saw(struct scenario_lesson *l, const struct sim_world *world,
                          const char *text);
+void scenario_lesson_deinit(struct scenario_lesson *l);
 
 #endif

@@ -9,6 +9,7 @@
 #include "node/base/proc_set.h"
 
 #define PHONES_TRIED   64
+#define OUTSIDE_NUMBER 20
 #define NUMBERS_REUSED 50 /* after so many writes, so that the registry does not fill up */
 
 /* -- Orders to one process. -- */
@@ -18,7 +19,8 @@ static int send_order(struct scenario_step_state *st, struct proc_id to, const s
     return operator_send(st->client, to, order, st->ops->notice_ms, NULL);
 }
 
-/* Each write forwards another phone, so that its entry can be told from the others. */
+/* Each write forwards another phone, so that its entry can be told from the others. A site with
+ * one phone forwards it to another number each time. */
 static int write_entry(struct scenario_step_state *st, struct proc_id node)
 {
     const struct topology *t = &st->cluster->topology;
@@ -28,7 +30,9 @@ static int write_entry(struct scenario_step_state *st, struct proc_id node)
     const struct device_id phone = {t->phones_n - st->writes++ % NUMBERS_REUSED % t->phones_n};
     const struct device_id to = {1};
     snprintf(c->number, sizeof c->number, "%s", topology_device_number(t, phone));
-    if (!device_id_eq(to, phone)) {
+    if (t->phones_n == 1) {
+        snprintf(c->to, sizeof c->to, "%u", OUTSIDE_NUMBER + st->writes);
+    } else if (!device_id_eq(to, phone)) {
         snprintf(c->to, sizeof c->to, "%s", topology_device_number(t, to));
     }
     return send_order(st, node, &order);

@@ -106,6 +106,10 @@ static int restart_all(struct scenario_phases *p, const struct scenario_step *st
 
 static bool is_played(const struct scenario_phases *p, const struct scenario_step *step)
 {
+    if (step->branch != 0 && step->branch != max(p->state.scenario->branch, 1u)) {
+        return false;
+    }
+
     const char *policy = partition_text(p->state.cluster->topology.policies.partition);
     return step->under[0] == '\0' || strcmp(step->under, policy) == 0;
 }
@@ -195,8 +199,21 @@ json_t *scenario_phases_lesson(const struct scenario_phases *p)
     if (p->state.lesson.steps == NULL) {
         return NULL;
     }
-    return json_pack("{s:o, s:O}", "title", json_text_of(p->state.scenario->title), "steps",
-                     p->state.lesson.steps);
+    return json_pack("{s:o, s:O, s:I, s:I}", "title", json_text_of(p->state.scenario->title),
+                     "steps", p->state.lesson.steps, "branch",
+                     (json_int_t)max(p->state.scenario->branch, 1u), "setup",
+                     (json_int_t)p->state.lesson.setup);
+}
+
+/* Borrowed. NULL if a person has acted, because the run is then no longer the lesson. */
+static json_t *claim_of(const struct scenario_step_state *st)
+{
+    for (uint32_t i = 0; i < st->scenario->actions_count; i++) {
+        if (st->scenario->actions[i].step != SCENARIO_END) {
+            return NULL;
+        }
+    }
+    return st->lesson.claim;
 }
 
 /* NULL if no fault was skipped that the run needs. */
@@ -217,8 +234,8 @@ static json_t *skipped_json(const struct scenario_step_state *st)
 json_t *scenario_phases_json(const struct scenario_phases *p, json_t *at_most_or_null)
 {
     const struct scenario_step_state *st = &p->state;
-    return json_pack("{s:b, s:o*, s:b, s:b, s:O, s:o*, s:O*, s:o*}", "is_lesson",
-                     st->scenario->lesson > 0, "skipped", skipped_json(st), "unjudged",
+    return json_pack("{s:O*, s:b, s:o*, s:b, s:b, s:O, s:o*, s:O*, s:o*}", "claim", claim_of(st),
+                     "is_lesson", st->scenario->lesson > 0, "skipped", skipped_json(st), "unjudged",
                      (int)p->unjudged, "leftover", (int)p->leftover, "missed", p->failed, "lesson",
                      scenario_phases_lesson(p), "at_most", at_most_or_null, "left_out",
                      st->played != NULL ? json_integer(st->scenario->faults_count - st->played_n)
@@ -255,6 +272,5 @@ void scenario_phases_free(struct scenario_phases *p)
     p->failed = NULL;
     free(p->state.played);
     p->state.played = NULL;
-    json_decref(p->state.lesson.steps);
-    p->state.lesson.steps = NULL;
+    scenario_lesson_deinit(&p->state.lesson);
 }

@@ -28,7 +28,8 @@ MUST_CHECK int scenario_phases_run(struct scenario_phases *p, const struct scena
 /* Let a simulation run until the time of one of the `actions`, and play it. If it cannot be done,
  * state.why says why, and the run is unjudged. */
 MUST_CHECK int scenario_phases_act(struct scenario_phases *p, const struct scenario_step *action);
-/* The lesson as it was played, {title, steps}, as a new reference; NULL if there were no texts. */
+/* The lesson as it was played, {title, steps, branch, setup}, as a new reference; NULL if there
+ * were no texts. */
 json_t *scenario_phases_lesson(const struct scenario_phases *p);
 /* How the steps went, and the bounds on the run's times, for the run file (runfile_scenario); a
  * new reference. */

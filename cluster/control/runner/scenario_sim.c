@@ -489,6 +489,7 @@ int scenario_sim_open(const struct scenario_sim_options *options, struct scenari
         .topology = &s->cluster.topology,
         .seed = options->seed,
         .keep = true,
+        .start_together = options->scenario->start_together,
         .audited = options->audited,
         .sip_vices = options->topology == NULL && scenario_has_site(options->scenario),
         .lookups = scenario_lookups(options->scenario),

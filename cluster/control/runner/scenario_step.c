@@ -502,6 +502,8 @@ static bool condition_holds(struct scenario_step_state *st, const struct scenari
     case SCENARIO_UNTIL:
     case SCENARIO_SAY:
     case SCENARIO_ASK:
+    case SCENARIO_CHOOSE:
+    case SCENARIO_CLAIM:
     case SCENARIO_END:
     case SCENARIO_STEPS:
         break;
@@ -701,7 +703,7 @@ int scenario_step_run(struct scenario_step_state *st, const struct scenario_step
     if (step->step == SCENARIO_UNTIL) {
         return wait_for_sentence(st, step, until);
     }
-    if (step->step == SCENARIO_SAY || step->step == SCENARIO_ASK) {
+    if (scenario_is_caption(step)) {
         return say(st, step);
     }
     if (step->step == SCENARIO_LEAD) {

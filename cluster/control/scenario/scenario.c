@@ -24,6 +24,9 @@ static int by_number(const void *a, const void *b)
 {
     const struct scenario *x = *(struct scenario *const *)a;
     const struct scenario *y = *(struct scenario *const *)b;
+    if (x->lesson > 0 && x->lesson == y->lesson) {
+        return strcmp(x->name, y->name); /* the parts of one lesson */
+    }
     return compare(x->number + x->lesson, y->number + y->lesson); /* one of the two is 0 */
 }
 

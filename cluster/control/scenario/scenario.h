@@ -48,7 +48,10 @@ enum scenario_field {
     SCENARIO_FIELD_MESSAGE = 1 << 9,
     SCENARIO_FIELD_BY = 1 << 10,
     SCENARIO_FIELD_CHOICES = 1 << 11,
-    SCENARIO_FIELD_ANSWER = 1 << 12
+    SCENARIO_FIELD_ANSWER = 1 << 12,
+    SCENARIO_FIELD_SHOW = 1 << 13,
+    SCENARIO_FIELD_EVIDENCE = 1 << 14,
+    SCENARIO_FIELD_FAILS = 1 << 15
 };
 #define SCENARIO_FIELDS_BREAK (SCENARIO_FIELD_TARGET | SCENARIO_FIELD_HOW | SCENARIO_FIELD_SERVICE)
 #define SCENARIO_FIELDS_CUT   (SCENARIO_FIELD_NET | SCENARIO_FIELD_REJECT | SCENARIO_FIELD_ONE_WAY)
@@ -130,10 +133,14 @@ enum scenario_field {
       "as drop, but they arrive twice, the copy later `by` a time")                                \
     X(UNTIL, until, 0, 0,                                                                          \
       "wait until a sentence of the Raft view contains `text` (simulation only)")                  \
-    X(SAY, say, 0, 0,                                                                              \
+    X(SAY, say, 0, SCENARIO_FIELD_SHOW,                                                            \
       "pause the page, and show `text` as a step of a lesson; a terminal prints it")               \
-    X(ASK, ask, SCENARIO_FIELDS_QUESTION, 0,                                                       \
+    X(ASK, ask, SCENARIO_FIELDS_QUESTION, SCENARIO_FIELD_SHOW,                                     \
       "as say, for a question with `choices` that bars separate, one of which is the `answer`")    \
+    X(CHOOSE, choose, SCENARIO_FIELD_CHOICES, SCENARIO_FIELD_SHOW,                                 \
+      "as say; the reader picks one of the `choices`, and sees the steps of that `branch`")        \
+    X(CLAIM, claim, SCENARIO_FIELD_EVIDENCE, SCENARIO_FIELD_FAILS,                                 \
+      "end a lesson with `text`, and check it against the sentences in `evidence`")                \
     X(END, end, 0, 0, "as the last of the `actions`: the run lasts until its time")
 
 #define SCENARIO_ENUM(name, word, must, may, meaning) SCENARIO_##name,
@@ -162,9 +169,23 @@ struct scenario_step {
     char by[FAULT_PARAMS_LEN];
     char choices[SCENARIO_TEXT_LEN], answer[SCENARIO_TEXT_LEN];
     char under[NAME_LEN]; /* the only value of the policy `partition` under which it is played */
+    uint32_t branch;      /* the only choice after which it is played, from 1 */
+    char show[SCENARIO_TEXT_LEN]; /* words of SCENARIO_PANELS, with blanks between them */
+    char evidence[SCENARIO_STEP_TEXT_LEN];
+    char fails[SCENARIO_TEXT_LEN]; /* the ids of the checks that a lesson breaks on purpose */
 };
 
 #define SCENARIO_CHOICE_BAR " | "
+/* What the picture of a lesson can show (cluster/live/web/src/lesson). */
+#define SCENARIO_PANELS                                                                       \
+    "servers phone registry roles logs commits messages heartbeats timers terms votes match " \
+    "phones comparison"
+
+/* Whether the page pauses at a step, and shows its text. */
+static inline bool scenario_is_caption(const struct scenario_step *step)
+{
+    return step->step >= SCENARIO_SAY && step->step <= SCENARIO_CLAIM;
+}
 
 /* Whether a step gives an order without waiting for the effect. Only these can be `actions`. */
 static inline bool scenario_is_action(const struct scenario_step *step)
@@ -250,7 +271,9 @@ struct scenario {
      * action begins. */
     struct scenario_step *actions;
     uint32_t actions_count;
-    uint32_t lesson; /* its place in the course; 0: the scenario is no lesson */
+    uint32_t lesson;     /* its place in the course; 0: the scenario is no lesson */
+    uint32_t branch;     /* the choice that is played at its step `choose`; 0: the first */
+    bool start_together; /* see struct sim_world_config */
     /* For the simulation; see struct sim_raft_options. */
     bool raft_trace;
     char raft_latency[FAULT_PARAMS_LEN];

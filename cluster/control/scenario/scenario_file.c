@@ -17,7 +17,7 @@
 
 #define ALWAYS         CYAML_FLAG_DEFAULT
 #define MAYBE          CYAML_FLAG_OPTIONAL
-#define STEPS_MAX      96
+#define STEPS_MAX      160
 #define ROWS_MAX       32
 #define LATENCY_MAX_US 1000000
 #define COUNT(a)       ((uint32_t)(sizeof(a) / sizeof(a)[0]))
@@ -81,6 +81,7 @@ static const cyaml_schema_value_t promise_schema = {
 #define TAIL_FIELDS(frame, phases)                                        \
     CYAML_FIELD_STRING("seed", MAYBE, struct scenario, seed, 1),          \
     CYAML_FIELD_UINT("lesson", MAYBE, struct scenario, lesson),           \
+    CYAML_FIELD_UINT("branch", MAYBE, struct scenario, branch),           \
     CYAML_FIELD_UINT("lookups", MAYBE, struct scenario, lookups),         \
     LIST(partition, MAYBE, partition_schema, PARTITION_COUNT),            \
     LIST(needs, MAYBE, word_schema, 8),                                   \
@@ -95,6 +96,7 @@ static const cyaml_schema_value_t promise_schema = {
     CYAML_FIELD_BOOL("exact", MAYBE, struct scenario, exact),             \
     CYAML_FIELD_BOOL("lose_quorum", MAYBE, struct scenario, lose_quorum), \
     LIST(faults, MAYBE, scenario_entries_schema, SCENARIO_ENTRIES_MAX),   \
+    CYAML_FIELD_BOOL("start_together", MAYBE, struct scenario, start_together), \
     CYAML_FIELD_BOOL("raft_trace", MAYBE, struct scenario, raft_trace),   \
     CYAML_FIELD_STRING("raft_latency", MAYBE, struct scenario, raft_latency, 1), \
     CYAML_FIELD_UINT("raft_batch", MAYBE, struct scenario, raft_batch),   \

@@ -45,6 +45,10 @@ static const cyaml_schema_field_t step_fields[] = {
     CYAML_FIELD_STRING("choices", MAYBE, struct scenario_step, choices, 1),
     CYAML_FIELD_STRING("answer", MAYBE, struct scenario_step, answer, 1),
     CYAML_FIELD_STRING("under", MAYBE, struct scenario_step, under, 1),
+    CYAML_FIELD_UINT("branch", MAYBE, struct scenario_step, branch),
+    CYAML_FIELD_STRING("show", MAYBE, struct scenario_step, show, 1),
+    CYAML_FIELD_STRING("evidence", MAYBE, struct scenario_step, evidence, 1),
+    CYAML_FIELD_STRING("fails", MAYBE, struct scenario_step, fails, 1),
     CYAML_FIELD_END};
 
 const cyaml_schema_value_t scenario_steps_schema = {
@@ -53,13 +57,22 @@ const cyaml_schema_value_t scenario_steps_schema = {
 static const struct {
     enum scenario_field bit;
     const char *key;
-} fields[] = {{SCENARIO_FIELD_COUNT, "count"},     {SCENARIO_FIELD_TARGET, "target"},
-              {SCENARIO_FIELD_HOW, "how"},         {SCENARIO_FIELD_SERVICE, "service"},
-              {SCENARIO_FIELD_SIDES, "sides"},     {SCENARIO_FIELD_NET, "net"},
-              {SCENARIO_FIELD_WRITE, "write"},     {SCENARIO_FIELD_REJECT, "reject"},
-              {SCENARIO_FIELD_ONE_WAY, "one_way"}, {SCENARIO_FIELD_MESSAGE, "message"},
-              {SCENARIO_FIELD_BY, "by"},           {SCENARIO_FIELD_CHOICES, "choices"},
-              {SCENARIO_FIELD_ANSWER, "answer"}};
+} fields[] = {{SCENARIO_FIELD_COUNT, "count"},
+              {SCENARIO_FIELD_TARGET, "target"},
+              {SCENARIO_FIELD_HOW, "how"},
+              {SCENARIO_FIELD_SERVICE, "service"},
+              {SCENARIO_FIELD_SIDES, "sides"},
+              {SCENARIO_FIELD_NET, "net"},
+              {SCENARIO_FIELD_WRITE, "write"},
+              {SCENARIO_FIELD_REJECT, "reject"},
+              {SCENARIO_FIELD_ONE_WAY, "one_way"},
+              {SCENARIO_FIELD_MESSAGE, "message"},
+              {SCENARIO_FIELD_BY, "by"},
+              {SCENARIO_FIELD_CHOICES, "choices"},
+              {SCENARIO_FIELD_ANSWER, "answer"},
+              {SCENARIO_FIELD_SHOW, "show"},
+              {SCENARIO_FIELD_EVIDENCE, "evidence"},
+              {SCENARIO_FIELD_FAILS, "fails"}};
 
 #define STEP_MUST(name, word, must, may, meaning) must,
 #define STEP_MAY(name, word, must, may, meaning)  (must) | (may),
@@ -76,6 +89,25 @@ const char *scenario_steps_word(const struct scenario_step *step)
 const char *scenario_steps_text(const struct scenario_step *step)
 {
     return step->text[0] != '\0' ? step->text : scenario_steps_word(step);
+}
+
+static uint32_t count_choices(const struct scenario_step *step)
+{
+    uint32_t n = 1;
+    for (const char *at = step->choices; (at = strstr(at, SCENARIO_CHOICE_BAR)) != NULL; n++) {
+        at += strlen(SCENARIO_CHOICE_BAR);
+    }
+    return n;
+}
+
+uint32_t scenario_steps_branches(const struct scenario *s)
+{
+    for (uint32_t i = 0; i < s->when_count; i++) {
+        if (s->when[i].step == SCENARIO_CHOOSE) {
+            return count_choices(&s->when[i]);
+        }
+    }
+    return 1;
 }
 
 /* One step, and its place in the file. */
@@ -117,11 +149,6 @@ static void judge_duration(const struct place *p, const char *key, const char *t
 static bool is_tampering(const struct scenario_step *step)
 {
     return step->step >= SCENARIO_DROP && step->step <= SCENARIO_DUPLICATE;
-}
-
-static bool is_caption(const struct scenario_step *step)
-{
-    return step->step == SCENARIO_SAY || step->step == SCENARIO_ASK;
 }
 
 static bool has_answer(const struct scenario_step *step)
@@ -172,21 +199,67 @@ static void judge_under(const struct place *p)
     }
 }
 
+static void judge_show(const struct place *p)
+{
+    for (const char *at = p->step->show; *at != '\0'; at += strspn(at, " ")) {
+        char word[SCENARIO_TEXT_LEN + 2];
+        const int length = (int)strcspn(at, " ");
+        snprintf(word, sizeof word, " %.*s ", length, at);
+
+        if (length > 0 && strstr(" " SCENARIO_PANELS " ", word) == NULL) {
+            yaml_file_complain(p->file, node_of(p, "show"), "take some of: " SCENARIO_PANELS,
+                               "a lesson cannot show '%.*s'", length, at);
+        }
+        at += length;
+    }
+}
+
+/* All branches must be the same run up to the choice, where the page changes between them. */
+static void judge_branches(struct yaml_file *f, const struct scenario *s)
+{
+    uint32_t choices = 0;
+    for (uint32_t i = 0; i < s->when_count; i++) {
+        const struct place p = {f, "when", i, &s->when[i]};
+        if (p.step->branch > choices) {
+            yaml_file_complain(f, node_of(&p, "branch"), NULL,
+                               "no step choose before this one has a choice %u", p.step->branch);
+        }
+        if (p.step->step != SCENARIO_CHOOSE) {
+            continue;
+        }
+
+        if (choices > 0 || s->partition_count > 1) {
+            yaml_file_complain(f, node_of(&p, "step"), "use the step ask, or a second file",
+                               "a file branches only once: at one step choose, or by two policies");
+        }
+        choices = count_choices(p.step);
+    }
+
+    if (s->branch > choices) {
+        yaml_file_complain(f, yaml_file_at(f, "branch"), NULL, "no step choose has a choice %u",
+                           s->branch);
+    }
+}
+
 static void judge_step(const struct place *p)
 {
     const struct scenario_step *step = p->step;
     const yaml_node_t *whole = yaml_file_at(p->file, "%s[%u]", p->list, p->i);
-    const bool waits = !scenario_is_action(step) && !is_caption(step);
+    const bool waits = !scenario_is_action(step) && !scenario_is_caption(step);
+    const bool in_when = strcmp(p->list, "when") == 0;
 
     judge_under(p);
+    judge_show(p);
+    judge_key(p, "branch", in_when, false);
     judge_key(p, "within", true, waits);
     judge_key(p, "text", true, !scenario_is_action(step));
     if (step->at[0] != '\0') {
         yaml_file_complain(p->file, node_of(p, "at"), NULL, "only `actions` have a time");
     }
 
-    if (step->step == SCENARIO_FAULTS && strcmp(p->list, "when") != 0) {
-        yaml_file_complain(p->file, whole, NULL, "the step faults belongs in `when`");
+    if ((step->step == SCENARIO_FAULTS || step->step == SCENARIO_CHOOSE) && !in_when) {
+        yaml_file_complain(p->file, whole, NULL, "the step %s belongs in `when`",
+                           scenario_steps_word(step));
     } else if (step->step == SCENARIO_END) {
         yaml_file_complain(p->file, whole, NULL, "the step end belongs in `actions`");
     }
@@ -200,6 +273,7 @@ static void judge_action(const struct place *p)
     judge_key(p, "at", true, true);
     judge_key(p, "within", false, false);
     judge_key(p, "under", false, false);
+    judge_key(p, "branch", false, false);
     if (!scenario_is_action(step)) {
         yaml_file_complain(p->file, node_of(p, "step"), "put it into `when`",
                            "the step %s takes time, so it cannot be an action",
@@ -247,5 +321,6 @@ struct scenario_steps_needs scenario_steps_judge(struct yaml_file *f, const stru
     judge_list(f, "then", s->then, s->then_count, &needs);
     judge_list(f, "finally", s->finally, s->finally_count, &needs);
     judge_list(f, "actions", s->actions, s->actions_count, &needs);
+    judge_branches(f, s);
     return needs;
 }

@@ -159,6 +159,18 @@ void judge_print_reason(FILE *out, const json_t *verdict, const json_t *reason)
     }
 }
 
+static void put_lesson(FILE *out, const json_t *lesson)
+{
+    const json_t *checks = json_object_get(lesson, "checks");
+    for (size_t i = 0; i < json_array_size(checks); i++) {
+        const json_t *check = json_array_get(checks, i);
+        put_text(out, json_text_at(check, "verdict"), json_text_at(check, "title"), 2);
+    }
+    if (json_text_at(lesson, "note")[0] != '\0') {
+        put_text(out, "", json_text_at(lesson, "note"), 0);
+    }
+}
+
 void judge_print_sentences(FILE *out, const json_t *verdict)
 {
     const json_t *ending = json_object_get(verdict, "ending");
@@ -178,7 +190,11 @@ void judge_print_sentences(FILE *out, const json_t *verdict)
     fputc('\n', out);
 
     /* A campaign may hold verdicts of a release that had no `ending`, but the same summary. */
-    put_text(out, "", json_text_at(verdict, "summary"), 0);
+    if (json_object_get(ending, "lesson") == NULL) {
+        put_text(out, "", json_text_at(verdict, "summary"), 0);
+    } else {
+        put_lesson(out, json_object_get(ending, "lesson"));
+    }
     fputc('\n', out);
     put_text(out, "", json_text_at(ending, "checks"), 0);
 }

@@ -1,6 +1,6 @@
 /* raft_watch: detects disk failures that libraft does not report. libraft retries a failed write
  * through the wrong timer, which ends the process, and carries on after a failed truncation or
- * rename of its log (docs/reference/raft.md). So this module reads its trace and counts its
+ * rename of its log (docs/development/libraft.md). So this module reads its trace and counts its
  * requests.
  *
  * The trace also comes from libraft's threads; all other functions are for the thread of the loop.

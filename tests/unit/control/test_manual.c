@@ -9,7 +9,6 @@
 #include "tests/unit/support/manual.h"
 #include "tests/unit/unit.h"
 
-#include <glob.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -230,64 +229,6 @@ TEST(test_manual__every_fault_and_exit_code_is_documented)
     check_part("docs/reference/faults.md", "faults",
                "| fault | says | needs | what happens |\n|---|---|---|---|\n", put_faults);
     check_part("docs/reference/chaos.md", "codes", "| code | meaning |\n|---|---|\n", put_codes);
-}
-
-static void put_texts(FILE *f, const struct scenario *s, const char *policy)
-{
-    unsigned nth = 0;
-    for (const struct scenario_step *step = s->when; step < s->when + s->when_count; step++) {
-        if (step->under[0] != '\0' && strcmp(step->under, policy) != 0) {
-            continue;
-        }
-
-        if (step->step == SCENARIO_SAY) {
-            fprintf(f, "%u. %s\n", ++nth, step->text);
-        } else if (step->step == SCENARIO_ASK) {
-            fprintf(f, "%u. %s <details><summary>Answer</summary>%s.</details>\n", ++nth,
-                    step->text, step->answer);
-        }
-    }
-}
-
-static void put_lesson(FILE *f, const struct scenario *s)
-{
-    fprintf(f, "\n### %u. %s\n\n`--scenario %s`\n", s->lesson, s->title, s->name);
-    if (s->partition_count == 0) {
-        fputs("\n", f);
-        put_texts(f, s, "");
-    }
-
-    for (uint32_t i = 0; i < s->partition_count; i++) {
-        fprintf(f, "\nUnder `partition: %s`:\n\n", partition_text(s->partition[i]));
-        put_texts(f, s, partition_text(s->partition[i]));
-    }
-}
-
-static void put_lessons(FILE *f)
-{
-    glob_t files;
-    struct scenario *lessons[SCENARIO_MAX + 1] = {NULL};
-    assert_int_equal(glob("deploy/lessons/*.yaml", 0, NULL, &files), 0);
-
-    for (size_t i = 0; i < files.gl_pathc; i++) {
-        struct scenario *s = NULL;
-        assert_int_equal(scenario_file_load(files.gl_pathv[i], stderr, &s), ERR_OK);
-        assert_in_range(s->lesson, 1, files.gl_pathc);
-        assert_null(lessons[s->lesson]);
-        lessons[s->lesson] = s;
-    }
-
-    for (size_t i = 1; i <= files.gl_pathc; i++) {
-        put_lesson(f, lessons[i]);
-        scenario_file_free(&lessons[i]);
-    }
-    fputs("\n", f);
-    globfree(&files);
-}
-
-TEST(test_manual__the_page_about_replication_has_the_text_of_every_lesson)
-{
-    check_part("docs/replication.md", "lessons", "", put_lessons);
 }
 
 static void put_ged188_codes(FILE *f)

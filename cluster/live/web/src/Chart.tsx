@@ -84,7 +84,7 @@ function Plot({ site, timeline, from, until, end, lanes }: PlotProps) {
           <div key={i}>
             <div class="band" style={place(f.from_us, f.until_us ?? FAR)} />
             <b class="flag" style={place(f.from_us, all[i + 1]?.from_us ?? FAR)} title={f.text}>
-              {f.text}
+              <span>{f.text}</span>
             </b>
           </div>
         ))}
@@ -123,7 +123,13 @@ export function Chart({ site, frame, playback, lanes, window: [from, until], see
   return (
     <div class={`chart ${site.processes.length > LANES_WITH_NAMES ? "thin" : ""}`}>
       <div class="names">
-        <span>phones</span>
+        <span>
+          phones by
+          <br />
+          server; red:
+          <br />
+          no service
+        </span>
         {lanes &&
           site.processes.map(
             (m, i) =>

@@ -1,6 +1,26 @@
 // What a run says at its end, in the same words and order as the terminal and the report.
+import { Fragment } from "preact";
 import { address } from "./api";
 import type { Ending } from "./types";
+
+export function LessonChecks({ lesson }: { lesson: NonNullable<Ending["lesson"]> }) {
+  return (
+    <>
+      <div class="findings">
+        {lesson.checks.map((check) => (
+          <Fragment key={check.id}>
+            <span class={`pill ${check.verdict}`}>{check.verdict}</span>
+            <span title={check.observed}>
+              {check.title}
+              {check.verdict !== "pass" && <small>{check.observed}</small>}
+            </span>
+          </Fragment>
+        ))}
+      </div>
+      <b>{lesson.note}</b>
+    </>
+  );
+}
 
 /** Without `run`, as in a replay file, there is no report to link to, and the caller lists the checks. */
 export function Told({ ending, run }: { ending: Ending; run?: string }) {
@@ -38,7 +58,7 @@ export function Told({ ending, run }: { ending: Ending; run?: string }) {
       {ending.programs.map((text, i) => (
         <p key={i}>{text}</p>
       ))}
-      <p class="cost">{ending.cost}</p>
+      {ending.lesson ? <LessonChecks lesson={ending.lesson} /> : <p class="cost">{ending.cost}</p>}
       <p class="sub">
         {ending.checks} {report("checks", "List them")}
       </p>

@@ -2,7 +2,7 @@
 import { signal } from "@preact/signals";
 import { useEffect, useState } from "preact/hooks";
 import { isReplay, replayed, replayedCommand } from "./replay";
-import { query, token } from "./route";
+import { query, route, token } from "./route";
 import type { Session } from "./types";
 
 export const session = signal<Session | null>(null);
@@ -43,7 +43,7 @@ export async function refusalOf(stream: string): Promise<string> {
 }
 
 export async function get<T>(path: string, values: object = {}, init: RequestInit = {}): Promise<T> {
-  if (isReplay) return (await replayed(path, values)) as T;
+  if (isReplay) return (await replayed(path, { run: route.peek().run, ...values })) as T;
 
   const headers = { Authorization: `Bearer ${token}` };
   const response = await fetch(`api/v1/${path}?${query(values)}`, { ...init, headers }).catch(() => {
@@ -59,7 +59,7 @@ export const post = <T>(path: string, body: unknown) =>
 
 /** Runs `rehome WORDS --json`. A failed or inconclusive verdict is a result, not an error. */
 export async function rehome<T>(...words: string[]): Promise<T> {
-  if (isReplay) return (await replayedCommand(words)) as T;
+  if (isReplay) return (await replayedCommand(words, route.peek().run)) as T;
 
   const done = await post<{ exit: number; output: T; said: string }>("commands", words);
   if (done.exit !== 0 && done.output === null) throw new Error(done.said.replace(/^rehome: /, ""));

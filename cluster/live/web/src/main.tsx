@@ -1,17 +1,21 @@
 // The page layout: the views, the keyboard shortcuts, and warnings about the recording.
 import { render } from "preact";
-import { useEffect, useMemo } from "preact/hooks";
+import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { Notice } from "./Action";
 import { get, reason, session } from "./api";
 import { Calls } from "./Calls";
 import { Cluster, chosen } from "./Cluster";
 import { Compare } from "./Compare";
-import { Lesson, Lessons } from "./Lesson";
+import { Bar, Lessons } from "./lesson/Bar";
+import { Contents } from "./lesson/Contents";
+import { lessonKey, type Place, placeOf, toggleFullScreen } from "./lesson/guide";
+import lessonStyle from "./lesson/lesson.css";
+import { Stage } from "./lesson/Stage";
 import { type Playback, usePlayback } from "./playback";
 import { dateOf, Runs } from "./Runs";
 import { Raft } from "./raft/Raft";
 import raftStyle from "./raft/raft.css";
-import { isReplay } from "./replay";
+import { holdsRun, isCourse, isReplay } from "./replay";
 import { link, route } from "./route";
 import style from "./style.css";
 import { TIME_KEYS, TimeBar } from "./TimeBar";
@@ -36,13 +40,34 @@ function viewOf(playback: Playback | null): string {
   return playback.simulated || playback.traced.value ? "raft" : "cluster";
 }
 
-function onKey(e: KeyboardEvent, playback: Playback | null) {
+/** A lesson has the screen to itself if it names its panels, until the user takes over. */
+const hasStage = (place?: Place) => !!place?.lesson.steps.some((step) => step.show) && !place?.simulation?.actions;
+
+function onContentsKey(e: KeyboardEvent) {
+  if (e.key === "f") toggleFullScreen();
+  if (["ArrowRight", "PageDown", " "].includes(e.key) && !document.querySelector("details[open]")) {
+    e.preventDefault();
+    document.querySelector<HTMLElement>(".contents .primary")?.click();
+  }
+}
+
+function onKey(e: KeyboardEvent, playback: Playback | null, onStage: boolean) {
   const taken = (e.target as Element).closest(e.key === " " ? "button, input, select, summary" : "select");
   const view = Object.keys(VIEWS)[Number(e.key) - 1];
   const action = TIME_KEYS[e.key]?.[2];
   if (taken || e.ctrlKey || e.metaKey || e.altKey) return;
-  if (view && hasView(view, playback)) location.hash = link({ view, run: route.value.run });
+  if (isCourse && !playback) return onContentsKey(e);
+
+  const place = placeOf(playback);
+  const inLesson = place && lessonKey(e.key, place, onStage);
+  if (inLesson) {
+    e.preventDefault();
+    return inLesson();
+  }
   if (e.key === "?") showHelp();
+  if (onStage) return;
+
+  if (view && hasView(view, playback)) location.hash = link({ view, run: route.value.run });
   if (e.key === "Escape") chosen.value = "";
   if (action && playback) {
     e.preventDefault();
@@ -50,13 +75,23 @@ function onKey(e: KeyboardEvent, playback: Playback | null) {
   }
 }
 
-function Help() {
-  const keys = [
-    ["1 to 5", "the views"],
-    ["Tab, Enter", "choose a server or a button"],
-    ["Esc", "close"],
-    ...Object.values(TIME_KEYS),
-  ];
+const STAGE_KEYS = [
+  ["→, Space, Page Down", "Next"],
+  ["←, Page Up", "Back"],
+  ["1, 2, 3", "choose"],
+  ["f", "full screen"],
+];
+
+function Help({ onStage }: { onStage: boolean }) {
+  const keys = onStage
+    ? STAGE_KEYS
+    : [
+        ["Page Down, Page Up", "Next and Back in a lesson"],
+        ["1 to 5", "the views"],
+        ["Tab, Enter", "choose a server or a button"],
+        ["Esc", "close"],
+        ...Object.values(TIME_KEYS),
+      ];
   return (
     <dialog>
       <h2>
@@ -100,6 +135,7 @@ function Shown({ playback, view }: { playback: Playback | null; view: string }) 
   const [site, frame] = [playback?.site.value, playback?.frame.value];
   const frameProps = playback && site && frame && { playback, site, frame };
   const { other } = route.value;
+  const place = placeOf(playback);
   const runs = useMemo(
     () => (
       <Runs
@@ -114,7 +150,7 @@ function Shown({ playback, view }: { playback: Playback | null; view: string }) 
   const View = { raft: Raft, calls: Calls, verdict: Judged }[view] ?? Cluster;
   return (
     <>
-      {frameProps && !other && view !== "runs" && <Lesson {...frameProps} />}
+      {place && !other && view !== "runs" && <Bar {...place} />}
       <main>
         {view === "runs"
           ? runs
@@ -127,13 +163,37 @@ function Shown({ playback, view }: { playback: Playback | null; view: string }) 
 
 function App() {
   const { run } = route.value;
-  const playback = usePlayback(run, isReplay || !!(run ?? session.value?.cluster));
+  const playback = usePlayback(run, isReplay ? holdsRun(run) : !!(run ?? session.value?.cluster));
   const view = viewOf(playback);
   const name = playback?.site.value?.name;
-  useEffect(() => {
-    document.title = name ? `${name} · rehome` : "rehome";
-    document.onkeydown = (e) => onKey(e, playback);
-  }, [name, playback]);
+
+  // The last picture of a lesson stays until the next run is loaded, so that a choice does not flash.
+  const loading = !!playback && !(playback.site.value && playback.frame.value);
+  const shown = useRef<Place>();
+  if (!loading) shown.current = placeOf(playback);
+  const place = shown.current;
+  const onStage = hasStage(place) && !route.value.view;
+
+  useLayoutEffect(() => {
+    const subject = isCourse ? "Raft, step by step" : name;
+    document.title = subject ? `${subject} · rehome` : "rehome";
+    document.onkeydown = (e) => onKey(e, playback, onStage);
+  }, [name, playback, onStage]);
+  useLayoutEffect(() => {
+    if (route.value.step && !loading) playback?.enter(route.value);
+  }, [route.value]);
+
+  if (isCourse && !playback) return <Contents />;
+  if (isCourse && loading && !place) return <Trouble playback={playback} />;
+  if (place && onStage)
+    return (
+      <>
+        <Trouble playback={place.playback} />
+        <Notice />
+        <Stage place={place} loading={loading} />
+        <Help onStage />
+      </>
+    );
   return (
     <>
       <header>
@@ -155,13 +215,23 @@ function App() {
               site <b>{name}</b>
             </>
           )}
-          {run && (dateOf(run) === run ? ", recorded " : `, recorded ${dateOf(run)} `)}
+          {run && !isReplay && (dateOf(run) === run ? ", recorded " : `, recorded ${dateOf(run)} `)}
           {isReplay && ", a replay"}
           {playback?.simulated && ", simulated"}
           {run && session.value?.cluster && (
             <a href={link({})}>back to the {session.value.simulated ? "simulation" : "running cluster"}</a>
           )}
         </span>
+        {isCourse && (
+          <a class="button" href="#contents">
+            Contents
+          </a>
+        )}
+        {hasStage(place) && (
+          <a class="button" href={link({ run })}>
+            Show only the lesson
+          </a>
+        )}
         {playback?.drives && (
           <a class="button" href={link({ view: "verdict" })} title="Judge this run, and save it as a scenario">
             Save
@@ -175,13 +245,13 @@ function App() {
       {playback && <Trouble playback={playback} />}
       <Notice />
       <Shown key={run} playback={playback} view={view} />
-      <Help />
+      <Help onStage={false} />
     </>
   );
 }
 
 const sheet = new CSSStyleSheet();
-sheet.replaceSync(style + raftStyle);
+sheet.replaceSync(style + raftStyle + lessonStyle);
 document.adoptedStyleSheets = [sheet];
 get<Session>("session").then(
   (answer) => {

@@ -4,9 +4,10 @@ import { batch, computed, signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import { get, post, reason, session } from "./api";
 import { notice } from "./notice";
-import { isReplay } from "./replay";
+import { isCourse, isReplay } from "./replay";
+import { type Route, route } from "./route";
 import { Stream } from "./stream";
-import type { Fault, Frame, Message, Site, Stop, Timeline } from "./types";
+import type { Fault, Frame, Message, Simulation, Site, Stop, Timeline } from "./types";
 import { duration } from "./words";
 
 export const SECOND = 1e6;
@@ -14,9 +15,15 @@ const TICK_MS = 40;
 const RETRY_MS = 500;
 /** In real time, an election timeout lasts this long at the speed at which messages can be seen. */
 const SLOW_TIMEOUT = 7.5 * SECOND;
+/** The way from one step of a lesson to the next takes at most this long on the screen. */
+const LONGEST_STEP = 3 * SECOND;
 
 export class Playback {
   readonly site = signal<Site | null>(null);
+  /** Of a simulation, or of the file of the course. */
+  readonly simulation = signal<Simulation | undefined>(undefined);
+  /** The step at which the next lesson opens. */
+  entry: Route = route.peek();
   readonly timeline = signal<Timeline>({ moments: [], faults: [] });
   readonly trouble = signal("");
   /** Why the server refuses the stream of frames. */
@@ -183,6 +190,25 @@ export class Playback {
     });
   }
 
+  /** Pauses at a step of the lesson, or plays on from there to the next. */
+  enter({ step, play }: Route) {
+    const steps = this.site.peek()?.lesson?.steps.filter((one) => one.at_us >= (this.head.peek()?.begin_us ?? 0)) ?? [];
+    const nth = Math.min(Math.max(Number.parseInt(step ?? "", 10) || 1, 1), steps.length);
+    const [from, to] = [steps[nth - 1], steps[nth]];
+
+    if (from) this.pauseAt(from.at_us);
+    if (to && play) this.playTo(to.at_us);
+  }
+
+  playTo(us: number) {
+    const way = us - this.now;
+    if (way < TICK_MS * 1000 * this.slow || matchMedia("(prefers-reduced-motion)").matches) return this.pauseAt(us);
+
+    this.speed.value = Math.max(this.slow / 2, Number((way / LONGEST_STEP).toPrecision(1)));
+    this.playing.value = true;
+    this.seek(this.now + 1);
+  }
+
   // -- A simulation. --
 
   /** Runs `work` after all earlier work, and shows its error. */
@@ -246,18 +272,19 @@ export class Playback {
     this.changes.value++;
   }
 
-  /** A lesson opens at its first step, and a simulation or a replay just before its first fault. */
+  /** A lesson opens at a step, and a simulation or a replay just before its first fault. */
   private open(site: Site, head: Frame) {
     const first = site.lesson?.steps.find((step) => step.at_us >= head.begin_us)?.at_us;
     const fault = this.timeline.peek().faults.find((f) => f.from_us > head.begin_us)?.from_us;
     this.opened = true;
+    if (first !== undefined) this.messagesSpan = site.election_timeout_us;
 
     if (first === undefined && !this.simulated && !isReplay) {
       this.arrived.value = true;
       return;
     }
     this.speed.value = this.traced.peek() ? this.slow : 1;
-    if (first !== undefined) this.pauseAt(first);
+    if (first !== undefined) this.enter(this.entry);
     else if (fault !== undefined) this.pauseAt(fault - this.speed.peek() * SECOND);
     else if (isReplay) this.pauseAt(head.begin_us);
     else this.arrived.value = true;
@@ -275,6 +302,7 @@ export class Playback {
       if (changes === this.changes.peek()) into(value);
       this.trouble.value = "";
       this.asked.set(name, { key, notBefore: performance.now() + restMs });
+      if (isReplay) this.fetchAll(); // a file answers at once, so do not wait for the next tick
     } catch (error) {
       this.trouble.value = reason(error);
       this.asked.set(name, { key: Symbol(), notBefore: performance.now() + RETRY_MS });
@@ -343,34 +371,44 @@ export class Playback {
 
   private tick() {
     const now = performance.now();
-    const { run } = this;
     const head = this.head.peek();
     const passed = (now - this.ticked) * 1000;
     this.ticked = now;
 
+    this.stream?.check();
+    if (head && this.playing.peek()) this.play(head, passed * this.speed.peek());
+    this.fetchAll();
+  }
+
+  private fetchAll() {
+    const { run } = this;
+    const head = this.head.peek();
     this.keep(
       "site",
       this.changes.peek(),
       0,
-      () => get<Site>("site", { run }),
-      (site) => {
+      () =>
+        Promise.all([
+          get<Site>("site", { run }),
+          this.simulated || isCourse ? get<Simulation>("sim", { run }) : undefined,
+        ]),
+      ([site, simulation]) => {
+        this.simulation.value = simulation;
         this.site.value = site;
       },
     );
-    this.stream?.check();
     if (!head || (this.recorded && head.read_us < head.end_us))
       this.keep(
         "head",
-        now,
+        this.ticked,
         100,
         () => get<Frame>("frame", { run }),
         (frame) => this.take(frame),
       );
     if (!head) return;
 
-    if (this.playing.peek()) this.play(head, passed * this.speed.peek());
     this.fetchMoment();
-    this.fetchTimeline(head);
+    if (this.site.peek()) this.fetchTimeline(head);
   }
 }
 

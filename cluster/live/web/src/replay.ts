@@ -1,8 +1,9 @@
-// A replay file: answers the page's requests from the parts that `rehome report --replay` has put
-// into the document. The frames are the server's; this only unpacks them.
-import type { Frame, Message, Session, Site, Stop, Timeline, Verdict } from "./types";
+// A replay file: answers the page's requests from the parts that `rehome report --replay` or
+// `--lessons` has put into the document. The frames are the server's; this only unpacks them.
+import type { Frame, Message, Part, Session, Site, Stop, Timeline, Verdict } from "./types";
 
 interface Index {
+  run?: string;
   from_us: number;
   until_us: number;
   wall_offset_us: number;
@@ -28,7 +29,12 @@ interface Calls {
 /** See cluster/live/json_patch.h. */
 type Patch = [unknown] | { [key: string]: Patch | 0 };
 
-export const isReplay = document.getElementById("index-0") !== null;
+/** The file has a run for each part of the course. */
+export const isCourse = document.getElementById("lessons-0") !== null;
+export const isReplay = isCourse || document.getElementById("index-0") !== null;
+
+const idOf = (name: string, run?: string) => (isCourse && run ? `${name}/${run}` : name);
+export const holdsRun = (run?: string) => document.getElementById(idOf("index-0", run)) !== null;
 
 async function unpack<T>(name: string): Promise<T> {
   const binary = atob(document.getElementById(name)?.textContent ?? "");
@@ -43,7 +49,7 @@ function once<T>(name: string, make: () => Promise<T>): Promise<T> {
   return parts.get(name) as Promise<T>;
 }
 
-const part = <T>(name: string) => once(name, () => unpack<T>(name));
+const part = <T>(name: string, run?: string) => once(idOf(name, run), () => unpack<T>(idOf(name, run)));
 
 /** Returns a changed copy, which shares the unchanged parts of `old`. */
 function patched(old: unknown, patch: Patch): unknown {
@@ -57,9 +63,9 @@ function patched(old: unknown, patch: Patch): unknown {
   return copy;
 }
 
-async function framesOf(nth: number): Promise<[number, Frame][]> {
+async function framesOf(id: string): Promise<[number, Frame][]> {
   let frame: unknown;
-  return (await unpack<[number, Patch][]>(`frames-${nth}`)).map(([at_us, patch]) => {
+  return (await unpack<[number, Patch][]>(id)).map(([at_us, patch]) => {
     frame = patched(frame, patch);
     return [at_us, frame as Frame];
   });
@@ -68,7 +74,8 @@ async function framesOf(nth: number): Promise<[number, Frame][]> {
 async function frameAt(index: Index, asked_us: number): Promise<Frame> {
   const at_us = Math.min(Math.max(asked_us, index.from_us), index.until_us);
   const nth = index.frames_us.findLastIndex((us) => us <= at_us);
-  const frames = await once(`frames-${nth}`, () => framesOf(nth));
+  const id = idOf(`frames-${nth}`, index.run);
+  const frames = await once(id, () => framesOf(id));
 
   return {
     ...(frames.findLast(([us]) => us <= at_us)?.[1] as Frame),
@@ -88,20 +95,21 @@ async function messagesIn(index: Index, from_us: number, until_us: number): Prom
   const all: Message[] = [];
   for (let nth = partOf(from_us); nth <= partOf(until_us); nth++) {
     const begins = nth === partOf(from_us) ? -Infinity : index.from_us + nth * index.messages_us;
-    all.push(...(await part<Message[]>(`messages-${nth}`)).filter((m) => m.sent_us >= begins));
+    all.push(...(await part<Message[]>(`messages-${nth}`, index.run)).filter((m) => m.sent_us >= begins));
   }
 
   const endOf = (m: Message) => Math.max(m.sent_us, m.due_us ?? 0, m.received_us ?? 0, m.delayed_until_us ?? 0);
   return all.filter((m) => m.sent_us <= until_us && endOf(m) >= from_us);
 }
 
-async function stopAt(kind: Stop, after_us?: number, before_us = Infinity): Promise<number | null> {
-  const times = (await part<Record<Stop, number[]>>("stops-0"))[kind];
+async function stopAt({ run, kind, after_us, before_us = Infinity }: Query): Promise<number | null> {
+  const times = (await part<Record<Stop, number[]>>("stops-0", run))[kind];
   if (after_us !== undefined) return times.find((us) => us > after_us) ?? null;
   return times.findLast((us) => us < before_us) ?? null;
 }
 
 interface Query {
+  run?: string;
   at_us?: number;
   from_us: number;
   until_us: number;
@@ -122,12 +130,16 @@ const SESSION: Session = {
 
 /** What the server would answer at `api/v1/PATH`. */
 export async function replayed(path: string, values: object): Promise<unknown> {
-  const index = await part<Index>("index-0");
   const query = values as Query;
+  const { run } = query;
+  if (path === "session") return SESSION;
+  if (path === "sim") {
+    const lessons = await part<Part[]>("lessons-0");
+    return { ...lessons.find((one) => one.name === run), scenario: run, lessons, actions: 0 };
+  }
 
+  const index = { ...(await part<Index>("index-0", run)), run };
   switch (path) {
-    case "session":
-      return SESSION;
     case "site":
     case "course":
     case "verdict":
@@ -137,15 +149,15 @@ export async function replayed(path: string, values: object): Promise<unknown> {
     case "messages":
       return { messages: await messagesIn(index, query.from_us, query.until_us) };
     case "stop":
-      return { at_us: await stopAt(query.kind, query.after_us, query.before_us) };
+      return { at_us: await stopAt(query) };
     default:
       throw new Error("a replay does not hold this");
   }
 }
 
 /** What `rehome WORDS --json` would print, for the commands of the Calls view. */
-export async function replayedCommand(words: string[]): Promise<unknown> {
-  const calls = await part<Calls>("calls-0");
+export async function replayedCommand(words: string[], run?: string): Promise<unknown> {
+  const calls = await part<Calls>("calls-0", run);
   const option = (name: string) => (words.includes(name) ? words[words.indexOf(name) + 1] : undefined);
   const [call, before] = [option("--call"), option("--before")];
 

@@ -7,6 +7,9 @@ export interface Route {
   run?: string;
   other?: string;
   call?: string;
+  /** Of a lesson, from 1. With `play`, it goes on from there to the next. */
+  step?: string;
+  play?: string;
 }
 
 const given = new URLSearchParams(location.hash.slice(1));
@@ -34,4 +37,4 @@ export function query(values: object): string {
   return `${new URLSearchParams(Object.entries(values).filter(([, value]) => value !== undefined))}`;
 }
 
-export const link = (to: Route) => `#${query(to)}`;
+export const link = (to: Route) => `#${query(to).replaceAll("%2F", "/")}`;

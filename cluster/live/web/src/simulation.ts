@@ -1,10 +1,10 @@
 // What the user does to a simulation: actions, another lesson, and saving.
 import { signal } from "@preact/signals";
-import { get, useAnswer } from "./api";
 import { notice } from "./notice";
 import type { Playback } from "./playback";
-import { link } from "./route";
-import type { Saved, Simulation, Step } from "./types";
+import { isCourse } from "./replay";
+import { link, type Route, route } from "./route";
+import type { Saved, Step } from "./types";
 
 /** These show no effect until some time has passed. */
 const SLOW_STEPS = ["add", "remove", "snapshot"];
@@ -12,9 +12,6 @@ const SLOW_STEPS = ["add", "remove", "snapshot"];
 /** The last run that was saved, and the state of the simulation then. */
 export const saved = signal<(Saved & { state: string }) | null>(null);
 export const stateOf = (playback: Playback) => `${playback.changes.value} ${playback.head.value?.at_us}`;
-
-export const useSimulation = (playback: Playback) =>
-  useAnswer(`${playback.changes.value}`, async () => (playback.simulated ? get<Simulation>("sim") : undefined)).value;
 
 /** The step of a scenario that does in a simulation what `rehome WORDS` does to real processes. */
 export function stepOf(words: string[]): Step {
@@ -50,12 +47,19 @@ export function act(playback: Playback, action: Step) {
 }
 
 /** Begins again: with a lesson, or for "" with what the command line named. */
-export function openLesson(playback: Playback, lesson: string) {
+export function openLesson(playback: Playback, lesson: string, entry: Route = {}) {
   playback.playing.value = false;
-  return playback.inOrder(async () => {
+  if (isCourse) {
+    route.value = { run: lesson, ...entry };
+    history.pushState(null, "", link(route.peek()));
+    return;
+  }
+
+  playback.inOrder(async () => {
+    playback.entry = entry;
     await playback.send("open", { lesson });
     notice.value = null;
-    location.hash = link({ view: "raft" });
+    location.hash = link({ view: entry.view });
   });
 }
 

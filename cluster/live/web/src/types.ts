@@ -44,11 +44,55 @@ export interface Member {
   wired_to: string | null;
 }
 
+/** SCENARIO_PANELS of cluster/control/scenario/scenario.h. */
+export type Panel =
+  | "servers"
+  | "phone"
+  | "registry"
+  | "roles"
+  | "logs"
+  | "commits"
+  | "messages"
+  | "heartbeats"
+  | "timers"
+  | "terms"
+  | "votes"
+  | "match"
+  | "phones"
+  | "comparison";
+
 export interface LessonStep {
+  /** The runs of release 1.0.0 have none. */
+  step?: "say" | "ask" | "choose" | "claim";
+  /** Missing: as in the step before. */
+  show?: Panel[];
   at_us: number;
   text: string;
   choices?: string[];
   answer?: string;
+}
+
+export interface Lesson {
+  title: string;
+  steps: LessonStep[];
+  /** The choice that this run plays, from 1. */
+  branch?: number;
+  /** The entries up to this index are older than the first step. */
+  setup?: number;
+}
+
+/** One run of the course; see cluster/control/classroom/course.h. */
+export interface Part {
+  name: string;
+  title: string;
+  scenario: string;
+  number: number;
+  part: number;
+  branch: number;
+  policy?: string;
+  /** Only the file of the course has these. */
+  steps?: LessonStep[];
+  comparison?: Simulation["comparison"];
 }
 
 export interface Site {
@@ -58,7 +102,7 @@ export interface Site {
   rehearsed_us: number;
   /** The shortest; a node draws a timeout of up to twice this. */
   election_timeout_us: number;
-  lesson?: { title: string; steps: LessonStep[] };
+  lesson?: Lesson;
   /** The nodes come first. */
   processes: Member[];
   phones: { number: string; count: number; group: string; home: number; sip?: true }[];
@@ -186,8 +230,7 @@ export type Step = { step: string } & Record<string, string | number | boolean>;
 export interface Simulation {
   scenario: string;
   title: string;
-  /** A lesson that is played under several policies has one entry for each. */
-  lessons: { name: string; title: string; number: number; part: number; policy?: string }[];
+  lessons: Part[];
   actions: number;
   /** What each policy cost; only in the last part of such a lesson. */
   comparison?: { what: string; refuse: number; islands: number }[];
@@ -200,6 +243,11 @@ export interface Ending {
   programs: string[];
   cost: string;
   checks: string;
+  lesson?: {
+    checks: { id: string; title: string; verdict: string; observed: string }[];
+    intended: boolean;
+    note: string;
+  };
 }
 
 export interface Verdict {

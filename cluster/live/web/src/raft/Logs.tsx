@@ -15,10 +15,10 @@ const STATES = {
 };
 
 /** Runs from before entries were recorded have only the indexes, and simulated ones only what was applied. */
-const lastOf = (node: Node) => node.log?.last ?? Math.max(node.raft.stored ?? 0, node.raft.applied);
+export const lastOf = (node: Node) => node.log?.last ?? Math.max(node.raft.stored ?? 0, node.raft.applied);
 const commitOf = (node: Node) => node.raft.committed ?? node.raft.applied;
 
-function stateOf(node: Node, index: number): keyof typeof STATES | undefined {
+export function stateOf(node: Node, index: number): keyof typeof STATES | undefined {
   if (index > lastOf(node)) return undefined;
   if (index <= node.compacted) return "compacted";
   if (index <= commitOf(node)) return "committed";
@@ -78,7 +78,7 @@ function Cell({ view, node, index, progress, ghosts, point }: CellProps) {
         <b>{state && term}</b>
       </i>
       {ghost && (
-        <del style={{ background: termColour(ghost) }} title={`overwritten: entry ${index} of term ${ghost}`}>
+        <del style={{ color: termColour(ghost) }} title={`overwritten: entry ${index} of term ${ghost}`}>
           {ghost}
         </del>
       )}
@@ -90,31 +90,28 @@ function Cell({ view, node, index, progress, ghosts, point }: CellProps) {
   );
 }
 
-function Key({ nodes }: { nodes: Node[] }) {
+/** Lists only the marks that the logs have. */
+function Key({ view, nodes, indexes, ghosts }: { view: RaftView; nodes: Node[]; indexes: number[]; ghosts: boolean }) {
+  const states = new Set<string | undefined>(nodes.flatMap((node) => indexes.map((index) => stateOf(node, index))));
+  const item = (mark: string, text: string, shown = states.has(mark)) =>
+    shown && (
+      <span>
+        <i class={mark} /> {text}
+      </span>
+    );
   return (
     <p class="key cells">
-      <span>
-        <i class="committed" /> known to be committed
-      </span>
-      <span>
-        <i class="stored" /> on its disk
-      </span>
-      <span>
-        <i class="unstored" /> not on it yet
-      </span>
-      <span>
-        <i class="compacted" /> in its snapshot
-      </span>
+      {item("committed", "known to be committed")}
+      {item("stored", "on its disk")}
+      {item("unstored", "not on its disk yet")}
+      {item("compacted", "in its snapshot")}
       <span>
         <b>▌</b>commit index
       </span>
-      <span>▲ match, ▷ next index</span>
-      <span>
-        <i class="differs" /> first difference
-      </span>
-      <span>
-        <i class="conflict" /> conflict
-      </span>
+      {leaderOf(nodes) && <span>▲ match, ▷ next index</span>}
+      {item("differs", "first difference", view.differs_at !== view.conflict_at)}
+      {item("conflict", "conflict", !!view.conflict_at)}
+      {ghosts && <s>overwritten</s>}
       {nodes.every((node) => !node.log) && <span>This run has not recorded the terms of entries.</span>}
     </p>
   );
@@ -188,7 +185,7 @@ export function Logs({ site, frame, nodes }: FrameProps & { nodes: Node[] }) {
           </tbody>
         </table>
       </div>
-      <Key nodes={nodes} />
+      <Key view={view} nodes={nodes} indexes={columns.flatMap((index) => index ?? [])} ghosts={nodes.some(hasGhosts)} />
     </section>
   );
 }

@@ -2,7 +2,7 @@
 import type { Playback } from "../playback";
 import type { Fault, FrameProps, Message } from "../types";
 import { inFlight, kindOf, lostAt, nameOf, progressOf } from "./flight";
-import { chosen, type Node, termColour } from "./nodes";
+import { chosen, type Node, termColour, timeLeft } from "./nodes";
 import { useSize } from "./size";
 
 /** The picture is scaled to its element. It is this wide, and as high as the element's shape allows. */
@@ -12,21 +12,21 @@ const LANE = 6;
 /** A lost message stays in the picture for this share of an election timeout. */
 const LINGER = 0.08;
 
-type Point = [x: number, y: number];
+export type Point = [x: number, y: number];
 
 function placeOf(nth: number, count: number, radius: number, height: number): Point {
   const angle = (2 * Math.PI * nth) / count;
   const [across, down] = [WIDTH / 2 - radius - 12, height / 2 - radius - 14];
   const lower = count <= 5 ? down / (count === 3 ? 4 : 14) : 0; // the ring's lowest point is a gap
-  return [WIDTH / 2 + across * Math.sin(angle), height / 2 - 7 + lower - down * Math.cos(angle)];
+  return [WIDTH / 2 - across * Math.sin(angle), height / 2 - 7 + lower - down * Math.cos(angle)];
 }
 
 /** The point at a share of the way from the rim of one node to the rim of another. */
-function along([ax, ay]: Point, [bx, by]: Point, radius: number, share: number): Point {
+export function along([ax, ay]: Point, [bx, by]: Point, radius: number, share: number, lane = LANE): Point {
   const length = Math.hypot(bx - ax, by - ay);
   const [dx, dy] = [(bx - ax) / length, (by - ay) / length];
   const far = radius + share * (length - 2 * radius);
-  return [ax + dx * far - dy * LANE, ay + dy * far + dx * LANE];
+  return [ax + dx * far - dy * lane, ay + dy * far + dx * lane];
 }
 
 /** Makes an element of the picture work like a button. */
@@ -39,8 +39,7 @@ const pressable = (pressed: boolean, press: () => void) => ({
 });
 
 function Server({ node, at: [x, y], radius, now }: { node: Node; at: Point; radius: number; now: number }) {
-  const { timer_from_us: from, timer_until_us: until } = node;
-  const left = from && until && !node.stopped ? Math.max(0, (until - now) / (until - from)) : undefined;
+  const left = timeLeft(node, now);
   const pressed = chosen.value.node === node.name;
   const small = radius < 35;
   const whom = node.voted_for === node.name ? "itself" : node.voted_for;
@@ -106,7 +105,7 @@ function Packet({ message, at: [x, y], choose }: { message: Message; at: Point; 
 }
 
 /** The directions in which a fault cuts the visible network. */
-function cutsOf(fault: Fault): [string, string][] {
+export function cutsOf(fault: Fault): [string, string][] {
   if (fault.kind !== "partition" && fault.kind !== "one_way") return [];
 
   const [first, second] = fault.sides;

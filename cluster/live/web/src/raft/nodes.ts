@@ -4,7 +4,7 @@ import type { Frame, Log, RaftNode, Terms } from "../types";
 import { colourOf, isGone, toneOf } from "../words";
 
 /** The colours of nodes, without the grey one, which stands for an unknown term. */
-const COLOURS = [0, 1, 2, 3, 5, 6, 7, 8];
+const COLOURS = [6, 2, 0, 3, 5, 1, 7, 8];
 
 export interface Node extends RaftNode {
   name: string;
@@ -48,3 +48,8 @@ export const termAt = (log: Terms | null, index: number) =>
   log && index >= log.first ? log.terms.find(([last]) => index <= last)?.[1] : undefined;
 
 export const termColour = (term: number) => colourOf(COLOURS[term % COLOURS.length] ?? 0);
+
+/** The share of its election timeout that a node has left; undefined if no timer runs. */
+export function timeLeft({ timer_from_us: from, timer_until_us: until, stopped }: Node, now: number) {
+  return from && until && !stopped ? Math.max(0, (until - now) / (until - from)) : undefined;
+}
