@@ -48,7 +48,7 @@ leave() {
 
 @test "the registry's commands may fail or be killed around their commit" { harm backup restore recover restore-running; }
 @test "the cluster's commands may fail or be killed around their commit" { harm edit up down destroy trim kill heal; }
-@test "the commands that write files may fail or be killed around their commit" { harm prune check report campaign new import keys; }
+@test "the commands that write files may fail or be killed around their commit" { harm prune check report campaign new import import-again keys; }
 
 @test "on a full disk, sound logs are not called lost, and a restore either saves them or changes nothing" {
     small_disk

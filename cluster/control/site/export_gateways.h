@@ -1,7 +1,7 @@
 /* export_gateways: reads gateway.csv, which holds several tables, each after a line with `Entity:`.
  *
  * A gateway has a row of its own, and one for each of its ports. No real file was at hand, so
- * several spellings of a heading are taken, and what cannot be read is counted instead of refused. */
+ * several spellings of a heading are taken, and what cannot be read is noted, not refused. */
 #ifndef CLUSTER_CONTROL_SITE_EXPORT_GATEWAYS_H
 #define CLUSTER_CONTROL_SITE_EXPORT_GATEWAYS_H
 

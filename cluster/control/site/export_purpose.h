@@ -1,4 +1,4 @@
-/* export_purpose: tells a trunk to one of the site's own services, such as voice mail, from one that
+/* export_purpose: tells a trunk to a service of the site, such as voice mail, from one that
  * may bring callers. Unified CM has no field for that. */
 #ifndef CLUSTER_CONTROL_SITE_EXPORT_PURPOSE_H
 #define CLUSTER_CONTROL_SITE_EXPORT_PURPOSE_H

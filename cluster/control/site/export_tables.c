@@ -481,7 +481,7 @@ static int read_table(struct site_export *e, enum export_kind kind,
         return OUTCOME_DATA;
     }
 
-    /* The tables after gateway.csv only improve guesses, and other releases may head them otherwise. */
+    /* The tables after gateway.csv only improve guesses, and their headings may vary. */
     if (err == ERR_INVALID && kind > EXPORT_GATEWAYS) {
         outcome_progress("note: %s; the import goes on without the rest of that table", why);
         return OUTCOME_DONE;

@@ -1,7 +1,7 @@
 /* import_agents: finds the agents' phones and the route points of each PG pair.
  *
- * With Extension Mobility a PG's user controls device profiles, and the export does not say at which
- * phone each agent logs in. Such an agent is given a seat: a phone that is guessed. */
+ * With Extension Mobility a PG's user controls device profiles, and the export does not say at
+ * which phone each agent logs in. Such an agent is given a seat: a phone that is guessed. */
 #ifndef CLUSTER_CONTROL_SITE_IMPORT_AGENTS_H
 #define CLUSTER_CONTROL_SITE_IMPORT_AGENTS_H
 

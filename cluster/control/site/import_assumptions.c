@@ -33,6 +33,26 @@ static bool has_table(const struct import_plan *p, enum export_kind kind)
     return p->answers->export->tables[kind].present;
 }
 
+static bool stands_in(const struct import_devices *list, const char *place)
+{
+    for (uint32_t i = 0; i < list->n; i++) {
+        if (strcmp(list->at[i].place, place) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A place that is spelled otherwise than in the export would pass for a data centre. */
+static void assume_places(FILE *f, const struct import_plan *p)
+{
+    for (uint32_t i = 0; i < p->place_names.taken.n; i++) {
+        const char *place = p->place_names.taken.names[i];
+        assume(f, !stands_in(&p->phones, place) && !stands_in(&p->gateways, place),
+               "%s has only servers: no phone or gateway has a place of that name.", place);
+    }
+}
+
 static void assume_nodes(FILE *f, const struct import_plan *p)
 {
     assume(f, p->answers->assumed[IMPORT_PUBLISHER], "%s is the publisher.", p->site.procs[0].name);
@@ -46,6 +66,7 @@ static void assume_nodes(FILE *f, const struct import_plan *p)
     assume(f, guess_has(p->site.guessed, GUESS_PLACES),
            "A server without a `place` may stand anywhere. Write its place, or import again with "
            "--places.");
+    assume_places(f, p);
     assume(f, true, "A server without a `capacity` can carry any number of phones.");
 }
 

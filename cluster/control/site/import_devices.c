@@ -146,8 +146,8 @@ static void add_missing_points(struct import_plan *p)
     }
 }
 
-/* Without an answer, a PG side is guessed to stand with its CTI Manager, and a side of the controller
- * with that side of the first PG. */
+/* Without an answer, a PG side is guessed to stand with its CTI Manager, and a side of the
+ * controller with that side of the first PG. */
 static void place_servers(struct import_plan *p)
 {
     struct topology *t = &p->site;
@@ -163,7 +163,7 @@ static void place_servers(struct import_plan *p)
             beside = topology_proc_named(t, p->pairs[0].sides[server->side - SIDE_A]);
         }
         if (proc_id_some(beside)) {
-            memcpy(server->place, topology_proc_of(t, beside)->place, NAME_LEN);
+            memcpy(server->place, t->procs[beside.v - 1].place, NAME_LEN);
             server->guessed |= guess_bit(GUESS_PLACE);
         }
     }

@@ -20,7 +20,7 @@ static uint32_t members_at(const struct topology *t, const struct topology_group
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < group->members_n; i++) {
-        n += strcmp(topology_proc_of(t, group->members[i])->place, place) == 0;
+        n += strcmp(t->procs[group->members[i].v - 1].place, place) == 0;
     }
     return n;
 }
@@ -31,7 +31,7 @@ static struct proc_id outsider(const struct topology *t, const struct topology_g
 {
     struct proc_id found = {0};
     PROC_SET_EACH (id, design_kind(t, PROC_NODE)) {
-        const struct topology_proc *node = topology_proc_of(t, id);
+        const struct topology_proc *node = &t->procs[id.v - 1];
         if (node->callmanager && !has_member(group, id) &&
             (!elsewhere || members_at(t, group, node->place) == 0)) {
             found = id;
@@ -44,7 +44,7 @@ static struct proc_id outsider(const struct topology *t, const struct topology_g
  * that `impact` computes: any two servers, or any place. */
 static struct topology_group widen(const struct topology *t, struct topology_group group)
 {
-    const char *home = topology_proc_of(t, group.members[0])->place;
+    const char *home = t->procs[group.members[0].v - 1].place;
     if (members_at(t, &group, home) == GROUP_MEMBERS_MAX &&
         proc_id_some(outsider(t, &group, true))) {
         group.members_n--;

@@ -214,6 +214,7 @@ static json_t *merge_value(struct merge_trio t, struct path at)
     }
 
     const json_t *imported = t.fresh != NULL ? t.fresh : t.base;
+    ASSERT(imported != NULL);
     const bool alike = t.mine == NULL || json_typeof(t.mine) == json_typeof(imported);
     if (alike && json_is_object(imported)) {
         return merge_object(t, at);

@@ -342,6 +342,8 @@ TEST_WITH(test_import__an_answer_turns_a_guess_into_a_fact, NULL, reset)
     expect_in(x.topology, "ctimanager], place: \"Leeds, UK\"}");
     expect_in(x.topology, "b.example.com, place: \"York\", guessed: [server, place, ctimanager]}");
     expect_in(x.topology, "host: 52, place: \"Hull\", guessed: [server]}");
+    assert_true(is_assumed("York has only servers"));
+    assert_false(is_assumed("UK has only servers"));
 
     x.anonymous = true;
     import(text);
@@ -375,7 +377,8 @@ TEST_WITH(test_import__agents_with_extension_mobility_get_phones_that_allow_it, 
 #define SITE                                                             \
     TWO_POOLS POINTS "rp,p,80,pg\n"                                      \
                      "=== phone.csv\nDevice Name,Device Pool,Extension " \
-                     "Mobility\na,p,t\nb,p,t\nc,q,t\nd,q,t\ne,q,f\n"
+                     "Mobility\n"                                        \
+                     "a,p,t\nb,p,t\nc,q,t\nd,q,t\ne,q,f\n"
 #define USERS    "=== appuser.csv\nAPPLICATION USER NAME,DEVICE NAME 1,DEVICE NAME 2,DEVICE NAME 3\n"
 #define PROFILES "=== deviceprofile.csv\nDevice Profile Name\nSmith\nJones\nother\n"
     import(SITE PROFILES USERS "pg,Smith,Jones\n");
