@@ -1,5 +1,6 @@
 #include "cluster/recording/load.h"
 
+#include "cluster/check/history/sip_history.h"
 #include "cluster/recording/carried.h"
 #include "cluster/recording/numbers.h"
 #include "cluster/recording/survey.h"
@@ -82,7 +83,8 @@ static void open_leg(const struct topology *t, const struct event *begin, struct
 }
 
 /* Add the legs that began, according to the events, but were not in the call log when the run
- * ended. */
+ * ended. No leg of a SIP device ever gets there; an open one would hide its records from the
+ * ledger. */
 static void add_open_legs(struct load *l, const struct topology *t)
 {
     struct history *h = &l->history;
@@ -100,6 +102,7 @@ static void add_open_legs(struct load *l, const struct topology *t)
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_CALL_BEGIN && e->device.v > 0 && e->device.v <= h->devices_n &&
+            !sip_history_is(h, e->device) &&
             history_leg(h, e->device, e->call, HISTORY_FOREVER) == NULL) {
             l->leg_ids[n] = INT64_MAX;
             open_leg(t, e, &legs[n++]);

@@ -89,10 +89,9 @@ header_of() {
     phone_says 7102 '^BYE '
     eventually "$SIP_WAIT_S" agent_is 5101 ready
     eventually "$SIP_WAIT_S" records_have 'any(.[]; .AgentPeripheralNumber == "5101" and .ANI == "7201" and .CallDisposition == 29)'
-    "$REHOME" tcd --check 2>&1 | grep -F 'legs of SIP devices are left out'
-
-    run -0 "$REHOME" down --json
-    [[ "$output" == *"0 unexplained; legs of SIP devices are left out"* ]]
+    "$REHOME" down --quiet
+    "$REHOME" tcd --run latest --check --json | jq_true '.ledger.calls == 2 and .ledger.ok == 2'
+    jq_true 'any(.checks[]; .id == "TCD-1" and .verdict == "pass") and all(.checks[]; .verdict != "fail")' <"$REHOME_HOME/runs/latest/verdict.json"
 }
 
 @test "a softphone is told that its preserved call cannot be held, consulted about or transferred" {

@@ -31,16 +31,15 @@ void check_tcd_1(const struct history *h, struct check_result *ret)
 
     const uint64_t *n = l->by_class;
     uint64_t bad = n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED];
-    const char *left_out = l->calls == 0 && h->topology->sip_n > 0 ? "; " LEDGER_WITHOUT_SIP : "";
     ret->cases = l->cases;
     check_report(ret, check_verdict_of(l->calls, bad),
                  "%llu legs: %llu ok, %llu truncated, %llu split, %llu unseen, %llu lost, %llu "
-                 "duplicate, %llu unexplained%s",
+                 "duplicate, %llu unexplained",
                  (unsigned long long)l->calls, (unsigned long long)n[LEDGER_OK],
                  (unsigned long long)n[LEDGER_TRUNCATED], (unsigned long long)n[LEDGER_SPLIT],
                  (unsigned long long)n[LEDGER_UNSEEN], (unsigned long long)n[LEDGER_LOST],
-                 (unsigned long long)n[LEDGER_DUPLICATE], (unsigned long long)n[LEDGER_UNEXPLAINED],
-                 left_out);
+                 (unsigned long long)n[LEDGER_DUPLICATE],
+                 (unsigned long long)n[LEDGER_UNEXPLAINED]);
 }
 
 static uint32_t loggers_of(const struct history *h)

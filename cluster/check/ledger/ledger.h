@@ -25,8 +25,6 @@
 #include "cluster/check/history/cases.h"
 #include "cluster/check/ledger/expect.h"
 
-#define LEDGER_WITHOUT_SIP "legs of SIP devices are left out: they keep no log to compare with"
-
 /* A call record reaches the database at most this long after it was due. */
 #define LEDGER_DELIVERY_US INT64_C(3000000)
 /* The fleet writes a leg into its log at most this long after its end, plus twice the mean

@@ -1,6 +1,5 @@
 /* tcd: print the call records from the logger's database or from a recorded run; with --check, the
  * ledger that judges them; with --call, the story of one call. */
-#include "cluster/check/ledger/ledger.h"
 #include "cluster/control/breaking/faults.h"
 #include "cluster/control/command/call_records.h"
 #include "cluster/control/command/command.h"
@@ -275,9 +274,6 @@ static int print_ledger(struct view *s, json_t *rows, bool json)
         table_json(root);
     } else {
         ledger_line(ledger);
-        if (s->cluster.topology.sip_n > 0) {
-            wrap_line(stdout, LEDGER_WITHOUT_SIP);
-        }
         wrong_table(json_object_get(ledger, "wrong"));
     }
 

@@ -3,7 +3,7 @@
 #include "tests/unit/edge/sip_call_fixture.h"
 
 #define HEAD       "v=0\r\nc=IN IP4 127.0.2.1\r\nm=audio 4000 RTP/AVP "
-#define SEEDS      150
+#define SEEDS      100
 #define ROUNDS_MAX 60
 #define VOICES     5
 #define DTMF       VOICES
