@@ -39,6 +39,7 @@ EXACT = re.compile(r"\./rehome (sim|impact(?!.* --confirm)|topology|.* --backend
 FILE = re.compile(r"^```yaml\n(# ([\w-]+\.yaml)\n.*?)^```", re.M | re.S)
 WRITE = bool(os.environ.get("REHOME_WRITE"))
 WIDTH = 110
+PRINTED_MAX = 30
 INLINE = re.compile(r"`(?:\./)?rehome ([a-z]+)((?: [^`]*)?)`")
 PLURAL = re.compile(r'plural_of\([^"]*"([^"]+)",\s*"([^"]+)"')
 
@@ -251,6 +252,9 @@ def main(root, pages):
         wrong += len(found)
         for number, text in sorted(found):
             print(f"{os.path.relpath(page)}:{number}: {text}")
+        for step in steps:
+            if any(step.complaints()):
+                print(textwrap.indent("\n".join([f"$ {step.command}", *step.printed[-PRINTED_MAX:]]), "    "))
         print(f"{os.path.relpath(page)}: {len(steps)} commands, {len(named)} in sentences, {len(found)} findings")
     sys.exit(1 if wrong else 0 if seen else 2)
 
