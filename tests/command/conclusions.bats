@@ -65,7 +65,7 @@ sheet() { tr -d '\n' <"$(jq -r .page "$json")" | sed 's/.*<main>//; s/<div class
 }
 
 @test "a cut that interrupts nobody is named by the calls that it drops" {
-    site=tests/published/designs/local-agents.yaml
+    cp tests/published/designs/local-agents.yaml "$site"
     impact --profile srnd --loss wan:South
     holds '.losses[0].summary | test("drops [0-9]+ calls, and splits the controller") and (test(" 0 s") | not)'
 }
@@ -103,7 +103,7 @@ sheet() { tr -d '\n' <"$(jq -r .page "$json")" | sed 's/.*<main>//; s/<div class
     impact
     holds '.findings == [] and (.questions | map([.guess, .loss])) == [["place", "wan:Town"], ["traffic", null]]'
     holds '.losses[] | select(.loss == "wan:Town") | .depends_on == "place" and all(.account[]; .text | test("an hour") | not)'
-    [[ "$(sheet)" == *"<b>What is known of the site shows no single point of failure."* ]]
+    [[ "$(sheet)" == *"<b>No server is known to be a single point of failure."* ]]
     [[ "$(sheet)" == *"<b>0</b><span class='pill e3'>"*"Where do the servers stand?</b> If none is in Town, the loss of"*"outage?"* ]]
 }
 
@@ -126,4 +126,16 @@ sheet() { tr -d '\n' <"$(jq -r .page "$json")" | sed 's/.*<main>//; s/<div class
     holds '.findings | map([.kind, .harm]) == [["group_in_one_place",
         "The loss of all servers in East leaves 20 phones and 2 gateways of this group without a CallManager until the repair."]]'
     [[ "$(sheet)" == *"<p class=answer><b>All CallManagers of group"*">East?<"* ]]
+}
+
+@test "a missing backup in one building needs no second site" {
+    variant 's/West/East/; s/\[sub2, sub1\]/[sub2]/; /side: /s/}/, guessed: [server, place]}/'
+    impact
+    holds ".findings | map(.change) == [\"Make sub1 a backup in group 'two'.\"]"
+}
+
+@test "a guessed place does not hide the remedy for known wiring" {
+    variant '/pgb/s/sub2, place: West/pub, place: East/; /side: /s/}/, guessed: [server, place]}/'
+    impact
+    holds '.findings | map([.kind, .change]) == [["wiring_through_one_place", "Wire pgb to sub2. If the guess is right: Move pgb to West."]]'
 }

@@ -43,8 +43,9 @@ def draw(seed: int) -> Row:
     """The topology of a seed. As JSON, it is a valid file."""
     rand = random.Random(seed)
     subscribers = [f"sub{n + 1}" for n in range(rand.randint(2, 3))]
-    centres = rand.choice([[], ["East"], ["East", "West"], ["East", "West"]])
-    places = rand.choice([[None], [*centres, "Town"], [*centres, "Town", "Shop"]])
+    centres = ["East", "West"][:rand.choice([0, 1, 2, 2])]
+    spreads: list[list[str | None]] = [[None], [*centres, "Town"], [*centres, "Town", "Shop"]]
+    places = rand.choice(spreads)
     groups = ["one", "two"]
     agents = [rand.randint(2, 6) for _ in groups]
     talk, wrapup = rand.randint(2, 5), rand.choice([1, 6])

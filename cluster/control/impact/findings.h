@@ -29,6 +29,7 @@ struct remedy {
     } kind;
     uint64_t servers;
     uint32_t index; /* of a group or a link */
+    bool apart;
 };
 
 struct finding {

@@ -30,7 +30,7 @@ void flaws_mend(struct finding *f)
     case REMEDY_NONE:
         return;
     case REMEDY_BACKUP:
-        redesign_backup(&f->change, r.index);
+        redesign_backup(&f->change, r.index, r.apart);
         return;
     case REMEDY_PARTNER:
         redesign_partner(&f->change, proc_set_first(r.servers));
@@ -142,6 +142,20 @@ static bool group_is_guessed(const struct topology *t, const struct study_row *r
     return (doubt_servers(t, GUESS_PLACE) & members) != 0;
 }
 
+/* Whether a backup in the place of the group's first member would be the next finding. */
+static bool needs_two_places(const struct search *s, uint32_t group)
+{
+    const struct topology *t = &s->study->site;
+    const uint64_t members = design_members(t, group);
+    STUDY_EACH (row, s->study) {
+        if (row->loss.kind == LOSS_PLACE && (members & ~row->loss.procs) == 0) {
+            const struct orphans o = orphans_of(t, group, row->loss.procs);
+            return !takes_all_phones(s, row) && !group_is_guessed(t, row, members, o);
+        }
+    }
+    return false;
+}
+
 /* The harm of the whole loss would include the phones of other groups, and guesses. */
 static void describe_orphans(struct finding *f, struct orphans o)
 {
@@ -185,7 +199,8 @@ static void find_group(const struct search *s, uint32_t group)
 
     f->guessed = group_is_guessed(t, row, members, orphans);
     describe_orphans(f, orphans);
-    propose(f, (struct remedy){.kind = REMEDY_BACKUP, .index = group});
+    propose(f, (struct remedy){
+                   .kind = REMEDY_BACKUP, .index = group, .apart = needs_two_places(s, group)});
 }
 
 static void find_sides(const struct search *s, uint64_t sides)

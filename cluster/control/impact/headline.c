@@ -70,7 +70,7 @@ static void write_survival(FILE *f, const struct study *s, bool leads)
 
     const bool guessed = doubt_about_design(&s->site);
     if (leads && guessed) {
-        fputs("<b>What is known of the site shows no single point of failure.</b> ", f);
+        fputs("<b>No server is known to be a single point of failure.</b> ", f);
     }
     if (!survives) {
         return;
@@ -170,8 +170,7 @@ char *headline_of(const struct impact_site *site)
         fprintf(f, "The design has %s.", phrase_count(site->findings.n, "flaw").text);
     }
     if (site->questions.n > 0) {
-        fprintf(f, " %s %s open.", phrase_count(site->questions.n, "question").text,
-                site->questions.n == 1 ? "is" : "are");
+        fprintf(f, " The study leaves %s open.", phrase_count(site->questions.n, "question").text);
     }
 
     fputs("</p>", f);

@@ -182,8 +182,9 @@ static const struct study_row *worst_under(const struct study *s, enum guess gue
     STUDY_EACH (row, s) {
         const bool depends = row->doubt.open && row->doubt.guess == guess;
 
-        /* A lost place takes its own devices, whatever the answer is. */
-        const bool at_stake = row->loss.kind != LOSS_PLACE || study_spreads(row);
+        /* The phones that a lost place takes along stay out wherever the PGs stand. */
+        const bool at_stake = row->loss.kind != LOSS_PLACE || row->effect == STUDY_OUTAGE ||
+                              study_routing_of(row).ms == FIGURES_NEVER;
         if (study_is_listed(row) && depends && at_stake && study_harm(row) > most) {
             worst = row;
             most = study_harm(row);

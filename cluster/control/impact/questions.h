@@ -8,7 +8,7 @@
 
 struct question {
     enum guess guess;
-    /* Of the losses that depend on it, the one that leaves most down; NULL: none leaves anything. */
+    /* Of the losses that depend on it, the worst; NULL: none leaves anything down. */
     const struct study_row *row;
     char ask[QUESTIONS_TEXT_LEN];       /* "Where does sub1 stand?" */
     char meanwhile[QUESTIONS_TEXT_LEN]; /* "If it is not in Leeds, the loss of ..." */

@@ -150,7 +150,7 @@ static uint32_t cost_of_backup(const struct topology *t, uint32_t group, struct 
     return cost;
 }
 
-void redesign_backup(struct redesign *r, uint32_t group)
+void redesign_backup(struct redesign *r, uint32_t group, bool apart)
 {
     struct topology *t = r->site;
     struct topology_group *g = &t->groups[group];
@@ -181,7 +181,7 @@ void redesign_backup(struct redesign *r, uint32_t group)
         DESCRIBE(r, "Make %s a backup in group '%s'.", topology_name(t, best), g->name);
     }
 
-    if (proc_set_has(design_place(t, home), best)) {
+    if (apart && proc_set_has(design_place(t, home), best)) {
         redesign_move(r, best);
     }
 }

@@ -20,8 +20,8 @@ struct redesign {
 
 /* Give a lone PG side or controller side its partner. */
 void redesign_partner(struct redesign *r, struct proc_id side);
-/* Give a group a member that is not lost together with its first one. */
-void redesign_backup(struct redesign *r, uint32_t group);
+/* Give a group a backup, if possible in another place. With `apart`, move it there if need be. */
+void redesign_backup(struct redesign *r, uint32_t group, bool apart);
 /* Put a server into another place. */
 void redesign_move(struct redesign *r, struct proc_id server);
 /* Choose CTI Managers for a PG pair so that no loss of one node or place disables both sides. */

@@ -20,7 +20,7 @@
 #define FINDING_GAP    4
 #define NAMES_WIDTH    240 /* of the table's first column */
 #define ROW_GAP        4
-#define HEADING_HEIGHT 26
+#define HEADING_HEIGHT 38 /* of the questions, with the legends' line about guesses */
 
 #define FINDINGS_PERCENT  45 /* of the room */
 #define QUESTIONS_PERCENT 50 /* of what the findings leave; the table gets the rest */

@@ -17,7 +17,7 @@ struct sheet {
  * reserves room for the header, the picture and the footer. */
 struct sheet sheet_begin(FILE *f, const struct study *s, const char *answer);
 void sheet_write_findings(struct sheet *sheet, const struct impact_site *site);
-/* A section with every question, if there is any. What depends on them is said as far as it fits. */
+/* A section with every question, if any. What depends on them is said as far as it fits. */
 void sheet_write_questions(struct sheet *sheet, const struct questions *all);
 /* The rows of the table of losses. It takes the remaining room, so it comes last. */
 void sheet_write_losses(struct sheet *sheet, const struct study *s);
