@@ -124,6 +124,22 @@ def aborted(s: Site) -> None:
     rehome("forward", "1001", "off")
 
 
+def refused(s: Site) -> None:
+    """A routed call rings at 1001, which refuses it. The caller waits again, and reaches another agent."""
+    s.given_ringing()
+    s.clear("1001", "refuses", "state=NOT_READY")
+    s.ready("1002")
+    s.answer("1002")
+    s.hang_up()
+
+
+def unanswered(s: Site) -> None:
+    """A routed call rings at 1001 for ring_timeout. The caller waits again."""
+    s.given_ringing()
+    s.step("Nobody answers.", "state=NOT_READY")
+    s.hang_up()
+
+
 def direct(s: Site) -> None:
     """A caller dials an agent's own number."""
     s.dial("1001", "DELIVERED")
@@ -216,7 +232,7 @@ def conference_in_one_step(s: Site) -> None:
     s.hang_up()
 
 
-KINDS = (routed, abandoned, abandoned_ringing, aborted, direct, outbound, inside, failed, held, consultation,
+KINDS = (routed, abandoned, abandoned_ringing, aborted, refused, unanswered, direct, outbound, inside, failed, held, consultation,
          transfer, transfer_in_one_step, conference, conference_in_one_step)
 
 
