@@ -158,16 +158,15 @@ static void left_phone(struct ged188_server *s, struct ged188_call *call,
     const struct ged188_change change = change_of(e);
     const bool offered = call->point_silent && device_id_some(call->point) &&
                          device_id_eq(device_in(call, GED188_LCS_ALERTING), e->device);
-    const bool failed = e->reason != REASON_HUNG_UP && e->reason != REASON_ABANDONED &&
-                        e->reason != REASON_NO_ANSWER;
+    const bool hung_up = e->reason == REASON_HUNG_UP || e->reason == REASON_ABANDONED;
     ged188_control_consulted(s, e->device, call, false);
 
-    if (!offered || !failed) {
+    if (!offered || hung_up) {
         ged188_calls_leave(s, call, change, wait_after(s, call, change.reason));
         return;
     }
 
-    /* The offer to the phone failed before the route point let the call go, so it still waits. */
+    /* The route point never let the call go, or has it back already, so the caller waits there. */
     const struct msg_device_event waits = {.device = call->point, .call = call->id};
     call->point_silent = false;
     ged188_calls_leave(s, call, change, s->topology->timers.reserve_timeout);

@@ -77,6 +77,30 @@ TEST(test_ged188_devices__an_unanswered_call_leaves_the_phone_before_it_waits_ag
     }
 }
 
+/* A SIP phone refuses at once, so both reports of one node may precede those of the other. */
+TEST(test_ged188_devices__a_refused_call_waits_on_in_every_order_of_the_reports)
+{
+    static const char *const orders[] = {"ppRR", "pRpR", "pRRp", "RppR", "RpRp", "RRpp"};
+    const struct report phone[] = {ringing, unanswered}, point[] = {redirected, offered};
+
+    for (size_t i = 0; i < sizeof orders / sizeof orders[0]; i++) {
+        set_up(NULL);
+        happen(DEVICE_EVENT_OFFERED, "800", REASON_NONE);
+        open_all();
+
+        size_t phones = 0, points = 0;
+        for (const char *node = orders[i]; *node != '\0'; node++) {
+            const struct report r = *node == 'p' ? phone[phones++ % 2] : point[points++ % 2];
+            happen(r.kind, r.number, r.reason);
+        }
+
+        assert_int_equal(last.type, GED188_CALL_QUEUED_EVENT);
+        assert_int_equal(last.num_queued, 1);
+        HEARD(2, GED188_BEGIN_CALL_EVENT, GED188_CALL_DELIVERED_EVENT,
+              GED188_CALL_CONNECTION_CLEARED_EVENT, GED188_END_CALL_EVENT);
+    }
+}
+
 TEST_WITH(test_ged188_devices__a_call_that_its_route_point_never_let_go_waits_on, set_up, NULL)
 {
     report_both(offered, ringing, false);
