@@ -4,7 +4,7 @@ number: 17
 title: The server with the CTI Manager of the active PG side dies; no phone is at home there
 backends: [local, netns, sim]
 topology: split-cti
-needs: [two_ctimanagers, cti_apart, majority]
+needs: [two_ctimanagers, cti_apart, goes_on]
 target: pg:ctimanager
 
 triggers:

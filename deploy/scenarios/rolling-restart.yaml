@@ -4,7 +4,7 @@ number: 12
 title: Every process is restarted, one after the other, under traffic
 backends: [local, netns, sim]
 topology: default
-needs: [pg_pair, majority]
+needs: [pg_pair, goes_on]
 target: publisher
 
 triggers:

@@ -4,7 +4,7 @@ number: 1
 title: The subscriber that serves the phones dies
 backends: [local, netns, sim]
 topology: default
-needs: [backup, majority]
+needs: [backup, goes_on]
 target: phones:callmanager
 
 triggers:

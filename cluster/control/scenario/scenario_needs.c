@@ -159,6 +159,11 @@ static bool needs_majority(const struct topology *t)
     return 2 * (nodes(t) - 1) > nodes(t);
 }
 
+static bool needs_goes_on(const struct topology *t)
+{
+    return needs_majority(t) || (nodes(t) > 1 && topology_has_islands(t));
+}
+
 static bool needs_two_are_many(const struct topology *t)
 {
     return nodes(t) > 2 && 2 * (nodes(t) - 2) <= nodes(t);

@@ -27,9 +27,9 @@
       "the central controller has one side")                                                     \
     X(one_pg, needs_one_pg, "there is one PG", "the site has several PGs, and the others go on") \
     X(majority, needs_majority, "without one of the servers the others are a majority",          \
-      "the loss of one server breaks the majority, and the rest accept nothing new")             \
+      "the loss of one server breaks the majority")                                              \
     X(two_are_many, needs_two_are_many, "the loss of two servers breaks the majority",           \
-      "without two of the servers the others are still a majority")                              \
+      "without two of the servers the others are still a majority, or none is left")             \
     X(refuses, needs_refuses, "a node without a quorum refuses new work",                        \
       "its policy is `partition: islands`, so a node serves without a quorum")                   \
     X(three_voters, needs_three_voters, "three nodes vote",                                      \
@@ -37,7 +37,10 @@
     X(long_log, needs_long_log, "2,048 entries or more lie between two snapshots",               \
       "a snapshot would come first: raft.snapshot_every is below 2048")                          \
     X(short_log, needs_short_log, "a snapshot leaves at most 64 entries in the log",             \
-      "the log stays long: raft.snapshot_keeps is above 64")
+      "the log stays long: raft.snapshot_keeps is above 64")                                     \
+    X(goes_on, needs_goes_on,                                                                    \
+      "without one of the servers the others serve, as a majority or as islands",                \
+      "the loss of one server breaks the majority, and the rest accept nothing new")
 
 struct scenario_need {
     const char *word;
