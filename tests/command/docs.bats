@@ -100,7 +100,7 @@ page() {
 
 # bats test_tags=pages
 @test "the guide to your own site works as shown" {
-    page docs/site.md
+    page docs/site.md docs/reference/import.md
 }
 
 # bats test_tags=pages

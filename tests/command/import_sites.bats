@@ -39,6 +39,34 @@ calls() {
     done >>calls.csv
 }
 
+# finds KIND FLAW WORDS: without answers the site has no finding. With its flaw and the answers, it has that one alone.
+finds() {
+    ordinary "$1"
+    import -o sound.yaml
+    run -0 --separate-stderr "$REHOME" impact sound.yaml --quick --json
+    holds '.findings == [] and (.questions | any(.guess == "place") and any(.guess == "gateways"))'
+
+    ordinary "$1" --flaw
+    import -o flawed.yaml "${answers[@]}"
+    run -0 --separate-stderr "$REHOME" impact flawed.yaml --quick --json
+    holds "[.findings[].kind] == [\"$2\"] and (.findings[0] | tostring | contains(\"$3\"))"
+}
+
+# bats test_tags=computes
+@test "one building: only the planted flaw is found" { finds building one_gateway Carrier1; }
+
+# bats test_tags=computes
+@test "two data centres: only the planted flaw is found" { finds centres gateways_in_one_place "stands in West"; }
+
+# bats test_tags=computes
+@test "branches: only the planted flaw is found" { finds branches group_without_backup "'Shops' has no"; }
+
+# bats test_tags=computes
+@test "Extension Mobility: only the planted flaw is found" { finds mobility group_without_backup "'Office' has no"; }
+
+# bats test_tags=computes
+@test "MGCP gateways: only the planted flaw is found" { finds mgcp group_without_backup "'Gateways' has no"; }
+
 @test "on a terminal the import asks the two questions, and asks them only once" {
     ordinary centres
     printf '%s\n' '' '' '' 'sub3=West' 'pub=east, sub1=East, sub2=West' Carrier2 | script -qec "$REHOME topology import export" /dev/null >screen
@@ -167,4 +195,11 @@ END
         diff <(model "import$n.yaml") <(model "new$n.yaml")
     done
     grep -Fx 'policies: {partition: islands}' new2.yaml
+}
+
+@test "the scenarios in which a server dies apply to a new site of two servers" {
+    "$REHOME" topology new --servers a,b --phones 60 --agents 20 --ctimanagers a,b </dev/null
+    for scenario in subscriber-fails cti-server-fails rolling-restart; do
+        "$REHOME" sim --scenario "$scenario" --topology site.yaml --seeds 1 | grep -F "$scenario: pass"
+    done
 }
