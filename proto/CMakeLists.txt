@@ -4,6 +4,9 @@ set(links controller.proto desktop.proto jtapi.proto mds.proto member.proto oper
 execute_process(COMMAND awk -f fields.awk ${links} WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
                 OUTPUT_VARIABLE fields COMMAND_ERROR_IS_FATAL ANY)
 file(CONFIGURE OUTPUT fields.h CONTENT "@fields@" @ONLY)
+execute_process(COMMAND awk -v numbered=1 -f fields.awk ${links} WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
+                OUTPUT_VARIABLE numbered COMMAND_ERROR_IS_FATAL ANY)
+file(CONFIGURE OUTPUT numbered.h CONTENT "@numbered@" @ONLY)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS fields.awk ${links})
 
 rehome_library(proto FLOOR 1

@@ -13,7 +13,6 @@
 #include "proto/private.pb-c.h"
 #include "proto/sdl.pb-c.h"
 #include "proto/station.pb-c.h"
-#include "proto/varint.h"
 
 #include <stdalign.h>
 #include <string.h>
@@ -81,14 +80,6 @@ static void *unpack(const ProtobufCMessageDescriptor *descriptor, struct arena *
                     const uint8_t *buf, size_t len)
 {
     ProtobufCAllocator allocator = {arena_alloc, arena_free, arena};
-    const size_t used = arena->used;
-    void *message = flat_unpack(descriptor, &allocator, buf, len);
-    if (message != NULL) {
-        return message;
-    }
-
-    arena->used = used;
-    arena->full = false;
     return protobuf_c_message_unpack(descriptor, &allocator, len, buf);
 }
 
@@ -142,16 +133,6 @@ bool codec_text_is_clean(const char *text)
 
 static enum err text_from(const char *text, char *ret_text, size_t cap)
 {
-    /* Most texts are empty, or a few digits. */
-    size_t plain = 0;
-    for (; plain + 1 < cap && text[plain] >= ' ' && text[plain] <= '~'; plain++) {
-        ret_text[plain] = text[plain];
-    }
-    if (text[plain] == '\0') {
-        ret_text[plain] = '\0';
-        return ERR_OK;
-    }
-
     size_t len = strlen(text);
     if (len >= cap || !codec_text_is_clean(text)) {
         return ERR_INVALID;
@@ -165,59 +146,6 @@ static enum err first_err(enum err a, enum err b)
 {
     return a != ERR_OK ? a : b;
 }
-
-/* -- Copy our struct `m` to protobuf-c's struct `pb`. `s` is storage for its nested parts. -- */
-
-#define PB_TYPE(NAME, name, Pb) typedef Rehome__##Pb pb_##name;
-PART_MAP(PB_TYPE)
-#undef PB_TYPE
-
-#define STORE(type, name, bound) STORE_##type(name, bound)
-#define STORE_U32(name, bound)
-#define STORE_U64(name, bound)
-#define STORE_I64(name, bound)
-#define STORE_BOOL(name, bound)
-#define STORE_ENUM(name, bound)
-#define STORE_DEVICE(name, bound)
-#define STORE_CALL(name, bound)
-#define STORE_PROC(name, bound)
-#define STORE_AGENT(name, bound)
-#define STORE_INC(name, bound)
-#define STORE_NUMBER(name, bound)
-#define STORE_STR(name, bound)
-#define STORE_NESTED(name, part) pb_##part name;
-#define STORE_REPEATED(name, part) \
-    pb_##part name[MAX_##part];    \
-    pb_##part *name##_at[MAX_##part];
-
-#define TO(type, name, bound) TO_##type(name, bound)
-#define TO_U32(name, bound)   pb->name = m->name;
-#define TO_U64(name, bound)   pb->name = m->name;
-#define TO_I64(name, bound)   pb->name = m->name;
-#define TO_BOOL(name, bound)  pb->name = m->name;
-#define TO_ENUM(name, bound)   \
-    ASSERT(m->name < (bound)); \
-    pb->name = m->name;
-#define TO_DEVICE(name, bound) pb->name = m->name.v;
-#define TO_CALL(name, bound)   pb->name = m->name.v;
-#define TO_PROC(name, bound)   pb->name = m->name.v;
-#define TO_AGENT(name, bound)  pb->name = m->name.v;
-#define TO_INC(name, bound)    pb->name = m->name.v;
-#define TO_STR(name, bound)                                \
-    ASSERT(memchr(m->name, '\0', sizeof m->name) != NULL); \
-    pb->name = borrow(m->name);
-#define TO_NUMBER(name, bound) TO_STR(name, bound)
-#define TO_NESTED(name, part)             \
-    part_##part##_to(&m->name, &s->name); \
-    pb->name = &s->name;
-#define TO_REPEATED(name, part)                     \
-    ASSERT(m->name##_n <= MAX_##part);              \
-    pb->n_##name = m->name##_n;                     \
-    pb->name = s->name##_at;                        \
-    for (uint32_t i = 0; i < m->name##_n; i++) {    \
-        part_##part##_to(&m->name[i], &s->name[i]); \
-        s->name##_at[i] = &s->name[i];              \
-    }
 
 /* -- Copy the received struct `pb` to our struct `m`. `err` keeps the first error. -- */
 
@@ -252,114 +180,49 @@ static enum err check_unknown_fields(const struct arena *arena, const ProtobufCM
     return message->n_unknown_fields == 0 || arena->newer ? ERR_OK : ERR_UNKNOWN;
 }
 
-/* Define part_X_to and part_X_from for each part. An omitted part decodes as all zero. */
-#define PART(NAME, word, Pb)                                                           \
-    static void part_##word##_to(const struct msg_##word *m, pb_##word *pb)            \
-    {                                                                                  \
-        rehome__##word##__init(pb);                                                    \
-        FIELDS_##NAME(TO)                                                              \
-    }                                                                                  \
-    static enum err part_##word##_from(const struct arena *arena, const pb_##word *pb, \
-                                       struct msg_##word *m)                           \
-    {                                                                                  \
-        if (pb == NULL) {                                                              \
-            memset(m, 0, sizeof *m);                                                   \
-            return ERR_OK;                                                             \
-        }                                                                              \
-        enum err err = check_unknown_fields(arena, &pb->base);                         \
-        FIELDS_##NAME(FROM) return err;                                                \
+/* Define part_X_from for each part. An omitted part decodes as all zero. */
+#define PART(NAME, word, Pb)                                                              \
+    static enum err part_##word##_from(const struct arena *arena, const Rehome__##Pb *pb, \
+                                       struct msg_##word *m)                              \
+    {                                                                                     \
+        if (pb == NULL) {                                                                 \
+            memset(m, 0, sizeof *m);                                                      \
+            return ERR_OK;                                                                \
+        }                                                                                 \
+        enum err err = check_unknown_fields(arena, &pb->base);                            \
+        FIELDS_##NAME(FROM) return err;                                                   \
     }
 PART_MAP(PART)
 #undef PART
 
-/* -- PACKED_MAX_x: a bound on the packed length of a part or a kind. -- */
-
-#define TAG_MAX    2
-#define NUMBER_MAX (TAG_MAX + VARINT_BYTES_MAX)
-#define HEAD_MAX   (TAG_MAX + 3) /* with a length below 2 MiB */
-
-#define MOST(type, name, bound) MOST_##type(bound) +
-#define MOST_U32(bound)         NUMBER_MAX
-#define MOST_U64(bound)         NUMBER_MAX
-#define MOST_I64(bound)         NUMBER_MAX
-#define MOST_BOOL(bound)        NUMBER_MAX
-#define MOST_ENUM(bound)        NUMBER_MAX
-#define MOST_DEVICE(bound)      NUMBER_MAX
-#define MOST_CALL(bound)        NUMBER_MAX
-#define MOST_PROC(bound)        NUMBER_MAX
-#define MOST_AGENT(bound)       NUMBER_MAX
-#define MOST_INC(bound)         NUMBER_MAX
-#define MOST_STR(bound)         (HEAD_MAX + (bound))
-#define MOST_NUMBER(bound)      MOST_STR(NUMBER_LEN)
-#define MOST_NESTED(part)       (HEAD_MAX + PACKED_MAX_##part)
-#define MOST_REPEATED(part)     (MAX_##part * MOST_NESTED(part))
-
-#define PACKED_MAX(NAME, word, ...) PACKED_MAX_##word = FIELDS_##NAME(MOST) 0,
-enum { PART_MAP(PACKED_MAX) MSG_MAP(PACKED_MAX) };
-#undef PACKED_MAX
-
-/* Measuring a message takes as long as packing it, so one that must fit is not measured. */
-static enum err pack_fields(const ProtobufCMessage *message, size_t most, uint8_t *buf, size_t cap,
-                            size_t *ret_len)
-{
-    const bool fits = most <= cap;
-    if (fits && flat_pack(message, buf, ret_len)) {
-        ASSERT(*ret_len <= most);
-        return ERR_OK;
-    }
-
-    if (!fits && protobuf_c_message_get_packed_size(message) > cap) {
-        return ERR_FULL;
-    }
-    *ret_len = protobuf_c_message_pack(message, buf);
-    return ERR_OK;
-}
-
-/* Define pack_X and unpack_X for each kind. pack_X is not inlined, so that only the large kinds use
- * much stack. */
-#define BODY(NAME, word, Pb, links)                                                            \
-    static __attribute__((noinline)) enum err pack_##word(                                     \
-        const struct msg_##word *m, uint8_t *buf, size_t cap, size_t *ret_len)                 \
-    {                                                                                          \
-        struct {                                                                               \
-            Rehome__##Pb pb;                                                                   \
-            FIELDS_##NAME(STORE)                                                               \
-        } store, *s = &store;                                                                  \
-        Rehome__##Pb *pb = &s->pb;                                                             \
-        rehome__##word##__init(pb);                                                            \
-        FIELDS_##NAME(TO) return pack_fields(&pb->base, PACKED_MAX_##word, buf, cap, ret_len); \
-    }                                                                                          \
-    static enum err unpack_##word(struct arena *arena, ProtobufCBinaryData body,               \
-                                  struct msg_##word *m)                                        \
-    {                                                                                          \
-        const Rehome__##Pb *pb =                                                               \
-            unpack(&rehome__##word##__descriptor, arena, body.data, body.len);                 \
-        if (pb == NULL) {                                                                      \
-            return unpack_error(arena);                                                        \
-        }                                                                                      \
-        enum err err = check_unknown_fields(arena, &pb->base);                                 \
-        FIELDS_##NAME(FROM) return err;                                                        \
+/* Define unpack_X for each kind. */
+#define BODY(NAME, word, Pb, links)                                              \
+    static enum err unpack_##word(struct arena *arena, ProtobufCBinaryData body, \
+                                  struct msg_##word *m)                          \
+    {                                                                            \
+        const Rehome__##Pb *pb =                                                 \
+            unpack(&rehome__##word##__descriptor, arena, body.data, body.len);   \
+        if (pb == NULL) {                                                        \
+            return unpack_error(arena);                                          \
+        }                                                                        \
+        enum err err = check_unknown_fields(arena, &pb->base);                   \
+        FIELDS_##NAME(FROM) return err;                                          \
     }
 MSG_MAP(BODY)
 #undef BODY
 
-static enum err pack_body(const struct msg *msg, uint8_t *buf, size_t cap, size_t *ret_len)
+static enum err pack_body(const struct msg *msg, uint8_t buf[FLAT_BYTES_MAX], size_t *ret_len)
 {
-    switch (msg->kind) {
-#define PACK(NAME, word, Pb, links) \
-    case MSG_##NAME:                \
-        return pack_##word(&msg->word, buf, cap, ret_len);
-        MSG_MAP(PACK)
-#undef PACK
-    case MSG_NONE:
-    case MSG_COUNT:
-        break;
-    }
-    UNREACHABLE("a message of ours has a kind");
+    *ret_len = flat_pack(msg, buf);
+    return *ret_len <= CODEC_ITEM_MAX ? ERR_OK : ERR_FULL;
 }
 
 static enum err unpack_body(struct arena *arena, ProtobufCBinaryData body, struct msg *msg)
 {
+    if (flat_unpack(body.data, body.len, msg)) {
+        return ERR_OK;
+    }
+
     switch (msg->kind) {
 #define UNPACK(NAME, word, Pb, links) \
     case MSG_##NAME:                  \
@@ -375,20 +238,20 @@ static enum err unpack_body(struct arena *arena, ProtobufCBinaryData body, struc
 
 enum err codec_pack_message(const struct msg *msg, uint8_t *buf, size_t cap, size_t *ret_len)
 {
-    uint8_t body[CODEC_ITEM_MAX];
+    uint8_t body[FLAT_BYTES_MAX];
     struct envelope item = {.kind = msg->kind, .correlation = msg->correlation, .body = body};
-    TRY(pack_body(msg, body, sizeof body, &item.len));
+    TRY(pack_body(msg, body, &item.len));
     return envelope_write(&item, false, buf, cap, ret_len);
 }
 
 enum err codec_pack(const struct msg *msg, uint8_t *buf, size_t cap, size_t *ret_len)
 {
-    uint8_t body[CODEC_ITEM_MAX];
+    uint8_t body[FLAT_BYTES_MAX];
     struct envelope item = {.kind = msg->kind, .correlation = msg->correlation, .body = body};
-    TRY(pack_body(msg, body, sizeof body, &item.len));
+    TRY(pack_body(msg, body, &item.len));
 
     /* A build that poses as the next version adds an unknown field. */
-    if (NEXT_LEN > 0 && !is_replicated(item.kind) && item.len + NEXT_LEN <= sizeof body) {
+    if (NEXT_LEN > 0 && !is_replicated(item.kind) && item.len + NEXT_LEN <= CODEC_ITEM_MAX) {
         memcpy(body + item.len, next_field, NEXT_LEN);
         item.len += NEXT_LEN;
     }

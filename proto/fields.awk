@@ -7,31 +7,33 @@
 #   uint32 reason = 2; // ENUM REASON_COUNT    the codec refuses a value at or above the bound
 #   string number = 3; // NUMBER               a directory number
 #   string name = 4; // STR NAME_LEN           text that fits an array of this size
+#
+# With `-v numbered=1` it makes "proto/numbered.h" for proto/flat.c: NUMBERED_NAME(F), where F also gets the number of the field.
 
 function snake(name) {
     gsub(/[A-Z]/, "_&", name)
     return tolower(substr(name, 2))
 }
 
-function field(type, name, bound) {
+function field(type, name, bound, number) {
     if (type !~ /^[A-Z][A-Z0-9]+$/) {
         printf "%s:%d: `%s` needs a comment that gives its C type, and nothing else (proto/fields.awk)\n", FILENAME, FNR, name >"/dev/stderr"
         exit 1
     }
-    printf " \\\n    F(%s, %s, %s)", type, name, bound == "" ? 0 : bound
+    printf " \\\n    F(%s, %s, %s%s)", type, name, bound == "" ? 0 : bound, numbered ? ", " int(number) : ""
 }
 
 BEGIN {
     plain["uint32"] = "U32"
     plain["uint64"] = "U64"
-    plain["int64"] = plain["sint64"] = "I64"
+    plain["sint64"] = "I64"
     plain["bool"] = "BOOL"
     print "/* Made from the .proto files by proto/fields.awk. */"
 }
 
 $1 == "//"                 { next }
-$1 == "message"            { printf "#define FIELDS_%s(F)", toupper(snake($2)) }
-$1 == "repeated"           { field("REPEATED", $3, snake($2)) }
-$3 == "=" && $1 ~ /^[A-Z]/ { field("NESTED", $2, snake($1)) }
-$3 == "=" && $1 ~ /^[a-z]/ { field($5 == "//" ? $6 : plain[$1], $2, $7) }
+$1 == "message"            { printf "#define %s_%s(F)", numbered ? "NUMBERED" : "FIELDS", toupper(snake($2)) }
+$1 == "repeated"           { field("REPEATED", $3, snake($2), $5) }
+$3 == "=" && $1 ~ /^[A-Z]/ { field("NESTED", $2, snake($1), $4) }
+$3 == "=" && $1 ~ /^[a-z]/ { field($5 == "//" ? $6 : plain[$1], $2, $7, $4) }
 /}/                        { print "" }

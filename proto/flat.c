@@ -1,293 +1,277 @@
 #include "proto/flat.h"
 
+#include "proto/numbered.h"
 #include "proto/varint.h"
 
-#include <protobuf-c/protobuf-c.h>
 #include <string.h>
 
-#define DECLINED    SIZE_MAX
-#define TAG_BITS    14
 #define LENGTH_BITS 28
 
-static bool has_length(const ProtobufCFieldDescriptor *f)
+/* -- PACKED_MAX_x: a bound on the packed length of a part or a kind. -- */
+
+#define TAG_MAX    2
+#define NUMBER_MAX (TAG_MAX + VARINT_BYTES_MAX)
+#define HEAD_MAX   (TAG_MAX + 3) /* with a length below 2 MiB */
+
+#define MOST(type, name, bound) MOST_##type(bound) +
+#define MOST_U32(bound)         NUMBER_MAX
+#define MOST_U64(bound)         NUMBER_MAX
+#define MOST_I64(bound)         NUMBER_MAX
+#define MOST_BOOL(bound)        NUMBER_MAX
+#define MOST_ENUM(bound)        NUMBER_MAX
+#define MOST_DEVICE(bound)      NUMBER_MAX
+#define MOST_CALL(bound)        NUMBER_MAX
+#define MOST_PROC(bound)        NUMBER_MAX
+#define MOST_AGENT(bound)       NUMBER_MAX
+#define MOST_INC(bound)         NUMBER_MAX
+#define MOST_STR(bound)         (HEAD_MAX + (bound))
+#define MOST_NUMBER(bound)      MOST_STR(NUMBER_LEN)
+#define MOST_NESTED(part)       (HEAD_MAX + PACKED_MAX_##part)
+#define MOST_REPEATED(part)     (MAX_##part * MOST_NESTED(part))
+
+#define PACKED_MAX(NAME, word, ...) PACKED_MAX_##word = FIELDS_##NAME(MOST) 0,
+enum { PART_MAP(PACKED_MAX) MSG_MAP(PACKED_MAX) };
+#undef PACKED_MAX
+
+/* -- Packing. Each function returns the end of what it wrote. -- */
+
+static uint8_t *put_number(uint8_t *to, uint32_t number, uint64_t value)
 {
-    return f->type == PROTOBUF_C_TYPE_STRING || f->type == PROTOBUF_C_TYPE_MESSAGE;
+    return to + varint_put_field(to, VARINT_TAG(number, false), value);
 }
 
-/* -- Packing. -- */
-
-/* Pack a number or a string, and return its length. */
-static inline size_t put_value(const ProtobufCFieldDescriptor *f, const ProtobufCMessage *message,
-                               uint8_t *to)
+static uint8_t *put_enum(uint8_t *to, uint32_t number, uint32_t value, uint32_t bound)
 {
-    const void *member = (const char *)message + f->offset;
-    if (f->label != PROTOBUF_C_LABEL_NONE) {
-        return DECLINED;
+    ASSERT(value < bound);
+    return put_number(to, number, value);
+}
+
+static uint8_t *put_signed(uint8_t *to, uint32_t number, int64_t value)
+{
+    const uint64_t bits = (uint64_t)value; /* zigzag moves the sign to bit 0 */
+    return put_number(to, number, bits << 1 ^ (0 - (bits >> 63)));
+}
+
+static uint8_t *put_text(uint8_t *to, uint32_t number, const char *text, size_t cap)
+{
+    if (text[0] == '\0') {
+        return to;
     }
 
-    switch ((int)f->type) {
-    case PROTOBUF_C_TYPE_UINT32:
-        return varint_put_field(to, VARINT_TAG(f->id, false), *(const uint32_t *)member);
-    case PROTOBUF_C_TYPE_UINT64:
-        return varint_put_field(to, VARINT_TAG(f->id, false), *(const uint64_t *)member);
-    case PROTOBUF_C_TYPE_BOOL:
-        return varint_put_field(to, VARINT_TAG(f->id, false),
-                                *(const protobuf_c_boolean *)member != 0);
-    case PROTOBUF_C_TYPE_SINT64: {
-        const uint64_t bits = *(const uint64_t *)member; /* zigzag moves the sign to bit 0 */
-        return varint_put_field(to, VARINT_TAG(f->id, false), bits << 1 ^ (0 - (bits >> 63)));
-    }
-    case PROTOBUF_C_TYPE_STRING: {
-        const char *text = *(const char *const *)member;
-        const size_t len = text[0] != '\0' ? strlen(text) : 0;
-        const size_t head = varint_put_field(to, VARINT_TAG(f->id, true), len);
-        /* NOLINTNEXTLINE(bugprone-not-null-terminated-result): the wire has a length instead. */
-        memcpy(to + head, text, len);
-        return head + len;
-    }
-    default:
-        return DECLINED;
-    }
+    const char *end = memchr(text, '\0', cap);
+    ASSERT(end != NULL);
+    const size_t len = (size_t)(end - text);
+
+    to += varint_put_field(to, VARINT_TAG(number, true), len);
+    memcpy(to, text, len);
+    return to + len;
 }
 
 /* A part's length comes before it and is seldom over one byte, so only a long part is moved. */
-static size_t put_part(const ProtobufCFieldDescriptor *f, const ProtobufCMessage *part, uint8_t *to)
+static uint8_t *put_length(uint8_t *fields, uint8_t *end)
 {
-    const size_t tag_len = varint_put(to, VARINT_TAG(f->id, true));
-    uint8_t *fields = to + tag_len + 1;
-
-    size_t len = 0;
-    for (unsigned i = 0; i < part->descriptor->n_fields; i++) {
-        const size_t n = put_value(&part->descriptor->fields[i], part, fields + len);
-        if (n == DECLINED) {
-            return DECLINED;
-        }
-        len += n;
-    }
-
-    if (len < VARINT_MORE) {
-        to[tag_len] = (uint8_t)len;
-        return tag_len + 1 + len;
-    }
-
+    const size_t len = (size_t)(end - fields);
     uint8_t length[VARINT_BYTES_MAX];
-    const size_t length_len = varint_put(length, len);
-    memmove(to + tag_len + length_len, fields, len);
-    memcpy(to + tag_len, length, length_len);
-    return tag_len + length_len + len;
+    const size_t more = varint_put(length, len) - 1;
+    if (more > 0) {
+        memmove(fields + more, fields, len);
+    }
+
+    varint_put(fields - 1, len);
+    return end + more;
 }
 
-static size_t put_parts(const ProtobufCFieldDescriptor *f, const ProtobufCMessage *message,
-                        uint8_t *to)
+#define PUT(type, name, bound, number)  PUT_##type(name, bound, number)
+#define PUT_U32(name, bound, number)    to = put_number(to, number, m->name);
+#define PUT_U64(name, bound, number)    to = put_number(to, number, m->name);
+#define PUT_BOOL(name, bound, number)   to = put_number(to, number, m->name);
+#define PUT_I64(name, bound, number)    to = put_signed(to, number, m->name);
+#define PUT_ENUM(name, bound, number)   to = put_enum(to, number, m->name, bound);
+#define PUT_DEVICE(name, bound, number) to = put_number(to, number, m->name.v);
+#define PUT_CALL(name, bound, number)   to = put_number(to, number, m->name.v);
+#define PUT_PROC(name, bound, number)   to = put_number(to, number, m->name.v);
+#define PUT_AGENT(name, bound, number)  to = put_number(to, number, m->name.v);
+#define PUT_INC(name, bound, number)    to = put_number(to, number, m->name.v);
+#define PUT_STR(name, bound, number)    to = put_text(to, number, m->name, sizeof m->name);
+#define PUT_NUMBER(name, bound, number) to = put_text(to, number, m->name, sizeof m->name);
+#define PUT_NESTED(name, part, number)  to = put_part_##part(to, number, &m->name);
+#define PUT_REPEATED(name, part, number)               \
+    ASSERT(m->name##_n <= MAX_##part);                 \
+    for (uint32_t i = 0; i < m->name##_n; i++) {       \
+        to = put_part_##part(to, number, &m->name[i]); \
+    }
+
+#define PUT_PART(NAME, word, Pb)                                                              \
+    static uint8_t *put_part_##word(uint8_t *to, uint32_t number, const struct msg_##word *m) \
+    {                                                                                         \
+        to += varint_put(to, VARINT_TAG(number, true)) + 1;                                   \
+        uint8_t *fields = to;                                                                 \
+        NUMBERED_##NAME(PUT) return put_length(fields, to);                                   \
+    }
+PART_MAP(PUT_PART)
+
+#define PUT_BODY(NAME, word, Pb, links)                                            \
+    static uint8_t *put_##word(uint8_t *to, const struct msg *msg)                 \
+    {                                                                              \
+        _Static_assert(PACKED_MAX_##word <= FLAT_BYTES_MAX, "it fits the buffer"); \
+        const struct msg_##word *m = &msg->word;                                   \
+        NUMBERED_##NAME(PUT) return to;                                            \
+    }
+MSG_MAP(PUT_BODY)
+
+/* -- Unpacking. An absent field reads as zero, and anything unusual breaks the reader. -- */
+
+/* Skip the tag, if it is next. */
+static inline bool take_tag(struct varint_reader *r, uint32_t tag)
 {
-    const void *member = (const char *)message + f->offset;
-    if (f->label == PROTOBUF_C_LABEL_NONE) {
-        const ProtobufCMessage *part = *(void *const *)member;
-        return part != NULL ? put_part(f, part, to) : 0;
-    }
-    if (f->label != PROTOBUF_C_LABEL_REPEATED) {
-        return DECLINED;
+    const size_t left = r->len - r->at;
+    if (tag < VARINT_MORE) {
+        const bool next = left >= 1 && r->bytes[r->at] == tag;
+        r->at += next;
+        return next;
     }
 
-    void *const *parts = *(void *const *const *)member;
-    const void *count = (const char *)message + f->quantifier_offset;
-    size_t len = 0;
-    for (size_t i = 0; i < *(const size_t *)count; i++) {
-        const size_t n = put_part(f, parts[i], to + len);
-        if (n == DECLINED) {
-            return DECLINED;
-        }
-        len += n;
+    if (left < 2 || r->bytes[r->at] != (uint8_t)(tag | VARINT_MORE) ||
+        r->bytes[r->at + 1] != tag >> 7) {
+        return false;
     }
-    return len;
-}
-
-bool flat_pack(const ProtobufCMessage *message, uint8_t *buf, size_t *ret_len)
-{
-    const ProtobufCFieldDescriptor *f = message->descriptor->fields;
-    size_t len = 0;
-    for (const ProtobufCFieldDescriptor *end = f + message->descriptor->n_fields; f < end; f++) {
-        const size_t n = f->type == PROTOBUF_C_TYPE_MESSAGE ? put_parts(f, message, buf + len)
-                                                            : put_value(f, message, buf + len);
-        if (n == DECLINED) {
-            return false;
-        }
-        len += n;
-    }
-
-    *ret_len = len;
+    r->at += 2;
     return true;
 }
 
-/* -- Unpacking. -- */
-
-struct reading {
-    struct varint_reader in;
-    const ProtobufCAllocator *allocator;
-    ProtobufCMessage *message;
-    const ProtobufCFieldDescriptor *next, *end; /* the fields that may still come */
-};
-
-static bool begin(struct reading *r, const ProtobufCMessageDescriptor *d)
+static uint64_t take_number(struct varint_reader *r, uint32_t number, uint64_t most)
 {
-    r->message = r->allocator->alloc(r->allocator->allocator_data, d->sizeof_message);
-    r->next = d->fields;
-    r->end = d->fields + d->n_fields;
-    if (r->message != NULL) {
-        d->message_init(r->message);
+    if (!take_tag(r, VARINT_TAG(number, false))) {
+        return 0;
     }
-    return r->message != NULL;
+
+    const uint64_t value = varint_take(r, 64);
+    if (value > most) {
+        r->broken = true;
+    }
+    return value;
 }
 
-/* Read a tag, and the number or the length after it. Returns NULL to decline. */
-static inline const ProtobufCFieldDescriptor *take_head(struct reading *r, uint64_t *ret_value)
+static uint32_t take_enum(struct varint_reader *r, uint32_t number, uint32_t bound)
 {
-    const uint64_t tag = varint_take(&r->in, TAG_BITS);
-    while (r->next < r->end && r->next->id < tag >> 3) {
-        r->next++;
-    }
-    if (r->next == r->end) {
-        return NULL;
-    }
-
-    const ProtobufCFieldDescriptor *f = r->next++;
-    *ret_value = varint_take(&r->in, has_length(f) ? LENGTH_BITS : 64);
-    if (r->in.broken || tag != VARINT_TAG(f->id, has_length(f)) ||
-        (has_length(f) && *ret_value > r->in.len - r->in.at)) {
-        return NULL;
-    }
-    return f;
+    return (uint32_t)take_number(r, number, bound - 1);
 }
 
-static bool take_string(struct reading *r, size_t len, char **ret_text)
+/* No packer writes a false, and protobuf-c reads one with bits beyond the 64th as true. */
+static bool take_bool(struct varint_reader *r, uint32_t number)
 {
-    *ret_text = r->allocator->alloc(r->allocator->allocator_data, len + 1);
-    if (*ret_text == NULL) {
+    const bool present = take_tag(r, VARINT_TAG(number, false));
+    if (present && varint_take(r, 1) != 1) {
+        r->broken = true;
+    }
+    return present;
+}
+
+static int64_t take_signed(struct varint_reader *r, uint32_t number)
+{
+    const uint64_t value = take_number(r, number, UINT64_MAX);
+    return (int64_t)(value >> 1 ^ (0 - (value & 1)));
+}
+
+/* The content of a text or a part. Returns false, and an empty content, if it is not next. */
+static inline bool take_content(struct varint_reader *r, uint32_t number, struct varint_reader *ret)
+{
+    *ret = (struct varint_reader){.bytes = r->bytes};
+    if (!take_tag(r, VARINT_TAG(number, true))) {
         return false;
     }
 
-    memcpy(*ret_text, r->in.bytes + r->in.at, len);
-    (*ret_text)[len] = '\0';
-    r->in.at += len;
+    const uint64_t len = varint_take(r, LENGTH_BITS);
+    if (len > r->len - r->at) {
+        r->broken = true;
+        return false;
+    }
+
+    *ret = (struct varint_reader){.bytes = r->bytes + r->at, .len = (size_t)len};
+    r->at += ret->len;
     return true;
 }
 
-static inline bool take_value(struct reading *r, const ProtobufCFieldDescriptor *f, uint64_t value)
+static void take_text(struct varint_reader *r, uint32_t number, size_t cap, char *ret_text)
 {
-    void *member = (char *)r->message + f->offset;
-    if (f->label != PROTOBUF_C_LABEL_NONE) {
-        return false;
-    }
+    struct varint_reader text;
+    (void)take_content(r, number, &text);
 
-    switch ((int)f->type) {
-    case PROTOBUF_C_TYPE_UINT32:
-        *(uint32_t *)member = (uint32_t)value;
-        return value <= UINT32_MAX;
-    case PROTOBUF_C_TYPE_UINT64:
-        *(uint64_t *)member = value;
-        return true;
-    case PROTOBUF_C_TYPE_BOOL:
-        *(protobuf_c_boolean *)member = value != 0;
-        return value == 1;
-    case PROTOBUF_C_TYPE_SINT64:
-        *(uint64_t *)member = value >> 1 ^ (0 - (value & 1));
-        return true;
-    case PROTOBUF_C_TYPE_STRING:
-        return take_string(r, (size_t)value, member);
-    default:
-        return false;
+    size_t n = 0;
+    for (; n < text.len && n + 1 < cap && text.bytes[n] >= ' ' && text.bytes[n] <= '~'; n++) {
+        ret_text[n] = (char)text.bytes[n];
     }
+    ret_text[n] = '\0';
+    r->broken = r->broken || n < text.len;
 }
 
-static bool take_part(struct reading *outer, const ProtobufCFieldDescriptor *field, size_t len,
-                      void **ret_part)
+static bool is_finished(const struct varint_reader *r)
 {
-    struct reading r = {.in = {.bytes = outer->in.bytes + outer->in.at, .len = len},
-                        .allocator = outer->allocator};
-    outer->in.at += len;
-    if (!begin(&r, field->descriptor)) {
-        return false;
-    }
-
-    while (r.in.at < len) {
-        uint64_t value = 0;
-        const ProtobufCFieldDescriptor *f = take_head(&r, &value);
-        if (f == NULL || !take_value(&r, f, value)) {
-            return false;
-        }
-    }
-
-    *ret_part = r.message;
-    return true;
+    return !r->broken && r->at == r->len;
 }
 
-/* If the next field is another element of `f`, read its tag and its length. */
-static inline bool take_repeat(struct varint_reader *in, const ProtobufCFieldDescriptor *f,
-                               size_t *ret_len)
-{
-    struct varint_reader ahead = *in;
-    const uint64_t tag = varint_take(&ahead, TAG_BITS);
-    const uint64_t len = varint_take(&ahead, LENGTH_BITS);
-    if (ahead.broken || tag != VARINT_TAG(f->id, true) || len > ahead.len - ahead.at) {
-        return false;
+#define TAKE(type, name, bound, number)  TAKE_##type(name, bound, number)
+#define TAKE_U32(name, bound, number)    m->name = (uint32_t)take_number(r, number, UINT32_MAX);
+#define TAKE_U64(name, bound, number)    m->name = take_number(r, number, UINT64_MAX);
+#define TAKE_I64(name, bound, number)    m->name = take_signed(r, number);
+#define TAKE_BOOL(name, bound, number)   m->name = take_bool(r, number);
+#define TAKE_ENUM(name, bound, number)   m->name = take_enum(r, number, bound);
+#define TAKE_DEVICE(name, bound, number) m->name.v = (uint32_t)take_number(r, number, UINT32_MAX);
+#define TAKE_AGENT(name, bound, number)  m->name.v = (uint32_t)take_number(r, number, UINT32_MAX);
+#define TAKE_CALL(name, bound, number)   m->name.v = take_number(r, number, UINT64_MAX);
+#define TAKE_INC(name, bound, number)    m->name.v = take_number(r, number, UINT64_MAX);
+#define TAKE_PROC(name, bound, number)   m->name.v = (uint16_t)take_number(r, number, UINT16_MAX);
+#define TAKE_STR(name, bound, number)    take_text(r, number, sizeof m->name, m->name);
+#define TAKE_NUMBER(name, bound, number) take_text(r, number, sizeof m->name, m->name);
+#define TAKE_NESTED(name, part, number)           \
+    if (!take_part_##part(r, number, &m->name)) { \
+        memset(&m->name, 0, sizeof m->name);      \
+    }
+#define TAKE_REPEATED(name, part, number)                                                    \
+    m->name##_n = 0;                                                                         \
+    while (m->name##_n < MAX_##part && take_part_##part(r, number, &m->name[m->name##_n])) { \
+        m->name##_n++;                                                                       \
     }
 
-    *in = ahead;
-    *ret_len = (size_t)len;
-    return true;
+/* take_part_X returns whether such a part was next. */
+#define TAKE_PART(NAME, word, Pb)                                               \
+    static bool take_part_##word(struct varint_reader *outer, uint32_t number,  \
+                                 struct msg_##word *m)                          \
+    {                                                                           \
+        struct varint_reader content, *r = &content;                            \
+        if (!take_content(outer, number, r)) {                                  \
+            return false;                                                       \
+        }                                                                       \
+        NUMBERED_##NAME(TAKE) outer->broken = outer->broken || !is_finished(r); \
+        return true;                                                            \
+    }
+PART_MAP(TAKE_PART)
+
+#define TAKE_BODY(NAME, word, Pb, links)                              \
+    static bool take_##word(struct varint_reader *r, struct msg *msg) \
+    {                                                                 \
+        struct msg_##word *m = &msg->word;                            \
+        NUMBERED_##NAME(TAKE) return is_finished(r);                  \
+    }
+MSG_MAP(TAKE_BODY)
+
+/* -- By kind. -- */
+
+#define ROW(NAME, word, Pb, links) [MSG_##NAME] = {put_##word, take_##word},
+static const struct {
+    uint8_t *(*put)(uint8_t *to, const struct msg *msg);
+    bool (*take)(struct varint_reader *r, struct msg *msg);
+} kinds[MSG_COUNT] = {MSG_MAP(ROW)};
+
+size_t flat_pack(const struct msg *msg, uint8_t buf[FLAT_BYTES_MAX])
+{
+    ASSERT(msg->kind > MSG_NONE && msg->kind < MSG_COUNT);
+    return (size_t)(kinds[msg->kind].put(buf, msg) - buf);
 }
 
-/* Read the part or parts of a field. The first one's length is already read. */
-static bool take_parts(struct reading *r, const ProtobufCFieldDescriptor *f, size_t len)
+bool flat_unpack(const uint8_t *buf, size_t len, struct msg *msg)
 {
-    void *member = (char *)r->message + f->offset;
-    if (f->label != PROTOBUF_C_LABEL_REPEATED) {
-        return f->label == PROTOBUF_C_LABEL_NONE && take_part(r, f, len, member);
-    }
-
-    size_t count = 0;
-    size_t skipped = len;
-    struct varint_reader ahead = r->in;
-    do {
-        ahead.at += skipped;
-        count++;
-    } while (take_repeat(&ahead, f, &skipped));
-
-    void **parts = r->allocator->alloc(r->allocator->allocator_data, count * sizeof *parts);
-    if (parts == NULL) {
-        return false;
-    }
-    *(void ***)member = parts;
-    *(size_t *)(void *)((char *)r->message + f->quantifier_offset) = count;
-
-    do {
-        if (!take_part(r, f, len, parts++)) {
-            return false;
-        }
-    } while (take_repeat(&r->in, f, &len));
-    return true;
-}
-
-ProtobufCMessage *flat_unpack(const ProtobufCMessageDescriptor *descriptor,
-                              const ProtobufCAllocator *allocator, const uint8_t *buf, size_t len)
-{
-    struct reading r = {.in = {.bytes = buf, .len = len}, .allocator = allocator};
-    if (!begin(&r, descriptor)) {
-        return NULL;
-    }
-
-    while (r.in.at < len) {
-        uint64_t value = 0;
-        const ProtobufCFieldDescriptor *f = take_head(&r, &value);
-        if (f == NULL) {
-            return NULL;
-        }
-
-        const bool taken = f->type == PROTOBUF_C_TYPE_MESSAGE ? take_parts(&r, f, (size_t)value)
-                                                              : take_value(&r, f, value);
-        if (!taken) {
-            return NULL;
-        }
-    }
-    return r.message;
+    ASSERT(msg->kind > MSG_NONE && msg->kind < MSG_COUNT);
+    struct varint_reader r = {.bytes = buf, .len = len};
+    return kinds[msg->kind].take(&r, msg);
 }

@@ -1,24 +1,21 @@
-/* flat: a quick way to pack and unpack the usual message, whose parts have no parts. It follows
- * protobuf-c's descriptors and gives the same results in less time. Whatever it declines goes to
- * protobuf-c, which alone decides what is malformed. */
+/* flat: packs the body of a message straight from its struct, and unpacks the usual one.
+ *
+ * The bytes are those of protobuf-c, which would need a copy of each message in its own structs.
+ * Whatever flat_unpack declines goes to protobuf-c, which alone decides what is malformed. */
 #ifndef PROTO_FLAT_H
 #define PROTO_FLAT_H
 
-#include <stdbool.h>
+#include "proto/msg.h"
+
 #include <stddef.h>
-#include <stdint.h>
 
-struct ProtobufCMessage;
-struct ProtobufCMessageDescriptor;
-struct ProtobufCAllocator;
+#define FLAT_BYTES_MAX (80 * 1024) /* a bound for every kind, checked when flat.c is compiled */
 
-/* `buf` must have room for the message. Returns false to decline. */
-bool flat_pack(const struct ProtobufCMessage *message, uint8_t *buf, size_t *ret_len);
+/* Returns the length. Asserts that every field is within its bound. */
+size_t flat_pack(const struct msg *msg, uint8_t buf[FLAT_BYTES_MAX]);
 
-/* Unpack bytes that have only known fields, in order, and once each unless they are lists. Returns
- * NULL to decline, and frees nothing. */
-struct ProtobufCMessage *flat_unpack(const struct ProtobufCMessageDescriptor *descriptor,
-                                     const struct ProtobufCAllocator *allocator, const uint8_t *buf,
-                                     size_t len);
+/* Fill in the body for `msg->kind` from bytes that have only known fields, in order, within their
+ * bounds, and with text in ASCII. Returns false to decline, which leaves the body undefined. */
+bool flat_unpack(const uint8_t *buf, size_t len, struct msg *msg);
 
 #endif

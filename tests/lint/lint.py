@@ -5,7 +5,7 @@ import sys
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 SKIPPED = {"build", ".git", "planted", "node_modules"}
-GENERATED = {"proto/fields.h"}
+GENERATED = {"proto/fields.h", "proto/numbered.h"}
 
 
 def rows(name):

@@ -2,11 +2,17 @@
 
 #include "node/base/rand.h"
 #include "proto/controller.pb-c.h"
+#include "proto/desktop.pb-c.h"
 #include "proto/envelope.h"
 #include "proto/flat.h"
 #include "proto/frame.pb-c.h"
+#include "proto/jtapi.pb-c.h"
+#include "proto/mds.pb-c.h"
 #include "proto/member.pb-c.h"
+#include "proto/operator.pb-c.h"
+#include "proto/private.pb-c.h"
 #include "proto/sdl.pb-c.h"
+#include "proto/station.pb-c.h"
 #include "tests/unit/support/sample.h"
 #include "tests/unit/unit.h"
 
@@ -550,64 +556,77 @@ TEST(test_codec__an_envelope_is_written_and_read_as_protobuf_c_does)
     assert_in_range(read, 1, MUTATIONS - 1);
 }
 
-static void *take_scratch(void *used, size_t size)
-{
-    static max_align_t scratch[4096];
-    size_t *n = used;
-    *n += 1 + size / sizeof scratch[0];
-    assert_true(*n <= sizeof scratch / sizeof scratch[0]);
-    return &scratch[*n - 1 - size / sizeof scratch[0]];
-}
-
 /* If flat_unpack takes the bytes, both libraries must make the same bytes of what they read. */
 static bool flat_agrees(const ProtobufCMessageDescriptor *d, const uint8_t *body, size_t len)
 {
-    static uint8_t packed[2][8192];
-    size_t used = 0;
-    const ProtobufCAllocator allocator = {take_scratch, NULL, &used};
-    const ProtobufCMessage *ours = flat_unpack(d, &allocator, body, len);
-    if (ours == NULL) {
+    static uint8_t packed[2][FLAT_BYTES_MAX];
+    back.kind = msg.kind;
+    if (!flat_unpack(body, len, &back)) {
         return false;
     }
 
     ProtobufCMessage *theirs = protobuf_c_message_unpack(d, NULL, len, body);
     assert_non_null(theirs);
-    assert_true(flat_pack(ours, packed[0], &len));
-    assert_int_equal(len, protobuf_c_message_pack(theirs, packed[1]));
-    assert_memory_equal(packed[0], packed[1], len);
 
-    assert_int_equal(len, protobuf_c_message_pack(ours, packed[0]));
-    assert_memory_equal(packed[0], packed[1], len);
+    /* Our structs cannot tell an absent part from an empty one. */
+    bool whole = true;
+    for (const ProtobufCFieldDescriptor *f = d->fields; f < d->fields + d->n_fields; f++) {
+        const void *member = (const char *)theirs + f->offset;
+        if (f->type == PROTOBUF_C_TYPE_MESSAGE && f->label == PROTOBUF_C_LABEL_NONE) {
+            whole = whole && *(void *const *)member != NULL;
+        }
+    }
+
+    if (whole) {
+        len = flat_pack(&back, packed[0]);
+        assert_int_equal(len, protobuf_c_message_pack(theirs, packed[1]));
+        assert_memory_equal(packed[0], packed[1], len);
+    }
     protobuf_c_message_free_unpacked(theirs, NULL);
     return true;
 }
 
+#define DESCRIPTOR(NAME, word, Pb, links) [MSG_##NAME] = &rehome__##word##__descriptor,
+static const ProtobufCMessageDescriptor *const descriptors[] = {MSG_MAP(DESCRIPTOR)};
+
 TEST(test_codec__flat_messages_are_packed_and_unpacked_as_protobuf_c_does)
 {
-    /* Between them they have each type of field, a part, lists, and tags of two bytes. */
-    static const struct {
-        enum msg_kind kind;
-        const ProtobufCMessageDescriptor *descriptor;
-    } kinds[] = {{MSG_SDL_EVENT, &rehome__sdl_event__descriptor},
-                 {MSG_RECORD_TCD, &rehome__record_tcd__descriptor},
-                 {MSG_PROPOSE, &rehome__propose__descriptor},
-                 {MSG_SNAPSHOT_ROWS, &rehome__snapshot_rows__descriptor}};
     struct rand_state r = {SEED};
+    const unsigned tries = MUTATIONS / 10;
 
-    for (size_t k = 0; k < sizeof kinds / sizeof kinds[0]; k++) {
+    for (enum msg_kind kind = MSG_NONE + 1; kind < MSG_COUNT; kind++) {
         size_t len = 0;
-        sample_msg(kinds[k].kind, &msg);
+        sample_msg(kind, &msg);
         assert_int_equal(codec_pack_message(&msg, again, sizeof again, &len), ERR_OK);
 
         struct envelope item;
         assert_true(envelope_read(again, len, &item));
-        assert_true(flat_agrees(kinds[k].descriptor, item.body, item.len));
+        assert_true(flat_agrees(descriptors[kind], item.body, item.len));
 
         unsigned taken = 0;
-        for (unsigned i = 0; i < MUTATIONS; i++) {
+        for (unsigned i = 0; i < tries; i++) {
             memcpy(bytes, item.body, item.len);
-            taken += flat_agrees(kinds[k].descriptor, bytes, mutate(&r, bytes, item.len, 4096));
+            taken += flat_agrees(descriptors[kind], bytes, mutate(&r, bytes, item.len, 4096));
         }
-        assert_in_range(taken, 1, MUTATIONS - 1);
+        assert_in_range(taken, 1, tries - 1);
     }
+}
+
+TEST(test_codec__a_part_of_more_than_127_bytes_is_packed_as_protobuf_c_does)
+{
+    static uint8_t body[FLAT_BYTES_MAX];
+    sample_msg(MSG_PROPOSE, &msg);
+    struct msg_command *m = &msg.propose.commands[0];
+    memset(m->number, '1', sizeof m->number - 1);
+    memset(m->text, '1', sizeof m->text - 1);
+    m->counter = UINT64_MAX;
+    m->incarnation.v = UINT64_MAX;
+
+    const size_t len = flat_pack(&msg, body);
+
+    Rehome__Propose *theirs = rehome__propose__unpack(NULL, len, body);
+    assert_non_null(theirs);
+    assert_true(rehome__command__get_packed_size(theirs->commands[0]) > 127);
+    rehome__propose__free_unpacked(theirs, NULL);
+    assert_true(flat_agrees(descriptors[MSG_PROPOSE], body, len));
 }
