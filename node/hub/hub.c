@@ -9,7 +9,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define PROC_SLOTS (PROCS_MAX + HUB_GUESTS_MAX + 1)
+#define PROC_SLOTS  (PROCS_MAX + HUB_GUESTS_MAX + 1)
+#define CACHE_LINE  64
+#define RING_SHIFTS 48
 
 struct peer {
     struct hub *hub;
@@ -123,7 +125,11 @@ static void peer_reset(struct peer *p, bool connector)
 
     /* Step the seed (Knuth's LCG), so that each session draws different ids. */
     p->hub->config.seed = p->hub->config.seed * 6364136223846793005u + 1442695040888963407u;
-    session_init(&p->session, &config, p->ring, HUB_RING_BYTES,
+
+    /* A session mostly uses the start of its ring. If all rings began at the start of a page, they
+     * would evict each other from the processor's cache. */
+    const size_t shift = (size_t)(p->hub->config.seed >> 32) % RING_SHIFTS * CACHE_LINE;
+    session_init(&p->session, &config, p->ring + shift, HUB_RING_BYTES,
                  p->hub->config.seed ^ (uint64_t)now_of(p->hub).us);
 }
 
@@ -136,7 +142,7 @@ static struct peer *peer_new(struct hub *hub, enum link link, struct proc_id pro
     p->idle_since = now_of(hub);
 
     /* The ring is large, but memory is committed only for the pages that a session touches. */
-    p->ring = memory_bytes(HUB_RING_BYTES);
+    p->ring = memory_bytes(HUB_RING_BYTES + RING_SHIFTS * CACHE_LINE);
     peer_reset(p, connector);
 
     ASSERT(hub->peers[link][proc.v] == NULL);

@@ -37,6 +37,28 @@ static bool is_free(const struct router_agent *a)
     return a->state == AGENT_STATE_READY && !call_id_some(a->reserved);
 }
 
+/* The agent who has been ready longer goes first; in a tie, the first in the topology. */
+static bool goes_before(const struct router_agent *a, const struct router_agent *b)
+{
+    return a->since.us < b->since.us || (a->since.us == b->since.us && a->info.nth < b->info.nth);
+}
+
+/* The link at which the agent joins the free ones: usually that of the last who did. */
+static struct router_agent **join_free(struct router *r, struct router_agent *a)
+{
+    struct router_agent *newest = r->newest[a->info.skill];
+    struct router_agent **link = &r->free[a->info.skill];
+    if (newest != NULL && is_free(newest) && goes_before(newest, a)) {
+        link = &newest->next;
+    }
+    while (*link != NULL && goes_before(*link, a)) {
+        link = &(*link)->next;
+    }
+
+    r->newest[a->info.skill] = a;
+    return link;
+}
+
 /* Move the agent to the list that its state and reservation ask for, if any. */
 static void relist(struct router *r, struct router_agent *a)
 {
@@ -51,7 +73,7 @@ static void relist(struct router *r, struct router_agent *a)
         return;
     }
 
-    a->link = is_free(a) ? &r->free[a->info.skill] : &r->reserved;
+    a->link = is_free(a) ? join_free(r, a) : &r->reserved;
     a->next = *a->link;
     *a->link = a;
     if (a->next != NULL) {
@@ -97,19 +119,6 @@ void router_reserve(struct router *r, struct router_agent *a, struct call_id cal
     if (call_id_some(call)) {
         r->first_due = instant_min(r->first_due, until);
     }
-}
-
-/* The agent who has been ready longest; in a tie, the first in the topology. */
-static struct router_agent *longest_available(struct router *r, uint32_t skill)
-{
-    struct router_agent *best = NULL;
-    for (struct router_agent *a = r->free[skill]; a != NULL; a = a->next) {
-        if (best == NULL || a->since.us < best->since.us ||
-            (a->since.us == best->since.us && a->info.nth < best->info.nth)) {
-            best = a;
-        }
-    }
-    return best;
 }
 
 /* Tell the agent's own pair of a call that another pair routes. It goes out before the answer, to
@@ -253,7 +262,7 @@ static void serve(struct router *r, struct instant now, uint32_t skill)
             r->keyless--;
         }
 
-        struct router_agent *agent = all_busy ? NULL : longest_available(r, skill);
+        struct router_agent *agent = all_busy ? NULL : r->free[skill];
         if (agent != NULL) {
             struct router_call served = *c;
             dequeue(r, i);

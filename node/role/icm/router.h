@@ -62,8 +62,10 @@ struct router {
     struct instant first_due; /* the earliest expiry of a reservation */
     uint64_t routed;
     uint32_t agents_n, calls_n, slots_n;
-    uint32_t keyless;                                 /* the callers that have no call key yet */
-    struct router_agent *reserved, *free[SKILLS_MAX]; /* lists, in no order */
+    uint32_t keyless;                        /* the callers that have no call key yet */
+    struct router_agent *reserved;           /* a list in no order */
+    struct router_agent *free[SKILLS_MAX];   /* lists, with the longest available first */
+    struct router_agent *newest[SKILLS_MAX]; /* the last to join each, who may have left since */
     /* The tables come last: router_init does not clear them, so unused pages stay untouched. */
     struct router_agent agents[AGENTS_MAX];
     /* By skill group, then in the order of arrival. Those from `calls_n` up to `slots_n` hold the
