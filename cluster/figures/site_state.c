@@ -117,6 +117,13 @@ static void forget_last_event(struct site_state *s)
     s->last_fault.number = 0;
 }
 
+/* No service depends on a node's role in Raft, and in an island none depends on its lease. */
+static bool is_only_about_raft(const struct site_state *s, const struct event *e)
+{
+    const bool lease = e->kind == EVENT_LEASE_GOT || e->kind == EVENT_LEASE_LOST;
+    return e->kind == EVENT_RAFT_STATE || (lease && topology_has_islands(s->topology));
+}
+
 void site_state_take(struct site_state *s, const struct event *e)
 {
     forget_last_event(s);
@@ -143,6 +150,8 @@ void site_state_take(struct site_state *s, const struct event *e)
 
     if (procs_changed) {
         site_procs_review(s, e->at.us);
+    }
+    if (procs_changed && !is_only_about_raft(s, e)) {
         site_service_review_all(s, e->at.us);
     }
     site_service_review_numbers(s, e->at.us);

@@ -39,7 +39,7 @@ struct slot {
 
 struct set {
     struct slot *slots;
-    size_t n, cap;
+    size_t n, cap; /* `cap` is a power of two */
 };
 
 struct sim_db {
@@ -121,15 +121,30 @@ static struct item *insert(struct items *items, size_t at, const struct item *it
     return &items->at[at];
 }
 
+/* The index of the first item with a higher number. A new item usually goes last. */
+static size_t first_after(const struct items *items, uint64_t number)
+{
+    if (items->n == 0 || items->at[items->n - 1].number <= number) {
+        return items->n;
+    }
+
+    size_t first = 0;
+    for (size_t end = items->n; first < end;) {
+        const size_t middle = (first + end) / 2;
+        if (items->at[middle].number > number) {
+            end = middle;
+        } else {
+            first = middle + 1;
+        }
+    }
+    return first;
+}
+
 /* Insert `item` in the order of `number`, replacing an item with the same number. Takes ownership
  * of its bytes. */
 static void replace(struct items *items, const struct item *item)
 {
-    size_t at = items->n;
-    while (at > 0 && items->at[at - 1].number > item->number) {
-        at--;
-    }
-
+    const size_t at = first_after(items, item->number);
     if (at > 0 && items->at[at - 1].number == item->number) {
         free(items->at[at - 1].bytes);
         items->at[at - 1] = *item;
@@ -226,9 +241,9 @@ static uint64_t scramble(uint64_t v)
 /* The slot that holds `identity`, or the free one where it belongs. */
 static struct slot *slot_of(const struct set *set, uint64_t identity)
 {
-    size_t at = identity % set->cap;
+    size_t at = identity & (set->cap - 1);
     while (set->slots[at].identity != 0 && set->slots[at].identity != identity) {
-        at = (at + 1) % set->cap;
+        at = (at + 1) & (set->cap - 1);
     }
     return &set->slots[at];
 }
@@ -266,7 +281,7 @@ static int64_t *find_held(struct sim_db *s, const struct msg *msg)
         s->older = s->identities;
         s->identities = (struct set){0};
     }
-    if (2 * s->identities.n >= s->identities.cap) {
+    if (4 * s->identities.n >= 3 * s->identities.cap) {
         grow(&s->identities);
     }
 
@@ -489,16 +504,7 @@ void sim_db_last(const struct sim_db *s, int64_t ret_last[2])
 
 bool sim_db_row_after(struct sim_db *s, int64_t after, const int64_t held[2], struct msg *ret_msg)
 {
-    size_t first = 0;
-    for (size_t end = s->ordered.n; first < end;) {
-        const size_t middle = (first + end) / 2;
-        const bool later = (int64_t)s->ordered.at[middle].number > after;
-        if (later) {
-            end = middle;
-        } else {
-            first = middle + 1;
-        }
-    }
+    size_t first = first_after(&s->ordered, (uint64_t)max(after, 0));
 
     for (size_t i = first; i < s->ordered.n; i++) {
         const struct item *item = &s->ordered.at[i];

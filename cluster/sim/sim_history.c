@@ -71,7 +71,7 @@ void sim_history_event(struct sim_history *r, const struct event *e)
     mix(r, (uint64_t)e->value2);
     mix_text(r, e->text, sizeof e->text);
 
-    if (r->keep) {
+    if (r->keep && (r->omitted == NULL || !r->omitted[e->kind])) {
         r->events = grown(r->events, r->events_n, &r->events_cap, sizeof r->events[0]);
         r->events[r->events_n++] = *e;
     }

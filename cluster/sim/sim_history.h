@@ -10,7 +10,8 @@
 #include "node/station/station_env.h"
 
 struct sim_history {
-    bool keep; /* store the events; else only count and digest them */
+    bool keep;           /* store the events; else only count and digest them */
+    const bool *omitted; /* by kind: events that are never stored; NULL: none */
     struct event *events;
     size_t events_n, events_cap;
     size_t events_forgotten; /* those that came before `events` */

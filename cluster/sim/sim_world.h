@@ -12,6 +12,7 @@
 
 struct sim_world_config {
     const struct topology *topology; /* borrowed */
+    const bool *omitted;             /* borrowed, as in sim_history.h */
     uint64_t seed;
     bool keep;           /* store the history; else only its digest */
     bool true_clocks;    /* no drift and no offsets */

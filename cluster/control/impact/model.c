@@ -12,6 +12,14 @@
 #define START_ELECTIONS  20
 #define BASELINE_STEP_US 250000
 
+/* Events take most of a job's memory. A third of them are of these kinds, which neither the figures
+ * nor the ledger read, unless the site has SIP devices. */
+static const bool unread[EVENT_COUNT] = {
+    [EVENT_CTI_APPLIED] = true, [EVENT_KEY_TAKEN] = true,      [EVENT_MEDIA_BEGIN] = true,
+    [EVENT_MEDIA_END] = true,   [EVENT_WRAPUP_ENTERED] = true, [EVENT_RAFT_ASK] = true,
+    [EVENT_RAFT_VOTE] = true,   [EVENT_STATE_HASH] = true,     [EVENT_REGISTER_SENT] = true,
+};
+
 struct model {
     struct topology topology;
     struct sim_world *world;
@@ -154,6 +162,7 @@ const char *model_new(const struct topology *site, uint64_t seed, struct model *
     m->world = sim_world_new(&(struct sim_world_config){.topology = t,
                                                         .seed = seed,
                                                         .keep = true,
+                                                        .omitted = t->sip_n == 0 ? unread : NULL,
                                                         .true_clocks = true,
                                                         .delay_min = {DELAY_MIN_US},
                                                         .delay_max = {DELAY_MAX_US}});
@@ -191,6 +200,18 @@ void model_go_on(struct model *m, struct baseline *baseline)
     }
 }
 
+/* The figures need as much memory as this frees. The controllers stay, for their records. */
+static void release_servers(struct model *m)
+{
+    PROC_SET_EACH (id, proc_set_all(&m->topology)) {
+        struct sim_proc *p = sim_world_proc(m->world, id);
+        const enum proc_kind kind = topology_proc_of(&m->topology, id)->kind;
+        if ((kind == PROC_NODE || kind == PROC_PG) && sim_proc_alive(p)) {
+            sim_proc_kill(p, SIM_END_SILENT);
+        }
+    }
+}
+
 void model_lose(struct model *m, const struct loss *loss, bool and_back,
                 const struct baseline *baseline, struct figures *ret)
 {
@@ -205,6 +226,7 @@ void model_lose(struct model *m, const struct loss *loss, bool and_back,
     }
 
     sim_world_finish(m->world);
+    release_servers(m);
     sim_world_history(m->world, &h, &rows);
     history_prepare(&h);
     figures_find(&h, &m->play, loss, baseline, ret);
