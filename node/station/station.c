@@ -214,6 +214,13 @@ void station_link_up(struct station *s, struct station_env *env, struct instant 
     }
 }
 
+static void send_keepalive(const struct station *s, struct station_env *env)
+{
+    env->msg.station_keepalive =
+        (struct msg_station_keepalive){.device = s->device, .epoch = s->epoch};
+    station_env_send(env, s->owner, s->device, MSG_STATION_KEEPALIVE);
+}
+
 static void trace_fallback(const struct station *s, struct station_env *env, enum event_kind kind)
 {
     struct event e = {.kind = kind, .device = s->device, .peer = s->target, .epoch = s->epoch};
@@ -476,9 +483,7 @@ bool station_keepalive(struct station *s, struct station_env *env, bool standby,
 
     s->unanswered = true;
     s->waits = true;
-    env->msg.station_keepalive =
-        (struct msg_station_keepalive){.device = s->device, .epoch = s->epoch};
-    station_env_send(env, s->owner, s->device, MSG_STATION_KEEPALIVE);
+    send_keepalive(s, env);
     return false;
 }
 
@@ -588,6 +593,9 @@ void station_tick(struct station *s, struct station_env *env, struct instant now
         return;
     case STATION_HOME_ASKED:
     case STATION_HOME_SENT:
+        if (s->home == STATION_HOME_SENT) {
+            send_keepalive(s, env); /* the owner repeats a reset that was ignored meanwhile */
+        }
         cancel_fallback(s, env, now, env->topology->timers.fallback_watch);
         return;
     }

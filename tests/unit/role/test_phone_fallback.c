@@ -141,6 +141,24 @@ TEST(test_phone_fallback__a_reset_by_the_old_owner_is_ignored_during_the_move)
     assert_int_equal(p.station.owner.v, FAKE_SUB1.v);
 }
 
+TEST(test_phone_fallback__after_an_unanswered_move_the_old_owner_is_asked_at_once)
+{
+    at_sub2();
+    up(FAKE_SUB1, 1000);
+    phone_tick(&p, &env, at(4000));
+    m.station_fallback_answer = (struct msg_station_fallback_answer){.device = {1}, .epoch = 2};
+    deliver(FAKE_SUB2, 4001, MSG_STATION_FALLBACK_ANSWER);
+    phone_tick(&p, &env, at(4001));
+    fake_world_forget(&w);
+
+    phone_tick(&p, &env, p.station.deadline);
+
+    const struct fake_sent *s = fake_world_next(&w);
+    assert_non_null(s);
+    assert_int_equal(s->kind, MSG_STATION_KEEPALIVE);
+    assert_int_equal(s->peer.v, FAKE_SUB2.v);
+}
+
 /* The phone has a call at sub2 long after sub1 has returned, and hangs up at 9 s. */
 static void hung_up_away_from_home(void)
 {
