@@ -4,11 +4,13 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/sim/sim_world.h"
 #include "node/base/ingress.h"
+#include "node/base/minmax.h"
 
 #include <string.h>
 
 #define DELAY_MIN_US     60 /* network delay, as on a LAN */
 #define DELAY_MAX_US     300
+#define DESKTOPS_LEAD_US 4000000
 #define START_ELECTIONS  20
 #define BASELINE_STEP_US 250000
 
@@ -132,6 +134,29 @@ static int64_t set(void *context, const struct loss *loss, bool on)
     return sim_world_now(m->world);
 }
 
+/* The least time that a PG side needs to monitor the phones of its agents; 0: there are none. */
+static int64_t first_monitored_us(const struct topology *t)
+{
+    uint32_t least = t->agents_n;
+    PROC_SET_EACH (side, design_kind(t, PROC_PG)) {
+        uint32_t agents = 0;
+        for (uint32_t i = 0; i < t->agents_n; i++) {
+            agents += t->agents[i].pair == topology_proc_of(t, side)->pair;
+        }
+        least = min(least, agents);
+    }
+    return INT64_C(1000000) * least / t->timers.phone_monitors_per_s;
+}
+
+static void hold_desktops(struct model *m, bool on)
+{
+    PROC_SET_EACH (fleet, design_kind(&m->topology, PROC_FLEET)) {
+        PROC_SET_EACH (side, design_kind(&m->topology, PROC_PG)) {
+            sim_net_cut(sim_world_net(m->world), SIM_WIRE_VISIBLE, fleet, side, on);
+        }
+    }
+}
+
 /* Starts the nodes before the other processes, so that no phone begins on its backup. */
 static void start(struct model *m)
 {
@@ -144,6 +169,15 @@ static void start(struct model *m)
 
     sim_world_run(m->world, START_ELECTIONS * t->timers.raft_election.us);
     sim_world_start(m->world);
+
+    /* Until a PG side is active, it refuses each desktop three times a second: millions of messages
+     * at a large site. So the desktops connect only shortly before one can be. */
+    const int64_t futile_us = first_monitored_us(t) - DESKTOPS_LEAD_US;
+    if (futile_us > 0) {
+        hold_desktops(m, true);
+        sim_world_run(m->world, sim_world_now(m->world) + futile_us);
+        hold_desktops(m, false);
+    }
 }
 
 const char *model_new(const struct topology *site, uint64_t seed, struct model **ret_model)
