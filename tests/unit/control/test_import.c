@@ -379,16 +379,18 @@ TEST_WITH(test_import__agents_with_extension_mobility_get_phones_that_allow_it, 
                      "=== phone.csv\nDevice Name,Device Pool,Extension " \
                      "Mobility\n"                                        \
                      "a,p,t\nb,p,t\nc,q,t\nd,q,t\ne,q,f\n"
-#define USERS    "=== appuser.csv\nAPPLICATION USER NAME,DEVICE NAME 1,DEVICE NAME 2,DEVICE NAME 3\n"
+#define USER_ROWS \
+    "=== appuser.csv\nAPPLICATION USER NAME,DEVICE NAME 1,DEVICE NAME 2,DEVICE NAME 3\n"
+
 #define PROFILES "=== deviceprofile.csv\nDevice Profile Name\nSmith\nJones\nother\n"
-    import(SITE PROFILES USERS "pg,Smith,Jones\n");
+    import(SITE PROFILES USER_ROWS "pg,Smith,Jones\n");
     expect_in(x.devices, "phone,b,99000002,ab,,fleet,,900001,");
     expect_in(x.devices, "phone,d,99000004,ba,,fleet,,900002,");
     expect_in(x.topology, "channels, agents, ");
 
-    import(SITE PROFILES USERS "pg,Smith,Jones,a\n");
+    import(SITE PROFILES USER_ROWS "pg,Smith,Jones,a\n");
     assert_true(is_assumed("at work, 2 in all") && is_assumed("1 agent's phone is guessed"));
-    import(SITE USERS "pg,Smith,Jones\n");
+    import(SITE USER_ROWS "pg,Smith,Jones\n");
     assert_true(is_assumed("at work, 2 in all"));
     import(SITE);
     assert_true(is_assumed("at work, 4 in all"));
