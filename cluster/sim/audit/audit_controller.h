@@ -54,7 +54,8 @@ struct audit_router {
     uint32_t answers;        /* since then; of a record, the writes */
 
     struct call_id announced;
-    uint64_t judged;              /* router.routed at the last label */
+    struct instant labelled;      /* when the last label was sent */
+    uint32_t highest_key;         /* among the labels of that instant */
     uint32_t unlogged;            /* answers */
     uint32_t told[PROCS_MAX + 1]; /* the last epoch that a PG side was sent */
     struct audit_grant grants[GRANTS_PAIRS_MAX];

@@ -125,12 +125,18 @@ static void read_label(struct audit_controller *k, struct proc_id to,
                     "a call is announced without need, or not at all");
     k->router.announced.v = 0;
 
-    /* An answer that is given again has an older reservation. */
+    if (k->router.labelled.us != routers_now(k).us) {
+        k->router.labelled = routers_now(k);
+        k->router.highest_key = 0;
+    }
+
+    /* An answer that is given again has an older reservation, or a key of this instant. */
     const int64_t lasts_us = r->topology->timers.reserve_timeout.us + ROUTER_RESERVE_MORE.us;
-    if (agent->reserved_until.us == routers_now(k).us + lasts_us && r->routed != k->router.judged) {
+    if (agent->reserved_until.us == routers_now(k).us + lasts_us &&
+        m->key > k->router.highest_key) {
+        k->router.highest_key = m->key;
         judge_choice(k, c, agent);
     }
-    k->router.judged = r->routed;
 }
 
 void audit_router_sent(struct audit_controller *k, struct proc_id to, const struct msg *msg)
