@@ -165,7 +165,8 @@ static void check_provider(struct audit *a, const struct ctimanager *m, uint32_t
     audit_rule_always(c, gets_rows || is_same(&view, now), "the events do not lead to the view");
 
     view = b->view;
-    const bool due = is_of_snapshot(e) ? gets_rows : !b->asked || play(&view, e);
+    const bool due =
+        is_of_snapshot(e) ? gets_rows : !b->asked || audit_voice_is_of_talk(e) || play(&view, e);
     audit_rule_always(c, copies == (due ? 1 : 0), "a CTI Manager wrongly passes or drops an event");
     audit_rule_always(c,
                       p->monitors[e->device.v].snapshot ==

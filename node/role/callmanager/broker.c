@@ -101,7 +101,7 @@ static void answer_snapshot(struct callmanager *cm, struct proc_id origin, struc
     e.kind = DEVICE_EVENT_SNAPSHOT_END;
     send_event(cm, origin, &e);
 
-    /* A CTI Manager drops this event while it waits for a snapshot. */
+    /* Whoever asks may have missed this event too. */
     if (device_talk_event(cm, device, &e)) {
         send_event(cm, origin, &e);
     }

@@ -169,6 +169,12 @@ static void publish_missed(void *context, const struct msg_device_event *event, 
     }
 }
 
+static bool needs_no_leg(const struct msg_device_event *event)
+{
+    return event->kind == DEVICE_EVENT_FAILED || event->kind == DEVICE_EVENT_IN_SERVICE ||
+           event->kind == DEVICE_EVENT_OUT_OF_SERVICE;
+}
+
 static void take_event(struct ctimanager *m, const struct msg_device_event *event)
 {
     const struct cti_view_sink sink = {m, publish_missed};
@@ -181,7 +187,7 @@ static void take_event(struct ctimanager *m, const struct msg_device_event *even
         d->asked = false;
         cti_view_end(&m->view, event, &sink);
         publish_snapshot(m, event);
-    } else if (!d->asked || event->kind == DEVICE_EVENT_FAILED || cti_view_fits(&m->view, event)) {
+    } else if (!d->asked || needs_no_leg(event) || cti_view_fits(&m->view, event)) {
         cti_view_event(&m->view, event);
         publish(m, event);
     }
