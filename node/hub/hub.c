@@ -36,7 +36,7 @@ struct peer {
  * timer is due or something happens to it. */
 struct rest {
     struct instant until;    /* 0: the peer is awake */
-    struct instant deadline; /* of its session */
+    struct instant deadline; /* of its session; INSTANT_NEVER while it is awake */
 };
 
 struct hub {
@@ -46,6 +46,8 @@ struct hub {
     struct peer *peers[LINK_COUNT][PROC_SLOTS];
     struct peer *list[LINK_COUNT * PROC_SLOTS]; /* the same peers, as a compact list */
     size_t list_n;
+    size_t awake_from, awake_end; /* all peers outside these places rest */
+    struct instant rest_until;    /* no rest ends earlier */
     bool has_dead;
     struct instant turned_at;
     struct rest rests[LINK_COUNT * PROC_SLOTS];
@@ -133,6 +135,13 @@ static void peer_reset(struct peer *p, bool connector)
                  p->hub->config.seed ^ (uint64_t)now_of(p->hub).us);
 }
 
+static void set_awake(struct hub *hub, size_t place)
+{
+    hub->rests[place] = (struct rest){.deadline = INSTANT_NEVER};
+    hub->awake_from = min(hub->awake_from, place);
+    hub->awake_end = max(hub->awake_end, place + 1);
+}
+
 static struct peer *peer_new(struct hub *hub, enum link link, struct proc_id proc, bool connector)
 {
     struct peer *p = memory_new(1, sizeof *p);
@@ -149,7 +158,7 @@ static struct peer *peer_new(struct hub *hub, enum link link, struct proc_id pro
     hub->peers[link][proc.v] = p;
     p->place = hub->list_n++;
     hub->list[p->place] = p;
-    hub->rests[p->place].until.us = 0;
+    set_awake(hub, p->place);
     return p;
 }
 
@@ -172,23 +181,39 @@ static void peer_free(struct peer *p)
 /* This must precede any change of the peer or its session. */
 static void wake(struct peer *p)
 {
-    struct rest *rest = &p->hub->rests[p->place];
-    if (rest->until.us != 0) {
-        rest->until.us = 0;
+    if (p->hub->rests[p->place].until.us != 0) {
+        set_awake(p->hub, p->place);
         (void)session_idle(&p->session, p->hub->turned_at); /* the ticks that it was spared */
     }
 }
 
-static void rest_if_idle(struct peer *p, struct instant now)
+/* Returns whether the peer rests now. */
+static bool rest_if_idle(struct peer *p, struct instant now)
 {
+    struct hub *hub = p->hub;
     struct session *s = &p->session;
-    if (p->down_pending || p->redial || proc_set_has(p->hub->stalled[p->link], p->proc) ||
+    if (p->down_pending || p->redial || proc_set_has(hub->stalled[p->link], p->proc) ||
         !session_is_mute(s, now) || !session_idle(s, now)) {
-        return;
+        return false;
     }
 
     const struct instant deadline = session_deadline(s);
-    p->hub->rests[p->place] = (struct rest){instant_min(deadline, session_stalls_at(s)), deadline};
+    const struct instant until = instant_min(deadline, session_stalls_at(s));
+    hub->rests[p->place] = (struct rest){until, deadline};
+    hub->rest_until = instant_min(hub->rest_until, until);
+    return true;
+}
+
+static void wake_due(struct hub *hub, struct instant now)
+{
+    hub->rest_until = INSTANT_NEVER;
+    for (size_t i = 0; i < hub->list_n; i++) {
+        if (instant_reached(now, hub->rests[i].until)) {
+            wake(hub->list[i]);
+        } else {
+            hub->rest_until = instant_min(hub->rest_until, hub->rests[i].until);
+        }
+    }
 }
 
 /* Find a peer, and wake it. */
@@ -232,6 +257,8 @@ static void free_dead_peers(struct hub *hub)
         }
     }
     hub->list_n = kept;
+    hub->awake_from = 0;
+    hub->awake_end = kept;
     hub->has_dead = false;
 }
 
@@ -626,15 +653,40 @@ static struct instant give_up_at(const struct peer *p)
     return waits && (p->wanted || guest) ? instant_add(p->idle_since, grace) : INSTANT_NEVER;
 }
 
+static void flush_awake(struct hub *hub, struct instant now)
+{
+    const size_t from = hub->awake_from;
+    const size_t end = hub->awake_end;
+    hub->awake_from = SIZE_MAX;
+    hub->awake_end = 0;
+
+    for (size_t i = from; i < end; i++) {
+        struct peer *p = hub->list[i];
+        if (hub->rests[i].until.us != 0 || p->dead) {
+            continue;
+        }
+
+        if (!session_is_mute(&p->session, now)) {
+            flush(p, now);
+        }
+        if (!rest_if_idle(p, now)) {
+            set_awake(hub, i);
+        }
+    }
+}
+
 void hub_turn(struct hub *hub, struct instant now)
 {
-    for (size_t i = 0; i < hub->list_n; i++) {
-        if (!instant_reached(now, hub->rests[i].until)) {
+    if (instant_reached(now, hub->rest_until)) {
+        wake_due(hub, now);
+    }
+
+    for (size_t i = hub->awake_from; i < hub->awake_end; i++) {
+        if (hub->rests[i].until.us != 0) {
             continue;
         }
 
         struct peer *p = hub->list[i];
-        wake(p);
         review_stall(p, now);
         if (p->dead || (!p->down_pending && !p->redial && session_idle(&p->session, now))) {
             continue;
@@ -656,17 +708,7 @@ void hub_turn(struct hub *hub, struct instant now)
         }
     }
 
-    for (size_t i = 0; i < hub->list_n; i++) {
-        if (hub->rests[i].until.us != 0 || hub->list[i]->dead) {
-            continue;
-        }
-
-        if (!session_is_mute(&hub->list[i]->session, now)) {
-            flush(hub->list[i], now);
-        }
-        rest_if_idle(hub->list[i], now);
-    }
-
+    flush_awake(hub, now);
     hub->turned_at = now;
     if (hub->has_dead) {
         free_dead_peers(hub);
@@ -677,8 +719,11 @@ struct instant hub_deadline(const struct hub *hub)
 {
     struct instant at = INSTANT_NEVER;
     for (size_t i = 0; i < hub->list_n; i++) {
+        at = instant_min(at, hub->rests[i].deadline);
+    }
+
+    for (size_t i = hub->awake_from; i < hub->awake_end; i++) {
         if (hub->rests[i].until.us != 0) {
-            at = instant_min(at, hub->rests[i].deadline);
             continue;
         }
 

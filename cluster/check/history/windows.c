@@ -454,8 +454,8 @@ static bool is_unwritten(const struct history *h, const struct history_window *w
            slept(h, other, w->from, granted) || !synced(h, other, w->from);
 }
 
-/* Grow h->windows and h->both by the most that one more PG pair can need: one period for the start
- * of the run, and one for each event that can take control from a side or grant it. */
+/* Grow h->windows and h->both by the most that the PG pairs can need: for each, one period for the
+ * start of the run, and one for each event that can take control from a side or grant it. */
 static void make_room(struct history *h)
 {
     size_t most = 1;
@@ -466,6 +466,7 @@ static void make_room(struct history *h)
                 kind == EVENT_SERVICE_STOP || kind == EVENT_PG_GRANTED;
     }
 
+    most *= PG_SIDES_MAX;
     h->windows = memory_more(h->windows, h->windows_n + most, sizeof h->windows[0]);
     h->both = memory_more(h->both, h->both_n + most, sizeof h->both[0]);
 }
@@ -502,11 +503,11 @@ static int64_t desktops_away_us(const struct history *h)
 void windows_find(struct history *h)
 {
     h->desktops_away_us = desktops_away_us(h);
+    make_room(h);
+
     for (uint32_t i = 0; i < h->topology->procs_n; i++) {
         const struct topology_proc *p = &h->topology->procs[i];
         if (p->kind == PROC_PG && p->side != SIDE_B) {
-            make_room(h);
-
             struct history_pair *pair = &h->index.pairs[h->index.pairs_n++];
             *pair = (struct history_pair){
                 .pair = p->pair, .windows.first = h->windows_n, .both.first = h->both_n};

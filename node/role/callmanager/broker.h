@@ -3,8 +3,8 @@
  *   CTI Manager --LOCAL--> its own CallManager --SDL--> the one that owns the device or the call
  *               <--LOCAL--                     <--SDL--
  *
- * An event goes to its device's subscribers (subscribers.h). Events are lost while a mesh session is
- * down, so a new session is reported to the local CTI Manager (sdl_session), which then requests
+ * An event goes to its device's subscribers (subscribers.h). Events are lost while a mesh session
+ * is down, so a new session is reported to the local CTI Manager (sdl_session), which then requests
  * snapshots.
  *
  * Source: docs/reference/protocol/sdl.md, "Device events". */

@@ -1,5 +1,6 @@
 #include "node/role/ctimanager/cti_view.h"
 
+#include "node/base/lookup.h"
 #include "node/base/valid.h"
 
 #include <string.h>
@@ -26,25 +27,45 @@ static const enum device_event steps[LEG_COUNT][LEG_COUNT][STEPS_MAX] = {
 void cti_view_init(struct cti_view *t, const struct topology *topology)
 {
     memset(t->first, 0, (topology_devices(topology) + 1) * sizeof t->first[0]);
+    memset(t->buckets, 0, sizeof t->buckets);
     t->topology = topology;
     t->free = t->used = t->rows_n = 0;
 }
 
-/* Returns the list link that points to the device's leg in `call`, or the list's final link. */
-static uint32_t *link_of(struct cti_view *t, struct device_id device, struct call_id call)
+static uint32_t *bucket_of(struct cti_view *t, struct call_id call)
 {
-    uint32_t *link = &t->first[device.v];
-    while (*link != 0 && !call_id_eq(t->legs[*link].call, call)) {
-        link = &t->legs[*link].next;
+    return &t->buckets[lookup_hash_number((uint32_t)(call.v ^ call.v >> 32)) % CTI_VIEW_BUCKETS];
+}
+
+static void enter_bucket(struct cti_view *t, struct cti_view_leg *leg)
+{
+    uint32_t *first = bucket_of(t, leg->call);
+    leg->next_in_bucket = *first;
+    *first = (uint32_t)(leg - t->legs);
+}
+
+static void leave_bucket(struct cti_view *t, const struct cti_view_leg *leg)
+{
+    uint32_t *link = bucket_of(t, leg->call);
+    while (&t->legs[*link] != leg) {
+        ASSERT(*link != 0);
+        link = &t->legs[*link].next_in_bucket;
     }
-    return link;
+    *link = leg->next_in_bucket;
 }
 
 static struct cti_view_leg *find(struct cti_view *t, struct device_id device, struct call_id call)
 {
-    uint32_t i = *link_of(t, device, call);
-    ASSERT(t != NULL);
-    return i != 0 && call_id_some(call) ? &t->legs[i] : NULL;
+    if (!call_id_some(call)) {
+        return NULL;
+    }
+
+    for (uint32_t i = *bucket_of(t, call); i != 0; i = t->legs[i].next_in_bucket) {
+        if (call_id_eq(t->legs[i].call, call) && device_id_eq(t->legs[i].device, device)) {
+            return &t->legs[i];
+        }
+    }
+    return NULL;
 }
 
 static void add(struct cti_view *t, struct device_id device, struct call_id call, enum leg state)
@@ -61,7 +82,13 @@ static void add(struct cti_view *t, struct device_id device, struct call_id call
     }
 
     t->free = t->legs[i].next;
-    t->legs[i] = (struct cti_view_leg){.call = call, .state = state, .next = t->first[device.v]};
+    t->legs[i] = (struct cti_view_leg){
+        .call = call, .state = state, .next = t->first[device.v], .device = device};
+    enter_bucket(t, &t->legs[i]);
+
+    if (t->first[device.v] != 0) {
+        t->legs[t->first[device.v]].previous = i;
+    }
     t->first[device.v] = i;
 }
 
@@ -70,6 +97,11 @@ static void drop(struct cti_view *t, uint32_t *link)
     uint32_t i = *link;
     ASSERT(i != 0);
     *link = t->legs[i].next;
+    if (*link != 0) {
+        t->legs[*link].previous = t->legs[i].previous;
+    }
+
+    leave_bucket(t, &t->legs[i]);
     t->legs[i] = (struct cti_view_leg){.next = t->free};
     t->free = i;
 }
@@ -179,9 +211,14 @@ void cti_view_event(struct cti_view *t, const struct msg_device_event *e)
         return;
     }
 
-    leg->call = e->call;
+    if (!call_id_eq(leg->call, e->call)) {
+        leave_bucket(t, leg);
+        leg->call = e->call;
+        enter_bucket(t, leg);
+    }
+
     if (state == LEG_ENDED) {
-        drop(t, link_of(t, e->device, e->call));
+        drop(t, leg->previous != 0 ? &t->legs[leg->previous].next : &t->first[e->device.v]);
     } else if (state != LEG_IDLE) {
         leg->state = state;
     }

@@ -16,19 +16,24 @@
 
 #define CTI_VIEW_LEGS_MAX 32768
 #define CTI_VIEW_ROWS_MAX 1024 /* new legs buffered from snapshots that are not yet complete */
+#define CTI_VIEW_BUCKETS  4096
 
 struct cti_view_leg {
     struct call_id call; /* none: this slot is free */
     enum leg state;      /* DIALING, QUEUED, RINGING, CONNECTED or HOLDING */
     bool found;          /* the current snapshot contains this leg */
     uint32_t next;       /* the device's next leg; in a free slot, the next free slot */
+    uint32_t previous;   /* the device's leg before this one; 0: none */
+    uint32_t next_in_bucket;
+    struct device_id device;
 };
 
 struct cti_view {
     const struct topology *topology;
-    uint32_t free;                   /* head of the list of free slots in `legs` */
-    uint32_t used;                   /* the highest slot that ever held a leg */
-    uint32_t first[DEVICES_MAX + 1]; /* each device's first leg; 0: none */
+    uint32_t free;                      /* head of the list of free slots in `legs` */
+    uint32_t used;                      /* the highest slot that ever held a leg */
+    uint32_t buckets[CTI_VIEW_BUCKETS]; /* by call: a route point has a leg for each caller */
+    uint32_t first[DEVICES_MAX + 1];    /* each device's first leg; 0: none */
     struct cti_view_leg legs[CTI_VIEW_LEGS_MAX];
     uint32_t rows_n;
     struct msg_device_event rows[CTI_VIEW_ROWS_MAX];

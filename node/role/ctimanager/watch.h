@@ -3,7 +3,7 @@
  *   sdl_event --older epoch--> dropped
  *             --newer epoch--> held back until the registry shows the owner
  *             --------------> cti_view --> providers
- *   sdl_session, a monitor, a new owner, a lost event --> a snapshot is asked for --> the difference
+ *   sdl_session, a monitor, a new owner, a lost event --> a snapshot --> the difference
  *
  * Source: docs/reference/protocol/sdl.md, "Device events"; docs/reference/protocol/jtapi.md,
  * "Events". */

@@ -1,10 +1,12 @@
 #include "node/role/pg/opc_parts.h"
 
+#include "node/base/lookup.h"
+
 #include <string.h>
 
 static uint32_t *bucket_of(struct opc *o, struct call_id id)
 {
-    return &o->buckets[(id.v ^ (id.v >> 40)) & (OPC_BUCKETS - 1)];
+    return &o->buckets[lookup_hash_number((uint32_t)(id.v ^ id.v >> 32)) & (OPC_BUCKETS - 1)];
 }
 
 void opc_table_clear(struct opc *o)
