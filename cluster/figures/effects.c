@@ -236,6 +236,7 @@ static void count_loss(struct effects *all, struct effects_device *d, uint32_t c
     if (in_call && all->faults_n > 0 && !d->kept_call &&
         (d->own.worked || d->own.blame != EFFECTS_STALL)) {
         d->kept_call = true;
+        d->sip_kept = d->sip_call;
         all->kept_calls++;
     }
 
@@ -291,7 +292,7 @@ static void follow_sip(struct effects *all, struct device_id id, int64_t at_us)
     if (d->sip_served && !proc_id_eq(now->node, d->node)) {
         const bool forced = !site_procs_serves(&all->state, d->node);
         if (forced && d->own.counts) {
-            count_loss(all, d, d->own.cause, d->sip_talked);
+            count_loss(all, d, d->own.cause, d->sip_talked && call_id_some(d->sip_call));
         }
         d->went_home = !forced;
     }
@@ -300,6 +301,27 @@ static void follow_sip(struct effects *all, struct device_id id, int64_t at_us)
     d->sip_talked = now->talks;
     if (d->sip_served) {
         take_registration(all, d, now->node, at_us);
+    }
+}
+
+/* A call with an open consultation may be dropped with a node. A SIP phone of that node logs
+ * nothing, so only the end of the other party's leg shows it. */
+static void take_call_end(struct effects *all, const struct event *e)
+{
+    if (e->reason != REASON_DROPPED_IN_SETUP || e->value == 0 || !call_id_some(e->call) ||
+        all->state.topology->sip_n == 0) {
+        return;
+    }
+
+    for (uint32_t v = 1; v <= all->state.devices_n; v++) {
+        struct effects_device *d = &all->by_device[v];
+        if (call_id_eq(d->sip_call, e->call)) {
+            d->sip_call = (struct call_id){0};
+        }
+        if (d->kept_call && call_id_eq(d->sip_kept, e->call)) {
+            d->kept_call = false;
+            all->kept_calls--;
+        }
     }
 }
 
@@ -324,6 +346,14 @@ static void take_stage(struct effects *all, const struct event *e)
         break;
     case EVENT_DEVICE_LOST:
         take_loss(all, d, e);
+        break;
+    case EVENT_CALL_STATE:
+        if (all->state.devices[e->device.v].sip) {
+            d->sip_call = e->call;
+        }
+        break;
+    case EVENT_CALL_END:
+        take_call_end(all, e);
         break;
     case EVENT_REGISTERED:
         take_registration(all, d, e->peer, e->at.us);

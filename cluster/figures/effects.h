@@ -59,8 +59,10 @@ struct effects_user {
 
 struct effects_device {
     struct effects_user own, agent;
-    struct proc_id node; /* that served it last */
-    uint32_t lost_by;    /* the last fault that took its server: index into `at`, from 1 */
+    struct call_id sip_call; /* of a SIP device: its last established call, unless it was dropped */
+    struct call_id sip_kept; /* the one for which it counts in `kept_calls` */
+    struct proc_id node;     /* that served it last */
+    uint32_t lost_by;        /* the last fault that took its server: index into `at`, from 1 */
     uint32_t idle_in, kept_in, logged_out_in; /* likewise, the last fault that counted it so */
     uint32_t last_cut;                        /* index into `cuts`, from 1 */
     bool went_home;              /* since its agent's login; no fault is charged for that */

@@ -75,6 +75,20 @@ static void take_leg_event(struct sip_leg *leg, const struct event *e)
     }
 }
 
+/* Whether a party that had talked was dropped, as in a call with an open consultation. */
+static bool is_talk_dropped(const struct history *h, struct call_id call)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
+    for (uint32_t i = 0; i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (call_id_eq(e->call, call) && e->kind == EVENT_CALL_END &&
+            e->reason == REASON_DROPPED_IN_SETUP && e->value > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static struct sip_leg leg_of(const struct history *h, const struct event *begin)
 {
     const struct key_index_row row = key_index_of(&h->index.by_device, begin->device.v);
@@ -99,7 +113,7 @@ static struct sip_leg leg_of(const struct history *h, const struct event *begin)
 
     /* A dead node logs nothing, and sends no BYE. */
     if (death_us != HISTORY_FOREVER && leg.preserved_us == 0) {
-        if (leg.answer_us != 0) {
+        if (leg.answer_us != 0 && !is_talk_dropped(h, leg.call)) {
             leg.preserved_us = death_us;
         } else {
             leg.dropped_us = death_us;

@@ -151,6 +151,22 @@ TEST(test_check_sip__a_talk_that_outlives_its_node_is_preserved)
     history_free(&good);
 }
 
+TEST(test_check_sip__a_talk_whose_other_party_was_dropped_is_not_preserved)
+{
+    good_run_make();
+    talk(GOOD_SUB1, IDLE_PHONE);
+    talk(GOOD_SUB2, IDLE_PHONE - 1);
+    struct event *end = leg_event(EVENT_CALL_END, GOOD_SUB2, IDLE_PHONE - 1, GOOD_FAULT + GOOD_MS);
+    end->reason = REASON_DROPPED_IN_SETUP;
+    end->value = 9 * GOOD_MS;
+
+    good_run_finish();
+    const struct sip_history_legs legs = sip_history_legs(&good, 0);
+    assert_int_equal(legs.preserved, 0);
+    assert_int_equal(legs.dropped, 2);
+    history_free(&good);
+}
+
 TEST(test_check_sip__call_2_catches_a_hold_in_a_preserved_call)
 {
     good_run_make();

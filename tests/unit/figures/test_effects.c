@@ -401,3 +401,22 @@ TEST_WITH(test_effects__a_sip_phone_is_out_when_its_node_dies_but_not_when_it_le
     assert_int_equal(cost->devices.hit, GOOD_PHONES + GOOD_GATEWAYS);
     assert_int_equal(any->devices.stranded, 0);
 }
+
+TEST_WITH(test_effects__a_sip_phone_keeps_no_call_whose_other_party_was_dropped, set_up, tear_down)
+{
+    for (uint32_t phone = GOOD_PHONES - 1; phone <= GOOD_PHONES; phone++) {
+        directory_make_sip(&good_topology, (struct device_id){phone}, phone % 2 ? "one" : "two");
+        about(EVENT_CALL_BEGIN, GOOD_SUB1, phone, GOOD_FAULT - 2 * GOOD_MS)->call.v = 9000 + phone;
+        struct event *talks = about(EVENT_CALL_STATE, GOOD_SUB1, phone, GOOD_FAULT - GOOD_MS);
+        talks->call.v = 9000 + phone;
+        talks->value = LEG_CONNECTED;
+    }
+
+    struct event *end = about(EVENT_CALL_END, GOOD_FLEET, 2, GOOD_FAULT + 500 * GOOD_MS);
+    end->call.v = 9000 + GOOD_PHONES;
+    end->reason = REASON_DROPPED_IN_SETUP;
+    end->value = 501 * GOOD_MS;
+    find();
+
+    assert_int_equal(all.kept_calls, 2); /* phone 1, and the other SIP phone */
+}
