@@ -21,12 +21,18 @@ static void move_to_flow(struct sip_calls *all, struct sip_call *c)
     char uri[SIP_URI_MAX + 1];
     if (sip_binding_reach(all->edge, c->device, &path, uri)) {
         move(all, c, &path, sip_text_of(uri));
+
+        /* Our 200 or its ACK may be lost with the old flow, and the timeout would end the call. */
+        sip_transaction_repeat(all->edge, c->theirs, &path);
     }
 }
 
 static void doubt(struct sip_calls *all, struct sip_call *c)
 {
-    if (c->leg != LEG_ENDED) {
+    /* A caller has had a dialog since its 180. */
+    const bool has_dialog =
+        c->state == SIP_CALL_TALKING || c->leg == LEG_RINGBACK || c->leg == LEG_QUEUED;
+    if (has_dialog && c->leg != LEG_ENDED) {
         c->doubt = sip_call_request(all, c, SIP_METHOD_OPTIONS, NULL);
     }
 }
@@ -42,6 +48,12 @@ void sip_call_flow_registered(struct sip_calls *all, struct sip_call *c)
     } else if (moved && c->dialog.path.stream == 0) {
         /* The transaction of the first INVITE cannot leave its port. */
         sip_call_hang_up(all, c, REASON_DROPPED_IN_SETUP);
+    } else if (c->state == SIP_CALL_CALLING) {
+        doubt(all, c);
+    } else if (moved || c->dialog.path.stream == 0) {
+        /* A phone that still rings absorbs the copy. One that has restarted rings anew, or resets
+         * its old connection. */
+        sip_transaction_repeat(all->edge, c->ours, &c->dialog.path);
     }
 }
 
@@ -53,10 +65,8 @@ void sip_call_flow_dialled(struct sip_calls *all, struct sip_call *c, const stru
         move(all, c, &in->path, in->message->contact.uri);
     }
 
-    /* A caller has had a dialog since its 180. To hold and dial is no sign of a restart. */
-    const bool has_dialog =
-        c->state == SIP_CALL_TALKING || c->leg == LEG_RINGBACK || c->leg == LEG_QUEUED;
-    if (has_dialog && (moved || c->preserved || !c->media.holds)) {
+    /* To hold and dial is no sign of a restart. */
+    if (moved || c->preserved || !c->media.holds) {
         doubt(all, c);
     }
 }

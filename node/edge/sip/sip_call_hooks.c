@@ -114,6 +114,7 @@ static void within_dialog(struct sip_calls *all, struct sip_call *c, const struc
 {
     if (in->message->method == SIP_METHOD_BYE) {
         sip_transaction_reply(all->edge, sip_call_accept(all, c, in), 200, NULL);
+        sip_call_refer_flush(all, c);
         sip_call_hang_up(all, c, c->state == SIP_CALL_CALLING ? REASON_ABANDONED : REASON_HUNG_UP);
         forget(all, c);
         return;
@@ -155,6 +156,7 @@ static void on_cancelled(void *self, struct sip_transaction_id invite, struct si
     const struct sip_call_hooks *h = self;
     struct sip_call *c = sip_call_of_line(h->calls, (uint32_t)owner.ref);
     if (c != NULL && c->theirs.v == invite.v) {
+        sip_call_refer_flush(h->calls, c);
         sip_call_hang_up(h->calls, c, REASON_ABANDONED);
         advance(h->calls, c);
     }

@@ -1,6 +1,7 @@
 #include "node/edge/sip/sip_call_refer.h"
 
 #include "node/edge/sip/sip_call_dial.h"
+#include "node/edge/sip/sip_call_setup.h"
 #include "node/edge/sip/sip_uri.h"
 
 #include <stdio.h>
@@ -93,6 +94,24 @@ static struct sip_refusal read_request(struct sip_calls *all, const struct sip_c
     return read_target(all, c, &m->refer_to, ret);
 }
 
+/* The CallManager joins no consultation that waits in a queue, but the phone takes the queue for a
+ * target that rings. So the consultation ends, and the held party is sent to its number. */
+static void replace_queued(struct sip_calls *all, struct sip_call *c)
+{
+    struct sip_call *other = sip_call_dial_other(all, c, NULL);
+    if (c->refer.key != KEY_TRANSFER_COMPLETE || other == NULL ||
+        other->state != SIP_CALL_CALLING || other->leg != LEG_QUEUED) {
+        return;
+    }
+
+    c->refer.key = KEY_TRANSFER_BLIND;
+    strcpy(c->refer.number, other->dial.number);
+
+    sip_call_hang_up(all, other, REASON_ABANDONED);
+    sip_call_setup_refuse(all, other);
+    sip_call_free(all, other);
+}
+
 void sip_call_refer_request(struct sip_calls *all, struct sip_call *c, const struct sip_input *in)
 {
     struct sip_call_refer refer = {.step = SIP_CALL_REFER_WANTED, .id = in->message->cseq};
@@ -107,6 +126,7 @@ void sip_call_refer_request(struct sip_calls *all, struct sip_call *c, const str
         sip_call_reply(all, c, id, 202, (struct sip_text){0});
         c->refer = refer;
         notify(all, c, (struct sip_refusal){.status = 100});
+        replace_queued(all, c);
     }
 }
 
@@ -123,6 +143,20 @@ void sip_call_refer_refused(struct sip_call *c, enum reason reason)
     decide(&c->refer, sip_call_refusal(reason));
 }
 
+static void press_wanted(struct sip_calls *all, struct sip_call *c)
+{
+    if (c != NULL && c->refer.step == SIP_CALL_REFER_WANTED) {
+        c->refer.step = SIP_CALL_REFER_PRESSED;
+        sip_call_press(all, c, c->refer.key, c->refer.number);
+    }
+}
+
+void sip_call_refer_flush(struct sip_calls *all, struct sip_call *c)
+{
+    press_wanted(all, c);
+    press_wanted(all, sip_call_dial_other(all, c, NULL));
+}
+
 bool sip_call_refer_advance(struct sip_calls *all, struct sip_call *c)
 {
     struct sip_call_refer *refer = &c->refer;
@@ -134,9 +168,8 @@ bool sip_call_refer_advance(struct sip_calls *all, struct sip_call *c)
         decide(refer, sip_call_refusal(REASON_PRESERVED));
     }
 
-    if (refer->step == SIP_CALL_REFER_WANTED && !c->pressed) {
-        refer->step = SIP_CALL_REFER_PRESSED;
-        sip_call_press(all, c, refer->key, refer->number);
+    if (!c->pressed) {
+        press_wanted(all, c);
     }
 
     /* One request at a time, because datagrams may overtake each other. */

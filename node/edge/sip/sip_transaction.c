@@ -26,6 +26,16 @@ void sip_transaction_own(struct sip_edge *e, struct sip_transaction_id id, struc
     }
 }
 
+void sip_transaction_repeat(struct sip_edge *e, struct sip_transaction_id id,
+                            const struct wire_path *path)
+{
+    struct sip_slot *t = sip_slot_find(e, id);
+    if (t != NULL) {
+        t->path = *path;
+        sip_slot_repeat(e, t);
+    }
+}
+
 /* ---- Server transactions ---- */
 
 /* The ACK for a 2xx has a branch of its own, so the key leaves the branch out. ACK and CANCEL get

@@ -67,6 +67,9 @@ void sip_transaction_ack(struct sip_edge *e, struct sip_transaction_id invite,
  * may still be a 2xx) or its `timeout` follows as usual. */
 void sip_transaction_cancel(struct sip_edge *e, struct sip_transaction_id invite);
 
+/* Send the last message again, and all later ones, over `path`. Does nothing if `id` is none. */
+void sip_transaction_repeat(struct sip_edge *e, struct sip_transaction_id id,
+                            const struct wire_path *path);
 /* Change the owner, such as when the call gets its id. */
 void sip_transaction_own(struct sip_edge *e, struct sip_transaction_id id, struct sip_owner owner);
 

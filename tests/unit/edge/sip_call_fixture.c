@@ -193,7 +193,9 @@ void site_settle(void)
 {
     do {
         deliver_mail(site->c);
-        settle(site->c);
+        if (!site->slow_mesh) {
+            settle(site->c);
+        }
     } while (site->mail_n > 0 || site->changes_n > 0);
 }
 

@@ -50,6 +50,7 @@ struct site {
     struct sip_edge edges[FIXTURE_NODES + 1];
     struct sip_call_hooks hooks[FIXTURE_NODES + 1];
     struct ua uas[SIP_PHONES + 2]; /* by device; the last is the trunk */
+    bool slow_mesh;                /* site_settle leaves the messages between nodes on their way */
     uint32_t mail_n, changes_n, events_n, dialogs;
     struct letter mail[QUEUE_MAX];
     struct registry_change changes[QUEUE_MAX];

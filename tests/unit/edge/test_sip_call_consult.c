@@ -191,3 +191,71 @@ TEST(test_sip_call_consult__a_preserved_call_cannot_be_consulted_about_or_transf
     ua_expect_nothing(c);
     site_close();
 }
+
+TEST(test_sip_call_consult__a_consultation_in_a_queue_gives_way_to_the_held_party)
+{
+    for (int replaces = 0; replaces <= 1; replaces++) {
+        site_open();
+        hold_route_point(site->c, 3);
+        hold_first(3);
+        ua_dial(b, "8000", "", ua_sdp(b, 5002, "sendrecv"));
+        ua_expect(b, "100");
+        ua_expect(b, "180");
+        second = ua_dialog(b);
+
+        if (replaces) {
+            refer(&first, &second);
+        } else {
+            ua_return_to(b, &first);
+            ua_request(b, "REFER", "Refer-To: <sip:8000@test>\r\n", "");
+        }
+        check_transferred("487");
+        assert_int_equal(site_leg(2, 1)->state, LEG_QUEUED);
+        site_close();
+    }
+}
+
+TEST(test_sip_call_consult__a_bye_right_after_the_refer_does_not_overtake_it)
+{
+    const struct ua_dialog *both[] = {&first, &second};
+    for (size_t i = 0; i < 2; i++) {
+        site_open();
+        hold_first(3);
+        consult();
+
+        site->slow_mesh = true;
+        ua_reinvite(b, 5002, "sendonly");
+        refer(&second, &first);
+        ua_expect(b, "202");
+        ua_return_to(b, both[i]);
+        ua_request(b, "BYE", "", "");
+        site->slow_mesh = false;
+        site_settle();
+
+        assert_null(site_leg(3, 2));
+        assert_non_null(site_leg(2, 1));
+        assert_int_equal(site_leg(2, 1)->peer.v, c->device);
+        site_close();
+    }
+}
+
+TEST(test_sip_call_consult__hold_blind_refer_and_bye_in_one_go_keep_the_other_party)
+{
+    site_open();
+    a = ua_phone(1, 2, false);
+    b = ua_phone(2, 3, false);
+    c = ua_phone(3, 1, false);
+    ua_talk(a, b);
+
+    site->slow_mesh = true;
+    ua_reinvite(b, 5000, "sendonly");
+    ua_request(b, "REFER", "Refer-To: <sip:1003@test>\r\n", "");
+    ua_expect(b, "202");
+    ua_request(b, "BYE", "", "");
+    site->slow_mesh = false;
+    site_settle();
+
+    ua_expect(c, "INVITE");
+    assert_int_equal(site_leg(2, 1)->state, LEG_RINGBACK);
+    site_close();
+}

@@ -198,3 +198,93 @@ TEST(test_sip_call_flow__an_operator_frees_the_line)
     ua_talk(b, a);
     site_close();
 }
+
+static void ring(struct ua *caller, struct ua *called)
+{
+    ua_dial(caller, "1002", "", ua_sdp(caller, 4000, "sendrecv"));
+    ua_expect(caller, "100");
+    ua_expect(caller, "180");
+    ua_expect(called, "INVITE");
+    ua_respond(called, 180, "");
+}
+
+TEST(test_sip_call_flow__a_caller_that_restarts_on_its_port_stops_the_ringing)
+{
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, false);
+    ring(a, b);
+
+    ua_register(a);
+    ua_expect(a, "OPTIONS");
+    ua_respond(a, 200, "");
+    ua_expect_nothing(b);
+
+    ua_register(a);
+    ua_expect(a, "OPTIONS");
+    ua_respond(a, 481, "");
+    ua_expect(b, "CANCEL");
+    assert_null(site_leg(2, 1));
+    site_close();
+}
+
+TEST(test_sip_call_flow__a_called_phone_that_restarts_on_its_port_rings_again)
+{
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, false);
+    ring(a, b);
+    char before[TEXT_LEN];
+    strcpy(before, b->invite);
+
+    b->tag = "restarted";
+    ua_register(b);
+    ua_follow(b, 4000, "sendrecv", ua_sdp(b, 5000, "sendrecv"));
+    assert_string_equal(b->invite, before);
+    ua_expect(a, "200");
+    site_close();
+}
+
+TEST(test_sip_call_flow__a_200_without_its_ack_follows_the_phone)
+{
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, true);
+    ua_talk(a, b);
+    ua_request(b, "INVITE", "", ua_sdp(b, 5000, "sendrecv"));
+    ua_expect(b, "200");
+
+    disconnect(b);
+    reconnect(b);
+    assert_int_equal(ua_expect(b, "200")->method, SIP_METHOD_INVITE);
+    ua_request(b, "ACK", "", "");
+    answer_doubt(b, 200);
+
+    site_run(SIP_TIMEOUT_MS + 100);
+    ua_expect_nothing(a);
+    assert_int_equal(site_leg(3, 2)->state, LEG_CONNECTED);
+    site_close();
+}
+
+TEST(test_sip_call_flow__a_dial_that_overtakes_the_hang_up_is_repeated)
+{
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, false);
+    struct ua *c = ua_phone(3, 3, false);
+    ua_talk(a, b);
+
+    site->slow_mesh = true;
+    ua_request(b, "BYE", "", "");
+    ua_expect(b, "200");
+    ua_dial(b, "1003", "", ua_sdp(b, 5000, "sendrecv"));
+    ua_expect(b, "100");
+    assert_int_equal(site_event(EVENT_KEY_REFUSED, 2)->reason, REASON_BUSY);
+    ua_expect_nothing(b);
+
+    site->slow_mesh = false;
+    site_run(300);
+    ua_expect(b, "180");
+    ua_expect(c, "INVITE");
+    site_close();
+}
