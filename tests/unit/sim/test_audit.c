@@ -1,4 +1,5 @@
 #include "cluster/sim/audit/audit.h"
+#include "node/base/proc_set.h"
 
 #include "cluster/sim/audit/audit_parts.h"
 #include "cluster/sim/sim_topology.h"
@@ -101,6 +102,7 @@ TEST(test_audit__a_cti_event_without_a_change_fails)
     struct sim_world *w = rested(true);
     struct callmanager *cm = &parts(w, SUB1).node->callmanager;
     const struct device_id phone = {30};
+    cm->subscribers.of[phone.v] = proc_set_of(cm->self);
     assert_int_equal(call_dial(cm, phone, cm->self, 0, "1031", "", PARTY_NO_AUDIO, NULL),
                      REASON_NONE);
 
