@@ -10,7 +10,7 @@ static uint32_t take_block(struct sip_store *s)
     }
 
     const uint32_t block = s->free;
-    s->free = s->blocks[block - 1].next;
+    s->free = s->next[block - 1];
     return block;
 }
 
@@ -24,9 +24,8 @@ bool sip_store_put(struct sip_store *s, struct sip_stored *stored, struct sip_te
     uint32_t *link = &stored->first;
     for (size_t at = 0; at < text.n; at += SIP_STORE_BLOCK_BYTES) {
         *link = take_block(s);
-        struct sip_block *b = &s->blocks[*link - 1];
-        memcpy(b->bytes, text.at + at, min(text.n - at, sizeof b->bytes));
-        link = &b->next;
+        memcpy(s->blocks[*link - 1], text.at + at, min(text.n - at, sizeof s->blocks[0]));
+        link = &s->next[*link - 1];
     }
 
     *link = 0;
@@ -38,17 +37,17 @@ void sip_store_get(const struct sip_store *s, struct sip_stored stored, struct s
 {
     uint32_t block = stored.first;
     for (size_t at = 0; at < stored.n; at += SIP_STORE_BLOCK_BYTES) {
-        const struct sip_block *b = &s->blocks[block - 1];
-        sip_writer_text(w, (struct sip_text){b->bytes, min(stored.n - at, sizeof b->bytes)});
-        block = b->next;
+        const size_t n = min(stored.n - at, sizeof s->blocks[0]);
+        sip_writer_text(w, (struct sip_text){s->blocks[block - 1], n});
+        block = s->next[block - 1];
     }
 }
 
 void sip_store_drop(struct sip_store *s, struct sip_stored *stored)
 {
     for (uint32_t block = stored->first, next; block != 0; block = next) {
-        next = s->blocks[block - 1].next;
-        s->blocks[block - 1].next = s->free;
+        next = s->next[block - 1];
+        s->next[block - 1] = s->free;
         s->free = block;
         s->used--;
     }

@@ -8,7 +8,7 @@
 #include "node/edge/sip/sip_writer.h"
 
 #define SIP_STORE_BLOCKS      262144 /* 16 MiB */
-#define SIP_STORE_BLOCK_BYTES 60
+#define SIP_STORE_BLOCK_BYTES 64
 
 /* A zeroed one is the empty text. */
 struct sip_stored {
@@ -16,17 +16,14 @@ struct sip_stored {
     uint32_t n;     /* bytes */
 };
 
-struct sip_block {
-    uint32_t next;
-    char bytes[SIP_STORE_BLOCK_BYTES];
-};
-
 /* A zeroed store is empty. */
 struct sip_store {
     uint32_t free;    /* the chain of freed blocks */
     uint32_t touched; /* blocks that were ever used */
     uint32_t used;
-    struct sip_block blocks[SIP_STORE_BLOCKS];
+    /* Apart from the blocks, so that a walk along a chain does not miss the cache at each link. */
+    uint32_t next[SIP_STORE_BLOCKS];
+    char blocks[SIP_STORE_BLOCKS][SIP_STORE_BLOCK_BYTES];
 };
 
 /* Replace the text of `stored`. Returns false, and leaves it empty, if the pool is exhausted. */
