@@ -68,7 +68,8 @@ when:
     branch: 1
     show: roles terms logs commits messages match heartbeats
     text: >-
-      But each message of S1, even a heartbeat, names the entry that it sent before: here "entry 6, of term 2".
+      But each message of S1, even a heartbeat, also names the entry that S1 expects the follower to have by now. We
+      do not draw that; the ♥ for S2 names "entry 6, of term 2".
   - {branch: 1, step: until, within: 3s, text: "S2 sends S1 a refusal at entry 6"}
   - {branch: 1, step: look_on, within: 5ms, text: time passes}
 
@@ -83,15 +84,15 @@ when:
   - step: say
     branch: 1
     text: >-
-      So the leader sends entry 6 again.
+      So the leader sends entry 6 again. This message expects only entry 5, which S2 has.
   - {branch: 2, step: until, within: 3s, text: "S2 sends S1 an ack of entry 6"}
   - {branch: 2, step: look_on, within: 5ms, text: time passes}
 
   - step: say
     branch: 2
     text: >-
-      The message also named the entry before it: "entry 5, of term 2". S2 accepted it only because it has that one.
-      So "has 6" proves that the logs are equal up to 6.
+      The message also named the entry that S1 expected S2 to have: "entry 5, of term 2". Without it, S2 would have
+      refused. So "has 6" proves the logs equal up to 6, and will move the ▲ when it arrives.
   - {step: until, within: 3s, text: "S1 notes for S2: match 7"}
 
   - step: say

@@ -17,8 +17,8 @@ when:
   - step: say
     show: servers
     text: >-
-      If the leader crashes, the other servers choose a new one by voting. That is an *election*. But how do they
-      notice the crash?
+      Each lesson starts afresh, with new servers. If the leader crashes, the other servers choose a new one by
+      voting. That is an *election*. But how do they notice the crash?
   - {step: until, within: 3s, text: "S1 sends S2 a heartbeat"}
   - {step: look_on, within: 5ms, text: time passes}
 
@@ -32,7 +32,7 @@ when:
     show: roles messages heartbeats timers
     text: >-
       The ring around a follower is its *timer*. It runs down, and each message from the leader fills it again. If it
-      runs out, the follower starts an election.
+      runs out, the follower tries to become the leader.
 
   - step: say
     show: roles messages timers terms
@@ -68,7 +68,7 @@ when:
     branch: 1
     text: >-
       S2 is now a *candidate*: it wants to lead. It restarts its timer, and first asks "would you vote for me?". This
-      trial is a *pre-vote*.
+      trial is a *pre-vote*; it begins no term yet.
   - {branch: 1, step: until, within: 3s, text: "no: my log is longer"}
   - {branch: 1, step: look_on, within: 5ms, text: time passes}
 
@@ -83,7 +83,7 @@ when:
   - step: say
     branch: 1
     text: >-
-      Now the timer of S3 has run out, and S3 asks for a pre-vote.
+      Now the timer of S3 has run out too. S3 has restarted it, and asks for a pre-vote.
   - {branch: 2, step: time_out, target: S3}
   - {branch: 2, step: until, within: 3s, text: "S3 asks S2 for a pre-vote"}
   - {branch: 2, step: look_on, within: 5ms, text: time passes}
@@ -92,7 +92,7 @@ when:
     branch: 2
     text: >-
       S3 is now a *candidate*: it wants to lead. It restarts its timer, and first asks "would you vote for me?". This
-      trial is a *pre-vote*.
+      trial is a *pre-vote*; it begins no term yet.
   - {step: until, within: 3s, text: "S3 asks S2 for a vote in term 3"}
   - {step: look_on, within: 5ms, text: time passes}
 

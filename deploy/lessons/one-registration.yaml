@@ -29,19 +29,25 @@ when:
     text: >-
       Each server stores the changes in a numbered list, its *log*. One change is an *entry*. Entries 1 to 4 set the
       servers up, so we draw them as one box.
+
+  - step: say
+    show: roles logs commits
+    text: >-
+      An entry is *committed* when it is final, and will never be taken back. From now on we fill a box if its server
+      knows that. All three know it of the setup.
   - {step: register}
   - {step: until, within: 3s, text: "S1 sends S3 entry 5"}
   - {step: look_on, within: 3ms, text: time passes}
 
   - step: say
-    show: roles logs phone
+    show: roles logs commits phone
     text: >-
       The phone registers again, as it does when it is plugged in. The leader *appends* entry 5 for that: it adds it
       at the end of its log.
   - {step: look_on, within: 2ms, text: time passes}
 
   - step: choose
-    show: roles logs phone messages
+    show: roles logs commits phone messages
     text: >-
       The leader sends each follower a *message* with the entry (Raft calls it AppendEntries). Messages can get lost
       on the way. Which shall we lose?
@@ -59,10 +65,9 @@ when:
 
   - step: say
     branch: 1
-    show: roles logs phone messages commits
     text: >-
-      Now the leader counts two copies of three, and *commits* the entry: it declares it final. We fill a box when its
-      server knows that the entry is committed.
+      The answer has arrived. The leader counts two copies of three, a majority, and commits entry 5. S2 does not know
+      that yet.
   - {branch: 1, step: until, within: 3s, text: "a phone is registered with S1"}
 
   - step: say
@@ -101,21 +106,20 @@ when:
       The leader keeps asking the followers how far their logs go. It has found that they lack entry 5, and sends it
       again.
   - {branch: 2, step: until, within: 3s, text: "S1 commits up to entry 5"}
+  - {branch: 2, step: until, within: 3s, text: "a phone is registered with S1"}
+  - {branch: 2, step: look_on, within: 4ms, text: time passes}
 
   - step: say
     branch: 2
-    show: roles logs phone messages commits
     text: >-
-      A follower has answered "has 5". With two copies of three, the leader *commits* the entry: it declares it final.
-      We fill a box when its server knows that.
-  - {branch: 2, step: until, within: 3s, text: "a phone is registered with S1"}
+      Both followers have answered that they have it; one would have been enough. The leader commits the entry, and
+      *applies* it: it makes the change in its registry, and answers the phone.
   - {branch: 2, step: look_on, within: 70ms, text: time passes}
 
   - step: say
     branch: 2
     text: >-
-      Each server has learnt of that, and *applies* the entry: it makes the change in its registry. The phone has its
-      answer.
+      The leader has told both followers that entry 5 is committed. They apply it too.
 
   - step: claim
     branch: 2

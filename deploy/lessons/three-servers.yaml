@@ -95,4 +95,4 @@ when:
 
 promises:
   - {id: STATE-MACHINE-SAFETY, judge: state_machine_safety, must: true,
-     text: "State Machine Safety: Raft's name for the rule that all servers make the same changes, in the same order."}
+     text: "State Machine Safety: Raft's name for the rule that a server may lag behind, but never makes other changes than the rest, or in another order."}

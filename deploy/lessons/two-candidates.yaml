@@ -56,22 +56,22 @@ when:
     text: >-
       Each has used its one vote, and says no. That is a *split vote*: nobody has a majority, and term 3 will never
       have a leader.
-  - {branch: 1, step: until, within: 3s, text: "for a pre-vote in term 4"}
+  - {branch: 1, step: until, within: 3s, text: "S3 asks S2 for a pre-vote in term 4"}
   - {branch: 1, step: look_on, within: 5ms, text: time passes}
 
   - step: say
     branch: 1
     text: >-
-      To break the tie, each server sets its timer to a random length. The shorter one has run out, so this time only
-      one candidate asks.
-  - {branch: 1, step: until, within: 3s, text: "has a majority, and leads term 4"}
+      To break the tie, each server sets its timer to a random length. That of S3 ran out first: S3 has restarted it,
+      and asks again while S2 still waits.
+  - {branch: 1, step: until, within: 3s, text: "S3 has a majority, and leads term 4"}
   - {branch: 1, step: until, within: 3s, text: "learns that entry 5"}
 
   - step: say
     branch: 1
     show: roles timers terms messages votes logs commits
     text: >-
-      It has won term 4, and committed its empty entry. No log has an entry of term 3.
+      S3 has won term 4, and committed its empty entry. No log has an entry of term 3.
 
   - step: claim
     branch: 1
@@ -88,7 +88,7 @@ when:
     show: roles timers terms messages votes
     text: >-
       S2 got its pre-vote, and asked for the vote before the timer of S3 ran out. S3 still had its vote for term 3,
-      and says yes.
+      and says yes. Giving a vote also restarts its timer.
   - {branch: 2, step: until, within: 3s, text: "S3 learns that entry 5"}
 
   - step: say

@@ -226,7 +226,7 @@ test("as the guide says, an entry survives its leader if one copy arrives, and i
       const { page, press, sees } = tools;
       const { stepUntil, on, drop } = handsOf(tools);
       const lose = async (...followers) => {
-        await goTo(tools, 5);
+        await goTo(tools, 6);
         await page.getByText("Show everything").click();
         await press("Take over");
         await sees("You have taken over");
