@@ -26,6 +26,11 @@ if(REHOME_NEXT_WIRE)
     set_source_files_properties(codec.c PROPERTIES COMPILE_DEFINITIONS REHOME_NEXT_WIRE)
 endif()
 
+# Each field doubles the paths through its message, so clang-tidy's analyzer would spend minutes on the same few helpers.
+if(CMAKE_C_COMPILER_ID STREQUAL Clang)
+    set_source_files_properties(flat.c PROPERTIES COMPILE_FLAGS "-Xclang -analyzer-config -Xclang max-nodes=5000")
+endif()
+
 rehome_test(codec USES proto)
 rehome_test(peers USES proto)
 rehome_test(msg USES proto)
