@@ -94,7 +94,7 @@ def markdown(table: Table) -> str:
         return [row.id, row.failure, row.outcome, row.source]
 
     def test(row: Row) -> str:
-        return f"[{row.design}](../../{row.design_path.relative_to(ROOT)}), `{row.loss}`"
+        return f"{row.design}, `{row.loss}`"
 
     columns = ["row", "what fails", "published outcome", "source"]
     differing = [[*facts(row), test(row), row.differs] for row in table.rows if row.differs]

@@ -195,7 +195,7 @@ static void read_key(const struct options *o)
 const struct options_spec command_phone_spec = {
     .examples = "rehome phone 1200 dial 1201\nrehome phone 1201 answer\nrehome phone 1200 hangup\n"
                 "rehome phone 7101 account\nrehome phone 7101 account --baresip phone-7101",
-    .args_doc = "NUMBER KEY [NUMBER]",
+    .args_doc = "NUMBER BUTTON [NUMBER]",
     .doc = "Presses a button of a phone: dial NUMBER, answer, hold, retrieve, transfer NUMBER, "
            "complete (the transfer), blind NUMBER, conference NUMBER, join, hangup. `register` "
            "makes an idle phone register again. `account` prints the settings of a real SIP phone, "
@@ -258,7 +258,7 @@ int command_phone(const struct options *o, struct view *s)
     if (!proc_id_some(fleet) && key->value != KEY_HANGUP) {
         char next[FAULTS_TEXT_LEN];
         return outcome_error(OUTCOME_USAGE, command_with("rehome phone", number, "account", next),
-                             "%s is a SIP phone: press the key on the phone itself", number);
+                             "%s is a SIP phone: press the button on the phone itself", number);
     }
 
     snprintf(command.number, sizeof command.number, "%.23s", number);

@@ -118,7 +118,7 @@ void audit_agents_answered(struct audit *a, const struct fleet *f, const struct 
                           "an agent gives up a plan without cause");
     } else {
         audit_rule_always(c, only_talks(agent, key != KEY_RETRIEVE),
-                          "an agent insists on a refused key");
+                          "an agent insists on a refused button");
     }
 }
 
@@ -157,7 +157,7 @@ void audit_agents_pressed(struct audit *a, const struct fleet *f, const struct a
         check_hangup(a, f, agent);
     } else if (key != KEY_ANSWER) {
         audit_rule_always(c, ((keys[agent->plan].first | keys[agent->plan].later) >> key & 1) != 0,
-                          "an agent presses a key of another plan");
+                          "an agent presses a button of another plan");
         audit_rule_always(c,
                           key != KEY_RETRIEVE || user->hindered || !call_id_some(agent->consult) ||
                               a->rules.calm < AUDIT_WHOLE,
@@ -169,9 +169,10 @@ void audit_agents_pressed(struct audit *a, const struct fleet *f, const struct a
         audit_rule_always(c,
                           audit_voice_is_fair(&a->voice->procs[f->self.v].desktop_keys, on_desktop,
                                               DESKTOP_PERCENT),
-                          "a wrong share of the keys is pressed on the desktop");
+                          "a wrong share of the buttons is pressed on the desktop");
     } else {
-        audit_rule_always(c, !on_desktop, "a key is pressed on a desktop that does not offer it");
+        audit_rule_always(c, !on_desktop,
+                          "a button is pressed on a desktop that does not offer it");
     }
 }
 
@@ -210,7 +211,7 @@ void audit_agents_look(struct audit *a, const struct fleet *f, const struct agen
     audit_rule_soon(c, AUDIT_CLEAR, consults == call_id_some(agent->consult),
                     "an agent is wrong about consulting");
     audit_rule_soon(c, AUDIT_CLEAR, !waits || user->awaits || audit_voice_is_set(agent->phone_at),
-                    "an agent will never press the next key");
+                    "an agent will never press the next button");
     if (agent->consult_leg == LEG_RINGBACK && !user->hindered &&
         (keys[agent->plan].first & (BIT(TRANSFER) | BIT(CONFERENCE))) != 0 && agent->step == 1) {
         audit_rule_always(c, audit_voice_is_set(agent->phone_at),

@@ -237,7 +237,7 @@ void audit_devices_handled(struct audit *a, struct fleet *f, const struct audit_
         audit_rule_always(c,
                           audit_step_has_logged(&a->voice->step, EVENT_KEY_REFUSED) ==
                               (m->reason != REASON_NONE),
-                          "the log of a phone is wrong about a key");
+                          "the log of a phone is wrong about a button");
         if (agent != NULL) {
             audit_agents_answered(a, f, agent, (enum key)m->key, (enum reason)m->reason);
         }

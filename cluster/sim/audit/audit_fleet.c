@@ -136,7 +136,7 @@ static void look_at_try(struct audit *a, struct audit_case c, const struct perso
     audit_rule_always(c,
                       person->by_hand || user->tries_at.us == 0 ||
                           !audit_voice_is_overdue(a, c.proc, user->tries_at),
-                      "a key in a preserved call is not refused");
+                      "a button in a preserved call is not refused");
 }
 
 static void look_at_station(struct audit *a, struct audit_case c, const struct station *s)

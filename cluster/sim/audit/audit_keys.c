@@ -117,7 +117,7 @@ static enum reason dial_due(const struct audit *a, const struct callmanager *cm,
 static void expect(struct audit *a, enum msg_kind reply, enum reason reason)
 {
     audit_step_expect(&a->voice->step, audit_case_of(a, a->input->at, a->voice->before.key), reply,
-                      reason, "a key is not relayed, or gets a wrong result");
+                      reason, "a button is not relayed, or gets a wrong result");
 }
 
 static void remember(struct audit *a, uint32_t key, const char *number, struct endpoint media)
@@ -282,29 +282,29 @@ static void read_result(struct audit *a, struct callmanager *cm, uint32_t reason
     b->pressing = false;
 
     audit_rule_always(c, b->due == AUDIT_STEP_ANY || reason == b->due,
-                      "the owner of a call decides wrongly on a key");
+                      "the owner of a call decides wrongly on a button");
     audit_rule_always(
         c, audit_step_has_logged(&a->voice->step, EVENT_KEY_REFUSED) == (reason != REASON_NONE),
-        "the log is wrong about the refusal of a key");
+        "the log is wrong about the refusal of a button");
     if (p != NULL && b->media.ip != 0 && !p->preserved && b->key != KEY_TRANSFER_BLIND) {
         const bool consults = b->key == KEY_TRANSFER && b->party.state == LEG_HOLDING;
         audit_rule_always(c, endpoint_eq(p->media, consults ? b->party.media : b->media),
                           "a new media address is ignored");
     }
     if (reason == REASON_NONE) {
-        audit_rule_always(c, has_effect(cm, b), "a key is accepted without its effect");
+        audit_rule_always(c, has_effect(cm, b), "a button is accepted without its effect");
         audit_rule_always(c,
                           p == NULL
                               ? count_holders(cm, b) <= b->holders
                               : count_holders(cm, b) == b->holders || b->key == KEY_TRANSFER_BLIND,
-                          "a key changes the hold of another party");
+                          "a button changes the hold of another party");
         if (p != NULL && b->key == KEY_ROUTE) {
             a->voice->procs[cm->self.v].manager.legs[party_index(cm, p)].parked = p->call;
         }
         return;
     }
 
-    audit_rule_always(c, p != NULL && p->state == b->party.state, "a refused key has an effect");
+    audit_rule_always(c, p != NULL && p->state == b->party.state, "a refused button has an effect");
     if (call != NULL && b->key == KEY_ROUTE &&
         (reason == REASON_BUSY || reason == REASON_UNREGISTERED)) {
         audit_rule_always(c, call->deadline.us == cm->now.us + a->topology->timers.route_timeout.us,
@@ -347,7 +347,7 @@ void audit_keys_sent(struct audit *a, struct callmanager *cm, const struct msg *
         audit_rule_always(audit_case_of(a, cm->self, b->key),
                           audit_voice_handles(a, MSG_STATION_KEY) && b->accepted &&
                               strcmp(msg->sdl_key.number, b->number) == 0,
-                          "a key is relayed with a wrong number");
+                          "a button is relayed with a wrong number");
     }
     if (!b->pressing && !(audit_voice_handles(a, MSG_STATION_DIAL) && b->accepted)) {
         return;
@@ -378,11 +378,11 @@ static void check_log(struct audit *a, struct callmanager *cm, enum msg_kind rep
         audit_step_has_sent(step, reply) ? step->reasons[reply] : REASON_NONE;
 
     audit_rule_always(c, audit_step_has_logged(step, EVENT_KEY_TAKEN) == (reason == REASON_NONE),
-                      "the log is wrong about taking a key");
+                      "the log is wrong about taking a button");
     audit_rule_always(c,
                       reason == REASON_NONE || reason == REASON_NO_CALL ||
                           audit_step_has_logged(step, EVENT_KEY_REFUSED),
-                      "a refused key is not logged");
+                      "a refused button is not logged");
 }
 
 void audit_keys_handled(struct audit *a, struct callmanager *cm, const struct audit_input *in)
@@ -393,7 +393,7 @@ void audit_keys_handled(struct audit *a, struct callmanager *cm, const struct au
 
     if (b->pressing) {
         audit_rule_always(c, b->key == KEY_ROUTE && b->due == AUDIT_STEP_ANY,
-                          "the owner of a call ignores a key");
+                          "the owner of a call ignores a button");
     }
 
     if (msg->kind == MSG_STATION_DIAL && b->accepted) {

@@ -20,7 +20,7 @@ void audit_logger_note(const struct audit_controller *k, const struct msg *msg,
     }
 
     if (msg->kind == MSG_ROUTE_ANSWER) {
-        audit_rule_always(k->c, msg->route_answer.day != 0, "a range of keys has no day");
+        audit_rule_always(k->c, msg->route_answer.day != 0, "a range of ids has no day");
         to->day = msg->route_answer.day;
         to->key = msg->route_answer.key;
     }
@@ -73,7 +73,7 @@ static void judge_known(struct audit_controller *k, const struct msg *msg, bool 
         const struct audit_issued next = {.day = keys->day, .key = keys->next};
         audit_rule_always(
             k->c, reaches(&begun, m->day, m->key) && (!adopted || reaches(&next, m->day, m->key)),
-            "a controller side forgets keys that it has read of");
+            "a controller side forgets ids that it has read of");
     }
 }
 
@@ -83,7 +83,7 @@ static void judge_restored(void *context, const struct msg *msg)
     judge_known(k, msg, true);
     audit_rule_always(
         k->c, msg->kind != MSG_RECOVERY_END || k->m->recovery.given == msg->recovery_end.after,
-        "recovery keys do not go on after their reservation");
+        "RecoveryKeys do not go on after their reservation");
 }
 
 /* -- The store. -- */
@@ -125,7 +125,7 @@ static void read_row(struct audit_controller *k, int64_t key)
 {
     struct audit_logger *s = &k->logger;
     const struct mds *m = k->m;
-    audit_rule_always(k->c, (key > 0) == proc_id_some(m->peer), "a row lacks its recovery key");
+    audit_rule_always(k->c, (key > 0) == proc_id_some(m->peer), "a row lacks its RecoveryKey");
 
     if (m->state == MDS_STATE_ISOLATED_ENABLED) {
         audit_rule_always(k->c,
@@ -143,7 +143,7 @@ void audit_logger_stored(struct audit_controller *k, const struct msg *msg)
         read_bounds(k, &msg->recovery_held);
     } else if (msg->kind == MSG_ROUTE_ANSWER && msg->route_answer.day == s->issued.day) {
         audit_rule_always(k->c, msg->route_answer.key >= s->issued.key,
-                          "a range of keys overwrites a later one");
+                          "a range of ids overwrites a later one");
     } else if (record_is(msg->kind)) {
         read_row(k, record_recovery_key(msg));
     }
@@ -239,7 +239,7 @@ void audit_logger_turn(struct audit_controller *k)
     }
 
     audit_rule_always(k->c, audit_logger_covers(k, &k->logger.issued, false),
-                      "a grant or a range of keys is not given to the store");
+                      "a grant or a range of ids is not given to the store");
     audit_rule_always(k->c, !idle || !awaits_disk(&m->icm),
                       "the router waits for a write that has ended");
 }

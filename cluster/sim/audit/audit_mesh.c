@@ -72,7 +72,7 @@ static void read_key_result(struct audit *a, struct callmanager *cm,
                            party_find(cm, m->call, m->device) != NULL;
     if (cm->devices[m->device.v].epoch != 0) {
         expect(a, MSG_STATION_KEY_RESULT, ends_here ? REASON_NONE : (enum reason)m->reason,
-               "the result of a key does not reach its device");
+               "the result of a button does not reach its device");
     }
 }
 

@@ -19,14 +19,14 @@ struct exchange {
 
 static const char registration[] = "a registration is not answered";
 static const char fallback[] = "a request to fall back is not answered";
-static const char key[] = "a key is not answered";
+static const char key[] = "a button is not answered";
 static const char dial[] = "dialling is not answered";
-static const char relayed_key[] = "a relayed key is not answered";
+static const char relayed_key[] = "a relayed button is not answered";
 static const char cti[] = "a CTI request is not answered";
 static const char relayed_cti[] = "a relayed CTI request is not answered";
 static const char opening[] = "the opening of a desktop is not answered";
 static const char request[] = "an agent's request is not answered";
-static const char control[] = "a key of a desktop is not answered";
+static const char control[] = "a button of a desktop is not answered";
 static const char shown[] = "a ringing call is not shown on the desktop";
 
 /* clang-format off */
@@ -128,7 +128,7 @@ static void count_key(struct audit *a, struct proc_id by, uint32_t pressed, uint
         a->refused[pressed]++;
         audit_rule_always(audit_case_of(a, by, pressed),
                           a->refused[pressed] <= REFUSED_MAX + 2 * a->taken[pressed],
-                          "a key is mostly refused");
+                          "a button is mostly refused");
     }
 }
 

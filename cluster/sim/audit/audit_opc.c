@@ -253,7 +253,7 @@ static void look_at_leg(struct audit_case c, const struct opc *o, const struct o
             (s == LEG_QUEUED) == leg->point && leg->hold_us <= o->at_us - leg->begin_us,
         "the times of a leg do not fit its state");
     audit_rule_always(c, (leg->icr_call_key >> OPC_KEY_BITS & OPC_KEY_MASK) == o->epoch,
-                      "a leg has a key of another activation");
+                      "a leg has an id of another activation");
     audit_rule_always(c, leg->from[0] != '\0' && leg->to[0] != '\0',
                       "a PG lacks a number of a leg");
 

@@ -177,11 +177,11 @@ static void check_desktop(const struct change *x, const struct audit_input *in)
         const bool barred =
             x->pg->topology->policies.control == CONTROL_UNTIL_CLEAR && x->is.leg.segment != 0;
         audit_rule_always(x->c, pressed + x->did->sent[MSG_DESKTOP_CONTROL_RESULT] == 1,
-                          "a key of a desktop is not either pressed or refused");
+                          "a button of a desktop is not either pressed or refused");
         if (x->is.device.legs == 1 && call_id_some(x->is.leg.call) &&
             x->pg->pim.state == PIM_OPEN) {
             audit_rule_always(x->c, (pressed == 1) == (is_logged_in(&x->is.agent) && !barred),
-                              "a side is wrong about whether an agent may press a key");
+                              "a side is wrong about whether an agent may press a button");
         }
     }
 }
@@ -392,7 +392,7 @@ static void check_new_leg(const struct change *x, const struct msg_device_event 
             (leg->call_type == TCD_TYPE_ROUTED) == routed &&
                 (leg->call_type == TCD_TYPE_TRANSFER_IN) == call->moved &&
                 (!(routed || call->moved) || call->segment != 0 || leg->key == call->key),
-            "a leg that rings has a wrong type or router key");
+            "a leg that rings has a wrong type or RouterCallKey");
         audit_rule_always(x->c,
                           !routed || !device_id_some(call->point) ||
                               device_id_eq(topology_number(x->pg->topology, leg->to), call->point),

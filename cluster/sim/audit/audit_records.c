@@ -47,7 +47,7 @@ static void read_row(struct audit *a, struct proc_id side, const struct msg_reco
                       "an agent's record lacks the skill group");
     audit_rule_always(
         c, row->disposition != TCD_HANDLED || (row->key != 0 && row->call_type == TCD_TYPE_ROUTED),
-        "a handled call lacks its router key");
+        "a handled call lacks its RouterCallKey");
     audit_rule_always(c,
                       abandoned
                           ? row->abandon_ms == row->ring_ms || row->abandon_ms == row->queue_ms

@@ -308,7 +308,7 @@ static void judge_request(struct audit_controller *k, const struct msg_route_req
     }
 
     audit_rule_always(c, place.count == 1 && (k->router.key == 0 || place.key == k->router.key),
-                      "a requested call is lost or doubled, or loses its key");
+                      "a requested call is lost or doubled, or loses its id");
     audit_rule_always(c, k->router.answers == (place.key != 0 ? 1 : 0),
                       "a route request is not answered once");
 }
@@ -424,7 +424,7 @@ static void judge_keys(struct audit_controller *k)
 
     audit_rule_always(
         k->c, left <= 2 * CALL_KEYS_RANGE && (keys->ticket != 0 || left + 1 >= CALL_KEYS_RANGE / 2),
-        "the router reserves its keys too early or too late");
+        "the router reserves its ids too early or too late");
     audit_rule_always(k->c, keys->wall_offset_us > DAY_US && keys->day + 1 >= today,
                       "the router's day is not that of the wall clock");
 }

@@ -49,7 +49,7 @@ static void look_at_controller(struct audit *a, const struct mds *m, struct sim_
                         "the state of the recovery is not on disk");
         audit_rule_soon(c, AUDIT_CLEAR, s.epoch >= pair->highest, "a grant is not on disk");
         audit_rule_soon(c, AUDIT_CLEAR, s.keys >= key_of(keys->day, keys->durable),
-                        "the router's keys are not on disk");
+                        "the router's ids are not on disk");
     }
 }
 

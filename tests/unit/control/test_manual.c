@@ -105,7 +105,7 @@ TEST(test_manual__every_topology_key_is_documented)
     FILE *f = open_memstream(&text, &length);
     assert_non_null(f);
 
-    fputs("| key | takes | meaning |\n|---|---|---|\n", f);
+    fputs("| field | takes | meaning |\n|---|---|---|\n", f);
     uint32_t n = put_rows(f, "", topology_raw_schema.mapping.fields);
     assert_int_equal(fclose(f), 0);
 

@@ -142,7 +142,7 @@ TEST(test_audit__only_a_fault_excuses_a_missing_answer)
 {
     struct sim_world *w = rested(true);
     pretend_key(w);
-    ends_with(w, VERDICT_FAIL, "a key is not answered");
+    ends_with(w, VERDICT_FAIL, "a button is not answered");
 
     w = rested(true);
     pretend_key(w);
@@ -164,7 +164,7 @@ TEST(test_audit__keys_that_are_not_on_disk_fail)
 {
     struct sim_world *w = rested(true);
     parts(w, ICMA).icm->mds.icm.router.call_keys.durable++;
-    ends_with(w, VERDICT_FAIL, "range of keys is not given to the store");
+    ends_with(w, VERDICT_FAIL, "range of ids is not given to the store");
 }
 
 TEST(test_audit__a_row_that_changes_outside_the_log_fails)
