@@ -44,7 +44,7 @@ static json_t *wiring_of(const struct topology *t)
     /* A long column of nodes gets boxes with two lines instead of three. */
     const struct wiring_size roomy = {116, 66, 46, 40}, low = {116, 38, 46, 10};
     const bool many = t->procs_n > ROOMY_NODES && t->procs[ROOMY_NODES].kind == PROC_NODE;
-    wiring_lay_out(t, servers, many ? low : roomy, &w);
+    wiring_lay_out(t, servers, WIRING_ALL_GROUPS, many ? low : roomy, &w);
 
     json_t *boxes = json_array();
     for (const struct wiring_box *b = w.boxes; b < w.boxes + WIRING_BOXES_MAX; b++) {

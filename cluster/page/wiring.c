@@ -41,15 +41,56 @@ static uint32_t box_of(const struct topology *t, uint32_t group)
     return PROCS_MAX + 1 + members_count(earlier);
 }
 
-static void add_groups(struct wiring *w, struct column *columns, const struct topology *t)
+struct devices {
+    uint32_t phones, gateways, numbers;
+};
+
+static struct devices devices_of(const struct topology *t, uint32_t group)
 {
-    uint32_t phones[WIRING_BOXES_MAX] = {0};
+    struct devices n = {.phones = design_phones(t, group)};
+    for (uint32_t i = 0; i < t->gateways_n; i++) {
+        n.gateways += t->gateways[i].group == group;
+    }
+    for (uint32_t i = 0; i < t->dialled_n; i++) {
+        n.numbers += t->dialled[i].group == group;
+    }
+    return n;
+}
+
+/* A note has room for one kind of device. */
+static void note_devices(struct wiring_box *b, struct devices all)
+{
+    uint32_t n = all.phones;
+    const char *noun = "phone";
+    if (n == 0 && all.gateways > 0) {
+        n = all.gateways;
+        noun = "gateway";
+    } else if (n == 0 && all.numbers > 0) {
+        n = all.numbers;
+        noun = "number";
+    }
+    snprintf(b->note, sizeof b->note, "%u %s%s", n, noun, plural_of(n, "", "s"));
+}
+
+static void add_groups(struct wiring *w, struct column *columns, const struct topology *t,
+                       enum wiring_groups groups)
+{
+    struct devices devices[WIRING_BOXES_MAX] = {0};
     for (uint32_t g = 0; g < t->groups_n; g++) {
+        const struct devices n = devices_of(t, g);
+        if (groups == WIRING_USED_GROUPS && n.phones + n.gateways + n.numbers == 0) {
+            continue;
+        }
+
         struct wiring_box *b = &w->boxes[box_of(t, g)];
         group_set_add(&b->groups, g);
         snprintf(b->several, sizeof b->several, "%u groups", group_set_count(&b->groups));
         b->name = b->name == NULL ? t->groups[g].name : b->several;
-        phones[box_of(t, g)] += design_phones(t, g);
+
+        struct devices *sum = &devices[box_of(t, g)];
+        sum->phones += n.phones;
+        sum->gateways += n.gateways;
+        sum->numbers += n.numbers;
     }
 
     uint64_t fleets[GROUPS_MAX] = {0};
@@ -66,8 +107,7 @@ static void add_groups(struct wiring *w, struct column *columns, const struct to
     for (uint32_t i = PROCS_MAX + 1; i < WIRING_BOXES_MAX; i++) {
         struct wiring_box *b = &w->boxes[i];
         if (b->name != NULL) {
-            snprintf(b->note, sizeof b->note, "%u %s", phones[i],
-                     plural_of(phones[i], "phone", "phones"));
+            note_devices(b, devices[i]);
             add(columns, b);
         }
     }
@@ -162,6 +202,10 @@ static void wire_groups(struct wiring *w, const struct topology *t)
     uint64_t wired[WIRING_BOXES_MAX] = {0};
     for (uint32_t g = 0; g < t->groups_n; g++) {
         const uint32_t box = box_of(t, g);
+        if (!group_set_has(&w->boxes[box].groups, g)) {
+            continue;
+        }
+
         for (uint32_t i = 0; i < t->groups[g].members_n; i++) {
             const struct proc_id node = t->groups[g].members[i];
             if (!proc_set_has(wired[box], node)) {
@@ -172,13 +216,13 @@ static void wire_groups(struct wiring *w, const struct topology *t)
     }
 }
 
-void wiring_lay_out(const struct topology *t, uint64_t servers, struct wiring_size size,
-                    struct wiring *w)
+void wiring_lay_out(const struct topology *t, uint64_t servers, enum wiring_groups groups,
+                    struct wiring_size size, struct wiring *w)
 {
     struct column columns[COLUMNS] = {0};
     *w = (struct wiring){.size = size};
 
-    add_groups(w, columns, t);
+    add_groups(w, columns, t, groups);
     PROC_SET_EACH (id, servers) {
         /* Both sides of a PG are added together, so that their boxes are adjacent. */
         const bool is_pg = topology_proc_of(t, id)->kind == PROC_PG;

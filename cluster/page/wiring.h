@@ -43,8 +43,11 @@ struct wiring {
     int width, height;
 };
 
-/* Lay out all phone groups and the processes in the set `servers`. */
-void wiring_lay_out(const struct topology *t, uint64_t servers, struct wiring_size size,
-                    struct wiring *ret);
+/* A group is used if it has a phone, a gateway or a dialled number. */
+enum wiring_groups { WIRING_ALL_GROUPS, WIRING_USED_GROUPS };
+
+/* Lay out the groups and the processes in the set `servers`. */
+void wiring_lay_out(const struct topology *t, uint64_t servers, enum wiring_groups groups,
+                    struct wiring_size size, struct wiring *ret);
 
 #endif

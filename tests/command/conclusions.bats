@@ -110,7 +110,7 @@ sheet() { tr -d '\n' <"$(jq -r .page "$json")" | sed 's/.*<main>//; s/<div class
 @test "guessed wiring is a question and dotted in the picture, and a finding once the mark is deleted" {
     variant "$unplaced" 's/ctimanager: sub./ctimanager: sub2, guessed: [server, ctimanager]/'
     run -0 "$REHOME" impact "$site" --quick --quiet --profile lab
-    [[ "$(tr -s ' \n' ' ' <<<"$output")" == *"5 servers and 2 guessed ones"*"No findings."*"Which CTI Manager do pga and pgb use?"*"sub2 outage?"* ]]
+    [[ "$(tr -s ' \n' ' ' <<<"$output")" == *"5 servers and 2 guessed ones"*"No findings."*"Which CTI Manager do the 2 PG sides use?"*"sub2 outage?"* ]]
     impact --last
     [[ "$(sheet)" == *"wire cti guessed"*"box guessed"* && "$(sheet)" != *critical* && "$(sheet)" != *survives* ]]
 
@@ -138,4 +138,48 @@ sheet() { tr -d '\n' <"$(jq -r .page "$json")" | sed 's/.*<main>//; s/<div class
     variant '/pgb/s/sub2, place: West/pub, place: East/; /side: /s/}/, guessed: [server, place]}/'
     impact
     holds '.findings | map([.kind, .change]) == [["wiring_through_one_place", "Wire pgb to sub2. If the guess is right: Move pgb to West."]]'
+}
+
+@test "the loss of the only data centre is a fact in the headline, wherever the guessed servers stand" {
+    for marks in server 'server, place'; do
+        variant "s/West/East/; /side: /s/}/, guessed: [$marks]}/"
+        impact
+        holds '.findings == [] and all(.questions[]; .loss == null) and (.losses[] | select(.loss == "place:East") | .depends_on == null)'
+        [[ "$(sheet)" == *"<b>But all of Unified CM stands in East.</b> The loss of that place stops all routing"*"None. Apart from"* ]]
+    done
+    holds '[.questions[].question] == ["Where do the 2 PG sides and 2 controller sides stand?",
+        "Does the site have 2 PG sides and 2 controller sides?"]'
+
+    variant 's/West/East/; /name: sub2/s/}/, guessed: [place]}/'
+    impact
+    [[ "$(sheet)" == *"Where does sub2 stand?</b> If it is in East"* && "$(sheet)" != *"Unified CM stands in"* ]]
+}
+
+@test "the only data centre is a flaw for phones elsewhere, and the remedy names its condition once" {
+    variant 's/West/East/; /side: /s/}/, guessed: [server]}/; /first: 20001/s/}/, place: Town}/' '1i guessed: [links]'
+    impact
+    holds '.findings | map(.kind) == ["group_in_one_place"] and (.[0].change | test("pgb.*icmb") and ([scan("If the guess")] | length == 1))'
+    [[ "$(sheet)" == *"<p class=answer><b>The loss of all servers in East stops all routing"* ]]
+}
+
+@test "a figure that rests on a guess has a question mark, and the others have none" {
+    table() { "$REHOME" impact "$site" --quick --quiet --profile lab | tr -s ' ' | sed -E 's/[0-9.]+ s/T/g'; }
+    variant "$unplaced" 's/ctimanager: sub./&, guessed: [ctimanager]/'
+    table | grep -F 'sub1 recovers T? 20 for T 20 for T? '
+    impact --loss sub1
+    holds '.losses[0].summary | startswith("If the guesses are right")'
+
+    variant "$unplaced" '1i guessed: [timers]'
+    table | grep -F 'sub1 recovers T 20 for T? 20 for T? '
+    impact --last
+    [[ "$(sheet)" == *" s if the phones use the default timers."* ]]
+
+    variant "$unplaced" '1i guessed: [agents]'
+    table | grep -F 'sub1 recovers T 20 for T 20 for T? '
+}
+
+@test "a finding counts no guessed gateway" {
+    variant "$unplaced" 's/\[sub2, sub1\]/[sub2]/' '1i guessed: [gateways]'
+    impact
+    holds '.findings[0].harm | test("leaves 20 phones of this group")'
 }

@@ -16,6 +16,7 @@ ordinary() { read -ra answers < <("$root/tests/site/ordinary" "$1" export "${@:2
 import() { "$REHOME" topology import export "$@" </dev/null; }
 holds() { jq_true "$1" <<<"$output" >/dev/null || { echo "not so: $1"; echo "$output"; return 1; }; }
 entries() { grep -E '^(trunk|gateway),' site-devices.csv | cut -d, -f2 | xargs; }
+sheet() { tr -d '\n' <"$(jq -r .page <<<"$output")" | sed 's/.*<main>//; s/<div class=appendix>.*//'; }
 sums() { find . -path ./export -prune -o -type f -exec sha256sum {} + | sort; }
 
 # unchanged CODE TEXT COMMAND...: it fails with this message, and leaves the files as they were.
@@ -65,7 +66,33 @@ finds() {
 @test "Extension Mobility: only the planted flaw is found" { finds mobility group_without_backup "'Office' has no"; }
 
 # bats test_tags=computes
-@test "MGCP gateways: only the planted flaw is found" { finds mgcp group_without_backup "'Gateways' has no"; }
+@test "MGCP gateways: only the planted flaw is found" {
+    finds mgcp group_without_backup "'Gateways' has no"
+    holds '.findings[0].change | test("Move") | not'
+    [[ "$(sheet)" == *"<p class=answer><b>The loss of sub1 "*"<b>All of Unified CM stands in HeadOffice."* ]]
+    [[ "$(sheet)" == *">2 gateways<"* && "$(sheet)" != *Default* ]]
+}
+
+# bats test_tags=computes
+@test "Express in one building gets no finding, and its sheet says what is left out" {
+    ordinary building
+    sed -i s/pguser/rmcm/ export/appuser.csv
+    import "${answers[@]}"
+    run -0 --separate-stderr "$REHOME" impact site.yaml --quick --json
+    holds '.findings == []'
+    [[ "$(sheet)" == *"But all of Unified CM stands in HeadOffice."*"Express is not modelled"* ]]
+}
+
+# bats test_tags=computes
+@test "the headline counts no agents whose phones are guessed" {
+    ordinary branches --flaw
+    import "${answers[@]}"
+    sed -i 's/^guessed: \[/&agents, /' site.yaml
+    sed -i '/SEP00AB00004001/s/EastFirst,East/Shops,Harbour/' site-devices.csv
+    run -0 --separate-stderr "$REHOME" impact site.yaml --quick --json --profile lab
+    holds '.losses[] | select(.loss == "sub2.example.com") | .depends_on == "agents"'
+    [[ "$(sheet)" == *"<p class=answer><b>CallManager group"*"leaves 5 phones of this group"* ]]
+}
 
 @test "on a terminal the import asks the two questions, and asks them only once" {
     ordinary centres

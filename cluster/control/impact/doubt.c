@@ -4,7 +4,7 @@ static const struct doubt certain = {0};
 
 static struct doubt doubt_if(bool open, enum guess guess)
 {
-    return open ? (struct doubt){true, guess} : certain;
+    return open ? (struct doubt){.open = true, .guess = guess} : certain;
 }
 
 static struct doubt of_site(const struct topology *t, enum guess guess)
@@ -42,9 +42,22 @@ bool doubt_about_design(const struct topology *t)
            (guess_has(t->guessed, GUESS_LINKS) && t->places_n > 0);
 }
 
+bool doubt_about_results(const struct topology *t)
+{
+    return doubt_about_design(t) || guess_has(t->guessed, GUESS_TIMERS) ||
+           guess_has(t->guessed, GUESS_AGENTS);
+}
+
 bool doubt_is_only_centre(const struct topology *t, const struct loss *loss)
 {
     return loss->kind == LOSS_PLACE && (design_kind(t, PROC_NODE) & ~loss->procs) == 0;
+}
+
+bool doubt_about_second_centre(const struct topology *t, const struct loss *loss)
+{
+    const uint64_t guessed =
+        doubt_servers(t, GUESS_PLACE) | (doubt_servers(t, GUESS_SERVER) & loss->procs);
+    return doubt_is_only_centre(t, loss) && guessed != 0;
 }
 
 /* Whether the loss takes every CTI Manager of a PG whose wiring is known. */
@@ -74,19 +87,19 @@ static bool strands_all_phones(const struct topology *t, const int64_t *of)
  * the gateways and on the agents' phones. */
 static struct doubt of_routing(const struct topology *t, const struct loss *loss, const int64_t *of)
 {
-    if (strands_all_phones(t, of) || takes_known_wiring(t, loss)) {
+    if (strands_all_phones(t, of) || takes_known_wiring(t, loss) || doubt_is_only_centre(t, loss)) {
         return certain;
     }
 
     struct doubt doubt = certain;
-    if (of[FIGURE_CONTROL_GAP] == FIGURES_NEVER) {
+    if (of[FIGURE_CONTROL_GAP] == FIGURES_NEVER || loss->service == SERVICE_CTIMANAGER) {
         doubt = of_servers(t, design_servers(t), GUESS_CTIMANAGER);
     }
     if (of[FIGURE_GATEWAYS_STRANDED] + of[FIGURE_GATEWAYS_UNROUTED] > 0) {
         doubt = either(doubt, of_site(t, GUESS_GATEWAYS));
     }
     if (of[FIGURE_PHONES_STRANDED] + of[FIGURE_PHONES_SRST] > 0 && of[FIGURE_AGENTS_STRANDED] > 0 &&
-        of[FIGURE_NUMBERS_STRANDED] > 0) {
+        (of[FIGURE_NUMBERS_STRANDED] > 0 || of[FIGURE_PHONES_STRANDED] == 0)) {
         doubt = either(doubt, of_site(t, GUESS_AGENTS));
     }
     return doubt;
@@ -94,13 +107,13 @@ static struct doubt of_routing(const struct topology *t, const struct loss *loss
 
 static struct doubt of_place(const struct topology *t, const struct loss *loss, const int64_t *of)
 {
-    const struct doubt places = of_servers(t, design_servers(t), GUESS_PLACE);
+    const uint64_t nodes = design_kind(t, PROC_NODE);
+    struct doubt doubt = of_servers(t, nodes, GUESS_PLACE);
     if (doubt_is_only_centre(t, loss)) {
-        /* Until every server is known, there may be a second data centre. */
-        return either(places, of_servers(t, loss->procs, GUESS_SERVER));
+        /* Without a node nothing works, wherever the other servers stand. */
+        return either(doubt, of_servers(t, nodes, GUESS_SERVER));
     }
 
-    struct doubt doubt = of_servers(t, design_kind(t, PROC_NODE), GUESS_PLACE);
     if (loss->beyond != 0) {
         doubt = either(doubt, of_site(t, GUESS_LINKS));
     }
@@ -110,7 +123,7 @@ static struct doubt of_place(const struct topology *t, const struct loss *loss, 
     if (no_gateway || strands_all_phones(t, of) || takes_known_wiring(t, loss)) {
         return doubt;
     }
-    return either(doubt, places);
+    return either(doubt, of_servers(t, design_servers(t), GUESS_PLACE));
 }
 
 static struct doubt of_link(const struct topology *t, const struct loss *loss)
@@ -129,7 +142,7 @@ static struct doubt of_link(const struct topology *t, const struct loss *loss)
     return to_branch ? doubt : either(doubt, of_servers(t, design_servers(t), GUESS_PLACE));
 }
 
-struct doubt doubt_of(const struct topology *t, const struct loss *loss, const int64_t *of)
+static struct doubt of_effect(const struct topology *t, const struct loss *loss, const int64_t *of)
 {
     const struct doubt routing = of_routing(t, loss, of);
     switch (loss->kind) {
@@ -150,4 +163,35 @@ struct doubt doubt_of(const struct topology *t, const struct loss *loss, const i
         return either(of_link(t, loss), routing);
     }
     UNREACHABLE("every kind of loss is listed");
+}
+
+/* Whether the loss takes a CTI Manager, and it is a guess whether the active PG side uses it. */
+static bool may_switch_sides(const struct topology *t, const struct loss *loss)
+{
+    PROC_SET_EACH (id, loss_takes(loss, SERVICE_CTIMANAGER) & design_kind(t, PROC_NODE)) {
+        if (topology_proc_of(t, id)->ctimanager) {
+            return doubt_servers(t, GUESS_CTIMANAGER) != 0;
+        }
+    }
+    return false;
+}
+
+struct doubt doubt_of(const struct topology *t, const struct loss *loss, const int64_t *of)
+{
+    struct doubt doubt = of_effect(t, loss, of);
+    if (doubt.open) {
+        return doubt;
+    }
+
+    const bool wiring = may_switch_sides(t, loss);
+    const bool timers =
+        guess_has(t->guessed, GUESS_TIMERS) && figures_felt(of[FIGURE_PHONES_MAX]) > 0;
+    const bool seats =
+        guess_has(t->guessed, GUESS_AGENTS) && of[FIGURE_PHONES_HIT] + of[FIGURE_AGENTS_HIT] > 0;
+    const bool agents_wait = wiring || (timers && of[FIGURE_AGENTS_HIT] > 0);
+
+    doubt.routing = wiring && of[FIGURE_ROUTING_GAP] != FIGURES_NEVER;
+    doubt.phones = timers && of[FIGURE_PHONES_STRANDED] + of[FIGURE_PHONES_SRST] == 0;
+    doubt.agents = seats || (agents_wait && of[FIGURE_AGENTS_STRANDED] == 0);
+    return doubt;
 }

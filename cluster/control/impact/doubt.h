@@ -9,14 +9,22 @@
 struct doubt {
     bool open;
     enum guess guess; /* the one to check first */
+
+    /* Columns of the tables whose figure depends on a guess, although the effect does not. */
+    bool routing, phones, agents;
 };
 
 /* The servers that carry this mark. */
 uint64_t doubt_servers(const struct topology *t, enum guess guess);
 /* Whether other answers could change what stays down, and not only times and counts of calls. */
 bool doubt_about_design(const struct topology *t);
+/* Whether the tables may have a `?`. */
+bool doubt_about_results(const struct topology *t);
 /* Whether the loss takes the only place that has nodes. */
 bool doubt_is_only_centre(const struct topology *t, const struct loss *loss);
+/* Whether it takes that place while servers or their places are guessed. The outage may be a fact,
+ * but nothing says yet what a second data centre would need. */
+bool doubt_about_second_centre(const struct topology *t, const struct loss *loss);
 /* Whether the thing that is lost, or what stays down without it, depends on a guess. `of` has the
  * figures of the loss. */
 struct doubt doubt_of(const struct topology *t, const struct loss *loss, const int64_t *of);

@@ -11,6 +11,8 @@
 #include "node/base/err.h"
 #include "node/config/topology_file.h"
 
+#define IF_GUESSED " If the guess is right:"
+
 /* -- Simulating the mended site. -- */
 
 /* The mended site is written as YAML and parsed again, so the trial tests the file that the user
@@ -125,7 +127,8 @@ static void mend(const struct search *s)
         struct redesign *own = &all->at[i].change;
         struct finding *fact = all->at[i].guessed ? hidden_by(s, &all->at[i]) : NULL;
         if (fact != NULL && own->text[0] != '\0') {
-            text_add(fact->change.text, sizeof own->text, " If the guess is right: %s", own->text);
+            const char *lead = strstr(fact->change.text, IF_GUESSED) == NULL ? IF_GUESSED : "";
+            text_add(fact->change.text, sizeof own->text, "%s %s", lead, own->text);
             fact->change.procs |= own->procs;
             own->text[0] = '\0';
         }

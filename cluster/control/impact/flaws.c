@@ -7,11 +7,18 @@
 
 #include <stdarg.h>
 
+static bool is_open(const struct topology *t, const struct study_row *row)
+{
+    return row->doubt.open || doubt_about_second_centre(t, &row->loss);
+}
+
 struct finding *flaws_add(const struct search *s, const char *kind, const struct study_row *row,
                           const char *format, ...)
 {
-    struct finding f = {
-        .kind = kind, .row = row, .guessed = row->doubt.open, .change.site = &s->all->mended};
+    struct finding f = {.kind = kind,
+                        .row = row,
+                        .guessed = is_open(&s->study->site, row),
+                        .change.site = &s->all->mended};
     va_list args;
     va_start(args, format);
     vsnprintf(f.reason, sizeof f.reason, format, args);
@@ -137,7 +144,7 @@ static bool group_is_guessed(const struct topology *t, const struct study_row *r
         return (doubt_servers(t, GUESS_SERVER) & members) != 0;
     }
     if (doubt_is_only_centre(t, &row->loss) && o.remote == 0) {
-        return row->doubt.open;
+        return is_open(t, row);
     }
     return (doubt_servers(t, GUESS_PLACE) & members) != 0;
 }
@@ -157,11 +164,15 @@ static bool needs_two_places(const struct search *s, uint32_t group)
 }
 
 /* The harm of the whole loss would include the phones of other groups, and guesses. */
-static void describe_orphans(struct finding *f, struct orphans o)
+static void describe_orphans(const struct topology *t, struct finding *f, struct orphans o)
 {
     const int64_t *of = f->row->median;
     if (!f->row->doubt.open && of[FIGURE_PHONES_STRANDED] + of[FIGURE_PHONES_SRST] == o.phones) {
         return;
+    }
+
+    if (guess_has(t->guessed, GUESS_GATEWAYS)) {
+        o.gateways = 0;
     }
 
     struct phrase devices = phrase_devices(o.phones, o.gateways);
@@ -198,7 +209,7 @@ static void find_group(const struct search *s, uint32_t group)
     }
 
     f->guessed = group_is_guessed(t, row, members, orphans);
-    describe_orphans(f, orphans);
+    describe_orphans(t, f, orphans);
     propose(f, (struct remedy){
                    .kind = REMEDY_BACKUP, .index = group, .apart = needs_two_places(s, group)});
 }
@@ -388,6 +399,12 @@ void flaws_find(const struct search *s)
 
 void flaws_add_unexplained(const struct search *s, const struct study_row *row)
 {
+    /* A site in one building is an ordinary design. The headline says what its loss does. */
+    const bool one_building = row == study_only_centre(s->study) && takes_all_phones(s, row);
+    if (one_building || is_open(&s->study->site, row)) {
+        return;
+    }
+
     if (takes_all_phones(s, row)) {
         (void)flaws_add(s, "single_point_of_failure", row, "Every phone stands in %s.",
                         place_of(s, row));

@@ -80,6 +80,11 @@ static void add(struct fold_list *list, const struct study_row *row)
         fold->worst.median[f] = max(fold->worst.median[f], row->median[f]);
     }
     fold->worst.loss.rerouted = max(fold->worst.loss.rerouted, row->loss.rerouted);
+
+    struct doubt *doubt = &fold->worst.doubt;
+    doubt->routing = doubt->routing || row->doubt.routing;
+    doubt->phones = doubt->phones || row->doubt.phones;
+    doubt->agents = doubt->agents || row->doubt.agents;
 }
 
 struct fold_list fold_list_new(const struct study *s)

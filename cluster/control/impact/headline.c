@@ -29,7 +29,7 @@ uint64_t headline_critical(const struct study *s)
 
 static void write_harm(FILE *f, const struct study_row *row)
 {
-    fputs("The loss of ", f);
+    fputs(phrase_lead(row), f);
     page_text(f, row->loss.title);
     fprintf(f, " %s. ", phrase_harm(row).text);
 }
@@ -84,6 +84,9 @@ static void write_survival(FILE *f, const struct study *s, bool leads)
     }
     if (longest > 0) {
         fprintf(f, ", with interruptions of up to about %s", phrase_time(longest).text);
+        if (!guessed && guess_has(s->site.guessed, GUESS_TIMERS)) {
+            fputs(" if the phones use the default timers", f);
+        }
     }
     fputs(". ", f);
 }
@@ -108,7 +111,8 @@ static void write_places(FILE *f, const struct study *s, const struct study_row 
     STUDY_EACH (row, s) {
         const bool branch = is_branch(s, row) && (!together || study_spreads(row));
         const bool named = row->loss.kind == LOSS_PLACE || row->loss.island || branch;
-        if (named && study_is_fact(row) && row != worst && ++places <= PLACES_NAMED_MAX) {
+        const bool told = row == worst || doubt_is_only_centre(&s->site, &row->loss);
+        if (named && study_is_fact(row) && !told && ++places <= PLACES_NAMED_MAX) {
             write_harm(f, row);
         }
     }
@@ -125,10 +129,35 @@ static void write_places(FILE *f, const struct study *s, const struct study_row 
     }
 }
 
-/* Writes the worst fact, and returns its loss; NULL: no fact leaves anything down. */
+/* The loss of the only data centre, if no finding is about it; else NULL. */
+static const struct study_row *accepted_centre(const struct impact_site *site)
+{
+    const struct study_row *centre = study_only_centre(site->study);
+    for (uint32_t i = 0; i < site->findings.n; i++) {
+        if (site->findings.at[i].row == centre) {
+            return NULL;
+        }
+    }
+    return centre;
+}
+
+static void write_centre(FILE *f, const struct study *s, const struct study_row *worst)
+{
+    const struct study_row *centre = study_only_centre(s);
+    if (centre == NULL || centre == worst) {
+        return;
+    }
+
+    fprintf(f, "<b>%s of Unified CM stands in ", worst == NULL ? "But all" : "All");
+    page_text(f, topology_proc_of(&s->site, proc_set_first(centre->loss.procs))->place);
+    fprintf(f, ".</b> The loss of that place %s. ", phrase_harm(centre).text);
+}
+
+/* Writes the worst fact, and returns its loss; NULL: no fact leaves anything down. The only data
+ * centre would hide every flaw, so it leads only as a finding. */
 static const struct study_row *write_worst(FILE *f, const struct impact_site *site)
 {
-    const struct study_row *worst = study_worst(site->study);
+    const struct study_row *worst = study_worst(site->study, accepted_centre(site));
 
     /* A flaw can be a fact, although the whole result of its loss is not. */
     const struct finding *first = site->findings.n > 0 ? &site->findings.at[0] : NULL;
@@ -159,7 +188,13 @@ char *headline_of(const struct impact_site *site)
     const struct study_row *worst = write_worst(f, site);
     write_servers(f, site->study, worst);
     write_survival(f, site->study, worst == NULL);
+    write_centre(f, site->study, worst);
     write_places(f, site->study, worst);
+    if (design_kind(&site->study->site, PROC_PG) == 0) {
+        fputs("This covers only Unified CM: the file has no contact centre, and Contact Center "
+              "Express is not modelled. ",
+              f);
+    }
 
     for (size_t n = 0; n < json_array_size(site->warnings); n++) {
         fputs(IMPACT_WARNING, f);

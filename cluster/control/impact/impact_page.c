@@ -316,9 +316,8 @@ static void write_sheet(FILE *f, const struct impact *i)
     wiring_svg_draw_sheet(f, &s->site, headline_critical(s));
     fputs("</section>\n", f);
 
-    const char *guesses = "Results that rest on a guess come last; in the others, routing and "
-                          "agents assume the picture.";
-    write_prose(f, "folds", (const char *[]){doubt_about_design(&s->site) ? guesses : ""});
+    const char *guesses = "What has a ? rests on a guess; such effects come last.";
+    write_prose(f, "folds", (const char *[]){doubt_about_results(&s->site) ? guesses : ""});
     write_prose(f, "columns", NULL);
     sheet_write_losses(&sheet, s);
     fputs("</table></section>\n", f);

@@ -200,7 +200,7 @@ void impact_text_print(const struct impact *i)
         putchar('\n');
         print_losses(s, "No effect", is_harmless);
         print_losses(s, "Pairs of servers that must not fail together", is_fatal_pair);
-        if (doubt_about_design(&s->site)) {
+        if (doubt_about_results(&s->site)) {
             puts("A result with ? depends on a guess.");
         }
     }

@@ -95,7 +95,10 @@ struct phrase phrase_range(const struct study_row *row, enum figure figure)
 
 const char *phrase_lead(const struct study_row *row)
 {
-    return row->doubt.open ? "If the guesses are right, the loss of " : "The loss of ";
+    const struct doubt doubt = row->doubt;
+    const bool figures =
+        row->effect <= STUDY_RECOVERS && (doubt.routing || doubt.phones || doubt.agents);
+    return doubt.open || figures ? "If the guesses are right, the loss of " : "The loss of ";
 }
 
 struct phrase phrase_effect(const struct study_row *row)
@@ -139,7 +142,8 @@ static struct phrase lasting_harm(const int64_t *of)
 
     if (of[FIGURE_PHONES_SRST] > 0) {
         const struct phrase phones = phrase_count(of[FIGURE_PHONES_SRST], "phone");
-        p = joined(p, phrase_of("leaves %s in SRST", phones.text));
+        const char *verb = of[FIGURE_PHONES_STRANDED] > 0 ? "" : "leaves ";
+        p = joined(p, phrase_of("%s%s in SRST", verb, phones.text));
     }
     if (of[FIGURE_GATEWAYS_UNROUTED] > 0 && !stops && !by_hand) {
         const struct phrase gateways = phrase_count(of[FIGURE_GATEWAYS_UNROUTED], "gateway");
@@ -218,7 +222,15 @@ struct phrase phrase_harm(const struct study_row *row)
     return p.text[0] != '\0' ? p : slight_harm(row);
 }
 
-struct phrase phrase_out(const struct study_row *row, enum site_kind kind)
+static struct phrase marked(struct phrase cell, bool guessed)
+{
+    if (!guessed) {
+        return cell;
+    }
+    return phrase_of("%s?", cell.text[0] == '-' ? "none" : cell.text);
+}
+
+static struct phrase users_out(const struct study_row *row, enum site_kind kind)
 {
     const int64_t *of = &row->median[figures_like(FIGURE_PHONES_HIT, kind)];
     if (of[FIGURE_PHONES_STRANDED] > 0) {
@@ -234,7 +246,13 @@ struct phrase phrase_out(const struct study_row *row, enum site_kind kind)
     return phrase_of("-");
 }
 
-struct phrase phrase_routing(const struct study_row *row)
+struct phrase phrase_out(const struct study_row *row, enum site_kind kind)
+{
+    return marked(users_out(row, kind),
+                  kind == SITE_PHONES ? row->doubt.phones : row->doubt.agents);
+}
+
+static struct phrase routing_out(const struct study_row *row)
 {
     const struct study_routing routing = study_routing_of(row);
     const char *part = routing.part ? "part " : "";
@@ -247,6 +265,11 @@ struct phrase phrase_routing(const struct study_row *row)
     return phrase_of("-");
 }
 
+struct phrase phrase_routing(const struct study_row *row)
+{
+    return marked(routing_out(row), row->doubt.routing);
+}
+
 struct phrase phrase_brief(const struct study_row *row)
 {
     if (row == NULL) {
@@ -256,7 +279,7 @@ struct phrase phrase_brief(const struct study_row *row)
     const bool felt = figures_felt(row->median[FIGURE_PHONES_MAX]) > 0;
     const int64_t phones = felt ? row->median[FIGURE_PHONES_HIT] : 0;
     const struct phrase routing = phrase_routing(row);
-    const bool pauses = routing.text[0] != '-';
+    const bool pauses = study_routing_of(row).ms > 0;
     if (row->effect != STUDY_RECOVERS || (!pauses && phones <= 0)) {
         return phrase_effect(row);
     }
@@ -285,6 +308,9 @@ struct phrase phrase_size(const struct study *s)
 
 const char *phrase_no_findings(const struct study *s)
 {
+    if (study_only_centre(s) != NULL) {
+        return "Apart from the one data centre, what is known shows no flaw.";
+    }
     if (doubt_about_design(&s->site)) {
         return "What is known shows no flaw, but the answers to the questions may.";
     }
@@ -297,7 +323,7 @@ const char *phrase_no_findings(const struct study *s)
         }
     }
 
-    if (study_worst(s) != NULL) {
+    if (study_worst(s, NULL) != NULL) {
         return "In the single losses that are modelled, only the devices and agents in the "
                "affected place stay down.";
     }

@@ -9,8 +9,32 @@
 #define ASK(q, ...)       text_add((q)->ask, sizeof(q)->ask, __VA_ARGS__)
 #define MEANWHILE(q, ...) text_add((q)->meanwhile, sizeof(q)->meanwhile, __VA_ARGS__)
 
+/* "2 PG sides and 2 controller sides", because the names of guessed servers mean nothing to the
+ * reader. Empty unless the servers are guessed, and are all PG sides or all sides of both kinds. */
+static struct phrase guessed_sides(const struct topology *t, uint64_t servers)
+{
+    const uint64_t pgs = design_kind(t, PROC_PG);
+    const uint64_t controllers = design_kind(t, PROC_ICM);
+    const bool whole = pgs != 0 && (servers == pgs || servers == (pgs | controllers));
+    if (!whole || (servers & ~doubt_servers(t, GUESS_SERVER)) != 0) {
+        return phrase_of("%s", "");
+    }
+
+    const struct phrase sides = phrase_count(members_count(pgs), "PG side");
+    if (servers == pgs) {
+        return sides;
+    }
+    return phrase_of("%s and %s", sides.text,
+                     phrase_count(members_count(controllers), "controller side").text);
+}
+
 static struct phrase names_of(const struct topology *t, uint64_t servers)
 {
+    const struct phrase sides = guessed_sides(t, servers);
+    if (sides.text[0] != '\0') {
+        return phrase_of("the %s", sides.text);
+    }
+
     const uint32_t n = members_count(servers);
     if (n > NAMED_MAX && servers == design_servers(t)) {
         return phrase_of("the servers");
@@ -72,7 +96,8 @@ static void ask_gateways(struct question *q, const struct study *s)
         add_stake(q, phrase_of("only %s does", t->gateways[0].name).text, "The file has only one.");
     } else {
         add_stake(q, t->gateways_n == 2 ? "both do" : "all do",
-                  "Here each one does. If only one does, its loss stops all calls from outside.");
+                  "The study assumes that all do. If only one does, its loss stops all calls from "
+                  "outside.");
     }
 }
 
@@ -80,13 +105,15 @@ static void ask_links(struct question *q, const struct study *s)
 {
     ASK(q, "Which WAN links join the places?");
     add_stake(q, s->site.links_n > 0 ? "the guess is right" : "a link has no backup",
-              "The links here are guessed.");
+              "Phones behind a single link lose their servers with it.");
 }
 
 static void ask_server(struct question *q, const struct study *s)
 {
     const uint64_t servers = doubt_servers(&s->site, GUESS_SERVER);
-    ASK(q, "Does the site have %s?", names_of(&s->site, servers).text);
+    const struct phrase sides = guessed_sides(&s->site, servers);
+    ASK(q, "Does the site have %s?",
+        sides.text[0] != '\0' ? sides.text : names_of(&s->site, servers).text);
     add_stake(q, "it has no others",
               "The model is of Contact Center Enterprise, and does not hold for Express.");
 }

@@ -258,17 +258,27 @@ bool study_spreads(const struct study_row *row)
            of[FIGURE_AGENTS_STRANDED] > row->loss.agents;
 }
 
-const struct study_row *study_worst(const struct study *s)
+const struct study_row *study_worst(const struct study *s, const struct study_row *except_or_null)
 {
     const struct study_row *worst = NULL;
     int64_t most = 0;
     STUDY_EACH (row, s) {
-        if (study_is_fact(row) && study_harm(row) > most) {
+        if (study_is_fact(row) && row != except_or_null && study_harm(row) > most) {
             worst = row;
             most = study_harm(row);
         }
     }
     return worst;
+}
+
+const struct study_row *study_only_centre(const struct study *s)
+{
+    STUDY_EACH (row, s) {
+        if (study_is_fact(row) && doubt_is_only_centre(&s->site, &row->loss)) {
+            return row;
+        }
+    }
+    return NULL;
 }
 
 const struct study_row *study_listed(const struct study *s, const struct study_row *row)

@@ -80,8 +80,10 @@ bool study_is_listed(const struct study_row *row);
 bool study_spreads(const struct study_row *row);
 /* Whether it is listed, and depends on no guess. */
 bool study_is_fact(const struct study_row *row);
-/* The fact that leaves the most down; NULL: none leaves anything down. */
-const struct study_row *study_worst(const struct study *s);
+/* The fact that leaves the most down, apart from one; NULL: none leaves anything down. */
+const struct study_row *study_worst(const struct study *s, const struct study_row *except_or_null);
+/* The loss of the place that is known to have all nodes; NULL: there is none. */
+const struct study_row *study_only_centre(const struct study *s);
 /* The row that is listed for this loss: itself, or the other end of its link. */
 const struct study_row *study_listed(const struct study *s, const struct study_row *row);
 /* Whether all seeds have the same effect, and their longest outages of routing, phones and agents

@@ -46,7 +46,7 @@ static struct picture *lay_out(const struct topology *t, struct wiring_size size
         }
     }
 
-    wiring_lay_out(&picture->site, design_servers(t), size, &picture->layout);
+    wiring_lay_out(&picture->site, design_servers(t), WIRING_USED_GROUPS, size, &picture->layout);
     return picture;
 }
 
