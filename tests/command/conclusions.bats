@@ -86,8 +86,8 @@ sheet() { tr -d '\n' <"$(jq -r .page "$json")" | sed 's/.*<main>//; s/<div class
 }
 
 @test "--loss takes short host names, and the first sheet shows them" {
-    variant "$unplaced" 's/(sub[12]|pga)/\1.example.net/g'
-    for loss in sub2 sub2:ctimanager pga:planned pga+sub2 sub2.example.net+pga; do
+    variant "$unplaced" 's/(sub[12]|pga|gw2)/\1.example.net/g'
+    for loss in sub2 sub2:ctimanager pga:planned pga+sub2 sub2.example.net+pga gateway:gw2; do
         impact --loss "$loss"
         holds '.losses[0].loss | test("example.net")'
     done

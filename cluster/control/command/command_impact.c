@@ -143,6 +143,22 @@ static void load(struct impact_site *site, const char *word)
     snprintf(site->label, sizeof site->label, "%s%s", topology.name, namesake ? " (other)" : "");
 }
 
+/* The only gateway whose host name begins with this part; or else `word` itself. */
+static const char *gateway_in_full(const char *word, const struct topology *t)
+{
+    const size_t length = strlen(word);
+    const char *full = word;
+    uint32_t found = 0;
+    for (uint32_t i = 0; i < t->gateways_n; i++) {
+        const char *name = t->gateways[i].name;
+        if (strcspn(name, ".") == length && strncmp(name, word, length) == 0) {
+            full = name;
+            found++;
+        }
+    }
+    return found == 1 ? full : word;
+}
+
 /* The loss that the user named, with the full name of each server: "sub1:network", "sub1+pgb". */
 static struct phrase loss_in_full(const struct topology *t)
 {
@@ -152,6 +168,9 @@ static struct phrase loss_in_full(const struct topology *t)
 
     const char *rest = loss + strcspn(loss, ":+");
     const struct phrase first = phrase_of("%.*s", (int)(rest - loss), loss);
+    if (*rest == ':' && strcmp(first.text, loss_word(LOSS_GATEWAY)) == 0) {
+        return phrase_of("%s:%s", first.text, gateway_in_full(rest + 1, t));
+    }
     if (*rest == '+') {
         return phrase_of("%s+%s", target_in_full(first.text, t), target_in_full(rest + 1, t));
     }
@@ -176,7 +195,7 @@ static const struct study_row *find_loss(const struct study *s)
 
     for (struct study_row *row = s->rows; row < s->rows + s->rows_n; row++) {
         if (loss_links_rename(&row->loss, &s->site, loss) ||
-            loss_entries_rename(&row->loss, &s->site, loss)) {
+            loss_entries_rename(&row->loss, &s->site, full.text)) {
             return row;
         }
     }
