@@ -123,6 +123,21 @@ finds() {
     [ "$(entries)" = "vg2.example.com vg1.example.com" ]
 }
 
+@test "the name of a service counts among words that are written together" {
+    ordinary building
+    printf '%s,Floor\n' UnityConn SIPTrunkCUC IMPTrunk RightFax VMail Halifax COMMUNITY VMedia PstnFax >>export/trunk.csv
+    import
+    [ "$(entries)" = "Carrier1 Carrier2 Halifax COMMUNITY VMedia PstnFax" ]
+}
+
+@test "a call of another day does not hide that the sample of the busy hour is short" {
+    ordinary building
+    calls Carrier1 SEP00AB00004001 4001
+    sed -i '4,$d' calls.csv
+    echo 1,99,1772542000,1772542001,1772542030,Carrier1,SEP00AB00004001,4001 >>calls.csv
+    import --cdr calls.csv --json | grep -F "span only 2 minutes around that hour"
+}
+
 @test "with Extension Mobility, a call is an agent's by its number at whichever phone" {
     ordinary mobility
     calls Carrier1 SEP00AB00004012 5001

@@ -329,7 +329,7 @@ static void add_doubts(char *text, const struct cdr_result *result)
 
     if (result->covered_s < SHORT_SAMPLE_S) {
         add_count(text, " The records span only ", result->covered_s / 60 + 1, "minute", "minutes");
-        text_add(text, CDR_SENTENCE_LEN, ", so the real rates may be higher.");
+        text_add(text, CDR_SENTENCE_LEN, " around that hour, so the real rates may be higher.");
     }
 }
 

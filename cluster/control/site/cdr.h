@@ -37,7 +37,7 @@ struct cdr_result {
 
     /* The clock hour in which most answered calls began; the earliest of equals. */
     uint32_t hour_unix_s;
-    uint32_t covered_s; /* from the first end of a call to the last: a record is written then */
+    uint32_t covered_s; /* around it, between the ends of calls: a record is written then */
     uint32_t agent_calls;
     uint32_t other_calls;
     uint32_t agent_calls_mps; /* thousandths of a call per second; not 0 if there was a call */

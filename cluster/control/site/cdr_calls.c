@@ -35,12 +35,12 @@ struct hour {
     uint64_t ring_s;
     uint64_t talk_s;
     uint64_t agent_talk_s;
+    uint32_t first_end_s, last_end_s; /* of all calls that began in it; 0: none did */
 };
 
 struct sums {
     struct hour *hours;
     uint32_t first_hour; /* since 1970 */
-    uint32_t first_end_s, last_end_s;
     struct cdr_result *result;
 };
 
@@ -126,6 +126,14 @@ static void extend(struct cdr_calls_record *call, const struct cdr_calls_record 
     call->recording = call->recording || record->recording;
 }
 
+static void add_end(struct hour *hour, uint32_t end_s)
+{
+    if (end_s != 0 && (hour->first_end_s == 0 || end_s < hour->first_end_s)) {
+        hour->first_end_s = end_s;
+    }
+    hour->last_end_s = max(hour->last_end_s, end_s);
+}
+
 static void count_call(struct sums *sums, const struct cdr_calls_record *call)
 {
     if (call->recording) {
@@ -137,15 +145,14 @@ static void count_call(struct sums *sums, const struct cdr_calls_record *call)
         return;
     }
 
-    sums->first_end_s = min(sums->first_end_s, call->end_s);
-    sums->last_end_s = max(sums->last_end_s, call->end_s);
+    struct hour *hour = &sums->hours[call->begin_s / HOUR_S - sums->first_hour];
+    add_end(hour, call->end_s);
     sums->result->calls++;
     if (call->answer_s == 0) {
         return;
     }
     sums->result->answered++;
 
-    struct hour *hour = &sums->hours[call->begin_s / HOUR_S - sums->first_hour];
     const uint32_t talk_s = call->end_s - call->answer_s;
     hour->calls++;
     hour->ring_s += call->answer_s - call->begin_s;
@@ -222,6 +229,17 @@ static uint32_t mean_ms(uint64_t sum_s, uint32_t calls)
     return (uint32_t)((sum_s * 1000 + calls / 2) / calls);
 }
 
+/* Only the hour and its neighbours count, because short samples of two days fill no hour. */
+static uint32_t covered_s(const struct hour *hours, uint32_t hours_n, uint32_t busiest)
+{
+    struct hour around = {0};
+    for (uint32_t i = max(busiest, 1u) - 1; i < min(busiest + 2, hours_n); i++) {
+        add_end(&around, hours[i].first_end_s);
+        add_end(&around, hours[i].last_end_s);
+    }
+    return around.last_end_s - around.first_end_s;
+}
+
 static void choose_hour(const struct sums *sums, uint32_t hours_n)
 {
     uint32_t busiest = 0;
@@ -234,6 +252,7 @@ static void choose_hour(const struct sums *sums, uint32_t hours_n)
     const struct hour *hour = &sums->hours[busiest];
     struct cdr_result *result = sums->result;
     result->hour_unix_s = (sums->first_hour + busiest) * HOUR_S;
+    result->covered_s = covered_s(sums->hours, hours_n, busiest);
     result->agent_calls = hour->agent_calls;
     result->other_calls = hour->calls - hour->agent_calls;
     result->agent_calls_mps = rate_mps(result->agent_calls);
@@ -251,16 +270,11 @@ void cdr_calls_sum(const struct cdr_calls *calls, struct cdr_result *ret)
 
     const uint32_t first_hour = calls->first_s / HOUR_S;
     const uint32_t hours_n = calls->last_s / HOUR_S - first_hour + 1;
-    struct sums sums = {.hours = memory_new(hours_n, sizeof *sums.hours),
-                        .first_hour = first_hour,
-                        .first_end_s = UINT32_MAX,
-                        .result = ret};
+    struct sums sums = {
+        .hours = memory_new(hours_n, sizeof *sums.hours), .first_hour = first_hour, .result = ret};
 
     for (size_t i = 0; i < BUCKETS; i++) {
         join_bucket(&sums, calls->buckets[i]);
-    }
-    if (ret->calls > 0) {
-        ret->covered_s = sums.last_end_s - sums.first_end_s;
     }
     choose_hour(&sums, hours_n);
     free(sums.hours);

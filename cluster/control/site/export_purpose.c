@@ -7,17 +7,29 @@
 
 static const char *const carriers[] = {"pstn", "carrier", "cube", "cvp", "itsp", "sbc", NULL};
 static const char *const services[] = {
-    "voicemail", "voice mail", "voice_mail", "voice-mail", "vm",   "unity",     "unityconnection",
-    "cuc",       "ucxn",       "presence",   "imp",        "cups", "conferenc", "cms",
-    "recorder",  "recording",  "fax",        "paging",     NULL};
+    "voicemail",       "voice mail", "voice_mail", "voice-mail", "vm",          "unity",
+    "unityconnection", "cuc",        "ucxn",       "presence",   "imp",         "cups",
+    "conferenc",       "cms",        "recorder",   "recording",  "fax",         "paging",
+    "vmail",           "cucxn",      "imnp",       "mediasense", "informacast", NULL};
 
-/* A short word counts only between other characters than letters: "imp" is not in "Simple". */
+/* Whether one word ends before `at` and another begins, also as in "TrunkCUC" and "IMPTrunk". */
+static bool is_boundary(const char *at)
+{
+    const unsigned char before = (unsigned char)at[-1];
+    const unsigned char here = (unsigned char)at[0];
+    if (!isalpha(before) || !isalpha(here)) {
+        return true;
+    }
+    return isupper(here) && (islower(before) || islower((unsigned char)at[1]));
+}
+
+/* A short word counts only as a whole: "imp" is not in "Simple". */
 static bool has_word(const char *text, const char *word)
 {
     const size_t length = strlen(word);
     for (const char *at = strcasestr(text, word); at != NULL; at = strcasestr(at + 1, word)) {
-        const bool begins = at == text || !isalpha((unsigned char)at[-1]);
-        if (length > ABBREVIATION_MAX || (begins && !isalpha((unsigned char)at[length]))) {
+        const bool begins = at == text || is_boundary(at);
+        if (length > ABBREVIATION_MAX || (begins && is_boundary(at + length))) {
             return true;
         }
     }
