@@ -60,7 +60,11 @@ finds() {
 @test "two data centres: only the planted flaw is found" { finds centres gateways_in_one_place "stands in West"; }
 
 # bats test_tags=computes
-@test "branches: only the planted flaw is found" { finds branches group_without_backup "'Shops' has no"; }
+@test "branches: only the planted flaw is found" {
+    finds branches group_without_backup "'Shops' has no"
+    holds '.questions[0] | .guess == "place" and .loss == null'
+    [[ "$(sheet)" == *"everything in East takes at least the 6 phones there."*"only basic calls"* ]]
+}
 
 # bats test_tags=computes
 @test "Extension Mobility: only the planted flaw is found" { finds mobility group_without_backup "'Office' has no"; }

@@ -129,6 +129,25 @@ static void write_places(FILE *f, const struct study *s, const struct study_row 
     }
 }
 
+/* A place takes its own phones along, even if the rest of its loss is open. Names the largest. */
+static void write_open_place(FILE *f, const struct study *s)
+{
+    const struct loss *largest = NULL;
+    uint32_t most = 0;
+    STUDY_EACH (row, s) {
+        if (row->loss.kind == LOSS_PLACE && row->doubt.open && row->loss.phones > most) {
+            largest = &row->loss;
+            most = largest->phones;
+        }
+    }
+
+    if (largest != NULL) {
+        fputs("The loss of ", f);
+        page_text(f, largest->title);
+        fprintf(f, " takes at least the %s there. ", phrase_count(most, "phone").text);
+    }
+}
+
 /* The loss of the only data centre, if no finding is about it; else NULL. */
 static const struct study_row *accepted_centre(const struct impact_site *site)
 {
@@ -190,6 +209,7 @@ char *headline_of(const struct impact_site *site)
     write_survival(f, site->study, worst == NULL);
     write_centre(f, site->study, worst);
     write_places(f, site->study, worst);
+    write_open_place(f, site->study);
     if (design_kind(&site->study->site, PROC_PG) == 0) {
         fputs("This covers only Unified CM: the file has no contact centre, and Contact Center "
               "Express is not modelled. ",

@@ -298,6 +298,19 @@ static void write_legend(FILE *f, const struct topology *t)
     write_prose(f, "wiring", (const char *[]){guesses});
 }
 
+static void write_folds_legend(FILE *f, const struct study *s)
+{
+    const char *srst = "";
+    STUDY_EACH (row, s) {
+        if (study_is_listed(row) && row->median[FIGURE_PHONES_SRST] > 0) {
+            srst = "“SRST”: only basic calls, through a local router.";
+        }
+    }
+
+    const char *guesses = "What has a ? rests on a guess; such effects come last.";
+    write_prose(f, "folds", (const char *[]){srst, doubt_about_results(&s->site) ? guesses : ""});
+}
+
 static void write_sheet(FILE *f, const struct impact *i)
 {
     const struct study *s = i->site.study;
@@ -316,8 +329,7 @@ static void write_sheet(FILE *f, const struct impact *i)
     wiring_svg_draw_sheet(f, &s->site, headline_critical(s));
     fputs("</section>\n", f);
 
-    const char *guesses = "What has a ? rests on a guess; such effects come last.";
-    write_prose(f, "folds", (const char *[]){doubt_about_results(&s->site) ? guesses : ""});
+    write_folds_legend(f, s);
     write_prose(f, "columns", NULL);
     sheet_write_losses(&sheet, s);
     fputs("</table></section>\n", f);

@@ -222,12 +222,12 @@ struct phrase phrase_harm(const struct study_row *row)
     return p.text[0] != '\0' ? p : slight_harm(row);
 }
 
-static struct phrase marked(struct phrase cell, bool guessed)
+static struct phrase marked(struct phrase cell, const char *nothing, bool guessed)
 {
     if (!guessed) {
         return cell;
     }
-    return phrase_of("%s?", cell.text[0] == '-' ? "none" : cell.text);
+    return phrase_of("%s?", cell.text[0] == '-' ? nothing : cell.text);
 }
 
 static struct phrase users_out(const struct study_row *row, enum site_kind kind)
@@ -248,7 +248,7 @@ static struct phrase users_out(const struct study_row *row, enum site_kind kind)
 
 struct phrase phrase_out(const struct study_row *row, enum site_kind kind)
 {
-    return marked(users_out(row, kind),
+    return marked(users_out(row, kind), "none",
                   kind == SITE_PHONES ? row->doubt.phones : row->doubt.agents);
 }
 
@@ -267,7 +267,7 @@ static struct phrase routing_out(const struct study_row *row)
 
 struct phrase phrase_routing(const struct study_row *row)
 {
-    return marked(routing_out(row), row->doubt.routing);
+    return marked(routing_out(row), "no pause", row->doubt.routing);
 }
 
 struct phrase phrase_brief(const struct study_row *row)

@@ -95,9 +95,10 @@ static void ask_gateways(struct question *q, const struct study *s)
     if (t->gateways_n == 1) {
         add_stake(q, phrase_of("only %s does", t->gateways[0].name).text, "The file has only one.");
     } else {
-        add_stake(q, t->gateways_n == 2 ? "both do" : "all do",
-                  "The study assumes that all do. If only one does, its loss stops all calls from "
-                  "outside.");
+        const struct phrase otherwise = phrase_of(
+            "The study assumes %u. If only one does, its loss stops all calls from outside.",
+            t->gateways_n);
+        add_stake(q, t->gateways_n == 2 ? "both do" : "all do", otherwise.text);
     }
 }
 
