@@ -274,3 +274,13 @@ END
     [[ -n "$keys" && "${#token}" = 32 ]]
     run -1 grep -cF -e "$token" -e "$keys" -e "$BATS_TEST_TMPDIR" -e "$PWD/" "$body"
 }
+
+@test "the lessons of release 1.0.0 still play on a topology that the user names" {
+    for name in one-registration election two-candidates catch-up cut-off figure-8 new-member worst-day; do
+        run -0 "$REHOME" sim --scenario "$name" --topology classroom
+        [[ "$output" == *"$name: pass"* ]]
+    done
+    run -1 "$REHOME" sim --scenario figure-8-bug --topology classroom
+    run -0 "$REHOME" sim --scenario split-brain --topology two-rooms
+    run -0 "$REHOME" scenario run election --backend sim --topology small
+}

@@ -183,6 +183,22 @@ int scenario_open(const char *word, struct scenario_all *all, const struct scena
     return OUTCOME_DONE;
 }
 
+int scenario_open_elsewhere(const char *word, struct scenario_all *all, const struct scenario **ret)
+{
+    char path[DELIVERED_PATH_MAX];
+    const bool is_lesson =
+        strchr(word, '.') == NULL && !delivered_path("scenarios", word, path, sizeof path);
+
+    /* A user's own lesson of that name, in REHOME_SHARE, has no other form beside it. */
+    char lesson[DELIVERED_PATH_MAX];
+    if (is_lesson && delivered_path("lessons", word, lesson, sizeof lesson) &&
+        delivered_path("lessons/portable", word, path, sizeof path) &&
+        strncmp(lesson, path, (size_t)(strrchr(lesson, '/') - lesson)) == 0) {
+        return scenario_open(path, all, ret);
+    }
+    return scenario_open(word, all, ret);
+}
+
 int scenario_save(const struct scenario *s, const char *path)
 {
     struct out_file file;

@@ -335,6 +335,10 @@ MUST_CHECK int scenario_refused(const struct scenario_all *all);
  * OUTCOME_CONFIG if the file is invalid. In every case `all` is filled and freed by the caller. */
 MUST_CHECK int scenario_open(const char *word, struct scenario_all *all,
                              const struct scenario **ret);
+/* The same for a site that the user chose. The lessons of the course fit only their own topologies,
+ * so this opens the lesson's form in deploy/lessons/portable, if it has one. */
+MUST_CHECK int scenario_open_elsewhere(const char *word, struct scenario_all *all,
+                                       const struct scenario **ret);
 /* Write the scenario to a file. Prints any error. */
 MUST_CHECK int scenario_save(const struct scenario *s, const char *path);
 /* Build the topology of a valid site. `profile`, unless NULL, replaces the site's. */
