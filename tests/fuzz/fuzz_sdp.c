@@ -4,23 +4,30 @@
 #include "node/edge/sip/sip_sdp.h"
 #include "tests/fuzz/tape.h"
 
-#include <string.h>
+#define LONGEST_UNICAST 0xdffffffeU /* 223.255.255.254 */
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
+    static struct sip_writer first_room;
     struct sip_sdp first;
-    if (!sip_sdp_read((const char *)data, size, &first)) {
+    const struct sip_text input = {(const char *)data, size};
+    if (sip_sdp_read(input, &first_room, &first) != SIP_SDP_FOUND) {
         return 0;
     }
 
-    struct sip_sdp again;
-    char text[SIP_SDP_TEXT_LEN];
-    const struct sip_sdp_origin longest = {UINT32_MAX, UINT32_MAX, UINT32_MAX};
-    const size_t length = sip_sdp_write(&first, &longest, text);
-    const bool readable = sip_sdp_read(text, length, &again);
+    static struct sip_writer text;
+    const struct sip_sdp_origin origin = {LONGEST_UNICAST, UINT32_MAX, UINT32_MAX};
+    sip_writer_reset(&text);
+    sip_sdp_write(&first, &origin, &text);
+    ASSERT(!text.overflow);
 
-    ASSERT(readable);
+    static struct sip_writer again_room;
+    struct sip_sdp again;
+    const enum sip_sdp_found found = sip_sdp_read(sip_writer_all(&text), &again_room, &again);
+
+    ASSERT(found == SIP_SDP_FOUND);
     ASSERT(first.stream.at.ip == 0 || sip_sdp_same(first.stream, again.stream));
-    ASSERT(first.layout.before == again.layout.before);
+    ASSERT(first.before == again.before);
+    ASSERT(first.codecs.n == again.codecs.n);
     return 0;
 }
