@@ -531,25 +531,40 @@ static int64_t moment(const struct history *h, const struct moments *m, uint32_t
     }
 }
 
+/* A moment may lie just over one slack outside the leg, and expect_sequence_outcome looks one slack
+ * further. */
+static bool is_near_window(const struct history *h, const struct expect_leg *what)
+{
+    const int64_t reach = 3 * expect_slack_us(h);
+    const int64_t last = max(what->begin_us, what->end_us);
+    return history_windows(h, what->pair, what->begin_us - reach, last + reach).n > 0;
+}
+
 /* The union of the outcomes for every expect_variant, and for every time at which the PG may have
  * received the begin and the end of the leg. */
 static uint64_t follow_variants(const struct history *h, const struct expect_leg *what)
 {
     const struct moments begins = moments_at(h, what->pair, what->begin_us);
     const struct moments ends = moments_at(h, what->pair, what->end_us);
-    bool open_end = end_is_open(h, what);
-    unsigned deliveries = paused(h, what) ? EXPECT_DELIVERED_COUNT : 1;
+    const unsigned deliveries = paused(h, what) ? EXPECT_DELIVERED_COUNT : 1;
 
-    /* The digits of `k` select three flags, a delivery, a begin and an end. */
+    /* `early` and `missing` concern windows, and most legs are far from any. */
+    const unsigned views = is_near_window(h, what) ? 4 : 1;
+    const unsigned endings = end_is_open(h, what) ? 2 : 1;
+
+    /* The digits of `k` select a view, an ending and a delivery. */
     uint64_t set = 0;
-    for (unsigned k = 0; k < 8 * deliveries * begins.n * ends.n; k++) {
-        struct expect_variant v = {.early = (k & 1) != 0,
-                                   .missing = (k & 2) != 0,
-                                   .no_whole = (k & 4) != 0 && open_end,
-                                   .delivered = (enum expect_delivered)(k / 8 % deliveries)};
-        int64_t begin = moment(h, &begins, k / (8 * deliveries) % begins.n);
-        int64_t end = moment(h, &ends, k / (8 * deliveries * begins.n));
-        set |= expect_sequence_outcome(h, what, begin, max(end, begin + 1), v);
+    for (unsigned k = 0; k < views * endings * deliveries; k++) {
+        const struct expect_variant v = {.early = (k % views & 1) != 0,
+                                         .missing = (k % views & 2) != 0,
+                                         .no_whole = k / views % endings != 0,
+                                         .delivered = (enum expect_delivered)(k / views / endings)};
+
+        for (uint32_t i = 0; i < begins.n * ends.n; i++) {
+            const int64_t begin = moment(h, &begins, i % begins.n);
+            const int64_t end = moment(h, &ends, i / begins.n);
+            set |= expect_sequence_outcome(h, what, begin, max(end, begin + 1), v);
+        }
     }
     return set;
 }

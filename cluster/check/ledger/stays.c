@@ -10,8 +10,8 @@
 static uint64_t sum_of(uint64_t one, uint64_t other)
 {
     uint64_t sum = 0;
-    for (uint32_t i = 0; i < OUTCOMES; i++) {
-        for (uint32_t k = 0; k < OUTCOMES && (one >> i & 1) != 0; k++) {
+    for (uint32_t i = 0; i < OUTCOMES && one >> i != 0; i++) {
+        for (uint32_t k = 0; k < OUTCOMES && other >> k != 0 && (one >> i & 1) != 0; k++) {
             const uint32_t wholes = i % WHOLES + k % WHOLES;
             if ((other >> k & 1) != 0 && wholes < WHOLES) {
                 sum |= EXPECT_BIT(i / WHOLES + k / WHOLES, wholes);
