@@ -9,27 +9,32 @@
 #define TAG_BODY        VARINT_TAG(3, true)
 #define TAG_BATCH_ITEM  VARINT_TAG(1, true)
 
-#define FIELD_BYTES_MAX (1 + VARINT_BYTES_MAX)
+/* The bytes that varint_put_field writes. Each tag above takes one. */
+static size_t field_len(uint64_t value)
+{
+    size_t len = value != 0 ? 1 : 0;
+    for (; value != 0; value >>= 7) {
+        len++;
+    }
+    return len;
+}
 
 enum err envelope_write(const struct envelope *item, bool batched, uint8_t *buf, size_t cap,
                         size_t *ret_len)
 {
-    uint8_t head[3 * FIELD_BYTES_MAX];
-    size_t head_len = varint_put_field(head, TAG_KIND, item->kind);
-    head_len += varint_put_field(head + head_len, TAG_CORRELATION, item->correlation);
-    head_len += varint_put_field(head + head_len, TAG_BODY, item->len);
-
-    uint8_t batch[FIELD_BYTES_MAX];
-    const size_t batch_len =
-        batched ? varint_put_field(batch, TAG_BATCH_ITEM, head_len + item->len) : 0;
-    if (batch_len + head_len + item->len > cap) {
+    const size_t len =
+        field_len(item->kind) + field_len(item->correlation) + field_len(item->len) + item->len;
+    const size_t batch_len = batched ? field_len(len) : 0;
+    if (batch_len + len > cap) {
         return ERR_FULL;
     }
 
-    memcpy(buf, batch, batch_len);
-    memcpy(buf + batch_len, head, head_len);
-    memcpy(buf + batch_len + head_len, item->body, item->len);
-    *ret_len = batch_len + head_len + item->len;
+    size_t at = batched ? varint_put_field(buf, TAG_BATCH_ITEM, len) : 0;
+    at += varint_put_field(buf + at, TAG_KIND, item->kind);
+    at += varint_put_field(buf + at, TAG_CORRELATION, item->correlation);
+    at += varint_put_field(buf + at, TAG_BODY, item->len);
+    memcpy(buf + at, item->body, item->len);
+    *ret_len = at + item->len;
     return ERR_OK;
 }
 

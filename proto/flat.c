@@ -139,7 +139,7 @@ static inline bool take_tag(struct varint_reader *r, uint32_t tag)
     return true;
 }
 
-static uint64_t take_number(struct varint_reader *r, uint32_t number, uint64_t most)
+static inline uint64_t take_number(struct varint_reader *r, uint32_t number, uint64_t most)
 {
     if (!take_tag(r, VARINT_TAG(number, false))) {
         return 0;

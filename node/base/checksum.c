@@ -1,8 +1,5 @@
 #include "node/base/checksum.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-
 #define PRIME     UINT64_C(0x100000001b3)
 #define SEPARATOR 0xff /* never occurs in UTF-8 text */
 
@@ -22,7 +19,17 @@ uint64_t checksum_bytes(uint64_t sum, const void *bytes, size_t len)
 
 uint64_t checksum_number(uint64_t sum, int64_t number)
 {
+    /* snprintf is too slow to call for every column of every call record. */
     char text[24];
-    int n = snprintf(text, sizeof text, "%" PRId64, number);
-    return checksum_bytes(sum, text, (size_t)n);
+    size_t first = sizeof text;
+    uint64_t rest = number < 0 ? 0 - (uint64_t)number : (uint64_t)number;
+    do {
+        text[--first] = (char)('0' + rest % 10);
+        rest /= 10;
+    } while (rest > 0);
+
+    if (number < 0) {
+        text[--first] = '-';
+    }
+    return checksum_bytes(sum, text + first, sizeof text - first);
 }

@@ -26,6 +26,9 @@ TEST(test_checksum__values_are_separated)
 TEST(test_checksum__a_number_is_summed_as_its_decimal_digits)
 {
     assert_true(checksum_number(CHECKSUM_BEGIN, -42) == checksum_bytes(CHECKSUM_BEGIN, "-42", 3));
+    assert_true(checksum_number(CHECKSUM_BEGIN, 0) == checksum_bytes(CHECKSUM_BEGIN, "0", 1));
+    assert_true(checksum_number(CHECKSUM_BEGIN, INT64_MIN) ==
+                checksum_bytes(CHECKSUM_BEGIN, "-9223372036854775808", 20));
 }
 
 /* The test vectors of the FNV reference implementation. */
