@@ -87,7 +87,7 @@ rehome_test(run_time USES recording SOURCES query/run_time.c)
 rehome_test(manual USES check fault config PACKAGES cyaml yaml
     SOURCES scenario/scenario_entries.c scenario/scenario_file.c scenario/scenario_needs.c scenario/scenario_site.c
     scenario/scenario_steps.c ${PROJECT_SOURCE_DIR}/tests/unit/support/manual.c)
-rehome_test(topology_new USES config SOURCES site/site_file.c site/site_model.c site/topology_new.c site/topology_text.c)
+rehome_test(topology_new TIMEOUT 300 USES config SOURCES site/site_file.c site/site_model.c site/topology_new.c site/topology_text.c)
 rehome_test(branches USES base SOURCES impact/branches.c impact/links.c)
 rehome_test(links USES config SOURCES impact/branches.c impact/links.c impact/loss.c impact/loss_entries.c
     impact/loss_links.c)

@@ -206,7 +206,7 @@ TEST(test_topology_file__an_error_quotes_its_line_in_utf16_and_cr_files)
         "peripheral_gateways, controllers, desktop_servers, admin_servers, "
         "fleets, recorders, groups, phones, "
         "gateways, skills, dialled, agents, branches, links, devices, traffic, policies, networks, "
-        "monitors, srnd_timers, raft, cti_server\n"
+        "monitors, srnd_timers, raft, cti_server, guessed\n"
         "    2 | x: 1\n";
 
     expect_error_at(wide, sizeof wide - 1, want);
