@@ -6,6 +6,7 @@
 #include <stdio.h>
 
 #define CALL_OVER_US INT64_C(130000000) /* two probes of a dialog, and a little */
+#define SILENCE_US   INT64_C(60000000)  /* grace, a question, and its timeout */
 #define TALK_OVER_US INT64_C(10000000)  /* a few questions about a preserved call */
 
 struct phone {
@@ -176,13 +177,14 @@ static bool is_whole(const struct history *h)
     return true;
 }
 
-/* Whether `node` has begun a call of the phone since it registered it, and never ended that. */
-static bool has_call(const struct history *h, struct device_id phone, struct proc_id node)
+/* Whether `node` had begun a call of the phone since it registered it, and not ended that. */
+static bool has_call(const struct history *h, struct device_id phone, struct proc_id node,
+                     int64_t at_us)
 {
     const struct key_index_row row = key_index_of(&h->index.by_device, phone.v);
     for (uint32_t i = row.n; i > 0; i--) {
         const struct event *e = &h->events[row.at[i - 1]];
-        if (device_id_eq(e->device, phone) && proc_id_eq(e->proc, node) &&
+        if (device_id_eq(e->device, phone) && proc_id_eq(e->proc, node) && e->at.us <= at_us &&
             (e->kind == EVENT_CALL_BEGIN || e->kind == EVENT_CALL_END ||
              e->kind == EVENT_REGISTER_ACKED)) {
             return e->kind == EVENT_CALL_BEGIN;
@@ -206,6 +208,20 @@ static bool awaits_talk(const struct history *h, struct device_id phone, struct 
     return false;
 }
 
+/* After a mishap a phone registers at its home. A backup that has its call learns of that only when
+ * the registration expires and the phone stays silent. */
+static int64_t mishap_over_us(const struct phone *p, const struct history *h)
+{
+    const struct device_id phone = p->config.device;
+    const int64_t at_us = sim_ua_steady_since(p->ua).us;
+    const struct proc_id owner = history_owner(h, phone, at_us);
+    if (!proc_id_some(owner) || !has_call(h, phone, owner, at_us) ||
+        topology_rank(h->topology, h->topology->phones[phone.v - 1].group, owner) == 0) {
+        return at_us;
+    }
+    return at_us + p->config.make.expires_s * INT64_C(1000000) + SILENCE_US;
+}
+
 /* What is wrong with a phone that has no vice; NULL if nothing is. Counts it if it is due. */
 static const char *find_wrong(const struct phone *p, const struct history *h, int64_t calm_us,
                               uint32_t *due)
@@ -217,7 +233,7 @@ static const char *find_wrong(const struct phone *p, const struct history *h, in
     if (sim_ua_fault(p->ua)[0] != '\0') {
         return sim_ua_fault(p->ua);
     }
-    if (h->end_us - calm_us < served_us) {
+    if (h->end_us - calm_us < served_us || h->end_us < mishap_over_us(p, h)) {
         return NULL;
     }
 
@@ -228,7 +244,7 @@ static const char *find_wrong(const struct phone *p, const struct history *h, in
     }
 
     if (max(sim_ua_idle_since(p->ua).us, calm_us) < h->end_us - CALL_OVER_US &&
-        has_call(h, p->config.device, owner)) {
+        has_call(h, p->config.device, owner, h->end_us)) {
         return "has hung up long ago, but its node still has the call";
     }
 

@@ -128,6 +128,7 @@ int64_t sip_binding_left_s(const struct sip_edge *e, const struct sip_flow *flow
 static void grant(struct sip_edge *e, struct device_id phone, struct sip_flow *f)
 {
     f->expires = instant_add(e->now, duration_ms(f->granted_s * 1000LL + grace_ms(f)));
+    f->lapsed = false;
 
     sip_store_get(e->store, f->answer.text, sip_edge_begin_response(e, 200));
     sip_edge_end_reply(e, &f->path);
@@ -206,8 +207,26 @@ static void expire_flows(struct sip_edge *e, struct device_id phone)
 
         if (flows_n(b) == 1 && in_call(e, phone)) {
             f->expires = instant_add(e->now, duration_ms(BUSY_MS));
+            f->lapsed = true;
+            if (e->config.hooks.lapsed != NULL) {
+                e->config.hooks.lapsed(e->config.hooks.self, phone);
+            }
         } else {
             sip_binding_end_flow(e, phone, f);
+        }
+    }
+}
+
+void sip_binding_silent(struct sip_edge *e, struct device_id phone)
+{
+    struct sip_binding *b = binding_of(e, phone);
+    for (struct sip_flow *f = b->flows; f < b->flows + SIP_FLOWS_MAX; f++) {
+        if (f->lapsed && f->answer.text.n == 0) {
+            sip_binding_end_flow(e, phone, f);
+            b->flowless_until = e->now;
+
+            /* The release frees the call that the caller still holds, so it waits for a tick. */
+            alarm_set(&e->reviews, phone.v, e->now);
         }
     }
 }

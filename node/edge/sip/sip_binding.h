@@ -37,6 +37,7 @@ struct sip_flow {
     uint16_t echo_n;        /* how many bytes of them a 503 needs */
     uint32_t granted_s;
     bool refresh;  /* that REGISTER changed neither path, Contact nor Call-ID */
+    bool lapsed;   /* it has expired, and only a call keeps it */
     bool outbound; /* it has a reg-id, so the phone may have another flow elsewhere */
 };
 
@@ -85,5 +86,8 @@ void sip_binding_end_flow(struct sip_edge *e, struct device_id phone, struct sip
 void sip_binding_closed(struct sip_edge *e, struct device_id phone, uint32_t stream);
 /* Handle the CallManager's answer about a registration. */
 void sip_binding_message(struct sip_edge *e, const struct msg *msg);
+
+/* The phone has not answered a request in a call. It is released if its flow has lapsed too. */
+void sip_binding_silent(struct sip_edge *e, struct device_id phone);
 
 #endif

@@ -21,6 +21,7 @@
 
 #define SIP_CALLS_MAX         8192    /* a power of two; further calls get 503 */
 #define SIP_CALL_PRESERVED_MS 3600000 /* then a preserved leg is freed, without a BYE */
+#define SIP_CALL_DOUBT_MS     10000   /* between two questions to a phone with a lapsed flow */
 #define SIP_CALL_PROBE_MS     60000   /* between two OPTIONS in an established dialog */
 
 #define SIP_CALL_ACCEPTED ((struct sip_refusal){0})
@@ -103,6 +104,7 @@ struct sip_call {
     uint32_t theirs_cseq;
     struct instant wait_until; /* before the next dial, 180 or re-INVITE; 0: no wait */
     struct instant limit;      /* of a leg that waits, is preserved or has ended; or NEVER */
+    struct instant doubt_at;   /* a lapsed flow causes no question before this */
     struct instant probe_at;   /* of the next OPTIONS; 0: the call is not established yet */
     struct sip_call_dial dial;
     struct sip_call_media media;

@@ -71,6 +71,15 @@ void sip_call_flow_dialled(struct sip_calls *all, struct sip_call *c, const stru
     }
 }
 
+/* A phone that talks at its backup refreshes at its home, so its restart shows only there. */
+void sip_call_flow_lapsed(struct sip_calls *all, struct sip_call *c)
+{
+    if (c->doubt.v == 0 && instant_reached(all->edge->now, c->doubt_at)) {
+        c->doubt_at = instant_add(all->edge->now, duration_ms(SIP_CALL_DOUBT_MS));
+        doubt(all, c);
+    }
+}
+
 void sip_call_flow_closed(struct sip_calls *all, struct sip_call *c)
 {
     if (c->state != SIP_CALL_TALKING) {

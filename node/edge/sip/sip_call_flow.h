@@ -11,6 +11,8 @@
 void sip_call_flow_registered(struct sip_calls *all, struct sip_call *c);
 /* The call's phone has sent this INVITE for another call. */
 void sip_call_flow_dialled(struct sip_calls *all, struct sip_call *c, const struct sip_input *in);
+/* The call's phone no longer refreshes its registration here. */
+void sip_call_flow_lapsed(struct sip_calls *all, struct sip_call *c);
 /* The dialog's connection has closed. */
 void sip_call_flow_closed(struct sip_calls *all, struct sip_call *c);
 /* Send the periodic OPTIONS of an established call, if it is due. */

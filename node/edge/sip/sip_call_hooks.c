@@ -225,6 +225,7 @@ static void on_timeout(void *self, struct sip_transaction_id id, struct sip_owne
         c->refer.notify.v = 0;
     } else if (id.v == c->doubt.v) {
         c->doubt.v = 0;
+        sip_binding_silent(h->edge, c->device);
     } else if (id.v == c->ours.v || id.v == c->theirs.v) {
         c->ours.v = c->theirs.v = 0;
         sip_call_hang_up(h->calls, c, REASON_TIMEOUT);
@@ -360,6 +361,15 @@ static void on_registered(void *self, struct device_id phone)
     }
 }
 
+static void on_lapsed(void *self, struct device_id phone)
+{
+    const struct sip_call_hooks *h = self;
+    struct sip_call *c = NULL;
+    while ((c = sip_call_of_device(h->calls, phone, c)) != NULL) {
+        sip_call_flow_lapsed(h->calls, c);
+    }
+}
+
 static void on_closed(void *self, const struct wire_path *path)
 {
     const struct sip_call_hooks *h = self;
@@ -443,6 +453,7 @@ struct sip_hooks sip_call_hooks_init(struct sip_call_hooks *h, struct sip_edge *
                               .timeout = on_timeout,
                               .station = on_station,
                               .registered = on_registered,
+                              .lapsed = on_lapsed,
                               .bound = on_bound,
                               .lost = on_lost,
                               .busy = on_busy,

@@ -61,6 +61,8 @@ struct sip_hooks {
     /* A phone that this node serves has got its 200 for a new path, Contact or Call-ID, so it may
      * have restarted. */
     void (*registered)(void *self, struct device_id device);
+    /* Every second while only a call keeps the phone's registration from expiring. */
+    void (*lapsed)(void *self, struct device_id device);
     /* This node no longer serves the phone, and the CallManager drops its legs. */
     void (*lost)(void *self, struct device_id device, enum reason reason);
     /* Whether the phone has a call here. Its registration does not expire during one. */

@@ -218,12 +218,27 @@ static void keep_fleet_alive(struct cluster *c)
     c->log_n = 0;
 }
 
+/* Real refreshes would fill the inboxes that the tests read. */
+static void keep_phones_registered(void)
+{
+    for (uint32_t device = 1; device <= SIP_PHONES; device++) {
+        const struct ua *u = &site->uas[device];
+        if (u->node == 0 || u->lapses || !site->edges[u->node].running) {
+            continue;
+        }
+
+        struct sip_flow *flow = &site->edges[u->node].bindings[device].flows[0];
+        flow->expires = instant_add(flow->expires, duration_ms(STEP_MS));
+    }
+}
+
 void site_run(int64_t ms)
 {
     struct cluster *c = site->c;
     struct ua *trunk = &site->uas[TRUNK_UA];
     for (; ms > 0; ms -= STEP_MS) {
         keep_fleet_alive(c);
+        keep_phones_registered();
         tick(c, STEP_MS);
         for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
             if (instant_reached(c->now, sip_edge_deadline(&site->edges[n]))) {

@@ -29,6 +29,7 @@ struct ua {
     uint16_t node;   /* to which it sends */
     uint32_t stream; /* 0: UDP */
     bool mute;       /* a trunk that answers no OPTIONS */
+    bool lapses;     /* a phone that does not refresh its registration */
     uint32_t options;
     const char *type;  /* of its bodies; NULL: SDP */
     const char *lines; /* more headers for its responses, or NULL */
@@ -65,7 +66,7 @@ void site_open(void);
 void site_close(void);
 /* Deliver everything that is on its way. */
 void site_settle(void);
-/* Let time pass. The fleet sends its keepalives, and the trunk answers OPTIONS. */
+/* Let time pass. The fleet sends its keepalives, phones refresh, and the trunk answers OPTIONS. */
 void site_run(int64_t ms);
 void site_crash(uint16_t node);
 /* The last event of this kind about the device; NULL if there is none. */

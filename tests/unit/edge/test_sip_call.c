@@ -475,6 +475,7 @@ TEST(test_sip_call__phones_that_act_at_random_leave_no_call_behind)
             }
 
             for (size_t i = 0; i < 3; i++) {
+                uas[i]->lapses = true;
                 check_agrees(uas[i]);
                 answered += site_event(EVENT_CALL_STATE, uas[i]->device) != NULL;
             }

@@ -61,6 +61,50 @@ TEST(test_sip_call_flow__a_restarted_phone_loses_its_call_when_it_registers)
     }
 }
 
+/* The phone sends no REGISTER, as if it refreshed at its home. */
+static void await_lapse(struct ua *u)
+{
+    const struct sip_flow *flow = &site->edges[u->node].bindings[u->device].flows[0];
+    u->lapses = true;
+    site_run(duration_to_ms(instant_since(flow->expires, site->c->now)) + 100);
+}
+
+TEST(test_sip_call_flow__a_phone_that_restarts_at_another_node_is_released)
+{
+    site_open();
+    struct ua *a = ua_phone(2, 3, false);
+    ua_talk(a, ua_phone(1, 2, false));
+    a->mute = true;
+
+    await_lapse(a);
+    site_run(SIP_RECONNECT_MS - 1000);
+    assert_non_null(site_leg(3, 2));
+
+    site_run(2000);
+    assert_null(site_leg(3, 2));
+    assert_int_equal(sip_binding_epoch(&site->edges[3], (struct device_id){2}), 0);
+    ua_expect_nothing(a);
+    site_close();
+}
+
+TEST(test_sip_call_flow__a_phone_that_refreshes_elsewhere_keeps_its_call_while_it_knows_it)
+{
+    site_open();
+    struct ua *a = ua_phone(2, 3, true);
+    ua_talk(a, ua_phone(1, 2, false));
+    await_lapse(a);
+
+    for (int i = 0; i < 4; i++) {
+        answer_doubt(a, 200);
+        site_run(SIP_CALL_DOUBT_MS + 1000);
+    }
+    assert_non_null(site_leg(3, 2));
+
+    answer_doubt(a, 481);
+    assert_null(site_leg(3, 2));
+    site_close();
+}
+
 TEST(test_sip_call_flow__a_restarted_phone_may_dial_at_once)
 {
     site_open();
