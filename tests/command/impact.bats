@@ -416,3 +416,15 @@ YAML
     impact "$mended" --quick --profile lab
     [ ! -e "$old" ]
 }
+
+@test "studies of one site that run at once each write their own page" {
+    for nth in 1 2 3 4 5 6; do
+        "$REHOME" impact small --quick --profile lab --loss pub --quiet -o "$BATS_TEST_TMPDIR/$nth.html" >/dev/null &
+        studies+=($!)
+    done
+
+    for study in "${studies[@]}"; do
+        wait "$study"
+    done
+    [ "$(grep -l 'Who is wired' "$BATS_TEST_TMPDIR"/[1-6].html | wc -l)" = 6 ]
+}

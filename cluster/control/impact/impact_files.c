@@ -9,7 +9,9 @@
 #include "node/base/err.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
+#include <sys/file.h>
 #include <unistd.h>
 
 void impact_files_path(const struct workdir *h, const struct topology *site, const char *name,
@@ -43,14 +45,32 @@ static int save(const char *path, char *text)
     return code;
 }
 
-int impact_files_begin(const struct workdir *h, const struct topology *site)
+/* Studies of one site share a folder, so they write in turn. The caller closes the lock. */
+static int lock_folder(const struct workdir *h, const struct topology *site, int *ret_lock)
 {
     char path[WORKDIR_PATH_MAX];
     impact_files_path(h, site, "", path);
     TRY(workdir_make_folder(path));
 
+    *ret_lock = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (*ret_lock < 0) {
+        return outcome_error(OUTCOME_IO, NULL, "cannot open %s: %s", path, strerror(errno));
+    }
+
+    (void)flock(*ret_lock, LOCK_EX); /* a file system without locks still serves a single study */
+    return OUTCOME_DONE;
+}
+
+int impact_files_begin(const struct workdir *h, const struct topology *site)
+{
+    int lock = -1;
+    TRY(lock_folder(h, site, &lock));
+
+    char path[WORKDIR_PATH_MAX];
     impact_files_path(h, site, "site.yaml", path);
-    return save(path, topology_text_of(site));
+    const int code = save(path, topology_text_of(site));
+    close(lock);
+    return code;
 }
 
 static char *page_of(const struct impact *i)
@@ -94,7 +114,7 @@ json_t *impact_files_last(const struct workdir *h, const struct topology *site)
     return kept;
 }
 
-int impact_files_keep(const struct workdir *h, struct impact *i, const char *copy_or_null)
+static int keep(const struct workdir *h, struct impact *i, const char *copy_or_null)
 {
     const struct topology *site = &i->site.study->site;
     char path[WORKDIR_PATH_MAX];
@@ -121,5 +141,15 @@ int impact_files_keep(const struct workdir *h, struct impact *i, const char *cop
 
     const int code = judge_copy(i->page, copy_or_null);
     snprintf(i->page, sizeof i->page, "%s", copy_or_null);
+    return code;
+}
+
+int impact_files_keep(const struct workdir *h, struct impact *i, const char *copy_or_null)
+{
+    int lock = -1;
+    TRY(lock_folder(h, &i->site.study->site, &lock));
+
+    const int code = keep(h, i, copy_or_null);
+    close(lock);
     return code;
 }
