@@ -417,14 +417,14 @@ YAML
     [ ! -e "$old" ]
 }
 
-@test "studies of one site that run at once each write their own page" {
+@test "studies of one site that run at once all give their result" {
     for nth in 1 2 3 4 5 6; do
-        "$REHOME" impact small --quick --profile lab --loss pub --quiet -o "$BATS_TEST_TMPDIR/$nth.html" >/dev/null &
+        "$REHOME" impact small --quick --profile lab --loss pub --quiet --json >"$BATS_TEST_TMPDIR/$nth.json" &
         studies+=($!)
     done
 
     for study in "${studies[@]}"; do
         wait "$study"
     done
-    [ "$(grep -l 'Who is wired' "$BATS_TEST_TMPDIR"/[1-6].html | wc -l)" = 6 ]
+    [ "$(jq -s 'map(.losses[]) | length' "$BATS_TEST_TMPDIR"/[1-6].json)" = 6 ]
 }
