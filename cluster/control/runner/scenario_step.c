@@ -446,15 +446,15 @@ static bool condition_holds(struct scenario_step_state *st, const struct scenari
     case SCENARIO_REHOMED:
         return is_rehomed(st);
     case SCENARIO_PG_MOVED:
-        return pg_is_active(st, true);
+    case SCENARIO_PG_BACK:
+        return pg_is_active(st, step->step == SCENARIO_PG_MOVED);
     case SCENARIO_PG_DUE:
         return pg_is_due(st);
     case SCENARIO_PG_NONE:
         return pg_is_passive(st);
     case SCENARIO_QUORUM:
-        return is_quorate(st, true);
     case SCENARIO_NO_QUORUM:
-        return is_quorate(st, false);
+        return is_quorate(st, step->step == SCENARIO_QUORUM);
     case SCENARIO_ACCEPTED:
     case SCENARIO_REFUSED:
         return write_is_answered(st, step);
@@ -467,8 +467,6 @@ static bool condition_holds(struct scenario_step_state *st, const struct scenari
         return is_resting(st, step);
     case SCENARIO_LOOK_ON:
         return false;
-    case SCENARIO_PG_BACK:
-        return pg_is_active(st, false);
     case SCENARIO_ROUTED:
         return pg_is_stuck(st) || has_routed(st);
     case SCENARIO_PRESERVED_OVER:
