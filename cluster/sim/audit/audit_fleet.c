@@ -127,10 +127,18 @@ static void look_at_router(struct audit *a, const struct fleet *f, const struct 
 }
 
 /* Some people try a key in a preserved call, and the judges need to see it refused. */
-static void look_at_try(struct audit *a, struct audit_case c, const struct person *person)
+static void look_at_try(struct audit *a, struct audit_case c, const struct phone *p)
 {
+    const struct person *person = &p->person;
     struct audit_user *user = &a->voice->procs[c.proc.v].users[c.subject];
-    if (audit_voice_is_set(person->try_at)) {
+
+    /* A consultation can outlive the preserved call, and takes the key. */
+    bool preserved = false;
+    for (uint32_t i = 0; i < PHONE_LEGS; i++) {
+        preserved = preserved || (p->legs[i].state != LEG_IDLE && p->legs[i].preserved);
+    }
+
+    if (preserved && audit_voice_is_set(person->try_at)) {
         user->tries_at = person->try_at;
     }
     audit_rule_always(c,
@@ -175,7 +183,7 @@ static void look_at_phone(struct audit *a, const struct fleet *f, const struct p
         return;
     }
 
-    look_at_try(a, c, &p->person);
+    look_at_try(a, c, p);
     audit_rule_always(c,
                       p->person.by_hand ||
                           !audit_voice_is_overdue(
