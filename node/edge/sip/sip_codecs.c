@@ -135,11 +135,13 @@ void sip_codecs_intersect(struct sip_codecs *list, const struct sip_codecs *othe
 void sip_codecs_read(const char *text, struct sip_codecs *ret)
 {
     struct sip_text rest = sip_text_of(text[0] != '\0' ? text : "-c" AUDIO_PCMU);
-    const struct sip_text marks = sip_text_cut(&rest, '|');
-    ret->complete = memchr(marks.at, 'c', marks.n) != NULL;
-    ret->offered = memchr(marks.at, 'o', marks.n) != NULL;
-    ret->pinned = memchr(marks.at, 'p', marks.n) != NULL;
-    ret->fleet = memchr(marks.at, 'f', marks.n) != NULL;
+    const struct sip_text marks = {rest.at, strcspn(rest.at, "|")};
+    (void)sip_text_cut(&rest, '|'); /* gcc 14 assumes an impossible length for its result */
+
+    ret->complete = sip_text_has(marks, 'c');
+    ret->offered = sip_text_has(marks, 'o');
+    ret->pinned = sip_text_has(marks, 'p');
+    ret->fleet = sip_text_has(marks, 'f');
     ret->n = 0;
 
     while (rest.n > 0) {
