@@ -64,7 +64,7 @@ static const struct check invariants[] = {
     /* conforms: 47 */
     {"AGT-1", "No call for an agent without a phone, no logout without cause", check_agent_1, never,
      always},
-    {"AGT-2", "No caller is lost to an agent who cannot answer", check_answer, never, always},
+    {"AGT-2", "No caller is lost to an agent who cannot answer", check_answer_agt_2, never, always},
     {"RAFT-1", "At most one leader per term, and no other node serves", check_raft_1, always,
      always},
     {"RAFT-2", "Terms and applied entries never go back on a node", check_raft_2, never, always},

@@ -247,7 +247,7 @@ static void judge_talk(const struct history *h, const struct event *shared, stru
     }
 }
 
-void check_answer(const struct history *h, struct check_result *ret)
+void check_answer_agt_2(const struct history *h, struct check_result *ret)
 {
     struct tally t = {0};
     for (const struct event *e = h->events; e < h->events + h->events_n; e++) {

@@ -74,7 +74,7 @@ check_judge check_tcd_3;
 check_judge check_agent_1;
 /* A routed call that an agent's phone does not take returns to the queue, and the agent becomes
  * NOT_READY. An agent's SIP phone does not ring during its preserved call. */
-check_judge check_answer;
+check_judge check_answer_agt_2;
 
 /* Each term has at most one leader, and only the leader serves. */
 check_judge check_raft_1;
