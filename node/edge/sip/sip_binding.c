@@ -376,7 +376,8 @@ static void settle_invite(struct sip_edge *e, struct device_id phone, bool works
         return;
     }
 
-    sip_invite_settle(e, phone, served ? (struct sip_refusal){0} : why_unserved(works));
+    const struct sip_refusal none = {0};
+    sip_invite_settle(e, phone, served ? none : why_unserved(works));
 }
 
 static struct instant next_review(const struct sip_edge *e, const struct sip_binding *b)

@@ -207,7 +207,7 @@ static bool take_contacts(struct sip_message *m, struct sip_text values)
     }
 
     for (; i < m->contacts.n; i++) {
-        struct sip_address later;
+        struct sip_address later = {0};
         struct sip_address *a = i == 0 ? &m->contact : &later;
         a->value = m->contacts.values[i];
         if (!sip_text_is(a->value, "*") && !take_address(m, a->value, a)) {
