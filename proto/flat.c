@@ -81,24 +81,24 @@ static uint8_t *put_length(uint8_t *fields, uint8_t *end)
     return end + more;
 }
 
-#define PUT(type, name, bound, field_no)  PUT_##type(name, bound, field_no)
-#define PUT_U32(name, bound, field_no)    to = put_number(to, field_no, m->name);
-#define PUT_U64(name, bound, field_no)    to = put_number(to, field_no, m->name);
-#define PUT_BOOL(name, bound, field_no)   to = put_number(to, field_no, m->name);
-#define PUT_I64(name, bound, field_no)    to = put_signed(to, field_no, m->name);
-#define PUT_ENUM(name, bound, field_no)   to = put_enum(to, field_no, m->name, bound);
-#define PUT_DEVICE(name, bound, field_no) to = put_number(to, field_no, m->name.v);
-#define PUT_CALL(name, bound, field_no)   to = put_number(to, field_no, m->name.v);
-#define PUT_PROC(name, bound, field_no)   to = put_number(to, field_no, m->name.v);
-#define PUT_AGENT(name, bound, field_no)  to = put_number(to, field_no, m->name.v);
-#define PUT_INC(name, bound, field_no)    to = put_number(to, field_no, m->name.v);
-#define PUT_STR(name, bound, field_no)    to = put_text(to, field_no, m->name, sizeof m->name);
-#define PUT_NUMBER(name, bound, field_no) to = put_text(to, field_no, m->name, sizeof m->name);
-#define PUT_NESTED(name, part, field_no)  to = put_part_##part(to, field_no, &m->name);
-#define PUT_REPEATED(name, part, field_no)               \
-    ASSERT(m->name##_n <= MAX_##part);                   \
-    for (uint32_t i = 0; i < m->name##_n; i++) {         \
-        to = put_part_##part(to, field_no, &m->name[i]); \
+#define PUT(type, name, bound, nr)  PUT_##type(name, bound, nr)
+#define PUT_U32(name, bound, nr)    to = put_number(to, nr, m->name);
+#define PUT_U64(name, bound, nr)    to = put_number(to, nr, m->name);
+#define PUT_BOOL(name, bound, nr)   to = put_number(to, nr, m->name);
+#define PUT_I64(name, bound, nr)    to = put_signed(to, nr, m->name);
+#define PUT_ENUM(name, bound, nr)   to = put_enum(to, nr, m->name, bound);
+#define PUT_DEVICE(name, bound, nr) to = put_number(to, nr, m->name.v);
+#define PUT_CALL(name, bound, nr)   to = put_number(to, nr, m->name.v);
+#define PUT_PROC(name, bound, nr)   to = put_number(to, nr, m->name.v);
+#define PUT_AGENT(name, bound, nr)  to = put_number(to, nr, m->name.v);
+#define PUT_INC(name, bound, nr)    to = put_number(to, nr, m->name.v);
+#define PUT_STR(name, bound, nr)    to = put_text(to, nr, m->name, sizeof m->name);
+#define PUT_NUMBER(name, bound, nr) to = put_text(to, nr, m->name, sizeof m->name);
+#define PUT_NESTED(name, part, nr)  to = put_part_##part(to, nr, &m->name);
+#define PUT_REPEATED(name, part, nr)               \
+    ASSERT(m->name##_n <= MAX_##part);             \
+    for (uint32_t i = 0; i < m->name##_n; i++) {   \
+        to = put_part_##part(to, nr, &m->name[i]); \
     }
 
 #define PUT_PART(NAME, word, Pb)                                                              \
@@ -210,29 +210,27 @@ static bool is_finished(const struct varint_reader *r)
     return !r->broken && r->at == r->len;
 }
 
-#define TAKE(type, name, bound, field_no) TAKE_##type(name, bound, field_no)
-#define TAKE_U32(name, bound, field_no)   m->name = (uint32_t)take_number(r, field_no, UINT32_MAX);
-#define TAKE_U64(name, bound, field_no)   m->name = take_number(r, field_no, UINT64_MAX);
-#define TAKE_I64(name, bound, field_no)   m->name = take_signed(r, field_no);
-#define TAKE_BOOL(name, bound, field_no)  m->name = take_bool(r, field_no);
-#define TAKE_ENUM(name, bound, field_no)  m->name = take_enum(r, field_no, bound);
-#define TAKE_DEVICE(name, bound, field_no) \
-    m->name.v = (uint32_t)take_number(r, field_no, UINT32_MAX);
-#define TAKE_AGENT(name, bound, field_no) \
-    m->name.v = (uint32_t)take_number(r, field_no, UINT32_MAX);
-#define TAKE_CALL(name, bound, field_no)   m->name.v = take_number(r, field_no, UINT64_MAX);
-#define TAKE_INC(name, bound, field_no)    m->name.v = take_number(r, field_no, UINT64_MAX);
-#define TAKE_PROC(name, bound, field_no)   m->name.v = (uint16_t)take_number(r, field_no, UINT16_MAX);
-#define TAKE_STR(name, bound, field_no)    take_text(r, field_no, sizeof m->name, m->name);
-#define TAKE_NUMBER(name, bound, field_no) take_text(r, field_no, sizeof m->name, m->name);
-#define TAKE_NESTED(name, part, field_no)           \
-    if (!take_part_##part(r, field_no, &m->name)) { \
-        memset(&m->name, 0, sizeof m->name);        \
+#define TAKE(type, name, bound, nr)  TAKE_##type(name, bound, nr)
+#define TAKE_U32(name, bound, nr)    m->name = (uint32_t)take_number(r, nr, UINT32_MAX);
+#define TAKE_U64(name, bound, nr)    m->name = take_number(r, nr, UINT64_MAX);
+#define TAKE_I64(name, bound, nr)    m->name = take_signed(r, nr);
+#define TAKE_BOOL(name, bound, nr)   m->name = take_bool(r, nr);
+#define TAKE_ENUM(name, bound, nr)   m->name = take_enum(r, nr, bound);
+#define TAKE_DEVICE(name, bound, nr) m->name.v = (uint32_t)take_number(r, nr, UINT32_MAX);
+#define TAKE_AGENT(name, bound, nr)  m->name.v = (uint32_t)take_number(r, nr, UINT32_MAX);
+#define TAKE_CALL(name, bound, nr)   m->name.v = take_number(r, nr, UINT64_MAX);
+#define TAKE_INC(name, bound, nr)    m->name.v = take_number(r, nr, UINT64_MAX);
+#define TAKE_PROC(name, bound, nr)   m->name.v = (uint16_t)take_number(r, nr, UINT16_MAX);
+#define TAKE_STR(name, bound, nr)    take_text(r, nr, sizeof m->name, m->name);
+#define TAKE_NUMBER(name, bound, nr) take_text(r, nr, sizeof m->name, m->name);
+#define TAKE_NESTED(name, part, nr)           \
+    if (!take_part_##part(r, nr, &m->name)) { \
+        memset(&m->name, 0, sizeof m->name);  \
     }
-#define TAKE_REPEATED(name, part, field_no)                                                    \
-    m->name##_n = 0;                                                                           \
-    while (m->name##_n < MAX_##part && take_part_##part(r, field_no, &m->name[m->name##_n])) { \
-        m->name##_n++;                                                                         \
+#define TAKE_REPEATED(name, part, nr)                                                    \
+    m->name##_n = 0;                                                                     \
+    while (m->name##_n < MAX_##part && take_part_##part(r, nr, &m->name[m->name##_n])) { \
+        m->name##_n++;                                                                   \
     }
 
 /* take_part_X returns whether such a part was next. */
