@@ -181,7 +181,12 @@ static void check_orphan(struct audit *a, const struct callmanager *cm, const st
 
     audit_rule_always(c, p->preserved == (talked && !consults),
                       "a leg without an owner is wrongly preserved or dropped");
-    audit_rule_always(c, !cm->mesh[p->owner.v].up || call_id_eq(a->voice->gone, p->call),
+
+    const bool by_owner = audit_voice_handles(a, MSG_SDL_GONE) &&
+                          proc_id_eq(a->input->from, p->owner) &&
+                          call_id_eq(a->input->msg->sdl_gone.call, p->call);
+    audit_rule_always(c,
+                      !cm->mesh[p->owner.v].up || by_owner || call_id_eq(a->voice->gone, p->call),
                       "a living owner is not told of a leg that was given up");
 }
 

@@ -77,18 +77,15 @@ static void send_gone(struct callmanager *cm, struct proc_id to, struct call_id 
     world_send(cm->world, LINK_SDL, to, m);
 }
 
-/* The call's owner is lost: preserve this leg if it is established, otherwise end it. */
-static void owner_lost(struct callmanager *cm, struct party *p)
+/* Whether a leg that we serve still needs the owner of its call. */
+static bool needs_owner(const struct party *p)
 {
-    if (p->preserved && !p->hung_up) {
-        return;
-    }
+    return !p->preserved || p->hung_up;
+}
 
-    /* A replica that lags may show the death of an owner that has come back. */
-    if (mesh_is_up(cm, p->owner)) {
-        send_gone(cm, p->owner, p->call, p->device, REASON_DROPPED_IN_SETUP);
-    }
-
+/* The leg has no owner any more: preserve it if it is established, otherwise end it. */
+static void preserve_or_end(struct callmanager *cm, struct party *p)
+{
     if (party_established(p) && !party_consults(cm, p) && !p->hung_up) {
         party_preserve(cm, p);
         return;
@@ -98,6 +95,19 @@ static void owner_lost(struct callmanager *cm, struct party *p)
                              .reason = p->hung_up ? REASON_HUNG_UP : REASON_DROPPED_IN_SETUP};
     party_show(cm, p, &c, no_call);
     party_drop(cm, p);
+}
+
+static void owner_lost(struct callmanager *cm, struct party *p)
+{
+    if (!needs_owner(p)) {
+        return;
+    }
+
+    /* A replica that lags may show the death of an owner that has come back. */
+    if (mesh_is_up(cm, p->owner)) {
+        send_gone(cm, p->owner, p->call, p->device, REASON_DROPPED_IN_SETUP);
+    }
+    preserve_or_end(cm, p);
 }
 
 static uint32_t incarnation_of(struct call_id call)
@@ -119,7 +129,7 @@ static bool has_lost_owner(const struct party *p, struct proc_id node, uint32_t 
 }
 
 /* Preserve or end our legs in the calls of a lost owner. Consultation legs go last: a held leg must
- * be dropped if its device is consulting, and owner_lost detects that by the consultation leg. */
+ * be dropped if its device is consulting, which only the consultation leg shows. */
 static void mark_owner_lost(struct callmanager *cm, struct proc_id node, uint32_t incarnation,
                             bool restarted)
 {
@@ -144,17 +154,43 @@ void mesh_node_restarted(struct callmanager *cm, struct proc_id node, uint32_t i
     mark_owner_lost(cm, node, incarnation, true);
 }
 
+/* Whether the party is in one of our calls, and a lost incarnation of `node` serves it. */
+static bool has_lost_server(const struct callmanager *cm, const struct party *p,
+                            struct proc_id node, uint32_t incarnation)
+{
+    return call_id_some(p->call) && proc_id_eq(p->owner, cm->self) && proc_id_eq(p->server, node) &&
+           (incarnation == MESH_ANY_INCARNATION || p->server_inc == incarnation);
+}
+
+/* Tell `node` of the legs that we give up: those of consultations, or all others. */
+static void give_up_legs(struct callmanager *cm, struct proc_id node, uint32_t incarnation,
+                         bool consultations)
+{
+    for (uint32_t i = 1; i <= cm->parties_used; i++) {
+        const struct party *p = &cm->parties[i];
+        if (has_lost_server(cm, p, node, incarnation) &&
+            call_id_some(p->consult_of) == consultations) {
+            send_gone(cm, node, p->call, p->device, REASON_DROPPED_IN_SETUP);
+        }
+    }
+}
+
 void mesh_node_lost(struct callmanager *cm, struct proc_id node, uint32_t incarnation)
 {
     ASSERT(!proc_id_eq(node, cm->self));
     mark_owner_lost(cm, node, incarnation, false);
 
+    /* A server that has come back would keep its legs forever. It needs them in the order of
+     * mark_owner_lost. */
+    if (mesh_is_up(cm, node)) {
+        give_up_legs(cm, node, incarnation, false);
+        give_up_legs(cm, node, incarnation, true);
+    }
+
     /* Remove that node's devices from the calls that we own. */
     for (uint32_t i = 1; i <= cm->parties_used; i++) {
         struct party *p = &cm->parties[i];
-        if (call_id_some(p->call) && proc_id_eq(p->owner, cm->self) &&
-            proc_id_eq(p->server, node) &&
-            (incarnation == MESH_ANY_INCARNATION || p->server_inc == incarnation)) {
+        if (has_lost_server(cm, p, node, incarnation)) {
             call_party_gone(cm, call_find(cm, p->call), p, REASON_DROPPED_IN_SETUP);
         }
     }
@@ -355,6 +391,13 @@ static void take_gone(struct callmanager *cm, struct proc_id peer, const struct 
     struct party *p = party_of(cm, peer, m->call, m->device);
     if (p != NULL) {
         call_party_gone(cm, call_find(cm, m->call), p, m->reason);
+        return;
+    }
+
+    /* The owner gets no answer, because it may already have offered the same leg again. */
+    p = party_find(cm, m->call, m->device);
+    if (p != NULL && proc_id_eq(p->owner, peer) && needs_owner(p)) {
+        preserve_or_end(cm, p);
     }
 }
 

@@ -390,6 +390,16 @@ TEST(test_callmanager_mesh__an_unknown_leg_is_answered_with_sdl_gone)
     cluster_free(c);
 }
 
+static void apply_old_death(struct cluster *c, uint16_t at, uint16_t of)
+{
+    const struct registry_change death = {.kind = REGISTRY_CHANGE_SERVICE,
+                                          .node = {of},
+                                          .service = SERVICE_CALLMANAGER,
+                                          .incarnation = c->nodes[of].cm.incarnation};
+    callmanager_registry_changed(&c->nodes[at].cm, c->now, &death);
+    settle(c);
+}
+
 /* Node 2 catches up, and applies an old death of node 1, which has long been back. */
 TEST(test_callmanager_mesh__a_living_owner_is_told_of_a_leg_that_was_given_up)
 {
@@ -398,14 +408,48 @@ TEST(test_callmanager_mesh__a_living_owner_is_told_of_a_leg_that_was_given_up)
     put(c, 2, 11);
     talk(c, 1, 11);
 
-    const struct registry_change death = {.kind = REGISTRY_CHANGE_SERVICE,
-                                          .node = {1},
-                                          .service = SERVICE_CALLMANAGER,
-                                          .incarnation = c->nodes[1].cm.incarnation};
-    callmanager_registry_changed(&c->nodes[2].cm, c->now, &death);
-    settle(c);
-
+    apply_old_death(c, 2, 1);
     check_leg(c, 11, LEG_CONNECTED, REASON_PRESERVED, 1);
     check_leg(c, 1, LEG_CONNECTED, REASON_PRESERVED, 11);
+    cluster_free(c);
+}
+
+/* Node 1 owns the calls, and applies an old death of node 2, which has long been back. */
+TEST(test_callmanager_mesh__a_living_server_is_told_of_the_legs_that_were_given_up)
+{
+    struct cluster *c = spread();
+    put(c, 1, 3);
+    watch(c, 2);
+    hold_route_point(c, 2);
+    talk(c, 1, 11);
+    dial(c, 2, 1, "1012", "");
+    dial(c, 3, 1, "8000", "");
+
+    apply_old_death(c, 1, 2);
+    check_leg(c, 11, LEG_CONNECTED, REASON_PRESERVED, 1);
+    check_leg(c, 12, LEG_ENDED, REASON_DROPPED_IN_SETUP, 0);
+    assert_int_equal(c->nodes[2].cm.parties_n, 1);
+
+    /* The waiting call is offered to the route point again. */
+    tick(c, 50);
+    assert_int_equal(cti(c, 2, ROUTE_POINT, call_of(c, 3), KEY_ROUTE, "1021"), REASON_NONE);
+    check_leg(c, 21, LEG_RINGING, REASON_NONE, 0);
+    cluster_free(c);
+}
+
+TEST(test_callmanager_mesh__a_living_server_drops_both_legs_of_a_transfer_that_was_given_up)
+{
+    struct cluster *c = spread();
+
+    /* The consultation takes the rows of an earlier call, and so stands before the held leg. */
+    const struct call_id earlier = talk(c, 2, 12);
+    const struct call_id first = talk(c, 1, 11);
+    assert_int_equal(press(c, 2, earlier, KEY_HANGUP, ""), REASON_NONE);
+    assert_int_equal(press(c, 11, first, KEY_TRANSFER, "1021"), REASON_NONE);
+
+    apply_old_death(c, 1, 2);
+    for (uint16_t n = 1; n <= 3; n++) {
+        assert_int_equal(c->nodes[n].cm.parties_n, 0);
+    }
     cluster_free(c);
 }
