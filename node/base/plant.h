@@ -22,6 +22,7 @@
     X(STAY_PUT, "stay-put", "HOME-1", "a device asks only the first member of its group")          \
     X(NO_FALLBACK, "no-fallback", "HOME-1", "a device never goes home")                            \
     X(SIP_NO_FALLBACK, "sip-no-fallback", "SIP-SIM", "no node asks for a SIP phone to come home")  \
+    X(SIP_KEEP_CALL, "sip-keep-call", "SIP-SIM", "a backup keeps the call of a silent SIP phone")  \
     X(NO_WATCH, "no-watch", "HOME-2", "a device goes home without waiting for the watch")          \
     X(DEAF, "deaf", "HOME-2", "a device does not hear that its keepalives are answered")           \
     X(MUTE, "mute", "CALL-1", "a phone stops its media when its CallManager is lost")              \

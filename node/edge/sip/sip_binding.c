@@ -207,8 +207,8 @@ static void expire_flows(struct sip_edge *e, struct device_id phone)
 
         if (flows_n(b) == 1 && in_call(e, phone)) {
             f->expires = instant_add(e->now, duration_ms(BUSY_MS));
-            f->lapsed = true;
-            if (e->config.hooks.lapsed != NULL) {
+            f->lapsed = !PLANTED(SIP_KEEP_CALL);
+            if (f->lapsed && e->config.hooks.lapsed != NULL) {
                 e->config.hooks.lapsed(e->config.hooks.self, phone);
             }
         } else {

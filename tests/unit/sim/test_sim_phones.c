@@ -1,5 +1,6 @@
 #include "cluster/sim/sim_topology.h"
 #include "cluster/sim/sim_world.h"
+#include "node/base/plant.h"
 
 #include "tests/unit/unit.h"
 
@@ -11,14 +12,17 @@
 
 static struct topology topology;
 
-static struct sim_world *started(uint64_t seed, bool vices)
+static void make_site(void)
 {
     struct sim_topology_size size;
     sim_topology_default(PHONES, "lab", &size);
     size.sip_phones = PHONES / 2;
     size.phone_calls_mps = 3000;
     assert_int_equal(sim_topology_make(&size, &topology), ERR_OK);
+}
 
+static struct sim_world *start_site(uint64_t seed, bool vices)
+{
     struct sim_world *w = sim_world_new(&(struct sim_world_config){.topology = &topology,
                                                                    .seed = seed,
                                                                    .keep = true,
@@ -27,6 +31,12 @@ static struct sim_world *started(uint64_t seed, bool vices)
                                                                    .delay_max = {300}});
     sim_world_start(w);
     return w;
+}
+
+static struct sim_world *started(uint64_t seed, bool vices)
+{
+    make_site();
+    return start_site(seed, vices);
 }
 
 TEST(test_sim_phones__they_call_answer_hold_and_transfer_and_fleets_hear_them)
@@ -85,6 +95,50 @@ TEST(test_sim_phones__all_move_to_the_backup_after_a_loss_of_power)
     history_free(&h);
     free(rows);
     sim_world_free(&w);
+}
+
+/* Phones begin endless calls at their backup. Then their home returns, and some of them restart. */
+static struct check_result judge_restarts_at_the_backup(uint64_t seed)
+{
+    const struct sim_fault crash = {.kind = FAULT_CRASH, .target = SUB1};
+    make_site();
+    topology.traffic.talk_mean.us = 3600 * S;
+
+    struct sim_world *w = start_site(seed, true);
+    sim_world_run(w, 2 * S);
+    assert_true(sim_world_inject(w, &crash));
+    sim_world_run(w, 20 * S);
+    sim_world_heal(w, &crash);
+    sim_world_run(w, 50 * S);
+    sim_world_traffic(w, 0, 0);
+    sim_world_run(w, 200 * S);
+
+    struct history h;
+    struct history_row *rows = NULL;
+    struct check_result result;
+    sim_world_history(w, &h, &rows);
+    history_prepare(&h);
+    assert_true(sim_phones_judge(sim_world_phones(w), &h, &result));
+
+    history_free(&h);
+    free(rows);
+    sim_world_free(&w);
+    return result;
+}
+
+/* SIP-SIM gives such a backup more time. It must still catch one that never lets go. */
+TEST(test_sim_phones__a_backup_must_end_the_call_of_a_phone_that_restarted)
+{
+    uint64_t seed = 1;
+#ifdef REHOME_PLANTS
+    plant_set(PLANT_SIP_KEEP_CALL);
+    while (judge_restarts_at_the_backup(seed).verdict != VERDICT_FAIL) {
+        seed++;
+        assert_true(seed <= 30);
+    }
+    plant_set(PLANT_NONE);
+#endif
+    assert_int_equal(judge_restarts_at_the_backup(seed).verdict, VERDICT_PASS);
 }
 
 static uint64_t digest_of(uint64_t seed)
