@@ -195,3 +195,21 @@ looks_like() {
     run -1 "$REHOME" status --run "$BATS_TEST_TMPDIR/run" --at fault+1s
     [[ "$output" == *"icma down  icmb serves alone, "* ]]
 }
+
+@test "status does not count a node that is cut off in the quorum" {
+    cd "$BATS_TEST_TMPDIR"
+    cat >cuts.yaml <<'END'
+name: cuts
+topology: small
+title: Cuts
+lose_quorum: true
+faults:
+  - {at: 1s, fault: partition, sides: sub2 / rest, for: 9s}
+  - {at: 5s, fault: partition, sides: pub / rest, for: 5s}
+END
+    "$REHOME" sim --scenario cuts.yaml --seeds 1 --report run --quiet
+    run -1 "$REHOME" status --run run --at fault+3s
+    [[ "$output" == *"sub2 has no lease, quorum 2 of 3 kept"* ]]
+    run -1 "$REHOME" status --run run --at fault+8s
+    [[ "$output" == *", 0 of 3 nodes have a lease"* && "$output" != *kept* ]]
+}

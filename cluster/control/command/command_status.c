@@ -133,6 +133,26 @@ static void end_with_undo(const struct view *s, int at, const char *undo)
     printf("%s%s\n", beside ? UNDO_BESIDE : UNDO_BELOW, typed);
 }
 
+/* A voter that is cut off still runs; only its lease shows that it is part of a quorum. */
+static void add_quorum(const struct cluster_status *v, char head[HEAD_LEN])
+{
+    uint32_t leased = 0;
+    PROC_SET_EACH (id, v->members.voters) {
+        const struct cluster_status_proc *p = &v->procs[id.v - 1];
+        leased += p->state == CLUSTER_STATUS_UP && p->node.lease;
+    }
+
+    if (leased * 2 > v->nodes) {
+        text_add(head, HEAD_LEN, ", quorum %u of %u kept", leased, v->nodes);
+    } else if (v->nodes_up * 2 > v->nodes) {
+        text_add(head, HEAD_LEN, ", %u of %u nodes %s a lease", leased, v->nodes,
+                 plural_of(leased, "has", "have"));
+    } else {
+        text_add(head, HEAD_LEN, ", quorum lost: %u of %u nodes %s left", v->nodes_up, v->nodes,
+                 plural_of(v->nodes_up, "is", "are"));
+    }
+}
+
 static void headline(const struct view *s, const struct faults *faults, bool healthy,
                      const char *why)
 {
@@ -142,16 +162,12 @@ static void headline(const struct view *s, const struct faults *faults, bool hea
         printf("%s\n", look_moment(s, moment, sizeof moment));
     }
 
-    const bool kept = v->nodes_up * 2 > v->nodes;
     char head[HEAD_LEN];
     if (healthy) {
         snprintf(head, sizeof head, "%s  healthy", s->cluster.name);
     } else {
-        char quorum[64];
-        snprintf(quorum, sizeof quorum,
-                 kept ? ", quorum %u of %u kept" : ", quorum lost: %u of %u nodes %s left",
-                 v->nodes_up, v->nodes, plural_of(v->nodes_up, "is", "are"));
-        snprintf(head, sizeof head, "%s  DEGRADED   %s%s", s->cluster.name, why, quorum);
+        snprintf(head, sizeof head, "%s  DEGRADED   %s", s->cluster.name, why);
+        add_quorum(v, head);
     }
     wrap_line(stdout, head);
 
