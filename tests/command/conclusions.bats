@@ -183,3 +183,11 @@ sheet() { tr -d '\n' <"$(jq -r .page "$json")" | sed 's/.*<main>//; s/<div class
     impact
     holds '.findings[0].harm | test("leaves 20 phones of this group")'
 }
+
+@test "a loss that drops no call shares no row of the sheet with one that does" {
+    variant "$unplaced"
+    impact --profile srnd
+    holds '.losses[] | select(.loss == "pga:planned") | .figures.calls_dropped.max == 0'
+    row=$(sheet | sed 's/<tr/\n&/g' | grep '^<tr data-losses.*planned')
+    [[ "$row" != *"Calls dropped"* ]]
+}

@@ -56,11 +56,18 @@ static bool routing_alike(const struct study_row *a, const struct study_row *b)
     return x.part == y.part && is_near(x.ms, y.ms);
 }
 
+/* Counts of calls vary with the seed, but a loss that costs none must not show those of another. */
+static bool calls_alike(const struct study_row *a, const struct study_row *b, enum figure figure)
+{
+    return (a->median[figure] == 0) == (b->median[figure] == 0);
+}
+
 static bool is_alike(const struct study_row *a, const struct study_row *b)
 {
     return a->effect == b->effect && a->doubt.open == b->doubt.open &&
            a->median[FIGURE_PHONES_SRST] == b->median[FIGURE_PHONES_SRST] && routing_alike(a, b) &&
-           users_alike(a, b, SITE_PHONES) && users_alike(a, b, SITE_AGENTS);
+           users_alike(a, b, SITE_PHONES) && users_alike(a, b, SITE_AGENTS) &&
+           calls_alike(a, b, FIGURE_CALLS_DROPPED) && calls_alike(a, b, FIGURE_RECORDS_MISSING);
 }
 
 static void add(struct fold_list *list, const struct study_row *row)
