@@ -118,13 +118,44 @@ finds() {
     calls S0/SU0/DS1-0@vg1.example.com SEP00AB00004012 4012
     calls Trunk9 SEP00AB00004002 4002
     run -0 --separate-stderr import --cdr calls.csv --json
-    holds '.guessed == ["places", "links", "channels"]'
+    holds '.guessed == ["places", "links", "gateways", "channels"]'
     [ "$(entries)" = vg2.example.com ]
 
     import --callers vg1,vg2
     grep -Fx '  agent_calls_per_second: 0.020' site.yaml
     import --cdr calls.csv
     [ "$(entries)" = "vg2.example.com vg1.example.com" ]
+}
+
+# bats test_tags=computes
+@test "a trunk that is idle in the call records leaves a question, and no finding" {
+    ordinary building
+    calls Carrier1 SEP00AB00004001 4001
+    import --cdr calls.csv
+    run -0 --separate-stderr "$REHOME" impact site.yaml --quick --json --profile lab
+    holds '.findings == [] and (.questions | any(.guess == "gateways" and .loss == "gateway:Carrier1"))'
+    import --json | jq_true '.guessed | any(. == "gateways")'
+
+    calls Carrier2 SEP00AB00004002 4002
+    import --cdr calls.csv --json | jq_true '.gateways == 2 and (.guessed | all(. != "gateways"))'
+}
+
+@test "a guess that is confirmed in the file is no longer listed as assumed" {
+    assumed() { "$REHOME" impact site.yaml --quick --json --profile lab --loss pub | jq -r '.assumed_in_file[]'; }
+    guesses='is the publisher|uses the CTI Manager|may stand anywhere|phones are guessed|To say which do|calls are made up'
+    ordinary mobility
+    import
+    [ "$(assumed | grep -cE "$guesses")" = 6 ]
+
+    sed -i 's/, guessed: \[role\]//' site.yaml
+    [ "$(assumed | grep -cE "$guesses")" = 5 ]
+    import --json | jq_true '.assumptions | all(test("is the publisher") | not)'
+    sed -i 's/, guessed: \[.*\]//; /^guessed:/d' site.yaml
+    [ "$(assumed | grep -cE "$guesses|Every phone of the export")" = 1 ]
+
+    # A file of release 1.0.0 has the comments, but never had the marks.
+    sed -i '/^# Imported from/d' site.yaml
+    [ "$(assumed | grep -cE "$guesses")" = 6 ]
 }
 
 @test "the name of a service counts among words that are written together" {

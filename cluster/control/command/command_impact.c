@@ -137,7 +137,7 @@ static void load(struct impact_site *site, const char *word)
     }
 
     site->study = study_new(&topology, lost_by);
-    site->assumed = assumed_read(path);
+    site->assumed = assumed_read(path, &topology);
     site->warnings = topology_notes_warnings(&topology);
     const bool namesake = strcmp(topology.name, impact.site.label) == 0;
     snprintf(site->label, sizeof site->label, "%s%s", topology.name, namesake ? " (other)" : "");

@@ -357,7 +357,7 @@ static int write_result(struct result *r, bool as_json)
     TRY(import_files_write(&r->files, r->texts, &r->topology));
 
     const char *text = r->texts[IMPORT_FILE_TOPOLOGY];
-    r->assumed = assumed_parse(text != NULL ? text : r->again.file.text);
+    r->assumed = assumed_parse_open(text != NULL ? text : r->again.file.text, &r->topology);
     count_all(r);
 
     if (as_json) {

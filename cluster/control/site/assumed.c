@@ -1,6 +1,7 @@
 #include "cluster/control/site/assumed.h"
 
 #include "cluster/control/terminal/memory.h"
+#include "node/base/guess.h"
 #include "node/base/utf8.h"
 
 #include <iconv.h>
@@ -126,6 +127,45 @@ json_t *assumed_parse(const char *text)
     return sentences;
 }
 
+/* Whether it is the sentence of import_assumptions.c for a guess that is not in `guessed`. */
+static bool is_answered(const char *sentence, uint32_t guessed)
+{
+    static const char *const signs[GUESSES] = {
+        [GUESS_ROLE] = " is the publisher.",
+        [GUESS_CTIMANAGER] = "Check this first: it decides which losses",
+        [GUESS_PLACES] = "A server without a `place` may stand anywhere.",
+        [GUESS_GATEWAYS] = "Each trunk and gateway among the devices brings callers.",
+        [GUESS_AGENTS] = " guessed, because a PG's user does not name ",
+        [GUESS_TRAFFIC] = "The calls are made up and short,"};
+
+    for (enum guess guess = 0; guess < GUESSES; guess++) {
+        if (signs[guess] != NULL && strstr(sentence, signs[guess]) != NULL) {
+            return !guess_has(guessed, guess);
+        }
+    }
+    return false;
+}
+
+json_t *assumed_parse_open(const char *text, const struct topology *t)
+{
+    json_t *sentences = assumed_parse(text);
+    if (strstr(text, ASSUMED_HEAD) == NULL) {
+        return sentences;
+    }
+
+    uint32_t guessed = t->guessed;
+    for (uint32_t i = 0; i < t->procs_n; i++) {
+        guessed |= t->procs[i].guessed;
+    }
+
+    for (size_t n = json_array_size(sentences); n > 0; n--) {
+        if (is_answered(json_string_value(json_array_get(sentences, n - 1)), guessed)) {
+            json_array_remove(sentences, n - 1);
+        }
+    }
+    return sentences;
+}
+
 /* The bytes of the file and a NUL; the caller frees them. */
 static char *read_all(const char *path, size_t *ret_length)
 {
@@ -159,7 +199,7 @@ static char *from_utf16(char *bytes, size_t length)
     return text;
 }
 
-json_t *assumed_read(const char *path)
+json_t *assumed_read(const char *path, const struct topology *t)
 {
     size_t length = 0;
     char *text = read_all(path, &length);
@@ -169,7 +209,7 @@ json_t *assumed_read(const char *path)
         free(bytes);
     }
 
-    json_t *sentences = assumed_parse(text);
+    json_t *sentences = assumed_parse_open(text, t);
     free(text);
     return sentences;
 }

@@ -8,8 +8,13 @@
 #ifndef CLUSTER_CONTROL_SITE_ASSUMED_H
 #define CLUSTER_CONTROL_SITE_ASSUMED_H
 
+#include "node/base/topology.h"
+
 #include <jansson.h>
 #include <stdio.h>
+
+/* An imported file that has lists `guessed` says so. Those of release 1.0.0 have neither. */
+#define ASSUMED_HEAD "# Imported from an export of Unified CM. `guessed` lists"
 
 /* Replace by a blank each character of `text` that could end a YAML comment or control a terminal,
  * and by '?' each byte that is not UTF-8. The text does not grow. */
@@ -20,7 +25,9 @@ void assumed_write(FILE *f, const char *sentence);
 
 /* A new JSON array with the sentences of a topology file's text, which is UTF-8. */
 json_t *assumed_parse(const char *text);
-/* As assumed_parse, for a file in UTF-8 or UTF-16. A file that cannot be read has none. */
-json_t *assumed_read(const char *path);
+/* As assumed_parse, without an import's sentences about guesses that `t` no longer marks. */
+json_t *assumed_parse_open(const char *text, const struct topology *t);
+/* As assumed_parse_open, for a file in UTF-8 or UTF-16. A file that cannot be read has none. */
+json_t *assumed_read(const char *path, const struct topology *t);
 
 #endif

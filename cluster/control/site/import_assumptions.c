@@ -278,10 +278,11 @@ static void assume_traffic(FILE *f, const struct import_plan *p)
 static void write_head(FILE *f, const struct import_plan *p)
 {
     fputs(
-        "# Imported from an export of Unified CM. `guessed` lists what the export does not show:\n"
+        ASSUMED_HEAD
+        " what the export does not show:\n"
         "# correct the file, and delete the word. Until then, `rehome impact` bases no finding on "
         "it.\n"
-        "# It also repeats each assumption below, until you delete that comment.\n",
+        "# It also repeats each assumption below, until you delete that comment or its guess.\n",
         f);
     if (!p->anonymous) {
         fputs("# Another import into this file keeps your answers and edits.\n", f);

@@ -402,6 +402,18 @@ static bool lacks_timer(const struct import_plan *p)
            (p->tally.sip_phones > 0 && ms[TIMER_KEY_sip_keepalive] == SITE_FILE_UNSET);
 }
 
+/* The records show neither an idle standby nor a gateway that the import could not read. */
+static bool records_may_miss_gateway(const struct import_answers *a)
+{
+    for (uint32_t i = 0; i < site_export_count(a->export, EXPORT_TRUNKS); i++) {
+        if (!a->export->tables[EXPORT_TRUNKS].rows[i].device.internal &&
+            !import_where_brings_callers(a, i)) {
+            return true;
+        }
+    }
+    return a->export->gateways_unread;
+}
+
 static void mark_guesses(struct import_plan *p)
 {
     const struct import_answers *a = p->answers;
@@ -410,9 +422,8 @@ static void mark_guesses(struct import_plan *p)
         unplaced = unplaced || topology_proc_of(&p->site, id)->place[0] == '\0';
     }
 
-    /* The records cannot show a gateway that the import could not read. */
     const bool unsure = import_where_callers_guessed(a) || p->tally.made_up_gateway ||
-                        (a->callers_recorded && a->export->gateways_unread);
+                        (a->callers_recorded && records_may_miss_gateway(a));
     const bool guessed[GUESSES] = {
         [GUESS_PLACES] = unplaced,
         [GUESS_LINKS] = unplaced || p->real_places.n > 1 || p->tally.placeless > 0,
