@@ -51,6 +51,10 @@ static struct raw_phones range_from(const struct topology *t, const struct raw_p
     range.name = memory_string(topology_device_name(t, first));
     range.place = written->place != NULL ? memory_string(written->place) : NULL;
 
+    if (written->protocol != NULL) {
+        range.protocol = memory_new(1, sizeof *range.protocol);
+        *range.protocol = *written->protocol;
+    }
     if (written->sip != NULL) {
         range.sip = memory_new(1, sizeof *range.sip);
         range.sip->user = memory_string(topology_sip_user(t, first));
@@ -62,6 +66,7 @@ static void free_parts(struct raw_phones *range)
 {
     free(range->name);
     free(range->place);
+    free(range->protocol);
     if (range->sip != NULL) {
         free(range->sip->user);
         free(range->sip->secret);

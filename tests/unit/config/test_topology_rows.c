@@ -253,6 +253,21 @@ TEST_WITH(test_topology_rows__a_phone_of_a_kept_cluster_keeps_its_name, set_up, 
     same_topology(&other, &topology);
 }
 
+TEST_WITH(test_topology_rows__each_part_of_a_split_range_keeps_the_protocol, set_up, NULL)
+{
+    assert_int_equal(
+        load("phones: [{first: 1001, count: 4, group: east, fleet: floor}]\n", "", &other), ERR_OK);
+    change.kept = &other;
+
+    assert_int_equal(
+        load("phones: [{first: 1000, count: 6, group: east, fleet: floor, protocol: sip}]\n", "",
+             &topology),
+        ERR_OK);
+
+    assert_int_equal(topology_file_parse("a.yaml", effective, stderr, &other), ERR_OK);
+    same_topology(&other, &topology);
+}
+
 TEST_WITH(test_topology_rows__an_unchanged_file_of_a_kept_cluster_has_the_same_hash, set_up, NULL)
 {
     static const char phones[] = "phones: [{first: 1001, count: 4, group: east, fleet: floor}]\n";
