@@ -243,3 +243,17 @@ passes() {
     run jq -r '.summary, .agents.longest_out_ms > .timings.last_rehome_ms' "$BATS_TEST_TMPDIR/run/verdict.json"
     [[ "$output" == *"For "[23].??" s no caller reached an agent"*true ]]
 }
+
+@test "sim: the seed decides which server any:subscriber is" {
+    file=$BATS_TEST_TMPDIR/any.yaml
+    echo '{name: any, title: Any, topology: small, faults: [{at: 0s, for: 2s, fault: crash, target: "any:subscriber"}]}' >"$file"
+
+    hit() {
+        for seed in 1 2 3 4 5 6 7 8; do
+            "$REHOME" scenario run "$file" --backend sim --seed "$seed" 2>/dev/null | grep -o '^sub[12] was killed'
+        done
+    }
+    first=$(hit)
+    [ "$(sort -u <<<"$first" | wc -l)" = 2 ]
+    [ "$(hit)" = "$first" ]
+}

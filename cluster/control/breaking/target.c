@@ -1,8 +1,8 @@
 #include "cluster/control/breaking/target.h"
 
-#include "cluster/control/terminal/tick.h"
 #include "node/base/design.h"
 #include "node/base/name.h"
+#include "node/base/rand.h"
 
 #include <string.h>
 
@@ -206,7 +206,8 @@ int target_find(const char *word, const struct topology *t, const struct cluster
                              word);
     }
 
-    /* For "any:", choose by the clock, so that it is not always the first candidate. */
-    *ret = fit[strncmp(word, "any:", 4) == 0 ? (uint64_t)tick_now_us() % n : 0];
+    /* For "any:", draw by the cluster's time and seed, which a simulation repeats. */
+    struct rand_state rand = {(uint64_t)s->at_us + t->traffic.seed};
+    *ret = fit[strncmp(word, "any:", 4) == 0 ? rand_below(&rand, n) : 0];
     return OUTCOME_DONE;
 }
