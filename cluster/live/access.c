@@ -8,7 +8,7 @@
 #define PLAIN  "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_:-" DIGITS
 
 /* In a pattern, WORD matches a name or a number, SIDES the sides of a partition, TIME a wall-clock
- * time, and RUN the name of a recorded run. */
+ * time, RUN the name of a recorded run, and SCENARIO a name that cannot be a path. */
 static const struct access_command commands[] = {
     {"kill WORD --how WORD --no-wait", ACCESS_BREAK, true},
     {"kill WORD --service WORD --no-wait", ACCESS_BREAK, true},
@@ -23,7 +23,7 @@ static const struct access_command commands[] = {
     {"forward WORD off --node WORD --no-wait", ACCESS_BREAK, true},
     {"phone WORD register", ACCESS_BREAK, true},
     {"heal --no-wait", ACCESS_BREAK, true},
-    {"scenario run WORD --here", ACCESS_BREAK, true},
+    {"scenario run SCENARIO --here", ACCESS_BREAK, true},
     {"chaos --here --duration WORD", ACCESS_BREAK, true},
     {"tcd --tail 100 --before TIME", ACCESS_READ, true},
     {"tcd --tail 100 --before TIME --run RUN", ACCESS_READ, false},
@@ -55,10 +55,13 @@ static bool is(const char *text, size_t length, const char *word)
 static bool fits(const char *part, size_t length, const char *word)
 {
     if (is(part, length, "WORD")) {
+        return made_of(word, PLAIN ".+*#");
+    }
+    if (is(part, length, "SCENARIO")) {
         return made_of(word, PLAIN);
     }
     if (is(part, length, "SIDES")) {
-        return made_of(word, PLAIN " ,/");
+        return made_of(word, PLAIN ". ,/");
     }
     if (is(part, length, "TIME")) {
         return made_of(word, PLAIN ".");

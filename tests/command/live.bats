@@ -24,6 +24,17 @@ answers() { [ "$(curl --noproxy '*' -s -m 30 -o "$body" -w '%{http_code}' "${@:3
 frame() { answers 200 "api/v1/frame?${2:-}" && jq_true "$1" "$body"; }
 kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
 
+@test "the page can break a server that has a full host name" {
+    sed 's/sub2/sub2.example.com/g' "$BATS_TEST_DIRNAME/../../deploy/topologies/small.yaml" >"$BATS_TEST_TMPDIR/site.yaml"
+    use "$("$REHOME" up --topology "$BATS_TEST_TMPDIR/site.yaml" --listen 0 --json --quiet | jq -r .page)"
+
+    answers 200 api/v1/commands -d "${kill_sub1/sub1/sub2.example.com}" -H "$bearer"
+    [ "$("$REHOME" faults --json | jq -r '.faults[0].target')" = sub2.example.com ]
+    answers 200 api/v1/commands -d '["partition", "sub2.example.com / rest", "--no-wait"]' -H "$bearer"
+    answers 200 api/v1/commands -d '["phone", "+4930*1#", "register"]' -H "$bearer"
+    answers 400 api/v1/commands -d '["scenario", "run", "a.yaml", "--here"]' -H "$bearer"
+}
+
 @test "the page server accepts only listed commands, and only from its own origin with its token" {
     up
     answers 401 api/v1/commands -d "$kill_sub1"

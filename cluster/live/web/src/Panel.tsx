@@ -49,7 +49,7 @@ function Impact({ name }: { name: string }) {
       {summary}{" "}
       {summary && (
         <small class="soft">
-          (computed for a {value.how === "power" ? "power cut" : "crash"}, with {value.profile} timers
+          (computed for a {value.how === "power" ? "power cut" : value.how}, with {value.profile} timers
           {value.other_build && ", by another build of rehome"})
         </small>
       )}
