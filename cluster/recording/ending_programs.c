@@ -123,7 +123,7 @@ json_t *ending_programs_json(const struct judged *j)
         json_array_append_new(list, tell_client(json_array_get(clients, i)));
     }
     if (n > ENDING_PROGRAMS_CLIENTS_MAX) {
-        json_array_append_new(list, json_sprintf("The report has all %zu CTI clients.", n));
+        json_array_append_new(list, json_sprintf("verdict.json has all %zu CTI clients.", n));
     }
 
     json_decref(clients);

@@ -101,7 +101,7 @@ enum fault_place {
     X(STARVE_MEMORY, starve_memory, "starve_memory", "", MACHINE, RUNS, DELAY, ROOT, "starved", \
       "a process gets hardly any more memory than it has; the kernel may kill it")              \
     X(ROT, rot, "rot", "", PROCESS, ENDS, CLOSED, ANY, "damaged",                               \
-      "a node is killed, and a byte of its log changes; it must refuse to start")               \
+      "a node is killed, and a byte of its snapshot or log changes; it must refuse to start")   \
     X(REMOVE, remove, "remove", "", MEMBERS, RUNS, FAREWELL, ANY, "removed",                    \
       "a node is removed from the members, and later added again")                              \
     X(REPLACE, replace, "replace", "", MEMBERS, RUNS, FAREWELL, ANY, "replaced",                \

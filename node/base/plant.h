@@ -1,4 +1,4 @@
-/* plant: bugs that are planted on purpose, one at a time, to show that each judge of cluster/check
+/* plant: bugs that are planted on purpose, one at a time, to show that a judge of cluster/check
  * finds the bug that it is meant to catch (docs/development/adr/0013-planted-bugs.md).
  *
  * They exist only in builds with REHOME_PLANTS (the preset `dev`). In every other build PLANTED()

@@ -9,8 +9,9 @@
 #define TOPOLOGY_KEY_MAP(X)                                                                        \
     X("", "name", "the name of the site; reports and `rehome status` say it")                      \
     X("", "profile",                                                                               \
-      "how quickly a loss is noticed: `lab` in fractions of a second, `srnd` in the times of the " \
-      "design guide, `slow` in seconds, for emulated machines")                                    \
+      "how quickly a loss is noticed: `lab` in about three seconds at most, `srnd` in the times "  \
+      "of the "                                                                                    \
+      "design guide, `slow` in up to half a minute, for emulated machines")                        \
     X("", "nodes", "the servers of the Unified CM cluster")                                        \
     X("nodes", "name", "the name of the server: a word, its full host name, or its address")       \
     X("nodes", "role", "the publisher takes configuration; there is one")                          \
@@ -107,7 +108,8 @@
     X("branches", "links", "the places with servers to which each branch has a WAN link")          \
     X("branches", "srst", "with `true` its router serves the phones that reach no node")           \
     X("branches", "srst_delay",                                                                    \
-      "in `srnd`, how long the router takes to accept them (default: 10s)")                        \
+      "in `srnd`, how long the router takes to accept them (default: a third of "                  \
+      "`phone_keepalive`)")                                                                        \
     X("branches", "connection_monitor",                                                            \
       "in `srnd`, their wait to return (default: `fallback_watch`)")                               \
     X("", "links", "WAN links, which `rehome impact` loses one by one (docs/reference/places.md)") \
@@ -123,7 +125,7 @@
     X("traffic", "wrapup", "how long an agent works on after a call, on average")                  \
     X("traffic", "ring", "how long a phone rings, on average")                                     \
     X("traffic", "patience", "how long a caller waits for an agent")                               \
-    X("traffic", "hold_percent", "how many of the calls are put on hold once")                     \
+    X("traffic", "hold_percent", "how many of the agents' calls are put on hold once")             \
     X("traffic", "transfer_percent", "how many are transferred")                                   \
     X("traffic", "conference_percent", "how many become a conference")                             \
     X("", "policies", "behaviour that differs between releases (docs/reference/policies.md)")      \

@@ -1,6 +1,6 @@
 /* week TOPOLOGY HOURS SEED: one cluster in virtual time, with calls all the time and a round of
  * chaos at each full hour. Each hour is judged and then trimmed, as the disk budget does it
- * (ADR 0038). docs/reference/running.md has the rules. Exits with 1 at the first thing that is
+ * (ADR 0038). docs/development/testing.md has the rules. Exits with 1 at the first thing that is
  * wrong. */
 #include "tests/soak/week.h"
 

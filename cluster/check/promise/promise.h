@@ -34,7 +34,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "their group in time")                                                                       \
     X(gateways_rehome, promise_home_gateways, BOTH,                                                \
       "gateways whose CallManager died register with the first living member of their group "      \
-      "within 3 s")                                                                                \
+      "within 3 s, or `home_bound` after a hang or cut")                                           \
     X(no_device_lost, promise_home_none_lost, SHARE,                                               \
       "each device of a CallManager that died moved, or kept its call")                            \
     X(none_at_publisher, promise_home_publisher, NONE,                                             \
@@ -46,7 +46,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(busy_phones_go_home, promise_return_busy, SHARE,                                             \
       "after recovery, phones in a call go home after it")                                         \
     X(gateways_go_home, promise_return_gateways, NONE,                                             \
-      "after recovery, gateways drain, and go home one at a time")                                 \
+      "after recovery, gateways drain, and go home in turns")                                      \
     /* calls */                                                                                    \
     X(busy_phones_wait, promise_calls_stay, SHARE,                                                 \
       "phones whose call outlives its CallManager do not register until the call ends")            \
@@ -132,7 +132,8 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(cut_stays, promise_cut_stays, NONE,                                                          \
       "the active PG side does not change when the network is whole")                              \
     X(flap_noticed, promise_flap_noticed, NONE,                                                    \
-      "the active PG side notices most cuts of a flapping link to its CTI Manager")                \
+      "the active PG side notices each cut of a flapping link to its CTI Manager, unless the "     \
+      "link was still down")                                                                       \
     X(flap_moves, promise_flap_moves, NONE,                                                        \
       "the active PG side changes at most twice while the link to its CTI Manager flaps")          \
     X(flap_taken, promise_flap_taken, TIME,                                                        \
@@ -240,13 +241,15 @@ PROMISE_JUDGE_MAP(PROMISE_JUDGE)
 #undef PROMISE_JUDGE
 
 /* X(word, function, when it holds). A condition is evaluated only for a run that has a fault. */
-#define PROMISE_CONDITION_MAP(X)                                                               \
-    X(callmanager_lost, incident_callmanager_lost, "the fault takes a CallManager")            \
-    X(pg_lost, incident_pg_died, "the fault takes the active PG side")                         \
-    X(pg_lost_ctimanager, incident_pg_lost_ctimanager,                                         \
-      "the fault takes the CTI Manager of the active PG side")                                 \
-    X(leader_lost, promise_registry_leader_lost, "the fault takes the leader of the registry") \
-    X(refuse, promise_partition_is_refuse, "the policy `partition` is `refuse`")               \
+#define PROMISE_CONDITION_MAP(X)                                                                  \
+    X(callmanager_lost, incident_callmanager_lost, "the fault takes a CallManager")               \
+    X(pg_lost, incident_pg_died,                                                                  \
+      "the fault takes the active PG side, and the other one can take over")                      \
+    X(pg_lost_ctimanager, incident_pg_lost_ctimanager,                                            \
+      "the fault hits the node of the active PG side's CTI Manager, and the other side can take " \
+      "over")                                                                                     \
+    X(leader_lost, promise_registry_leader_lost, "the fault takes the leader of the registry")    \
+    X(refuse, promise_partition_is_refuse, "the policy `partition` is `refuse`")                  \
     X(islands, promise_partition_is_islands, "the policy `partition` is `islands`")
 
 typedef bool promise_holds(const struct history *h);

@@ -594,7 +594,7 @@ const struct options_spec command_sim_spec = {
         {"topology", 't', "FILE", "of the scenario, another one", NULL, &words.topology},
         {"all-checks", 0, NULL, "for one seed of a scenario: " JUDGE_PRINT_ALL_CHECKS,
          &form.all_checks, NULL},
-        {"report", 'r', "DIR", "keep the run of one seed, or those that fail, as folders below DIR",
+        {"report", 'r', "DIR", "keep the run of one seed in DIR, or those that fail in DIR/seed-N",
          NULL, &words.report},
 #ifdef REHOME_PLANTS
         {"plant", 0, "NAME", "with this bug planted (docs/reference/simulation.md)", NULL,

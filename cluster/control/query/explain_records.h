@@ -9,9 +9,8 @@
     X(DateTime, "of a record: when it was written, UTC; of a leg, that is its end")              \
     X(PeripheralID, "of a record: the PG pair, from 5000")                                       \
     X(RouterCallKeyDay, "of a record: the day part of the router's number of the call")          \
-    X(RouterCallKey,                                                                             \
-      "of a record: the call's number of that day, from 200; null if the router did "            \
-      "not see it")                                                                              \
+    X(RouterCallKey, "of a record: the call's number of that day; null if the router did "       \
+                     "not see it")                                                               \
     X(RouterCallKeySequenceNumber, "of a record: the legs of the router's call, in order")       \
     X(PeripheralCallType,                                                                        \
       "of a record: 2 routed, 4 transferred in, 6 other in, 9 out, 10 agent inside, "            \

@@ -65,7 +65,8 @@ enum scenario_field {
 #define SCENARIO_STEP_MAP(X)                                                                       \
     X(HEALTHY, healthy, 0, 0, "wait until the cluster is healthy")                                 \
     X(TRAFFIC, traffic, SCENARIO_FIELD_COUNT, 0,                                                   \
-      "wait until `count` legs are up, one on hold, one being set up")                             \
+      "wait until `count` legs are up, one on hold, one being set up; when time is up, one leg "   \
+      "is enough")                                                                                 \
     X(BREAK, break, 0, SCENARIO_FIELDS_BREAK,                                                      \
       "break `target` (else: the scenario's) as `how` and `service` say (else: the trigger)")      \
     X(CUT, cut, SCENARIO_FIELD_SIDES, SCENARIO_FIELDS_CUT,                                         \
@@ -74,13 +75,14 @@ enum scenario_field {
     X(FLAP, flap, SCENARIO_FIELDS_FLAP, SCENARIO_FIELDS_CUT,                                       \
       "cut and heal the network `count` times, at equal intervals over the time `within`")         \
     X(FAULTS, faults, 0, 0,                                                                        \
-      "make and undo the scenario's `faults`, each in its time; one that finds no target "         \
-      "`within` is left out")                                                                      \
+      "make and undo the scenario's `faults`, each in its time; one that cannot be made "          \
+      "`within` is skipped")                                                                       \
     X(REHOMED, rehomed, 0, 0, "wait until idle devices are at the first living member")            \
     X(PG_MOVED, pg_moved, 0, 0, "wait until the other PG side is active with all monitors")        \
     X(PG_BACK, pg_back, 0, 0, "wait until some PG side is active with all monitors")               \
     X(PG_DUE, pg_due, 0, 0,                                                                        \
-      "wait for the other PG side if the active one lost its CTI Manager, otherwise for either")   \
+      "wait for the other PG side if the active one failed or lost its CTI Manager, otherwise "    \
+      "for either")                                                                                \
     X(PG_NONE, pg_none, 0, 0, "wait until no PG side is active")                                   \
     X(PAIRED, paired, 0, 0, "wait until the PG sides see each other, and each its CTI Manager")    \
     X(REST, rest, SCENARIO_FIELD_COUNT, 0,                                                         \
