@@ -64,6 +64,8 @@ static void check_idle(struct phone *p, struct station_env *env, struct instant 
         person_reset(&p->person);
         station_call_over(&p->station, env, now);
         station_idle(&p->station, env, now);
+    } else if (p->legs[0].state != LEG_RINGING && p->legs[1].state != LEG_RINGING) {
+        p->person.answer_at = INSTANT_NEVER; /* the user dialled just as the phone began to ring */
     }
 }
 

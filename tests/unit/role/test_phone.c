@@ -430,6 +430,18 @@ TEST(test_phone__a_reset_takes_effect_only_under_the_current_epoch)
     assert_int_equal(p.station.state, STATION_REGISTERING);
 }
 
+TEST(test_phone__a_user_who_dials_forgets_a_call_that_stopped_ringing)
+{
+    registered_at_sub1();
+    assert_int_equal(phone_dial(&p, &env, at(10), "1002"), REASON_NONE);
+
+    call(FAKE_SUB1, 11, (struct msg_station_call){.call = CALL, .state = LEG_RINGING});
+    assert_int_not_equal(p.person.answer_at.us, INSTANT_NEVER.us);
+
+    call(FAKE_SUB1, 12, (struct msg_station_call){.call = CALL, .state = LEG_ENDED});
+    assert_int_equal(p.person.answer_at.us, INSTANT_NEVER.us);
+}
+
 TEST(test_phone__the_user_dials_talks_and_hangs_up_unprompted)
 {
     registered_at_sub1();
