@@ -19,6 +19,11 @@ static bool is_shutdown(const struct history *h, const struct event *stop)
         return false;
     }
 
+    /* A simulated node that is replaced starts again in the same microsecond, without an outage. */
+    if (history_next(h, EVENT_PROCESS_START, stop->proc, history_from(h, stop->at.us)) != NULL) {
+        return false;
+    }
+
     for (HISTORY_OUTAGES(k, h, stop->at.us, stop->at.us)) {
         const struct history_outage *o = &h->outages[k];
         const bool this_one = proc_id_eq(o->proc, stop->proc) && o->service == SERVICE_NONE &&

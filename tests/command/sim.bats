@@ -257,3 +257,18 @@ passes() {
     [ "$(sort -u <<<"$first" | wc -l)" = 2 ]
     [ "$(hit)" = "$first" ]
 }
+
+@test "sim: a run goes on after the restart of a node that is replaced" {
+    file=$BATS_TEST_TMPDIR/replace.yaml
+    cat >"$file" <<END
+name: replace
+title: Replace
+topology: small
+faults:
+  - {at: 0s, for: 2s, fault: replace, target: pub}
+  - {at: 8s, for: 2s, fault: crash, target: sub1}
+END
+    "$REHOME" sim --scenario "$file" --report "$BATS_TEST_TMPDIR/run"
+    "$REHOME" events --run "$BATS_TEST_TMPDIR/run" --kind fault | grep 'peer=sub1 .*crash'
+    jq_true '.agents.longest_out_ms > 0' "$BATS_TEST_TMPDIR/run/verdict.json"
+}
