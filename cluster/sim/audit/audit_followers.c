@@ -13,8 +13,26 @@ static const struct replica *replica_of(const struct audit_node *n)
     return &n->node->member.replica;
 }
 
+/* A node that is added again begins without a past, already while it is only announced. */
+static void forget_added(struct audit_node *n)
+{
+    const struct raft_configuration *all = &replica_of(n)->raft.configuration;
+    const uint64_t before = n->raft.configured;
+    n->raft.configured = 0;
+
+    for (unsigned i = 0; i < all->n; i++) {
+        const struct proc_id id = {(uint16_t)all->servers[i].id};
+        n->raft.configured |= proc_set_of(id);
+        if (!proc_set_has(before, id)) {
+            n->peers[id.v].term = 0;
+        }
+    }
+}
+
 static struct audit_peer *follower_of(struct audit_node *n, uint64_t id)
 {
+    forget_added(n);
+
     struct audit_peer *f = &n->peers[id];
     if (f->term != replica_of(n)->raft.current_term) {
         f->term = replica_of(n)->raft.current_term;

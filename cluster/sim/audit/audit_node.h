@@ -40,7 +40,8 @@ struct audit_raft {
     uint64_t may_ask_in;                     /* the term for which it may ask for real votes */
     uint64_t campaign_by_ms;                 /* after the loss of the leader; 0: none is due */
     uint64_t committed, snapshot, elected_ms;
-    uint64_t quiet_ms; /* when it started, or last asked for votes */
+    uint64_t configured; /* the nodes of the configuration, with the announced spares */
+    uint64_t quiet_ms;   /* when it started, or last asked for votes */
 };
 
 struct audit_member {

@@ -193,7 +193,6 @@ static void read_request(struct audit_node *n, struct proc_id to, const struct r
                       "a request for a vote is not logged");
     audit_rule_always(n->c, (m->pre_vote && !m->disrupt_leader) || m->term <= s->may_ask_in,
                       "a candidate skips the pre-vote");
-    audit_rule_always(n->c, !m->pre_vote || !n->node->spare, "a spare campaigns");
 
     const bool hurried =
         n->ordered || m->disrupt_leader || audit_node_now(n).us < replica_of(n)->lost_until.us;
@@ -334,6 +333,10 @@ void audit_raft_traced(struct audit_node *n, const struct event *e)
 {
     if (e->kind == EVENT_RAFT_ASK) {
         note_ballot(n, &n->peers[e->peer.v].asked, e);
+
+        /* The request may wait for the disk, and leave when its sender has become a spare. */
+        audit_rule_always(n->c, !n->peers[e->peer.v].asked.pre_vote || !n->node->spare,
+                          "a spare campaigns");
     } else if (e->kind == EVENT_RAFT_VOTE) {
         const enum ballot reason = (enum ballot)e->value;
         note_ballot(n, &n->peers[e->peer.v].answered, e);
@@ -343,15 +346,6 @@ void audit_raft_traced(struct audit_node *n, const struct event *e)
     } else if (e->kind == EVENT_RAFT_CAUGHT_UP || e->kind == EVENT_RAFT_PROGRESS ||
                e->kind == EVENT_RAFT_FOLLOWER) {
         audit_followers_traced(n, e);
-    } else if (e->kind == EVENT_RAFT_MEMBERS) {
-        /* A node that is added again begins without a past. */
-        const uint64_t members = (uint64_t)e->value | (uint64_t)e->value2;
-        const struct event *before = &n->last[EVENT_RAFT_MEMBERS];
-        const uint64_t stayed =
-            before->seq != 0 ? (uint64_t)before->value | (uint64_t)before->value2 : members;
-        PROC_SET_EACH (id, proc_set_all(n->audit->topology) & ~(members & stayed)) {
-            n->peers[id.v].term = 0;
-        }
     }
 }
 
