@@ -10,8 +10,11 @@
 static enum ballot refusal(const struct replica *r, const struct raft_request_vote *asked)
 {
     const raft_id voted = raft_voted_for(&r->raft);
-    if (proc_id_some(replica_leader(r)) && !asked->disrupt_leader) {
-        return r->raft.state == RAFT_LEADER ? BALLOT_LEADS : BALLOT_HEARS_LEADER;
+
+    /* During a hand-over, a leader names no leader. */
+    const bool leads = r->raft.state == RAFT_LEADER;
+    if ((leads || proc_id_some(replica_leader(r))) && !asked->disrupt_leader) {
+        return leads ? BALLOT_LEADS : BALLOT_HEARS_LEADER;
     }
     if (r->raft.snapshot.installing) {
         return BALLOT_INSTALLING;

@@ -31,6 +31,25 @@ TEST(test_replica_votes__a_repeated_pre_vote_refusal_is_traced_once)
     sim_cluster_free(c);
 }
 
+TEST(test_replica_votes__a_leader_that_hands_over_still_refuses_as_the_leader)
+{
+    struct sim_cluster *c = cluster();
+    const uint32_t before = c->nodes[0].traced[EVENT_RAFT_VOTE];
+
+    sim_cluster_mute(c, 0, 2, true);
+    for (int ms = 0; ms < 5000 && c->nodes[0].traced[EVENT_RAFT_VOTE] == before; ms++) {
+        if (proc_id_some(replica_leader(c->nodes[0].replica))) {
+            assert_int_equal(
+                raft_transfer(&c->nodes[0].replica->raft, &c->nodes[0].replica->transfer, 3, NULL),
+                0);
+        }
+        sim_cluster_run(c, 1);
+    }
+
+    assert_string_equal(c->nodes[0].last[EVENT_RAFT_VOTE].text, "pre-vote no: I lead");
+    sim_cluster_free(c);
+}
+
 TEST(test_replica_votes__a_candidate_with_a_shorter_log_is_refused)
 {
     struct sim_cluster *c = cluster();
