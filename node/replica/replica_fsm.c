@@ -74,6 +74,13 @@ static int fsm_apply(struct raft_fsm *fsm, const struct raft_buffer *buf, void *
 static int fsm_snapshot(struct raft_fsm *fsm, struct raft_buffer *bufs[], unsigned *n_bufs)
 {
     struct replica *r = fsm->data;
+
+    /* libraft 0.22.1 ignores the end of a write whose entries it has compacted meanwhile
+     * (legacyPersistEntriesCb), and so never confirms them. It asks again after its next step. */
+    if (raft_last_applied(&r->raft) > r->raft.last_stored + r->raft.legacy.snapshot_trailing) {
+        return RAFT_BUSY;
+    }
+
     size_t room = registry_snapshot_room(r->config.registry);
     struct raft_buffer *buf = raft_malloc(sizeof *buf);
     uint8_t *bytes = raft_malloc(room);

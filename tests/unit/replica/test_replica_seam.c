@@ -119,6 +119,26 @@ TEST(test_replica_seam__entries_from_before_a_snapshot_are_skipped)
     sim_cluster_free(c);
 }
 
+TEST(test_replica_seam__a_snapshot_waits_for_the_entries_that_it_would_compact)
+{
+    struct sim_cluster *c = sim_cluster_new(3, 5);
+    c->topology.raft.snapshot_every = 16;
+    c->topology.raft.snapshot_keeps = 2;
+    sim_cluster_start_all(c);
+    sim_cluster_lead(c, 0);
+
+    sim_cluster_faults(c, 1, (struct sim_disk_faults){.stall_until = {c->now.us + 2000000}});
+    sim_cluster_write(c, 20);
+    assert_true(replica_applied(c->nodes[1].replica) > 16);
+    assert_int_equal(c->nodes[1].taken, 0);
+
+    sim_cluster_run(c, 3000);
+    const struct replica *follower = c->nodes[1].replica;
+    assert_int_equal(follower->raft.last_stored, replica_last(c->nodes[0].replica));
+    assert_true(replica_snapshot(follower) > 0);
+    sim_cluster_free(c);
+}
+
 TEST(test_replica_seam__a_snapshot_that_changes_while_it_is_read_keeps_its_term)
 {
     struct sim_cluster *c = sim_cluster_serving(3, 31);
