@@ -67,9 +67,55 @@ static int64_t distance(const struct history *h, const struct history_leg *leg,
     return row->partial && within ? 0 : llabs(leg->end_us - row->at_us);
 }
 
+bool match_disrupted(const struct history *h, int64_t from, int64_t until)
+{
+    for (HISTORY_OUTAGES(i, h, from - expect_detection_us(h), until)) {
+        const struct history_outage *o = &h->outages[i];
+        int64_t effects_end = history_plus(o->until, expect_detection_us(h));
+        enum proc_kind kind = history_kind(h, o->proc);
+        if ((kind == PROC_FLEET || kind == PROC_NODE) && o->from < until && from < effects_end &&
+            fault_row(o->fault)->target != FAULT_TARGET_CLOCK) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool missed_an_offer(const struct history *h, struct device_id phone,
+                            const struct history_row *row)
+{
+    const struct key_index_row events = key_index_of(&h->index.by_call, row->call.v);
+    int64_t first_us = HISTORY_FOREVER;
+    uint32_t offers = 0, returns = 0;
+
+    for (uint32_t i = 0; i < events.n; i++) {
+        const struct event *e = &h->events[events.at[i]];
+        if (call_id_eq(e->call, row->call) && device_id_eq(e->device, phone)) {
+            first_us = min(first_us, e->at.us);
+            offers += e->kind == EVENT_ROUTED;
+            returns += e->kind == EVENT_CALL_RETURNED;
+        }
+    }
+    if (returns == 0) {
+        return false;
+    }
+
+    const struct key_index_row legs = key_index_of(&h->index.legs_by_call, row->call.v);
+    uint32_t rings = 0;
+    for (uint32_t i = 0; i < legs.n; i++) {
+        const struct history_leg *leg = &h->legs[legs.at[i]];
+        rings += call_id_eq(leg->call, row->call) && device_id_eq(leg->device, phone);
+    }
+    return min(offers, returns + 1) > rings && match_disrupted(h, first_us, row->at_us);
+}
+
 bool match_never_rang(const struct history *h, const struct history_row *row)
 {
     struct device_id phone = topology_number(h->topology, row->instrument);
+    if (missed_an_offer(h, phone, row)) {
+        return true;
+    }
+
     int64_t begin = row->at_us - ((int64_t)row->duration_s + 1) * 1000000;
     return !history_had_leg(h, phone, begin, row->at_us) && agent_id_some(row->agent) &&
            history_missed_ack(h, phone, row->at_us);

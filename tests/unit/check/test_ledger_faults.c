@@ -239,6 +239,41 @@ TEST(test_ledger_faults__an_offer_that_never_reached_the_phone_is_no_duplicate)
     }
 }
 
+static void offer_at(enum event_kind kind, int64_t ms)
+{
+    struct event *e = good_run_event(kind, GOOD_PGB, T + ms * GOOD_MS);
+    e->call.v = 0x700;
+    e->device.v = 7;
+}
+
+/* The phone is cut off, and hears neither the end of the first offer nor the second. */
+TEST(test_ledger_faults__a_second_offer_explains_a_record_only_during_a_fault)
+{
+    for (unsigned c = 0; c < 4; c++) {
+        const bool cut = (c & 1) != 0;
+        const bool again = (c & 2) != 0;
+        good_run_make();
+        if (cut) {
+            good_run_fault(EVENT_FAULT, GOOD_SUB2, "partition", T);
+            good_run_fault(EVENT_HEAL, GOOD_SUB2, "partition", T + 8000 * GOOD_MS);
+        }
+
+        leg_at(-1000, 8000);
+        offer_at(EVENT_ROUTED, -1000);
+        offer_at(EVENT_CALL_RETURNED, 2000);
+        row_at(false, false, 2000);
+        if (again) {
+            offer_at(EVENT_ROUTED, 4000);
+        }
+        row_at(false, false, 7000);
+
+        reconcile();
+        assert_int_equal(ledger.by_class[LEDGER_DUPLICATE] + ledger.by_class[LEDGER_UNEXPLAINED],
+                         cut && again ? 0 : 1);
+        release();
+    }
+}
+
 /* The caller hung up while the agent consulted. Wrap-up begins when the consultation ends. */
 TEST(test_ledger_faults__a_leg_whose_agent_still_consults_may_have_no_record_yet)
 {
