@@ -112,7 +112,8 @@ static bool may_be_unsure(const struct history *h, const struct event *active, i
 
     for (struct proc_id p = {1}; woke_us != INT64_MIN && p.v <= h->topology->procs_n; p.v++) {
         if (history_kind(h, p) == PROC_ICM && history_disturbed(h, p, woke_us, woke_us) &&
-            history_disturbed(h, p, from, from)) {
+            (history_disturbed(h, p, from, from) ||
+             was_blocked(h, active->proc, p, LINK_CONTROLLER, from, from))) {
             return true;
         }
     }

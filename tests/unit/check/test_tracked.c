@@ -3,6 +3,8 @@
 
 #include "tests/unit/check/ledger_fixture.h"
 
+#include <string.h>
+
 /* The side logs that it tracks a leg at the phone of leg_at; the time is in ms from T. */
 static void tracks(struct proc_id side, uint64_t call, int64_t at_ms)
 {
@@ -71,6 +73,29 @@ TEST(test_tracked__only_a_fault_on_the_way_of_a_leg_excuses_the_side)
     tracks(GOOD_PGA, 0x701, 9000);
     good_run_fault(EVENT_FAULT, GOOD_SUB1, "hang", T + 1500 * GOOD_MS);
     assert_false(missed(leg_at(200, 3000)));
+}
+
+static void controller_link(enum event_kind kind, int64_t at_ms)
+{
+    struct event *e = good_run_event(kind, GOOD_PGA, T + at_ms * GOOD_MS);
+    e->peer = GOOD_ICMA;
+    strcpy(e->text, "controller");
+}
+
+TEST(test_tracked__a_side_that_woke_is_excused_only_until_it_reaches_the_controller)
+{
+    for (int late = 0; late < 2; late++) {
+        switched();
+        tracks(GOOD_PGA, 0x701, 9000);
+        good_run_fault(EVENT_FAULT, GOOD_ICMA, "hang", T + 2000 * GOOD_MS);
+        good_run_fault(EVENT_FAULT, GOOD_PGA, "hang", T + 2000 * GOOD_MS);
+        good_run_fault(EVENT_HEAL, GOOD_PGA, "hang", T + 3000 * GOOD_MS);
+        good_run_fault(EVENT_HEAL, GOOD_ICMA, "hang", T + 3500 * GOOD_MS);
+
+        controller_link(EVENT_LINK_DOWN, 3400);
+        controller_link(EVENT_LINK_UP, late ? 7000 : 3600);
+        assert_int_equal(missed(leg_at(4000, 7000)), !late);
+    }
 }
 
 TEST(test_tracked__a_side_of_release_1_0_is_not_blamed_for_its_missing_events)
