@@ -71,13 +71,25 @@ static int fsm_apply(struct raft_fsm *fsm, const struct raft_buffer *buf, void *
     return 0;
 }
 
+/* Whether libraft 0.22.1 asks for a snapshot before it is ready. It asks again after each step. */
+static bool is_too_early(const struct raft *raft)
+{
+    /* It would ignore the end of a write whose entries it has compacted (legacyPersistEntriesCb),
+     * and so never confirm them. */
+    if (raft->last_applied > raft->last_stored + raft->legacy.snapshot_trailing) {
+        return true;
+    }
+
+    /* It marks applied changes as committed in later steps (legacyApply), and until then would give
+     * the snapshot earlier members. */
+    const raft_index open = raft->configuration_uncommitted_index;
+    return open != 0 && open <= raft->last_applied;
+}
+
 static int fsm_snapshot(struct raft_fsm *fsm, struct raft_buffer *bufs[], unsigned *n_bufs)
 {
     struct replica *r = fsm->data;
-
-    /* libraft 0.22.1 ignores the end of a write whose entries it has compacted meanwhile
-     * (legacyPersistEntriesCb), and so never confirms them. It asks again after its next step. */
-    if (raft_last_applied(&r->raft) > r->raft.last_stored + r->raft.legacy.snapshot_trailing) {
+    if (is_too_early(&r->raft)) {
         return RAFT_BUSY;
     }
 

@@ -77,8 +77,41 @@ void replica_members_dismiss(struct replica *r, struct proc_id by, uint64_t inde
     }
 }
 
+static struct raft_configuration copy_members(struct replica *r)
+{
+    const struct raft *raft = &r->raft;
+    struct raft_configuration members;
+    raft_configuration_init(&members);
+    for (unsigned i = 0; i < raft->configuration.n; i++) {
+        const struct raft_server *s = &raft->configuration.servers[i];
+        if (raft_configuration_add(&members, s->id, s->address, s->role) != 0) {
+            r->failure = ERR_MEMORY;
+        }
+    }
+    return members;
+}
+
+/* A snapshot of release 1.0.0 may lack the last change before its index. libraft then finds that
+ * change in the log, and would take it for uncommitted for ever. */
+static void commit_covered_change(struct replica *r)
+{
+    struct raft *raft = &r->raft;
+    const raft_index open = raft->configuration_uncommitted_index;
+    if (!r->running || raft->snapshot.installing || open == 0 ||
+        open > raft->trail.snapshot.index) {
+        return;
+    }
+
+    raft_configuration_close(&raft->configuration_committed);
+    raft->configuration_committed = copy_members(r);
+    raft->configuration_committed_index = open;
+    raft->configuration_uncommitted_index = 0;
+}
+
 void replica_members_notice(struct replica *r)
 {
+    commit_covered_change(r);
+
     const struct members now = replica_members(r);
     if (r->leader_heard > r->dismissed_at + r->raft.election_timeout) {
         r->dismissed = 0; /* DISMISSED has stopped and a leader sends entries: trust the log */
@@ -209,14 +242,7 @@ static void receive_change(struct replica *r, struct raft_message *message)
 {
     struct raft *raft = &r->raft;
     const raft_index first = raft->configuration_uncommitted_index;
-    struct raft_configuration members;
-    raft_configuration_init(&members);
-    for (unsigned i = 0; i < raft->configuration.n; i++) {
-        const struct raft_server *s = &raft->configuration.servers[i];
-        if (raft_configuration_add(&members, s->id, s->address, s->role) != 0) {
-            r->failure = ERR_MEMORY;
-        }
-    }
+    struct raft_configuration members = copy_members(r);
 
     r->io_recv(r->config.io, message);
     if (raft->configuration_uncommitted_index > first &&
@@ -229,6 +255,17 @@ static void receive_change(struct replica *r, struct raft_message *message)
     }
 }
 
+/* libraft submits a promotion at the answer that shows that the standby has caught up. If that
+ * fails for lack of space, it leaks the entry and keeps the request (legacyCheckChangeRequest). So
+ * skip the check of free space, as `propose` does. */
+static void receive_while_promoting(struct replica *r, struct raft_message *message)
+{
+    const unsigned short threshold = r->raft.capacity_threshold;
+    raft_set_capacity_threshold(&r->raft, 0);
+    r->io_recv(r->config.io, message);
+    raft_set_capacity_threshold(&r->raft, threshold);
+}
+
 void replica_members_receive(struct replica *r, struct raft_message *message)
 {
     const struct raft_append_entries *m = &message->append_entries;
@@ -238,6 +275,9 @@ void replica_members_receive(struct replica *r, struct raft_message *message)
     } else if (message->type == RAFT_APPEND_ENTRIES && m->n_entries > 0 &&
                m->entries[0].type == RAFT_CHANGE) {
         receive_change(r, message);
+    } else if (r->raft.state == RAFT_LEADER &&
+               r->raft.leader_state.promotee_id == message->server_id) {
+        receive_while_promoting(r, message);
     } else {
         r->io_recv(r->config.io, message);
     }

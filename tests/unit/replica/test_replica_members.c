@@ -159,3 +159,54 @@ TEST(test_replica_members__a_false_dismissal_expires_while_the_leader_sends_entr
     assert_int_equal(replica_members_own(c->nodes[1].replica), MEMBERSHIP_VOTER);
     sim_cluster_free(c);
 }
+
+/* After a restart, a follower applies all its changes in one step, and a snapshot is due at once. */
+TEST(test_replica_members__a_snapshot_has_the_members_of_its_index)
+{
+    struct sim_cluster *c = cluster(4);
+    assert_int_equal(change(c, 3, MEMBERSHIP_SPARE), REASON_NONE);
+    sim_cluster_write(c, 10);
+
+    c->topology.raft.snapshot_every = 8;
+    c->topology.raft.snapshot_keeps = 1;
+    sim_cluster_kill(c, 1, false, true);
+    assert_int_equal(sim_cluster_start(c, 1), ERR_OK);
+    sim_cluster_run(c, 1000);
+    assert_true(replica_snapshot(c->nodes[1].replica) > 0);
+
+    sim_cluster_kill(c, 1, false, true);
+    assert_int_equal(sim_cluster_start(c, 1), ERR_OK);
+    sim_cluster_run(c, 1000);
+    assert_int_equal(seen_by(c, 1, 3), MEMBERSHIP_SPARE);
+    assert_int_equal(replica_members_committed(c->nodes[1].replica),
+                     replica_members_committed(c->nodes[0].replica));
+    sim_cluster_free(c);
+}
+
+/* Release 1.0.0 could write a snapshot with which the log's last change counts as open. */
+TEST(test_replica_members__an_open_change_below_the_snapshot_is_committed)
+{
+    struct sim_cluster *c = cluster(3);
+    sim_cluster_write(c, 1100);
+
+    c->nodes[1].replica->raft.configuration_uncommitted_index = 5;
+    sim_cluster_run(c, 100);
+    assert_int_equal(replica_members_committed(c->nodes[1].replica), 5);
+    sim_cluster_free(c);
+}
+
+TEST(test_replica_members__a_promotion_that_had_to_wait_needs_no_free_space)
+{
+    struct sim_cluster *c = cluster(3);
+    assert_int_equal(change(c, 2, MEMBERSHIP_STANDBY), REASON_NONE);
+
+    sim_cluster_faults(c, 2, (struct sim_disk_faults){.stall_until = {c->now.us + 100000}});
+    sim_cluster_write(c, 1);
+    assert_int_equal(step(c, 2, MEMBERSHIP_VOTER), REASON_BUSY);
+    assert_int_equal(c->nodes[0].replica->raft.leader_state.promotee_id, 3);
+
+    sim_cluster_faults(c, 1, (struct sim_disk_faults){.capacity = 20000});
+    sim_cluster_run(c, 200);
+    assert_int_equal(seen_by(c, 0, 2), MEMBERSHIP_VOTER);
+    sim_cluster_free(c);
+}
