@@ -232,12 +232,11 @@ static struct proc_id begins_to_act(const struct pair_scan *scan, const struct e
     return again ? e->peer : (struct proc_id){0};
 }
 
-/* Whether this event is the standby of a replaced PG side that had regained its old epoch. The side
+/* Whether the side that was just blinded is a replaced one that had regained its old epoch. The side
  * that replaced it never stopped acting, so no window opens; it becomes scan->active. */
-static bool yields_to_successor(struct pair_scan *scan, const struct event *e)
+static bool yields_to_successor(struct pair_scan *scan)
 {
-    bool stands_down = e->kind == EVENT_PG_STANDBY && proc_id_eq(e->proc, scan->active);
-    if (!stands_down || scan->acts_under[scan->beside.v] == 0) {
+    if (scan->acts_under[scan->beside.v] == 0) {
         return false;
     }
 
@@ -290,7 +289,7 @@ static void pair_windows(struct history *h, uint32_t pair)
             if (scan.w != NULL && !scan.paused) {
                 while_open(&scan, e);
             }
-        } else if (blinds(&scan, scan.active, e) && !yields_to_successor(&scan, e)) {
+        } else if (blinds(&scan, scan.active, e) && !yields_to_successor(&scan)) {
             lose_active(&scan, e);
         }
     }

@@ -235,7 +235,9 @@ TEST(test_check_home__live_1_counts_a_side_regranted_its_old_epoch_as_active)
 TEST(test_check_home__live_1_counts_the_successor_of_a_stale_side_as_active)
 {
     const int64_t t = 50000 * GOOD_MS;
-    for (unsigned acts = 0; acts < 2; acts++) {
+    for (unsigned c = 0; c < 4; c++) {
+        const unsigned acts = c & 1;
+        const enum event_kind ends = (c & 2) != 0 ? EVENT_PROVIDER_DOWN : EVENT_PG_STANDBY;
         good_run_make();
         int64_t epoch = good_run_find(EVENT_PG_ACTIVE, GOOD_PGB, 0)->value;
         good_run_fault(EVENT_FAULT, GOOD_PGB, "unplug", t);
@@ -247,7 +249,7 @@ TEST(test_check_home__live_1_counts_the_successor_of_a_stale_side_as_active)
         if (acts == 0) {
             good_run_event(EVENT_PG_STANDBY, GOOD_PGA, t + 2120 * GOOD_MS);
         }
-        good_run_event(EVENT_PG_STANDBY, GOOD_PGB, t + 2150 * GOOD_MS);
+        good_run_event(ends, GOOD_PGB, t + 2150 * GOOD_MS);
 
         good_run_finish();
         assert_int_equal(good_run_judged("LIVE-1")->verdict,
