@@ -93,6 +93,20 @@ refused() { [[ "$(within "$1" timeout "$3" bash -c ": </dev/tcp/10.77.0.$2/9" 2>
     kill -0 "$(pid_of pub)"
 }
 
+@test "a node whose write fails just before the heal runs afterwards" {
+    for round in 1 2 3 4 5 6; do
+        "$REHOME" disk sub2 --full --no-wait
+        "$REHOME" forward 1005 "101$round" --node sub1 --no-wait || true
+        "$REHOME" heal --no-wait
+
+        # Only a node that can write its log takes over.
+        eventually 10 "$REHOME" raft transfer sub2
+        eventually 10 "$REHOME" raft transfer sub1
+        jq_true '.gone == []' <<<"$("$REHOME" status --json)"
+    done
+    "$REHOME" forward 1005 off
+}
+
 @test "disk --slow delays fsync, and disk --stall blocks fsync until the fault is healed" {
     "$REHOME" disk pgb --slow 300ms --no-wait
     began=${EPOCHREALTIME/./}

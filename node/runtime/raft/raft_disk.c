@@ -175,6 +175,15 @@ static void watch_disk(struct raft_disk *d)
     UNREACHABLE("every status is handled above");
 }
 
+/* The node must end at once. While it still answers, `rehome heal` takes it for well. */
+static void on_write_failed(void *context)
+{
+    struct raft_disk *d = context;
+    if (!d->closing) {
+        watch_disk(d);
+    }
+}
+
 static void on_probe_sent(struct raft_io_send *req, int status)
 {
     (void)status;
@@ -566,7 +575,7 @@ enum err raft_disk_new(const struct raft_disk_config *config, struct raft_disk *
     signal(SIGPIPE, SIG_IGN);
     snprintf(d->folder, sizeof d->folder, "%s", config->folder);
 
-    if (!raft_watch_init(&d->watch)) {
+    if (!raft_watch_init(&d->watch, on_write_failed, d)) {
         goto fail_memory;
     }
     if (uv_mutex_init(&d->mark_lock) != 0) {

@@ -60,11 +60,16 @@ static void on_trace(struct raft_tracer *tracer, int type, const void *data)
         record_failure(w, "", "obsolete entries are still there");
     }
     uv_mutex_unlock(&w->lock);
+
+    /* libraft traces this line on the thread of the loop. */
+    if (begins(text, WRITE_FAILED)) {
+        w->write_failed(w->context);
+    }
 }
 
-bool raft_watch_init(struct raft_watch *w)
+bool raft_watch_init(struct raft_watch *w, void (*write_failed)(void *context), void *context)
 {
-    memset(w, 0, sizeof *w);
+    *w = (struct raft_watch){.write_failed = write_failed, .context = context};
     w->tracer = (struct raft_tracer){.impl = w, .version = 2, .emit = on_trace};
     return uv_mutex_init(&w->lock) == 0;
 }

@@ -31,10 +31,13 @@ struct raft_watch {
     char failure[RAFT_WATCH_TEXT_LEN];
     /* Used by the loop's thread only. */
     struct raft_watch_kind appends, snapshots;
+    void (*write_failed)(void *context);
+    void *context;
 };
 
-/* Returns false if out of memory. */
-bool raft_watch_init(struct raft_watch *watch);
+/* `write_failed` is called when an append fails, so that the owner need not wait for the next turn.
+ * Returns false if out of memory. */
+bool raft_watch_init(struct raft_watch *watch, void (*write_failed)(void *context), void *context);
 void raft_watch_deinit(struct raft_watch *watch);
 
 /* Count a request that was submitted to the disk, and one that has completed. */
