@@ -232,8 +232,8 @@ static struct proc_id begins_to_act(const struct pair_scan *scan, const struct e
     return again ? e->peer : (struct proc_id){0};
 }
 
-/* Whether the side that was just blinded is a replaced one that had regained its old epoch. The side
- * that replaced it never stopped acting, so no window opens; it becomes scan->active. */
+/* Whether the side that was just blinded is a replaced one that had regained its old epoch. The
+ * side that replaced it never stopped acting, so no window opens; it becomes scan->active. */
 static bool yields_to_successor(struct pair_scan *scan)
 {
     if (scan->acts_under[scan->beside.v] == 0) {

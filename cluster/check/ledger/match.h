@@ -13,7 +13,8 @@ void match_rows(const struct history *h, const struct event *const *lost, size_t
  * from..until. */
 bool match_disrupted(const struct history *h, int64_t from, int64_t until);
 /* Whether the call record describes an offer that never reached the phone (history_missed_ack): the
- * phone had no leg within the record's duration, which is exact to one second. Or, during such an outage, a caller who had returned to the queue was sent to the phone more often than it rang. */
+ * phone had no leg within the record's duration, which is exact to one second. Or, during such an
+ * outage, a caller who had returned to the queue was sent to the phone more often than it rang. */
 bool match_never_rang(const struct history *h, const struct history_row *row);
 
 #endif

@@ -160,7 +160,8 @@ TEST(test_replica_members__a_false_dismissal_expires_while_the_leader_sends_entr
     sim_cluster_free(c);
 }
 
-/* After a restart, a follower applies all its changes in one step, and a snapshot is due at once. */
+/* After a restart, a follower applies all its changes in one step, and a snapshot is due at
+ * once. */
 TEST(test_replica_members__a_snapshot_has_the_members_of_its_index)
 {
     struct sim_cluster *c = cluster(4);
