@@ -75,6 +75,30 @@ static bool has_just_woken(const struct history *h, const struct event *routed, 
     return false;
 }
 
+/* Whether the PG side had heard nothing from its CTI Manager since the loss, and did not yet have
+ * to give it up. */
+static bool side_was_cut_off(const struct history *h, const struct event *routed, int64_t lost)
+{
+    const struct topology_proc *side = topology_proc_of(h->topology, routed->peer);
+    if (side == NULL) {
+        return false;
+    }
+
+    const size_t end = history_from(h, routed->at.us);
+    const struct proc_id node = side->ctimanager_node;
+    const struct event *stalled =
+        ways_last(h, EVENT_LINK_STALLED, routed->peer, node, LINK_JTAPI, end);
+    const struct event *resumed =
+        ways_last(h, EVENT_LINK_RESUMED, routed->peer, node, LINK_JTAPI, end);
+    if (stalled == NULL || (resumed != NULL && resumed > stalled)) {
+        return false;
+    }
+
+    const struct topology_timers *t = &h->topology->timers;
+    return stalled->at.us <= lost + DELAY_US &&
+           routed->at.us - stalled->at.us <= t->jtapi_heartbeat.us * t->cti_misses;
+}
+
 /* Why the router could not know that the phone was lost since `lost`; NULL if it had to. A
  * late request of the phone can make the registry list it (docs/reference/protocol/station.md). In
  * an island a node may still claim the phone, as one does that returns from a hang. */
@@ -94,6 +118,9 @@ static const char *why_unknown(const struct history *h, const struct event *rout
     }
     if (has_just_woken(h, routed, lost)) {
         return "the controller had hung since the phone was lost";
+    }
+    if (side_was_cut_off(h, routed, lost)) {
+        return "the PG side had not heard its CTI Manager since the phone was lost";
     }
     if (had_grace(h, device, at - DELAY_US)) {
         return "its node had lost the link to the phone, and still waited for it";

@@ -323,6 +323,39 @@ TEST(test_check__agt_1_allows_a_hung_controller_only_what_it_could_not_hear)
     }
 }
 
+static void jtapi_link(enum event_kind kind, int64_t at_ms)
+{
+    struct event *e = good_run_event(kind, GOOD_PGB, at_ms * GOOD_MS);
+    e->peer = GOOD_SUB2;
+    strcpy(e->text, "jtapi");
+}
+
+TEST(test_check__agt_1_excuses_a_side_only_while_it_waits_for_its_cti_manager)
+{
+    const struct {
+        int64_t stalled_ms, resumed_ms;
+        enum verdict verdict;
+    } links[] = {{54000, 57000, VERDICT_PASS},
+                 {54000, 54500, VERDICT_FAIL},
+                 {56200, 57000, VERDICT_FAIL},
+                 {50000, 57000, VERDICT_FAIL}};
+
+    for (size_t i = 0; i < sizeof links / sizeof links[0]; i++) {
+        good_run_make();
+        good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, 54000 * GOOD_MS)->device.v = 3;
+        struct event *e = good_run_event(EVENT_ROUTED, GOOD_ICMA, 56500 * GOOD_MS);
+        e->peer = GOOD_PGB;
+        e->device.v = 3;
+        e->value2 = ROUTE_LABEL;
+
+        jtapi_link(EVENT_LINK_STALLED, links[i].stalled_ms);
+        jtapi_link(EVENT_LINK_RESUMED, links[i].resumed_ms);
+        good_run_finish();
+        assert_int_equal(good_run_judged("AGT-1")->verdict, links[i].verdict);
+        history_free(&good);
+    }
+}
+
 TEST(test_check__agt_1_allows_a_call_for_a_lost_phone_only_during_its_grace)
 {
     route_after_a_cut(54000);
