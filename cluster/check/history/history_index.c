@@ -43,6 +43,11 @@ static uint64_t origin_of_leg(const void *legs, size_t i)
     return ((const struct history_leg *)legs)[i].moved_from.v;
 }
 
+static uint64_t call_of_row(const void *rows, size_t i)
+{
+    return ((const struct history_row *)rows)[i].call.v;
+}
+
 void history_index_make(struct history *h)
 {
     const struct {
@@ -55,7 +60,8 @@ void history_index_make(struct history *h)
                {h->events, h->events_n, proc_key_of, &h->index.by_proc},
                {h->events, h->events_n, value_of, &h->index.by_value},
                {h->legs, h->legs_n, call_of_leg, &h->index.legs_by_call},
-               {h->legs, h->legs_n, origin_of_leg, &h->index.legs_by_origin}};
+               {h->legs, h->legs_n, origin_of_leg, &h->index.legs_by_origin},
+               {h->rows, h->rows_n, call_of_row, &h->index.rows_by_call}};
 
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
         key_index_make(all[i].list, all[i].n, all[i].key, all[i].index);
@@ -94,6 +100,7 @@ void history_index_free(struct history_index *index)
     key_index_free(&index->by_value);
     key_index_free(&index->legs_by_call);
     key_index_free(&index->legs_by_origin);
+    key_index_free(&index->rows_by_call);
 }
 
 struct key_index_row history_events(const struct history *h, enum event_kind kind,

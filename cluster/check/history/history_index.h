@@ -26,13 +26,14 @@ struct history_index {
     struct key_index by_proc;            /* events, by kind and process: see history_events */
     struct key_index by_value;           /* events about an agent or a record, by their `value` */
     struct key_index legs_by_call, legs_by_origin; /* legs, by `call` and by `moved_from` */
+    struct key_index rows_by_call;
     struct intervals outages_last;
     uint32_t first_fault; /* history_fault_index */
     uint32_t pairs_n;
     struct history_pair pairs[PROCS_MAX];
 };
 
-/* Index the events and legs. */
+/* Index the events, legs and call records. */
 void history_index_make(struct history *h);
 /* Index the outages, once they are known. */
 void history_index_outages(struct history *h);

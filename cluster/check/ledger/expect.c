@@ -569,12 +569,48 @@ static uint64_t follow_variants(const struct history *h, const struct expect_leg
     return set;
 }
 
+/* The outcomes of `set`, each with `partials` and `wholes` more records. */
+static uint64_t with_more(uint64_t set, uint32_t partials, uint32_t wholes)
+{
+    uint64_t more = 0;
+    for (uint32_t p = 0; p + partials <= EXPECT_PARTIALS_MAX; p++) {
+        for (uint32_t w = 0; w + wholes <= EXPECT_WHOLES_MAX; w++) {
+            if ((set & EXPECT_BIT(p, w)) != 0) {
+                more |= EXPECT_BIT(p + partials, w + wholes);
+            }
+        }
+    }
+    return more;
+}
+
+/* A side that has not heard of its replacement also tracks a leg that begins meanwhile. It writes a
+ * complete record if the leg ends first, and a truncated one if it gives up first. */
+static uint64_t with_replaced_side(const struct history *h, const struct expect_leg *what,
+                                   uint64_t set)
+{
+    const int64_t slack = expect_slack_us(h);
+    const struct history_span span = history_both(h, what->pair, what->begin_us);
+    if (span.n == 0 || h->both[span.first].from > what->begin_us + slack) {
+        return set;
+    }
+
+    const int64_t gave_up = h->both[span.first].until;
+    uint64_t more = 0;
+    if (gave_up <= what->end_us + expect_wrapup_max_us(h) + slack) {
+        more |= with_more(set, 1, 0);
+    }
+    if (what->end_us - slack <= gave_up && !what->went_on) {
+        more |= with_more(set, 0, 1);
+    }
+    return set | more;
+}
+
 uint64_t expect_rows(const struct history *h, const struct expect_leg *what, uint64_t *ret_exact)
 {
     const struct expect_variant plain = {.early = false};
     *ret_exact = expect_sequence_outcome(h, what, what->begin_us, what->end_us, plain);
 
-    uint64_t set = follow_variants(h, what);
+    uint64_t set = with_replaced_side(h, what, follow_variants(h, what));
     int64_t unheard = missed_hangup_us(h, what);
     if (unheard != 0) {
         set |= expect_sequence_outcome(h, what, what->begin_us, unheard, plain);

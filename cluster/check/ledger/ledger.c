@@ -247,6 +247,22 @@ static struct leg_times leg_times_of(const struct history *h, const struct histo
     return leg_times;
 }
 
+/* Whether an outage of a fleet or a node may have dropped or delayed their messages in
+ * from..until. */
+static bool messages_disrupted(const struct history *h, int64_t from, int64_t until)
+{
+    for (HISTORY_OUTAGES(i, h, from - expect_detection_us(h), until)) {
+        const struct history_outage *o = &h->outages[i];
+        int64_t effects_end = history_plus(o->until, expect_detection_us(h));
+        enum proc_kind kind = history_kind(h, o->proc);
+        if ((kind == PROC_FLEET || kind == PROC_NODE) && o->from < until && from < effects_end &&
+            fault_row(o->fault)->target != FAULT_TARGET_CLOCK) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether it is legitimate that a call record has no leg in the fleet's call log. Either the fleet
  * has not logged the leg yet, because the leg is still up or awaits its last media and wrap-up
  * data. Or the call never reached the phone, which was partitioned from the call's CallManager or
@@ -262,7 +278,7 @@ static bool unlogged(const struct history *h, const struct history_row *row)
         struct device_id phone = topology_number(h->topology, row->instrument);
         bool missed_ack = agent_id_some(row->agent) && history_missed_ack(h, phone, row->at_us);
         return leg_times.first != HISTORY_FOREVER &&
-               (match_disrupted(h, leg_times.first, row->at_us) || missed_ack);
+               (messages_disrupted(h, leg_times.first, row->at_us) || missed_ack);
     }
     return ledger_may_be_pending(h, leg_times.end, log_delay_us(h));
 }

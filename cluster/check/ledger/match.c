@@ -1,5 +1,6 @@
 #include "cluster/check/ledger/match.h"
 
+#include "cluster/check/history/ways.h"
 #include "node/base/checksum.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -28,6 +29,19 @@ static int64_t written_by(const struct history *h, const struct history_leg *leg
     return by;
 }
 
+/* Whether the events show that the call began only after `at`. */
+static bool began_after(const struct history *h, struct call_id call, int64_t at)
+{
+    const struct key_index_row events = key_index_of(&h->index.by_call, call.v);
+    for (uint32_t i = 0; i < events.n; i++) {
+        const struct event *e = &h->events[events.at[i]];
+        if (call_id_eq(e->call, call)) {
+            return e->at.us > at;
+        }
+    }
+    return false;
+}
+
 static enum fit fit(const struct history *h, const struct ledger_entry *entry,
                     const struct history_row *row)
 {
@@ -49,8 +63,14 @@ static enum fit fit(const struct history *h, const struct ledger_entry *entry,
     }
 
     /* After a transfer or conference, the leg and its call record may carry different call ids. */
-    bool time = row->at_us >= leg->begin_us && (leg->open || row->at_us <= written_by(h, leg));
-    return phone && time ? FIT_PHONE_AND_TIME : FIT_NONE;
+    if (!phone || row->at_us < leg->begin_us) {
+        return FIT_NONE;
+    }
+
+    const bool in_time =
+        leg->open || (row->at_us <= written_by(h, leg) &&
+                      !began_after(h, row->call, leg->end_us + expect_slack_us(h)));
+    return in_time ? FIT_PHONE_AND_TIME : FIT_NONE;
 }
 
 /* The distance in time between a call record and a leg. A complete record is written after its leg
@@ -67,46 +87,67 @@ static int64_t distance(const struct history *h, const struct history_leg *leg,
     return row->partial && within ? 0 : llabs(leg->end_us - row->at_us);
 }
 
-bool match_disrupted(const struct history *h, int64_t from, int64_t until)
+/* Whether an offer at `at` may not have reached the phone by `until`. */
+static bool offer_was_hindered(const struct history *h, struct call_id call, struct device_id phone,
+                               int64_t at, int64_t until)
 {
-    for (HISTORY_OUTAGES(i, h, from - expect_detection_us(h), until)) {
-        const struct history_outage *o = &h->outages[i];
-        int64_t effects_end = history_plus(o->until, expect_detection_us(h));
-        enum proc_kind kind = history_kind(h, o->proc);
-        if ((kind == PROC_FLEET || kind == PROC_NODE) && o->from < until && from < effects_end &&
-            fault_row(o->fault)->target != FAULT_TARGET_CLOCK) {
-            return true;
-        }
-    }
-    return false;
+    const struct proc_id node = history_owner(h, phone, at);
+    const struct proc_id fleet = h->topology->phones[phone.v - 1].fleet;
+    return !ways_open(h, node, fleet, LINK_STATION, at, until) ||
+           !ways_open(h, call_id_owner(call), node, LINK_SDL, at, until);
 }
 
+static uint32_t rings_of(const struct history *h, struct call_id call, struct device_id phone)
+{
+    const struct key_index_row legs = key_index_of(&h->index.legs_by_call, call.v);
+    uint32_t rings = 0;
+    for (uint32_t i = 0; i < legs.n; i++) {
+        const struct history_leg *leg = &h->legs[legs.at[i]];
+        rings += call_id_eq(leg->call, call) && device_id_eq(leg->device, phone);
+    }
+    return rings;
+}
+
+/* The number of complete records with the call and the phone of `row`. */
+static uint32_t wholes_like(const struct history *h, const struct history_row *row)
+{
+    const struct key_index_row rows = key_index_of(&h->index.rows_by_call, row->call.v);
+    uint32_t wholes = 0;
+    for (uint32_t i = 0; i < rows.n; i++) {
+        const struct history_row *other = &h->rows[rows.at[i]];
+        wholes += call_id_eq(other->call, row->call) && !other->copy && !other->partial &&
+                  strcmp(other->instrument, row->instrument) == 0;
+    }
+    return wholes;
+}
+
+/* Whether a caller who had returned to the queue was sent to a cut-off phone more often than it
+ * rang. Each offer explains one complete record. */
 static bool missed_an_offer(const struct history *h, struct device_id phone,
                             const struct history_row *row)
 {
     const struct key_index_row events = key_index_of(&h->index.by_call, row->call.v);
-    int64_t first_us = HISTORY_FOREVER;
-    uint32_t offers = 0, returns = 0;
+    uint32_t routes = 0, returns = 0;
+    bool hindered = false;
 
-    for (uint32_t i = 0; i < events.n; i++) {
+    for (uint32_t i = 0; i < events.n && device_id_some(phone); i++) {
         const struct event *e = &h->events[events.at[i]];
-        if (call_id_eq(e->call, row->call) && device_id_eq(e->device, phone)) {
-            first_us = min(first_us, e->at.us);
-            offers += e->kind == EVENT_ROUTED;
-            returns += e->kind == EVENT_CALL_RETURNED;
+        if (!call_id_eq(e->call, row->call) || !device_id_eq(e->device, phone)) {
+            continue;
+        }
+
+        returns += e->kind == EVENT_CALL_RETURNED;
+        if (e->kind == EVENT_ROUTED) {
+            routes++;
+            hindered = hindered || (e->at.us <= row->at_us &&
+                                    offer_was_hindered(h, row->call, phone, e->at.us, row->at_us));
         }
     }
-    if (returns == 0) {
-        return false;
-    }
 
-    const struct key_index_row legs = key_index_of(&h->index.legs_by_call, row->call.v);
-    uint32_t rings = 0;
-    for (uint32_t i = 0; i < legs.n; i++) {
-        const struct history_leg *leg = &h->legs[legs.at[i]];
-        rings += call_id_eq(leg->call, row->call) && device_id_eq(leg->device, phone);
-    }
-    return min(offers, returns + 1) > rings && match_disrupted(h, first_us, row->at_us);
+    /* The router may repeat an answer, so only a return makes room for a further offer. */
+    const uint32_t offers = min(routes, returns + 1);
+    return returns > 0 && hindered && offers > rings_of(h, row->call, phone) &&
+           wholes_like(h, row) <= offers;
 }
 
 bool match_never_rang(const struct history *h, const struct history_row *row)

@@ -9,12 +9,9 @@
  * lost on their way. */
 void match_rows(const struct history *h, const struct event *const *lost, size_t lost_n,
                 struct ledger *l);
-/* Whether an outage of a fleet or a node may have dropped or delayed their messages in
- * from..until. */
-bool match_disrupted(const struct history *h, int64_t from, int64_t until);
-/* Whether the call record describes an offer that never reached the phone (history_missed_ack): the
- * phone had no leg within the record's duration, which is exact to one second. Or, during such an
- * outage, a caller who had returned to the queue was sent to the phone more often than it rang. */
+/* Whether the call record describes an offer that never reached the phone. Either the phone missed
+ * its acknowledgement (history_missed_ack) and had no leg within the record's duration, which is
+ * exact to one second. Or it was cut off, and missed the repeated offer of a call. */
 bool match_never_rang(const struct history *h, const struct history_row *row);
 
 #endif

@@ -247,30 +247,85 @@ static void offer_at(enum event_kind kind, int64_t ms)
 }
 
 /* The phone is cut off, and hears neither the end of the first offer nor the second. */
-TEST(test_ledger_faults__a_second_offer_explains_a_record_only_during_a_fault)
+TEST(test_ledger_faults__a_second_offer_explains_one_record_if_the_phone_was_cut_off)
 {
-    for (unsigned c = 0; c < 4; c++) {
-        const bool cut = (c & 1) != 0;
-        const bool again = (c & 2) != 0;
+    const struct {
+        struct proc_id cut;
+        bool again;
+        uint32_t records, wrong;
+    } cases[] = {{GOOD_SUB1, true, 2, 0},
+                 {GOOD_SUB1, false, 2, 1},
+                 {GOOD_SUB1, true, 3, 1},
+                 {GOOD_SUB2, true, 2, 1},
+                 {{0}, true, 2, 1}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         good_run_make();
-        if (cut) {
-            good_run_fault(EVENT_FAULT, GOOD_SUB2, "partition", T);
-            good_run_fault(EVENT_HEAL, GOOD_SUB2, "partition", T + 8000 * GOOD_MS);
+        if (proc_id_some(cases[i].cut)) {
+            good_run_fault(EVENT_FAULT, cases[i].cut, "partition", T);
+            good_run_fault(EVENT_HEAL, cases[i].cut, "partition", T + 8000 * GOOD_MS);
         }
 
         leg_at(-1000, 8000);
         offer_at(EVENT_ROUTED, -1000);
         offer_at(EVENT_CALL_RETURNED, 2000);
-        row_at(false, false, 2000);
-        if (again) {
+        if (cases[i].again) {
             offer_at(EVENT_ROUTED, 4000);
         }
-        row_at(false, false, 7000);
+
+        row_at(false, false, 2000);
+        for (uint32_t k = 1; k < cases[i].records; k++) {
+            row_at(false, false, 7000);
+        }
 
         reconcile();
         assert_int_equal(ledger.by_class[LEDGER_DUPLICATE] + ledger.by_class[LEDGER_UNEXPLAINED],
-                         cut && again ? 0 : 1);
+                         cases[i].wrong);
         release();
+    }
+}
+
+/* A long cut keeps the leg's record due, but a record of a later call is not that record. */
+TEST(test_ledger_faults__a_call_that_began_after_a_leg_has_no_record_of_it)
+{
+    for (unsigned later = 0; later < 2; later++) {
+        good_run_make();
+        good_run_fault(EVENT_FAULT, GOOD_SUB2, "partition", T);
+        good_run_fault(EVENT_HEAL, GOOD_SUB2, "partition", T + 8000 * GOOD_MS);
+
+        const uint32_t leg = leg_at(-1000, 3000);
+        const int64_t began_ms = later == 1 ? 6000 : 2000;
+        good_run_event(EVENT_ROUTE_REQUESTED, GOOD_PGB, T + began_ms * GOOD_MS)->call.v = 0x701;
+        row_at(false, false, 9000);
+        good_rows[good.rows_n - 1].call.v = 0x701;
+        assert_int_equal(found_at(leg), later == 1 ? LEDGER_LOST : LEDGER_OK);
+    }
+}
+
+/* pga gets the grant at 1 s, and pgb, which no fault has hit, hears of that only at 4 s. */
+TEST(test_ledger_faults__a_leg_that_begins_while_both_sides_act_has_a_record_of_each)
+{
+    const struct {
+        int64_t begin_ms, end_ms;
+        uint32_t partial, whole;
+        enum ledger_class found;
+    } cases[] = {{3000, 6000, 1, 1, LEDGER_SPLIT},       {3000, 6000, 2, 1, LEDGER_DUPLICATE},
+                 {3000, 6000, 0, 2, LEDGER_UNEXPLAINED}, {2500, 3000, 0, 2, LEDGER_SPLIT},
+                 {2500, 3000, 1, 2, LEDGER_DUPLICATE},   {5000, 6000, 1, 1, LEDGER_DUPLICATE}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        good_run_make();
+        good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 1000 * GOOD_MS);
+        good_run_event(EVENT_PG_STANDBY, GOOD_PGB, T + 4000 * GOOD_MS);
+
+        const uint32_t leg = leg_at(cases[i].begin_ms, cases[i].end_ms);
+        for (uint32_t k = 0; k < cases[i].partial; k++) {
+            row_at(false, true, 4000);
+        }
+        for (uint32_t k = 0; k < cases[i].whole; k++) {
+            row_at(false, false, cases[i].end_ms + 500);
+        }
+        assert_int_equal(found_at(leg), cases[i].found);
     }
 }
 
