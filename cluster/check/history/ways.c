@@ -88,6 +88,20 @@ static bool was_blocked(const struct history *h, struct proc_id proc, struct pro
     return resumed == NULL || resumed < stalled || resumed->at.us > from;
 }
 
+int64_t ways_stalled_since(const struct history *h, struct proc_id proc, struct proc_id peer,
+                           enum link link, int64_t at)
+{
+    const size_t end = history_from(h, at);
+    const struct event *stalled = ways_last(h, EVENT_LINK_STALLED, proc, peer, link, end);
+    const struct event *resumed = ways_last(h, EVENT_LINK_RESUMED, proc, peer, link, end);
+    const struct event *up = ways_last(h, EVENT_LINK_UP, proc, peer, link, end);
+
+    if (stalled == NULL || (resumed != NULL && resumed > stalled) || (up != NULL && up > stalled)) {
+        return HISTORY_FOREVER;
+    }
+    return stalled->at.us;
+}
+
 bool ways_open(const struct history *h, struct proc_id a, struct proc_id b, enum link link,
                int64_t from, int64_t until)
 {

@@ -75,28 +75,46 @@ static bool has_just_woken(const struct history *h, const struct event *routed, 
     return false;
 }
 
-/* Whether the PG side had heard nothing from its CTI Manager since the loss, and did not yet have
- * to give it up. */
+/* The last grant to a side of the agent's pair before the route; NULL if there is none. */
+static const struct event *last_grant(const struct history *h, const struct event *routed)
+{
+    struct agent_info agent;
+    if (!topology_agent_by_device(h->topology, routed->device, &agent)) {
+        return NULL;
+    }
+
+    const struct event *last = NULL;
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        const struct topology_proc *p = topology_proc_of(h->topology, id);
+        if (p->kind != PROC_PG || p->pair != agent.pair) {
+            continue;
+        }
+
+        const struct event *e = history_last(h, EVENT_PG_GRANTED, id, (size_t)(routed - h->events));
+        if (e != NULL && (last == NULL || e > last)) {
+            last = e;
+        }
+    }
+    return last;
+}
+
+/* Whether the agent's PG side had heard nothing from its CTI Manager since the loss, and did not yet
+ * have to give it up. Only an end of the link that has sent something notices a stall. */
 static bool side_was_cut_off(const struct history *h, const struct event *routed, int64_t lost)
 {
-    const struct topology_proc *side = topology_proc_of(h->topology, routed->peer);
-    if (side == NULL) {
+    const struct event *grant = last_grant(h, routed);
+    if (grant == NULL) {
         return false;
     }
 
-    const size_t end = history_from(h, routed->at.us);
-    const struct proc_id node = side->ctimanager_node;
-    const struct event *stalled =
-        ways_last(h, EVENT_LINK_STALLED, routed->peer, node, LINK_JTAPI, end);
-    const struct event *resumed =
-        ways_last(h, EVENT_LINK_RESUMED, routed->peer, node, LINK_JTAPI, end);
-    if (stalled == NULL || (resumed != NULL && resumed > stalled)) {
-        return false;
-    }
+    const int64_t at = routed->at.us;
+    const struct proc_id side = grant->peer;
+    const struct proc_id node = topology_proc_of(h->topology, side)->ctimanager_node;
+    const int64_t stalled = min(ways_stalled_since(h, side, node, LINK_JTAPI, at),
+                                ways_stalled_since(h, node, side, LINK_JTAPI, at));
 
     const struct topology_timers *t = &h->topology->timers;
-    return stalled->at.us <= lost + DELAY_US &&
-           routed->at.us - stalled->at.us <= t->jtapi_heartbeat.us * t->cti_misses;
+    return stalled <= lost + DELAY_US && at - stalled <= t->jtapi_heartbeat.us * t->cti_misses;
 }
 
 /* Why the router could not know that the phone was lost since `lost`; NULL if it had to. A

@@ -323,33 +323,39 @@ TEST(test_check__agt_1_allows_a_hung_controller_only_what_it_could_not_hear)
     }
 }
 
-static void jtapi_link(enum event_kind kind, int64_t at_ms)
+static void jtapi_link(enum event_kind kind, bool at_side, int64_t at_ms)
 {
-    struct event *e = good_run_event(kind, GOOD_PGB, at_ms * GOOD_MS);
-    e->peer = GOOD_SUB2;
+    struct event *e = good_run_event(kind, at_side ? GOOD_PGB : GOOD_SUB2, at_ms * GOOD_MS);
+    e->peer = at_side ? GOOD_SUB2 : GOOD_PGB;
     strcpy(e->text, "jtapi");
 }
 
+/* Only an end that has sent something notices a stall. The side that asks for the route need not be
+ * the one that watches the phone. */
 TEST(test_check__agt_1_excuses_a_side_only_while_it_waits_for_its_cti_manager)
 {
     const struct {
-        int64_t stalled_ms, resumed_ms;
+        int64_t stalled_ms, over_ms;
+        enum event_kind over;
         enum verdict verdict;
-    } links[] = {{54000, 57000, VERDICT_PASS},
-                 {54000, 54500, VERDICT_FAIL},
-                 {56200, 57000, VERDICT_FAIL},
-                 {50000, 57000, VERDICT_FAIL}};
+    } links[] = {{54000, 57000, EVENT_LINK_RESUMED, VERDICT_PASS},
+                 {54000, 54500, EVENT_LINK_RESUMED, VERDICT_FAIL},
+                 {54000, 54500, EVENT_LINK_UP, VERDICT_FAIL},
+                 {56200, 57000, EVENT_LINK_RESUMED, VERDICT_FAIL},
+                 {50000, 57000, EVENT_LINK_RESUMED, VERDICT_FAIL}};
 
-    for (size_t i = 0; i < sizeof links / sizeof links[0]; i++) {
+    for (size_t c = 0; c < 2 * sizeof links / sizeof links[0]; c++) {
+        const size_t i = c / 2;
+        const bool at_side = c % 2 == 0;
         good_run_make();
         good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, 54000 * GOOD_MS)->device.v = 3;
         struct event *e = good_run_event(EVENT_ROUTED, GOOD_ICMA, 56500 * GOOD_MS);
-        e->peer = GOOD_PGB;
+        e->peer = at_side ? GOOD_PGB : GOOD_PGA;
         e->device.v = 3;
         e->value2 = ROUTE_LABEL;
 
-        jtapi_link(EVENT_LINK_STALLED, links[i].stalled_ms);
-        jtapi_link(EVENT_LINK_RESUMED, links[i].resumed_ms);
+        jtapi_link(EVENT_LINK_STALLED, at_side, links[i].stalled_ms);
+        jtapi_link(links[i].over, at_side, links[i].over_ms);
         good_run_finish();
         assert_int_equal(good_run_judged("AGT-1")->verdict, links[i].verdict);
         history_free(&good);
