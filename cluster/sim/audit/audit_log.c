@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define OVERTAKEN_US 50000 /* the longest time for which an event is on its way without a fault */
+
 static bool is_later(const struct audit_proc *p, enum event_kind kind, enum event_kind than)
 {
     return p->last[kind].seq > p->last[than].seq;
@@ -151,6 +153,15 @@ static bool needs_fault_or_sip(enum event_kind kind)
            kind == EVENT_DUPLICATE;
 }
 
+/* A phone goes home as it hangs up, and the registry may bring that news before its former node
+ * brings the end of the call. The CTI Manager then drops that event. */
+static bool was_overtaken(const struct audit *a, const struct event *e)
+{
+    const struct event *moved = &a->procs[e->proc.v].last[EVENT_OWNER_CHANGED];
+    return e->kind == EVENT_MESSAGE_REJECTED && e->reason == REASON_OLD_EPOCH &&
+           strcmp(e->text, "sdl_event") == 0 && e->at.us - moved->at.us < OVERTAKEN_US;
+}
+
 static void read_raft_event(struct audit *a, const struct event *e, const struct node *n)
 {
     const struct audit_case c = audit_case_of(a, e->proc, e->seq);
@@ -169,9 +180,10 @@ void audit_log_traced(struct audit *a, const struct event *e)
 {
     const struct audit_case c = audit_case_of(a, e->proc, e->kind);
     audit_rule_always(c, !needs_text(e->kind) || e->text[0] != '\0', "an event lacks its text");
-    audit_rule_when(c, AUDIT_UNHURT,
-                    !needs_fault(e->kind) &&
-                        (a->topology->sip_n > 0 || !needs_fault_or_sip(e->kind)),
+
+    const bool failed =
+        needs_fault(e->kind) || (a->topology->sip_n == 0 && needs_fault_or_sip(e->kind));
+    audit_rule_when(c, AUDIT_UNHURT, !failed || was_overtaken(a, e),
                     "something failed without a fault");
 
     audit_rule_when(c, AUDIT_UNHURT, e->kind != EVENT_RESTORE_SENT,

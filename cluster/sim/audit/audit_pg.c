@@ -297,7 +297,9 @@ void audit_pg_look(struct audit *a, const struct pg *pg)
     }
 
     look_at_provider(a, pg, &n->ctimanager);
-    if (pg->duplex.state != DUPLEX_ACTIVE) {
+
+    /* An unsure side holds its inputs. look_at_controller limits how long it may do so. */
+    if (pg->duplex.state != DUPLEX_ACTIVE || pg->duplex.unsure) {
         return;
     }
 

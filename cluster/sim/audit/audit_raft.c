@@ -127,6 +127,12 @@ static void on_truncated(void *context, uint64_t index)
     }
 }
 
+/* libraft does not campaign while it writes. */
+static bool is_writing(const struct replica *r)
+{
+    return r->raft.last_stored < replica_last(r) || r->raft.snapshot.installing;
+}
+
 /* The other voters campaign one after the other, an eighth of the timeout apart. */
 static void on_disconnected(void *context, struct proc_id peer)
 {
@@ -137,10 +143,14 @@ static void on_disconnected(void *context, struct proc_id peer)
         return;
     }
 
+    n->raft.leader = 0;
+    if (is_writing(r)) {
+        return;
+    }
+
     const uint64_t before = replica_members(r).voters & (proc_set_of(n->c.proc) - 1);
     const uint32_t rank = members_count(before & ~proc_set_of(peer));
     n->raft.campaign_by_ms = audit_node_now_ms(n) + rank * audit_node_election_ms(n) / 8 + 2;
-    n->raft.leader = 0;
 }
 
 /* -- Messages that leave. -- */
@@ -366,9 +376,8 @@ void audit_raft_turn(struct audit_node *n, struct instant now)
         return;
     }
 
-    /* libraft does not campaign while it writes. */
-    if (raft->current_term != s->leader_term || raft->last_stored < replica_last(replica_of(n)) ||
-        raft->snapshot.installing || n->member.awake_since.us == now.us || n->node->spare) {
+    if (raft->current_term != s->leader_term || is_writing(replica_of(n)) ||
+        n->member.awake_since.us == now.us || n->node->spare) {
         s->campaign_by_ms = 0;
         return;
     }

@@ -85,9 +85,41 @@ void audit_records_stored(struct audit *a, struct proc_id by, const struct msg *
 
 /* -- Against the call log. -- */
 
-static bool is_near(uint32_t ms, int64_t us)
+static bool is_near(uint32_t ms, int64_t us, int64_t slack_us)
 {
-    return llabs(ms * INT64_C(1000) - us) < SLACK_US;
+    return llabs(ms * INT64_C(1000) - us) < slack_us;
+}
+
+static bool fits_times(const struct audit_record *r, const struct history_leg *leg, int64_t late_us)
+{
+    const struct msg_record_tcd *row = &r->row;
+    const int64_t answer_us = leg->answer_us != 0 ? leg->answer_us : leg->end_us;
+    const uint32_t waited_ms = leg->incoming ? row->ring_ms : row->delay_ms;
+
+    return is_near(waited_ms, answer_us - leg->begin_us, SLACK_US + late_us) &&
+           is_near(row->hold_ms, leg->held_us, SLACK_US) &&
+           is_near(row->talk_ms, leg->end_us - answer_us - leg->held_us, SLACK_US) &&
+           is_near(row->work_ms, r->at_us - leg->end_us, SLACK_US);
+}
+
+/* How long after the leg's begin the side's node applied the phone's registration. A follower may
+ * hear of a commit only with the next heartbeat, and its CTI Manager holds the phone's events until
+ * then. */
+static int64_t held_back_us(const struct audit *a, const struct audit_record *r,
+                            const struct history_leg *leg)
+{
+    const struct sim_history *log = &a->shared->history;
+    const struct proc_id node = topology_proc_of(a->topology, r->side)->ctimanager_node;
+    const int64_t until_us = leg->begin_us + a->topology->timers.raft_heartbeat.us + SLACK_US;
+
+    for (size_t i = 0; i < log->events_n && log->events[i].at.us <= until_us; i++) {
+        const struct event *e = &log->events[i];
+        if (e->kind == EVENT_OWNER_CHANGED && e->at.us > leg->begin_us &&
+            proc_id_eq(e->proc, node) && device_id_eq(e->device, leg->device)) {
+            return e->at.us - leg->begin_us;
+        }
+    }
+    return 0;
 }
 
 static bool fits_disposition(const struct msg_record_tcd *row, const struct history_leg *leg)
@@ -144,15 +176,9 @@ static void compare_leg(struct audit *a, const struct audit_record *r,
 {
     const struct msg_record_tcd *row = &r->row;
     const struct audit_case c = audit_case_of(a, r->side, row->call.v);
-    const int64_t answer_us = leg->answer_us != 0 ? leg->answer_us : leg->end_us;
 
-    audit_rule_always(
-        c,
-        is_near(leg->incoming ? row->ring_ms : row->delay_ms, answer_us - leg->begin_us) &&
-            is_near(row->hold_ms, leg->held_us) &&
-            is_near(row->talk_ms, leg->end_us - answer_us - leg->held_us) &&
-            is_near(row->work_ms, r->at_us - leg->end_us),
-        "a record has wrong times");
+    audit_rule_always(c, fits_times(r, leg, 0) || fits_times(r, leg, held_back_us(a, r, leg)),
+                      "a record has wrong times");
     audit_rule_always(
         c, strcmp(row->ani, leg->from) == 0 && (leg->incoming || strcmp(row->digits, leg->to) == 0),
         "a record has wrong numbers");

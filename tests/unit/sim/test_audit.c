@@ -160,6 +160,16 @@ TEST(test_audit__a_record_with_a_wrong_talk_time_fails)
     ends_with(w, VERDICT_FAIL, "a record has wrong times");
 }
 
+TEST(test_audit__a_record_with_a_wrong_ring_time_fails)
+{
+    struct sim_world *w = rested(true);
+    struct audit *a = sim_world_audit(w);
+    for (size_t i = 0; i < a->records_n; i++) {
+        a->records[i].row.ring_ms -= 60;
+    }
+    ends_with(w, VERDICT_FAIL, "a record has wrong times");
+}
+
 TEST(test_audit__keys_that_are_not_on_disk_fail)
 {
     struct sim_world *w = rested(true);
@@ -201,4 +211,50 @@ TEST(test_audit__a_reservation_without_a_timer_fails)
     router_reserve(r, &r->agents[0], (struct call_id){1}, (struct instant){INT64_MAX / 2});
     r->first_due = INSTANT_NEVER;
     ends_with(w, VERDICT_FAIL, "timer is not that of its first reservation");
+}
+
+TEST(test_audit__without_a_fault_only_a_move_makes_an_event_outdated)
+{
+    for (unsigned moved = 0; moved < 2; moved++) {
+        struct sim_world *w = rested(true);
+        struct audit *a = sim_world_audit(w);
+        const struct event rejected = {.kind = EVENT_MESSAGE_REJECTED,
+                                       .at = {sim_world_now(w)},
+                                       .proc = {SUB1},
+                                       .reason = REASON_OLD_EPOCH,
+                                       .text = "sdl_event"};
+        a->procs[SUB1].last[EVENT_OWNER_CHANGED].at.us = rejected.at.us - (moved == 1 ? 1000 : S);
+
+        audit_log_traced(a, &rejected);
+        if (moved == 1) {
+            ends_with(w, VERDICT_PASS, "no rule was broken");
+        } else {
+            ends_with(w, VERDICT_FAIL, "something failed without a fault");
+        }
+    }
+}
+
+TEST(test_audit__a_side_may_stay_unsure_only_without_a_controller)
+{
+    for (unsigned down = 0; down < 2; down++) {
+        struct sim_world *w = rested(true);
+        const struct sim_fault hang = {.kind = FAULT_HANG, .target = {PGA}};
+        const struct sim_fault crash = {.kind = FAULT_CRASH, .target = {ICMA}};
+        sim_world_traffic(w, 5000, 0);
+        assert_true(sim_world_inject(w, &crash));
+        assert_true(sim_world_inject(w, &hang));
+        sim_world_run(w, sim_world_now(w) + 2 * S);
+
+        sim_world_heal(w, &hang);
+        sim_world_run(w, sim_world_now(w) + 10 * S);
+        struct duplex *side = &parts(w, PGA).pg->pg.duplex;
+        assert_true(side->unsure);
+        if (down == 1) {
+            ends_with(w, VERDICT_PASS, "no rule was broken");
+        } else {
+            side->sure_by = UINT32_MAX;
+            sim_world_heal(w, &crash);
+            ends_with(w, VERDICT_FAIL, "an unsure side does not ask the controller");
+        }
+    }
 }
