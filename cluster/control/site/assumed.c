@@ -131,12 +131,9 @@ json_t *assumed_parse(const char *text)
 static bool is_answered(const char *sentence, uint32_t guessed)
 {
     static const char *const signs[GUESSES] = {
-        [GUESS_ROLE] = " is the publisher.",
-        [GUESS_CTIMANAGER] = "Check this first: it decides which losses",
-        [GUESS_PLACES] = "A server without a `place` may stand anywhere.",
-        [GUESS_GATEWAYS] = "Each trunk and gateway among the devices brings callers.",
-        [GUESS_AGENTS] = " guessed, because a PG's user does not name ",
-        [GUESS_TRAFFIC] = "The calls are made up and short,"};
+        [GUESS_ROLE] = ASSUMED_ROLE,     [GUESS_CTIMANAGER] = ASSUMED_CTIMANAGER,
+        [GUESS_PLACES] = ASSUMED_PLACES, [GUESS_GATEWAYS] = ASSUMED_GATEWAYS,
+        [GUESS_AGENTS] = ASSUMED_AGENTS, [GUESS_TRAFFIC] = ASSUMED_TRAFFIC};
 
     for (enum guess guess = 0; guess < GUESSES; guess++) {
         if (signs[guess] != NULL && strstr(sentence, signs[guess]) != NULL) {

@@ -16,6 +16,15 @@
 /* An imported file that has lists `guessed` says so. Those of release 1.0.0 have neither. */
 #define ASSUMED_HEAD "# Imported from an export of Unified CM. `guessed` lists"
 
+/* The words by which assumed_parse_open recognises the import's sentence about each guess. Stored
+ * files contain them, so they must not change. */
+#define ASSUMED_ROLE       " is the publisher."
+#define ASSUMED_CTIMANAGER "Check this first: it decides which losses"
+#define ASSUMED_PLACES     "A server without a `place` may stand anywhere."
+#define ASSUMED_GATEWAYS   "Each trunk and gateway among the devices brings callers."
+#define ASSUMED_AGENTS     " guessed, because a PG's user does not name "
+#define ASSUMED_TRAFFIC    "The calls are made up and short,"
+
 /* Replace by a blank each character of `text` that could end a YAML comment or control a terminal,
  * and by '?' each byte that is not UTF-8. The text does not grow. */
 void assumed_clean(char *text);

@@ -55,7 +55,7 @@ static void assume_places(FILE *f, const struct import_plan *p)
 
 static void assume_nodes(FILE *f, const struct import_plan *p)
 {
-    assume(f, p->answers->assumed[IMPORT_PUBLISHER], "%s is the publisher.", p->site.procs[0].name);
+    assume(f, p->answers->assumed[IMPORT_PUBLISHER], "%s" ASSUMED_ROLE, p->site.procs[0].name);
     assume(f, p->pairs_n == 0, "A server runs CallManager only if a group names it.");
     assume(f, p->pairs_n > 0,
            "A server runs CallManager and CTI Manager if a group or a PG side names it, and "
@@ -64,8 +64,7 @@ static void assume_nodes(FILE *f, const struct import_plan *p)
            "%u %s left out for lack of a CallManager, as IM and Presence has none.",
            COUNTED(p->tally.other_servers, "server is", "servers are"));
     assume(f, guess_has(p->site.guessed, GUESS_PLACES),
-           "A server without a `place` may stand anywhere. Write its place, or import again with "
-           "--places.");
+           ASSUMED_PLACES " Write its place, or import again with --places.");
     assume_places(f, p);
     assume(f, true, "A server without a `capacity` can carry any number of phones.");
 }
@@ -82,8 +81,8 @@ static void assume_no_pg(FILE *f, const struct import_plan *p)
 static void assume_pair(FILE *f, const struct import_plan *p, const struct import_pair *pair)
 {
     assume(f, p->answers->assumed[IMPORT_CTIMANAGERS],
-           "%s uses the CTI Manager of %s, and %s that of %s. Check this first: it decides which "
-           "losses stop the contact centre. Peripheral Gateway Setup has it in the field Service "
+           "%s uses the CTI Manager of %s, and %s that of %s. " ASSUMED_CTIMANAGER
+           " stop the contact centre. Peripheral Gateway Setup has it in the field Service "
            "of the PIM, on each side.",
            pair->sides[0], pair->ctimanagers[0], pair->sides[1], pair->ctimanagers[1]);
     assume(f, pair->made_up_point,
@@ -121,7 +120,7 @@ static void assume_pgs(FILE *f, const struct import_plan *p)
            "and those of a PG form one skill group.",
            p->agents_n);
     assume(f, p->tally.seats > 0,
-           "%u %s guessed, because a PG's user does not name %s, as with Extension Mobility. "
+           "%u %s" ASSUMED_AGENTS "%s, as with Extension Mobility. "
            "Correct the columns agent, skill and pair of the devices.",
            COUNTED(p->tally.seats, "agent's phone is", "agents' phones are"),
            plural_of(p->tally.seats, "it", "them"));
@@ -145,8 +144,7 @@ static void assume_callers(FILE *f, const struct import_plan *p)
            COUNTED(n, "trunk or gateway brings", "trunks or gateways bring"), source,
            plural_of(n, "is", "are"), p->anonymous ? "" : others);
     assume(f, import_where_callers_guessed(a) && p->gateways.n > 0 && !p->tally.made_up_gateway,
-           "Each trunk and gateway among the devices brings callers. To say which do, import again "
-           "with --callers or --cdr.");
+           ASSUMED_GATEWAYS " To say which do, import again with --callers or --cdr.");
 }
 
 static void assume_gateways(FILE *f, const struct import_plan *p)
@@ -262,8 +260,8 @@ static void assume_traffic(FILE *f, const struct import_plan *p)
     const struct import_traffic *calls = &p->answers->traffic;
     if (calls->sentence[0] == '\0') {
         assume(f, true,
-               "The calls are made up and short, so counts of calls are not those of the site. "
-               "Import with --cdr for its busy hour.");
+               ASSUMED_TRAFFIC " so counts of calls are not those of the site. "
+                               "Import with --cdr for its busy hour.");
         return;
     }
 
