@@ -296,6 +296,9 @@ void ctimanager_local_callmanager(struct ctimanager *m, struct instant now, bool
     m->callmanager_up = up;
 
     if (up) {
+        /* The CallManager may have restarted since it reported a session. It answers the
+         * subscription with those that it has. */
+        reach_forget(m);
         reach_changed(m, now);
         watch_subscribe(m);
     } else {

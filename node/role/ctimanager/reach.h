@@ -22,7 +22,7 @@ void reach_session(struct ctimanager *m, struct instant now, struct proc_id node
 void reach_changed(struct ctimanager *m, struct instant now);
 /* Send a newly opened provider its first count. */
 void reach_opened(struct ctimanager *m, struct provider *p);
-/* Forget all sessions, because the local CallManager is gone. */
+/* Forget all sessions, because the local CallManager has gone or come. */
 void reach_forget(struct ctimanager *m);
 void reach_tick(struct ctimanager *m, struct instant now);
 

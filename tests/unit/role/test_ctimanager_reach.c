@@ -103,3 +103,17 @@ TEST(test_ctimanager_reach__the_count_is_zero_without_the_local_callmanager)
     assert_int_equal(reported_reach(c), 5 + DIALLED); /* sub2's session is not yet reported again */
     stop(c);
 }
+
+/* A CallManager that runs but does not serve still reports its sessions. */
+TEST(test_ctimanager_reach__a_restarted_callmanager_has_none_of_its_earlier_sessions)
+{
+    struct cluster *c = spread();
+    ctimanager_local_callmanager(&c->m, c->now, false);
+    session(c, SUB2, true);
+    open_provider(c, 0, 0);
+
+    ctimanager_local_callmanager(&c->m, c->now, true);
+    run(c, 300);
+    assert_int_equal(reported_reach(c), 5 + DIALLED);
+    stop(c);
+}
