@@ -152,6 +152,7 @@ void opc_route_answered(struct opc *o, const struct msg_private_input *in)
     if (in->reason_code == ROUTE_LABEL && is_of_another_pair(o, in->agent)) {
         call->waiting = false;
         call->queue_us = o->at_us - call->begin_us;
+        opc_wake(o, o->at_us + o->topology->timers.reserve_timeout.us);
         cti.number = in->event.to;
     } else if (in->reason_code == ROUTE_LABEL) {
         uint32_t place = opc_place(o, in->agent);

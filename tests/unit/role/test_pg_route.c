@@ -77,3 +77,17 @@ TEST(test_pg_route__a_call_for_an_agent_of_another_pair_is_sent_on_and_has_no_ro
     assert_int_equal(w->sides[A].pg.opc.calls_n, 0);
     pg_world_free(w);
 }
+
+TEST(test_pg_route__a_route_to_another_pair_without_a_result_is_asked_for_again)
+{
+    struct pg_world *w = ready();
+    w->topology.agents[2].pair++;
+
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+    pg_world_run(w, 10);
+    pg_world_label(w, A, 2);
+    pg_world_run(w, (uint32_t)(w->topology.timers.reserve_timeout.us / 1000) + 100);
+
+    assert_int_equal(w->routes, 2);
+    pg_world_free(w);
+}
