@@ -11,6 +11,7 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS fields.awk ${link
 
 rehome_library(proto FLOOR 1
     SOURCES
+        agent_page.c
         codec.c
         entry_words.c
         envelope.c

@@ -3,6 +3,7 @@
 #include "node/base/ingress.h"
 #include "node/base/minmax.h"
 #include "node/process/fleet_order.h"
+#include "proto/agent_page.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -204,19 +205,15 @@ static void list_agents(struct fleet *f, struct proc_id peer, const struct msg_o
     struct msg_op_agents *m = &f->msg.op_agents;
     memset(m, 0, sizeof *m);
     m->id = request->id;
-    m->last = true;
+    agent_page_begin(m);
 
     for (uint32_t i = 0; i < f->agents_n; i++) {
         const struct agent *a = &f->agents[i];
         if (a->id.v <= request->after) {
             continue;
         }
-        if (m->rows_n == MAX_op_agent) {
-            m->last = false;
-            break;
-        }
 
-        m->rows[m->rows_n++] = (struct msg_op_agent){
+        const struct msg_op_agent row = {
             .agent = a->id,
             .state = a->state,
             .device = a->device,
@@ -225,6 +222,7 @@ static void list_agents(struct fleet *f, struct proc_id peer, const struct msg_o
             .reason_code = a->reason_code,
             .in_service = a->desktop == AGENT_DESKTOP_OPEN && a->in_service,
         };
+        agent_page_add(m, &row);
     }
 
     answer(f, peer, MSG_OP_AGENTS);

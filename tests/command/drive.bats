@@ -115,3 +115,15 @@ state_of() {
     run "$REHOME" phone 1050 dial 4711
     [ "$status" = 1 ]
 }
+
+@test "agents are listed and driven whatever the order of their ids in the file" {
+    sed -e 's/count: 60, group/count: 90, group/' \
+        -e 's/^  - {first: 5001, count: 20, phone: 1001,\(.*\)/  - {first: 6001, count: 70, phone: 1001,\1\n  - {first: 5001, count: 10, phone: 1071,\1/' \
+        deploy/topologies/small.yaml >"$BATS_TEST_TMPDIR/site.yaml"
+    "$REHOME" up --topology "$BATS_TEST_TMPDIR/site.yaml" --quiet --calls-per-second 0
+
+    run -0 --separate-stderr "$REHOME" agents --json
+    jq_true '[.agents[].agent] == [range(5001; 5011), range(6001; 6071)]' <<<"$output"
+    "$REHOME" agent 5002 notready
+    [ "$(state_of 5002)" = not_ready ]
+}

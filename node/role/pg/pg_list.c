@@ -1,5 +1,7 @@
 #include "node/role/pg/pg.h"
 
+#include "proto/agent_page.h"
+
 #include <string.h>
 
 static int64_t opc_now(const struct pg *pg)
@@ -10,27 +12,23 @@ static int64_t opc_now(const struct pg *pg)
 void pg_list_agents(const struct pg *pg, uint32_t after, struct msg_op_agents *ret_rows)
 {
     const struct opc *o = &pg->opc;
-    uint32_t n = 0;
-    uint32_t i = 0;
+    agent_page_begin(ret_rows);
 
-    for (; i < o->agents_n && n < MAX_op_agent; i++) {
+    for (uint32_t i = 0; i < o->agents_n; i++) {
         const struct opc_agent *a = &o->agents[i];
         if (a->info.id.v <= after) {
             continue;
         }
 
-        ret_rows->rows[n++] =
-            (struct msg_op_agent){.agent = a->info.id,
-                                  .state = a->state,
-                                  .device = a->info.device,
-                                  .skill = pg->topology->skills[a->info.skill].number,
-                                  .for_us = a->since_us != 0 ? opc_now(pg) - a->since_us : 0,
-                                  .reason_code = a->reason_code,
-                                  .in_service = o->devices[a->info.device.v].in_service};
+        const struct msg_op_agent row = {.agent = a->info.id,
+                                         .state = a->state,
+                                         .device = a->info.device,
+                                         .skill = pg->topology->skills[a->info.skill].number,
+                                         .for_us = a->since_us != 0 ? opc_now(pg) - a->since_us : 0,
+                                         .reason_code = a->reason_code,
+                                         .in_service = o->devices[a->info.device.v].in_service};
+        agent_page_add(ret_rows, &row);
     }
-
-    ret_rows->rows_n = n;
-    ret_rows->last = i == o->agents_n;
 }
 
 void pg_list_calls(const struct pg *pg, uint32_t after, struct msg_op_calls *ret_rows)
