@@ -175,6 +175,9 @@ bool sip_call_refer_advance(struct sip_calls *all, struct sip_call *c)
     /* One request at a time, because datagrams may overtake each other. */
     if (refer->step == SIP_CALL_REFER_DECIDED && refer->notify.v == 0 && !c->dialog.cut) {
         refer->step = SIP_CALL_REFER_NONE;
+        if (refer->result.status >= 400) {
+            sip_refusal_trace(all->edge, &c->dialog.path, sip_call_owner(c), refer->result);
+        }
         notify(all, c, refer->result);
     }
     return refer->notify.v != 0;

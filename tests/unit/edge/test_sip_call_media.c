@@ -201,6 +201,9 @@ TEST(test_sip_call_media__a_refer_that_fails_leaves_the_call_up)
     ua_expect(a, "202");
     ua_expect_notify(a, "SIP/2.0 100", "active");
     ua_expect_notify(a, "SIP/2.0 404", "terminated");
+    assert_non_null(site_event(EVENT_SIP_REFUSED, 1));
+    assert_int_equal(site_event(EVENT_SIP_REFUSED, 1)->value2, 404);
+
     ua_request(a, "REFER", "Refer-To: <sip:1003@test?Replaces=x%3Bto-tag%3D1>\r\n", "");
     ua_expect(a, "403");
     ua_request(a, "REFER", "", "");
