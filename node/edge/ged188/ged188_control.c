@@ -1,5 +1,6 @@
 #include "node/edge/ged188/ged188_control.h"
 
+#include "node/base/number.h"
 #include "node/edge/ged188/ged188_agents.h"
 #include "node/edge/ged188/ged188_calls.h"
 #include "node/edge/ged188/ged188_data.h"
@@ -299,15 +300,6 @@ static void place_order(struct ged188_server *s, struct ged188_session *session,
     }
 }
 
-static bool is_number(const char *text)
-{
-    size_t n = 0;
-    while ((text[n] >= '0' && text[n] <= '9') || (n == 0 && text[n] == '+')) {
-        n++;
-    }
-    return n > 0 && n < NUMBER_LEN && text[n] == '\0';
-}
-
 static bool holds(struct ged188_server *s, struct device_id phone, uint32_t call)
 {
     const struct ged188_party *party = ged188_calls_party(ged188_calls_find(s, call), phone);
@@ -398,7 +390,7 @@ static enum ged188_status press_key(struct ged188_server *s, struct ged188_sessi
         if (number == NULL) {
             return GED188_E_REQUIRED_DATA_MISSING;
         }
-        if (!is_number(number)) {
+        if (strlen(number) >= NUMBER_LEN || !number_is_dialable(number, false)) {
             return GED188_E_INVALID_DIGITS;
         }
         memcpy(key.number, number, strlen(number) + 1);

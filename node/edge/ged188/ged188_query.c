@@ -98,8 +98,11 @@ static void add_connection(const struct ged188_server *s, const struct ged188_ca
 
 static bool is_monitored(struct ged188_server *s, struct device_id device)
 {
-    return ged188_events_device_type(s, device) == GED188_DEVID_ROUTE_POINT ||
-           ged188_agents_at(s, device) != NULL;
+    struct device_info info;
+    if (topology_device(s->topology, device, &info) && info.kind == DEVICE_KIND_ROUTE_POINT) {
+        return s->topology->dialled[info.index].pair == s->pair;
+    }
+    return ged188_agents_at(s, device) != NULL;
 }
 
 static void add_queue(struct ged188_server *s, struct device_id point, struct ged188_message *m)

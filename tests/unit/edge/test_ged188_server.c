@@ -492,3 +492,30 @@ TEST(test_ged188_server__a_restart_does_not_repeat_connection_call_ids)
         }
     }
 }
+
+TEST_WITH(test_ged188_server__the_route_point_of_another_pair_is_unknown, set_up, NULL)
+{
+    open_as(1, BRIDGE, "");
+    topology.dialled[0].pair++;
+
+    ged188_init(&m, GED188_SNAPSHOT_DEVICE_REQ);
+    ged188_add_text(&m, GED188_TAG_AGENT_INSTRUMENT, "800");
+    send_request(1);
+    assert_int_equal(last.status, GED188_E_INVALID_DEVICE);
+}
+
+TEST_WITH(test_ged188_server__a_client_dials_what_a_phone_can, set_up, NULL)
+{
+    open_as(1, BRIDGE, "");
+    ged188_init(&m, GED188_MAKE_CALL_REQ);
+    ged188_add_text(&m, GED188_TAG_AGENT_INSTRUMENT, "1001");
+    ged188_add_text(&m, GED188_TAG_DIALED_NUMBER, "*12#");
+    send_request(1);
+    assert_int_not_equal(seen.ticket, 0);
+
+    ged188_init(&m, GED188_MAKE_CALL_REQ);
+    ged188_add_text(&m, GED188_TAG_AGENT_INSTRUMENT, "1002");
+    ged188_add_text(&m, GED188_TAG_DIALED_NUMBER, "12X");
+    send_request(1);
+    assert_int_equal(last.status, GED188_E_INVALID_DIGITS);
+}
