@@ -68,6 +68,8 @@ header_of() {
     eventually "$SIP_WAIT_S" agent_is 5101 ready
     phone_call 7201 80002
 
+    # baresip 1.0 may drop all of a new sender's packets if the last one sent too few to fill its jitter buffer.
+    phone_hears 7201 700
     phone_press 7105 hold
     phone_says 7201 '^a=recvonly'
     phone_call 7105 7102
