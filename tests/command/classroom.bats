@@ -32,13 +32,6 @@ serve() {
 answers() { [ "$(curl --noproxy '*' -s -m 60 -o "$body" -w '%{http_code}' "${@:3}" "$base/api/v1/$2")" = "$1" ] || { cat "$body"; return 1; }; }
 # orders STATUS ORDER BODY
 orders() { answers "$1" "sim/$2" -H "$bearer" -d "$3"; }
-# unpacked FILE: the text of a replay file, with its parts unpacked.
-unpacked() {
-    python3 -c '
-import base64, re, sys, zlib
-text = open(sys.argv[1]).read()
-print(re.sub(r"(?<=id=)[a-z]+-\d+[^>\s]*>([^<]+)", lambda part: zlib.decompress(base64.b64decode(part[1])).decode(), text))' "$1"
-}
 
 # bats test_tags=computes
 @test "every lesson plays to its end with one digest in both builds, and only the planted bug fails a check" {

@@ -63,3 +63,11 @@ as_soon_as() {
 processes_of() {
     pgrep -af "rehome-.*$1" || true
 }
+
+# unpacked FILE: the text of a replay file, with its parts unpacked.
+unpacked() {
+    python3 -c '
+import base64, re, sys, zlib
+text = open(sys.argv[1]).read()
+print(re.sub(r"(?<=id=)[a-z]+-\d+[^>\s]*>([^<]+)", lambda part: zlib.decompress(base64.b64decode(part[1])).decode(), text))' "$1"
+}

@@ -65,6 +65,12 @@ is_gone() { ! kill -0 "$(cat "$1")" 2>/dev/null; }
     [[ "$output" == *"passed: true"*"exited with 7"*"ran to the end"*"pub was killed"* ]]
     grep -q 'class=why>USER-2: .*href="#judge-2".* id=judge-2>.*first<br>2 calls &lt;lost' out/report.html
 
+    # A replay is for others, and a command may hold a path or a password.
+    "$REHOME" report out --replay
+    unpacked out/replay.html >replay.txt
+    grep -q USER-2 replay.txt
+    run -1 grep -e "echo first" -e "calls <lost" -e calls.csv -e REHOME_STATUS replay.txt
+
     # Each call of an agent that a phone logged has its record.
     "$REHOME" tcd --run out --csv >tcd.csv
     python3 - <<'END'

@@ -7,8 +7,11 @@
 #include "cluster/live/replay_file.h"
 #include "cluster/live/run_list.h"
 #include "cluster/recording/json_text.h"
+#include "cluster/recording/programs.h"
 #include "node/base/minmax.h"
 #include "node/base/plural.h"
+
+#include <string.h>
 
 #define LONGEST_US      INT64_C(300000000) /* that one file holds */
 #define BEFORE_FAULT_US 2000000
@@ -76,19 +79,44 @@ static int choose_window(const struct recorded_run *run, const struct run_replay
 
 /* -- What the other views show. -- */
 
+static bool is_users(const json_t *object, const char *key)
+{
+    return strncmp(json_text_at(object, key), PROGRAMS_CHECK, strlen(PROGRAMS_CHECK)) == 0;
+}
+
+/* The commands of --with and --judge, and their output, may hold a path or even a password. */
+static void hide_programs(json_t *verdict)
+{
+    json_t *ending = json_object_get(verdict, "ending");
+    json_array_clear(json_object_get(ending, "programs"));
+
+    size_t i = 0;
+    json_t *one = NULL;
+    json_array_foreach(json_object_get(verdict, "checks"), i, one)
+    {
+        if (is_users(one, "id")) {
+            json_object_set_new(one, "title", json_string("A check of the user's own"));
+            json_object_set_new(one, "observed", json_string("a replay leaves out its output"));
+        }
+    }
+    json_array_foreach(json_object_get(ending, "reasons"), i, one)
+    {
+        if (is_users(one, "check")) {
+            json_object_set_new(one, "text", json_string("A check of the user's own failed."));
+        }
+    }
+}
+
 /* Only these keys are copied, because others hold paths of this machine. */
 static json_t *verdict_of(const json_t *verdict)
 {
-    static const char *const keys[] = {"scenario", "verdict", "summary", "checks"};
+    static const char *const keys[] = {"scenario", "verdict", "summary", "checks", "ending"};
     json_t *part = json_object();
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
-        json_object_set(part, keys[i], json_object_get(verdict, keys[i]));
+        json_object_set_new(part, keys[i], json_deep_copy(json_object_get(verdict, keys[i])));
     }
 
-    /* So may the commands of --with, or even a password. */
-    json_t *ending = json_deep_copy(json_object_get(verdict, "ending"));
-    json_array_clear(json_object_get(ending, "programs"));
-    json_object_set_new(part, "ending", ending);
+    hide_programs(part);
     return part;
 }
 
