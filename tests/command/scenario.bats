@@ -48,6 +48,13 @@ refuses() {
     [[ "$output" == *" mine "* ]]
 }
 
+@test "a break with a service and no how breaks that service as the trigger says" {
+    sed -i 's/how: crash, service: none/service: ctimanager/; /step: \(cut\|flap\|refused\)/d; s/^then:/&\n  - {step: look_on, within: 5s, text: on}/' "$FILE"
+    run --separate-stderr "$REHOME" sim --scenario "$FILE" --report "$BATS_TEST_TMPDIR/run" --quiet
+    run -0 "$REHOME" events --run "$BATS_TEST_TMPDIR/run" --kind fault
+    [[ "$output" == *"crash ctimanager" ]]
+}
+
 @test "an unknown step is refused" {
     refuses 14:12 "step: break" "step: brake" "did you mean 'break'?"
 }

@@ -95,7 +95,9 @@ static int find(struct scenario_step_state *st, const struct scenario_step *step
 
     f->whom = step->target[0] != '\0' ? step->target : st->scenario->target;
     f->how = step->how != FAULT_NONE ? step->how : st->trigger->how;
-    f->service = step->how != FAULT_NONE ? step->service : st->trigger->service;
+    const bool own = step->how != FAULT_NONE || step->service != SERVICE_NONE;
+    f->service = own ? step->service : st->trigger->service;
+
     char room[2 * NAME_LEN];
     int code = target_find(target_of(st, step, room), t, st->cluster_status, &f->target);
     snprintf(st->detail, sizeof st->detail, "%s", topology_name(t, f->target));
