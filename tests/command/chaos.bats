@@ -95,7 +95,11 @@ END
     "$REHOME" heal
     "$REHOME" wait 'faults.length == 0' --timeout 1ms
     "$REHOME" wait healthy
-    "$REHOME" down --destroy --no-report
+
+    # No `up` starts the cluster of a run again, so the advice is to remove it.
+    run -0 "$REHOME" down --no-report
+    [[ "$output" == *"next: "*" down --cluster run-$! --destroy" && "$output" != *undo:* ]]
+    "$REHOME" down --cluster "run-$!" --destroy
     eventually 5 eval '[ -z "$(processes_of "$REHOME_HOME")" ]'
     run ! grep -e "$REHOME_HOME" -e "rehome-run-$!-" /proc/mounts
 }
@@ -267,4 +271,19 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
     "$REHOME" sim --scenario ./one.yaml --seeds 1 --report run --quiet
     run --separate-stderr "$REHOME" check run --json
     is '(.faults | length) == 2 and .devices.out_of_service == 0 and .devices.still_out == 0'
+}
+
+@test "a report that cannot be written through a link leaves the earlier file whole" {
+    "$REHOME" "${virtual[@]}" --seed 1 --report out --quiet
+    echo earlier >real.html
+    ln -s real.html link.html
+    mkdir real.html.new
+
+    run -74 "$REHOME" report out -o link.html
+    [ "$(cat real.html)" = earlier ]
+
+    rmdir real.html.new
+    "$REHOME" report out -o link.html
+    [ -L link.html ]
+    cmp real.html out/report.html
 }

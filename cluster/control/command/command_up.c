@@ -5,6 +5,7 @@
 #include "cluster/control/host/proc.h"
 #include "cluster/control/host/sip_address.h"
 #include "cluster/control/query/label.h"
+#include "cluster/control/runner/scenario_run.h"
 #include "cluster/control/running/cluster_run.h"
 #include "cluster/control/running/stopping.h"
 #include "cluster/control/state/kept_undo.h"
@@ -278,7 +279,13 @@ static void print_down(const struct options *o, const struct cluster *c, bool ra
 
     outcome_progress("cluster '%s' is %s, its state is %s", c->name, ran ? "down" : "down already",
                      destroy ? "gone" : "kept");
-    outcome_advice(destroy ? "again:" : "undo:", label_filled_or(c->again, "rehome up"));
+    if (!scenario_run_owns(c)) {
+        outcome_advice(destroy ? "again:" : "undo:", label_filled_or(c->again, "rehome up"));
+    } else if (!destroy) {
+        char next[ADVICE_MAX];
+        snprintf(next, sizeof next, "rehome down --cluster %s --destroy", c->name);
+        outcome_advice("next:", next);
+    }
 }
 
 static int stop_and_judge(const struct cluster *c, json_t **ret_verdict)

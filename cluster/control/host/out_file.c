@@ -17,9 +17,7 @@ FILE *out_file_begin(struct out_file *d)
     return d->out;
 }
 
-/* Follow a link to a plain file, so that a failed write cannot cut that file short. Links such as
- * /dev/stdout stand for open descriptors. */
-static const char *file_behind(const char *path, char room[PATH_MAX])
+const char *out_file_behind(const char *path, char room[PATH_MAX])
 {
     const bool is_descriptor =
         fnmatch("/dev/std*", path, 0) == 0 || fnmatch("/*/fd/[0-9]*", path, 0) == 0;
@@ -44,7 +42,7 @@ int out_file_end(struct out_file *d, const char *path)
     memory_end(d->out);
 
     char room[PATH_MAX];
-    const char *file = file_behind(path, room);
+    const char *file = out_file_behind(path, room);
     const bool exists = lstat(file, &st) == 0;
 
     bool written = false;

@@ -4,6 +4,7 @@
 
 #include "node/base/err.h"
 
+#include <limits.h>
 #include <stdio.h>
 
 struct out_file {
@@ -11,6 +12,10 @@ struct out_file {
     char *text;
     size_t length;
 };
+
+/* The file to which a link leads, so that it can be replaced as a whole; otherwise `path`. Links
+ * such as /dev/stdout stand for open descriptors, and are not followed. */
+const char *out_file_behind(const char *path, char room[PATH_MAX]);
 
 FILE *out_file_begin(struct out_file *d);
 /* Write the text to `path` and free it. Prints any error. */

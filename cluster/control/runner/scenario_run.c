@@ -33,8 +33,9 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#define FLEET_STOP_MS 5000
-#define LOOKUPS_MS    3000
+#define FLEET_STOP_MS  5000
+#define LOOKUPS_MS     3000
+#define CLUSTER_PREFIX "run-"
 
 struct run {
     const struct scenario_run_options *options;
@@ -55,7 +56,13 @@ struct run {
 
 void scenario_run_cluster(int pid, char ret[NAME_LEN])
 {
-    snprintf(ret, NAME_LEN, "run-%d", pid);
+    snprintf(ret, NAME_LEN, CLUSTER_PREFIX "%d", pid);
+}
+
+bool scenario_run_owns(const struct cluster *c)
+{
+    return strncmp(c->name, CLUSTER_PREFIX, strlen(CLUSTER_PREFIX)) == 0 &&
+           strcmp(c->again, "rehome up") == 0;
 }
 
 bool scenario_run_has_disks(void)

@@ -4,6 +4,7 @@
 #include "cluster/control/host/backend.h"
 #include "cluster/control/host/clocks.h"
 #include "cluster/control/host/machines.h"
+#include "cluster/control/host/out_file.h"
 #include "cluster/control/host/run_folder.h"
 #include "cluster/control/scenario/promised.h"
 #include "cluster/control/terminal/memory.h"
@@ -72,10 +73,13 @@ static bool copy_bytes(const char *from, const char *to)
 int judge_copy(const char *from, const char *to)
 {
     struct stat st;
+    char room[PATH_MAX];
     char draft[PATH_MAX + sizeof ".new"];
-    const bool plain = lstat(to, &st) != 0 || S_ISREG(st.st_mode);
-    snprintf(draft, sizeof draft, "%s%s", to, plain ? ".new" : "");
-    if (copy_bytes(from, draft) && (!plain || rename(draft, to) == 0)) {
+    const char *file = out_file_behind(to, room);
+    const bool plain = lstat(file, &st) != 0 || S_ISREG(st.st_mode);
+
+    snprintf(draft, sizeof draft, "%s%s", plain ? file : to, plain ? ".new" : "");
+    if (copy_bytes(from, draft) && (!plain || rename(draft, file) == 0)) {
         return OUTCOME_DONE;
     }
 
