@@ -55,7 +55,12 @@ static void look_at_monitor(struct audit *a, const struct ctimanager *m, const s
     if (served && (monitor->snapshot || m->devices[id.v].asked)) {
         audit_rule_always(c, m->devices[id.v].asked && is_timed(a, m, m->snapshots_at),
                           "nobody asks for a missing snapshot");
-        audit_rule_eventually(c, AUDIT_CLEAR, false, "a request for a snapshot is not answered");
+
+        /* Each new owner is asked anew, and a phone may move faster than a request is repeated. */
+        const struct audit_case request =
+            audit_case_of(a, m->self, (uint64_t)row->epoch << 32 | id.v);
+        audit_rule_eventually(request, AUDIT_CLEAR, false,
+                              "a request for a snapshot is not answered");
     }
 }
 

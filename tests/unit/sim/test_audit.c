@@ -97,6 +97,18 @@ TEST(test_audit__a_snapshot_that_nobody_requests_fails)
     ends_with(w, VERDICT_FAIL, "nobody asks for a missing snapshot");
 }
 
+TEST(test_audit__a_request_for_a_snapshot_that_stays_open_fails)
+{
+    struct sim_world *w = rested(true);
+    struct ctimanager *m = &parts(w, SUB1).node->ctimanager;
+    for (int64_t until = sim_world_now(w) + 4 * S; sim_world_now(w) < until;) {
+        m->devices[1] = (struct ctimanager_device){.asked = true};
+        m->snapshots_at = instant_add(m->now, duration_ms(500));
+        sim_world_run(w, sim_world_now(w) + S / 10);
+    }
+    ends_with(w, VERDICT_FAIL, "a request for a snapshot is not answered");
+}
+
 TEST(test_audit__a_cti_event_without_a_change_fails)
 {
     struct sim_world *w = rested(true);
