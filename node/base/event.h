@@ -160,10 +160,11 @@
       "a Raft message to peer was dropped, delayed or duplicated (text); epoch: its number; "      \
       "value: us until it, or its copy, is due; value2: the number of the copy")                   \
     X(SIP_RECEIVED, sip_received,                                                                  \
-      "a node received a SIP message from a device; text: its first line; value: the sender's "    \
+      "a node received a SIP message from a device; text: its method or status; value: the "       \
+      "sender's "                                                                                  \
       "endpoint; value2: 1 by TCP")                                                                \
     X(SIP_SENT, sip_sent,                                                                          \
-      "a node sent a device a SIP message; text: its first line; value: the receiver's "           \
+      "a node sent a device a SIP message; text: its method or status; value: the receiver's "     \
       "endpoint; value2: 1 by TCP")                                                                \
     X(SIP_TRUNK, sip_trunk,                                                                        \
       "a SIP trunk began or ceased to answer OPTIONS; value: 1 if it answers")                     \

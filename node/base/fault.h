@@ -65,7 +65,7 @@ enum fault_place {
     P(CRASH, crash, "crash", "", PROCESS, ENDS, CLOSED, ANY, "killed",                          \
       "SIGKILL, or a service that dies without warning")                                        \
     P(POWER, power, "power", "", PROCESS, ENDS, SILENCE, CUTS, "killed",                        \
-      "SIGKILL to all processes in the target's namespace, at once")                            \
+      "all processes of the target's machine or namespace end at once")                         \
     P(STOP, stop, "stop", "", PROCESS, ENDS, FAREWELL, ANY, "stopped",                          \
       "SIGTERM: the process stops cleanly")                                                     \
     P(HANG, hang, "hang", "", PROCESS, SLEEPS, SILENCE, ANY, "hung",                            \

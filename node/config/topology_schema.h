@@ -23,7 +23,7 @@
     X("nodes", "guessed", "what is only guessed about it; delete a word to confirm it")            \
     X("", "peripheral_gateways", "the sides of the Peripheral Gateways")                           \
     X("peripheral_gateways", "name", "the name of a PG side")                                      \
-    X("peripheral_gateways", "side", "a pair has a side A and a side B")                           \
+    X("peripheral_gateways", "side", "A or B; a PG may have only one side")                        \
     X("peripheral_gateways", "host", "the same as for a node")                                     \
     X("peripheral_gateways", "pair", "the same number for both sides, from 5000")                  \
     X("peripheral_gateways", "ctimanager",                                                         \
@@ -67,7 +67,7 @@
     X("phones", "fleet", "the fleet that they live in (default: the first)")                       \
     X("phones", "name", "the name of the first phone; the others count on from its last digits")   \
     X("phones", "place", "where they stand, if not where their fleet does")                        \
-    X("phones", "protocol", "whose timers these simulated phones follow (default: `sccp`)")        \
+    X("phones", "protocol", "whose timers simulated phones follow in `srnd` (default: `sccp`)")    \
     X("phones", "sip", "makes them real SIP phones (docs/reference/sip.md); may be empty: `{}`")   \
     X("sip", "user", "the login of the first phone (default: its number)")                         \
     X("sip", "secret", "their password (default: a random one for each)")                          \
@@ -124,7 +124,7 @@
     X("traffic", "talk", "how long people talk, on average, such as 5s")                           \
     X("traffic", "wrapup", "how long an agent works on after a call, on average")                  \
     X("traffic", "ring", "how long a phone rings, on average")                                     \
-    X("traffic", "patience", "how long a caller waits for an agent")                               \
+    X("traffic", "patience", "how long a caller waits for an agent, on average")                   \
     X("traffic", "hold_percent", "how many of the agents' calls are put on hold once")             \
     X("traffic", "transfer_percent", "how many are transferred")                                   \
     X("traffic", "conference_percent", "how many become a conference")                             \

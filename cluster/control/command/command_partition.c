@@ -113,7 +113,7 @@ const struct options_spec command_slow_spec = {
            "those of `rehome partition`, and so are the backends.",
     .rows = {{"latency", 0, "TIME", "add this delay to every packet", NULL,
               &fault_params_words[FAULT_PARAMS_LATENCY]},
-             {"jitter", 0, "TIME", "vary the delay by up to this much; packets are reordered", NULL,
+             {"jitter", 0, "TIME", "vary the delay by up to this much; may reorder packets", NULL,
               &fault_params_words[FAULT_PARAMS_JITTER]},
              {"loss", 0, "SHARE", "the share of packets lost, such as 1%", NULL,
               &fault_params_words[FAULT_PARAMS_LOSS]},

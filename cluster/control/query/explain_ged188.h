@@ -20,7 +20,7 @@
       "rehome lacks this request, or the session lacks the service for it")                        \
     X(Status, E, INVALID_CALLID, 13, "the PG knows no such call")                                  \
     X(Status, E, CTI_SERVER_OFFLINE, 15, "this side is not active; connect to the other one")      \
-    X(Status, E, TIMEOUT, 16, "the client was silent for its IdleTimeout")                         \
+    X(Status, E, TIMEOUT, 16, "the client was silent for its IdleTimeout, or sent no OPEN_REQ")    \
     X(Status, E, UNSPECIFIED_FAILURE, 17,                                                          \
       "another failure, such as too many wrong passwords or sessions")                             \
     X(Status, E, INVALID_TIMEOUT, 18, "IdleTimeout is below 20 s")                                 \
@@ -32,7 +32,7 @@
     X(Status, E, INVALID_NUM_PARTIES, 30, "the count of parties is wrong")                         \
     X(Status, E, INCONSISTENT_AGENT_DATA, 32,                                                      \
       "the id, extension and instrument name different agents")                                    \
-    X(Status, E, NOT_CALL_PARTY, 35, "the session's agent is not in that call")                    \
+    X(Status, E, NOT_CALL_PARTY, 35, "the agent is not in that call, or not under `drives`")       \
     X(Status, E, INVALID_PASSWORD, 36, "ClientPassword is not that of cti_server")                 \
     X(Status, E, CLIENT_DISCONNECTED, 37, "the client hung up, or did not read")                   \
     X(Status, E, INVALID_NUM_SKILL_GROUPS, 39, "the count of skill groups is wrong")               \

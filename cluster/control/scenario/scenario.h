@@ -77,7 +77,7 @@ enum scenario_field {
     X(FAULTS, faults, 0, 0,                                                                        \
       "make and undo the scenario's `faults`, each in its time; one that cannot be made "          \
       "`within` is skipped")                                                                       \
-    X(REHOMED, rehomed, 0, 0, "wait until idle devices are at the first living member")            \
+    X(REHOMED, rehomed, 0, 0, "wait until idle simulated devices are at the first living member")  \
     X(PG_MOVED, pg_moved, 0, 0, "wait until the other PG side is active with all monitors")        \
     X(PG_BACK, pg_back, 0, 0, "wait until some PG side is active with all monitors")               \
     X(PG_DUE, pg_due, 0, 0,                                                                        \
@@ -88,7 +88,7 @@ enum scenario_field {
     X(REST, rest, SCENARIO_FIELD_COUNT, 0,                                                         \
       "let `count` agents be not ready, at once or after their calls")                             \
     X(LOOK_ON, look_on, 0, 0, "let time pass")                                                     \
-    X(ROUTED, routed, 0, 0, "wait until the controller routed one more call")                      \
+    X(ROUTED, routed, 0, 0, "wait for one more routed call, unless no PG side can act")            \
     X(PRESERVED_OVER, preserved_over, 0, 0, "wait until no call is preserved any more")            \
     X(QUORUM, quorum, 0, 0, "wait until there is a leader, and every living node has a lease")     \
     X(NO_QUORUM, no_quorum, 0, 0, "wait until there is no leader, and no node has a lease")        \
@@ -109,17 +109,20 @@ enum scenario_field {
       "undo the faults of a target, or only that of `how`, or between sides (default: all "        \
       "faults)")                                                                                   \
     X(PHONES_HOME, phones_home, 0, 0,                                                              \
-      "wait until every phone is at the first member of its group; when time is up, one in a "     \
-      "call may still be elsewhere, as it goes home after it")                                     \
-    X(HOME, home, 0, 0, "wait until every device is at the first member of its group")             \
+      "wait until every simulated phone is at the first member of its group; when time is up, "    \
+      "one in a call may still be elsewhere, as it goes home after it")                            \
+    X(HOME, home, 0, 0, "wait until every simulated device is at the first member of its group")   \
     X(TRAFFIC_OFF, traffic_off, 0, 0, "let no new call begin")                                     \
-    X(QUIET, quiet, 0, 0, "wait until all calls and wrap-ups are over and all records delivered")  \
+    X(QUIET, quiet, 0, 0,                                                                          \
+      "wait until all calls and wrap-ups are over and all records delivered; with SIP phones "     \
+      "or driven agents, the end of `within` is enough")                                           \
     X(SETTLED, settled, 0, 0,                                                                      \
-      "wait until all nodes hold the same state and have reported its hash")                       \
+      "wait until all nodes hold the same state and have reported its hash; with SIP phones "      \
+      "or driven agents, the end of `within` is enough")                                           \
     X(TIME_OUT, time_out, SCENARIO_FIELD_TARGET, 0, "make the election timer of `target` expire")  \
     X(WRITE, write, SCENARIO_FIELD_TARGET, 0,                                                      \
       "ask `target` for one entry, which forwards one of the last phones to the first")            \
-    X(REGISTER, register, 0, 0, "make the first idle phone register again")                        \
+    X(REGISTER, register, 0, 0, "make the first idle simulated phone register again")              \
     X(ADD, add, SCENARIO_FIELD_TARGET, 0, "make the spare `target` a member")                      \
     X(REMOVE, remove, SCENARIO_FIELD_TARGET, 0, "make the member `target` a spare")                \
     X(RECOVER, recover, SCENARIO_FIELD_TARGET, 0,                                                  \

@@ -280,7 +280,7 @@ static void write_head(FILE *f, const struct import_plan *p)
         " what the export does not show:\n"
         "# correct the file, and delete the word. Until then, `rehome impact` bases no finding on "
         "it.\n"
-        "# It also repeats each assumption below, until you delete that comment or its guess.\n",
+        "# It also repeats the assumptions below; delete each one that you have checked.\n",
         f);
     if (!p->anonymous) {
         fputs("# Another import into this file keeps your answers and edits.\n", f);
