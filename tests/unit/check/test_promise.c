@@ -258,7 +258,8 @@ TEST(test_promise__a_promise_whose_condition_is_false_does_not_apply)
     snprintf(p.when, sizeof p.when, "pg_lost");
     const struct check_result *r = judged_by(&p, &whole);
     assert_int_equal(r->verdict, VERDICT_DOES_NOT_APPLY);
-    assert_string_equal(r->observed, "this check applies when the fault takes the active PG side, and the other one can take over");
+    assert_string_equal(r->observed, "this check applies when the fault takes the active PG side, "
+                                     "and the other one can take over");
     assert_int_equal(whole, VERDICT_PASS);
     history_free(&good);
 }
