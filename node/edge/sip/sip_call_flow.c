@@ -80,6 +80,18 @@ void sip_call_flow_lapsed(struct sip_calls *all, struct sip_call *c)
     }
 }
 
+void sip_call_flow_silent(struct sip_calls *all, struct sip_call *c)
+{
+    c->doubt.v = 0;
+    sip_binding_silent(all->edge, c->device);
+
+    /* A phone that loses its power closes no connection, and its INVITE cannot follow it. */
+    if (c->state == SIP_CALL_CALLING &&
+        !sip_binding_has_flow(all->edge, c->device, &c->dialog.path)) {
+        sip_call_hang_up(all, c, REASON_DROPPED_IN_SETUP);
+    }
+}
+
 void sip_call_flow_closed(struct sip_calls *all, struct sip_call *c)
 {
     if (c->state != SIP_CALL_TALKING) {

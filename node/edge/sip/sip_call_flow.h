@@ -13,6 +13,8 @@ void sip_call_flow_registered(struct sip_calls *all, struct sip_call *c);
 void sip_call_flow_dialled(struct sip_calls *all, struct sip_call *c, const struct sip_input *in);
 /* The call's phone no longer refreshes its registration here. */
 void sip_call_flow_lapsed(struct sip_calls *all, struct sip_call *c);
+/* The phone has not answered the request that asked whether it still has the call. */
+void sip_call_flow_silent(struct sip_calls *all, struct sip_call *c);
 /* The dialog's connection has closed. */
 void sip_call_flow_closed(struct sip_calls *all, struct sip_call *c);
 /* Send the periodic OPTIONS of an established call, if it is due. */

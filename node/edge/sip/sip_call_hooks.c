@@ -224,8 +224,7 @@ static void on_timeout(void *self, struct sip_transaction_id id, struct sip_owne
     if (id.v == c->refer.notify.v) {
         c->refer.notify.v = 0;
     } else if (id.v == c->doubt.v) {
-        c->doubt.v = 0;
-        sip_binding_silent(h->edge, c->device);
+        sip_call_flow_silent(h->calls, c);
     } else if (id.v == c->ours.v || id.v == c->theirs.v) {
         c->ours.v = c->theirs.v = 0;
         sip_call_hang_up(h->calls, c, REASON_TIMEOUT);

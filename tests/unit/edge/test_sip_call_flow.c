@@ -272,6 +272,29 @@ TEST(test_sip_call_flow__a_caller_that_restarts_on_its_port_stops_the_ringing)
     site_close();
 }
 
+/* The phone lost its power, so nothing closed its first connection. */
+TEST(test_sip_call_flow__a_caller_on_a_new_connection_leaves_the_queue_if_the_old_one_is_silent)
+{
+    site_open();
+    struct ua *a = ua_phone(1, 2, true);
+    hold_route_point(site->c, 3);
+    ua_dial(a, "8000", "", ua_sdp(a, 4000, "sendrecv"));
+    ua_expect(a, "100");
+    ua_expect(a, "180");
+    const struct call_id call = site_leg(2, 1)->call;
+    assert_int_equal(cti(site->c, 2, ROUTE_POINT, call, KEY_ROUTE, ""), REASON_NONE);
+
+    a->stream++;
+    a->at.port++;
+    reconnect(a);
+    site_run(31000);
+    assert_non_null(site_leg(2, 1));
+
+    site_run(2000);
+    assert_null(site_leg(2, 1));
+    site_close();
+}
+
 TEST(test_sip_call_flow__a_called_phone_that_restarts_on_its_port_rings_again)
 {
     site_open();
