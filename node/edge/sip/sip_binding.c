@@ -43,7 +43,8 @@ bool sip_binding_reach(const struct sip_edge *e, struct device_id phone, struct 
                        char ret_uri[SIP_URI_MAX + 1])
 {
     for (size_t i = 0; i < SIP_FLOWS_MAX && is_phone(e, phone); i++) {
-        const struct sip_flow *f = &binding_of(e, phone)->flows[i];
+        const struct sip_binding *b = binding_of(e, phone);
+        const struct sip_flow *f = &b->flows[(b->newest + i) % SIP_FLOWS_MAX];
         if (f->contact.n == 0) {
             continue;
         }
@@ -137,8 +138,11 @@ static void grant(struct sip_edge *e, struct device_id phone, struct sip_flow *f
         return;
     }
 
+    struct sip_binding *b = binding_of(e, phone);
+    b->newest = (uint8_t)(f - b->flows);
+
     trace_bound(e, phone, &f->path);
-    if (binding_of(e, phone)->epoch != 0 && e->config.hooks.registered != NULL) {
+    if (b->epoch != 0 && e->config.hooks.registered != NULL) {
         e->config.hooks.registered(e->config.hooks.self, phone);
     }
 }

@@ -51,6 +51,7 @@ struct sip_binding {
     struct instant
         flowless_until; /* a phone in a call may open a new flow until then; 0: it has one */
     bool refused;       /* the owner has refused the fall-back */
+    uint8_t newest; /* the flow that was bound last; the other may be left from before a restart */
     struct sip_held invite;
     struct wire_path invite_path;
     uint64_t invite_request; /* a hash of what its retransmissions and its CANCEL repeat */
@@ -62,7 +63,8 @@ struct sip_binding {
 
 /* The epoch for STATION messages of the device; 0 if this node does not serve it. */
 uint32_t sip_binding_epoch(const struct sip_edge *e, struct device_id device);
-/* Where to send a new request to a phone, and its Request-URI. Returns false if it has no flow. */
+/* Where to send a new request to a phone, and its Request-URI: those of its newest flow. Returns
+ * false if it has none. */
 bool sip_binding_reach(const struct sip_edge *e, struct device_id phone, struct wire_path *ret_path,
                        char ret_uri[SIP_URI_MAX + 1]);
 

@@ -37,11 +37,19 @@ static void doubt(struct sip_calls *all, struct sip_call *c)
     }
 }
 
+static bool is_on_newest_flow(const struct sip_calls *all, const struct sip_call *c)
+{
+    struct wire_path path;
+    char uri[SIP_URI_MAX + 1];
+    return sip_binding_reach(all->edge, c->device, &path, uri) &&
+           sip_edge_same_path(&path, &c->dialog.path);
+}
+
 void sip_call_flow_registered(struct sip_calls *all, struct sip_call *c)
 {
     const bool moved = !sip_binding_has_flow(all->edge, c->device, &c->dialog.path);
     if (c->state == SIP_CALL_TALKING) {
-        if (moved) {
+        if (!is_on_newest_flow(all, c)) {
             move_to_flow(all, c);
         }
         doubt(all, c);
@@ -86,8 +94,7 @@ void sip_call_flow_silent(struct sip_calls *all, struct sip_call *c)
     sip_binding_silent(all->edge, c->device);
 
     /* A phone that loses its power closes no connection, and its INVITE cannot follow it. */
-    if (c->state == SIP_CALL_CALLING &&
-        !sip_binding_has_flow(all->edge, c->device, &c->dialog.path)) {
+    if (c->state == SIP_CALL_CALLING && !is_on_newest_flow(all, c)) {
         sip_call_hang_up(all, c, REASON_DROPPED_IN_SETUP);
     }
 }

@@ -292,7 +292,11 @@ static void write_contact(const struct ua *u, struct sip_writer *w)
 {
     char at[ENDPOINT_TEXT_LEN];
     const struct endpoint contact = {u->at.ip, u->stream != 0 ? 1 : u->at.port};
-    sip_writer_format(w, "Contact: <sip:ua@%s>\r\n", endpoint_text(contact, at));
+    sip_writer_format(w, "Contact: <sip:ua@%s>", endpoint_text(contact, at));
+    if (u->reg_id != 0) {
+        sip_writer_format(w, ";+sip.instance=\"<urn:uuid:1>\";reg-id=%u", u->reg_id);
+    }
+    sip_writer_add(w, "\r\n");
 }
 
 static void send_request(const struct ua *u, const char *method, uint32_t cseq, uint32_t branch,

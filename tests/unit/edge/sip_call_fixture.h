@@ -30,6 +30,7 @@ struct ua {
     uint32_t stream; /* 0: UDP */
     bool mute;       /* a trunk that answers no OPTIONS */
     bool lapses;     /* a phone that does not refresh its registration */
+    uint32_t reg_id; /* of its Contact; 0: none */
     uint32_t options;
     const char *type;  /* of its bodies; NULL: SDP */
     const char *lines; /* more headers for its responses, or NULL */

@@ -61,6 +61,26 @@ TEST(test_sip_call_flow__a_restarted_phone_loses_its_call_when_it_registers)
     }
 }
 
+/* Its first flow stays registered until it expires, but nobody listens there any more. */
+TEST(test_sip_call_flow__a_phone_that_restarts_with_its_other_flow_is_reached_there)
+{
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, false);
+    ua_talk(a, b);
+
+    b->at.port++;
+    b->reg_id = 2;
+    ua_register(b);
+    answer_doubt(b, 481);
+    ua_expect(a, "BYE");
+    ua_respond(a, 200, "");
+
+    ua_dial(a, "1002", "", ua_sdp(a, 4000, "sendrecv"));
+    ua_expect(b, "INVITE sip:ua@127.0.2.2:5063");
+    site_close();
+}
+
 /* The phone sends no REGISTER, as if it refreshed at its home. */
 static void await_lapse(struct ua *u)
 {
