@@ -109,6 +109,12 @@ static bool side_was_cut_off(const struct history *h, const struct event *routed
 
     const int64_t at = routed->at.us;
     const struct proc_id side = grant->peer;
+    const struct event *gave_up =
+        history_next(h, EVENT_PG_STANDBY, side, (size_t)(grant - h->events));
+    if (gave_up != NULL && gave_up->at.us < at - BACKLOG_US) {
+        return false;
+    }
+
     const struct proc_id node = topology_proc_of(h->topology, side)->ctimanager_node;
     const int64_t stalled = min(ways_stalled_since(h, side, node, LINK_JTAPI, at),
                                 ways_stalled_since(h, node, side, LINK_JTAPI, at));

@@ -362,6 +362,21 @@ TEST(test_check__agt_1_excuses_a_side_only_while_it_waits_for_its_cti_manager)
     }
 }
 
+TEST(test_check__agt_1_does_not_excuse_a_side_that_has_given_up_its_cti_manager)
+{
+    good_run_make();
+    good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, 54000 * GOOD_MS)->device.v = 3;
+    jtapi_link(EVENT_LINK_STALLED, true, 54000);
+    good_run_event(EVENT_PG_STANDBY, GOOD_PGB, 55000 * GOOD_MS);
+
+    struct event *e = good_run_event(EVENT_ROUTED, GOOD_ICMA, 56500 * GOOD_MS);
+    e->device.v = 3;
+    e->value2 = ROUTE_LABEL;
+    good_run_finish();
+    assert_int_equal(good_run_judged("AGT-1")->verdict, VERDICT_FAIL);
+    history_free(&good);
+}
+
 TEST(test_check__agt_1_allows_a_call_for_a_lost_phone_only_during_its_grace)
 {
     route_after_a_cut(54000);
