@@ -360,6 +360,18 @@ static struct router_place *find_place(struct router *r, uint32_t skill, struct 
     return NULL;
 }
 
+/* A pair reports its own agent's state before it asks again. The news of another pair may come
+ * later, so that agent stays reserved, or a phone that refuses would be rung again and again. */
+static void forget_route(struct router *r, struct router_agent *a, uint32_t pair)
+{
+    static const struct call_id no_such_call = {UINT64_MAX};
+    if (a->info.pair == pair) {
+        release(r, a);
+    } else {
+        a->reserved = no_such_call;
+    }
+}
+
 void router_request(struct router *r, struct instant now, struct proc_id pg, uint32_t pair,
                     const struct msg_route_request *request)
 {
@@ -383,7 +395,7 @@ void router_request(struct router *r, struct instant now, struct proc_id pg, uin
         return;
     }
     if (reserved_agent != NULL) {
-        release(r, reserved_agent); /* a new request, so the earlier route failed */
+        forget_route(r, reserved_agent, pair); /* a new request, so the earlier route failed */
     }
 
     c.skill = skill;

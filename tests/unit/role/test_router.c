@@ -277,6 +277,27 @@ TEST(test_router__each_skill_group_has_its_own_queue_and_limit)
     assert_int_equal(router_call_at(&router, ROUTER_QUEUE_MAX + 1)->call.v, 1);
 }
 
+/* Only the agent's own pair can say that the phone refused, and its news may be slow. */
+TEST(test_router__a_caller_who_returns_is_not_sent_to_the_same_agent_of_another_pair)
+{
+    const struct msg_agent_update ready = {.agent = {5002}, .state = AGENT_STATE_READY};
+    const struct msg_agent_update not_ready = {.agent = {5002}, .state = AGENT_STATE_NOT_READY};
+    const struct msg_route_request again = {.request = 2, .call = {1}, .dialled = "80001"};
+    started();
+    router.agents[1].info.pair = PAIR + 1;
+    router_agent(&router, now, PAIR + 1, &ready);
+    request_route(1);
+    assert_int_equal(answer()->agent.v, 5002);
+
+    router_request(&router, now, PGA, PAIR, &again);
+    assert_int_equal(answer()->kind, ROUTE_QUEUED);
+
+    router_agent(&router, now, PAIR + 1, &not_ready);
+    router_agent(&router, now, PAIR + 1, &ready);
+    assert_int_equal(answer()->kind, ROUTE_LABEL);
+    assert_int_equal(answer()->request, 2);
+}
+
 TEST(test_router__an_agent_of_another_pair_gets_the_call_and_its_pair_is_told)
 {
     const struct proc_id other_side = {9};
