@@ -22,7 +22,7 @@ bool ways_node_sound(const struct history *h, struct proc_id node, int64_t from,
 const struct event *ways_last(const struct history *h, enum event_kind kind, struct proc_id proc,
                               struct proc_id peer, enum link link, size_t end);
 
-/* When `proc` logged the stall of its link to `peer` that lasts at `at`; FOREVER if there is none. */
+/* When `proc` logged the stall of its link to `peer` that lasts at `at`; or FOREVER. */
 int64_t ways_stalled_since(const struct history *h, struct proc_id proc, struct proc_id peer,
                            enum link link, int64_t at);
 

@@ -98,8 +98,8 @@ static const struct event *last_grant(const struct history *h, const struct even
     return last;
 }
 
-/* Whether the agent's PG side had heard nothing from its CTI Manager since the loss, and did not yet
- * have to give it up. Only an end of the link that has sent something notices a stall. */
+/* Whether the agent's PG side had heard nothing from its CTI Manager since the loss, and did not
+ * yet have to give it up. Only an end of the link that has sent something notices a stall. */
 static bool side_was_cut_off(const struct history *h, const struct event *routed, int64_t lost)
 {
     const struct event *grant = last_grant(h, routed);

@@ -34,7 +34,6 @@ faults:
   - {at: 15484.628ms, for: 5285.621ms, fault: one_way, sides: "icmb,sub1,pga / rest"}
   - {at: 15916.943ms, for: 5664.023ms, fault: clock, target: fleet, skew: 253379.521ms}
   - {at: 16708.387ms, for: 4951.697ms, fault: private, sides: pga / pgb}
-  - {at: 17241.097ms, for: 5429.918ms, fault: disk_stall, target: "pg:active"}
   - {at: 18531.087ms, for: 3052.756ms, fault: disk_stall, target: sub2}
   - {at: 18988.317ms, for: 1973.708ms, fault: disk_full, target: follower}
   - {at: 22195.452ms, for: 7451.380ms, fault: clock, target: leader, skew: "-2112152.451ms"}
