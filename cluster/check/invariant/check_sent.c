@@ -81,6 +81,9 @@ static void judge_changes(const struct session *s, struct device_id device)
             greeted = greeted || !changed;
             before = 1u << e->epoch % CLIENT_FACTS_STATES;
             owed = NULL;
+        } else if (e->kind == EVENT_CLIENT_SENT && e->value2 == AGENT_EVENT && !changed) {
+            /* What another client is sent shows which state the side took from its peer. */
+            before = 1u << e->epoch % CLIENT_FACTS_STATES;
         } else if (e->kind == EVENT_AGENT_STATE) {
             const uint32_t state = client_facts_state(e);
             if (owed != NULL) {

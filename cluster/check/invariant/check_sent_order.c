@@ -73,16 +73,24 @@ static void judge_begun(const struct history *h, struct check_sent *tally, const
     }
 }
 
-/* Whether the client that got `begin` has since been sent the call's end, or the news of `told`. */
+/* Whether the client that got `begin` has since been sent the call's end, or the news of `told`. A
+ * party can leave one call twice, and the news of the first time does not count. */
 static bool is_informed(const struct history *h, const struct event *begin,
                         const struct event *told)
 {
     const struct key_index_row row = key_index_of(&h->index.by_call, told->call.v);
+    bool earlier = false;
 
     for (uint32_t i = key_index_before(row, index_of(h, told)); &h->events[row.at[i - 1]] > begin;
          i--) {
         const struct event *e = &h->events[row.at[i - 1]];
-        const bool same_news = e->value2 == told->value && device_id_eq(e->device, told->device);
+        const bool same_party = device_id_eq(e->device, told->device);
+        if (e->kind == EVENT_CLIENTS_TOLD && e->value == told->value && same_party &&
+            proc_id_eq(e->proc, told->proc) && call_id_eq(e->call, told->call)) {
+            earlier = true;
+        }
+
+        const bool same_news = !earlier && e->value2 == told->value && same_party;
         if (is_to_same_client(e, begin) && (e->value2 == END_CALL || same_news)) {
             return true;
         }

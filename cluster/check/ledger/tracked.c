@@ -417,8 +417,13 @@ static bool peer_owes(const struct history *h, const struct event *tracked, int6
         h->exact ? COPY_EXACT_US
                  : timeout_us * 3 / 2 + history_clock_error_us(h, tracked->proc, died);
 
-    /* An earlier fault either ended the link, or the link has delivered all since. */
-    const int64_t from = max(sent, died - 2 * timeout_us) - 2 * timeout_us;
+    /* An earlier fault either ended the link, or the link has delivered all since. A fault that
+     * ended before the copy arrived cannot hold a later input back for a whole timeout. */
+    int64_t from = max(sent, died - 2 * timeout_us) - 2 * timeout_us;
+    if (!h->exact && tracked > synced) {
+        from = max(from, synced->at.us);
+    }
+
     return tracked->at.us + copy_us < died &&
            incarnation_eq(active->incarnation, synced->incarnation) &&
            !were_parted(h, tracked->proc, peer, from, died - 1);

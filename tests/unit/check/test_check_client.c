@@ -18,12 +18,13 @@ static struct event *client(enum event_kind kind, int64_t at_us, int64_t value2)
     return e;
 }
 
-static void side_has(enum agent_state to, int64_t at_us)
+static struct event *side_has(enum agent_state to, int64_t at_us)
 {
     struct event *e = good_run_event(EVENT_AGENT_STATE, GOOD_PGA, at_us);
     e->device.v = PHONE;
     e->value = 5000 + PHONE;
     e->value2 = to;
+    return e;
 }
 
 /* A desktop opens a session, and knows at its first checkpoint that its agent is ready. */
@@ -212,6 +213,22 @@ TEST(test_check_client__a_session_is_sent_each_true_change_that_it_asks_for)
     }
 }
 
+/* The other side changed the state just before the session began, so either may be the copy. */
+TEST(test_check_client__what_another_client_was_sent_shows_an_inherited_state)
+{
+    serve(0, 1u << NOT_READY);
+    good_run_event(EVENT_PG_SYNCED, GOOD_PGA, OPENED - 6000 * GOOD_MS)->peer = GOOD_PGB;
+    side_has(AGENT_STATE_NOT_READY, OPENED - 5002 * GOOD_MS)->proc = GOOD_PGB;
+    good_run_find(EVENT_AGENT_STATE, GOOD_PGA, OPENED - 5000 * GOOD_MS)->device.v = PHONE + 1;
+    side_has(AGENT_STATE_READY, OPENED - 5001 * GOOD_MS)->proc = GOOD_PGB;
+    (void)good_run_event(EVENT_PG_ACTIVE, GOOD_PGA, OPENED - 5000 * GOOD_MS - 1);
+
+    sent(AGENT_EVENT, AVAILABLE, -4000)->value = 2;
+    side_has(AGENT_STATE_NOT_READY, OPENED);
+
+    expect(VERDICT_FAIL, "not sent the change to NOT_READY");
+}
+
 TEST(test_check_client__a_client_that_leaves_is_owed_nothing_more)
 {
     serve(UINT32_MAX, ~(1u << AVAILABLE));
@@ -238,6 +255,31 @@ TEST(test_check_client__a_session_is_sent_the_beginning_and_the_end_of_a_call)
             (void)sent(CLEARED, 0, 4100);
         }
         expect(told == 2 ? VERDICT_PASS : VERDICT_FAIL, observed[told]);
+    }
+}
+
+static void phone_leaves(bool client_is_told, int64_t after_ms)
+{
+    if (client_is_told) {
+        (void)sent(CLEARED, 0, after_ms);
+    }
+
+    struct event *e = good_run_event(EVENT_CLIENTS_TOLD, GOOD_PGA, OPENED + after_ms * GOOD_MS + 1);
+    e->device.v = PHONE;
+    e->call = call;
+    e->value = CLEARED;
+}
+
+/* A call that the agent did not answer returns to the queue, and may come to that agent again. */
+TEST(test_check_client__a_phone_that_leaves_a_call_twice_is_reported_twice)
+{
+    for (int told = 0; told < 2; told++) {
+        serve(UINT32_MAX, 0);
+        (void)sent(AGENT_EVENT, AVAILABLE, -4000);
+        (void)sent(BEGIN_CALL, 0, -3000);
+        phone_leaves(true, -2000);
+        phone_leaves(told, -1000);
+        expect(told ? VERDICT_PASS : VERDICT_FAIL, told ? "" : "not sent the end of a call");
     }
 }
 

@@ -51,6 +51,29 @@ TEST(test_tracked__a_standby_owes_the_records_of_its_dead_peer_unless_it_slept)
     }
 }
 
+static void private_cut(enum event_kind kind, int64_t at_ms)
+{
+    good_run_fault(kind, GOOD_PGA, "partition private", T + at_ms * GOOD_MS);
+}
+
+TEST(test_tracked__a_cut_excuses_the_standby_only_if_it_outlasted_the_copy)
+{
+    for (int outlasts = 0; outlasts < 2; outlasts++) {
+        struct tracked tracked;
+        switched();
+        private_cut(EVENT_FAULT, -2500);
+        private_cut(EVENT_HEAL, outlasts ? -1050 : -1200);
+        good_run_event(EVENT_PG_SYNCED, GOOD_PGA, T - 1100 * GOOD_MS)->peer = GOOD_PGB;
+        tracks(GOOD_PGB, 0x700, -1000);
+        good_run_finish();
+
+        tracked_find(&good, &tracked);
+        assert_int_equal(tracked.unwritten_n, outlasts ? 0 : 1);
+        tracked_free(&tracked);
+        history_free(&good);
+    }
+}
+
 TEST(test_tracked__a_side_that_takes_over_must_track_a_leg_that_is_up)
 {
     switched();

@@ -233,6 +233,31 @@ static bool holds_preserved_call(struct damaged *d, const struct event *preserve
 
 /* -- AGT-1. -- */
 
+/* Whether a cut parted the pair's last active side from its CTI Manager as `e` was logged. */
+static bool active_side_is_cut_off(const struct history *h, uint32_t pair, const struct event *e)
+{
+    const struct event *active = e;
+    while (active > h->events && (active->kind != EVENT_PG_ACTIVE ||
+                                  topology_proc_of(h->topology, active->proc)->pair != pair)) {
+        active--;
+    }
+    if (active->kind != EVENT_PG_ACTIVE) {
+        return false;
+    }
+
+    const struct proc_id node = topology_proc_of(h->topology, active->proc)->ctimanager_node;
+    for (HISTORY_OUTAGES(i, h, e->at.us, e->at.us)) {
+        const struct history_outage *o = &h->outages[i];
+        const bool between = (history_is_about(o, active->proc) && ways_hinders(h, o, node)) ||
+                             (history_is_about(o, node) && ways_hinders(h, o, active->proc));
+        if (between && history_silences(o) && o->fault != FAULT_SLOW &&
+            fault_row(o->fault)->target != FAULT_TARGET_DISK) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool routed_to_nobody(struct damaged *d, const struct event *removal)
 {
     const struct history *h = d->sound;
@@ -250,6 +275,9 @@ static bool routed_to_nobody(struct damaged *d, const struct event *removal)
     }
 
     /* The router hears of the loss from the CTI Manager of the active side. */
+    if (active_side_is_cut_off(h, agent.pair, removal)) {
+        return false;
+    }
     for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
         const struct topology_proc *p = topology_proc_of(h->topology, id);
         if (p->kind == PROC_PG && history_up(h, p->ctimanager_node, SERVICE_NONE, at) &&

@@ -93,9 +93,22 @@ static bool never_stored(struct damaged *d, const struct event *stored)
     return true;
 }
 
+/* Whether the call had left its route point. That leg is owed no record, although a standby may
+ * write one from an old copy. */
+static bool had_passed(const struct history *h, const struct event *stored)
+{
+    for (const struct event *e = h->events; e < stored; e++) {
+        if (e->kind == EVENT_LEG_PASSED && device_id_eq(e->device, stored->device) &&
+            tcd_key_call(e->value) == tcd_key_call(stored->value)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool never_written(struct damaged *d, const struct event *stored)
 {
-    if (!never_stored(d, stored)) {
+    if (had_passed(d->sound, stored) || !never_stored(d, stored)) {
         return false;
     }
     drop_events(d, EVENT_TCD_WRITTEN, row_of(d->sound, stored));
@@ -361,24 +374,9 @@ static const char *tracker_died(const struct history *h, const struct event *sto
                : NULL;
 }
 
-static bool had_passed(const struct history *h, const struct event *stored)
-{
-    for (const struct event *e = h->events; e < stored; e++) {
-        if (e->kind == EVENT_LEG_PASSED && device_id_eq(e->device, stored->device) &&
-            tcd_key_call(e->value) == tcd_key_call(stored->value)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* A side holds the record of a leg until its agent has finished the wrap-up. */
 static const char *record_not_owed(const struct history *h, const struct event *stored)
 {
-    if (had_passed(h, stored)) {
-        return "a standby wrote it from an old copy, after the call had left its route point";
-    }
-
     const struct event *written = last_of_record(h, stored, EVENT_TCD_WRITTEN);
     if (written == NULL || stored->device.v > h->topology->phones_n ||
         tracker_died(h, stored) != NULL) {
@@ -433,6 +431,15 @@ static const char *state_is_inherited(const struct history *h, const struct even
                                         : NULL;
 }
 
+static const char *change_is_unknown(const struct history *h, const struct event *sent)
+{
+    const struct event *change = damage_last(h, sent, sent->device, EVENT_AGENT_STATE);
+    if (was_last_moment(h, sent) != NULL || change == NULL) {
+        return was_last_moment(h, sent);
+    }
+    return state_is_inherited(h, change);
+}
+
 static const char *setter_died(const struct history *h, const struct event *sent)
 {
     for (const struct event *e = h->events; e < sent; e++) {
@@ -456,7 +463,7 @@ const struct damage damage_records[] = {
     {"TCD-2", "a stored record vanishes", EVENT_TCD_STORED, vanishes, NULL},
     {"TCD-3", "one logger lacks a record", EVENT_TCD_STORED, one_logger_lacks, NULL},
     {"TCD-3", "the loggers store different records", EVENT_TCD_STORED, loggers_differ, NULL},
-    {"CLI-1", "an agent's state is not sent", EVENT_CLIENT_SENT, state_withheld, was_last_moment},
+    {"CLI-1", "an agent's state is not sent", EVENT_CLIENT_SENT, state_withheld, change_is_unknown},
     {"CLI-1", "a false state is sent", EVENT_CLIENT_SENT, false_state, state_is_inherited},
     {"CLI-1", "the begin of a call is not sent", EVENT_CLIENT_SENT, call_withheld, call_was_silent},
     {"CLI-1", "the end of a call is not sent", EVENT_CLIENT_SENT, end_withheld, NULL},
