@@ -64,6 +64,9 @@ static enum device_event event_of_change(const struct msg_station_call *was,
     if (m->state == LEG_CONNECTED && !(same_call && device_id_eq(was->peer, m->peer))) {
         return DEVICE_EVENT_CONNECTED;
     }
+    if (m->state == LEG_HELD && !same_call) {
+        return DEVICE_EVENT_CONNECTED;
+    }
     if (m->state == LEG_RINGING && !same_call) {
         return DEVICE_EVENT_RINGING;
     }

@@ -251,7 +251,9 @@ static void publish_change(struct callmanager *cm, const struct party *p, const 
         }
         return;
     case LEG_HELD:
-        if (was->state == LEG_HOLDING) {
+        if (call_id_some(moved)) {
+            party_publish(cm, p, DEVICE_EVENT_CONNECTED, c->reason, moved);
+        } else if (was->state == LEG_HOLDING) {
             party_publish(cm, p, DEVICE_EVENT_RETRIEVED, c->reason, no_call);
         }
         return;

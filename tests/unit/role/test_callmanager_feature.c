@@ -204,9 +204,12 @@ TEST(test_callmanager_feature__a_transferred_caller_that_holds_stays_holding)
 
     assert_int_equal(press(c, 2, call, KEY_TRANSFER, "1004"), REASON_NONE);
     assert_int_equal(press(c, 4, call_of(c, 4), KEY_ANSWER, ""), REASON_NONE);
+    const struct call_id second = call_of(c, 4);
     assert_int_equal(press(c, 2, call, KEY_TRANSFER_COMPLETE, ""), REASON_NONE);
 
     check_leg(c, 1, LEG_HOLDING, REASON_NONE, 4);
     check_leg(c, 4, LEG_HELD, REASON_NONE, 1);
+    assert_true(call_id_eq(heard(c, 4, DEVICE_EVENT_CONNECTED)->call, call));
+    assert_true(call_id_eq(heard(c, 4, DEVICE_EVENT_CONNECTED)->old_call, second));
     cluster_free(c);
 }
