@@ -27,8 +27,16 @@ void opc_kind_consult(struct opc *o, struct opc_leg *leg)
 
     struct opc_call *call = opc_table_call(o, leg->call);
     call->parent = first->icr_call_key;
-    leg->parent = first->icr_call_key;
     first->child = call->icr_call_key;
+
+    /* The node of the consulted party may have reported its leg first. */
+    for (uint32_t place = call->legs; place != 0; place = o->legs[place].next) {
+        struct opc_leg *one = &o->legs[place];
+        one->parent = call->parent;
+        if (one->call_type == TCD_TYPE_INSIDE) {
+            one->call_type = opc_kind_of(o, one);
+        }
+    }
 }
 
 void opc_kind_transferred(struct opc_leg *leg, struct opc_call *to)

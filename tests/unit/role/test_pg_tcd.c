@@ -349,6 +349,22 @@ static struct pg_world *consulting(void)
     return w;
 }
 
+/* The two phones may have different nodes, whose events arrive in any order. */
+TEST(test_pg_tcd__a_consulted_phone_may_ring_before_the_consultation_is_heard_of)
+{
+    struct pg_world *w = ready();
+    pg_world_routed_call(w, A, 0, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_HELD, 0, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_RINGING, 1, CONSULT, .from = "1001", .to = "1002");
+    SEND_EVENT(w, DEVICE_EVENT_ORIGINATED, 0, CONSULT, .from = "1001", .to = "1002");
+
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 1, CONSULT, .reason = REASON_HUNG_UP);
+
+    assert_int_equal(only_row(w)->call_type, 13);
+    assert_int_not_equal(only_row(w)->icr_call_key_parent, 0);
+    pg_world_free(w);
+}
+
 TEST(test_pg_tcd__announced_transfer_is_a_row_for_each_leg)
 {
     struct pg_world *w = consulting();
