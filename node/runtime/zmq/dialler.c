@@ -121,13 +121,19 @@ static enum err dial(struct dialler *c)
     return ERR_IO;
 }
 
+/* No socket can be made while the descriptors have run out. */
+static void dial_or_pause(struct dialler *c)
+{
+    if (dial(c) != ERR_OK) {
+        enter_state(c, PAUSED, DIALLER_PAUSE_MAX_MS);
+    }
+}
+
 static void on_timer(uv_timer_t *timer)
 {
     struct dialler *c = timer->data;
     if (c->state == PAUSED) {
-        if (dial(c) != ERR_OK) {
-            enter_state(c, PAUSED, DIALLER_PAUSE_MAX_MS);
-        }
+        dial_or_pause(c);
     } else if (!c->overdue) {
         /* If the loop was stalled, the peer's answer may be waiting unread: allow one more turn. */
         enter_state(c, c->state, 1);
@@ -137,7 +143,7 @@ static void on_timer(uv_timer_t *timer)
     }
 }
 
-enum err dialler_new(const struct dialler_config *config, struct dialler **ret_dialler)
+struct dialler *dialler_new(const struct dialler_config *config)
 {
     struct dialler *c = memory_new(1, sizeof *c);
     c->config = *config;
@@ -147,14 +153,8 @@ enum err dialler_new(const struct dialler_config *config, struct dialler **ret_d
     ASSERT(rc == 0);
     c->timer.data = c;
 
-    enum err err = dial(c);
-    if (err != ERR_OK) {
-        dialler_free(&c);
-        return err;
-    }
-
-    *ret_dialler = c;
-    return ERR_OK;
+    dial_or_pause(c);
+    return c;
 }
 
 bool dialler_acknowledged(const struct dialler *c)

@@ -44,8 +44,7 @@ struct dialler_config {
 
 struct dialler;
 
-/* Errors  ERR_IO  no socket can be created */
-MUST_CHECK enum err dialler_new(const struct dialler_config *config, struct dialler **ret_dialler);
+struct dialler *dialler_new(const struct dialler_config *config);
 /* Whether there is a connection, and the kernel is not retransmitting on it. */
 bool dialler_acknowledged(const struct dialler *dialler);
 /* Accepts NULL. May be called from a callback of this dialler. */

@@ -176,12 +176,9 @@ enum err link_dial(const struct link_shared *shared, const char *from, const cha
     snprintf(dialler.routing, sizeof dialler.routing, "%s", routing);
     memcpy(dialler.server_key, key->text, sizeof dialler.server_key);
 
-    enum err err = dialler_new(&dialler, &s->dialler);
-    if (err != ERR_OK) {
-        link_close(&s);
-    }
+    s->dialler = dialler_new(&dialler);
     *ret_socket = s;
-    return err;
+    return ERR_OK;
 }
 
 void link_out_begin(struct link_out *out, size_t len)

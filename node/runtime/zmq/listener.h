@@ -17,7 +17,7 @@
 
 #define LISTENER_HANDSHAKE_MS 1000
 #define LISTENER_PAUSE_MS     1200
-#define LISTENER_FILES_MAX    16384 /* a process never opens more, whatever the system allows */
+#define LISTENER_FILES_MAX    24576 /* a process never opens more, whatever the system allows */
 
 /* Raise this process's descriptor limit to the hard limit, at most LISTENER_FILES_MAX. */
 void listener_raise_limit(void);

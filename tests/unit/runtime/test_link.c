@@ -11,6 +11,7 @@
 #include <arpa/inet.h>
 #include <netinet/in.h>
 #include <signal.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/time.h>
@@ -170,6 +171,25 @@ TEST_WITH(test_link__frames_go_both_ways_and_carry_the_keys_owner, set_up, tear_
     assert_string_equal(at_client.bytes, "there");
 
     assert_int_equal(send_text(server, "nobody/station", "there", 5), ERR_UNKNOWN);
+}
+
+TEST_WITH(test_link__a_connector_that_began_without_a_descriptor_tries_again, set_up, tear_down)
+{
+    struct link_shared shared = shared_of(&client_keys);
+    struct link_events events = events_of(&at_client);
+    struct rlimit limit;
+    server = listener();
+    assert_int_equal(getrlimit(RLIMIT_NOFILE, &limit), 0);
+
+    /* libzmq's threads cannot poll under a limit of 0. */
+    assert_int_equal(setrlimit(RLIMIT_NOFILE, &(struct rlimit){3, limit.rlim_max}), 0);
+    const enum err err =
+        link_dial(&shared, "", address, PORT, BYTES_MAX, "sub1", "fleet/station", &events, &client);
+    assert_int_equal(setrlimit(RLIMIT_NOFILE, &limit), 0);
+    assert_int_equal(err, ERR_OK);
+
+    wait_for(&at_client.ups, 1, 10000);
+    assert_int_equal(at_client.ups, 1);
 }
 
 TEST_WITH(test_link__a_connector_can_be_reopened_right_after_a_close, set_up, tear_down)
