@@ -158,6 +158,18 @@ finds() {
     [ "$(assumed | grep -cE "$guesses")" = 6 ]
 }
 
+@test "a confirmed publisher stays when the import would now guess another" {
+    ordinary building
+    import
+    sed -i 's/, guessed: \[role\]//' site.yaml
+    printf '%s\n' 'HOST NAME/IP ADDRESS,DESCRIPTION' pub.example.com, sub1.example.com,Publisher sub2.example.com, >export/server.csv
+    sed -i 's/CM_sub1/CM_pub2/g' export/*.csv
+
+    import
+    [ "$(grep 'role: publisher' site.yaml | grep -o 'name: [^,]*')" = "name: pub.example.com" ]
+    run -1 grep 'guessed: \[.*role' site.yaml
+}
+
 @test "the name of a service counts among words that are written together" {
     ordinary building
     printf '%s,Floor\n' UnityConn SIPTrunkCUC IMPTrunk RightFax VMail Halifax COMMUNITY VMedia PstnFax >>export/trunk.csv

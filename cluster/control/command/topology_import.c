@@ -370,9 +370,21 @@ static int write_result(struct result *r, bool as_json)
 
 /* -- The steps -- */
 
-static int answer_all(const struct topology_import *request, const json_t *record,
+/* A new guess would change two servers, and the merge protects only the one that the user edited. */
+static void repeat_settled_guess(const struct import_again *again, struct import_answers *answers)
+{
+    char why[IMPORT_TEXT_LEN];
+    uint32_t server = 0;
+    const char *name = import_again_settled_publisher(again);
+    if (name != NULL && import_answers_server(answers->export, name, &server, why)) {
+        answers->publisher = server;
+    }
+}
+
+static int answer_all(const struct topology_import *request, const struct import_again *again,
                       struct import_answers *answers)
 {
+    const json_t *record = again->record;
     if (record != NULL && !import_record_fits(record, answers->export)) {
         return outcome_error(OUTCOME_EXISTS, IMPORT_FILES_ANOTHER,
                              "%s is there already, from an export with other servers",
@@ -387,6 +399,9 @@ static int answer_all(const struct topology_import *request, const json_t *recor
             TRY(import_calls_read(answers, request->cdr));
         }
         TRY(answer(answers, q, request->answers[q], record));
+        if (q == IMPORT_PUBLISHER && answers->assumed[q]) {
+            repeat_settled_guess(again, answers);
+        }
     }
     return OUTCOME_DONE;
 }
@@ -394,7 +409,7 @@ static int answer_all(const struct topology_import *request, const json_t *recor
 static int make_texts(const struct topology_import *request, struct import_answers *answers,
                       struct result *r)
 {
-    TRY(answer_all(request, r->again.record, answers));
+    TRY(answer_all(request, &r->again, answers));
 
     const char *name =
         request->name != NULL ? request->name : import_record_get(r->again.record, "name");

@@ -234,9 +234,14 @@ static enum err take_all_lines(const struct reading *r, struct export_row *row)
 static enum err take_phone(const struct reading *r, struct export_row *row)
 {
     TRY(take_with_lines(r, row, 1));
+    if (is_shifted(r)) {
+        row->device.sip_profile = "";
+        return ERR_OK;
+    }
+
     row->device.sip = strcasecmp(csv_table_cell(r->cells, PHONE_PROTOCOL), "SIP") == 0;
     row->device.mobility = site_export_is_true(csv_table_cell(r->cells, PHONE_MOBILITY));
-    row->device.sip_profile = is_shifted(r) ? "" : text_in(r, PHONE_SIP_PROFILE);
+    row->device.sip_profile = text_in(r, PHONE_SIP_PROFILE);
     return ERR_OK;
 }
 

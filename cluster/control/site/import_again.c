@@ -84,6 +84,27 @@ int import_again_open(struct import_again *again, const struct import_files *fil
     return OUTCOME_DONE;
 }
 
+static const json_t *publisher_of(const json_t *topology)
+{
+    const json_t *nodes = json_object_get(topology, "nodes");
+    for (size_t i = 0; i < json_array_size(nodes); i++) {
+        const json_t *node = json_array_get(nodes, i);
+        if (strcmp(device_rows_cell(node, "role"), "publisher") == 0) {
+            return node;
+        }
+    }
+    return NULL;
+}
+
+const char *import_again_settled_publisher(const struct import_again *again)
+{
+    const json_t *base = publisher_of(again->topology.base);
+    if (base == NULL || merge_is_guessed(publisher_of(again->topology.mine), GUESS_ROLE)) {
+        return NULL;
+    }
+    return device_rows_cell(base, "name");
+}
+
 /* -- Merging -- */
 
 static int renew_topology(struct import_again *again, char **text)

@@ -25,6 +25,9 @@ int import_again_open(struct import_again *again, const struct import_files *fil
  * file needs no change. */
 int import_again_merge(struct import_again *again, char *texts[IMPORT_FILES]);
 
+/* The publisher of the earlier import, if the user has since confirmed or corrected it; or NULL. */
+const char *import_again_settled_publisher(const struct import_again *again);
+
 void import_again_print(const struct import_again *again);
 void import_again_close(struct import_again *again);
 

@@ -4,7 +4,6 @@
 #include "cluster/control/site/name_index.h"
 #include "cluster/control/site/yaml_edit.h"
 #include "cluster/control/terminal/memory.h"
-#include "node/base/guess.h"
 
 #define GUESSED   "guessed"
 #define NEXT_LINE "#   " /* of a comment */
@@ -79,6 +78,11 @@ static bool has_word(const json_t *list, const char *word)
         }
     }
     return false;
+}
+
+bool merge_is_guessed(const json_t *object, enum guess guess)
+{
+    return has_word(json_object_get(object, GUESSED), guess_word(guess));
 }
 
 /* A new guess must not replace a value that the user has confirmed. */

@@ -5,6 +5,8 @@
 #ifndef CLUSTER_CONTROL_SITE_MERGE_H
 #define CLUSTER_CONTROL_SITE_MERGE_H
 
+#include "node/base/guess.h"
+
 #include <jansson.h>
 #include <stdbool.h>
 
@@ -25,5 +27,8 @@ json_t *merge_devices(struct merge_trio rows, struct merge_trio topology, json_t
 
 /* The same for the comments that an import writes. The caller frees the text. */
 char *merge_comments(const char *base, const char *mine, const char *fresh);
+
+/* Whether the topology, or one of its entries, marks this value as a guess. */
+bool merge_is_guessed(const json_t *object, enum guess guess);
 
 #endif

@@ -180,6 +180,14 @@ TEST_WITH(test_import__only_the_name_and_pool_of_a_shifted_row_are_trusted, NULL
     assert_null(strstr(x.why, "Smith"));
 }
 
+TEST_WITH(test_import__a_shifted_row_is_no_sip_phone, NULL, reset)
+{
+    import(TWO_POOLS "=== phone.csv\nDevice Name,Device Pool,XML,Device Protocol\n"
+                     "one,p,<a,SIP,b>,SCCP\n");
+
+    assert_null(strcasestr(x.devices, "sip"));
+}
+
 TEST_WITH(test_import__a_place_is_the_physical_location_or_else_a_location, NULL, reset)
 {
     import(TWO_GROUPS POOLS "p,ab,\"Leeds, UK\",York\nq,ab,NULL,York\nr,ab,,Hub_None\n" PHONES
