@@ -2,6 +2,7 @@
 
 #include "cluster/figures/fault_words.h"
 #include "cluster/page/wiring.h"
+#include "cluster/recording/cluster_status.h"
 #include "cluster/recording/json_text.h"
 #include "node/base/directory.h"
 #include "node/base/memory.h"
@@ -84,7 +85,6 @@ static json_t *range_of(const struct topology *t, struct device_id first, uint32
 
 static json_t *site_of(const struct topology *t)
 {
-    static const char *const kinds[] = {"", "node", "pg", "controller", "fleet", "recorder"};
     json_t *procs = json_array();
     json_t *phones = json_array();
 
@@ -92,8 +92,8 @@ static json_t *site_of(const struct topology *t)
         json_array_append_new(
             procs,
             json_pack("{s:s, s:s, s:b, s:b, s:b, s:i, s:s?}", "name", p->name, "kind",
-                      kinds[p->kind], "publisher", p->publisher, "callmanager", p->callmanager,
-                      "ctimanager", p->ctimanager, "pair", (int)p->pair, "wired_to",
+                      cluster_status_kind_word(p->kind), "publisher", p->publisher, "callmanager",
+                      p->callmanager, "ctimanager", p->ctimanager, "pair", (int)p->pair, "wired_to",
                       p->kind == PROC_PG ? topology_name(t, p->ctimanager_node) : NULL));
     }
 

@@ -191,10 +191,37 @@ void cluster_status_add_island(struct msg_op_device *rows, const struct msg_op_d
     }
 }
 
+const char *cluster_status_kind_word(enum proc_kind kind)
+{
+    switch (kind) {
+    case PROC_NODE:
+        return "node";
+    case PROC_PG:
+        return "pg";
+    case PROC_ICM:
+        return "controller";
+    case PROC_FLEET:
+        return "fleet";
+    case PROC_RECORDER:
+        return "recorder";
+    case PROC_DESKTOP:
+        return "desktop_server";
+    case PROC_ADMIN:
+        return "admin_server";
+    case PROC_NONE:
+        break;
+    }
+    UNREACHABLE("every process has a kind");
+}
+
 void cluster_status_no_homes(const struct topology *t, struct cluster_status_homes *ret)
 {
     uint32_t total = topology_devices(t) - t->dialled_n - t->trunks_n;
     *ret = (struct cluster_status_homes){.total = total, .unregistered = total, .sip = t->sip_n};
+
+    for (uint32_t i = 0; i < t->gateways_n; i++) {
+        ret->sip_trunks += t->gateways[i].sip.ip != 0;
+    }
 }
 
 static bool is_busy(const bool *busy, struct device_id device)

@@ -56,6 +56,7 @@ struct cluster_status_homes {
     uint32_t total;               /* phones and gateways */
     uint32_t registered;          /* with any node */
     uint32_t sip, sip_registered; /* the SIP phones and trunks among these two */
+    uint32_t sip_trunks;          /* among `sip`; they never register */
     /* A SIP device comes and goes as its user likes, so it is neither at home nor away. */
     uint32_t at_home;       /* with the first living member of their group */
     uint32_t gateways_away; /* not at home */
@@ -69,6 +70,8 @@ struct cluster_status_homes {
 };
 
 const char *cluster_status_state_word(enum cluster_status_state state);
+/* The kind of a process, as JSON names it. */
+const char *cluster_status_kind_word(enum proc_kind kind);
 /* Fill the sums of a cluster status whose processes are filled. */
 void cluster_status_total(const struct topology *t, struct cluster_status *s);
 /* Count a node as down if the cluster has lost it, although it answers the operator. */

@@ -24,6 +24,16 @@ teardown() {
 # counts KIND FILTER N: at least N events of that kind pass the filter of jq.
 counts() { "$REHOME" events --kind "$1" --json | jq_true "[.events[] | select($2)] | length >= $3" >/dev/null; }
 
+@test "the page and a replay know desktop servers and administration servers" {
+    cd "$BATS_TEST_TMPDIR"
+    "$REHOME" sim --scenario subscriber-fails --topology "$site" --report run --quiet
+    "$REHOME" report run --replay
+
+    unpacked run/replay.html >body
+    grep -qE '"name": ?"finb", ?"kind": ?"desktop_server"' body
+    grep -qE '"name": ?"aw", ?"kind": ?"admin_server"' body
+}
+
 @test "agents sign in at the other desktop server, and need an administration server" {
     "$REHOME" up --topology "$site"
     "$REHOME" status --json | jq_true '[.others[] | select(.state == "up") | .kind] | index("desktop_server") and index("admin_server")'

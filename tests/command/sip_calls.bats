@@ -71,6 +71,9 @@ event_of() {
     eventually "$SIP_WAIT_S" records_have '.rows | length == 4'
     "$REHOME" tcd --check
     "$REHOME" status | grep -F '0 of 7 devices registered; 1 trunk needs no registration'
+    screen=$BATS_TEST_TMPDIR/screen
+    { eventually 10 grep -qs ' registered' "$screen" >&2; printf q; } | TERM=xterm script -qefc "$REHOME watch" "$screen" >/dev/null
+    grep -qF ' 0 of 7 registered' "$screen"
     "$REHOME" registrations | grep -E '^carrier +gateway .* trunk '
     "$REHOME" registrations carrier | grep -F 'a trunk, which needs no registration'
     "$REHOME" registrations --json | jq_true '[.registrations[] | select(.trunk).device] == ["carrier"]'

@@ -302,12 +302,9 @@ static void controller_line(const struct view *s)
 }
 
 /* A trunk never registers (ADR 0030), so it must not look as if it were missing. */
-static void print_sip(const struct topology *t, const struct cluster_status_homes *homes)
+static void print_sip(const struct cluster_status_homes *homes)
 {
-    uint32_t trunks = 0;
-    for (uint32_t i = 0; i < t->gateways_n; i++) {
-        trunks += t->gateways[i].sip.ip != 0;
-    }
+    const uint32_t trunks = homes->sip_trunks;
     if (homes->sip == 0) {
         return;
     }
@@ -337,7 +334,7 @@ static void last_lines(const struct view *s, const struct cluster_status_homes *
     }
     printf("\nagents %u of %u logged in, %u ready\n", v->agents_logged_in,
            topology_agents_total(&s->cluster.topology), v->agents_ready);
-    print_sip(&s->cluster.topology, homes);
+    print_sip(homes);
     if (v->phones_srst > 0) {
         printf("SRST   %u %s at a branch router, with calls in the branch and to the outside\n",
                v->phones_srst, plural_of(v->phones_srst, "phone", "phones"));

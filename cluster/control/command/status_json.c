@@ -125,11 +125,6 @@ json_t *status_json_dead_disks(const struct view *s)
     return s->past == NULL ? ended_disks_json(&s->cluster) : json_array();
 }
 
-static const char *const other_kinds[] = {[PROC_FLEET] = "fleet",
-                                          [PROC_RECORDER] = "recorder",
-                                          [PROC_DESKTOP] = "desktop_server",
-                                          [PROC_ADMIN] = "admin_server"};
-
 static json_t *disk_json(const struct view *s)
 {
     struct disk_budget_state disk;
@@ -164,7 +159,7 @@ json_t *status_json_all(const struct view *s, const struct cluster_status_homes 
             json_array_append_new(icms, icm_json(s, p, sp));
         } else {
             json_array_append_new(others, json_pack("{s:s, s:s, s:s, s:o}", "name", p->name, "kind",
-                                                    other_kinds[p->kind], "state",
+                                                    cluster_status_kind_word(p->kind), "state",
                                                     cluster_status_state_word(sp->state), "pid",
                                                     pid_json(sp->pid)));
         }

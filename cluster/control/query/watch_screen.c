@@ -107,9 +107,10 @@ static void nodes(const struct watch_screen *p, struct frame *f)
     frame_put(f, FRAME_PLAIN, " %u", lost);
     frame_line_end(f);
 
-    if (p->homes.sip > 0) {
+    const uint32_t sip_phones = p->homes.sip - p->homes.sip_trunks;
+    if (sip_phones > 0) {
         frame_put(f, FRAME_DIM, "%-8s", "SIP");
-        frame_put(f, FRAME_PLAIN, " %u of %u registered", p->homes.sip_registered, p->homes.sip);
+        frame_put(f, FRAME_PLAIN, " %u of %u registered", p->homes.sip_registered, sip_phones);
         frame_line_end(f);
     }
     frame_line_end(f);

@@ -11,6 +11,8 @@ function purposeOf(m: Member): string {
     return "A side of the central controller. It picks an agent for each caller, and keeps the call records.";
   if (m.kind === "pg")
     return `A side of a Peripheral Gateway. While active, it links the controller to agents' phones, through the CTI Manager of ${m.wired_to}.`;
+  if (m.kind === "desktop_server") return "A desktop server. It links agents' desktops to the active side of their PG.";
+  if (m.kind === "admin_server") return "An administration server. The desktop servers need one to sign agents in.";
   return m.publisher
     ? "The publisher of Unified CM. It alone takes changes of the configuration."
     : "A subscriber of Unified CM. Phones register with it, and it sets up their calls.";

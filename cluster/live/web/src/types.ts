@@ -36,7 +36,7 @@ export interface Wire {
 
 export interface Member {
   name: string;
-  kind: "node" | "pg" | "controller" | "fleet" | "recorder";
+  kind: "node" | "pg" | "controller" | "fleet" | "recorder" | "desktop_server" | "admin_server";
   publisher: boolean;
   callmanager: boolean;
   ctimanager: boolean;
