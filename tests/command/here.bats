@@ -96,6 +96,30 @@ calls_begin() {
     "$REHOME" raft members | grep "^pub *voter"
 }
 
+@test "a run that ends at an impossible step brings back the member that it removed" {
+    cd "$BATS_TEST_TMPDIR"
+    cat >own.yaml <<'YAML'
+name: own
+number: 90
+title: A spare is to lead
+topology: small
+backends: [local]
+target: pub
+triggers: [{name: crash, how: crash, text: killed}]
+given: [{step: quorum, within: 20s, text: a quorum}]
+when:
+  - {step: remove, target: pub}
+  - {step: lead, target: pub, within: 5s, text: pub leads}
+then: [{step: quorum, within: 20s, text: a quorum}]
+finally: [{step: quorum, within: 20s, text: a quorum}]
+YAML
+    "$REHOME" up --topology small --quiet
+
+    run -3 "$REHOME" scenario run ./own.yaml --here
+    [[ "$output" == *"cannot be done"* ]]
+    "$REHOME" raft members | grep "^pub *voter"
+}
+
 # bats test_tags=long
 @test "a campaign does not use up a seed that is interrupted, or that the cluster is not ready for" {
     out=$BATS_TEST_TMPDIR/out

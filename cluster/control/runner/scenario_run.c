@@ -392,7 +392,7 @@ static int judge(struct run *r, json_t **ret_verdict)
     return judge_outcome(*ret_verdict);
 }
 
-/* A run that does not reach its verdict leaves the user's cluster as it found it. */
+/* A run that does not reach its last step leaves the user's cluster as it found it. */
 static void undo_own_faults(struct run *r)
 {
     if (!r->options->here || r->undone) {
@@ -416,7 +416,7 @@ static int play(struct run *r)
     if (code == OUTCOME_INTERRUPTED) {
         tick_forget_interrupt();
     }
-    if (code != OUTCOME_DONE) {
+    if (code != OUTCOME_DONE || r->phases.unjudged) {
         undo_own_faults(r);
     }
     if (code == OUTCOME_DONE || r->options->here) {
