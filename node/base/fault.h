@@ -85,9 +85,9 @@ enum fault_place {
     X(SLOW, slow, "slow", "", NETWORK, RUNS, DELAY, CUTS, "slowed",                             \
       "the network between two sides delays packets or drops some")                             \
     X(DISK_SLOW, disk_slow, "disk_slow", "", DISK, RUNS, DELAY, DISKS, "slowed",                \
-      "every sync of a process takes longer")                                                   \
+      "the syncs of a process's state files take longer")                                       \
     X(DISK_STALL, disk_stall, "disk_stall", "", DISK, RUNS, DELAY, DISKS, "stalled",            \
-      "every sync of a process blocks")                                                         \
+      "the syncs of a process's state files block")                                             \
     X(DISK_FULL, disk_full, "disk_full", "", DISK, RUNS, DELAY, DISKS, "disk full",             \
       "the disk of a process has no room; it may end")                                          \
     X(DISK_ERROR, disk_error, "disk_error", "", DISK, RUNS, DELAY, DISKS, "disk failed",        \

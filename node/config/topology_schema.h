@@ -42,7 +42,8 @@
     X("desktop_servers", "pair", "the PG pair whose agents sign in there")                         \
     X("desktop_servers", "place",                                                                  \
       "the same as for a node; agents prefer the server in their place")                           \
-    X("", "admin_servers", "administration servers (AW); a desktop server needs one of them")      \
+    X("", "admin_servers",                                                                         \
+      "administration servers (AW); if there are any, a desktop server needs one")                 \
     X("admin_servers", "name", "the name of an administration server")                             \
     X("admin_servers", "host", "the same as for a node")                                           \
     X("admin_servers", "place", "the same as for a node")                                          \

@@ -34,7 +34,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "their group in time")                                                                       \
     X(gateways_rehome, promise_home_gateways, BOTH,                                                \
       "gateways whose CallManager died register with the first living member of their group "      \
-      "within 3 s, or `home_bound` after a hang or cut")                                           \
+      "within `home_bound`, and within 3 s unless it hangs or is cut off")                         \
     X(no_device_lost, promise_home_none_lost, SHARE,                                               \
       "each device of a CallManager that died moved, or kept its call")                            \
     X(none_at_publisher, promise_home_publisher, NONE,                                             \

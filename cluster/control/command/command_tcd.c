@@ -313,7 +313,8 @@ const struct options_spec command_tcd_spec = {
               NULL, &call},
              {"tail", 0, "N", "only the last N rows; the ledger still covers all", NULL, &tail},
              {"before", 0, "STAMP", "only rows until then: 2026-11-23T20:15:00Z", NULL, &before},
-             {"csv", 0, NULL, "all columns, as CSV that is safe in a spreadsheet", &csv, NULL},
+             {"csv", 0, NULL, "all stored columns, as CSV that is safe in a spreadsheet", &csv,
+              NULL},
              OPTIONS_RUN},
     .check = check_options};
 

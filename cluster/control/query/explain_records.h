@@ -20,7 +20,8 @@
       "of a record: how the leg ended: 13 routed and handled, 14 other handled, 1 "              \
       "routed and never arrived, 2 abandoned in the queue, 3 abandoned ringing, "                \
       "10 unanswered, 19 ring no answer, 26 ended by the system, 27 cut at a "                   \
-      "failure, 28 blind transfer, 29 announced transfer, 30 conferenced")                       \
+      "failure, 28 blind transfer, 29 announced transfer, 30 conferenced, "                      \
+      "53 partial call")                                                                         \
     X(CallDispositionFlag, "of a record: always 0")                                              \
     X(DigitsDialed,                                                                              \
       "of a record: the number that the caller dialled; after a PG switch, the phone")           \

@@ -83,7 +83,8 @@ static void start_stopped(struct rebuild *r)
     }
 
     outcome_done(next, "The registry is unchanged, %s.",
-                 next[0] == '\0' ? "and the nodes run again" : "but nodes are still stopped");
+                 next[0] == '\0' ? "and the nodes that had answered run again"
+                                 : "but nodes are still stopped");
 }
 
 void rebuild_close(struct rebuild *r)

@@ -90,13 +90,13 @@ enum scenario_field {
     X(LOOK_ON, look_on, 0, 0, "let time pass")                                                     \
     X(ROUTED, routed, 0, 0, "wait for one more routed call, unless no PG side can act")            \
     X(PRESERVED_OVER, preserved_over, 0, 0, "wait until no call is preserved any more")            \
-    X(QUORUM, quorum, 0, 0, "wait until there is a leader, and every living node has a lease")     \
+    X(QUORUM, quorum, 0, 0, "wait until there is a leader, and every living member has a lease")   \
     X(NO_QUORUM, no_quorum, 0, 0, "wait until there is no leader, and no node has a lease")        \
     X(ACCEPTED, accepted, SCENARIO_FIELD_WRITE, 0,                                                 \
       "wait until a `write` is taken: of config by the publisher, of forward by every living "     \
-      "node")                                                                                      \
+      "member")                                                                                    \
     X(REFUSED, refused, SCENARIO_FIELD_WRITE, 0,                                                   \
-      "wait until every living node refuses a `write` of config or forward")                       \
+      "wait until every living member refuses a `write` of config or forward")                     \
     X(LEAD, lead, SCENARIO_FIELD_TARGET, 0, "let `target` lead the registry")                      \
     X(ENTRIES, entries, SCENARIO_FIELD_COUNT, 0,                                                   \
       "write until the log of Raft is `count` entries longer")                                     \

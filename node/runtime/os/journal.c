@@ -106,7 +106,7 @@ static enum journal_entry describe_lease_got(const struct sentence *s)
 
 static enum journal_entry describe_lease_lost(const struct sentence *s)
 {
-    write_sentence(s, "has no lease and takes no new work");
+    write_sentence(s, "has no lease");
     return JOURNAL_LEASE_LOST;
 }
 
