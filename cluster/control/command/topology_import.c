@@ -370,7 +370,7 @@ static int write_result(struct result *r, bool as_json)
 
 /* -- The steps -- */
 
-/* A new guess would change two servers, and the merge protects only the one that the user edited. */
+/* A new guess would change two servers, and the merge protects only the one that was edited. */
 static void repeat_settled_guess(const struct import_again *again, struct import_answers *answers)
 {
     char why[IMPORT_TEXT_LEN];
