@@ -110,6 +110,22 @@ static bool has_path(const struct history *h, struct proc_id side, int64_t at)
     return false;
 }
 
+/* The same, for a controller side that serves. */
+static bool has_serving_path(const struct history *h, struct proc_id side, int64_t at)
+{
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        if (history_kind(h, id) != PROC_ICM || ends_up(h, side, id, LINK_CONTROLLER, at) != 2) {
+            continue;
+        }
+
+        const struct event *state = history_last(h, EVENT_MDS_STATE, id, history_from(h, at + 1));
+        if (state == NULL || state->value != MDS_STATE_ISOLATED_DISABLED) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether `e` is a restarted controller granting the side a newer epoch, which makes the side stand
  * down. That happens if the controller had stored a grant but crashed before sending it. */
 static bool is_regrant(const struct history *h, const struct event *e, struct proc_id side,
@@ -190,7 +206,7 @@ static bool failed_between(const struct history *h, const struct event *active, 
         if ((own && e->kind == EVENT_PROVIDER_DOWN) || is_regrant(h, e, side, active) ||
             is_handover(h, e, active) ||
             (own && e->kind == EVENT_PG_STANDBY && e->reason == REASON_NO_CONTROLLER &&
-             !has_path(h, side, e->at.us))) {
+             !has_serving_path(h, side, e->at.us))) {
             return true;
         }
         if (e->kind != EVENT_PG_GRANTED || proc_id_eq(e->peer, side) ||

@@ -78,6 +78,23 @@ TEST(test_check_pg__pg_2_allows_a_switch_while_the_controller_link_is_down)
     }
 }
 
+TEST(test_check_pg__pg_2_takes_a_link_to_a_disabled_controller_side_for_none)
+{
+    for (int serves = 0; serves < 2; serves++) {
+        good_run_make();
+        good_run_event(EVENT_MDS_STATE, GOOD_ICMA, 58000 * GOOD_MS)->value =
+            serves ? MDS_STATE_ISOLATED_ENABLED : MDS_STATE_ISOLATED_DISABLED;
+        good_run_event(EVENT_PG_STANDBY, GOOD_PGB, 59000 * GOOD_MS)->reason = REASON_NO_CONTROLLER;
+
+        struct event *e = good_run_event(EVENT_PG_ACTIVE, GOOD_PGA, 60000 * GOOD_MS);
+        e->value = 3;
+        e->value2 = 11;
+        good_run_finish();
+        assert_int_equal(good_run_judged("PG-2")->verdict, serves ? VERDICT_FAIL : VERDICT_PASS);
+        history_free(&good);
+    }
+}
+
 /* pgb has lost its link to one controller side, or to both, when pga is granted. */
 TEST(test_check_pg__pg_2_requires_the_loss_of_both_controller_links)
 {
