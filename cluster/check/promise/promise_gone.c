@@ -226,8 +226,8 @@ void promise_gone_routed(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_share(ret, answered, late),
-                 "%llu callers still waited and were answered, the last one %lld ms after a side "
-                 "served; %llu had gone, %llu were not answered in time",
+                 "%llu callers still waited, and were answered or left, the last one %lld ms after "
+                 "a side served; %llu had gone, %llu were not answered in time",
                  (unsigned long long)answered, (long long)(longest / MS), (unsigned long long)over,
                  (unsigned long long)late);
 }

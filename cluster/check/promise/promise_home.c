@@ -102,7 +102,7 @@ void promise_home_gateways(const struct history *h, struct check_result *ret)
     const struct history_outage *fault = history_fault(h);
 
     /* A silent CallManager is detected only by missed keepalives, which takes the usual bound. */
-    if (fault == NULL || !history_silences(fault)) {
+    if (fault == NULL || (!history_silences(fault) && fault->fault != FAULT_POWER)) {
         bound = min(bound, AT_ONCE_US);
     }
     judge_moved(h, ret, DEVICE_KIND_GATEWAY, "gateways", bound);

@@ -159,7 +159,8 @@ void promise_pg_routed(const struct history *h, struct check_result *ret)
             active = e->at.us;
         } else if (active >= 0 && e->kind == EVENT_ROUTE_REQUESTED && proc_id_eq(e->proc, side)) {
             asked++;
-        } else if (active >= 0 && e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL) {
+        } else if (active >= 0 && e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL &&
+                   (proc_id_eq(e->peer, side) || !proc_id_some(e->peer))) {
             if (first < 0) {
                 first = e->at.us - active;
             }

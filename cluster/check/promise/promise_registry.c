@@ -132,6 +132,22 @@ static int64_t unseated_us(const struct history *h, struct proc_id leader)
     return HISTORY_FOREVER;
 }
 
+/* When the fault took the leader down; FOREVER if it did not. A second fault within an election
+ * timeout counts as part of the first, unless it leaves no majority that could elect. */
+static int64_t leader_lost_us(const struct history *h, struct proc_id leader)
+{
+    const int64_t from = history_fault(h)->from;
+    if (!history_up(h, leader, SERVICE_NONE, from)) {
+        return from;
+    }
+
+    const int64_t unseated = unseated_us(h, leader);
+    if (unseated <= from + h->topology->timers.raft_election.us && history_quorum(h, unseated)) {
+        return unseated;
+    }
+    return HISTORY_FOREVER;
+}
+
 void promise_registry_leader(const struct history *h, struct check_result *ret)
 {
     const struct history_outage *fault = incident_fault(h, ret);
@@ -144,22 +160,28 @@ void promise_registry_leader(const struct history *h, struct check_result *ret)
 
     if (!proc_id_some(leader)) {
         check_report(ret, VERDICT_INCONCLUSIVE, "there was no leader before the fault");
-    } else if (history_up(h, leader, SERVICE_NONE, fault->from)) {
-        if (next != NULL && next->at.us < unseated_us(h, leader)) {
+        return;
+    }
+
+    const int64_t lost = leader_lost_us(h, leader);
+    if (lost == HISTORY_FOREVER) {
+        const int64_t unseated = unseated_us(h, leader);
+        if (next != NULL && next->at.us < unseated) {
             check_report(
                 ret, check_pass_if(ret, false), "%s led, and %s took its place although it is up",
                 topology_name(h->topology, leader), topology_name(h->topology, next->proc));
         } else {
-            check_report(ret, check_pass_if(ret, true), "%s led, and leads on",
-                         topology_name(h->topology, leader));
+            check_report(ret, check_pass_if(ret, true), "%s led, and %s",
+                         topology_name(h->topology, leader),
+                         unseated == HISTORY_FOREVER ? "leads on" : "did so until a later fault");
         }
     } else if (next == NULL) {
         check_report(ret, check_pass_if(ret, false), "%s led, and no node succeeded it",
                      topology_name(h->topology, leader));
     } else {
-        int64_t took = next->at.us - fault->from;
+        int64_t took = next->at.us - lost;
         int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
-        check_report(ret, check_pass_if(ret, took <= bound),
+        check_report(ret, check_pass_if(ret, took >= 0 && took <= bound),
                      "%s led; %s serves after %lld ms (bound %lld ms)",
                      topology_name(h->topology, leader), topology_name(h->topology, next->proc),
                      (long long)(took / MS), (long long)(bound / MS));
@@ -170,7 +192,7 @@ bool promise_registry_leader_lost(const struct history *h)
 {
     const struct history_outage *fault = history_fault(h);
     struct proc_id leader = leader_at(h, fault->from);
-    return proc_id_some(leader) && !history_up(h, leader, SERVICE_NONE, fault->from);
+    return proc_id_some(leader) && leader_lost_us(h, leader) != HISTORY_FOREVER;
 }
 
 void promise_registry_registers(const struct history *h, struct check_result *ret)

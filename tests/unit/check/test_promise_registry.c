@@ -109,6 +109,16 @@ TEST(test_promise_registry__replacing_a_healthy_leader_is_caught)
     good_run_caught("S7-LEADER");
 }
 
+TEST(test_promise_registry__a_leader_that_dies_just_after_the_fault_needs_a_successor)
+{
+    without_publisher();
+    good_run_find(EVENT_FAULT, (struct proc_id){0}, GOOD_FAULT)->peer = GOOD_PGA;
+    good_run_fault(EVENT_FAULT, GOOD_SUB1, "crash", GOOD_FAULT + 10 * GOOD_MS);
+    returns(GOOD_SUB1, GOOD_FAULT + 1000 * GOOD_MS);
+
+    good_run_caught("S7-LEADER");
+}
+
 TEST(test_promise_registry__a_dead_leader_needs_a_successor)
 {
     without_publisher();

@@ -2,6 +2,8 @@
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
 
+#include <string.h>
+
 TEST(test_scenario1__an_idle_phone_on_the_wrong_node_is_caught)
 {
     good_run_make();
@@ -14,6 +16,24 @@ TEST(test_scenario1__a_slow_gateway_is_caught)
     good_run_make();
     spoil_a_slow_gateway();
     good_run_caught("S1-GATEWAYS");
+}
+
+/* A power cut closes no connection, so a gateway must miss its keepalives first. */
+TEST(test_scenario1__after_a_power_cut_a_gateway_has_the_bound_of_the_phones)
+{
+    for (int in_time = 0; in_time < 2; in_time++) {
+        good_run_make();
+        spoil_a_slow_gateway();
+        struct event *fault = good_run_find(EVENT_FAULT, (struct proc_id){0}, GOOD_FAULT);
+        strcpy(fault->text, "power");
+        fault->value2 = FAULT_POWER;
+        good_topology.timers.home_bound = duration_ms(in_time ? 10000 : 3000);
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("S1-GATEWAYS")->verdict,
+                         in_time ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
 }
 
 TEST(test_scenario1__a_lost_phone_is_caught)
@@ -118,6 +138,18 @@ TEST(test_scenario1__calls_that_are_not_routed_are_caught)
 {
     good_run_make();
     spoil_calls_that_are_not_routed();
+    good_run_caught("S1-ROUTED-AGAIN");
+}
+
+TEST(test_scenario1__calls_that_another_side_routes_do_not_count)
+{
+    good_run_make();
+    for (struct event *e = good_events; e < good_events + good.events_n; e++) {
+        if (e->kind == EVENT_ROUTED) {
+            e->peer = GOOD_PGA;
+        }
+    }
+
     good_run_caught("S1-ROUTED-AGAIN");
 }
 
