@@ -148,7 +148,8 @@
       "the timers of the real site, for `rehome impact` and the profile `srnd`")                   \
     X("srnd_timers", "phone_keepalive",                                                            \
       "between a phone's keepalives to its server (default: 30s)")                                 \
-    X("srnd_timers", "standby_keepalive", "the same to its backup (default: 60s)")                 \
+    X("srnd_timers", "standby_keepalive",                                                          \
+      "the same to its backup, in whole periods of `phone_keepalive` (default: 60s)")              \
     X("srnd_timers", "fallback_watch",                                                             \
       "how long a phone watches its home before it returns (default: 120s)")                       \
     X("srnd_timers", "phone_misses", "keepalives that a hung server may miss (default: 3)")        \
@@ -172,7 +173,9 @@
     X("srnd_timers", "login_tries", "how many tries it makes (default: 3)")                        \
     X("", "raft", "how the log of Raft is compacted (docs/reference/raft.md)")                     \
     X("raft", "snapshot_every", "entries between two snapshots (default: 1024)")                   \
-    X("raft", "snapshot_keeps", "entries before a snapshot that stay in the log (default: 64)")    \
+    X("raft", "snapshot_keeps",                                                                    \
+      "entries before a snapshot that stay in the log (default: 64, or `snapshot_every` if that "  \
+      "is less)")                                                                                  \
     X("", "cti_server", "serves CTI clients by GED-188 at every PG side; may be empty: `{}`")      \
     X("cti_server", "password", "what a client must send; only the loopback works without one")    \
     X("cti_server", "drives", "ranges of agents that clients may control, and no fleet does")      \

@@ -34,7 +34,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "their group in time")                                                                       \
     X(gateways_rehome, promise_home_gateways, BOTH,                                                \
       "gateways whose CallManager died register with the first living member of their group "      \
-      "within `home_bound`, and within 3 s unless it hangs or is cut off")                         \
+      "within `home_bound`, and within 3 s unless it falls silent")                                \
     X(no_device_lost, promise_home_none_lost, SHARE,                                               \
       "each device of a CallManager that died moved, or kept its call")                            \
     X(none_at_publisher, promise_home_publisher, NONE,                                             \
@@ -51,7 +51,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(busy_phones_wait, promise_calls_stay, SHARE,                                                 \
       "phones whose call outlives its CallManager do not register until the call ends")            \
     X(busy_phones_rehome, promise_calls_after_hangup, BOTH,                                        \
-      "phones whose call outlived its CallManager register elsewhere in time once it is over")     \
+      "phones whose call outlived its CallManager register again in time once it is over")         \
     X(preserved_media, promise_calls_media, BOTH,                                                  \
       "the media of calls that outlive their CallManager does not pause")                          \
     X(preserved_features, promise_calls_features, NONE,                                            \
@@ -60,21 +60,21 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "calls that were being set up or transferred when their CallManager died drop, and are "     \
       "logged as dropped")                                                                         \
     X(calls_go_on, promise_calls_go_on, NONE,                                                      \
-      "connected calls with a running CallManager continue, and no media pauses")                  \
+      "connected calls that are not tied to a failed CallManager continue, and no media pauses")   \
     X(features_work, promise_calls_features_stay, NONE,                                            \
-      "calls from before the fault are put on hold and colleagues consulted, and no button is "    \
-      "refused for want of a CallManager")                                                         \
+      "calls from before the fault are held or consulted on, none loses its CallManager, and no "  \
+      "button is refused for want of one")                                                         \
     /* call records */                                                                             \
     X(records_at_fault, promise_calls_records, SHARE,                                              \
-      "each call that the fault takes out of the PG's sight has a record of its data up to the "   \
-      "fault")                                                                                     \
+      "each agent's call that the fault takes out of the PG's sight has a record of its data up "  \
+      "to the fault")                                                                              \
     X(second_record, promise_calls_second, NONE,                                                   \
-      "a call that the fault takes out of the PG's sight has one further record at most if the "   \
-      "PG switches, none if it does not, and no linked one")                                       \
+      "an agent's call that the fault takes out of the PG's sight has one further record at most " \
+      "if the PG switches, none if it does not, and no linked one")                                \
     X(late_wrapup, promise_calls_wrapup, NONE,                                                     \
       "the record of a cut call holds no wrap-up data entered after the fault")                    \
     X(cut_data, promise_calls_data_lost, NONE,                                                     \
-      "no record holds data entered for calls and wrap-ups that a PG switch cut")                  \
+      "no record holds wrap-up data entered for calls and wrap-ups that a PG switch cut")          \
     /* agents */                                                                                   \
     X(agents_logged_out, promise_agents_out, NONE,                                                 \
       "agents whose phone lost its CallManager are logged out with 50003, and get no call until "  \
@@ -82,7 +82,8 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(agents_return, promise_agents_back, BOTH,                                                    \
       "agents who were logged out log in again once their phone is registered")                    \
     X(other_agents_stay, promise_agents_others, SHARE,                                             \
-      "agents whose CallManager lives while another one dies stay logged in")                      \
+      "agents whose CallManager lives while another one dies stay logged in, unless their phone "  \
+      "goes home")                                                                                 \
     X(no_agent_logged_out, promise_agents_none_out, SHARE,                                         \
       "the fault logs no agent out with 50003")                                                    \
     X(agents_keep_state, promise_agents_states, NONE,                                              \
@@ -96,8 +97,8 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(pg_switches, promise_pg_taken, TIME,                                                         \
       "the other PG side confirms all its monitors, then is active")                               \
     X(pg_as_wired, promise_pg_as_due, TIME,                                                        \
-      "the other PG side takes over if the active side or its CTI Manager failed; otherwise the "  \
-      "active side stays active")                                                                  \
+      "the other PG side takes over if the active side or its CTI Manager's node failed, even in " \
+      "part; otherwise the active side stays active")                                              \
     X(pg_routes, promise_pg_routed, TIME,                                                          \
       "calls to dialled numbers are routed by the side that has to be active")                     \
     X(pg_stands_by, promise_pg_stands_by, NONE,                                                    \
@@ -105,7 +106,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(pg_stays, promise_pg_stays, NONE, "the active PG side does not change after recovery")       \
     /* times without control */                                                                    \
     X(no_control, promise_control_none, NONE,                                                      \
-      "while neither PG side can act, no side is active and no call is routed")                    \
+      "while neither PG side can act, no side becomes active and no call is routed")               \
     X(control_returns, promise_control_back, TIME,                                                 \
       "a PG side is active in time after a PG side returned, and after a CTI Manager did")         \
     X(control_routes, promise_control_routed, NONE,                                                \
@@ -133,9 +134,9 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "the active PG side does not change when the network is whole")                              \
     X(flap_noticed, promise_flap_noticed, NONE,                                                    \
       "the active PG side notices each cut of a flapping link to its CTI Manager, unless the "     \
-      "link was still down")                                                                       \
+      "link was still down, which excuses half of the cuts at most")                               \
     X(flap_moves, promise_flap_moves, NONE,                                                        \
-      "the active PG side changes at most twice while the link to its CTI Manager flaps")          \
+      "a PG side becomes active at most twice after the first cut of a flapping link")             \
     X(flap_taken, promise_flap_taken, TIME,                                                        \
       "the other PG side takes over in time after the first cut of a flapping link, with all "     \
       "monitors")                                                                                  \
@@ -180,7 +181,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(member_returns, promise_raft_member, NONE,                                                   \
       "the node that was removed stopped its services, and is a member again in the end")          \
     X(same_state, promise_return_hash, NONE,                                                       \
-      "after recovery, all nodes hold the same state of the registry")                             \
+      "after recovery, all members hold the same state of the registry")                           \
     /* the safety properties of the Raft paper */                                                  \
     X(election_safety, promise_safety_election, NONE, "a term has at most one leader")             \
     X(leader_append_only, promise_safety_append_only, NONE,                                        \
@@ -203,8 +204,8 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(controller_returns, promise_icm_returns, NONE,                                               \
       "the side that failed returns, and is given the state and the records that it lacks")        \
     X(controller_routes, promise_icm_routed, BOTH,                                                 \
-      "when a side of the controller fails each request for a route is answered, within the time " \
-      "that a change of side may take")                                                            \
+      "when a side of the controller fails each request for a route is answered, or its call "     \
+      "ends, within the time that a change of side may take")                                      \
     X(controller_pg_stays, promise_icm_pg_stays, NONE,                                             \
       "no PG side becomes active or gives up when a side of the controller fails")                 \
     X(no_record_cut, promise_icm_whole, NONE,                                                      \
@@ -212,12 +213,13 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(gone_none_routed, promise_gone_none_routed, NONE,                                            \
       "while the whole controller is down, no call is routed")                                     \
     X(gone_wait, promise_gone_wait, NONE,                                                          \
-      "while the whole controller is down, callers are turned away only when the time for an "     \
-      "answer is up")                                                                              \
+      "while the whole controller is down, outside callers are turned away only when the time "    \
+      "for an answer is up")                                                                       \
     X(gone_outbox, promise_gone_outbox, SHARE,                                                     \
       "records that are written while the whole controller is down are stored afterwards")         \
     X(gone_routes, promise_gone_routed, BOTH,                                                      \
-      "callers who still wait when a side of the controller serves again are answered in time")    \
+      "callers who still wait when a side of the controller serves again are answered in time, "   \
+      "or leave")                                                                                  \
     X(gone_pair, promise_gone_pair, NONE,                                                          \
       "after both sides of the controller were gone they are a pair again, and each logger asked " \
       "the other one for what it lacks")                                                           \
@@ -227,8 +229,8 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(split_one, promise_split_one, NONE,                                                          \
       "at no time do both sides of the controller serve alone")                                    \
     X(split_routes, promise_split_routed, BOTH,                                                    \
-      "while the sides of the controller lose each other each request for a route is answered, "   \
-      "and none waits longer than a change of the path may take")                                  \
+      "while the sides of the controller lose each other each request for a route is answered or " \
+      "its call ends, and none waits longer than a change of the path may take")                   \
     X(split_records, promise_split_records, SHARE,                                                 \
       "every record that a PG side writes since the sides of the controller lost each other is "   \
       "stored")                                                                                    \

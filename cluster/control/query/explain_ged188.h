@@ -32,7 +32,8 @@
     X(Status, E, INVALID_NUM_PARTIES, 30, "the count of parties is wrong")                         \
     X(Status, E, INCONSISTENT_AGENT_DATA, 32,                                                      \
       "the id, extension and instrument name different agents")                                    \
-    X(Status, E, NOT_CALL_PARTY, 35, "the agent is not in that call, or not under `drives`")       \
+    X(Status, E, NOT_CALL_PARTY, 35,                                                               \
+      "the agent is not in that call, not under `drives`, or not this session's")                  \
     X(Status, E, INVALID_PASSWORD, 36, "ClientPassword is not that of cti_server")                 \
     X(Status, E, CLIENT_DISCONNECTED, 37, "the client hung up, or did not read")                   \
     X(Status, E, INVALID_NUM_SKILL_GROUPS, 39, "the count of skill groups is wrong")               \
@@ -41,7 +42,7 @@
     X(Status, E, MUTUALLY_EXCLUS_DEVICEID_TYPES, 54, "a monitor is for either a call or a device") \
     X(Status, E, INVALID_MONITORID, 55, "the session has no such monitor")                         \
     X(Status, E, TOO_MUCH_DATA, 73,                                                                \
-      "a limit on variables, monitors or unfinished messages is reached")                          \
+      "a limit on fields, variables, monitors or unfinished messages is reached")                  \
     X(Status, E, INVALID_NUM_NAMED_VARIABLES, 77, "the count of named variables is wrong")         \
     X(Status, E, INVALID_NUM_NAMED_ARRAYS, 78, "the count of named arrays is wrong")               \
     X(Status, E, INVALID_DEVICE, 87, "this pair has no such device")                               \
@@ -62,9 +63,11 @@
     X(FailureCode, CF, NO_HELD_CALL, 25, "the request needs a held call")                          \
     X(FailureCode, CF, NO_CALL_TO_ANSWER, 28,                                                      \
       "the request names no call, and the phone does not ring")                                    \
-    X(FailureCode, CF, SERVICE_BUSY, 32, "the line is busy, or too many requests are open")        \
+    X(FailureCode, CF, SERVICE_BUSY, 32,                                                           \
+      "the line is busy, forwards form a loop, or too many requests or calls are open")            \
     X(FailureCode, CF, RESOURCE_OUT_OF_SERVICE, 34,                                                \
-      "the phone or the PG side is out of service, as during a failover; try again")               \
+      "a phone, the PG side or its CTI Manager is out of service, as during a failover; try "      \
+      "again")                                                                                     \
     X(ServicesRequested, SERVICE, CLIENT_EVENTS, 0x1, "the events of one agent")                   \
     X(ServicesRequested, SERVICE, CALL_DATA_UPDATE, 0x2, "setting the variables of a call")        \
     X(ServicesRequested, SERVICE, CLIENT_CONTROL, 0x4, "requests that change an agent or a call")  \
@@ -72,7 +75,7 @@
     X(ServicesRequested, SERVICE, PERIPHERAL_MONITOR, 0x20,                                        \
       "monitors of single devices and calls")                                                      \
     X(ServicesRequested, SERVICE, ACTIVE_STANDBY, 0x02000000,                                      \
-      "a session at the standby side, too")                                                        \
+      "from version 24, a session at the standby side, too")                                       \
     X(AgentState, AGENT, LOGIN, 0, "the agent logs in")                                            \
     X(AgentState, AGENT, LOGOUT, 1, "logged out")                                                  \
     X(AgentState, AGENT, NOT_READY, 2, "logged in, and gets no routed calls")                      \

@@ -65,8 +65,8 @@ enum scenario_field {
 #define SCENARIO_STEP_MAP(X)                                                                       \
     X(HEALTHY, healthy, 0, 0, "wait until the cluster is healthy")                                 \
     X(TRAFFIC, traffic, SCENARIO_FIELD_COUNT, 0,                                                   \
-      "wait until `count` legs are up, one on hold, one being set up; when time is up, one leg "   \
-      "is enough")                                                                                 \
+      "wait until `count` legs are up, one on hold if the site holds calls, one being set up; "    \
+      "when time is up, one leg is enough")                                                        \
     X(BREAK, break, 0, SCENARIO_FIELDS_BREAK,                                                      \
       "break `target` (else: the scenario's) as `how` and `service` say (else: the trigger)")      \
     X(CUT, cut, SCENARIO_FIELD_SIDES, SCENARIO_FIELDS_CUT,                                         \
@@ -81,10 +81,11 @@ enum scenario_field {
     X(PG_MOVED, pg_moved, 0, 0, "wait until the other PG side is active with all monitors")        \
     X(PG_BACK, pg_back, 0, 0, "wait until some PG side is active with all monitors")               \
     X(PG_DUE, pg_due, 0, 0,                                                                        \
-      "wait for the other PG side if the active one failed or lost its CTI Manager, otherwise "    \
-      "for either")                                                                                \
+      "wait for the other PG side if the active one or its CTI Manager was broken, otherwise for " \
+      "either; not at all if neither can act")                                                     \
     X(PG_NONE, pg_none, 0, 0, "wait until no PG side is active")                                   \
-    X(PAIRED, paired, 0, 0, "wait until the PG sides see each other, and each its CTI Manager")    \
+    X(PAIRED, paired, 0, 0,                                                                        \
+      "wait until the PG sides see each other, and each its CTI Manager and the controller")       \
     X(REST, rest, SCENARIO_FIELD_COUNT, 0,                                                         \
       "let `count` agents be not ready, at once or after their calls")                             \
     X(LOOK_ON, look_on, 0, 0, "let time pass")                                                     \
@@ -109,9 +110,10 @@ enum scenario_field {
       "undo the faults of a target, or only that of `how`, or between sides (default: all "        \
       "faults)")                                                                                   \
     X(PHONES_HOME, phones_home, 0, 0,                                                              \
-      "wait until every simulated phone is at the first member of its group; when time is up, "    \
-      "one in a call may still be elsewhere, as it goes home after it")                            \
-    X(HOME, home, 0, 0, "wait until every simulated device is at the first member of its group")   \
+      "wait until every simulated phone is at the first living member of its group; when time is " \
+      "up, one in a call may still be elsewhere, as it goes home after it")                        \
+    X(HOME, home, 0, 0,                                                                            \
+      "wait until every simulated device is at the first living member of its group")              \
     X(TRAFFIC_OFF, traffic_off, 0, 0, "let no new call begin")                                     \
     X(QUIET, quiet, 0, 0,                                                                          \
       "wait until all calls and wrap-ups are over and all records delivered; with SIP phones "     \
@@ -145,7 +147,7 @@ enum scenario_field {
     X(CHOOSE, choose, SCENARIO_FIELD_CHOICES, SCENARIO_FIELD_SHOW,                                 \
       "as say; the reader picks one of the `choices`, and sees the steps of that `branch`")        \
     X(CLAIM, claim, SCENARIO_FIELD_EVIDENCE, SCENARIO_FIELD_FAILS,                                 \
-      "end a lesson with `text`, and check it against the sentences in `evidence`")                \
+      "end a lesson with `text`; the simulation checks it against the sentences in `evidence`")    \
     X(END, end, 0, 0, "as the last of the `actions`: the run lasts until its time")
 
 #define SCENARIO_ENUM(name, word, must, may, meaning) SCENARIO_##name,

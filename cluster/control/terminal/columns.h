@@ -82,7 +82,7 @@
     X(FAULT, "FAULT>", "the number of a fault, for `rehome heal`")                                 \
     X(AT, "AT>", "when a fault came, after the first one")                                         \
     X(NOTICED, "NOTICED>", "how long after a fault the first process noticed it")                  \
-    X(ELECTED, "ELECTED>", "how long after a fault a new leader served")                           \
+    X(ELECTED, "ELECTED>", "how long after a fault a new leader was elected")                      \
     X(REHOMED, "REHOMED>", "how long after a fault the last idle phone had a server again")        \
     X(SWITCH, "SWITCH>", "how long after a fault the other PG side had control")                   \
     X(OUT, "OUT>", "how many agents a fault logged out")                                           \
@@ -114,7 +114,7 @@
       "of a scenario: the required outcome; of a leg in the ledger: the classes that the faults "  \
       "allow")                                                                                     \
     X(RESULT, "RESULT~", "of a scenario: the checks that judge it; explain knows each")            \
-    X(VERDICT, "VERDICT", "of a check: pass, fail, or inconclusive (it saw too little to judge)")  \
+    X(VERDICT, "VERDICT", "pass, fail, inconclusive (too little was seen), or does not apply")     \
     X(CHECK, "CHECK", "a standard check, or one of a scenario; explain knows each")                \
     X(OBSERVED, "OBSERVED~", "what a check saw")                                                   \
     X(SIZE, "SIZE>", "what a recorded run takes on disk")                                          \

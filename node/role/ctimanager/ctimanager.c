@@ -332,8 +332,8 @@ static bool wanted(const struct ctimanager *m, struct device_id device)
     return false;
 }
 
-/* A route point never moves back. If it did not wait, the order in which the nodes of a new cluster
- * happen to start would decide where it stays. */
+/* A route point moves back only when islands meet. If it did not wait, the order in which the nodes
+ * of a new cluster happen to start would decide where it stays. */
 static bool waits_for_first_member(struct ctimanager *m, struct ctimanager_point *point,
                                    struct instant now)
 {
