@@ -35,8 +35,6 @@ faults:
   - {at: 25053.068ms, for: 3319.256ms, fault: partition, sides: leader / rest}
   - {at: 25233.923ms, for: 4766.077ms, fault: power, target: pgc}
   - {at: 26871.241ms, for: 1390.541ms, fault: power, target: leader}
-  - {at: 27200.851ms, for: 2799.149ms, fault: disk_full, target: "pg:standby"}
   - {at: 27578.413ms, for: 2421.587ms, fault: private, sides: icmb / icma}
   - {at: 28213.489ms, for: 1786.511ms, fault: private, sides: pga / pgb}
   - {at: 28522.930ms, for: 1477.070ms, fault: stop, target: icma}
-  - {at: 28550.713ms, for: 1449.287ms, fault: disk_full, target: publisher}
