@@ -506,7 +506,7 @@ static void transferred(struct opc *o, const struct msg_device_event *e)
     struct opc_leg *leg = opc_table_leg(o, e->call, e->device);
     if (leg != NULL) {
         leg->disposition = call_id_some(e->old_call) ? TCD_ANNOUNCED_TRANSFER : TCD_BLIND_TRANSFER;
-        opc_table_call(o, e->call)->moved = true;
+        opc_kind_handed_on(o, leg, e->other);
     }
 }
 

@@ -51,3 +51,19 @@ void opc_kind_transferred(struct opc_leg *leg, struct opc_call *to)
         }
     }
 }
+
+void opc_kind_handed_on(struct opc *o, const struct opc_leg *leg, struct device_id party)
+{
+    struct opc_call *call = opc_table_call(o, leg->call);
+    call->moved = true;
+
+    /* The target's node may have reported its leg first, which then looked like a direct call. */
+    for (uint32_t place = call->legs; place != 0; place = o->legs[place].next) {
+        struct opc_leg *one = &o->legs[place];
+        const bool target = one != leg && !device_id_eq(one->device, party) && one->inbound &&
+                            one->state != LEG_ENDED && one->begin_us >= leg->begin_us;
+        if (target && one->call_type == opc_kind_of(o, one)) {
+            opc_kind_transferred(one, call);
+        }
+    }
+}

@@ -92,6 +92,8 @@ void opc_kind_consult(struct opc *o, struct opc_leg *leg);
 /* The leg joined the call by a transfer. It inherits the call's RouterCallKey, unless it has one of
  * its own. */
 void opc_kind_transferred(struct opc_leg *leg, struct opc_call *to);
+/* The leg has transferred its call. `party` is the device that stays in the call. */
+void opc_kind_handed_on(struct opc *o, const struct opc_leg *leg, struct device_id party);
 
 /* opc: outputs and deadlines. */
 void opc_put(struct opc *o, const struct opc_output *output);

@@ -17,6 +17,7 @@ struct phone_event {
     uint32_t nth;
     uint64_t call, old_call;
     enum reason reason;
+    struct device_id other;
     const char *from, *to;
 };
 
@@ -32,6 +33,7 @@ static inline void send_event(struct pg_world *w, const struct phone_event *h)
                                    .call = {h->call},
                                    .kind = h->kind,
                                    .reason = h->reason,
+                                   .other = h->other,
                                    .old_call = {h->old_call}};
     snprintf(e->from, sizeof e->from, "%s", h->from != NULL ? h->from : "5551234");
     snprintf(e->to, sizeof e->to, "%s", h->to != NULL ? h->to : "80001");

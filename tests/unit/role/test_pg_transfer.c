@@ -124,6 +124,41 @@ TEST(test_pg_transfer__blind_transfer_is_a_row_for_each_leg)
     pg_world_free(w);
 }
 
+TEST(test_pg_transfer__a_phone_may_ring_before_the_blind_transfer_is_heard_of)
+{
+    struct pg_world *w = ready();
+
+    pg_world_routed_call(w, A, 0, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_RINGING, 1, CALL, .to = "1002");
+    SEND_EVENT(w, DEVICE_EVENT_TRANSFERRED, 0, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_TRANSFERRED);
+    pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 1, CALL, .reason = REASON_HUNG_UP);
+
+    const struct msg_record_tcd *rows = w->sides[A].rows;
+    assert_int_equal(w->sides[A].rows_n, 2);
+    assert_int_equal(rows[1].call_type, 4);
+    assert_int_equal(rows[1].key, rows[0].key);
+    assert_int_equal(rows[1].key_seq, rows[0].key_seq + 1);
+    pg_world_free(w);
+}
+
+TEST(test_pg_transfer__the_party_that_is_transferred_keeps_its_call_type)
+{
+    struct pg_world *w = ready();
+    SEND_EVENT(w, DEVICE_EVENT_ORIGINATED, 0, CALL, .from = "1001", .to = "1002");
+    SEND_EVENT(w, DEVICE_EVENT_RINGING, 1, CALL, .from = "1001", .to = "1002");
+    SEND_EVENT(w, DEVICE_EVENT_CONNECTED, 1, CALL, .from = "1001", .to = "1002");
+    SEND_EVENT(w, DEVICE_EVENT_CONNECTED, 0, CALL, .from = "1001", .to = "1002");
+
+    SEND_EVENT(w, DEVICE_EVENT_TRANSFERRED, 0, CALL, .other = {2});
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 1, CALL, .reason = REASON_HUNG_UP);
+    pg_world_ask(w, A, 1, AGENT_REQUEST_WRAPUP_DONE);
+
+    assert_int_equal(only_row(w)->call_type, 10);
+    pg_world_free(w);
+}
+
 TEST(test_pg_transfer__conference_is_a_row_for_each_leg)
 {
     struct pg_world *w = consulting();
