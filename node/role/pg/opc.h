@@ -79,7 +79,7 @@ struct opc_agent {
     enum agent_state state;
     enum agent_state before; /* READY or NOT_READY: the state to return to after the call */
     uint32_t reason_code;
-    uint32_t code_after; /* came with a NOT_READY that waits for the end of the call */
+    uint32_t code_after; /* the reason code to return to, with `before` */
     uint32_t epoch;      /* the phone's device epoch at login */
     int64_t since_us, login_us;
     struct call_id reserved; /* the call that the agent is reserved for */

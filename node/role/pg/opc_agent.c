@@ -127,6 +127,7 @@ void opc_agent_busy(struct opc *o, struct opc_agent *a, enum agent_state state)
 
     if (idle(a->state)) {
         a->before = a->state;
+        a->code_after = a->reason_code;
     }
     a->deadline_us = 0;
 

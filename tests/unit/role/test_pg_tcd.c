@@ -482,6 +482,27 @@ TEST(test_pg_tcd__reason_code_of_an_agent_is_kept)
     pg_world_free(w);
 }
 
+TEST(test_pg_tcd__reason_code_outlasts_a_direct_call)
+{
+    struct pg_world *w = ready();
+    struct pg *pg = &w->sides[A].pg;
+    assert_int_equal(
+        pg_client_request(pg, w->now, (struct agent_id){5001}, AGENT_REQUEST_NOT_READY, 17),
+        REASON_NONE);
+
+    pg_world_event(w, A, DEVICE_EVENT_ORIGINATED, phone, CALL, REASON_NONE);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_HUNG_UP);
+    assert_int_equal(pg->opc.agents[0].reason_code, 17);
+
+    pg_world_event(w, A, DEVICE_EVENT_RINGING, phone, CALL + 1, REASON_NONE);
+    pg_world_event(w, A, DEVICE_EVENT_CONNECTED, phone, CALL + 1, REASON_NONE);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL + 1, REASON_HUNG_UP);
+    pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
+    assert_int_equal(pg->opc.agents[0].state, AGENT_STATE_NOT_READY);
+    assert_int_equal(pg->opc.agents[0].reason_code, 17);
+    pg_world_free(w);
+}
+
 TEST(test_pg_tcd__reason_code_given_during_a_call_applies_after_it)
 {
     struct pg_world *w = ready();
