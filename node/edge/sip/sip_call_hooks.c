@@ -169,6 +169,10 @@ static void on_response(void *self, struct sip_transaction_id id, struct sip_own
 {
     const struct sip_call_hooks *h = self;
     const struct sip_message *m = in->message;
+    if (id.v == 0) {
+        owner.ref &= SIP_CALL_ASKED; /* the 2xx of a second phone belongs to no line */
+    }
+
     if (sip_preserved_owns(owner)) {
         sip_preserved_response(h->preserved, owner, m);
         return;

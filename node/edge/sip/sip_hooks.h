@@ -47,7 +47,7 @@ struct sip_hooks {
     void (*cancelled)(void *self, struct sip_transaction_id invite, struct sip_owner owner);
     /* A provisional response, or the first final one. The edge acknowledges a failed INVITE; a 2xx
      * needs sip_transaction_ack. Responses to a CANCEL do not arrive here. A later 2xx with
-     * another To tag does, without an `id` and with a `ref` of 0. */
+     * another To tag does, without an `id`. */
     void (*response)(void *self, struct sip_transaction_id id, struct sip_owner owner,
                      const struct sip_input *in);
     /* A request of ours got no final response, or a 2xx of ours to an INVITE got no ACK. The

@@ -386,7 +386,7 @@ static void take_final(struct sip_edge *e, struct sip_slot *t, const struct sip_
 /* A proxy has forked our INVITE, and a second device has answered it. */
 static void take_fork(struct sip_edge *e, const struct sip_slot *t, const struct sip_input *in)
 {
-    const struct sip_owner owner = {.device = t->owner.device, .call = t->owner.call};
+    const struct sip_owner owner = t->owner;
     sip_edge_trace_input(e, in, owner);
     if (e->config.hooks.response != NULL) {
         e->config.hooks.response(e->config.hooks.self, (struct sip_transaction_id){0}, owner, in);

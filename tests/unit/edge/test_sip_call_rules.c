@@ -132,6 +132,28 @@ TEST(test_sip_call_rules__an_offer_in_an_unwanted_200_is_answered_before_the_bye
     site_close();
 }
 
+TEST(test_sip_call_rules__an_offer_in_the_200_of_a_second_phone_is_answered)
+{
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, false);
+    ua_dial(a, "1002", "", "");
+    ua_expect(b, "INVITE");
+    ua_respond(b, 488, "");
+    ua_expect(b, "ACK");
+    assert_int_equal(ua_expect(b, "INVITE")->body.n, 0);
+    ua_respond(b, 200, ua_sdp(b, 5000, "sendrecv"));
+    ua_expect(b, "ACK");
+
+    b->tag = "fork";
+    ua_respond_invite(b, 200, ua_sdp(b, 6000, "sendrecv"));
+    assert_int_not_equal(ua_expect(b, "ACK")->body.n, 0);
+    ua_check_media(b, 9, "inactive");
+    ua_expect(b, "BYE");
+    assert_true(ua_got(b, "tag=fork"));
+    site_close();
+}
+
 TEST(test_sip_call_rules__an_early_dialog_takes_a_bye_but_no_second_invite)
 {
     site_open();
