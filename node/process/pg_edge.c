@@ -55,6 +55,7 @@ static struct ged188_route route_of(struct opc *opc, const struct opc_agent *a)
 static void on_agent(void *process, const struct opc_agent *a)
 {
     struct pg *pg = &((struct pg_process *)process)->pg;
+    ged188_agents_wrap(server(process), a->info.nth, pg->opc.legs[a->wrapping].call);
     ged188_agents_set(server(process), a->info.nth, a->state, a->reason_code,
                       pg->opc.devices[a->info.device.v].in_service,
                       (struct instant){a->since_us - pg->clock_us});

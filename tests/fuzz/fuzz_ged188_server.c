@@ -196,6 +196,7 @@ static void step(struct tape *t)
                           server.now);
 
         const struct ged188_route route = {.call = draw_call(t), .from = "555", .to = "800"};
+        ged188_agents_wrap(&server, path.stream % topology.agents_n, route.call);
         ged188_precall_set(&server, path.stream % topology.agents_n, &route);
     } else if (choice < 62) {
         ged188_server_enter(&server,

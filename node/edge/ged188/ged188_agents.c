@@ -154,6 +154,12 @@ static void tell_service(struct ged188_server *s, struct device_id phone, bool i
     ged188_tell_all(s, &m, GED188_BRIDGES | GED188_DEVICE, phone, NULL);
 }
 
+void ged188_agents_wrap(struct ged188_server *s, uint32_t nth, struct call_id call)
+{
+    ASSERT(nth < s->topology->agents_n);
+    s->agents[nth].wrapping = call;
+}
+
 void ged188_agents_set(struct ged188_server *s, uint32_t nth, enum agent_state state, uint32_t code,
                        bool in_service, struct instant since)
 {

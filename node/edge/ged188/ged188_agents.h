@@ -7,6 +7,9 @@
 /* Take the state of the topology's nth agent, and tell the clients what changed. */
 void ged188_agents_set(struct ged188_server *s, uint32_t nth, enum agent_state state, uint32_t code,
                        bool in_service, struct instant since);
+/* Name the call that the nth agent wraps up, or none. It need not be the last to leave the phone,
+ * so only the PG knows it. */
+void ged188_agents_wrap(struct ged188_server *s, uint32_t nth, struct call_id call);
 
 /* The agent of this pair at a device; NULL if there is none. */
 struct ged188_agent *ged188_agents_at(struct ged188_server *s, struct device_id device);

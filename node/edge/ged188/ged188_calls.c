@@ -240,7 +240,6 @@ static void forget_at_agent(struct ged188_server *s, struct ged188_agent *a,
             a->calls[i] = a->calls[--a->calls_n];
         }
     }
-    a->last_call = call->id;
 }
 
 /* A call of two ends when either leaves like this, although the other has yet to report. */

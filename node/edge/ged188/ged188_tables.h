@@ -72,7 +72,7 @@ struct ged188_agent {
     bool arrived;                      /* that call has reached the phone */
     uint32_t calls_n;
     uint32_t calls[GED188_AGENT_CALLS_MAX]; /* indexes into calls */
-    struct call_id last_call;               /* wrap-up data may still come for it */
+    struct call_id wrapping;                /* the call in wrap-up, or none */
     uint64_t dialling;                      /* the ticket of an order that will begin a call */
 };
 

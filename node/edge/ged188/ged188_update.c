@@ -36,7 +36,8 @@ enum ged188_status ged188_update_request(struct ged188_server *s, struct ged188_
     const bool live = ged188_calls_party(call, phone) != NULL;
     const bool wrapping =
         (a->state == GED188_AGENT_WORK_READY || a->state == GED188_AGENT_WORK_NOT_READY) &&
-        ged188_calls_number(a->last_call) == request->connection_call_id;
+        call_id_some(a->wrapping) &&
+        ged188_calls_number(a->wrapping) == request->connection_call_id;
     if (!live && !(wrapping && wrapup != NULL)) {
         return call != NULL ? GED188_E_NOT_CALL_PARTY : GED188_E_INVALID_CALLID;
     }
@@ -50,7 +51,7 @@ enum ged188_status ged188_update_request(struct ged188_server *s, struct ged188_
         return status;
     }
     if (wrapup != NULL &&
-        enter_wrapup(s, a, live ? call->id : a->last_call, wrapup) != REASON_NONE) {
+        enter_wrapup(s, a, live ? call->id : a->wrapping, wrapup) != REASON_NONE) {
         return GED188_E_UNSPECIFIED_FAILURE;
     }
 

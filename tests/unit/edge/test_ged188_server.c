@@ -212,6 +212,7 @@ TEST_WITH(test_ged188_server__wrapup_data_are_taken_after_the_call, set_up, NULL
 {
     happen(DEVICE_EVENT_CONNECTED, "1001", REASON_NONE);
     happen(DEVICE_EVENT_DISCONNECTED, "1001", REASON_HUNG_UP);
+    ged188_agents_wrap(&server, 0, call);
     set_agent(0, AGENT_STATE_WORK_READY);
     open_as(1, BRIDGE, "");
 
@@ -222,6 +223,32 @@ TEST_WITH(test_ged188_server__wrapup_data_are_taken_after_the_call, set_up, NULL
     HEARD(1, GED188_SET_CALL_DATA_CONF);
     assert_true(call_id_eq(seen.wrapup.call, call));
     assert_string_equal(seen.wrapup.text, "sold");
+}
+
+TEST_WITH(test_ged188_server__wrapup_data_are_taken_only_for_the_call_in_wrapup, set_up, NULL)
+{
+    happen(DEVICE_EVENT_CONNECTED, "1001", REASON_NONE);
+    happen(DEVICE_EVENT_DISCONNECTED, "1001", REASON_HUNG_UP);
+    ged188_agents_wrap(&server, 0, call);
+    set_agent(0, AGENT_STATE_WORK_READY);
+    struct msg_device_event other = {.device = topology_number(&topology, "1001"),
+                                     .call = {call.v + 1},
+                                     .kind = DEVICE_EVENT_RINGING};
+    ged188_devices_event(&server, &other);
+    other.kind = DEVICE_EVENT_DISCONNECTED;
+    ged188_devices_event(&server, &other);
+    open_as(1, BRIDGE, "");
+
+    write_about_call(GED188_SET_CALL_DATA_REQ, "1001");
+    ged188_add_text(&m, GED188_TAG_WRAPUP_DATA, "sold");
+    send_request(1);
+    HEARD(1, GED188_SET_CALL_DATA_CONF);
+    assert_true(call_id_eq(seen.wrapup.call, call));
+
+    m.connection_call_id = ged188_calls_number(other.call);
+    send_request(1);
+    assert_int_equal(last.status, GED188_E_INVALID_CALLID);
+    assert_true(call_id_eq(seen.wrapup.call, call));
 }
 
 TEST_WITH(test_ged188_server__full_tables_refuse_only_the_newcomer, set_up, NULL)
