@@ -50,6 +50,7 @@ enum err pg_init(struct pg *pg, const struct topology *topology, struct proc_id 
     duplex_init(&pg->duplex, topology, self, world);
     struct opc_sink sink = {.context = pg, .output = pg_out_sink};
     opc_init(&pg->opc, topology, pg->duplex.pair, &sink);
+    memset(pg->queued, 0, (pg->opc.calls_max + 1) * sizeof *pg->queued);
     pim_init(&pg->pim, topology, self, world);
     outbox_init(&pg->outbox, world);
     desktop_init(&pg->desktop, world, &pg->opc);
@@ -334,6 +335,9 @@ static void provider_opened(struct pg *pg, const struct msg_provider_opened *m)
     if (pg->duplex.state == DUPLEX_ACTIVE && pim_awaits_route(&pg->pim)) {
         struct msg_private_input in = {.kind = OPC_INPUT_TICK};
         pg_inputs_apply(pg, &in);
+    }
+    if (pg->duplex.state == DUPLEX_ACTIVE && pg->pim.state == PIM_OPEN) {
+        pg_out_requeue(pg);
     }
 }
 

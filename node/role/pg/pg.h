@@ -77,6 +77,7 @@ struct pg {
     struct standby_rows late; /* recent rows of the acting peer */
     uint32_t held_n;
     struct msg_private_input held[PG_HELD_MAX]; /* inputs received while the side is unsure */
+    uint64_t queued[OPC_LEGS_MAX + 1]; /* by slot of a call: its last request that was queued */
 };
 
 /* `topology` and `world` must outlive it.

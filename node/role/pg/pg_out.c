@@ -2,6 +2,7 @@
 
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
+#include "node/role/pg/opc_parts.h"
 #include "proto/record.h"
 
 #include <stdio.h>
@@ -230,10 +231,28 @@ static void ask_cti(struct pg *pg, const struct opc_output *o)
     if (o->key == KEY_ROUTE && o->number[0] != '\0') {
         request.route = true;
         request.request = o->request;
+    } else if (o->key == KEY_ROUTE) {
+        pg->queued[opc_table_call(&pg->opc, o->call) - pg->opc.calls] = o->request;
     }
 
+    /* A route to an agent is repeated when its reservation expires, and a ROUTE without a number
+     * when the provider is resumed. */
     if (pim_ask(&pg->pim, &request, o->device, o->number) != ERR_OK) {
-        pg->rejected++; /* the agent's reservation will expire, and the call is rerouted */
+        pg->rejected++;
+    }
+}
+
+void pg_out_requeue(struct pg *pg)
+{
+    for (uint32_t i = 1; i <= pg->opc.calls_max; i++) {
+        const struct opc_call *call = &pg->opc.calls[i];
+        if (call->waiting && pg->queued[i] == call->request) {
+            ask_cti(pg, &(struct opc_output){.device = call->point,
+                                             .call = call->id,
+                                             .request = call->request,
+                                             .key = KEY_ROUTE,
+                                             .number = ""});
+        }
     }
 }
 

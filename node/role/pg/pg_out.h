@@ -12,5 +12,8 @@ void pg_out_reject(struct pg *pg, struct proc_id peer, enum reason reason, const
 void pg_out_standby_rows(struct pg *pg);
 /* Resend the last cancels, all agents and all waiting callers to the controller. */
 void pg_out_resend_all(struct pg *pg);
+/* Repeat the ROUTE without a number for every queued caller. A broken JTAPI link may have lost it,
+ * and the CallManager would then end the call after `route_timeout`. */
+void pg_out_requeue(struct pg *pg);
 
 #endif

@@ -91,3 +91,25 @@ TEST(test_pg_route__a_route_to_another_pair_without_a_result_is_asked_for_again)
     assert_int_equal(w->routes, 2);
     pg_world_free(w);
 }
+
+TEST(test_pg_route__a_caller_who_is_queued_during_a_link_outage_keeps_waiting)
+{
+    struct pg_world *w = ready();
+    struct pg_world_side *s = &w->sides[A];
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL + 1, REASON_NONE);
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+
+    /* The router answers only for one of the two. */
+    pg_link_down(&s->pg, w->now, LINK_JTAPI, s->cti, REASON_TIMEOUT);
+    struct msg msg = {.kind = MSG_ROUTE_ANSWER};
+    msg.route_answer = (struct msg_route_answer){
+        .request = w->last_route.request, .call = {CALL}, .kind = ROUTE_QUEUED};
+    pg_message(&s->pg, w->now, LINK_CONTROLLER, PG_WORLD_ICM, &msg);
+    pg_world_cti(w, A, true);
+
+    assert_int_equal(s->requests_n, 1);
+    assert_true(s->requests[0].call.v == CALL);
+    assert_int_equal(s->requests[0].key, KEY_ROUTE);
+    assert_string_equal(s->requests[0].number, "");
+    pg_world_free(w);
+}
