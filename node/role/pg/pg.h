@@ -78,6 +78,7 @@ struct pg {
     uint32_t held_n;
     struct msg_private_input held[PG_HELD_MAX]; /* inputs received while the side is unsure */
     uint64_t queued[OPC_LEGS_MAX + 1]; /* by slot of a call: its last request that was queued */
+    const struct opc_call *sorted[OPC_LEGS_MAX]; /* scratch for pg_out_resend_all */
 };
 
 /* `topology` and `world` must outlive it.

@@ -6,6 +6,7 @@
 #include "proto/record.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 static int64_t wall_us(const struct pg *pg)
@@ -89,6 +90,34 @@ static void cancel_route(struct pg *pg, const struct opc_output *o)
     send_cancel(pg, cancel);
 }
 
+static int by_arrival(const void *left, const void *right)
+{
+    const struct opc_call *a = *(const struct opc_call *const *)left;
+    const struct opc_call *b = *(const struct opc_call *const *)right;
+    if (a->begin_us != b->begin_us) {
+        return compare(a->begin_us, b->begin_us);
+    }
+    return compare(a->request, b->request);
+}
+
+/* A router that has lost its queue serves the callers in the order of these requests. */
+static void resend_requests(struct pg *pg)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 1; i <= pg->opc.calls_max; i++) {
+        const struct opc_call *call = &pg->opc.calls[i];
+        if (call_id_some(call->id) && call->waiting) {
+            pg->sorted[n++] = call;
+        }
+    }
+    qsort(pg->sorted, n, sizeof(const struct opc_call *), by_arrival);
+
+    for (uint32_t i = 0; i < n; i++) {
+        const struct opc_call *call = pg->sorted[i];
+        request_route(pg, call->id, call->request, call->to, call->from);
+    }
+}
+
 void pg_out_resend_all(struct pg *pg)
 {
     /* A duplexed router keeps its queue when a side changes its path. A caller whose cancel was
@@ -100,12 +129,7 @@ void pg_out_resend_all(struct pg *pg)
     for (uint32_t i = 0; i < pg->opc.agents_n; i++) {
         update_agent(pg, &pg->opc.agents[i]);
     }
-    for (uint32_t i = 1; i <= pg->opc.calls_max; i++) {
-        const struct opc_call *call = &pg->opc.calls[i];
-        if (call_id_some(call->id) && call->waiting) {
-            request_route(pg, call->id, call->request, call->to, call->from);
-        }
-    }
+    resend_requests(pg);
 }
 
 static void show_agent(struct pg *pg, uint32_t place)

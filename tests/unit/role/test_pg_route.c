@@ -113,3 +113,21 @@ TEST(test_pg_route__a_caller_who_is_queued_during_a_link_outage_keeps_waiting)
     assert_string_equal(s->requests[0].number, "");
     pg_world_free(w);
 }
+
+TEST(test_pg_route__waiting_requests_are_repeated_in_the_order_of_arrival)
+{
+    struct pg_world *w = ready();
+    const struct device_id point = pg_world_point(w);
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, point, CALL, REASON_NONE);
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, point, CALL + 1, REASON_NONE);
+
+    /* The last caller gets the slot of the first. */
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, point, CALL, REASON_ABANDONED);
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, point, CALL + 2, REASON_NONE);
+    pg_world_controller(w, false);
+    pg_world_controller(w, true);
+
+    assert_int_equal(w->routes, 5);
+    assert_true(w->last_route.call.v == CALL + 2);
+    pg_world_free(w);
+}
