@@ -310,6 +310,10 @@ static enum ged188_status serve(struct ged188_server *s, struct ged188_session *
         return GED188_E_NO_ERROR;
     }
 
+    if (!ged188_layout_is_request(request->type)) {
+        return GED188_E_FUNCTION_NOT_AVAILABLE;
+    }
+
     const bool names_peripheral =
         request->type != GED188_MONITOR_STOP_REQ && request->type != GED188_CHANGE_MONITOR_MASK_REQ;
     if (names_peripheral && !is_our_peripheral(s, request)) {

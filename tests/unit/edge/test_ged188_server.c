@@ -251,6 +251,16 @@ TEST_WITH(test_ged188_server__wrapup_data_are_taken_only_for_the_call_in_wrapup,
     assert_true(call_id_eq(seen.wrapup.call, call));
 }
 
+TEST_WITH(test_ged188_server__a_message_of_a_server_is_not_available, set_up, NULL)
+{
+    open_as(1, BRIDGE, "");
+
+    ged188_init(&m, GED188_HEARTBEAT_CONF);
+    send_request(1);
+
+    assert_int_equal(last.status, GED188_E_FUNCTION_NOT_AVAILABLE);
+}
+
 TEST_WITH(test_ged188_server__full_tables_refuse_only_the_newcomer, set_up, NULL)
 {
     for (uint32_t i = 1; i <= GED188_WATCHERS_MAX; i++) {
