@@ -66,8 +66,7 @@ static void ask_for_login(struct sip_edge *e, const struct sip_input *in)
         return;
     }
 
-    const struct sip_refusal no_trunk =
-        SIP_REFUSAL(401, "no login, and not the address of a trunk");
+    const struct sip_refusal no_trunk = SIP_REFUSAL(401, "no login, and not a trunk of this node");
     if (is_from_phone(e, m)) {
         sip_refusal_write(&e->writer, no_trunk);
         sip_edge_end_reply(e, &in->path);

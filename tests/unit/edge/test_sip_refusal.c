@@ -51,7 +51,7 @@ TEST_WITH(test_sip_refusal__a_trunk_at_a_wrong_address_is_traced_but_no_phone_s_
     assert_int_equal(c->traced[EVENT_SIP_REFUSED], 0);
 
     assert_int_equal(say(1, INVITE_FROM("+4930:s3cret") END), 401);
-    assert_string_equal(refused.text, "+4930: no login, and not the address of a trunk");
+    assert_string_equal(refused.text, "+4930: no login, and not a trunk of this node");
 }
 
 TEST_WITH(test_sip_refusal__unknown_schemes_extensions_and_encodings_are_named, set_up, tear_down)
