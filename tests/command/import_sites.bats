@@ -170,6 +170,41 @@ finds() {
     run -1 grep 'guessed: \[.*role' site.yaml
 }
 
+@test "a confirmed gateway stays when its name or the call records would now leave it out" {
+    ordinary building
+    sed -i s/Carrier/Line/ export/trunk.csv
+    import
+    sed -i '/^guessed:/s/gateways, //' site.yaml
+    sed -i '1s/$/,DESCRIPTION/; s/^Line2,.*/&,also fax/' export/trunk.csv
+    import
+    [ "$(entries)" = "Line1 Line2" ]
+
+    calls Line1 SEP00AB00004001 4001
+    import --cdr calls.csv
+    import --json | jq_true '.gateways == 2 and (.guessed | all(. != "gateways"))'
+
+    import --callers Line1
+    [ "$(entries)" = Line1 ]
+}
+
+@test "confirmed agents keep their phones, and still follow what the PG's user controls" {
+    seats() { awk -F, '$1 == "phone" && $8 != "" { print $3 }' site-devices.csv | xargs; }
+    ordinary mobility
+    sed -i '2s/,UDP4003.*//' export/appuser.csv
+    import
+    [ "$(seats)" = "4004 4008" ]
+    sed -i '/^guessed:/s/agents, //' site.yaml
+
+    sed -i '2s/$/,SEP00AB00004012/' export/appuser.csv
+    import --json | jq_true '.agents == 3 and (.assumptions | any(test("at work, 3 in all")))'
+    [ "$(seats)" = "4004 4008 4012" ]
+
+    # This phone allows Extension Mobility, so a new guess would have other seats.
+    sed -i 's/4012$/4001/' export/appuser.csv
+    import --json | jq_true '(.guessed | all(. != "agents")) and (.assumptions | any(test("at work, 3 in all")))'
+    [ "$(seats)" = "4001 4004 4008" ]
+}
+
 @test "the name of a service counts among words that are written together" {
     ordinary building
     printf '%s,Floor\n' UnityConn SIPTrunkCUC IMPTrunk RightFax VMail Halifax COMMUNITY VMedia PstnFax >>export/trunk.csv

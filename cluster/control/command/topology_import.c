@@ -392,6 +392,7 @@ static int answer_all(const struct topology_import *request, const struct import
     }
     if (record != NULL) {
         import_record_recall(record, answers);
+        import_again_settle_devices(again, answers);
     }
 
     for (enum import_question q = 0; q < IMPORT_QUESTIONS; q++) {

@@ -1,9 +1,13 @@
 #include "cluster/control/site/import_again.h"
 
 #include "cluster/control/site/device_rows.h"
+#include "cluster/control/site/import_names.h"
 #include "cluster/control/site/import_record.h"
+#include "cluster/control/site/site_model.h"
 #include "cluster/control/site/yaml_edit.h"
 #include "cluster/control/terminal/outcome.h"
+#include "node/base/memory.h"
+#include "node/base/number.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -103,6 +107,69 @@ const char *import_again_settled_publisher(const struct import_again *again)
         return NULL;
     }
     return device_rows_cell(base, "name");
+}
+
+static bool is_settled(const struct import_again *again, enum guess guess)
+{
+    return merge_is_guessed(again->topology.base, guess) &&
+           !merge_is_guessed(again->topology.mine, guess);
+}
+
+/* The rows of the earlier import by their names, and the names that the export's devices get. */
+struct finder {
+    json_t *rows;
+    struct import_names names;
+};
+
+/* NULL if the earlier import lacked the device. Call it in the order in which a plan names them. */
+static const json_t *earlier_row(struct finder *f, const struct site_export *e,
+                                 enum export_kind kind, uint32_t row)
+{
+    char stand_in[NAME_LEN];
+    snprintf(stand_in, sizeof stand_in, "%s%u", kind == EXPORT_PHONES ? "phone" : "gateway",
+             row + 1);
+    return json_object_get(f->rows,
+                           import_names_of(&f->names, site_export_name(e, kind, row), stand_in));
+}
+
+static uint8_t *earlier_seats(struct finder *f, const struct site_export *e)
+{
+    uint8_t *seats = memory_new(site_export_count(e, EXPORT_PHONES) + 1, sizeof *seats);
+    for (uint32_t i = 0; i < site_export_count(e, EXPORT_PHONES); i++) {
+        const char *cell = device_rows_cell(earlier_row(f, e, EXPORT_PHONES, i), "pair");
+        uint64_t pair = 0;
+        if (number_read(cell, SITE_MODEL_FIRST_PAIR + IMPORT_PAIRS_MAX - 1, &pair) &&
+            pair >= SITE_MODEL_FIRST_PAIR) {
+            seats[i] = (uint8_t)(pair - SITE_MODEL_FIRST_PAIR + 1);
+        }
+    }
+    return seats;
+}
+
+static bool *earlier_callers(struct finder *f, const struct site_export *e)
+{
+    bool *callers = memory_new(site_export_count(e, EXPORT_TRUNKS) + 1, sizeof *callers);
+    for (uint32_t i = 0; i < site_export_count(e, EXPORT_TRUNKS); i++) {
+        const json_t *row = earlier_row(f, e, EXPORT_TRUNKS, i);
+        callers[i] = json_object_get(row, "channels") != NULL;
+    }
+    return callers;
+}
+
+void import_again_settle_devices(const struct import_again *again, struct import_answers *answers)
+{
+    struct finder f = {.rows = json_object(), .names.rule = IMPORT_RULE_DEVICE};
+    remember(f.rows, again->rows.base);
+
+    if (is_settled(again, GUESS_AGENTS)) {
+        answers->settled_seats = earlier_seats(&f, answers->export);
+    }
+    if (is_settled(again, GUESS_GATEWAYS)) {
+        answers->settled_callers = earlier_callers(&f, answers->export);
+    }
+
+    name_index_deinit(&f.names.taken);
+    json_decref(f.rows);
 }
 
 /* -- Merging -- */

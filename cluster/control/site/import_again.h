@@ -4,6 +4,7 @@
 #ifndef CLUSTER_CONTROL_SITE_IMPORT_AGAIN_H
 #define CLUSTER_CONTROL_SITE_IMPORT_AGAIN_H
 
+#include "cluster/control/site/import_answers.h"
 #include "cluster/control/site/import_files.h"
 #include "cluster/control/site/merge.h"
 #include "node/config/yaml_file.h"
@@ -27,6 +28,9 @@ int import_again_merge(struct import_again *again, char *texts[IMPORT_FILES]);
 
 /* The publisher of the earlier import, if the user has since confirmed or corrected it; or NULL. */
 const char *import_again_settled_publisher(const struct import_again *again);
+/* Give the answers the earlier import's gateways and agents' phones, if the user has confirmed that
+ * guess. The merge cannot protect them: it does not know which rows are facts of the export. */
+void import_again_settle_devices(const struct import_again *again, struct import_answers *answers);
 
 void import_again_print(const struct import_again *again);
 void import_again_close(struct import_again *again);

@@ -73,6 +73,35 @@ static uint32_t seats_wanted(const struct import_answers *a, const uint8_t *phon
     return count_rows(a, EXPORT_POINTS, pair) > 0 ? AGENTS_MAX : 0;
 }
 
+static bool was_seat(const struct import_answers *a, const uint8_t *phones, uint32_t phone,
+                     uint8_t pair)
+{
+    return a->settled_seats != NULL && a->settled_seats[phone] == pair && phones[phone] == 0;
+}
+
+/* Repeat up to `room` seats that the user has confirmed. Returns whether there were any. */
+static bool keep_seats(const struct import_answers *a, uint8_t *phones, uint8_t pair, uint32_t room)
+{
+    const struct site_export *e = a->export;
+    const uint32_t phones_n = site_export_count(e, EXPORT_PHONES);
+
+    /* If the guess chose phones with Extension Mobility, any other phone had its agent only because
+     * the PG's user controlled it, which it no longer does. */
+    bool only_mobility = false;
+    for (uint32_t i = 0; i < phones_n; i++) {
+        only_mobility = only_mobility || (was_seat(a, phones, i, pair) && fits(e, i, true));
+    }
+
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < phones_n && kept < room; i++) {
+        if (was_seat(a, phones, i, pair) && fits(e, i, only_mobility)) {
+            phones[i] = pair;
+            kept++;
+        }
+    }
+    return kept > 0;
+}
+
 static void add_seats(const struct import_answers *a, uint8_t *phones, uint8_t pair)
 {
     const struct site_export *e = a->export;
@@ -84,6 +113,9 @@ static void add_seats(const struct import_answers *a, uint8_t *phones, uint8_t p
     const uint32_t room = AGENTS_MAX - min(agents, (uint32_t)AGENTS_MAX);
     const uint32_t wanted = seats_wanted(a, phones, pair);
     const uint32_t seats = min(min(wanted, vacant), room);
+    if (seats > 0 && keep_seats(a, phones, pair, room)) {
+        return;
+    }
 
     /* The seats are spread evenly over the table, so that they do not all fall into one pool. */
     uint32_t due = 0;

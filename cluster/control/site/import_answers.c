@@ -292,6 +292,8 @@ void import_answers_deinit(struct import_answers *a)
 {
     json_decref(a->places);
     json_decref(a->callers);
+    free(a->settled_callers);
+    free(a->settled_seats);
 }
 
 bool import_answers_take(struct import_answers *a, enum import_question q, const char *answer,

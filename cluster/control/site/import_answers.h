@@ -43,6 +43,10 @@ struct import_answers {
     json_t *callers; /* true or false, by the name of a trunk or gateway */
     bool callers_recorded; /* the call records gave that answer */
     struct import_traffic traffic;
+
+    /* Guesses of an earlier import that the user has confirmed; NULL if that is not so. */
+    bool *settled_callers;  /* for each trunk or gateway: it brought callers */
+    uint8_t *settled_seats; /* for each phone: the PG pair of its agent, from 1; 0: none */
 };
 
 /* No question is answered at first. */

@@ -405,6 +405,11 @@ static bool lacks_timer(const struct import_plan *p)
 /* The records show neither an idle standby nor a gateway that the import could not read. */
 static bool records_may_miss_gateway(const struct import_answers *a)
 {
+    /* The next import can tell that the user has confirmed them only if this one has the mark. */
+    if (a->settled_callers != NULL) {
+        return true;
+    }
+
     for (uint32_t i = 0; i < site_export_count(a->export, EXPORT_TRUNKS); i++) {
         if (!a->export->tables[EXPORT_TRUNKS].rows[i].device.internal &&
             !import_where_brings_callers(a, i)) {

@@ -220,7 +220,12 @@ bool import_where_brings_callers(const struct import_answers *a, uint32_t row)
 {
     const json_t *answer =
         json_object_get(a->callers, site_export_name(a->export, EXPORT_TRUNKS, row));
-    if (a->assumed[IMPORT_CALLERS] || answer == NULL) {
+    const bool guessed = a->assumed[IMPORT_CALLERS] || answer == NULL;
+    if ((guessed || a->callers_recorded) && a->settled_callers != NULL && a->settled_callers[row]) {
+        return true;
+    }
+
+    if (guessed) {
         return !a->export->tables[EXPORT_TRUNKS].rows[row].device.internal;
     }
     return json_is_true(answer);

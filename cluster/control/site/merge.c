@@ -12,7 +12,7 @@
 struct path {
     const char *what, *name, *field;
     json_t *changes;
-    bool own_channels, own_seats; /* the user has confirmed these columns of the devices */
+    bool own_channels; /* the user has confirmed that column of the devices */
 };
 
 static bool same(const json_t *a, const json_t *b)
@@ -94,9 +94,7 @@ static bool is_confirmed(struct merge_trio object, const char *word)
 
 static bool is_own_column(struct path at, const char *column)
 {
-    const bool seat =
-        strcmp(column, "agent") == 0 || strcmp(column, "skill") == 0 || strcmp(column, "pair") == 0;
-    return (at.own_seats && seat) || (at.own_channels && strcmp(column, "channels") == 0);
+    return at.own_channels && strcmp(column, "channels") == 0;
 }
 
 /* A value that the user has written is no guess of the import's. */
@@ -241,8 +239,7 @@ json_t *merge_devices(struct merge_trio rows, struct merge_trio topology, json_t
 {
     const struct path at = {.what = "devices",
                             .changes = changes,
-                            .own_channels = is_confirmed(topology, guess_word(GUESS_CHANNELS)),
-                            .own_seats = is_confirmed(topology, guess_word(GUESS_AGENTS))};
+                            .own_channels = is_confirmed(topology, guess_word(GUESS_CHANNELS))};
     return merge_value(rows, at);
 }
 
