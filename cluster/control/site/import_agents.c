@@ -42,6 +42,11 @@ static uint32_t count_rows(const struct import_answers *a, enum export_kind kind
     return n;
 }
 
+bool import_agents_lack_profiles(const struct import_answers *a, uint8_t pair)
+{
+    return count_rows(a, EXPORT_PROFILES, pair) + count_rows(a, EXPORT_PHONES, pair) == 0;
+}
+
 static bool fits(const struct site_export *e, uint32_t phone, bool only_mobility)
 {
     return !only_mobility || e->tables[EXPORT_PHONES].rows[phone].device.mobility;
@@ -60,8 +65,8 @@ static uint32_t count_phones(const struct site_export *e, const uint8_t *phones,
 static uint32_t seats_wanted(const struct import_answers *a, const uint8_t *phones, uint8_t pair)
 {
     const struct site_export *e = a->export;
-    const uint32_t profiles = count_rows(a, EXPORT_PROFILES, pair);
-    if (profiles > 0 || count_phones(e, phones, pair, false) > 0) {
+    if (!import_agents_lack_profiles(a, pair)) {
+        const uint32_t profiles = count_rows(a, EXPORT_PROFILES, pair);
         return profiles - min(profiles, count_phones(e, phones, pair, true));
     }
 

@@ -15,5 +15,7 @@ uint8_t *import_agents_phones(const struct import_answers *a);
 
 /* How many devices the user controls that no table of the export has. */
 uint32_t import_agents_unknown(const struct site_export *e, uint32_t user);
+/* Whether those of that pair's user count as device profiles. `pair` is from 1. */
+bool import_agents_lack_profiles(const struct import_answers *a, uint8_t pair);
 
 #endif

@@ -93,10 +93,17 @@ static void assume_pair(FILE *f, const struct import_plan *p, const struct impor
            "The user of %s controls only the devices that have a heading in appuser.csv, although "
            "its row has more cells.",
            pair->sides[0]);
+
+    const char *fate =
+        plural_of(pair->unknown_devices, "device is left out", "devices are left out");
+    if (pair->unknown_are_profiles) {
+        fate = plural_of(pair->unknown_devices, "device counts as a device profile",
+                         "devices count as device profiles");
+    }
     assume(f, pair->unknown_devices > 0,
-           "%u %s left out: the user of %s controls %s, but the export has no such phone, device "
+           "%u %s: the user of %s controls %s, but the export has no such phone, device "
            "profile or route point.",
-           COUNTED(pair->unknown_devices, "device is", "devices are"), pair->sides[0],
+           pair->unknown_devices, fate, pair->sides[0],
            plural_of(pair->unknown_devices, "it", "them"));
 }
 

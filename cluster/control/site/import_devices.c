@@ -291,6 +291,8 @@ static void count_unknown_devices(struct import_plan *p)
     const struct site_export *e = p->answers->export;
     for (uint32_t pair = 0; pair < p->pairs_n; pair++) {
         p->pairs[pair].unknown_devices = import_agents_unknown(e, p->answers->pairs[pair].user);
+        p->pairs[pair].unknown_are_profiles =
+            import_agents_lack_profiles(p->answers, (uint8_t)(pair + 1));
     }
 }
 

@@ -15,9 +15,10 @@ struct import_pair {
     const char *user; /* NULL if the plan is anonymous */
     const char *sides[2], *ctimanagers[2];
     const char *skill;
-    uint32_t unknown_devices; /* of its user; no table of the export has them */
-    bool overlong_user;       /* its user's row has more cells than the heading */
-    bool made_up_point;       /* its user controls no route point */
+    uint32_t unknown_devices;  /* of its user; no table of the export has them */
+    bool unknown_are_profiles; /* those devices count as device profiles */
+    bool overlong_user;        /* its user's row has more cells than the heading */
+    bool made_up_point;        /* its user controls no route point */
 };
 
 struct import_device {

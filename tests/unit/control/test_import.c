@@ -400,6 +400,8 @@ TEST_WITH(test_import__agents_with_extension_mobility_get_phones_that_allow_it, 
     assert_true(is_assumed("at work, 2 in all") && is_assumed("1 agent's phone is guessed"));
     import(SITE USER_ROWS "pg,Smith,Jones\n");
     assert_true(is_assumed("at work, 2 in all"));
+    assert_false(is_assumed("devices are left out"));
+    assert_true(is_assumed("2 devices count as device profiles"));
     import(SITE);
     assert_true(is_assumed("at work, 4 in all"));
 #undef SITE
