@@ -417,6 +417,22 @@ YAML
     [ ! -e "$old" ]
 }
 
+# bats test_tags=computes
+@test "a real SIP phone hides no outage, and the study says that it is left out" {
+    cat >"$site" <<'YAML'
+name: Real phone
+nodes: [{name: cucm, role: publisher, host: 1, services: [callmanager]}]
+fleets: [{name: fleet, host: 41}]
+groups: [{name: all, members: [cucm]}]
+phones:
+  - {first: 10001, count: 4, group: all, fleet: fleet}
+  - {first: 20001, count: 1, group: all, sip: {}}
+YAML
+    impact "$site" --quick --profile lab --loss cucm
+    holds '.losses[0] | .effect == "outage" and .figures.phones_stranded.median == 4'
+    holds '.assumptions | any(test("Real SIP phones and trunks are not simulated"))'
+}
+
 @test "studies of one site that run at once all give their result" {
     for nth in 1 2 3 4 5 6; do
         "$REHOME" impact small --quick --profile lab --loss pub --quiet --json >"$BATS_TEST_TMPDIR/$nth.json" &

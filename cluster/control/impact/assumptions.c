@@ -142,11 +142,26 @@ static const char *const logins[] = {
     [LOGIN_RETRY] = "Desktops try to log in again a few times. After that, agents do it by hand, "
                     "and the model does not guess how soon."};
 
+static bool has_real_devices(const struct topology *t)
+{
+    struct device_info device;
+    for (struct device_id id = {1}; topology_device_place(t, id, &device); id.v++) {
+        if (device.sip) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void assume_left_out(json_t *all, const struct topology *t)
 {
     const bool routes = design_routes(t);
     assume(all, true,
            "Switches and the carrier never fail here. Recovery numbers are not modelled.");
+    assume(
+        all, has_real_devices(t),
+        "Real SIP phones and trunks are not simulated. No figure or effect counts them, so a loss "
+        "that hits only them shows no effect.");
     assume(all, routes,
            "The carrier knows at once which gateways work. Gateways and CVP servers that are alike "
            "are lost only once, and at most 8 unlike ones of each. IVR servers are not modelled.");

@@ -80,7 +80,7 @@ static bool takes_known_wiring(const struct topology *t, const struct loss *loss
 
 static bool strands_all_phones(const struct topology *t, const int64_t *of)
 {
-    return t->phones_n > 0 && of[FIGURE_PHONES_STRANDED] == t->phones_n;
+    return loss_is_all_phones(t, of[FIGURE_PHONES_STRANDED]);
 }
 
 /* The groups alone decide which phones stay out, but routing also depends on the PG's wiring, on

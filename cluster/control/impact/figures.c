@@ -335,6 +335,7 @@ static void read_loss(struct reading *r, const struct play *p, struct figures *r
     ret->of[FIGURE_LOGGED_OUT_BRIEFLY] = brief_logouts(r);
     ret->of[FIGURE_LOGGED_OUT] = r->part.logouts + ret->of[FIGURE_LOGGED_OUT_BRIEFLY];
     count_srst(s, ret);
+    ret->no_phone = loss_is_all_phones(s->topology, ret->of[FIGURE_PHONES_STRANDED]);
     ret->control = s->control;
     ret->took_over = s->control & ~control;
     ret->lost = r->part.timeline;

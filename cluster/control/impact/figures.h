@@ -68,6 +68,7 @@ struct figures {
     uint64_t disabled;                /* controller sides that run but are disabled */
     bool split_brain;                 /* a controller side serves in each part of a cut */
     struct topology_srst_times srst;  /* the longest of the routers that serve phones */
+    bool no_phone;                    /* all simulated phones stay out */
     bool restless;
     uint32_t left_anyway; /* callers who gave up in a routing pause, but also do in the baseline */
 };

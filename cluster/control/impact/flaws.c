@@ -78,8 +78,7 @@ static void propose(struct finding *f, struct remedy remedy)
 /* Whether the loss takes a place with all phones. No change to the servers can help then. */
 static bool takes_all_phones(const struct search *s, const struct study_row *row)
 {
-    const struct topology *t = &s->study->site;
-    return row->loss.phones > 0 && row->loss.phones == t->phones_n;
+    return loss_is_all_phones(&s->study->site, row->loss.phones);
 }
 
 /* Finds the loss of one server, or else of one place, that leaves something down and takes a member

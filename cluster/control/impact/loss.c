@@ -32,6 +32,15 @@ bool loss_is_cut(const struct loss *loss)
            loss->kind == LOSS_LINK;
 }
 
+bool loss_is_all_phones(const struct topology *t, int64_t n)
+{
+    int64_t simulated = 0;
+    for (uint32_t i = 0; i < t->phones_n && simulated <= n; i++) {
+        simulated += proc_id_some(t->phones[i].fleet);
+    }
+    return n > 0 && n == simulated;
+}
+
 bool loss_group_is_in(const struct topology *t, uint32_t group, uint64_t fleets)
 {
     for (uint32_t i = 0; i < t->phones_n; i++) {

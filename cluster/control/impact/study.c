@@ -98,13 +98,10 @@ uint32_t study_moved(const struct figures *run)
     return phones;
 }
 
-static enum study_effect effect_of(const struct topology *t, const struct loss *loss,
-                                   const struct figures *run)
+static enum study_effect effect_of(const struct loss *loss, const struct figures *run)
 {
     const int64_t *of = run->of;
-    const int64_t phones = t->phones_n;
-    if (of[FIGURE_ROUTING_GAP] == FIGURES_NEVER ||
-        (phones > 0 && of[FIGURE_PHONES_STRANDED] == phones)) {
+    if (of[FIGURE_ROUTING_GAP] == FIGURES_NEVER || run->no_phone) {
         return STUDY_OUTAGE;
     }
     if (sum_of_kinds(of, FIGURE_PHONES_STRANDED) + of[FIGURE_PHONES_SRST] > loss->rerouted ||
@@ -120,17 +117,16 @@ static enum study_effect effect_of(const struct topology *t, const struct loss *
 }
 
 /* Of the runs with the worst effect, the one that has the median of a figure. */
-static const struct figures *median_run(const struct topology *t, const struct study_row *row,
-                                        enum figure figure)
+static const struct figures *median_run(const struct study_row *row, enum figure figure)
 {
     for (const struct figures *run = row->runs;; run++) {
         uint32_t before = 0;
         for (const struct figures *other = row->runs; other < row->runs + row->seeds; other++) {
             const bool less = other->of[figure] < run->of[figure] ||
                               (other->of[figure] == run->of[figure] && other < run);
-            before += less && effect_of(t, &row->loss, other) == row->effect;
+            before += less && effect_of(&row->loss, other) == row->effect;
         }
-        if (before == row->seeds_worst / 2 && effect_of(t, &row->loss, run) == row->effect) {
+        if (before == row->seeds_worst / 2 && effect_of(&row->loss, run) == row->effect) {
             return run;
         }
     }
@@ -147,7 +143,7 @@ uint32_t study_whole_runs(const struct study_row *row)
 void study_add_run(const struct study *s, struct study_row *row, const struct figures *run)
 {
     const struct topology *t = &s->site;
-    const enum study_effect effect = effect_of(t, &row->loss, run);
+    const enum study_effect effect = effect_of(&row->loss, run);
     if (study_whole_runs(row) == 0) {
         *row = (struct study_row){.loss = row->loss, .runs = row->runs};
     }
@@ -160,9 +156,9 @@ void study_add_run(const struct study *s, struct study_row *row, const struct fi
         row->seeds_worst++;
     }
 
-    row->typical = median_run(t, row, FIGURE_ROUTING_GAP);
+    row->typical = median_run(row, FIGURE_ROUTING_GAP);
     for (enum figure f = 0; f < FIGURE_COUNT; f++) {
-        row->median[f] = median_run(t, row, f)->of[f];
+        row->median[f] = median_run(row, f)->of[f];
         row->min[f] = row->seeds == 1 ? run->of[f] : min(row->min[f], run->of[f]);
         row->max[f] = max(row->max[f], run->of[f]);
     }
