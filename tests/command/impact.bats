@@ -433,6 +433,15 @@ YAML
     holds '.assumptions | any(test("Real SIP phones and trunks are not simulated"))'
 }
 
+# bats test_tags=computes
+@test "a guessed server is the reason for no finding about capacity" {
+    for guessed in sub1 sub2; do
+        sed "/name: sub2/s/capacity: 40/capacity: 39/; /name: $guessed/s/}/, guessed: [server]}/" "$sound" >"$site"
+        impact "$site" --quick --profile lab
+        holds '.findings == [] and (.questions | any(.guess == "server"))'
+    done
+}
+
 @test "studies of one site that run at once all give their result" {
     for nth in 1 2 3 4 5 6; do
         "$REHOME" impact small --quick --profile lab --loss pub --quiet --json >"$BATS_TEST_TMPDIR/$nth.json" &

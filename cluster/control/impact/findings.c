@@ -170,15 +170,22 @@ static void describe_results(const struct search *s)
 }
 
 /* The single loss after which the node carries the most phones; NULL if none exceeds the initial
- * value of `*ret_phones`. */
+ * value of `*ret_phones`, or if the node is a guess. */
 static const struct study_row *heaviest(const struct study *study, const char *node,
                                         uint32_t *ret_phones)
 {
     const struct proc_id id = topology_proc_named(&study->site, node);
+    const uint64_t guessed =
+        doubt_servers(&study->site, GUESS_SERVER) & design_kind(&study->site, PROC_NODE);
+    if (proc_set_has(guessed, id)) {
+        return NULL;
+    }
+
     const struct study_row *worst = NULL;
     STUDY_EACH (row, study) {
-        /* No guess changes where the phones of a lost server go. */
-        const bool known = !row->doubt.open || row->loss.kind == LOSS_SERVER;
+        /* No guess changes where the phones of a lost server go, if that server exists. */
+        const bool known =
+            (row->loss.procs & guessed) == 0 && (!row->doubt.open || row->loss.kind == LOSS_SERVER);
         if (study_is_listed(row) && known && row->typical->carried[id.v] > *ret_phones) {
             *ret_phones = row->typical->carried[id.v];
             worst = row;
