@@ -417,6 +417,27 @@ YAML
     [ ! -e "$old" ]
 }
 
+@test "--last warns if the file's timers or monitors have changed since the study" {
+    last() { run -0 --separate-stderr "$REHOME" impact "$site" --last --json --quiet; }
+    small='name: Small
+nodes: [{name: cucm, role: publisher, host: 1, services: [callmanager]}]
+fleets: [{name: fleet, host: 41}]
+groups: [{name: all, members: [cucm]}]
+phones: [{first: 10001, count: 2, group: all, fleet: fleet}]'
+
+    for edit in 'srnd srnd_timers: {phone_keepalive: 10s}' 'lab monitors: {phones_per_s: 7}'; do
+        echo "$small" >"$site"
+        impact "$site" --quick --profile "${edit%% *}"
+        last
+        [ -z "$stderr" ]
+
+        echo "${edit#* }" >>"$site"
+        last
+        [[ "$stderr" == *"other timers"* ]]
+        jq_true .other_timers <<<"$output"
+    done
+}
+
 # bats test_tags=computes
 @test "a real SIP phone hides no outage, and the study says that it is left out" {
     cat >"$site" <<'YAML'

@@ -126,15 +126,21 @@ static const char *find_site(const struct options *o, const struct workdir *work
     return path;
 }
 
+static void read_site(const char *word, const char *with_profile, char ret_path[WORKDIR_PATH_MAX],
+                      struct topology *ret)
+{
+    outcome_need(cluster_run_topology(word, ret_path, WORKDIR_PATH_MAX));
+    if (topology_file_prepare(ret_path, &(struct topology_change){.profile = with_profile}, stderr,
+                              ret, NULL, NULL) != ERR_OK) {
+        exit(OUTCOME_CONFIG);
+    }
+}
+
 static void load(struct impact_site *site, const char *word)
 {
     static struct topology topology;
     char path[WORKDIR_PATH_MAX];
-    outcome_need(cluster_run_topology(word, path, sizeof path));
-    if (topology_file_prepare(path, &(struct topology_change){.profile = profile}, stderr,
-                              &topology, NULL, NULL) != ERR_OK) {
-        exit(OUTCOME_CONFIG);
-    }
+    read_site(word, profile, path, &topology);
 
     site->study = study_new(&topology, lost_by);
     site->assumed = assumed_read(path, &topology);
@@ -285,6 +291,23 @@ static const char *text_at(const json_t *object, const char *key)
     return text != NULL ? text : "?";
 }
 
+/* The file's timers depend on the profile, so it is read again if the study had another. */
+static void compare_timers(json_t *kept, const char *word)
+{
+    static struct topology topology;
+    struct topology_timers timers;
+    char path[WORKDIR_PATH_MAX];
+    const char *then = text_at(kept, "profile");
+    if (strcmp(then, profile) == 0 || topology_profile(then, &timers) != ERR_OK) {
+        impact_files_compare_timers(kept, &impact.site.study->site.timers);
+        return;
+    }
+
+    read_site(word, then, path, &topology);
+    impact_files_compare_timers(kept, &topology.timers);
+    topology_deinit(&topology);
+}
+
 /* A study is found by the site's design alone, so print what else it was computed with. */
 static void print_origin(const json_t *kept, bool quiet)
 {
@@ -296,9 +319,13 @@ static void print_origin(const json_t *kept, bool quiet)
     if (json_is_true(json_object_get(kept, "other_build"))) {
         outcome_progress("another build of rehome computed this; leave out --last to renew it");
     }
+    if (json_is_true(json_object_get(kept, "other_timers"))) {
+        outcome_progress("this was computed with other timers or monitors than the file has now; "
+                         "leave out --last to renew it");
+    }
 }
 
-static int print_last(const struct workdir *workdir, const struct options *o)
+static int print_last(const struct workdir *workdir, const char *word, const struct options *o)
 {
     char path[WORKDIR_PATH_MAX];
     json_t *kept = impact_files_last(workdir, &impact.site.study->site);
@@ -307,6 +334,7 @@ static int print_last(const struct workdir *workdir, const struct options *o)
                              "the impact of this site has not been computed yet");
     }
 
+    compare_timers(kept, word);
     print_origin(kept, o->quiet);
     impact_files_path(workdir, &impact.site.study->site, "impact.html", path);
     if (output != NULL) {
@@ -347,9 +375,10 @@ int command_impact(const struct options *o, struct view *s)
     (void)s;
 
     outcome_need(workdir_find(&workdir));
-    load(&impact.site, find_site(o, &workdir));
+    const char *word = find_site(o, &workdir);
+    load(&impact.site, word);
     if (last) {
-        return print_last(&workdir, o);
+        return print_last(&workdir, word, o);
     }
 
     if (against != NULL) {

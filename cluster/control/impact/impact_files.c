@@ -7,12 +7,15 @@
 #include "cluster/control/verdict/judge.h"
 #include "node/base/checksum.h"
 #include "node/base/err.h"
+#include "node/base/timer_keys.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
 #include <sys/file.h>
 #include <unistd.h>
+
+#define TIMERS_SUM "timers_sum"
 
 void impact_files_path(const struct workdir *h, const struct topology *site, const char *name,
                        char ret[WORKDIR_PATH_MAX])
@@ -88,10 +91,22 @@ static json_t *build_json(void)
     return json_sprintf("%016" PRIx64, build_id_sum());
 }
 
+/* A hash of the timers that a file can set. */
+static json_t *timers_json(const struct topology_timers *timers)
+{
+    int64_t values[TIMER_KEYS + 2] = {[TIMER_KEYS] = timers->point_monitors_per_s,
+                                      [TIMER_KEYS + 1] = timers->phone_monitors_per_s};
+    for (enum timer_key key = 0; key < TIMER_KEYS; key++) {
+        values[key] = timer_keys_get(timers, key);
+    }
+    return json_sprintf("%08x", (uint32_t)checksum_bytes(CHECKSUM_BEGIN, values, sizeof values));
+}
+
 static char *dump_of(const struct impact *i)
 {
     json_t *json = impact_json_of(i);
     json_object_set_new(json, "build", build_json());
+    json_object_set_new(json, TIMERS_SUM, timers_json(&i->site.study->site.timers));
 
     char *text = json_dumps(json, JSON_COMPACT);
     json_decref(json);
@@ -112,6 +127,17 @@ json_t *impact_files_last(const struct workdir *h, const struct topology *site)
     json_object_set_new(kept, "other_build", json_boolean(!same));
     json_decref(build);
     return kept;
+}
+
+void impact_files_compare_timers(json_t *kept, const struct topology_timers *timers)
+{
+    /* A study of an earlier release has no sum, but it has the warning of another build. */
+    const json_t *then = json_object_get(kept, TIMERS_SUM);
+    json_t *now = timers_json(timers);
+    json_object_set_new(kept, "other_timers", json_boolean(then != NULL && !json_equal(then, now)));
+
+    json_object_del(kept, TIMERS_SUM);
+    json_decref(now);
 }
 
 static int keep(const struct workdir *h, struct impact *i, const char *copy_or_null)
