@@ -463,6 +463,13 @@ YAML
     done
 }
 
+# bats test_tags=computes
+@test "the page says which seeds give the median, and does not promise that records recover" {
+    impact tests/impact/one-server.yaml --profile lab --seeds 2
+    page_has 'Of 2 seeds, those with the worst effect give each median.'
+    page_has 'harm, but nothing stays down'
+}
+
 @test "studies of one site that run at once all give their result" {
     for nth in 1 2 3 4 5 6; do
         "$REHOME" impact small --quick --profile lab --loss pub --quiet --json >"$BATS_TEST_TMPDIR/$nth.json" &

@@ -47,7 +47,7 @@ static void write_lines(FILE *f, char *text)
 static void write_head(FILE *f, const struct impact *i, const char *answer)
 {
     static const char *const meanings[STUDY_EFFECTS] = {
-        "the figures show no harm", "service returns by itself", "a part stays down",
+        "the figures show no harm", "harm, but nothing stays down", "a part stays down",
         "all routing or all phones stay down"};
     const struct study *s = i->site.study;
     uint32_t counts[STUDY_EFFECTS] = {0};

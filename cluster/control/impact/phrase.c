@@ -349,8 +349,8 @@ struct phrase phrase_seeds(const struct study *s)
 
     const struct phrase seeds =
         least < most ? phrase_of("%u to %u", least, most) : phrase_number(most);
-    return phrase_of("Each figure is the median of %s seeds. The times of phones, agents and "
-                     "routing differ between seeds by at most %s.",
+    return phrase_of("Of %s seeds, those with the worst effect give each median. Times of "
+                     "phones, agents and routing vary by at most %s.",
                      seeds.text, phrase_time(max(spread, FIGURES_FELT_MS)).text);
 }
 
