@@ -252,6 +252,53 @@ there() {
     done
 }
 
+gets_capabilities() {
+    rm -f "$HOME/asked"
+    there ./rehome "$@" >/dev/null
+    grep -q -- "--cap-add NET_ADMIN" "$HOME/asked"
+}
+
+@test "a scenario gets capabilities by its first real backend, its faults and its trigger" {
+    local text words
+    bare_system
+    with_engine docker
+    there ./demo --container
+
+    for text in 'faults:\n  - {at: 5s, for: 20s, fault: partition, sides: client / rest}' \
+        'faults:\n- at: 5s\n  fault: "slow"' '{"faults":[{"fault":"power"}]}' 'when: [{step: flap}]' \
+        'backends:\n  - sim\n  - netns' \
+        'backends: [local, netns]\ntriggers:\n  - how: unplug\n    name: a\n  - how: crash\n    name: b'; do
+        printf '%b\n' "$text" >my.yaml
+        gets_capabilities scenario run my.yaml || { echo "none for $text"; false; }
+    done
+    run -1 gets_capabilities scenario run my.yaml --trigger b
+
+    for text in 'backends: [local, netns]' 'faults: [{fault: disk_slow}] # not fault: slow, as on netns'; do
+        printf '%b\n' "$text" >my.yaml
+        run -1 gets_capabilities scenario run my.yaml
+    done
+
+    gets_capabilities scenario run cti-server-fails --trigger network
+    gets_capabilities scenario run --trigger=network 17
+    for words in "run cti-server-fails" "run 17 --trigger node" "run 1 --seed 9" "show both-cut"; do
+        run -1 gets_capabilities scenario $words
+    done
+}
+
+@test "every fault that needs a network of its own gets capabilities" {
+    local kinds kind
+    bare_system
+    with_engine docker
+    there ./demo --container
+
+    kinds=$(sed -n 's/^| `\([a-z_]*\)` |.*| not `local` |.*/\1/p' "$root/docs/reference/faults.md")
+    [ -n "$kinds" ]
+    for kind in $kinds; do
+        echo "faults: [{fault: $kind}]" >my.yaml
+        gets_capabilities scenario run my.yaml || { echo "none for $kind"; false; }
+    done
+}
+
 @test "check refuses an unknown option" {
     run -64 "$root/check" --rest --long
     run "$root/check" --quick
