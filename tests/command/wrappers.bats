@@ -299,6 +299,30 @@ gets_capabilities() {
     done
 }
 
+@test "a command does not leave the current folder without a word" {
+    bare_system
+    with_engine docker
+    there ./demo --container
+
+    # The running container has only the clone. Any other has the folders of its label.
+    stand_in docker 'case "$*" in
+        run*) echo "$*" | sed "s/.*rehome.folders=\([^ ]*\).*/\1/" >"$HOME/second" ;;
+        container*rehome-*-*) echo "true|none||127.0.0.1|$(cat "$HOME/second")" ;;
+        container*) echo "true|none|7346|127.0.0.1|$(cat "$HOME/first")" ;;
+        exec*" call "*) echo "$*" ;;
+    esac'
+    pwd -P >"$HOME/first"
+    run -0 --separate-stderr there ./rehome status
+    [ -z "$stderr" ]
+
+    mkdir ../other && cd ../other
+    run -0 --separate-stderr there "$clone/rehome" scenario run 1 --with 'python3 x.py'
+    [[ "$output" == *"--workdir / "* && "$stderr" == *"cannot see the current folder"* ]]
+
+    run -0 --separate-stderr there "$clone/rehome" report
+    [[ "$output" == *"--workdir $(pwd -P) "* && -z "$stderr" ]]
+}
+
 @test "check refuses an unknown option" {
     run -64 "$root/check" --rest --long
     run "$root/check" --quick
