@@ -41,6 +41,14 @@ closed() { [ "$("$REHOME" events --kind gateway_open | grep -c "device=$1\$")" =
     "$REHOME" tcd --check --json | jq_true '.ledger | .calls > 0 and .lost + .duplicate + .unexplained == 0'
 }
 
+@test "a fleet that restarts has its entries again, and their faults end" {
+    rehome_daemons
+    "$REHOME" up --topology "$cvp" --quiet
+    "$REHOME" kill cube1 --no-wait --quiet
+    "$REHOME" kill fleet --for 1ms --no-wait --quiet
+    "$REHOME" faults --json | jq_true '.faults == []'
+}
+
 @test "chaos loses entries among other faults, and every judge passes" {
     for seed in 1 2 3; do
         "$REHOME" chaos --backend sim --topology cvp --seed "$seed" --faults entry,crash,hang --quiet --json >"$json"

@@ -499,6 +499,29 @@ static int end_rot(struct work *w, const char *target)
     return OUTCOME_DONE;
 }
 
+/* A fleet that has restarted has all its entries again, so their faults end. */
+static void end_entries(struct work *w, const char *fleet)
+{
+    for (uint32_t i = 0; i < w->all.n; i++) {
+        struct fault *f = &w->all.at[i];
+        if (f->kind == FAULT_ENTRY && f->step == FAULT_ACTIVE && strcmp(f->target, fleet) == 0) {
+            f->step = FAULT_ENDS;
+            injection_share_entry(w->client, w->cluster, f, false);
+        }
+    }
+}
+
+/* It has also forgotten the lost entries of other fleets, on which its share of callers depends. */
+static void repeat_entries(struct work *w)
+{
+    for (uint32_t i = 0; i < w->all.n; i++) {
+        const struct fault *f = &w->all.at[i];
+        if (f->kind == FAULT_ENTRY && f->step == FAULT_ACTIVE) {
+            injection_share_entry(w->client, w->cluster, f, true);
+        }
+    }
+}
+
 /* Whether another active fault keeps the process from answering. */
 static bool is_silenced(const struct work *w, const char *target)
 {
@@ -577,9 +600,13 @@ static int restore_process(struct work *w, struct proc_id target, bool wake, enu
                      (after.pid != before.pid || after.started != before.started);
     TRY(code);
     if (ret->restarted) {
+        end_entries(w, name);
         TRY(degrade_again(w->cluster, &w->all, target));
     }
     TRY(await_return(w, target, wake));
+    if (ret->restarted && topology_proc_of(&w->cluster->topology, target)->kind == PROC_FLEET) {
+        repeat_entries(w);
+    }
 
     if (ret->restarted || ret->rejoined) {
         return OUTCOME_DONE; /* it starts its services by itself */

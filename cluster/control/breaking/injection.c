@@ -68,27 +68,43 @@ static int order_service(struct operator_client *o, struct proc_id target, enum 
     return code;
 }
 
-/* The other fleets only take over its callers, so the order need not reach one that is down. */
-static int order_entry(struct operator_client *o, const struct cluster *c, const struct fault *f,
-                       bool lost)
+/* The caller frees it. */
+static struct msg *entry_order_new(const struct fault *f, bool lost)
 {
     struct msg *m = memory_new(1, sizeof *m);
     m->kind = MSG_OP_COMMAND;
     m->op_command.verb = OP_VERB_ENTRY;
     m->op_command.value = lost;
     snprintf(m->op_command.text, sizeof m->op_command.text, "%s", f->entry);
+    return m;
+}
 
-    int code = OUTCOME_DONE;
+void injection_share_entry(struct operator_client *o, const struct cluster *c,
+                           const struct fault *f, bool lost)
+{
+    struct msg *m = entry_order_new(f, lost);
     PROC_SET_EACH (id, design_kind(&c->topology, PROC_FLEET)) {
         struct proc_pid pid;
-        const enum proc_state state = proc_read(c, topology_name(&c->topology, id), &pid);
-        if (proc_id_eq(id, target_of(c, f)) && state != PROC_STATE_DEAD) {
-            code = operator_order(o, id, m, ORDER_MS, NULL);
-        } else if (state == PROC_STATE_ALIVE) {
+        if (!proc_id_eq(id, target_of(c, f)) &&
+            proc_read(c, topology_name(&c->topology, id), &pid) == PROC_STATE_ALIVE) {
             (void)operator_ask_one(o, id, m, ORDER_MS);
         }
     }
     free(m);
+}
+
+static int order_entry(struct operator_client *o, const struct cluster *c, const struct fault *f,
+                       bool lost)
+{
+    struct proc_pid pid;
+    int code = OUTCOME_DONE;
+    if (proc_read(c, f->target, &pid) != PROC_STATE_DEAD) {
+        struct msg *m = entry_order_new(f, lost);
+        code = operator_order(o, target_of(c, f), m, ORDER_MS, NULL);
+        free(m);
+    }
+
+    injection_share_entry(o, c, f, lost);
     return code;
 }
 

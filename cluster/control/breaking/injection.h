@@ -30,5 +30,9 @@ MUST_CHECK int injection_wait_answer(struct operator_client *o, const struct clu
 /* Start the services that a node should run and does not: one service, or both (SERVICE_NONE). */
 MUST_CHECK int injection_start_services(struct operator_client *o, const struct cluster *c,
                                         struct proc_id target, enum service service);
+/* Tell the fleets other than its own whether the entry of `f` is lost. They only take over its
+ * callers, so the order need not reach one that is down. */
+void injection_share_entry(struct operator_client *o, const struct cluster *c,
+                           const struct fault *f, bool lost);
 
 #endif

@@ -352,3 +352,79 @@ TEST(test_break__a_damaged_fault_list_is_an_error)
     assert_int_equal(state_of(&s, 0), PROC_STATE_ALIVE);
     tear_down(&s);
 }
+
+/* -- Two fleets, of which the first has the gateway cube1. -- */
+
+#define OWNER ((struct proc_id){1})
+#define OTHER ((struct proc_id){2})
+
+/* `context` has, for each process, whether it was last told that the entry is lost. */
+static void answer_as_fleets(void *context, struct operator_ask *asks, uint32_t n, uint32_t timeout)
+{
+    bool *lost = context;
+    (void)timeout;
+    for (struct operator_ask *ask = asks; ask < asks + n; ask++) {
+        if (ask->question.kind == MSG_OP_COMMAND) {
+            lost[ask->to.v] = ask->question.op_command.value != 0;
+        }
+        ask->answer = (struct msg){.kind = MSG_OP_DONE};
+        ask->err = ERR_OK;
+    }
+}
+
+static void lose_entry(struct stage *s, bool lost[PROCS + 1])
+{
+    char path[WORKDIR_PATH_MAX];
+    set_up(s);
+    workdir_path(&s->c, path, sizeof path, "rehome-fleet");
+    assert_int_equal(symlink("rehome-recorder", path), 0);
+
+    s->c.topology.procs[OWNER.v - 1].kind = PROC_FLEET;
+    s->c.topology.procs[OTHER.v - 1].kind = PROC_FLEET;
+    s->c.topology.gateways_n = 1;
+    static struct topology_gateway cube1 = {.name = "cube1", .fleet = {1}};
+    s->c.topology.gateways = &cube1;
+    operator_close(&s->client);
+    s->client = operator_open_over(&s->c.topology, answer_as_fleets, lost);
+
+    struct fault entry = break_entry(&s->c, "cube1");
+    assert_int_equal(break_make(s->client, &s->c, &entry), OUTCOME_DONE);
+    assert_true(lost[OWNER.v] && lost[OTHER.v]);
+}
+
+/* Returns how many faults are listed afterwards. */
+static uint32_t restart_fleet(struct stage *s, struct proc_id fleet, bool lost[PROCS + 1])
+{
+    struct fault crash = break_process(&s->c, fleet, SERVICE_NONE, FAULT_CRASH);
+    assert_int_equal(break_make(s->client, &s->c, &crash), OUTCOME_DONE);
+    lost[fleet.v] = false;
+    assert_int_equal(break_undo(s->client, &s->c, crash.id), OUTCOME_DONE);
+
+    struct faults all;
+    assert_int_equal(faults_read(&s->c, &all), OUTCOME_DONE);
+    const uint32_t n = all.n;
+    faults_free(&all);
+    return n;
+}
+
+TEST(test_break__a_restart_of_its_fleet_ends_the_loss_of_an_entry_in_all_fleets)
+{
+    static struct stage s;
+    bool lost[PROCS + 1] = {false};
+    lose_entry(&s, lost);
+
+    assert_int_equal(restart_fleet(&s, OWNER, lost), 0);
+    assert_false(lost[OWNER.v] || lost[OTHER.v]);
+    tear_down(&s);
+}
+
+TEST(test_break__a_restarted_fleet_is_told_the_lost_entries_of_the_others)
+{
+    static struct stage s;
+    bool lost[PROCS + 1] = {false};
+    lose_entry(&s, lost);
+
+    assert_int_equal(restart_fleet(&s, OTHER, lost), 1);
+    assert_true(lost[OWNER.v] && lost[OTHER.v]);
+    tear_down(&s);
+}
