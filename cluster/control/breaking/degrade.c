@@ -1,5 +1,6 @@
 #include "cluster/control/breaking/degrade.h"
 
+#include "cluster/control/host/backend.h"
 #include "cluster/control/host/proc.h"
 #include "cluster/control/host/script.h"
 #include "cluster/control/host/slowdown.h"
@@ -95,6 +96,19 @@ int degrade_again(const struct cluster *c, const struct faults *all, struct proc
         }
     }
     return OUTCOME_DONE;
+}
+
+int degrade_booted(const struct cluster *c, const struct faults *all, struct proc_id id)
+{
+    struct fault clock = {.kind = FAULT_CLOCK};
+    snprintf(clock.target, sizeof clock.target, "%s", topology_name(&c->topology, id));
+
+    for (uint32_t i = 0; i < all->n; i++) {
+        if (all->at[i].step == FAULT_ACTIVE && degrade_clashes(&clock, &all->at[i])) {
+            return OUTCOME_DONE;
+        }
+    }
+    return backend_of(c)->away ? degrade_undo(c, &clock) : OUTCOME_DONE;
 }
 
 void degrade_clear(const struct cluster *c)

@@ -19,6 +19,9 @@ MUST_CHECK int degrade_make(const struct cluster *c, const struct fault *f);
 MUST_CHECK int degrade_undo(const struct cluster *c, const struct fault *f);
 /* Reapply the faults that a restart of the process or its machine cleared. */
 MUST_CHECK int degrade_again(const struct cluster *c, const struct faults *all, struct proc_id id);
+/* The machine of the process has power again. No script reached it while it was off, and a skew
+ * outlasts a boot, so remove one that is no longer listed. */
+MUST_CHECK int degrade_booted(const struct cluster *c, const struct faults *all, struct proc_id id);
 /* Undo all listed faults of a cluster that is ending, without starting or notifying any process. */
 void degrade_clear(const struct cluster *c);
 

@@ -390,6 +390,7 @@ int injection_undo(struct operator_client *o, const struct cluster *c, const str
     if (f->kind == FAULT_POWER) {
         TRY(b->power(c, target_of(c, f), true));
         TRY(cut_as_listed(c, all)); /* the reboot cleared the machine's network rules */
+        TRY(degrade_booted(c, all, target_of(c, f)));
         return injection_wake(c, target_of(c, f));
     }
     return f->kind != FAULT_NONE && state == state_after(f->kind)

@@ -139,6 +139,9 @@ static bool put_files(FILE *out, const struct cluster *c, const struct machines_
         put_fresh_start(out, l, p->name);
     }
 
+    /* The last `down` could not undo the skew of a clock if it did not reach the machine. */
+    fprintf(out, "rm -f '%s/%s/fault.clock'\n", l->state, p->name);
+
     /* The carried state comes first: a node that found only the new topology could not start. */
     workdir_path(c, path, sizeof path, "topology.yaml");
     bool good = p->kind != PROC_NODE || put_carried(out, c, l);

@@ -1,0 +1,55 @@
+#!/usr/bin/env bats
+# Faults of a machine that has no power. A local shell stands in for ssh, so no root is needed.
+
+bats_require_minimum_version 1.5.0
+load helper
+
+stand_in() { # stand_in PROGRAM COMMANDS
+    printf '#!/bin/sh\n%s\n' "$2" >"$bin/$1"
+    chmod +x "$bin/$1"
+}
+
+setup() {
+    rehome_find
+    rehome_daemons
+    local there=$BATS_TEST_TMPDIR/there site=$BATS_TEST_TMPDIR/site.yaml
+    local block=127.$((200 + RANDOM % 50)) third=$((RANDOM % 250))
+    bin=$BATS_TEST_TMPDIR/bin
+    skew=$there/var/lib/rehome/sub2/fault.clock
+
+    mkdir -p "$bin" "$there/libexec"
+    ln -s "$(dirname "$REHOME")/../../node/main" "$there/libexec/rehome"
+    stand_in ssh 'case " $* " in *" -V "* | *" -O "*) ;; *) exec sh -c "$5" ;; esac'
+    stand_in sudo 'shift; exec env "$@"'
+    stand_in ip 'echo 1: lo inet'
+    stand_in nft '[ "$1" != -f ] || cat >/dev/null'
+    stand_in power "[ \$1 = on ] || kill -KILL \$(cut -d ' ' -f 1 '$there/var/lib/rehome/'\$2/pid)"
+    PATH=$bin:$PATH
+
+    cp deploy/topologies/small.yaml "$site"
+    echo "networks: {visible: $block.$third.0/24, private: $block.$((third + 1)).0/24}" >>"$site"
+    up=(up --topology "$site" --backend ssh --prefix "$there" --power "$bin/power" --quiet)
+    "$REHOME" "${up[@]}"
+    "$REHOME" clock sub2 --skew +3s --no-wait --quiet
+    "$REHOME" kill sub2 --how power --no-wait --quiet
+    [ -s "$skew" ]
+}
+
+teardown() {
+    "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true
+}
+
+@test "a clock that is healed while its machine is off is right when the machine is back" {
+    "$REHOME" start sub2 --no-wait --quiet
+    [ -s "$skew" ]
+
+    "$REHOME" kill sub2 --how power --no-wait --quiet
+    "$REHOME" heal --no-wait --quiet
+    [ ! -e "$skew" ]
+}
+
+@test "a clock whose machine was off during down is right after the next up" {
+    "$REHOME" down --no-report --quiet
+    "$REHOME" "${up[@]}"
+    [ ! -e "$skew" ]
+}
