@@ -94,8 +94,8 @@ static void figures(FILE *f, const struct judged *a, const struct judged *b)
              y->callers_cost);
 
     count_row(f, "phones and gateways moved", x->moved, y->moved);
-    count_row(f, "parties were cut off while a call was set up", a->figures.dropped_in_setup,
-              b->figures.dropped_in_setup);
+    count_row(f, "parties were cut off while a call was set up or changed",
+              a->figures.dropped_in_setup, b->figures.dropped_in_setup);
     count_row(f, "call records were cut short", a->ledger.by_class[LEDGER_TRUNCATED],
               b->ledger.by_class[LEDGER_TRUNCATED]);
 

@@ -80,8 +80,9 @@ static void cards(FILE *f, const struct judged *j)
     card_number(f, t.moved, "moves of idle phones and gateways");
     card_number(f, t.lost, "found no server");
     card_number(f, j->figures.preserved, "parties kept their call without a CallManager");
-    card_number(f, j->figures.dropped_in_setup, "parties were cut off while a call was set up");
-    card(f, page_time(j->figures.media_gap_us, text), "the longest silence in a call");
+    card_number(f, j->figures.dropped_in_setup,
+                "parties were cut off while a call was set up or changed");
+    card(f, page_time(j->figures.media_gap_us, text), "the longest silence in a judged call");
     fputs("</div>", f);
 }
 
@@ -300,7 +301,7 @@ static void call_row(FILE *f, const struct judged *j, const struct history_leg *
     fputs("<td>", f);
     page_text(f, leg->number);
     fprintf(f, "<td><code>%016llx</code><td>", (unsigned long long)leg->call.v);
-    page_text(f, leg->preserved ? "kept its media" : "dropped in setup");
+    page_text(f, leg->preserved ? "kept its media" : "dropped in setup or change");
     fputs("<td class=n>", f);
     page_text(f, talk);
     fputs("<td class=n>", f);
@@ -314,7 +315,8 @@ static void calls(FILE *f, const struct judged *j)
 {
     const struct run_details *d = &j->figures.details;
     fputs("<section class=long><h2>Calls that the fault touched</h2><p class=lead>", f);
-    page_printf(f, "%llu %s media, %llu %s being set up.", (unsigned long long)j->figures.preserved,
+    page_printf(f, "%llu %s media, %llu %s being set up or changed.",
+                (unsigned long long)j->figures.preserved,
                 plural_of(j->figures.preserved, "leg kept its", "legs kept their"),
                 (unsigned long long)j->figures.dropped_in_setup,
                 plural_of(j->figures.dropped_in_setup, "was dropped while it was",

@@ -38,13 +38,13 @@ def check_tiles(verdict: Json, page: str) -> Iterator[str]:
         "the longest that a fault kept all callers from the agents": verdict["timings"]["callers_cost_ms"],
         "the longest that a fault kept a phone or gateway out": verdict["timings"]["phones_cost_ms"],
         "the longest that a fault kept an agent out": verdict["timings"]["agents_cost_ms"],
-        "the longest silence in a call": verdict["calls"]["media_gap_max_ms"],
+        "the longest silence in a judged call": verdict["calls"]["media_gap_max_ms"],
     }
     counts = {
         "moves of idle phones and gateways": verdict["devices"]["moved"],
         "found no server": verdict["devices"]["lost"],
         "parties kept their call without a CallManager": verdict["calls"]["preserved"],
-        "parties were cut off while a call was set up": verdict["calls"]["dropped_in_setup"],
+        "parties were cut off while a call was set up or changed": verdict["calls"]["dropped_in_setup"],
     }
 
     if set(tiles) != set(times) | set(counts):

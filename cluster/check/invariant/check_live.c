@@ -213,7 +213,7 @@ void check_live_1(const struct history *h, struct check_result *ret)
         return;
     }
 
-    check_report(ret, VERDICT_PASS,
-                 "steady %lld ms after the last fault, everything served at the end",
-                 (long long)(steady / 1000));
+    check_report(
+        ret, VERDICT_PASS, "steady %lld ms after the last fault, everything served at the end%s",
+        (long long)(steady / 1000), h->topology->sip_n > 0 ? "; SIP phones are not judged" : "");
 }

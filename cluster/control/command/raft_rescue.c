@@ -236,7 +236,7 @@ static void tell_restored(const struct rescue *r, uint32_t dropped)
         char text[COUNTS_LEN];
         char undo[ADVICE_MAX];
         outcome_done(undo_of(r, undo),
-                     "The registry is that of %s: %s. Every device registers again.",
+                     "The registry is that of %s: %s. Every device must register again.",
                      r->content.taken, counts(&r->content, text));
         if (!is_running(r)) {
             outcome_advice("next:", "rehome up");
@@ -402,8 +402,8 @@ static void tell_loss(const struct rescue *r)
         outcome_progress(
             "  A majority still has its logs: starting those nodes instead loses nothing.");
     }
-    outcome_progress("%s becomes the only voter, and every device registers again. Call records "
-                     "are not affected.",
+    outcome_progress("%s becomes the only voter, and every device must register again. Call "
+                     "records are not affected.",
                      name);
 }
 

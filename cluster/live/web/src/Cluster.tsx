@@ -35,7 +35,7 @@ function storyOf({ site }: FrameProps, all: Census): string {
   );
   if (all.idle > 0) parts.push(`${count(all.idle, "phone")} cannot call.`);
   if (all.talking > 0) parts.push(`${count(all.talking, "phone")} can only finish the current call.`);
-  return parts.join(" ") || "Every phone is with its home server.";
+  return parts.join(" ") || "Every registered phone is with its home server.";
 }
 
 function Role({ title, holder, frame, without }: { title: string; holder?: Process; frame: Frame; without: string }) {
@@ -92,7 +92,7 @@ function Summary({ site, frame, playback, all }: FrameProps & { playback: Playba
           holder={newest((p, i) => p.standing === "active" && site.processes[i]?.pair === pair)}
         />
       ))}
-      <Role title="Raft leader" frame={frame} holder={leader} without="no phone can register" />
+      <Role title="Raft leader" frame={frame} holder={leader} without="nothing can be committed" />
       {site.agents > 0 && (
         <div class="card narrow">
           <span>Agents</span>
