@@ -351,3 +351,25 @@ END
     [ -z "$left" ]
     rmdir "$homes"
 }
+
+@test "a service with a how that breaks whole processes is refused, in a step and in a trigger" {
+    refuses 14:38 "how: crash, service: none" "how: hang, service: callmanager" "hang breaks a whole process"
+    refuses 8:24 "how: crash, text" "how: power, service: ctimanager, text" "power breaks a whole process"
+}
+
+@test "a step's service with a trigger that breaks whole processes is an impossible step" {
+    sed -i 's/how: crash, service: none/service: callmanager/; s/how: crash, text/how: hang, text/' "$FILE"
+    run -3 "$REHOME" sim --scenario "$FILE" --quiet
+    [[ "$output" == *"it cannot be done: hang breaks a whole process"* ]]
+}
+
+@test "backup:target is refused everywhere but in the steps break and heal" {
+    sed -i 's/target: sub1,/target: "backup:target",/' "$FILE"
+    run -0 "$REHOME" scenario list
+    refuses 18:26 "step: refused, write: config" 'step: lead, target: "backup:target"' "only the steps break and heal"
+    refuses 6:9 "^target: sub1" 'target: "backup:target"' "only the steps break and heal"
+
+    echo '{name: own, title: Own, topology: small, faults: [{at: 0s, for: 2s, fault: crash, target: "backup:target"}]}' >"$FILE"
+    run -78 "$REHOME" scenario show "$FILE"
+    [[ "$output" == *"only the steps break and heal"* ]]
+}

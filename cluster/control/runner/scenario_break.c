@@ -98,6 +98,12 @@ static int find(struct scenario_step_state *st, const struct scenario_step *step
     const bool own = step->how != FAULT_NONE || step->service != SERVICE_NONE;
     f->service = own ? step->service : st->trigger->service;
 
+    /* The file is valid, because another of its triggers may suit the step's service. */
+    if (f->service != SERVICE_NONE && fault_of_service(f->how) == FAULT_NONE) {
+        return outcome_error(OUTCOME_USAGE, NULL, "%s breaks a whole process, not a single service",
+                             fault_word(f->how));
+    }
+
     char room[2 * NAME_LEN];
     int code = target_find(target_of(st, step, room), t, st->cluster_status, &f->target);
     snprintf(st->detail, sizeof st->detail, "%s", topology_name(t, f->target));

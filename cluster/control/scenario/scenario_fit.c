@@ -71,11 +71,12 @@ static bool is_paired(const struct topology *t, const struct topology_proc *p)
 static void judge_target(struct fit *f, const yaml_node_t *at, const char *word)
 {
     const struct topology *t = f->topology;
-    if (strcmp(word, SCENARIO_ITS_BACKUP) == 0) {
-        return; /* derived from the scenario's target, which is checked separately */
-    }
-
     struct nearest near = target_nearest(word, t);
+    if (near.distance != 0 && strcmp(word, SCENARIO_ITS_BACKUP) == 0) {
+        yaml_file_complain(&f->file, at, "name a process or a role",
+                           "only the steps break and heal take '%s'", word);
+        return;
+    }
     if (near.distance != 0) {
         yaml_file_complain(&f->file, at, did_you_mean(f, nearest_likely(&near)),
                            "there is no process or role '%s' in the topology '%s'", word, t->name);
@@ -120,7 +121,12 @@ static void judge_steps(struct fit *f, const char *phase, const struct scenario_
                         uint32_t n)
 {
     for (uint32_t i = 0; i < n; i++) {
-        judge_whom(f, phase, i, steps[i].target, steps[i].sides);
+        const struct scenario_step *step = &steps[i];
+
+        /* These two derive it from the scenario's target, which is checked separately. */
+        const bool derived = (step->step == SCENARIO_BREAK || step->step == SCENARIO_HEAL) &&
+                             strcmp(step->target, SCENARIO_ITS_BACKUP) == 0;
+        judge_whom(f, phase, i, derived ? "" : step->target, step->sides);
     }
 }
 

@@ -160,6 +160,16 @@ static bool has_answer(const struct scenario_step *step)
     return strstr(all, one) != NULL;
 }
 
+static void judge_service(struct yaml_file *f, const char *list, uint32_t i, enum fault_kind how,
+                          enum service service)
+{
+    if (service != SERVICE_NONE && how != FAULT_NONE && fault_of_service(how) == FAULT_NONE) {
+        yaml_file_complain(f, yaml_file_at(f, "%s[%u].how", list, i),
+                           "write crash or stop, or leave `service` out",
+                           "%s breaks a whole process, not a single service", fault_word(how));
+    }
+}
+
 static void judge_fields(const struct place *p)
 {
     const struct scenario_step *step = p->step;
@@ -171,6 +181,7 @@ static void judge_fields(const struct place *p)
 
     judge_duration(p, "within", step->within);
     judge_duration(p, "by", step->by);
+    judge_service(p->file, p->list, p->i, step->how, step->service);
 
     if (step->step == SCENARIO_FLAP && step->count == 0) {
         yaml_file_complain(p->file, node_of(p, "count"), NULL,
@@ -322,5 +333,9 @@ struct scenario_steps_needs scenario_steps_judge(struct yaml_file *f, const stru
     judge_list(f, "finally", s->finally, s->finally_count, &needs);
     judge_list(f, "actions", s->actions, s->actions_count, &needs);
     judge_branches(f, s);
+
+    for (uint32_t i = 0; i < s->triggers_count; i++) {
+        judge_service(f, "triggers", i, s->triggers[i].how, s->triggers[i].service);
+    }
     return needs;
 }
