@@ -15,7 +15,8 @@ uint32_t sim_fault_ids_open(struct sim_fault_ids *ids, const struct sim_fault *f
 static bool is_same(const struct sim_fault *a, const struct sim_fault *b)
 {
     return a->kind == b->kind && proc_id_eq(a->target, b->target) && a->service == b->service &&
-           a->group == b->group && a->others == b->others && strcmp(a->entry, b->entry) == 0;
+           a->group == b->group && a->others == b->others && a->one_way == b->one_way &&
+           strcmp(a->entry, b->entry) == 0;
 }
 
 uint32_t sim_fault_ids_close(struct sim_fault_ids *ids, const struct sim_fault *f)

@@ -316,8 +316,7 @@ static void trace_fault(struct sim_world *w, enum event_kind kind, const struct 
                       .epoch = id,
                       .value = in_group(f, at.v) ? FAULT_PART_TARGET : FAULT_PART_OTHER,
                       .value2 = f->kind};
-    fault_text(f->kind, f->service, e.text, sizeof e.text);
-    fault_add_entry(f->entry, e.text, sizeof e.text);
+    sim_fault_text(f, e.text, sizeof e.text);
     trace_guest(w, &e);
 }
 
@@ -373,15 +372,12 @@ static void cut_path(struct sim_world *w, const struct sim_fault *f, enum sim_wi
 
 static void cut_all(struct sim_world *w, const struct sim_fault *f, bool on)
 {
-    uint16_t n = (uint16_t)w->config.topology->procs_n;
-    for (uint16_t a = 1; a <= n; a++) {
-        for (uint16_t b = 1; b <= n; b++) {
-            if (a == b || !in_group(f, a) || !is_cut_off(f, b)) {
+    for (struct proc_id from = {1}; from.v <= w->config.topology->procs_n; from.v++) {
+        for (struct proc_id to = {1}; to.v <= w->config.topology->procs_n; to.v++) {
+            if (from.v == to.v || !in_group(f, from.v) || !is_cut_off(f, to.v)) {
                 continue;
             }
 
-            struct proc_id from = {a};
-            struct proc_id to = {b};
             if (f->kind != FAULT_PRIVATE) {
                 cut_path(w, f, SIM_WIRE_VISIBLE, from, to, on);
             }
@@ -390,6 +386,8 @@ static void cut_all(struct sim_world *w, const struct sim_fault *f, bool on)
             }
             if (f->kind == FAULT_UNPLUG || f->kind == FAULT_PRIVATE) {
                 cut_path(w, f, SIM_WIRE_PRIVATE, from, to, on);
+            }
+            if (f->kind == FAULT_UNPLUG || (f->kind == FAULT_PRIVATE && !f->one_way)) {
                 cut_path(w, f, SIM_WIRE_PRIVATE, to, from, on);
             }
         }

@@ -373,3 +373,14 @@ END
     run -78 "$REHOME" scenario show "$FILE"
     [[ "$output" == *"only the steps break and heal"* ]]
 }
+
+@test "a one-way cut of the private network is one-way in the simulation" {
+    cd "$BATS_TEST_TMPDIR"
+    sed -i '/step: \(break\|flap\)/d; s/step: refused, write: config/step: look_on/; s/heal, target: sub1/heal/' "$FILE"
+    sed -i 's/net: private/&, one_way: true/' "$FILE"
+    run "$REHOME" sim --scenario "$FILE" --report run --quiet
+    echo "$output"
+    [ "$status" != 1 ]
+    run -0 "$REHOME" events --run run --kind fault
+    [[ "$output" == *"partition one-way private" ]]
+}

@@ -200,6 +200,7 @@ static struct sim_fault fault_of(const struct scenario_fault *f)
         .group = f->cut.from,
         .others = f->cut.to,
         .reject = f->cut.reject,
+        .one_way = f->cut.one_way,
         .private = f->cut.net == CUT_PRIVATE,
         /* A fault has at most one of these three. */
         .amount = fault_params_value(d, FAULT_PARAMS_LATENCY) +

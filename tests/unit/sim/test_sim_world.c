@@ -130,6 +130,23 @@ TEST(test_sim_world__a_hung_node_loses_its_phones_and_traces_the_stall_on_resume
     sim_world_free(&w);
 }
 
+TEST(test_sim_world__a_one_way_cut_of_the_private_network_leaves_the_way_back_open)
+{
+    struct sim_world *w = started(10, 3, S);
+    const struct proc_id a = named("pga");
+    const struct proc_id b = named("pgb");
+    const struct sim_fault cut = {
+        .kind = FAULT_PRIVATE, .target = a, .others = UINT64_C(1) << b.v, .one_way = true};
+
+    assert_true(sim_world_inject(w, &cut));
+    assert_false(sim_net_open(sim_world_net(w), SIM_WIRE_PRIVATE, a, b));
+    assert_true(sim_net_open(sim_world_net(w), SIM_WIRE_PRIVATE, b, a));
+
+    sim_world_heal(w, &cut);
+    assert_true(sim_net_open(sim_world_net(w), SIM_WIRE_PRIVATE, a, b));
+    sim_world_free(&w);
+}
+
 TEST(test_sim_world__every_node_is_asked_for_registrations)
 {
     struct sim_world *w = started_with_lookups(20, 5, 12 * S, 10);
