@@ -384,3 +384,26 @@ END
     run -0 "$REHOME" events --run run --kind fault
     [[ "$output" == *"partition one-way private" ]]
 }
+
+@test "a refused run of several scenarios or policies leaves no old verdict in the report folder" {
+    cd "$BATS_TEST_TMPDIR"
+    old() {
+        mkdir -p out/{mine,refuse,islands}
+        touch out/{mine,refuse,islands}/verdict.json out/index.html
+    }
+
+    old
+    run -64 "$REHOME" scenario run all --report out --profile slwo
+    [ ! -e out/mine/verdict.json ]
+    [ ! -e out/index.html ]
+
+    echo "partition: [refuse, islands]" >>"$FILE"
+    run -64 "$REHOME" scenario run mine --report out --target nobody
+    [ ! -e out/refuse/verdict.json ]
+    [ ! -e out/islands/verdict.json ]
+
+    old
+    sed -i 's/step: break/step: brake/' "$FILE"
+    run -78 "$REHOME" scenario run all --report out --backend sim
+    [ ! -e out/mine/verdict.json ]
+}

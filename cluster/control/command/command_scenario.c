@@ -3,6 +3,7 @@
 #include "cluster/control/command/own_programs.h"
 #include "cluster/control/command/verdicts.h"
 #include "cluster/control/host/backend.h"
+#include "cluster/control/host/delivered.h"
 #include "cluster/control/query/label.h"
 #include "cluster/control/runner/policies.h"
 #include "cluster/control/runner/scenario_run.h"
@@ -428,6 +429,15 @@ static int apply_target(const struct options *o, const struct scenario_all *all,
 static void withdraw_all(const struct scenario_all *all)
 {
     char path[PATH_MAX];
+    struct delivered files;
+
+    /* A file that has become invalid is not in `all`, and only its file name is known. */
+    delivered_list("scenarios", &files);
+    for (uint32_t i = 0; all->complaints != NULL && i < files.n; i++) {
+        snprintf(path, sizeof path, "%s/%s", report, files.names[i]);
+        scenario_run_withdraw(path);
+    }
+
     for (uint32_t i = 0; i < all->n; i++) {
         snprintf(path, sizeof path, "%s/%s", report, all->at[i]->name);
         scenario_run_withdraw(path);
@@ -466,6 +476,16 @@ static int run_scenarios(const char *word, const struct options *o, struct scena
     } else {
         outcome_need(scenario_open(word, all, &s));
     }
+
+    /* Before the other checks, so that a refused run leaves no old pass. */
+    const bool compares = !every && !here && policies_are_compared(s);
+    const bool reports = report != NULL && report[0] != '\0';
+    if (reports && every) {
+        withdraw_all(all);
+    } else if (reports && compares) {
+        withdraw_policies();
+    }
+
     if (target != NULL) {
         outcome_need(apply_target(o, all, s));
     }
@@ -478,21 +498,10 @@ static int run_scenarios(const char *word, const struct options *o, struct scena
     }
 
     verdicts_prepare(report, junit);
-    if (every && report != NULL) {
-        withdraw_all(all);
-    }
-
     if (every) {
         return run_all(&h, all, o);
     }
-    if (here || !policies_are_compared(s)) {
-        return run_one(&h, s, word, o);
-    }
-
-    if (report != NULL) {
-        withdraw_policies();
-    }
-    return run_policies(&h, s, word, o);
+    return compares ? run_policies(&h, s, word, o) : run_one(&h, s, word, o);
 }
 
 const struct options_spec command_scenario_spec = {
