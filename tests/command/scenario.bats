@@ -407,3 +407,10 @@ END
     run -78 "$REHOME" scenario run all --report out --backend sim
     [ ! -e out/mine/verdict.json ]
 }
+
+@test "sim counts a seed as inconclusive whose failed steps end in an impossible one" {
+    sed -i 's/step: refused, write: config/step: no_quorum/; s/step: heal, target: sub1/step: heal, target: sub2/' "$FILE"
+    run -3 "$REHOME" sim --scenario "$FILE" --quiet
+    echo "$output"
+    [[ "$output" == "seed 1: "*"1 seed, 0 failed, 1 inconclusive with a failed step: "* ]]
+}

@@ -91,6 +91,19 @@ static struct failure *add_failure(struct range *r, uint64_t seed)
     return f;
 }
 
+/* Drawn faults are a search for a failed check, and a saved classroom is a recording. Both often
+ * leave some check without a case. Any other scenario is a test that must pass. */
+static bool must_pass(const struct range *r)
+{
+    const struct scenario *s = r->ask.scenario;
+    return s != NULL && !scenario_is_drawn(s) && (s->actions_count == 0 || r->verdict.unplayed);
+}
+
+static size_t count_failed(const struct range *r)
+{
+    return must_pass(r) ? (size_t)r->verdict.seeds[VERDICT_FAIL] : r->failures_n;
+}
+
 static void clear_bar(const struct range *r)
 {
     if (r->bar) {
@@ -107,7 +120,7 @@ static void draw_bar(const struct range *r)
     int full = (int)(r->done * BAR_WIDTH / r->n);
     fprintf(stderr, "\r\033[K%.*s%.*s %" PRIu64 " of %" PRIu64 " seeds, %zu failed", full,
             "##############################", BAR_WIDTH - full, "..............................",
-            r->done, r->n, r->failures_n);
+            r->done, r->n, count_failed(r));
     fflush(stderr);
 }
 
@@ -241,19 +254,6 @@ static size_t find_missing(const struct range *r, struct minimum *ret, size_t ca
 
 /* -- Output. -- */
 
-/* Drawn faults are a search for a failed check, and a saved classroom is a recording. Both often
- * leave some check without a case. Any other scenario is a test that must pass. */
-static bool must_pass(const struct range *r)
-{
-    const struct scenario *s = r->ask.scenario;
-    return s != NULL && !scenario_is_drawn(s) && (s->actions_count == 0 || r->verdict.unplayed);
-}
-
-static size_t count_failed(const struct range *r)
-{
-    return must_pass(r) ? (size_t)r->verdict.seeds[VERDICT_FAIL] : r->failures_n;
-}
-
 static json_t *failures_json(const struct range *r)
 {
     json_t *list = json_array();
@@ -320,10 +320,14 @@ static void print_text(const struct range *r, double wall_s, const struct minimu
         faults += r->fired[i];
     }
 
-    printf("%" PRIu64 " %s, %zu failed: %.0f virtual seconds in %.1f s, %.0f times real time, "
-           "%" PRIu64 " MiB at most\n",
-           r->n, plural_of(r->n, "seed", "seeds"), count_failed(r), virtual_s, wall_s,
-           wall_s > 0 ? virtual_s / wall_s : 0, r->memory_kib / 1024);
+    /* A seed that could not be played as written has a line of failure, but is inconclusive. */
+    printf("%" PRIu64 " %s, %zu failed", r->n, plural_of(r->n, "seed", "seeds"), count_failed(r));
+    if (r->failures_n > count_failed(r)) {
+        printf(", %zu inconclusive with a failed step", r->failures_n - count_failed(r));
+    }
+    printf(": %.0f virtual seconds in %.1f s, %.0f times real time, %" PRIu64 " MiB at most\n",
+           virtual_s, wall_s, wall_s > 0 ? virtual_s / wall_s : 0, r->memory_kib / 1024);
+
     const uint64_t elections = r->counts[EVENT_RAFT_SERVING];
     printf("%" PRIu64 " %s, %" PRIu64 " %s, %" PRIu64 " %s, %" PRIu64 " call %s, %" PRIu64
            " events, digest %016" PRIx64 "\n",
@@ -460,7 +464,8 @@ static int run_range(struct range *r, uint32_t jobs, const struct options *o)
     double wall_s = (double)(tick_now_us() - began) / 1e6;
     size_t n = find_missing(r, missing, sizeof missing / sizeof missing[0]);
     if (r->failures_n > SHOWN_MAX) {
-        outcome_progress("and %zu more failed", r->failures_n - SHOWN_MAX);
+        outcome_progress("and %zu more %s", r->failures_n - SHOWN_MAX,
+                         r->failures_n > count_failed(r) ? "had a failed check or step" : "failed");
     }
     if (o->json) {
         print_json(r, wall_s, missing, n);
