@@ -64,3 +64,9 @@ const char *config_problem(const struct topology *t, const char *text)
     }
     return "nothing in the cluster reads configuration of that name";
 }
+
+const char *config_fallback(const char *text)
+{
+    static const char prefix[] = "fallback=";
+    return strncmp(text, prefix, strlen(prefix)) == 0 ? text + strlen(prefix) : NULL;
+}

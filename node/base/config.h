@@ -14,5 +14,7 @@
 
 /* Returns the reason for refusing "key=value", worded for the user, or NULL if it is valid. */
 const char *config_problem(const struct topology *t, const char *text);
+/* The value that "key=value" gives to `fallback`, within `text`; NULL if it sets another key. */
+const char *config_fallback(const char *text);
 
 #endif

@@ -287,3 +287,19 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
     [ -L link.html ]
     cmp real.html out/report.html
 }
+
+# bats test_tags=long
+@test "phones that a configured fallback=manual keeps at their backup do not fail a run" {
+    cat >stay.yaml <<'END'
+name: stay
+title: Stay
+topology: small
+faults: [{at: 0s, for: 3s, fault: crash, target: sub1}]
+then: [{step: traffic_off, within: 5s, text: no new calls}]
+finally: [{step: healthy, within: 15s, text: healthy again}]
+END
+    "$REHOME" up --topology small --quiet
+    "$REHOME" config set fallback=manual
+    run --separate-stderr "$REHOME" scenario run ./stay.yaml --here --json
+    is '.devices.moved > 0 and all(.checks[]; .verdict != "fail")'
+}

@@ -2,6 +2,7 @@
 
 #include "cluster/check/history/sip_history.h"
 #include "cluster/check/history/ways.h"
+#include "node/base/config.h"
 #include "node/base/minmax.h"
 
 #include <stdio.h>
@@ -207,11 +208,33 @@ static int64_t drained_at(const struct history *h, struct device_id device, uint
     return last;
 }
 
+/* Until when `fallback` was manual: 0 if never, HISTORY_FOREVER if it still is. The topology's
+ * `manual` holds whatever is configured, because the step `healthy` then waits for no device. */
+static int64_t manual_until(const struct history *h)
+{
+    if (h->topology->policies.fallback == FALLBACK_MANUAL) {
+        return HISTORY_FOREVER;
+    }
+
+    int64_t until = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        const char *value = e->kind == EVENT_CONFIG_WRITTEN ? config_fallback(e->text) : NULL;
+        if (value != NULL && strcmp(value, fallback_text(FALLBACK_MANUAL)) == 0) {
+            until = HISTORY_FOREVER;
+        } else if (value != NULL) {
+            until = min(until, e->at.us);
+        }
+    }
+    return until;
+}
+
 /* Count the idle devices that are at the first living member of their group when the run ends.
  * Devices whose time to settle is not over yet count only if all of them have arrived. */
 static void count_at_home(const struct history *h, struct tally *t)
 {
-    if (h->topology->policies.fallback == FALLBACK_MANUAL) {
+    const int64_t manual_us = manual_until(h);
+    if (manual_us == HISTORY_FOREVER) {
         return; /* devices do not go home by themselves */
     }
 
@@ -219,7 +242,7 @@ static void count_at_home(const struct history *h, struct tally *t)
     /* Before it goes home a device waits for fallback_watch; then devices move in small batches. */
     const int64_t monitor_us = topology_srst_longest(h->topology).monitor.us;
     int64_t settle = max(timers->fallback_watch.us, monitor_us) + 2 * timers->home_bound.us;
-    int64_t calm = history_calm_since(h);
+    int64_t calm = max(history_calm_since(h), manual_us);
     uint64_t early = 0;
     uint64_t on_the_way = 0;
 

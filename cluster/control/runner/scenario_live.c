@@ -4,8 +4,11 @@
 #include "cluster/control/operator/membership.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
+#include "node/base/config.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
+
+#include <string.h>
 
 #define SURVEY_MS 500
 #define NOTICE_MS 200
@@ -122,6 +125,28 @@ static void read_events(void *context, tail_event *each, void *each_context)
     tail_read(live->tail, each, each_context);
 }
 
+static void note_fallback(void *context, const struct event *e, const char *line)
+{
+    (void)line;
+    bool *manual = context;
+    const char *value = e->kind == EVENT_CONFIG_WRITTEN ? config_fallback(e->text) : NULL;
+    if (value != NULL) {
+        *manual = strcmp(value, fallback_text(FALLBACK_MANUAL)) == 0;
+    }
+}
+
+/* No query returns a node's configuration, but each node logs the writes that it applies. */
+static bool fallback_is_manual(void *context)
+{
+    const struct scenario_live *live = context;
+    bool manual = false;
+    struct tail *tail = tail_new(live->cluster, live->cluster->began_us);
+
+    tail_read(tail, note_fallback, &manual);
+    tail_free(&tail);
+    return manual;
+}
+
 struct scenario_step_ops scenario_live(struct scenario_live *live)
 {
     return (struct scenario_step_ops){.context = live,
@@ -134,6 +159,7 @@ struct scenario_step_ops scenario_live(struct scenario_live *live)
                                       .undo = undo,
                                       .read_events = read_events,
                                       .change_member = change_member,
+                                      .fallback_is_manual = fallback_is_manual,
                                       .notice_ms = NOTICE_MS,
                                       .writes_events = true};
 }

@@ -84,7 +84,7 @@ static uint32_t agents_who_could_log_in(struct scenario_step_state *st)
 
 /* A scenario plays no administrator, and logs no agent in. So the step does not wait for what the
  * policies `fallback` and `login` leave to those people. */
-static bool is_healthy(struct scenario_step_state *st)
+static bool is_healthy(struct scenario_step_state *st, enum fallback fallback)
 {
     const struct topology *t = &st->cluster->topology;
     struct cluster_status_homes homes;
@@ -92,7 +92,7 @@ static bool is_healthy(struct scenario_step_state *st)
         return false;
     }
 
-    if (t->policies.fallback == FALLBACK_MANUAL) {
+    if (fallback == FALLBACK_MANUAL) {
         homes.at_home = homes.registered - homes.sip_registered;
         homes.away_busy = homes.in_call;
     }
@@ -440,7 +440,7 @@ static bool condition_holds(struct scenario_step_state *st, const struct scenari
 {
     switch (step->step) {
     case SCENARIO_HEALTHY:
-        return is_healthy(st);
+        return is_healthy(st, st->cluster->topology.policies.fallback);
     case SCENARIO_TRAFFIC:
         return has_traffic(st, step, false);
     case SCENARIO_REHOMED:
@@ -578,11 +578,21 @@ static bool has_driven_agents(struct scenario_step_state *st)
     return true;
 }
 
+/* Whether only a configured `fallback=manual` keeps the cluster from being healthy. Finding that
+ * setting is too slow for every poll. */
+static bool is_healthy_as_configured(struct scenario_step_state *st)
+{
+    const struct scenario_step_ops *ops = st->ops;
+    return ops->fallback_is_manual != NULL && ops->fallback_is_manual(ops->context) &&
+           is_healthy(st, FALLBACK_MANUAL);
+}
+
 /* Whether a step that has reached its deadline counts as done all the same. */
 static bool is_good_enough(struct scenario_step_state *st, const struct scenario_step *step)
 {
     const bool rests = step->step == SCENARIO_QUIET || step->step == SCENARIO_SETTLED;
     return step->step == SCENARIO_LOOK_ON ||
+           (step->step == SCENARIO_HEALTHY && is_healthy_as_configured(st)) ||
            (rests && (has_sip_phones(st) || has_driven_agents(st))) ||
            (step->step == SCENARIO_PHONES_HOME && phones_are_home(st, true)) ||
            (step->step == SCENARIO_TRAFFIC && has_traffic(st, step, true));

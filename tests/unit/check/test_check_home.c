@@ -96,6 +96,35 @@ TEST(test_check_home__home_1_catches_a_phone_that_never_goes_home)
     good_run_caught("HOME-1");
 }
 
+static void configure(const char *text, int64_t at_us)
+{
+    struct event *e = good_run_event(EVENT_CONFIG_WRITTEN, GOOD_PUB, at_us);
+    snprintf(e->text, sizeof e->text, "%s", text);
+}
+
+TEST(test_check_home__home_1_lets_a_phone_stay_while_fallback_is_configured_as_manual)
+{
+    static const struct {
+        const char *later;
+        int64_t at_us;
+        bool fails;
+    } cases[] = {{"note.a=b", GOOD_RETURN, false},
+                 {"fallback=", GOOD_RETURN, true},
+                 {"fallback=auto", GOOD_RETURN, true},
+                 {"fallback=auto", GOOD_END - 100 * GOOD_MS, false}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        good_run_make();
+        stays_away(9);
+        configure("fallback=manual", GOOD_FAULT - 1000 * GOOD_MS);
+        configure(cases[i].later, cases[i].at_us);
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("HOME-1")->verdict == VERDICT_FAIL, cases[i].fails);
+        history_free(&good);
+    }
+}
+
 /* The last fault is not a node's, and the run ends before the devices have to be at home. It passes
  * if all are at home, and is inconclusive if one is not. */
 TEST(test_check_home__home_1_passes_before_the_bound_if_all_devices_are_home)
