@@ -272,3 +272,20 @@ END
     "$REHOME" events --run "$BATS_TEST_TMPDIR/run" --kind fault | grep 'peer=sub1 .*crash'
     jq_true '.agents.longest_out_ms > 0' "$BATS_TEST_TMPDIR/run/verdict.json"
 }
+
+@test "sim: --shrink prints the same times as text and as JSON" {
+    cd "$BATS_TEST_TMPDIR"
+    cat >never.yaml <<END
+name: never
+title: Never in time
+topology: small
+exact: true
+given: [{step: look_on, within: 5s, text: it has started}]
+faults: [{at: 1s, for: 3500ms, fault: crash, target: sub1}]
+promises: [{id: MY, judge: idle_phones_rehome, must: true, at_most: 1ms, text: at once}]
+END
+    run -1 --separate-stderr "$REHOME" sim --scenario never.yaml --shrink 1 --json
+    jq_true '.faults[0] | .at_s == 6 and .until_s == 9.5' <<<"$output"
+    run -1 "$REHOME" sim --scenario never.yaml --shrink 1
+    [[ "$output" == *"  at 6s for 3500ms: crash of sub1"* ]]
+}

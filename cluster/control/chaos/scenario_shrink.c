@@ -241,7 +241,8 @@ static void print_text(const struct shrink *s, const char *line)
 
     for (uint32_t i = 0; i < least->faults_count; i++) {
         const struct scenario_entry *e = &least->faults[i];
-        printf("  at %s for %s: %s of %s", e->at, e->lasts, fault_word(e->fault),
+        const int64_t at_us = list_begins_us(least) + scenario_entries_us(e->at);
+        printf("  at %.12gs for %s: %s of %s", (double)at_us / 1e6, e->lasts, fault_word(e->fault),
                scenario_entries_whom(e));
         if (e->service != SERVICE_NONE) {
             printf(" (%s)", service_text(e->service));

@@ -602,7 +602,7 @@ const struct options_spec command_sim_spec = {
         {"report", 'r', "DIR", "keep the run of one seed in DIR, or those that fail in DIR/seed-N",
          NULL, &words.report},
 #ifdef REHOME_PLANTS
-        {"plant", 0, "NAME", "with this bug planted (docs/reference/simulation.md)", NULL,
+        {"plant", 0, "NAME", "with this bug planted (docs/development/testing.md)", NULL,
          &words.plant},
 #endif
     }};
