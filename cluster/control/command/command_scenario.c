@@ -515,7 +515,7 @@ const struct options_spec command_scenario_spec = {
     .rows = {{"trigger", 0, "T", "which of its faults (default: the first)", NULL, &trigger_word},
              {"all-checks", 0, NULL, JUDGE_PRINT_ALL_CHECKS, &form.all_checks, NULL},
              {"brief", 0, NULL, "end with the verdict in one line", &form.last_line, NULL},
-             {"target", 0, "NAME", "break this process, or role, instead of the scenario's", NULL,
+             {"target", 0, "NAME", "the process, or role, for `break` steps that name none", NULL,
               &target},
              {"topology", 't', "FILE", "another topology", NULL, &topology},
              {"backend", 0, BACKENDS,
