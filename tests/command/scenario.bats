@@ -414,3 +414,11 @@ END
     echo "$output"
     [[ "$output" == "seed 1: "*"1 seed, 0 failed, 1 inconclusive with a failed step: "* ]]
 }
+
+@test "a cut of the private network that parts no pair is no pass" {
+    printf '%s\n' 'name: own' 'title: No cut' 'topology: small' >"$BATS_TEST_TMPDIR/own.yaml"
+    echo 'faults: [{at: 0s, for: 3s, fault: private, sides: "sub1 / sub2"}]' >>"$BATS_TEST_TMPDIR/own.yaml"
+
+    run -3 "$REHOME" sim --scenario "$BATS_TEST_TMPDIR/own.yaml"
+    [[ "$output" == *"parts no pair"* ]]
+}

@@ -172,3 +172,13 @@ int cut_parts_find(const char *text, const struct topology *t, const struct clus
     *ret_to = to;
     return OUTCOME_DONE;
 }
+
+int cut_parts_separate(const struct cut *cut, const char *words, const struct topology *t)
+{
+    if (!cut_separates(cut, t)) {
+        return outcome_error(OUTCOME_CONFIG, NULL,
+                             "on the private network, %s parts no pair of PG or controller sides",
+                             words);
+    }
+    return OUTCOME_DONE;
+}

@@ -3,6 +3,7 @@
 #define CLUSTER_CONTROL_BREAKING_CUT_PARTS_H
 
 #include "cluster/control/operator/survey.h"
+#include "cluster/fault/cut.h"
 
 /* Every process that is not in the other part. */
 #define CUT_PARTS_REST "rest"
@@ -23,5 +24,8 @@ struct cut_parts_wrong {
 bool cut_parts_check(const char *text, const struct topology *t, struct cut_parts_wrong *ret);
 /* As cut_parts_check, but prints the error and returns OUTCOME_USAGE. */
 MUST_CHECK int cut_parts_known(const char *text, const struct topology *t);
+/* Refuse a cut of a scenario that would part nothing. Prints the error. */
+MUST_CHECK int cut_parts_separate(const struct cut *cut, const char *words,
+                                  const struct topology *t);
 
 #endif

@@ -104,14 +104,25 @@ static struct hindrance hindrance_of(const struct scenario_step_state *st,
     return (struct hindrance){NULL, NULL};
 }
 
+static int find_sides(const struct scenario_step_state *st, const struct scenario_entry *e,
+                      struct cut *cut)
+{
+    const struct topology *t = &st->cluster->topology;
+    if (cut_parts_find(e->sides, t, st->cluster_status, &cut->from, &cut->to) != OUTCOME_DONE) {
+        return OUTCOME_NO;
+    }
+
+    const struct cut private = {.from = cut->from, .to = cut->to, .net = CUT_PRIVATE};
+    return e->fault == FAULT_PRIVATE ? cut_parts_separate(&private, e->sides, t) : OUTCOME_DONE;
+}
+
 /* Find the target of an entry. OUTCOME_NO: it has none now; OUTCOME_CONFIG: it does not fit. */
 static int find_target(const struct scenario_step_state *st, const struct scenario_entry *e,
                        struct scenario_fault *f)
 {
     const struct topology *t = &st->cluster->topology;
     if (e->sides[0] != '\0') {
-        const int code = cut_parts_find(e->sides, t, st->cluster_status, &f->cut.from, &f->cut.to);
-        return code == OUTCOME_DONE ? OUTCOME_DONE : OUTCOME_NO;
+        return find_sides(st, e, &f->cut);
     }
     if (e->fault == FAULT_ENTRY) {
         const struct topology_gateway *g = ingress_find(t, e->target);

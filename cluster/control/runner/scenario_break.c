@@ -90,7 +90,8 @@ static int find(struct scenario_step_state *st, const struct scenario_step *step
         f->cut.net = step->net;
         f->cut.reject = step->reject;
         f->cut.one_way = step->one_way;
-        return cut_parts_find(step->sides, t, st->cluster_status, &f->cut.from, &f->cut.to);
+        TRY(cut_parts_find(step->sides, t, st->cluster_status, &f->cut.from, &f->cut.to));
+        return cut_parts_separate(&f->cut, step->sides, t);
     }
 
     f->whom = step->target[0] != '\0' ? step->target : st->scenario->target;
