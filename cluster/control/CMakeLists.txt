@@ -111,7 +111,7 @@ rehome_test(merge USES config PACKAGES jansson yaml
 rehome_test(import TIMEOUT 60 USES config recording runtime PACKAGES archive z jansson yaml
     SOURCES ${outcome} ${site} ${PROJECT_SOURCE_DIR}/tests/unit/support/export_text.c)
 rehome_test(advice USES base SOURCES terminal/advice.c)
-rehome_test(cut_parts USES base SOURCES ${outcome} breaking/cut_parts.c breaking/target.c terminal/tick.c)
+rehome_test(cut_parts USES base fault SOURCES ${outcome} breaking/cut_parts.c breaking/target.c terminal/tick.c)
 rehome_test(ssh_path SOURCES host/ssh_path.c)
 rehome_test(story USES base SOURCES query/story.c query/story_words.c)
 rehome_test(target USES base SOURCES ${outcome} breaking/target.c terminal/tick.c)
