@@ -112,8 +112,13 @@ static int find_sides(const struct scenario_step_state *st, const struct scenari
         return OUTCOME_NO;
     }
 
+    /* Roles such as pg:active may match sides of different pairs for a moment, also in a seed. */
+    if (e->fault != FAULT_PRIVATE || strchr(e->sides, ':') != NULL) {
+        return OUTCOME_DONE;
+    }
+
     const struct cut private = {.from = cut->from, .to = cut->to, .net = CUT_PRIVATE};
-    return e->fault == FAULT_PRIVATE ? cut_parts_separate(&private, e->sides, t) : OUTCOME_DONE;
+    return cut_parts_separate(&private, e->sides, t);
 }
 
 /* Find the target of an entry. OUTCOME_NO: it has none now; OUTCOME_CONFIG: it does not fit. */
