@@ -28,6 +28,7 @@ void effects_deinit(struct effects *all)
 {
     for (uint32_t i = 0; i < all->n; i++) {
         free(all->at[i].rehomed);
+        free(all->at[i].counted);
     }
     free(all->at);
     free(all->by_device);
@@ -230,9 +231,9 @@ static void take_active(struct effects *all, const struct event *e)
     }
 }
 
-/* A device may lose several servers by one fault, and counts once. */
-static void count_loss(struct effects *all, struct effects_device *d, uint32_t cause, bool in_call)
+static void count_loss(struct effects *all, struct device_id id, uint32_t cause, bool in_call)
 {
+    struct effects_device *d = &all->by_device[id.v];
     if (in_call && all->faults_n > 0 && !d->kept_call &&
         (d->own.worked || d->own.blame != EFFECTS_STALL)) {
         d->kept_call = true;
@@ -247,9 +248,7 @@ static void count_loss(struct effects *all, struct effects_device *d, uint32_t c
 
     d->lost_by = cause;
     struct effect *f = effects_cause_effect(all, cause);
-    uint32_t *counted_in = in_call ? &d->kept_in : &d->idle_in;
-    if (f != NULL && *counted_in != cause) {
-        *counted_in = cause;
+    if (f != NULL && effects_cause_count(all, f, id, in_call ? EFFECTS_KEPT : EFFECTS_MOVED)) {
         d->waits = !in_call;
         f->timings.idle += !in_call;
         f->timings.kept_in_call += in_call;
@@ -264,7 +263,7 @@ static void take_loss(struct effects *all, struct effects_device *d, const struc
     if (!d->own.worked && d->own.cause != 0) {
         cause = d->own.cause;
     }
-    count_loss(all, d, cause, event_device_lost_in_call(e));
+    count_loss(all, e->device, cause, event_device_lost_in_call(e));
 }
 
 static void take_registration(struct effects *all, struct effects_device *d, struct proc_id node,
@@ -292,7 +291,7 @@ static void follow_sip(struct effects *all, struct device_id id, int64_t at_us)
     if (d->sip_served && !proc_id_eq(now->node, d->node)) {
         const bool forced = !site_procs_serves(&all->state, d->node);
         if (forced && d->own.counts) {
-            count_loss(all, d, d->own.cause, d->sip_talked && call_id_some(d->sip_call));
+            count_loss(all, id, d->own.cause, d->sip_talked && call_id_some(d->sip_call));
         }
         d->went_home = !forced;
     }

@@ -15,6 +15,7 @@ struct effect {
     uint32_t logged_out, records_cut;
     uint32_t records_awaited; /* cut, but no logger has seen them yet */
     int64_t *rehomed;         /* when each moved device was registered again, after the fault */
+    uint8_t *counted;         /* by device.v, a bit for each effects_count; NULL until the first */
 };
 
 /* The outages of one kind of user since the first fault. */
@@ -63,11 +64,10 @@ struct effects_device {
     struct call_id sip_kept; /* the one for which it counts in `kept_calls` */
     struct proc_id node;     /* that served it last */
     uint32_t lost_by;        /* the last fault that took its server: index into `at`, from 1 */
-    uint32_t idle_in, kept_in, logged_out_in; /* likewise, the last fault that counted it so */
-    uint32_t last_cut;                        /* index into `cuts`, from 1 */
-    bool went_home;              /* since its agent's login; no fault is charged for that */
-    bool waits;                  /* it was idle when it lost its server, and has no new one yet */
-    bool kept_call;              /* it has lost its server in a call at some time */
+    uint32_t last_cut;       /* index into `cuts`, from 1 */
+    bool went_home;          /* since its agent's login; no fault is charged for that */
+    bool waits;              /* it was idle when it lost its server, and has no new one yet */
+    bool kept_call;          /* it has lost its server in a call at some time */
     bool sip_served, sip_talked; /* of a SIP device, at the last event */
     bool logged_out;             /* its agent, for the loss of the phone, in this outage */
     bool logged_out_homing;      /* that was because the phone went home */

@@ -1,10 +1,23 @@
 #include "cluster/figures/effects_cause.h"
 
 #include "cluster/figures/fault_words.h"
+#include "node/base/memory.h"
 
 struct effect *effects_cause_effect(const struct effects *all, uint32_t cause)
 {
     return cause != 0 ? &all->at[cause - 1] : NULL;
+}
+
+bool effects_cause_count(const struct effects *all, struct effect *f, struct device_id id,
+                         enum effects_count as)
+{
+    if (f->counted == NULL) {
+        f->counted = memory_new(all->state.devices_n + 1, sizeof *f->counted);
+    }
+
+    const bool first = (f->counted[id.v] & as) == 0;
+    f->counted[id.v] |= (uint8_t)as;
+    return first;
 }
 
 bool effects_cause_is_recent(const struct effects *all, const struct effect *f, int64_t at_us)

@@ -8,8 +8,14 @@
 
 #include "cluster/figures/effects.h"
 
+enum effects_count { EFFECTS_MOVED = 1, EFFECTS_KEPT = 2, EFFECTS_LOGGED_OUT = 4 };
+
 /* NULL for the cause 0. */
 struct effect *effects_cause_effect(const struct effects *all, uint32_t cause);
+/* A fault may hit a device several times, also in turn with other faults, and counts it once in
+ * each figure. Returns true the first time. */
+bool effects_cause_count(const struct effects *all, struct effect *f, struct device_id id,
+                         enum effects_count as);
 /* Whether the fault can still have an effect: a silent peer is given up only a while later. */
 bool effects_cause_is_recent(const struct effects *all, const struct effect *f, int64_t at_us);
 

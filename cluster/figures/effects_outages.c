@@ -51,9 +51,9 @@ static void count_user(struct effects *all, enum effects_blame blame, enum site_
 
     account->logouts.hit += !d->was_logged_out[blame];
     d->was_logged_out[blame] = true;
-    if (blame == EFFECTS_FAULT && d->logged_out_in != user->cause) {
-        d->logged_out_in = user->cause;
-        all->at[user->cause - 1].logged_out++;
+    if (blame == EFFECTS_FAULT) {
+        struct effect *f = effects_cause_effect(all, user->cause);
+        f->logged_out += effects_cause_count(all, f, id, EFFECTS_LOGGED_OUT);
     }
 }
 
@@ -200,8 +200,14 @@ static void review_agent(struct effects *all, struct device_id id, int64_t at_us
 {
     struct effects_device *d = &all->by_device[id.v];
     const struct site_agent *agent = &all->state.devices[id.v].agent;
-    if (agent->state == AGENT_STATE_LOGGED_OFF && agent->since_us != 0 && !agent->off_duty) {
-        d->logged_out = true;
+    const bool logs_out = !d->logged_out && agent->state == AGENT_STATE_LOGGED_OFF &&
+                          agent->since_us != 0 && !agent->off_duty;
+    d->logged_out = d->logged_out || logs_out;
+
+    /* The agent is out already, so the time stays with the first reason. */
+    if (logs_out && d->went_home && d->agent.counts && !d->agent.worked) {
+        d->logged_out_homing = true;
+        count_user(all, EFFECTS_HOMING, SITE_AGENTS, id);
     }
 
     review_user(all, SITE_AGENTS, id, at_us);

@@ -20,6 +20,8 @@ NOTICED = "(kind IN ('link_down', 'provider_down', 'node_down', 'lease_lost', 'd
 ELECTED = "kind = 'raft_state' AND value = 3"
 ANSWER_TO_LOSS = """kind = 'registered' AND (SELECT kind = 'device_lost' AND NOT ifnull(value, 0) FROM e AS o WHERE o.device = e.device
                     AND o.kind IN ('device_lost', 'registered') AND o.id < e.id ORDER BY o.id DESC LIMIT 1)"""
+ON_THE_WAY_HOME = """ifnull((SELECT kind = 'fallback' FROM e AS o WHERE o.device = e.device AND o.epoch = e.epoch AND o.at_us <= e.at_us
+                     AND o.kind IN ('fallback', 'fallback_ended', 'device_lost') ORDER BY o.at_us DESC, o.id DESC LIMIT 1), 0)"""
 USERS = ("phones", "agents", "callers")
 
 
@@ -133,7 +135,7 @@ def of_agents(run: Recording, verdict: Json) -> Allowed:
     """A PG side that is cut off logs agents out for itself alone, so with several faults a logout is only an upper bound."""
     said, alone = verdict["agents"], len(run.faults) == 1
     logged_out = run.devices(PHONE_LOST, run.begin)
-    went_home = run.devices(f"{PHONE_LOST} AND (device, epoch) IN (SELECT device, epoch FROM e WHERE kind = 'fallback')", run.begin)
+    went_home = run.devices(f"{PHONE_LOST} AND {ON_THE_WAY_HOME}", run.begin)
     left_out = run.devices("kind = 'agent_state' AND text = '50003' AND NOT EXISTS (SELECT 1 FROM e AS o WHERE kind = 'agent_state' "
                            "AND o.device = e.device AND o.at_us > e.at_us)", run.begin)
     most_by_one = max((fault["agents_out"] for fault in verdict["faults"]), default=0)

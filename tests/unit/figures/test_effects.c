@@ -371,6 +371,39 @@ TEST_WITH(test_effects__a_logout_long_after_the_phone_went_home_is_no_cost, set_
     assert_int_equal(cost->agents.longest_us, 3000 * GOOD_MS);
 }
 
+TEST_WITH(test_effects__a_phone_that_goes_home_during_an_outage_is_what_logs_its_agent_out, set_up,
+          tear_down)
+{
+    good_run_fault(EVENT_FAULT, GOOD_SUB2, "hang", LATER);
+    about(EVENT_FALLBACK, GOOD_FLEET, 3, LATER + 100 * GOOD_MS);
+    struct event *out = about(EVENT_AGENT_STATE, GOOD_PGB, 3, LATER + 200 * GOOD_MS);
+    snprintf(out->text, sizeof out->text, "%u", LOGOUT_PHONE_LOST);
+    good_run_fault(EVENT_HEAL, GOOD_SUB2, "hang", LATER + 300 * GOOD_MS);
+    about(EVENT_AGENT_STATE, GOOD_PGB, 3, LATER + 400 * GOOD_MS)->value2 = AGENT_STATE_READY;
+    find();
+
+    assert_int_equal(all.by[EFFECTS_HOMING].agents.hit, 1);
+    assert_int_equal(all.at[1].logged_out, 0);
+    assert_int_equal(all.at[1].timings.agents_cost, 400 * GOOD_MS);
+}
+
+TEST_WITH(test_effects__a_device_that_two_faults_move_in_turn_counts_once_for_each, set_up,
+          tear_down)
+{
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "disk_full", LATER);
+    good_run_fault(EVENT_FAULT, GOOD_SUB2, "disk_full", LATER + 1);
+    good_events[good.events_n - 1].epoch = 77;
+    for (int64_t i = 1; i <= 4; i++) {
+        lose_idle_phone(3, LATER + i * GOOD_MS);
+        good_events[good.events_n - 1].peer = i % 2 == 0 ? GOOD_SUB2 : GOOD_PUB;
+        about(EVENT_REGISTERED, GOOD_FLEET, 3, LATER + i * GOOD_MS + 1)->peer = GOOD_SUB1;
+    }
+    find();
+
+    assert_int_equal(all.at[1].timings.moved, 1);
+    assert_int_equal(all.at[2].timings.moved, 1);
+}
+
 TEST_WITH(test_effects__a_cut_record_counts_once_and_only_if_it_is_stored, set_up, tear_down)
 {
     good_run_fault(EVENT_FAULT, GOOD_PGB, "hang", LATER);
