@@ -279,7 +279,11 @@ TEST(test_check_client__a_phone_that_leaves_a_call_twice_is_reported_twice)
         (void)sent(BEGIN_CALL, 0, -3000);
         phone_leaves(true, -2000);
         phone_leaves(told, -1000);
-        expect(told ? VERDICT_PASS : VERDICT_FAIL, told ? "" : "not sent the end of a call");
+        if (told) {
+            expect(VERDICT_PASS, "");
+        } else {
+            expect(VERDICT_FAIL, "not sent the end of a call");
+        }
     }
 }
 
