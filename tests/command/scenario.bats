@@ -421,4 +421,8 @@ END
 
     run -3 "$REHOME" sim --scenario "$BATS_TEST_TMPDIR/own.yaml"
     [[ "$output" == *"parts no pair"* ]]
+
+    sed -i 's|sub1 / sub2|pg:active / pg:ctimanager|' "$BATS_TEST_TMPDIR/own.yaml"
+    run -3 "$REHOME" sim --scenario "$BATS_TEST_TMPDIR/own.yaml"
+    [[ "$output" == *"SKIPPED"*"parts no pair"* ]]
 }

@@ -104,6 +104,20 @@ static struct hindrance hindrance_of(const struct scenario_step_state *st,
     return (struct hindrance){NULL, NULL};
 }
 
+static bool names_a_role(const struct topology *t, const char *whom)
+{
+    char words[SCENARIO_TEXT_LEN];
+    char *rest = words;
+    snprintf(words, sizeof words, "%s", whom);
+
+    for (char *w = strtok_r(rest, " ,/", &rest); w != NULL; w = strtok_r(rest, " ,/", &rest)) {
+        if (strcmp(w, CUT_PARTS_REST) != 0 && !proc_id_some(topology_proc_named(t, w))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static int find_sides(const struct scenario_step_state *st, const struct scenario_entry *e,
                       struct cut *cut)
 {
@@ -112,13 +126,13 @@ static int find_sides(const struct scenario_step_state *st, const struct scenari
         return OUTCOME_NO;
     }
 
-    /* Roles such as pg:active may match sides of different pairs for a moment, also in a seed. */
-    if (e->fault != FAULT_PRIVATE || strchr(e->sides, ':') != NULL) {
+    const struct cut private = {.from = cut->from, .to = cut->to, .net = CUT_PRIVATE};
+    if (e->fault != FAULT_PRIVATE || cut_parts_separate(&private, e->sides, t) == OUTCOME_DONE) {
         return OUTCOME_DONE;
     }
 
-    const struct cut private = {.from = cut->from, .to = cut->to, .net = CUT_PRIVATE};
-    return cut_parts_separate(&private, e->sides, t);
+    /* Roles such as pg:active may match sides of different pairs now, and of one pair later. */
+    return names_a_role(t, e->sides) ? OUTCOME_NO : OUTCOME_CONFIG;
 }
 
 /* Find the target of an entry. OUTCOME_NO: it has none now; OUTCOME_CONFIG: it does not fit. */
@@ -148,20 +162,6 @@ static int find_target(const struct scenario_step_state *st, const struct scenar
                              e->target, lack);
     }
     return OUTCOME_DONE;
-}
-
-static bool names_a_role(const struct topology *t, const char *whom)
-{
-    char words[SCENARIO_TEXT_LEN];
-    char *rest = words;
-    snprintf(words, sizeof words, "%s", whom);
-
-    for (char *w = strtok_r(rest, " ,/", &rest); w != NULL; w = strtok_r(rest, " ,/", &rest)) {
-        if (strcmp(w, CUT_PARTS_REST) != 0 && !proc_id_some(topology_proc_named(t, w))) {
-            return true;
-        }
-    }
-    return false;
 }
 
 static struct scenario_fault fault_of(const struct scenario_entry *e)
