@@ -415,6 +415,15 @@ END
     [[ "$output" == "seed 1: "*"1 seed, 0 failed, 1 inconclusive with a failed step: "* ]]
 }
 
+@test "the step pg_moved fails after a list of faults that moved no PG side" {
+    printf '%s\n' 'name: own' 'title: No switch' 'topology: small' 'faults: [{at: 0s, for: 2s, fault: crash, target: pub}]' \
+        'given: [{step: healthy, within: 20s, text: healthy}]' 'when: [{step: faults, within: 5s, text: broken}]' \
+        'then: [{step: pg_moved, within: 3s, text: switched}, {step: traffic_off, within: 5s, text: quiet}]' >"$BATS_TEST_TMPDIR/own.yaml"
+
+    run -1 "$REHOME" sim --scenario "$BATS_TEST_TMPDIR/own.yaml"
+    [[ "$output" == *"the other PG side"* ]]
+}
+
 @test "a cut of the private network that parts no pair is no pass" {
     printf '%s\n' 'name: own' 'title: No cut' 'topology: small' >"$BATS_TEST_TMPDIR/own.yaml"
     echo 'faults: [{at: 0s, for: 3s, fault: private, sides: "sub1 / sub2"}]' >>"$BATS_TEST_TMPDIR/own.yaml"

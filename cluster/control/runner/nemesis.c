@@ -2,6 +2,7 @@
 
 #include "cluster/control/runner/fault_aim.h"
 #include "cluster/control/runner/fault_lines.h"
+#include "cluster/control/runner/scenario_break.h"
 #include "cluster/control/runner/scenario_write.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/terminal/memory.h"
@@ -98,6 +99,7 @@ static int try_one(struct nemesis *n, uint32_t i)
     const char *advice = NULL;
     int code = fault_aim_now(st, e, &f, &advice);
     if (code == OUTCOME_DONE) {
+        scenario_break_note_active(st, &f);
         f.until_us = end_of(n, e);
         code = st->ops->make(st->ops->context, &f, &at_us);
     }

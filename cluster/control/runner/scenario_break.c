@@ -59,7 +59,7 @@ static struct proc_id active_before(const struct scenario_step_state *st,
     return active;
 }
 
-static void note_active(struct scenario_step_state *st, const struct scenario_fault *f)
+void scenario_break_note_active(struct scenario_step_state *st, const struct scenario_fault *f)
 {
     if (st->faults_n == 0) {
         st->active = active_before(st, f);
@@ -135,7 +135,7 @@ int scenario_break_make(struct scenario_step_state *st, const struct scenario_st
         return OUTCOME_NO;
     }
 
-    note_active(st, &f);
+    scenario_break_note_active(st, &f);
     int code = make(st, &f);
     if (code == OUTCOME_DONE) {
         st->faults[st->faults_n++] = f;
@@ -162,7 +162,7 @@ int scenario_break_flap(struct scenario_step_state *st, const struct scenario_st
         return OUTCOME_NO;
     }
 
-    note_active(st, &f);
+    scenario_break_note_active(st, &f);
     int64_t next_us = st->ops->now_us(st->ops->context);
     for (uint32_t i = 0; i < step->count; i++) {
         TRY(make(st, &f));

@@ -16,6 +16,8 @@ MUST_CHECK int scenario_break_flap(struct scenario_step_state *state,
 /* Undo the faults of the step's target, or all faults, oldest first. */
 MUST_CHECK int scenario_break_undo(struct scenario_step_state *state,
                                    const struct scenario_step *step);
+/* Call before a fault is made, so that later steps know which PG side it found active. */
+void scenario_break_note_active(struct scenario_step_state *state, const struct scenario_fault *f);
 /* Whether a process, or a service of it, is broken now. */
 bool scenario_break_met(const struct scenario_step_state *state, struct proc_id proc);
 
