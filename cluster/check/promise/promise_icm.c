@@ -37,11 +37,19 @@ static const struct history_outage *lost_side(const struct history *h, struct ch
     return fault;
 }
 
-/* How long a side takes to detect the loss of its partner. */
-static int64_t detection_us(const struct history *h)
+/* How long the other side takes to detect the loss of its partner. Side B yields to a side A that
+ * may only be cut off, so it must also miss a silent partner on the visible network. */
+static int64_t detection_us(const struct history *h, const struct history_outage *fault,
+                            struct proc_id other)
 {
     const struct topology_timers *t = &h->topology->timers;
-    return t->private_heartbeat.us * (int64_t)t->private_misses;
+    const int64_t private_us = t->private_heartbeat.us * (int64_t)t->private_misses;
+
+    if (fault_row(fault->fault)->notice == FAULT_NOTICE_SILENCE &&
+        topology_proc_of(h->topology, other)->side == SIDE_B) {
+        return max(private_us, t->mesh_heartbeat.us * (int64_t)t->mesh_misses);
+    }
+    return private_us;
 }
 
 void promise_icm_alone(const struct history *h, struct check_result *ret)
@@ -67,7 +75,7 @@ void promise_icm_alone(const struct history *h, struct check_result *ret)
         return;
     }
 
-    int64_t bound = check_at_most(ret, detection_us(h) + TAKE_OVER_US);
+    int64_t bound = check_at_most(ret, detection_us(h, fault, other) + TAKE_OVER_US);
     check_report(ret, check_pass_if(ret, took <= bound),
                  "%s serves alone %lld ms after the failure (bound %lld ms)",
                  topology_name(h->topology, other), (long long)(took / MS),
@@ -129,7 +137,11 @@ bool promise_icm_stored(const struct history *h, int64_t key)
 
 void promise_icm_routed(const struct history *h, struct check_result *ret)
 {
-    promise_icm_routed_within(h, detection_us(h) + ASK_AGAIN_US, ret);
+    struct proc_id other;
+    const struct history_outage *fault = lost_side(h, ret, &other);
+    if (fault != NULL) {
+        promise_icm_routed_within(h, detection_us(h, fault, other) + ASK_AGAIN_US, ret);
+    }
 }
 
 void promise_icm_routed_within(const struct history *h, int64_t usual, struct check_result *ret)

@@ -48,6 +48,32 @@ TEST(test_scenario_controller__a_side_that_takes_over_late_is_caught)
     good_run_caught("CC-ALONE");
 }
 
+/* Side A fails in this way, and side B serves alone so much later. The mesh timeout is 2 s. */
+static void make_slow(const char *how, int64_t alone_us)
+{
+    make();
+    good_topology.timers.mesh_heartbeat = duration_ms(400);
+    good_topology.timers.mesh_misses = 5;
+
+    snprintf(good_run_find(EVENT_FAULT, GOOD_GUEST, GOOD_FAULT)->text, EVENT_TEXT_LEN, "%s", how);
+    snprintf(good_run_find(EVENT_HEAL, GOOD_GUEST, GOOD_FAULT)->text, EVENT_TEXT_LEN, "%s", how);
+    good_run_find(EVENT_MDS_STATE, GOOD_ICMB, GOOD_FAULT)->at.us = GOOD_FAULT + alone_us;
+}
+
+TEST(test_scenario_controller__side_b_waits_for_the_visible_network_only_if_side_a_is_silent)
+{
+    make_slow("hang", 2400 * GOOD_MS);
+    good_run_finish();
+    assert_int_equal(good_run_judged("CC-ALONE")->verdict, VERDICT_PASS);
+    history_free(&good);
+
+    make_slow("hang", 2600 * GOOD_MS);
+    good_run_caught("CC-ALONE");
+
+    make_slow("crash", 1100 * GOOD_MS);
+    good_run_caught("CC-ALONE");
+}
+
 TEST(test_scenario_controller__a_side_that_never_serves_is_caught)
 {
     make();
