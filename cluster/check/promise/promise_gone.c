@@ -2,7 +2,9 @@
 #include "cluster/check/promise/promise.h"
 #include "cluster/check/promise/promise_icm.h"
 
+#include "node/base/design.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 #include <string.h>
 
@@ -26,10 +28,17 @@ static bool serves(const struct event *e)
 }
 
 /* Find the period from the fault that took down the last side until a side serves again. Returns
- * false and sets the result if a side stayed up (inconclusive) or none served again (fail). */
+ * false and sets the result if there is no pair or a side stayed up (inconclusive), or if none served again (fail). */
 static bool find(const struct history *h, struct check_result *ret, struct gap *ret_gap)
 {
     if (incident_fault(h, ret) == NULL) {
+        return false;
+    }
+
+    /* Only the sides of a pair log when they serve. */
+    const uint64_t sides = design_kind(h->topology, PROC_ICM);
+    if (sides == proc_set_of(proc_set_first(sides))) {
+        check_report(ret, VERDICT_INCONCLUSIVE, "the site has no duplexed controller");
         return false;
     }
 

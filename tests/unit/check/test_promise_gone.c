@@ -96,6 +96,17 @@ TEST(test_promise_gone__a_run_with_a_surviving_side_is_inconclusive)
     history_free(&good);
 }
 
+TEST(test_promise_gone__a_controller_with_one_side_is_not_judged)
+{
+    make();
+    good_topology.procs[GOOD_ICMB.v - 1].kind = PROC_RECORDER;
+    good_run_find(EVENT_MDS_STATE, GOOD_ICMA, GOOD_RETURN)->kind = EVENT_LINK_UP;
+
+    good_run_finish();
+    assert_int_equal(good_run_judged("S14-NO-ROUTE")->verdict, VERDICT_INCONCLUSIVE);
+    history_free(&good);
+}
+
 TEST(test_promise_gone__a_caller_who_is_turned_away_early_is_caught)
 {
     make()->end_us = REFUSED_BEGIN + 2000 * GOOD_MS;
