@@ -295,6 +295,9 @@ static void check_options(const struct options *o)
     if (tail != NULL) {
         range.last = options_number("--tail", tail, 1, INT32_MAX);
     }
+    if (check && !o->json) {
+        range.last = 1; /* the ledger is printed without the rows, which may be millions */
+    }
     if (before != NULL &&
         (line_wall(before, &range.until_wall_us) != ERR_OK || before[strlen(before) - 1] != 'Z')) {
         exit(outcome_error(OUTCOME_USAGE, "rehome tcd --before 2026-11-23T20:15:00Z",
