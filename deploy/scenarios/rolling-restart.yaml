@@ -1,7 +1,7 @@
 # Scenario 12: every process but the fleet of phones is stopped and started anew, one after the other, under traffic: an upgrade.
 name: rolling-restart
 number: 12
-title: Every process is restarted, one after the other, under traffic
+title: Every server is restarted, one after the other, under traffic
 backends: [local, netns, sim]
 topology: default
 needs: [pg_pair, goes_on]
@@ -17,7 +17,7 @@ given:
   - {step: look_on, within: 1s, text: the last of them has arrived}
   - {step: traffic, within: 15s, count: 10, text: "calls are up, some on hold, one is being set up"}
 when:
-  - {step: restart, within: 20s, text: every process is restarted}
+  - {step: restart, within: 20s, text: every server is restarted}
 then:
   - {step: routed, within: 10s, text: calls are routed}
 finally:

@@ -107,7 +107,7 @@
     X("branches", "group", "the CallManager group of these devices")                               \
     X("branches", "fleet", "the fleet that they live in (default: the first)")                     \
     X("branches", "links", "the places with servers to which each branch has a WAN link")          \
-    X("branches", "srst", "with `true` its router serves the phones that reach no node")           \
+    X("branches", "srst", "with `true` its router serves the simulated phones that reach no node") \
     X("branches", "srst_delay",                                                                    \
       "in `srnd`, how long the router takes to accept them (default: a third of "                  \
       "`phone_keepalive`)")                                                                        \
@@ -120,8 +120,10 @@
     X("", "devices", "a CSV file beside this one, with a row for each further device")             \
     X("", "traffic", "the calls")                                                                  \
     X("traffic", "seed", "the same number draws the same calls again")                             \
-    X("traffic", "agent_calls_per_second", "calls to dialled numbers, such as 8 or 0.5")           \
-    X("traffic", "phone_calls_per_second", "calls from phone to phone")                            \
+    X("traffic", "agent_calls_per_second",                                                         \
+      "calls to dialled numbers, such as 8 or 0.5, less the share of real SIP trunks")             \
+    X("traffic", "phone_calls_per_second",                                                         \
+      "calls from phone to phone, less the share of real SIP phones")                              \
     X("traffic", "talk", "how long people talk, on average, such as 5s")                           \
     X("traffic", "wrapup", "how long an agent works on after a call, on average")                  \
     X("traffic", "ring", "how long a phone rings, on average")                                     \
@@ -166,7 +168,8 @@
     X("srnd_timers", "visible_misses", "how many may be missed (default: 5)")                      \
     X("srnd_timers", "node_down_after", "until the nodes give up a silent node (default: 600ms)")  \
     X("srnd_timers", "pg_hold_down",                                                               \
-      "a PG side waits after its CTI Manager returns (default: 30s)")                              \
+      "a PG side waits after its CTI Manager returns, up to eight times as long after repeated "   \
+      "losses (default: 30s)")                                                                     \
     X("srnd_timers", "desktop_recovery", "of a desktop server after a PG switch (default: 35s)")   \
     X("srnd_timers", "sign_ins_per_s", "that one desktop server accepts (default: 40)")            \
     X("srnd_timers", "login_retry", "between the tries of `login: retry` (default: 60s)")          \
@@ -186,6 +189,6 @@
     X("own_clients", "desktops", "a desktop works as each agent of `drives`")                      \
     X("own_clients", "misbehaving", "adds a slow, a mute and a garbling client to each pair")      \
     X("", "guessed",                                                                               \
-      "what is only guessed about the site; no finding of `rehome impact` rests on it")
+      "what is only guessed about the site; `rehome impact` asks about it where it matters")
 
 #endif

@@ -25,7 +25,7 @@ row("… all re-homed after SIGKILL, ms"; "phones"; .last_rehome_ms; "≤"; 1000
 row("… bytes a device in a node"; "phones"; .bytes_per_device; "≤"; 400),
 row("with 5,000 agents: the other PG side active, ms"; "agents"; .pg_active_ms; "≤"; 2000),
 row("… all re-homed, ms"; "agents"; .last_rehome_ms; ""; null),
-row("restart, 40,000 phones, 10⁶ registrations, ms"; "restart"; .serving_ms; "≤"; 2000),
+row("restart, 50,000 phones, 10⁶ registrations, ms"; "restart"; .serving_ms; "≤"; 2000),
 row("… the slowest of those registrations, ms"; "restart"; .slowest_registration_ms; ""; null),
 row("events/s into the run file"; "events"; .events_per_s; ""; null),
 "",

@@ -41,6 +41,7 @@ ends() {
     listed=$("$REHOME" explain | sed -n 's/^\([0-9]*\) (exit code)$/\1/p' | paste -sd' ')
     echo "$listed"
     [ "$listed" = "0 1 3 64 65 69 70 73 74 75 77 78 130" ]
+    "$REHOME" explain | grep -Fx 'REG-1 (check)'
     [[ "$("$REHOME" explain 75)" == "75 (exit code): "* ]]
 }
 

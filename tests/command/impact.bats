@@ -451,7 +451,7 @@ phones:
 YAML
     impact "$site" --quick --profile lab --loss cucm
     holds '.losses[0] | .effect == "outage" and .figures.phones_stranded.median == 4'
-    holds '.assumptions | any(test("Real SIP phones and trunks are not simulated"))'
+    holds '.assumptions | any(test("Real SIP trunks are not simulated"))'
 }
 
 # bats test_tags=computes

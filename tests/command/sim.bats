@@ -109,7 +109,7 @@ END
     run --separate-stderr "$REHOME" sim --scenario rolling-restart --seeds 5 --quiet --report "$dir"
     [ "$status" -eq 0 ]
     [ "$(jq -r .verdict "$dir/verdict.json")" = pass ]
-    grep -q "<h1>Every process is restarted, one after the other, under traffic</h1>" "$dir/report.html"
+    grep -q "<h1>Every server is restarted, one after the other, under traffic</h1>" "$dir/report.html"
 }
 
 @test "sim: an invalid command line is refused, with the nearest valid name" {

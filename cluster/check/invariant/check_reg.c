@@ -416,8 +416,8 @@ void check_reg_2(const struct history *h, struct check_result *ret)
     } else {
         check_report(
             ret, check_verdict(ret, f.acks + f.presses, 0),
-            "%llu acknowledgements and %llu button presses, each under the newest epoch and with a "
-            "lease",
+            "%llu acknowledgements and %llu button presses, each under the newest epoch; no "
+            "registration or dialled call began without a lease",
             (unsigned long long)f.acks, (unsigned long long)f.presses);
     }
 }

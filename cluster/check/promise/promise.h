@@ -36,7 +36,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "gateways whose CallManager died register with the first living member of their group "      \
       "within `home_bound`, and within 3 s unless it falls silent")                                \
     X(no_device_lost, promise_home_none_lost, SHARE,                                               \
-      "each device of a CallManager that died moved, or kept its call")                            \
+      "each device that noticed the death of its CallManager moved, at once or after its call")    \
     X(none_at_publisher, promise_home_publisher, NONE,                                             \
       "no device registers with the publisher after the fault")                                    \
     X(nobody_else_moves, promise_home_unmoved, SHARE,                                              \
@@ -80,7 +80,8 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "agents whose phone lost its CallManager are logged out with 50003, and get no call until "  \
       "it is registered")                                                                          \
     X(agents_return, promise_agents_back, BOTH,                                                    \
-      "agents who were logged out log in again once their phone is registered")                    \
+      "agents who were logged out log in again once their phone is registered; `at_most` counts "  \
+      "from the logout")                                                                           \
     X(other_agents_stay, promise_agents_others, SHARE,                                             \
       "agents whose CallManager lives while another one dies stay logged in, unless their phone "  \
       "goes home")                                                                                 \
@@ -121,9 +122,10 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "at the last cut of the private network the other PG side takes over in time, with all "     \
       "monitors")                                                                                  \
     X(cut_lets_go, promise_cut_lets_go, TIME,                                                      \
-      "the PG side that is cut off gives up control in time")                                      \
+      "at the last cut, the PG side that is cut off gives up control in time")                     \
     X(cut_taken, promise_cut_taken, TIME,                                                          \
-      "when the active PG side is cut off the other one takes over in time, with all monitors")    \
+      "at the first cut around the active PG side, the other one takes over in time, with all "    \
+      "monitors")                                                                                  \
     X(cut_one_active, promise_cut_one, NONE,                                                       \
       "the controller accepts one PG side at a time, each under a newer epoch")                    \
     X(cut_routes, promise_cut_routed, NONE, "calls are routed during each cut")                    \
@@ -216,10 +218,10 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "while the whole controller is down, outside callers are turned away only when the time "    \
       "for an answer is up")                                                                       \
     X(gone_outbox, promise_gone_outbox, SHARE,                                                     \
-      "records that are written while the whole controller is down are stored afterwards")         \
+      "call records that are written while the whole controller is down are stored afterwards")    \
     X(gone_routes, promise_gone_routed, BOTH,                                                      \
-      "callers who still wait when a side of the controller serves again are answered in time, "   \
-      "or leave")                                                                                  \
+      "callers who came while the controller was down, and still wait when a side serves again, "  \
+      "are answered in time, or leave")                                                            \
     X(gone_pair, promise_gone_pair, NONE,                                                          \
       "after both sides of the controller were gone they are a pair again, and each logger asked " \
       "the other one for what it lacks")                                                           \
@@ -232,8 +234,8 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "while the sides of the controller lose each other each request for a route is answered or " \
       "its call ends, and none waits longer than a change of the path may take")                   \
     X(split_records, promise_split_records, SHARE,                                                 \
-      "every record that a PG side writes since the sides of the controller lost each other is "   \
-      "stored")                                                                                    \
+      "every call record that a PG side writes since the sides of the controller lost each other " \
+      "is stored")                                                                                 \
     X(split_returns, promise_split_returns, NONE,                                                  \
       "after each cut between the sides of the controller the one that had left is given the "     \
       "state and the records that it lacks")

@@ -82,7 +82,7 @@ const struct options_spec command_bench_spec = {
              {"node", 0, "leader|follower", "where they register (default: leader)", NULL, &node},
              {"rounds", 0, "N", "failures of the leader (default: 20)", NULL, &rounds},
              {"how", 0, "crash|hang", "how it fails (default: crash)", NULL, &how},
-             {"phones", 0, "N", "default: 10000; restart: 40000", NULL, &phones},
+             {"phones", 0, "N", "default: 10000; restart: 50000", NULL, &phones},
              {"agents", 0, "N", "rehome: add this many agents and a PG pair; clients: default 5000",
               NULL, &agents}},
     .args_min = 1,

@@ -23,7 +23,7 @@
 static void print_word(const char *kind, const char *word, const char *text)
 {
     (void)text;
-    printf("%s (%s)\n", word, kind);
+    printf("%s (%s)\n", word, explain_label(kind));
 }
 
 static int explain_everything(bool json)

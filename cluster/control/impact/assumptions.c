@@ -160,8 +160,8 @@ static void assume_left_out(json_t *all, const struct topology *t)
            "Switches and the carrier never fail here. Recovery numbers are not modelled.");
     assume(
         all, has_real_devices(t),
-        "Real SIP phones and trunks are not simulated. No figure or effect counts them, so a loss "
-        "that hits only them shows no effect.");
+        "Real SIP trunks are not simulated. Real SIP phones have stand-ins, which never count as "
+        "stranded, so a loss that strands only such devices shows no effect.");
     assume(all, routes,
            "The carrier knows at once which gateways work. Gateways and CVP servers that are alike "
            "are lost only once, and at most 8 unlike ones of each. IVR servers are not modelled.");

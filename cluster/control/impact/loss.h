@@ -69,7 +69,7 @@ const char *loss_how_word(enum loss_how how);
 const char *loss_word(enum loss_kind kind);
 const char *loss_heading(enum loss_kind kind);
 bool loss_is_cut(const struct loss *loss);
-/* Whether `n` phones are all that a study simulates. A real SIP phone never registers in one. */
+/* Whether `n` phones are all those of the fleets. The stand-in of a real SIP phone is none. */
 bool loss_is_all_phones(const struct topology *t, int64_t n);
 /* Whether the group has phones or gateways in one of these fleets. */
 bool loss_group_is_in(const struct topology *t, uint32_t group, uint64_t fleets);

@@ -66,12 +66,13 @@
     X(FailureCode, CF, SERVICE_BUSY, 32,                                                           \
       "the line is busy, forwards form a loop, or too many requests or calls are open")            \
     X(FailureCode, CF, RESOURCE_OUT_OF_SERVICE, 34,                                                \
-      "a phone, the PG side or its CTI Manager is out of service, as during a failover; try "      \
-      "again")                                                                                     \
+      "a phone, a route point, the PG side or its CTI Manager is out of service, as during a "     \
+      "failover; try again")                                                                       \
     X(ServicesRequested, SERVICE, CLIENT_EVENTS, 0x1, "the events of one agent")                   \
     X(ServicesRequested, SERVICE, CALL_DATA_UPDATE, 0x2, "setting the variables of a call")        \
     X(ServicesRequested, SERVICE, CLIENT_CONTROL, 0x4, "requests that change an agent or a call")  \
-    X(ServicesRequested, SERVICE, ALL_EVENTS, 0x10, "the events of all agents and calls")          \
+    X(ServicesRequested, SERVICE, ALL_EVENTS, 0x10,                                                \
+      "the events of all agents and calls of this pair")                                           \
     X(ServicesRequested, SERVICE, PERIPHERAL_MONITOR, 0x20,                                        \
       "monitors of single devices and calls")                                                      \
     X(ServicesRequested, SERVICE, ACTIVE_STANDBY, 0x02000000,                                      \

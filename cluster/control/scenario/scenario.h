@@ -78,16 +78,19 @@ enum scenario_field {
       "make and undo the scenario's `faults`, each in its time; one that cannot be made "          \
       "`within` is skipped")                                                                       \
     X(REHOMED, rehomed, 0, 0, "wait until idle simulated devices are at the first living member")  \
-    X(PG_MOVED, pg_moved, 0, 0, "wait until the other PG side is active with all monitors")        \
+    X(PG_MOVED, pg_moved, 0, 0,                                                                    \
+      "wait until a PG side other than the one that was active before the fault is active with "   \
+      "all monitors")                                                                              \
     X(PG_BACK, pg_back, 0, 0, "wait until some PG side is active with all monitors")               \
     X(PG_DUE, pg_due, 0, 0,                                                                        \
-      "wait for the other PG side if the active one or its CTI Manager was broken, otherwise for " \
-      "either; not at all if neither can act")                                                     \
+      "wait for the other PG side if the active one, or anything on the node of its CTI Manager, " \
+      "was broken, otherwise for either; not at all if neither can act")                           \
     X(PG_NONE, pg_none, 0, 0, "wait until no PG side is active")                                   \
     X(PAIRED, paired, 0, 0,                                                                        \
       "wait until the PG sides see each other, and each its CTI Manager and the controller")       \
     X(REST, rest, SCENARIO_FIELD_COUNT, 0,                                                         \
-      "let `count` agents be not ready, at once or after their calls")                             \
+      "let `count` agents, at most 64, be not ready, at once or after their calls; driven agents " \
+      "are left alone")                                                                            \
     X(LOOK_ON, look_on, 0, 0, "let time pass")                                                     \
     X(ROUTED, routed, 0, 0, "wait for one more routed call, unless no PG side can act")            \
     X(PRESERVED_OVER, preserved_over, 0, 0, "wait until no call is preserved any more")            \
@@ -107,20 +110,20 @@ enum scenario_field {
       "break every node, PG side and controller side, one after the other; each is back, and all " \
       "is served, before the next one goes")                                                       \
     X(HEAL, heal, 0, SCENARIO_FIELDS_HEAL,                                                         \
-      "undo the faults of a target, or only that of `how`, or between sides (default: all "        \
-      "faults)")                                                                                   \
+      "undo the faults of a target, or only that of `how`, or between sides (default: all faults " \
+      "of this scenario)")                                                                         \
     X(PHONES_HOME, phones_home, 0, 0,                                                              \
       "wait until every simulated phone is at the first living member of its group; when time is " \
       "up, one in a call may still be elsewhere, as it goes home after it")                        \
     X(HOME, home, 0, 0,                                                                            \
       "wait until every simulated device is at the first living member of its group")              \
-    X(TRAFFIC_OFF, traffic_off, 0, 0, "let no new call begin")                                     \
+    X(TRAFFIC_OFF, traffic_off, 0, 0, "let no new simulated call begin")                           \
     X(QUIET, quiet, 0, 0,                                                                          \
-      "wait until all calls and wrap-ups are over and all records delivered; with SIP phones "     \
-      "or driven agents, the end of `within` is enough")                                           \
+      "wait until all calls and wrap-ups are over and all records delivered; with registered SIP " \
+      "phones, or agents at work for your own CTI client, the end of `within` is enough")          \
     X(SETTLED, settled, 0, 0,                                                                      \
-      "wait until all nodes hold the same state and have reported its hash; with SIP phones "      \
-      "or driven agents, the end of `within` is enough")                                           \
+      "wait until all nodes hold the same state and have reported its hash; with registered SIP "  \
+      "phones, or agents at work for your own CTI client, the end of `within` is enough")          \
     X(TIME_OUT, time_out, SCENARIO_FIELD_TARGET, 0, "make the election timer of `target` expire")  \
     X(WRITE, write, SCENARIO_FIELD_TARGET, 0,                                                      \
       "ask `target` for one entry, which forwards one of the last phones to the first")            \

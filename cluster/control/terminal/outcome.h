@@ -16,7 +16,7 @@
     X(DONE, 0, "done; or the verdict is pass")                                                   \
     X(NO, 1, "the answer is no: unhealthy, or the verdict is fail")                              \
     X(INCONCLUSIVE, 3, "the run could not be judged: a recorder gap, a fault that was not made") \
-    X(USAGE, 64, "the command line makes no sense; the nearest name is offered")                 \
+    X(USAGE, 64, "the command line makes no sense; a similar name may be offered")               \
     X(DATA, 65, "a file that was read holds bad data")                                           \
     X(UNREACHABLE, 69, "a process cannot be reached, or there is no quorum")                     \
     X(BUG, 70, "a bug in rehome")                                                                \

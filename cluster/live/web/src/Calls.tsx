@@ -117,7 +117,7 @@ function Records({
     <div class="halves calls">
       <section>
         <h2>
-          Ledger <small>every leg of the whole run against its record</small>
+          Ledger <small>every leg of the recording against its record</small>
         </h2>
         <Ledger of={of} round={round} explain={explain} />
         <h2>
