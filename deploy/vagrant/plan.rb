@@ -11,7 +11,7 @@ module Rehome
   Machine = Struct.new(:name, :number, :processes, :memory, keyword_init: true)
 
   class Plan
-    KINDS = %w[nodes peripheral_gateways controllers recorders fleets].freeze
+    KINDS = %w[nodes peripheral_gateways controllers desktop_servers admin_servers recorders fleets].freeze
     PROFILES = %w[lab srnd slow].freeze
 
     attr_reader :machines, :topology_file

@@ -61,6 +61,17 @@ is_fine() {
     [ "$(cut -d ' ' -f 1 <<<"$output" | paste -sd ' ')" = "pub sub1 sub2 sub3 sub4 pga pgb icma icmb fleet fleet2" ]
 }
 
+@test "desktop servers and administration servers get a machine, too" {
+    command -v ruby >/dev/null || skip "ruby is not installed"
+    topology="$BATS_TEST_TMPDIR/desktops.yaml"
+    printf '%s\n' 'desktop_servers: [{name: fina, host: 61, pair: 5000}]' 'admin_servers: [{name: aw, host: 63}]' |
+        cat deploy/topologies/vagrant.yaml - >"$topology"
+    is_fine "$topology"
+
+    REHOME_MACHINES=all REHOME_TOPOLOGY="$topology" run plan
+    [ "$(cut -d ' ' -f 1 <<<"$output" | paste -sd ' ')" = "pub sub1 sub2 pga pgb icma icmb fina aw fleet" ]
+}
+
 # bats test_tags=no-program
 @test "the settings of vagrant up apply to later commands as long as a machine exists" {
     vagrant_is_there
