@@ -34,7 +34,7 @@ struct backend_place {
          "DIR",    "run the daemons from DIR/libexec/rehome, not as systemd units",             \
          NULL,     &(place).prefix},                                                            \
     {                                                                                           \
-        "power", 0, "PROGRAM", "`PROGRAM off|on MACHINE` switches a machine off or on", NULL,   \
+        "power", 0, "PROGRAM", "`PROGRAM off|on PROCESS` switches its machine off or on", NULL, \
             &(place).power                                                                      \
     }
 

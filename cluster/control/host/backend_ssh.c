@@ -149,7 +149,7 @@ static enum err run_in_shell(struct shell *s, const char *script, uint32_t timeo
     return shell_wait(s, timeout_ms, ret_output);
 }
 
-/* Run `PROGRAM off|on MACHINE` in the folder where `up` ran, with REHOME_TOPOLOGY set. On failure,
+/* Run `PROGRAM off|on PROCESS` in the folder where `up` ran, with REHOME_TOPOLOGY set. On failure,
  * print its whole output: that shows both the step and the reason. */
 static int run_power(const struct cluster *c, const char *name, const char *what)
 {
