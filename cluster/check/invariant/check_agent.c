@@ -231,6 +231,13 @@ static bool was_affected(const struct history *h, struct proc_id side, struct de
            (p != NULL && ways_hindered(h, home, p->ctimanager_node, since, at));
 }
 
+/* Whether a simulated phone was switched off with its fleet, as at the end of a run. */
+static bool was_off(const struct history *h, struct device_id device, int64_t at)
+{
+    return !sip_history_is(h, device) &&
+           !history_up(h, h->topology->phones[device.v - 1].fleet, SERVICE_NONE, at);
+}
+
 /* Whether, in an island, the side's CTI Manager lost sight of the phone in since..at: a claim to it
  * ended or began, or its node had no session with the phone's node. */
 static bool left_view(const struct history *h, struct proc_id side, struct device_id device,
@@ -369,6 +376,7 @@ static void judge_logout(const struct history *h, const struct event *e, struct 
     const int64_t held_us = h->topology->timers.jtapi_heartbeat.us * h->topology->timers.cti_misses;
     const bool caused =
         was_affected(h, e->proc, info.device, e->epoch, since, e->at.us) ||
+        was_off(h, info.device, e->at.us) ||
         left_view(h, e->proc, info.device, max(recent - held_us, login + DELAY_US), e->at.us) ||
         was_taken(h, info.device, e->epoch, recent - held_us, e->at.us) ||
         node_lagged(h, e->proc, info.device, e->epoch, e->at.us) ||

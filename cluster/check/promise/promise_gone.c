@@ -28,7 +28,8 @@ static bool serves(const struct event *e)
 }
 
 /* Find the period from the fault that took down the last side until a side serves again. Returns
- * false and sets the result if there is no pair or a side stayed up (inconclusive), or if none served again (fail). */
+ * false and sets the result if there is no pair or a side stayed up (inconclusive), or if none
+ * served again (fail). */
 static bool find(const struct history *h, struct check_result *ret, struct gap *ret_gap)
 {
     if (incident_fault(h, ret) == NULL) {

@@ -398,6 +398,28 @@ TEST(test_check__agt_1_catches_a_logout_without_cause)
     good_run_caught("AGT-1");
 }
 
+/* A run stops its fleets first. If its events are collected only seconds later, they may have the
+ * logout, but not yet the registry's drop of the phone. */
+TEST(test_check__agt_1_allows_a_logout_only_after_the_fleet_of_the_phone_has_stopped)
+{
+    const struct {
+        int64_t stop_ms;
+        enum verdict verdict;
+    } stops[] = {{60000, VERDICT_PASS}, {65001, VERDICT_FAIL}};
+
+    for (size_t i = 0; i < sizeof stops / sizeof stops[0]; i++) {
+        good_run_make();
+        good_run_event(EVENT_PROCESS_STOP, GOOD_FLEET, stops[i].stop_ms * GOOD_MS);
+        struct event *e = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGB, 65000 * GOOD_MS);
+        e->value = 5003;
+        e->value2 = LOGOUT_PHONE_LOST;
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("AGT-1")->verdict, stops[i].verdict);
+        history_free(&good);
+    }
+}
+
 /* No logout is possible while no PG side is active, so its cause may lie before that period. */
 TEST(test_check__agt_1_allows_a_logout_delayed_while_no_pg_side_was_active)
 {
