@@ -7,11 +7,10 @@
 
 /* X(parent key, key, meaning); top-level keys have the parent "". */
 #define TOPOLOGY_KEY_MAP(X)                                                                        \
-    X("", "name", "the name of the site; reports and `rehome status` say it")                      \
+    X("", "name", "the name of the site, and of its cluster unless `--cluster` gives another")     \
     X("", "profile",                                                                               \
-      "how quickly a loss is noticed: `lab` in about three seconds at most, `srnd` in the times "  \
-      "of the "                                                                                    \
-      "design guide, `slow` in up to half a minute, for emulated machines")                        \
+      "how quickly a loss is noticed: `lab` in seconds, `srnd` in the times of the design guide, " \
+      "`slow` in tens of seconds, for emulated machines")                                          \
     X("", "nodes", "the servers of the Unified CM cluster")                                        \
     X("nodes", "name", "the name of the server: a word, its full host name, or its address")       \
     X("nodes", "role", "the publisher takes configuration; there is one")                          \
@@ -30,7 +29,8 @@
       "the node whose CTI Manager this side uses, and never another")                              \
     X("peripheral_gateways", "place", "the same as for a node")                                    \
     X("peripheral_gateways", "guessed", "the same as for a node")                                  \
-    X("", "controllers", "the central controller, which routes calls and keeps their records")     \
+    X("", "controllers",                                                                           \
+      "the central controller, which routes calls and keeps their records; a PG needs it")         \
     X("controllers", "name", "the name of a side of the central controller")                       \
     X("controllers", "side", "a controller has one side, or A and B")                              \
     X("controllers", "host", "the same as for a node")                                             \
@@ -47,7 +47,7 @@
     X("admin_servers", "name", "the name of an administration server")                             \
     X("admin_servers", "host", "the same as for a node")                                           \
     X("admin_servers", "place", "the same as for a node")                                          \
-    X("", "fleets", "where phones live")                                                           \
+    X("", "fleets", "where simulated phones and gateways live; these need one")                    \
     X("fleets", "name", "a process in which phones, gateways and agents live")                     \
     X("fleets", "host", "the same as for a node")                                                  \
     X("fleets", "place",                                                                           \
@@ -58,7 +58,7 @@
     X("", "groups", "CallManager groups")                                                          \
     X("groups", "name", "a CallManager group")                                                     \
     X("groups", "members",                                                                         \
-      "its nodes in the order of preference: devices register with the first running node")        \
+      "its nodes in the order of preference: devices register with the first that accepts them")   \
     X("", "phones", "ranges of phones")                                                            \
     X("phones", "first",                                                                           \
       "the number of the first phone, such as 1001 or +442079460000; the others follow")           \
@@ -119,16 +119,17 @@
     X("links", "carries", "which networks it carries (default: both)")                             \
     X("", "devices", "a CSV file beside this one, with a row for each further device")             \
     X("", "traffic", "the calls")                                                                  \
-    X("traffic", "seed", "the same number draws the same calls again")                             \
+    X("traffic", "seed", "the seed of the random calls, unless the run has its own")               \
     X("traffic", "agent_calls_per_second",                                                         \
       "calls to dialled numbers, such as 8 or 0.5, less the share of real SIP trunks")             \
     X("traffic", "phone_calls_per_second",                                                         \
-      "calls from phone to phone, less the share of real SIP phones")                              \
+      "attempts to call between idle phones without agents, less the share of real SIP phones")    \
     X("traffic", "talk", "how long people talk, on average, such as 5s")                           \
     X("traffic", "wrapup", "how long an agent works on after a call, on average")                  \
-    X("traffic", "ring", "how long a phone rings, on average")                                     \
+    X("traffic", "ring", "how long people take to answer, on average")                             \
     X("traffic", "patience", "how long a caller waits for an agent, on average")                   \
-    X("traffic", "hold_percent", "how many of the agents' calls are put on hold once")             \
+    X("traffic", "hold_percent",                                                                   \
+      "how many incoming calls of a fleet's agents are put on hold once")                          \
     X("traffic", "transfer_percent", "how many are transferred")                                   \
     X("traffic", "conference_percent", "how many become a conference")                             \
     X("", "policies", "behaviour that differs between releases (docs/reference/policies.md)")      \
@@ -144,7 +145,8 @@
     X("networks", "visible", "the network of the servers, where each process has a machine")       \
     X("networks", "private", "the network between the sides of a pair")                            \
     X("", "monitors", "only if a CTI Manager is quicker or slower than the profile says")          \
-    X("monitors", "route_points_per_s", "how many route points a CTI Manager confirms a second")   \
+    X("monitors", "route_points_per_s",                                                            \
+      "how many route points a CTI Manager confirms a second, for each PG side")                   \
     X("monitors", "phones_per_s", "how many phones")                                               \
     X("", "srnd_timers",                                                                           \
       "the timers of the real site, for `rehome impact` and the profile `srnd`")                   \
@@ -170,12 +172,14 @@
     X("srnd_timers", "pg_hold_down",                                                               \
       "a PG side waits after its CTI Manager returns, up to eight times as long after repeated "   \
       "losses (default: 30s)")                                                                     \
-    X("srnd_timers", "desktop_recovery", "of a desktop server after a PG switch (default: 35s)")   \
+    X("srnd_timers", "desktop_recovery",                                                           \
+      "of a desktop server after a PG fail-over (default: 35s)")                                   \
     X("srnd_timers", "sign_ins_per_s", "that one desktop server accepts (default: 40)")            \
     X("srnd_timers", "login_retry", "between the tries of `login: retry` (default: 60s)")          \
     X("srnd_timers", "login_tries", "how many tries it makes (default: 3)")                        \
     X("", "raft", "how the log of Raft is compacted (docs/reference/raft.md)")                     \
-    X("raft", "snapshot_every", "entries between two snapshots (default: 1024)")                   \
+    X("raft", "snapshot_every",                                                                    \
+      "entries between two snapshots, unless they fill 2 MiB first (default: 1024)")               \
     X("raft", "snapshot_keeps",                                                                    \
       "entries before a snapshot that stay in the log (default: 64, or `snapshot_every` if that "  \
       "is less)")                                                                                  \

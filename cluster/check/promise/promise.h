@@ -38,7 +38,8 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(no_device_lost, promise_home_none_lost, SHARE,                                               \
       "each device that noticed the death of its CallManager moved, at once or after its call")    \
     X(none_at_publisher, promise_home_publisher, NONE,                                             \
-      "no device registers with the publisher after the fault")                                    \
+      "no device registers with the publisher after the fault; does not apply if the publisher "   \
+      "is in a CallManager group")                                                                 \
     X(nobody_else_moves, promise_home_unmoved, SHARE,                                              \
       "phones and gateways with a running CallManager move only to go home")                       \
     X(idle_phones_go_home, promise_return_idle, SHARE,                                             \
@@ -71,8 +72,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(second_record, promise_calls_second, NONE,                                                   \
       "an agent's call that the fault takes out of the PG's sight has one further record at most " \
       "if the PG switches, none if it does not, and no linked one")                                \
-    X(late_wrapup, promise_calls_wrapup, NONE,                                                     \
-      "the record of a cut call holds no wrap-up data entered after the fault")                    \
+    X(late_wrapup, promise_calls_wrapup, NONE, "the record of a cut call holds no wrap-up data")   \
     X(cut_data, promise_calls_data_lost, NONE,                                                     \
       "no record holds wrap-up data entered for calls and wrap-ups that a PG switch cut")          \
     /* agents */                                                                                   \
@@ -149,7 +149,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "if the fault took the leader of the registry, another node leads in time; otherwise the "   \
       "leader stays the same")                                                                     \
     X(registers_without_publisher, promise_registry_registers, NONE,                               \
-      "devices register while the publisher is away")                                              \
+      "devices register while the publisher is away, and none is refused with NO_QUORUM")          \
     X(config_refused, promise_registry_config_refused, NONE,                                       \
       "every write of configuration is refused while the publisher is away")                       \
     X(user_data_written, promise_registry_user_data, NONE,                                         \

@@ -77,11 +77,12 @@ enum scenario_field {
     X(FAULTS, faults, 0, 0,                                                                        \
       "make and undo the scenario's `faults`, each in its time; one that cannot be made "          \
       "`within` is skipped")                                                                       \
-    X(REHOMED, rehomed, 0, 0, "wait until idle simulated devices are at the first living member")  \
+    X(REHOMED, rehomed, 0, 0,                                                                      \
+      "wait until the fleets' idle devices are at the first living member")                        \
     X(PG_MOVED, pg_moved, 0, 0,                                                                    \
       "wait until a PG side other than the one that was active before the fault is active with "   \
       "all monitors")                                                                              \
-    X(PG_BACK, pg_back, 0, 0, "wait until some PG side is active with all monitors")               \
+    X(PG_BACK, pg_back, 0, 0, "wait until either side of the pair is active with all monitors")    \
     X(PG_DUE, pg_due, 0, 0,                                                                        \
       "wait for the other PG side if the active one, or anything on the node of its CTI Manager, " \
       "was broken, otherwise for either; not at all if neither can act")                           \
@@ -93,7 +94,7 @@ enum scenario_field {
       "are left alone")                                                                            \
     X(LOOK_ON, look_on, 0, 0, "let time pass")                                                     \
     X(ROUTED, routed, 0, 0, "wait for one more routed call, unless no PG side can act")            \
-    X(PRESERVED_OVER, preserved_over, 0, 0, "wait until no call is preserved any more")            \
+    X(PRESERVED_OVER, preserved_over, 0, 0, "wait until no call of a fleet is preserved any more") \
     X(QUORUM, quorum, 0, 0, "wait until there is a leader, and every living member has a lease")   \
     X(NO_QUORUM, no_quorum, 0, 0, "wait until there is no leader, and no node has a lease")        \
     X(ACCEPTED, accepted, SCENARIO_FIELD_WRITE, 0,                                                 \
@@ -105,29 +106,31 @@ enum scenario_field {
     X(ENTRIES, entries, SCENARIO_FIELD_COUNT, 0,                                                   \
       "write until the log of Raft is `count` entries longer")                                     \
     X(SNAPSHOT, snapshot, 0, SCENARIO_FIELD_TARGET,                                                \
-      "let every living member take a snapshot; with `target`, tell that node, and go on")         \
+      "let every member with a lease take a snapshot; with `target`, tell that node, and go on")   \
     X(RESTART, restart, 0, 0,                                                                      \
-      "break every node, PG side and controller side, one after the other; each is back, and all " \
-      "is served, before the next one goes")                                                       \
+      "break every node, PG side and controller side, one after the other; after each come "       \
+      "`heal`, `quorum`, `phones_home`, `paired`, `pg_back` and `routed`")                         \
     X(HEAL, heal, 0, SCENARIO_FIELDS_HEAL,                                                         \
       "undo the faults of a target, or only that of `how`, or between sides (default: all faults " \
       "of this scenario)")                                                                         \
     X(PHONES_HOME, phones_home, 0, 0,                                                              \
-      "wait until every simulated phone is at the first living member of its group; when time is " \
-      "up, one in a call may still be elsewhere, as it goes home after it")                        \
+      "wait until every phone of a fleet is at the first living member of its group; when time "   \
+      "is up, one in a call may still be elsewhere, as it goes home after it")                     \
     X(HOME, home, 0, 0,                                                                            \
-      "wait until every simulated device is at the first living member of its group")              \
+      "wait until every device of a fleet is at the first living member of its group")             \
     X(TRAFFIC_OFF, traffic_off, 0, 0, "let no new simulated call begin")                           \
     X(QUIET, quiet, 0, 0,                                                                          \
-      "wait until all calls and wrap-ups are over and all records delivered; with registered SIP " \
-      "phones, or agents at work for your own CTI client, the end of `within` is enough")          \
+      "wait until all calls of fleets and agents and all wrap-ups are over, and all records "      \
+      "delivered; with registered SIP phones, or agents at work for your own CTI client, the end " \
+      "of `within` is enough")                                                                     \
     X(SETTLED, settled, 0, 0,                                                                      \
-      "wait until all nodes hold the same state and have reported its hash; with registered SIP "  \
-      "phones, or agents at work for your own CTI client, the end of `within` is enough")          \
+      "wait until all members hold the same state and have reported its hash; with registered "    \
+      "SIP phones, or agents at work for your own CTI client, the end of `within` is enough")      \
     X(TIME_OUT, time_out, SCENARIO_FIELD_TARGET, 0, "make the election timer of `target` expire")  \
     X(WRITE, write, SCENARIO_FIELD_TARGET, 0,                                                      \
-      "ask `target` for one entry, which forwards one of the last phones to the first")            \
-    X(REGISTER, register, 0, 0, "make the first idle simulated phone register again")              \
+      "ask `target` for one entry, which sets the forwarding of one of the last phones")           \
+    X(REGISTER, register, 0, 0,                                                                    \
+      "make the first idle phone of a fleet, among the site's first 64, register again")           \
     X(ADD, add, SCENARIO_FIELD_TARGET, 0, "make the spare `target` a member")                      \
     X(REMOVE, remove, SCENARIO_FIELD_TARGET, 0, "make the member `target` a spare")                \
     X(RECOVER, recover, SCENARIO_FIELD_TARGET, 0,                                                  \

@@ -28,7 +28,8 @@
     X(one_pg, needs_one_pg, "there is one PG", "the site has several PGs, and the others go on") \
     X(majority, needs_majority, "without one of the servers the others are a majority",          \
       "the loss of one server breaks the majority")                                              \
-    X(two_are_many, needs_two_are_many, "the loss of two servers breaks the majority",           \
+    X(two_are_many, needs_two_are_many,                                                          \
+      "three or four nodes vote, so the loss of two breaks the majority",                        \
       "without two of the servers the others are still a majority, or none is left")             \
     X(refuses, needs_refuses, "a node without a quorum refuses new work",                        \
       "its policy is `partition: islands`, so a node serves without a quorum")                   \
