@@ -512,13 +512,15 @@ static void transferred(struct opc *o, const struct msg_device_event *e)
 
 static void conferenced(struct opc *o, const struct msg_device_event *e)
 {
+    /* The initiator's event names the consultation too, but only the invited party's leg moves. */
+    const bool invited = opc_table_leg(o, e->call, e->device) == NULL;
     struct opc_leg *leg = find_moved(o, e);
     if (leg == NULL) {
         return;
     }
 
     leg->disposition = TCD_CONFERENCED;
-    if (leg->call_type == TCD_TYPE_TRANSFER_IN && call_id_some(e->old_call)) {
+    if (invited && leg->call_type == TCD_TYPE_TRANSFER_IN) {
         leg->call_type = TCD_TYPE_CONFERENCE;
     }
 

@@ -185,6 +185,40 @@ TEST(test_pg_transfer__conference_is_a_row_for_each_leg)
     pg_world_free(w);
 }
 
+TEST(test_pg_transfer__a_call_transferred_in_keeps_its_type_if_its_agent_makes_a_conference)
+{
+    struct pg_world *w = ready();
+    pg_world_routed_call(w, A, 0, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_TRANSFERRED, 0, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_TRANSFERRED);
+    SEND_EVENT(w, DEVICE_EVENT_RINGING, 1, CALL, .to = "1002");
+    SEND_EVENT(w, DEVICE_EVENT_CONNECTED, 1, CALL, .to = "1002");
+    pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
+
+    SEND_EVENT(w, DEVICE_EVENT_HELD, 1, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_ORIGINATED, 1, CONSULT, .from = "1002", .to = "1001");
+    SEND_EVENT(w, DEVICE_EVENT_RINGING, 0, CONSULT, .from = "1002", .to = "1001");
+    SEND_EVENT(w, DEVICE_EVENT_CONNECTED, 0, CONSULT, .from = "1002", .to = "1001");
+    SEND_EVENT(w, DEVICE_EVENT_CONNECTED, 1, CONSULT, .from = "1002", .to = "1001");
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 1, CONSULT, .reason = REASON_CONFERENCED);
+    SEND_EVENT(w, DEVICE_EVENT_CONFERENCED, 1, CALL, .old_call = CONSULT);
+    SEND_EVENT(w, DEVICE_EVENT_CONFERENCED, 0, CALL, .old_call = CONSULT);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 1, CALL, .reason = REASON_HUNG_UP);
+    pg_world_ask(w, A, 1, AGENT_REQUEST_WRAPUP_DONE);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_HUNG_UP);
+    pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
+
+    const struct msg_record_tcd *rows = w->sides[A].rows;
+    assert_int_equal(w->sides[A].rows_n, 4);
+    assert_int_equal(rows[1].call_type, 14);
+    assert_int_equal(rows[2].agent.v, 5002);
+    assert_int_equal(rows[2].call_type, 4);
+    assert_int_equal(rows[2].disposition, 30);
+    assert_int_equal(rows[3].agent.v, 5001);
+    assert_int_equal(rows[3].call_type, 15);
+    pg_world_free(w);
+}
+
 TEST(test_pg_transfer__consultation_without_a_transfer_gives_two_rows)
 {
     struct pg_world *w = consulting();
