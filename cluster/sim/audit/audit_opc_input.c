@@ -88,8 +88,10 @@ void audit_opc_input_before(struct audit_side *s, const struct pg *pg, const str
         return;
     }
 
+    /* In a snapshot, `old_call` is the call on hold for a consultation, and no leg moves. */
     const struct msg_device_event *e = &msg->cti_event.event;
-    if (!call_id_some(was->leg.call) && e->kind != DEVICE_EVENT_DISCONNECTED) {
+    if (!call_id_some(was->leg.call) && e->kind != DEVICE_EVENT_DISCONNECTED &&
+        e->kind != DEVICE_EVENT_SNAPSHOT) {
         was->leg = *audit_opc_leg(&pg->opc, e->old_call, e->device);
     }
 }

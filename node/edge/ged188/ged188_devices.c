@@ -35,8 +35,10 @@ static void reach(struct ged188_server *s, const struct msg_device_event *e,
                                              [GED188_LCS_HOLD] = GED188_CALL_HELD_EVENT,
                                              [GED188_LCS_QUEUED] = GED188_CALL_QUEUED_EVENT};
 
-    /* A device that is new to the call and names an old one has moved from there. */
-    if (ged188_calls_party(ged188_calls_of(s, e->call), e->device) == NULL) {
+    /* A device that is new to the call and names an old one has moved from there. In a snapshot,
+     * though, `old_call` is the call on hold for a consultation. */
+    if (e->kind != DEVICE_EVENT_SNAPSHOT &&
+        ged188_calls_party(ged188_calls_of(s, e->call), e->device) == NULL) {
         ged188_calls_leave(s, ged188_calls_of(s, e->old_call), change_of(e), at_once);
     }
 

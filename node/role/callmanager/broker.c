@@ -78,16 +78,28 @@ static void subscribe(struct callmanager *cm, enum link link, struct proc_id pee
 
 /* ---- Snapshots ---- */
 
-static void answer_snapshot(struct callmanager *cm, struct proc_id origin, struct device_id device)
+/* The index of the device's oldest party, which is the last of its list; 0 if it has none. */
+static uint32_t oldest_party(struct callmanager *cm, struct device_id device)
 {
-    struct msg_device_event e = {.device = device, .epoch = device_epoch(cm, device)};
+    uint32_t oldest = 0;
     for (uint32_t i = cm->devices[device.v].parties; i != 0; i = party_at(cm, i)->next) {
+        oldest = i;
+    }
+    return oldest;
+}
+
+/* Send the legs that the device has on hold, or else its other legs. The oldest comes first,
+ * because a PG asks for routes in this order. */
+static void send_legs(struct callmanager *cm, struct proc_id origin,
+                      const struct msg_device_event *e, bool holding)
+{
+    for (uint32_t i = oldest_party(cm, e->device); i != 0; i = party_at(cm, i)->previous) {
         const struct party *p = party_at(cm, i);
-        if (!proc_id_eq(p->server, cm->self)) {
+        if (!proc_id_eq(p->server, cm->self) || (p->state == LEG_HOLDING) != holding) {
             continue;
         }
 
-        struct msg_device_event row = e;
+        struct msg_device_event row = *e;
         row.kind = DEVICE_EVENT_SNAPSHOT;
         row.call = p->call;
         row.other = p->other;
@@ -97,6 +109,14 @@ static void answer_snapshot(struct callmanager *cm, struct proc_id origin, struc
         memcpy(row.to, p->to, sizeof row.to);
         send_event(cm, origin, &row);
     }
+}
+
+static void answer_snapshot(struct callmanager *cm, struct proc_id origin, struct device_id device)
+{
+    /* Held calls come first, because a PG takes the agent's state from the last leg. */
+    struct msg_device_event e = {.device = device, .epoch = device_epoch(cm, device)};
+    send_legs(cm, origin, &e, true);
+    send_legs(cm, origin, &e, false);
 
     e.kind = DEVICE_EVENT_SNAPSHOT_END;
     send_event(cm, origin, &e);

@@ -173,3 +173,22 @@ TEST_WITH(test_ged188_devices__two_calls_with_one_connection_call_id_stay_apart,
     HEARD(2, 0);
     HEARD(3, GED188_BEGIN_CALL_EVENT, GED188_CALL_DELIVERED_EVENT);
 }
+
+TEST_WITH(test_ged188_devices__a_consultation_in_a_snapshot_keeps_the_held_call, set_up, NULL)
+{
+    struct msg_device_event e = {.device = topology_number(&topology, "1001"),
+                                 .call = call,
+                                 .kind = DEVICE_EVENT_SNAPSHOT,
+                                 .state = LEG_HOLDING};
+    ged188_devices_event(&server, &e);
+    e.call.v++;
+    e.old_call = call;
+    e.state = LEG_CONNECTED;
+    ged188_devices_event(&server, &e);
+
+    open_as(1, BRIDGE, "");
+    ged188_init(&m, GED188_SNAPSHOT_DEVICE_REQ);
+    ged188_add_text(&m, GED188_TAG_AGENT_INSTRUMENT, "1001");
+    send_request(1);
+    assert_int_equal(last.num_calls, 2);
+}

@@ -276,3 +276,57 @@ TEST(test_callmanager_broker__a_subscription_to_an_unknown_device_is_rejected)
     assert_int_equal(c->nodes[2].cm.rejected, 1);
     cluster_free(c);
 }
+
+/* Ask node 1 for a snapshot, and check that it lists exactly these calls, in this order. */
+static void check_listed(struct cluster *c, uint32_t device, const struct call_id *calls,
+                         uint32_t calls_n)
+{
+    c->log_n = 0;
+    ask_snapshot(c, 1, device);
+
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < c->log_n; i++) {
+        const struct msg *m = &c->log[i].msg;
+        if (m->kind == MSG_SDL_EVENT && m->sdl_event.event.kind == DEVICE_EVENT_SNAPSHOT) {
+            assert_true(n < calls_n);
+            assert_int_equal(m->sdl_event.event.call.v, calls[n++].v);
+        }
+    }
+    assert_int_equal(n, calls_n);
+}
+
+TEST(test_callmanager_broker__a_snapshot_lists_a_queue_oldest_first)
+{
+    struct cluster *c = two_nodes();
+    watch(c, 1);
+    hold_route_point(c, 1);
+
+    const uint32_t callers[] = {11, 1, 12, 2};
+    struct call_id calls[4];
+    for (uint32_t i = 0; i < 4; i++) {
+        dial(c, callers[i], 1, "8000", "");
+        calls[i] = call_of(c, callers[i]);
+    }
+
+    check_listed(c, ROUTE_POINT, calls, 4);
+    cluster_free(c);
+}
+
+TEST(test_callmanager_broker__a_snapshot_lists_held_calls_first)
+{
+    struct cluster *c = two_nodes();
+    watch(c, 1);
+    const struct call_id first = talk(c, 11, 1);
+    assert_int_equal(press(c, 1, first, KEY_TRANSFER, "1012"), REASON_NONE);
+    const struct call_id second = call_of(c, 12);
+    assert_int_equal(press(c, 12, second, KEY_ANSWER, ""), REASON_NONE);
+
+    check_listed(c, 1, (struct call_id[]){first, second}, 2);
+
+    /* Only a SIP phone can change back to its first call, so the states are set here. */
+    struct callmanager *cm = &c->nodes[1].cm;
+    party_find(cm, first, (struct device_id){1})->state = LEG_CONNECTED;
+    party_find(cm, second, (struct device_id){1})->state = LEG_HOLDING;
+    check_listed(c, 1, (struct call_id[]){second, first}, 2);
+    cluster_free(c);
+}

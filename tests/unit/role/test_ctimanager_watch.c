@@ -157,6 +157,30 @@ TEST(test_ctimanager_watch__a_call_at_a_route_point_is_offered)
     stop(c);
 }
 
+TEST(test_ctimanager_watch__a_queue_keeps_the_order_of_its_snapshot)
+{
+    struct cluster *c = start();
+    monitor_all(c, open_provider(c, 0, 0));
+    run(c, 1000);
+
+    /* The first snapshot is passed on; of the second, only the calls that are new. */
+    const uint64_t calls[] = {5, 9, 2, 7, 8, 1};
+    const enum device_event kinds[] = {DEVICE_EVENT_SNAPSHOT, DEVICE_EVENT_OFFERED};
+    for (uint32_t round = 0; round < 2; round++) {
+        c->sent_n = 0;
+        for (uint32_t i = 0; i < 3 * (round + 1); i++) {
+            send_row(c, PHONES + 1, LEG_QUEUED, CALL(calls[i]));
+        }
+        send_end(c, PHONES + 1);
+
+        for (uint32_t i = 0; i < 3; i++) {
+            check_nth(c, i, kinds[round], CALL(calls[3 * round + i]));
+        }
+        reconnect(c, SUB1);
+    }
+    stop(c);
+}
+
 TEST(test_ctimanager_watch__a_snapshot_yields_events_only_for_changed_legs)
 {
     struct cluster *c = start();
