@@ -374,14 +374,39 @@ uint32_t site_service_unrouted(const struct site_state *s)
     return n;
 }
 
-/* The nodes with a gateway that takes new calls. */
-static uint64_t trunk_nodes(const struct site_state *s)
+/* A real SIP trunk has no owner, and may call through any member of its group that serves. */
+static uint64_t nodes_of_sip_trunk(const struct site_state *s, const struct topology_gateway *g)
 {
+    const struct topology_group *group = &s->topology->groups[g->group];
+
     uint64_t nodes = 0;
-    for (uint32_t i = 0; i < s->topology->gateways_n; i++) {
-        nodes |= nodes_of_gateway(s, &s->devices[topology_gateway(s->topology, i).v]);
+    for (uint32_t i = 0; i < group->members_n; i++) {
+        if (site_procs_serves(s, group->members[i])) {
+            nodes |= proc_set_of(group->members[i]);
+        }
     }
     return nodes;
+}
+
+/* The nodes with a gateway that takes new calls. Real SIP trunks count only if the site has no
+ * other gateway: one that nobody calls through would hide the outage of the simulated callers. */
+static uint64_t trunk_nodes(const struct site_state *s)
+{
+    const struct topology *t = s->topology;
+
+    uint64_t simulated = 0;
+    uint64_t real = 0;
+    bool only_real = true;
+    for (uint32_t i = 0; i < t->gateways_n; i++) {
+        const struct site_device *gateway = &s->devices[topology_gateway(t, i).v];
+        if (gateway->sip) {
+            real |= nodes_of_sip_trunk(s, &t->gateways[i]);
+        } else {
+            simulated |= nodes_of_gateway(s, gateway);
+            only_real = false;
+        }
+    }
+    return only_real ? real : simulated;
 }
 
 void site_service_review_numbers(struct site_state *s, int64_t at_us)

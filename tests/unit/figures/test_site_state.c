@@ -1,5 +1,7 @@
 #include "cluster/figures/site_state.h"
 
+#include "cluster/figures/routing_pause.h"
+#include "cluster/figures/site_service.h"
 #include "node/base/directory.h"
 #include "tests/unit/support/small.h"
 #include "tests/unit/unit.h"
@@ -9,6 +11,8 @@ enum { PUB = 1, SUB1, SUB2, PGA, PGB, ICMA, FLEET, GUEST = PROCS_MAX + 1 };
 static struct topology topology;
 static int64_t now_us;
 static struct site_state s;
+static struct routing_pause routing;
+static int64_t paused_us; /* the sum of the routing pauses that have ended */
 
 static void happens(uint16_t proc, struct event e)
 {
@@ -19,6 +23,9 @@ static void happens(uint16_t proc, struct event e)
     e.incarnation.v = 1;
     e.seq = s.procs[proc].seq + 1;
     site_state_take(&s, &e);
+
+    const struct routing_span ended = routing_pause_take(&routing, &s, &e);
+    paused_us += ended.until_us - ended.from_us;
 }
 
 static void cut(enum event_kind kind, uint32_t id, uint16_t from, uint16_t to)
@@ -59,13 +66,9 @@ static void set_agent(uint16_t side, enum agent_state to)
                       .kind = EVENT_AGENT_STATE, .device.v = 1, .value2 = to, .text = "50003"});
 }
 
-/* Ten phones at sub1; an agent at the first, under pga. */
-static int set_up(void **state)
+static void start_site(void)
 {
-    (void)state;
-    small_topology(&topology);
-    directory_add_agents(
-        &topology, (struct topology_agent){.id = {5001}, .phone = {1}, .pair = 5000}, 1, false);
+    routing = (struct routing_pause){0};
     site_state_init(&s, &topology);
 
     for (uint16_t v = PUB; v <= (uint16_t)SUB2; v++) {
@@ -82,6 +85,16 @@ static int set_up(void **state)
     happens(PGB, (struct event){.kind = EVENT_PROVIDER_UP});
     happens(PGA, (struct event){.kind = EVENT_PG_ACTIVE});
     set_agent(PGA, AGENT_STATE_READY);
+}
+
+/* Ten phones at sub1; an agent at the first, under pga. */
+static int set_up(void **state)
+{
+    (void)state;
+    small_topology(&topology);
+    directory_add_agents(
+        &topology, (struct topology_agent){.id = {5001}, .phone = {1}, .pair = 5000}, 1, false);
+    start_site();
     return 0;
 }
 
@@ -256,4 +269,80 @@ TEST_WITH(test_site_state__a_side_that_the_desktop_does_not_use_logs_nobody_out,
 
     set_agent(PGA, AGENT_STATE_LOGGED_OFF);
     assert_int_equal(s.logged_in, 0);
+}
+
+/* The trunk's group is pub and sub2, so it can lose its nodes while the agent keeps sub1. */
+static void start_with_sip_trunk(void)
+{
+    site_state_deinit(&s);
+    topology.groups[topology.groups_n++] =
+        (struct topology_group){.members_n = 2, .members = {{PUB}, {SUB2}}};
+    directory_add_gateway(
+        &topology, (struct topology_gateway){
+                       .name = "carrier", .channels = 30, .group = 1, .sip = {0x7f000009, 5070}});
+    directory_add_skill(&topology, (struct topology_skill){.name = "sales", .number = 7001});
+    directory_add_dialled(&topology, (struct topology_dialled){.number = "80001", .pair = 5000});
+
+    start_site();
+    happens(PUB, (struct event){.kind = EVENT_OWNER_CHANGED,
+                                .device = topology_route_point(&topology, 0),
+                                .peer.v = SUB1,
+                                .epoch = 1,
+                                .value2 = DEVICE_STATE_REGISTERED});
+}
+
+TEST_WITH(test_site_state__a_sip_trunk_reaches_the_numbers_through_any_node_of_its_group, set_up,
+          tear_down)
+{
+    start_with_sip_trunk();
+    assert_false(site_service_is_closed(&s));
+
+    happens(PUB, (struct event){.kind = EVENT_SERVICE_CRASH, .text = "callmanager"});
+    assert_false(site_service_is_closed(&s));
+    assert_int_equal(site_service_unrouted(&s), 0);
+
+    happens(SUB2, (struct event){.kind = EVENT_SERVICE_CRASH, .text = "callmanager"});
+    assert_true(site_service_is_closed(&s));
+}
+
+TEST_WITH(test_site_state__a_routing_pause_ends_when_a_sip_trunk_has_a_node_again, set_up,
+          tear_down)
+{
+    start_with_sip_trunk();
+    happens(PUB, (struct event){.kind = EVENT_SERVICE_CRASH, .text = "callmanager"});
+    paused_us = 0;
+
+    happens(SUB2, (struct event){.kind = EVENT_LEASE_LOST});
+    now_us += 2000000 - 1;
+    happens(SUB2, (struct event){.kind = EVENT_LEASE_GOT});
+
+    /* A caller gets through a minute later. */
+    now_us += 60000000;
+    struct event leg = {.kind = EVENT_CALL_BEGIN,
+                        .device = topology_gateway(&topology, 0),
+                        .call.v = 7,
+                        .value = CALL_DIALLED};
+    happens(SUB2, leg);
+    happens(PGA, (struct event){
+                     .kind = EVENT_ROUTED, .device.v = 1, .call.v = 7, .value2 = ROUTE_LABEL});
+    leg.device.v = 1;
+    leg.value = CALL_RANG;
+    happens(FLEET, leg);
+
+    const struct routing_span open = routing_pause_open(&routing, &s, now_us + 60000000);
+    assert_int_equal(s.total.reached, 1);
+    assert_int_equal(paused_us, 2000000);
+    assert_int_equal(open.until_us - open.from_us, 0);
+}
+
+TEST_WITH(test_site_state__a_sip_trunk_does_not_hide_the_loss_of_the_simulated_gateways, set_up,
+          tear_down)
+{
+    directory_add_gateway(
+        &topology, (struct topology_gateway){.name = "gw", .channels = 30, .fleet = {FLEET}});
+    start_with_sip_trunk();
+    assert_true(site_service_is_closed(&s));
+
+    register_phone(topology_gateway(&topology, 0).v, SUB1, 1);
+    assert_false(site_service_is_closed(&s));
 }
