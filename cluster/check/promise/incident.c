@@ -1,5 +1,6 @@
 #include "cluster/check/promise/incident.h"
 
+#include "cluster/check/history/ways.h"
 #include "cluster/check/ledger/expect.h"
 #include "cluster/check/promise/promise.h"
 
@@ -202,6 +203,70 @@ bool incident_switches(const struct history *h, struct incident_sides *ret_sides
 {
     return find_hit(h, ret_sides) && proc_id_some(ret_sides->other) && !hits(h, ret_sides->other) &&
            !hits_ctimanager(h, ret_sides->other);
+}
+
+/* Whether the fault cut the network between `side` and `peer`. */
+static bool parts(const struct history *h, struct proc_id side, struct proc_id peer)
+{
+    for (uint32_t i = 0; i < h->outages_n; i++) {
+        const struct history_outage *o = &h->outages[i];
+        if (is_of_fault(h, o) && fault_row(o->fault)->target == FAULT_TARGET_PARTS &&
+            proc_id_eq(o->proc, side) && proc_id_some(peer) && ways_hinders(h, o, peer)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* How closely the fault's cuts concern a pair, in rising order. A cut around one pair also has
+ * outages at the others, if they are in its other part. */
+enum cut_concern { CUT_NONE, CUT_FROM_ANY, CUT_FROM_NEEDED };
+
+static enum cut_concern concern_of(const struct history *h, struct incident_sides sides)
+{
+    const struct topology_proc *active = topology_proc_of(h->topology, sides.before);
+    if (active == NULL) {
+        return CUT_NONE;
+    }
+
+    bool any = false;
+    bool has_controller = false;
+    for (struct proc_id peer = {1}; peer.v <= h->topology->procs_n; peer.v++) {
+        const bool parted = parts(h, sides.before, peer);
+        any = any || parted;
+        has_controller = has_controller || (!parted && history_kind(h, peer) == PROC_ICM);
+    }
+    if (!any) {
+        return CUT_NONE;
+    }
+
+    const bool needed = !has_controller || parts(h, sides.before, sides.other) ||
+                        parts(h, sides.before, active->ctimanager_node);
+    return needed ? CUT_FROM_NEEDED : CUT_FROM_ANY;
+}
+
+struct incident_sides incident_cut_sides(const struct history *h)
+{
+    struct incident_sides found;
+    if (find_hit(h, &found) || history_fault(h) == NULL) {
+        return found;
+    }
+
+    enum cut_concern closest = CUT_NONE;
+    for (uint32_t i = 0; i < h->topology->procs_n; i++) {
+        const struct topology_proc *p = &h->topology->procs[i];
+        if (p->kind != PROC_PG) {
+            continue;
+        }
+
+        const struct incident_sides sides = sides_of(h, p->pair, history_fault(h)->from);
+        const enum cut_concern concern = concern_of(h, sides);
+        if (concern > closest) {
+            closest = concern;
+            found = sides;
+        }
+    }
+    return found;
 }
 
 bool incident_both_sides_down(const struct history *h, struct check_result *ret)

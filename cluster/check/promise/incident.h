@@ -43,6 +43,10 @@ int64_t incident_delay_us(const struct history *h, int64_t real_us);
  * other side must take over. If so, the sides are that pair's; otherwise those of the first pair
  * with an active side, if any. */
 bool incident_switches(const struct history *h, struct incident_sides *ret_sides);
+/* The pair that the rules about cuts judge: the one whose active side or its CTI Manager the fault
+ * took down; else the first whose active side it cut off from its partner, its CTI Manager or the
+ * controller; else from any process; else the first with an active side, if any. */
+struct incident_sides incident_cut_sides(const struct history *h);
 /* Whether the fault disabled both sides of a pair. The result then states that the promise does not
  * apply. */
 bool incident_both_sides_down(const struct history *h, struct check_result *ret);

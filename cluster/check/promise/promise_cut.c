@@ -20,8 +20,7 @@ struct cuts {
  * inconclusive. */
 static bool find(const struct history *h, struct check_result *ret, struct cuts *ret_cuts)
 {
-    *ret_cuts = (struct cuts){.all_n = 0};
-    (void)incident_switches(h, &ret_cuts->sides);
+    *ret_cuts = (struct cuts){.sides = incident_cut_sides(h)};
 
     for (uint32_t i = history_fault_index(h);
          i < h->outages_n && proc_id_some(ret_cuts->sides.before); i++) {

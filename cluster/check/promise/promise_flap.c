@@ -33,8 +33,7 @@ static bool was_down(const struct history *h, struct proc_id side, int64_t at)
 /* Find the cuts. If there are fewer than two, returns false and sets the result to inconclusive. */
 static bool find(const struct history *h, struct check_result *ret, struct flaps *ret_flaps)
 {
-    *ret_flaps = (struct flaps){.from = HISTORY_FOREVER};
-    (void)incident_switches(h, &ret_flaps->sides);
+    *ret_flaps = (struct flaps){.sides = incident_cut_sides(h), .from = HISTORY_FOREVER};
 
     for (uint32_t i = history_fault_index(h);
          i < h->outages_n && proc_id_some(ret_flaps->sides.before); i++) {

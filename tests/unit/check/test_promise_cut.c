@@ -194,3 +194,54 @@ TEST(test_promise_cut__virtual_time_has_no_slack_for_noticing_a_cut)
     good.exact = true;
     good_run_caught("S9-NOTICED");
 }
+
+#define PGC ((struct proc_id){9})
+#define PGD ((struct proc_id){10})
+
+/* Cut the active side of a second pair off from all other processes, `times` times. The first pair
+ * is in the other part of each cut, and has no reason to switch. */
+static void make_second_pair(const char *scenario, uint32_t times)
+{
+    good_run_begin(scenario);
+    good_topology.procs_n = PGD.v;
+    for (uint16_t i = 0; i < 2; i++) {
+        struct topology_proc *p = &good_topology.procs[PGC.v - 1 + i];
+        *p = good_topology.procs[GOOD_PGA.v - 1 + i];
+        p->pair = 5001;
+        p->name[2] = (char)('c' + i);
+    }
+    good_run_activates(PGC, GOOD_SUB1, 1, GOOD_FAULT - 5000 * GOOD_MS);
+
+    for (uint32_t i = 0; i < times; i++) {
+        const int64_t at = GOOD_FAULT + i * 10000 * GOOD_MS;
+        for (struct proc_id proc = {1}; proc.v <= PGD.v; proc.v++) {
+            good_run_cut(proc, proc_id_eq(proc, PGC), i + 1, at, at + 5000 * GOOD_MS);
+        }
+    }
+
+    good_run_event(EVENT_PG_STANDBY, PGC, GOOD_FAULT + 700 * GOOD_MS);
+    good_run_activates(PGD, GOOD_SUB2, 2, GOOD_FAULT + 2000 * GOOD_MS);
+    good_run_event(EVENT_LINK_UP, GOOD_FLEET, GOOD_END)->peer = GOOD_SUB1;
+}
+
+TEST(test_promise_cut__a_cut_of_the_second_pair_is_judged_at_that_pair)
+{
+    static const char *const ids[] = {"S10-LETS-GO", "S10-TAKEN"};
+    make_second_pair("visible-cut", 1);
+    all_pass(ids, 2);
+
+    make_second_pair("visible-cut", 1);
+    good_run_find(EVENT_PG_STANDBY, PGC, GOOD_FAULT)->proc = GOOD_PGA;
+    good_run_caught("S10-LETS-GO");
+}
+
+TEST(test_promise_cut__repeated_cuts_of_the_second_pair_are_judged_at_that_pair)
+{
+    static const char *const ids[] = {"S16-TAKEN"};
+    make_second_pair("link-flaps", 2);
+    all_pass(ids, 1);
+
+    make_second_pair("link-flaps", 2);
+    good_run_find(EVENT_PG_ACTIVE, PGD, GOOD_FAULT)->proc = GOOD_PGB;
+    good_run_caught("S16-TAKEN");
+}

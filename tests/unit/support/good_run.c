@@ -194,6 +194,21 @@ void good_run_fault(enum event_kind kind, struct proc_id proc, const char *what,
     snprintf(e->text, sizeof e->text, "%s", what);
 }
 
+void good_run_cut(struct proc_id proc, bool first_part, uint32_t id, int64_t from_us,
+                  int64_t until_us)
+{
+    const size_t first = good.events_n;
+    good_run_fault(EVENT_FAULT, proc, "partition", from_us);
+    if (until_us != HISTORY_FOREVER) {
+        good_run_fault(EVENT_HEAL, proc, "partition", until_us);
+    }
+
+    for (size_t i = first; i < good.events_n; i++) {
+        good_events[i].epoch = id;
+        good_events[i].value = first_part ? FAULT_PART_TARGET : FAULT_PART_OTHER;
+    }
+}
+
 void good_run_agents(struct proc_id side, enum agent_state to, uint32_t first, uint32_t last,
                      int64_t at)
 {

@@ -61,6 +61,10 @@ struct event *good_run_event(enum event_kind kind, struct proc_id proc, int64_t 
 void good_run_activates(struct proc_id side, struct proc_id node, int64_t epoch, int64_t at_us);
 /* A fault or its heal, as the rehome command logs it. */
 void good_run_fault(enum event_kind kind, struct proc_id proc, const char *what, int64_t at_us);
+/* The events of one process in the partition `id`, as a member of its first part or of the other.
+ * If `until_us` is HISTORY_FOREVER, it is not healed. */
+void good_run_cut(struct proc_id proc, bool first_part, uint32_t id, int64_t from_us,
+                  int64_t until_us);
 /* The first event of a kind by `proc` (none: by anybody) at or after `at_us`, or NULL. */
 struct event *good_run_find(enum event_kind kind, struct proc_id proc, int64_t at_us);
 /* A complete registration: sent, committed, acknowledged, and received by the device. */
