@@ -47,7 +47,9 @@ void promise_rolling_all(const struct history *h, struct check_result *ret)
              k++) {
             const struct history_outage *a = &h->outages[i];
             const struct history_outage *b = &h->outages[k];
-            together += is_restart(b) && a->from < b->from && b->from < a->until;
+            /* Two that begin at the same instant count once. */
+            const bool a_first = a->from < b->from || (a->from == b->from && i < k);
+            together += is_restart(b) && a_first && b->from < a->until;
         }
     }
 

@@ -108,3 +108,15 @@ TEST(test_promise_rolling__an_ordered_hang_during_a_restart_is_caught)
     good_run_fault(EVENT_HEAL, GOOD_ICMA, "hang", goes_at(1) + 1700 * GOOD_MS);
     good_run_caught("S12-ALL");
 }
+
+TEST(test_promise_rolling__two_restarts_that_begin_at_the_same_instant_count_once)
+{
+    make();
+    good_run_find(EVENT_FAULT, GOOD_GUEST, goes_at(1))->at.us = goes_at(0);
+
+    good_run_finish();
+    const struct check_result *r = good_run_judged("S12-ALL");
+    assert_int_equal(r->verdict, VERDICT_FAIL);
+    assert_non_null(strstr(r->observed, "6 of 6 processes restarted, 1 time two at once"));
+    history_free(&good);
+}
