@@ -31,6 +31,12 @@ void check_sent_blame(const struct history *h, struct check_sent *tally, const s
     }
 }
 
+bool check_sent_has_two_ways(const struct event *served)
+{
+    return (served->epoch & PERIPHERAL_MONITOR) != 0 ||
+           ((served->epoch & ALL_EVENTS) != 0 && device_id_some(served->device));
+}
+
 /* -- Every event that was sent is true. -- */
 
 static void judge_state(const struct history *h, struct check_sent *tally, const struct event *e)
@@ -115,6 +121,14 @@ struct news {
     bool cleared; /* at the leg's phone */
 };
 
+/* Whoever watches a single device is sent END_CALL when that device leaves, although the call goes
+ * on. In a session that also hears of the call in another way, only the leg's own end counts. */
+static bool ends_leg(const struct session *s, const struct history_leg *leg, const struct event *e)
+{
+    const bool own = device_id_eq(e->device, leg->device) && e->at.us >= leg->begin_us;
+    return e->value2 == END_CALL && (own || !check_sent_has_two_ways(s->served));
+}
+
 static struct news news_of(const struct session *s, const struct history_leg *leg, int64_t until_us)
 {
     const struct key_index_row row = key_index_of(&s->h->index.by_call, leg->call.v);
@@ -127,7 +141,7 @@ static struct news news_of(const struct session *s, const struct history_leg *le
         }
 
         news.ever = news.ever || e->value2 == BEGIN_CALL;
-        news.begun = e->value2 == BEGIN_CALL || (news.begun && e->value2 != END_CALL);
+        news.begun = e->value2 == BEGIN_CALL || (news.begun && !ends_leg(s, leg, e));
         if (e->value2 == CONNECTION_CLEARED && device_id_eq(e->device, leg->device)) {
             news.cleared = true;
         }

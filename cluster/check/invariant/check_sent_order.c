@@ -37,9 +37,7 @@ static bool asks_until(const struct history *h, const struct event *sent, const 
         return false;
     }
 
-    const bool two_ways = (served->epoch & PERIPHERAL_MONITOR) != 0 ||
-                          ((served->epoch & ALL_EVENTS) != 0 && device_id_some(served->device));
-    return !two_ways && asks_for(served, mask);
+    return !check_sent_has_two_ways(served) && asks_for(served, mask);
 }
 
 static bool is_to_same_client(const struct event *e, const struct event *sent)

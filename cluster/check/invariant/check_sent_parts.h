@@ -21,6 +21,10 @@ enum { ALL_EVENTS = 0x10, PERIPHERAL_MONITOR = 0x20 };
 void check_sent_blame(const struct history *h, struct check_sent *tally, const struct event *e,
                       struct device_id device, int64_t at_us, const char *what, const char *state);
 
+/* Whether the session that began with `served` may hear of one call in two ways, as by a monitor.
+ * The trace does not show which way an event took. */
+bool check_sent_has_two_ways(const struct event *served);
+
 /* check_sent_order: judge an event of a side by the other events of its call.
  * These rules need only the side's own log, so no fault excuses a case. */
 void check_sent_order_judge(const struct history *h, struct check_sent *tally,

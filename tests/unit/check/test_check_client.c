@@ -165,7 +165,8 @@ TEST(test_check_client__a_message_that_breaks_the_protocol_fails)
 
 /* -- What a foreign client was sent. -- */
 
-enum { CLEARED = 14, BEGIN_CALL = 23, UPDATE = 25, AGENT_EVENT = 30 };
+enum { CLEARED = 14, BEGIN_CALL = 23, END_CALL = 24, UPDATE = 25, AGENT_EVENT = 30 };
+enum { ALL_EVENTS = 0x10, MONITORS = 0x20 };
 static const struct call_id call = {77};
 
 static struct event *sent(int64_t type, uint32_t epoch, int64_t after_ms)
@@ -256,6 +257,40 @@ TEST(test_check_client__a_session_is_sent_the_beginning_and_the_end_of_a_call)
         }
         expect(told == 2 ? VERDICT_PASS : VERDICT_FAIL, observed[told]);
     }
+}
+
+/* A session with these services gets an END_CALL that names `device`, while the call is up. */
+static void end_during_call(uint32_t services, uint32_t device, bool begun)
+{
+    serve(UINT32_MAX, 0);
+    good_run_find(EVENT_CLIENT_SERVED, GOOD_PGA, 0)->epoch = services;
+    good_run_find(EVENT_CLIENT_SERVED, GOOD_PGA, 0)->device.v = 0;
+    good.legs_n = 0; /* an all-events session would be owed the good run's calls too */
+    (void)good_run_talk(5000 + PHONE, call.v, OPENED - 4000 * GOOD_MS, OPENED + 4000 * GOOD_MS);
+
+    if (begun) {
+        sent(BEGIN_CALL, 0, -4100)->device.v = GOOD_ROUTE_POINT;
+    }
+    sent(END_CALL, 0, -3900)->device.v = device;
+    (void)sent(CLEARED, 0, 4100);
+}
+
+TEST(test_check_client__the_end_of_a_call_at_a_monitored_device_does_not_end_it_elsewhere)
+{
+    end_during_call(ALL_EVENTS | MONITORS, GOOD_ROUTE_POINT, true);
+    expect(VERDICT_PASS, "1 call and");
+}
+
+TEST(test_check_client__a_monitor_excuses_no_missing_begin_and_no_end_at_the_phone)
+{
+    end_during_call(ALL_EVENTS | MONITORS, GOOD_ROUTE_POINT, false);
+    expect(VERDICT_FAIL, "the call that is up");
+
+    end_during_call(ALL_EVENTS | MONITORS, PHONE, true);
+    expect(VERDICT_FAIL, "the call that is up");
+
+    end_during_call(ALL_EVENTS, GOOD_ROUTE_POINT, true);
+    expect(VERDICT_FAIL, "the call that is up");
 }
 
 static void phone_leaves(bool client_is_told, int64_t after_ms)
