@@ -1,6 +1,8 @@
 #include "cluster/check/invariant/judges.h"
 
+#include "cluster/check/history/ways.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 /* Whether a running node leads at the end. The highest term decides, because a candidate of an
  * older term may receive its votes late. */
@@ -38,13 +40,42 @@ static uint64_t homeless(const struct history *h)
     return n;
 }
 
-/* Whether a device has yet to notice that its CallManager is gone. */
+/* Whether a cut that began within the bound still parts the device's fleet from `server` when the
+ * run ends. */
+static bool newly_cut_off(const struct history *h, struct device_id id, struct proc_id server)
+{
+    struct device_info info;
+    if (!history_covers(h, h->end_us) || !topology_device(h->topology, id, &info) ||
+        !proc_id_some(info.fleet)) {
+        return false;
+    }
+
+    for (HISTORY_OUTAGES(i, h, h->end_us, h->end_us)) {
+        const struct history_outage *o = &h->outages[i];
+        const bool parts = fault_row(o->fault)->target == FAULT_TARGET_PARTS &&
+                           proc_id_eq(o->proc, server) && proc_set_has(o->beyond, info.fleet) &&
+                           ways_hinders(h, o, info.fleet);
+        if (parts && o->until == HISTORY_FOREVER &&
+            h->end_us < o->from + h->topology->timers.live_bound.us) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a device has yet to notice that its CallManager is gone or cut off. */
 static bool unnoticed(const struct history *h)
 {
     for (uint32_t d = 1; d <= h->devices_n; d++) {
-        const struct proc_id server = history_server(h, (struct device_id){d}, h->end_us);
-        if (proc_id_some(server) && !history_up(h, server, SERVICE_CALLMANAGER, h->end_us) &&
-            history_busy_until(h, (struct device_id){d}, h->end_us) <= h->end_us) {
+        const struct device_id id = {d};
+        const struct proc_id server = history_server(h, id, h->end_us);
+        if (!proc_id_some(server)) {
+            continue;
+        }
+
+        const bool lost =
+            !history_up(h, server, SERVICE_CALLMANAGER, h->end_us) || newly_cut_off(h, id, server);
+        if (lost && history_busy_until(h, id, h->end_us) <= h->end_us) {
             return true;
         }
     }

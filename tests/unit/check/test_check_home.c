@@ -382,6 +382,29 @@ TEST(test_check_home__live_1_is_inconclusive_if_the_run_ends_before_the_bound)
     history_free(&good);
 }
 
+static enum verdict live_1_after_cut(struct proc_id other, int64_t from, int64_t until)
+{
+    good_run_make();
+    good_run_cut(GOOD_SUB1, true, 1, from, until);
+    good_run_cut(other, false, 1, from, until);
+
+    good_run_finish();
+    const enum verdict verdict = good_run_judged("LIVE-1")->verdict;
+    history_free(&good);
+    return verdict;
+}
+
+TEST(test_check_home__live_1_is_inconclusive_if_phones_have_yet_to_notice_a_cut)
+{
+    const int64_t late = GOOD_END - 500 * GOOD_MS;
+    assert_int_equal(live_1_after_cut(GOOD_FLEET, late, HISTORY_FOREVER), VERDICT_INCONCLUSIVE);
+
+    /* A cut that was healed, is old, or does not part the phones from their node. */
+    assert_int_equal(live_1_after_cut(GOOD_FLEET, late, late + GOOD_MS), VERDICT_PASS);
+    assert_int_equal(live_1_after_cut(GOOD_FLEET, 55000 * GOOD_MS, HISTORY_FOREVER), VERDICT_PASS);
+    assert_int_equal(live_1_after_cut(GOOD_PUB, late, HISTORY_FOREVER), VERDICT_PASS);
+}
+
 TEST(test_check_home__live_1_waits_for_a_call_at_a_branch_router_that_began_in_time)
 {
     for (int64_t begin_s = 52; begin_s <= 62; begin_s += 10) {
