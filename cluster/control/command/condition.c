@@ -3,6 +3,7 @@
 #include "cluster/control/query/label.h"
 #include "cluster/control/terminal/outcome.h"
 #include "cluster/recording/json_text.h"
+#include "node/base/minmax.h"
 #include "node/base/nearest.h"
 #include "node/base/number.h"
 
@@ -10,6 +11,7 @@
 
 #define EXAMPLE "rehome wait 'devices.registered == 1004'"
 #define SIGNS   "=!<>"
+#define BETWEEN ".[]" /* what separates the steps of a key */
 
 /* Parse JSON, a string in single quotes, or one bare word; NULL if `text` is none of these. */
 static json_t *read_value(char *text)
@@ -61,6 +63,33 @@ int condition_read(const char *text, struct condition *ret)
                              "%s compares numbers, and '%s' is not a number", sign, value);
     }
     return OUTCOME_DONE;
+}
+
+/* The length of `name` if `path` begins with it and a step may end there; else 0. */
+static size_t match_name(const char *path, const char *name)
+{
+    const size_t n = strlen(name);
+    return strncmp(path, name, n) == 0 && strcspn(path + n, BETWEEN) == 0 ? n : 0;
+}
+
+/* The length of the first step of `path`. A process may have dots in its name, so the longest name
+ * that exists in `from` is one step. */
+static size_t measure_step(json_t *from, const char *path)
+{
+    size_t longest = strcspn(path, BETWEEN);
+    const char *key = NULL;
+    json_t *one = NULL;
+    size_t i = 0;
+
+    json_array_foreach(from, i, one)
+    {
+        longest = max(longest, match_name(path, json_text_at(one, "name")));
+    }
+    json_object_foreach(from, key, one)
+    {
+        longest = max(longest, match_name(path, key));
+    }
+    return longest;
 }
 
 /* Follow one step of a key, `near->word`, into `from`. Returns a new reference, or NULL if the step
@@ -125,7 +154,7 @@ static bool holds(const struct condition *c, const json_t *found)
     return is > wanted ? c->greater : c->equal;
 }
 
-static int compare(const struct condition *c, const json_t *found)
+static int test_value(const struct condition *c, const json_t *found)
 {
     if (!json_is_null(found) && !json_is_null(c->value) && kind_of(found) != kind_of(c->value)) {
         return outcome_error(OUTCOME_USAGE, "rehome status --json",
@@ -137,13 +166,15 @@ static int compare(const struct condition *c, const json_t *found)
 
 int condition_test(const struct condition *c, json_t *object, json_t **ret_found)
 {
-    char path[CONDITION_LEN];
-    char *rest = NULL;
-    memcpy(path, c->key, sizeof path);
+    const char *rest = c->key + strspn(c->key, BETWEEN);
     *ret_found = json_incref(object);
 
-    for (char *step = strtok_r(path, ".[]", &rest); step != NULL;
-         step = strtok_r(NULL, ".[]", &rest)) {
+    while (rest[0] != '\0') {
+        char step[CONDITION_LEN];
+        const size_t n = measure_step(*ret_found, rest);
+        snprintf(step, sizeof step, "%.*s", (int)n, rest);
+        rest += n + strspn(rest + n, BETWEEN);
+
         struct nearest near = nearest_to(step);
         json_t *inner = step_into(*ret_found, &near);
         if (inner == NULL) {
@@ -153,5 +184,5 @@ int condition_test(const struct condition *c, json_t *object, json_t **ret_found
         *ret_found = inner;
     }
 
-    return compare(c, *ret_found);
+    return test_value(c, *ret_found);
 }
