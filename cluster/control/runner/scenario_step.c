@@ -8,9 +8,11 @@
 #include "cluster/control/runner/scenario_order.h"
 #include "cluster/control/runner/scenario_write.h"
 #include "cluster/control/terminal/memory.h"
+#include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/base/number.h"
 #include "node/base/plural.h"
+#include "node/base/proc_set.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -283,8 +285,11 @@ static bool is_paired(struct scenario_step_state *st)
         if (t->procs[i].kind != PROC_PG) {
             continue;
         }
+
+        const struct proc_id id = {(uint16_t)(i + 1)};
+        const bool has_peer = design_sides(t, id) != proc_set_of(id);
         if (st->cluster_status->procs[i].state != CLUSTER_STATUS_UP || !g->controller_up ||
-            !g->peer_up) {
+            (has_peer && !g->peer_up)) {
             return missing(st, "%s does not see its peer or the controller", name);
         }
         if (!g->provider_up) {
