@@ -56,6 +56,17 @@ closed() { [ "$("$REHOME" events --kind gateway_open | grep -c "device=$1\$")" =
     done
 }
 
+@test "the status of a recorded run names the lost gateway or CVP server" {
+    local folder=$BATS_TEST_TMPDIR/run
+    "$REHOME" chaos --backend sim --topology cvp --seed 1 --faults entry --duration 10s --report "$folder" --quiet --json >"$json"
+    run --separate-stderr "$REHOME" status --run "$folder" --at fault+0.01s --json
+    jq_true '.faults[0].entry | test("^(cvp|cube)[12]$")' <<<"$output"
+
+    name=$(jq -r '.faults[0].entry' <<<"$output")
+    run "$REHOME" status --run "$folder" --at fault+0.01s
+    [[ "$output" == *"fault  kill $name (entry)"* ]]
+}
+
 @test "a scenario that names no gateway or CVP server for the fault entry is refused" {
     "$REHOME" chaos --backend sim --topology cvp --seed 1 --faults entry --print | sed -E 's/target: "?(cvp|cube)[12]"?/target: sub1/' >"$site"
     run -78 "$REHOME" sim --scenario "$site" --seeds 1

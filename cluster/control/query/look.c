@@ -166,6 +166,15 @@ struct msg_op_agent *look_agents(struct view *s, uint32_t *ret_n)
     return rows;
 }
 
+/* The history has the name of a lost entry only in the fault's text: "entry gw1". */
+static void name_entry(const struct history_outage *o, struct fault *f)
+{
+    const char *space = strchr(o->what, ' ');
+    if (o->fault == FAULT_ENTRY && space != NULL) {
+        snprintf(f->entry, sizeof f->entry, "%.*s", (int)sizeof f->entry - 1, space + 1);
+    }
+}
+
 void look_faults(const struct view *s, struct faults *ret)
 {
     if (s->past == NULL) {
@@ -185,6 +194,7 @@ void look_faults(const struct view *s, struct faults *ret)
                               .at_us = o->from,
                               .wall_us = o->from + wall_offset(&s->past->load.wall, o->from)};
             snprintf(f.target, sizeof f.target, "%s", topology_name(&s->past->topology, o->proc));
+            name_entry(o, &f);
             (void)faults_add(ret, &f);
         }
     }
