@@ -29,11 +29,25 @@ static void put_reason(FILE *f, const json_t *reason)
     fputs("</div>", f);
 }
 
+static void put_lesson(FILE *f, const json_t *lesson)
+{
+    const json_t *checks = json_object_get(lesson, "checks");
+    for (size_t i = 0; i < json_array_size(checks); i++) {
+        const json_t *check = json_array_get(checks, i);
+        fputs("<p>", f);
+        put_between(f, "", json_text_at(check, "verdict"), ": ");
+        page_text(f, json_text_at(check, "title"));
+        fputs("</p>", f);
+    }
+    put_between(f, "<p class=cost><b>", json_text_at(lesson, "note"), "</b></p>");
+}
+
 void report_ending_write(FILE *f, const struct judged *j)
 {
     json_t *ending = ending_json(j);
     const json_t *reasons = json_object_get(ending, "reasons");
     const json_t *programs = json_object_get(ending, "programs");
+    const json_t *lesson = json_object_get(ending, "lesson");
     const char *word = check_verdict_text(j->verdict);
 
     fprintf(f, "<section class=\"banner %s\"><div class=word>%s</div><div class=ending>", word,
@@ -46,7 +60,11 @@ void report_ending_write(FILE *f, const struct judged *j)
         put_between(f, "<p>", json_string_value(json_array_get(programs, i)), "</p>");
     }
 
-    put_between(f, "<p class=cost>", json_text_at(ending, "cost"), "</p>");
+    if (lesson != NULL) {
+        put_lesson(f, lesson);
+    } else {
+        put_between(f, "<p class=cost>", json_text_at(ending, "cost"), "</p>");
+    }
     put_between(f, "<p class=sub>", json_text_at(ending, "checks"),
                 " <a href=\"#checks\">List them</a></p>");
     fputs("</div></section>", f);

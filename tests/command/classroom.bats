@@ -58,6 +58,13 @@ orders() { answers "$1" "sim/$2" -H "$bearer" -d "$3"; }
 }
 
 # bats test_tags=computes
+@test "the banner of a lesson's report has its checks, and says that the failure is intended" {
+    run -1 "$REHOME" sim --scenario figure-8-bug --report "$folder" --quiet
+    banner=$(grep -oP '<section class="banner.*?</section>' "$folder/report.html" | sed 's/<[^>]*>//g')
+    [[ "$banner" == *"fail: Leader Completeness"*"The lesson intends this failure."* ]]
+}
+
+# bats test_tags=computes
 @test "a lesson ends with its claim and Raft's properties, and says what a recovery gave up" {
     run -0 "$REHOME" sim --scenario election --quiet
     [[ "$output" == *"pass: The server that lacked"*"pass: Election Safety"*"pass: Leader Completeness"*"6 of 6 checks passed."* ]]
