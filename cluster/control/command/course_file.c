@@ -32,7 +32,7 @@ static int check_ending(const json_t *part, const json_t *verdict)
     }
 
     judge_print_ending(stderr, verdict);
-    return outcome_error(judge_outcome(verdict), NULL,
+    return outcome_error((enum outcome)judge_outcome(verdict), NULL,
                          "the lesson %s does not end as it intends, so no file was written",
                          json_text_at(part, "name"));
 }
