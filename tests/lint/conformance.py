@@ -29,7 +29,7 @@ SUBJECTS = [  # what may follow a mark: the files, the pattern of the line, and 
 ]
 HEAD = """# Conformance
 
-Each row is a statement about redundancy, nearly all from Cisco's design guide, with the tests that show it in rehome.
+Each row is a statement about redundancy, nearly all from Cisco's design guide, with the tests that show it in rehome, or why it is left out.
 Unless it says otherwise, a row assumes a backup for what fails, and nodes that keep their quorum.
 `tests/lint/conformance.py --write .` generates this page from `tests/lint/conformance.txt` and the tests, and a lint
 keeps it current. A name in `code` is a unit test; a check (`rehome explain S1-PHONES`) is judged in all runs or those of its scenario, on
