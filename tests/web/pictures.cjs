@@ -33,7 +33,8 @@ async function film({ page, home, sees, press, strike }) {
     await page.screenshot({ path: frames.at(-1) });
   }
 
-  const timed = ["-delay", "20", ...frames, "-delay", "200", frames.at(-1)];
+  // In the first frame the phones still fade from the colours of the moment that was shown before.
+  const timed = ["-delay", "20", ...frames.slice(1), "-delay", "200", frames.at(-1)];
   const small = ["+dither", "-remap", frames[FILM_FRAMES / 3], "-layers", "Optimize"];
   execFileSync("convert", [...timed, ...small, "-loop", "0", join(folder, "failover.gif")]);
 }
