@@ -88,6 +88,23 @@ TEST(test_scenario_controller__a_pg_side_that_gives_up_is_caught)
     good_run_caught("CC-PG");
 }
 
+TEST(test_scenario_controller__a_request_may_wait_longer_only_if_side_a_is_silent)
+{
+    make_slow("hang", 2400 * GOOD_MS);
+    good_run_find(EVENT_ROUTED, GOOD_ICMA, GOOD_FAULT)->at.us += 2000 * GOOD_MS;
+    good_run_finish();
+    assert_int_equal(good_run_judged("CC-ROUTED")->verdict, VERDICT_PASS);
+    history_free(&good);
+
+    make_slow("hang", 2400 * GOOD_MS);
+    good_run_find(EVENT_ROUTED, GOOD_ICMA, GOOD_FAULT)->at.us += 3100 * GOOD_MS;
+    good_run_caught("CC-ROUTED");
+
+    make_slow("crash", 510 * GOOD_MS);
+    good_run_find(EVENT_ROUTED, GOOD_ICMA, GOOD_FAULT)->at.us += 2000 * GOOD_MS;
+    good_run_caught("CC-ROUTED");
+}
+
 TEST(test_scenario_controller__a_request_without_an_answer_is_caught)
 {
     make();

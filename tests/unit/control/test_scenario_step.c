@@ -36,20 +36,26 @@ static void survey(void *context, struct cluster_status *ret)
     ret->leader.v = f->now_us >= f->elected_us ? 1 : 0;
 }
 
+static int run_step(struct fake f, struct cluster *cluster, struct cluster_status *status,
+                    struct scenario_step step)
+{
+    const struct scenario_step_ops ops = {.context = &f,
+                                          .now_us = now_us,
+                                          .pass_ms = pass_ms,
+                                          .interrupted = interrupted,
+                                          .survey = survey};
+    struct scenario_step_state st = {.ops = &ops, .cluster = cluster, .cluster_status = status};
+    return scenario_step_run(&st, &step);
+}
+
 static int wait_for_leader(struct fake f)
 {
     static struct cluster cluster;
     static struct cluster_status status;
     assert_int_equal(topology_profile("lab", &cluster.topology.timers), ERR_OK);
 
-    const struct scenario_step_ops ops = {.context = &f,
-                                          .now_us = now_us,
-                                          .pass_ms = pass_ms,
-                                          .interrupted = interrupted,
-                                          .survey = survey};
-    struct scenario_step_state st = {.ops = &ops, .cluster = &cluster, .cluster_status = &status};
     const struct scenario_step step = {.step = SCENARIO_QUORUM, .within = "5s"};
-    return scenario_step_run(&st, &step);
+    return run_step(f, &cluster, &status, step);
 }
 
 TEST(test_scenario_step__a_late_cluster_times_out)
@@ -82,15 +88,8 @@ static int wait_for_pairs(bool pair_sees_peer, bool lone_sees_controller)
         status.procs[i].pg.peer_up = !lone && pair_sees_peer;
     }
 
-    struct fake f = {0};
-    const struct scenario_step_ops ops = {.context = &f,
-                                          .now_us = now_us,
-                                          .pass_ms = pass_ms,
-                                          .interrupted = interrupted,
-                                          .survey = survey};
-    struct scenario_step_state st = {.ops = &ops, .cluster = &cluster, .cluster_status = &status};
     const struct scenario_step step = {.step = SCENARIO_PAIRED, .within = "5s"};
-    return scenario_step_run(&st, &step);
+    return run_step((struct fake){0}, &cluster, &status, step);
 }
 
 TEST(test_scenario_step__a_pg_with_one_side_needs_the_controller_but_no_peer)
