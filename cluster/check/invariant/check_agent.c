@@ -239,16 +239,19 @@ static bool was_off(const struct history *h, struct device_id device, int64_t at
 }
 
 /* Whether, in an island, the side's CTI Manager lost sight of the phone in since..at: a claim to it
- * ended or began, or its node had no session with the phone's node. */
+ * ended or began, or its node had no session with the phone's node. The registration at `login`
+ * has replaced the earlier claims of other nodes, however long these keep them. */
 static bool left_view(const struct history *h, struct proc_id side, struct device_id device,
-                      int64_t since, int64_t at)
+                      int64_t login, int64_t since, int64_t at)
 {
     const struct topology_proc *p = topology_proc_of(h->topology, side);
+    const struct proc_id server = history_server(h, device, at);
     const struct history_span span = h->claims_of[device.v];
 
     for (uint32_t i = span.first; p != NULL && i < span.first + span.n; i++) {
         const struct history_claim *claim = &h->claims[i];
-        if (claim->from > at || claim->until < since) {
+        const bool replaced = claim->from < login && !proc_id_eq(claim->node, server);
+        if (replaced || claim->from > at || claim->until < since) {
             continue;
         }
 
@@ -374,13 +377,13 @@ static void judge_logout(const struct history *h, const struct event *e, struct 
     /* A cut may hold a report back until the JTAPI link times out and is resumed. The claim
      * that a registration replaces ends a moment after it. */
     const int64_t held_us = h->topology->timers.jtapi_heartbeat.us * h->topology->timers.cti_misses;
-    const bool caused =
-        was_affected(h, e->proc, info.device, e->epoch, since, e->at.us) ||
-        was_off(h, info.device, e->at.us) ||
-        left_view(h, e->proc, info.device, max(recent - held_us, login + DELAY_US), e->at.us) ||
-        was_taken(h, info.device, e->epoch, recent - held_us, e->at.us) ||
-        node_lagged(h, e->proc, info.device, e->epoch, e->at.us) ||
-        was_still_talking(h, info.device, e->epoch, recent - held_us, e->at.us);
+    const bool caused = was_affected(h, e->proc, info.device, e->epoch, since, e->at.us) ||
+                        was_off(h, info.device, e->at.us) ||
+                        left_view(h, e->proc, info.device, login,
+                                  max(recent - held_us, login + DELAY_US), e->at.us) ||
+                        was_taken(h, info.device, e->epoch, recent - held_us, e->at.us) ||
+                        node_lagged(h, e->proc, info.device, e->epoch, e->at.us) ||
+                        was_still_talking(h, info.device, e->epoch, recent - held_us, e->at.us);
     t->cases.judged++;
     t->causeless += check_note_if(&t->example, !caused, e);
 }

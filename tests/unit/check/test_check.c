@@ -420,6 +420,37 @@ TEST(test_check__agt_1_allows_a_logout_only_after_the_fleet_of_the_phone_has_sto
     }
 }
 
+/* A node that is cut off keeps its claim to a phone that has registered elsewhere. */
+TEST(test_check__agt_1_does_not_take_the_end_of_a_replaced_claim_for_a_cause)
+{
+    const struct {
+        struct proc_id ends_at;
+        enum verdict verdict;
+    } claims[] = {{GOOD_SUB2, VERDICT_PASS}, {GOOD_SUB1, VERDICT_FAIL}};
+
+    for (size_t i = 0; i < sizeof claims / sizeof claims[0]; i++) {
+        good_run_begin("subscriber-fails");
+        good_topology.policies.partition = PARTITION_ISLANDS;
+        good_run_registers(3, GOOD_SUB1, 1, 30000 * GOOD_MS, 1);
+        good_run_event(EVENT_CLAIMED, GOOD_SUB1, 30000 * GOOD_MS)->device.v = 3;
+        good_run_registers(3, GOOD_SUB2, 3, 46000 * GOOD_MS, 2);
+        good_run_event(EVENT_CLAIMED, GOOD_SUB2, 46000 * GOOD_MS)->device.v = 3;
+        good_run_event(EVENT_CLAIM_ENDED, claims[i].ends_at, 52000 * GOOD_MS)->device.v = 3;
+
+        struct event *e = good_run_event(EVENT_ROUTED, GOOD_ICMA, 47000 * GOOD_MS);
+        e->device.v = 3;
+        e->value2 = ROUTE_LABEL;
+        e = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGB, 65000 * GOOD_MS);
+        e->epoch = 3;
+        e->value = 5003;
+        e->value2 = LOGOUT_PHONE_LOST;
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("AGT-1")->verdict, claims[i].verdict);
+        history_free(&good);
+    }
+}
+
 /* No logout is possible while no PG side is active, so its cause may lie before that period. */
 TEST(test_check__agt_1_allows_a_logout_delayed_while_no_pg_side_was_active)
 {
