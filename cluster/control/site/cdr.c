@@ -65,6 +65,8 @@ struct reading {
     bool saw_row;     /* in the current file */
     int code;         /* of the error that a row has printed */
 
+    uint64_t misfit_line; /* of the file's latest heading, if it differs from the first; else 0 */
+
     char other_why[CSV_TABLE_WHY_LEN]; /* why the first of the other files is no CDR file */
 };
 
@@ -137,11 +139,39 @@ static enum err read_record(struct reading *r, const struct csv_table_row *row,
     return ERR_OK;
 }
 
-/* The second line of a file names the types, and files that were joined repeat both lines. */
+/* Files that were joined repeat the heading. */
 static bool is_heading(const struct csv_table_row *row)
 {
-    const char *cell = csv_table_cell(row, CALL);
-    return strcasecmp(cell, "INTEGER") == 0 || strcasecmp(cell, columns[CALL].heading) == 0;
+    return strcasecmp(csv_table_cell(row, CALL), columns[CALL].heading) == 0;
+}
+
+/* The line after a heading names the types. */
+static bool names_types(const struct csv_table_row *row)
+{
+    return strcasecmp(csv_table_cell(row, CALL), "INTEGER") == 0;
+}
+
+/* Whether a repeated heading has the columns where the first one has them. Its first cell may
+ * still have the byte order mark of its file, and then its quotes. */
+static bool fits_first_heading(const struct csv_table_row *row)
+{
+    for (enum column column = 0; column < COLUMNS; column++) {
+        const char *cell = csv_table_cell(row, column);
+        const bool may_lack = cell[0] == '\0' && !columns[column].required;
+        if (!may_lack && strcasestr(cell, columns[column].heading) == NULL) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static enum err refuse_misfit(struct reading *r)
+{
+    r->code = outcome_error(OUTCOME_DATA, NULL,
+                            "%s:%" PRIu64 ": this heading has other columns than the first; give "
+                            "a folder with the files instead of joining them",
+                            r->path, r->misfit_line);
+    return ERR_INVALID;
 }
 
 static bool is_other_type(const struct csv_table_row *row)
@@ -155,11 +185,18 @@ static enum err take_row(void *context, const struct csv_table_row *row)
     struct reading *r = context;
     r->saw_row = true;
     if (is_heading(row)) {
+        r->misfit_line = fits_first_heading(row) ? 0 : csv_table_line(row);
+        return ERR_OK;
+    }
+    if (names_types(row)) {
         return ERR_OK;
     }
     if (is_other_type(row)) {
         r->result->skipped++;
         return ERR_OK;
+    }
+    if (r->misfit_line != 0) {
+        return refuse_misfit(r);
     }
 
     struct cdr_calls_record record = {0};
@@ -193,6 +230,7 @@ static int take_file(void *context, const struct bundle_member *member)
     struct reading *r = context;
     r->path = member->path;
     r->saw_row = false;
+    r->misfit_line = 0;
 
     const struct csv_table_reader reader = {
         .name = member->path,

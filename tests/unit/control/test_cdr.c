@@ -200,6 +200,24 @@ TEST_WITH(test_cdr__joined_files_may_repeat_headings_and_hold_quality_records, s
     assert_int_equal(result.skipped, 2);
 }
 
+/* The number stands where the first file has the device. */
+#define OTHER_HEADING                                                                   \
+    "cdrRecordType,globalCallID_callManagerId,globalCallID_callId,dateTimeOrigination," \
+    "destDeviceName,dateTimeConnect,dateTimeDisconnect,pkid,callingPartyNumber\n"
+
+TEST_WITH(test_cdr__joined_files_with_other_columns_are_refused, set_up, tear_down)
+{
+    expect_refusal(HEADING OTHER_HEADING "1,1,7,1772442000,AGENT,1772442001,1772442009,a,5550100\n",
+                   "calls:3: this heading has other columns than the first");
+
+    /* Quality records have other columns too, but nothing is read from them. */
+    begin();
+    text_add(text, sizeof text, OTHER_HEADING "2,1,1,x,y\n" HEADING);
+    add(1, 2, NINE, 1, 9, "AGENT");
+    read_text();
+    assert_int_equal(result.agent_calls, 1);
+}
+
 TEST_WITH(test_cdr__open_files_and_other_files_are_left_out, set_up, tear_down)
 {
     begin();
