@@ -86,14 +86,6 @@ static bool of_pair(const struct history *h, struct proc_id proc, uint32_t pair)
     return p != NULL && p->kind == PROC_PG && p->pair == pair;
 }
 
-static bool is_routed_by(const struct history *h, const struct event *e, uint32_t pair)
-{
-    struct agent_info agent;
-    return e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL &&
-           topology_agent_by_id(h->topology, (struct agent_id){(uint32_t)e->value}, &agent) &&
-           agent.pair == pair;
-}
-
 /* Whether the controller may still have taken the side for active when it sent it this route. */
 static bool is_unaware(const struct history *h, const struct event *route, const struct gap *g)
 {
@@ -117,7 +109,8 @@ void promise_control_none(const struct history *h, struct check_result *ret)
             const struct event *e = &h->events[i];
             bool within = e->at.us > gaps[g].from && e->at.us < gaps[g].until;
             active += within && e->kind == EVENT_PG_ACTIVE && of_pair(h, e->proc, gaps[g].pair);
-            routed += within && is_routed_by(h, e, gaps[g].pair) && !is_unaware(h, e, &gaps[g]);
+            routed += within && promise_period_is_route(h, e, gaps[g].pair) &&
+                      !is_unaware(h, e, &gaps[g]);
         }
         if (gaps[g].until != HISTORY_FOREVER) {
             without += gaps[g].until - gaps[g].from;
@@ -191,7 +184,7 @@ static bool routed_after(const struct history *h, const struct gap *gaps, uint32
 
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
-        if (promise_period_has(after, e) && is_routed_by(h, e, gaps[g].pair)) {
+        if (promise_period_has(after, e) && promise_period_is_route(h, e, gaps[g].pair)) {
             return true;
         }
     }

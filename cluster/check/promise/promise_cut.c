@@ -214,7 +214,7 @@ void promise_cut_routed(const struct history *h, struct check_result *ret)
     uint64_t with = 0;
     uint64_t calls = 0;
     for (uint32_t k = 0; k < c.all_n; k++) {
-        uint64_t routed = promise_period_routed(h, c.all[k]);
+        uint64_t routed = promise_period_routed_at(h, c.all[k], c.sides.before);
         with += routed > 0;
         calls += routed;
     }

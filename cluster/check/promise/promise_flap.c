@@ -120,8 +120,9 @@ void promise_flap_routed(const struct history *h, struct check_result *ret)
         return;
     }
 
-    uint64_t meanwhile = promise_period_routed(h, (struct promise_period){f.from, f.until});
-    uint64_t after = promise_period_routed(h, promise_period_since(f.until));
+    uint64_t meanwhile =
+        promise_period_routed_at(h, (struct promise_period){f.from, f.until}, f.sides.before);
+    uint64_t after = promise_period_routed_at(h, promise_period_since(f.until), f.sides.before);
     check_report(ret, check_pass_if(ret, after > 0),
                  "%llu calls were routed while the link came and went, %llu afterwards",
                  (unsigned long long)meanwhile, (unsigned long long)after);

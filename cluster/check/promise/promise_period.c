@@ -47,6 +47,25 @@ uint64_t promise_period_routed(const struct history *h, struct promise_period pe
     return n;
 }
 
+bool promise_period_is_route(const struct history *h, const struct event *e, uint32_t pair)
+{
+    struct agent_info agent;
+    return e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL &&
+           topology_agent_by_id(h->topology, (struct agent_id){(uint32_t)e->value}, &agent) &&
+           agent.pair == pair;
+}
+
+uint64_t promise_period_routed_at(const struct history *h, struct promise_period period,
+                                  struct proc_id side)
+{
+    const uint32_t pair = topology_proc_of(h->topology, side)->pair;
+    uint64_t n = 0;
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        n += promise_period_has(period, e) && promise_period_is_route(h, e, pair);
+    }
+    return n;
+}
+
 /* An active side monitors every dialled number and every agent's phone of its pair. */
 static uint64_t monitors_of(const struct topology *t, uint32_t pair)
 {

@@ -24,6 +24,11 @@ const struct event *promise_period_link_down(const struct history *h, struct pro
                                              struct proc_id proc, const char *link);
 /* The number of calls that were routed to an agent in the period. */
 uint64_t promise_period_routed(const struct history *h, struct promise_period period);
+/* Whether the event routes a call to an agent of the PG pair. */
+bool promise_period_is_route(const struct history *h, const struct event *e, uint32_t pair);
+/* The calls that were routed to agents of the pair of this PG side. */
+uint64_t promise_period_routed_at(const struct history *h, struct promise_period period,
+                                  struct proc_id side);
 
 /* How a PG side took control. */
 struct promise_takeover {

@@ -235,6 +235,21 @@ TEST(test_promise_cut__a_cut_of_the_second_pair_is_judged_at_that_pair)
     good_run_caught("S10-LETS-GO");
 }
 
+TEST(test_promise_cut__routes_of_the_first_pair_are_no_evidence_for_the_second)
+{
+    const struct {
+        const char *scenario, *id;
+        uint32_t cuts;
+    } runs[] = {{"visible-cut", "S10-ROUTED", 1}, {"link-flaps", "S16-ROUTED", 2}};
+
+    for (size_t i = 0; i < sizeof runs / sizeof runs[0]; i++) {
+        make_second_pair(runs[i].scenario, runs[i].cuts);
+        good_run_routed(5001, GOOD_PGA, 0x101, GOOD_FAULT + 3000 * GOOD_MS);
+        good_run_routed(5002, GOOD_PGA, 0x102, GOOD_FAULT + 20000 * GOOD_MS);
+        good_run_caught(runs[i].id);
+    }
+}
+
 TEST(test_promise_cut__repeated_cuts_of_the_second_pair_are_judged_at_that_pair)
 {
     static const char *const ids[] = {"S16-TAKEN"};
