@@ -75,7 +75,7 @@ enum fault_place {
     X(SERVICE_STOP, service_stop, "stop", "", SERVICE, ENDS, FAREWELL, ANY, "stopped",          \
       "a service of a node stops cleanly; the process keeps running")                           \
     P(UNPLUG, unplug, "unplug", "", PROCESS, ALONE, SILENCE, CUTS, "unplugged",                 \
-      "both of its networks are unplugged: the process runs in isolation")                      \
+      "both of its networks are unplugged: the process keeps running")                          \
     X(PARTITION, partition, "partition", "", PARTS, RUNS, SILENCE, CUTS, "cut off",             \
       "the network between two sides drops or rejects their packets")                           \
     X(ONE_WAY, one_way, "partition", "one-way", PARTS, RUNS, SILENCE, CUTS, "cut off",          \

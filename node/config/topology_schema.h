@@ -57,8 +57,7 @@
     X("recorders", "host", "the same as for a node")                                               \
     X("", "groups", "CallManager groups")                                                          \
     X("groups", "name", "a CallManager group")                                                     \
-    X("groups", "members",                                                                         \
-      "its nodes in the order of preference: devices register with the first that accepts them")   \
+    X("groups", "members", "its nodes, in the order of preference")                                \
     X("", "phones", "ranges of phones")                                                            \
     X("phones", "first",                                                                           \
       "the number of the first phone, such as 1001 or +442079460000; the others follow")           \
@@ -74,7 +73,8 @@
     X("sip", "secret", "their password (default: a random one for each)")                          \
     X("", "gateways", "voice gateways, through which callers come in")                             \
     X("gateways", "name", "the name of a voice gateway")                                           \
-    X("gateways", "channels", "how many calls it can carry, at most 10000")                        \
+    X("gateways", "channels",                                                                      \
+      "how many calls it can carry (a real SIP trunk: at each node), at most 10000")               \
     X("gateways", "group", "its CallManager group")                                                \
     X("gateways", "fleet", "the fleet that it lives in (default: the first)")                      \
     X("gateways", "place", "the same as for phones")                                               \
@@ -107,13 +107,14 @@
     X("branches", "group", "the CallManager group of these devices")                               \
     X("branches", "fleet", "the fleet that they live in (default: the first)")                     \
     X("branches", "links", "the places with servers to which each branch has a WAN link")          \
-    X("branches", "srst", "with `true` its router serves the simulated phones that reach no node") \
+    X("branches", "srst",                                                                          \
+      "with `true` its router serves the simulated phones that have lost all nodes")               \
     X("branches", "srst_delay",                                                                    \
       "in `srnd`, how long the router takes to accept them (default: a third of "                  \
       "`phone_keepalive`)")                                                                        \
     X("branches", "connection_monitor",                                                            \
       "in `srnd`, their wait to return (default: `fallback_watch`)")                               \
-    X("", "links", "WAN links, which `rehome impact` loses one by one (docs/reference/places.md)") \
+    X("", "links", "WAN links, for `rehome impact` (docs/reference/places.md)")                    \
     X("links", "name", "the name of a link")                                                       \
     X("links", "between", "its two places; at least one has servers")                              \
     X("links", "carries", "which networks it carries (default: both)")                             \

@@ -58,7 +58,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(preserved_features, promise_calls_features, NONE,                                            \
       "in calls that outlive their CallManager hold, transfer and conference are refused")         \
     X(setup_drops, promise_calls_setup, SHARE,                                                     \
-      "calls that were being set up or transferred when their CallManager died drop, and are "     \
+      "calls that were being set up when their CallManager died drop, and are "                    \
       "logged as dropped")                                                                         \
     X(calls_go_on, promise_calls_go_on, NONE,                                                      \
       "connected calls that are not tied to a failed CallManager continue, and no media pauses")   \

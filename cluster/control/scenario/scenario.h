@@ -85,7 +85,7 @@ enum scenario_field {
     X(PG_BACK, pg_back, 0, 0, "wait until either side of the pair is active with all monitors")    \
     X(PG_DUE, pg_due, 0, 0,                                                                        \
       "wait for the other PG side if the active one, or anything on the node of its CTI Manager, " \
-      "was broken, otherwise for either; not at all if neither can act")                           \
+      "was broken, otherwise for either; not at all while both sides are so broken")               \
     X(PG_NONE, pg_none, 0, 0, "wait until no PG side is active")                                   \
     X(PAIRED, paired, 0, 0,                                                                        \
       "wait until the PG sides see each other, and each its CTI Manager and the controller")       \
@@ -93,7 +93,8 @@ enum scenario_field {
       "let `count` agents, at most 64, be not ready, at once or after their calls; driven agents " \
       "are left alone")                                                                            \
     X(LOOK_ON, look_on, 0, 0, "let time pass")                                                     \
-    X(ROUTED, routed, 0, 0, "wait for one more routed call, unless no PG side can act")            \
+    X(ROUTED, routed, 0, 0,                                                                        \
+      "wait for one more routed call, unless each PG side, or its node, is broken")                \
     X(PRESERVED_OVER, preserved_over, 0, 0, "wait until no call of a fleet is preserved any more") \
     X(QUORUM, quorum, 0, 0, "wait until there is a leader, and every living member has a lease")   \
     X(NO_QUORUM, no_quorum, 0, 0, "wait until there is no leader, and no node has a lease")        \
@@ -115,7 +116,7 @@ enum scenario_field {
       "of this scenario)")                                                                         \
     X(PHONES_HOME, phones_home, 0, 0,                                                              \
       "wait until every phone of a fleet is at the first living member of its group; when time "   \
-      "is up, one in a call may still be elsewhere, as it goes home after it")                     \
+      "is up, one in a call may still be elsewhere")                                               \
     X(HOME, home, 0, 0,                                                                            \
       "wait until every device of a fleet is at the first living member of its group")             \
     X(TRAFFIC_OFF, traffic_off, 0, 0, "let no new simulated call begin")                           \
@@ -149,7 +150,8 @@ enum scenario_field {
     X(SAY, say, 0, SCENARIO_FIELD_SHOW,                                                            \
       "pause the page, and show `text` as a step of a lesson; a terminal prints it")               \
     X(ASK, ask, SCENARIO_FIELDS_QUESTION, SCENARIO_FIELD_SHOW,                                     \
-      "as say, for a question with `choices` that bars separate, one of which is the `answer`")    \
+      "as say, for a question with `choices`, one of which is the `answer`; bars between blanks "  \
+      "part them")                                                                                 \
     X(CHOOSE, choose, SCENARIO_FIELD_CHOICES, SCENARIO_FIELD_SHOW,                                 \
       "as say; the reader picks one of the `choices`, and sees the steps of that `branch`")        \
     X(CLAIM, claim, SCENARIO_FIELD_EVIDENCE, SCENARIO_FIELD_FAILS,                                 \
