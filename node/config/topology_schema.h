@@ -158,7 +158,7 @@
     X("srnd_timers", "fallback_watch",                                                             \
       "how long a phone watches its home before it returns (default: 120s)")                       \
     X("srnd_timers", "phone_misses", "keepalives that a hung server may miss (default: 3)")        \
-    X("srnd_timers", "tcp_retries", "how long a phone sends to a dead host (default: 25s)")        \
+    X("srnd_timers", "tcp_retries", "the longest a phone sends to a dead host (default: 25s)")     \
     X("srnd_timers", "sip_keepalive", "the keepalive of `protocol: sip` (default: 120s)")          \
     X("srnd_timers", "sip_timeout", "how long such a phone waits for an answer (default: 32s)")    \
     X("srnd_timers", "registrations_per_s", "that one CallManager accepts (default: 100)")         \

@@ -94,7 +94,7 @@ enum scenario_field {
       "are left alone")                                                                            \
     X(LOOK_ON, look_on, 0, 0, "let time pass")                                                     \
     X(ROUTED, routed, 0, 0,                                                                        \
-      "wait for one more routed call, unless each PG side, or its node, is broken")                \
+      "wait for one more routed call, unless each PG side or its CTI Manager is broken")           \
     X(PRESERVED_OVER, preserved_over, 0, 0, "wait until no call of a fleet is preserved any more") \
     X(QUORUM, quorum, 0, 0, "wait until there is a leader, and every living member has a lease")   \
     X(NO_QUORUM, no_quorum, 0, 0, "wait until there is no leader, and no node has a lease")        \
