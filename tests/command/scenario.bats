@@ -424,6 +424,20 @@ END
     [[ "$output" == *"the other PG side"* ]]
 }
 
+@test "a second step rest reaches as many agents as it names" {
+    cd "$BATS_TEST_TMPDIR"
+    printf '%s\n' 'name: own' 'title: Two pauses' 'topology: small' 'faults: [{at: 0s, for: 2s, fault: crash, target: pub}]' \
+        'given: [{step: healthy, within: 20s, text: healthy}, {step: traffic_off, within: 5s, text: quiet}]' \
+        'when: [{step: faults, within: 5s, text: broken}]' \
+        'then: [{step: rest, count: 3, within: 2s, text: three}, {step: rest, count: 5, within: 2s, text: five}]' >own.yaml
+    run "$REHOME" sim --scenario own.yaml --report run
+    echo "$output"
+
+    # `value` is the agent, and `value2` its state, of which 2 is NOT_READY.
+    "$REHOME" events --run run --kind agent_state --json >states
+    [ "$(jq '.events | group_by(.value) | map(last | select(.value2 == 2)) | length' states)" = 5 ]
+}
+
 @test "a cut of the private network that parts no pair is no pass" {
     printf '%s\n' 'name: own' 'title: No cut' 'topology: small' >"$BATS_TEST_TMPDIR/own.yaml"
     echo 'faults: [{at: 0s, for: 3s, fault: private, sides: "sub1 / sub2"}]' >>"$BATS_TEST_TMPDIR/own.yaml"

@@ -685,6 +685,7 @@ int scenario_step_run(struct scenario_step_state *st, const struct scenario_step
     st->why[0] = '\0';
     st->detail[0] = '\0';
     st->counted = false;
+    st->resting = 0;
 
     if (step->step == SCENARIO_BREAK || step->step == SCENARIO_CUT || step->step == SCENARIO_FLAP) {
         while (now_us(st) < until && in_traffic(st) && count_legs(st).in_setup == 0) {

@@ -64,7 +64,7 @@ struct scenario_step_state {
     bool pg_lost;          /* one of them took down that side or its CTI Manager */
     uint64_t before;       /* calls that were routed, or entries committed, when the step began */
     bool counted;          /* `before` is set */
-    uint64_t resting;      /* a bit for each agent that a REST step has made not ready */
+    uint64_t resting;      /* a bit for each agent that this REST step has made not ready */
     uint64_t hash;         /* the state hash that all nodes agree on */
     int64_t hash_since_us; /* since when they agree; 0: they do not */
     /* The list `faults` as actually played, with process names and real times; NULL if no list was
