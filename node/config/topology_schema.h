@@ -7,10 +7,10 @@
 
 /* X(parent key, key, meaning); top-level keys have the parent "". */
 #define TOPOLOGY_KEY_MAP(X)                                                                        \
-    X("", "name", "the name of the site, and of its cluster unless `--cluster` gives another")     \
+    X("", "name", "the name of the site, and by default of the cluster that `up` starts")          \
     X("", "profile",                                                                               \
-      "how quickly a loss is noticed: `lab` in seconds, `srnd` in the times of the design guide, " \
-      "`slow` in tens of seconds, for emulated machines")                                          \
+      "how quickly a cluster notices a loss: `lab` in seconds, `srnd` in the times of the design " \
+      "guide, `slow` in tens of seconds, for emulated machines")                                   \
     X("", "nodes", "the servers of the Unified CM cluster")                                        \
     X("nodes", "name", "the name of the server: a word, its full host name, or its address")       \
     X("nodes", "role", "the publisher takes configuration; there is one")                          \
@@ -131,8 +131,8 @@
     X("traffic", "patience", "how long a caller waits for an agent, on average")                   \
     X("traffic", "hold_percent",                                                                   \
       "how many incoming calls of a fleet's agents are put on hold once")                          \
-    X("traffic", "transfer_percent", "how many are transferred")                                   \
-    X("traffic", "conference_percent", "how many become a conference")                             \
+    X("traffic", "transfer_percent", "in how many of those calls the agent tries a transfer")      \
+    X("traffic", "conference_percent", "in how many of those calls the agent tries a conference")  \
     X("", "policies", "behaviour that differs between releases (docs/reference/policies.md)")      \
     X("policies", "fallback", "how devices go home when their server is back")                     \
     X("policies", "control", "which calls a PG side controls after taking over")                   \
@@ -143,7 +143,7 @@
     X("policies", "pg_counts_once",                                                                \
       "with `true` the controller's device majority counts PG pairs, not their sides")             \
     X("", "networks", "only for machines with addresses of their own (docs/vagrant.md)")           \
-    X("networks", "visible", "the network of the servers, where each process has a machine")       \
+    X("networks", "visible", "the network of the servers")                                         \
     X("networks", "private", "the network between the sides of a pair")                            \
     X("", "monitors", "only if a CTI Manager is quicker or slower than the profile says")          \
     X("monitors", "route_points_per_s",                                                            \

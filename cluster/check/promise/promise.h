@@ -138,7 +138,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "the active PG side notices each cut of a flapping link to its CTI Manager, unless the "     \
       "link was still down, which excuses half of the cuts at most")                               \
     X(flap_moves, promise_flap_moves, NONE,                                                        \
-      "a PG side becomes active at most twice after the first cut of a flapping link")             \
+      "the PG sides become active at most twice in all after the first cut of a flapping link")    \
     X(flap_taken, promise_flap_taken, TIME,                                                        \
       "the other PG side takes over in time after the first cut of a flapping link, with all "     \
       "monitors")                                                                                  \
@@ -146,7 +146,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "calls are routed after the last cut of a flapping link")                                    \
     /* the registry */                                                                             \
     X(new_leader, promise_registry_leader, TIME,                                                   \
-      "if the fault took the leader of the registry, another node leads in time; otherwise the "   \
+      "if the fault took the leader of the registry, a node leads in time; otherwise the "         \
       "leader stays the same")                                                                     \
     X(registers_without_publisher, promise_registry_registers, NONE,                               \
       "devices register while the publisher is away, and none is refused with NO_QUORUM")          \
@@ -246,7 +246,7 @@ PROMISE_JUDGE_MAP(PROMISE_JUDGE)
 
 /* X(word, function, when it holds). A condition is evaluated only for a run that has a fault. */
 #define PROMISE_CONDITION_MAP(X)                                                                  \
-    X(callmanager_lost, incident_callmanager_lost, "the fault takes a CallManager")               \
+    X(callmanager_lost, incident_callmanager_lost, "the fault takes a node or its CallManager")   \
     X(pg_lost, incident_pg_died,                                                                  \
       "the fault takes the active PG side, and the other one can take over")                      \
     X(pg_lost_ctimanager, incident_pg_lost_ctimanager,                                            \

@@ -64,7 +64,7 @@
     X(FailureCode, CF, NO_CALL_TO_ANSWER, 28,                                                      \
       "the request names no call, and the phone does not ring")                                    \
     X(FailureCode, CF, SERVICE_BUSY, 32,                                                           \
-      "the line is busy, forwards form a loop, or too many requests or calls are open")            \
+      "the line is busy, or there are too many forwards, open requests or calls")                  \
     X(FailureCode, CF, RESOURCE_OUT_OF_SERVICE, 34,                                                \
       "a phone, a route point, the PG side or its CTI Manager is out of service, as during a "     \
       "failover; try again")                                                                       \

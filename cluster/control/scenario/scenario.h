@@ -65,8 +65,8 @@ enum scenario_field {
 #define SCENARIO_STEP_MAP(X)                                                                       \
     X(HEALTHY, healthy, 0, 0, "wait until the cluster is healthy")                                 \
     X(TRAFFIC, traffic, SCENARIO_FIELD_COUNT, 0,                                                   \
-      "wait until `count` legs are up, one on hold if the site holds calls, one being set up; "    \
-      "when time is up, one leg is enough")                                                        \
+      "wait until `count` legs of fleets are up, one on hold if the site holds calls, one being "  \
+      "set up; when time is up, one leg is enough")                                                \
     X(BREAK, break, 0, SCENARIO_FIELDS_BREAK,                                                      \
       "break `target` (else: the scenario's) as `how` and `service` say (else: the trigger)")      \
     X(CUT, cut, SCENARIO_FIELD_SIDES, SCENARIO_FIELDS_CUT,                                         \
@@ -146,14 +146,16 @@ enum scenario_field {
     X(DUPLICATE, duplicate, SCENARIO_FIELD_BY, SCENARIO_FIELDS_MESSAGES,                           \
       "as drop, but they arrive twice, the copy later `by` a time")                                \
     X(UNTIL, until, 0, 0,                                                                          \
-      "wait until a sentence of the Raft view contains `text` (simulation only)")                  \
+      "wait until a sentence of the Raft view, not about a fault, contains `text` (simulation "    \
+      "only)")                                                                                     \
     X(SAY, say, 0, SCENARIO_FIELD_SHOW,                                                            \
       "pause the page, and show `text` as a step of a lesson; a terminal prints it")               \
     X(ASK, ask, SCENARIO_FIELDS_QUESTION, SCENARIO_FIELD_SHOW,                                     \
       "as say, for a question with `choices`, one of which is the `answer`; bars between blanks "  \
       "part them")                                                                                 \
     X(CHOOSE, choose, SCENARIO_FIELD_CHOICES, SCENARIO_FIELD_SHOW,                                 \
-      "as say; the reader picks one of the `choices`, and sees the steps of that `branch`")        \
+      "as say; in a lesson of the course, the reader picks one of the `choices`, and sees the "    \
+      "steps of that `branch`")                                                                    \
     X(CLAIM, claim, SCENARIO_FIELD_EVIDENCE, SCENARIO_FIELD_FAILS,                                 \
       "end a lesson with `text`; the simulation checks it against the sentences in `evidence`")    \
     X(END, end, 0, 0, "as the last of the `actions`: the run lasts until its time")
