@@ -40,17 +40,19 @@ static int by_key_and_time(const void *a, const void *b)
 }
 
 /* Whether the side ended before it could commit the record. A hang, or trouble with its disk or
- * processor, postpones the commit. */
+ * processor, postpones the commit. So does a disk fault that has just ended, because the record
+ * waits behind earlier ones for the store's next try. */
 static bool ended_before_commit(const struct history *h, const struct event *written)
 {
     int64_t committed_us = written->at.us + (h->exact ? COMMIT_EXACT_US : CUSTODY_COMMIT_US);
 
-    for (HISTORY_OUTAGES(i, h, written->at.us, committed_us)) {
+    for (HISTORY_OUTAGES(i, h, written->at.us - CUSTODY_COMMIT_US, committed_us)) {
         const struct history_outage *o = &h->outages[i];
         const enum fault_target target = fault_row(o->fault)->target;
         const bool stalls =
             history_hangs(o) || target == FAULT_TARGET_DISK || target == FAULT_TARGET_MACHINE;
-        if (!proc_id_eq(o->proc, written->proc) || (o->degraded && !stalls)) {
+        const bool over = o->until < written->at.us && target != FAULT_TARGET_DISK;
+        if (!proc_id_eq(o->proc, written->proc) || (o->degraded && !stalls) || over) {
             continue;
         }
 

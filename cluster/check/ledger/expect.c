@@ -17,6 +17,15 @@ int64_t expect_wrapup_max_us(const struct history *h)
     return t->timers.mesh_heartbeat.us + t->traffic.wrapup_mean.us * 3 / 2 + h->desktops_away_us;
 }
 
+int64_t expect_idle_us(const struct history *h, const struct history_leg *leg)
+{
+    int64_t idle = leg->end_us;
+    while (history_busy_until(h, leg->device, idle) > idle) {
+        idle = history_busy_until(h, leg->device, idle);
+    }
+    return min(idle, max(h->end_us, leg->end_us));
+}
+
 int64_t expect_wrapup_left_us(const struct history *h, const struct history_leg *leg)
 {
     if (!topology_driven(h->topology, leg->agent) || !leg->incoming || leg->answer_us == 0) {
@@ -388,12 +397,18 @@ static bool side_silent(const struct history *h, uint32_t pair, int64_t at)
     return false;
 }
 
+static int64_t wrapup_over_us(const struct history *h, const struct expect_leg *what)
+{
+    const int64_t begin = what->at_point ? what->end_us : expect_idle_us(h, what->leg);
+    return begin + expect_wrapup_max_us(h);
+}
+
 /* Whether the agent may still have been in wrap-up when the last PG side that tracked the call
  * died, so that no side wrote the call record. Wrap-up lasts longer if the desktop must first
  * detect, by missed heartbeats, that its PG side has failed. */
 static bool wrapup_unwritten(const struct history *h, const struct expect_leg *what)
 {
-    int64_t wrapup = what->end_us + expect_wrapup_max_us(h);
+    int64_t wrapup = wrapup_over_us(h, what);
     if (!what->at_point) {
         wrapup = max(wrapup, expect_wrapup_left_us(h, what->leg));
     }
@@ -643,7 +658,7 @@ uint64_t expect_rows(const struct history *h, const struct expect_leg *what, uin
         set |= EXPECT_BIT(0, false); /* the leg ended before the PG received its begin */
     }
 
-    int64_t due = what->end_us + expect_wrapup_max_us(h) + expect_slack_us(h);
+    int64_t due = wrapup_over_us(h, what) + expect_slack_us(h);
     if (unsaved(h, what->pair, what->end_us - expect_slack_us(h), due)) {
         set = without_one(set);
     }

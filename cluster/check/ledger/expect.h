@@ -52,6 +52,9 @@ struct expect_leg {
 int64_t expect_slack_us(const struct history *h);
 /* The longest time that an agent's wrap-up can delay the call record after the hang-up. */
 int64_t expect_wrapup_max_us(const struct history *h);
+/* When the leg's phone had no call left, at the latest at the end of the run. Wrap-up begins only
+ * then, which after a consultation may be long after the leg's end. */
+int64_t expect_idle_us(const struct history *h, const struct history_leg *leg);
 /* The wrap-up of an agent that a CTI client drives has no limit. Returns when the agent left the
  * one after this leg, or the end of the run; the end of the leg if there was no such wrap-up. */
 int64_t expect_wrapup_left_us(const struct history *h, const struct history_leg *leg);

@@ -336,8 +336,9 @@ static bool explains_unseen(const struct history *h, const struct ledger_entry *
     const struct history_leg *leg = &h->legs[entry->leg];
     struct proc_id owner = history_owner(h, device_of(h, entry), leg->begin_us);
     int64_t since = leg->begin_us - expect_detection_us(h);
-    int64_t due = max(leg->end_us + expect_wrapup_max_us(h), expect_wrapup_left_us(h, leg)) +
-                  expect_detection_us(h);
+    int64_t idle = entry->at_route_point ? leg->end_us : expect_idle_us(h, leg);
+    int64_t due =
+        max(idle + expect_wrapup_max_us(h), expect_wrapup_left_us(h, leg)) + expect_detection_us(h);
 
     struct history_span span = history_windows(h, entry->pair, since, due);
     for (uint32_t i = span.first; i < span.first + span.n; i++) {

@@ -134,6 +134,24 @@ TEST(test_custody__a_hang_or_a_stalled_disk_postpones_the_commit_and_a_cut_does_
     }
 }
 
+TEST(test_custody__a_record_written_just_after_a_disk_fault_waits_for_the_retry)
+{
+    static const struct {
+        const char *what;
+        int64_t crash_ms;
+        size_t lost;
+    } cases[] = {{"disk_full", 500, 0}, {"disk_full", 1000, 1}, {"hang", 500, 1}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        good_run_make();
+        good.exact = true;
+        fault(GOOD_PGB, cases[i].what, -3000, -100);
+        writes(GOOD_PGB, 0);
+        crashes(GOOD_PGB, cases[i].crash_ms);
+        assert_int_equal(lost_when_delivered(), cases[i].lost);
+    }
+}
+
 TEST(test_custody__a_record_waits_while_its_side_or_the_controller_is_down)
 {
     const struct proc_id procs[] = {GOOD_PGB, GOOD_ICMA};

@@ -13,6 +13,20 @@ TEST(test_ledger_faults__a_pg_crash_in_wrapup_leaves_only_the_truncated_record)
     assert_int_equal(found_at(leg), LEDGER_TRUNCATED);
 }
 
+TEST(test_ledger_faults__wrapup_begins_when_the_last_call_of_the_phone_ends)
+{
+    for (unsigned consults = 0; consults <= 1; consults++) {
+        switched(); /* no side is left after the next fault */
+        good_run_fault(EVENT_FAULT, GOOD_PGA, "power", T + 10500 * GOOD_MS);
+        uint32_t leg = leg_at(3000, 4000);
+        if (consults == 1) {
+            good_legs[leg_at(3500, 4500)].call.v = 0x701;
+            good_legs[leg_at(4200, 10000)].call.v = 0x702;
+        }
+        assert_int_equal(found_at(leg), consults == 1 ? LEDGER_UNSEEN : LEDGER_LOST);
+    }
+}
+
 TEST(test_ledger_faults__a_call_to_a_route_point_with_a_dead_owner_needs_no_record)
 {
     enum { NOBODY, LEADER, OWNER, KNOWS };

@@ -155,6 +155,24 @@ TEST(test_ledger_pause__a_record_blocked_by_a_full_disk_may_die_with_its_pg_side
     }
 }
 
+TEST(test_ledger_pause__a_full_disk_may_take_a_record_that_waited_for_a_consultation)
+{
+    for (unsigned consults = 0; consults <= 1; consults++) {
+        good_run_make();
+        good_run_event(EVENT_PG_SYNCED, GOOD_PGA, 40000 * GOOD_MS)->peer = GOOD_PGB;
+        good_run_fault(EVENT_FAULT, GOOD_PGB, "disk_full", T + 7000 * GOOD_MS);
+        good_run_fault(EVENT_HEAL, GOOD_PGB, "disk_full", T + 10000 * GOOD_MS);
+        good_run_fault(EVENT_FAULT, GOOD_PGB, "crash", T + 10500 * GOOD_MS);
+        good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 11500 * GOOD_MS);
+
+        uint32_t leg = leg_at(-4000, -2800);
+        if (consults == 1) {
+            good_legs[leg_at(-3000, 6500)].call.v = 0x701;
+        }
+        assert_int_equal(found_at(leg), consults == 1 ? LEDGER_UNSEEN : LEDGER_LOST);
+    }
+}
+
 /* The route point's node hangs for two seconds from T. With `taken`, the registry releases the
  * route point meanwhile. */
 static void node_of_the_point_hangs(bool taken)
