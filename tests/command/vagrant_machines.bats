@@ -222,3 +222,12 @@ exports() {
     run -1 ruby -W0 -e 'RUBY_VERSION = "2.7.6"; load ARGV[0]' "$BATS_TEST_TMPDIR/Vagrantfile"
     [[ "${lines[0]}" == *"needs Ruby 3"*"2.7.6"* && "${lines[1]}" == "next:  "*"Vagrant 2.3.5"* ]]
 }
+
+@test "starve says why it cannot limit a unit whose memory systemd does not count" {
+    printf '#!/bin/sh\necho "[not set]"\n' >"$BATS_TEST_TMPDIR/bin/systemctl"
+    chmod +x "$BATS_TEST_TMPDIR/bin/systemctl"
+
+    run -1 env PATH="$BATS_TEST_TMPDIR/bin:$PATH" KIND=starve_memory STATE=. UNIT=rehome-node@pub MEMORY=0 \
+        sh "$BATS_TEST_DIRNAME/../../deploy/faults/starve" on
+    [[ "$output" == "systemd counts no memory for rehome-node@pub: "*"--faults" ]]
+}
