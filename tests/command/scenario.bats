@@ -430,8 +430,7 @@ END
         'given: [{step: healthy, within: 20s, text: healthy}, {step: traffic_off, within: 5s, text: quiet}]' \
         'when: [{step: faults, within: 5s, text: broken}]' \
         'then: [{step: rest, count: 3, within: 2s, text: three}, {step: rest, count: 5, within: 2s, text: five}]' >own.yaml
-    run "$REHOME" sim --scenario own.yaml --report run
-    echo "$output"
+    "$REHOME" sim --scenario own.yaml --report run
 
     # `value` is the agent, and `value2` its state, of which 2 is NOT_READY.
     "$REHOME" events --run run --kind agent_state --json >states
