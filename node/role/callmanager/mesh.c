@@ -404,11 +404,15 @@ static void take_gone(struct callmanager *cm, struct proc_id peer, const struct 
 static void take_offered(struct callmanager *cm, struct proc_id peer,
                          const struct msg_sdl_offered *m)
 {
-    /* If the party is missing, we withdrew the offer meanwhile and have already sent ENDED. */
     struct party *p = party_of(cm, peer, m->call, m->device);
     if (p != NULL) {
         route_taken(cm, call_find(cm, m->call), p);
+        return;
     }
+
+    /* Either the offer was withdrawn, or an sdl_gone for the device's earlier leg in this call was
+     * taken for its answer. In the second case the server has a leg that nothing else would end. */
+    send_gone(cm, peer, m->call, m->device, REASON_DROPPED_IN_SETUP);
 }
 
 void mesh_message(struct callmanager *cm, enum link link, struct proc_id peer,

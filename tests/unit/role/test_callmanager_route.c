@@ -325,6 +325,39 @@ TEST(test_callmanager_route__a_former_route_point_owner_reports_its_old_epoch)
     cluster_free(c);
 }
 
+/* Node 2 is declared down and returns at once. Its sdl_gone for the leg that it had is still on its
+ * way when node 1 offers the call again, and so node 1 takes it for the answer to that offer. */
+static void cross_an_offer_with_an_old_loss(struct cluster *c)
+{
+    service(c, 2, false);
+    service(c, 2, true);
+    hold_route_point(c, 2);
+}
+
+TEST(test_callmanager_route__an_offer_that_crosses_an_old_loss_is_repeated)
+{
+    struct cluster *c = with_route_point(2);
+    struct call_id call = queue(c);
+    cross_an_offer_with_an_old_loss(c);
+    tick(c, 50);
+
+    assert_int_equal(cti(c, 3, ROUTE_POINT, call, KEY_ROUTE, "1021"), REASON_NONE);
+    check_leg(c, 21, LEG_RINGING, REASON_NONE, 0);
+    assert_int_equal(c->nodes[2].cm.rejected, 0);
+    cluster_free(c);
+}
+
+TEST(test_callmanager_route__an_offer_that_crosses_an_old_loss_leaves_no_leg)
+{
+    struct cluster *c = with_route_point(2);
+    struct call_id call = queue(c);
+    cross_an_offer_with_an_old_loss(c);
+
+    assert_int_equal(press(c, 1, call, KEY_HANGUP, ""), REASON_NONE);
+    check_no_calls(c);
+    cluster_free(c);
+}
+
 /* Get node 2's permission for the device to fall back to node 1, without registering there yet. */
 static void begin_fallback(struct cluster *c, uint32_t device)
 {
