@@ -36,7 +36,7 @@ static int open_tap(const char *name)
     snprintf(wanted.ifr_name, sizeof wanted.ifr_name, "%s", name);
     int fd = open("/dev/net/tun", O_RDWR | O_NONBLOCK | O_CLOEXEC);
     if (fd < 0 || ioctl(fd, TUNSETIFF, &wanted) != 0) {
-        err(EX_OSERR, "this kernel has no netem, and /dev/net/tun makes no %s", name);
+        err(EX_OSERR, "a slow link needs a kernel with netem, or a TAP device from /dev/net/tun");
     }
     return fd;
 }
