@@ -216,7 +216,7 @@ static void add_callers(struct summary *s)
         add_pauses(s);
     } else if (all->reached == 0) {
         add(s, "No call was routed to an agent after the first fault. ");
-    } else if (all->by[EFFECTS_STALL].callers.hit + all->by[EFFECTS_UNEXPLAINED].callers.hit > 0) {
+    } else if (all->by[EFFECTS_ANY].callers.hit > 0) {
         add(s, "No fault kept callers from the agents. ");
     } else {
         add(s, "Callers kept reaching agents. ");
