@@ -199,10 +199,10 @@ static void offer_codes(struct search *s)
 #define CODE(name, number, text)          \
     offer(s, "exit code", #number, text); \
     offer(s, "exit code", "exit " #number, text);
-    OUTCOME_MAP(CODE)
+    OUTCOME_MAP(CODE);
 #undef CODE
 #define RECORD_CODE(number, kind, text) offer(s, kind, #number, text);
-    RECORD_CODE_MAP(RECORD_CODE)
+    RECORD_CODE_MAP(RECORD_CODE);
 #undef RECORD_CODE
 }
 

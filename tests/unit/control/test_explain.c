@@ -60,7 +60,7 @@ TEST(test_explain__every_word_of_the_vocabulary_is_known)
     for (unsigned v = 0; v < prefix##_COUNT; v++) {                                            \
         assert_true(explained(type##_text((enum type)v), NULL, type##_meaning((enum type)v))); \
     }
-    VOCABULARY_MAP(ALL)
+    VOCABULARY_MAP(ALL);
 #undef ALL
 }
 
@@ -118,7 +118,7 @@ TEST(test_explain__every_column_of_the_records_is_known)
 TEST(test_explain__every_exit_code_is_known)
 {
 #define CODE(name, number, text) assert_true(explained(#number, "exit code", text));
-    OUTCOME_MAP(CODE)
+    OUTCOME_MAP(CODE);
 #undef CODE
 }
 

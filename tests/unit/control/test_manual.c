@@ -220,7 +220,7 @@ static void put_faults(FILE *f)
 static void put_codes(FILE *f)
 {
 #define CODE(name, code, text) fputs("| " #code " | " text " |\n", f);
-    OUTCOME_MAP(CODE)
+    OUTCOME_MAP(CODE);
 #undef CODE
 }
 
@@ -235,7 +235,7 @@ static void put_ged188_codes(FILE *f)
 {
 #define CODE(field, prefix, name, number, text) \
     fputs("| " #field " | " #number " | `" #name "` | " text " |\n", f);
-    GED188_CODE_MAP(CODE)
+    GED188_CODE_MAP(CODE);
 #undef CODE
 }
 
