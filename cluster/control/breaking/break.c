@@ -187,6 +187,10 @@ static void settle_one(struct work *w, struct fault *f, bool logged)
 {
     if (f->step == FAULT_BEGINS) {
         if (logged) {
+            /* The signal may be pending, and an undo would then find nothing to wake or start. */
+            if (halts_process(f)) {
+                (void)takes_effect(w, f, ENDING_MS);
+            }
             f->step = FAULT_ACTIVE;
         } else if (!takes_effect(w, f, ENDING_MS)) {
             f->step = FAULT_OVER;

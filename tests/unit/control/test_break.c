@@ -38,13 +38,13 @@ static void time_out_all(void *context, struct operator_ask *asks, uint32_t n, u
     }
 }
 
-static void put_daemon(const char *folder)
+static void put_daemon(const char *folder, const char *script)
 {
     char path[WORKDIR_PATH_MAX];
     snprintf(path, sizeof path, "%s/rehome-recorder", folder);
     FILE *out = fopen(path, "we");
     assert_non_null(out);
-    fputs("#!/bin/sh\nexec sleep 20\n", out); /* it exits by itself if the test fails */
+    fprintf(out, "#!/bin/sh\n%s\n", script);
     assert_int_equal(fclose(out), 0);
 
     assert_int_equal(chmod(path, 0700), 0);
@@ -61,7 +61,7 @@ static void set_up(struct stage *s)
     snprintf(s->c.name, sizeof s->c.name, "test");
     snprintf(s->c.backend, sizeof s->c.backend, "local");
 
-    put_daemon(folder);
+    put_daemon(folder, "exec sleep 20"); /* it exits by itself if the test fails */
     s->c.topology.procs_n = PROCS;
     for (uint32_t i = 0; i < PROCS; i++) {
         s->c.topology.procs[i].kind = PROC_RECORDER; /* no command waits for a recorder's answer */
@@ -222,6 +222,47 @@ static enum proc_state state_of(const struct stage *s, uint32_t i)
 {
     struct proc_pid pid;
     return proc_read(&s->c, s->c.topology.procs[i].name, &pid);
+}
+
+/* Replace the first daemon by one that takes a moment to exit after SIGTERM. */
+static void start_slow_daemon(struct stage *s)
+{
+    char ready[WORKDIR_PATH_MAX], script[2 * WORKDIR_PATH_MAX];
+    workdir_path(&s->c, ready, sizeof ready, "ready");
+    assert_int_equal(mkfifo(ready, 0600), 0);
+    snprintf(script, sizeof script,
+             "trap 'exec sleep 0.2' TERM; : >%s; for i in $(seq 400); do sleep 0.05; done", ready);
+
+    assert_true(proc_signal(&s->c, "one", SIGKILL, NULL));
+    assert_true(proc_wait_gone(&s->c, "one", 10000));
+    put_daemon(s->c.folder, script);
+    assert_int_equal(proc_start(&s->c, (struct proc_id){1}), OUTCOME_DONE);
+
+    /* The open returns when the daemon has set its trap. */
+    const int fd = open(ready, O_RDONLY | O_CLOEXEC);
+    assert_true(fd >= 0);
+    close(fd);
+}
+
+TEST(test_break__the_next_command_waits_for_the_signal_of_a_killed_one)
+{
+    struct stage s;
+    set_up(&s);
+    start_slow_daemon(&s);
+
+    fflush(NULL);
+    const pid_t pid = fork();
+    if (pid == 0) {
+        struct fault f = break_process(&s.c, (struct proc_id){1}, SERVICE_NONE, FAULT_STOP);
+        const bool set = setenv("REHOME_HALT", "make-told:9", 1) == 0;
+        _exit(set ? break_make(s.client, &s.c, &f) : OUTCOME_BUG);
+    }
+
+    int status = 0;
+    assert_int_equal(waitpid(pid, &status, 0), pid);
+    assert_consistent(&s);
+    assert_int_equal(state_of(&s, 0), PROC_STATE_DEAD);
+    tear_down(&s);
 }
 
 TEST(test_break__a_fault_that_cannot_be_saved_is_not_injected)
