@@ -323,7 +323,8 @@ static void check_left_phone(const struct change *x, const struct msg_device_eve
     const struct opc_leg *leg = &x->was->leg;
     const struct opc_agent *agent = &x->is.agent;
     const bool works = agent_id_some(leg->agent) && is_logged_in(agent) && !is_failure(reason);
-    const bool wraps = works && leg->inbound && leg->answer_us != 0 && x->was->agent.wrapping == 0;
+    const bool wraps = works && !is_idle(x->was->agent.state) && leg->inbound &&
+                       leg->answer_us != 0 && x->was->agent.wrapping == 0;
     const bool routed = leg->call_type == TCD_TYPE_ROUTED ||
                         e->other.v >= topology_route_point(x->pg->topology, 0).v;
     const bool missed = reason == REASON_NO_ANSWER && routed && leg->inbound && leg->answer_us == 0;

@@ -214,7 +214,10 @@ void opc_agent_leg_ended(struct opc *o, struct opc_agent *a, struct opc_leg *leg
     bool has_agent = agent_id_some(leg->agent) && a->state != AGENT_STATE_LOGGED_OFF;
     bool rona =
         leg->disposition == TCD_RING_NO_ANSWER && (returned || leg->call_type == TCD_TYPE_ROUTED);
-    bool wrap = has_agent && leg->inbound && leg->answer_us != 0 && a->wrapping == 0;
+
+    /* An agent who logged in again during the call may be idle, and then has no wrap-up. */
+    bool wrap =
+        has_agent && !idle(a->state) && leg->inbound && leg->answer_us != 0 && a->wrapping == 0;
 
     if (wrap) {
         a->wrapping = opc_table_place(o, leg);

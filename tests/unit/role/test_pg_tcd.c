@@ -273,6 +273,23 @@ TEST(test_pg_tcd__leg_from_before_the_login_has_no_wrapup)
     pg_world_free(w);
 }
 
+TEST(test_pg_tcd__leg_of_an_agent_who_logged_in_again_during_it_is_written_at_its_end)
+{
+    struct pg_world *w = ready();
+
+    pg_world_event(w, A, DEVICE_EVENT_RINGING, phone, CALL, REASON_NONE);
+    pg_world_event(w, A, DEVICE_EVENT_CONNECTED, phone, CALL, REASON_NONE);
+    pg_world_device(w, true, phone, 2); /* the PG hears late that the phone had re-registered */
+    assert_int_equal(w->agents[0].state, AGENT_STATE_LOGGED_OFF);
+    pg_world_ask(w, A, 0, AGENT_REQUEST_LOGIN);
+
+    pg_world_run(w, 1000);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_HUNG_UP);
+    assert_int_equal(only_row(w)->disposition, 14);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_NOT_READY);
+    pg_world_free(w);
+}
+
 TEST(test_pg_tcd__call_type_depends_on_direction_and_other_party)
 {
     static const struct {
