@@ -88,8 +88,9 @@ static bool was_blocked(const struct history *h, struct proc_id proc, struct pro
     return resumed == NULL || resumed < stalled || resumed->at.us > from;
 }
 
-int64_t ways_stalled_since(const struct history *h, struct proc_id proc, struct proc_id peer,
-                           enum link link, int64_t at)
+/* When `proc` logged the stall of its link to `peer` that lasts at `at`; or FOREVER. */
+static int64_t stalled_since(const struct history *h, struct proc_id proc, struct proc_id peer,
+                             enum link link, int64_t at)
 {
     const size_t end = history_from(h, at);
     const struct event *stalled = ways_last(h, EVENT_LINK_STALLED, proc, peer, link, end);
@@ -100,6 +101,40 @@ int64_t ways_stalled_since(const struct history *h, struct proc_id proc, struct 
         return HISTORY_FOREVER;
     }
     return stalled->at.us;
+}
+
+/* Whether the node's outage still keeps its CTI Manager from the side at `at`. If the node gave up
+ * its end of the link meanwhile, the side's end stays open after the heal, and hears nothing. */
+static bool keeps_silent(const struct history *h, const struct history_outage *o,
+                         struct proc_id side, int64_t at)
+{
+    if (fault_row(o->fault)->notice != FAULT_NOTICE_SILENCE || !ways_hinders(h, o, side)) {
+        return false;
+    }
+
+    const struct event *up =
+        ways_last(h, EVENT_LINK_UP, o->proc, side, LINK_JTAPI, history_from(h, at));
+    if (up != NULL && up->at.us > o->from) {
+        return false;
+    }
+    return at < o->until || was_blocked(h, o->proc, side, LINK_JTAPI, at, at);
+}
+
+int64_t ways_manager_silent_since(const struct history *h, struct proc_id side, int64_t from,
+                                  int64_t at)
+{
+    const struct proc_id node = topology_proc_of(h->topology, side)->ctimanager_node;
+    int64_t since = min(stalled_since(h, side, node, LINK_JTAPI, at),
+                        stalled_since(h, node, side, LINK_JTAPI, at));
+
+    /* Only an end that has sent something notices a stall, so the faults count too. */
+    for (HISTORY_OUTAGES(i, h, from, at)) {
+        const struct history_outage *o = &h->outages[i];
+        if (proc_id_eq(o->proc, node) && from < o->until && keeps_silent(h, o, side, at)) {
+            since = min(since, o->from);
+        }
+    }
+    return since;
 }
 
 bool ways_open(const struct history *h, struct proc_id a, struct proc_id b, enum link link,

@@ -22,9 +22,10 @@ bool ways_node_sound(const struct history *h, struct proc_id node, int64_t from,
 const struct event *ways_last(const struct history *h, enum event_kind kind, struct proc_id proc,
                               struct proc_id peer, enum link link, size_t end);
 
-/* When `proc` logged the stall of its link to `peer` that lasts at `at`; or FOREVER. */
-int64_t ways_stalled_since(const struct history *h, struct proc_id proc, struct proc_id peer,
-                           enum link link, int64_t at);
+/* Since when the link between a PG side and its CTI Manager has carried nothing at `at`; or
+ * FOREVER. Faults that ended before `from` are not considered. */
+int64_t ways_manager_silent_since(const struct history *h, struct proc_id side, int64_t from,
+                                  int64_t at);
 
 /* Whether the link between two processes worked throughout from..until. */
 bool ways_open(const struct history *h, struct proc_id a, struct proc_id b, enum link link,

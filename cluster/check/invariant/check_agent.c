@@ -98,8 +98,19 @@ static const struct event *last_grant(const struct history *h, const struct even
     return last;
 }
 
-/* Whether the agent's PG side had heard nothing from its CTI Manager since the loss, and did not
- * yet have to give it up. Only an end of the link that has sent something notices a stall. */
+/* When a CTI Manager could first report the loss: once the registry had recorded it. */
+static int64_t reportable_since(const struct history *h, struct device_id device, int64_t lost,
+                                int64_t at)
+{
+    const struct event *change = history_owner_given(h, device, at);
+    if (change == NULL || proc_id_some(history_owner(h, device, at))) {
+        return lost;
+    }
+    return max(lost, change->at.us);
+}
+
+/* Whether the CTI Manager of the agent's PG side fell silent before it could report the loss, and
+ * the side did not yet have to give it up. */
 static bool side_was_cut_off(const struct history *h, const struct event *routed, int64_t lost)
 {
     const struct event *grant = last_grant(h, routed);
@@ -115,12 +126,10 @@ static bool side_was_cut_off(const struct history *h, const struct event *routed
         return false;
     }
 
-    const struct proc_id node = topology_proc_of(h->topology, side)->ctimanager_node;
-    const int64_t stalled = min(ways_stalled_since(h, side, node, LINK_JTAPI, at),
-                                ways_stalled_since(h, node, side, LINK_JTAPI, at));
-
     const struct topology_timers *t = &h->topology->timers;
-    return stalled <= lost + DELAY_US && at - stalled <= t->jtapi_heartbeat.us * t->cti_misses;
+    const int64_t due = at - t->jtapi_heartbeat.us * t->cti_misses;
+    const int64_t silent = ways_manager_silent_since(h, side, due, at);
+    return due <= silent && silent <= reportable_since(h, routed->device, lost, at) + DELAY_US;
 }
 
 /* Why the router could not know that the phone was lost since `lost`; NULL if it had to. A
@@ -144,7 +153,7 @@ static const char *why_unknown(const struct history *h, const struct event *rout
         return "the controller had hung since the phone was lost";
     }
     if (side_was_cut_off(h, routed, lost)) {
-        return "the PG side had not heard its CTI Manager since the phone was lost";
+        return "the CTI Manager fell silent before it could report the loss of the phone";
     }
     if (had_grace(h, device, at - DELAY_US)) {
         return "its node had lost the link to the phone, and still waited for it";

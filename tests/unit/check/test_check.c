@@ -362,6 +362,77 @@ TEST(test_check__agt_1_excuses_a_side_only_while_it_waits_for_its_cti_manager)
     }
 }
 
+static void route_to_phone_3(int64_t at_ms)
+{
+    struct event *e = good_run_event(EVENT_ROUTED, GOOD_ICMA, at_ms * GOOD_MS);
+    e->device.v = 3;
+    e->value2 = ROUTE_LABEL;
+}
+
+/* Neither end of the link sends anything, so neither logs a stall. */
+TEST(test_check__agt_1_excuses_a_side_while_a_fault_keeps_its_cti_manager_silent)
+{
+    const struct {
+        const char *fault;
+        int64_t from_ms, until_ms;
+        int64_t down_ms, up_ms; /* at the node's end of the link; 0: never */
+        enum verdict verdict;
+    } faults[] = {
+        {"unplug", 54000, 58000, 0, 0, VERDICT_PASS},
+        {"power", 54000, 58000, 0, 0, VERDICT_PASS},
+        {"unplug", 54000, 55000, 54500, 0, VERDICT_PASS},     /* the link stays half open */
+        {"unplug", 54000, 55000, 54500, 55100, VERDICT_FAIL}, /* the side is back */
+        {"unplug", 54000, 55000, 0, 0, VERDICT_FAIL},         /* the link outlived the fault */
+        {"unplug", 56200, 58000, 0, 0, VERDICT_FAIL},         /* the report was due before */
+        {"unplug", 50000, 58000, 0, 0, VERDICT_FAIL},         /* the side had to give up */
+        {"crash", 54000, 58000, 0, 0, VERDICT_FAIL},          /* the side is told at once */
+        {"disk_stall", 54000, 58000, 0, 0, VERDICT_FAIL},
+    };
+
+    for (size_t i = 0; i < sizeof faults / sizeof faults[0]; i++) {
+        good_run_make();
+        good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, 54000 * GOOD_MS)->device.v = 3;
+        route_to_phone_3(56500);
+
+        good_run_fault(EVENT_FAULT, GOOD_SUB2, faults[i].fault, faults[i].from_ms * GOOD_MS);
+        good_run_fault(EVENT_HEAL, GOOD_SUB2, faults[i].fault, faults[i].until_ms * GOOD_MS);
+        if (faults[i].down_ms != 0) {
+            jtapi_link(EVENT_LINK_DOWN, false, faults[i].down_ms);
+        }
+        if (faults[i].up_ms != 0) {
+            jtapi_link(EVENT_LINK_UP, false, faults[i].up_ms);
+        }
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("AGT-1")->verdict, faults[i].verdict);
+        history_free(&good);
+    }
+}
+
+/* A CTI Manager can report a loss only once the registry has recorded it. */
+TEST(test_check__agt_1_excuses_a_silence_that_began_before_the_loss_was_recorded)
+{
+    const struct {
+        int64_t recorded_ms;
+        enum verdict verdict;
+    } losses[] = {{54000, VERDICT_PASS}, {51000, VERDICT_FAIL}};
+
+    for (size_t i = 0; i < sizeof losses / sizeof losses[0]; i++) {
+        good_run_make();
+        good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, 50000 * GOOD_MS)->device.v = 3;
+        struct event *e =
+            good_run_event(EVENT_OWNER_CHANGED, GOOD_PUB, losses[i].recorded_ms * GOOD_MS);
+        e->device.v = 3;
+        e->epoch = 90;
+
+        jtapi_link(EVENT_LINK_STALLED, true, 54000);
+        route_to_phone_3(56500);
+        good_run_finish();
+        assert_int_equal(good_run_judged("AGT-1")->verdict, losses[i].verdict);
+        history_free(&good);
+    }
+}
+
 TEST(test_check__agt_1_does_not_excuse_a_side_that_has_given_up_its_cti_manager)
 {
     good_run_make();
@@ -369,9 +440,7 @@ TEST(test_check__agt_1_does_not_excuse_a_side_that_has_given_up_its_cti_manager)
     jtapi_link(EVENT_LINK_STALLED, true, 54000);
     good_run_event(EVENT_PG_STANDBY, GOOD_PGB, 55000 * GOOD_MS);
 
-    struct event *e = good_run_event(EVENT_ROUTED, GOOD_ICMA, 56500 * GOOD_MS);
-    e->device.v = 3;
-    e->value2 = ROUTE_LABEL;
+    route_to_phone_3(56500);
     good_run_finish();
     assert_int_equal(good_run_judged("AGT-1")->verdict, VERDICT_FAIL);
     history_free(&good);
