@@ -169,6 +169,30 @@ static void note_ring(const struct history *h, struct expect_leg *what, struct a
     }
 }
 
+/* Whether a node that had hung or been cut off rang the phone for an offer that had failed
+ * before: the PG had asked for another route since, and the ring was dropped. */
+static bool rang_for_withdrawn_offer(const struct history *h, const struct history_leg *ring)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_call, ring->call.v);
+    bool routed = false;
+    bool asked_again = false;
+
+    for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us < ring->begin_us; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (!call_id_eq(e->call, ring->call)) {
+            continue;
+        }
+
+        if (e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL && e->value == ring->agent.v) {
+            routed = true;
+            asked_again = false;
+        } else if (e->kind == EVENT_ROUTE_REQUESTED) {
+            asked_again = routed;
+        }
+    }
+    return asked_again && ring->reason == REASON_DROPPED_IN_SETUP;
+}
+
 /* Whether a node rang a phone at `at` that had just moved to another node. A PG that knew of the
  * move did not see that ring. */
 static bool rang_at_old_node(const struct history *h, const struct history_leg *caller, int64_t at)
@@ -211,7 +235,8 @@ struct expect_leg expect_at_point(const struct history *h, const struct history_
     struct key_index_row row = key_index_of(&h->index.legs_by_call, leg->call.v);
     for (uint32_t i = 0; i < row.n; i++) {
         const struct history_leg *other = &h->legs[row.at[i]];
-        if (agent_id_some(other->agent) && other->incoming && call_id_eq(other->call, leg->call)) {
+        if (agent_id_some(other->agent) && other->incoming && call_id_eq(other->call, leg->call) &&
+            !rang_for_withdrawn_offer(h, other)) {
             note_ring(h, &what, other->agent, other->begin_us);
         }
     }

@@ -196,6 +196,32 @@ TEST(test_ledger_faults__a_call_routed_to_a_partitioned_phone_has_no_queue_recor
     }
 }
 
+/* The phone's node hangs, so the offer fails and the PG asks for another route. The node rings the
+ * phone for an instant when it wakes, but the caller has never left the route point. */
+TEST(test_ledger_faults__a_ring_for_a_withdrawn_offer_leaves_the_caller_at_the_route_point)
+{
+    for (unsigned c = 0; c < 4; c++) {
+        const bool asked_again = (c & 1) != 0;
+        const bool dropped = (c & 2) != 0;
+        good_run_make();
+        good_run_fault(EVENT_FAULT, GOOD_SUB1, "hang", T);
+        good_run_fault(EVENT_HEAL, GOOD_SUB1, "hang", T + 4000 * GOOD_MS);
+
+        const uint32_t caller = caller_at(100, 6000, false);
+        good_run_routed(5007, GOOD_PGB, 0x700, T + 200 * GOOD_MS);
+        if (asked_again) {
+            good_run_event(EVENT_ROUTE_REQUESTED, GOOD_PGB, T + 600 * GOOD_MS)->call.v = 0x700;
+        }
+
+        struct history_leg *ring = &good_legs[leg_at(4000, 4000)];
+        ring->answer_us = 0;
+        ring->reason = dropped ? REASON_DROPPED_IN_SETUP : REASON_HUNG_UP;
+        row_at(true, false, 6000);
+
+        assert_int_equal(found_at(caller) == LEDGER_OK, asked_again && dropped);
+    }
+}
+
 /* The phone never learned that it was moved to another call, so the call record has another call
  * id. */
 TEST(test_ledger_faults__a_record_delayed_by_a_partition_still_matches_its_leg)
