@@ -140,6 +140,31 @@ static bool is_regrant(const struct history *h, const struct event *e, struct pr
     return start != NULL && start < e;
 }
 
+/* Whether `e` is a controller side ending the active side's epoch, by a refusal or a new grant,
+ * because the other side had been granted a newer one before. That happens if the controller side
+ * was cut off before that grant left it. */
+static bool is_overruled(const struct history *h, const struct event *e, const struct event *active)
+{
+    const bool ends_epoch =
+        e->kind == EVENT_PG_REFUSED || (e->kind == EVENT_PG_GRANTED && e->value > active->value);
+    if (!ends_epoch || !proc_id_eq(e->peer, active->proc)) {
+        return false;
+    }
+
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        if (proc_id_eq(id, active->proc) || pair_of(h, id) != pair_of(h, active->proc)) {
+            continue;
+        }
+
+        const struct event *grant =
+            history_last(h, EVENT_PG_GRANTED, id, (size_t)(active - h->events));
+        if (grant != NULL && grant->value > active->value) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether the event is the side's standby in a planned switch that an operator had ordered. */
 static bool is_handover(const struct history *h, const struct event *e, const struct event *active)
 {
@@ -204,7 +229,7 @@ static bool failed_between(const struct history *h, const struct event *active, 
         const struct event *e = &h->events[i];
         bool own = proc_id_eq(e->proc, side);
         if ((own && e->kind == EVENT_PROVIDER_DOWN) || is_regrant(h, e, side, active) ||
-            is_handover(h, e, active) ||
+            is_overruled(h, e, active) || is_handover(h, e, active) ||
             (own && e->kind == EVENT_PG_STANDBY && e->reason == REASON_NO_CONTROLLER &&
              !has_serving_path(h, side, e->at.us))) {
             return true;

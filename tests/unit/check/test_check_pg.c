@@ -46,6 +46,38 @@ TEST(test_check_pg__pg_2_allows_a_planned_switch_only_while_it_is_ordered)
     }
 }
 
+/* A controller side that was cut off returns with a grant that never reached the other PG side. It
+ * ends the older epoch, 2, of the active side. */
+TEST(test_check_pg__pg_2_allows_a_switch_that_an_earlier_and_newer_grant_forces)
+{
+    const struct {
+        int64_t earlier_epoch;
+        enum event_kind answer;
+        int64_t epoch;
+        enum verdict verdict;
+    } cases[] = {{4, EVENT_PG_REFUSED, 2, VERDICT_PASS},
+                 {4, EVENT_PG_GRANTED, 6, VERDICT_PASS},
+                 {4, EVENT_PG_GRANTED, 2, VERDICT_FAIL},
+                 {1, EVENT_PG_REFUSED, 2, VERDICT_FAIL},
+                 {1, EVENT_PG_GRANTED, 6, VERDICT_FAIL}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        good_run_make();
+        struct event *e = good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, 19000 * GOOD_MS);
+        e->peer = GOOD_PGA;
+        e->value = cases[i].earlier_epoch;
+
+        e = good_run_event(cases[i].answer, GOOD_ICMA, 59000 * GOOD_MS);
+        e->peer = GOOD_PGB;
+        e->value = cases[i].epoch;
+        good_run_event(EVENT_PG_ACTIVE, GOOD_PGA, 60000 * GOOD_MS)->value = 8;
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("PG-2")->verdict, cases[i].verdict);
+        history_free(&good);
+    }
+}
+
 /* A side may stand down or be replaced for lack of a controller only while its link is still
  * down. */
 TEST(test_check_pg__pg_2_allows_a_switch_while_the_controller_link_is_down)
