@@ -58,18 +58,21 @@ static void add_pause(struct effects *all, struct routing_span pause, bool lasts
         return;
     }
 
-    /* A caller may have waited for a free agent before the fault. */
     const uint32_t cause = cause_of_pause(all, pause);
-    struct effect *f = effects_cause_effect(all, cause);
-    const struct effect *first = f != NULL ? f : &all->at[0];
-    pause.from_us = max(pause.from_us, first->fault.from_us);
+    pause.from_us = max(pause.from_us, all->at[0].fault.from_us);
     if (pause.until_us <= pause.from_us) {
         return;
     }
+    (void)charge(all, EFFECTS_ANY, cause, pause, lasts);
 
-    const int64_t length_us = charge(all, EFFECTS_ANY, cause, pause, lasts);
+    /* A caller may have waited for a free agent before the fault. */
+    struct effect *f = effects_cause_effect(all, cause);
     if (f != NULL) {
-        f->timings.callers_out = max(f->timings.callers_out, length_us);
+        pause.from_us = max(pause.from_us, f->fault.from_us);
+        if (pause.until_us <= pause.from_us) {
+            return;
+        }
+        f->timings.callers_out = max(f->timings.callers_out, pause.until_us - pause.from_us);
     }
 
     enum effects_blame blame = all->routing_blame;

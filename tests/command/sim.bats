@@ -258,6 +258,21 @@ passes() {
     [[ "$output" == *"No fault kept callers from the agents."* ]]
 }
 
+@test "sim: a later fault does not shorten the longest routing pause" {
+    cd "$BATS_TEST_TMPDIR"
+    printf '%s\n' 'name: own' 'title: All rest' 'topology: small' \
+        'faults: [{at: 0s, for: 2s, fault: crash, target: pub}]' \
+        'given: [{step: healthy, within: 20s, text: healthy}]' \
+        'when: [{step: faults, within: 5s, text: broken}, {step: look_on, within: 20s, text: calls}]' \
+        'then: [{step: rest, count: 20, within: 60s, text: nobody works}, {step: look_on, within: 40s, text: callers wait},' \
+        '       {step: break, target: pub, how: crash, within: 5s, text: broken again},' \
+        '       {step: heal, target: pub, within: 5s, text: back}]' \
+        'finally: [{step: look_on, within: 1s, text: they still wait}]' >own.yaml
+    "$REHOME" sim --scenario own.yaml --report run
+
+    [ "$(jq '.timings | .callers_out_ms > 30000 and .callers_cost_ms == 0' run/verdict.json)" = true ]
+}
+
 @test "sim: the seed decides which server any:subscriber is" {
     file=$BATS_TEST_TMPDIR/any.yaml
     echo '{name: any, title: Any, topology: small, faults: [{at: 0s, for: 2s, fault: crash, target: "any:subscriber"}]}' >"$file"
