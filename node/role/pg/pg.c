@@ -125,13 +125,6 @@ static void cut_for_peer(struct pg *pg)
     pg_inputs_drop_sync(pg);
 }
 
-/* A side that is granted waits for its JTAPI link before it begins. Until then, its OPC still holds
- * the copy of its peer's state. */
-static bool has_begun(const struct pg *pg)
-{
-    return pg->opc.epoch == pg->duplex.epoch;
-}
-
 static void drop_copy(struct pg *pg)
 {
     cut_for_peer(pg);
@@ -142,7 +135,6 @@ static void drop_copy(struct pg *pg)
 static void begin(struct pg *pg)
 {
     drop_copy(pg);
-    pg->peer_synced = false;
     pg->cancels_made = 0;
     if (pg->observer.context != NULL) {
         pg->observer.begin(pg->observer.context);
@@ -152,6 +144,7 @@ static void begin(struct pg *pg)
     in.reason = pg->duplex.planned ? REASON_PLANNED : REASON_NONE;
     pg->duplex.planned = false;
     pg_inputs_apply(pg, &in);
+    pg_inputs_answer_peer(pg);
 
     pg->prepared = pg->pim.monitoring;
     pim_unconfirm(&pg->pim);
@@ -180,7 +173,7 @@ static void give_up(struct pg *pg)
         pg->observer.active(pg->observer.context, false);
     }
 
-    if (!has_begun(pg)) {
+    if (!pg_inputs_has_begun(pg)) {
         drop_copy(pg);
     }
 
@@ -205,7 +198,7 @@ static void give_up(struct pg *pg)
     duplex_provider_closed(&pg->duplex);
     send_status(pg);
 
-    pg->peer_synced = false;
+    pg_inputs_forget_peer(pg);
     pg->sync = PG_SYNC_NONE;
 }
 
@@ -655,7 +648,7 @@ void pg_link_up(struct pg *pg, struct instant now, enum link link, struct proc_i
     if (link == LINK_JTAPI && proc_id_eq(peer, pg->pim.manager)) {
         pim_link_up(&pg->pim);
     } else if (link == LINK_PRIVATE && proc_id_eq(peer, pg->peer)) {
-        pg->peer_synced = false;
+        pg_inputs_forget_peer(pg);
         duplex_peer_link(&pg->duplex, now, true);
         send_status(pg);
     } else if (link == LINK_CONTROLLER && peer.v >= 1 && peer.v <= PROCS_MAX) {
@@ -671,7 +664,7 @@ void pg_link_down(struct pg *pg, struct instant now, enum link link, struct proc
     if (link == LINK_JTAPI && proc_id_eq(peer, pg->pim.manager)) {
         pim_link_down(&pg->pim, now);
     } else if (link == LINK_PRIVATE && proc_id_eq(peer, pg->peer)) {
-        pg->peer_synced = false;
+        pg_inputs_forget_peer(pg);
         duplex_peer_link(&pg->duplex, now, false);
         handover_review(pg);
         if (!pg->duplex.peer_lost || pg->sync != PG_SYNC_DONE) {
@@ -694,7 +687,7 @@ void pg_stored(struct pg *pg, struct instant now, uint64_t ticket)
 /* Whether this side runs the OPC's timers: only an acting side that is not unsure does. */
 static bool runs_timers(const struct pg *pg)
 {
-    return duplex_acts(&pg->duplex) && has_begun(pg) && !pg->duplex.unsure;
+    return duplex_acts(&pg->duplex) && pg_inputs_has_begun(pg) && !pg->duplex.unsure;
 }
 
 struct instant pg_deadline(const struct pg *pg)

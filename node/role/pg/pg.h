@@ -56,6 +56,7 @@ struct pg {
     struct instant now;
     int64_t clock_us; /* OPC's time minus the driver's clock */
     bool peer_synced; /* the peer has our state, so we send it every input */
+    bool peer_asked;  /* the peer waits for our state */
     bool offers;      /* it is active, and waits for its peer to prepare a planned switch */
     bool prepared;    /* it took its monitors as the standby, and gets their snapshots now */
     uint64_t peer_acked;

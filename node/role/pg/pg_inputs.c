@@ -115,12 +115,24 @@ static void send_to_peer(void *context, const struct msg *msg)
     world_send(pg->world, LINK_PRIVATE, pg->peer, msg);
 }
 
-static void send_state(struct pg *pg)
+bool pg_inputs_has_begun(const struct pg *pg)
 {
-    if (duplex_acts(&pg->duplex)) {
+    return pg->opc.epoch == pg->duplex.epoch;
+}
+
+void pg_inputs_answer_peer(struct pg *pg)
+{
+    if (pg->peer_asked && pg_inputs_has_begun(pg)) {
         opc_state_export(&pg->opc, pg, send_to_peer);
+        pg->peer_asked = false;
         pg->peer_synced = true;
     }
+}
+
+void pg_inputs_forget_peer(struct pg *pg)
+{
+    pg->peer_asked = false;
+    pg->peer_synced = false;
 }
 
 /* Whether to accept a message of a state transfer. The first one clears the old state. */
@@ -159,7 +171,8 @@ bool pg_inputs_private(struct pg *pg, const struct msg *msg)
     } else if (msg->kind == MSG_PRIVATE_INPUT_ACK) {
         pg->peer_acked = msg->private_input_ack.seq;
     } else if (msg->kind == MSG_PRIVATE_STATE_REQUEST) {
-        send_state(pg);
+        pg->peer_asked = duplex_acts(&pg->duplex);
+        pg_inputs_answer_peer(pg);
     } else if (msg->kind == MSG_PRIVATE_AGENT) {
         if (accept_transfer(pg)) {
             after_import(pg, opc_state_import_agent(&pg->opc, &msg->private_agent), false);

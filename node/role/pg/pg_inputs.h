@@ -15,6 +15,14 @@ void pg_inputs_cut(struct pg *pg, enum reason reason);
 /* The controller has confirmed the epoch of an unsure side: apply the held inputs. */
 void pg_inputs_release(struct pg *pg);
 
+/* A side that is granted waits for its JTAPI link before it begins. Until then, its OPC still holds
+ * the copy of its peer's state. */
+bool pg_inputs_has_begun(const struct pg *pg);
+/* Send the whole state if the peer has asked for it. A side that has not begun has none to give. */
+void pg_inputs_answer_peer(struct pg *pg);
+/* The peer neither has our state nor waits for it any more. */
+void pg_inputs_forget_peer(struct pg *pg);
+
 /* Request the whole state from the acting side. */
 void pg_inputs_ask_state(struct pg *pg);
 /* Abandon the state transfer and discard the partial state. */

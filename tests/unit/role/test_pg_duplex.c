@@ -529,3 +529,29 @@ TEST(test_pg_duplex__side_granted_while_its_provider_resumes_waits_for_the_provi
     assert_false(w->sides[B].active_before_monitors);
     pg_world_free(w);
 }
+
+/* The standby asks for the state while the granted side still waits for its JTAPI link. */
+TEST(test_pg_duplex__a_standby_that_asks_before_its_peer_has_begun_follows_it)
+{
+    struct pg_world *w = pg_world_new();
+    struct pg_world_side *granted = &w->sides[B];
+
+    pg_world_start(w, B);
+    pg_world_run(w, 2950);
+    pg_link_down(&granted->pg, w->now, LINK_JTAPI, granted->cti, REASON_TIMEOUT);
+    pg_world_run(w, 60);
+
+    pg_world_start(w, A);
+    pg_world_run(w, 40);
+    assert_int_not_equal(w->sides[A].pg.sync, PG_SYNC_NONE);
+    assert_int_equal(granted->monitored_n, 0);
+
+    pg_link_up(&granted->pg, w->now, LINK_JTAPI, granted->cti);
+    pg_world_run(w, 3000);
+    assert_true(pg_world_is_active(w, B));
+
+    log_in_agents(w, B);
+    pg_world_run(w, 500);
+    assert_true(opc_state_digest(&w->sides[A].pg.opc) == opc_state_digest(&granted->pg.opc));
+    pg_world_free(w);
+}
