@@ -140,29 +140,33 @@ static bool is_regrant(const struct history *h, const struct event *e, struct pr
     return start != NULL && start < e;
 }
 
-/* Whether `e` is a controller side ending the active side's epoch, by a refusal or a new grant,
- * because the other side had been granted a newer one before. That happens if the controller side
- * was cut off before that grant left it. */
-static bool is_overruled(const struct history *h, const struct event *e, const struct event *active)
+/* Whether a side of the pair had been granted a newer epoch before the event `active`. */
+static bool was_outdated(const struct history *h, const struct event *active)
 {
-    const bool ends_epoch =
-        e->kind == EVENT_PG_REFUSED || (e->kind == EVENT_PG_GRANTED && e->value > active->value);
-    if (!ends_epoch || !proc_id_eq(e->peer, active->proc)) {
-        return false;
-    }
-
     for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
-        if (proc_id_eq(id, active->proc) || pair_of(h, id) != pair_of(h, active->proc)) {
+        if (pair_of(h, id) != pair_of(h, active->proc)) {
             continue;
         }
 
         const struct event *grant =
             history_last(h, EVENT_PG_GRANTED, id, (size_t)(active - h->events));
-        if (grant != NULL && grant->value > active->value) {
+        while (grant != NULL && grant->value <= active->value) {
+            grant = history_last(h, EVENT_PG_GRANTED, id, (size_t)(grant - h->events));
+        }
+        if (grant != NULL) {
             return true;
         }
     }
     return false;
+}
+
+/* Whether `e` is a controller side ending an outdated epoch of the active side, by a refusal or a
+ * new grant. That happens if it was cut off before its earlier grant left it. */
+static bool is_overruled(const struct history *h, const struct event *e, const struct event *active)
+{
+    const bool ends_epoch =
+        e->kind == EVENT_PG_REFUSED || (e->kind == EVENT_PG_GRANTED && e->value > active->value);
+    return ends_epoch && proc_id_eq(e->peer, active->proc) && was_outdated(h, active);
 }
 
 /* Whether the event is the side's standby in a planned switch that an operator had ordered. */

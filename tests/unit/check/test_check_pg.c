@@ -46,7 +46,7 @@ TEST(test_check_pg__pg_2_allows_a_planned_switch_only_while_it_is_ordered)
     }
 }
 
-/* A controller side that was cut off returns with a grant that never reached the other PG side. It
+/* A controller side that was cut off returns with a grant that never reached its PG side. It
  * ends the older epoch, 2, of the active side. */
 TEST(test_check_pg__pg_2_allows_a_switch_that_an_earlier_and_newer_grant_forces)
 {
@@ -61,10 +61,11 @@ TEST(test_check_pg__pg_2_allows_a_switch_that_an_earlier_and_newer_grant_forces)
                  {1, EVENT_PG_REFUSED, 2, VERDICT_FAIL},
                  {1, EVENT_PG_GRANTED, 6, VERDICT_FAIL}};
 
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+    for (size_t c = 0; c < 2 * sizeof cases / sizeof cases[0]; c++) {
+        const size_t i = c / 2;
         good_run_make();
         struct event *e = good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, 19000 * GOOD_MS);
-        e->peer = GOOD_PGA;
+        e->peer = c % 2 == 0 ? GOOD_PGA : GOOD_PGB;
         e->value = cases[i].earlier_epoch;
 
         e = good_run_event(cases[i].answer, GOOD_ICMA, 59000 * GOOD_MS);
