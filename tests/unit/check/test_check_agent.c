@@ -118,6 +118,7 @@ TEST(test_check_agent__agt_1_excuses_a_side_while_a_fault_keeps_its_cti_manager_
         {"power", 54000, 58000, 0, 0, VERDICT_PASS},
         {"unplug", 54000, 55000, 54500, 0, VERDICT_PASS},     /* the link stays half open */
         {"unplug", 54000, 55000, 54500, 55100, VERDICT_FAIL}, /* the side is back */
+        {"unplug", 54000, 58000, 54500, 55100, VERDICT_FAIL}, /* back before the heal is logged */
         {"unplug", 54000, 55000, 0, 0, VERDICT_FAIL},         /* the link outlived the fault */
         {"unplug", 56200, 58000, 0, 0, VERDICT_FAIL},         /* the report was due before */
         {"unplug", 50000, 58000, 0, 0, VERDICT_FAIL},         /* the side had to give up */
