@@ -152,6 +152,15 @@ void mesh_node_restarted(struct callmanager *cm, struct proc_id node, uint32_t i
 {
     ASSERT(!proc_id_eq(node, cm->self));
     mark_owner_lost(cm, node, incarnation, true);
+
+    /* A replica that lags gives a new party the server's old incarnation, and a snapshot may skip
+     * the death of that one. The party must still go when the new incarnation dies. */
+    for (uint32_t i = 1; i <= cm->parties_used; i++) {
+        struct party *p = &cm->parties[i];
+        if (call_id_some(p->call) && proc_id_eq(p->server, node)) {
+            p->server_inc = (uint16_t)incarnation;
+        }
+    }
 }
 
 /* Whether the party is in one of our calls, and a lost incarnation of `node` serves it. */

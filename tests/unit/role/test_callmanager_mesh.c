@@ -437,6 +437,26 @@ TEST(test_callmanager_mesh__a_living_server_is_told_of_the_legs_that_were_given_
     cluster_free(c);
 }
 
+/* Node 1 lagged when the call began, and a snapshot took it past the earlier death of node 2. */
+TEST(test_callmanager_mesh__a_server_whose_restart_was_learnt_late_can_still_be_lost)
+{
+    struct cluster *c = spread();
+    const struct call_id call = talk(c, 1, 11);
+
+    struct registry_change change = {.kind = REGISTRY_CHANGE_SERVICE,
+                                     .node = {2},
+                                     .service = SERVICE_CALLMANAGER,
+                                     .incarnation = {2001},
+                                     .up = true};
+    callmanager_registry_changed(&c->nodes[1].cm, c->now, &change);
+    assert_int_equal(press(c, 1, call, KEY_HOLD, ""), REASON_NONE);
+
+    change.up = false;
+    callmanager_registry_changed(&c->nodes[1].cm, c->now, &change);
+    check_leg(c, 1, LEG_HOLDING, REASON_PRESERVED, 11);
+    cluster_free(c);
+}
+
 TEST(test_callmanager_mesh__a_living_server_drops_both_legs_of_a_transfer_that_was_given_up)
 {
     struct cluster *c = spread();
