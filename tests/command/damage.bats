@@ -352,6 +352,25 @@ BREAKS(fdatasync)'
     [ -z "$output" ]
 }
 
+@test "up refuses an edit while the kept topology is damaged or missing, and the last topology repairs it" {
+    spoil() { echo "{" >>"$1"; }
+
+    for harm in spoil rm; do
+        mend
+        "$harm" "$cluster/topology.yaml"
+        "$REHOME" down --no-report --quiet || true # it writes cluster.json again
+        before=$(cat "$cluster/topology.yaml" 2>&1 || true)
+
+        run -78 "$REHOME" up --topology small --phones 70
+        [ "$(cat "$cluster/topology.yaml" 2>&1)" = "$before" ]
+        [[ "$output" == *"$cluster/topology.yaml is missing or damaged"* ]]
+
+        "$REHOME" up --topology small --quiet
+        cmp "$cluster/topology.yaml" "$BATS_FILE_TMPDIR/whole/topology.yaml"
+        "$REHOME" down --no-report --quiet
+    done
+}
+
 @test "status exits 65 for a corrupt cluster.json, and down still stops the cluster" {
     "$REHOME" up --topology small --quiet
     echo "{" >"$cluster/cluster.json"

@@ -371,15 +371,21 @@ int workdir_load(const struct workdir *h, const char *name, struct cluster *ret)
     ret->wall_us = json_integer_value(json_object_get(root, "wall_us"));
 
     char hash[HASH_LEN];
-    const char *started = json_string_value(json_object_get(root, "topology"));
+    copy_string(root, "topology", "0", hash, sizeof hash);
+    ret->started_hash = strtoull(hash, NULL, 16);
+
     workdir_path(ret, path, sizeof path, "topology.yaml");
     enum err err = topology_file_load(path, stderr, &ret->topology);
-    snprintf(hash, sizeof hash, "%016" PRIx64, ret->topology.hash);
     ret->changed =
-        err == ERR_OK && started != NULL && strcmp(started, hash) != 0 && workdir_running(h, name);
+        err == ERR_OK && workdir_started_otherwise(ret, &ret->topology) && workdir_running(h, name);
 
     json_decref(root);
     return err == ERR_OK ? OUTCOME_DONE : OUTCOME_CONFIG;
+}
+
+bool workdir_started_otherwise(const struct cluster *c, const struct topology *topology)
+{
+    return c->started_hash != 0 && c->started_hash != topology->hash;
 }
 
 int workdir_check_still_up(const struct cluster *c)
@@ -477,7 +483,7 @@ int workdir_save(const struct cluster *c, bool up)
     char path[WORKDIR_PATH_MAX];
     workdir_path(c, path, sizeof path, "cluster.json");
     char hash[HASH_LEN];
-    snprintf(hash, sizeof hash, "%016" PRIx64, c->topology.hash);
+    snprintf(hash, sizeof hash, "%016" PRIx64, c->started_hash);
 
     json_t *root =
         json_pack("{s:i, s:o, s:s, s:s, s:s, s:b, s:s, s:I, s:I, s:I, s:o}", "schema", 1, "name",

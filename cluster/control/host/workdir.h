@@ -55,6 +55,7 @@ struct cluster {
     int64_t began_us;       /* monotonic time of its last start; 0: not known */
     int64_t clock;          /* identifies that monotonic clock (loop_clock) */
     int64_t wall_us;        /* the wall clock at that start; 0: not known */
+    uint64_t started_hash;  /* of the topology of that start; 0: not known */
     struct topology topology;
 };
 
@@ -105,6 +106,8 @@ MUST_CHECK int workdir_load(const struct workdir *h, const char *name, struct cl
  * error if it has. */
 MUST_CHECK int workdir_check_still_up(const struct cluster *c);
 MUST_CHECK int workdir_save(const struct cluster *c, bool up);
+/* Whether the last start of the cluster is known to have had another topology than this one. */
+bool workdir_started_otherwise(const struct cluster *c, const struct topology *topology);
 
 /* Remove the remains of clusters whose `up` was killed before they started, or whose removal was
  * killed. The caller ensures that no other `up` is running. */

@@ -398,7 +398,8 @@ static void note_new_name(const struct cluster_run_options *options, const struc
 static int inherit(const struct cluster_run_options *options, struct cluster *c,
                    struct source *source)
 {
-    struct cluster *last = kept_load(c);
+    struct cluster *last = NULL;
+    TRY(kept_load(c, &last));
     if (last == NULL) {
         note_new_name(options, c);
         return backend_remove_all(c, false);
@@ -476,6 +477,7 @@ static int prepare(const struct cluster_run_options *options, struct cluster *c,
     c->began_us = tick_now_us();
     c->wall_us = c->began_us + loop_wall_offset_us();
     c->clock = loop_clock();
+    c->started_hash = c->topology.hash;
     TRY(address_prepare(c, options->page));
     return workdir_save(c, true);
 }

@@ -28,8 +28,11 @@ int kept_check_readable(const struct cluster *c)
     return OUTCOME_DONE;
 }
 
-struct cluster *kept_load(const struct cluster *c)
+int kept_load(const struct cluster *c, struct cluster **ret_last)
 {
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, KEPT_EDIT_TOPOLOGY);
+
     char unsaid[1];
     struct cluster *last = memory_new(1, sizeof *last);
     outcome_capture(unsaid, sizeof unsaid);
@@ -38,19 +41,28 @@ struct cluster *kept_load(const struct cluster *c)
 
     /* Only cluster.json is missing or damaged. Look for the state where it is about to be used. */
     if (code == OUTCOME_DATA) {
-        char path[WORKDIR_PATH_MAX];
-        workdir_path(c, path, sizeof path, KEPT_EDIT_TOPOLOGY);
         memcpy(last->backend, c->backend, sizeof last->backend);
         if (topology_file_load(path, NULL, &last->topology) == ERR_OK) {
             code = OUTCOME_DONE;
         }
     }
 
+    /* The new file would pass for the one under which the state was stored. */
+    if (code == OUTCOME_CONFIG && workdir_started_otherwise(last, &c->topology)) {
+        kept_free(&last);
+        return outcome_error(OUTCOME_CONFIG,
+                             "put that file back; a recorded run of the last start has a copy",
+                             "%s is missing or damaged, so the kept cluster '%s' cannot follow "
+                             "another topology. Its state is unchanged",
+                             path, c->name);
+    }
+
     if (code != OUTCOME_DONE) {
         kept_commit_discard(c);
         kept_free(&last);
     }
-    return last;
+    *ret_last = last;
+    return OUTCOME_DONE;
 }
 
 void kept_free(struct cluster **last)

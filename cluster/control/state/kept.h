@@ -15,8 +15,8 @@
  * be replaced. Prints any error. */
 MUST_CHECK int kept_check_readable(const struct cluster *c);
 /* The cluster that is kept in the folder of `c`; NULL if no topology can be read there. Release it
- * with kept_free. */
-struct cluster *kept_load(const struct cluster *c);
+ * with kept_free. Without that topology an edit cannot be followed, so one is an error. */
+MUST_CHECK int kept_load(const struct cluster *c, struct cluster **ret_last);
 void kept_free(struct cluster **last);
 
 /* Finish any change that an earlier `up` began. Then make the edit's topology the cluster's, and
