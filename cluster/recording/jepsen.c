@@ -55,9 +55,11 @@ static void add_registry_writes(struct export *s, const struct history *h, uint3
 
         if (!proc_id_some(e->peer) || info.kind == DEVICE_KIND_ROUTE_POINT ||
             history_is_trimmed(h, e->at.us)) {
+            /* A trimmed run keeps some changes from before its beginning. */
+            const int64_t since_us = before != NULL ? before->at.us : min(h->begin_us, e->at.us);
             add(s, device,
                 &(struct linear_op){.kind = LINEAR_REGISTER,
-                                    .call = before != NULL ? before->at.us : h->begin_us,
+                                    .call = since_us,
                                     .answer = e->at.us,
                                     .node = e->peer,
                                     .epoch = e->epoch});

@@ -220,20 +220,32 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
     [[ "$output" == *"has no 'when'"* ]]
 }
 
-@test "an exported history pairs each invocation with a completion, and every get returns an earlier put" {
-    with "at: 0s, for: 2s, fault: crash, target: sub1" >one.yaml
-    "$REHOME" sim --scenario ./one.yaml --seeds 1 --report run
-    "$REHOME" check run --export-history >history.edn
+history_is_sound() {
     run ! grep -vE '^\{:process [0-9]+, :type :(invoke|ok|info), :f :(get|put), :key "[A-Za-z0-9]+", :value (nil|"[a-z0-9]*")\}$' history.edn
     tr -d '{},' <history.edn | awk '
         $4 == ":invoke" { wrong += $2 in open; open[$2] = $6 $8; if ($6 == ":put") put[$8, $10]; next }
         { wrong += open[$2] != $6 $8; delete open[$2] }
-        $6 == ":get" && $10 != "\"\"" { wrong += !(($8, $10) in put); found[$10]++ }
-        END { for (client in open) wrong++; exit wrong > 0 || !found["\"sub1\""] || !found["\"sub2\""] }'
+        $6 == ":get" && $10 != "\"\"" { wrong += !(($8, $10) in put) }
+        END { for (client in open) wrong++; exit wrong > 0 }'
     # Knossos starts a register as nil, so each key begins with a completed write of "".
     tr -d '{},' <history.edn | awk '
         ++seen[$8] <= 2 { wrong += $4 $6 $10 != (seen[$8] == 1 ? ":invoke" : ":ok") ":put\"\"" }
         END { exit wrong > 0 || NR == 0 }'
+}
+
+@test "an exported history pairs each invocation with a completion, and every get returns an earlier put" {
+    with "at: 0s, for: 2s, fault: crash, target: sub1" >one.yaml
+    "$REHOME" sim --scenario ./one.yaml --seeds 1 --report run
+    "$REHOME" check run --export-history >history.edn
+    history_is_sound
+    grep -q ':get, .* :value "sub1"' history.edn
+    grep -q ':get, .* :value "sub2"' history.edn
+}
+
+@test "the exported history of a trimmed run is sound too" {
+    tar -xJf "$BATS_TEST_DIRNAME/../released/trimmed-1.tar.xz"
+    "$REHOME" check ./runs/latest --export-history >history.edn
+    history_is_sound
 }
 
 @test "the comparison of two loggers does not apply to a site with one" {
