@@ -86,6 +86,7 @@ struct history_outage {
     bool degraded; /* it kept running, but with a bad network, disk, clock or machine */
     bool injected;
     bool outside;              /* not injected by the rehome command */
+    bool heard;                /* a one-way cut lets the packets of this process through */
     enum fault_kind fault;     /* FAULT_NONE: not injected */
     char what[EVENT_TEXT_LEN]; /* readable description */
     uint32_t fault_id;         /* of a cut or a slow link; 0: unknown */

@@ -114,6 +114,7 @@ static void begin_outage(struct finder *f, const struct event *e, struct proc_id
     if (e->kind == EVENT_FAULT && fault_has_parts(o->fault) && event_fault_id(e) != 0) {
         o->fault_id = event_fault_id(e);
         o->beyond = other_part(f->h, e);
+        o->heard = o->fault == FAULT_ONE_WAY && e->value == FAULT_PART_OTHER;
     }
 }
 

@@ -120,6 +120,20 @@ static bool keeps_silent(const struct history *h, const struct history_outage *o
     return at < o->until || was_blocked(h, o->proc, side, LINK_JTAPI, at, at);
 }
 
+/* Whether a one-way cut from the side to the node lasted at `at`. Both ends then stall, but the
+ * side may go on hearing heartbeats. */
+static bool was_still_heard(const struct history *h, struct proc_id node, struct proc_id side,
+                            int64_t at)
+{
+    for (HISTORY_OUTAGES(i, h, at, at)) {
+        const struct history_outage *o = &h->outages[i];
+        if (o->heard && proc_id_eq(o->proc, node) && ways_hinders(h, o, side)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 int64_t ways_manager_silent_since(const struct history *h, struct proc_id side, int64_t from,
                                   int64_t at)
 {
@@ -128,11 +142,21 @@ int64_t ways_manager_silent_since(const struct history *h, struct proc_id side, 
                         stalled_since(h, node, side, LINK_JTAPI, at));
 
     /* Only an end that has sent something notices a stall, so the faults count too. */
+    int64_t deaf_since = HISTORY_FOREVER;
     for (HISTORY_OUTAGES(i, h, from, at)) {
         const struct history_outage *o = &h->outages[i];
-        if (proc_id_eq(o->proc, node) && from < o->until && keeps_silent(h, o, side, at)) {
-            since = min(since, o->from);
+        if (!proc_id_eq(o->proc, node) || o->until <= from || !keeps_silent(h, o, side, at)) {
+            continue;
         }
+
+        since = min(since, o->from);
+        if (!o->heard) {
+            deaf_since = min(deaf_since, o->from);
+        }
+    }
+
+    if (since < from && was_still_heard(h, node, side, since)) {
+        return deaf_since;
     }
     return since;
 }

@@ -23,7 +23,8 @@ const struct event *ways_last(const struct history *h, enum event_kind kind, str
                               struct proc_id peer, enum link link, size_t end);
 
 /* Since when the link between a PG side and its CTI Manager has carried nothing at `at`; or
- * FOREVER. Faults that ended before `from` are not considered. */
+ * FOREVER. Faults that ended before `from` are not considered, nor is a cut from the side to the
+ * node that began before `from`: the side may hear heartbeats through it. */
 int64_t ways_manager_silent_since(const struct history *h, struct proc_id side, int64_t from,
                                   int64_t at);
 

@@ -146,6 +146,48 @@ TEST(test_check_agent__agt_1_excuses_a_side_while_a_fault_keeps_its_cti_manager_
     }
 }
 
+static void cut_one_way(struct proc_id from, struct proc_id to, uint32_t id, int64_t at_ms)
+{
+    const size_t first = good.events_n;
+    good_run_fault(EVENT_FAULT, from, "partition one-way", at_ms * GOOD_MS);
+    good_run_fault(EVENT_FAULT, to, "partition one-way", at_ms * GOOD_MS);
+
+    good_events[first].value = FAULT_PART_TARGET;
+    good_events[first + 1].value = FAULT_PART_OTHER;
+    good_events[first].epoch = good_events[first + 1].epoch = id;
+}
+
+/* Both ends stall when one direction is cut at 50 s. The other direction is cut later. */
+TEST(test_check_agent__agt_1_counts_a_sides_timeout_from_the_cut_that_made_it_deaf)
+{
+    const struct {
+        struct proc_id from, to;
+        int64_t reverse_ms;
+        enum verdict verdict;
+    } cuts[] = {
+        {GOOD_PGB, GOOD_SUB2, 54000, VERDICT_PASS},
+        {GOOD_SUB2, GOOD_PGB, 54000, VERDICT_FAIL}, /* deaf since the first cut */
+        {GOOD_PGB, GOOD_SUB2, 51000, VERDICT_FAIL}, /* the side had to give up */
+        {GOOD_PGB, GOOD_SUB2, 56200, VERDICT_FAIL}, /* the report was due before */
+        {GOOD_PGB, GOOD_SUB2, 58000, VERDICT_FAIL}, /* the side still hears */
+    };
+
+    for (size_t i = 0; i < sizeof cuts / sizeof cuts[0]; i++) {
+        good_run_make();
+        good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, 54000 * GOOD_MS)->device.v = 3;
+        route_to_phone_3(56500);
+
+        cut_one_way(cuts[i].from, cuts[i].to, 7, 50000);
+        jtapi_link(EVENT_LINK_STALLED, true, 50200);
+        jtapi_link(EVENT_LINK_STALLED, false, 50200);
+        cut_one_way(cuts[i].to, cuts[i].from, 8, cuts[i].reverse_ms);
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("AGT-1")->verdict, cuts[i].verdict);
+        history_free(&good);
+    }
+}
+
 /* A CTI Manager can report a loss only once the registry has recorded it. */
 TEST(test_check_agent__agt_1_excuses_a_silence_that_began_before_the_loss_was_recorded)
 {
