@@ -589,14 +589,14 @@ static uint64_t follow_variants(const struct history *h, const struct expect_leg
     const unsigned deliveries = paused(h, what) ? EXPECT_DELIVERED_COUNT : 1;
 
     /* `early` and `missing` concern windows, and most legs are far from any. */
-    const unsigned views = is_near_window(h, what) ? 4 : 1;
+    const unsigned views = is_near_window(h, what) ? 2 * EXPECT_EARLY_COUNT : 1;
     const unsigned endings = end_is_open(h, what) ? 2 : 1;
 
     /* The digits of `k` select a view, an ending and a delivery. */
     uint64_t set = 0;
     for (unsigned k = 0; k < views * endings * deliveries; k++) {
-        const struct expect_variant v = {.early = (k % views & 1) != 0,
-                                         .missing = (k % views & 2) != 0,
+        const struct expect_variant v = {.early = (enum expect_early)(k % views / 2),
+                                         .missing = k % views % 2 != 0,
                                          .no_whole = k / views % endings != 0,
                                          .delivered = (enum expect_delivered)(k / views / endings)};
 
@@ -647,7 +647,7 @@ static uint64_t with_replaced_side(const struct history *h, const struct expect_
 
 uint64_t expect_rows(const struct history *h, const struct expect_leg *what, uint64_t *ret_exact)
 {
-    const struct expect_variant plain = {.early = false};
+    const struct expect_variant plain = {.early = EXPECT_EARLY_NEVER};
     *ret_exact = expect_sequence_outcome(h, what, what->begin_us, what->end_us, plain);
 
     uint64_t set = with_replaced_side(h, what, follow_variants(h, what));

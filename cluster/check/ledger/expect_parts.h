@@ -16,9 +16,17 @@ enum expect_delivered {
     EXPECT_DELIVERED_COUNT
 };
 
+/* Whether a new PG side tracked the leg from its grant, before it was active. */
+enum expect_early {
+    EXPECT_EARLY_NEVER,
+    EXPECT_EARLY_ALWAYS,
+    EXPECT_EARLY_AS_LOGGED, /* the sides of several windows may differ */
+    EXPECT_EARLY_COUNT
+};
+
 /* One possible order of events, where the recorded run does not show which order occurred. */
 struct expect_variant {
-    bool early;    /* the new PG side tracked the call from its grant, before it was active */
+    enum expect_early early;
     bool missing;  /* a dead PG side wrote no call record, nor could its partner */
     bool no_whole; /* the last call record is truncated, or was never due */
     enum expect_delivered delivered; /* the events queued by or for a hung process */

@@ -107,6 +107,25 @@ static bool cut_unwritten(const struct history *h, const struct expect_leg *what
     return false;
 }
 
+static bool was_found_early(const struct history *h, const struct expect_leg *what,
+                            const struct history_window *w, enum expect_early early)
+{
+    if (early != EXPECT_EARLY_AS_LOGGED) {
+        return early == EXPECT_EARLY_ALWAYS;
+    }
+
+    const struct key_index_row row = key_index_of(&h->index.by_device, what->device.v);
+    for (uint32_t i = key_index_before(row, history_from(h, w->seen_from));
+         i < row.n && h->events[row.at[i]].at.us <= w->until; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_LEG_TRACKED && device_id_eq(e->device, what->device) &&
+            (call_id_eq(e->call, what->leg->call) || call_id_eq(e->call, what->leg->moved_from))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 uint64_t expect_sequence_outcome(const struct history *h, const struct expect_leg *what,
                                  int64_t begin, int64_t end, struct expect_variant v)
 {
@@ -121,7 +140,7 @@ uint64_t expect_sequence_outcome(const struct history *h, const struct expect_le
     for (uint32_t i = span.first; i < span.first + span.n; i++) {
         const struct history_window *w = &h->windows[i];
         int64_t from = v.delivered != EXPECT_DELIVERED_NOTHING ? w->queued_until : w->from;
-        int64_t until = v.early ? w->seen_from : w->until;
+        int64_t until = was_found_early(h, what, w, v.early) ? w->seen_from : w->until;
         bool ended_while_queued =
             w->from < last && last <= w->queued_until && begin < w->queued_until;
 

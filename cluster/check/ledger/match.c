@@ -73,13 +73,20 @@ static enum fit fit(const struct history *h, const struct ledger_entry *entry,
     return in_time ? FIT_PHONE_AND_TIME : FIT_NONE;
 }
 
-/* The distance in time between a call record and a leg. A complete record is written after its leg
- * ends, so one written earlier belongs to an earlier leg. A truncated record written during the leg
+/* A complete record is written after its leg ends, so one written earlier belongs to an earlier
+ * leg. */
+static bool is_too_early(const struct history *h, const struct history_leg *leg,
+                         const struct history_row *row)
+{
+    return !row->partial && row->at_us + expect_slack_us(h) < leg->end_us;
+}
+
+/* The distance in time between a call record and a leg. A truncated record written during the leg
  * has distance 0. */
 static int64_t distance(const struct history *h, const struct history_leg *leg,
                         const struct history_row *row)
 {
-    if (!row->partial && row->at_us + expect_slack_us(h) < leg->end_us) {
+    if (is_too_early(h, leg, row)) {
         return INT64_MAX / 2;
     }
 
@@ -179,9 +186,32 @@ struct match {
     int64_t nearest;
 };
 
+static bool allows_wholes(const struct ledger_entry *entry, uint32_t wholes)
+{
+    for (uint32_t p = 0; p <= EXPECT_PARTIALS_MAX && wholes <= EXPECT_WHOLES_MAX; p++) {
+        if ((entry->outcomes & EXPECT_BIT(p, wholes)) != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* How far m->row is from an entry. A phone that was twice in one call has two legs, so a complete
+ * record prefers a leg that has none yet, and then one that may have a second. */
+static int64_t distance_to(const struct match *m, const struct ledger_entry *entry)
+{
+    const struct history_leg *leg = &m->h->legs[entry->leg];
+    const uint32_t wholes = entry->rows_n - entry->partials_n;
+    if (m->row->partial || wholes == 0) {
+        return distance(m->h, leg, m->row);
+    }
+
+    const bool has_room = allows_wholes(entry, wholes + 1) && !is_too_early(m->h, leg, m->row);
+    return has_room ? INT64_MAX - 1 : INT64_MAX;
+}
+
 /* Make `entry` the best match for m->row if it fits at least as well as m->least and is the nearest
- * in time so far. A complete call record prefers a leg that has none yet, because a phone that rang
- * twice in one call has two legs and two records. */
+ * so far. */
 static void consider(struct match *m, struct ledger_entry *entry)
 {
     bool needs_no_rows = m->least < FIT_CALL_AND_PHONE;
@@ -189,9 +219,7 @@ static void consider(struct match *m, struct ledger_entry *entry)
         return;
     }
 
-    bool whole = entry->rows_n > entry->partials_n;
-    int64_t away =
-        !m->row->partial && whole ? INT64_MAX : distance(m->h, &m->h->legs[entry->leg], m->row);
+    const int64_t away = distance_to(m, entry);
     if (m->found == NULL || away < m->nearest || (away == m->nearest && entry < m->found)) {
         m->found = entry;
         m->nearest = away;

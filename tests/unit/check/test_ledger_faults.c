@@ -399,6 +399,76 @@ static void granted_at(struct proc_id side, int64_t epoch, int64_t at_ms)
     granted->value = epoch;
 }
 
+/* pga gives up before it is active, and pgb opens its monitors from 6 s to 12 s. Only one of them
+ * reaches the phone before the leg ends. */
+TEST(test_ledger_faults__of_two_granted_sides_one_may_find_a_leg_and_the_other_not)
+{
+    const struct {
+        struct proc_id finder;
+        int64_t found_ms;
+        uint32_t partial, whole;
+        enum ledger_class found;
+    } cases[] = {{GOOD_PGB, 7000, 1, 1, LEDGER_SPLIT},
+                 {GOOD_PGB, 7000, 2, 0, LEDGER_UNEXPLAINED},
+                 {GOOD_PGB, 7000, 0, 1, LEDGER_UNEXPLAINED},
+                 {GOOD_PGA, 3000, 2, 0, LEDGER_SPLIT},
+                 {GOOD_PGA, 3000, 1, 1, LEDGER_UNEXPLAINED}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        second_fault("crash");
+        good_run_event(EVENT_PROCESS_START, GOOD_PGB, T + 2000 * GOOD_MS);
+        granted_at(GOOD_PGA, 3, 1000);
+        good_run_event(EVENT_PG_STANDBY, GOOD_PGA, T + 6000 * GOOD_MS);
+        granted_at(GOOD_PGB, 4, 6001);
+        good_run_activates(GOOD_PGB, GOOD_SUB2, 4, T + 12000 * GOOD_MS);
+
+        const uint32_t leg = leg_at(-3000, 9000);
+        for (uint32_t k = 0; k < cases[i].partial; k++) {
+            row_at(false, true, 1000);
+        }
+        for (uint32_t k = 0; k < cases[i].whole; k++) {
+            row_at(false, false, 9500);
+        }
+
+        /* The last record is the finder's, under a PG epoch of its own. */
+        struct event *tracked =
+            good_run_event(EVENT_LEG_TRACKED, cases[i].finder, T + cases[i].found_ms * GOOD_MS);
+        tracked->incarnation.v += proc_id_eq(cases[i].finder, GOOD_PGB); /* it started again */
+        tracked->device = good_legs[leg].device;
+        tracked->call = good_legs[leg].call;
+        tracked->value = good_rows[good.rows_n - 1].key = INT64_C(9) << 36;
+        assert_int_equal(found_at(leg), cases[i].found);
+    }
+}
+
+/* Both sides are active from 1 s to 4 s, during the second leg of the phone in one call. */
+TEST(test_ledger_faults__a_further_record_goes_to_the_leg_that_both_sides_saw)
+{
+    const struct {
+        int64_t written_ms;
+        uint32_t further, wrong;
+    } cases[] = {{3600, 1, 0}, {3600, 2, 1}, {-2400, 1, 1}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        good_run_make();
+        good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 1000 * GOOD_MS);
+        good_run_event(EVENT_PG_STANDBY, GOOD_PGB, T + 4000 * GOOD_MS);
+
+        leg_at(-6000, -3000);
+        row_at(false, false, -2500);
+        leg_at(2500, 3000);
+        row_at(false, false, 3500);
+        for (uint32_t k = 0; k < cases[i].further; k++) {
+            row_at(false, false, cases[i].written_ms);
+        }
+
+        reconcile();
+        assert_int_equal(ledger.by_class[LEDGER_DUPLICATE] + ledger.by_class[LEDGER_UNEXPLAINED],
+                         cases[i].wrong);
+        release();
+    }
+}
+
 /* pga is granted, but its CTI Manager's node loses power before it becomes active. pga detects that
  * only when the node is back. */
 TEST(test_ledger_faults__a_granted_side_sees_no_calls_once_its_node_is_down)
