@@ -174,6 +174,26 @@ static struct proc_id server_of(const struct history *h, struct device_id device
     return history_leg_server(h, &(struct history_leg){.device = device, .call = call}, at);
 }
 
+/* Whether the leg answered a caller that had left the node of the call, and so never joined it.
+ * After a cut or a hang, a node reads dial requests whose phones have given it up since. */
+static bool caller_had_left(const struct history *h, const struct history_leg *leg)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
+    for (uint32_t i = 0; i < row.n && leg->incoming; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind != EVENT_MEDIA_BEGIN || !call_id_eq(e->call, leg->call)) {
+            continue;
+        }
+
+        const struct device_id caller = {(uint32_t)e->value};
+        const struct proc_id server = server_of(h, caller, leg->call, e->at.us);
+        return device_id_eq(e->device, leg->device) &&
+               !proc_id_eq(server, call_id_owner(leg->call)) &&
+               !began_media(h, caller, leg->device, leg->begin_us, leg->end_us);
+    }
+    return false;
+}
+
 /* How long the leg was silent because its new media peer never started its own media: the peer's
  * CallManager died, hung or was cut off before it could send the command. */
 static int64_t silence_of_joined(const struct history *h, const struct history_leg *leg)
@@ -246,7 +266,7 @@ static const char *excuse_of(const struct history *h, const struct history_leg *
     if (sip_history_in_call(h, leg->call) || sip_history_in_call(h, leg->moved_from)) {
         return SIP_TOOK_PART;
     }
-    if (leg->received == 0 && never_connected(h, leg)) {
+    if (leg->received == 0 && (never_connected(h, leg) || caller_had_left(h, leg))) {
         return "the other party was never connected";
     }
     if (leg->gap_us <= most) {

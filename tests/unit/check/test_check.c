@@ -123,6 +123,45 @@ TEST(test_check__call_1_forgives_a_caller_who_was_never_connected)
     }
 }
 
+/* A node reads a dial request after a cut, and rings the callee. Phone 3 has no leg in that call. */
+TEST(test_check__call_1_forgives_a_caller_who_had_left_the_node_of_the_call)
+{
+    enum { LEFT, STAYED, SENT_MEDIA, WAS_HEARD, CASES };
+    const int64_t at = 55000 * GOOD_MS;
+    const struct call_id call = {(uint64_t)GOOD_SUB2.v << 56 | 0x700};
+
+    for (unsigned c = 0; c < CASES; c++) {
+        good_run_make();
+        good_legs[good.legs_n++] = (struct history_leg){.device = {7},
+                                                        .call = call,
+                                                        .incoming = true,
+                                                        .begin_us = at,
+                                                        .answer_us = at,
+                                                        .end_us = at + 2000 * GOOD_MS,
+                                                        .gap_us = 2000 * GOOD_MS,
+                                                        .received = c == WAS_HEARD};
+
+        struct event *e = good_run_event(EVENT_REGISTERED, GOOD_FLEET, at - 2000 * GOOD_MS);
+        e->device.v = 3;
+        e->peer = GOOD_SUB2;
+        if (c != STAYED) {
+            good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, at - 1000 * GOOD_MS)->device.v = 3;
+        }
+
+        for (unsigned back = 0; back <= (c == SENT_MEDIA); back++) {
+            e = good_run_event(EVENT_MEDIA_BEGIN, GOOD_FLEET, at);
+            e->call = call;
+            e->device.v = back ? 3 : 7;
+            e->value = back ? 7 : 3;
+        }
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("CALL-1")->verdict,
+                         c == LEFT ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
+}
+
 /* The CallManager died in the middle of a conference, so the third party never joined the call. */
 TEST(test_check__call_1_allows_silence_after_an_unfinished_conference)
 {
