@@ -62,6 +62,28 @@ calls_begin() {
     [[ "$output" == *"does not apply"*majority* ]]
     run nodes_hit
     [ "$output" = 0 ]
+
+    run -0 "$REHOME" chaos --here --print --seed 1 --duration 10m
+    [[ "$output" == *"fault: crash"* && "$output" != *"fault: service_"* ]]
+}
+
+@test "the trial writes of a run with --here keep the user's forward" {
+    cd "$BATS_TEST_TMPDIR"
+    "$REHOME" up --topology small --quiet
+    last=$("$REHOME" registrations --json | jq -r '[.. | objects | select(.kind == "phone") | .number] | max')
+    printf '%s\n' 'name: own' 'number: 0' 'title: Writes' 'backends: [local]' 'topology: small' 'target: leader' \
+        {given,then,finally}': [{step: healthy, within: 30s, text: all is well}]' \
+        'triggers: [{name: crash, how: crash, text: unused}]' 'faults: [{at: 1s, for: 1s, fault: hang, target: pgb}]' >head.yaml
+
+    for step in 'accepted, write: forward' 'entries, count: 3' faults; do
+        "$REHOME" forward "$last" 1001
+        { cat head.yaml && echo "when: [{step: $step, within: 30s, text: it writes}]"; } >own.yaml
+        [ "$step" = faults ] || sed -i '/^faults:/d' own.yaml
+        "$REHOME" scenario run ./own.yaml --here --quiet || [ $? = 3 ]
+
+        run -0 "$REHOME" forward "$last" off
+        [[ "$output" == *"forward $last 1001"* ]]
+    done
 }
 
 @test "down says how to undo a removal that a killed run left" {

@@ -186,7 +186,7 @@ static const char *lack_of(enum fault_kind kind, bool named)
 {
     const enum fault_place place = backend != NULL ? fault_row(kind)->place : FAULT_PLACE_ANY;
     const bool away = backend != NULL && backend->away;
-    if ((chaos_draw_kinds(&site.topology, draw.lose_quorum) & CHAOS_DRAW_KIND(kind)) == 0) {
+    if ((chaos_draw_kinds(draw.topology, draw.lose_quorum) & CHAOS_DRAW_KIND(kind)) == 0) {
         return "a target that this site lacks, or needs for its quorum";
     }
     if (fault_row(kind)->target == FAULT_TARGET_MEMBERS && draw.lose_quorum) {

@@ -177,7 +177,7 @@ static int play_with_writes(struct nemesis *n)
     for (uint32_t writes = 0; now_us(n) < end_us;) {
         TRY(do_what_is_due(n));
         if (now_us(n) >= write_us) {
-            scenario_write_one(st->client, &st->cluster->topology, writes++);
+            scenario_write_one(st->client, &st->cluster->topology, &st->forward, writes++);
             fault_lines_print(&n->ticker, now_us(n));
             write_us = now_us(n) + AGAIN_US;
         }

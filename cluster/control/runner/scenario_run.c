@@ -237,6 +237,8 @@ static int run_phases(struct run *r)
                                                    .client = r->client,
                                                    .cluster_status = &r->cluster_status,
                                                    .quiet = r->options->quiet};
+    r->phases.state.forward.unknown =
+        r->options->here && scenario_write_is_used(r->options->scenario);
     r->phases.quiet = r->options->quiet;
     r->phases.began_us = r->began_us;
     r->phases.real = true;

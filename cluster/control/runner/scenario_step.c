@@ -413,7 +413,8 @@ static bool log_is_ready(struct scenario_step_state *st, const struct scenario_s
     }
 
     if (step->step == SCENARIO_ENTRIES) {
-        return scenario_write_until(st->client, st->cluster_status, st->before + step->count) ||
+        return scenario_write_until(st->client, &st->forward, st->cluster_status,
+                                    st->before + step->count) ||
                missing(st, "the log is not long enough yet");
     }
     return scenario_write_snapshots(st->client, st->cluster_status, st->before) ||
@@ -436,8 +437,8 @@ static void survey(struct scenario_step_state *st)
 
 static bool write_is_answered(struct scenario_step_state *st, const struct scenario_step *step)
 {
-    return scenario_write_is(st->client, &st->cluster->topology, st->cluster_status, step->write,
-                             step->step == SCENARIO_ACCEPTED, st->why);
+    return scenario_write_is(st->client, &st->cluster->topology, &st->forward, st->cluster_status,
+                             step->write, step->step == SCENARIO_ACCEPTED, st->why);
 }
 
 /* Whether the condition that the step waits for holds. */
@@ -680,6 +681,11 @@ static int say(struct scenario_step_state *st, const struct scenario_step *step)
 
 int scenario_step_run(struct scenario_step_state *st, const struct scenario_step *step)
 {
+    if (st->forward.unknown) {
+        survey(st);
+        scenario_write_find(st->client, st->cluster_status, &st->forward);
+    }
+
     struct duration within = scenario_step_within(step, &st->cluster->topology);
     int64_t until = now_us(st) + within.us;
     st->why[0] = '\0';

@@ -7,6 +7,7 @@
 #include "cluster/control/operator/survey.h"
 #include "cluster/control/operator/tail.h"
 #include "cluster/control/runner/scenario_lesson.h"
+#include "cluster/control/runner/scenario_write.h"
 #include "cluster/control/scenario/scenario.h"
 
 #define SCENARIO_FAULTS_MAX 16 /* at a time */
@@ -75,6 +76,7 @@ struct scenario_step_state {
     char skipped[2 * SCENARIO_TEXT_LEN + CLUSTER_STATUS_WHY_LEN];
     const char *skipped_advice;
     uint32_t writes; /* by WRITE steps */
+    struct scenario_forward forward;
     struct scenario_lesson lesson;
     bool quiet;
     struct narrate *narrate; /* prints the fault's effects; the owner of this struct frees it */

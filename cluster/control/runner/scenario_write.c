@@ -10,9 +10,9 @@
 #define IN_A_ROW 100 /* writes between two surveys of the cluster */
 #define CONFIG   "note.rehearsal=1"
 
-/* Build a trial write. The write of user data forwards the last phone to its own number, which
- * changes nothing for calls. */
-static void fill(struct msg *m, const struct topology *t, enum scenario_write write)
+/* Build a trial write, which changes nothing for calls. */
+static void fill(struct msg *m, const struct topology *t, const struct scenario_forward *forward,
+                 enum scenario_write write)
 {
     m->kind = MSG_OP_COMMAND;
     if (write == SCENARIO_WRITE_CONFIG) {
@@ -24,6 +24,49 @@ static void fill(struct msg *m, const struct topology *t, enum scenario_write wr
     m->op_command.verb = OP_VERB_FORWARD;
     snprintf(m->op_command.number, sizeof m->op_command.number, "%s",
              topology_device_number(t, (struct device_id){t->phones_n}));
+    snprintf(m->op_command.to, sizeof m->op_command.to, "%s", forward->to);
+}
+
+static bool has_trial(const struct scenario_step *steps, uint32_t n)
+{
+    for (uint32_t i = 0; i < n; i++) {
+        const enum scenario_step_kind kind = steps[i].step;
+        if (kind == SCENARIO_ACCEPTED || kind == SCENARIO_REFUSED || kind == SCENARIO_ENTRIES ||
+            kind == SCENARIO_FAULTS) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool scenario_write_is_used(const struct scenario *s)
+{
+    return has_trial(s->given, s->given_count) || has_trial(s->when, s->when_count) ||
+           has_trial(s->then, s->then_count) || has_trial(s->finally, s->finally_count);
+}
+
+/* A node tells a forward only in its answer to the write that replaces it, so a second write puts
+ * the forward back. */
+void scenario_write_find(struct operator_client *o, const struct cluster_status *s,
+                         struct scenario_forward *forward)
+{
+    if (!proc_id_some(s->leader)) {
+        return;
+    }
+
+    struct msg m = {0};
+    fill(&m, operator_topology(o), forward, SCENARIO_WRITE_FORWARD);
+    const struct operator_ask *ask = operator_ask_one(o, s->leader, &m, ORDER_MS);
+    if (ask->err != ERR_OK || ask->answer.op_done.reason != REASON_NONE) {
+        return;
+    }
+
+    forward->unknown = false;
+    snprintf(forward->to, sizeof forward->to, "%.*s", NUMBER_LEN - 1, ask->answer.op_done.text);
+    if (forward->to[0] != '\0') {
+        fill(&m, operator_topology(o), forward, SCENARIO_WRITE_FORWARD);
+        (void)operator_ask_one(o, s->leader, &m, ORDER_MS);
+    }
 }
 
 /* Whether to try the write at this process. If it is expected to be accepted, only nodes that are
@@ -36,7 +79,8 @@ static bool is_asked(const struct topology_proc *p, const struct cluster_status_
 }
 
 bool scenario_write_is(struct operator_client *o, const struct topology *t,
-                       const struct cluster_status *s, enum scenario_write write, bool accepted,
+                       const struct scenario_forward *forward, const struct cluster_status *s,
+                       enum scenario_write write, bool accepted,
                        char ret_why[CLUSTER_STATUS_WHY_LEN])
 {
     struct operator_ask *asks = memory_new(t->procs_n, sizeof *asks);
@@ -46,7 +90,7 @@ bool scenario_write_is(struct operator_client *o, const struct topology *t,
         if (!cluster_status_spare(s, t, (struct proc_id){v}) &&
             is_asked(&t->procs[v - 1], &s->procs[v - 1], write, accepted)) {
             asks[n].to.v = v;
-            fill(&asks[n++].question, t, write);
+            fill(&asks[n++].question, t, forward, write);
         }
     }
 
@@ -69,7 +113,8 @@ bool scenario_write_is(struct operator_client *o, const struct topology *t,
     return n > 0 && as_expected == n;
 }
 
-void scenario_write_one(struct operator_client *o, const struct topology *t, uint32_t nth)
+void scenario_write_one(struct operator_client *o, const struct topology *t,
+                        const struct scenario_forward *forward, uint32_t nth)
 {
     struct proc_id nodes[PROCS_MAX];
     uint32_t n = 0;
@@ -83,7 +128,7 @@ void scenario_write_one(struct operator_client *o, const struct topology *t, uin
 
     const bool config = topology_proc_of(t, nodes[nth % n])->publisher;
     struct msg *m = memory_new(1, sizeof *m);
-    fill(m, t, config ? SCENARIO_WRITE_CONFIG : SCENARIO_WRITE_FORWARD);
+    fill(m, t, forward, config ? SCENARIO_WRITE_CONFIG : SCENARIO_WRITE_FORWARD);
     if (config) {
         snprintf(m->op_command.text, sizeof m->op_command.text, CONFIG "%u", nth);
     }
@@ -92,10 +137,11 @@ void scenario_write_one(struct operator_client *o, const struct topology *t, uin
     free(m);
 }
 
-bool scenario_write_until(struct operator_client *o, const struct cluster_status *s, uint64_t index)
+bool scenario_write_until(struct operator_client *o, const struct scenario_forward *forward,
+                          const struct cluster_status *s, uint64_t index)
 {
     struct msg m = {0};
-    fill(&m, operator_topology(o), SCENARIO_WRITE_FORWARD);
+    fill(&m, operator_topology(o), forward, SCENARIO_WRITE_FORWARD);
     for (uint64_t at = s->commit; at < index && at < s->commit + IN_A_ROW;) {
         const struct operator_ask *ask = operator_ask_one(o, s->leader, &m, ORDER_MS);
         if (ask->err != ERR_OK || ask->answer.op_done.reason != REASON_NONE) {

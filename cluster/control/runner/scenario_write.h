@@ -5,18 +5,33 @@
 #include "cluster/control/operator/survey.h"
 #include "cluster/control/scenario/scenario.h"
 
+/* The forward of the last phone, which a trial write of user data sets again. It is empty in a new
+ * cluster. */
+struct scenario_forward {
+    bool unknown;
+    char to[NUMBER_LEN];
+};
+
+/* Whether a step of the scenario may make trial writes of user data. */
+bool scenario_write_is_used(const struct scenario *s);
+/* Find the forward. It stays unknown if no leader takes a write. */
+void scenario_write_find(struct operator_client *o, const struct cluster_status *s,
+                         struct scenario_forward *forward);
+
 /* Try a harmless write at the running nodes. With `accepted`, returns whether every eligible node
  * accepted it (the publisher for configuration, every node for user data); without, whether all
  * refused it. False if no node was tried. `ret_why` names a node that did otherwise. */
 bool scenario_write_is(struct operator_client *o, const struct topology *t,
-                       const struct cluster_status *s, enum scenario_write write, bool accepted,
+                       const struct scenario_forward *forward, const struct cluster_status *s,
+                       enum scenario_write write, bool accepted,
                        char ret_why[CLUSTER_STATUS_WHY_LEN]);
 /* Send the nth of a steady flow of writes, to the nodes in turn, waiting only briefly for the
  * answer. */
-void scenario_write_one(struct operator_client *o, const struct topology *t, uint32_t nth);
+void scenario_write_one(struct operator_client *o, const struct topology *t,
+                        const struct scenario_forward *forward, uint32_t nth);
 /* Whether the log is committed up to `index`; if not, write some entries at the leader. */
-bool scenario_write_until(struct operator_client *o, const struct cluster_status *s,
-                          uint64_t index);
+bool scenario_write_until(struct operator_client *o, const struct scenario_forward *forward,
+                          const struct cluster_status *s, uint64_t index);
 /* Whether all nodes with a lease have a snapshot that holds `index`; if not, ask for them. */
 bool scenario_write_snapshots(struct operator_client *o, const struct cluster_status *s,
                               uint64_t index);
