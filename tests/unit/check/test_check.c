@@ -123,7 +123,7 @@ TEST(test_check__call_1_forgives_a_caller_who_was_never_connected)
     }
 }
 
-/* A node reads a dial request after a cut, and rings the callee. Phone 3 has no leg in that call. */
+/* A node reads a dial request after a cut, and rings. The caller, phone 3, has no leg. */
 TEST(test_check__call_1_forgives_a_caller_who_had_left_the_node_of_the_call)
 {
     enum { LEFT, STAYED, SENT_MEDIA, WAS_HEARD, CASES };
