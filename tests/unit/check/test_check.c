@@ -148,7 +148,8 @@ TEST(test_check__call_1_forgives_a_caller_who_had_left_the_node_of_the_call)
             good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, at - 1000 * GOOD_MS)->device.v = 3;
         }
 
-        for (unsigned back = 0; back <= (c == SENT_MEDIA); back++) {
+        const unsigned streams = c == SENT_MEDIA ? 2 : 1;
+        for (unsigned back = 0; back < streams; back++) {
             e = good_run_event(EVENT_MEDIA_BEGIN, GOOD_FLEET, at);
             e->call = call;
             e->device.v = back ? 3 : 7;
