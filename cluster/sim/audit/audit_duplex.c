@@ -149,6 +149,10 @@ static void check_giving_up(const struct step *s)
     const bool outdone =
         alone && (d->peer_up ? d->peer_controller && d->peer_provider : d->weight < d->peer_weight);
 
+    /* A side that wakes can yield on its peer's last status, and lose the link in the same step. */
+    const bool was_outdone = s->was->peer_up && !d->peer_up && side->outdone_us != 0 &&
+                             !is_sooner(s, side->outdone_us, mesh_us);
+
     if (duplex_acts(s->was) && !duplex_acts(d)) {
         audit_rule_always(s->c, s->pg->opc.calls_n == 0 && side->desktops == 0,
                           "a side that gave up keeps calls or desktops");
@@ -159,7 +163,7 @@ static void check_giving_up(const struct step *s)
                               !instant_reached(s->proc->now, d->hold_until),
                           "a side that was outweighed is not held down");
         audit_rule_always(s->c,
-                          d->why != REASON_NO_CONTROLLER ||
+                          d->why != REASON_NO_CONTROLLER || was_outdone ||
                               (outdone && !is_sooner(s, side->no_controller_us, mesh_us) &&
                                !(d->peer_up && is_sooner(s, side->outdone_us, mesh_us))),
                           "a side yields although its peer is no better off");

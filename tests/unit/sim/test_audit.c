@@ -270,3 +270,37 @@ TEST(test_audit__a_side_may_stay_unsure_only_without_a_controller)
         }
     }
 }
+
+/* The side wakes, yields on its peer's last status, and finds the private link dead in one turn. */
+TEST(test_audit__a_side_that_loses_its_peer_may_yield_only_by_the_last_status)
+{
+    enum { OUTDONE, NOT_OUTDONE, TOO_SOON, CASES };
+
+    for (unsigned c = 0; c < CASES; c++) {
+        struct sim_world *w = rested(true);
+        struct audit *a = sim_world_audit(w);
+        struct audit_side *side = &a->procs[PGA].side;
+        const int64_t now_us = sim_world_now(w);
+        const int64_t outdone_us[CASES] = {[OUTDONE] = now_us - 2 * S, [TOO_SOON] = now_us - S / 2};
+        side->no_controller_us = now_us - 2 * S;
+        side->outdone_us = outdone_us[c];
+
+        static struct pg after;
+        after = parts(w, PGA).pg->pg;
+        after.pim.confirmed = 0;
+        after.peer_synced = false;
+        after.duplex.state = DUPLEX_STANDBY;
+        after.duplex.why = REASON_NO_CONTROLLER;
+        duplex_controller(&after.duplex, after.now, (struct proc_id){0});
+        duplex_peer_link(&after.duplex, after.now, false);
+        side->desktops = 0;
+
+        audit_duplex_step(a, &after, NULL);
+        if (c == OUTDONE) {
+            assert_string_equal(a->rules.broken, "");
+        } else {
+            assert_non_null(strstr(a->rules.broken, "its peer is no better off"));
+        }
+        sim_world_free(&w);
+    }
+}
