@@ -325,8 +325,12 @@ static void print_text(const struct range *r, double wall_s, const struct minimu
     if (r->failures_n > count_failed(r)) {
         printf(", %zu inconclusive with a failed step", r->failures_n - count_failed(r));
     }
-    printf(": %.0f virtual seconds in %.1f s, %.0f times real time, %" PRIu64 " MiB at most\n",
-           virtual_s, wall_s, wall_s > 0 ? virtual_s / wall_s : 0, r->memory_kib / 1024);
+
+    /* The largest sites play more slowly than real time, which a whole number cannot show. */
+    const double speed = wall_s > 0 ? virtual_s / wall_s : 0;
+    const int decimals = speed < 2 ? 2 : 0;
+    printf(": %.0f virtual seconds in %.1f s, %.*f times real time, %" PRIu64 " MiB at most\n",
+           virtual_s, wall_s, decimals, speed, r->memory_kib / 1024);
 
     const uint64_t elections = r->counts[EVENT_RAFT_SERVING];
     printf("%" PRIu64 " %s, %" PRIu64 " %s, %" PRIu64 " %s, %" PRIu64 " call %s, %" PRIu64
