@@ -163,11 +163,11 @@ int scenario_break_flap(struct scenario_step_state *st, const struct scenario_st
     }
 
     scenario_break_note_active(st, &f);
-    int64_t next_us = st->ops->now_us(st->ops->context);
     for (uint32_t i = 0; i < step->count; i++) {
         TRY(make(st, &f));
 
-        next_us += half_us;
+        /* A busy machine is slow to make a cut. Catching up would heal it before anyone notices. */
+        int64_t next_us = st->ops->now_us(st->ops->context) + half_us;
         pass_until(st, next_us);
 
         const int code = st->ops->undo(st->ops->context, &f);

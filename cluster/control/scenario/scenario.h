@@ -73,7 +73,8 @@ enum scenario_field {
       "cut the network `net` (else: the visible one) between two `sides`; with `reject` senders "  \
       "are told at once; with `one_way` only what the first side sends is lost")                   \
     X(FLAP, flap, SCENARIO_FIELDS_FLAP, SCENARIO_FIELDS_CUT,                                       \
-      "cut and heal the network `count` times, at equal intervals over the time `within`")         \
+      "cut and heal the network `count` times, at equal intervals over the time `within`, plus "   \
+      "the time that it takes to make the cuts")                                                   \
     X(FAULTS, faults, 0, 0,                                                                        \
       "make and undo the scenario's `faults`, each in its time; one that cannot be made "          \
       "`within` is skipped")                                                                       \

@@ -1,6 +1,8 @@
 #include "cluster/control/runner/scenario_step.h"
 
+#include "cluster/control/runner/scenario_break.h"
 #include "cluster/control/terminal/outcome.h"
+#include "cluster/sim/sim_topology.h"
 #include "tests/unit/unit.h"
 
 #define SECOND INT64_C(1000000)
@@ -9,6 +11,8 @@
  * each survey, as when it narrates a flood of events. */
 struct fake {
     int64_t now_us, elected_us, busy_us;
+    int64_t making_us, made_us; /* how long a cut takes to make, and when the last was made */
+    uint32_t healed;
 };
 
 static int64_t now_us(void *context)
@@ -97,4 +101,50 @@ TEST(test_scenario_step__a_pg_with_one_side_needs_the_controller_but_no_peer)
     assert_int_equal(wait_for_pairs(true, true), OUTCOME_DONE);
     assert_int_equal(wait_for_pairs(true, false), OUTCOME_TIMEOUT);
     assert_int_equal(wait_for_pairs(false, true), OUTCOME_TIMEOUT);
+}
+
+static int make_slowly(void *context, struct scenario_fault *fault, int64_t *ret_t0_us)
+{
+    (void)fault;
+    struct fake *f = context;
+    *ret_t0_us = f->now_us;
+    f->now_us += f->making_us;
+    f->made_us = f->now_us;
+    return OUTCOME_DONE;
+}
+
+static int undo_after_a_second(void *context, const struct scenario_fault *fault)
+{
+    (void)fault;
+    struct fake *f = context;
+    assert_int_equal(f->now_us - f->made_us, SECOND);
+    f->healed++;
+    return OUTCOME_DONE;
+}
+
+TEST(test_scenario_step__a_slow_machine_shortens_no_cut_of_a_flap)
+{
+    static struct cluster cluster;
+    static struct cluster_status status;
+    struct sim_topology_size size;
+    sim_topology_default(40, "lab", &size);
+    assert_int_equal(sim_topology_make(&size, &cluster.topology), ERR_OK);
+
+    for (int64_t making_us = 0; making_us <= 3 * SECOND; making_us += SECOND / 2) {
+        struct fake f = {.making_us = making_us};
+        const struct scenario_step_ops ops = {.context = &f,
+                                              .now_us = now_us,
+                                              .pass_ms = pass_ms,
+                                              .interrupted = interrupted,
+                                              .survey = survey,
+                                              .make = make_slowly,
+                                              .undo = undo_after_a_second};
+        struct scenario_step_state st = {
+            .ops = &ops, .cluster = &cluster, .cluster_status = &status};
+        const struct scenario_step step = {.sides = "pga / sub1", .count = 3};
+
+        assert_int_equal(scenario_break_flap(&st, &step, duration_ms(6000)), OUTCOME_DONE);
+        assert_int_equal(f.healed, 3);
+        assert_int_equal(f.now_us, 6 * SECOND + 3 * making_us);
+    }
 }
