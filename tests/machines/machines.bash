@@ -83,10 +83,14 @@ machine_on() {
     disown
 }
 
-# Cuts the power: the machine's processes, its unsynced writes and its firewall rules are lost.
+# Cuts the power: the machine's processes, its unsynced writes, its firewall rules and its slow links are lost.
 machine_off() {
+    local device
     kill -KILL "$(cat "$MACHINES/$1.pid")"
     ip netns exec "$SPACE-$1" nft flush ruleset 2>/dev/null || true
+    for device in lo visible private; do
+        tc -n "$SPACE-$1" qdisc del dev "$device" clsact 2>/dev/null || true
+    done
     while [ -n "$(ip netns pids "$SPACE-$1")" ]; do sleep 0.01; done
     # EXT4_IOC_SHUTDOWN without flushing the journal. The image is copied, because other machines' namespaces keep it mounted.
     python3 -c 'import fcntl, os, sys; fcntl.ioctl(os.open(sys.argv[1], 0), 0x8004587d, b"\2\0\0\0")' "$MACHINES/disk/$1"

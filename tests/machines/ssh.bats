@@ -375,6 +375,17 @@ try_connect() {
     [[ "$output" == *"sub1: no interface has the address 192.168.57."* ]]
 }
 
+@test "a slow link that is healed while one of its machines is off is gone after the boot" {
+    machines_up
+    rehome "${up[@]}" --quiet
+    rehome slow "pga / icma" --latency 20ms --no-wait
+    rehome kill icma --how power --no-wait
+    rehome heal 1 --no-wait
+    rehome start icma --no-wait
+    rehome wait healthy --timeout 30s
+    [ -z "$(on icma tc filter show dev visible egress)" ]
+}
+
 @test "a chaos run with more than 50 faults of all kinds passes and leaves nothing behind" {
     machines_up
     kinds=$("$REHOME" chaos --backend sim --duration 5m --print | sed -n 's/.*fault: \([a-z_]*\).*/\1/p' | sort -u | paste -sd ,)
