@@ -119,10 +119,14 @@ void promise_raft_deposed(const struct history *h, struct check_result *ret)
         return;
     }
 
+    /* The node learns the new term as a follower while the heal is not yet logged. A pre-vote in
+     * that term raises none. */
     uint64_t raised = 0;
+    int64_t term = led->value2;
     for (const struct event *e = down; e != NULL && e->at.us < fault->until;
          e = history_next(h, EVENT_RAFT_STATE, fault->proc, (size_t)(e - h->events) + 1)) {
-        raised += e->value != RAFT_STATE_FOLLOWER && e->value2 > led->value2;
+        raised += e->value != RAFT_STATE_FOLLOWER && e->value2 > term;
+        term = e->value2;
     }
 
     const int64_t believed = down->at.us - fault->from;

@@ -141,3 +141,29 @@ TEST(test_promise_safety__a_recovery_says_what_its_survivor_lacked)
     good.exact = false;
     expect(check_raft_3, VERDICT_PASS, "may have given up");
 }
+
+/* A heal is logged after it has taken effect, so the old leader can hear of the new term before. */
+TEST(test_promise_safety__a_leader_that_is_cut_off_may_learn_a_term_but_begin_none)
+{
+    static const struct {
+        int64_t follows_in, campaigns_in;
+        enum verdict verdict;
+        const char *words;
+    } cases[] = {{2, 2, VERDICT_PASS, "began 0 terms"},
+                 {3, 3, VERDICT_PASS, "began 0 terms"},
+                 {2, 3, VERDICT_FAIL, "began 1 term"},
+                 {3, 4, VERDICT_FAIL, "began 1 term"}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        begin();
+        good_run_fault(EVENT_FAULT, GOOD_PUB, "unplug", GOOD_MS * (int64_t)(good.events_n + 1));
+        (void)add(EVENT_RAFT_STATE, GOOD_PUB, RAFT_STATE_FOLLOWER, 2);
+        leads(GOOD_SUB1, 3);
+        (void)add(EVENT_RAFT_SERVING, GOOD_SUB1, 2, 3);
+
+        (void)add(EVENT_RAFT_STATE, GOOD_PUB, RAFT_STATE_FOLLOWER, cases[i].follows_in);
+        (void)add(EVENT_RAFT_STATE, GOOD_PUB, RAFT_STATE_CANDIDATE, cases[i].campaigns_in);
+        good_run_fault(EVENT_HEAL, GOOD_PUB, "unplug", 1000 * GOOD_MS);
+        expect(promise_raft_deposed, cases[i].verdict, cases[i].words);
+    }
+}
