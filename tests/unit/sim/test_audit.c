@@ -285,7 +285,9 @@ TEST(test_audit__a_side_that_loses_its_peer_may_yield_only_by_the_last_status)
         side->no_controller_us = now_us - 2 * S;
         side->outdone_us = outdone_us[c];
 
+        /* The copy reads the unused rows too, which AddressSanitizer would report. */
         static struct pg after;
+        audit_fence_set(a, (struct proc_id){PGA}, false);
         after = parts(w, PGA).pg->pg;
         after.pim.confirmed = 0;
         after.peer_synced = false;
