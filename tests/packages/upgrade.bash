@@ -27,8 +27,9 @@ purge_all() {
     rm -rf "${work:?}/home"
 }
 
-# Whether the host's daemon is the program that is installed now, and not one that a package has replaced.
-runs_the_installed() { cmp --silent "/proc/$(hosts_pid "$1")/exe" "$(hosts_root "$1")/usr/libexec/rehome/rehome-${kind[$1]}"; }
+# Whether the host's daemon is the program that is installed now, and not one that a package has replaced. The contents
+# cannot tell: a daemon that has not changed since a release is the same in both packages.
+runs_the_installed() { [ "/proc/$(hosts_pid "$1")/exe" -ef "$(hosts_root "$1")/usr/libexec/rehome/rehome-${kind[$1]}" ]; }
 
 has_more_rows_than() { [ "$(rows | wc -l)" -gt "$1" ]; }
 
