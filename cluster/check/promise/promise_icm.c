@@ -1,5 +1,6 @@
 #include "cluster/check/promise/promise_icm.h"
 
+#include "cluster/check/history/standstill.h"
 #include "cluster/check/promise/incident.h"
 #include "cluster/check/promise/promise.h"
 
@@ -204,6 +205,39 @@ void promise_icm_whole(const struct history *h, struct check_result *ret)
                  (unsigned long long)(whole + cut), (unsigned long long)cut);
 }
 
+/* Whether the machine stood still for most of the silence after which a side gives up its peer. */
+static bool parted_by_standstill(const struct history *h, int64_t at)
+{
+    const struct topology_timers *t = &h->topology->timers;
+    const int64_t silence_us = t->private_heartbeat.us * (int64_t)t->private_misses;
+    return standstill_us(h, at - silence_us, at) > silence_us / 2;
+}
+
+struct promise_icm_return promise_icm_return_of(const struct history *h, struct proc_id side,
+                                                int64_t from, int64_t until)
+{
+    struct promise_icm_return back = {.rows = -1};
+    bool may_lead = false;
+
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (!proc_id_eq(e->proc, side) || e->at.us < from || e->at.us >= until) {
+            continue;
+        }
+
+        if (e->kind == EVENT_MDS_STATE) {
+            /* A side that has returned is its peer's equal when a stall makes them pair anew. */
+            may_lead = may_lead || (back.rows >= 0 && parted_by_standstill(h, e->at.us));
+            back.paired = e->value == MDS_STATE_PAIRED_DISABLED ||
+                          (may_lead && e->value == MDS_STATE_PAIRED_ENABLED);
+            back.rows = -1;
+        } else if (e->kind == EVENT_RECOVERED && back.paired) {
+            back.rows = e->value;
+        }
+    }
+    return back;
+}
+
 void promise_icm_returns(const struct history *h, struct check_result *ret)
 {
     struct proc_id other;
@@ -212,24 +246,17 @@ void promise_icm_returns(const struct history *h, struct check_result *ret)
         return;
     }
 
-    /* Scan from the fault on: a resumed side may be paired again before the heal is logged. */
-    int64_t rows = -1;
-    bool paired = false;
-    for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *e = &h->events[i];
-        if (!proc_id_eq(e->proc, fault->proc) || e->at.us < fault->from) {
-            continue;
-        }
-        if (e->kind == EVENT_MDS_STATE) {
-            paired = e->value == MDS_STATE_PAIRED_DISABLED;
-            rows = -1;
-        } else if (e->kind == EVENT_RECOVERED) {
-            rows = e->value;
-        }
-    }
+    const struct promise_icm_return back =
+        promise_icm_return_of(h, fault->proc, fault->from, HISTORY_FOREVER);
+    const enum verdict verdict = check_pass_if(ret, back.rows >= 0);
+    const char *name = topology_name(h->topology, fault->proc);
 
-    bool recovered = paired && rows >= 0;
-    check_report(ret, check_pass_if(ret, recovered),
-                 "%s was %sgiven the state, and its logger %lld rows",
-                 topology_name(h->topology, fault->proc), paired ? "" : "not ", (long long)rows);
+    if (!back.paired) {
+        check_report(ret, verdict, "%s did not rejoin the pair and stay its disabled side", name);
+    } else if (back.rows < 0) {
+        check_report(ret, verdict, "%s is in the pair, but its logger has not recovered", name);
+    } else {
+        check_report(ret, verdict, "%s was given the state, and its logger %lld rows", name,
+                     (long long)back.rows);
+    }
 }

@@ -13,4 +13,14 @@ bool promise_icm_stored(const struct history *h, int64_t key);
  * the promise's time limit, by default `usual` us. */
 void promise_icm_routed_within(const struct history *h, int64_t usual, struct check_result *ret);
 
+struct promise_icm_return {
+    bool paired;  /* the side was given the state, and is in the pair */
+    int64_t rows; /* that its logger recovered since it last paired; -1: it has not recovered */
+};
+
+/* How far a side has returned by `until`. `from` is the start of its fault, because the side may
+ * rejoin before the heal is logged. */
+struct promise_icm_return promise_icm_return_of(const struct history *h, struct proc_id side,
+                                                int64_t from, int64_t until);
+
 #endif

@@ -215,26 +215,6 @@ void promise_split_records(const struct history *h, struct check_result *ret)
                  (unsigned long long)(stored + missing), (unsigned long long)missing);
 }
 
-/* Whether, by the end of from..until, the side was paired again and had recovered its rows. `from`
- * is the start of the cut, because the side may rejoin before the heal is logged. */
-static bool returned(const struct history *h, struct proc_id side, int64_t from, int64_t until)
-{
-    bool paired = false;
-    bool complete = false;
-    for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *e = &h->events[i];
-        if (!proc_id_eq(e->proc, side) || e->at.us < from || e->at.us >= until) {
-            continue;
-        }
-        if (e->kind == EVENT_MDS_STATE) {
-            paired = e->value == MDS_STATE_PAIRED_DISABLED;
-            complete = false;
-        }
-        complete = complete || (paired && e->kind == EVENT_RECOVERED);
-    }
-    return complete;
-}
-
 void promise_split_returns(const struct history *h, struct check_result *ret)
 {
     struct split all[CUTS_MAX];
@@ -242,7 +222,7 @@ void promise_split_returns(const struct history *h, struct check_result *ret)
     uint64_t back = 0;
     for (uint32_t k = 0; k < n; k++) {
         int64_t until = k + 1 < n ? all[k + 1].from : HISTORY_FOREVER;
-        back += returned(h, all[k].leaves, all[k].from, until);
+        back += promise_icm_return_of(h, all[k].leaves, all[k].from, until).rows >= 0;
     }
 
     if (n > 0) {

@@ -34,6 +34,20 @@ void good_icm_recovers(struct proc_id side, struct proc_id peer, int64_t rows, i
     e->value = rows;
 }
 
+void good_icm_pairs_anew(int64_t at_us, int64_t still_us)
+{
+    struct event *late = good_run_event(EVENT_LOOP_LATE, GOOD_ICMA, at_us);
+    late->value = still_us;
+    late->value2 = still_us;
+
+    good_icm_becomes(GOOD_ICMA, MDS_STATE_ISOLATED_DISABLED, at_us);
+    good_icm_becomes(GOOD_ICMB, MDS_STATE_ISOLATED_DISABLED, at_us);
+    good_icm_becomes(GOOD_ICMA, MDS_STATE_PAIRED_ENABLED, at_us + 60 * GOOD_MS);
+    good_icm_becomes(GOOD_ICMB, MDS_STATE_PAIRED_DISABLED, at_us + 64 * GOOD_MS);
+    good_icm_recovers(GOOD_ICMA, GOOD_ICMB, 0, at_us + 70 * GOOD_MS);
+    good_icm_recovers(GOOD_ICMB, GOOD_ICMA, 0, at_us + 70 * GOOD_MS);
+}
+
 void good_icm_row(const struct history_leg *leg, int64_t key, int64_t at)
 {
     struct history_row *row = good_run_row(leg, key, at);

@@ -134,6 +134,39 @@ TEST(test_promise_split__a_logger_that_does_not_recover_rows_is_caught)
     good_run_caught("S15-RETURN");
 }
 
+TEST(test_promise_split__only_a_stall_lets_a_side_that_returned_become_the_enabled_one)
+{
+    static const char *const id = "S15-RETURN";
+    const int64_t at = FIRST_END + 3000 * GOOD_MS;
+
+    make();
+    good_icm_pairs_anew(at, 640 * GOOD_MS);
+    good_icm_all_pass(&id, 1);
+
+    make();
+    good_icm_pairs_anew(at, 100 * GOOD_MS);
+    good_run_caught(id);
+}
+
+TEST(test_promise_split__a_stall_excuses_no_missing_recovery)
+{
+    const int64_t at = FIRST_END + 3000 * GOOD_MS;
+    const int64_t recoveries[] = {FIRST_END, at};
+
+    for (size_t i = 0; i < sizeof recoveries / sizeof recoveries[0]; i++) {
+        make();
+        good_icm_pairs_anew(at, 640 * GOOD_MS);
+        for (size_t k = 0; k < good.events_n; k++) {
+            struct event *e = &good_events[k];
+            const int64_t after = e->at.us - recoveries[i];
+            if (e->kind == EVENT_RECOVERED && after >= 0 && after < 1000 * GOOD_MS) {
+                e->kind = EVENT_LINK_UP;
+            }
+        }
+        good_run_caught("S15-RETURN");
+    }
+}
+
 TEST(test_promise_split__more_than_8_cuts_are_inconclusive)
 {
     make();

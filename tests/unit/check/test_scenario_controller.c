@@ -149,6 +149,19 @@ TEST(test_scenario_controller__a_side_that_returns_without_the_state_is_caught)
     good_run_caught("CC-RETURN");
 }
 
+TEST(test_scenario_controller__only_a_stall_lets_a_side_that_returned_become_the_enabled_one)
+{
+    static const char *const id = "CC-RETURN";
+
+    make();
+    good_icm_pairs_anew(GOOD_RETURN + 3000 * GOOD_MS, 640 * GOOD_MS);
+    good_icm_all_pass(&id, 1);
+
+    make();
+    good_icm_pairs_anew(GOOD_RETURN + 3000 * GOOD_MS, 100 * GOOD_MS);
+    good_run_caught(id);
+}
+
 TEST(test_scenario_controller__a_record_that_one_database_lacks_is_caught)
 {
     make();
