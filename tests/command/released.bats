@@ -51,6 +51,10 @@ says_all() {
 @test "every JSON value, HTTP route and metric of each release still exists with the same type" {
     face_later_json "$BATS_TEST_TMPDIR" >"$BATS_TEST_TMPDIR/face"
 
+    # Only a run that lost its leader has the time of an election, and the node that is killed below leads only by chance.
+    "$REHOME" scenario run split-vote --backend sim --quiet >/dev/null
+    face_values check <<<"$("$REHOME" check latest --json)" >>"$BATS_TEST_TMPDIR/face"
+
     # Only a run that did not pass has a check that decides it.
     run -1 "$REHOME" chaos "${face_chaos[@]}" --seed 1 --faults service_crash --at-most steady_ms=1
     face_values check <<<"$("$REHOME" check latest --json)" >>"$BATS_TEST_TMPDIR/face"
