@@ -238,8 +238,10 @@ static void look_at_shared_leg(struct audit *a, const struct callmanager *cm, co
         const bool up = registry_service_up(cm->registry, p->server, SERVICE_CALLMANAGER);
         audit_rule_always(c, cm->mesh[p->server.v].up && (up || p->dialled),
                           "a call keeps a party of a lost node");
-        audit_rule_always(c, !proc_id_some(server) || proc_id_eq(server, p->server),
-                          "a call keeps a party that has moved");
+        audit_rule_always(c, !proc_id_eq(server, cm->self),
+                          "a call keeps a party that has come here");
+        audit_rule_soon(c, AUDIT_CLEAR, !proc_id_some(server) || proc_id_eq(server, p->server),
+                        "a call keeps a party that has moved");
         return;
     }
 

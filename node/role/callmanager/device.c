@@ -87,10 +87,7 @@ static void drop_legs(struct callmanager *cm, struct device_id device, enum reas
 
         party_publish(cm, p, DEVICE_EVENT_DISCONNECTED, reason, (struct call_id){0});
         if (!proc_id_eq(p->owner, cm->self)) {
-            struct msg *m = callmanager_out(cm, MSG_SDL_GONE, p->call.v);
-            m->sdl_gone =
-                (struct msg_sdl_gone){.call = p->call, .device = p->device, .reason = reason};
-            world_send(cm->world, LINK_SDL, p->owner, m);
+            mesh_gone(cm, p->owner, p->call, p->device, reason);
             party_drop(cm, p);
             continue;
         }
@@ -360,15 +357,17 @@ static void route_point_changed(struct callmanager *cm, struct device_id device,
     route_point_held(cm, device);
 }
 
-/* Remove the device's legs from our calls if they are on a node other than its new owner. */
-static void drop_stale_legs(struct callmanager *cm, const struct device *d,
-                            const struct registry_device *r)
+/* The device has moved here: remove the legs that it has in our calls at other nodes.
+ *
+ * After a move between two other nodes, the old one reports the end of its legs. Our replica cannot
+ * decide that, because it may lag, and show a move that is older than the leg. */
+static void drop_stale_legs(struct callmanager *cm, const struct device *d)
 {
     for (uint32_t i = d->parties, next; i != 0; i = next) {
         struct party *p = party_at(cm, i);
         next = p->next;
-        if (!proc_id_eq(p->server, cm->self) && !proc_id_eq(p->server, r->owner) &&
-            proc_id_some(r->owner)) {
+        if (!proc_id_eq(p->server, cm->self)) {
+            mesh_gone(cm, p->server, p->call, p->device, REASON_UNREGISTERED);
             call_party_gone(cm, call_find(cm, p->call), p, REASON_UNREGISTERED);
             next = d->parties;
         }
@@ -397,7 +396,9 @@ void device_registry_changed(struct callmanager *cm, struct device_id device)
     bool ours = r->state == DEVICE_STATE_REGISTERED && proc_id_eq(r->owner, cm->self) &&
                 incarnation_eq(r->incarnation, cm->incarnation);
 
-    drop_stale_legs(cm, d, r);
+    if (proc_id_eq(r->owner, cm->self)) {
+        drop_stale_legs(cm, d);
+    }
     if (d->kind == DEVICE_KIND_ROUTE_POINT) {
         route_point_changed(cm, device, ours);
         return;

@@ -69,8 +69,8 @@ void mesh_link_down(struct callmanager *cm, struct proc_id peer)
 
 /* ---- A node is lost ---- */
 
-static void send_gone(struct callmanager *cm, struct proc_id to, struct call_id call,
-                      struct device_id device, enum reason reason)
+void mesh_gone(struct callmanager *cm, struct proc_id to, struct call_id call,
+               struct device_id device, enum reason reason)
 {
     struct msg *m = callmanager_out(cm, MSG_SDL_GONE, call.v);
     m->sdl_gone = (struct msg_sdl_gone){.call = call, .device = device, .reason = reason};
@@ -105,7 +105,7 @@ static void owner_lost(struct callmanager *cm, struct party *p)
 
     /* A replica that lags may show the death of an owner that has come back. */
     if (mesh_is_up(cm, p->owner)) {
-        send_gone(cm, p->owner, p->call, p->device, REASON_DROPPED_IN_SETUP);
+        mesh_gone(cm, p->owner, p->call, p->device, REASON_DROPPED_IN_SETUP);
     }
     preserve_or_end(cm, p);
 }
@@ -179,7 +179,7 @@ static void give_up_legs(struct callmanager *cm, struct proc_id node, uint32_t i
         const struct party *p = &cm->parties[i];
         if (has_lost_server(cm, p, node, incarnation) &&
             call_id_some(p->consult_of) == consultations) {
-            send_gone(cm, node, p->call, p->device, REASON_DROPPED_IN_SETUP);
+            mesh_gone(cm, node, p->call, p->device, REASON_DROPPED_IN_SETUP);
         }
     }
 }
@@ -236,7 +236,7 @@ static void take_offer(struct callmanager *cm, struct proc_id peer, const struct
         reason = p == NULL ? REASON_FULL : REASON_NONE;
     }
     if (reason != REASON_NONE) {
-        send_gone(cm, peer, o->call, o->device, reason);
+        mesh_gone(cm, peer, o->call, o->device, reason);
         return;
     }
 
@@ -320,7 +320,7 @@ static void take_leg(struct callmanager *cm, struct proc_id peer, const struct m
         party_move(cm, p, m->call);
     }
     if (p == NULL || !proc_id_eq(p->owner, peer)) {
-        send_gone(cm, peer, m->call, m->device, REASON_NO_CALL);
+        mesh_gone(cm, peer, m->call, m->device, REASON_NO_CALL);
         return;
     }
 
@@ -421,7 +421,7 @@ static void take_offered(struct callmanager *cm, struct proc_id peer,
 
     /* Either the offer was withdrawn, or an sdl_gone for the device's earlier leg in this call was
      * taken for its answer. In the second case the server has a leg that nothing else would end. */
-    send_gone(cm, peer, m->call, m->device, REASON_DROPPED_IN_SETUP);
+    mesh_gone(cm, peer, m->call, m->device, REASON_DROPPED_IN_SETUP);
 }
 
 void mesh_message(struct callmanager *cm, enum link link, struct proc_id peer,

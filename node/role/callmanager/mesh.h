@@ -32,6 +32,9 @@ void mesh_node_lost(struct callmanager *cm, struct proc_id node, uint32_t incarn
 /* The node's CallManager has a new incarnation: preserve or drop our legs in the calls of its older
  * ones. */
 void mesh_node_restarted(struct callmanager *cm, struct proc_id node, uint32_t incarnation);
+/* Tell the other node of a leg that this one has given up. */
+void mesh_gone(struct callmanager *cm, struct proc_id to, struct call_id call,
+               struct device_id device, enum reason reason);
 /* Offer a call to the server of a party. */
 void mesh_offer(struct callmanager *cm, const struct party *p);
 /* Report at the route point, which `server` holds, that a call routed from there has failed. */
