@@ -144,7 +144,9 @@ enum link { LINK_MAP(LINK_ENUM) LINK_COUNT };
     X(PRIVATE_DATA, private_data, PrivateData, LINK_BIT(PRIVATE))                                \
     X(SDL_CLAIMS, sdl_claims, SdlClaims, LINK_BIT(SDL))                                          \
     X(SDL_OPEN_POINT, sdl_open_point, SdlOpenPoint, LINK_BIT(SDL))                               \
-    X(SDL_DIALOG, sdl_dialog, SdlDialog, LINK_BIT(SDL))
+    X(SDL_DIALOG, sdl_dialog, SdlDialog, LINK_BIT(SDL))                                          \
+    X(STATION_STRANDED, station_stranded, StationStranded, LINK_BIT(STATION))                    \
+    X(STATION_TAKEOVER, station_takeover, StationTakeover, LINK_BIT(STATION))
 
 /* Parts of messages. X(NAME, name, ProtobufName) */
 #define PART_MAP(X)                                     \

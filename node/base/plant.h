@@ -52,7 +52,8 @@
     X(TWO_OWNERS, "two-owners", "ISL-1", "a node keeps a phone that has moved to its neighbour")   \
     X(NO_RESTORE, "no-restore", "ISL-2", "provisional registrations never reach the registry")     \
     X(NEWER_WINS, "newer-wins", "ISL-3", "of two registrations at a heal the newer one stays")     \
-    X(LEAVE_POINTS, "leave-points", "LIVE-1", "the route points of a dead node stay closed")
+    X(LEAVE_POINTS, "leave-points", "LIVE-1", "the route points of a dead node stay closed")       \
+    X(STAY_LEASELESS, "stay-leaseless", "LIVE-2", "devices stay at a node that has no lease")
 
 enum plant {
     PLANT_NONE,

@@ -10,6 +10,7 @@ rehome_library(fleet FLOOR 4
         fleet_keepalive.c
         fleet_op.c
         fleet_order.c
+        fleet_takeover.c
         leg_log.c
         own_clients.c
         phone_traffic.c

@@ -5,6 +5,7 @@
 #include "node/process/fleet_keepalive.h"
 #include "node/process/fleet_op.h"
 #include "node/process/fleet_order.h"
+#include "node/process/fleet_takeover.h"
 #include "node/process/phone_traffic.h"
 
 #include <stdio.h>
@@ -512,7 +513,11 @@ static void on_station(struct fleet *f, struct proc_id peer, const struct msg *m
     struct phone *p = fleet_phone(f, device);
     struct gateway *g = gateway_at(f, device);
 
-    if (p != NULL) {
+    if (msg->kind == MSG_STATION_STRANDED) {
+        fleet_takeover_ask(f, peer);
+    } else if (msg->kind == MSG_STATION_TAKEOVER) {
+        fleet_takeover_offered(f, peer, msg->station_takeover.node);
+    } else if (p != NULL) {
         phone_message(p, &f->env, f->now, peer, msg);
         after_phone(f, p);
     } else if (g != NULL) {

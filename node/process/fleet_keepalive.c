@@ -22,13 +22,13 @@ static void end_silences(struct fleet *f)
 
     for (struct gateway *g = f->gateways; g < f->gateways + f->gateways_n; g++) {
         if (silence_has_lasted(&g->station, &f->env, f->now, step)) {
-            gateway_time_out(g, &f->env, f->now);
+            gateway_give_up(g, &f->env, f->now, REASON_TIMEOUT);
             fleet_touch(f, g->station.device);
         }
     }
     for (struct phone *p = f->phones; p < f->phones + f->phones_n; p++) {
         if (p->station.waits && silence_has_lasted(&p->station, &f->env, f->now, step)) {
-            phone_time_out(p, &f->env, f->now);
+            phone_give_up(p, &f->env, f->now, REASON_TIMEOUT);
             fleet_touch(f, p->station.device);
         }
     }

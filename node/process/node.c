@@ -2,6 +2,8 @@
 
 #include "node/edge/sip/sip_preserved.h"
 #include "node/process/node_op.h"
+#include "node/role/callmanager/takeover.h"
+#include "node/role/ctimanager/reach.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -301,6 +303,10 @@ void node_poll(struct node *n, struct instant now)
             break;
         }
     }
+
+    const struct member_standing *standing = &n->member.standing;
+    takeover_standing(&n->callmanager, now, standing->stranded, standing->steady);
+    reach_standing(&n->ctimanager, now, standing->stranded);
 
     if (n->transferring) {
         node_op_check(n);

@@ -3,6 +3,7 @@ rehome_library(replica FLOOR 2
         member.c
         member_lead.c
         member_queue.c
+        member_standing.c
         replica.c
         replica_entry.c
         replica_era.c

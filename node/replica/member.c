@@ -129,6 +129,7 @@ enum err member_start(struct member *m, struct instant now)
 
     const struct world *w = m->config.world;
     m->renew_at = m->lease_until = now;
+    m->standing = (struct member_standing){.looked = now};
 
     w->listen(w->context, LINK_MEMBER, true);
     /* Of each pair of nodes, the one with the lower id connects. */
@@ -280,6 +281,9 @@ void member_message(struct member *m, struct instant now, struct proc_id peer,
         member_lead_renew(m, now, peer, &msg->lease_renew);
     } else if (msg->kind == MSG_LEASE_GRANTED) {
         on_granted(m, &msg->lease_granted);
+        if (msg->lease_granted.granted_ms > 0) {
+            member_standing_granted(m, now);
+        }
     } else if (msg->kind == MSG_DISMISSED) {
         replica_members_dismiss(&m->replica, peer, msg->dismissed.index);
     } else if (msg->kind == MSG_READ_INDEX) {
@@ -392,6 +396,7 @@ void member_poll(struct member *m, struct instant now)
     m->serving = serving;
 
     update_leader_lease(m, now);
+    member_standing_update(m, now);
     report_lease_change(m, now);
 
     /* Send the next batch before delivering results, so that its disk write overlaps that work. */
@@ -403,8 +408,12 @@ void member_poll(struct member *m, struct instant now)
     deliver_changes(m, now);
     member_queue_deliver(m, now);
 
-    for (enum service s = SERVICE_NONE + 1; s < SERVICE_COUNT; s++) {
-        announce(m, now, s);
+    if (member_standing_withdraws(m)) {
+        member_lead_declare_down(m, now, m->config.self);
+    } else {
+        for (enum service s = SERVICE_NONE + 1; s < SERVICE_COUNT; s++) {
+            announce(m, now, s);
+        }
     }
 
     member_lead_poll(m);

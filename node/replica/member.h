@@ -13,6 +13,7 @@
 #ifndef NODE_REPLICA_MEMBER_H
 #define NODE_REPLICA_MEMBER_H
 
+#include "node/replica/member_standing.h"
 #include "node/replica/replica.h"
 
 #define MEMBER_QUEUE_MAX 10240 /* commands of the local roles not yet answered */
@@ -116,6 +117,7 @@ struct member {
     uint64_t renew_seq, lease_term;
     struct instant stamp; /* the leader's timestamp in lease_term, echoed in renewals */
     struct instant renewed[MEMBER_RENEWALS]; /* when renewal seq % MEMBER_RENEWALS was sent */
+    struct member_standing standing;
 
     /* Leader. */
     uint64_t led_term; /* 0: it did not lead at the last poll */

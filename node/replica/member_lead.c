@@ -216,17 +216,25 @@ void member_lead_tick(struct member *m, struct instant now)
 
     for (uint16_t i = 0; i < PROCS_MAX && m->serving; i++) {
         struct proc_id id = {(uint16_t)(i + 1)};
-        const struct registry_node *n = registry_node(m->config.registry, id);
-        struct member_peer *p = peer_at(m, id);
-        if (n == NULL || !n->up || p->down_proposed || proc_id_eq(id, m->config.self) ||
-            instant_since(now, p->counted).us < m->config.topology->timers.node_down_after.us) {
-            continue;
+        const struct duration silence = instant_since(now, peer_at(m, id)->counted);
+        if (!proc_id_eq(id, m->config.self) &&
+            silence.us >= m->config.topology->timers.node_down_after.us) {
+            member_lead_declare_down(m, now, id);
         }
-
-        const struct msg_command down = {
-            .kind = COMMAND_NODE_DOWN, .node = id, .incarnation = n->incarnation};
-        p->down_proposed = member_queue_add(m, now, &down, 0, true) == ERR_OK;
     }
+}
+
+void member_lead_declare_down(struct member *m, struct instant now, struct proc_id node)
+{
+    const struct registry_node *n = registry_node(m->config.registry, node);
+    struct member_peer *p = peer_at(m, node);
+    if (n == NULL || !n->up || p->down_proposed) {
+        return;
+    }
+
+    const struct msg_command down = {
+        .kind = COMMAND_NODE_DOWN, .node = node, .incarnation = n->incarnation};
+    p->down_proposed = member_queue_add(m, now, &down, 0, true) == ERR_OK;
 }
 
 void member_lead_down_done(struct member *m, struct proc_id node)

@@ -25,6 +25,8 @@ void member_lead_end(struct member *m);
 void member_lead_poll(struct member *m);
 /* Declare silent nodes dead. */
 void member_lead_tick(struct member *m, struct instant now);
+/* Propose NODE_DOWN, unless that is done or under way. A follower does so only for itself. */
+void member_lead_declare_down(struct member *m, struct instant now, struct proc_id node);
 /* The NODE_DOWN that we proposed for `node` has its result. */
 void member_lead_down_done(struct member *m, struct proc_id node);
 /* The time until which a leader may trust its leadership, given when a majority of voters last

@@ -91,12 +91,26 @@ void station_init(struct station *s, const struct station_env *env, struct devic
     };
 }
 
+static struct instant answer_due(const struct station *s, const struct station_env *env,
+                                 struct instant now)
+{
+    const struct duration wait = topology_register_wait(&env->topology->timers);
+    return instant_add(now, (struct duration){wait.us << s->doublings});
+}
+
+/* Each request cancels the one before it. With a fixed timeout, a cluster that commits more slowly
+ * would therefore never register the device. */
+static void wait_longer(struct station *s)
+{
+    s->doublings = min(s->doublings + 1, (uint32_t)STATION_DOUBLINGS_MAX);
+}
+
 static void send_register(struct station *s, struct station_env *env, struct instant now,
                           struct proc_id node, bool fallback)
 {
     s->counter++;
     s->asked = node;
-    s->deadline = instant_add(now, topology_register_wait(&env->topology->timers));
+    s->deadline = answer_due(s, env, now);
     if (!fallback) {
         s->deadline.us +=
             (int64_t)(topology_devices(env->topology) / WAIT_STEP_DEVICES) * WAIT_STEP_US;
@@ -137,7 +151,12 @@ static void ask_next(struct station *s, struct station_env *env, struct instant 
         any = any || station_env_up(env, g->members[i]);
     }
 
+    if (s->timed_out) {
+        wait_longer(s);
+    }
+
     fsm_move(s, INPUT_EXHAUSTED);
+    s->timed_out = false;
     s->asked = (struct proc_id){0};
     s->tried = 0;
     s->cursor = 0;
@@ -167,8 +186,9 @@ static struct instant fallback_time(const struct station *s, const struct statio
     struct instant first = INSTANT_NEVER;
     uint32_t n = 0;
     for (; n < g->members_n && !proc_id_eq(g->members[n], s->owner) && !PLANTED(NO_FALLBACK); n++) {
-        bool up = station_env_up(env, g->members[n]);
-        times[n] = up ? instant_add(env->up_since[g->members[n].v], watch) : INSTANT_NEVER;
+        const struct proc_id node = g->members[n];
+        const struct instant since = {max(env->up_since[node.v].us, env->stranded_at[node.v].us)};
+        times[n] = station_env_up(env, node) ? instant_add(since, watch) : INSTANT_NEVER;
         first = instant_min(first, times[n]);
     }
 
@@ -304,6 +324,8 @@ static void on_registered(struct station *s, struct station_env *env, struct pro
     s->target = (struct proc_id){0};
     s->tried = 0;
     s->cursor = 0;
+    s->doublings = 0;
+    s->timed_out = false;
     s->misses = 0;
     s->unanswered = false;
     stop_waiting(s);
@@ -487,6 +509,22 @@ bool station_keepalive(struct station *s, struct station_env *env, bool standby,
     return false;
 }
 
+bool station_may_move(const struct station *s, const struct station_env *env, struct proc_id node,
+                      struct proc_id backup)
+{
+    return station_served(s, node, s->epoch) && s->home != STATION_HOME_SENT &&
+           topology_rank(env->topology, s->group, backup) < GROUP_MEMBERS_MAX;
+}
+
+/* A stranded node may get no news from the registry. It would keep the device's legs until the
+ * registration expires. */
+static void send_unregister(const struct station *s, struct station_env *env)
+{
+    env->msg.station_unregister = (struct msg_station_unregister){
+        .device = s->device, .counter = s->counter, .epoch = s->epoch};
+    station_env_send(env, s->owner, s->device, MSG_STATION_UNREGISTER);
+}
+
 void station_lose(struct station *s, struct station_env *env, struct instant now,
                   enum reason reason, struct call_id call)
 {
@@ -513,9 +551,14 @@ void station_lose(struct station *s, struct station_env *env, struct instant now
     s->unanswered = false;
     s->misses = 0;
 
-    /* After a timeout the old owner's link may still be up although it is hung, so try it last. */
+    if (reason == REASON_NO_QUORUM) {
+        send_unregister(s, env);
+    }
+
+    /* The link to a hung or stranded owner may still be up, so try it last. */
+    const bool avoids = reason == REASON_TIMEOUT || reason == REASON_NO_QUORUM;
     uint32_t rank = topology_rank(env->topology, s->group, s->owner);
-    s->cursor = reason == REASON_TIMEOUT ? (rank + 1) % g->members_n : 0;
+    s->cursor = avoids ? (rank + 1) % g->members_n : 0;
     s->tried = 0;
 
     if (!busy) {
@@ -553,7 +596,7 @@ static void ask_for_fallback(struct station *s, struct station_env *env, struct 
 
     s->home = STATION_HOME_ASKED;
     s->target = target;
-    s->deadline = instant_add(now, topology_register_wait(&env->topology->timers));
+    s->deadline = answer_due(s, env, now);
     env->msg.station_fallback =
         (struct msg_station_fallback){.device = s->device, .epoch = s->epoch, .target = target};
     station_env_send(env, s->owner, s->device, MSG_STATION_FALLBACK);
@@ -568,7 +611,10 @@ void station_tick(struct station *s, struct station_env *env, struct instant now
     s->deadline = INSTANT_NEVER;
     switch (s->state) {
     case STATION_UNREGISTERED:
+        ask_next(s, env, now);
+        return;
     case STATION_REGISTERING:
+        s->timed_out = true;
         ask_next(s, env, now);
         return;
     case STATION_PRESERVED:
@@ -596,6 +642,7 @@ void station_tick(struct station *s, struct station_env *env, struct instant now
         if (s->home == STATION_HOME_SENT) {
             send_keepalive(s, env); /* the owner repeats a reset that was ignored meanwhile */
         }
+        wait_longer(s);
         cancel_fallback(s, env, now, env->topology->timers.fallback_watch);
         return;
     }

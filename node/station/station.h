@@ -18,6 +18,8 @@
 
 #define STATION_SLOTS 20 /* a process sends its keepalives in this many bursts per interval */
 
+#define STATION_DOUBLINGS_MAX 3 /* a timeout grows to at most eight times its length */
+
 #define STATION_STATE_MAP(X)                                     \
     X(STATION, UNREGISTERED, unregistered, "waits to ask again") \
     X(STATION, REGISTERING, registering, "has asked")            \
@@ -49,6 +51,8 @@ struct station {
     struct proc_id target; /* the node to fall back to */
     uint32_t cursor;       /* the group member to try next */
     uint32_t tried;        /* members asked in this round */
+    uint32_t doublings;    /* of the registration timeout */
+    bool timed_out;        /* a member of this round did not answer in time */
     uint32_t epoch;
     uint64_t counter;
     uint32_t misses;
@@ -81,8 +85,11 @@ bool station_message(struct station *s, struct station_env *env, struct instant 
  * Returns  true if too many keepalives are unanswered; the caller must then call station_lose */
 MUST_CHECK bool station_keepalive(struct station *s, struct station_env *env, bool standby,
                                   bool forgive);
+/* Whether the device is at `node`, is not leaving it already, and has `backup` in its group. */
+bool station_may_move(const struct station *s, const struct station_env *env, struct proc_id node,
+                      struct proc_id backup);
 /* The CallManager is lost. If `call` names a preserved call, the device registers again only after
- * station_call_over; if it is none, at once. */
+ * station_call_over; if it is none, at once. With NO_QUORUM the node still runs, and is told. */
 void station_lose(struct station *s, struct station_env *env, struct instant now,
                   enum reason reason, struct call_id call);
 /* The preserved call is over: register again. */

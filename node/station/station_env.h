@@ -60,6 +60,7 @@ struct station_env {
     struct instant started;
     bool up[PROCS_MAX + 1]; /* STATION links, by proc_id */
     struct instant up_since[PROCS_MAX + 1];
+    struct instant stranded_at[PROCS_MAX + 1]; /* the node's last station_stranded; 0: none */
     bool timed_out[PROCS_MAX + 1]; /* the link ended in silence, which a SIP phone cannot know */
     bool host_gone[PROCS_MAX + 1]; /* see silence_look */
     struct msg msg;                /* the outgoing message; too large to build on the stack */

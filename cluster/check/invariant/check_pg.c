@@ -214,6 +214,19 @@ static bool was_hindered(const struct history *h, struct proc_id side, int64_t f
     return ways_hindered(h, manager, side, from, until);
 }
 
+/* Whether `e` is the side's standby because it reached no device, and its CTI Manager's node had
+ * indeed lacked a lease, or been parted from another node, since `from`. */
+static bool is_outweighed(const struct history *h, const struct event *e, int64_t from)
+{
+    if (e->kind != EVENT_PG_STANDBY || e->reason != REASON_OUTWEIGHED) {
+        return false;
+    }
+
+    const struct proc_id manager = topology_proc_of(h->topology, e->proc)->ctimanager_node;
+    return history_lacked_lease(h, manager, from, e->at.us) ||
+           !ways_node_sound(h, manager, from, e->at.us);
+}
+
 /* Whether the side had a cause to lose control between its PG_ACTIVE event and `until`. */
 static bool failed_between(const struct history *h, const struct event *active, int64_t until)
 {
@@ -232,6 +245,9 @@ static bool failed_between(const struct history *h, const struct event *active, 
     for (size_t i = history_from(h, from); i < h->events_n && h->events[i].at.us <= until; i++) {
         const struct event *e = &h->events[i];
         bool own = proc_id_eq(e->proc, side);
+        if (own && is_outweighed(h, e, recent)) {
+            return true;
+        }
         if ((own && e->kind == EVENT_PROVIDER_DOWN) || is_regrant(h, e, side, active) ||
             is_overruled(h, e, active) || is_handover(h, e, active) ||
             (own && e->kind == EVENT_PG_STANDBY && e->reason == REASON_NO_CONTROLLER &&

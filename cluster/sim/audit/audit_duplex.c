@@ -100,6 +100,11 @@ static void check_sleep(const struct step *s)
     }
 }
 
+static bool only_peer_reaches(const struct duplex *d)
+{
+    return d->weight == 0 && d->peer_weight > 0 && d->peer_provider && d->peer_controller;
+}
+
 static void check_asking(const struct step *s)
 {
     const struct duplex *d = s->is;
@@ -124,7 +129,7 @@ static void check_asking(const struct step *s)
     const bool held_down = !instant_reached(s->proc->now, d->hold_until);
     note_since(s, &side->idle_us,
                d->state == DUPLEX_STANDBY && d->provider_up && d->answered && !d->peer_active &&
-                   !held_down && age_us > start_us);
+                   !held_down && !only_peer_reaches(d) && age_us > start_us);
     audit_rule_always(s->c, !is_later(s, side->idle_us, retry_us << DUPLEX_ASK_DOUBLINGS),
                       "a side that could act does not ask");
 

@@ -281,7 +281,11 @@ static void judge_commands(struct audit_node *n, struct instant now)
         "a result is held back");
     if (newest->command.kind == COMMAND_NODE_DOWN && newest->since.us == now.us &&
         n->member.turn.us != now.us) {
-        judge_death(n, newest->command.node, now);
+        if (proc_id_eq(newest->command.node, n->c.proc)) {
+            audit_rule_always(n->c, m->standing.stranded, "a node withdraws without a cause");
+        } else {
+            judge_death(n, newest->command.node, now);
+        }
     }
     if (m->answered == m->sent) {
         return;

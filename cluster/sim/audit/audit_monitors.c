@@ -93,7 +93,7 @@ static void look_at_monitors(struct audit *a, const struct ctimanager *m, const 
 static bool reaches(const struct ctimanager *m, struct device_id device)
 {
     const struct proc_id owner = m->registry->devices[device.v - 1].owner;
-    return proc_id_eq(owner, m->self) || m->sessions[owner.v];
+    return !m->stranded && (proc_id_eq(owner, m->self) || m->sessions[owner.v]);
 }
 
 static uint32_t reach_of(const struct ctimanager *m, const struct provider *p)

@@ -199,6 +199,7 @@ static void read_permission(struct audit *a, const struct callmanager *cm,
     } else if (phone && d->parties != 0) {
         due = REASON_BUSY;
     } else if (!registry_service_up(cm->registry, m->target, SERVICE_CALLMANAGER) ||
+               cm->now.us < cm->targets[m->target.v].watched.us ||
                (others >= limit && !(phone && policy == FALLBACK_AUTO))) {
         due = REASON_THROTTLED;
     }

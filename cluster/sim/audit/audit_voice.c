@@ -151,6 +151,9 @@ static enum service receiver_of(const struct audit_input *in)
     const enum msg_kind kind = in->msg->kind;
     switch ((int)in->link) {
     case LINK_STATION:
+        if (kind == MSG_STATION_STRANDED) {
+            return SERVICE_NONE; /* it is about no device */
+        }
         return proc_id_eq(in->from, in->at) && sip_edge_takes(kind) ? SERVICE_NONE
                                                                     : SERVICE_CALLMANAGER;
     case LINK_SDL:

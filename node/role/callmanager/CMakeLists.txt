@@ -16,6 +16,7 @@ rehome_library(callmanager FLOOR 3
         party_media.c
         route.c
         subscribers.c
+        takeover.c
     USES registry)
 
 rehome_test(callmanager_broker USES callmanager)

@@ -3,6 +3,7 @@
 #include "node/base/plant.h"
 #include "node/role/callmanager/device_talk.h"
 #include "node/role/callmanager/device_trunk.h"
+#include "node/role/callmanager/takeover.h"
 
 #include <string.h>
 
@@ -34,6 +35,7 @@ static void clear_state(struct callmanager *cm)
 
     memset(cm->devices, 0, (cm->devices_n + 1) * sizeof cm->devices[0]);
     memset(cm->moves, 0, sizeof cm->moves);
+    memset(cm->targets, 0, sizeof cm->targets);
     memset(cm->mesh, 0, sizeof cm->mesh);
 
     cm->proposed_n = cm->queue_first = cm->queue_last = 0;
@@ -95,6 +97,10 @@ bool callmanager_may_work(const struct callmanager *cm)
 
 static void station_message(struct callmanager *cm, struct proc_id peer, const struct msg *msg)
 {
+    if (msg->kind == MSG_STATION_STRANDED) {
+        takeover_asked(cm, peer, &msg->station_stranded);
+        return;
+    }
     if (device_trunk_message(cm, peer, msg)) {
         return;
     }
@@ -169,6 +175,8 @@ static void node_changed(struct callmanager *cm, struct proc_id node, bool up,
     if (proc_id_eq(node, cm->self)) {
         return;
     }
+
+    device_move_watch(cm, node, up, incarnation);
 
     uint32_t low = (uint32_t)incarnation.v & 0xffffu;
     if (up) {

@@ -10,7 +10,8 @@
  *
  * Modules: device (registrations), device_move (fall-backs), keypad (dialling and key presses),
  * call and feature (calls owned here), route (ringing and queueing), party (legs), dialplan
- * (numbers), mesh (other CallManagers), broker and subscribers (CTI Managers).
+ * (numbers), mesh (other CallManagers), broker and subscribers (CTI Managers), takeover (nodes
+ * without a lease).
  *
  * Source: docs/reference/protocol/station.md, docs/reference/protocol/calls.md,
  * docs/reference/protocol/route-points.md. */
@@ -64,6 +65,7 @@ struct callmanager {
     uint32_t devices_n;
     uint32_t moves_n; /* high-water mark of `moves` */
     struct device_move moves[DEVICE_MOVES_MAX];
+    struct device_move_target targets[PROCS_MAX + 1];
     uint32_t proposed_n;              /* registrations without a result yet */
     uint32_t queue_first, queue_last; /* devices whose registration waits to be proposed; 0: none */
     struct instant next_turn;         /* rate limit: the next free registration time */
@@ -79,6 +81,10 @@ struct callmanager {
     uint32_t parties_n, parties_free;
     uint32_t parties_used;                 /* the highest slot that ever held a party */
     uint32_t party_buckets[PARTY_BUCKETS]; /* by call, because a gateway has hundreds of legs */
+
+    /* For takeover.c. */
+    bool steady;
+    struct instant notice_at; /* the fleets get no station_stranded before this */
 
     /* For mesh.c. */
     struct mesh_peer mesh[PROCS_MAX + 1];

@@ -11,6 +11,21 @@ struct duration device_move_timeout(const struct topology *t)
                              duration_ms(DEVICE_MOVE_SLACK_MS).us};
 }
 
+void device_move_watch(struct callmanager *cm, struct proc_id node, bool up,
+                       struct incarnation incarnation)
+{
+    struct device_move_target *target = &cm->targets[node.v];
+    if (!up) {
+        target->down = incarnation;
+        return;
+    }
+
+    if (incarnation_eq(target->down, incarnation)) {
+        target->watched = instant_add(cm->now, cm->topology->timers.fallback_watch);
+    }
+    target->down = (struct incarnation){0};
+}
+
 void device_move_expire(struct callmanager *cm)
 {
     for (uint32_t i = 0; i < cm->moves_n; i++) {
@@ -114,7 +129,8 @@ enum reason device_move_permit(struct callmanager *cm, const struct msg_station_
     if (d->kind == DEVICE_KIND_PHONE && d->parties != 0) {
         return REASON_BUSY;
     }
-    if (!registry_service_up(cm->registry, m->target, SERVICE_CALLMANAGER)) {
+    if (!registry_service_up(cm->registry, m->target, SERVICE_CALLMANAGER) ||
+        !instant_reached(cm->now, cm->targets[m->target.v].watched)) {
         return REASON_THROTTLED;
     }
 

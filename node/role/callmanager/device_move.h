@@ -18,6 +18,17 @@ struct device_move {
     struct instant until;    /* when the permission expires; NEVER while a gateway drains */
 };
 
+/* Another CallManager, as the target of fall-backs. */
+struct device_move_target {
+    struct incarnation down; /* the one that the registry shows as down; none while it is up */
+    struct instant watched;  /* no device falls back to it before this */
+};
+
+/* The registry shows another CallManager as up or down. If it returns without a restart, its links
+ * to the devices may never have failed, so the owner keeps the fall-back watch for them. Otherwise
+ * a flapping link between two nodes would send them back and forth. */
+void device_move_watch(struct callmanager *cm, struct proc_id node, bool up,
+                       struct incarnation incarnation);
 /* How long a fall-back may take. The device is not rung here during that time, because the ringing
  * call would be dropped when the device registers with its new owner. */
 struct duration device_move_timeout(const struct topology *t);

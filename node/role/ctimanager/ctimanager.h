@@ -60,6 +60,7 @@ struct ctimanager {
     struct instant now; /* of the last message, registry change or tick */
     bool running;
     bool callmanager_up;
+    bool stranded; /* the node has long been without a lease */
     struct incarnation incarnation;
     uint32_t devices_n;
     uint64_t providers_made; /* since the service started; the low bits of a provider id */

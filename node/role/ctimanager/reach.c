@@ -32,7 +32,7 @@ static void send_reach(struct ctimanager *m, struct provider *p)
 {
     const struct topology_proc *side = topology_proc_of(m->topology, p->peer);
     ASSERT(side != NULL);
-    uint32_t devices = count(m, side->pair);
+    uint32_t devices = m->stranded ? 0 : count(m, side->pair);
     if (p->state != PROVIDER_OPEN || devices == p->reach) {
         return;
     }
@@ -48,6 +48,14 @@ static void send_reach(struct ctimanager *m, struct provider *p)
 void reach_changed(struct ctimanager *m, struct instant now)
 {
     m->reach_at = instant_min(m->reach_at, instant_add(now, duration_ms(REACH_EVERY_MS)));
+}
+
+void reach_standing(struct ctimanager *m, struct instant now, bool stranded)
+{
+    if (m->running && stranded != m->stranded) {
+        reach_changed(m, now);
+    }
+    m->stranded = stranded;
 }
 
 void reach_session(struct ctimanager *m, struct instant now, struct proc_id node, bool up)

@@ -1,7 +1,8 @@
 /* reach: how much of the cluster a PG side reaches through this CTI Manager, which is its weight.
  *
  * A device of the side's pair counts while its owner is this node, or one that the local
- * CallManager has a session with. The count is sent to the side when it has changed, at most every
+ * CallManager has a session with. None counts at a stranded node, which cannot route, and whose
+ * replica may be out of date. The count is sent to the side when it has changed, at most every
  * REACH_EVERY_MS.
  *
  * Source: docs/reference/protocol/private.md, "Side weight". */
@@ -18,6 +19,8 @@ struct provider;
 
 /* The local CallManager's session with `node` came up or went down. */
 void reach_session(struct ctimanager *m, struct instant now, struct proc_id node, bool up);
+/* Whether the node is stranded (node/replica/member_standing.h). */
+void reach_standing(struct ctimanager *m, struct instant now, bool stranded);
 /* Schedule a recount, because devices may have changed owner. */
 void reach_changed(struct ctimanager *m, struct instant now);
 /* Send a newly opened provider its first count. */

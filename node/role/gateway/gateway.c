@@ -131,7 +131,8 @@ static void orphan_legs(struct gateway *g, struct station_env *env, struct insta
     }
 }
 
-static void lose(struct gateway *g, struct station_env *env, struct instant now, enum reason reason)
+void gateway_give_up(struct gateway *g, struct station_env *env, struct instant now,
+                     enum reason reason)
 {
     orphan_legs(g, env, now, g->station.owner, reason);
     station_lose(&g->station, env, now, reason, (struct call_id){0});
@@ -160,7 +161,7 @@ void gateway_link_down(struct gateway *g, struct station_env *env, struct instan
     if (g->design->trunk) {
         orphan_legs(g, env, now, node, REASON_SERVICE_LOST);
     } else if (!is_off(g) && station_link_down(&g->station, env, now, node)) {
-        lose(g, env, now, REASON_SERVICE_LOST);
+        gateway_give_up(g, env, now, REASON_SERVICE_LOST);
     }
 }
 
@@ -174,7 +175,7 @@ void gateway_keepalive(struct gateway *g, struct station_env *env, struct instan
     if (g->design->trunk) {
         trunk_keepalive(g, env, now, forgive);
     } else if (station_keepalive(&g->station, env, standby, forgive)) {
-        lose(g, env, now, REASON_TIMEOUT);
+        gateway_give_up(g, env, now, REASON_TIMEOUT);
     }
 }
 
@@ -223,11 +224,6 @@ void gateway_set_lost(struct gateway *g, struct station_env *env, struct instant
     } else {
         trunk_lose_cvp(g, env, now);
     }
-}
-
-void gateway_time_out(struct gateway *g, struct station_env *env, struct instant now)
-{
-    lose(g, env, now, REASON_TIMEOUT);
 }
 
 static void send_hangup(struct gateway *g, struct station_env *env, struct proc_id node,
@@ -331,6 +327,10 @@ static void on_call(struct gateway *g, struct station_env *env, struct instant n
         return;
     }
 
+    if (g->design->trunk && !call_id_some(c->leg.call)) {
+        trunk_answered(g, env, now, &c->leg);
+    }
+
     const bool was = call_leg_established(&c->leg);
     const bool kept = m->state == LEG_ENDED && g->design->trunk &&
                       trunk_keeps(g, env, now, c, (enum reason)m->reason);
@@ -396,7 +396,7 @@ void gateway_message(struct gateway *g, struct station_env *env, struct instant 
         if (lost && msg->kind == MSG_STATION_REGISTERED) {
             orphan_legs(g, env, now, peer, REASON_NOT_OWNER);
         } else if (lost) {
-            lose(g, env, now, REASON_SERVICE_LOST);
+            gateway_give_up(g, env, now, REASON_SERVICE_LOST);
         }
     } else if (msg->kind == MSG_STATION_CALL) {
         on_call(g, env, now, peer, &msg->station_call);

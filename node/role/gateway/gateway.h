@@ -27,8 +27,9 @@ struct gateway_channel {
 /* What a trunk knows of a member of its group. */
 struct gateway_member {
     uint32_t misses;
-    bool unanswered; /* the last keepalive */
-    bool silent;     /* it gets no call until it answers a keepalive */
+    uint32_t doublings; /* of the wait for its answer to a call */
+    bool unanswered;    /* the last keepalive */
+    bool silent;        /* it gets no call until it answers a keepalive */
 };
 
 struct gateway {
@@ -55,8 +56,9 @@ void gateway_link_down(struct gateway *g, struct station_env *env, struct instan
                        struct proc_id node);
 void gateway_message(struct gateway *g, struct station_env *env, struct instant now,
                      struct proc_id peer, const struct msg *msg);
-/* Give up the CallManager, after silence_has_lasted. */
-void gateway_time_out(struct gateway *g, struct station_env *env, struct instant now);
+/* Give up the CallManager, and register anew (station_lose). */
+void gateway_give_up(struct gateway *g, struct station_env *env, struct instant now,
+                     enum reason reason);
 void gateway_keepalive(struct gateway *g, struct station_env *env, struct instant now, bool standby,
                        bool forgive);
 bool gateway_media(struct gateway *g, struct station_env *env, struct instant now,

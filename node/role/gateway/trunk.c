@@ -79,6 +79,21 @@ static void leave_call(const struct gateway *g, struct station_env *env, const s
 
 /* -- Dialling. -- */
 
+/* At first the trunk waits for a node as long as the nodes wait for each other. */
+static struct duration answer_wait(const struct station_env *env, uint32_t doublings)
+{
+    const struct topology_timers *t = &env->topology->timers;
+    return (struct duration){(t->mesh_heartbeat.us * t->mesh_misses) << doublings};
+}
+
+void trunk_answered(struct gateway *g, const struct station_env *env, struct instant now,
+                    const struct call_leg *leg)
+{
+    if (instant_since(now, leg->begin).us < answer_wait(env, 0).us) {
+        g->members[rank_of(g, env, leg->server)].doublings = 0;
+    }
+}
+
 /* The idle leg of a kept caller still has both numbers. */
 static void dial(struct gateway *g, struct station_env *env, struct instant now,
                  struct gateway_channel *c)
@@ -100,9 +115,7 @@ static void dial(struct gateway *g, struct station_env *env, struct instant now,
     memcpy(m.ani, c->leg.from, sizeof m.ani);
     call_leg_begin(&c->leg, now, node, m.line, false, m.ani, m.number);
 
-    /* The trunk waits for a node as long as the nodes wait for each other. */
-    const struct topology_timers *t = &env->topology->timers;
-    c->dial_at = instant_add(now, (struct duration){t->mesh_heartbeat.us * t->mesh_misses});
+    c->dial_at = instant_add(now, answer_wait(env, g->members[rank_of(g, env, node)].doublings));
     c->kept = false;
 
     env->msg.station_dial = m;
@@ -163,11 +176,14 @@ bool trunk_keeps(struct gateway *g, struct station_env *env, struct instant now,
 /* -- Nodes that fail. -- */
 
 /* A node has not answered a call. Its other calls may be well, so only the callers that a CVP
- * server has waiting there move. */
+ * server has waiting there move. The node may just be slow, so its next call gets more time. */
 static void avoid(struct gateway *g, struct station_env *env, struct instant now,
                   struct proc_id node)
 {
-    g->members[rank_of(g, env, node)].silent = true;
+    struct gateway_member *member = &g->members[rank_of(g, env, node)];
+    member->silent = true;
+    member->doublings = min(member->doublings + 1, (uint32_t)STATION_DOUBLINGS_MAX);
+
     for (struct gateway_channel *c = g->channels; c < g->channels + g->channels_n; c++) {
         const bool waits = c->cvp != 0 && c->leg.answer.us == INSTANT_NEVER.us;
         if (c->leg.state != LEG_IDLE && proc_id_eq(c->leg.server, node) &&
@@ -195,7 +211,7 @@ void trunk_heard(struct gateway *g, const struct station_env *env, struct proc_i
 {
     const uint32_t rank = rank_of(g, env, node);
     if (rank < GROUP_MEMBERS_MAX) {
-        g->members[rank] = (struct gateway_member){0};
+        g->members[rank] = (struct gateway_member){.doublings = g->members[rank].doublings};
     }
 }
 

@@ -22,6 +22,9 @@ bool trunk_keeps(struct gateway *g, struct station_env *env, struct instant now,
 void trunk_tick(struct gateway *g, struct station_env *env, struct instant now,
                 struct gateway_channel *c);
 
+/* A node has answered the call of `leg` in time. */
+void trunk_answered(struct gateway *g, const struct station_env *env, struct instant now,
+                    const struct call_leg *leg);
 /* The link to the node came up, or the node answered a keepalive. */
 void trunk_heard(struct gateway *g, const struct station_env *env, struct proc_id node);
 void trunk_keepalive(struct gateway *g, struct station_env *env, struct instant now, bool forgive);

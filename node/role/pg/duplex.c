@@ -15,6 +15,7 @@ void duplex_init(struct duplex *d, const struct topology *topology, struct proc_
                          .pair = proc->pair,
                          .controller_lost = INSTANT_NEVER,
                          .peer_reaches_since = INSTANT_NEVER,
+                         .outweighed_since = INSTANT_NEVER,
                          .apart_since = INSTANT_NEVER};
 
     for (uint32_t i = 0; i < topology->procs_n; i++) {
@@ -284,8 +285,39 @@ void duplex_peer_gave_up(struct duplex *d, const struct msg_private_give_up *m)
     }
 }
 
+/* When a quorum returns, a node stays stranded for one more registration timeout, while one that has
+ * just started never was. The sides must not switch because of that. */
+struct duration duplex_outweighed_wait(const struct duplex *d)
+{
+    return (struct duration){2 * topology_register_wait(&d->topology->timers).us};
+}
+
+static void compare_weights(struct duplex *d, struct instant now)
+{
+    const bool peer_serves = d->peer_provider && d->peer_controller && d->peer_weight > 0;
+    if (d->weight == 0 && peer_serves) {
+        d->outweighed_since = instant_min(d->outweighed_since, now);
+    } else {
+        d->outweighed_since = INSTANT_NEVER;
+    }
+}
+
+static bool is_outweighed(const struct duplex *d)
+{
+    return d->outweighed_since.us != INSTANT_NEVER.us;
+}
+
+static struct instant hand_over_at(const struct duplex *d)
+{
+    return instant_add(d->outweighed_since, duplex_outweighed_wait(d));
+}
+
 static bool may_ask(const struct duplex *d, struct instant now)
 {
+    if (is_outweighed(d)) {
+        return false;
+    }
+
     return d->provider_up && proc_id_some(d->controller) && d->answered && !d->peer_active &&
            instant_reached(now, d->ask_at) && instant_reached(now, d->hold_until) &&
            (d->agreed != 0 || d->peer_lost || instant_reached(now, d->start_until));
@@ -347,6 +379,7 @@ static void forget_losses(struct duplex *d, struct instant now)
 
 enum duplex_order duplex_step(struct duplex *d, struct instant now, bool open, bool all_confirmed)
 {
+    compare_weights(d, now);
     if (d->state == DUPLEX_STANDBY && may_ask(d, now)) {
         d->state = DUPLEX_ASKING;
         send_hello(d, true, d->agreed != 0 ? d->agreed : d->highest);
@@ -371,6 +404,9 @@ enum duplex_order duplex_step(struct duplex *d, struct instant now, bool open, b
     }
     if (instant_reached(now, yield_at(d))) {
         return give_up(d, now, REASON_NO_CONTROLLER);
+    }
+    if (instant_reached(now, hand_over_at(d))) {
+        return give_up(d, now, REASON_OUTWEIGHED);
     }
     if (d->unsure) {
         return DUPLEX_NOTHING;
@@ -405,7 +441,7 @@ enum duplex_order duplex_step(struct duplex *d, struct instant now, bool open, b
 static struct instant next_ask_at(const struct duplex *d)
 {
     if (d->state != DUPLEX_STANDBY || !d->provider_up || !proc_id_some(d->controller) ||
-        !d->answered || d->peer_active) {
+        !d->answered || d->peer_active || is_outweighed(d)) {
         return INSTANT_NEVER;
     }
 
@@ -416,7 +452,8 @@ static struct instant next_ask_at(const struct duplex *d)
 
 struct instant duplex_deadline(const struct duplex *d)
 {
-    struct instant next = duplex_acts(d) ? yield_at(d) : next_ask_at(d);
+    struct instant next =
+        duplex_acts(d) ? instant_min(yield_at(d), hand_over_at(d)) : next_ask_at(d);
 
     if (d->answered && d->paired && !d->peer_up && !d->reported_apart) {
         next = instant_min(next, instant_add(d->apart_since, mesh_timeout(d)));

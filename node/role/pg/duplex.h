@@ -14,7 +14,8 @@
  *
  * A side's weight is the number of the pair's devices that it reaches. While the sides are apart
  * (no private link), the controller lets the heavier side take over. A side that has no controller
- * either gives up if it is the lighter one, since it is the one that is cut off.
+ * either gives up if it is the lighter one, since it is the one that is cut off. While they are
+ * linked, a side hands over only if it reaches no device at all, and its peer does.
  *
  * A side that "slept" (was stopped or starved) for long enough that its peer may have timed out may
  * have been replaced. It is then "unsure" and does nothing until the controller confirms its epoch.
@@ -60,8 +61,9 @@ struct duplex {
     uint32_t losses; /* recent losses of the provider */
     struct instant hold_until;
 
-    uint32_t weight, peer_weight; /* this side's, and the one that the peer last reported */
-    uint32_t reported_weight;     /* the weight last sent to the controller */
+    uint32_t weight, peer_weight;    /* this side's, and the one that the peer last reported */
+    uint32_t reported_weight;        /* the weight last sent to the controller */
+    struct instant outweighed_since; /* since when only the peer reaches devices; or NEVER */
     bool paired, reported_apart;
     struct instant apart_since; /* NEVER: the peer is linked */
 
@@ -83,6 +85,9 @@ struct duration duplex_sleep_max(const struct duplex *d);
 /* The side slept for longer than duplex_sleep_max. An acting side becomes unsure, and an asking
  * side asks again. */
 void duplex_slept(struct duplex *d);
+
+/* How long a side that reaches no device waits before it leaves the work to a peer that does. */
+struct duration duplex_outweighed_wait(const struct duplex *d);
 
 /* Inputs. Call duplex_step() afterwards for the next action. */
 void duplex_controller(struct duplex *d, struct instant now, struct proc_id controller);

@@ -122,7 +122,7 @@ static struct call_id preserve_or_drop_legs(struct phone *p, struct station_env 
     return preserved_call;
 }
 
-static void lose(struct phone *p, struct station_env *env, struct instant now, enum reason reason)
+void phone_give_up(struct phone *p, struct station_env *env, struct instant now, enum reason reason)
 {
     struct call_id preserved_call = preserve_or_drop_legs(p, env, now, reason);
     station_lose(&p->station, env, now, reason, preserved_call);
@@ -137,7 +137,7 @@ enum reason phone_register(struct phone *p, struct station_env *env, struct inst
         return REASON_BUSY;
     }
 
-    lose(p, env, now, REASON_ORDERED);
+    phone_give_up(p, env, now, REASON_ORDERED);
     return REASON_NONE;
 }
 
@@ -158,7 +158,7 @@ void phone_link_down(struct phone *p, struct station_env *env, struct instant no
                      struct proc_id node)
 {
     if (station_link_down(&p->station, env, now, node)) {
-        lose(p, env, now, REASON_SERVICE_LOST);
+        phone_give_up(p, env, now, REASON_SERVICE_LOST);
     }
 }
 
@@ -166,13 +166,8 @@ void phone_keepalive(struct phone *p, struct station_env *env, struct instant no
                      bool forgive)
 {
     if (station_keepalive(&p->station, env, standby, forgive)) {
-        lose(p, env, now, REASON_TIMEOUT);
+        phone_give_up(p, env, now, REASON_TIMEOUT);
     }
-}
-
-void phone_time_out(struct phone *p, struct station_env *env, struct instant now)
-{
-    lose(p, env, now, REASON_TIMEOUT);
 }
 
 static void send_key(struct phone *p, struct station_env *env, struct call_id call, enum key key,
@@ -396,7 +391,7 @@ void phone_message(struct phone *p, struct station_env *env, struct instant now,
         if (lost && msg->kind == MSG_STATION_REGISTERED) {
             (void)preserve_or_drop_legs(p, env, now, REASON_NOT_OWNER);
         } else if (lost) {
-            lose(p, env, now, REASON_SERVICE_LOST);
+            phone_give_up(p, env, now, REASON_SERVICE_LOST);
         }
     } else if (msg->kind == MSG_STATION_CALL) {
         on_call(p, env, now, peer, &msg->station_call);

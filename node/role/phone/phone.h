@@ -38,8 +38,9 @@ void phone_call(struct phone *p, struct station_env *env, struct instant now, st
                 const struct msg_station_call *m);
 void phone_keepalive(struct phone *p, struct station_env *env, struct instant now, bool standby,
                      bool forgive);
-/* Give up the CallManager, after silence_has_lasted. */
-void phone_time_out(struct phone *p, struct station_env *env, struct instant now);
+/* Give up the CallManager, and register anew (station_lose). */
+void phone_give_up(struct phone *p, struct station_env *env, struct instant now,
+                   enum reason reason);
 /* Handle a media report. Returns false if no leg of this phone is in the report's call. */
 bool phone_media(struct phone *p, struct station_env *env, struct instant now,
                  const struct media_report *report);

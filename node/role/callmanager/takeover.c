@@ -1,0 +1,46 @@
+#include "node/role/callmanager/takeover.h"
+
+#include "node/role/callmanager/callmanager.h"
+
+/* A fleet trusts a notice for one registration timeout, and a phone that has hung up waits for the
+ * next one. */
+#define NOTICES_PER_TIMEOUT 4
+
+void takeover_standing(struct callmanager *cm, struct instant now, bool stranded, bool steady)
+{
+    cm->now = now;
+    cm->steady = steady;
+    if (!stranded || !instant_reached(now, cm->notice_at)) {
+        return;
+    }
+
+    /* A node that has just got its lease back keeps its devices, although it is not steady yet. */
+    if (!callmanager_serving(cm) || callmanager_may_work(cm)) {
+        return;
+    }
+
+    const struct topology *t = cm->topology;
+    cm->notice_at.us = now.us + topology_register_wait(&t->timers).us / NOTICES_PER_TIMEOUT;
+
+    struct msg *out = callmanager_out(cm, MSG_STATION_STRANDED, 0);
+    out->station_stranded.node = cm->self;
+    for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
+        if (topology_proc_of(t, id)->kind == PROC_FLEET) {
+            world_send(cm->world, LINK_STATION, id, out);
+        }
+    }
+}
+
+void takeover_asked(struct callmanager *cm, struct proc_id fleet,
+                    const struct msg_station_stranded *m)
+{
+    /* When a quorum returns, the nodes get their leases one after the other. The first is not
+     * steady yet, and so takes no devices from the others. */
+    if (!cm->steady || !callmanager_may_work(cm)) {
+        return;
+    }
+
+    struct msg *out = callmanager_out(cm, MSG_STATION_TAKEOVER, 0);
+    out->station_takeover.node = m->node;
+    world_send(cm->world, LINK_STATION, fleet, out);
+}

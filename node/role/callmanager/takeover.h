@@ -1,0 +1,24 @@
+/* takeover: how the devices of a node without a lease find one that can serve them.
+ *
+ *   stranded node --station_stranded--> fleet --station_stranded--> the other nodes
+ *                                       fleet <--station_takeover-- each one that is steady
+ *
+ * The question goes through the fleet, because the nodes may not reach each other, and because the
+ * answer then proves that the devices reach the other node.
+ *
+ * Source: docs/reference/protocol/station.md, "Leaving a node without a lease". */
+#ifndef NODE_ROLE_CALLMANAGER_TAKEOVER_H
+#define NODE_ROLE_CALLMANAGER_TAKEOVER_H
+
+#include "node/base/time.h"
+#include "proto/msg.h"
+
+struct callmanager;
+
+/* The standing of the node's lease (node/replica/member_standing.h). Call it at each poll. */
+void takeover_standing(struct callmanager *cm, struct instant now, bool stranded, bool steady);
+/* A fleet passes on that another node is stranded. */
+void takeover_asked(struct callmanager *cm, struct proc_id fleet,
+                    const struct msg_station_stranded *m);
+
+#endif
