@@ -1,0 +1,164 @@
+#!/usr/bin/env python3
+"""Play faults that last, in virtual time, and measure for how long calls were not answered.
+
+A single fault fails if the verdict is no pass, if calls pause for more than 10 s, or if less than half of the usual calls are answered
+in the last three fifths of the fault. Two faults may leave nothing that could serve, so only the verdict judges them.
+
+    tests/lasting/run.py '^3-refuse pub leads: partition' --verbose
+"""
+import argparse
+import contextlib
+import functools
+import itertools
+import json
+import os
+import random
+import re
+import sqlite3
+import subprocess
+import sys
+import tempfile
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+
+import cases  # noqa: E402
+
+PROGRAM = os.environ.get("REHOME", Path(__file__).resolve().parents[2] / "rehome")
+TARGET_S = 10
+
+# When the calls began that were answered, by the fleet's call log.
+ANSWERED = "SELECT begin_us FROM leg WHERE answer_us AND "
+SIP_PHONE = f"BETWEEN {cases.FIRST_SIP_PHONE} AND 7999"
+CALLS = {
+    "agents": ANSWERED + "direction = 'in' AND agent",
+    "phones": ANSWERED + "direction = 'in' AND NOT ifnull(agent, 0)",
+    "SIP": ANSWERED + f"from_number + 0 {SIP_PHONE}",
+}
+
+# Every sample has these, which once stopped all calls.
+ALWAYS = re.compile(r"^[35]-refuse(-sip)? pub leads: (partition pub/sub1|slow latency=250ms sub1)$")
+
+
+@dataclass
+class Service:
+    pause_s: float  # the longest time without an answered call, which includes the chance gaps of the traffic
+    late_calls: int
+
+
+@dataclass
+class Outcome:
+    problem: str  # why the verdict is no pass
+    services: dict[str, Service]
+
+
+def measure(run: Path, seconds: int) -> dict[str, Service]:
+    services = {}
+    with contextlib.closing(sqlite3.connect(run / "run.db")) as db:
+        (fault_us,) = db.execute("SELECT ifnull(min(at_us), 0) FROM event WHERE kind = 'fault'").fetchone()
+        for who, query in CALLS.items():
+            times = sorted(t for (us,) in db.execute(query) if 0 <= (t := (us - fault_us) / 1e6) <= seconds)
+            pause_s = max(b - a for a, b in itertools.pairwise([0, *times, seconds]))
+            services[who] = Service(pause_s, sum(t > 0.4 * seconds for t in times))
+    return services
+
+
+def play(options: argparse.Namespace, case: cases.Case) -> Outcome:
+    with tempfile.TemporaryDirectory() as scratch:
+        folder = Path(options.keep or scratch, re.sub(r"\W+", "-", str(case))).resolve()
+        folder.mkdir(parents=True, exist_ok=True)
+        (folder / "site.yaml").write_text(case.site.topology(), encoding="utf-8")
+        (folder / "case.yaml").write_text(case.scenario(folder / "site.yaml", options.seconds), encoding="utf-8")
+
+        command = [PROGRAM, "scenario", "run", "./case.yaml", "--backend", "sim", "--seed", str(options.seed), "--report", "run", "--json", "--quiet"]
+        done = subprocess.run(command, cwd=folder, env=dict(os.environ, REHOME_HOME=f"{scratch}/home"), capture_output=True, text=True, check=False)
+        if done.returncode not in (0, 1, 3) or not done.stdout:
+            return Outcome(f"exit {done.returncode}: {done.stderr.strip()}", {})
+
+        verdict = json.loads(done.stdout)
+        problem = ""
+        if verdict["verdict"] != "pass":
+            problem = verdict["verdict"] + "".join(f"\n      {r['check']}: {r['text']}" for r in verdict["ending"]["reasons"])
+        return Outcome(problem, measure(folder / "run", options.seconds))
+
+
+def owed(case: cases.Case, outcome: Outcome) -> dict[str, Service]:
+    """The services that must outlast the faults."""
+    services = dict(outcome.services) if len(case.faults) == 1 else {}
+    if not case.site.sip:
+        services.pop("SIP", None)
+    return services
+
+
+def problems_of(case: cases.Case, outcome: Outcome, usual: Outcome) -> list[str]:
+    problems = [outcome.problem] if outcome.problem else []
+    for who, service in owed(case, outcome).items():
+        # SIP phones move by their own timers, and call too seldom for a pause to mean much.
+        if who != "SIP" and service.pause_s > TARGET_S:
+            problems.append(f"{who}: no call for {service.pause_s:.1f} s")
+        elif 2 * service.late_calls < usual.services[who].late_calls:
+            problems.append(f"{who}: {service.late_calls} calls instead of {usual.services[who].late_calls}")
+    return problems
+
+
+def choose(options: argparse.Namespace) -> list[cases.Case]:
+    draw = random.Random(options.seed)
+    everything = itertools.islice(cases.pairs(draw), options.pairs) if options.pairs else cases.singles()
+    chosen = [case for case in everything if re.search(options.pattern, str(case))]
+    if options.sample:
+        sample = draw.sample(chosen, min(options.sample, len(chosen)))
+        chosen = [case for case in chosen if case in sample or ALWAYS.search(str(case))]
+    return chosen
+
+
+def parse() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("pattern", nargs="?", default="", help="play only the cases whose name matches this regular expression")
+    parser.add_argument("--sample", type=int, metavar="N", help="draw N of them")
+    parser.add_argument("--pairs", type=int, metavar="N", help="draw N pairs of faults, in place of the single ones")
+    parser.add_argument("--seed", type=int, default=1, help="of the draws and the runs")
+    parser.add_argument("--seconds", type=int, default=50, help="how long the faults last")
+    parser.add_argument("--jobs", type=int, default=len(os.sched_getaffinity(0)))
+    parser.add_argument("--keep", metavar="DIR", help="keep the files and the run of each case there")
+    parser.add_argument("--list", action="store_true", help="only print the names")
+    parser.add_argument("--verbose", action="store_true", help="also print the cases that pass")
+    return parser.parse_args()
+
+
+def main() -> int:
+    options = parse()
+    chosen = choose(options)
+    if not chosen:
+        sys.exit("no case matches; --list prints their names")
+    if options.list:
+        print(*chosen, sep="\n")
+        return 0
+
+    failed = 0
+    pauses = []
+    with ThreadPoolExecutor(options.jobs) as pool:
+        player = functools.partial(play, options)
+        sites = {case.site for case in chosen}
+        usual = dict(zip(sites, pool.map(player, map(cases.control, sites))))
+        for site, outcome in usual.items():
+            if outcome.problem or not all(service.late_calls for service in owed(cases.control(site), outcome).values()):
+                sys.exit(f"{site} does not work without a fault: {outcome}")
+
+        for case, outcome in zip(chosen, pool.map(player, chosen)):
+            problems = problems_of(case, outcome, usual[case.site])
+            failed += bool(problems)
+            pauses += [(service.pause_s, str(case)) for who, service in owed(case, outcome).items() if who != "SIP"]
+            if problems or options.verbose:
+                out = "  ".join(f"{who} {s.pause_s:4.1f} s" for who, s in outcome.services.items() if who != "SIP" or case.site.sip)
+                print(f"{'FAIL' if problems else 'ok  '} {str(case):66} {out}", *problems, sep="\n    ", flush=True)
+
+    if pauses:
+        print("the longest pause of calls: {:.1f} s, in {}".format(*max(pauses)))
+    print(f"{len(chosen) - failed} passed, {failed} failed")
+    return int(failed > 0)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
