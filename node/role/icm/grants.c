@@ -83,7 +83,13 @@ void grants_begin(struct grants *g)
         p->met[0] = p->met[1] = false;
         p->greeted[0] = p->greeted[1] = false;
         p->weight[0] = p->weight[1] = (struct grants_weight){.reported = false};
+
+        /* The other controller side may already have announced this grant. */
+        if (proc_id_some(p->pending)) {
+            p->begun = max(p->begun, p->pending_epoch);
+        }
         p->pending = (struct proc_id){0};
+        p->pending_is_new = false;
     }
 }
 
@@ -178,8 +184,11 @@ static void store_grant(struct grants *g, struct instant now, struct grants_pair
     struct msg msg = {.kind = MSG_PG_GRANT};
     msg.pg_grant.side = side_at(side_index(p, peer));
     msg.pg_grant.pair = p->pair;
-    msg.pg_grant.epoch = epoch;
-    msg.pg_grant.active = true;
+
+    /* The store has one row for each pair. If a side keeps an epoch below one that was issued, the
+     * row keeps the higher one, without its holder. */
+    msg.pg_grant.epoch = max(epoch, p->begun);
+    msg.pg_grant.active = epoch >= p->begun;
 
     p->pending = peer;
     p->pending_since = now;
@@ -195,6 +204,20 @@ static uint32_t own_epoch(const struct grants *g, uint32_t epoch)
     bool odd = epoch % 2 == 1;
     bool is_own = g->orders == SIDE_NONE || odd == (g->orders == SIDE_B);
     return is_own ? epoch : epoch + 1;
+}
+
+void grants_go_on_alone(struct grants *g, enum side side)
+{
+    g->orders = side;
+
+    /* A new epoch of the lost side may not be on its disk, so it could issue that one again. */
+    for (uint32_t i = 0; i < g->pairs_n; i++) {
+        struct grants_pair *p = &VALID_AT(g->pairs, i);
+        const uint32_t own = own_epoch(g, p->pending_epoch);
+        if (proc_id_some(p->pending) && p->pending_is_new && own != p->pending_epoch) {
+            store_grant(g, p->pending_since, p, p->pending, own, p->pending_why);
+        }
+    }
 }
 
 enum err grants_weigh(struct grants *g, struct proc_id peer, const struct msg_pg_weight *weight)
@@ -291,7 +314,8 @@ enum err grants_hello(struct grants *g, struct instant now, struct proc_id peer,
 
     uint32_t known = max(p->begun, p->highest);
     uint32_t epoch = agreed && hello->epoch > known ? hello->epoch : known + 1;
-    uint32_t granted = agreed && acts ? hello->epoch : own_epoch(g, epoch);
+    p->pending_is_new = !(agreed && acts);
+    uint32_t granted = p->pending_is_new ? own_epoch(g, epoch) : hello->epoch;
     store_grant(g, now, p, peer, granted, other_keeps_it ? REASON_OUTWEIGHED : REASON_NONE);
     return ERR_OK;
 }

@@ -39,6 +39,7 @@ struct grants_pair {
     struct instant pending_since;
     uint32_t pending_epoch;
     enum reason pending_why; /* for the trace; not part of the state transfer */
+    bool pending_is_new;     /* no PG side acts under that epoch yet; not transferred either */
     uint64_t ticket;
 };
 
@@ -58,6 +59,8 @@ void grants_restore(struct grants *g, const struct msg_pg_grant *grant);
 void grants_note_issued(struct grants *g, const struct msg_pg_grant *grant);
 /* Reset the links and pending grants when a controller side starts afresh. */
 void grants_begin(struct grants *g);
+/* The other controller side is lost, and `side` orders the inputs from now on. */
+void grants_go_on_alone(struct grants *g, enum side side);
 /* Note that a PG side has a path, and whether it has sent a hello over it. Both come from the other
  * controller side's state. */
 void grants_linked(struct grants *g, struct proc_id peer, bool greeted);

@@ -232,7 +232,7 @@ static void apply(struct mds *m, const struct mds_item *item)
         path_down(m, at, in->peer, (enum side)in->via);
         return;
     case MDS_INPUT_SIDE_LOST:
-        m->icm.grants.orders = other((enum side)in->via);
+        grants_go_on_alone(&m->icm.grants, other((enum side)in->via));
         call_keys_go_on_alone(&m->icm.router.call_keys, m->icm.grants.orders);
         side_lost(m, at, (enum side)in->via);
         return;
