@@ -325,6 +325,7 @@ static int serve(struct program *p, const struct main_options *options)
                                  .io = raft_disk_io(p->disk),
                                  .era = p->era,
                                  .empty = !p->joined,
+                                 .call_series = (uint8_t)(loop_wall_us() / 1000000),
                                  .memory_kib = memory_kib,
                                  .secrets = p->secrets,
                                  .sip_secret = sip_secrets_of};

@@ -115,7 +115,8 @@ bool node_service_start(struct node *n, enum service service)
             island_start(&n->island, n->now, s->incarnation);
         }
         callmanager_start(&n->callmanager, n->now, s->incarnation);
-        n->callmanager.calls_made = node_calls_before(s->incarnation);
+        n->callmanager.calls_made =
+            (uint64_t)n->config.call_series << 32 | node_calls_before(s->incarnation);
         sip_edge_start(&n->sip, n->now);
     } else {
         ctimanager_start(&n->ctimanager, n->now, s->incarnation);
@@ -285,6 +286,16 @@ static void trace_hash(struct node *n)
     }
 }
 
+/* Whether the node has lost the count of its starts. An earlier life with the same incarnation
+ * shows in a batch that this life has not made. */
+static bool is_outlived(const struct node *n)
+{
+    const struct incarnation own = n->config.incarnation;
+    const struct registry_batch *last = &n->registry.batches[n->config.self.v - 1];
+    return registry_node(&n->registry, n->config.self)->incarnation.v > own.v ||
+           (incarnation_eq(last->incarnation, own) && last->seq > n->member.seq);
+}
+
 void node_poll(struct node *n, struct instant now)
 {
     n->now = now;
@@ -319,9 +330,8 @@ void node_poll(struct node *n, struct instant now)
         n->ended = true;
     }
 
-    const struct registry_node *known = registry_node(&n->registry, n->config.self);
-    if (known->incarnation.v > n->config.incarnation.v) {
-        n->outlived = known->incarnation;
+    if (is_outlived(n)) {
+        n->outlived = registry_node(&n->registry, n->config.self)->incarnation;
         n->ended = true;
     }
 }

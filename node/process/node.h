@@ -37,6 +37,9 @@ struct node_config {
     struct replica_peer peers[NODES_MAX];
     struct registry_era era; /* that the last recovery or restore began */
     bool empty;              /* it has no log and no vote from an earlier start */
+    /* The top 8 bits of the count in its call ids. They tell two lives with one incarnation apart:
+     * a node that lost its folder may serve before it learns of that, as an island does. */
+    uint8_t call_series;
     /* How much memory the process uses, in KiB; may be NULL. */
     uint64_t (*memory_kib)(void);
 
@@ -91,8 +94,8 @@ struct node {
     struct msg out;
     bool ended;       /* SHUTDOWN was requested, or `failure`; the driver checks after each event */
     enum err failure; /* the member could not start, or its disk failed */
-    /* Non-zero if this node lost its state, and the registry has this later incarnation of it. The
-     * other nodes ignore it until it restarts with a still later one. */
+    /* Non-zero if this node lost its state, and the registry has this incarnation of an earlier
+     * life. The other nodes ignore it until it restarts with a later one. */
     struct incarnation outlived;
 };
 

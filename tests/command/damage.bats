@@ -305,6 +305,43 @@ same_records() { # of both controller sides, and some
     eventually 20 "$REHOME" status
 }
 
+calls_of_sub1() {
+    "$REHOME" events --kind call_begin | grep how=dialled | grep -o 'call=02[0-9a-f]*'
+}
+
+sub1_made_over() {
+    [ "$(calls_of_sub1 | wc -l)" -gt "$1" ]
+}
+
+# wipe_sub1 POLICY [NODE...]: sub1 loses its folder in its first life, and returns while the NODEs are down.
+wipe_sub1() {
+    rm -r "$cluster"
+    { cat deploy/topologies/small.yaml && echo "policies: {partition: $1}"; } >"$BATS_TEST_TMPDIR/site.yaml"
+    "$REHOME" up --topology "$BATS_TEST_TMPDIR/site.yaml" --quiet
+    eventually 30 sub1_made_over 5
+    for node in sub1 "${@:2}"; do
+        "$REHOME" kill "$node" --no-wait --quiet
+    done
+    rm -r "$cluster/proc/sub1"
+    before=$(calls_of_sub1 | wc -l)
+    "$REHOME" start sub1 --quiet
+    eventually 60 sub1_made_over $((before + 5))
+}
+
+@test "a node that lost all its state in its first life repeats no incarnation and no call id" {
+    for policy in refuse islands; do
+        wipe_sub1 "$policy"
+        [ -z "$(calls_of_sub1 | sort | uniq -d)" ]
+        [ "$(cat "$cluster/proc/sub1/incarnation")" = 2 ]
+        "$REHOME" down --no-report --quiet
+    done
+}
+
+@test "a node that lost all its state, and serves as an island, repeats no call id" {
+    wipe_sub1 islands pub sub2
+    [ -z "$(calls_of_sub1 | sort | uniq -d)" ]
+}
+
 @test "a node whose disk fails exits and logs the reason, status reports the exit, and the other nodes keep running" {
     command -v cc >/dev/null || skip "no compiler"
     cc -shared -fPIC -x c -o "$BATS_TEST_TMPDIR/disk.so" - -ldl <<<'
