@@ -214,12 +214,20 @@ static bool was_hindered(const struct history *h, struct proc_id side, int64_t f
     return ways_hindered(h, manager, side, from, until);
 }
 
-/* Whether `e` is the side's standby because it reached no device, and its CTI Manager's node had
- * indeed lacked a lease, or been parted from another node, since `from`. */
+/* Whether `e` is the side's standby because it reached no device or no desktop, and a fault since
+ * `from` explains that. */
 static bool is_outweighed(const struct history *h, const struct event *e, int64_t from)
 {
     if (e->kind != EVENT_PG_STANDBY || e->reason != REASON_OUTWEIGHED) {
         return false;
+    }
+
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        const bool client =
+            history_kind(h, id) == PROC_FLEET || history_kind(h, id) == PROC_DESKTOP;
+        if (client && ways_hindered(h, id, e->proc, from, e->at.us)) {
+            return true;
+        }
     }
 
     const struct proc_id manager = topology_proc_of(h->topology, e->proc)->ctimanager_node;

@@ -1,5 +1,6 @@
 rehome_library(pg FLOOR 3
     SOURCES
+        deserted.c
         desktop.c
         duplex.c
         feed.c

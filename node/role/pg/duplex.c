@@ -255,6 +255,9 @@ void duplex_peer_status(struct duplex *d, struct instant now,
         d->peer_reaches_since = now;
     }
 
+    if (!d->peer_active) {
+        d->peer_active_since = now;
+    }
     d->peer_active = status->active;
     d->peer_epoch = status->epoch;
     d->peer_provider = status->provider_up;
@@ -364,6 +367,7 @@ static enum duplex_order give_up(struct duplex *d, struct instant now, enum reas
     d->fenced = false;
     d->unsure = false;
     d->hands_over = false;
+    d->deserted = false;
     d->ask_at = retry_at(d, now);
     send_hello(d, false, d->highest);
     return DUPLEX_GIVE_UP;
@@ -405,7 +409,7 @@ enum duplex_order duplex_step(struct duplex *d, struct instant now, bool open, b
     if (instant_reached(now, yield_at(d))) {
         return give_up(d, now, REASON_NO_CONTROLLER);
     }
-    if (instant_reached(now, hand_over_at(d))) {
+    if (d->deserted || instant_reached(now, hand_over_at(d))) {
         return give_up(d, now, REASON_OUTWEIGHED);
     }
     if (d->unsure) {

@@ -47,6 +47,7 @@ struct duplex {
     enum reason why;  /* the reason for DUPLEX_GIVE_UP */
     bool fenced;      /* another side has a newer epoch */
     bool hands_over;  /* the peer is prepared for a planned switch (handover.h) */
+    bool deserted;    /* the desktops reach only the peer (deserted.h) */
     bool planned;     /* the peer gave up for a planned switch, and this side has not begun yet */
     bool unsure;      /* it slept, and the controller has not yet confirmed its epoch */
     uint32_t hellos;  /* the number of the last hello sent */
@@ -71,6 +72,7 @@ struct duplex {
     struct instant peer_reaches_since; /* since when the peer has both provider and controller */
     bool peer_lost;                    /* the peer was active when the link broke; it may be dead */
     uint32_t peer_epoch;
+    struct instant peer_active_since;
 
     struct instant start_until, ask_at, active_since;
     uint32_t asked; /* refusals in a row */
@@ -86,7 +88,7 @@ struct duration duplex_sleep_max(const struct duplex *d);
  * side asks again. */
 void duplex_slept(struct duplex *d);
 
-/* How long a side that reaches no device waits before it leaves the work to a peer that does. */
+/* How long a side without devices or desktops waits before it gives way to a peer with them. */
 struct duration duplex_outweighed_wait(const struct duplex *d);
 
 /* Inputs. Call duplex_step() afterwards for the next action. */

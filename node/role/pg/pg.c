@@ -548,6 +548,7 @@ static void desktop_message(struct pg *pg, struct proc_id peer, const struct msg
     if (msg->kind == MSG_DESKTOP_OPEN) {
         desktop_open(&pg->desktop, peer, msg->desktop_open.agent,
                      pg->duplex.state == DUPLEX_ACTIVE);
+        deserted_asked(pg);
     } else if (msg->kind == MSG_DESKTOP_REQUEST) {
         const struct msg_desktop_request *m = &msg->desktop_request;
         if (desktop_check(&pg->desktop, peer, m->agent)) {
@@ -620,6 +621,9 @@ static void private_message(struct pg *pg, struct proc_id peer, const struct msg
     } else if (msg->kind == MSG_PRIVATE_GIVE_UP) {
         duplex_peer_gave_up(&pg->duplex, &msg->private_give_up);
         settle(pg);
+    } else if (msg->kind == MSG_PRIVATE_DESKTOPS) {
+        deserted_reported(pg, msg->private_desktops.epoch);
+        settle(pg);
     } else if (!pg_inputs_private(pg, msg)) {
         pg_out_reject(pg, peer, REASON_BAD_REQUEST, msg_name(msg->kind));
     }
@@ -653,6 +657,8 @@ void pg_link_up(struct pg *pg, struct instant now, enum link link, struct proc_i
         send_status(pg);
     } else if (link == LINK_CONTROLLER && peer.v >= 1 && peer.v <= PROCS_MAX) {
         set_path(pg, peer, !pg->duplexed); /* a duplexed controller opens the path with pg_path */
+    } else if (link == LINK_DESKTOP) {
+        deserted_link(pg, peer, true);
     }
 }
 
@@ -675,6 +681,7 @@ void pg_link_down(struct pg *pg, struct instant now, enum link link, struct proc
         set_path(pg, peer, false);
     } else if (link == LINK_DESKTOP) {
         desktop_link_down(&pg->desktop, peer);
+        deserted_link(pg, peer, false);
     }
 }
 

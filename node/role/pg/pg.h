@@ -15,6 +15,7 @@
 #ifndef NODE_ROLE_PG_PG_H
 #define NODE_ROLE_PG_PG_H
 
+#include "node/role/pg/deserted.h"
 #include "node/role/pg/desktop.h"
 #include "node/role/pg/duplex.h"
 #include "node/role/pg/opc.h"
@@ -70,6 +71,7 @@ struct pg {
     enum reason result;                              /* of the last request of an agent */
     uint64_t cancels_made;                           /* in this activation */
     struct msg_route_cancel cancels[PG_CANCELS_MAX]; /* a ring of the last ones */
+    struct deserted deserted;
     struct duplex duplex;
     struct desktop desktop;
     struct pim pim;

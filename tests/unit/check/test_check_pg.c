@@ -311,3 +311,19 @@ TEST(test_check_pg__pg_2_allows_an_older_epoch_if_the_active_side_hangs)
         history_free(&good);
     }
 }
+
+TEST(test_check_pg__pg_2_allows_an_outweighed_side_only_if_its_own_node_had_no_lease)
+{
+    for (int own = 0; own < 2; own++) {
+        good_run_make();
+        const struct proc_id manager =
+            topology_proc_of(good.topology, own ? GOOD_PGB : GOOD_PGA)->ctimanager_node;
+        good_run_event(EVENT_LEASE_LOST, manager, 56000 * GOOD_MS);
+        good_run_event(EVENT_PG_STANDBY, GOOD_PGB, 59000 * GOOD_MS)->reason = REASON_OUTWEIGHED;
+        good_run_event(EVENT_PG_ACTIVE, GOOD_PGA, 60000 * GOOD_MS)->value = 3;
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("PG-2")->verdict, own ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
+}

@@ -497,3 +497,47 @@ TEST(test_fleet__the_desktop_of_an_agent_with_a_sip_phone_is_in_the_first_fleet)
     assert_int_equal(login->request.device.v, phone.v);
     free(memory);
 }
+
+static void offer_takeover(void)
+{
+    m.station_takeover.node = FAKE_SUB1;
+    deliver(LINK_STATION, FAKE_SUB2, MSG_STATION_TAKEOVER);
+    settle();
+}
+
+TEST(test_fleet__idle_phones_and_gateways_leave_a_stranded_node_after_an_offer)
+{
+    start(1);
+    run(5000);
+    uint32_t idle = 0;
+    for (uint32_t i = 0; i < PHONES; i++) {
+        idle += phone_idle(&c.fleet->phones[i]);
+    }
+    assert_in_range(idle, 1, PHONES - 1);
+
+    deliver(LINK_STATION, FAKE_SUB1, MSG_STATION_STRANDED);
+    assert_int_equal(fake_world_next_of(&c.w, MSG_STATION_STRANDED)->peer.v, FAKE_SUB2.v);
+    assert_int_equal(served_by(FAKE_SUB1), PHONES);
+
+    offer_takeover();
+    assert_int_equal(served_by(FAKE_SUB2), idle);
+    assert_int_equal(served_by(FAKE_SUB1), PHONES - idle);
+    assert_int_equal(c.fleet->gateways[0].station.owner.v, FAKE_SUB2.v);
+
+    /* The link to sub1 has been up all the time, but the fall-back watch begins anew. */
+    run(2900);
+    assert_int_equal(served_by(FAKE_SUB2), idle);
+    run(1000);
+    assert_true(served_by(FAKE_SUB2) < idle);
+}
+
+TEST(test_fleet__an_offer_moves_nobody_once_the_node_has_stopped_its_notices)
+{
+    start(1);
+    run(100);
+    deliver(LINK_STATION, FAKE_SUB1, MSG_STATION_STRANDED);
+    run(1000);
+
+    offer_takeover();
+    assert_int_equal(served_by(FAKE_SUB1), PHONES);
+}

@@ -1,3 +1,4 @@
+#include "node/role/callmanager/takeover.h"
 #include "tests/unit/support/callmanager_fixture.h"
 
 static void keepalive(struct cluster *c, uint16_t node, uint32_t device, uint32_t epoch)
@@ -508,4 +509,33 @@ TEST(test_callmanager_device__a_crash_drops_all_sessions_and_calls)
 TEST(test_callmanager_device__the_callmanager_struct_stays_below_ten_megabytes)
 {
     assert_true(sizeof(struct callmanager) < 10000000);
+}
+
+TEST(test_callmanager_device__a_node_that_was_declared_down_is_watched_before_a_fall_back)
+{
+    struct cluster *c = cluster_new();
+    put(c, 2, 1);
+    service(c, 1, false);
+    service(c, 1, true);
+
+    c->now.us += c->topology.timers.fallback_watch.us - 1;
+    assert_int_equal(fallback(c, 1, 1), REASON_THROTTLED);
+    c->now.us++;
+    assert_int_equal(fallback(c, 1, 1), REASON_NONE);
+    cluster_free(c);
+}
+
+TEST(test_callmanager_device__only_a_steady_node_with_a_lease_offers_a_takeover)
+{
+    static struct msg m = {.kind = MSG_STATION_STRANDED, .station_stranded.node = {1}};
+    for (int i = 0; i < 4; i++) {
+        struct cluster *c = cluster_new();
+        const bool steady = (i & 1) != 0;
+        c->nodes[2].lease = (i & 2) != 0;
+        takeover_standing(&c->nodes[2].cm, c->now, false, steady);
+
+        station(c, 2, &m);
+        assert_int_equal(count(c, MSG_STATION_TAKEOVER), steady && c->nodes[2].lease);
+        cluster_free(c);
+    }
 }

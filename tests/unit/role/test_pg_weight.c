@@ -1,4 +1,4 @@
-/* Side weight: which side of a PG pair is active when the private link is down. */
+/* Side weight: which side of a PG pair is active when they do not reach the same. */
 #include "tests/unit/role/pg_world.h"
 #include "tests/unit/unit.h"
 
@@ -83,10 +83,10 @@ TEST(test_pg_weight__a_lighter_side_is_refused)
     pg_world_free(w);
 }
 
-TEST(test_pg_weight__weight_is_ignored_while_the_private_link_is_up)
+TEST(test_pg_weight__a_lighter_side_stays_while_the_private_link_is_up)
 {
     struct pg_world *w = pair();
-    pg_world_reach(w, A, 0);
+    pg_world_reach(w, A, 1);
     pg_world_run(w, 60000);
     assert_true(pg_world_is_active(w, A));
     assert_int_equal(w->highest, 1);
@@ -208,5 +208,68 @@ TEST(test_pg_weight__a_simplex_side_never_gives_up_because_of_its_weight)
     pg_world_reach(w, A, 0);
     pg_world_run(w, 60000);
     assert_true(pg_world_is_active(w, A));
+    pg_world_free(w);
+}
+
+TEST(test_pg_weight__a_side_that_reaches_nothing_hands_over_for_good)
+{
+    struct pg_world *w = pair();
+
+    pg_world_reach(w, A, 0);
+    pg_world_run(w, 1900);
+    assert_true(pg_world_is_active(w, A));
+    pg_world_run(w, 500);
+    assert_true(pg_world_is_active(w, B));
+
+    pg_world_reach(w, A, FULL);
+    pg_world_run(w, 60000);
+    assert_true(pg_world_is_active(w, B));
+    assert_int_equal(w->highest, 2);
+    pg_world_free(w);
+}
+
+TEST(test_pg_weight__the_active_side_stays_if_neither_reaches_anything)
+{
+    struct pg_world *w = pair();
+
+    pg_world_reach(w, A, 0);
+    pg_world_run(w, 500);
+    pg_world_reach(w, B, 0);
+    pg_world_run(w, 10000);
+
+    /* The quorum returns, and side B hears of it first. */
+    pg_world_reach(w, B, FULL);
+    pg_world_run(w, 1500);
+    pg_world_reach(w, A, FULL);
+    pg_world_run(w, 10000);
+    assert_true(pg_world_is_active(w, A));
+    assert_int_equal(w->highest, 1);
+    pg_world_free(w);
+}
+
+static void desktop_tries_b(struct pg_world *w, int64_t ms)
+{
+    for (int64_t passed = 0; passed < ms; passed += 100) {
+        pg_world_open(w, B, 0);
+        pg_world_run(w, 100);
+    }
+}
+
+TEST(test_pg_weight__a_side_hands_over_if_the_desktops_reach_only_its_peer)
+{
+    struct pg_world *w = pair();
+
+    pg_link_up(&w->sides[A].pg, w->now, LINK_DESKTOP, PG_WORLD_FLEET);
+    desktop_tries_b(w, 5000);
+    assert_true(pg_world_is_active(w, A));
+
+    /* No desktop reaches either side. */
+    pg_link_down(&w->sides[A].pg, w->now, LINK_DESKTOP, PG_WORLD_FLEET, REASON_TIMEOUT);
+    pg_world_run(w, 10000);
+    desktop_tries_b(w, 1900);
+    assert_true(pg_world_is_active(w, A));
+
+    desktop_tries_b(w, 500);
+    assert_true(pg_world_is_active(w, B));
     pg_world_free(w);
 }

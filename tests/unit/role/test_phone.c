@@ -563,3 +563,24 @@ TEST(test_phone__time_on_hold_is_counted)
     assert_int_equal(last.reason, REASON_HUNG_UP);
     assert_int_equal(w.orders_n, 2); /* one start and one stop: hold does not change the media */
 }
+
+TEST(test_phone__each_unanswered_round_doubles_the_timeout_up_to_a_limit)
+{
+    static const int64_t waits_ms[] = {2000, 4000, 8000, 8000};
+    asking_sub1();
+
+    for (size_t i = 0; i < sizeof waits_ms / sizeof waits_ms[0]; i++) {
+        phone_tick(&p, &env, phone_deadline(&p)); /* sub1 is silent */
+        phone_tick(&p, &env, phone_deadline(&p)); /* so is sub2 */
+
+        const struct instant asked = phone_deadline(&p);
+        phone_tick(&p, &env, asked);
+        assert_int_equal(p.station.asked.v, FAKE_SUB1.v);
+        assert_int_equal(duration_to_ms(instant_since(phone_deadline(&p), asked)), waits_ms[i]);
+    }
+
+    /* The next loss begins with the short timeout again. */
+    accept(FAKE_SUB1, 35000, 1);
+    down(FAKE_SUB1, 40000);
+    assert_int_equal(phone_deadline(&p).us, at(41000).us);
+}

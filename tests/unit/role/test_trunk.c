@@ -253,3 +253,28 @@ TEST(test_trunk__a_lost_trunk_drops_its_calls_and_says_so_only_when_it_is_back)
     assert_non_null(fake_world_next_of(&w, MSG_STATION_UNREGISTER));
     assert_true(gateway_can_call(&g, &env));
 }
+
+TEST(test_trunk__a_slow_member_gets_more_time_until_it_is_quick_again)
+{
+    setup(0);
+    caller();
+    (void)dialled_at(FAKE_SUB1);
+    pass(1000);
+    show(FAKE_SUB2, dialled_at(FAKE_SUB2), LEG_QUEUED, REASON_NONE);
+    m.kind = MSG_STATION_KEEPALIVE_ACK;
+    gateway_message(&g, &env, now, FAKE_SUB1, &m);
+
+    caller();
+    const uint32_t slow = dialled_at(FAKE_SUB1);
+    pass(1500);
+    no_dial();
+    show(FAKE_SUB1, slow, LEG_QUEUED, REASON_NONE);
+    assert_int_equal(channels[1].leg.state, LEG_QUEUED);
+
+    caller();
+    show(FAKE_SUB1, dialled_at(FAKE_SUB1), LEG_QUEUED, REASON_NONE);
+    caller();
+    (void)dialled_at(FAKE_SUB1);
+    pass(1000);
+    (void)dialled_at(FAKE_SUB2);
+}
