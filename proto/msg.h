@@ -145,8 +145,8 @@ enum link { LINK_MAP(LINK_ENUM) LINK_COUNT };
     X(SDL_CLAIMS, sdl_claims, SdlClaims, LINK_BIT(SDL))                                          \
     X(SDL_OPEN_POINT, sdl_open_point, SdlOpenPoint, LINK_BIT(SDL))                               \
     X(SDL_DIALOG, sdl_dialog, SdlDialog, LINK_BIT(SDL))                                          \
-    X(STATION_STRANDED, station_stranded, StationStranded, LINK_BIT(STATION))                    \
-    X(STATION_TAKEOVER, station_takeover, StationTakeover, LINK_BIT(STATION))                    \
+    X(STATION_STRANDED, station_stranded, StationStranded, LINK_BIT(STATION) | LINK_BIT(SDL))    \
+    X(STATION_TAKEOVER, station_takeover, StationTakeover, LINK_BIT(STATION) | LINK_BIT(SDL))    \
     X(PRIVATE_DESKTOPS, private_desktops, PrivateDesktops, LINK_BIT(PRIVATE))
 
 /* Parts of messages. X(NAME, name, ProtobufName) */

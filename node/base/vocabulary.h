@@ -52,7 +52,7 @@
     X(REASON, UNTIL_CLEAR, until_clear,                                                         \
       "this PG side found a call of the agent when it took over; it must be over first")        \
     X(REASON, OUTWEIGHED, outweighed,                                                           \
-      "the PG side that reaches more devices takes over from the other one")                    \
+      "the PG side that reaches more devices, or the desktops, takes over")                     \
     X(REASON, NOT_MEMBER, not_member,                                                           \
       "the node is a spare: it serves no devices until it is added")                            \
     X(REASON, ORDERED, ordered, "an operator told the phone to register again")                 \

@@ -317,6 +317,7 @@ void node_poll(struct node *n, struct instant now)
 
     const struct member_standing *standing = &n->member.standing;
     takeover_standing(&n->callmanager, now, standing->stranded, standing->steady);
+    member_withdraw(&n->member, n->callmanager.relieved);
     reach_standing(&n->ctimanager, now, standing->stranded);
 
     if (n->transferring) {

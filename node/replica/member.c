@@ -99,6 +99,7 @@ enum err member_init(struct member *m, const struct member_config *config)
     m->lease_until = m->stamp = m->renew_at = m->retry_at = m->read_retry_at = (struct instant){0};
     m->renew_seq = m->lease_term = m->led_term = m->read_seq = m->dropped = 0;
     m->reads_n = 0;
+    m->withdrawn = false;
     memset(m->services, 0, sizeof m->services);
 
     for (uint32_t i = 0; i < PROCS_MAX; i++) {
@@ -253,6 +254,11 @@ void member_service(struct member *m, struct instant now, enum service service,
     m->services[service].retry_at = now;
 }
 
+void member_withdraw(struct member *m, bool withdrawn)
+{
+    m->withdrawn = withdrawn;
+}
+
 /* -- From the driver. -- */
 
 void member_message(struct member *m, struct instant now, struct proc_id peer,
@@ -281,9 +287,6 @@ void member_message(struct member *m, struct instant now, struct proc_id peer,
         member_lead_renew(m, now, peer, &msg->lease_renew);
     } else if (msg->kind == MSG_LEASE_GRANTED) {
         on_granted(m, &msg->lease_granted);
-        if (msg->lease_granted.granted_ms > 0) {
-            member_standing_granted(m, now);
-        }
     } else if (msg->kind == MSG_DISMISSED) {
         replica_members_dismiss(&m->replica, peer, msg->dismissed.index);
     } else if (msg->kind == MSG_READ_INDEX) {
@@ -408,7 +411,7 @@ void member_poll(struct member *m, struct instant now)
     deliver_changes(m, now);
     member_queue_deliver(m, now);
 
-    if (member_standing_withdraws(m)) {
+    if (m->withdrawn && m->standing.stranded) {
         member_lead_declare_down(m, now, m->config.self);
     } else {
         for (enum service s = SERVICE_NONE + 1; s < SERVICE_COUNT; s++) {

@@ -127,6 +127,7 @@ struct member {
 
     /* Services of this node. */
     struct member_service_state services[SERVICE_COUNT];
+    bool withdrawn;
 
     /* Reads. */
     uint32_t reads_n;
@@ -171,6 +172,9 @@ MUST_CHECK enum err member_propose(struct member *m, struct instant now,
  * was premature. The service itself watches REGISTRY_CHANGE_SERVICE. */
 void member_service(struct member *m, struct instant now, enum service service,
                     struct incarnation incarnation, bool up);
+/* Have the registry show this node as down while it is stranded. A leader declares only silent
+ * nodes dead, so a node whose link is too slow for a lease must free its route points itself. */
+void member_withdraw(struct member *m, bool withdrawn);
 /* Request a linearizable read; the `read` hook is called exactly once. ERR_FULL: MEMBER_READS_MAX
  * reads are pending. */
 MUST_CHECK enum err member_read(struct member *m, struct instant now, uint64_t tag);

@@ -26,41 +26,8 @@ void member_standing_update(struct member *m, struct instant now)
     s->steady = s->held.us >= election.us;
     if (s->steady) {
         s->lacked.us = 0;
-        s->too_far = false;
     }
 
     const bool needs_lease = !topology_has_islands(t) && !PLANTED(STAY_LEASELESS);
     s->stranded = needs_lease && s->lacked.us >= election.us;
-}
-
-void member_standing_granted(struct member *m, struct instant now)
-{
-    if (m->standing.stranded && !member_has_lease(m, now)) {
-        m->standing.too_far = true;
-    }
-}
-
-/* Whether another CallManager is up in any group of this node. */
-static bool has_backup(const struct member *m)
-{
-    const struct topology *t = m->config.topology;
-    for (uint32_t g = 0; g < t->groups_n; g++) {
-        if (topology_rank(t, g, m->config.self) == GROUP_MEMBERS_MAX) {
-            continue;
-        }
-
-        for (uint32_t i = 0; i < t->groups[g].members_n; i++) {
-            const struct proc_id node = t->groups[g].members[i];
-            if (!proc_id_eq(node, m->config.self) &&
-                registry_service_up(m->config.registry, node, SERVICE_CALLMANAGER)) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
-bool member_standing_withdraws(const struct member *m)
-{
-    return m->standing.too_far && has_backup(m);
 }

@@ -17,15 +17,9 @@ struct member_standing {
     struct duration held;   /* without a break */
     struct duration lacked; /* since the node was last steady */
     bool steady, stranded;
-    bool too_far; /* while the node was stranded, a grant had expired before it arrived */
 };
 
 /* Call at each poll, before `m->leased` is brought up to date. */
 void member_standing_update(struct member *m, struct instant now);
-/* The leader has granted a lease, which may have expired on its way. */
-void member_standing_granted(struct member *m, struct instant now);
-/* Whether the node wants the registry to show it as down. A leader declares only silent nodes dead,
- * so a node whose link is too slow for a lease must give up its route points and devices itself. */
-bool member_standing_withdraws(const struct member *m);
 
 #endif

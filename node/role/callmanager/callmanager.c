@@ -98,7 +98,7 @@ bool callmanager_may_work(const struct callmanager *cm)
 static void station_message(struct callmanager *cm, struct proc_id peer, const struct msg *msg)
 {
     if (msg->kind == MSG_STATION_STRANDED) {
-        takeover_asked(cm, peer, &msg->station_stranded);
+        takeover_asked(cm, LINK_STATION, peer, &msg->station_stranded);
         return;
     }
     if (device_trunk_message(cm, peer, msg)) {

@@ -84,7 +84,8 @@ struct callmanager {
 
     /* For takeover.c. */
     bool steady;
-    struct instant notice_at; /* the fleets get no station_stranded before this */
+    bool relieved; /* the node is stranded, and another member of one of its groups can serve */
+    struct instant notice_at; /* no station_stranded is sent before this */
 
     /* For mesh.c. */
     struct mesh_peer mesh[PROCS_MAX + 1];

@@ -2,6 +2,7 @@
 
 #include "node/role/callmanager/callmanager.h"
 #include "node/role/callmanager/party_media.h"
+#include "node/role/callmanager/takeover.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -454,6 +455,10 @@ void mesh_message(struct callmanager *cm, enum link link, struct proc_id peer,
         device_move_asked(cm, peer, &msg->station_fallback);
     } else if (msg->kind == MSG_STATION_FALLBACK_ANSWER) {
         device_move_answered(cm, &msg->station_fallback_answer);
+    } else if (msg->kind == MSG_STATION_STRANDED) {
+        takeover_asked(cm, link, peer, &msg->station_stranded);
+    } else if (msg->kind == MSG_STATION_TAKEOVER) {
+        takeover_offered(cm, peer);
     } else {
         cm->rejected++;
     }

@@ -10,7 +10,11 @@ void takeover_standing(struct callmanager *cm, struct instant now, bool stranded
 {
     cm->now = now;
     cm->steady = steady;
-    if (!stranded || !instant_reached(now, cm->notice_at)) {
+    if (!stranded) {
+        cm->relieved = false;
+        return;
+    }
+    if (!instant_reached(now, cm->notice_at)) {
         return;
     }
 
@@ -27,11 +31,13 @@ void takeover_standing(struct callmanager *cm, struct instant now, bool stranded
     for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
         if (topology_proc_of(t, id)->kind == PROC_FLEET) {
             world_send(cm->world, LINK_STATION, id, out);
+        } else if (mesh_is_up(cm, id)) {
+            world_send(cm->world, LINK_SDL, id, out);
         }
     }
 }
 
-void takeover_asked(struct callmanager *cm, struct proc_id fleet,
+void takeover_asked(struct callmanager *cm, enum link link, struct proc_id peer,
                     const struct msg_station_stranded *m)
 {
     /* When a quorum returns, the nodes get their leases one after the other. The first is not
@@ -42,5 +48,16 @@ void takeover_asked(struct callmanager *cm, struct proc_id fleet,
 
     struct msg *out = callmanager_out(cm, MSG_STATION_TAKEOVER, 0);
     out->station_takeover.node = m->node;
-    world_send(cm->world, LINK_STATION, fleet, out);
+    world_send(cm->world, link, peer, out);
+}
+
+void takeover_offered(struct callmanager *cm, struct proc_id backup)
+{
+    const struct topology *t = cm->topology;
+    for (uint32_t group = 0; group < t->groups_n; group++) {
+        if (topology_rank(t, group, cm->self) < GROUP_MEMBERS_MAX &&
+            topology_rank(t, group, backup) < GROUP_MEMBERS_MAX) {
+            cm->relieved = true;
+        }
+    }
 }
