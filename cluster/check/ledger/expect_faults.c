@@ -78,6 +78,26 @@ static bool splits_islands(const struct history *h, const struct history_outage 
     return topology_has_islands(h->topology) && (node_hangs || history_hits_network(o));
 }
 
+/* A slow or lossy link is one fault, but may part two nodes many times. Returns the most sessions
+ * that a node lost with one peer during the fault, while a PG could track the leg. */
+static uint32_t partings(const struct history *h, const struct expect_leg *what,
+                         const struct history_outage *o)
+{
+    const int64_t from = max(o->from, what->begin_us - expect_detection_us(h));
+    const int64_t until = history_plus(min(o->until, what->end_us), expect_detection_us(h));
+    uint32_t lost[PROCS_MAX + 1][PROCS_MAX + 1] = {{0}};
+    uint32_t most = 0;
+
+    for (uint32_t i = 0; i < h->sessions_n; i++) {
+        const struct history_session *s = &h->sessions[i];
+        if (from <= s->until && s->until < until) {
+            lost[s->node.v][s->peer.v]++;
+            most = max(most, lost[s->node.v][s->peer.v]);
+        }
+    }
+    return most;
+}
+
 struct expect_faults expect_faults_of(const struct history *h, const struct expect_leg *what)
 {
     struct expect_faults effects = {0};
@@ -101,6 +121,10 @@ struct expect_faults expect_faults_of(const struct history *h, const struct expe
         if (splits_islands(h, o)) {
             effects.faults++; /* the heal */
             effects.overlap = true;
+        }
+        if (splits_islands(h, o) && o->fault == FAULT_SLOW) {
+            /* A route point moves when two nodes part, and again when they meet. */
+            effects.faults += partings(h, what, o) * (what->at_point ? 2 : 1);
         }
         effects.silence = effects.silence || silent;
         effects.unheard =

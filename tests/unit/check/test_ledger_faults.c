@@ -649,3 +649,49 @@ TEST(test_ledger_faults__only_a_dead_owner_lets_a_leg_outlive_its_hangup)
         assert_int_equal(found_at(leg), dead ? LEDGER_SPLIT : LEDGER_DUPLICATE);
     }
 }
+
+/* Under `islands`, sub1 has a lossy link for 25 s. From `first_ms` on it loses sub2 three times. */
+static void flapping(int64_t first_ms)
+{
+    good_run_make();
+    good_topology.policies.partition = PARTITION_ISLANDS;
+    good_run_fault(EVENT_FAULT, GOOD_SUB1, "slow", T - 10000 * GOOD_MS);
+    good_run_fault(EVENT_HEAL, GOOD_SUB1, "slow", T + 15000 * GOOD_MS);
+
+    for (int i = 0; i < 6; i++) {
+        struct event *e = good_run_event(i % 2 == 0 ? EVENT_LINK_UP : EVENT_LINK_DOWN, GOOD_SUB1,
+                                         T + (first_ms + 300 * i) * GOOD_MS);
+        e->peer = GOOD_SUB2;
+        snprintf(e->text, sizeof e->text, "sdl");
+    }
+}
+
+TEST(test_ledger_faults__a_lossy_link_explains_truncated_records_only_by_its_lost_sessions)
+{
+    const struct {
+        int64_t flaps_ms;
+        bool point;
+        int partials, wholes;
+        bool passes;
+    } cases[] = {
+        {0, false, 5, 1, true},      {0, false, 6, 1, false},     {0, false, 1, 2, false},
+        {0, true, 8, 1, true},       {0, true, 9, 1, false},      {-9000, false, 2, 1, true},
+        {-9000, false, 3, 1, false}, {12000, false, 3, 1, false},
+    };
+
+    for (size_t c = 0; c < sizeof cases / sizeof cases[0]; c++) {
+        flapping(cases[c].flaps_ms);
+        const uint32_t leg = cases[c].point ? caller_at(0, 3000, false) : leg_at(0, 3000);
+        for (int i = 0; i < cases[c].partials; i++) {
+            row_at(cases[c].point, true, 300 + 200 * i);
+        }
+        for (int i = 0; i < cases[c].wholes; i++) {
+            row_at(cases[c].point, false, 3100 + 200 * i);
+        }
+
+        const enum ledger_class found = found_at(leg);
+        assert_int_equal(found == LEDGER_SPLIT, cases[c].passes);
+        assert_int_equal(found == LEDGER_DUPLICATE || found == LEDGER_UNEXPLAINED,
+                         !cases[c].passes);
+    }
+}
