@@ -82,6 +82,7 @@ static void drop_held(struct sim_net *net, struct way *w)
         sim_net_release(net, p);
     }
     w->held_last = NULL;
+    w->resume_us = 0;
 }
 
 static void free_packet_item(struct sim_net *net, const struct sim_item *item);
@@ -136,7 +137,18 @@ static bool way_is_open(struct sim_net *net, const struct conn *c, int from)
     return path_of(net, c, from)->cuts == 0;
 }
 
-/* Draw the delay of one packet, including the retransmissions after losses. */
+static bool draw_loss(struct rand_state *rand, const struct path *path)
+{
+    return path->slow.loss_ppm > 0 && rand_below(rand, 1000000) < (uint64_t)path->slow.loss_ppm;
+}
+
+/* Draw whether a packet that is sent now gets through. Each retransmission draws again, so it meets
+ * the path as it is then. */
+static bool passes(struct sim_net *net, const struct conn *c, int from)
+{
+    return way_is_open(net, c, from) && !draw_loss(&net->rand, path_of(net, c, from));
+}
+
 static int64_t draw_delay(const struct sim_net *net, struct rand_state *rand,
                           const struct path *path)
 {
@@ -145,12 +157,6 @@ static int64_t draw_delay(const struct sim_net *net, struct rand_state *rand,
 
     if (path->slow.jitter_us > 0) {
         us += rand_between(rand, 0, path->slow.jitter_us);
-    }
-
-    for (int64_t wait = RETRANSMIT_US; path->slow.loss_ppm > 0 && wait < RETRANSMIT_MAX &&
-                                       rand_below(rand, 1000000) < (uint64_t)path->slow.loss_ppm;
-         wait *= 2) {
-        us += wait;
     }
     return us;
 }
@@ -161,13 +167,15 @@ static int64_t delay_of(struct sim_net *net, const struct path *path)
 }
 
 int64_t sim_net_draw_delay(const struct sim_net *net, struct rand_state *rand, struct proc_id from,
-                           struct proc_id to, bool retransmitted)
+                           struct proc_id to)
 {
-    struct path path = net->paths[SIM_WIRE_VISIBLE][from.v][to.v];
-    if (!retransmitted) {
-        path.slow.loss_ppm = 0;
-    }
-    return draw_delay(net, rand, &path);
+    return draw_delay(net, rand, &net->paths[SIM_WIRE_VISIBLE][from.v][to.v]);
+}
+
+bool sim_net_draw_loss(const struct sim_net *net, struct rand_state *rand, struct proc_id from,
+                       struct proc_id to)
+{
+    return draw_loss(rand, &net->paths[SIM_WIRE_VISIBLE][from.v][to.v]);
 }
 
 bool sim_net_refuses(const struct sim_net *net, struct proc_id from, struct proc_id to)
@@ -241,12 +249,12 @@ static void on_closed(void *self, void *data, uint64_t number)
     }
 }
 
-/* Send a close from `end` to the other end, if the path is open. It arrives after the data in
+/* Send a close from `end` to the other end, if it gets through. It arrives after the data in
  * flight; without `linger`, it may instead be a reset that overtakes the data. */
 static void send_close(struct sim_net *net, struct conn *c, int end, bool linger)
 {
     int other = 1 - end;
-    if (!c->open[other] || !way_is_open(net, c, end)) {
+    if (!c->open[other] || !passes(net, c, end)) {
         return;
     }
 
@@ -319,7 +327,7 @@ void sim_net_on_packet(void *self, void *data, uint64_t number)
     }
 
     if (c->generation == generation && !c->open[to] && c->open[1 - to] &&
-        net->procs[c->ends[to].v].powered && way_is_open(net, c, to)) {
+        net->procs[c->ends[to].v].powered && passes(net, c, to)) {
         /* The receiver has closed its socket, so its kernel answers with a reset. */
         int64_t at = draw_arrival(net, c, to);
         sim_heap_push(net->config.heap, at, on_closed, net, c,
@@ -385,17 +393,9 @@ static int64_t retransmission(int64_t since, int64_t now)
     return at;
 }
 
-static void on_resume(void *self, void *data, uint64_t number)
+static void transmit_held(struct sim_net *net, struct conn *c, int from)
 {
-    struct sim_net *net = self;
-    struct conn *c = data;
-    int from = (int)(number & 1);
     struct way *w = &c->ways[from];
-    w->resuming = false;
-    if (!way_is_open(net, c, from)) {
-        return; /* the path was cut again meanwhile */
-    }
-
     while (w->held != NULL) {
         struct sim_packet *p = w->held;
         w->held = p->next;
@@ -404,13 +404,33 @@ static void on_resume(void *self, void *data, uint64_t number)
     w->held_last = NULL;
 }
 
+static sim_call on_resume;
+
+/* Schedule the next retransmission. Behind a cut none would arrive, so the heal does that. */
 static void resume(struct sim_net *net, struct conn *c, int from)
 {
     struct way *w = &c->ways[from];
-    if (w->held != NULL && !w->resuming && way_is_open(net, c, from)) {
-        w->resuming = true;
-        sim_heap_push(net->config.heap, retransmission(w->held_since, now_of(net)), on_resume, net,
-                      c, (uint64_t)from);
+    if (w->held != NULL && w->resume_us == 0 && way_is_open(net, c, from)) {
+        w->resume_us = retransmission(w->held_since, now_of(net));
+        sim_heap_push(net->config.heap, w->resume_us, on_resume, net, c, (uint64_t)from);
+    }
+}
+
+static void on_resume(void *self, void *data, uint64_t number)
+{
+    struct sim_net *net = self;
+    struct conn *c = data;
+    int from = (int)(number & 1);
+    struct way *w = &c->ways[from];
+    if (w->resume_us != now_of(net)) {
+        return; /* the timer of a connection that has closed */
+    }
+
+    w->resume_us = 0;
+    if (passes(net, c, from)) {
+        transmit_held(net, c, from);
+    } else {
+        resume(net, c, from);
     }
 }
 
@@ -428,7 +448,7 @@ static void on_unanswered(void *self, void *data, uint64_t number)
     }
 }
 
-/* Queue a packet behind a cut. */
+/* Queue a packet behind a cut or a lost packet. */
 static void hold(struct sim_net *net, struct conn *c, int end, struct sim_packet *p)
 {
     struct way *w = &c->ways[end];
@@ -469,7 +489,7 @@ enum err sim_net_send(struct sim_net *net, struct proc_id from, struct proc_id t
     struct sim_packet *p = sim_net_packet_new(net, frame);
     net->stats.frames++;
     net->stats.bytes += frame->batch_len;
-    if (w->held == NULL && way_is_open(net, c, end)) {
+    if (w->held == NULL && passes(net, c, end)) {
         transmit(net, c, end, p);
     } else {
         hold(net, c, end, p);
@@ -543,7 +563,7 @@ static void on_try(void *self, void *data, uint64_t number)
     }
 
     const struct link_end *e = &net->procs[c->ends[LISTENER].v];
-    bool path_open = way_is_open(net, c, DIALLER) && way_is_open(net, c, LISTENER);
+    bool path_open = passes(net, c, DIALLER) && passes(net, c, LISTENER);
     if (path_of(net, c, DIALLER)->refusals > 0) {
         sim_heap_push(net->config.heap, now_of(net), on_refused, net, c, number);
         return;
@@ -591,6 +611,9 @@ void sim_net_hang_up(struct sim_net *net, struct proc_id from, struct proc_id to
 
     c->dialled = false;
     c->dial++;
+    if (linger && passes(net, c, DIALLER)) {
+        transmit_held(net, c, DIALLER);
+    }
     close_end(net, c, DIALLER, true, linger);
 }
 

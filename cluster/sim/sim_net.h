@@ -31,7 +31,7 @@ struct sim_packet {
     void *conn;              /* private to sim_net */
     uint32_t refs, cap;
     uint32_t number;          /* of a libraft message, from 1 */
-    int64_t due_us;           /* when it arrives; 0: a cut holds it, or it was dropped */
+    int64_t due_us;           /* when it arrives; 0: it is held back, or was dropped */
     struct codec_frame frame; /* for SIM_NET_RAFT, only batch and batch_len are set */
     uint8_t bytes[];
 };
@@ -105,7 +105,7 @@ void sim_net_release(struct sim_net *net, struct sim_packet *packet);
 struct sim_net_flight {
     uint32_t number;
     struct proc_id from, to;
-    int64_t due_us; /* 0: a cut holds it */
+    int64_t due_us; /* 0: it waits for a retransmission */
 };
 
 /* The message that the last sim_net_send sent for libraft; number 0 if it sent none. */
@@ -138,11 +138,13 @@ bool sim_net_open(const struct sim_net *net, enum sim_wire wire, struct proc_id 
                   struct proc_id to);
 int32_t sim_net_loss(const struct sim_net *net, enum sim_wire wire, struct proc_id from,
                      struct proc_id to);
-/* For sim_wires, about the visible network: whether the path rejects packets, and the delay of one
- * packet, which is `retransmitted` after a loss or not. */
+/* For sim_wires, about the visible network: whether the path rejects packets, and the delay and
+ * the loss of one packet. */
 bool sim_net_refuses(const struct sim_net *net, struct proc_id from, struct proc_id to);
 int64_t sim_net_draw_delay(const struct sim_net *net, struct rand_state *rand, struct proc_id from,
-                           struct proc_id to, bool retransmitted);
+                           struct proc_id to);
+bool sim_net_draw_loss(const struct sim_net *net, struct rand_state *rand, struct proc_id from,
+                       struct proc_id to);
 
 struct sim_net_stats {
     uint64_t frames, bytes, opened, closed, refused, held, strays;

@@ -11,9 +11,9 @@
 /* One direction of a connection. */
 struct way {
     int64_t last_us;                     /* when the last packet sent will arrive */
-    struct sim_packet *held, *held_last; /* queued while the path is cut */
+    struct sim_packet *held, *held_last; /* queued behind a cut or a lost packet */
     int64_t held_since;
-    bool resuming; /* a retransmission is scheduled */
+    int64_t resume_us; /* the next retransmission; 0: none is scheduled */
 };
 
 struct conn {

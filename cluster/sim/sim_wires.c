@@ -144,8 +144,8 @@ static void transmit(struct end *from, struct packet *p)
 
     struct sim_wires *w = from->host->wires;
     p->to = from->other;
-    p->due_us = w->heap->now_us + sim_net_draw_delay(w->net, &w->rand, from->host->stands_at,
-                                                     p->to->host->stands_at, true);
+    p->due_us = w->heap->now_us +
+                sim_net_draw_delay(w->net, &w->rand, from->host->stands_at, p->to->host->stands_at);
     queue_put(&from->unsent, p);
 
     if (!from->scheduled) {
@@ -283,11 +283,14 @@ static void on_due(void *self, void *data, uint64_t number)
     const int64_t now_us = w->heap->now_us;
     (void)number;
 
+    /* The bytes that are due together travel in one segment. */
+    const bool lost =
+        sim_net_draw_loss(w->net, &w->rand, from->host->stands_at, from->other->host->stands_at);
     while (from->unsent.first != NULL && from->unsent.first->due_us <= now_us) {
         struct packet *p = from->unsent.first;
         if (sim_net_refuses(w->net, from->host->stands_at, p->to->host->stands_at)) {
             reject(from);
-        } else if (passes(from, p)) {
+        } else if (!lost && passes(from, p)) {
             from->backoff_us = 0;
             arrive(queue_take(&from->unsent));
         } else {
@@ -333,7 +336,7 @@ static void send_datagram(struct sim_wires_host *h, const struct wire_path *path
     }
 
     for (int copies = rand_below(&w->rand, TWICE_ONE_IN) == 0 ? 2 : 1; copies > 0; copies--) {
-        const int64_t us = sim_net_draw_delay(w->net, &w->rand, h->stands_at, to->stands_at, false);
+        const int64_t us = sim_net_draw_delay(w->net, &w->rand, h->stands_at, to->stands_at);
         struct packet *p = packet_new(PACKET_DATAGRAM, bytes, length);
         p->path = (struct wire_path){.port = path->peer.port, .peer = {h->ip, path->port}};
         sim_heap_push(w->heap, w->heap->now_us + us, on_datagram, w, p, to->ip);

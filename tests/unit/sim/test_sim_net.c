@@ -282,3 +282,50 @@ TEST(test_sim_net__packets_in_flight_at_a_close_are_lost_or_arrive_late)
     assert_true(arrived < 100);
     end(&b);
 }
+
+/* Send a Raft message while the path loses every packet. */
+static void lose_all(struct fixture *b, int64_t until_us)
+{
+    sim_net_slow(b->net, SIM_WIRE_VISIBLE, A, B, &(struct sim_net_slow){.loss_ppm = 1000000});
+    const struct codec_frame frame = {.batch = (const uint8_t *)"x", .batch_len = 2};
+    assert_int_equal(sim_net_send(b->net, A, B, SIM_NET_RAFT, true, &frame), ERR_OK);
+    run(b, until_us);
+    sim_net_slow(b->net, SIM_WIRE_VISIBLE, A, B, &(struct sim_net_slow){.loss_ppm = -1000000});
+}
+
+static void raft_connected(struct fixture *b)
+{
+    begin(b);
+    sim_net_listen(b->net, B, SIM_NET_RAFT, true);
+    sim_net_dial(b->net, A, B, SIM_NET_RAFT);
+    run(b, 100000);
+    b->n = 0;
+}
+
+TEST(test_sim_net__the_first_retransmission_after_a_lossy_time_arrives)
+{
+    struct fixture b;
+    raft_connected(&b);
+
+    lose_all(&b, 1000000);
+    run(&b, 1600000);
+
+    assert_int_equal(b.n, 1);
+    assert_string_equal(b.bytes[0], "x");
+    end(&b);
+}
+
+TEST(test_sim_net__a_lossy_raft_connection_times_out_and_is_back_soon_after_the_heal)
+{
+    struct fixture b;
+    raft_connected(&b);
+
+    lose_all(&b, 50000000);
+    assert_int_equal(b.n, 1);
+    assert_int_equal(b.events[0].kind, SIM_NET_DIALLED_LOST);
+
+    run(&b, 51000000);
+    assert_int_equal(b.n, 2);
+    assert_int_equal(b.events[1].kind, SIM_NET_DIALLED_UP);
+    end(&b);
+}

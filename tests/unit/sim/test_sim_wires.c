@@ -214,3 +214,18 @@ TEST(test_sim_wires__closing_a_port_resets_its_streams_and_their_ids)
     assert_int_equal(wire_slot(b.last.stream), wire_slot(old.stream));
     end();
 }
+
+TEST(test_sim_wires__the_first_retransmission_after_a_lossy_time_arrives)
+{
+    begin();
+    const struct wire_path stream = to_b(true);
+
+    sim_net_slow(net, SIM_WIRE_VISIBLE, a.id, b.id, &(struct sim_net_slow){.loss_ppm = 1000000});
+    say(&stream, "late");
+    assert_int_equal(b.length, 0);
+    sim_net_slow(net, SIM_WIRE_VISIBLE, a.id, b.id, &(struct sim_net_slow){.loss_ppm = -1000000});
+    pass(S);
+
+    assert_string_equal(b.bytes, "late");
+    end();
+}
