@@ -97,7 +97,9 @@ enum err member_init(struct member *m, const struct member_config *config)
     m->changes_first = m->changes_n = 0;
     m->changes_lost = m->leased = m->serving = m->confirm_busy = m->read_asked = false;
     m->lease_until = m->stamp = m->renew_at = m->retry_at = m->read_retry_at = (struct instant){0};
-    m->renew_seq = m->lease_term = m->led_term = m->read_seq = m->dropped = 0;
+    m->renew_seq = m->lease_term = m->led_term = m->dropped = 0;
+    /* The leader may still answer a read of this node's previous life. */
+    m->read_seq = (uint64_t)config->incarnation.v << 32;
     m->reads_n = 0;
     m->withdrawn = false;
     memset(m->services, 0, sizeof m->services);

@@ -84,7 +84,7 @@ struct member_service_state {
 struct member_read_item {
     uint64_t tag;
     struct instant since;
-    uint64_t seq;   /* of the READ_INDEX request that covers it; 0: none sent yet */
+    uint64_t seq;   /* of the first READ_INDEX request that covers it; 0: none sent yet */
     uint64_t index; /* the read waits until this index is applied; 0: not known yet */
 };
 

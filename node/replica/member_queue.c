@@ -215,10 +215,11 @@ static void send_reads(struct member *m, struct instant now, struct proc_id lead
     }
 
     for (uint32_t i = 0; i < m->reads_n && !m->read_asked; i++) {
-        if (VALID_AT(m->reads, i).index == 0) {
-            VALID_AT(m->reads, i).seq = m->read_seq + 1;
-            any = true;
+        struct member_read_item *read = &VALID_AT(m->reads, i);
+        if (read->seq == 0) {
+            read->seq = m->read_seq + 1;
         }
+        any = any || read->index == 0;
     }
     if (!any) {
         return;
@@ -267,19 +268,24 @@ void member_queue_send(struct member *m, struct instant now)
     }
 }
 
+/* An answer holds for every read that began before its request, even if that request has been
+ * repeated since. Otherwise no read would end while a commit takes longer than the retry. */
 void member_queue_read_answer(struct member *m, const struct msg_read_index_answer *answer)
 {
-    if (!m->read_asked || answer->seq != m->read_seq) {
+    if (answer->seq > m->read_seq) {
         return;
     }
     if (answer->reason != REASON_NONE || answer->index == 0) {
         return; /* retried at read_retry_at */
     }
 
-    m->read_asked = false;
+    if (answer->seq == m->read_seq) {
+        m->read_asked = false;
+    }
     for (uint32_t i = 0; i < m->reads_n; i++) {
-        if (VALID_AT(m->reads, i).seq == answer->seq && VALID_AT(m->reads, i).index == 0) {
-            VALID_AT(m->reads, i).index = answer->index;
+        struct member_read_item *read = &VALID_AT(m->reads, i);
+        if (read->seq != 0 && read->seq <= answer->seq && read->index == 0) {
+            read->index = answer->index;
         }
     }
 }

@@ -386,6 +386,43 @@ TEST(test_member__a_linearizable_read_sees_every_acknowledged_write)
     cluster_free(c);
 }
 
+/* Answer a request for the read index in place of the leader. */
+static void answer_read(struct cluster *c, struct member *m, uint64_t seq)
+{
+    struct msg *msg = memory_new(1, sizeof *msg);
+    msg->kind = MSG_READ_INDEX_ANSWER;
+    msg->read_index_answer = (struct msg_read_index_answer){.seq = seq, .index = 1};
+    member_message(m, cluster_now(), c->nodes[cluster_leader(c)].id, msg);
+    member_poll(m, cluster_now());
+    free(msg);
+}
+
+TEST(test_member__a_late_answer_counts_for_the_reads_from_before_its_request)
+{
+    struct cluster *c = serving_patiently();
+    const struct cluster_node *reader = &c->nodes[(cluster_leader(c) + 1) % 3];
+    struct member *m = reader->member;
+
+    assert_int_equal(member_read(m, cluster_now(), 1), ERR_OK);
+    member_poll(m, cluster_now());
+    const uint64_t first = m->read_seq;
+    assert_int_equal(member_read(m, cluster_now(), 2), ERR_OK);
+    member_poll(m, m->read_retry_at);
+    assert_int_equal(m->read_seq, first + 1);
+
+    answer_read(c, m, first - 1);
+    answer_read(c, m, first + 2);
+    assert_int_equal(reader->reads_n, 0);
+
+    answer_read(c, m, first);
+    assert_int_equal(reader->reads_n, 1);
+    assert_int_equal(reader->read_reason, REASON_NONE);
+
+    answer_read(c, m, first + 1);
+    assert_int_equal(reader->reads_n, 2);
+    cluster_free(c);
+}
+
 TEST(test_member__invalid_messages_are_dropped_and_counted)
 {
     struct cluster *c = serving();
