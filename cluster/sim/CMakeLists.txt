@@ -87,6 +87,7 @@ rehome_test(sim_raft USES sim replica TIMEOUT 1200
     SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/sim_cluster.c)
 rehome_test(replica_seam USES sim replica SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/sim_cluster.c)
 rehome_test(replica_members USES sim replica SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/sim_cluster.c)
+rehome_test(replica_election USES sim replica SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/sim_cluster.c)
 rehome_test(replica_votes USES sim replica SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/sim_cluster.c)
 rehome_test(sim_disk USES sim)
 rehome_test(sim_life USES sim SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/fake_world.c)

@@ -1,5 +1,6 @@
 # Scenario 18: a split vote on purpose. The link between the two followers is slow when the leader dies, so each votes for itself
 # before the request of the other arrives. That term has no leader. Random timeouts then let one of them ask first.
+# Ordinarily one of the two would give way; the promise vote_splits turns that off.
 name: split-vote
 number: 18
 title: The leader dies, and both followers stand for election at once

@@ -434,9 +434,14 @@ static void change_membership(struct node *n, struct proc_id peer, const struct 
     done(n, peer, c->id, reason, replica_members_committed(&n->member.replica), why);
 }
 
-static void time_out(struct node *n, struct proc_id peer, uint64_t id)
+/* `with_leader`: not now, but when the leader's connection closes. A voter campaigns then anyway, so
+ * it only has to insist. */
+static void time_out(struct node *n, struct proc_id peer, uint64_t id, bool with_leader)
 {
-    if (replica_time_out(&n->member.replica) == ERR_OK) {
+    if (with_leader) {
+        replica_insist(&n->member.replica);
+        done(n, peer, id, REASON_NONE, 0, "");
+    } else if (replica_time_out(&n->member.replica) == ERR_OK) {
         done(n, peer, id, REASON_NONE, 0, "");
     } else {
         done(n, peer, id, REASON_BAD_STATE, 0,
@@ -477,7 +482,7 @@ static void run_command(struct node *n, struct proc_id peer, const struct msg_op
         done(n, peer, c->id, REASON_NONE, replica_applied(&n->member.replica), "");
         return;
     case OP_VERB_TIME_OUT:
-        time_out(n, peer, c->id);
+        time_out(n, peer, c->id, c->value != 0);
         return;
     case OP_VERB_SERVICE_STOP:
     case OP_VERB_SERVICE_CRASH:

@@ -75,7 +75,7 @@ enum err replica_init(struct replica *r, const struct replica_config *config)
 
     memset(r, 0, offsetof(struct replica, next));
     r->config = *config;
-    r->lost_at = INSTANT_NEVER;
+    r->lost_at = r->timeout_at = INSTANT_NEVER;
     r->fsm = replica_fsm_make(r);
 
     int code = raft_init(&r->raft, config->io, &r->fsm, config->self.v, self->address);
@@ -370,6 +370,11 @@ static void campaign_after_loss(struct replica *r, struct instant now)
     replica_seam_campaign(r);
 }
 
+void replica_insist(struct replica *r)
+{
+    r->insists_in = replica_term(r);
+}
+
 enum err replica_time_out(struct replica *r)
 {
     if (!r->running || raft_state(&r->raft) == RAFT_LEADER ||
@@ -378,6 +383,7 @@ enum err replica_time_out(struct replica *r)
     }
 
     trace(r, &(struct event){.kind = EVENT_RAFT_TIMEOUT});
+    replica_insist(r);
     replica_seam_campaign(r);
     return ERR_OK;
 }
@@ -401,8 +407,10 @@ enum err replica_transfer(struct replica *r, struct proc_id to)
 
 void replica_poll(struct replica *r, struct instant now)
 {
+    r->timeout_at = INSTANT_NEVER;
     if (r->running && r->failure == ERR_OK) {
         campaign_after_loss(r, now);
+        r->timeout_at = replica_seam_timer(r, now);
     }
     if (!r->running || r->failure != ERR_OK) {
         return; /* after a failure, do not report a term that may not be on disk */
@@ -428,7 +436,8 @@ struct instant replica_deadline(const struct replica *r)
     }
 
     const bool taking_snapshot = r->taking.copy != NULL && r->failure == ERR_OK;
-    return taking_snapshot ? instant_min(r->lost_at, r->taking.next_at) : r->lost_at;
+    const struct instant campaign_at = instant_min(r->lost_at, r->timeout_at);
+    return taking_snapshot ? instant_min(campaign_at, r->taking.next_at) : campaign_at;
 }
 
 /* -- Requests. -- */

@@ -137,9 +137,12 @@ struct replica {
     uint64_t lost_term;                 /* the term in which the leader's connection closed */
     struct instant lost_at, lost_until; /* the next and the last time to campaign after that */
     struct duration round_trip;         /* added to the pause between those campaigns */
-    uint64_t hashed;                    /* index of the last hash that was traced */
-    size_t log_bytes;                   /* applied since the last snapshot */
-    size_t next_len;                    /* length of `next`, the entry being assembled */
+    uint64_t insists_in;                /* the term in which it gives way to nobody */
+    bool gave_way;                      /* to another candidate: its own pre-vote is void */
+    struct instant timeout_at; /* when the election timer expires, if before the next tick */
+    uint64_t hashed;           /* index of the last hash that was traced */
+    size_t log_bytes;          /* applied since the last snapshot */
+    size_t next_len;           /* length of `next`, the entry being assembled */
     /* The large fields come last: replica_init does not clear them, so unused pages stay
      * untouched. */
     uint8_t next[REPLICA_ENTRY_MAX];
@@ -175,8 +178,8 @@ MUST_CHECK enum err replica_confirm(struct replica *r);
 
 /* The connection to `peer` closed; this is a hint, not proof. If the peer is the leader, this node
  * recognises no leader until it hears one, and asks for pre-votes at once, the voters one after the
- * other so that they do not split the vote. A voter that still hears the leader grants no pre-vote,
- * and the leader stays. */
+ * other so that they do not split the vote; if their requests cross, all but one give way. A voter
+ * that still hears the leader grants no pre-vote, and the leader stays. */
 void replica_peer_lost(struct replica *r, struct instant now, struct proc_id peer);
 
 /* Try to transfer the leadership to the responsive voter with the longest log. */
@@ -187,7 +190,10 @@ void replica_yield(struct replica *r);
  *          ERR_INVALID  it is not another voter */
 MUST_CHECK enum err replica_transfer(struct replica *r, struct proc_id to);
 
-/* Make the election timer expire now.
+/* Give way to no other candidate until the term changes, so that a split vote can be shown. */
+void replica_insist(struct replica *r);
+
+/* Make the election timer expire now. The node insists on that campaign.
  * Errors   ERR_STATE: this node leads or has no vote, so it has no such timer */
 MUST_CHECK enum err replica_time_out(struct replica *r);
 

@@ -124,7 +124,7 @@ static void skip_compacted(const struct replica *r, struct raft_append_entries *
 static bool is_late_pre_vote(const struct replica *r, const struct raft_message *message)
 {
     return message->type == RAFT_REQUEST_VOTE_RESULT && message->request_vote_result.pre_vote &&
-           (r->raft.state != RAFT_CANDIDATE || !r->raft.candidate_state.in_pre_vote);
+           (r->raft.state != RAFT_CANDIDATE || !r->raft.candidate_state.in_pre_vote || r->gave_way);
 }
 
 /* Whether the message is of a type that only a leader sends. */
@@ -227,6 +227,23 @@ static const char *current_address(const struct replica *r, raft_id id, const ch
     return logged;
 }
 
+/* All voters learn of a leader's crash at about the same time. On a slow network their requests
+ * cross, each would win its pre-vote, and the vote would split. So a voter that grants a pre-vote
+ * ends its early campaign, and waits for its timeout. Of two candidates with equal logs, which grant
+ * each other's requests, the one with the lower id goes on. */
+static void give_way(struct replica *r, const struct raft_request_vote *granted)
+{
+    const bool equal_logs =
+        granted->last_log_index == r->last_index && granted->last_log_term == r->last_term;
+    const bool goes_on =
+        r->raft.state == RAFT_CANDIDATE && equal_logs && r->raft.id < granted->candidate_id;
+
+    if (r->lost_at.us != INSTANT_NEVER.us && !goes_on && r->insists_in != replica_term(r)) {
+        r->lost_at = INSTANT_NEVER;
+        r->gave_way = true;
+    }
+}
+
 static int seam_send(struct raft_io *io, struct raft_io_send *req,
                      const struct raft_message *message, raft_io_send_cb cb)
 {
@@ -269,6 +286,13 @@ static int seam_send(struct raft_io *io, struct raft_io_send *req,
     if (message->type == RAFT_TIMEOUT_NOW &&
         raft_match_index(&r->raft, message->server_id, &match) == 0 && match < replica_last(r)) {
         r->raft.leader_state.transferring = false;
+    }
+
+    if (message->type == RAFT_REQUEST_VOTE) {
+        r->gave_way = false;
+    } else if (message->type == RAFT_REQUEST_VOTE_RESULT && r->receiving != NULL &&
+               message->request_vote_result.vote_granted) {
+        give_way(r, &r->receiving->request_vote);
     }
 
     fixed.server_address = current_address(r, message->server_id, message->server_address);
@@ -502,6 +526,27 @@ static void seam_tick(struct raft_io *io)
     }
 
     r->io_tick(io);
+}
+
+/* libraft looks at its election timer only once per heartbeat. A tick that is due is left to the
+ * raft_io, so that a node that wakes from a pause campaigns no sooner than it would anyway. */
+struct instant replica_seam_timer(struct replica *r, struct instant now)
+{
+    if (!r->ticked || r->raft.state == RAFT_LEADER) {
+        return INSTANT_NEVER;
+    }
+
+    const uint64_t now_ms = r->config.io->time(r->config.io);
+    const uint64_t expires_ms = raft_timeout(&r->raft);
+    if (max(now_ms, expires_ms) >= r->ticked_at + r->raft.heartbeat_timeout) {
+        return INSTANT_NEVER;
+    }
+    if (now_ms < expires_ms) {
+        return instant_add(now, duration_ms((int64_t)(expires_ms - now_ms)));
+    }
+
+    seam_tick(r->config.io);
+    return INSTANT_NEVER;
 }
 
 void replica_seam_forget_leader(struct replica *r)

@@ -10,6 +10,8 @@
 void replica_seam_join(struct replica *r);
 /* Make a follower forget its leader until it hears one, so that it grants pre-votes. */
 void replica_seam_forget_leader(struct replica *r);
+/* Fire an election timer that has expired between two ticks. Returns when to call again. */
+struct instant replica_seam_timer(struct replica *r, struct instant now);
 /* Expire the election timeout now: a follower or a candidate asks for pre-votes. */
 void replica_seam_campaign(struct replica *r);
 /* Send a leader's extra heartbeat to a follower whose log agrees up to `match`. */

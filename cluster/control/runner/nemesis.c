@@ -100,6 +100,7 @@ static int try_one(struct nemesis *n, uint32_t i)
     int code = fault_aim_now(st, e, &f, &advice);
     if (code == OUTCOME_DONE) {
         scenario_break_note_active(st, &f);
+        scenario_break_allow_split(st);
         f.until_us = end_of(n, e);
         code = st->ops->make(st->ops->context, &f, &at_us);
     }

@@ -2,11 +2,13 @@
 
 #include "cluster/control/breaking/cut_parts.h"
 #include "cluster/control/breaking/target.h"
+#include "node/base/design.h"
 #include "node/base/proc_set.h"
 
 #include <string.h>
 
 #define FLAP_POLL_MS 10
+#define ORDER_MS     200
 
 /* The step's target, or the sides of its cut; NULL if it names neither. */
 static const char *whom_of(const struct scenario_step *step)
@@ -111,10 +113,34 @@ static int find(struct scenario_step_state *st, const struct scenario_step *step
     return code;
 }
 
+static bool promises_split(const struct scenario *s)
+{
+    for (uint32_t i = 0; i < s->promises_count; i++) {
+        if (strcmp(s->promises[i].judge, "vote_splits") == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void scenario_break_allow_split(struct scenario_step_state *st)
+{
+    if (!promises_split(st->scenario)) {
+        return;
+    }
+
+    const struct msg order = {.kind = MSG_OP_COMMAND,
+                              .op_command = {.verb = OP_VERB_TIME_OUT, .value = 1}};
+    PROC_SET_EACH (node, design_kind(&st->cluster->topology, PROC_NODE)) {
+        (void)operator_ask_one(st->client, node, &order, ORDER_MS); /* it may be down */
+    }
+}
+
 /* Inject a resolved fault. The first fault on real processes starts the narration. */
 static int make(struct scenario_step_state *st, struct scenario_fault *f)
 {
     int64_t t0_us = 0;
+    scenario_break_allow_split(st);
     int code = st->ops->make(st->ops->context, f, &t0_us);
     if (code == OUTCOME_DONE && st->ops->writes_events && st->narrate == NULL) {
         st->narrate = narrate_new(st->cluster, t0_us, st->quiet);

@@ -18,6 +18,9 @@ MUST_CHECK int scenario_break_undo(struct scenario_step_state *state,
                                    const struct scenario_step *step);
 /* Call before a fault is made, so that later steps know which PG side it found active. */
 void scenario_break_note_active(struct scenario_step_state *state, const struct scenario_fault *f);
+/* Voters avoid a split vote after a crash. If the scenario promises one, tell them not to. Call
+ * before a fault is made. */
+void scenario_break_allow_split(struct scenario_step_state *state);
 /* Whether a process, or a service of it, is broken now. */
 bool scenario_break_met(const struct scenario_step_state *state, struct proc_id proc);
 

@@ -228,6 +228,9 @@ static void read_vote(struct audit_node *n, struct proc_id to,
     audit_rule_always(
         n->c, m->term >= n->raft.term_before && (!m->vote_granted || m->term == asked->term),
         "a vote has a wrong term");
+    if (m->vote_granted) {
+        n->raft.campaign_by_ms = 0; /* it gives way */
+    }
 }
 
 static void read_snapshot(struct audit_node *n, const struct raft_install_snapshot *m)
