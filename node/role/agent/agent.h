@@ -54,6 +54,7 @@ struct agent {
     struct proc_id sides[AGENT_SIDES];
     bool stays_home;               /* it has desktop servers, and has not signed in yet */
     struct instant handover_until; /* until then it waits for the side that takes over by plan */
+    uint32_t late_answers;         /* since the desktop last opened; each doubles its wait */
     uint32_t login_tries;          /* that are left under `login: retry` */
     struct instant login_at;       /* of the next one; NEVER: no retry is under way */
     uint32_t side;                 /* the index of the side where the desktop is open or opening */

@@ -8,6 +8,7 @@
 #define OPEN_AGAIN_MIN_MS 200
 #define OPEN_AGAIN_MAX_MS 500
 #define OPEN_TIMEOUT_MS   2000
+#define OPEN_DOUBLINGS    3
 #define ASK_AGAIN_MIN_MS  800
 #define ASK_AGAIN_MAX_MS  1200
 #define RESULT_TIMEOUT_MS 3000
@@ -50,7 +51,7 @@ static void open_desktop(struct agent *a, struct agent_env *env, struct instant 
     }
 
     a->desktop = AGENT_DESKTOP_OPENING;
-    a->desktop_at = instant_add(now, duration_ms(OPEN_TIMEOUT_MS));
+    a->desktop_at = instant_add(now, duration_ms((int64_t)OPEN_TIMEOUT_MS << a->late_answers));
     env->msg.desktop_open = (struct msg_desktop_open){.agent = a->id};
     send(a, env, MSG_DESKTOP_OPEN);
 }
@@ -233,6 +234,7 @@ static void on_opened(struct agent *a, struct agent_env *env, struct instant now
 
     a->desktop = AGENT_DESKTOP_OPEN;
     a->stays_home = false;
+    a->late_answers = 0;
     a->handover_until = now;
     a->asked = false;
     a->desktop_at = INSTANT_NEVER;
@@ -260,6 +262,9 @@ void cti_client_message(struct agent *a, struct agent_env *env, struct instant n
 {
     if (!proc_id_eq(peer, a->sides[a->side]) || a->desktop == AGENT_DESKTOP_CLOSED) {
         env->lost++;
+        if (msg->kind == MSG_DESKTOP_OPENED && a->late_answers < OPEN_DOUBLINGS) {
+            a->late_answers++;
+        }
         return;
     }
 

@@ -88,12 +88,13 @@ static void seek(struct finesse *f, struct instant now)
         f->side = proc_set_first(others);
     }
     open_at_side(f, (struct agent_id){0});
-    f->deadline = instant_add(now, duration_ms(FINESSE_ANSWER_MS));
+    f->deadline = instant_add(now, duration_ms((int64_t)FINESSE_ANSWER_MS << f->late_answers));
 }
 
 static void serve(struct finesse *f)
 {
     f->state = FINESSE_SERVING;
+    f->late_answers = 0;
     f->deadline = INSTANT_NEVER;
     trace(f, f->side, REASON_NONE);
 
@@ -249,6 +250,10 @@ void finesse_message(struct finesse *f, struct instant now, struct proc_id peer,
     const struct agent_id id = msg->desktop_open.agent;
     const bool of_side = proc_id_eq(peer, f->side);
     if (!of_side && proc_set_has(f->sides, peer)) {
+        if (msg->kind == MSG_DESKTOP_OPENED && !agent_id_some(id) &&
+            f->late_answers < FINESSE_DOUBLINGS) {
+            f->late_answers++;
+        }
         return; /* a side that this server has left */
     }
 

@@ -19,6 +19,7 @@
 #define FINESSE_FOLLOW_MS      10
 #define FINESSE_FOLLOW_MAX_MS  2000
 #define FINESSE_ANSWER_MS      2000
+#define FINESSE_DOUBLINGS      3
 #define FINESSE_SIGN_IN_GAP_MS 500 /* sign-ins that were not used for this long are lost */
 
 enum finesse_state { FINESSE_SEEKING, FINESSE_LOADING, FINESSE_SERVING, FINESSE_FOLLOWING };
@@ -38,6 +39,7 @@ struct finesse {
     struct proc_id side;     /* that has accepted this server, or was asked last */
     struct instant deadline; /* of the next request, or of the end of LOADING */
     struct instant follow_until;
+    uint32_t late_answers;     /* since it last began to serve; each doubles its wait for a side */
     struct instant sign_in_at; /* of the next sign-in */
     struct msg out;
     struct finesse_desktop desktops[AGENTS_MAX]; /* in the order of the topology's agents */

@@ -487,3 +487,17 @@ TEST(test_agent__a_refusal_for_an_earlier_call_does_not_keep_it_from_answering)
     assert_int_equal(keys_n, 1);
     assert_int_equal(keys[0], KEY_ANSWER);
 }
+
+TEST(test_agent__it_waits_longer_after_an_answer_that_came_too_late)
+{
+    setup();
+    link(FAKE_PGA, 0, true);
+    (void)run_until(2100, MSG_DESKTOP_OPEN);
+    opened(FAKE_PGA, 2100, REASON_NONE, AGENT_STATE_READY, true);
+
+    const int64_t again_ms = agent_deadline(&a).us / 1000;
+    assert_non_null(run_until(again_ms + 2100, MSG_DESKTOP_OPEN));
+    opened(FAKE_PGA, again_ms + 2100, REASON_NONE, AGENT_STATE_READY, true);
+
+    assert_int_equal(a.desktop, AGENT_DESKTOP_OPEN);
+}

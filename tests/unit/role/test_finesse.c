@@ -170,3 +170,17 @@ TEST(test_finesse__without_an_administration_server_it_is_out_of_service)
     pass(RECOVERY_MS);
     assert_int_equal(sign_in(AGENT)->kind, MSG_DESKTOP_OPEN);
 }
+
+TEST(test_finesse__it_waits_longer_after_an_answer_that_came_too_late)
+{
+    serving(false);
+    give_up(FAKE_PGA, REASON_NOT_ACTIVE);
+    pass(FINESSE_ANSWER_MS + 100);
+    answer(FAKE_PGB, 0, REASON_NONE);
+    answer(FAKE_PGA, 0, REASON_NOT_ACTIVE);
+
+    pass(FINESSE_SEEK_MS + FINESSE_ANSWER_MS + 100);
+    answer(FAKE_PGB, 0, REASON_NONE);
+
+    assert_int_equal(f.state, FINESSE_LOADING);
+}
