@@ -18,8 +18,8 @@ list(APPEND softphone ${embedded})
 room(operator call_traffic.c membership.c operator.c survey.c tail.c)
 room(state backup.c kept.c kept_backup.c kept_changes.c kept_commit.c kept_edit.c kept_logs.c kept_raft.c kept_records.c kept_undo.c)
 room(breaking break.c cut_parts.c degrade.c ended.c fault_log.c faults.c injection.c narrate.c target.c)
-room(query browse.c event_text.c look.c raft_log.c raft_show.c raft_trace.c recorded_run.c run_time.c story.c story_words.c
-    watch_screen.c)
+room(query browse.c event_text.c look.c look_outage.c raft_log.c raft_show.c raft_trace.c recorded_run.c run_time.c story.c
+    story_words.c watch_screen.c)
 room(running cluster_down.c cluster_run.c rebuild.c startup.c stopping.c)
 room(scenario promised.c scenario.c scenario_checks.c scenario_entries.c scenario_file.c scenario_fit.c scenario_needs.c
     scenario_show.c scenario_site.c scenario_steps.c)

@@ -11,6 +11,7 @@ rehome_library(figures FLOOR 4
         routing_pause.c
         site_devices.c
         site_faults.c
+        site_outage.c
         site_procs.c
         site_service.c
         site_state.c

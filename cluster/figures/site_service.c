@@ -78,9 +78,7 @@ static bool device_works(const struct site_state *s, const struct site_device *d
     return known && proc_set_has(s->procs[d->fleet.v].servers, d->node);
 }
 
-/* The side of the pair that controls the phones of `node`; none if no side does. */
-static struct proc_id controlling_side(const struct site_state *s, struct proc_id pg,
-                                       struct proc_id node)
+struct proc_id site_service_side(const struct site_state *s, struct proc_id pg, struct proc_id node)
 {
     const uint32_t pair = topology_proc_of(s->topology, pg)->pair;
     struct proc_id found = {0};
@@ -105,7 +103,7 @@ static struct proc_id side_of_agent(const struct site_state *s, const struct sit
     if (!d->works || d->agent.state == AGENT_STATE_LOGGED_OFF) {
         return (struct proc_id){0};
     }
-    return controlling_side(s, (struct proc_id){d->agent.pg}, d->node);
+    return site_service_side(s, (struct proc_id){d->agent.pg}, d->node);
 }
 
 /* Whether a desktop server has what it needs to serve the agents of that side. */
@@ -145,7 +143,7 @@ static bool has_agents(const struct site_state *s, struct proc_id node, uint32_t
     bool others = false;
     PROC_SET_EACH (pg, s->pairs) {
         const struct site_team *team = site_state_team(s, pg, skill);
-        const bool reached = (s->procs[controlling_side(s, pg, node).v].reaches & routers) != 0;
+        const bool reached = (s->procs[site_service_side(s, pg, node).v].reaches & routers) != 0;
         if (reached && team->routable > 0) {
             return true;
         }
@@ -167,7 +165,7 @@ static bool number_works_at(const struct site_state *s, uint32_t dialled, struct
     }
 
     const struct proc_id pg = proc_set_first(design_pair(t, t->dialled[dialled].pair));
-    const struct proc_id side = controlling_side(s, pg, holder);
+    const struct proc_id side = site_service_side(s, pg, holder);
     return (s->procs[side.v].reaches & routers) != 0 &&
            has_agents(s, holder, t->dialled[dialled].skill, routers);
 }

@@ -21,6 +21,9 @@ bool site_service_is_closed(const struct site_state *s);
 uint32_t site_service_unrouted(const struct site_state *s);
 /* Whether everything is in service. */
 bool site_service_is_whole(const struct site_state *s);
+/* The side of the pair of `pg` that controls the phones of `node`; none if no side does. */
+struct proc_id site_service_side(const struct site_state *s, struct proc_id pg,
+                                 struct proc_id node);
 
 /* For the other parts of the reducer. */
 

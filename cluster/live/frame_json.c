@@ -1,6 +1,7 @@
 #include "cluster/live/frame_json.h"
 
 #include "cluster/figures/fault_words.h"
+#include "cluster/figures/site_outage.h"
 #include "cluster/page/wiring.h"
 #include "cluster/recording/cluster_status.h"
 #include "cluster/recording/json_text.h"
@@ -242,6 +243,8 @@ static json_t *dashboard_of(const struct dashboard *d, int64_t at_us)
 json_t *frame_json_moment(const struct playback *t, const struct playback_cursor *at)
 {
     json_t *frame = dashboard_of(at->dashboard, at->at_us);
+    const struct site_outage outage = site_outage_of(&at->dashboard->site);
+    json_object_set_new(frame, "outage", json_text_of(outage.text));
     json_object_update_new(frame,
                            json_pack("{s:i, s:I, s:I, s:I, s:I, s:n}", "schema", 1, "begin_us",
                                      (json_int_t)t->config.from_us, "read_us",

@@ -212,4 +212,5 @@ END
     [[ "$output" == *"sub2 has no lease, quorum 2 of 3 kept"* ]]
     run -1 "$REHOME" status --run run --at fault+8s
     [[ "$output" == *", 0 of 3 nodes have a lease"* && "$output" != *kept* ]]
+    [[ "${lines[1]}" == *" phones, "*" agents and all callers have no service (there is no Raft leader"* ]]
 }

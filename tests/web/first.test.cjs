@@ -32,6 +32,7 @@ test("a click kills a node, the map of phones is repainted, and a drag rewinds i
 
     await press("Previous fault");
     await sees("60 without a server");
+    await sees(/phones, .* and all callers have no service \(the devices have not yet registered with sub2/);
     await page.getByLabel("Width of the time bar").selectOption("1 s");
     const bar = await page.getByRole("slider").boundingBox();
     await page.mouse.move(bar.x + bar.width / 4, bar.y + 10);

@@ -3,14 +3,15 @@
 #include "cluster/control/breaking/break.h"
 #include "cluster/control/breaking/narrate.h"
 #include "cluster/control/host/slowdown.h"
+#include "cluster/control/query/look_outage.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
-#include "node/base/plural.h"
 #include "node/base/proc_set.h"
 
-#define SETTLE_MS 10000
-#define POLL_MS   30
-#define LEASE_MS  5000
+#define SETTLE_MS  10000
+#define POLL_MS    30
+#define LEASE_MS   5000
+#define PATIENT_MS 2000 /* for the answer of a process that waits for a slow disk */
 
 /* Whether the PG pair has an active side whose CTI Manager is up. After that node loses power, the
  * side stays active until it detects the loss. */
@@ -37,12 +38,12 @@ static bool has_island(const struct view *s)
 /* Survey the cluster. It has settled if Raft has a leader, every device is at its home node or
  * busy in a call, and every PG pair has a working active side. An island needs no leader, and its
  * devices may be unable to reach their homes, so any node will do. */
-static bool has_settled(struct view *s)
+static bool has_settled(struct view *s, uint32_t survey_ms)
 {
     const struct topology *t = &s->cluster.topology;
     struct cluster_status_homes homes;
 
-    survey_take(s->client, &s->cluster, POLL_MS * 5, &s->cluster_status);
+    survey_take(s->client, &s->cluster, survey_ms, &s->cluster_status);
     const bool island = has_island(s);
     if ((!island && !proc_id_some(s->cluster_status.leader)) ||
         survey_homes(s->client, &s->cluster, &s->cluster_status, &homes) != ERR_OK) {
@@ -73,23 +74,35 @@ static bool is_stranded(const struct view *s)
     return v->nodes_up * 2 <= v->nodes && !leased && !has_island(s);
 }
 
-/* Print why the cluster has not recovered, if it has not. */
-static void print_end(const struct view *s, bool settled)
+/* Whether the cluster will stay as it is. The quick surveys take a slow process for a hung one. */
+static bool is_final(struct view *s, struct site_outage *ret_outage)
 {
-    const struct cluster_status *v = &s->cluster_status;
-    if (is_stranded(s)) {
-        outcome_progress("no quorum: %u of %u nodes %s, so no phone can move or register, and no "
-                         "new calls begin",
-                         v->nodes_up, v->nodes, plural_of(v->nodes_up, "runs", "run"));
-        outcome_advice("next:", "rehome heal");
-    } else if (settled && has_island(s)) {
+    const bool settled = has_settled(s, PATIENT_MS) || is_stranded(s);
+    *ret_outage = look_outage(s);
+    return settled && !ret_outage->recovers;
+}
+
+/* Print who has no service, or what else the cluster still lacks. */
+static void print_end(struct view *s, bool final, const struct site_outage *outage)
+{
+    if (final && has_island(s)) {
         outcome_progress("each node without a quorum goes on as an island: it serves the phones "
                          "that reach it, and its new registrations are provisional");
+    }
+
+    if (outage->text[0] != '\0') {
+        outcome_progress("%s", outage->text);
+        outcome_advice("next:", outage->recovers ? "rehome status" : "rehome heal");
+    } else if (final && has_island(s)) {
         outcome_advice("next:", "rehome heal");
-    } else if (!settled && !tick_interrupted()) {
-        outcome_progress("it has not settled after %d s",
-                         SETTLE_MS / 1000 * (int)slowdown_of(&s->cluster.topology));
-        outcome_advice("next:", "rehome status");
+    } else if (!final || is_stranded(s)) {
+        struct cluster_status_homes homes;
+        char why[CLUSTER_STATUS_WHY_LEN];
+        look_homes(s, &homes);
+        if (!cluster_status_healthy(&s->cluster_status, &s->cluster.topology, &homes, why)) {
+            outcome_progress("nobody lacks service, but %s", why);
+            outcome_advice("next:", "rehome status");
+        }
     }
 }
 
@@ -98,12 +111,13 @@ void aftermath_watch(struct view *s, int64_t t0_us, uint32_t steady_ms, uint32_t
     int64_t until = tick_now_us() + (int64_t)SETTLE_MS * 1000 * slowdown_of(&s->cluster.topology);
     const int64_t over = for_ms > 0 ? t0_us + (int64_t)for_ms * 1000 : INT64_MAX;
     int64_t settled_since = 0;
-    bool settled = false;
+    bool final = false;
+    struct site_outage outage;
     struct narrate *u = narrate_new(&s->cluster, t0_us, quiet);
 
     tick_catch_interrupts();
     while (tick_now_us() < until && tick_now_us() < over && !tick_interrupted()) {
-        settled = has_settled(s) || is_stranded(s);
+        const bool settled = has_settled(s, POLL_MS * 5) || is_stranded(s);
         narrate_step(u);
 
         if (!settled) {
@@ -113,6 +127,9 @@ void aftermath_watch(struct view *s, int64_t t0_us, uint32_t steady_ms, uint32_t
         }
         if (settled && tick_now_us() - settled_since > (int64_t)steady_ms * 1000 &&
             !narrate_awaits_sip(u)) {
+            final = quiet || is_final(s, &outage);
+        }
+        if (final) {
             break;
         }
 
@@ -121,9 +138,15 @@ void aftermath_watch(struct view *s, int64_t t0_us, uint32_t steady_ms, uint32_t
 
     narrate_end(u);
     narrate_free(&u);
-    if (!quiet) {
-        print_end(s, settled || tick_now_us() >= over);
+
+    /* A fault whose time is over must be undone at once. */
+    if (quiet || (!final && (tick_interrupted() || tick_now_us() >= over))) {
+        return;
     }
+    if (!final) {
+        final = is_final(s, &outage);
+    }
+    print_end(s, final, &outage);
 }
 
 /* How long the phones may take to detect a network cut by missed keepalives, plus a margin. */

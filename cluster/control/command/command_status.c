@@ -6,6 +6,7 @@
 #include "cluster/control/host/disk_budget.h"
 #include "cluster/control/query/label.h"
 #include "cluster/control/query/look.h"
+#include "cluster/control/query/look_outage.h"
 #include "cluster/control/query/raft_show.h"
 #include "cluster/control/state/kept_logs.h"
 #include "cluster/control/terminal/advice.h"
@@ -21,7 +22,7 @@
 
 #define UNDO_BESIDE   "        undo: "
 #define UNDO_BELOW    "\n       undo: "
-#define HEAD_LEN      (CLUSTER_STATUS_WHY_LEN + 512)
+#define HEAD_LEN      (SITE_OUTAGE_LEN + 512)
 #define SIDE_LEN      (NAME_LEN + 128)
 #define LABEL_COLUMNS 5 /* of "PG" and "ICM" before their sides */
 
@@ -153,23 +154,36 @@ static void add_quorum(const struct cluster_status *v, char head[HEAD_LEN])
     }
 }
 
-static void headline(const struct view *s, const struct faults *faults, bool healthy,
-                     const char *why)
+/* Who has no service comes first, and the state of the servers below it. */
+static void print_degraded(struct view *s, const char *why)
 {
-    const struct cluster_status *v = &s->cluster_status;
+    const struct site_outage outage = look_outage(s);
+    char head[HEAD_LEN];
+    snprintf(head, sizeof head, "%s  DEGRADED   ", s->cluster.name);
+
+    if (outage.text[0] != '\0') {
+        text_add(head, sizeof head, "%s", outage.text);
+        wrap_line(stdout, head);
+        snprintf(head, sizeof head, "state  ");
+    }
+
+    text_add(head, sizeof head, "%s", why);
+    add_quorum(&s->cluster_status, head);
+    wrap_line(stdout, head);
+}
+
+static void headline(struct view *s, const struct faults *faults, bool healthy, const char *why)
+{
     char moment[WORKDIR_PATH_MAX];
     if (s->past != NULL) {
         printf("%s\n", look_moment(s, moment, sizeof moment));
     }
 
-    char head[HEAD_LEN];
     if (healthy) {
-        snprintf(head, sizeof head, "%s  healthy", s->cluster.name);
+        printf("%s  healthy\n", s->cluster.name);
     } else {
-        snprintf(head, sizeof head, "%s  DEGRADED   %s", s->cluster.name, why);
-        add_quorum(v, head);
+        print_degraded(s, why);
     }
-    wrap_line(stdout, head);
 
     for (uint32_t i = 0; i < faults->n; i++) {
         const struct fault *f = &faults->at[i];

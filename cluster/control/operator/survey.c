@@ -251,8 +251,30 @@ static void add_islands(struct operator_client *o, const struct topology *t,
     }
 }
 
-enum err survey_homes(struct operator_client *o, const struct cluster *c,
-                      const struct cluster_status *s, struct cluster_status_homes *ret)
+/* Take back the registrations that the devices of this fleet know nothing of. Both lists are in the
+ * order of the devices. */
+static void drop_unacknowledged(struct operator_client *o, struct proc_id fleet,
+                                struct pages *devices)
+{
+    struct pages own = {0};
+    err_ignore(list(o, fleet, OP_LIST_DEVICES, false, &own), "the registry's word then stands");
+
+    struct msg_op_device *rows = devices->rows;
+    const struct msg_op_device *seen = own.rows;
+    for (uint32_t i = 0, k = 0; i < devices->n && k < own.n; i++) {
+        if (device_id_eq(rows[i].device, seen[k].device)) {
+            if (rows[i].state == DEVICE_STATE_REGISTERED) {
+                rows[i].state = seen[k].state;
+            }
+            k++;
+        }
+    }
+    free(own.rows);
+}
+
+static enum err count_homes(struct operator_client *o, const struct cluster *c,
+                            const struct cluster_status *s, bool acknowledged,
+                            struct cluster_status_homes *ret)
 {
     const struct topology *t = &c->topology;
     struct pages devices = {0};
@@ -268,6 +290,12 @@ enum err survey_homes(struct operator_client *o, const struct cluster *c,
     }
 
     add_islands(o, t, s, &devices);
+    for (struct proc_id id = {1}; acknowledged && id.v <= t->procs_n; id.v++) {
+        const struct msg_op_fleet_status *f = &s->procs[id.v - 1].fleet;
+        if (f->phones_registered + f->gateways_registered < f->phones + f->gateways) {
+            drop_unacknowledged(o, id, &devices);
+        }
+    }
     cluster_status_count_homes(s, t, devices.rows, devices.n, devices.index, NULL, ret);
 
     if (cluster_status_away(ret) > 0 || ret->sip_registered > 0) {
@@ -284,4 +312,16 @@ enum err survey_homes(struct operator_client *o, const struct cluster *c,
 
     free(devices.rows);
     return ERR_OK;
+}
+
+enum err survey_homes(struct operator_client *o, const struct cluster *c,
+                      const struct cluster_status *s, struct cluster_status_homes *ret)
+{
+    return count_homes(o, c, s, false, ret);
+}
+
+enum err survey_acknowledged_homes(struct operator_client *o, const struct cluster *c,
+                                   const struct cluster_status *s, struct cluster_status_homes *ret)
+{
+    return count_homes(o, c, s, true, ret);
 }

@@ -31,5 +31,9 @@ struct msg_op_agent *survey_all_agents(struct operator_client *o, const struct c
  * picks. ERR_STATE: no node is up, and `*ret` is as after cluster_status_no_homes. */
 MUST_CHECK enum err survey_homes(struct operator_client *o, const struct cluster *c,
                                  const struct cluster_status *s, struct cluster_status_homes *ret);
+/* As survey_homes, but a device of a fleet is registered only while it knows that itself. */
+MUST_CHECK enum err survey_acknowledged_homes(struct operator_client *o, const struct cluster *c,
+                                              const struct cluster_status *s,
+                                              struct cluster_status_homes *ret);
 
 #endif

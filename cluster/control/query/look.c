@@ -139,7 +139,7 @@ void look_homes(struct view *s, struct cluster_status_homes *ret)
         err_ignore(replay_homes(s->past->replay, &s->cluster_status, ret),
                    "*ret then counts no device as registered");
     } else {
-        err_ignore(survey_homes(s->client, &s->cluster, &s->cluster_status, ret),
+        err_ignore(survey_acknowledged_homes(s->client, &s->cluster, &s->cluster_status, ret),
                    "*ret then counts no device as registered");
     }
 }

@@ -89,6 +89,30 @@ static int check_interrupt(void)
                               : OUTCOME_DONE;
 }
 
+/* A vote must be on disk within the election timeout. The profile `slow` has a long one, unless the
+ * topology sets its own. */
+static int report_no_leader(const struct cluster *c, int64_t waited_s)
+{
+    const struct topology_timers *timers = &c->topology.timers;
+    struct topology_timers profile = *timers;
+    err_ignore(topology_profile(timers->profile, &profile), "the topology has been checked");
+
+    const char *next = "run the same command with --profile slow";
+    if (strcmp(timers->profile, "slow") == 0 ||
+        timers->raft_election.us != profile.raft_election.us) {
+        next = "raise raft.election_timeout in the topology";
+    }
+
+    const char *cause = backend_of(c)->away
+                            ? "the nodes cannot reach each other, or their disks or links are"
+                            : "the disk under REHOME_HOME, or the machine, is";
+    return outcome_error(
+        OUTCOME_TIMEOUT, next,
+        "not healthy after %lld s: the nodes elect no lasting Raft leader, so no "
+        "phone can register; probably %s too slow for the election timeout of %lld ms",
+        (long long)waited_s, cause, (long long)duration_to_ms(timers->raft_election));
+}
+
 /* `s` is room for the surveys. */
 static int poll_until_healthy(struct operator_client *o, const struct cluster *c,
                               struct startup *progress, struct cluster_status *s)
@@ -96,8 +120,11 @@ static int poll_until_healthy(struct operator_client *o, const struct cluster *c
     const int64_t timeout_ms = max(duration_to_ms(c->topology.timers.live_bound), WAIT_MS);
     const int64_t until = tick_now_us() + timeout_ms * 1000;
     char why[CLUSTER_STATUS_WHY_LEN] = "";
-    for (;;) {
+    uint32_t led = 0;
+    for (uint32_t surveys = 1;; surveys++) {
         survey_take(o, c, SURVEY_MS, s);
+        led += proc_id_some(s->leader) && s->procs[s->leader.v - 1].node.lease;
+
         /* Do not list all devices while phones still register: that would slow the leader. */
         const bool registering = s->phones_registered < s->phones && s->preserved == 0;
         if (registering) {
@@ -116,7 +143,10 @@ static int poll_until_healthy(struct operator_client *o, const struct cluster *c
 
         TRY(check_none_exited(c));
         if (tick_now_us() > until) {
-            return outcome_error(OUTCOME_TIMEOUT, "rehome status", "not healthy after %lld s: %s",
+            if (led * 2 < surveys) {
+                return report_no_leader(c, timeout_ms / 1000);
+            }
+            return outcome_error(OUTCOME_TIMEOUT, NULL, "not healthy after %lld s: %s",
                                  (long long)timeout_ms / 1000,
                                  why[0] != '\0' ? why : "no leader answers");
         }

@@ -301,6 +301,11 @@ void replay_to(struct replay *r, int64_t at_us, struct cluster_status *ret_statu
     *ret_status = r->cluster_status;
 }
 
+const struct site_state *replay_site(const struct replay *r)
+{
+    return &r->site;
+}
+
 /* -- Lists. -- */
 
 static bool node_is_up(const struct replay *r, struct proc_id node)

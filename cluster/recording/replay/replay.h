@@ -15,6 +15,7 @@
 #include "node/base/wall.h"
 
 struct replay;
+struct site_state;
 
 /* History and wall clock are borrowed. */
 void replay_new(const struct history *history, const struct wall *wall, struct replay **ret_replay);
@@ -22,6 +23,8 @@ void replay_free(struct replay **replay);
 
 /* Go to a moment, and fill *ret_status, including its totals. */
 void replay_to(struct replay *replay, int64_t at_us, struct cluster_status *ret_status);
+/* The state of the reducer at the moment of the last replay_to. */
+const struct site_state *replay_site(const struct replay *replay);
 /* The lists at the moment of the last replay_to. Rows are the caller's, in the order of the live
  * lists; `since_us` and `for_us` are on the history's clock.
  * Errors   only for devices, ERR_STATE: the node is not up */

@@ -1,6 +1,7 @@
 #include "cluster/figures/site_state.h"
 
 #include "cluster/figures/routing_pause.h"
+#include "cluster/figures/site_outage.h"
 #include "cluster/figures/site_service.h"
 #include "node/base/directory.h"
 #include "tests/unit/support/small.h"
@@ -345,4 +346,66 @@ TEST_WITH(test_site_state__a_sip_trunk_does_not_hide_the_loss_of_the_simulated_g
 
     register_phone(topology_gateway(&topology, 0).v, SUB1, 1);
     assert_false(site_service_is_closed(&s));
+}
+
+static void assert_outage(const char *part, bool recovers)
+{
+    const struct site_outage outage = site_outage_of(&s);
+    if (strstr(outage.text, part) == NULL) {
+        fail_msg("'%s' lacks '%s'", outage.text, part);
+    }
+    assert_int_equal(outage.recovers, recovers);
+}
+
+static void start_without_outage(void)
+{
+    start_with_sip_trunk();
+    happens(PUB, (struct event){.kind = EVENT_RAFT_STATE, .value = RAFT_STATE_LEADER, .value2 = 1});
+
+    const struct site_outage none = site_outage_of(&s);
+    assert_string_equal(none.text, "");
+}
+
+TEST_WITH(test_site_state__an_outage_tells_a_lost_lease_from_a_lost_quorum, set_up, tear_down)
+{
+    start_without_outage();
+
+    happens(SUB1, (struct event){.kind = EVENT_LEASE_LOST});
+    assert_outage("10 phones, 1 agent and all callers have no service (sub1 has no lease)", false);
+
+    happens(PUB, (struct event){.kind = EVENT_PROCESS_STOP});
+    assert_outage("(there is no Raft leader)", false);
+
+    happens(GUEST, (struct event){.kind = EVENT_FAULT, .peer.v = SUB2, .value2 = FAULT_HANG});
+    assert_outage("(no quorum: 1 of 3 nodes answers", false);
+}
+
+TEST_WITH(test_site_state__an_outage_names_what_is_out_of_reach, set_up, tear_down)
+{
+    start_without_outage();
+
+    cut(EVENT_FAULT, 1, FLEET, PGA);
+    assert_outage("1 agent has no service (the desktops cannot reach pga, the active PG side)",
+                  false);
+
+    cut(EVENT_FAULT, 2, PGA, ICMA);
+    assert_outage("; pga cannot reach a controller)", false);
+
+    happens(FLEET, (struct event){.kind = EVENT_DEVICE_LOST, .device.v = 2});
+    assert_outage("(the devices have not yet registered with sub1", true);
+
+    cut(EVENT_FAULT, 3, FLEET, SUB1);
+    assert_outage("(the devices cannot reach sub1", false);
+}
+
+TEST_WITH(test_site_state__an_outage_without_a_pg_side_lasts_if_no_controller_can_grant, set_up,
+          tear_down)
+{
+    start_without_outage();
+
+    happens(PGA, (struct event){.kind = EVENT_PROCESS_STOP});
+    assert_outage("1 agent and all callers have no service (no PG side is active)", true);
+
+    happens(ICMA, (struct event){.kind = EVENT_PROCESS_STOP});
+    assert_outage("(no PG side is active; no controller serves)", false);
 }

@@ -26,16 +26,18 @@ function titleOf(frame: Frame, all: Census, live: boolean): [tone: string, title
     ];
   if (ill) return ["inconclusive", ill.why ? `${ill.name}: ${ill.why}` : `${ill.name} is ${ill.standing}`];
   if (all.idle + all.talking > 0) return ["inconclusive", "Phones are looking for a server"];
-  return ["pass", "All servers are up"];
+  return [frame.outage ? "inconclusive" : "pass", "All servers are up"];
 }
 
-function storyOf({ site }: FrameProps, all: Census): string {
+function storyOf({ site, frame }: FrameProps, all: Census): string {
   const parts = [...all.guests].map(
     ([node, n]) => `${site.processes[node]?.name} has taken over ${count(n, "phone")}.`,
   );
-  if (all.idle > 0) parts.push(`${count(all.idle, "phone")} cannot call.`);
+  // Phones at a branch router are not in the outage, and have no server either.
+  if (all.idle > 0 && !frame.outage) parts.push(`${count(all.idle, "phone")} cannot reach a server.`);
   if (all.talking > 0) parts.push(`${count(all.talking, "phone")} can only finish the current call.`);
-  return parts.join(" ") || "Every registered phone is with its home server.";
+  if (parts.length === 0 && !frame.outage) return "Every registered phone is with its home server.";
+  return parts.join(" ");
 }
 
 function Role({ title, holder, frame, without }: { title: string; holder?: Process; frame: Frame; without: string }) {
@@ -76,7 +78,10 @@ function Summary({ site, frame, playback, all }: FrameProps & { playback: Playba
           <h1>
             {title} <small>{aside}</small>
           </h1>
-          <p>{storyOf({ site, frame }, all)}</p>
+          <p>
+            {frame.outage && <b class="outage">{frame.outage}. </b>}
+            {storyOf({ site, frame }, all)}
+          </p>
           <PowerHints playback={playback} />
         </div>
         {!!playback.present?.faults.length && !whyNot() && (

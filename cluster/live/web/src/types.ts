@@ -274,6 +274,8 @@ export interface Frame {
   stale: string | null;
   events_missing: number;
   faults_left_out: number;
+  /** Who has no service, and why; empty if everybody has. */
+  outage: string;
   agents: number;
   processes: Process[];
   /** One character per phone: a to u for its node, or a dot for none; a capital or ! during a

@@ -1,0 +1,78 @@
+#!/usr/bin/env bats
+# The commands say who has no service, and why.
+
+bats_require_minimum_version 1.5.0
+load helper
+
+setup() {
+    rehome_find
+    rehome_daemons
+}
+
+teardown() { "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true; }
+
+needs_root() {
+    unshare --net true 2>/dev/null || skip "network namespaces are for root"
+    [ -w /dev/fuse ] || skip "there is no /dev/fuse"
+}
+
+first_line_has() { [[ "$("$REHOME" status | head -1)" == *"$1"* ]]; }
+
+@test "kill and status name the callers who have no controller, and nobody after a failover" {
+    "$REHOME" up --topology small --quiet
+    run -0 "$REHOME" kill pga
+    [[ "$output" == *"pgb active"* && "$output" != *"service"* ]]
+    first_line_has "DEGRADED   pga is down"
+
+    run -0 "$REHOME" kill icma
+    [ "${lines[-2]}" = "all callers have no service (no controller serves)" ]
+    first_line_has "DEGRADED   ${lines[-2]}"
+}
+
+@test "partition and status name the desktops and phones that are cut off" {
+    needs_root
+    "$REHOME" up --topology small --backend netns --quiet
+    run -0 "$REHOME" partition "fleet / pga"
+    [[ "${lines[-2]}" == *" no service (the desktops cannot reach pga, the active PG side)" ]]
+
+    "$REHOME" partition "fleet / sub1,sub2" --no-wait
+    eventually 20 first_line_has "and all callers have no service (the devices cannot reach sub1 or sub2"
+}
+
+@test "a device counts as registered only if it knows that itself" {
+    "$REHOME" up --topology small --quiet
+    # Without a quorum, the registry keeps all devices at the dead node.
+    "$REHOME" kill pub --quiet
+    "$REHOME" kill sub1 --quiet
+    "$REHOME" wait 'devices.registered == 0' --timeout 10s
+}
+
+@test "kill does not take nodes with slow disks for dead" {
+    needs_root
+    "$REHOME" up --topology small --disks --quiet
+    for node in pub sub1 sub2; do
+        "$REHOME" disk "$node" --slow 200ms --no-wait --quiet
+    done
+    run -0 "$REHOME" kill leader
+    echo "$output"
+    [[ "$output" == *": crash"* && "$output" != *"of 3 nodes"* ]]
+}
+
+# bats test_tags=long
+@test "a start without a leader names the disk, and its advice works" {
+    command -v cc >/dev/null || skip "no compiler"
+    cc -shared -fPIC -x c -o "$BATS_TEST_TMPDIR/slow.so" - -ldl <<<'
+#define _GNU_SOURCE
+#include <dlfcn.h>
+#include <errno.h>
+#include <string.h>
+#include <unistd.h>
+#define SLOW(name) int name(int fd) { \
+    if (strcmp(program_invocation_short_name, "rehome-node") == 0) usleep(400000); \
+    return ((int (*)(int))dlsym(RTLD_NEXT, #name))(fd); }
+SLOW(fsync)
+SLOW(fdatasync)'
+    run -75 env LD_PRELOAD="$BATS_TEST_TMPDIR/slow.so" "$REHOME" up --topology small --quiet
+    [[ "$output" == *"no lasting Raft leader"*"disk"*"the same command with --profile slow" ]]
+    LD_PRELOAD="$BATS_TEST_TMPDIR/slow.so" "$REHOME" up --topology small --quiet --profile slow
+}
