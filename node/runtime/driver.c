@@ -608,6 +608,7 @@ enum err driver_run(struct driver *d, const struct process *process)
     }
 
     if (d->store != NULL) {
+        store_allow_thread(d->store);
         enum err err = store_restore(d->store, on_restore, d);
         if (err != ERR_OK) {
             log_line(LOG_ERROR, "event=restore_failed reason=\"%s\"", err_text(err));

@@ -60,6 +60,7 @@ static const char schema[] =
 
 struct logger {
     sqlite3 *db;
+    sqlite3 *reader; /* for `after`, which must not wait for a slow commit on `db` */
     const struct topology *topology;
     sqlite3_stmt *tcd, *logout, *state, *cursor, *counter, *keep, *after;
     sqlite3_stmt *find[TABLES];   /* by identity */
@@ -315,6 +316,7 @@ static void logger_close(void *self)
     sqlite3_finalize(l->counter);
     sqlite3_finalize(l->keep);
     sqlite3_finalize(l->after);
+    sqlite3_close(l->reader);
     for (unsigned i = 0; i < TABLES; i++) {
         sqlite3_finalize(l->find[i]);
         sqlite3_finalize(l->remove[i]);
@@ -408,9 +410,13 @@ static void *logger_open(sqlite3 *db, const struct topology *topology)
                                   " SET Outbox = max(Outbox, excluded.Outbox)");
     l->counter = store_prepare(db, "UPDATE Counter SET Value = ? WHERE Name = 'RecoveryKey'");
     l->keep = store_prepare(db, "INSERT OR IGNORE INTO Recovery VALUES (?, ?, ?)");
-    l->after = store_prepare(db, "SELECT Item, Checksum FROM Recovery WHERE RecoveryKey > ?1 AND"
+    if (sqlite3_open_v2(sqlite3_db_filename(db, "main"), &l->reader, SQLITE_OPEN_READONLY, NULL) ==
+        SQLITE_OK) {
+        l->after = store_prepare(l->reader,
+                                 "SELECT Item, Checksum FROM Recovery WHERE RecoveryKey > ?1 AND"
                                  " RecoveryKey > iif(RecoveryKey & 1, ?3, ?2)"
                                  " ORDER BY RecoveryKey LIMIT 1");
+    }
 
     if (!prepare_lookups(l) || l->tcd == NULL || l->logout == NULL || l->state == NULL ||
         l->cursor == NULL || l->counter == NULL || l->keep == NULL || l->after == NULL ||

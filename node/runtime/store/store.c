@@ -5,15 +5,20 @@
 #include "node/base/minmax.h"
 #include "node/database/database.h"
 #include "node/runtime/os/log.h"
+#include "node/runtime/os/loop.h"
 #include "node/runtime/store/store_file.h"
 #include "proto/codec.h"
 #include "proto/record.h"
 
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <uv.h>
 
-#define GROW_BYTES (256u << 10)
+#define GROW_BYTES   (256u << 10)
+#define POLL_MS      5 /* for the end of a commit in the thread */
+#define FAST_COMMITS 8 /* one proves little: a commit that changes no page needs no sync */
 
 enum op { OP_PUT, OP_TRIM };
 
@@ -23,6 +28,17 @@ struct entry {
     uint32_t len;
     uint64_t number; /* OP_PUT: the ticket; OP_TRIM: the last outbox number to delete */
     char sender[NAME_LEN];
+};
+
+/* The latest transaction. Until the thread is joined, it owns the database, `done` and `slow`. */
+struct commit {
+    size_t bytes; /* at the front of the queue */
+    uint64_t ticket;
+    bool done;
+    uint32_t slow; /* the fast commits that must follow before the disk counts as fast */
+    bool in_thread;
+    uv_thread_t thread;
+    atomic_bool ended;
 };
 
 struct store {
@@ -35,6 +51,8 @@ struct store {
     size_t used, cap;
     uint64_t ticket, durable;
     bool broken;
+    bool thread_allowed;
+    struct commit commit;
     struct instant retry_at;
     struct msg message;
 };
@@ -106,6 +124,9 @@ void store_free(struct store **store)
         return;
     }
 
+    if (s->commit.in_thread) {
+        uv_thread_join(&s->commit.thread);
+    }
     if (s->self != NULL) {
         s->backend->close(s->self);
     }
@@ -249,15 +270,51 @@ static bool apply_all(struct store *s)
     return s->backend->end(s->self);
 }
 
-uint64_t store_commit(struct store *s, struct instant now,
-                      void (*trace)(void *context, const struct event *e), void *context)
+void store_allow_thread(struct store *s)
 {
-    bool waits = s->broken && !instant_reached(now, s->retry_at);
-    if (s->used == 0 || waits) {
-        return s->durable;
+    s->thread_allowed = true;
+}
+
+static void write_commit(void *context)
+{
+    struct store *s = context;
+    const struct instant began = loop_now();
+    s->commit.done = run(s, "COMMIT");
+    if (instant_since(loop_now(), began).us >= duration_ms(STORE_SLOW_MS).us) {
+        s->commit.slow = FAST_COMMITS;
+    } else if (s->commit.slow > 0) {
+        s->commit.slow--;
+    }
+    atomic_store(&s->commit.ended, true);
+}
+
+static void begin_commit(struct store *s)
+{
+    struct commit *c = &s->commit;
+    c->bytes = s->used;
+    c->ticket = s->ticket;
+    c->done = false;
+    if (!run(s, "BEGIN IMMEDIATE") || !apply_all(s)) {
+        return;
     }
 
-    bool done = run(s, "BEGIN IMMEDIATE") && apply_all(s) && run(s, "COMMIT");
+    atomic_store(&c->ended, false);
+    c->in_thread =
+        s->thread_allowed && c->slow > 0 && uv_thread_create(&c->thread, write_commit, s) == 0;
+    if (!c->in_thread) {
+        write_commit(s);
+    }
+}
+
+static void end_commit(struct store *s, struct instant now,
+                       void (*trace)(void *context, const struct event *e), void *context)
+{
+    if (s->commit.in_thread) {
+        uv_thread_join(&s->commit.thread);
+        s->commit.in_thread = false;
+    }
+
+    const bool done = s->commit.done;
     if (!done) {
         if (!s->broken) {
             log_line(LOG_ERROR, "event=store_failed reason=\"%s\" carry_on=\"again in %d ms\"",
@@ -273,8 +330,27 @@ uint64_t store_commit(struct store *s, struct instant now,
     s->retry_at = done ? INSTANT_NEVER : instant_add(now, duration_ms(STORE_RETRY_MS));
     s->backend->settled(s->self, done, trace, context);
     if (done) {
-        s->used = 0;
-        s->durable = s->ticket;
+        s->used -= s->commit.bytes;
+        memmove(s->queue, s->queue + s->commit.bytes, s->used);
+        s->durable = s->commit.ticket;
+    }
+}
+
+uint64_t store_commit(struct store *s, struct instant now,
+                      void (*trace)(void *context, const struct event *e), void *context)
+{
+    bool waits = s->broken && !instant_reached(now, s->retry_at);
+    if (s->used == 0 || waits) {
+        return s->durable;
+    }
+
+    if (!s->commit.in_thread) {
+        begin_commit(s);
+    }
+    if (s->commit.in_thread && !atomic_load(&s->commit.ended)) {
+        s->retry_at = instant_add(now, duration_ms(POLL_MS));
+    } else {
+        end_commit(s, now, trace, context);
     }
     return s->durable;
 }
@@ -282,8 +358,14 @@ uint64_t store_commit(struct store *s, struct instant now,
 uint64_t store_commit_last(struct store *s, struct instant now,
                            void (*trace)(void *context, const struct event *e), void *context)
 {
-    s->retry_at = instant_min(s->retry_at, now);
-    return store_commit(s, now, trace, context);
+    if (s->commit.in_thread) {
+        end_commit(s, now, trace, context);
+    }
+    if (s->used > 0) {
+        begin_commit(s);
+        end_commit(s, now, trace, context);
+    }
+    return s->durable;
 }
 
 void store_rows(const struct store *s, struct world_rows *ret_rows)
@@ -302,5 +384,5 @@ bool store_row_after(struct store *s, int64_t after, const int64_t held[2], stru
 struct instant store_deadline(const struct store *s)
 {
     const struct instant at_once = {0};
-    return s->used > 0 && !s->broken ? at_once : s->retry_at;
+    return s->used > 0 && !s->broken && !s->commit.in_thread ? at_once : s->retry_at;
 }

@@ -4,7 +4,11 @@
  * Records (record_tcd, record_logout, record_state) are handled by a backend: the PG's outbox or
  * the logger. For any other kind, the last message is kept (one per pair, if it names a pair) and
  * restored at the next start. When the disk fails, nothing is forgotten: the whole queue is tried
- * again. */
+ * again.
+ *
+ * A process that waits for its disk in every turn looks hung to its peers, and never serves. So
+ * after a slow commit, a thread makes the next ones until they are fast again. A disk that stalls
+ * suddenly still stops the process, and its partner takes over. */
 #ifndef NODE_RUNTIME_STORE_STORE_H
 #define NODE_RUNTIME_STORE_STORE_H
 
@@ -17,6 +21,7 @@
 #include <stddef.h>
 
 #define STORE_RETRY_MS  1000
+#define STORE_SLOW_MS   200         /* half of the shortest sleep limit of a profile */
 #define STORE_QUEUE_MAX (64u << 20) /* bytes that may wait for a broken disk */
 
 struct store;
@@ -70,11 +75,13 @@ MUST_CHECK enum err store_restore(struct store *store,
 uint64_t store_put(struct store *store, const char *sender, const struct msg *msg);
 void store_trim(struct store *store, uint64_t outbox);
 
+/* From now on, store_commit may leave a slow commit to a thread, and end it in a later call. */
+void store_allow_thread(struct store *store);
 /* Commit the queue. Returns the last durable ticket, or 0 if there is none yet. `trace` gets the
  * events of the stored items. */
 uint64_t store_commit(struct store *store, struct instant now,
                       void (*trace)(void *context, const struct event *e), void *context);
-/* Like store_commit, for shutdown: tries at once, even if the disk has just failed. */
+/* Like store_commit, for shutdown: tries at once, even after a failure, and waits for the disk. */
 uint64_t store_commit_last(struct store *store, struct instant now,
                            void (*trace)(void *context, const struct event *e), void *context);
 /* When store_commit must be called next: at once if items are queued, later for a retry. */
