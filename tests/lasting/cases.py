@@ -7,7 +7,6 @@ from pathlib import Path
 
 SMALL = Path(__file__).resolve().parents[2] / "deploy/topologies/small.yaml"
 SIDES = ("pga", "pgb", "icma", "icmb")
-FIRST_SIP_PHONE = 7101
 
 OF_A_SERVER = ("crash", "stop", "power", "hang", "unplug", "slow latency=250ms", "slow loss=30%",
                "disk_slow latency=500ms", "disk_stall", "disk_full")
@@ -31,7 +30,7 @@ class Site:
         rows = [("controllers", "name: icmb, side: B, host: 32")]
         rows += [("nodes", f"name: sub{n}, role: subscriber, host: {n + 1}, services: [callmanager, ctimanager]") for n in range(3, self.size)]
         if self.sip:
-            rows.append(("phones", f"first: {FIRST_SIP_PHONE}, count: 30, group: home, sip: {{}}"))
+            rows.append(("phones", "first: 7101, count: 30, group: home, sip: {}"))
 
         text = SMALL.read_text(encoding="utf-8")
         for section, row in rows:

@@ -29,13 +29,13 @@ import cases  # noqa: E402
 PROGRAM = os.environ.get("REHOME", Path(__file__).resolve().parents[2] / "rehome")
 TARGET_S = 10
 
-# When the calls began that were answered, by the fleet's call log.
+# When the calls began that were answered, by the fleet's call log. A SIP phone keeps no log, so its node speaks for it.
 ANSWERED = "SELECT begin_us FROM leg WHERE answer_us AND "
-SIP_PHONE = f"BETWEEN {cases.FIRST_SIP_PHONE} AND 7999"
+CONNECTED = 5
 CALLS = {
     "agents": ANSWERED + "direction = 'in' AND agent",
     "phones": ANSWERED + "direction = 'in' AND NOT ifnull(agent, 0)",
-    "SIP": ANSWERED + f"from_number + 0 {SIP_PHONE}",
+    "SIP": f"SELECT at_us FROM event WHERE kind = 'call_state' AND value = {CONNECTED} AND process != 'fleet'",
 }
 
 # Every sample has these, which once stopped all calls.
