@@ -13,6 +13,7 @@ rehome_library(check FLOOR 4
         history/key_index.c
         history/margin.c
         history/outages.c
+        history/prospect.c
         history/raft_safety.c
         history/sip_history.c
         history/standstill.c
@@ -31,6 +32,7 @@ rehome_library(check FLOOR 4
         invariant/check_home.c
         invariant/check_island.c
         invariant/check_live.c
+        invariant/check_live_2.c
         invariant/check_mds.c
         invariant/check_pg.c
         invariant/check_proc.c
@@ -100,6 +102,7 @@ judge_test(check)
 judge_test(check_agent)
 judge_test(check_client)
 judge_test(check_home)
+rehome_test(check_live USES check SOURCES ${unit}/support/good_run.c)
 judge_test(check_mds good_icm.c)
 judge_test(check_pg)
 judge_test(check_registry)

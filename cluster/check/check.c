@@ -71,6 +71,7 @@ static const struct check invariants[] = {
     {"RAFT-3", "A leader serves only with every committed entry", check_raft_3, never, always},
     {"PROC-1", "No process dies unless it is told to", check_proc_1, never, always},
     {"LIVE-1", "Healthy again within the bound", check_live_1, always, always},
+    {"LIVE-2", "What can be served during a fault is served", check_live_2, never, always},
     {"ISL-1", "Within an island a device has one owner", check_island_1, always,
      topology_has_islands},
     {"ISL-2", "After the heal the registry shows what the nodes serve", check_island_2, never,

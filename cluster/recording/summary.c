@@ -1,5 +1,6 @@
 #include "cluster/recording/summary.h"
 
+#include "cluster/check/history/prospect.h"
 #include "cluster/figures/fault_words.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/page_time.h"
@@ -7,6 +8,7 @@
 
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 
 struct summary {
     const struct effects *effects;
@@ -233,6 +235,27 @@ static void add_callers(struct summary *s)
     }
 }
 
+/* LIVE-2 has excused each lasting outage that the design accepts. */
+static void add_by_design(struct summary *s, const struct judged *j)
+{
+    const size_t prefix = strlen(PROSPECT_BY_DESIGN);
+    bool any = false;
+
+    for (const struct check_result *r = j->results; r < j->results + j->results_n; r++) {
+        for (uint32_t i = 0; r->same_as[0] == '\0' && i < r->cases.reasons_n; i++) {
+            const char *why = r->cases.excused[i].why;
+            if (strncmp(why, PROSPECT_BY_DESIGN, prefix) == 0) {
+                add(s, "%s%s", any ? "; " : "An outage lasted by design: ", why + prefix);
+                any = true;
+            }
+        }
+    }
+
+    if (any) {
+        add(s, " (docs/reference/outages.md). ");
+    }
+}
+
 /* -- What the faults did not cause. -- */
 
 static void add_homing(struct summary *s)
@@ -367,6 +390,7 @@ const char *summary_of(const struct judged *j, char ret[SUMMARY_LEN])
         }
         add_homing(&s);
     }
+    add_by_design(&s, j);
 
     if (add_longer(&s, "No fault explains that ", &s.effects->by[EFFECTS_UNEXPLAINED])) {
         add(&s, ". ");

@@ -259,8 +259,9 @@ enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };
 #undef EVENT_ENUM
 
 /* What a service of this version does, so that a check does not ask it of an older one.
- *   1  it returns unanswered callers to the queue, and awaits the preserved calls of SIP phones */
-#define EVENT_SERVICE_REVISION 1
+ *   1  it returns unanswered callers to the queue, and awaits the preserved calls of SIP phones
+ *   2  it gives way while it cannot serve, and its node is back within live_bound of a heal */
+#define EVENT_SERVICE_REVISION 2
 
 /* How a leg began. */
 enum call_origin { CALL_DIALLED = 1, CALL_RANG, CALL_AT_ROUTE_POINT };

@@ -93,6 +93,12 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
     [[ "$output" == *"LIVE-1: "*"A fault was never undone."* && "$output" != *bug* ]]
 }
 
+@test "an outage that lasts by design passes, and the ending names its reason" {
+    listing 'at: 0s, for: 15s, fault: partition, sides: "fleet / sub1,sub2"'
+    run -0 play
+    [[ "$output" == *"An outage lasted by design: no healthy server was within reach"* ]]
+}
+
 @test "of many failures three are told, and the others named" {
     listing "$crash"
     echo 'promises: [{id: MINE, judge: idle_phones_rehome, at_most: 1ms, text: "<b>They move"}]' >>mine.yaml

@@ -213,6 +213,22 @@ const struct history_outage *history_fault(const struct history *h)
     return first < h->outages_n ? &h->outages[first] : NULL;
 }
 
+static bool is_meddling(const struct event *e)
+{
+    return e->kind == EVENT_RAFT_TAMPERED || e->kind == EVENT_RAFT_TIMEOUT ||
+           (e->kind == EVENT_DEVICE_LOST && e->reason == REASON_ORDERED);
+}
+
+bool history_meddled(const struct history *h, int64_t from, int64_t until)
+{
+    for (size_t i = history_from(h, from); i < h->events_n && h->events[i].at.us <= until; i++) {
+        if (is_meddling(&h->events[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* When the last effect of an operator's hand on Raft or on a phone was due; begin_us if none. */
 static int64_t last_meddling_us(const struct history *h)
 {
@@ -220,8 +236,7 @@ static int64_t last_meddling_us(const struct history *h)
     for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
         if (e->kind == EVENT_RAFT_TAMPERED) {
             last = max(last, e->at.us + e->value);
-        } else if (e->kind == EVENT_RAFT_TIMEOUT ||
-                   (e->kind == EVENT_DEVICE_LOST && e->reason == REASON_ORDERED)) {
+        } else if (is_meddling(e)) {
             last = max(last, e->at.us);
         }
     }

@@ -257,6 +257,8 @@ const struct history_outage *history_fault(const struct history *h);
  * counts as a fault, and so do a changed Raft message, a forced timeout and an ordered
  * registration. If a later part is known to have one, this is end_us. */
 int64_t history_calm_since(const struct history *h);
+/* Whether an operator did one of those three things within from..until. */
+bool history_meddled(const struct history *h, int64_t from, int64_t until);
 /* Whether the process (and the service, unless NONE) was up at `at`. */
 bool history_up(const struct history *h, struct proc_id proc, enum service service, int64_t at);
 

@@ -1,5 +1,6 @@
 #include "cluster/check/invariant/judges.h"
 
+#include "cluster/check/history/prospect.h"
 #include "cluster/check/history/ways.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -198,6 +199,108 @@ static struct proc_id left_out(const struct history *h, int64_t due)
     return (struct proc_id){0};
 }
 
+/* A member that could have had a lease since the last fault, but had none within the bound. */
+static struct check_example late_member(const struct history *h, int64_t calm)
+{
+    const int64_t bound = h->topology->timers.live_bound.us;
+
+    /* A node that exited because of its disk starts only after the heal. */
+    while (prospect_next_change(h, calm) <= calm + bound) {
+        calm = prospect_next_change(h, calm);
+    }
+
+    const int64_t due = calm + bound;
+    if (due > h->end_us || !history_covers(h, due) || !prospect_is_promised(h, due)) {
+        return (struct check_example){0};
+    }
+
+    struct prospect prospect;
+    prospect_init(&prospect, h, due);
+    PROC_SET_EACH (node, prospect.leased) {
+        const struct event *got = history_next(h, EVENT_LEASE_GOT, node, history_from(h, calm));
+        const struct event *lost = history_last(h, EVENT_LEASE_LOST, node, history_from(h, due));
+        const bool came_back = got != NULL && got->at.us <= due;
+        const bool just_lost = lost != NULL && lost->at.us > due - bound / 2;
+        if (!prospect_holds_lease(h, node, due) && !came_back && !just_lost) {
+            return (struct check_example){.at_us = due, .proc = node};
+        }
+    }
+    return (struct check_example){0};
+}
+
+/* When the fault of an open outage was undone, if nothing else keeps its process down; or
+ * HISTORY_FOREVER. */
+static int64_t undone_at(const struct history *h, const struct history_outage *o)
+{
+    for (HISTORY_OUTAGES(i, h, h->end_us, h->end_us)) {
+        if (h->outages[i].degraded && history_is_about(&h->outages[i], o->proc)) {
+            return HISTORY_FOREVER;
+        }
+    }
+
+    /* A hung process that is killed has two faults, but one outage. */
+    int64_t faults = 0, last_us = HISTORY_FOREVER;
+    for (size_t i = history_from(h, o->from); i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (!event_is_fault(e) || !proc_id_eq(e->peer, o->proc)) {
+            continue;
+        }
+
+        last_us = e->at.us;
+        if (fault_row(event_fault(e))->target == FAULT_TARGET_PROCESS) {
+            faults += e->kind == EVENT_FAULT ? 1 : -1;
+        }
+    }
+    return faults == 0 ? last_us : HISTORY_FOREVER;
+}
+
+/* A member that was healed, and never started. Its outage is still open, so it is not late. */
+static struct check_example unstarted_member(const struct history *h)
+{
+    if (!history_covers(h, h->end_us) || !prospect_is_promised(h, h->end_us)) {
+        return (struct check_example){0};
+    }
+
+    const struct members m = history_members(h, h->end_us);
+    for (HISTORY_OUTAGES(i, h, HISTORY_FOREVER, HISTORY_FOREVER)) {
+        const struct history_outage *o = &h->outages[i];
+        if (!o->injected || o->service != SERVICE_NONE ||
+            !proc_set_has(m.voters | m.standbys, o->proc)) {
+            continue;
+        }
+
+        const int64_t due = history_plus(undone_at(h, o), h->topology->timers.live_bound.us);
+        if (due <= h->end_us) {
+            return (struct check_example){.at_us = due, .proc = o->proc};
+        }
+    }
+    return (struct check_example){0};
+}
+
+/* Report a member that is not back, and return whether there is one. */
+static bool report_absent(const struct history *h, int64_t calm, struct check_result *ret)
+{
+    const int64_t bound = h->topology->timers.live_bound.us;
+    const struct {
+        struct check_example who;
+        const char *what;
+    } absent[] = {{{.at_us = min(calm + bound, h->end_us), .proc = left_out(h, calm + bound)},
+                   "was added again, and did not serve"},
+                  {unstarted_member(h), "was healed, and did not start"},
+                  {late_member(h, calm), "could reach a majority, and got no lease"}};
+
+    for (size_t i = 0; i < sizeof absent / sizeof absent[0]; i++) {
+        if (proc_id_some(absent[i].who.proc)) {
+            ret->example = absent[i].who;
+            check_report(ret, VERDICT_FAIL, "%s %s within %lld ms",
+                         topology_name(h->topology, ret->example.proc), absent[i].what,
+                         (long long)(bound / 1000));
+            return true;
+        }
+    }
+    return false;
+}
+
 void check_live_1(const struct history *h, struct check_result *ret)
 {
     int64_t bound = h->topology->timers.live_bound.us;
@@ -214,11 +317,7 @@ void check_live_1(const struct history *h, struct check_result *ret)
     int64_t steady = steady_after(h, calm);
 
     ret->cases.judged = history_covers(h, h->end_us);
-    const struct proc_id spare = left_out(h, calm + bound);
-    if (proc_id_some(spare)) {
-        ret->example = (struct check_example){.at_us = min(calm + bound, h->end_us), .proc = spare};
-        check_report(ret, VERDICT_FAIL, "%s was added again, and did not serve within %lld ms",
-                     topology_name(h->topology, spare), (long long)(bound / 1000));
+    if (report_absent(h, calm, ret)) {
         return;
     }
 

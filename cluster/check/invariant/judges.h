@@ -93,6 +93,8 @@ check_judge check_srst_1;
 check_judge check_proc_1;
 /* The cluster is healthy again within the bound. */
 check_judge check_live_1;
+/* While faults last, the cluster serves all that its healthy part could. */
+check_judge check_live_2;
 
 /* For check_raft_3: if two different entries were committed at one index, report the first. */
 bool check_raft_lost_entry(const struct history *h, struct check_result *ret);

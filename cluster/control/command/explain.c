@@ -96,6 +96,8 @@ static const struct {
      "a process ends when the command ends it; else another tool, the kernel or a crash did"},
     {"invariant, at length", "LIVE-1",
      "after the last fault heals, the cluster is healthy again within the bound"},
+    {"invariant, at length", "LIVE-2",
+     "once the faults have not changed for the bound, healthy servers serve all that they could"},
     {"state of a call", "preserved",
      "of a call: its CallManager died, its media stays, it can only be hung up"},
     {"column", "trails", "of a node: how many entries it is behind the leader's commit index"},

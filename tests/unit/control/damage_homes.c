@@ -1,6 +1,7 @@
 /* Damage to the moves of phones, to their calls, and to their agents. */
 #include "tests/unit/control/damage.h"
 
+#include "cluster/check/history/prospect.h"
 #include "cluster/check/history/sip_history.h"
 #include "cluster/check/history/ways.h"
 #include "cluster/check/invariant/judges.h"
@@ -50,7 +51,7 @@ static void add_move(struct damaged *d, enum event_kind kind, struct device_id p
     e->epoch = history_last_move(d->sound, phone, at)->newest + 1;
 }
 
-/* -- HOME-1, HOME-2, LIVE-1 and SRST-1. -- */
+/* -- HOME-1, HOME-2, LIVE-1, LIVE-2 and SRST-1. -- */
 
 /* The death of the node's CallManager that lasts at `at`; or NULL. */
 static const struct history_outage *death_at(const struct history *h, struct proc_id node,
@@ -166,6 +167,56 @@ static bool never_returns(struct damaged *d, const struct event *lost)
         return false;
     }
     drop_moves(d, lost, HISTORY_FOREVER);
+    return true;
+}
+
+static bool gets_lease_late(struct damaged *d, const struct event *got)
+{
+    const struct history *h = d->sound;
+    const int64_t late = history_calm_since(h) + h->topology->timers.live_bound.us + S;
+    if (history_fault(h) == NULL || late > h->end_us ||
+        history_next(h, EVENT_LEASE_GOT, got->proc, (size_t)(got - h->events) + 1) != NULL) {
+        return false;
+    }
+
+    damaged_drop(d, got);
+    (void)damaged_add(d, EVENT_LEASE_GOT, got->proc, late);
+    return true;
+}
+
+/* The phone is out from the moment until the present faults have lasted for the bound. */
+static bool is_out_during_fault(struct damaged *d, const struct event *moment)
+{
+    const struct history *h = d->sound;
+    const int64_t bound = h->topology->timers.live_bound.us;
+    int64_t since = h->begin_us;
+    while (prospect_next_change(h, since) <= moment->at.us) {
+        since = prospect_next_change(h, since);
+    }
+
+    const int64_t due = since + bound;
+    const int64_t next = prospect_next_change(h, since);
+    const bool lasts = due < next && history_outage(h, 0, due, due) < h->outages_n;
+    const struct device_id phone = damaged_any_phone(d, moment->at.us);
+    struct device_info info;
+    if (!lasts || moment->at.us + MS >= due - bound / 2 ||
+        !topology_device_place(h->topology, phone, &info) ||
+        history_had_leg(h, phone, moment->at.us, due)) {
+        return false;
+    }
+
+    struct prospect prospect;
+    prospect_init(&prospect, h, due);
+    if (prospect_of_device(&prospect, &info) != PROSPECT_CLEAR) {
+        return false;
+    }
+
+    for (const struct event *e = damage_next(h, moment, phone, EVENT_REGISTERED);
+         e != NULL && e->at.us <= due; e = damage_next(h, e, phone, EVENT_REGISTERED)) {
+        damaged_drop(d, e);
+    }
+    add_move(d, EVENT_DEVICE_LOST, phone, history_server(h, phone, moment->at.us),
+             moment->at.us + MS);
     return true;
 }
 
@@ -342,6 +393,9 @@ const struct damage damage_homes[] = {
     {"HOME-2", "a phone goes home before the watch is over", EVENT_PROCESS_START, goes_home_early,
      NULL},
     {"LIVE-1", "a phone never registers again", EVENT_DEVICE_LOST, never_returns, NULL},
+    {"LIVE-1", "a member gets its lease too late", EVENT_LEASE_GOT, gets_lease_late, NULL},
+    {"LIVE-2", "a phone is without a node while a fault lasts", EVENT_NONE, is_out_during_fault,
+     NULL},
     {"SRST-1", "a phone keeps its node at the branch router", EVENT_SRST_ENTERED,
      keeps_node_in_srst, NULL},
     {"SRST-1", "a phone leaves the branch router early", EVENT_SRST_LEFT, leaves_srst_early, NULL},

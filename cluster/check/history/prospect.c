@@ -1,0 +1,399 @@
+#include "cluster/check/history/prospect.h"
+
+#include "node/base/design.h"
+#include "node/base/event_values.h"
+#include "node/base/minmax.h"
+
+#define PROMISED_SINCE 2 /* of EVENT_SERVICE_REVISION */
+
+const char *prospect_text(enum prospect_obstacle obstacle)
+{
+    static const char *const texts[] = {
+        [PROSPECT_NOTHING_LEFT] = PROSPECT_BY_DESIGN "no healthy server was within reach",
+        [PROSPECT_NO_MAJORITY] = PROSPECT_BY_DESIGN "the nodes within reach had no Raft majority",
+        [PROSPECT_LEADER_STAYS] = PROSPECT_BY_DESIGN "the Raft leader kept a majority elsewhere",
+        [PROSPECT_NO_ROUTER] = PROSPECT_BY_DESIGN "the controller side lacked the device majority",
+        [PROSPECT_NODES_APART] = PROSPECT_BY_DESIGN "two serving nodes could not reach each other",
+        [PROSPECT_SIDE_STAYS] = PROSPECT_BY_DESIGN "the active PG side kept its other clients"};
+
+    ASSERT(obstacle != PROSPECT_CLEAR);
+    return texts[obstacle];
+}
+
+/* -- What the processes logged. -- */
+
+static const struct event *last_by(const struct history *h, enum event_kind kind,
+                                   struct proc_id proc, int64_t at)
+{
+    return history_last(h, kind, proc, history_from(h, at + 1));
+}
+
+/* Whether the process runs, and has logged `on` since its start and since its last `off`. */
+static bool is_on(const struct history *h, struct proc_id proc, enum event_kind on,
+                  enum event_kind off, int64_t at)
+{
+    const struct event *began = last_by(h, on, proc, at);
+    if (began == NULL || !history_up(h, proc, SERVICE_NONE, at)) {
+        return false;
+    }
+
+    const struct event *ended = last_by(h, off, proc, at);
+    const struct event *start = last_by(h, EVENT_PROCESS_START, proc, at);
+    return (ended == NULL || ended < began) && (start == NULL || start < began);
+}
+
+bool prospect_holds_lease(const struct history *h, struct proc_id node, int64_t at)
+{
+    return is_on(h, node, EVENT_LEASE_GOT, EVENT_LEASE_LOST, at);
+}
+
+bool prospect_takes_calls(const struct history *h, struct proc_id node, int64_t at)
+{
+    return history_up(h, node, SERVICE_CALLMANAGER, at) &&
+           (topology_has_islands(h->topology) || prospect_holds_lease(h, node, at));
+}
+
+bool prospect_is_active(const struct history *h, struct proc_id side, int64_t at)
+{
+    return is_on(h, side, EVENT_PG_ACTIVE, EVENT_PG_STANDBY, at);
+}
+
+static bool leads(const struct history *h, struct proc_id node, int64_t at)
+{
+    const struct event *e = last_by(h, EVENT_RAFT_STATE, node, at);
+    return e != NULL && event_raft_state_state(e) == RAFT_STATE_LEADER &&
+           prospect_holds_lease(h, node, at);
+}
+
+static bool routes_alone(const struct history *h, struct proc_id side, int64_t at)
+{
+    const struct event *e = last_by(h, EVENT_MDS_STATE, side, at);
+    return e != NULL && event_mds_state_state(e) == MDS_STATE_ISOLATED_ENABLED;
+}
+
+bool prospect_is_promised(const struct history *h, int64_t at)
+{
+    bool known = false;
+    PROC_SET_EACH (proc, proc_set_all(h->topology)) {
+        const struct event *start = last_by(h, EVENT_SERVICE_START, proc, at);
+        if (start != NULL && event_service_start_revision(start) < PROMISED_SINCE) {
+            return false;
+        }
+        known = known || start != NULL;
+    }
+    return known;
+}
+
+/* -- The healthy part. -- */
+
+int64_t prospect_next_change(const struct history *h, int64_t at)
+{
+    int64_t next = HISTORY_FOREVER;
+    for (HISTORY_OUTAGES(i, h, at + 1, next)) {
+        const struct history_outage *o = &h->outages[i];
+        next = min(next, o->from > at ? o->from : o->until);
+    }
+    return next;
+}
+
+static void take_outage(struct prospect *p, const struct history_outage *o, struct proc_id proc)
+{
+    if (o->service != SERVICE_NONE || o->fault == FAULT_CLOCK) {
+        return; /* the process works on, and no timer runs by its wall clock */
+    }
+
+    if (o->fault == FAULT_PRIVATE) {
+        p->unpaired |= proc_set_of(proc);
+    } else if (o->beyond == 0) {
+        p->healthy &= ~proc_set_of(proc);
+    } else if (o->fault == FAULT_SLOW) {
+        p->links[proc.v] &= ~o->beyond;
+    } else {
+        p->cut[proc.v] |= o->beyond;
+    }
+}
+
+static void find_links(struct prospect *p)
+{
+    const struct history *h = p->h;
+    const uint64_t all = proc_set_all(h->topology);
+    p->healthy = all;
+
+    PROC_SET_EACH (proc, all) {
+        p->links[proc.v] = all;
+        for (HISTORY_OUTAGES(i, h, p->at, p->at)) {
+            if (p->at < h->outages[i].until && history_is_about(&h->outages[i], proc)) {
+                take_outage(p, &h->outages[i], proc);
+            }
+        }
+    }
+
+    PROC_SET_EACH (proc, all) {
+        p->links[proc.v] &= proc_set_has(p->healthy, proc) ? p->healthy & ~p->cut[proc.v] : 0;
+    }
+}
+
+static uint64_t linked_to_any(const struct prospect *p, uint64_t procs)
+{
+    uint64_t linked = 0;
+    PROC_SET_EACH (proc, procs) {
+        linked |= p->links[proc.v];
+    }
+    return linked;
+}
+
+static uint64_t linked_to_all(const struct prospect *p, uint64_t procs)
+{
+    uint64_t linked = p->healthy;
+    PROC_SET_EACH (proc, procs) {
+        linked &= p->links[proc.v];
+    }
+    return linked;
+}
+
+/* A node that missed a recovery is shut out until an operator adds it again. */
+static uint64_t of_newest_era(const struct prospect *p, uint64_t nodes)
+{
+    uint64_t newest = 0;
+    int64_t newest_term = 0;
+    PROC_SET_EACH (node, nodes) {
+        const struct event *era = last_by(p->h, EVENT_RAFT_ERA, node, p->at);
+        const int64_t term = era != NULL ? event_raft_era_term(era) : 0;
+        if (term > newest_term) {
+            newest = 0;
+            newest_term = term;
+        }
+        if (term == newest_term) {
+            newest |= proc_set_of(node);
+        }
+    }
+    return newest;
+}
+
+static void find_leases(struct prospect *p)
+{
+    const struct members m = history_members(p->h, p->at);
+    const uint64_t nodes = (m.voters | m.standbys) & proc_set_all(p->h->topology);
+    const uint64_t members = of_newest_era(p, nodes);
+    const uint64_t voters = m.voters & members;
+    if (members_count(voters) > NODES_MAX) {
+        return; /* the file is damaged, and the search would never end */
+    }
+
+    /* Only a majority whose nodes all reach each other can elect, whatever their logs are. */
+    for (uint64_t some = voters; some != 0; some = (some - 1) & voters) {
+        const uint64_t linked = linked_to_all(p, some);
+        if (members_majority(m, some) && (some & ~linked) == 0) {
+            p->quorate |= linked & members;
+        }
+    }
+
+    /* But nobody is elected while a majority follows its leader, who alone grants leases. */
+    p->leased = p->quorate;
+    PROC_SET_EACH (node, voters) {
+        if (!leads(p->h, node, p->at)) {
+            continue;
+        }
+        if (members_majority(m, p->links[node.v])) {
+            p->leased = p->links[node.v] & members;
+        }
+        p->leased &= ~p->cut[node.v];
+    }
+}
+
+static bool has_device_majority(const struct prospect *p, struct proc_id router)
+{
+    const struct topology *t = p->h->topology;
+    uint32_t all = 0, reached = 0;
+    PROC_SET_EACH (side, design_kind(t, PROC_PG)) {
+        const uint64_t unit =
+            t->policies.pg_counts_once ? design_sides(t, side) : proc_set_of(side);
+        if (proc_id_eq(side, proc_set_first(unit))) {
+            all++;
+            reached += (unit & p->links[router.v]) != 0;
+        }
+    }
+
+    return topology_proc_of(t, router)->side == SIDE_A ? 2 * reached >= all : 2 * reached > all;
+}
+
+static void find_routers(struct prospect *p)
+{
+    const uint64_t sides = design_kind(p->h->topology, PROC_ICM);
+    if (members_count(sides) == 1 || (sides & p->healthy & ~p->unpaired) == sides) {
+        p->routers = sides;
+        return;
+    }
+
+    PROC_SET_EACH (side, sides) {
+        if (!has_device_majority(p, side)) {
+            continue;
+        }
+        if (routes_alone(p->h, side, p->at)) {
+            p->routers = proc_set_of(side); /* the other must not join it */
+            return;
+        }
+        p->routers |= proc_set_of(side);
+    }
+}
+
+void prospect_init(struct prospect *p, const struct history *h, int64_t at)
+{
+    *p = (struct prospect){.h = h, .at = at};
+    find_links(p);
+    find_leases(p);
+    find_routers(p);
+
+    PROC_SET_EACH (proc, p->healthy) {
+        if (topology_proc_of(h->topology, proc)->callmanager &&
+            history_up(h, proc, SERVICE_CALLMANAGER, at)) {
+            p->callmanagers |= proc_set_of(proc);
+        }
+    }
+}
+
+/* -- Who could be served. -- */
+
+/* The servers that one user needs: one of each set. An empty set is not needed. */
+struct need {
+    struct proc_id fleet;
+    uint64_t homes;   /* for its phone or gateway */
+    uint64_t holders; /* for the route point */
+    uint64_t sides;   /* each with its CTI Manager and a router */
+};
+
+static uint64_t group_of(const struct topology *t, uint32_t group)
+{
+    uint64_t members = 0;
+    for (uint32_t i = 0; i < t->groups[group].members_n; i++) {
+        members |= proc_set_of(t->groups[group].members[i]);
+    }
+    return members;
+}
+
+/* Whether healthy links join all that the user needs, if only these nodes and routers serve. */
+static bool could_serve(const struct prospect *p, const struct need *need, uint64_t nodes,
+                        uint64_t routers)
+{
+    uint64_t reach = nodes & p->callmanagers;
+    if (need->homes != 0) {
+        reach &= linked_to_any(p, reach & need->homes & p->links[need->fleet.v]);
+    }
+    if (need->holders != 0) {
+        reach &= linked_to_any(p, reach & need->holders);
+    }
+
+    PROC_SET_EACH (side, need->sides & linked_to_any(p, routers)) {
+        const struct proc_id manager = topology_proc_of(p->h->topology, side)->ctimanager_node;
+        if (proc_set_has(reach & p->links[side.v], manager) &&
+            history_up(p->h, manager, SERVICE_CTIMANAGER, p->at)) {
+            return true;
+        }
+    }
+    return need->sides == 0 && reach != 0;
+}
+
+/* Apply the rules of the design one by one, to find the one that leaves no way. */
+static enum prospect_obstacle obstacle_to(const struct prospect *p, const struct need *need)
+{
+    if (!could_serve(p, need, p->healthy, design_kind(p->h->topology, PROC_ICM))) {
+        return PROSPECT_NOTHING_LEFT;
+    }
+    if (!could_serve(p, need, p->healthy, p->routers)) {
+        return PROSPECT_NO_ROUTER;
+    }
+    if (topology_has_islands(p->h->topology) || could_serve(p, need, p->leased, p->routers)) {
+        return PROSPECT_CLEAR;
+    }
+    if (could_serve(p, need, p->quorate, p->routers)) {
+        return PROSPECT_LEADER_STAYS;
+    }
+    return PROSPECT_NO_MAJORITY;
+}
+
+enum prospect_obstacle prospect_of_device(const struct prospect *p,
+                                          const struct device_info *device)
+{
+    const uint64_t homes = group_of(p->h->topology, device->group);
+    return obstacle_to(p, &(struct need){.fleet = device->fleet, .homes = homes});
+}
+
+/* Whether a cut parts two of the nodes although both take calls. Nothing then leaves either. */
+static bool serve_apart(const struct prospect *p, uint64_t nodes)
+{
+    uint64_t serving = 0, beyond = 0;
+    PROC_SET_EACH (node, nodes) {
+        if (prospect_takes_calls(p->h, node, p->at)) {
+            serving |= proc_set_of(node);
+            beyond |= p->cut[node.v];
+        }
+    }
+    return (serving & beyond) != 0;
+}
+
+enum prospect_obstacle prospect_of_caller(const struct prospect *p,
+                                          const struct device_info *gateway,
+                                          const struct topology_dialled *number)
+{
+    const struct topology *t = p->h->topology;
+    const struct need need = {.fleet = gateway->fleet,
+                              .homes = group_of(t, gateway->group),
+                              .holders = group_of(t, number->group),
+                              .sides = design_pair(t, number->pair)};
+    const enum prospect_obstacle obstacle = obstacle_to(p, &need);
+    if (obstacle != PROSPECT_CLEAR) {
+        return obstacle;
+    }
+
+    /* The nodes that the call passes as things are. A trunk may use any member of its group. */
+    const struct device_id point = topology_route_point(t, (uint32_t)(number - t->dialled));
+    uint64_t passed = proc_set_of(history_owner(p->h, point, p->at));
+    passed |= proc_set_of(history_server(p->h, topology_gateway(t, gateway->index), p->at));
+    if (gateway->trunk) {
+        passed |= need.homes & ~p->cut[gateway->fleet.v];
+    }
+    PROC_SET_EACH (side, need.sides) {
+        if (prospect_is_active(p->h, side, p->at)) {
+            passed |= proc_set_of(topology_proc_of(t, side)->ctimanager_node);
+        }
+    }
+    return serve_apart(p, passed) ? PROSPECT_NODES_APART : PROSPECT_CLEAR;
+}
+
+/* Whether the side is active and still reaches one of `clients`. */
+static bool keeps_clients(const struct prospect *p, struct proc_id side, uint64_t clients)
+{
+    PROC_SET_EACH (client, clients & ~p->cut[side.v]) {
+        if (history_up(p->h, client, SERVICE_NONE, p->at)) {
+            return prospect_is_active(p->h, side, p->at);
+        }
+    }
+    return false;
+}
+
+enum prospect_obstacle prospect_of_desktop(const struct prospect *p, struct proc_id fleet,
+                                           uint32_t pair)
+{
+    const struct topology *t = p->h->topology;
+    const uint64_t servers = design_desktop_servers(t, pair);
+    const uint64_t admins = design_kind(t, PROC_ADMIN);
+
+    /* The desktop connects to a side itself, or through a desktop server. */
+    uint64_t through = servers != 0 ? servers & p->links[fleet.v] : proc_set_of(fleet);
+    if (servers != 0 && admins != 0) {
+        through &= linked_to_any(p, admins);
+    }
+
+    const struct need need = {.sides = design_pair(t, pair) & linked_to_any(p, through)};
+    if (need.sides == 0) {
+        return PROSPECT_NOTHING_LEFT;
+    }
+
+    const uint64_t clients = servers != 0 ? servers : design_kind(t, PROC_FLEET);
+    PROC_SET_EACH (side, design_pair(t, pair) & ~need.sides) {
+        if (keeps_clients(p, side, clients & ~through)) {
+            return PROSPECT_SIDE_STAYS;
+        }
+    }
+    return obstacle_to(p, &need);
+}

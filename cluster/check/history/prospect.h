@@ -1,0 +1,60 @@
+/* prospect: what the healthy part of a cluster could serve at one moment. Only a process or a link
+ * without a fault is healthy. The obstacles are the outages by design (docs/reference/outages.md).
+ *
+ * Each uint64_t is a proc_set. */
+#ifndef CLUSTER_CHECK_HISTORY_PROSPECT_H
+#define CLUSTER_CHECK_HISTORY_PROSPECT_H
+
+#include "cluster/check/history/history.h"
+
+/* The start of the text of every obstacle. The ending finds them by it among a check's excuses. */
+#define PROSPECT_BY_DESIGN "by design: "
+
+enum prospect_obstacle {
+    PROSPECT_CLEAR,
+    PROSPECT_NOTHING_LEFT,
+    PROSPECT_NO_MAJORITY,
+    PROSPECT_LEADER_STAYS,
+    PROSPECT_NO_ROUTER,
+    PROSPECT_NODES_APART,
+    PROSPECT_SIDE_STAYS
+};
+
+struct prospect {
+    const struct history *h;
+    int64_t at;
+    uint64_t healthy;
+    uint64_t links[PROCS_MAX + 1]; /* by healthy process: the healthy ones that it reaches well */
+    uint64_t cut[PROCS_MAX + 1];   /* by process: those that it cannot talk with at all */
+    uint64_t unpaired;             /* sides whose private network has a fault */
+    uint64_t callmanagers;         /* healthy nodes that run one */
+    uint64_t quorate;              /* members that reach a majority whose nodes reach each other */
+    uint64_t leased;               /* members that Raft owes a lease */
+    uint64_t routers;              /* controller sides that may serve */
+};
+
+void prospect_init(struct prospect *p, const struct history *h, int64_t at);
+const char *prospect_text(enum prospect_obstacle obstacle);
+
+/* What keeps a fleet's phone or gateway from a CallManager, a gateway's caller from the router, and
+ * an agent's desktop from an active PG side. */
+enum prospect_obstacle prospect_of_device(const struct prospect *p,
+                                          const struct device_info *device);
+enum prospect_obstacle prospect_of_caller(const struct prospect *p,
+                                          const struct device_info *gateway,
+                                          const struct topology_dialled *number);
+enum prospect_obstacle prospect_of_desktop(const struct prospect *p, struct proc_id fleet,
+                                           uint32_t pair);
+
+/* The first moment after `at` at which an outage begins or ends; or HISTORY_FOREVER. */
+int64_t prospect_next_change(const struct history *h, int64_t at);
+/* Whether all nodes are of a release that promises service during a fault. */
+bool prospect_is_promised(const struct history *h, int64_t at);
+
+/* What a running process last logged: that it holds a lease; that its CallManager takes new calls,
+ * which under `islands` needs no lease; that it is the active PG side. */
+bool prospect_holds_lease(const struct history *h, struct proc_id node, int64_t at);
+bool prospect_takes_calls(const struct history *h, struct proc_id node, int64_t at);
+bool prospect_is_active(const struct history *h, struct proc_id side, int64_t at);
+
+#endif

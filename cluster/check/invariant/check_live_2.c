@@ -1,0 +1,322 @@
+/* LIVE-2 looks at the site each time that its faults have lasted for another live_bound. It fails
+ * only an outage that lasts, because a sound site has short ones: a phone moves, or a lease ends. */
+#include "cluster/check/invariant/judges.h"
+
+#include "cluster/check/history/prospect.h"
+#include "node/base/event_values.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
+
+#define SAMPLES         20 /* of the half bound before a look */
+#define TURNED_AWAY_MIN 3  /* fewer callers may have met a short outage */
+
+enum user { USER_DEVICE, USER_DESKTOP, USER_CALLER, USERS };
+
+struct look {
+    const struct history *h;
+    struct prospect prospect;
+    int64_t from, at, until; /* half a bound earlier; the look; the next look or change */
+    uint64_t served, unserved[USERS];
+    struct check_result *result;
+};
+
+static void count(struct look *l, enum user user, struct device_id device, bool served,
+                  enum prospect_obstacle obstacle)
+{
+    if (served) {
+        l->served++;
+    } else if (obstacle != PROSPECT_CLEAR) {
+        cases_excuse(&l->result->cases, 1, prospect_text(obstacle));
+    } else {
+        l->unserved[user]++;
+        if (l->result->example.at_us == 0) {
+            l->result->example = (struct check_example){.at_us = l->at, .device = device};
+        }
+    }
+}
+
+/* -- Phones, gateways and desktops. -- */
+
+typedef bool device_test(const struct look *l, struct device_id device, struct proc_id fleet,
+                         int64_t at);
+
+static bool lately(const struct look *l, device_test *holds, struct device_id device,
+                   struct proc_id fleet)
+{
+    for (int64_t i = 0; i <= SAMPLES; i++) {
+        if (holds(l, device, fleet, l->at - (l->at - l->from) * i / SAMPLES)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool reaches(const struct look *l, struct proc_id from, struct proc_id to)
+{
+    return history_kind(l->h, to) != PROC_NONE && history_up(l->h, to, SERVICE_NONE, l->at) &&
+           !proc_set_has(l->prospect.cut[from.v], to);
+}
+
+/* The device says where it is registered. That is worth nothing at a node that refuses calls. */
+static bool can_call(const struct look *l, struct device_id device, struct proc_id fleet,
+                     int64_t at)
+{
+    const struct proc_id node = history_server(l->h, device, at);
+    return reaches(l, fleet, node) && prospect_takes_calls(l->h, node, at);
+}
+
+static bool is_in_call(const struct look *l, struct device_id device, struct proc_id fleet,
+                       int64_t at)
+{
+    (void)fleet;
+    return history_busy_until(l->h, device, at) > at;
+}
+
+static void judge_device(struct look *l, struct device_id id, const struct device_info *device)
+{
+    const bool served = lately(l, can_call, id, device->fleet);
+    const enum prospect_obstacle obstacle = prospect_of_device(&l->prospect, device);
+    if (obstacle == PROSPECT_NOTHING_LEFT && topology_srst_place(l->h->topology, id) != 0) {
+        return; /* its branch router serves it */
+    }
+
+    if (!served && device->kind == DEVICE_KIND_PHONE && lately(l, is_in_call, id, device->fleet)) {
+        cases_excuse(&l->result->cases, 1, "the phone moves only after its call");
+        return;
+    }
+    count(l, USER_DEVICE, id, served, obstacle);
+}
+
+/* The PG side or desktop server that last accepted the desktop at this phone. */
+static struct proc_id opened_at(const struct history *h, struct device_id phone, int64_t at)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_device, phone.v);
+    for (uint32_t i = key_index_before(row, history_from(h, at + 1)); i > 0; i--) {
+        const struct event *e = &h->events[row.at[i - 1]];
+        if (e->kind == EVENT_DESKTOP_OPEN && device_id_eq(e->device, phone)) {
+            return e->peer;
+        }
+    }
+    return (struct proc_id){0};
+}
+
+static bool has_desktop(const struct look *l, struct device_id phone, struct proc_id fleet,
+                        int64_t at)
+{
+    const struct history *h = l->h;
+    const struct proc_id server = opened_at(h, phone, at);
+    if (!reaches(l, fleet, server)) {
+        return false;
+    }
+    if (history_kind(h, server) == PROC_PG) {
+        return prospect_is_active(h, server, at);
+    }
+
+    const struct event *e = history_last(h, EVENT_DESKTOP_SERVER, server, history_from(h, at + 1));
+    return e != NULL && reaches(l, server, e->peer) && prospect_is_active(h, e->peer, at);
+}
+
+/* A fleet with a fault of its own is no witness, and SIP devices and route points have none. */
+static bool is_witness(const struct look *l, struct proc_id fleet)
+{
+    return proc_set_has(l->prospect.healthy, fleet);
+}
+
+static void judge_devices(struct look *l)
+{
+    const struct topology *t = l->h->topology;
+    struct device_info device;
+    for (struct device_id id = {1}; topology_device_place(t, id, &device); id.v++) {
+        if (is_witness(l, device.fleet) && !device.trunk) {
+            judge_device(l, id, &device);
+        }
+    }
+
+    for (uint32_t i = 0; i < t->agents_n; i++) {
+        const struct topology_agent *agent = &t->agents[i];
+        const struct proc_id fleet = topology_desktop(t, agent->phone);
+        if (is_witness(l, fleet)) {
+            count(l, USER_DESKTOP, agent->phone, lately(l, has_desktop, agent->phone, fleet),
+                  prospect_of_desktop(&l->prospect, fleet, agent->pair));
+        }
+    }
+}
+
+/* -- Callers. -- */
+
+/* Of one gateway, or of one dialled number. */
+struct callers {
+    uint32_t through, turned_away;
+};
+
+/* A caller whom the router has queued waits for busy agents, which is no outage. */
+static bool got_through(const struct look *l, const struct history_leg *leg)
+{
+    const struct key_index_row row = key_index_of(&l->h->index.by_call, leg->call.v);
+    for (uint32_t i = 0; i < row.n; i++) {
+        const struct event *e = &l->h->events[row.at[i]];
+        if (e->kind == EVENT_ROUTED && call_id_eq(e->call, leg->call)) {
+            return true;
+        }
+    }
+    return leg->answer_us != 0;
+}
+
+static void take_caller(struct look *l, const struct history_leg *leg,
+                        const struct device_info *gateway, struct callers *by_device)
+{
+    const struct topology *t = l->h->topology;
+    const struct device_id point = topology_number(t, leg->to);
+    struct device_info number;
+    if (!topology_device_place(t, point, &number) || number.kind != DEVICE_KIND_ROUTE_POINT) {
+        return;
+    }
+
+    if (got_through(l, leg)) {
+        by_device[leg->device.v].through++;
+        by_device[point.v].through++;
+        return;
+    }
+    if (leg->begin_us < l->at || leg->open || leg->end_us >= l->until) {
+        return; /* the site still had time to recover, or the next fault may have ended the call */
+    }
+
+    const enum prospect_obstacle obstacle =
+        prospect_of_caller(&l->prospect, gateway, &t->dialled[number.index]);
+    if (obstacle != PROSPECT_CLEAR) {
+        count(l, USER_CALLER, point, false, obstacle);
+        return;
+    }
+    by_device[leg->device.v].turned_away++;
+    by_device[point.v].turned_away++;
+}
+
+/* A call that a node refuses at once has no leg, so its number is not known. */
+static void take_refusals(struct look *l, struct device_id id, const struct device_info *gateway,
+                          struct callers *callers)
+{
+    const struct history *h = l->h;
+    const struct key_index_row row = key_index_of(&h->index.by_device, id.v);
+    const uint32_t end = key_index_before(row, history_from(h, l->until));
+    uint32_t refused = 0;
+
+    for (uint32_t i = key_index_before(row, history_from(h, l->at)); i < end; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_KEY_REFUSED && device_id_eq(e->device, id)) {
+            /* A gateway that drains to go home is busy on purpose. */
+            refused += event_key_refused_key(e) == KEY_DIAL && e->reason != REASON_BUSY;
+        }
+    }
+    if (refused == 0 || callers->through > 0) {
+        return;
+    }
+
+    for (uint32_t i = 0; i < h->topology->dialled_n; i++) {
+        const enum prospect_obstacle obstacle =
+            prospect_of_caller(&l->prospect, gateway, &h->topology->dialled[i]);
+        if (obstacle != PROSPECT_CLEAR) {
+            count(l, USER_CALLER, id, false, obstacle);
+            return;
+        }
+    }
+    callers->turned_away += refused;
+}
+
+static void judge_callers(struct look *l)
+{
+    const struct history *h = l->h;
+    struct callers *by_device = memory_new(h->devices_n + 1, sizeof *by_device);
+
+    for (uint32_t g = 0; g < h->topology->gateways_n; g++) {
+        const struct device_id id = topology_gateway(h->topology, g);
+        struct device_info gateway;
+        if (!topology_device_place(h->topology, id, &gateway) || !is_witness(l, gateway.fleet)) {
+            continue;
+        }
+
+        const uint32_t end = history_legs(h, id, l->until);
+        for (uint32_t i = history_legs(h, id, l->from); i < end; i++) {
+            take_caller(l, &h->legs[h->leg_index[h->legs_of[id.v].first + i]], &gateway, by_device);
+        }
+        take_refusals(l, id, &gateway, &by_device[id.v]);
+    }
+
+    for (struct device_id id = {1}; id.v <= h->devices_n; id.v++) {
+        const struct callers *c = &by_device[id.v];
+        if (c->through > 0 || c->turned_away >= TURNED_AWAY_MIN) {
+            count(l, USER_CALLER, id, c->through > 0, PROSPECT_CLEAR);
+        }
+    }
+    free(by_device);
+}
+
+/* -- The looks. -- */
+
+static bool has_fault(const struct history *h, int64_t at)
+{
+    for (HISTORY_OUTAGES(i, h, at, at)) {
+        if (h->outages[i].injected) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Judge a time in which no outage began or ended. */
+static void judge_period(struct look *l, int64_t from, int64_t until)
+{
+    const struct history *h = l->h;
+    const int64_t bound = h->topology->timers.live_bound.us;
+
+    for (l->at = from + bound; l->at < until && has_fault(h, l->at); l->at += bound) {
+        l->from = l->at - bound / 2;
+        l->until = min(l->at + bound, until);
+
+        /* Skip a time without events, which can be very long in a trimmed or damaged run. */
+        const size_t next = history_from(h, l->at);
+        const int64_t next_us = next < h->events_n ? h->events[next].at.us : until;
+        const int64_t skipped = (next_us - l->at) / bound * bound;
+
+        if (history_covers(h, l->at) && prospect_is_promised(h, l->at) &&
+            !history_meddled(h, l->at - bound, l->until)) {
+            prospect_init(&l->prospect, h, l->at);
+            judge_devices(l);
+            judge_callers(l);
+        }
+        l->at += skipped;
+    }
+}
+
+void check_live_2(const struct history *h, struct check_result *ret)
+{
+    struct look l = {.h = h, .result = ret};
+    for (int64_t from = prospect_next_change(h, INT64_MIN); from < h->end_us;) {
+        const int64_t until = min(prospect_next_change(h, from), h->end_us);
+        judge_period(&l, from, until);
+        from = until;
+    }
+
+    const long long bound_ms = h->topology->timers.live_bound.us / 1000;
+    const uint64_t bad =
+        l.unserved[USER_DEVICE] + l.unserved[USER_DESKTOP] + l.unserved[USER_CALLER];
+    const enum verdict verdict = check_verdict(ret, l.served, bad);
+
+    if (verdict == VERDICT_FAIL) {
+        check_report(ret, verdict,
+                     "the faults had not changed for %lld ms and healthy servers were within "
+                     "reach, but %llu times a device could not call, %llu times a desktop had no "
+                     "PG side, and %llu times a gateway or number turned all callers away",
+                     bound_ms, (unsigned long long)l.unserved[USER_DEVICE],
+                     (unsigned long long)l.unserved[USER_DESKTOP],
+                     (unsigned long long)l.unserved[USER_CALLER]);
+    } else if (verdict == VERDICT_PASS) {
+        check_report(ret, verdict, "all that could be served was, once a fault had lasted %lld ms",
+                     bound_ms);
+    } else if (!prospect_is_promised(h, h->end_us)) {
+        check_report(ret, VERDICT_DOES_NOT_APPLY, "a node is of a release before 1.2.0");
+    } else {
+        check_report(ret, verdict, "no fault lasted %lld ms while anything could be served",
+                     bound_ms);
+    }
+}

@@ -1,0 +1,296 @@
+#include "cluster/check/history/prospect.h"
+#include "cluster/check/invariant/judges.h"
+
+#include "tests/unit/support/good_run.h"
+#include "tests/unit/unit.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define S       (1000 * GOOD_MS)
+#define CUT     (10 * S)
+#define HEAL    (40 * S)
+#define DEVICES (GOOD_PHONES + GOOD_GATEWAYS)
+#define AGENTS  10
+
+static struct check_result result;
+
+static void register_all(struct proc_id node, uint32_t first, uint32_t last, int64_t at)
+{
+    for (uint32_t d = first; d <= last; d++) {
+        good_run_registers(d, node, (uint32_t)(at / S), at, at + d);
+    }
+}
+
+static void open_desktops(struct proc_id side, int64_t at)
+{
+    for (uint32_t d = 1; d <= AGENTS; d++) {
+        struct event *e = good_run_event(EVENT_DESKTOP_OPEN, GOOD_FLEET, at);
+        e->device.v = d;
+        e->peer = side;
+    }
+}
+
+/* pub leads, sub1 has all devices, and pga is active. */
+static void begin_with(int64_t revision)
+{
+    good_run_begin(NULL);
+    good_run_find(EVENT_RAFT_STATE, GOOD_SUB1, 0)->proc = GOOD_PUB;
+    good_run_find(EVENT_RAFT_SERVING, GOOD_SUB1, 0)->proc = GOOD_PUB;
+
+    struct event *start = good_run_event(EVENT_SERVICE_START, GOOD_SUB1, 1);
+    snprintf(start->text, sizeof start->text, "callmanager");
+    start->value2 = revision;
+
+    register_all(GOOD_SUB1, 1, GOOD_ROUTE_POINT, S);
+    open_desktops(GOOD_PGA, 2 * S);
+    for (int64_t at = S; at <= GOOD_END; at += S) {
+        good_run_event(EVENT_LOOKUP_ASKED, GOOD_RECORDER, at);
+    }
+}
+
+static void begin(void)
+{
+    begin_with(EVENT_SERVICE_REVISION);
+}
+
+static void cut(struct proc_id a, struct proc_id b, int64_t until)
+{
+    const uint32_t id = (uint32_t)good.events_n;
+    good_run_cut(a, true, id, CUT, until);
+    good_run_cut(b, false, id, CUT, until);
+}
+
+static void cut_from_leader(struct proc_id node, int64_t until, int64_t back_after)
+{
+    cut(GOOD_PUB, node, until);
+    good_run_event(EVENT_LEASE_LOST, node, CUT + S);
+    if (until != HISTORY_FOREVER) {
+        good_run_event(EVENT_LEASE_GOT, node, until + back_after);
+    }
+}
+
+static struct proc_id add_proc(enum proc_kind kind, enum side side)
+{
+    good_topology.procs[good_topology.procs_n++] =
+        (struct topology_proc){.name = "more", .kind = kind, .side = side, .pair = 5000};
+    return (struct proc_id){(uint16_t)good_topology.procs_n};
+}
+
+static void turn_away(uint32_t callers)
+{
+    for (uint32_t i = 0; i < callers; i++) {
+        good_legs[good.legs_n++] = (struct history_leg){.device = {GOOD_GATEWAY},
+                                                        .call = {0x200 + i},
+                                                        .to = "80001",
+                                                        .begin_us = (21 + i) * S,
+                                                        .end_us = (26 + i) * S,
+                                                        .reason = REASON_NO_CONTROLLER};
+    }
+}
+
+static enum verdict judged_by(check_judge *judge)
+{
+    result = (struct check_result){0};
+    good_run_finish();
+    judge(&good, &result);
+    history_free(&good);
+    return result.verdict;
+}
+
+static void expect_by_design(enum prospect_obstacle obstacle)
+{
+    assert_int_not_equal(judged_by(check_live_2), VERDICT_FAIL);
+    assert_int_equal(result.cases.reasons_n, 1);
+    assert_string_equal(result.cases.excused[0].why, prospect_text(obstacle));
+}
+
+/* -- LIVE-2. -- */
+
+TEST(test_check_live__devices_must_leave_a_node_without_a_lease_within_the_bound)
+{
+    for (int64_t after = 9; after <= 11; after += 2) {
+        begin();
+        cut_from_leader(GOOD_SUB1, HEAL, S);
+        register_all(GOOD_SUB2, 1, DEVICES - 1, CUT + 2 * S);
+        register_all(GOOD_SUB2, DEVICES, DEVICES, CUT + after * S);
+
+        assert_int_equal(judged_by(check_live_2), after == 9 ? VERDICT_PASS : VERDICT_FAIL);
+    }
+    assert_int_equal(result.example.device.v, DEVICES);
+}
+
+TEST(test_check_live__a_phone_in_a_call_may_stay)
+{
+    begin();
+    cut_from_leader(GOOD_SUB1, HEAL, S);
+    register_all(GOOD_SUB2, 2, DEVICES, CUT + 2 * S);
+    good_run_talk(5001, 0x101, 5 * S, HEAL);
+
+    assert_int_equal(judged_by(check_live_2), VERDICT_PASS);
+    assert_int_equal(cases_excused(&result.cases), 2);
+}
+
+TEST(test_check_live__a_short_fault_leaves_nothing_to_judge)
+{
+    begin();
+    cut_from_leader(GOOD_SUB1, CUT + 9 * S, S);
+
+    assert_int_equal(judged_by(check_live_2), VERDICT_INCONCLUSIVE);
+}
+
+TEST(test_check_live__an_island_needs_no_lease_but_a_link)
+{
+    for (int parted = 0; parted <= 1; parted++) {
+        begin();
+        good_topology.policies.partition = PARTITION_ISLANDS;
+        cut_from_leader(GOOD_SUB1, HEAL, S);
+        cut_from_leader(GOOD_SUB2, HEAL, S);
+        cut(GOOD_SUB1, parted ? GOOD_FLEET : GOOD_SUB2, HEAL);
+
+        assert_int_equal(judged_by(check_live_2), parted ? VERDICT_FAIL : VERDICT_PASS);
+    }
+}
+
+TEST(test_check_live__a_fleet_that_reaches_no_node_is_out_by_design)
+{
+    begin();
+    cut(GOOD_FLEET, GOOD_SUB1, HEAL);
+    cut(GOOD_FLEET, GOOD_SUB2, HEAL);
+
+    expect_by_design(PROSPECT_NOTHING_LEFT);
+}
+
+TEST(test_check_live__nodes_without_a_majority_are_out_by_design)
+{
+    begin();
+    cut_from_leader(GOOD_SUB1, HEAL, S);
+    good_run_fault(EVENT_FAULT, GOOD_SUB2, "crash", CUT);
+
+    expect_by_design(PROSPECT_NO_MAJORITY);
+}
+
+TEST(test_check_live__a_leader_with_a_majority_need_not_give_way)
+{
+    begin();
+    cut_from_leader(GOOD_SUB1, HEAL, S);
+    cut(GOOD_FLEET, GOOD_SUB2, HEAL);
+
+    expect_by_design(PROSPECT_LEADER_STAYS);
+}
+
+TEST(test_check_live__a_number_must_not_turn_all_callers_away)
+{
+    static const struct {
+        uint32_t turned_away;
+        bool one_routed;
+        enum verdict verdict;
+    } rows[] = {{3, false, VERDICT_FAIL}, {2, false, VERDICT_PASS}, {4, true, VERDICT_PASS}};
+
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        begin();
+        cut(GOOD_PGA, GOOD_ICMA, HEAL);
+        turn_away(rows[i].turned_away);
+        if (rows[i].one_routed) {
+            good_run_routed(5001, GOOD_PGB, 0x200, 22 * S);
+        }
+
+        assert_int_equal(judged_by(check_live_2), rows[i].verdict);
+    }
+}
+
+TEST(test_check_live__a_gateway_whose_calls_are_all_refused_is_not_served)
+{
+    begin();
+    cut(GOOD_PUB, GOOD_SUB2, HEAL);
+    for (int64_t at = 21 * S; at <= 23 * S; at += S) {
+        struct event *e = good_run_event(EVENT_KEY_REFUSED, GOOD_SUB1, at);
+        e->device.v = GOOD_GATEWAY;
+        e->reason = REASON_NO_QUORUM;
+        e->value = KEY_DIAL;
+    }
+
+    assert_int_equal(judged_by(check_live_2), VERDICT_FAIL);
+}
+
+TEST(test_check_live__a_call_cannot_cross_a_cut_between_serving_nodes)
+{
+    begin();
+    register_all(GOOD_SUB2, GOOD_GATEWAY, GOOD_GATEWAY, 5 * S);
+    cut(GOOD_SUB1, GOOD_SUB2, HEAL);
+    turn_away(3);
+
+    expect_by_design(PROSPECT_NODES_APART);
+}
+
+TEST(test_check_live__controller_side_b_needs_more_than_half_of_the_pg_sides)
+{
+    begin();
+    (void)add_proc(PROC_ICM, SIDE_B);
+    good_run_fault(EVENT_FAULT, GOOD_ICMA, "crash", CUT);
+    good_run_fault(EVENT_FAULT, GOOD_PGB, "crash", CUT);
+    turn_away(3);
+
+    expect_by_design(PROSPECT_NO_ROUTER);
+}
+
+TEST(test_check_live__a_side_that_lost_all_desktops_must_hand_over)
+{
+    begin();
+    cut(GOOD_FLEET, GOOD_PGA, HEAL);
+    assert_int_equal(judged_by(check_live_2), VERDICT_FAIL);
+
+    good_run_activates(GOOD_PGB, GOOD_SUB2, 2, CUT + 5 * S);
+    open_desktops(GOOD_PGB, CUT + 6 * S);
+    assert_int_equal(judged_by(check_live_2), VERDICT_PASS);
+}
+
+TEST(test_check_live__a_side_with_other_clients_stays_by_design)
+{
+    begin();
+    (void)add_proc(PROC_FLEET, SIDE_NONE);
+    cut(GOOD_FLEET, GOOD_PGA, HEAL);
+
+    expect_by_design(PROSPECT_SIDE_STAYS);
+}
+
+/* -- LIVE-1. -- */
+
+TEST(test_check_live__a_healed_member_must_get_its_lease_within_the_bound)
+{
+    for (int64_t after = 9; after <= 11; after += 2) {
+        begin();
+        cut_from_leader(GOOD_SUB2, HEAL, after * S);
+
+        assert_int_equal(judged_by(check_live_1), after == 9 ? VERDICT_PASS : VERDICT_FAIL);
+    }
+    assert_non_null(strstr(result.observed, "sub2 could reach a majority, and got no lease"));
+}
+
+TEST(test_check_live__a_member_that_is_still_cut_off_is_not_late)
+{
+    begin();
+    cut_from_leader(GOOD_SUB2, HISTORY_FOREVER, 0);
+
+    assert_int_equal(judged_by(check_live_1), VERDICT_PASS);
+}
+
+TEST(test_check_live__a_healed_member_must_start)
+{
+    begin();
+    good_run_fault(EVENT_FAULT, GOOD_SUB2, "crash", CUT);
+    assert_int_equal(judged_by(check_live_1), VERDICT_PASS);
+
+    good_run_fault(EVENT_HEAL, GOOD_SUB2, "crash", HEAL);
+    assert_int_equal(judged_by(check_live_1), VERDICT_FAIL);
+    assert_non_null(strstr(result.observed, "sub2 was healed, and did not start"));
+}
+
+TEST(test_check_live__a_run_of_an_earlier_release_keeps_its_verdict)
+{
+    begin_with(1);
+    cut_from_leader(GOOD_SUB1, HEAL, 20 * S);
+
+    assert_int_equal(judged_by(check_live_1), VERDICT_PASS);
+    assert_int_equal(judged_by(check_live_2), VERDICT_DOES_NOT_APPLY);
+}
