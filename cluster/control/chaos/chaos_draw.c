@@ -16,6 +16,9 @@
 #define S              INT64_C(1000000)
 #define ONE_OF(d, ...) one_of(d, (const char *const[]){__VA_ARGS__, NULL})
 
+#define LASTING_ONE_IN 4
+#define LASTING_MAX    3 /* more faults at once seldom leave anything that could serve */
+
 _Static_assert(FAULT_COUNT <= 32, "a set of fault kinds has 32 bits");
 
 /* Room for one fault at a time, at a process of a kind. */
@@ -539,6 +542,28 @@ struct scenario *chaos_draw_with_site(uint64_t seed, const char *profile, uint32
     topology_deinit(t);
     free(t);
     return s;
+}
+
+void chaos_draw_lasting(uint64_t seed, struct scenario *s)
+{
+    struct rand_state rand = {seed * 0x2545f4914f6cdd1d + 2};
+    if (s->faults_count == 0 || rand_below(&rand, LASTING_ONE_IN) != 0) {
+        return;
+    }
+
+    struct topology_timers timers;
+    const enum err err = topology_profile(s->site.profile, &timers);
+    ASSERT(err == ERR_OK);
+
+    /* One bound is for the recovery, and one for the callers who test it. */
+    const int64_t end_us = scenario_entries_us(s->when[0].within) + 2 * timers.live_bound.us;
+    scenario_entries_time(end_us, s->when[0].within);
+
+    const uint32_t n = (uint32_t)rand_between(&rand, 1, LASTING_MAX);
+    for (uint32_t i = s->faults_count - min(n, s->faults_count); i < s->faults_count; i++) {
+        struct scenario_entry *e = &s->faults[i];
+        scenario_entries_exact_time(end_us - scenario_entries_us(e->at), e->lasts);
+    }
 }
 
 void chaos_draw_sip(uint64_t seed, struct scenario *s)

@@ -42,6 +42,7 @@ void sim_seed_case_init(const struct sim_seed *s, uint64_t seed, struct sim_seed
     if (whole == NULL) {
         ret->drawn = chaos_draw_with_site(seed, s->profile, s->kinds);
         ret->drawn->site.islands = s->islands;
+        chaos_draw_lasting(seed, ret->drawn);
         if (s->sip) {
             chaos_draw_sip(seed, ret->drawn);
         }

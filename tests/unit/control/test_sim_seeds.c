@@ -113,7 +113,7 @@ TEST(test_sim_seeds__a_seed_and_its_printed_file_give_the_same_digest)
 /* How many scenarios or faults had a feature. */
 struct seen {
     uint32_t srnd, seven_nodes, two_pairs, two_controllers, snapshots;
-    uint32_t leader, second_pair, fleet, group, partial_cut, all_links, three_at_once;
+    uint32_t leader, second_pair, fleet, group, partial_cut, all_links, three_at_once, lasting;
 };
 
 static void note_fault(const struct scenario *s, uint32_t i, struct seen *seen)
@@ -125,6 +125,8 @@ static void note_fault(const struct scenario *s, uint32_t i, struct seen *seen)
     seen->group += strchr(e->sides, ',') != NULL;
     seen->partial_cut += strcmp(e->sides, "leader / follower") == 0;
     seen->all_links += e->fault == FAULT_SLOW && e->target[0] != '\0';
+    seen->lasting +=
+        strcmp(s->site.profile, "lab") == 0 && scenario_entries_us(e->lasts) > 20000000;
 
     uint32_t active = 0;
     for (const struct scenario_entry *before = s->faults; before < e; before++) {
@@ -142,6 +144,7 @@ TEST(test_sim_seeds__seeds_draw_valid_files_with_all_sorts_of_sites_and_faults)
     struct seen seen = {0};
     for (uint64_t seed = 1; seed <= 300; seed++) {
         struct scenario *drawn = chaos_draw_with_site(seed, NULL, CHAOS_DRAW_SEED_KINDS);
+        chaos_draw_lasting(seed, drawn);
         struct scenario *s = printed_and_read(drawn);
         seen.srnd += strcmp(s->site.profile, "srnd") == 0;
         seen.seven_nodes += s->site.nodes == 7;
@@ -159,7 +162,7 @@ TEST(test_sim_seeds__seeds_draw_valid_files_with_all_sorts_of_sites_and_faults)
     assert_true(seen.two_controllers > 0 && seen.snapshots > 0);
     assert_true(seen.leader > 0 && seen.second_pair > 0 && seen.fleet > 0);
     assert_true(seen.group > 0 && seen.partial_cut > 0 && seen.all_links > 0);
-    assert_true(seen.three_at_once > 0);
+    assert_true(seen.three_at_once > 0 && seen.lasting > 0);
 }
 
 TEST(test_sim_seeds__every_kind_of_fault_happens)
