@@ -1,6 +1,7 @@
 #include "cluster/control/scenario/scenario_needs.h"
 
 #include "node/base/members.h"
+#include "node/base/proc_set.h"
 
 #include <string.h>
 
@@ -162,6 +163,17 @@ static bool needs_majority(const struct topology *t)
 static bool needs_goes_on(const struct topology *t)
 {
     return needs_majority(t) || (nodes(t) > 1 && topology_has_islands(t));
+}
+
+static bool needs_publisher_leads(const struct topology *t)
+{
+    const struct proc_id publisher = topology_publisher(t);
+    for (uint32_t group = 0; group < t->groups_n; group++) {
+        if (topology_rank(t, group, publisher) < GROUP_MEMBERS_MAX) {
+            return false;
+        }
+    }
+    return needs_majority(t) && proc_set_has(members_first(t).voters, publisher);
 }
 
 static bool needs_two_are_many(const struct topology *t)

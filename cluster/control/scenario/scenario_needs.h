@@ -41,7 +41,10 @@
       "the log stays long: raft.snapshot_keeps is above 64")                                     \
     X(goes_on, needs_goes_on,                                                                    \
       "without one of the servers the others serve, as a majority or as islands",                \
-      "the loss of one server breaks the majority, and the rest accept nothing new")
+      "the loss of one server breaks the majority, and the rest accept nothing new")             \
+    X(publisher_leads, needs_publisher_leads,                                                    \
+      "the publisher is one of three or more voters, and in no group",                           \
+      "the publisher is in a CallManager group, or cannot lead without one of the others")
 
 struct scenario_need {
     const char *word;

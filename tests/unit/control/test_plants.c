@@ -302,6 +302,17 @@ TEST(test_plants__live_1_catches_leave_points)
     expect_caught(PLANT_LEAVE_POINTS, BIT(CRASH));
 }
 
+TEST(test_plants__live_2_catches_stay_leaseless)
+{
+    struct scenario *s = NULL;
+    assert_int_equal(scenario_file_load("deploy/scenarios/link-cut.yaml", stderr, &s), ERR_OK);
+    snprintf(s->topology, sizeof s->topology, "deploy/topologies/small.yaml");
+
+    assert_int_equal(verdict_of(s, 1, PLANT_STAY_LEASELESS, "LIVE-2"), VERDICT_FAIL);
+    assert_int_equal(verdict_of(s, 1, PLANT_NONE, "LIVE-2"), VERDICT_PASS);
+    scenario_file_free(&s);
+}
+
 TEST(test_plants__cli_1_catches_untold_begin)
 {
     expect_caught_by_clients(PLANT_UNTOLD_BEGIN);
