@@ -1,17 +1,12 @@
 # Tests that belong to no single module. Those of a module are declared in its folder.
 
-# The main function of every unit test.
-add_library(unit_main OBJECT unit/unit.c)
-rehome_compile(unit_main 8)
-rehome_link(unit_main 8 PACKAGES cmocka)
-
 add_test(NAME planted__a_test_that_does_not_exist_fails COMMAND test_err test_err__no_such_test)
 set_tests_properties(planted__a_test_that_does_not_exist_fails PROPERTIES WILL_FAIL TRUE LABELS planted)
 
 # Gates that are shown to fail: each of these must end badly.
 add_executable(planted unit/planted/fails.c)
 rehome_compile(planted 6)
-rehome_link(planted 6 USES base PACKAGES cmocka)
+rehome_link(planted USES base PACKAGES cmocka)
 set(plants claim)
 if(REHOME_SANITIZE)
     list(APPEND plants behind overflow leak)
@@ -21,5 +16,6 @@ foreach(plant IN LISTS plants)
     set_tests_properties(planted__${plant}_is_caught PROPERTIES WILL_FAIL TRUE TIMEOUT 30 LABELS planted)
 endforeach()
 
+add_subdirectory(unit)
 add_subdirectory(fuzz)
 add_subdirectory(hostile)

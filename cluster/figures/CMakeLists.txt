@@ -21,6 +21,6 @@ rehome_library(figures FLOOR 4
     USES base)
 
 rehome_test(clients USES figures)
-rehome_test(tradeoff USES figures check SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/good_run.c)
+rehome_test(tradeoff USES figures check good_run)
 rehome_test(site_state USES figures)
-rehome_test(effects USES figures check SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/good_run.c)
+rehome_test(effects USES figures check good_run)

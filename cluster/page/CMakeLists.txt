@@ -46,5 +46,4 @@ rehome_library(page FLOOR 6
     USES base proto check figures recording
     PACKAGES jansson)
 
-set(unit ${PROJECT_SOURCE_DIR}/tests/unit)
-rehome_test(report USES page SOURCES ${unit}/support/good_run.c ${unit}/support/good_files.c)
+rehome_test(report USES page good_files)

@@ -44,11 +44,10 @@ rehome_library(recording FLOOR 5
     USES base proto database check figures
     PACKAGES sqlite3 jansson)
 
-set(good_run ${PROJECT_SOURCE_DIR}/tests/unit/support/good_run.c ${PROJECT_SOURCE_DIR}/tests/unit/support/good_files.c)
-rehome_test(line USES recording SOURCES ${good_run})
-rehome_test(runfile USES recording SOURCES ${good_run})
-rehome_test(outside USES recording SOURCES ${good_run})
-rehome_test(lives USES recording SOURCES ${good_run})
-rehome_test(replay USES recording SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/good_run.c)
+rehome_test(line USES recording good_files)
+rehome_test(runfile USES recording good_files)
+rehome_test(outside USES recording good_files)
+rehome_test(lives USES recording good_files)
+rehome_test(replay USES recording good_run)
 rehome_test(sip_capture USES recording runtime)
 rehome_test(cluster_status USES recording config PACKAGES cyaml yaml)

@@ -17,11 +17,9 @@ rehome_library(fleet FLOOR 4
         traffic.c
     USES base proto station phone gateway agent ged188)
 
-rehome_test(fleet USES base proto station phone gateway agent fleet
-    SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/fake_world.c)
+rehome_test(fleet USES base proto station phone gateway agent fleet fake_world)
 
-rehome_test(silence USES base proto station phone gateway agent fleet
-    SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/fake_world.c)
+rehome_test(silence USES base proto station phone gateway agent fleet fake_world)
 
 rehome_library(process_pg FLOOR 4
     SOURCES
@@ -54,6 +52,5 @@ rehome_test(fleet_order USES process_icm process_pg fleet callmanager ctimanager
 # The SIP edge with the real CallManager.
 foreach(test IN ITEMS sip_agent sip_call sip_call_codecs sip_call_consult sip_call_failover sip_call_flow sip_call_media sip_call_rules
         sip_trunk)
-    rehome_test(${test} USES base proto registry callmanager sip
-        SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/edge/sip_call_fixture.c)
+    rehome_test(${test} USES base proto registry callmanager sip sip_call_fixture)
 endforeach()

@@ -4,8 +4,7 @@ rehome_library(call_log FLOOR 5
     USES base proto station
     PACKAGES jansson)
 
-rehome_test(call_log USES base proto station call_log PACKAGES jansson
-    SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/fake_world.c)
+rehome_test(call_log USES base proto station call_log fake_world PACKAGES jansson)
 
 # It calls whole_file, so its users name `runtime` after it: libraries of one floor cannot use each other.
 rehome_library(runtime_raft FLOOR 5
@@ -71,14 +70,14 @@ rehome_library(runtime FLOOR 5
 rehome_test(sip_secrets USES runtime config PACKAGES cyaml yaml)
 
 # These run a real cluster in one loop; so do the tests of the replica and the member.
-rehome_test(raft_disk USES runtime_raft runtime SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/raft_cluster.c TIMEOUT 60)
+rehome_test(raft_disk USES runtime_raft runtime raft_cluster TIMEOUT 60)
 rehome_test(raft_greeting USES runtime_raft runtime)
 rehome_test(raft_install USES runtime_raft runtime TIMEOUT 60)
-rehome_test(raft_tcp USES runtime_raft runtime SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/raft_cluster.c TIMEOUT 60)
+rehome_test(raft_tcp USES runtime_raft runtime raft_cluster TIMEOUT 60)
 rehome_test(raft_watch USES runtime_raft runtime TIMEOUT 60)
-rehome_test(replica USES runtime_raft runtime SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/raft_cluster.c TIMEOUT 60)
-rehome_test(member USES runtime_raft runtime SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/raft_cluster.c TIMEOUT 60)
-rehome_test(replica_log USES runtime_raft runtime SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/raft_cluster.c TIMEOUT 60)
+rehome_test(replica USES runtime_raft runtime raft_cluster TIMEOUT 60)
+rehome_test(member USES runtime_raft runtime raft_cluster TIMEOUT 60)
+rehome_test(replica_log USES runtime_raft runtime raft_cluster TIMEOUT 60)
 
 rehome_test(listener USES runtime PACKAGES uv zmq TIMEOUT 60)
 rehome_test(link USES runtime PACKAGES uv zmq TIMEOUT 60)
@@ -96,6 +95,6 @@ rehome_test(store USES runtime TIMEOUT 60)
 rehome_test(wires USES runtime PACKAGES uv TIMEOUT 60)
 
 # These read back the events that the runtime writes.
-rehome_test(driver SOURCES ${PROJECT_SOURCE_DIR}/cluster/recording/line.c USES runtime PACKAGES uv zmq TIMEOUT 60)
+rehome_test(driver USES runtime recording PACKAGES uv zmq TIMEOUT 60)
 rehome_bench(driver USES runtime PACKAGES uv zmq)
-rehome_test(spine SOURCES ${PROJECT_SOURCE_DIR}/cluster/recording/line.c USES runtime)
+rehome_test(spine USES runtime recording)

@@ -5,7 +5,6 @@ add_executable(hostile
     impostor.c
     raw.c
     strangers.c
-    targets.c
-    ${PROJECT_SOURCE_DIR}/tests/fuzz/draw.c)
+    targets.c)
 rehome_compile(hostile 6)
-rehome_link(hostile 6 USES base proto runtime config PACKAGES uv zmq)
+rehome_link(hostile USES fuzz_draw base proto runtime config PACKAGES uv zmq)

@@ -18,4 +18,4 @@ rehome_library(ged188 FLOOR 3
         ged188_update.c
     USES proto)
 
-rehome_test(ged188 USES ged188 SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/manual.c)
+rehome_test(ged188 USES ged188 manual)

@@ -4,4 +4,4 @@ rehome_library(agent FLOOR 3
         cti_client.c
     USES base proto)
 
-rehome_test(agent USES base proto agent SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/fake_world.c)
+rehome_test(agent USES base proto agent fake_world)

@@ -5,5 +5,5 @@ rehome_library(gateway FLOOR 3
         trunk.c
     USES base proto station)
 
-rehome_test(gateway USES base proto station gateway SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/fake_world.c)
-rehome_test(trunk USES base proto station gateway SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/fake_world.c)
+rehome_test(gateway USES base proto station gateway fake_world)
+rehome_test(trunk USES base proto station gateway fake_world)

@@ -6,5 +6,5 @@ rehome_library(phone FLOOR 3
         srst_router.c
     USES base proto station)
 
-rehome_test(phone USES base proto station phone SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/fake_world.c)
-rehome_test(phone_fallback USES base proto station phone SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/support/fake_world.c)
+rehome_test(phone USES base proto station phone fake_world)
+rehome_test(phone_fallback USES base proto station phone fake_world)

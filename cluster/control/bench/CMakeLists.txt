@@ -1,0 +1,8 @@
+rehome_library(bench FLOOR 13
+    SOURCES
+        bench.c
+        bench_clients.c
+        bench_load.c
+        bench_machine.c
+        bench_site.c
+    USES running)

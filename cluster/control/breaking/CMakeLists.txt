@@ -1,0 +1,12 @@
+rehome_library(breaking FLOOR 11
+    SOURCES
+        break.c
+        cut_parts.c
+        degrade.c
+        ended.c
+        fault_log.c
+        faults.c
+        injection.c
+        narrate.c
+        target.c
+    USES operator)

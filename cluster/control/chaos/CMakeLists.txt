@@ -1,0 +1,9 @@
+rehome_library(chaos FLOOR 16
+    SOURCES
+        campaign.c
+        campaign_sum.c
+        chaos_draw.c
+        scenario_shrink.c
+        sim_seed.c
+        sim_verdict.c
+    USES runner)

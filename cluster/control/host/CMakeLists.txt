@@ -1,0 +1,35 @@
+rehome_library(host FLOOR 9
+    SOURCES
+        address.c
+        backend.c
+        backend_local.c
+        backend_netns.c
+        backend_ssh.c
+        build_id.c
+        clocks.c
+        delivered.c
+        deploy.c
+        descendants.c
+        disk_budget.c
+        drift.c
+        fetch.c
+        fetchers.c
+        loopback.c
+        machines.c
+        out_file.c
+        owner.c
+        page_server.c
+        proc.c
+        proc_local.c
+        proc_remote.c
+        run_folder.c
+        script.c
+        sip_address.c
+        slowdown.c
+        ssh_path.c
+        state_copy.c
+        unfinished.c
+        user_output.c
+        user_program.c
+        workdir.c
+    USES terminal runtime_raft runtime config check recording live fault shell)

@@ -1,0 +1,19 @@
+rehome_library(runner FLOOR 15
+    SOURCES
+        companions.c
+        fault_aim.c
+        fault_lines.c
+        nemesis.c
+        policies.c
+        pool.c
+        scenario_break.c
+        scenario_lesson.c
+        scenario_live.c
+        scenario_order.c
+        scenario_phases.c
+        scenario_run.c
+        scenario_sim.c
+        scenario_step.c
+        scenario_virtual.c
+        scenario_write.c
+    USES verdict)

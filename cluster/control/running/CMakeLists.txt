@@ -1,0 +1,8 @@
+rehome_library(running FLOOR 12
+    SOURCES
+        cluster_down.c
+        cluster_run.c
+        rebuild.c
+        startup.c
+        stopping.c
+    USES breaking state)

@@ -1,0 +1,13 @@
+rehome_library(scenario FLOOR 13
+    SOURCES
+        promised.c
+        scenario.c
+        scenario_checks.c
+        scenario_entries.c
+        scenario_file.c
+        scenario_fit.c
+        scenario_needs.c
+        scenario_show.c
+        scenario_site.c
+        scenario_steps.c
+    USES running sim)

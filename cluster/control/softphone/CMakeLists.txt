@@ -1,0 +1,9 @@
+rehome_embed(embedded baresip_start baresip_start)
+
+rehome_library(softphone FLOOR 10
+    SOURCES
+        baresip.c
+        sip_account.c
+        ${embedded}
+    USES host sip
+    PACKAGES archive)

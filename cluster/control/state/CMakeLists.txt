@@ -1,0 +1,13 @@
+rehome_library(state FLOOR 10
+    SOURCES
+        backup.c
+        kept.c
+        kept_backup.c
+        kept_changes.c
+        kept_commit.c
+        kept_edit.c
+        kept_logs.c
+        kept_raft.c
+        kept_records.c
+        kept_undo.c
+    USES host registry)

@@ -1,0 +1,10 @@
+rehome_library(verdict FLOOR 14
+    SOURCES
+        judge.c
+        judge_print.c
+        junit.c
+        overview.c
+        sim_run.c
+        trim.c
+        trim_reader.c
+    USES scenario site)
