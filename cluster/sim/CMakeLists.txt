@@ -31,7 +31,6 @@ rehome_library(sim FLOOR 5
         audit/audit_providers.c
         audit/audit_raft.c
         audit/audit_records.c
-        audit/audit_registry.c
         audit/audit_replica.c
         audit/audit_router.c
         audit/audit_routes.c

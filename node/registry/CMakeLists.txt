@@ -9,3 +9,4 @@ rehome_library(registry FLOOR 2
     USES proto)
 
 rehome_test(registry USES registry)
+rehome_test(registry_model USES registry TIMEOUT 120)

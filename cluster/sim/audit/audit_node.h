@@ -143,9 +143,4 @@ void audit_island_handled(struct audit_node *n, const struct audit_input *in);
 void audit_island_turn(struct audit_node *n, struct instant now);
 void audit_island_look(struct audit_node *n);
 
-/* Copy a registry through a snapshot. `to` may be `from`. */
-void audit_registry_copy(struct audit_node *n, const struct registry *from, struct registry *to);
-/* Apply drawn commands to a copy of the node's registry. */
-void audit_registry_try(struct audit_node *n);
-
 #endif

@@ -1,11 +1,16 @@
 /* The audit of a node's registry, its part in Raft, and its island. */
 #include "cluster/sim/audit/audit_parts.h"
 
+#include "node/base/memory.h"
 #include "node/base/proc_set.h"
+#include "node/registry/registry_row.h"
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_progress.h"
 
-#define TRIAL_EVERY 100 /* looks between two that list a whole log and try a registry */
+#include <stdlib.h>
+#include <string.h>
+
+#define LIST_EVERY 100 /* looks between two that list a whole log */
 
 static void look_at_rows(struct audit_case c, const struct registry *r)
 {
@@ -17,6 +22,27 @@ static void look_at_rows(struct audit_case c, const struct registry *r)
         audit_rule_always(c, registry_config(r, r->settings[i].key) == r->settings[i].value,
                           "a setting cannot be found");
     }
+}
+
+/* A run installs few snapshots, so the audit restores one into a copy. */
+static void look_at_snapshot(struct audit *a, struct audit_case c, const struct registry *r)
+{
+    audit_rule_always(c, r->hash == registry_row_hash(r),
+                      "the registry's hash is not that of its rows");
+
+    const size_t room = registry_snapshot_room(r);
+    uint8_t *bytes = memory_bytes(room);
+    memset(bytes, UINT8_MAX, room);
+    size_t len = 0;
+    enum err err = registry_snapshot_encode(r, &a->scratch, bytes, room, &len);
+    ASSERT(err == ERR_OK);
+
+    registry_init(a->copy, a->topology, (struct registry_watch){0});
+    err = registry_snapshot_decode(a->copy, &a->scratch, bytes, len);
+    audit_rule_always(
+        c, err == ERR_OK && registry_row_hash(a->copy) == r->hash && a->copy->applied == r->applied,
+        "a snapshot does not restore the registry");
+    free(bytes);
 }
 
 static void look_at_devices(struct audit *a, const struct node *n)
@@ -128,15 +154,13 @@ void audit_replica_look(struct audit *a, struct node *n)
 
     if ((a->rules.looks + c.proc.v) % AUDIT_THOROUGH_EVERY == 0) {
         look_at_rows(c, &n->registry);
-        registry_init(a->copy, a->topology, (struct registry_watch){0});
-        audit_registry_copy(own, &n->registry, a->copy);
+        look_at_snapshot(a, c, &n->registry);
     }
 
     /* The nodes take turns. */
-    const uint64_t round = a->rules.looks / TRIAL_EVERY;
-    if (a->rules.looks % TRIAL_EVERY == TRIAL_EVERY / 2 &&
+    const uint64_t round = a->rules.looks / LIST_EVERY;
+    if (a->rules.looks % LIST_EVERY == LIST_EVERY / 2 &&
         proc_id_eq(c.proc, n->config.peers[round % n->config.peers_n].id)) {
         audit_entries_list(own);
-        audit_registry_try(own);
     }
 }

@@ -1,73 +1,76 @@
-/* The audit of the registry's rules (node/registry/registry.h). Sound nodes seldom send a command
- * that must be refused, and a run installs few snapshots. So a copy of a living registry gets drawn
- * commands around its present values, and goes through sound and damaged snapshots. */
-#include "cluster/sim/audit/audit_parts.h"
-
+/* Compares the registry with a model of its rules, on random commands around its present values.
+ * Simulated nodes seldom send a command that must be refused, so tests/mutants runs this too. */
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/rand.h"
 #include "node/registry/registry_row.h"
+#include "node/registry/registry_snapshot.h"
+#include "tests/unit/support/cluster_fixture.h"
+#include "tests/unit/unit.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define COMMANDS 600 /* in one trial */
+#define PHONES   600 /* their forwards need more than one message of a snapshot */
+#define SEEDS    12
+#define ROUNDS   3   /* of one seed; each begins with the restart of a node */
+#define COMMANDS 600 /* in one round */
 #define KEYS     5   /* of each table that they touch, so that they meet again */
 
 struct trial {
-    struct audit_node *n;
-    struct registry *r;
+    struct topology topology;
+    struct registry registry;
     struct rand_state rand;
-    struct msg_propose *batch;
-    struct msg_proposed *answer;
+    struct msg_propose batch;
+    struct msg_proposed answer;
+    struct msg scratch;
     uint32_t told[REGISTRY_CHANGE_ALL + 1]; /* changes by kind */
 };
 
 /* -- Snapshots. -- */
 
-static uint8_t *encode(struct audit_node *n, const struct registry *r, size_t *ret_len)
+static uint8_t *encode(struct trial *t, size_t *ret_len)
 {
-    const size_t room = registry_snapshot_room(r);
+    const size_t room = registry_snapshot_room(&t->registry);
     uint8_t *bytes = memory_bytes(room);
     memset(bytes, UINT8_MAX, room);
-    const enum err err = registry_snapshot_encode(r, &n->audit->scratch, bytes, room, ret_len);
-    ASSERT(err == ERR_OK);
+    assert_int_equal(registry_snapshot_encode(&t->registry, &t->scratch, bytes, room, ret_len),
+                     ERR_OK);
     return bytes;
 }
 
-void audit_registry_copy(struct audit_node *n, const struct registry *from, struct registry *to)
+static void try_snapshot(struct trial *t)
 {
-    const uint64_t hash = from->hash;
-    const uint64_t applied = from->applied;
-    audit_rule_always(n->c, hash == registry_row_hash(from),
-                      "the registry's hash is not that of its rows");
+    const uint64_t hash = t->registry.hash;
+    const uint64_t applied = t->registry.applied;
+    assert_int_equal(registry_row_hash(&t->registry), hash);
 
     size_t len = 0;
-    uint8_t *bytes = encode(n, from, &len);
-    const enum err err = registry_snapshot_decode(to, &n->audit->scratch, bytes, len);
-    audit_rule_always(n->c,
-                      err == ERR_OK && registry_row_hash(to) == hash && to->applied == applied,
-                      "a snapshot does not restore the registry");
+    uint8_t *bytes = encode(t, &len);
+    assert_int_equal(registry_snapshot_decode(&t->registry, &t->scratch, bytes, len), ERR_OK);
     free(bytes);
+
+    assert_int_equal(registry_row_hash(&t->registry), hash);
+    assert_int_equal(t->registry.applied, applied);
+    assert_int_equal(t->told[REGISTRY_CHANGE_ALL], 1);
 }
 
 static void try_damage(struct trial *t)
 {
     const size_t word = sizeof(uint64_t);
     size_t len = 0;
-    uint8_t *bytes = encode(t->n, t->r, &len);
-    bool refused = registry_snapshot_check(bytes, len - word) != ERR_OK &&
-                   registry_snapshot_check(bytes, len + word) != ERR_OK;
+    uint8_t *bytes = encode(t, &len);
+    assert_int_not_equal(registry_snapshot_check(bytes, len - word), ERR_OK);
+    assert_int_not_equal(registry_snapshot_check(bytes, len + word), ERR_OK);
 
     /* The magic, the length, the checksum, and the content. */
     for (size_t at = 0; at < 4 * word; at += word) {
         bytes[at] ^= 1;
-        refused =
-            refused && registry_snapshot_decode(t->r, &t->n->audit->scratch, bytes, len) != ERR_OK;
+        assert_int_not_equal(registry_snapshot_decode(&t->registry, &t->scratch, bytes, len),
+                             ERR_OK);
         bytes[at] ^= 1;
     }
-
-    audit_rule_always(t->n->c, refused, "a damaged snapshot is accepted");
     free(bytes);
 }
 
@@ -90,8 +93,7 @@ static uint64_t around(struct trial *t, uint64_t value)
 
 static struct proc_id some_node(struct trial *t)
 {
-    const struct node_config *config = &t->n->node->config;
-    return config->peers[below(t, config->peers_n)].id;
+    return (struct proc_id){(uint16_t)(1 + below(t, FIXTURE_NODES))};
 }
 
 /* Digits: none, a few, as many as fit into `room`, or one more. */
@@ -112,26 +114,25 @@ static void on_change(void *context, const struct registry_change *change)
 /* Begin the next batch of a node, with one empty command. */
 static struct msg_command *begin_batch(struct trial *t, struct proc_id origin, enum command kind)
 {
-    const struct registry_batch *last = &t->r->batches[origin.v - 1];
-    t->batch->origin = origin;
-    t->batch->incarnation = last->incarnation;
-    t->batch->seq = last->seq + 1;
-    t->batch->commands_n = 1;
-    t->batch->commands[0] = (struct msg_command){.kind = kind, .node = origin};
-    return &t->batch->commands[0];
+    const struct registry_batch *last = &t->registry.batches[origin.v - 1];
+    t->batch.origin = origin;
+    t->batch.incarnation = last->incarnation;
+    t->batch.seq = last->seq + 1;
+    t->batch.commands_n = 1;
+    t->batch.commands[0] = (struct msg_command){.kind = kind, .node = origin};
+    return &t->batch.commands[0];
 }
 
 static bool is_accepted(struct trial *t)
 {
     memset(t->told, 0, sizeof t->told);
-    t->answer->results_n = 0;
-    t->answer->results[0] = (struct msg_command_result){.reason = REASON_COUNT};
+    t->answer.results_n = 0;
+    t->answer.results[0] = (struct msg_command_result){.reason = REASON_COUNT};
 
-    registry_apply(t->r, t->r->applied + 1, t->batch, t->answer);
-    audit_rule_always(
-        t->n->c, t->answer->seq == t->batch->seq && t->answer->results_n == t->batch->commands_n,
-        "the answer is not that of the batch");
-    return t->answer->results[0].reason == REASON_NONE;
+    registry_apply(&t->registry, t->registry.applied + 1, &t->batch, &t->answer);
+    assert_int_equal(t->answer.seq, t->batch.seq);
+    assert_int_equal(t->answer.results_n, t->batch.commands_n);
+    return t->answer.results[0].reason == REASON_NONE;
 }
 
 /* -- Devices. -- */
@@ -155,46 +156,53 @@ static bool foresee(const struct registry *r, const struct msg_command *c,
         return ours && c->epoch == d->epoch++;
     }
 
+    /* Only the running CallManager may take a device, and with the command for its kind. */
+    if (!node->service_up[SERVICE_CALLMANAGER] ||
+        !incarnation_eq(node->service[SERVICE_CALLMANAGER], c->incarnation)) {
+        return false;
+    }
+    if (point != (c->kind == COMMAND_ROUTE_POINT_OPEN)) {
+        return false;
+    }
+
     const bool repeated = ours && (point || c->counter == d->counter);
     const bool kept = c->kind == COMMAND_RESTORE && vacant && c->counter == d->counter;
     const bool wins = point ? vacant : c->counter != 0 && (c->counter > d->counter || kept);
     d->state = DEVICE_STATE_REGISTERED;
     d->owner = c->node;
     d->epoch += !repeated;
-    return point == (c->kind == COMMAND_ROUTE_POINT_OPEN) &&
-           node->service_up[SERVICE_CALLMANAGER] &&
-           incarnation_eq(node->service[SERVICE_CALLMANAGER], c->incarnation) && (repeated || wins);
+    return repeated || wins;
 }
 
 static void try_device(struct trial *t)
 {
     static const enum command kinds[] = {COMMAND_REGISTER, COMMAND_RESTORE, COMMAND_RELEASE,
                                          COMMAND_IN_CALL, COMMAND_ROUTE_POINT_OPEN};
-    const struct device_id device = {below(t, 2) == 0 ? 1 : t->r->devices_n};
-    const struct registry_device *row = &t->r->devices[device.v - 1];
+    const struct device_id device = {below(t, 2) == 0 ? 1 : t->registry.devices_n};
+    const struct registry_device *row = &t->registry.devices[device.v - 1];
     const struct registry_device before = *row;
     const struct proc_id origin =
         proc_id_some(row->owner) && below(t, 2) == 0 ? row->owner : some_node(t);
 
     struct msg_command *c = begin_batch(t, origin, kinds[below(t, sizeof kinds / sizeof kinds[0])]);
     c->device = device;
-    c->incarnation.v = around(t, t->r->nodes[origin.v - 1].service[SERVICE_CALLMANAGER].v);
+    c->incarnation.v = around(t, t->registry.nodes[origin.v - 1].service[SERVICE_CALLMANAGER].v);
     c->counter = around(t, row->counter);
     c->epoch = (uint32_t)around(t, row->epoch);
 
     struct registry_device after = before;
-    const bool valid = foresee(t->r, c, &after);
+    const bool valid = foresee(&t->registry, c, &after);
     if (!valid) {
         after = before;
     }
 
     const bool changes = after.epoch != before.epoch || after.state != before.state;
-    audit_rule_always(audit_case_of(t->n->audit, t->n->c.proc, c->kind),
-                      is_accepted(t) == valid && proc_id_eq(row->owner, after.owner) &&
-                          row->state == after.state && row->epoch == after.epoch &&
-                          t->answer->results[0].epoch == row->epoch &&
-                          (t->told[REGISTRY_CHANGE_DEVICE] > 0) == changes,
-                      "the registry mistreats a command about a device");
+    assert_int_equal(is_accepted(t), valid);
+    assert_int_equal(row->owner.v, after.owner.v);
+    assert_int_equal(row->state, after.state);
+    assert_int_equal(row->epoch, after.epoch);
+    assert_int_equal(t->answer.results[0].epoch, row->epoch);
+    assert_int_equal(t->told[REGISTRY_CHANGE_DEVICE] > 0, changes);
 }
 
 /* -- Nodes. -- */
@@ -218,31 +226,32 @@ static bool is_same_service(const struct registry_node *x, const struct registry
 static void expect_node(struct trial *t, struct proc_id id, const struct registry_node *after,
                         bool valid)
 {
-    const struct registry_node *row = &t->r->nodes[id.v - 1];
+    const struct registry_node *row = &t->registry.nodes[id.v - 1];
     const struct registry_node before = *row;
     const uint32_t keeps =
-        is_same_service(row, after, SERVICE_CALLMANAGER) ? owned_by(t->r, id) : 0;
+        is_same_service(row, after, SERVICE_CALLMANAGER) ? owned_by(&t->registry, id) : 0;
     const bool changes =
         before.up != after->up || !incarnation_eq(before.incarnation, after->incarnation);
 
-    bool right = is_accepted(t) == valid && row->up == after->up && owned_by(t->r, id) == keeps;
+    assert_int_equal(is_accepted(t), valid);
+    assert_int_equal(row->up, after->up);
+    assert_int_equal(owned_by(&t->registry, id), keeps);
+
     uint32_t services = 0;
     for (enum service s = SERVICE_NONE; s < SERVICE_COUNT; s++) {
-        right = right && is_same_service(row, after, s);
+        assert_true(is_same_service(row, after, s));
         services += !is_same_service(&before, after, s);
     }
 
-    audit_rule_always(audit_case_of(t->n->audit, t->n->c.proc, t->batch->commands[0].kind),
-                      right && t->told[REGISTRY_CHANGE_SERVICE] == services &&
-                          (t->told[REGISTRY_CHANGE_NODE] > 0) == changes,
-                      "the registry mistreats a command about a node");
+    assert_int_equal(t->told[REGISTRY_CHANGE_SERVICE], services);
+    assert_int_equal(t->told[REGISTRY_CHANGE_NODE] > 0, changes);
 }
 
 static void try_service(struct trial *t)
 {
     const struct proc_id id = some_node(t);
     const bool up = below(t, 4) != 0;
-    struct registry_node after = t->r->nodes[id.v - 1];
+    struct registry_node after = t->registry.nodes[id.v - 1];
     struct msg_command *c = begin_batch(t, id, up ? COMMAND_SERVICE_UP : COMMAND_SERVICE_DOWN);
     c->service = (uint32_t)around(t, 1 + below(t, SERVICE_COUNT - 1));
 
@@ -260,7 +269,7 @@ static void try_service(struct trial *t)
 static void try_death(struct trial *t)
 {
     const struct proc_id id = some_node(t);
-    struct registry_node after = t->r->nodes[id.v - 1];
+    struct registry_node after = t->registry.nodes[id.v - 1];
     struct msg_command *c = begin_batch(t, some_node(t), COMMAND_NODE_DOWN);
     c->node = id;
     c->incarnation.v = around(t, after.incarnation.v);
@@ -276,36 +285,36 @@ static void try_death(struct trial *t)
 /* With the longest batch there is, of commands that do nothing. */
 static void try_restart(struct trial *t, struct proc_id id)
 {
-    struct registry_node after = t->r->nodes[id.v - 1];
+    struct registry_node after = t->registry.nodes[id.v - 1];
     after.up = true;
     after.incarnation.v++;
     memset(after.service_up, 0, sizeof after.service_up);
 
     begin_batch(t, id, COMMAND_NONE);
-    memset(t->batch->commands, 0, sizeof t->batch->commands);
-    t->batch->commands_n = MAX_command;
-    t->batch->incarnation = after.incarnation;
+    memset(t->batch.commands, 0, sizeof t->batch.commands);
+    t->batch.commands_n = MAX_command;
+    t->batch.incarnation = after.incarnation;
     expect_node(t, id, &after, false);
 }
 
 /* The last batch gets its old answer, and an earlier one is stale. Neither has an effect. */
 static void try_again(struct trial *t)
 {
-    const uint64_t hash = t->r->hash;
-    const struct msg_command_result first = t->answer->results[0];
-    const uint64_t index = t->answer->index;
+    const uint64_t hash = t->registry.hash;
+    const struct msg_command_result first = t->answer.results[0];
+    const uint64_t index = t->answer.index;
 
     (void)is_accepted(t);
-    bool right = t->answer->index == index && t->answer->results[0].reason == first.reason &&
-                 t->answer->results[0].epoch == first.epoch;
+    assert_int_equal(t->answer.index, index);
+    assert_int_equal(t->answer.results[0].reason, first.reason);
+    assert_int_equal(t->answer.results[0].epoch, first.epoch);
 
     const uint32_t dice = below(t, 3);
-    t->batch->seq -= dice == 0;
-    t->batch->incarnation.v -= dice == 1;
-    t->batch->commands_n += dice == 2;
-    right = right && !is_accepted(t);
-    audit_rule_always(t->n->c, right && t->r->hash == hash,
-                      "a repeated or old batch is applied again");
+    t->batch.seq -= dice == 0;
+    t->batch.incarnation.v -= dice == 1;
+    t->batch.commands_n += dice == 2;
+    assert_false(is_accepted(t));
+    assert_int_equal(t->registry.hash, hash);
 }
 
 /* -- Forwards and settings. -- */
@@ -318,18 +327,17 @@ static bool reads_as(const char *found, const char *value)
 static void try_forward(struct trial *t, struct device_id device)
 {
     struct msg_command *c = begin_batch(t, some_node(t), COMMAND_FORWARD);
-    snprintf(c->number, sizeof c->number, "%s", topology_device_number(t->r->topology, device));
+    snprintf(c->number, sizeof c->number, "%s", topology_device_number(&t->topology, device));
     const bool valid = draw_text(t, NUMBER_LEN, c->text) < NUMBER_LEN;
 
-    audit_rule_always(t->n->c,
-                      is_accepted(t) == valid && (t->told[REGISTRY_CHANGE_FORWARD] > 0) == valid &&
-                          (!valid || reads_as(registry_forward(t->r, c->number), c->text)),
-                      "the registry mistreats a forward");
+    assert_int_equal(is_accepted(t), valid);
+    assert_int_equal(t->told[REGISTRY_CHANGE_FORWARD] > 0, valid);
+    assert_true(!valid || reads_as(registry_forward(&t->registry, c->number), c->text));
 }
 
 static void try_setting(struct trial *t)
 {
-    const struct proc_id publisher = topology_publisher(t->r->topology);
+    const struct proc_id publisher = topology_publisher(&t->topology);
     struct msg_command *c =
         begin_batch(t, below(t, 4) == 0 ? some_node(t) : publisher, COMMAND_CONFIG);
     char key[CONFIG_KEY_LEN + 1] = "";
@@ -339,10 +347,9 @@ static void try_setting(struct trial *t)
     snprintf(c->text, sizeof c->text, "%s=%s", key, value);
 
     const bool valid = proc_id_eq(c->node, publisher) && len > 0 && len < CONFIG_KEY_LEN;
-    audit_rule_always(t->n->c,
-                      is_accepted(t) == valid && (t->told[REGISTRY_CHANGE_CONFIG] > 0) == valid &&
-                          (!valid || reads_as(registry_config(t->r, key), value)),
-                      "the registry mistreats a setting");
+    assert_int_equal(is_accepted(t), valid);
+    assert_int_equal(t->told[REGISTRY_CHANGE_CONFIG] > 0, valid);
+    assert_true(!valid || reads_as(registry_config(&t->registry, key), value));
 }
 
 /* -- A trial. -- */
@@ -355,8 +362,7 @@ static void try_one(struct trial *t)
     } else if (dice < 6) {
         try_service(t);
     } else if (dice < 9) {
-        try_forward(
-            t, (struct device_id){1 + below(t, min(t->r->topology->phones_n, (uint32_t)KEYS))});
+        try_forward(t, (struct device_id){1 + below(t, KEYS)});
     } else if (dice < 12) {
         try_setting(t);
     } else {
@@ -368,36 +374,38 @@ static void try_one(struct trial *t)
     }
 }
 
-void audit_registry_try(struct audit_node *n)
+static void try_round(struct trial *t)
 {
-    struct audit *a = n->audit;
-    struct trial t = {.n = n,
-                      .r = a->copy,
-                      .rand = {n->node->registry.hash},
-                      .batch = &a->page.propose,
-                      .answer = &a->scratch.proposed};
-    registry_init(t.r, a->topology, (struct registry_watch){&t, on_change});
-    audit_registry_copy(n, &n->node->registry, t.r);
-
-    for (uint32_t i = 0; i < n->node->config.peers_n; i++) {
-        const struct proc_id id = n->node->config.peers[i].id;
-        if (proc_id_eq(id, n->c.proc) || t.r->batches[id.v - 1].seq == 0) {
-            try_restart(&t, id);
-        }
-    }
+    try_restart(t, some_node(t));
     for (uint32_t i = 0; i < COMMANDS; i++) {
-        try_one(&t);
+        try_one(t);
     }
 
-    /* In a large site, these are more than one message of a snapshot holds. */
-    const uint32_t room = REGISTRY_FORWARDS_MAX - t.r->forwards_n;
-    for (struct device_id id = {1}; id.v <= min(a->topology->phones_n, room / 2); id.v++) {
-        try_forward(&t, id);
+    const uint32_t room = REGISTRY_FORWARDS_MAX - t->registry.forwards_n;
+    for (struct device_id id = {1}; id.v <= min(t->topology.phones_n, room / 2); id.v++) {
+        try_forward(t, id);
     }
 
-    audit_registry_copy(n, t.r, t.r);
-    audit_rule_always(n->c, t.told[REGISTRY_CHANGE_ALL] == 1,
-                      "a restored registry does not say so");
-    try_damage(&t);
-    t.r->watch = (struct registry_watch){0};
+    try_snapshot(t);
+    try_damage(t);
+}
+
+TEST(test_registry_model__random_commands_and_snapshots_follow_the_rules)
+{
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        struct trial *t = memory_new(1, sizeof *t);
+        t->rand = (struct rand_state){seed};
+        fixture_topology(&t->topology, PHONES);
+        registry_init(&t->registry, &t->topology, (struct registry_watch){t, on_change});
+        for (struct proc_id id = {1}; id.v <= FIXTURE_NODES; id.v++) {
+            try_restart(t, id);
+        }
+
+        for (uint32_t round = 0; round < ROUNDS; round++) {
+            try_round(t);
+        }
+
+        topology_deinit(&t->topology);
+        free(t);
+    }
 }
