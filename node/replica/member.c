@@ -10,9 +10,6 @@
 #include <stdio.h>
 #include <string.h>
 
-/* After NOT_LEADER, wait this long before resending the batch to the presumed leader. */
-#define NOT_LEADER_WAIT_MS 10
-
 /* -- Callbacks from the registry and the replica. -- */
 
 static void trace_change(const struct member *m, const struct registry_change *change)
@@ -283,7 +280,7 @@ void member_message(struct member *m, struct instant now, struct proc_id peer,
         member_queue_answer(m, &msg->proposed, false);
     } else if (msg->kind == MSG_NOT_LEADER) {
         if (proc_id_eq(m->sent_to, peer) && msg->not_leader.seq == m->seq) {
-            member_queue_resend(m, instant_add(now, duration_ms(NOT_LEADER_WAIT_MS)));
+            member_queue_resend(m, instant_add(now, duration_ms(MEMBER_NOT_LEADER_WAIT_MS)));
         }
     } else if (msg->kind == MSG_LEASE_RENEW) {
         member_lead_renew(m, now, peer, &msg->lease_renew);

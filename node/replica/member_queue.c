@@ -6,8 +6,6 @@
 
 #include <string.h>
 
-#define BATCHES_MAX 16 /* in flight at once */
-
 static struct member_item *item_at(struct member *m, uint64_t position)
 {
     return &m->queue[position % MEMBER_QUEUE_MAX];
@@ -258,7 +256,7 @@ void member_queue_send(struct member *m, struct instant now)
 
     /* Pipeline full batches: they cannot grow by waiting for the previous answer. */
     while (proc_id_some(m->sent_to) && m->tail - m->sent >= MAX_command &&
-           batches_n(m) < BATCHES_MAX) {
+           batches_n(m) < MEMBER_BATCHES_MAX) {
         m->sent += MAX_command;
         send_batch(m, now, leader, batches_n(m) - 1);
     }

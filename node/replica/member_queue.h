@@ -1,9 +1,12 @@
-/* member_queue: the pending commands and reads of the local roles. For member.c and member_lead.c
- * only. */
+/* member_queue: the pending commands and reads of the local roles. Only the member calls it. */
 #ifndef NODE_REPLICA_MEMBER_QUEUE_H
 #define NODE_REPLICA_MEMBER_QUEUE_H
 
 #include "node/replica/member.h"
+
+#define MEMBER_BATCHES_MAX 16 /* in flight at once */
+/* After NOT_LEADER, wait this long before resending the batch to the presumed leader. */
+#define MEMBER_NOT_LEADER_WAIT_MS 10
 
 MUST_CHECK enum err member_queue_add(struct member *m, struct instant now,
                                      const struct msg_command *command, uint64_t tag,

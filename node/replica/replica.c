@@ -8,16 +8,14 @@
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_progress.h"
 #include "node/replica/replica_seam.h"
+#include "node/replica/replica_timers.h"
 #include "proto/codec.h"
 
 #include <string.h>
 
-#define ENTRY_ALIGN     8
-#define STAGGER_DIVISOR 8 /* voters begin their campaigns an election timeout / 8 apart */
-#define SLICE_EVERY_MS  3
-#define LOST_RETRY_MS   5
-#define CATCH_UP_FACTOR 4  /* election timeouts for which a promotion may block other changes */
-#define INSTALL_FACTOR  20 /* election timeouts until an InstallSnapshot counts as failed */
+#define ENTRY_ALIGN    8
+#define SLICE_EVERY_MS 3
+#define LOST_RETRY_MS  5
 
 static void trace(const struct replica *r, const struct event *event)
 {
@@ -88,7 +86,7 @@ enum err replica_init(struct replica *r, const struct replica_config *config)
     unsigned election = (unsigned)duration_to_ms(timers->raft_election);
     raft_set_election_timeout(&r->raft, election);
     raft_set_heartbeat_timeout(&r->raft, (unsigned)duration_to_ms(timers->raft_heartbeat));
-    raft_set_install_snapshot_timeout(&r->raft, election * INSTALL_FACTOR);
+    raft_set_install_snapshot_timeout(&r->raft, election * REPLICA_INSTALL_ELECTIONS);
     raft_set_pre_vote(&r->raft, true);
 
     const struct topology_raft *log = &config->topology->raft;
@@ -98,7 +96,7 @@ enum err replica_init(struct replica *r, const struct replica_config *config)
     r->members = members_first(config->topology);
     raft_set_snapshot_threshold(&r->raft, every);
     raft_set_snapshot_trailing(&r->raft, log->snapshot_keeps != 0 ? log->snapshot_keeps : keeps);
-    raft_set_max_catch_up_round_duration(&r->raft, election * CATCH_UP_FACTOR);
+    raft_set_max_catch_up_round_duration(&r->raft, election * REPLICA_CATCH_UP_ELECTIONS);
 
     replica_log_init(&r->log, config->io);
     replica_seam_join(r);
@@ -337,7 +335,7 @@ void replica_peer_lost(struct replica *r, struct instant now, struct proc_id pee
     }
 
     struct duration election = r->config.topology->timers.raft_election;
-    struct duration step = {election.us / STAGGER_DIVISOR * rank_without(r, peer)};
+    struct duration step = {election.us / REPLICA_STAGGER_DIVISOR * rank_without(r, peer)};
     replica_seam_forget_leader(r);
     r->lost_term = raft_current_term(&r->raft);
     r->lost_at = instant_add(now, step);

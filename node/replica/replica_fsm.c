@@ -8,7 +8,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#define HASH_EVERY     8       /* log entries between two traced state hashes */
 #define SNAPSHOT_BYTES 2097152 /* snapshot after this much log: it is kept in RAM and replayed */
 
 static void trace(const struct replica *r, const struct event *event)
@@ -18,7 +17,7 @@ static void trace(const struct replica *r, const struct event *event)
 
 static void trace_hash(struct replica *r, uint64_t index)
 {
-    if (index / HASH_EVERY == r->hashed / HASH_EVERY) {
+    if (index / REPLICA_FSM_HASH_EVERY == r->hashed / REPLICA_FSM_HASH_EVERY) {
         return;
     }
 

@@ -4,10 +4,9 @@
 #include "node/base/proc_set.h"
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_seam.h"
+#include "node/replica/replica_timers.h"
 
-#define LOST_LOG_ELECTIONS 4 /* election timeouts until a follower's log counts as lost */
-#define IN_FLIGHT          2 /* entries that a follower lacks without being behind */
-#define KNOWN_VERSION      2201
+#define KNOWN_VERSION 2201
 
 _Static_assert(MAX_op_follower >= NODES_MAX - 1, "every follower has a row");
 
@@ -116,7 +115,7 @@ static struct replica_follower *follower_of(struct replica *r, raft_id id)
  * treats these answers as delayed, and sends it no entries for the rest of the term
  * (progressMaybeDecrement and progressMaybeUpdate, src/progress.c). Raising the term in the answer
  * forces an election, after which the leader probes every follower again. Answers can really be
- * delayed, for example after a pause, so wait LOST_LOG_ELECTIONS timeouts first. */
+ * delayed, for example after a pause, so wait REPLICA_LOST_LOG_ELECTIONS timeouts first. */
 static void detect_lost_log(const struct replica *r, struct replica_follower *f,
                             struct raft_append_entries_result *m)
 {
@@ -126,7 +125,7 @@ static void detect_lost_log(const struct replica *r, struct replica_follower *f,
     } else if (f->less_since == 0) {
         f->less_since = f->heard;
     } else if (f->heard - f->less_since >=
-               (uint64_t)LOST_LOG_ELECTIONS * r->raft.election_timeout) {
+               (uint64_t)REPLICA_LOST_LOG_ELECTIONS * r->raft.election_timeout) {
         m->term++;
     }
 }
@@ -144,7 +143,8 @@ void replica_progress_receive(struct replica *r, struct raft_message *message)
     if (f->heard != 0) {
         has = min(has, f->stored);
     }
-    if (!is_responsive(r, f) && f->lacked == 0 && has + IN_FLIGHT < replica_committed(r)) {
+    if (!is_responsive(r, f) && f->lacked == 0 &&
+        has + REPLICA_PROGRESS_IN_FLIGHT < replica_committed(r)) {
         f->lacked = replica_committed(r) - has;
         f->behind_since = now_ms(r);
     }

@@ -5,6 +5,8 @@
 
 #include "node/replica/replica.h"
 
+#define REPLICA_PROGRESS_IN_FLIGHT 2 /* entries that a follower lacks without being behind */
+
 /* The other members; none unless this node leads. */
 uint32_t replica_progress_list(const struct replica *r,
                                struct msg_op_follower ret[MAX_op_follower]);

@@ -1,10 +1,9 @@
 #include "node/replica/replica_votes.h"
 
 #include "node/replica/replica_members.h"
+#include "node/replica/replica_timers.h"
 
 #include <stdio.h>
-
-#define REPEAT_ELECTIONS 3 /* election timeouts of pause after which a repeat is traced again */
 
 /* Why libraft refused a vote. The conditions are in the order of libraft's checks. */
 static enum ballot refusal(const struct replica *r, const struct raft_request_vote *asked)
@@ -35,9 +34,9 @@ static void trace_unless_repeat(const struct replica *r, struct replica_ballot *
                                 const struct raft_request_vote *asked, struct event *e)
 {
     const uint64_t now = r->config.io->time(r->config.io);
-    const bool repeat = last->term == asked->term && last->pre_vote == asked->pre_vote &&
-                        last->value == e->value &&
-                        now - last->at < (uint64_t)REPEAT_ELECTIONS * r->raft.election_timeout;
+    const bool repeat =
+        last->term == asked->term && last->pre_vote == asked->pre_vote && last->value == e->value &&
+        now - last->at < (uint64_t)REPLICA_REPEAT_ELECTIONS * r->raft.election_timeout;
     *last = (struct replica_ballot){asked->term, asked->pre_vote, e->value, now};
     if (repeat) {
         return;

@@ -2,8 +2,7 @@
  * says, and carries them out; otherwise a run would test less than it claims. */
 #include "cluster/sim/audit/audit_voice.h"
 
-#define DESKTOP_PERCENT 50 /* of the holds and retrieves */
-#define COLLEAGUES_MIN  16 /* among fewer agents, the draws of one may all miss the others */
+#define COLLEAGUES_MIN 16 /* among fewer agents, the draws of one may all miss the others */
 
 #define BIT(key) (1u << KEY_##key)
 
@@ -112,8 +111,9 @@ void audit_agents_answered(struct audit *a, const struct fleet *f, const struct 
     user->awaits = user->awaits && key != user->last_key;
     user->hindered = user->hindered || reason != REASON_NONE;
 
-    if (reason == REASON_NONE || key == KEY_ANSWER || key == KEY_HANGUP || was->hands_off ||
-        call_id_some(was->consult)) {
+    /* Only a refused feature ends a plan, unless the agent consults or may press no keys. */
+    const bool feature_refused = reason != REASON_NONE && key != KEY_ANSWER && key != KEY_HANGUP;
+    if (!feature_refused || was->hands_off || call_id_some(was->consult)) {
         audit_rule_always(c, agent->plan == was->plan && agent->phone_at.us == was->phone_at.us,
                           "an agent gives up a plan without cause");
     } else {
@@ -168,7 +168,7 @@ void audit_agents_pressed(struct audit *a, const struct fleet *f, const struct a
         agent->in_service) {
         audit_rule_always(c,
                           audit_voice_is_fair(&a->voice->procs[f->self.v].desktop_keys, on_desktop,
-                                              DESKTOP_PERCENT),
+                                              AGENT_DESKTOP_PERCENT),
                           "a wrong share of the buttons is pressed on the desktop");
     } else {
         audit_rule_always(c, !on_desktop,

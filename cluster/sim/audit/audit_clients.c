@@ -1,10 +1,9 @@
 /* The audit of an agent's desktop: it finds a server, shows what that reports, and asks for what
  * the agent wants. */
 #include "cluster/sim/audit/audit_voice.h"
+#include "node/role/agent/cti_client.h"
 
 #include <string.h>
-
-#define RETRY_US 2000000 /* at most, after a refusal */
 
 static const struct agent *agent_of(struct fleet *f, const struct msg *msg)
 {
@@ -74,7 +73,8 @@ static void check_state(struct audit *a, const struct fleet *f, const struct age
     }
 
     if (pauses(agent) && was->state != m->state) {
-        audit_rule_always(c, agent->desktop_at.us >= f->now.us + RETRY_US,
+        const int64_t pause_us = rona_pause(a->topology, agent->device).us;
+        audit_rule_always(c, agent->desktop_at.us >= f->now.us + pause_us,
                           "an agent who took no call goes ready at once");
     }
 
@@ -96,7 +96,10 @@ static void check_result(struct audit_case c, struct instant now, const struct a
                           (agent->desktop == AGENT_DESKTOP_CLOSED) == (reason == REASON_NOT_ACTIVE),
                       "a desktop misreads a result");
     if (reason != REASON_NONE) {
-        audit_rule_always(c, agent->desktop_at.us <= now.us + RETRY_US,
+        const struct duration retry =
+            duration_ms(reason == REASON_NOT_ACTIVE ? CTI_CLIENT_OPEN_AGAIN_MAX_MS
+                                                    : CTI_CLIENT_ASK_AGAIN_MAX_MS);
+        audit_rule_always(c, agent->desktop_at.us <= now.us + retry.us,
                           "a refused request is not repeated");
     } else if (!was->asked) {
         audit_rule_always(c, agent->desktop_at.us == was->desktop_at.us,
@@ -215,10 +218,10 @@ static void look_at_server(struct audit *a, struct audit_case c, const struct ag
 
     const bool will_return = pauses(agent) && audit_voice_is_set(agent->desktop_at) &&
                              !audit_voice_is_overdue(a, c.proc, agent->desktop_at);
+    const bool should_work = agent->goal == AGENT_GOAL_WORK && agent->in_service;
+    const bool has_timer = will_return || audit_voice_is_set(agent->login_at);
     c.subject = (uint64_t)agent->since.us;
-    audit_rule_eventually(c, AUDIT_CLEAR,
-                          !rests || will_return || agent->goal != AGENT_GOAL_WORK ||
-                              !agent->in_service || audit_voice_is_set(agent->login_at),
+    audit_rule_eventually(c, AUDIT_CLEAR, !rests || !should_work || has_timer,
                           "an agent does not go to work");
 }
 

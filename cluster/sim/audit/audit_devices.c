@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#define EARLY_CALLERS_PERCENT 25 /* who hang up before the agent does */
-
 /* A phone or a gateway. */
 struct terminal {
     const struct station *station;
@@ -125,7 +123,7 @@ static void check_caller(struct audit *a, struct audit_case c, const struct flee
                           "a caller talks for a wrong time");
         audit_rule_always(c,
                           audit_voice_is_fair(&a->voice->procs[f->self.v].early_callers, early,
-                                              EARLY_CALLERS_PERCENT),
+                                              GATEWAY_CALLER_FIRST_PERCENT),
                           "a wrong share of the callers hangs up first");
     } else {
         audit_rule_always(c, audit_voice_is_drawn(channel->hangup_at, f->now, t->patience),

@@ -109,7 +109,7 @@ static void check_asking(const struct step *s)
 {
     const struct duplex *d = s->is;
     struct audit_side *side = s->side;
-    const int64_t retry_us = 2 * s->timers->private_heartbeat.us;
+    const int64_t retry_us = DUPLEX_ASK_BEATS * s->timers->private_heartbeat.us;
     const int64_t calm_us = DUPLEX_CALM_BEATS * s->timers->jtapi_heartbeat.us;
     const int64_t start_us = duration_ms(DUPLEX_START_WAIT_MS).us;
     const int64_t age_us = s->now_us - s->proc->last[EVENT_PROCESS_START].at.us;
@@ -119,17 +119,19 @@ static void check_asking(const struct step *s)
         side->refused_us = 0;
     }
     if (d->state == DUPLEX_ASKING && s->was->state == DUPLEX_STANDBY) {
-        audit_rule_always(s->c,
-                          !is_sooner(s, side->recovered_us, s->timers->pg_hold_down.us) &&
-                              !is_sooner(s, side->refused_us, retry_us) &&
-                              (d->side == SIDE_A || d->highest > 0 || 2 * age_us > start_us),
-                          "a side asks for the grant too soon");
+        audit_rule_always(s->c, !is_sooner(s, side->recovered_us, s->timers->pg_hold_down.us),
+                          "a side asks for the grant during its hold-down");
+        audit_rule_always(s->c, !is_sooner(s, side->refused_us, retry_us),
+                          "a side asks for the grant too soon after a refusal");
+        audit_rule_always(s->c, d->side == SIDE_A || d->highest > 0 || 2 * age_us > start_us,
+                          "side B does not let side A go first");
     }
 
     const bool held_down = !instant_reached(s->proc->now, d->hold_until);
-    note_since(s, &side->idle_us,
-               d->state == DUPLEX_STANDBY && d->provider_up && d->answered && !d->peer_active &&
-                   !held_down && !only_peer_reaches(d) && age_us > start_us);
+    const bool vacant = d->state == DUPLEX_STANDBY && !d->peer_active;
+    const bool ready = d->provider_up && d->answered;
+    const bool defers = held_down || only_peer_reaches(d) || age_us <= start_us;
+    note_since(s, &side->idle_us, vacant && ready && !defers);
     audit_rule_always(s->c, !is_later(s, side->idle_us, retry_us << DUPLEX_ASK_DOUBLINGS),
                       "a side that could act does not ask");
 
@@ -145,18 +147,42 @@ static void check_asking(const struct step *s)
                       "a side never forgets a loss of its provider");
 }
 
+/* Without the private link, a side knows only the last weight of its peer. */
+static bool is_peer_better(const struct duplex *d)
+{
+    if (!d->peer_up) {
+        return d->weight < d->peer_weight;
+    }
+    return d->peer_controller && d->peer_provider;
+}
+
+/* Whether a side may give up for lack of a controller. */
+static bool may_yield(const struct step *s, bool outdone, int64_t mesh_us)
+{
+    const bool outdone_lately = is_sooner(s, s->side->outdone_us, mesh_us);
+
+    /* A side that wakes can yield on its peer's last status, and lose the link in the same step. */
+    const bool lost_peer = s->was->peer_up && !s->is->peer_up;
+    if (lost_peer && s->side->outdone_us != 0 && !outdone_lately) {
+        return true;
+    }
+
+    /* Its own link to the controller gets the mesh timeout to return. */
+    if (!outdone || is_sooner(s, s->side->no_controller_us, mesh_us)) {
+        return false;
+    }
+
+    /* A peer that it hears must have been better off for as long. */
+    return !s->is->peer_up || !outdone_lately;
+}
+
 static void check_giving_up(const struct step *s)
 {
     const struct duplex *d = s->is;
     struct audit_side *side = s->side;
     const int64_t mesh_us = s->timers->mesh_heartbeat.us * s->timers->mesh_misses;
     const bool alone = !proc_id_some(d->controller);
-    const bool outdone =
-        alone && (d->peer_up ? d->peer_controller && d->peer_provider : d->weight < d->peer_weight);
-
-    /* A side that wakes can yield on its peer's last status, and lose the link in the same step. */
-    const bool was_outdone = s->was->peer_up && !d->peer_up && side->outdone_us != 0 &&
-                             !is_sooner(s, side->outdone_us, mesh_us);
+    const bool outdone = alone && is_peer_better(d);
 
     if (duplex_acts(s->was) && !duplex_acts(d)) {
         audit_rule_always(s->c, s->pg->opc.calls_n == 0 && side->desktops == 0,
@@ -167,10 +193,7 @@ static void check_giving_up(const struct step *s)
                           d->why != REASON_NOT_ACTIVE || !s->was->reported_apart || d->peer_up ||
                               !instant_reached(s->proc->now, d->hold_until),
                           "a side that was outweighed is not held down");
-        audit_rule_always(s->c,
-                          d->why != REASON_NO_CONTROLLER || was_outdone ||
-                              (outdone && !is_sooner(s, side->no_controller_us, mesh_us) &&
-                               !(d->peer_up && is_sooner(s, side->outdone_us, mesh_us))),
+        audit_rule_always(s->c, d->why != REASON_NO_CONTROLLER || may_yield(s, outdone, mesh_us),
                           "a side yields although its peer is no better off");
     }
 
@@ -211,8 +234,9 @@ static void check_status(const struct step *s, const struct msg_private_status *
     audit_rule_always(s->c, m->active || d->peer_lost || s->pg->sync == PG_SYNC_NONE,
                       "a side keeps the copy of a peer that gave up");
 
-    if (s->was->peer_lost && was->sync == PG_SYNC_DONE && !s->slept && !duplex_acts(d) &&
-        m->epoch >= s->was->peer_epoch) {
+    /* A standby that slept no longer trusts its copy. */
+    const bool kept_copy = s->was->peer_lost && was->sync == PG_SYNC_DONE && !s->slept;
+    if (kept_copy && !duplex_acts(d) && m->epoch >= s->was->peer_epoch) {
         const bool same = m->active && m->epoch == s->was->peer_epoch;
         const uint32_t written = s->side->did.traced[EVENT_TCD_WRITTEN];
         audit_rule_always(s->c, !d->peer_lost && (same ? written == 0 : written >= was->legs_n),

@@ -6,8 +6,6 @@
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_progress.h"
 
-#define BEHIND_ENTRIES 2 /* a follower that lacks more is behind */
-
 static const struct replica *replica_of(const struct audit_node *n)
 {
     return &n->node->member.replica;
@@ -49,7 +47,7 @@ void audit_followers_heard(struct audit_node *n, uint64_t id, uint64_t stored)
     if (f->heard_ms == 0 || now - f->heard_ms >= audit_node_election_ms(n)) {
         const uint64_t had = f->heard_ms != 0 ? min(stored, f->stored) : stored;
         const uint64_t committed = replica_committed(replica_of(n));
-        if (f->lacked == 0 && had + BEHIND_ENTRIES < committed) {
+        if (f->lacked == 0 && had + REPLICA_PROGRESS_IN_FLIGHT < committed) {
             f->lacked = committed - had;
         }
     }
@@ -108,11 +106,13 @@ void audit_followers_look(struct audit_node *n, const struct replica *r)
             f->heard_ms != 0 && audit_node_now_ms(n) - f->heard_ms < audit_node_election_ms(n);
         const bool able = answers && proc_set_has(members.voters, row->node);
 
-        audit_rule_always(c,
-                          f->progress == row->progress &&
-                              (row->progress != PROGRESS_UNKNOWN || RAFT_VERSION_NUMBER != 2201) &&
-                              (!n->audit->shared->raft.trace_logs || f->match == row->match),
+        audit_rule_always(c, f->progress == row->progress,
                           "the logged progress of a follower is wrong");
+        audit_rule_always(c, row->progress != PROGRESS_UNKNOWN || RAFT_VERSION_NUMBER != 2201,
+                          "the progress of a follower is unknown");
+        if (n->audit->shared->raft.trace_logs) {
+            audit_rule_always(c, f->match == row->match, "the logged match of a follower is wrong");
+        }
         audit_rule_soon(c, AUDIT_CLEAR, !answers || row->progress == PROGRESS_PIPELINE,
                         "a follower that answers is still being probed");
         audit_rule_always(c, proc_set_has(heard, row->node) == answers,

@@ -2,12 +2,11 @@
  * result and read keeps the promises of node/replica/member.h. */
 #include "cluster/sim/audit/audit_parts.h"
 
+#include "node/replica/replica_fsm.h"
 #include "node/replica/replica_seam.h"
 
 #include <stdio.h>
 #include <string.h>
-
-#define HASH_EVERY 8 /* entries; REG-4 compares the replicas only where they log a hash */
 
 static bool is_fresh(const struct audit_node *n, enum event_kind kind)
 {
@@ -96,7 +95,7 @@ static void on_applied(void *context, uint64_t index, const struct msg_propose *
         audit_rule_always(n->c, (uint64_t)n->last[EVENT_STATE_HASH].value >= s->hash_due,
                           "the registry's hash is logged too seldom");
     }
-    if (s->applied != 0 && index / HASH_EVERY != s->applied / HASH_EVERY) {
+    if (s->applied != 0 && index / REPLICA_FSM_HASH_EVERY != s->applied / REPLICA_FSM_HASH_EVERY) {
         s->hash_due = index;
     }
 

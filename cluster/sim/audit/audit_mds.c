@@ -97,10 +97,9 @@ static void read_link(struct audit_controller *k, const struct event *e)
 
 static void read_pause(struct audit_controller *k, struct instant now)
 {
-    const struct topology_timers *t = &k->audit->topology->timers;
     struct audit_mds *s = &k->mds;
     if (s->state != MDS_STATE_ISOLATED_DISABLED &&
-        now.us - k->m->now.us >= t->private_heartbeat.us * (t->private_misses - 1)) {
+        now.us - k->m->now.us >= mds_sleep_max_us(k->m)) {
         s->slept = is_enabled(s->state);
         s->waits_until = instant_add(now, audit_controller_mesh_timeout(k));
     }
@@ -164,11 +163,12 @@ void audit_mds_sent(struct audit_controller *k, struct proc_id to, const struct 
     audit_rule_always(k->c, !s->slept, "a controller side acts after a long pause");
 
     if (msg->kind == MSG_PG_PATH) {
-        audit_rule_always(k->c,
-                          grants_of(&k->m->icm.grants, to) != NULL &&
-                              (!msg->pg_path.open || !proc_set_has(s->open, to) ||
-                               (k->m->paths[to.v].active == k->m->side && k->audit->changes > 0)),
-                          "a path is opened again without a cause, or for a stranger");
+        audit_rule_always(k->c, grants_of(&k->m->icm.grants, to) != NULL,
+                          "a path is opened for a stranger");
+        if (msg->pg_path.open && proc_set_has(s->open, to)) {
+            audit_rule_always(k->c, k->m->paths[to.v].active == k->m->side && k->audit->changes > 0,
+                              "a path is opened again without a cause");
+        }
         s->open = msg->pg_path.open ? s->open | proc_set_of(to) : s->open & ~proc_set_of(to);
     } else if (msg->kind == MSG_MDS_STATUS) {
         const bool same =
@@ -257,19 +257,25 @@ static void judge_paths(struct audit_controller *k)
     const struct grants *g = &m->icm.grants;
     const uint32_t own = m->side == SIDE_A ? 1 : 2;
     const bool alone = is_enabled(m->state) && !m->peer_synced;
-    bool right = true;
 
     for (const struct grants_pair *p = g->pairs; p < g->pairs + g->pairs_n; p++) {
         for (size_t i = 0; i < 2; i++) {
             const struct mds_path *path = &m->paths[p->sides[i].v];
             const uint32_t used = path->active == SIDE_A ? 1 : 2;
-            right = right && ((path->linked & own) != 0) == proc_set_has(k->linked, p->sides[i]) &&
-                    (!alone || (path->linked & ~own) == 0) && p->linked[i] == (path->linked != 0) &&
-                    p->greeted[i] == (path->active != SIDE_NONE) &&
-                    (path->active == SIDE_NONE || (path->linked & used) != 0);
+
+            audit_rule_always(k->c,
+                              ((path->linked & own) != 0) == proc_set_has(k->linked, p->sides[i]),
+                              "the router's paths are not the side's links");
+            audit_rule_always(k->c, !alone || (path->linked & ~own) == 0,
+                              "a side that is alone keeps a path of its partner");
+            audit_rule_always(k->c,
+                              p->linked[i] == (path->linked != 0) &&
+                                  p->greeted[i] == (path->active != SIDE_NONE),
+                              "the grants are wrong about a path");
+            audit_rule_always(k->c, path->active == SIDE_NONE || (path->linked & used) != 0,
+                              "the active path has no link");
         }
     }
-    audit_rule_always(k->c, right, "the router's paths are not the side's links");
 }
 
 static void judge_order(struct audit_controller *k)
@@ -277,12 +283,14 @@ static void judge_order(struct audit_controller *k)
     const struct mds *m = k->m;
     const bool follows = m->state == MDS_STATE_PAIRED_DISABLED;
 
-    audit_rule_always(
-        k->c,
-        m->ordered == m->seq + m->unacked.n && (follows || m->forwarded.n == 0) &&
-            (m->peer_synced ? m->state == MDS_STATE_PAIRED_ENABLED : m->unacked.n == 0) &&
-            (!m->tick_ordered || m->unacked.n > 0),
-        "an input waits for a partner that is gone");
+    audit_rule_always(k->c, m->ordered == m->seq + m->unacked.n, "an ordered input is lost");
+    audit_rule_always(k->c, follows || m->forwarded.n == 0,
+                      "a side that does not follow keeps forwarded inputs");
+    audit_rule_always(k->c,
+                      m->peer_synced ? m->state == MDS_STATE_PAIRED_ENABLED : m->unacked.n == 0,
+                      "an input waits for a partner that is gone");
+    audit_rule_always(k->c, !m->tick_ordered || m->unacked.n > 0,
+                      "a side waits for a tick that it has applied");
     if (m->state == MDS_STATE_ISOLATED_DISABLED) {
         return;
     }

@@ -4,12 +4,10 @@
 
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
+#include "node/replica/member_queue.h"
 #include "node/replica/replica_members.h"
 
 #include <string.h>
-
-#define NOT_LEADER_WAIT_US 10000
-#define BATCHES_MAX        16 /* in flight */
 
 static const struct topology_timers *timers_of(const struct audit_node *n)
 {
@@ -270,10 +268,10 @@ static void judge_commands(struct audit_node *n, struct instant now)
     const struct proc_id leader = replica_leader(&m->replica);
     const struct member_item *newest = item_at(m, m->tail - 1);
 
-    audit_rule_always(n->c,
-                      m->head <= m->answered && m->answered <= m->sent && m->sent <= m->tail &&
-                          (m->answered < m->sent || m->sent == m->tail),
-                      "the member's queue is out of order, or a command is in no batch");
+    audit_rule_always(n->c, m->head <= m->answered && m->answered <= m->sent && m->sent <= m->tail,
+                      "the member's queue is out of order");
+    audit_rule_always(n->c, m->answered < m->sent || m->sent == m->tail,
+                      "a command is in no batch");
     audit_rule_always(n->c, !is_overdue(n, item_at(m, m->head)->since, now),
                       "a command is never given up");
     audit_rule_always(
@@ -298,14 +296,14 @@ static void judge_commands(struct audit_node *n, struct instant now)
     }
 
     const bool sent = proc_id_eq(m->sent_to, leader);
+    const struct duration wait =
+        sent ? timers_of(n)->raft_election : duration_ms(MEMBER_NOT_LEADER_WAIT_MS);
     audit_rule_always(n->c,
-                      member_deadline(m).us <= m->retry_at.us &&
-                          m->retry_at.us - now.us <=
-                              (sent ? timers_of(n)->raft_election.us : NOT_LEADER_WAIT_US),
+                      member_deadline(m).us <= m->retry_at.us && m->retry_at.us - now.us <= wait.us,
                       "a batch is not sent to the leader, or has no timer");
     audit_rule_always(n->c,
                       !sent || m->tail - m->sent < MAX_command ||
-                          m->sent - m->answered > (uint64_t)(BATCHES_MAX - 1) * MAX_command,
+                          m->sent - m->answered > (uint64_t)(MEMBER_BATCHES_MAX - 1) * MAX_command,
                       "a full batch waits");
 }
 

@@ -5,8 +5,6 @@
 
 #include <string.h>
 
-#define INCARNATION_SHIFT 40 /* in the id of a call */
-
 static void expect(struct audit *a, enum msg_kind reply, enum reason reason, const char *rule)
 {
     audit_step_expect(&a->voice->step, audit_case_of(a, a->input->at, a->input->msg->correlation),
@@ -247,10 +245,10 @@ static void look_at_shared_leg(struct audit *a, const struct callmanager *cm, co
 
     /* A replica may lag, so a call can be newer than the death that it shows. */
     const struct registry_node *row = registry_node(cm->registry, p->owner);
-    const bool died =
-        proc_set_has(m->serving, p->owner) && p->since.us < m->looked.us &&
-        !registry_service_up(cm->registry, p->owner, SERVICE_CALLMANAGER) &&
-        (uint16_t)row->service[SERVICE_CALLMANAGER].v == (uint16_t)(p->call.v >> INCARNATION_SHIFT);
+    const bool died = proc_set_has(m->serving, p->owner) && p->since.us < m->looked.us &&
+                      !registry_service_up(cm->registry, p->owner, SERVICE_CALLMANAGER) &&
+                      (uint16_t)row->service[SERVICE_CALLMANAGER].v ==
+                          (uint16_t)(p->call.v >> CALL_INCARNATION_SHIFT);
     audit_rule_always(c,
                       cm->mesh[p->owner.v].up ? p->preserved || !died : p->preserved && !p->hung_up,
                       "a leg waits for a lost node");

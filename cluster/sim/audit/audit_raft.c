@@ -7,12 +7,10 @@
 #include "node/base/proc_set.h"
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_seam.h"
+#include "node/replica/replica_timers.h"
 
 #include <stdlib.h>
 #include <string.h>
-
-#define PATIENCE_ELECTIONS 32 /* no wait of libraft is longer */
-#define LOST_LOG_ELECTIONS 4
 
 static const struct replica *replica_of(const struct audit_node *n)
 {
@@ -83,8 +81,8 @@ static void judge_handled(struct audit_node *n, const struct raft *raft)
     } else if (m->type == RAFT_APPEND_ENTRIES_RESULT && m->append_entries_result.term == f->term &&
                f->term == s->term_before) {
         const bool lost =
-            f->less_since_ms != 0 &&
-            f->heard_ms - f->less_since_ms >= LOST_LOG_ELECTIONS * audit_node_election_ms(n);
+            f->less_since_ms != 0 && f->heard_ms - f->less_since_ms >=
+                                         REPLICA_LOST_LOG_ELECTIONS * audit_node_election_ms(n);
         audit_rule_always(n->c, same_term != lost,
                           "a leader is wrong about whether a follower has lost its log");
     } else if (s->open_change != 0 && raft->configuration_uncommitted_index > s->open_change) {
@@ -133,7 +131,7 @@ static bool is_writing(const struct replica *r)
     return r->raft.last_stored < replica_last(r) || r->raft.snapshot.installing;
 }
 
-/* The other voters campaign one after the other, an eighth of the timeout apart. */
+/* The other voters campaign one after the other, a fraction of the timeout apart. */
 static void on_disconnected(void *context, struct proc_id peer)
 {
     struct audit_node *n = context;
@@ -150,7 +148,8 @@ static void on_disconnected(void *context, struct proc_id peer)
 
     const uint64_t before = replica_members(r).voters & (proc_set_of(n->c.proc) - 1);
     const uint32_t rank = members_count(before & ~proc_set_of(peer));
-    n->raft.campaign_by_ms = audit_node_now_ms(n) + rank * audit_node_election_ms(n) / 8 + 2;
+    n->raft.campaign_by_ms =
+        audit_node_now_ms(n) + rank * audit_node_election_ms(n) / REPLICA_STAGGER_DIVISOR + 2;
 }
 
 /* -- Messages that leave. -- */
@@ -334,10 +333,13 @@ static bool is_true(const struct audit_node *n, enum ballot reason)
 static void note_ballot(struct audit_node *n, struct audit_ballot *last, const struct event *e)
 {
     const struct audit_ballot is = {e->value2, e->value, e->at.us, e->text[0] == 'p'};
-    audit_rule_always(n->c,
-                      is.term != last->term || is.value != last->value ||
-                          is.pre_vote != last->pre_vote ||
-                          is.at_us - last->at_us > 2 * n->audit->topology->timers.raft_election.us,
+    const bool repeats =
+        is.term == last->term && is.value == last->value && is.pre_vote == last->pre_vote;
+
+    /* One timeout less than the node waits, because its clock may run fast. */
+    const int64_t pause_us =
+        (REPLICA_REPEAT_ELECTIONS - 1) * n->audit->topology->timers.raft_election.us;
+    audit_rule_always(n->c, !repeats || is.at_us - last->at_us > pause_us,
                       "a repeated vote or request is logged again");
     *last = is;
 }
@@ -396,10 +398,14 @@ void audit_raft_look(struct audit_node *n)
 
     audit_rule_always(n->c,
                       raft->election_timeout == audit_node_election_ms(n) &&
-                          raft->heartbeat_timeout == duration_to_ms(t->timers.raft_heartbeat) &&
-                          max(raft->install_snapshot_timeout, raft->max_catch_up_round_duration) <=
-                              PATIENCE_ELECTIONS * audit_node_election_ms(n),
+                          raft->heartbeat_timeout == duration_to_ms(t->timers.raft_heartbeat),
                       "libraft does not run on the site's timers");
+    audit_rule_always(n->c,
+                      raft->install_snapshot_timeout ==
+                              REPLICA_INSTALL_ELECTIONS * raft->election_timeout &&
+                          raft->max_catch_up_round_duration ==
+                              REPLICA_CATCH_UP_ELECTIONS * raft->election_timeout,
+                      "libraft waits for a follower for a wrong time");
     audit_rule_always(n->c,
                       raft->legacy.snapshot_threshold <= r->snapshot_every &&
                           raft->legacy.snapshot_trailing <=

@@ -1,10 +1,12 @@
 /* The audit of a call that is not established: it rings, waits at a route point or is about to be
  * offered again, and has the timer for that. Source: docs/reference/protocol/route-points.md. */
 #include "cluster/sim/audit/audit_voice.h"
+#include "node/role/callmanager/route.h"
 
 #include <string.h>
 
-#define RETRY_US 100000 /* at most, between two offers of a call */
+/* The longest time between two offers of a call, with as much again to spare. */
+#define RETRY_US (2 * duration_ms(ROUTE_RETRY_MS).us)
 
 static bool is_reachable(const struct callmanager *cm, struct device_id device)
 {
@@ -67,9 +69,8 @@ void audit_routes_check(struct audit *a, struct callmanager *cm, const struct ca
     } else if (call->routing) {
         audit_rule_always(c, caller->state == LEG_QUEUED && last->asked != retries,
                           "a route is pending without an offer");
-        audit_rule_always(
-            c, call->deadline.us <= cm->now.us + t->mesh_heartbeat.us * (t->mesh_misses + 1),
-            "an offer has no timeout");
+        audit_rule_always(c, call->deadline.us <= cm->now.us + route_offer_timeout(t).us,
+                          "an offer has no timeout");
     } else if (call->parties_n > 1) {
         const struct audit_leg *leg = &a->voice->procs[cm->self.v].manager.legs[call->parties[1]];
         audit_rule_always(c,

@@ -9,7 +9,6 @@
 #define CONSULT_TALK_MS     600
 #define HOLD_MS             700
 #define THINK_MS            200
-#define DESKTOP_PERCENT     50 /* the share of holds and retrieves made on the desktop */
 
 bool agent_connects_to(const struct topology *t, struct proc_id server)
 {
@@ -289,7 +288,7 @@ static void press(struct agent *a, struct agent_env *env, struct instant now, en
                   const char *number)
 {
     bool on_desktop_too = key == KEY_HOLD || key == KEY_RETRIEVE;
-    if (on_desktop_too && rand_below(&a->rand, 100) < DESKTOP_PERCENT &&
+    if (on_desktop_too && rand_below(&a->rand, 100) < AGENT_DESKTOP_PERCENT &&
         cti_client_control(a, env, a->call, key, number)) {
         return;
     }

@@ -16,7 +16,8 @@
 #include "node/base/topology.h"
 #include "proto/world.h"
 
-#define AGENT_SIDES 2
+#define AGENT_SIDES           2
+#define AGENT_DESKTOP_PERCENT 50 /* the share of holds and retrieves made on the desktop */
 
 enum agent_desktop { AGENT_DESKTOP_CLOSED, AGENT_DESKTOP_OPENING, AGENT_DESKTOP_OPEN };
 

@@ -5,13 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define OPEN_AGAIN_MIN_MS 200
-#define OPEN_AGAIN_MAX_MS 500
 #define OPEN_TIMEOUT_MS   2000
 #define OPEN_DOUBLINGS    3
-#define ASK_AGAIN_MIN_MS  800
-#define ASK_AGAIN_MAX_MS  1200
-#define RESULT_TIMEOUT_MS 3000
 #define HANDOVER_AGAIN_MS 10
 #define HANDOVER_MAX_MS   2000
 
@@ -62,7 +57,7 @@ static void close_desktop(struct agent *a, struct instant now)
     a->desktop = AGENT_DESKTOP_CLOSED;
     a->asked = false;
     a->side = (a->side + 1) % AGENT_SIDES;
-    a->desktop_at = soon(a, now, OPEN_AGAIN_MIN_MS, OPEN_AGAIN_MAX_MS);
+    a->desktop_at = soon(a, now, CTI_CLIENT_OPEN_AGAIN_MIN_MS, CTI_CLIENT_OPEN_AGAIN_MAX_MS);
 }
 
 /* The desktop was refused or closed for this reason. */
@@ -107,7 +102,7 @@ static void ask(struct agent *a, struct agent_env *env, struct instant now,
         (struct msg_desktop_request){.agent = a->id, .request = request, .device = a->device};
     send(a, env, MSG_DESKTOP_REQUEST);
     a->asked = true;
-    a->desktop_at = instant_add(now, duration_ms(RESULT_TIMEOUT_MS));
+    a->desktop_at = instant_add(now, duration_ms(CTI_CLIENT_RESULT_TIMEOUT_MS));
 }
 
 enum cti_client_phase cti_client_phase(const struct agent *a)
@@ -150,7 +145,7 @@ static void plan_next_request(struct agent *a, struct agent_env *env, struct ins
     switch (a->state) {
     case AGENT_STATE_LOGGED_OFF:
         if (logs_in_at_once(a) && a->in_service) {
-            a->desktop_at = soon(a, now, 0, OPEN_AGAIN_MIN_MS);
+            a->desktop_at = soon(a, now, 0, CTI_CLIENT_OPEN_AGAIN_MIN_MS);
         }
         return;
     case AGENT_STATE_LOGGED_ON:
@@ -158,7 +153,7 @@ static void plan_next_request(struct agent *a, struct agent_env *env, struct ins
         if (a->goal == AGENT_GOAL_WORK && a->reason_code == RONA_CODE) {
             a->desktop_at = instant_add(now, rona_pause(env->topology, a->device));
         } else if (a->goal == AGENT_GOAL_WORK) {
-            a->desktop_at = soon(a, now, 0, OPEN_AGAIN_MIN_MS);
+            a->desktop_at = soon(a, now, 0, CTI_CLIENT_OPEN_AGAIN_MIN_MS);
         }
         return;
     case AGENT_STATE_WORK_READY:
@@ -251,9 +246,9 @@ static void on_result(struct agent *a, struct instant now, const struct msg_desk
         close_desktop(a, now);
     } else if (m->reason == REASON_NONE && !state_came_first) {
         /* The new state should follow. If it does not, decide again after a timeout. */
-        a->desktop_at = instant_add(now, duration_ms(RESULT_TIMEOUT_MS));
+        a->desktop_at = instant_add(now, duration_ms(CTI_CLIENT_RESULT_TIMEOUT_MS));
     } else if (m->reason != REASON_NONE) {
-        a->desktop_at = soon(a, now, ASK_AGAIN_MIN_MS, ASK_AGAIN_MAX_MS);
+        a->desktop_at = soon(a, now, CTI_CLIENT_ASK_AGAIN_MIN_MS, CTI_CLIENT_ASK_AGAIN_MAX_MS);
     }
 }
 

@@ -8,6 +8,12 @@
 
 #include "node/role/agent/agent.h"
 
+#define CTI_CLIENT_OPEN_AGAIN_MIN_MS 200
+#define CTI_CLIENT_OPEN_AGAIN_MAX_MS 500
+#define CTI_CLIENT_ASK_AGAIN_MIN_MS  800
+#define CTI_CLIENT_ASK_AGAIN_MAX_MS  1200
+#define CTI_CLIENT_RESULT_TIMEOUT_MS 3000
+
 void cti_client_link_up(struct agent *a, struct agent_env *env, struct instant now,
                         struct proc_id peer);
 void cti_client_link_down(struct agent *a, struct agent_env *env, struct instant now,

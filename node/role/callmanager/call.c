@@ -7,8 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define INCARNATION_SHIFT 40
-#define COUNT_MASK        ((1ull << INCARNATION_SHIFT) - 1)
+#define COUNT_MASK ((1ull << CALL_INCARNATION_SHIFT) - 1)
 
 static const struct call_id no_call = {0};
 
@@ -57,7 +56,7 @@ struct call *call_new(struct callmanager *cm)
 
     struct call *call = &cm->calls[cm->calls_made & (CALLS_MAX - 1)];
     call->id.v = ((uint64_t)cm->self.v << CALL_ID_NODE_SHIFT) |
-                 ((cm->incarnation.v & 0xffff) << INCARNATION_SHIFT) |
+                 ((cm->incarnation.v & 0xffff) << CALL_INCARNATION_SHIFT) |
                  (cm->calls_made & COUNT_MASK);
     call->deadline = INSTANT_NEVER;
     cm->calls_n++;

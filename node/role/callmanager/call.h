@@ -19,8 +19,9 @@
 #include "node/base/topology.h"
 #include "node/role/callmanager/party.h"
 
-#define CALLS_MAX        4096 /* a power of two: the low bits of a call id are its slot */
-#define CALL_PARTIES_MAX 4
+#define CALLS_MAX              4096 /* a power of two: the low bits of a call id are its slot */
+#define CALL_PARTIES_MAX       4
+#define CALL_INCARNATION_SHIFT 40
 
 struct callmanager;
 

@@ -7,7 +7,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#define ROUTE_RETRY_MS 50
+struct duration route_offer_timeout(const struct topology_timers *timers)
+{
+    return (struct duration){timers->mesh_heartbeat.us * ((int64_t)timers->mesh_misses + 1)};
+}
 
 static const struct call_id no_call = {0};
 
@@ -230,12 +233,9 @@ enum reason route_begin(struct callmanager *cm, struct call *call, const char *n
     }
 
     if (target->asked && (call->routing || route_point_of(cm, call) != NULL)) {
-        /* Keep the caller at the route point until the target's node answers. Wait as long as a
-         * mesh session may be silent; after that the node counts as lost. */
-        const struct topology_timers *timers = &cm->topology->timers;
+        /* Keep the caller at the route point until the target's node answers. */
         call->routing = true;
-        call_arm(cm, call,
-                 (struct duration){timers->mesh_heartbeat.us * ((int64_t)timers->mesh_misses + 1)});
+        call_arm(cm, call, route_offer_timeout(&cm->topology->timers));
         return REASON_NONE;
     }
 

@@ -17,6 +17,11 @@
 
 #include "node/role/callmanager/call.h"
 
+#define ROUTE_RETRY_MS 50 /* between two offers of a call */
+
+/* How long an offer waits for another node: as long as a mesh session may be silent. */
+struct duration route_offer_timeout(const struct topology_timers *timers);
+
 /* Find the number and ring there (or wait at a route point); the first party becomes RINGBACK or
  * QUEUED, at once or when the phone rings. On failure it returns the reason, and only the deadline
  * may have changed. */

@@ -6,8 +6,7 @@
 
 #include <string.h>
 
-#define CALLER_FIRST_PERCENT 25 /* the share of callers who hang up before the agent does */
-#define CALLER_TALKS_TIMES   6  /* the other callers stay at most this many mean talk times */
+#define CALLER_TALKS_TIMES 6 /* the other callers stay at most this many mean talk times */
 
 void gateway_init(struct gateway *g, const struct station_env *env, struct device_id device,
                   struct gateway_channel *channels, uint32_t n)
@@ -292,7 +291,7 @@ static void update_caller(struct gateway *g, const struct station_env *env, stru
 
     if (!is_established) {
         c->hangup_at = instant_add(now, draw(g, t->patience));
-    } else if (rand_below(&g->station.rand, 100) < CALLER_FIRST_PERCENT) {
+    } else if (rand_below(&g->station.rand, 100) < GATEWAY_CALLER_FIRST_PERCENT) {
         c->hangup_at = instant_add(now, draw(g, t->talk_mean));
     } else {
         c->hangup_at = (struct instant){now.us + CALLER_TALKS_TIMES * t->talk_mean.us};

@@ -12,6 +12,8 @@
 #include "node/station/call_leg.h"
 #include "node/station/station.h"
 
+#define GATEWAY_CALLER_FIRST_PERCENT 25 /* of the callers hang up before the agent does */
+
 /* A channel and its simulated caller from the public telephone network. */
 struct gateway_channel {
     struct instant hangup_at; /* when the caller gives up waiting or ends the conversation */

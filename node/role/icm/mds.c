@@ -203,8 +203,7 @@ static void on_peer_lost(struct mds *m)
 
 /* -- Time. -- */
 
-/* The peer's timeout for this side, less one heartbeat. */
-static int64_t sleep_max_us(const struct mds *m)
+int64_t mds_sleep_max_us(const struct mds *m)
 {
     const struct topology_timers *t = &m->topology->timers;
     return t->private_heartbeat.us * (int64_t)(t->private_misses - 1);
@@ -217,7 +216,7 @@ static void enter(struct mds *m, struct instant now)
 {
     struct instant last = m->now;
     m->now = now;
-    if (!is_duplexed(m) || !serves(m->state) || instant_since(now, last).us < sleep_max_us(m)) {
+    if (!is_duplexed(m) || !serves(m->state) || instant_since(now, last).us < mds_sleep_max_us(m)) {
         return;
     }
 

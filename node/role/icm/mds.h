@@ -128,6 +128,8 @@ void mds_stored(struct mds *m, struct instant now, uint64_t ticket);
 struct instant mds_deadline(const struct mds *m);
 void mds_tick(struct mds *m, struct instant now);
 
+/* The longest safe pause: the peer's timeout for this side, less one heartbeat. */
+int64_t mds_sleep_max_us(const struct mds *m);
 /* A checksum of the router's state; it is equal on two sides that applied the same inputs. */
 uint64_t mds_sum(const struct mds *m);
 

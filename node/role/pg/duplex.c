@@ -152,8 +152,8 @@ static struct instant retry_at(const struct duplex *d, struct instant now)
 {
     uint32_t more = d->asked > DUPLEX_ASK_QUICK ? d->asked - DUPLEX_ASK_QUICK : 0;
     uint32_t doublings = min(more, (uint32_t)DUPLEX_ASK_DOUBLINGS);
-    return instant_add(
-        now, (struct duration){(2 * d->topology->timers.private_heartbeat.us) << doublings});
+    int64_t first_us = DUPLEX_ASK_BEATS * d->topology->timers.private_heartbeat.us;
+    return instant_add(now, (struct duration){first_us << doublings});
 }
 
 void duplex_grant(struct duplex *d, struct instant now, const struct msg_pg_grant *grant)

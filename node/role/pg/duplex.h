@@ -29,6 +29,7 @@
 
 #define DUPLEX_START_WAIT_MS 3000 /* side B lets side A go first */
 #define DUPLEX_CALM_BEATS    60   /* JTAPI heartbeats as active side that reset `losses` */
+#define DUPLEX_ASK_BEATS     2    /* private heartbeats until a refused side asks again */
 #define DUPLEX_ASK_QUICK     8    /* refusals before the retry delay starts to double */
 #define DUPLEX_ASK_DOUBLINGS 4
 
