@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from itertools import chain, zip_longest
 from pathlib import Path
 
-from program import RELEASE, ROOT
+from program import COMMAND, MODEL_TEST, RELEASE, ROOT
 
 HANG_FACTOR = 10  # a play has hung if it needs so many times the CPU time that it needs without a mutant
 SOUND_CPU_S = 60
@@ -42,9 +42,13 @@ class Play:
     options: str
 
 
+# Simulated nodes seldom send a command that the registry must refuse, so this unit test counts as a play.
+MODEL = Play("model", "test_registry_model")
+
+
 @dataclass
 class Outcome:
-    how: str  # pass, or how it failed: judge, inconclusive, assertion, crash or hang
+    how: str  # pass, or how it failed: judge, inconclusive, assertion, crash, hang or model
     why: str
     digest: str
     cpu_s: float = 0
@@ -70,7 +74,7 @@ def every() -> list[Play]:
 
     # A case with the timers of the field takes as long as ten others.
     cases = [file for file in sorted((ROOT / "tests/regress/cases").glob("*.yaml")) if "profile: lab" in file.read_text()]
-    return plays + [Play("regression", f"--scenario {file.relative_to(ROOT)}") for file in cases]
+    return plays + [MODEL] + [Play("regression", f"--scenario {file.relative_to(ROOT)}") for file in cases]
 
 
 def kind_of_failure(check: str, observed: str) -> str:
@@ -83,31 +87,45 @@ def kind_of_failure(check: str, observed: str) -> str:
     return "hang" if observed == f"ended by signal {signal.SIGXCPU.value}" else "crash"
 
 
-def play(program: Path, what: Play, mutant: int = 0, cpu_s: int = SOUND_CPU_S) -> Outcome:
+def run_model(folder: Path, env: dict[str, str]) -> Outcome:
+    done = subprocess.run([folder / MODEL_TEST], env=env, capture_output=True, text=True, errors="replace")
+    if done.returncode != 0:
+        return Outcome("model", f"exit {done.returncode}: {' '.join(done.stderr.splitlines()[:2])}", "")
+    return Outcome("pass", "", "")
+
+
+def run_sim(folder: Path, what: Play, env: dict[str, str]) -> Outcome:
+    done = subprocess.run([folder / COMMAND, "sim", "--quiet", "--json", *what.options.split()], cwd=ROOT, env=env,
+                          capture_output=True, text=True, errors="replace")
+
+    # The mutant acts in a child of the command, so this is never its doing.
+    if done.returncode not in (0, 1, 3):
+        raise RuntimeError(f"rehome sim {what.options}: exit {done.returncode}: {done.stderr}")
+
+    report = json.loads(done.stdout)
+    if report["failures"]:
+        check, observed = (report["failures"][0][key] for key in ("check", "observed"))
+        return Outcome(kind_of_failure(check, observed), f"{check}: {observed}", report["digest"])
+    return Outcome("pass", "", report["digest"])
+
+
+def play(folder: Path, what: Play, mutant: int = 0, cpu_s: int = SOUND_CPU_S) -> Outcome:
     with tempfile.TemporaryDirectory() as home:
         result = Path(home) / "result"
-        settings = {"REHOME_HOME": home, "MUTANT": str(mutant), "MUTANT_RESULT": str(result), "MUTANT_CPU_S": str(cpu_s),
-                    "ASAN_OPTIONS": SANITIZER}
-        done = subprocess.run([program, "sim", "--quiet", "--json", *what.options.split()], cwd=ROOT, env=os.environ | settings,
-                              capture_output=True, text=True, errors="replace")
-
-        # The mutant acts in a child of the command, so this is never its doing.
-        if done.returncode not in (0, 1, 3):
-            raise RuntimeError(f"rehome sim {what.options}: exit {done.returncode}: {done.stderr}")
-
-        report = json.loads(done.stdout)
-        if report["failures"]:
-            check, observed = (report["failures"][0][key] for key in ("check", "observed"))
-            return Outcome(kind_of_failure(check, observed), f"{check}: {observed}", report["digest"])
+        env = os.environ | {"REHOME_HOME": home, "MUTANT": str(mutant), "MUTANT_RESULT": str(result), "MUTANT_CPU_S": str(cpu_s),
+                            "ASAN_OPTIONS": SANITIZER}
+        seen = run_model(folder, env) if what == MODEL else run_sim(folder, what, env)
+        if seen.how != "pass":
+            return seen
 
         verdict, used, *lines = result.read_text().splitlines()
 
     rows = [[int(word) for word in line.split()] for line in lines]
-    return Outcome(verdict, "", report["digest"], float(used), {row[0]: row[1] for row in rows}, {row[0]: row[2] for row in rows})
+    return Outcome(verdict, "", seen.digest, float(used), {row[0]: row[1] for row in rows}, {row[0]: row[2] for row in rows})
 
 
 def digest_of_release(what: Play) -> str:
-    report = subprocess.run([RELEASE / "cluster/control/rehome", "sim", "--quiet", "--json", *what.options.split()], cwd=ROOT,
+    report = subprocess.run([RELEASE / COMMAND, "sim", "--quiet", "--json", *what.options.split()], cwd=ROOT,
                             stdout=subprocess.PIPE).stdout
     return str(json.loads(report)["digest"])
 

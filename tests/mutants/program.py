@@ -1,4 +1,4 @@
-"""Build `rehome` with every mutant in it, from the release build and copies of the mutated sources."""
+"""Build `rehome` and the registry's model test with every mutant in them, from the release build and copies of the mutated sources."""
 import json
 import shlex
 import shutil
@@ -11,6 +11,9 @@ import sites
 ROOT = Path(__file__).resolve().parents[2]
 RELEASE = ROOT / "build/release"
 FOLDERS = ("node/role", "node/registry", "node/replica")
+# The command finds deploy/ from its own place, so the programs lie as deep as in the release build.
+COMMAND = "cluster/control/rehome"
+MODEL_TEST = "node/registry/test_registry_model"
 # As in the dev build, which is too slow as a whole.
 CHECKS = ("-O1", "-DREHOME_SLOW_ASSERTS", "-fsanitize=address,bounds-strict", "-fno-sanitize-recover=all")
 SITES_IN_FILE = 512  # each file has its own range of numbers, so ccache keeps the others when one changes
@@ -27,22 +30,22 @@ def compile_like(command: str, source: Path, target: Path, *options: str) -> str
     return str(target)
 
 
-def link(objects: list[str], program: Path, *options: str) -> None:
+def link(objects: list[str], folder: Path, target: str, *options: str) -> None:
     """The objects come first, so the linker leaves their originals in the libraries."""
-    commands = subprocess.check_output(["ninja", "-t", "commands", "-s", "cluster/control/rehome"], cwd=RELEASE, text=True)
+    commands = subprocess.check_output(["ninja", "-t", "commands", "-s", target], cwd=RELEASE, text=True)
     words = [word for word in shlex.split(commands.split("&&")[1]) if "--dependency-file" not in word]
+    program = folder / target
     words[words.index("-o") + 1] = str(program)
     program.parent.mkdir(parents=True, exist_ok=True)
-    subprocess.run([words[0], *options, "-Wl,--wrap=sim_seed_play,--wrap=scenario_sim_run,--strip-debug", *objects, *words[1:]],
-                   cwd=RELEASE, check=True)
+    subprocess.run([words[0], *options, "-Wl,--strip-debug", *objects, *words[1:]], cwd=RELEASE, check=True)
 
 
-def build(folder: Path, pool: Executor, *options: str) -> tuple[Path, dict[sites.Site, int]]:
-    """Return the program, and the number that selects each mutant. Writes only below `folder`."""
+def build(folder: Path, pool: Executor, *options: str) -> dict[sites.Site, int]:
+    """Return the number that selects each mutant. Writes only below `folder`."""
     commands = {Path(row["file"]).resolve(): row["command"] for row in json.loads((RELEASE / "compile_commands.json").read_text())}
     sources = sorted(source for name in FOLDERS for source in (ROOT / name).rglob("*.c"))
     numbers: dict[sites.Site, int] = {}
-    objects = []
+    objects = {}
 
     for nth, source in enumerate(sources, 1):
         path, text = str(source.relative_to(ROOT)), source.read_text()
@@ -53,14 +56,18 @@ def build(folder: Path, pool: Executor, *options: str) -> tuple[Path, dict[sites
         copy = folder / path
         copy.parent.mkdir(parents=True, exist_ok=True)
         copy.write_text(f'#include "tests/mutants/switch.h"\n#line 1 "{path}"\n{sites.with_switches(text, own)}')
-        objects.append(pool.submit(compile_like, commands[source], copy, copy.with_suffix(".o"), *options))
+        objects[path] = pool.submit(compile_like, commands[source], copy, copy.with_suffix(".o"), *options)
 
-    fence = ROOT / "cluster/sim/audit/audit_fence.c"
-    objects.append(pool.submit(compile_like, commands[fence], fence, folder / "fence.o", *options))
-    switch = compile_like(commands[ROOT / "cluster/control/chaos/sim_seed.c"], ROOT / "tests/mutants/switch.c", folder / "switch.o",
-                          f"-DSWITCH_SITES={(len(sources) + 1) * SITES_IN_FILE}", *options)
+    def helper(path: str, *more: str) -> str:
+        like = commands[ROOT / "cluster/control/chaos/sim_seed.c"]
+        return compile_like(like, ROOT / path, folder / f"{Path(path).stem}.o", *more, *options)
 
-    # The command finds deploy/ from its own place, so it lies as deep as in the release build.
-    program = folder / "cluster/control/rehome"
-    link([switch] + [made.result() for made in objects], program, *options)
-    return program, numbers
+    fence = helper("cluster/sim/audit/audit_fence.c")
+    switch = helper("tests/mutants/switch.c", f"-DSWITCH_SITES={(len(sources) + 1) * SITES_IN_FILE}")
+    every = [made.result() for made in objects.values()]
+    registry = [made.result() for path, made in objects.items() if path.startswith("node/registry/")]
+
+    link([switch, helper("tests/mutants/wrap_sim.c"), fence, *every], folder, COMMAND,
+         "-Wl,--wrap=sim_seed_play,--wrap=scenario_sim_run", *options)
+    link([switch, helper("tests/mutants/wrap_test.c"), *registry], folder, MODEL_TEST, "-Wl,--wrap=main", *options)
+    return numbers

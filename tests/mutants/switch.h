@@ -11,6 +11,11 @@
 extern unsigned long long switch_counts[][2];
 extern long long switch_selected;
 
+/* Select the site with the number $MUTANT, or none for 0, and limit time and memory. */
+void switch_begin(void);
+/* Write the verdict, the CPU time and the counts to the file $MUTANT_RESULT. */
+void switch_end(const char *verdict);
+
 #define MUTANT_ACTS(site, differs) \
     (switch_counts[site][0]++, (differs) && (switch_counts[site][1]++, switch_selected == (site)))
 
