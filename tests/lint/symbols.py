@@ -36,8 +36,8 @@ def symbols(build):
 
 def granted(table, path, symbol):
     """Whether a row of the table names the file or its folder, and a pattern that fits the symbol."""
-    owners = (path, os.path.dirname(path), "*")
-    return any(words[0] in owners and any(fnmatch.fnmatch(symbol, p) for p in words[1:]) for words in table)
+    rows = [words for words in table if words[0] == os.path.dirname(path) or fnmatch.fnmatch(path, words[0])]
+    return any(fnmatch.fnmatch(symbol, pattern) for words in rows for pattern in words[1:])
 
 
 def archived(floors, path):
@@ -59,7 +59,7 @@ def main(build):
         findings.seen += 1
         module = os.path.basename(path)[:-2]
         if kind != "U":
-            if not name.startswith(module + "_") and not granted(prefixes, path, name):
+            if name != module and not name.startswith(module + "_") and not granted(prefixes, path, name):
                 findings.add(path, 0, f"{name} does not begin with {module}_ (tests/lint/prefixes.txt)")
             if len(owners[name]) > 1 and owners[name][0] == path:
                 findings.add(path, 0, f"{name} is also in {', '.join(owners[name][1:])}")
