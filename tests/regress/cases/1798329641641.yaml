@@ -33,7 +33,7 @@ faults:
   - {at: 19581.121ms, for: 4185.534ms, fault: disk_stall, target: "pg:active"}
   - {at: 19976.841ms, for: 1208.649ms, fault: stop, target: pgc}
   - {at: 22496.889ms, for: 1445.759ms, fault: stop, target: "controller:B"}
-  - {at: 23300.579ms, for: 2519.500ms, fault: stop, target: leader}
+  - {at: 23300.579ms, for: 2519.500ms, fault: stop, target: sub3}
   - {at: 23465.767ms, for: 4864.639ms, fault: disk_stall, target: pub}
   - {at: 24614.708ms, for: 1878.689ms, fault: unplug, target: "controller:A"}
   - {at: 24932.093ms, for: 2173.519ms, fault: stop, target: "controller:B"}
