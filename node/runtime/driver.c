@@ -12,7 +12,6 @@
 #include "node/runtime/spine.h"
 #include "node/runtime/store/store.h"
 #include "node/runtime/wires.h"
-#include "node/runtime/zmq/listener.h"
 #include "node/runtime/zmq/sockets.h"
 #include "node/runtime/zmq/zap.h"
 #include "node/runtime/zmq/zcontext.h"
@@ -434,8 +433,8 @@ static enum err open_hub(struct driver *d, const char *block)
                                     .context = &d->turn,
                                     .rejected = turn_hub_events(&d->turn).rejected};
 
-    const int64_t slack_ms =
-        d->config.topology->timers.raft_election.us / 1000 - LISTENER_HANDSHAKE_MS;
+    /* An election timeout of more than a second is meant for slow machines. */
+    const int64_t slack_ms = duration_to_ms(d->config.topology->timers.raft_election) - 1000;
     config.shared.slack_ms = (uint32_t)max(slack_ms, 0);
 
     bool guest = !proc_id_some(d->config.self);

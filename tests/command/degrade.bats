@@ -68,6 +68,21 @@ refused() { [[ "$(within "$1" timeout "$3" bash -c ": </dev/tcp/10.77.0.$2/9" 2>
     [[ "$(within pga ip link; within pga tc filter show dev visible egress)" != *slow* ]]
 }
 
+logged() { "$REHOME" events --node "$1" --kind "$2" | grep -c "$3"; }
+logged_over() { [ "$(logged "${@:2}")" -gt "$1" ]; }
+
+@test "a node that restarts behind a slow link gets its sessions and its leader back while the link is slow" {
+    "$REHOME" kill pub --no-wait --quiet
+    "$REHOME" slow "pub / sub1,sub2" --latency 300ms --no-wait
+    sessions=$(logged pub link_up member)
+    leaders=$(logged pub raft_state 'peer=sub.*follower' || true)
+
+    "$REHOME" start pub --no-wait --quiet
+
+    eventually 30 logged_over "$sessions" pub link_up member
+    eventually 30 logged_over "$leaders" pub raft_state 'peer=sub.*follower'
+}
+
 @test "each disk fault returns its errno until healed and spares the process log; the controller stores rows again afterwards" {
     for pair in "full:No space left" "error:Input/output error" "read-only:Read-only file system"; do
         "$REHOME" disk icma "--${pair%:*}" --no-wait

@@ -12,7 +12,7 @@
 #define GREETING_LEN 64
 #define FILES_SPARED 64 /* file descriptors that the flood leaves for other uses */
 #define DATAGRAMS    500
-#define PAUSE_MS     1500 /* longer than every handshake timeout */
+#define PAUSE_MS     3500 /* longer than every handshake timeout */
 
 static void fill_random(struct cluster_seen *c, uint8_t *bytes, size_t len)
 {

@@ -281,8 +281,12 @@ static void on_sweep(uv_timer_t *timer)
 {
     struct raft_tcp *net = timer->data;
     uint64_t now = uv_now(net->config.loop);
-    while (net->greeters != NULL && now - net->greeters->began_ms >= RAFT_TCP_GREETING_MS) {
-        struct greeter *g = net->greeters;
+    for (struct greeter *g = net->greeters, *next = NULL; g != NULL; g = next) {
+        next = g->next;
+        if (now - g->began_ms < RAFT_TCP_GREETING_MS) {
+            continue;
+        }
+
         if (g->request == NULL) {
             refuse(g, ERR_TIMEOUT);
         } else {
@@ -427,6 +431,7 @@ static void on_connected(uv_connect_t *connect, int status)
         return;
     }
 
+    g->began_ms = uv_now(g->net->config.loop); /* the greeting takes a round trip of its own */
     raft_greeting_hello(&g->greeting, g->net->config.book, g->greeting.peer, hello);
     g->step = WAIT_ANSWER;
     g->wanted = RAFT_GREETING_ANSWER_LEN;

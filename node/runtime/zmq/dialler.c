@@ -17,6 +17,9 @@
 #define HANDSHAKE_TIMEOUT_MS (LISTENER_HANDSHAKE_MS + LISTENER_HANDSHAKE_MS / 2)
 /* Turns off libzmq's own reconnect. Half of INT_MAX, because libzmq adds random jitter. */
 #define NEVER_MS (INT_MAX / 2)
+/* Short attempts notice the end of a cut soon, but a distant peer answers none of them in time. So
+ * one attempt in this many waits twice as long. */
+#define PATIENT_EVERY 4
 
 enum state { PAUSED, CONNECTING, HANDSHAKING, CONNECTED };
 
@@ -30,6 +33,7 @@ struct dialler {
     bool cut;     /* the connection closed during the handshake, without a protocol error */
     bool ended;   /* dialler_free was called */
     uint64_t pause_ms;
+    uint32_t attempts;
     uv_timer_t timer; /* its close callback frees the dialler */
 };
 
@@ -111,7 +115,10 @@ static enum err dial(struct dialler *c)
     /* Attach the monitor before connecting, so that it misses no event. */
     if (zmonitor_new(g->loop, c->socket, events, on_event, c, &c->monitor) == ERR_OK &&
         zmq_connect(c->socket, g->endpoint) == 0) {
-        enter_state(c, CONNECTING, DIALLER_ANSWER_MS + g->slack_ms);
+        c->attempts++;
+        const uint32_t answer_ms =
+            c->attempts % PATIENT_EVERY == 0 ? 2 * DIALLER_ANSWER_MS : DIALLER_ANSWER_MS;
+        enter_state(c, CONNECTING, answer_ms + g->slack_ms);
         g->socket(g->context, c->socket);
         return ERR_OK;
     }

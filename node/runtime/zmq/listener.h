@@ -15,8 +15,8 @@
 #include "node/runtime/os/loop.h"
 #include "node/runtime/zmq/curve_keys.h"
 
-#define LISTENER_HANDSHAKE_MS 1000
-#define LISTENER_PAUSE_MS     1200
+#define LISTENER_HANDSHAKE_MS 3000 /* ZMTP and CURVE take more than three round trips */
+#define LISTENER_PAUSE_MS     3200
 #define LISTENER_FILES_MAX    24576 /* a process never opens more, whatever the system allows */
 
 /* Raise this process's descriptor limit to the hard limit, at most LISTENER_FILES_MAX. */
