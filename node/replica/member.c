@@ -89,6 +89,9 @@ enum err member_init(struct member *m, const struct member_config *config)
 
     m->config = *config;
     m->give_up.us = config->topology->timers.node_down_after.us * TOPOLOGY_GIVE_UP_FACTOR;
+    m->patience = m->give_up;
+    m->abandoned_seq = 0;
+    m->slow = false;
     m->head = m->answered = m->left = m->sent = m->tail = m->seq = 0;
     m->sent_to = (struct proc_id){0};
     m->changes_first = m->changes_n = 0;

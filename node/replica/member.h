@@ -92,7 +92,10 @@ struct member_read_item {
 struct member {
     struct member_config config;
     struct replica replica;
-    struct duration give_up; /* how long a command may take */
+    struct duration give_up;  /* how long a read may take, and usually a command */
+    struct duration patience; /* how long a command may take at present */
+    uint64_t abandoned_seq;   /* of the last batch that was given up */
+    bool slow;                /* a command took effect after it was given up */
 
     /* Queue: [head, answered) wait for the local registry, [answered, sent) are the batches in
      * flight, [sent, tail) wait to be sent. Positions grow, and reset when the queue is empty; the

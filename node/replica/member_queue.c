@@ -6,6 +6,9 @@
 
 #include <string.h>
 
+/* Commits that are slow get this many times `give_up`, until one takes only that fraction of it. */
+#define SLOW_FACTOR 8
+
 static struct member_item *item_at(struct member *m, uint64_t position)
 {
     return &m->queue[position % MEMBER_QUEUE_MAX];
@@ -62,6 +65,10 @@ void member_queue_answer(struct member *m, const struct msg_proposed *proposed, 
     if (!proc_id_eq(proposed->origin, m->config.self) ||
         !incarnation_eq(proposed->incarnation, m->config.incarnation)) {
         return;
+    }
+
+    if (proposed->seq <= m->abandoned_seq) {
+        m->slow = true;
     }
 
     while (own_log && m->answered + m->oldest_n < m->sent && m->seq < proposed->seq) {
@@ -132,11 +139,18 @@ void member_queue_deliver(struct member *m, struct instant now)
 {
     while (m->head < m->answered) {
         struct member_item item = *item_at(m, m->head);
-        /* A result waits until the local registry has applied it, but no longer than `give_up`: a
+        /* A result waits until the local registry has applied it, but no longer than `patience`: a
          * replica that is far behind catches up later. */
-        bool late = instant_since(now, item.since).us > m->give_up.us;
-        if (item.index > replica_applied(&m->replica) && !late) {
+        const struct duration age = instant_since(now, item.since);
+        const bool behind = item.index > replica_applied(&m->replica);
+        if (behind && age.us <= m->patience.us) {
             break;
+        }
+
+        if (behind) {
+            m->slow = true;
+        } else if (age.us < m->give_up.us / SLOW_FACTOR) {
+            m->slow = false;
         }
 
         m->head++;
@@ -292,11 +306,18 @@ void member_queue_read_answer(struct member *m, const struct msg_read_index_answ
 
 void member_queue_tick(struct member *m, struct instant now)
 {
+    /* With a fixed limit, a cluster that commits more slowly would fail every command. */
+    m->patience = m->give_up;
+    if (m->slow && member_has_lease(m, now)) {
+        m->patience.us *= SLOW_FACTOR;
+    }
+
     while (m->answered < m->tail &&
-           instant_since(now, item_at(m, m->answered)->since).us > m->give_up.us) {
+           instant_since(now, item_at(m, m->answered)->since).us > m->patience.us) {
         if (!in_flight(m)) {
             begin_batch(m, now, 1);
         }
+        m->abandoned_seq = m->seq;
         end_batch(m, NULL);
     }
 }

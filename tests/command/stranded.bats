@@ -93,3 +93,8 @@ events_are() {
     play 'at: 0s, for: 60s, fault: disk_slow, target: pub, latency: 600ms' 'at: 1s, for: 59s, fault: crash, target: sub1'
     verdict_has '.timings.phones_out_ms < 15000'
 }
+
+@test "stranded: phones register although a commit takes longer than a node usually waits" {
+    play 'at: 0s, for: 90s, fault: disk_slow, target: pub, latency: 1500ms' 'at: 1s, for: 89s, fault: crash, target: sub1'
+    verdict_has '.timings.phones_out_ms < 45000'
+}

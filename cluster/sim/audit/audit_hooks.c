@@ -136,7 +136,7 @@ static void on_result(void *context, struct instant now, uint64_t tag,
     struct audit_node *n = context;
     const struct member *m = &n->node->member;
     const struct member_item *item = &m->queue[(m->head - 1) % MEMBER_QUEUE_MAX];
-    const bool late = now.us - item->since.us >= m->give_up.us;
+    const bool late = now.us - item->since.us >= m->patience.us;
     const bool given_up =
         result->reason == REASON_NO_QUORUM || result->reason == REASON_ROLLED_BACK;
 

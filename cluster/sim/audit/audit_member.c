@@ -243,9 +243,10 @@ static bool reaches(const struct audit_node *n, struct proc_id leader)
     return proc_id_eq(leader, n->c.proc) || n->peers[leader.v].up;
 }
 
-static bool is_overdue(const struct audit_node *n, struct instant since, struct instant now)
+static bool is_overdue(const struct audit_node *n, struct instant since, struct instant now,
+                       struct duration limit)
 {
-    return now.us - since.us > n->node->member.give_up.us + timers_of(n)->lease_renew.us + 1000;
+    return now.us - since.us > limit.us + timers_of(n)->lease_renew.us + 1000;
 }
 
 /* A pause of the leader is no silence of the others, apart from a few periods of renewal. */
@@ -272,7 +273,7 @@ static void judge_commands(struct audit_node *n, struct instant now)
                       "the member's queue is out of order");
     audit_rule_always(n->c, m->answered < m->sent || m->sent == m->tail,
                       "a command is in no batch");
-    audit_rule_always(n->c, !is_overdue(n, item_at(m, m->head)->since, now),
+    audit_rule_always(n->c, !is_overdue(n, item_at(m, m->head)->since, now, m->patience),
                       "a command is never given up");
     audit_rule_always(
         n->c, m->head == m->answered || item_at(m, m->head)->index > replica_applied(&m->replica),
@@ -313,7 +314,7 @@ static void judge_reads(struct audit_node *n, struct instant now)
     const struct member_read_item *oldest = &m->reads[0];
 
     audit_rule_always(n->c,
-                      !is_overdue(n, oldest->since, now) &&
+                      !is_overdue(n, oldest->since, now, m->give_up) &&
                           (oldest->index == 0 || oldest->index > replica_applied(&m->replica)),
                       "the result of a read is held back");
     if (m->reads[m->reads_n - 1].index == 0 && reaches(n, replica_leader(&m->replica))) {
