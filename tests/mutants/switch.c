@@ -2,6 +2,7 @@
 
 #include "node/base/err.h"
 
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/resource.h>
