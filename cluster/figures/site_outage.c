@@ -232,6 +232,21 @@ static void explain_number(const struct site_state *s, uint32_t dialled, struct 
     }
 }
 
+/* Returns whether two nodes that serve are cut off from each other. */
+static bool explain_split(const struct site_state *s, struct causes *c)
+{
+    const struct topology *t = s->topology;
+    PROC_SET_EACH (one, proc_set_all(t)) {
+        PROC_SET_EACH (other, proc_set_all(t) & ~s->procs[one.v].reaches) {
+            if (site_procs_serves(s, one) && site_procs_serves(s, other)) {
+                add_cause(c, "%s cannot reach %s", topology_name(t, one), topology_name(t, other));
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /* -- Who. -- */
 
 /* A SIP device without a node may just be switched off, unless no node could serve it. */
@@ -250,7 +265,7 @@ static bool may_be_off(const struct site_state *s, const struct site_device *d)
     return false;
 }
 
-/* A page asks for each frame, so the first of a CallManager group or PG pair stands for the rest. */
+/* A page asks for each frame, so the first of a group or PG pair stands for the rest. */
 static uint32_t count_missing(const struct site_state *s, enum site_kind kind, struct causes *c)
 {
     struct group_set groups = {0};
@@ -292,8 +307,8 @@ static const char *callers_missing(const struct site_state *s, struct causes *c)
             explain_number(s, i, c);
         }
     }
-    if (c->n == 0) {
-        add_cause(c, "their calls reach no agent who is logged in");
+    if (c->n == 0 && !explain_split(s, c)) {
+        return NULL; /* nothing is broken: the agents of a number have not come to work */
     }
 
     const bool all = site_service_is_closed(s) || gateways == s->count[SITE_GATEWAYS];

@@ -143,6 +143,10 @@ static const char *loss_words(const struct topology *t, const struct event *e)
         return "kept talking without ";
     }
 
+    if (e->reason == REASON_NO_QUORUM) {
+        return "gave up waiting for the lease of ";
+    }
+
     /* The reset of a duplicate leaves the connection up, and the device logs the same event. */
     return topology_has_islands(t) ? "lost the registration with " : "lost the connection to ";
 }

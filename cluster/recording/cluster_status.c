@@ -384,6 +384,9 @@ static bool nodes_healthy(const struct cluster_status *s, const struct topology 
         if (p->ctimanager && !n->ctimanager) {
             return not_healthy(why, "the CTI Manager of %s is down", p->name);
         }
+        if (!n->lease && !proc_id_some(s->leader) && !topology_has_islands(t)) {
+            break; /* the cause is named below */
+        }
         if (!n->lease) {
             return not_healthy(why, "%s %s", p->name,
                                topology_has_islands(t) ? "is in an island without a quorum"

@@ -39,6 +39,16 @@ first_line_has() { [[ "$("$REHOME" status | head -1)" == *"$1"* ]]; }
     eventually 20 first_line_has "and all callers have no service (the devices cannot reach sub1 or sub2"
 }
 
+@test "partition tells how phones and the PG leave a node without a lease" {
+    needs_root
+    "$REHOME" up --topology small --backend netns --quiet
+    "$REHOME" raft transfer pub
+    run -0 "$REHOME" partition "pub / sub1"
+    echo "$output"
+    [[ "$output" == *"leave sub1, which has no lease"*"on sub2"*"pga reaches no phone"*"pgb active"* ]]
+    [[ "$output" != *"is gone"* && "$output" != *"all callers"* ]]
+}
+
 @test "a device counts as registered only if it knows that itself" {
     "$REHOME" up --topology small --quiet
     # Without a quorum, the registry keeps all devices at the dead node.

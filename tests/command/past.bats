@@ -211,6 +211,6 @@ END
     run -1 "$REHOME" status --run run --at fault+3s
     [[ "$output" == *"sub2 has no lease, quorum 2 of 3 kept"* ]]
     run -1 "$REHOME" status --run run --at fault+8s
-    [[ "$output" == *", 0 of 3 nodes have a lease"* && "$output" != *kept* ]]
+    [[ "$output" == *"there is no Raft leader, 0 of 3 nodes have a lease"* && "$output" != *kept* ]]
     [[ "${lines[1]}" == *" phones, "*" agents and all callers have no service (there is no Raft leader"* ]]
 }

@@ -145,7 +145,10 @@ static void summarise(struct narrate *u)
     }
 
     const uint32_t kept = u->effects.kept_calls;
-    if (kept > 0 || u->dropped > 0) {
+    if (kept == 0 && u->dropped > 0) {
+        put(u, at_us, "           %u %s dropped", u->dropped,
+            plural_of(u->dropped, "leg in setup was", "legs in setup were"));
+    } else if (kept > 0) {
         put(u, at_us, "           %u %s in a call and kept %s media; %u %s in setup %s dropped",
             kept, plural_of(kept, "was", "were"), plural_of(kept, "its", "their"), u->dropped,
             plural_of(u->dropped, "leg", "legs"), plural_of(u->dropped, "was", "were"));
@@ -177,6 +180,22 @@ static void on_fault(struct narrate *u, const struct event *e)
     }
 }
 
+static void on_device_lost(struct narrate *u, const struct event *e)
+{
+    /* A gateway without power is out of service, and has noticed nothing. */
+    if (u->noticed || e->reason == REASON_OUT_OF_SERVICE) {
+        return;
+    }
+
+    u->noticed = true;
+    if (e->reason == REASON_NO_QUORUM) {
+        add_line(u, e->at.us, "phones", "the idle ones leave %s, which has no lease",
+                 topology_name(u->topology, e->peer));
+    } else {
+        add_line(u, e->at.us, "phones", "the first ones notice that their CallManager is gone");
+    }
+}
+
 static void print_event(struct narrate *u, const struct event *e)
 {
     const char *who = topology_name(u->topology, e->proc);
@@ -203,6 +222,11 @@ static void print_event(struct narrate *u, const struct event *e)
     case EVENT_PROVIDER_DOWN:
         add_line(u, e->at.us, "pg", "%s lost its CTI Manager (%s)", who, reason_text(e->reason));
         break;
+    case EVENT_PG_STANDBY:
+        if (e->reason == REASON_OUTWEIGHED) {
+            add_line(u, e->at.us, "pg", "%s reaches no phone, and hands over", who);
+        }
+        break;
     case EVENT_PG_ACTIVE:
         add_line(u, e->at.us, "pg", "%s active, %lld %s", who,
                  (long long)event_pg_active_monitors(e),
@@ -212,11 +236,7 @@ static void print_event(struct narrate *u, const struct event *e)
         add_line(u, e->at.us, "service", "%s of %s started", e->text, who);
         break;
     case EVENT_DEVICE_LOST:
-        /* A gateway without power is out of service, and has noticed nothing. */
-        if (!u->noticed && e->reason != REASON_OUT_OF_SERVICE) {
-            u->noticed = true;
-            add_line(u, e->at.us, "phones", "the first ones notice that their CallManager is gone");
-        }
+        on_device_lost(u, e);
         break;
     default:
         break;

@@ -409,3 +409,15 @@ TEST_WITH(test_site_state__an_outage_without_a_pg_side_lasts_if_no_controller_ca
     happens(ICMA, (struct event){.kind = EVENT_PROCESS_STOP});
     assert_outage("(no PG side is active; no controller serves)", false);
 }
+
+TEST_WITH(test_site_state__an_agent_who_logs_out_causes_no_outage, set_up, tear_down)
+{
+    start_without_outage();
+
+    happens(PGA, (struct event){
+                     .kind = EVENT_AGENT_STATE, .device.v = 1, .value2 = AGENT_STATE_LOGGED_OFF});
+
+    const struct site_outage none = site_outage_of(&s);
+    assert_true(site_service_is_closed(&s));
+    assert_string_equal(none.text, "");
+}
