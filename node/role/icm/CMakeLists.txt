@@ -17,4 +17,6 @@ rehome_test(icm USES icm)
 rehome_test(majority USES icm)
 rehome_test(mds USES icm
     SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/role/icm_pair.c)
+rehome_test(mds_epochs USES icm
+    SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/role/icm_pair.c)
 rehome_test(router USES icm)
