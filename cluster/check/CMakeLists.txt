@@ -55,6 +55,7 @@ rehome_library(check FLOOR 4
         ledger/stays.c
         ledger/stored.c
         ledger/tracked.c
+        ledger/truncated.c
         ledger/twins.c
         promise/incident.c
         promise/promise.c

@@ -7,6 +7,7 @@
 #include "cluster/check/ledger/stays.h"
 #include "cluster/check/ledger/stored.h"
 #include "cluster/check/ledger/tracked.h"
+#include "cluster/check/ledger/truncated.h"
 #include "cluster/check/ledger/twins.h"
 
 #include "node/base/memory.h"
@@ -433,6 +434,11 @@ static enum ledger_class proven_class(const struct history *h, const struct evid
     }
     if (has_row(entry, e->tracked.unowed)) {
         return entry->rows_n > 1 ? LEDGER_DUPLICATE : LEDGER_UNEXPLAINED;
+    }
+    for (uint32_t i = 0; i < entry->rows_n; i++) {
+        if (truncated_without_cause(h, &h->rows[entry->rows[i]])) {
+            return LEDGER_UNEXPLAINED;
+        }
     }
     return has_row(entry, e->custody.altered) ? LEDGER_UNEXPLAINED : LEDGER_OK;
 }

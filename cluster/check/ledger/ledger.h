@@ -14,8 +14,8 @@
  *                PG side missed the leg (missed.h), tracked it and wrote no record (tracked.h), or
  *                wrote one that no logger has (custody.h)
  *   duplicate    more records than allowed or owed, or the same record twice (twins.h)
- *   unexplained  records of the wrong kind, a record that belongs to no leg, or one that was not
- *                stored as it was written
+ *   unexplained  records of the wrong kind, a record that belongs to no leg, one that was not
+ *                stored as it was written, or one that was cut without a cause (truncated.h)
  *
  * A SIP device has no log, so its legs are those that a PG side tracked, and the events alone show
  * whether a record is lost or doubled. */

@@ -1,5 +1,6 @@
 #include "cluster/check/ledger/missed.h"
 #include "cluster/check/ledger/tracked.h"
+#include "cluster/check/ledger/truncated.h"
 
 #include "tests/unit/check/ledger_fixture.h"
 
@@ -125,4 +126,92 @@ TEST(test_tracked__a_side_of_release_1_0_is_not_blamed_for_its_missing_events)
 {
     switched();
     assert_false(missed(leg_at(200, 3000)));
+}
+
+/* An event about the phone of leg_at. */
+static struct event *logs(struct proc_id proc, enum event_kind kind, int64_t at_ms)
+{
+    struct event *e = good_run_event(kind, proc, T + at_ms * GOOD_MS);
+    e->device = (struct device_id){7};
+    return e;
+}
+
+/* The side writes a truncated record of the leg of `tracks`, and a logger stores it. */
+static void cuts(struct proc_id side, int64_t at_ms)
+{
+    struct event *e = logs(side, EVENT_TCD_WRITTEN, at_ms);
+    e->call = (struct call_id){0x700};
+    e->reason = REASON_PROVIDER_LOST;
+    e->value = INT64_C(0x700) << 36;
+    e->value2 = 27;
+    strcpy(e->text, "partial");
+
+    row_at(false, true, at_ms);
+    good_rows[good.rows_n - 1].key = e->value;
+}
+
+/* pgb tracks a leg from T on, and `writer` cuts it after 3 s. */
+static void cut_by(struct proc_id writer)
+{
+    good_run_make();
+    leg_at(0, 5000);
+    tracks(GOOD_PGB, 0x700, 0);
+    cuts(writer, 3000);
+}
+
+static bool has_cause(void)
+{
+    good_run_finish();
+    const bool result = !truncated_without_cause(&good, &good_rows[good.rows_n - 1]);
+    history_free(&good);
+    return result;
+}
+
+TEST(test_tracked__a_truncated_record_needs_a_loss_between_its_call_and_itself)
+{
+    for (int64_t lost_ms = -1; lost_ms <= 3001; lost_ms += 1501) {
+        cut_by(GOOD_PGB);
+        logs(GOOD_FLEET, EVENT_DEVICE_LOST, lost_ms);
+        assert_int_equal(has_cause(), lost_ms == 1500);
+    }
+}
+
+TEST(test_tracked__only_a_node_of_the_call_explains_a_truncated_record)
+{
+    for (int own = 0; own < 2; own++) {
+        cut_by(GOOD_PGB);
+        good_run_fault(EVENT_FAULT, own ? GOOD_SUB2 : GOOD_PUB, "crash", T + 2000 * GOOD_MS);
+        assert_int_equal(has_cause(), own);
+    }
+}
+
+TEST(test_tracked__a_side_may_cut_a_leg_as_it_gives_up_but_not_earlier)
+{
+    for (int goes_on = 0; goes_on < 2; goes_on++) {
+        cut_by(GOOD_PGB);
+        if (goes_on) {
+            tracks(GOOD_PGB, 0x701, 3001);
+        }
+        good_run_event(EVENT_PG_STANDBY, GOOD_PGB, T + 3002 * GOOD_MS);
+        assert_int_equal(has_cause(), !goes_on);
+    }
+}
+
+TEST(test_tracked__a_standby_may_cut_a_leg_only_after_it_lost_its_peer)
+{
+    for (int lost = 0; lost < 2; lost++) {
+        cut_by(GOOD_PGA);
+        struct event *e = good_run_event(EVENT_LINK_DOWN, GOOD_PGA, T + 2000 * GOOD_MS);
+        e->peer = lost ? GOOD_PGB : GOOD_ICMA;
+        strcpy(e->text, lost ? "private" : "controller");
+        assert_int_equal(has_cause(), lost);
+    }
+}
+
+TEST(test_tracked__no_loss_cuts_a_leg_in_wrapup)
+{
+    cut_by(GOOD_PGB);
+    logs(GOOD_PGB, EVENT_AGENT_STATE, 1000)->value2 = AGENT_STATE_WORK_READY;
+    logs(GOOD_FLEET, EVENT_DEVICE_LOST, 2000);
+    assert_false(has_cause());
 }

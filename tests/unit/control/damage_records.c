@@ -5,13 +5,15 @@
 #include "cluster/check/history/sip_history.h"
 #include "cluster/check/invariant/client_facts.h"
 #include "cluster/check/ledger/ledger.h"
+#include "node/base/minmax.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
 #define S INT64_C(1000000)
 
-#define NEW_KEYS INT64_C(500000) /* more than any test run gives out */
+#define NEW_KEYS        INT64_C(500000) /* more than any test run gives out */
+#define DISPOSITION_CUT 27
 
 /* Cisco's message types. */
 enum { CONNECTION_CLEARED = 14, DIVERTED = 19, BEGIN_CALL = 23, AGENT_EVENT = 30 };
@@ -191,23 +193,98 @@ static bool written_later_again(struct damaged *d, const struct event *stored)
            write_again(d, stored, stored->value + tcd_key(NEW_KEYS, 0, 0), later_us);
 }
 
-static bool falsified(struct damaged *d, const struct event *stored)
+/* The loggers store the record with another outcome. */
+static void store_as(struct damaged *d, const struct history_row *row, uint32_t disposition,
+                     bool partial)
 {
     const struct history *h = d->sound;
-    const struct history_row *row = row_of(h, stored);
-    if (row == NULL) {
-        return false;
-    }
-
     for (size_t i = 0; i < h->rows_n; i++) {
         if (is_same_record(&h->rows[i], row)) {
-            d->rows[i].disposition += 100;
+            d->rows[i].disposition = disposition;
+            d->rows[i].partial = partial;
             seal(&d->rows[i]);
         }
     }
     for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
         if (is_about(h, e, EVENT_TCD_STORED, row) && e->value2 == row->recovery_key) {
             snprintf(damaged_event(d, e)->text, EVENT_TEXT_LEN, "%s", d->rows[row - h->rows].hash);
+        }
+    }
+}
+
+static bool falsified(struct damaged *d, const struct event *stored)
+{
+    const struct history_row *row = row_of(d->sound, stored);
+    if (row == NULL) {
+        return false;
+    }
+
+    store_as(d, row, row->disposition + 100, row->partial);
+    return true;
+}
+
+/* Whether a device of the call moved, or one of its nodes had a fault, before the record. */
+static bool call_was_hit(const struct history *h, const struct event *written)
+{
+    const struct proc_id manager = topology_proc_of(h->topology, written->proc)->ctimanager_node;
+    const int64_t until = written->at.us;
+    int64_t from = until;
+
+    for (const struct event *e = h->events; e <= written; e++) {
+        if (!call_id_eq(e->call, written->call) || !device_id_some(e->device)) {
+            continue;
+        }
+
+        /* The sessions of a node return a moment after its fault. */
+        from = min(from, e->at.us - S);
+        if (history_owner_since(h, e->device, from) != history_owner_since(h, e->device, until) ||
+            history_disturbed(h, history_owner(h, e->device, from), from, until)) {
+            return true;
+        }
+    }
+    return history_disturbed(h, manager, from, until) ||
+           history_disturbed(h, call_id_owner(written->call), from, until);
+}
+
+/* Whether the side could rightly have cut the leg instead. */
+static bool could_be_cut(const struct history *h, const struct event *written)
+{
+    /* A standby writes only after a loss. */
+    const struct event *tracked = last_of_call(h, written, EVENT_LEG_TRACKED);
+    if (tracked == NULL || !proc_id_eq(tracked->proc, written->proc)) {
+        return true;
+    }
+
+    /* No fault cuts a leg in wrap-up. */
+    const struct event *state = damage_last(h, written, written->device, EVENT_AGENT_STATE);
+    if (state != NULL && state > tracked && state->value2 == AGENT_STATE_WORK_READY) {
+        return false;
+    }
+    return call_was_hit(h, written);
+}
+
+/* The side itself errs, so its event agrees with the row. */
+static bool marked_as_cut(struct damaged *d, const struct event *stored)
+{
+    const struct history *h = d->sound;
+    const struct history_row *row = row_of(h, stored);
+    if (row == NULL || row->partial) {
+        return false;
+    }
+
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        if (is_about(h, e, EVENT_TCD_WRITTEN, row) && could_be_cut(h, e)) {
+            return false;
+        }
+    }
+
+    store_as(d, row, DISPOSITION_CUT, true);
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        if (is_about(h, e, EVENT_TCD_WRITTEN, row)) {
+            struct event *written = damaged_event(d, e);
+            written->value2 = DISPOSITION_CUT;
+            written->reason = rand_below(d->rand, 2) == 0 ? REASON_NODE_LOST : REASON_PROVIDER_LOST;
+            snprintf(written->text, sizeof written->text, "partial");
         }
     }
     return true;
@@ -459,6 +536,7 @@ const struct damage damage_records[] = {
     {"TCD-1", "a record is written again as a new call", EVENT_TCD_STORED, written_later_again,
      NULL},
     {"TCD-1", "a record changes on its way", EVENT_TCD_STORED, falsified, peer_died},
+    {"TCD-1", "a complete record is marked as cut", EVENT_TCD_STORED, marked_as_cut, tracker_died},
     {"TCD-2", "a stored record is amended", EVENT_TCD_STORED, amended, NULL},
     {"TCD-2", "a stored record vanishes", EVENT_TCD_STORED, vanishes, NULL},
     {"TCD-3", "one logger lacks a record", EVENT_TCD_STORED, one_logger_lacks, NULL},
