@@ -645,6 +645,12 @@ static uint64_t with_replaced_side(const struct history *h, const struct expect_
     return set | more;
 }
 
+bool expect_is_near_fault(const struct history *h, const struct expect_leg *what)
+{
+    const struct expect_faults effects = expect_faults_of(h, what);
+    return effects.faults > 0 || effects.switches > 0;
+}
+
 uint64_t expect_rows(const struct history *h, const struct expect_leg *what, uint64_t *ret_exact)
 {
     const struct expect_variant plain = {.early = EXPECT_EARLY_NEVER};

@@ -14,7 +14,10 @@
  * leg one complete record, or two if both sides were active.
  *
  * A call is tracked at a route point until it goes on to an agent, and then leaves no record at the
- * route point. */
+ * route point.
+ *
+ * Near a fault this prediction fails only the legs of release 1.0 (ledger.h), so it needs no cases
+ * for new faults. */
 #ifndef CLUSTER_CHECK_LEDGER_EXPECT_H
 #define CLUSTER_CHECK_LEDGER_EXPECT_H
 
@@ -69,5 +72,7 @@ struct expect_leg expect_at_point(const struct history *h, const struct history_
 /* The set of outcomes (EXPECT_BIT) that the leg may have. *ret_exact is the single outcome that
  * follows from the logged times without any tolerance. */
 uint64_t expect_rows(const struct history *h, const struct expect_leg *what, uint64_t *ret_exact);
+/* Whether a fault on the way of the leg, or a switch of its pair, may have affected it. */
+bool expect_is_near_fault(const struct history *h, const struct expect_leg *what);
 
 #endif

@@ -147,6 +147,15 @@ static void add_entries(const struct history *h, struct ledger *l, uint32_t inde
     }
 }
 
+/* The class of the entry, if its records are right. */
+static enum ledger_class class_as_recorded(const struct ledger_entry *entry)
+{
+    if (entry->rows_n == 0 && entry->none_due) {
+        return LEDGER_LEFT_OUT;
+    }
+    return class_of(entry->partials_n, entry->rows_n - entry->partials_n);
+}
+
 static enum ledger_class classify(const struct ledger_entry *entry)
 {
     uint32_t partial = min(entry->partials_n, (uint32_t)EXPECT_PARTIALS_MAX);
@@ -162,7 +171,7 @@ static enum ledger_class classify(const struct ledger_entry *entry)
             least = min(least, p + w);
             most = max(most, p + w);
             if (p == partial && w == whole) {
-                return p + w == 0 && entry->none_due ? LEDGER_LEFT_OUT : class_of(p, w);
+                return class_as_recorded(entry);
             }
         }
     }
@@ -443,6 +452,28 @@ static enum ledger_class proven_class(const struct history *h, const struct evid
     return has_row(entry, e->custody.altered) ? LEDGER_UNEXPLAINED : LEDGER_OK;
 }
 
+/* Whether the leg is right if proven_class finds nothing, whatever was predicted. */
+static bool evidence_decides(const struct history *h, const struct ledger_entry *entry)
+{
+    const struct history_leg *leg = &h->legs[entry->leg];
+    if (!missed_would_show(h, leg, entry->pair)) {
+        return false;
+    }
+
+    /* A leg that no side tracked leaves no evidence, so it needs a fault that could hide it. */
+    if (class_as_recorded(entry) == LEDGER_UNSEEN) {
+        return explains_unseen(h, entry);
+    }
+
+    const struct expect_leg whole = {.leg = leg,
+                                     .pair = entry->pair,
+                                     .device = device_of(h, entry),
+                                     .at_point = entry->at_route_point,
+                                     .begin_us = leg->begin_us,
+                                     .end_us = leg->end_us};
+    return expect_is_near_fault(h, &whole);
+}
+
 /* Compare the records of a leg with those that it should have. Returns why the leg is excused, or
  * NULL. */
 static const char *judge_leg(const struct history *h, struct ledger_entry *entry)
@@ -462,6 +493,10 @@ static const char *judge_leg(const struct history *h, struct ledger_entry *entry
     if (entry->predicted == LEDGER_LEFT_OUT) {
         entry->found = LEDGER_LEFT_OUT;
         return "no PG side was active yet, or a SIP phone transferred the call";
+    }
+
+    if (bad && evidence_decides(h, entry)) {
+        entry->found = class_as_recorded(entry);
     }
     return entry->found == LEDGER_UNSEEN ? "after a fault, no side that tracked the leg was left"
                                          : NULL;

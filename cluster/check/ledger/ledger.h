@@ -17,6 +17,9 @@
  *   unexplained  records of the wrong kind, a record that belongs to no leg, one that was not
  *                stored as it was written, or one that was cut without a cause (truncated.h)
  *
+ * Near a fault, the times do not tell in which order a PG side heard of things. There the events
+ * decide whether a leg is wrong, unless its side is of release 1.0 and does not log enough.
+ *
  * A SIP device has no log, so its legs are those that a PG side tracked, and the events alone show
  * whether a record is lost or doubled. */
 #ifndef CLUSTER_CHECK_LEDGER_LEDGER_H

@@ -143,3 +143,23 @@ bool missed_by_pair(const struct history *h, const struct history_leg *leg, uint
     }
     return false;
 }
+
+/* Whether the side that was the last to take control before `at` logs what it tracks. */
+static bool pair_logs_legs(const struct history *h, uint32_t pair, int64_t at)
+{
+    const struct event *last = NULL;
+
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        const struct event *active = history_last(h, EVENT_PG_ACTIVE, id, history_from(h, at));
+        if (topology_proc_of(h->topology, id)->pair == pair &&
+            index_of(h, active) > index_of(h, last)) {
+            last = active;
+        }
+    }
+    return last != NULL && logs_legs(h, last);
+}
+
+bool missed_would_show(const struct history *h, const struct history_leg *leg, uint32_t pair)
+{
+    return pair_logs_legs(h, pair, leg->begin_us) && pair_logs_legs(h, pair, leg->end_us);
+}

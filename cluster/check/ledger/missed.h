@@ -10,5 +10,7 @@
 /* Whether a side of the pair missed the leg. Sides of release 1.0 do not log what they track, so
  * the answer for them is no. */
 bool missed_by_pair(const struct history *h, const struct history_leg *leg, uint32_t pair);
+/* Whether the sides that had control at the begin and at the end of the leg log what they track. */
+bool missed_would_show(const struct history *h, const struct history_leg *leg, uint32_t pair);
 
 #endif

@@ -639,13 +639,14 @@ TEST(test_ledger_faults__only_a_dead_owner_lets_a_leg_outlive_its_hangup)
             row_at(false, !second, second ? 4000 : 300);
             struct history_row *row = &good_rows[good.rows_n - 1];
             row->call = call;
-
-            struct event *e = good_run_event(EVENT_LEG_TRACKED, second ? GOOD_PGA : GOOD_PGB,
-                                             T + (second ? 2490 : -5000) * GOOD_MS);
-            e->call = call;
-            e->device = good_legs[leg].device;
-            e->value = row->key;
+            row->key += (int64_t)second << 36;
         }
+
+        /* The first side is of release 1.0, so the prediction decides. */
+        struct event *e = good_run_event(EVENT_LEG_TRACKED, GOOD_PGA, T + 2490 * GOOD_MS);
+        e->call = call;
+        e->device = good_legs[leg].device;
+        e->value = good_rows[good.rows_n - 1].key;
         assert_int_equal(found_at(leg), dead ? LEDGER_SPLIT : LEDGER_DUPLICATE);
     }
 }
