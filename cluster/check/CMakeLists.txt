@@ -46,17 +46,17 @@ rehome_library(check FLOOR 4
         invariant/linear.c
         invariant/operations.c
         ledger/custody.c
+        ledger/duplicates.c
         ledger/expect.c
         ledger/expect_faults.c
+        ledger/expect_queue.c
         ledger/expect_sequence.c
         ledger/ledger.c
         ledger/match.c
         ledger/missed.c
-        ledger/stays.c
         ledger/stored.c
         ledger/tracked.c
         ledger/truncated.c
-        ledger/twins.c
         promise/incident.c
         promise/promise.c
         promise/promise_agents.c

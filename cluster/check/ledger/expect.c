@@ -75,10 +75,21 @@ struct expect_leg expect_at_phone(const struct history_leg *leg, uint32_t pair)
 /* Whether a call with this end reason never reached the route point, and so has no call record. */
 static bool never_offered(enum reason reason)
 {
-    return reason == REASON_UNREGISTERED || reason == REASON_BUSY || reason == REASON_NO_QUORUM ||
-           reason == REASON_THROTTLED || reason == REASON_UNKNOWN_NUMBER || reason == REASON_FULL ||
-           reason == REASON_NOT_OWNER || reason == REASON_OLD_EPOCH ||
-           reason == REASON_DROPPED_IN_SETUP || reason == REASON_SHUTDOWN;
+    switch ((int)reason) {
+    case REASON_UNREGISTERED:
+    case REASON_BUSY:
+    case REASON_NO_QUORUM:
+    case REASON_THROTTLED:
+    case REASON_UNKNOWN_NUMBER:
+    case REASON_FULL:
+    case REASON_NOT_OWNER:
+    case REASON_OLD_EPOCH:
+    case REASON_DROPPED_IN_SETUP:
+    case REASON_SHUTDOWN:
+        return true;
+    default:
+        return false;
+    }
 }
 
 /* Whether the node's CallManager was dead at `at`; a hang does not count. */
@@ -86,8 +97,8 @@ static bool is_dead(const struct history *h, struct proc_id node, int64_t at)
 {
     for (HISTORY_OUTAGES(i, h, at, at)) {
         const struct history_outage *o = &h->outages[i];
-        if (proc_id_eq(o->proc, node) && expect_takes_callmanager(h, o) && !history_hangs(o) &&
-            o->from <= at && at < o->until) {
+        const bool kills = expect_takes_callmanager(h, o) && !history_hangs(o);
+        if (kills && proc_id_eq(o->proc, node) && at < o->until) {
             return true;
         }
     }
@@ -137,8 +148,12 @@ static bool was_routed(const struct history *h, const struct expect_leg *what,
         if (e->at.us > by) {
             return false;
         }
-        if (e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL && call_id_eq(e->call, leg->call) &&
-            (!agent_id_some(agent) || e->value == agent.v)) {
+        if (e->kind != EVENT_ROUTED || !call_id_eq(e->call, leg->call)) {
+            continue;
+        }
+
+        const bool to_agent = !agent_id_some(agent) || e->value == agent.v;
+        if (e->value2 == ROUTE_LABEL && to_agent) {
             return true;
         }
     }
@@ -153,7 +168,7 @@ static void note_ring(const struct history *h, struct expect_leg *what, struct a
     const struct history_leg *leg = what->leg;
     if (what->begin_us > leg->begin_us &&
         (at < what->begin_us || !was_routed(h, what, agent, h->end_us))) {
-        return; /* that ended an earlier stay at the route point */
+        return; /* that ended an earlier visit to the route point */
     }
 
     if (at <= leg->end_us) {
@@ -207,9 +222,13 @@ static void note_sip_rings(const struct history *h, struct expect_leg *what)
     const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
     for (uint32_t i = 0; i < row.n && h->topology->sip_n > 0; i++) {
         const struct event *e = &h->events[row.at[i]];
+        const bool rings = e->kind == EVENT_CALL_BEGIN && e->value == CALL_RANG;
+        if (!rings || !call_id_eq(e->call, call) || !sip_history_is(h, e->device)) {
+            continue;
+        }
+
         struct agent_info agent;
-        if (e->kind == EVENT_CALL_BEGIN && e->value == CALL_RANG && call_id_eq(e->call, call) &&
-            sip_history_is(h, e->device) && !rang_at_old_node(h, what->leg, e->at.us) &&
+        if (!rang_at_old_node(h, what->leg, e->at.us) &&
             topology_agent_by_device(h->topology, e->device, &agent)) {
             note_ring(h, what, agent.id, e->at.us);
         }
@@ -304,8 +323,14 @@ static int64_t missed_hangup_us(const struct history *h, const struct expect_leg
     struct key_index_row row = key_index_of(&h->index.legs_by_call, what->leg->call.v);
     for (uint32_t i = 0; i < row.n && what->leg->preserved && !what->at_point; i++) {
         const struct history_leg *other = &h->legs[row.at[i]];
-        if (other != what->leg && other->reason == REASON_HUNG_UP && !other->preserved &&
-            other->end_us > what->begin_us && other->end_us < what->end_us &&
+
+        /* The hang-up of a preserved leg reaches no CallManager. */
+        if (other == what->leg || other->reason != REASON_HUNG_UP || other->preserved) {
+            continue;
+        }
+
+        const bool during_leg = other->end_us > what->begin_us && other->end_us < what->end_us;
+        if (during_leg &&
             near_callmanager_fault(h, what, other->end_us, other->end_us + expect_slack_us(h))) {
             return other->end_us;
         }
@@ -406,16 +431,20 @@ int64_t expect_detection_us(const struct history *h)
     return t->jtapi_heartbeat.us * t->cti_misses + EXPECT_SLACK_US;
 }
 
+static bool is_side_of(const struct history *h, struct proc_id proc, uint32_t pair)
+{
+    const struct topology_proc *p = topology_proc_of(h->topology, proc);
+    return p != NULL && p->kind == PROC_PG && p->pair == pair;
+}
+
 /* Whether a side of the PG pair was unresponsive at `at` without having closed its connections: it
  * hung or lost power. An agent's desktop may have been connected to that side. */
 static bool side_silent(const struct history *h, uint32_t pair, int64_t at)
 {
     for (HISTORY_OUTAGES(i, h, at, at)) {
         const struct history_outage *o = &h->outages[i];
-        const struct topology_proc *p = topology_proc_of(h->topology, o->proc);
         bool silent = !o->degraded && fault_row(o->fault)->notice == FAULT_NOTICE_SILENCE;
-        if (p != NULL && p->kind == PROC_PG && p->pair == pair && silent && o->from <= at &&
-            at < o->until) {
+        if (is_side_of(h, o->proc, pair) && silent && at < o->until) {
             return true;
         }
     }
@@ -457,18 +486,16 @@ static bool unsaved(const struct history *h, uint32_t pair, int64_t from, int64_
 {
     for (HISTORY_OUTAGES(i, h, from, until)) {
         const struct history_outage *disk = &h->outages[i];
-        const struct topology_proc *p = topology_proc_of(h->topology, disk->proc);
-        if (p == NULL || p->kind != PROC_PG || p->pair != pair ||
-            fault_row(disk->fault)->target != FAULT_TARGET_DISK || disk->from > until ||
-            disk->until < from) {
+        if (!is_side_of(h, disk->proc, pair) ||
+            fault_row(disk->fault)->target != FAULT_TARGET_DISK) {
             continue;
         }
 
         int64_t stored = history_plus(disk->until, RETRY_US);
         for (HISTORY_OUTAGES(k, h, from, stored)) {
             const struct history_outage *o = &h->outages[k];
-            if (proc_id_eq(o->proc, disk->proc) && !o->degraded && !history_hangs(o) &&
-                o->from >= from && o->from <= stored) {
+            const bool dies = !o->degraded && !history_hangs(o);
+            if (dies && proc_id_eq(o->proc, disk->proc) && o->from >= from) {
                 return true;
             }
         }

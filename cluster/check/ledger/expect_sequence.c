@@ -162,9 +162,21 @@ uint64_t expect_sequence_outcome(const struct history *h, const struct expect_le
     }
 
     partial += cuts_of_point(h, what, in_view, last, v.delivered == EXPECT_DELIVERED_ALL);
-    bool whole = cut >= end && !what->went_on;
-    bool is_cut = cut < end && !(v.missing && cut_unwritten(h, what, cut));
-    partial += is_cut || (whole && v.no_whole && !what->at_point);
-    whole = whole && !v.no_whole;
-    return EXPECT_BIT(partial, whole);
+
+    /* The phone lost its CallManager first. The side may have died with that record. */
+    if (cut < end) {
+        const bool written = !v.missing || !cut_unwritten(h, what, cut);
+        return EXPECT_BIT(partial + written, 0);
+    }
+
+    /* The last record of such a call is the agent's. */
+    if (what->went_on) {
+        return EXPECT_BIT(partial, 0);
+    }
+
+    /* A failure at the end truncates the record of a phone. A route point then gets none. */
+    if (v.no_whole) {
+        return EXPECT_BIT(partial + !what->at_point, 0);
+    }
+    return EXPECT_BIT(partial, 1);
 }

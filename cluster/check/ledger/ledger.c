@@ -2,13 +2,13 @@
 
 #include "cluster/check/history/sip_history.h"
 #include "cluster/check/ledger/custody.h"
+#include "cluster/check/ledger/duplicates.h"
+#include "cluster/check/ledger/expect_queue.h"
 #include "cluster/check/ledger/match.h"
 #include "cluster/check/ledger/missed.h"
-#include "cluster/check/ledger/stays.h"
 #include "cluster/check/ledger/stored.h"
 #include "cluster/check/ledger/tracked.h"
 #include "cluster/check/ledger/truncated.h"
-#include "cluster/check/ledger/twins.h"
 
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -86,7 +86,7 @@ static bool before_the_start(const struct history *h, const struct history_leg *
     struct history_span span = history_windows(h, pair, leg->begin_us, end);
     for (uint32_t i = span.first; i < span.first + span.n; i++) {
         const struct history_window *w = &h->windows[i];
-        if (!w->injected && leg->begin_us < w->until && (leg->open || leg->end_us > w->from)) {
+        if (!w->injected && leg->begin_us < w->until && end > w->from) {
             return true;
         }
     }
@@ -98,12 +98,12 @@ static void add_entry(const struct history *h, struct ledger *l, uint32_t index,
 {
     struct ledger_entry *entry = &l->entries[l->entries_n++];
     uint64_t exact = 0;
-    const uint64_t outcomes = stays_rows(h, what, &exact);
+    const uint64_t outcomes = expect_queue_rows(h, what, &exact);
+    const bool routed = what->went_on || what->rang_late || what->sent_on;
     *entry = (struct ledger_entry){.leg = index,
                                    .pair = what->pair,
                                    .at_route_point = what->at_point,
-                                   .none_due = what->went_on || what->rang_late || what->sent_on ||
-                                               what->never_offered,
+                                   .none_due = routed || what->never_offered,
                                    .found = LEDGER_LEFT_OUT};
 
     entry->outcomes = outcomes;
@@ -265,8 +265,15 @@ static bool messages_disrupted(const struct history *h, int64_t from, int64_t un
         const struct history_outage *o = &h->outages[i];
         int64_t effects_end = history_plus(o->until, expect_detection_us(h));
         enum proc_kind kind = history_kind(h, o->proc);
-        if ((kind == PROC_FLEET || kind == PROC_NODE) && o->from < until && from < effects_end &&
-            fault_row(o->fault)->target != FAULT_TARGET_CLOCK) {
+        if (kind != PROC_FLEET && kind != PROC_NODE) {
+            continue;
+        }
+
+        /* No timer runs by the wall clock. */
+        if (fault_row(o->fault)->target == FAULT_TARGET_CLOCK) {
+            continue;
+        }
+        if (o->from < until && from < effects_end) {
             return true;
         }
     }
@@ -313,25 +320,33 @@ static struct device_id device_of(const struct history *h, const struct ledger_e
 }
 
 /* Whether the process carries the news of the entry's leg to a PG side, or is such a side. */
-static bool is_on_the_way(const struct history *h, const struct ledger_entry *entry,
-                          struct proc_id proc)
+static bool carries_news(const struct history *h, const struct ledger_entry *entry,
+                         struct proc_id proc)
 {
     const struct history_leg *leg = &h->legs[entry->leg];
     const struct device_id device = device_of(h, entry);
 
+    /* A fault of the network that names no process is one of all. */
+    if (!proc_id_some(proc) || history_kind(h, proc) == PROC_FLEET) {
+        return true;
+    }
+
     /* A node that wakes may ring a phone and reset it in one frame. */
-    if (!proc_id_some(proc) || history_kind(h, proc) == PROC_FLEET ||
-        proc_id_eq(proc, history_leg_server(h, leg, leg->begin_us - 1)) ||
-        proc_id_eq(proc, call_id_owner(leg->call)) ||
-        proc_id_eq(proc, history_leg_server(h, leg, leg->begin_us)) ||
+    if (proc_id_eq(proc, history_leg_server(h, leg, leg->begin_us - 1)) ||
+        proc_id_eq(proc, history_leg_server(h, leg, leg->begin_us))) {
+        return true;
+    }
+
+    /* The owner of the call reports to the owner of the device, which tells the CTI Managers. */
+    if (proc_id_eq(proc, call_id_owner(leg->call)) ||
         proc_id_eq(proc, history_owner(h, device, leg->begin_us))) {
         return true;
     }
 
     for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
         const struct topology_proc *p = topology_proc_of(h->topology, id);
-        if (p->kind == PROC_PG && p->pair == entry->pair &&
-            (proc_id_eq(proc, id) || proc_id_eq(proc, p->ctimanager_node))) {
+        const bool is_side = p->kind == PROC_PG && p->pair == entry->pair;
+        if (is_side && (proc_id_eq(proc, id) || proc_id_eq(proc, p->ctimanager_node))) {
             return true;
         }
     }
@@ -359,12 +374,21 @@ static bool explains_unseen(const struct history *h, const struct ledger_entry *
 
     for (HISTORY_OUTAGES(i, h, since, due)) {
         const struct history_outage *o = &h->outages[i];
-        bool dies = proc_id_eq(o->proc, owner) && o->service != SERVICE_CTIMANAGER &&
-                    o->from > leg->begin_us - expect_slack_us(h) &&
-                    o->from < leg->begin_us + expect_slack_us(h);
-        bool silent = history_silences(o) && o->fault != FAULT_CLOCK && o->from <= due &&
-                      o->until >= since && is_on_the_way(h, entry, o->proc);
-        if (o->injected && (dies || silent)) {
+        if (!o->injected) {
+            continue;
+        }
+
+        /* The CallManager died before it could report the leg. */
+        const bool hits_owner = proc_id_eq(o->proc, owner) && o->service != SERVICE_CTIMANAGER;
+        const bool at_begin = o->from > leg->begin_us - expect_slack_us(h) &&
+                              o->from < leg->begin_us + expect_slack_us(h);
+        if (hits_owner && at_begin) {
+            return true;
+        }
+
+        /* The report was held up on its way. */
+        const bool delays = history_silences(o) && o->fault != FAULT_CLOCK;
+        if (delays && carries_news(h, entry, o->proc)) {
             return true;
         }
     }
@@ -413,7 +437,7 @@ struct evidence {
     struct stored stored;
     struct custody custody;
     struct tracked tracked;
-    bool *repeats; /* twins_find */
+    bool *repeats; /* duplicates_find */
 };
 
 /* Whether one of the entry's rows has the flag. */
@@ -577,7 +601,7 @@ static void judge(const struct history *h, const struct evidence *e, struct ledg
 
 static void judge_all(const struct history *h, struct ledger *l)
 {
-    struct evidence e = {.repeats = twins_find(h)};
+    struct evidence e = {.repeats = duplicates_find(h)};
     stored_find(h, &e.stored);
     custody_find(h, &e.custody);
     l->awaited = e.custody.awaited;

@@ -18,9 +18,16 @@ static bool logs_legs(const struct history *h, const struct event *active)
     const struct event *before = history_last(h, EVENT_LEG_TRACKED, active->proc, place);
     const struct event *after = history_next(h, EVENT_LEG_TRACKED, active->proc, place);
 
-    return h->exact ||
-           (before != NULL && incarnation_eq(before->incarnation, active->incarnation)) ||
-           (after != NULL && incarnation_eq(after->incarnation, active->incarnation));
+    /* A simulation runs no side of release 1.0. */
+    if (h->exact) {
+        return true;
+    }
+
+    /* A restart may be an upgrade, so only the same incarnation counts. */
+    if (before != NULL && incarnation_eq(before->incarnation, active->incarnation)) {
+        return true;
+    }
+    return after != NULL && incarnation_eq(after->incarnation, active->incarnation);
 }
 
 /* When the side logged the end of the activation, or started again. */

@@ -7,6 +7,7 @@
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -251,11 +252,11 @@ static bool way_was_sound(const struct history *h, const struct event *tracked, 
 {
     const struct proc_id owner = history_owner(h, tracked->device, tracked->at.us);
     const struct proc_id manager = topology_proc_of(h->topology, tracked->proc)->ctimanager_node;
+    const uint64_t path = proc_set_of(call_id_owner(tracked->call)) | proc_set_of(owner) |
+                          proc_set_of(manager) | proc_set_of(tracked->proc);
 
     for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
-        const bool on_the_way = history_kind(h, id) == PROC_FLEET || proc_id_eq(id, owner) ||
-                                proc_id_eq(id, manager) || proc_id_eq(id, tracked->proc) ||
-                                proc_id_eq(id, call_id_owner(tracked->call));
+        const bool on_the_way = history_kind(h, id) == PROC_FLEET || proc_set_has(path, id);
         if (on_the_way && !history_healthy(h, id, from, until - 1)) {
             return false;
         }
@@ -317,8 +318,11 @@ static bool was_due(const struct history *h, const struct event *tracked, int64_
         history_next(h, EVENT_PG_STANDBY, tracked->proc, index_of(h, tracked));
     const bool drained = tracked->at.us < h->delivered_us && h->delivered_us <= until;
 
-    if ((standby != NULL && index_of(h, standby) < end) || agent_was_free(h, tracked, end) ||
-        was_cut(h, tracked, end)) {
+    /* A side that gives up writes the records of all its legs. */
+    if (standby != NULL && index_of(h, standby) < end) {
+        return true;
+    }
+    if (agent_was_free(h, tracked, end) || was_cut(h, tracked, end)) {
         return true;
     }
     return !is_in_wrapup(h, tracked, end) && (drained || heard_the_end(h, tracked, until));
@@ -403,8 +407,16 @@ static bool peer_owes(const struct history *h, const struct event *tracked, int6
         active = again;
     }
 
-    if (synced == NULL || active == NULL || (resigned != NULL && resigned > synced) ||
-        lost_copy(h, peer, index_of(h, synced), death) || slept(h, synced, active)) {
+    /* The peer never had a copy, or never came to use it. */
+    if (synced == NULL || active == NULL) {
+        return false;
+    }
+
+    /* Its copy is of an earlier activation. */
+    if (resigned != NULL && resigned > synced) {
+        return false;
+    }
+    if (lost_copy(h, peer, index_of(h, synced), death) || slept(h, synced, active)) {
         return false;
     }
 

@@ -1,4 +1,4 @@
-#include "cluster/check/ledger/twins.h"
+#include "cluster/check/ledger/duplicates.h"
 
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -8,7 +8,7 @@
 
 #define SAME_TIME_US 1000 /* a time is converted from a wall clock, with some error */
 
-/* By all that twins share, except their time. */
+/* By all that duplicates share, except their time. */
 static int by_content(const struct history_row *x, const struct history_row *y)
 {
     const int64_t fields[][2] = {{x->pair, y->pair},
@@ -38,7 +38,7 @@ static int by_content_and_time(const void *a, const void *b)
     return x->at_us != y->at_us ? compare(x->at_us, y->at_us) : compare(x->key, y->key);
 }
 
-bool *twins_find(const struct history *h)
+bool *duplicates_find(const struct history *h)
 {
     bool *repeats = memory_new(h->rows_n + 1, sizeof repeats[0]);
     const struct history_row **order = memory_new(h->rows_n + 1, sizeof *order);

@@ -1,4 +1,4 @@
-#include "cluster/check/ledger/stays.h"
+#include "cluster/check/ledger/expect_queue.h"
 
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
@@ -21,15 +21,15 @@ static uint64_t sum_of(uint64_t one, uint64_t other)
     return sum;
 }
 
-static void add_stay(const struct history *h, const struct expect_leg *stay, uint64_t *set,
-                     uint64_t *exact)
+static void add_visit(const struct history *h, const struct expect_leg *visit, uint64_t *set,
+                      uint64_t *exact)
 {
     uint64_t own = 0;
-    *set = sum_of(*set, expect_rows(h, stay, &own));
+    *set = sum_of(*set, expect_rows(h, visit, &own));
     *exact = sum_of(*exact, own);
 }
 
-uint64_t stays_rows(const struct history *h, struct expect_leg *what, uint64_t *ret_exact)
+uint64_t expect_queue_rows(const struct history *h, struct expect_leg *what, uint64_t *ret_exact)
 {
     if (!what->at_point) {
         return expect_rows(h, what, ret_exact);
@@ -48,10 +48,10 @@ uint64_t stays_rows(const struct history *h, struct expect_leg *what, uint64_t *
 
         what->went_on = true;
         what->end_us = min(what->end_us, e->at.us);
-        add_stay(h, what, &set, ret_exact);
+        add_visit(h, what, &set, ret_exact);
         *what = expect_at_point(h, what->leg, what->pair, what->device, e->at.us);
     }
 
-    add_stay(h, what, &set, ret_exact);
+    add_visit(h, what, &set, ret_exact);
     return set;
 }
