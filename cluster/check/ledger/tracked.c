@@ -173,6 +173,25 @@ static int64_t left_us(const struct history *h, struct device_id device, struct 
     return at;
 }
 
+/* When the side's CTI Manager learned that the route point of the leg had lost its node; or
+ * FOREVER. In an island it does not go by the registry. */
+static int64_t point_lost_us(const struct history *h, const struct event *tracked)
+{
+    if (topology_has_islands(h->topology)) {
+        return HISTORY_FOREVER;
+    }
+
+    const struct proc_id manager = topology_proc_of(h->topology, tracked->proc)->ctimanager_node;
+    const struct event *e;
+    for (uint32_t i = history_owner_since(h, tracked->device, tracked->at.us);
+         (e = history_owner_change(h, tracked->device, i)) != NULL; i++) {
+        if (proc_id_eq(e->proc, manager) && !proc_id_some(e->peer)) {
+            return e->at.us;
+        }
+    }
+    return HISTORY_FOREVER;
+}
+
 /* When the leg was surely over. A route point logs nothing, so its leg ends with the last party. */
 static int64_t ended_us(const struct history *h, const struct event *tracked)
 {
@@ -188,7 +207,12 @@ static int64_t ended_us(const struct history *h, const struct event *tracked)
             last = max(last, left_us(h, e->device, e->call));
         }
     }
-    return last != INT64_MIN ? max(last, tracked->at.us) : HISTORY_FOREVER;
+
+    /* Nobody logs the end of a SIP caller whose node has died. */
+    if (last == INT64_MIN || last == HISTORY_FOREVER) {
+        return point_lost_us(h, tracked);
+    }
+    return max(last, tracked->at.us);
 }
 
 /* Whether the router sent the call on from the leg's route point, by a time. */

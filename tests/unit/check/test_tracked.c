@@ -243,3 +243,24 @@ TEST(test_tracked__near_a_fault_the_events_overrule_the_prediction)
         assert_int_equal(found_at(leg_at(0, 5000)), cases[i].found);
     }
 }
+
+/* As when a SIP phone calls, and its node dies with the route point. */
+TEST(test_tracked__a_lost_route_point_ends_the_leg_of_a_caller_that_logs_no_end)
+{
+    for (int lost = 0; lost < 2; lost++) {
+        struct tracked tracked;
+        good_run_make();
+        const struct device_id point = topology_route_point(&good_topology, 0);
+        struct event *e = good_run_event(EVENT_LEG_TRACKED, GOOD_PGB, T);
+        e->call = (struct call_id){0x700};
+        e->device = point;
+        e->value = INT64_C(0x700) << 36;
+        good_run_event(EVENT_OWNER_CHANGED, GOOD_SUB2, lost ? T + 1 : T - 1)->device = point;
+        good_run_finish();
+
+        tracked_find(&good, &tracked);
+        assert_int_equal(tracked.unwritten_n, lost);
+        tracked_free(&tracked);
+        history_free(&good);
+    }
+}
