@@ -3,6 +3,7 @@
 #include "cluster/check/history/claims.h"
 #include "cluster/check/history/sip_history.h"
 #include "cluster/check/history/ways.h"
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 /* How long the loss of a phone may take to reach the router, through registry, CTI and PG. */
@@ -199,6 +200,19 @@ static bool was_taken(const struct history *h, struct device_id device, uint32_t
     return !topology_has_islands(h->topology) || history_owner_given(h, device, at)->at.us >= since;
 }
 
+/* Whether the node had the device's newest row in a snapshot, well before `at`. It logs no entry
+ * that it gets in that way, so `applied`, the last one that it did log, is out of date. */
+static bool caught_up(const struct history *h, const struct event *applied, int64_t at)
+{
+    const struct event *newest = history_owner_given(h, applied->device, at);
+    const struct event *snapshot =
+        history_last(h, EVENT_RAFT_SNAPSHOT, applied->proc, history_from(h, at - DELAY_US));
+    if (newest == NULL || snapshot == NULL || snapshot < applied) {
+        return false;
+    }
+    return event_raft_snapshot_index(snapshot) >= event_owner_changed_index(newest);
+}
+
 /* Whether the node of the side's CTI Manager had not yet applied the registration under `epoch`, or
  * had only just done so. The CTI Manager then still reports the loss before it. A follower whose
  * disk stalls applies nothing, and then everything at once. */
@@ -212,9 +226,14 @@ static bool node_lagged(const struct history *h, struct proc_id side, struct dev
 
     for (uint32_t i = history_owner_since(h, device, at + 1); i > 0; i--) {
         const struct event *e = history_owner_change(h, device, i - 1);
-        if (proc_id_eq(e->proc, p->ctimanager_node)) {
-            return e->epoch < epoch || (e->epoch == epoch && at - e->at.us <= DELAY_US);
+        if (!proc_id_eq(e->proc, p->ctimanager_node)) {
+            continue;
         }
+
+        if (e->epoch < epoch) {
+            return !caught_up(h, e, at);
+        }
+        return e->epoch == epoch && at - e->at.us <= DELAY_US;
     }
     return false;
 }

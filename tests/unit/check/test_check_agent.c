@@ -386,6 +386,36 @@ TEST(test_check_agent__agt_1_allows_a_logout_caused_by_a_lagging_replica)
     }
 }
 
+TEST(test_check_agent__a_replica_that_caught_up_by_a_snapshot_excuses_no_logout)
+{
+    const struct {
+        int64_t index, at_ms;
+        enum verdict verdict;
+    } snapshots[] = {
+        {900, 45000, VERDICT_FAIL}, {899, 45000, VERDICT_PASS}, {900, 64999, VERDICT_PASS}};
+
+    for (size_t i = 0; i < sizeof snapshots / sizeof snapshots[0]; i++) {
+        good_run_make();
+        struct event *out = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGB, 65000 * GOOD_MS);
+        out->value = 5003;
+        out->value2 = 50003;
+        out->epoch = 7;
+        for (uint32_t lags = 0; lags < 2; lags++) {
+            struct event *e =
+                good_run_event(EVENT_OWNER_CHANGED, lags ? GOOD_SUB2 : GOOD_PUB, 40000 * GOOD_MS);
+            e->device.v = 3;
+            e->epoch = 7 - lags;
+            e->value = 900 - lags;
+        }
+        good_run_event(EVENT_RAFT_SNAPSHOT, GOOD_SUB2, snapshots[i].at_ms * GOOD_MS)->value =
+            snapshots[i].index;
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("AGT-1")->verdict, snapshots[i].verdict);
+        history_free(&good);
+    }
+}
+
 TEST(test_check_agent__agt_1_accepts_a_move_since_the_login_as_a_logout_cause)
 {
     good_run_make();
