@@ -125,6 +125,22 @@ static bool lost_device(const struct history *h, const struct cut *cut, struct d
     return false;
 }
 
+/* Whether two islands served the device. A CTI Manager drops its calls on hearing of the second. */
+static bool was_claimed_twice(const struct history *h, const struct cut *cut,
+                              struct device_id device)
+{
+    if (device.v > h->devices_n) {
+        return false;
+    }
+
+    const struct history_span span = h->claims_of[device.v];
+    uint32_t claims = 0;
+    for (uint32_t i = span.first; i < span.first + span.n; i++) {
+        claims += h->claims[i].from <= cut->until && cut->from <= h->claims[i].until;
+    }
+    return claims > 1;
+}
+
 static bool installed_snapshot(const struct history *h, const struct cut *cut, struct proc_id node)
 {
     for (const struct event *e = history_next(h, EVENT_RAFT_SNAPSHOT, node, cut->first);
@@ -151,8 +167,13 @@ static bool lost_node(const struct history *h, const struct cut *cut, struct pro
         return true;
     }
 
-    /* When a session returns, the nodes end the legs that only one of them has. */
     PROC_SET_EACH (peer, nodes & ~proc_set_of(node)) {
+        /* A bad link may deliver the news of a loss from before the call. */
+        if (ways_hindered(h, node, peer, cut->from, cut->until)) {
+            return true;
+        }
+
+        /* When a session returns, the nodes end the legs that only one of them has. */
         if (is_within(cut, ways_last(h, EVENT_LINK_DOWN, node, peer, LINK_SDL, cut->end)) ||
             is_within(cut, ways_last(h, EVENT_LINK_UP, node, peer, LINK_SDL, cut->end))) {
             return true;
@@ -175,7 +196,8 @@ static bool call_had_loss(const struct history *h, const struct cut *cut, struct
             continue;
         }
 
-        if (shows_failure(e) || lost_device(h, cut, e->device)) {
+        if (shows_failure(e) || lost_device(h, cut, e->device) ||
+            was_claimed_twice(h, cut, e->device)) {
             return true;
         }
         nodes |= proc_set_of(history_owner(h, e->device, cut->from));

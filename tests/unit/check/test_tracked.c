@@ -208,6 +208,18 @@ TEST(test_tracked__a_standby_may_cut_a_leg_only_after_it_lost_its_peer)
     }
 }
 
+TEST(test_tracked__a_second_claim_to_the_device_explains_a_truncated_record)
+{
+    for (int rival = 0; rival < 2; rival++) {
+        cut_by(GOOD_PGB);
+        good_topology.policies.partition = PARTITION_ISLANDS;
+        logs(GOOD_SUB2, EVENT_CLAIMED, -2000);
+        logs(GOOD_PUB, EVENT_CLAIMED, -2000);
+        logs(GOOD_PUB, EVENT_CLAIM_ENDED, rival ? 4000 : -1000);
+        assert_int_equal(has_cause(), rival);
+    }
+}
+
 TEST(test_tracked__no_loss_cuts_a_leg_in_wrapup)
 {
     cut_by(GOOD_PGB);
