@@ -372,7 +372,7 @@ static bool logged_out(struct damaged *d, const struct event *state)
 }
 
 /* A side that has just taken over may only now hear of an older cause. */
-static const char *cause_before_switch(const struct history *h, const struct event *state)
+static const char *cause_heard_late(const struct history *h, const struct event *state)
 {
     const int64_t at = state->at.us;
     const uint32_t pair = topology_proc_of(h->topology, state->proc)->pair;
@@ -382,6 +382,16 @@ static const char *cause_before_switch(const struct history *h, const struct eve
     if (span.n > 0 &&
         history_disturbed(h, node, h->windows[span.first].from - LOGOUT_CAUSE_US, at)) {
         return "the phone's node had had a fault shortly before the pair's switch";
+    }
+
+    /* A node that restarts applies old entries again. */
+    const struct proc_id manager = topology_proc_of(h->topology, state->proc)->ctimanager_node;
+    for (const struct event *e = damage_last(h, state, state->device, EVENT_OWNER_CHANGED);
+         e != NULL && e->at.us > at - 2 * S;
+         e = damage_last(h, e, state->device, EVENT_OWNER_CHANGED)) {
+        if (proc_id_eq(e->proc, manager)) {
+            return "the CTI Manager's node had only just applied the phone's registration";
+        }
     }
     return NULL;
 }
@@ -404,6 +414,6 @@ const struct damage damage_homes[] = {
     {"AGT-1", "a call is routed to an agent without a phone", EVENT_OWNER_CHANGED, routed_to_nobody,
      NULL},
     {"AGT-1", "an agent is logged out without cause", EVENT_AGENT_STATE, logged_out,
-     cause_before_switch},
+     cause_heard_late},
     {0},
 };
