@@ -434,8 +434,8 @@ static void change_membership(struct node *n, struct proc_id peer, const struct 
     done(n, peer, c->id, reason, replica_members_committed(&n->member.replica), why);
 }
 
-/* `with_leader`: not now, but when the leader's connection closes. A voter campaigns then anyway, so
- * it only has to insist. */
+/* `with_leader`: not now, but when the leader's connection closes. A voter campaigns then anyway,
+ * so it only has to insist. */
 static void time_out(struct node *n, struct proc_id peer, uint64_t id, bool with_leader)
 {
     if (with_leader) {

@@ -229,8 +229,8 @@ static const char *current_address(const struct replica *r, raft_id id, const ch
 
 /* All voters learn of a leader's crash at about the same time. On a slow network their requests
  * cross, each would win its pre-vote, and the vote would split. So a voter that grants a pre-vote
- * ends its early campaign, and waits for its timeout. Of two candidates with equal logs, which grant
- * each other's requests, the one with the lower id goes on. */
+ * ends its early campaign, and waits for its timeout. Of two candidates with equal logs, which
+ * grant each other's requests, the one with the lower id goes on. */
 static void give_way(struct replica *r, const struct raft_request_vote *granted)
 {
     const bool equal_logs =

@@ -439,7 +439,10 @@ void mesh_message(struct callmanager *cm, enum link link, struct proc_id peer,
     }
     if (link != LINK_SDL) {
         cm->rejected++;
-    } else if (msg->kind == MSG_SDL_OFFER) {
+        return;
+    }
+
+    if (msg->kind == MSG_SDL_OFFER) {
         take_offer(cm, peer, &msg->sdl_offer);
     } else if (msg->kind == MSG_SDL_OFFERED) {
         take_offered(cm, peer, &msg->sdl_offered);

@@ -4,8 +4,8 @@
  *                                       fleet <--station_takeover-- each one that is steady
  *
  * The question goes through the fleet, because the nodes may not reach each other, and because the
- * answer then proves that the devices reach the other node. The stranded node also asks over SDL, to
- * learn whether it should give up its route points and SIP phones, which no fleet moves.
+ * answer then proves that the devices reach the other node. The stranded node also asks over SDL,
+ * to learn whether it should give up its route points and SIP phones, which no fleet moves.
  *
  * Source: docs/reference/protocol/station.md, "Leaving a node without a lease". */
 #ifndef NODE_ROLE_CALLMANAGER_TAKEOVER_H

@@ -288,8 +288,8 @@ void duplex_peer_gave_up(struct duplex *d, const struct msg_private_give_up *m)
     }
 }
 
-/* When a quorum returns, a node stays stranded for one more registration timeout, while one that has
- * just started never was. The sides must not switch because of that. */
+/* When a quorum returns, a node stays stranded for one more registration timeout, while one that
+ * has just started never was. The sides must not switch because of that. */
 struct duration duplex_outweighed_wait(const struct duplex *d)
 {
     return (struct duration){2 * topology_register_wait(&d->topology->timers).us};
