@@ -189,6 +189,7 @@ static bool call_had_loss(const struct history *h, const struct cut *cut, struct
     const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
     const struct topology_proc *side = topology_proc_of(h->topology, cut->tracked->proc);
     uint64_t nodes = proc_set_of(call_id_owner(call)) | proc_set_of(side->ctimanager_node);
+    bool has_caller = false;
 
     for (uint32_t i = 0; i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
@@ -201,6 +202,14 @@ static bool call_had_loss(const struct history *h, const struct cut *cut, struct
             return true;
         }
         nodes |= proc_set_of(history_owner(h, e->device, cut->from));
+        if (e->kind == EVENT_CALL_BEGIN && event_call_begin_how(e) != CALL_RANG) {
+            has_caller = true;
+        }
+    }
+
+    /* The caller never heard of its call, so it had lost touch with its node. */
+    if (!has_caller) {
+        return true;
     }
 
     PROC_SET_EACH (node, nodes) {
@@ -280,19 +289,24 @@ static bool may_have_cause(const struct history *h, const struct event *written)
     cut.first = history_from(h, cut.from);
     cut.end = history_from(h, cut.until + 1);
 
-    /* The event of the cause may be gone. */
-    if (history_is_trimmed(h, cut.from) || !history_covers_call(h, written->call, began) ||
-        outages_unlogged(h, tracked->proc, cut.from, cut.until)) {
+    /* A trim may have taken the event of the cause. */
+    if (history_is_trimmed(h, cut.from) || !history_covers_call(h, written->call, began)) {
+        return true;
+    }
+
+    const bool by_standby = !proc_id_eq(written->proc, tracked->proc);
+    if (!by_standby && saw_the_end(h, &cut)) {
+        return false;
+    }
+
+    /* The side may have given up, and died before that was logged. */
+    if (outages_unlogged(h, tracked->proc, tracked->at.us, cut.until)) {
         return true;
     }
 
     /* If the active side gave up instead, its own copy of this record has the cause. */
-    if (!proc_id_eq(written->proc, tracked->proc)) {
+    if (by_standby) {
         return lost_peer(h, &cut);
-    }
-
-    if (saw_the_end(h, &cut)) {
-        return false;
     }
     if (gave_up(h, written) || missed_the_phone(h, written)) {
         return true;

@@ -150,11 +150,19 @@ static void cuts(struct proc_id side, int64_t at_ms)
     good_rows[good.rows_n - 1].key = e->value;
 }
 
+static void dials(void)
+{
+    struct event *e = logs(GOOD_FLEET, EVENT_CALL_BEGIN, 0);
+    e->call = (struct call_id){0x700};
+    e->value = CALL_DIALLED;
+}
+
 /* pgb tracks a leg from T on, and `writer` cuts it after 3 s. */
 static void cut_by(struct proc_id writer)
 {
     good_run_make();
     leg_at(0, 5000);
+    dials();
     tracks(GOOD_PGB, 0x700, 0);
     cuts(writer, 3000);
 }
@@ -220,6 +228,20 @@ TEST(test_tracked__a_second_claim_to_the_device_explains_a_truncated_record)
     }
 }
 
+TEST(test_tracked__a_call_that_its_caller_never_heard_of_may_be_cut)
+{
+    for (int heard = 0; heard < 2; heard++) {
+        good_run_make();
+        leg_at(0, 5000);
+        if (heard) {
+            dials();
+        }
+        tracks(GOOD_PGB, 0x700, 0);
+        cuts(GOOD_PGB, 3000);
+        assert_int_equal(has_cause(), !heard);
+    }
+}
+
 TEST(test_tracked__no_loss_cuts_a_leg_in_wrapup)
 {
     cut_by(GOOD_PGB);
@@ -242,6 +264,7 @@ TEST(test_tracked__near_a_fault_the_events_overrule_the_prediction)
 
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         good_run_make();
+        dials();
         cuts(GOOD_PGB, 3000);
         if (cases[i].fault) {
             good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", T + 2000 * GOOD_MS);
