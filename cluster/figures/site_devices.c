@@ -139,6 +139,7 @@ static void take_registration(struct site_state *s, struct site_device *d, const
 
     move(s, d, e->peer, false);
     d->epoch = e->epoch;
+    d->registered_us = e->at.us;
     *site_state_registered(s, e->peer, d->group) = e->at.us;
     s->total.registrations++;
 }

@@ -438,8 +438,11 @@ bool site_procs_take(struct site_state *s, const struct event *e)
         take_service(s, e);
         return true;
     case EVENT_LEASE_GOT:
+        s->procs[e->proc.v].life.lease = true;
+        return true;
     case EVENT_LEASE_LOST:
-        s->procs[e->proc.v].life.lease = e->kind == EVENT_LEASE_GOT;
+        s->procs[e->proc.v].life.lease = false;
+        s->procs[e->proc.v].lease_lost_us = e->at.us;
         return true;
     case EVENT_RAFT_STATE:
         take_raft_state(s, e);

@@ -96,6 +96,19 @@ struct proc_id site_service_side(const struct site_state *s, struct proc_id pg, 
     return found;
 }
 
+/* A node that has lost its lease has usually lost the log too, so its CTI Manager does not know
+ * where a phone has registered since. */
+static bool has_missed_move(const struct site_state *s, struct proc_id side,
+                            const struct site_device *d)
+{
+    const struct proc_id node = topology_proc_of(s->topology, side)->ctimanager_node;
+    const struct site_proc *manager = &s->procs[node.v];
+    if (manager->life.lease || topology_has_islands(s->topology)) {
+        return false;
+    }
+    return d->registered_us > manager->lease_lost_us;
+}
+
 /* The PG side through which an agent gets calls: it is logged in at a phone in service, which that
  * side controls. None if it gets no calls. */
 static struct proc_id side_of_agent(const struct site_state *s, const struct site_device *d)
@@ -103,7 +116,12 @@ static struct proc_id side_of_agent(const struct site_state *s, const struct sit
     if (!d->works || d->agent.state == AGENT_STATE_LOGGED_OFF) {
         return (struct proc_id){0};
     }
-    return site_service_side(s, (struct proc_id){d->agent.pg}, d->node);
+
+    const struct proc_id side = site_service_side(s, (struct proc_id){d->agent.pg}, d->node);
+    if (proc_id_some(side) && has_missed_move(s, side, d)) {
+        return (struct proc_id){0};
+    }
+    return side;
 }
 
 /* Whether a desktop server has what it needs to serve the agents of that side. */

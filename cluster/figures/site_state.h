@@ -68,6 +68,7 @@ struct site_proc {
     struct incarnation incarnation;
     uint64_t seq;
     int64_t started_us, killed_us;
+    int64_t lease_lost_us;
     int64_t call_us;           /* of the last call that went through it */
     uint64_t reaches;          /* the running processes that it can exchange messages with */
     uint64_t servers;          /* of a fleet: the nodes that would take a call from it */
@@ -109,6 +110,7 @@ struct site_agent {
 
 /* A phone, a gateway, or the route point of a dialled number. */
 struct site_device {
+    int64_t registered_us;
     enum site_kind kind;
     struct proc_id node; /* its server, as far as the device knows */
     struct proc_id fleet, first_choice;

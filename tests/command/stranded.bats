@@ -42,6 +42,7 @@ events_are() {
 @test "stranded: after one cut link, devices and the PG move, and calls keep their audio" {
     play 'at: 0s, for: 30s, fault: partition, sides: "pub / sub1"'
     verdict_has '.devices.moved == 64 and .timings.phones_out_ms < 2000 and .timings.callers_out_ms < 5000'
+    verdict_has '.timings.agents_out_ms > .timings.pg_active_ms - 500' # they wait for the other side
     verdict_has '.calls.preserved > 0 and .calls.media_gap_max_ms < 100'
     events_are pg_active 'map(.process) == ["pga", "pgb"]'
 }
