@@ -112,6 +112,12 @@ static void read_refusal(struct audit *a, struct proc_id from, const struct msg 
 
     audit_rule_when(c, AUDIT_UNHURT, !blames_fault(reason),
                     "a refusal blames a fault, and there was none");
+
+    /* A node that wakes from a long hang finds more lookups than it has room for. */
+    if (msg->kind == MSG_OP_DEVICES && reason == REASON_FULL) {
+        audit_rule_when(c, AUDIT_HEALED, false, "a lookup finds no room although all is well");
+        return;
+    }
     audit_rule_always(c,
                       reason != REASON_BAD_REQUEST && reason != REASON_UNKNOWN_DEVICE &&
                           reason != REASON_UNKNOWN_NUMBER && reason != REASON_FULL &&
