@@ -68,6 +68,9 @@ static bool has_cause(const struct audit_controller *k, enum mds_state state, st
     if (s->slept) {
         return true;
     }
+    if (is_paired(s->state) && mds_disk_is_stuck(k->m)) {
+        return k->audit->changes > 0; /* no disk is stuck without a fault */
+    }
     if (s->reported) {
         return k->m->side == SIDE_B && is_enabled(s->state) && is_enabled(k->m->peer_state);
     }
@@ -221,7 +224,7 @@ void audit_mds_handled(struct audit_controller *k, const struct audit_input *in)
     if (m->state == MDS_STATE_PAIRED_DISABLED) {
         right = is_enabled(other);
     } else if (m->state == MDS_STATE_ISOLATED_DISABLED) {
-        right = m->state_asked == is_enabled(other) &&
+        right = (m->state_asked == is_enabled(other) || mds_disk_is_stuck(m)) &&
                 (m->side == SIDE_B || other != MDS_STATE_ISOLATED_DISABLED);
     }
     audit_rule_always(k->c, right, "two controller sides that hear each other form no pair");

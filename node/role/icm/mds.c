@@ -7,6 +7,9 @@
 #include <stddef.h>
 #include <string.h>
 
+/* In mesh timeouts: longer than a slow disk needs, and well within live_bound. */
+#define DISK_STUCK_AFTER 4
+
 static struct proc_id other_side(const struct topology *t, struct proc_id self)
 {
     for (uint16_t v = 1; v <= t->procs_n; v++) {
@@ -119,10 +122,23 @@ static void stop_serving(struct mds *m)
     set_state(m, MDS_STATE_ISOLATED_DISABLED);
 }
 
+bool mds_disk_is_stuck(const struct mds *m)
+{
+    const struct topology_timers *t = &m->topology->timers;
+    const int64_t limit_us = DISK_STUCK_AFTER * t->mesh_heartbeat.us * t->mesh_misses;
+    return m->tickets_n > 0 && instant_since(m->now, m->disk_moved).us >= limit_us;
+}
+
+static bool is_in_lockstep(const struct mds *m)
+{
+    return m->state == MDS_STATE_PAIRED_DISABLED ||
+           (m->peer_synced && m->peer_state == MDS_STATE_PAIRED_DISABLED);
+}
+
 static void ask_state(struct mds *m)
 {
     struct msg msg;
-    if (m->state_asked) {
+    if (m->state_asked || mds_disk_is_stuck(m)) {
         return;
     }
 
@@ -286,6 +302,11 @@ void mds_tick(struct mds *m, struct instant now)
         m->beat_at = instant_add(now, m->topology->timers.private_heartbeat);
     }
 
+    /* A pair waits for both disks, so it could grant nothing while this side stayed in it. */
+    if (mds_disk_is_stuck(m) && is_in_lockstep(m)) {
+        stop_serving(m);
+    }
+
     settle(m);
     if (instant_reached(now, icm_due(m))) {
         mds_order_input(m, MDS_INPUT_TICK, (struct proc_id){0}, NULL);
@@ -360,6 +381,18 @@ static void send_state(struct mds *m)
     }
 }
 
+static void take_status(struct mds *m, enum mds_state peer_state)
+{
+    /* A peer that has left the pair acknowledges no more inputs. */
+    if (is_enabled(m->state) && is_in_lockstep(m) && !serves(peer_state)) {
+        mds_order_alone(m);
+    }
+
+    m->peer_reported = true;
+    m->peer_state = peer_state;
+    form_pair(m);
+}
+
 static void private_message(struct mds *m, const struct msg *msg)
 {
     if (mds_order_private(m, msg)) {
@@ -369,9 +402,7 @@ static void private_message(struct mds *m, const struct msg *msg)
             ask_state(m);
         }
     } else if (msg->kind == MSG_MDS_STATUS) {
-        m->peer_reported = true;
-        m->peer_state = (enum mds_state)msg->mds_status.state;
-        form_pair(m);
+        take_status(m, (enum mds_state)msg->mds_status.state);
     } else if (msg->kind == MSG_MDS_ACK) {
         mds_order_ack(m, &msg->mds_ack);
     } else if (msg->kind == MSG_MDS_STATE_REQUEST) {
@@ -489,8 +520,13 @@ void mds_stored(struct mds *m, struct instant now, uint64_t ticket)
     }
 
     enter(m, now);
+    const bool was_stuck = mds_disk_is_stuck(m);
     mds_order_stored(m, ticket);
     recovery_stored(&m->recovery, ticket);
+
+    if (was_stuck && m->peer_reported && !serves(m->state)) {
+        form_pair(m);
+    }
 }
 
 uint64_t mds_sum(const struct mds *m)

@@ -6,6 +6,7 @@
  *   PAIRED_* --private link lost, device majority--> ISOLATED_ENABLED, else ISOLATED_DISABLED
  *   ISOLATED_ENABLED --device majority lost, or B learns that A serves--> ISOLATED_DISABLED
  *   any --it slept--> ISOLATED_DISABLED (and a PAIRED_DISABLED side becomes PAIRED_ENABLED)
+ *   PAIRED_* --its disk is stuck--> ISOLATED_DISABLED (the same), until a write completes
  *
  * The enabled side numbers all inputs: messages from PG sides, changes of their links, ticks and
  * completed writes. It sends each input to the other side, and applies it once that side has
@@ -103,6 +104,7 @@ struct mds {
     uint64_t ticket, stored,
         stored_on_both; /* the last ticket issued; on this disk; known on both */
     uint32_t tickets_first, tickets_n;
+    struct instant disk_moved; /* when a write last completed, or began on an idle disk */
 
     /* Large, and mostly empty: unused memory is never touched. */
     struct mds_queue unacked;   /* numbered here, and not yet acknowledged by the peer */
@@ -130,6 +132,8 @@ void mds_tick(struct mds *m, struct instant now);
 
 /* The longest safe pause: the peer's timeout for this side, less one heartbeat. */
 int64_t mds_sleep_max_us(const struct mds *m);
+/* Whether writes have been waiting for long, and none has completed. */
+bool mds_disk_is_stuck(const struct mds *m);
 /* A checksum of the router's state; it is equal on two sides that applied the same inputs. */
 uint64_t mds_sum(const struct mds *m);
 

@@ -123,6 +123,10 @@ static void inner_trace(void *context, const struct event *event)
  * the last entry is replaced, which only delays the completion. */
 static void note_ticket(struct mds *m, uint64_t driver)
 {
+    if (m->tickets_n == 0) {
+        m->disk_moved = m->now;
+    }
+
     struct mds_ticket ticket = {.driver = driver, .router = m->ticket};
     if (m->tickets_n == MDS_TICKETS_MAX) {
         m->tickets[(m->tickets_first + m->tickets_n - 1) % MDS_TICKETS_MAX] = ticket;
@@ -396,6 +400,7 @@ void mds_order_ack(struct mds *m, const struct msg_mds_ack *ack)
 
 void mds_order_stored(struct mds *m, uint64_t ticket)
 {
+    m->disk_moved = m->now;
     while (m->tickets_n > 0 && m->tickets[m->tickets_first].driver <= ticket) {
         m->stored = m->tickets[m->tickets_first].router;
         m->tickets_first = (m->tickets_first + 1) % MDS_TICKETS_MAX;

@@ -101,3 +101,28 @@ TEST(test_mds_epochs__a_kept_epoch_does_not_replace_a_higher_one_on_disk)
 
     assert_true(ask_anew(PAIR_PGA, PAIR_ICMA, kept) > higher);
 }
+
+TEST(test_mds_epochs__a_side_with_a_stuck_disk_leaves_the_pair_until_it_can_write)
+{
+    static struct pair p;
+    for (int i = 0; i < 2; i++) {
+        pair_start(&p);
+        struct pair_side *stuck = &p.sides[i];
+        const struct proc_id other = p.sides[1 - i].mds.self;
+
+        stuck->holds_disk = true;
+        pair_hello(&p, PAIR_PGA, other, 0, false);
+        pair_hello(&p, PAIR_PGA, other, 0, true);
+        pair_pass(&p, 3500, (struct proc_id){0});
+        assert_false(pair_last(&p, PAIR_PGA, MSG_PG_GRANT)->grant.active);
+
+        pair_pass(&p, 1000, (struct proc_id){0});
+        assert_true(pair_last(&p, PAIR_PGA, MSG_PG_GRANT)->grant.active);
+        assert_int_equal(stuck->mds.state, MDS_STATE_ISOLATED_DISABLED);
+
+        stuck->holds_disk = false;
+        pair_settle(&p);
+        assert_int_equal(stuck->mds.state, MDS_STATE_PAIRED_DISABLED);
+        assert_int_equal(mds_sum(&p.sides[0].mds), mds_sum(&p.sides[1].mds));
+    }
+}
