@@ -13,145 +13,150 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* X(KIND, kind, member, name, FORM) */
-#define EVENT_VALUE_MAP(X)                                           \
-    X(PROCESS_START, process_start, value, pid, NUMBER)              \
-    X(PROCESS_START, process_start, value2, clock, HEX)              \
-    X(LINK_DOWN, link_down, value, silent, TIME)                     \
-    X(SERVICE_START, service_start, value, incarnation, NUMBER)      \
-    X(SERVICE_START, service_start, value2, revision, NUMBER)        \
-    X(MESSAGE_REJECTED, message_rejected, value, times, NUMBER)      \
-    X(MDS_STATE, mds_state, value, state, MDS_STATE)                 \
-    X(RECOVERED, recovered, value, rows, NUMBER)                     \
-    X(RAFT_STATE, raft_state, value, state, RAFT_STATE)              \
-    X(RAFT_STATE, raft_state, value2, term, NUMBER)                  \
-    X(RAFT_SERVING, raft_serving, value, applied, NUMBER)            \
-    X(RAFT_SERVING, raft_serving, value2, term, NUMBER)              \
-    X(RAFT_SNAPSHOT, raft_snapshot, value, index, NUMBER)            \
-    X(RAFT_ASK, raft_ask, value, last_index, NUMBER)                 \
-    X(RAFT_ASK, raft_ask, value2, term, NUMBER)                      \
-    X(RAFT_VOTE, raft_vote, value, ballot, BALLOT)                   \
-    X(RAFT_VOTE, raft_vote, value2, term, NUMBER)                    \
-    X(RAFT_PROGRESS, raft_progress, value, served, PROGRESS)         \
-    X(RAFT_PROGRESS, raft_progress, value2, unconfirmed, NUMBER)     \
-    X(RAFT_CAUGHT_UP, raft_caught_up, value, entries, NUMBER)        \
-    X(RAFT_CAUGHT_UP, raft_caught_up, value2, took, TIME)            \
-    X(RAFT_TRUNCATED, raft_truncated, value, index, NUMBER)          \
-    X(RAFT_TRUNCATED, raft_truncated, value2, entries, NUMBER)       \
-    X(RAFT_MEMBERS, raft_members, value, voters, NODES)              \
-    X(RAFT_MEMBERS, raft_members, value2, standbys, NODES)           \
-    X(RAFT_LOG, raft_log, value, stored, NUMBER)                     \
-    X(RAFT_LOG, raft_log, value2, committed, NUMBER)                 \
-    X(RAFT_ENTRY, raft_entry, value, index, NUMBER)                  \
-    X(RAFT_ENTRY, raft_entry, value2, term, NUMBER)                  \
-    X(RAFT_FOLLOWER, raft_follower, value, match, NUMBER)            \
-    X(RAFT_FOLLOWER, raft_follower, value2, next, NUMBER)            \
-    X(RAFT_VOTED, raft_voted, value, pre_vote, FLAG)                 \
-    X(RAFT_VOTED, raft_voted, value2, term, NUMBER)                  \
-    X(RAFT_TIMER, raft_timer, value, left, TIME)                     \
-    X(RAFT_SENT, raft_sent, value, due_in, TIME)                     \
-    X(RAFT_SENT, raft_sent, value2, term, NUMBER)                    \
-    X(RAFT_RECEIVED, raft_received, value2, term, NUMBER)            \
-    X(RAFT_TAMPERED, raft_tampered, value, due_in, TIME)             \
-    X(RAFT_TAMPERED, raft_tampered, value2, copy, NUMBER)            \
-    X(RAFT_ERA, raft_era, value, index, NUMBER)                      \
-    X(RAFT_ERA, raft_era, value2, term, NUMBER)                      \
-    X(STATE_HASH, state_hash, value, index, NUMBER)                  \
-    X(STATE_HASH, state_hash, value2, hash, HEX)                     \
-    X(NODE_DOWN, node_down, value, incarnation, NUMBER)              \
-    X(REGISTER_SENT, register_sent, value, counter, NUMBER)          \
-    X(REGISTERED, registered, value, counter, NUMBER)                \
-    X(REGISTER_ACKED, register_acked, value, counter, NUMBER)        \
-    X(OWNER_CHANGED, owner_changed, value, index, NUMBER)            \
-    X(OWNER_CHANGED, owner_changed, value2, state, DEVICE_STATE)     \
-    X(LOOKUP_ASKED, lookup_asked, value, question, NUMBER)           \
-    X(LOOKED_UP, looked_up, value, question, NUMBER)                 \
-    X(LOOKED_UP, looked_up, value2, state, DEVICE_STATE)             \
-    X(DEVICE_LOST, device_lost, value, in_call, FLAG)                \
-    X(CALL_BEGIN, call_begin, value, how, ORIGIN)                    \
-    X(CALL_STATE, call_state, value, leg, LEG)                       \
-    X(CALL_STATE, call_state, value2, left, CALL)                    \
-    X(CALL_END, call_end, value, talked, TIME)                       \
-    X(CALL_RETURNED, call_returned, value, point, DEVICE)            \
-    X(TALK_SHARED, talk_shared, value, dialog, HEX)                  \
-    X(TALK_AWAITED, talk_awaited, value, dialog, HEX)                \
-    X(TALK_OVER, talk_over, value, dialog, HEX)                      \
-    X(KEY_REFUSED, key_refused, value, key, KEY)                     \
-    X(KEY_TAKEN, key_taken, value, key, KEY)                         \
-    X(MEDIA_BEGIN, media_begin, value, with, DEVICE)                 \
-    X(MEDIA_END, media_end, value, datagrams, NUMBER)                \
-    X(MEDIA_END, media_end, value2, longest_gap, TIME)               \
-    X(CTI_APPLIED, cti_applied, value, up_to, NUMBER)                \
-    X(CTI_APPLIED, cti_applied, value2, provider, NUMBER)            \
-    X(CTI_GAP, cti_gap, value, expected, NUMBER)                     \
-    X(CTI_GAP, cti_gap, value2, got, NUMBER)                         \
-    X(MONITORS, monitors, value, confirmed, NUMBER)                  \
-    X(MONITORS, monitors, value2, wanted, NUMBER)                    \
-    X(PG_ACTIVE, pg_active, value, pg_epoch, NUMBER)                 \
-    X(PG_ACTIVE, pg_active, value2, monitors, NUMBER)                \
-    X(PG_GRANTED, pg_granted, value, pg_epoch, NUMBER)               \
-    X(PG_GRANTED, pg_granted, value2, took, TIME)                    \
-    X(PG_REFUSED, pg_refused, value, pg_epoch, NUMBER)               \
-    X(PG_SYNCED, pg_synced, value, inputs, NUMBER)                   \
-    X(AGENT_STATE, agent_state, value, agent, AGENT)                 \
-    X(AGENT_STATE, agent_state, value2, state, AGENT_STATE)          \
-    X(AGENT_AFTER, agent_after, value, agent, AGENT)                 \
-    X(AGENT_AFTER, agent_after, value2, state, AGENT_STATE)          \
-    X(AGENT_LOGOUT, agent_logout, value, agent, AGENT)               \
-    X(AGENT_LOGOUT, agent_logout, value2, code, NUMBER)              \
-    X(DESKTOP_OPEN, desktop_open, value, agent, AGENT)               \
-    X(ROUTED, routed, value, agent, AGENT)                           \
-    X(ROUTED, routed, value2, how, ROUTE)                            \
-    X(LEG_TRACKED, leg_tracked, value, key, HEX)                     \
-    X(LEG_PASSED, leg_passed, value, key, HEX)                       \
-    X(TCD_WRITTEN, tcd_written, value, key, HEX)                     \
-    X(TCD_WRITTEN, tcd_written, value2, disposition, NUMBER)         \
-    X(TCD_STORED, tcd_stored, value, key, HEX)                       \
-    X(TCD_STORED, tcd_stored, value2, recovery_key, NUMBER)          \
-    X(TCD_DUPLICATE, tcd_duplicate, value, key, HEX)                 \
-    X(WRAPUP_ENTERED, wrapup_entered, value, agent, AGENT)           \
-    X(LOOP_LATE, loop_late, value, late, TIME)                       \
-    X(LOOP_LATE, loop_late, value2, stood_still, TIME)               \
-    X(MEDIA_DROPPED, media_dropped, value, datagrams, NUMBER)        \
-    X(MEDIA_DROPPED, media_dropped, value2, talks, NUMBER)           \
-    X(SIP_RECEIVED, sip_received, value, from, ENDPOINT)             \
-    X(SIP_RECEIVED, sip_received, value2, tcp, FLAG)                 \
-    X(SIP_SENT, sip_sent, value, to, ENDPOINT)                       \
-    X(SIP_SENT, sip_sent, value2, tcp, FLAG)                         \
-    X(SIP_REFUSED, sip_refused, value, from, ENDPOINT)               \
-    X(SIP_REFUSED, sip_refused, value2, status, NUMBER)              \
-    X(SIP_TRUNK, sip_trunk, value, up, FLAG)                         \
-    X(CLIENT_OPENED, client_opened, value, from, ENDPOINT)           \
-    X(CLIENT_OPENED, client_opened, value2, masks, HEX)              \
-    X(CLIENT_REFUSED, client_refused, value, from, ENDPOINT)         \
-    X(CLIENT_REFUSED, client_refused, value2, status, NUMBER)        \
-    X(CLIENT_CLOSED, client_closed, value, from, ENDPOINT)           \
-    X(CLIENT_CLOSED, client_closed, value2, messages, NUMBER)        \
-    X(CLIENT_SNAPSHOT, client_snapshot, value, from, ENDPOINT)       \
-    X(CLIENT_SNAPSHOT, client_snapshot, value2, type, NUMBER)        \
-    X(CLIENT_SERVED, client_served, value, from, ENDPOINT)           \
-    X(CLIENT_SERVED, client_served, value2, masks, HEX)              \
-    X(CLIENT_SENT, client_sent, value, to, ENDPOINT)                 \
-    X(CLIENT_SENT, client_sent, value2, type, NUMBER)                \
-    X(CLIENTS_TOLD, clients_told, value, type, NUMBER)               \
-    X(CLIENTS_TOLD, clients_told, value2, sessions, NUMBER)          \
-    X(OWN_CLIENT_SESSION, own_client_session, value, client, NUMBER) \
-    X(OWN_CLIENT_SESSION, own_client_session, value2, open, FLAG)    \
-    X(OWN_CLIENT_KNOWS, own_client_knows, value, client, NUMBER)     \
-    X(OWN_CLIENT_KNOWS, own_client_knows, value2, state, NUMBER)     \
-    X(OWN_CLIENT_SYNCED, own_client_synced, value, client, NUMBER)   \
-    X(OWN_CLIENT_SYNCED, own_client_synced, value2, took, TIME)      \
-    X(OWN_CLIENT_WRONGED, own_client_wronged, value, client, NUMBER) \
-    X(OWN_CLIENT_WRONGED, own_client_wronged, value2, type, NUMBER)  \
-    X(SRST_LEFT, srst_left, value, stayed, TIME)                     \
-    X(SRST_CALL, srst_call, value, called, DEVICE)                   \
-    X(GATEWAY_OPEN, gateway_open, value, open, FLAG)                 \
-    X(CALLER_KEPT, caller_kept, value, patience, TIME)               \
-    X(CLAIMED, claimed, value, counter, NUMBER)                      \
-    X(CLAIMED, claimed, value2, provisional, FLAG)                   \
-    X(DUPLICATE, duplicate, value, counter, NUMBER)                  \
-    X(DUPLICATE, duplicate, value2, peer_counter, NUMBER)            \
-    X(RESTORE_SENT, restore_sent, value, counter, NUMBER)            \
+/* X(KIND, kind, member, name, FORM). `rehome events` prints the names, also as keys beside those of
+ * event_columns.h, so a released name stays. */
+#define EVENT_VALUE_MAP(X)                                              \
+    X(PROCESS_START, process_start, value, pid, NUMBER)                 \
+    X(PROCESS_START, process_start, value2, clock, HEX)                 \
+    X(LINK_DOWN, link_down, value, silent, TIME)                        \
+    X(SERVICE_START, service_start, value, service_incarnation, NUMBER) \
+    X(SERVICE_START, service_start, value2, revision, NUMBER)           \
+    X(SERVICE_CRASH, service_crash, value, service_incarnation, NUMBER) \
+    X(SERVICE_STOP, service_stop, value, service_incarnation, NUMBER)   \
+    X(MESSAGE_REJECTED, message_rejected, value, times, NUMBER)         \
+    X(MDS_STATE, mds_state, value, state, MDS_STATE)                    \
+    X(RECOVERED, recovered, value, rows, NUMBER)                        \
+    X(RAFT_STATE, raft_state, value, state, RAFT_STATE)                 \
+    X(RAFT_STATE, raft_state, value2, term, NUMBER)                     \
+    X(RAFT_SERVING, raft_serving, value, applied, NUMBER)               \
+    X(RAFT_SERVING, raft_serving, value2, term, NUMBER)                 \
+    X(RAFT_SNAPSHOT, raft_snapshot, value, index, NUMBER)               \
+    X(RAFT_ASK, raft_ask, value, last_index, NUMBER)                    \
+    X(RAFT_ASK, raft_ask, value2, term, NUMBER)                         \
+    X(RAFT_VOTE, raft_vote, value, ballot, BALLOT)                      \
+    X(RAFT_VOTE, raft_vote, value2, term, NUMBER)                       \
+    X(RAFT_PROGRESS, raft_progress, value, served, PROGRESS)            \
+    X(RAFT_PROGRESS, raft_progress, value2, unconfirmed, NUMBER)        \
+    X(RAFT_CAUGHT_UP, raft_caught_up, value, entries, NUMBER)           \
+    X(RAFT_CAUGHT_UP, raft_caught_up, value2, took, TIME)               \
+    X(RAFT_TRUNCATED, raft_truncated, value, index, NUMBER)             \
+    X(RAFT_TRUNCATED, raft_truncated, value2, entries, NUMBER)          \
+    X(RAFT_MEMBERS, raft_members, value, voters, NODES)                 \
+    X(RAFT_MEMBERS, raft_members, value2, standbys, NODES)              \
+    X(RAFT_LOG, raft_log, value, stored, NUMBER)                        \
+    X(RAFT_LOG, raft_log, value2, committed, NUMBER)                    \
+    X(RAFT_ENTRY, raft_entry, value, index, NUMBER)                     \
+    X(RAFT_ENTRY, raft_entry, value2, term, NUMBER)                     \
+    X(RAFT_FOLLOWER, raft_follower, value, match, NUMBER)               \
+    X(RAFT_FOLLOWER, raft_follower, value2, next, NUMBER)               \
+    X(RAFT_VOTED, raft_voted, value, pre_vote, FLAG)                    \
+    X(RAFT_VOTED, raft_voted, value2, term, NUMBER)                     \
+    X(RAFT_TIMER, raft_timer, value, left, TIME)                        \
+    X(RAFT_SENT, raft_sent, value, due_in, TIME)                        \
+    X(RAFT_SENT, raft_sent, value2, term, NUMBER)                       \
+    X(RAFT_RECEIVED, raft_received, value2, term, NUMBER)               \
+    X(RAFT_TAMPERED, raft_tampered, value, due_in, TIME)                \
+    X(RAFT_TAMPERED, raft_tampered, value2, copy, NUMBER)               \
+    X(RAFT_ERA, raft_era, value, index, NUMBER)                         \
+    X(RAFT_ERA, raft_era, value2, term, NUMBER)                         \
+    X(STATE_HASH, state_hash, value, index, NUMBER)                     \
+    X(STATE_HASH, state_hash, value2, hash, HEX)                        \
+    X(NODE_DOWN, node_down, value, peer_incarnation, NUMBER)            \
+    X(REGISTER_SENT, register_sent, value, counter, NUMBER)             \
+    X(REGISTERED, registered, value, counter, NUMBER)                   \
+    X(REGISTER_ACKED, register_acked, value, counter, NUMBER)           \
+    X(REGISTER_REFUSED, register_refused, value, counter, NUMBER)       \
+    X(OWNER_CHANGED, owner_changed, value, index, NUMBER)               \
+    X(OWNER_CHANGED, owner_changed, value2, state, DEVICE_STATE)        \
+    X(LOOKUP_ASKED, lookup_asked, value, question, NUMBER)              \
+    X(LOOKED_UP, looked_up, value, question, NUMBER)                    \
+    X(LOOKED_UP, looked_up, value2, state, DEVICE_STATE)                \
+    X(DEVICE_LOST, device_lost, value, in_call, FLAG)                   \
+    X(CALL_BEGIN, call_begin, value, how, ORIGIN)                       \
+    X(CALL_STATE, call_state, value, leg, LEG)                          \
+    X(CALL_STATE, call_state, value2, left, CALL)                       \
+    X(CALL_END, call_end, value, talked, TIME)                          \
+    X(CALL_RETURNED, call_returned, value, point, DEVICE)               \
+    X(TALK_SHARED, talk_shared, value, dialog, HEX)                     \
+    X(TALK_AWAITED, talk_awaited, value, dialog, HEX)                   \
+    X(TALK_OVER, talk_over, value, dialog, HEX)                         \
+    X(KEY_REFUSED, key_refused, value, key, KEY)                        \
+    X(KEY_TAKEN, key_taken, value, key, KEY)                            \
+    X(MEDIA_BEGIN, media_begin, value, with, DEVICE)                    \
+    X(MEDIA_END, media_end, value, datagrams, NUMBER)                   \
+    X(MEDIA_END, media_end, value2, longest_gap, TIME)                  \
+    X(CTI_APPLIED, cti_applied, value, up_to, NUMBER)                   \
+    X(CTI_APPLIED, cti_applied, value2, provider, NUMBER)               \
+    X(CTI_GAP, cti_gap, value, expected, NUMBER)                        \
+    X(CTI_GAP, cti_gap, value2, got, NUMBER)                            \
+    X(MONITORS, monitors, value, confirmed, NUMBER)                     \
+    X(MONITORS, monitors, value2, wanted, NUMBER)                       \
+    X(PG_ACTIVE, pg_active, value, pg_epoch, NUMBER)                    \
+    X(PG_ACTIVE, pg_active, value2, monitors, NUMBER)                   \
+    X(PG_GRANTED, pg_granted, value, pg_epoch, NUMBER)                  \
+    X(PG_GRANTED, pg_granted, value2, took, TIME)                       \
+    X(PG_REFUSED, pg_refused, value, pg_epoch, NUMBER)                  \
+    X(PG_HANDING_OVER, pg_handing_over, value, began, FLAG)             \
+    X(PG_SYNCED, pg_synced, value, inputs, NUMBER)                      \
+    X(AGENT_STATE, agent_state, value, agent, AGENT)                    \
+    X(AGENT_STATE, agent_state, value2, state, AGENT_STATE)             \
+    X(AGENT_AFTER, agent_after, value, agent, AGENT)                    \
+    X(AGENT_AFTER, agent_after, value2, state, AGENT_STATE)             \
+    X(AGENT_LOGOUT, agent_logout, value, agent, AGENT)                  \
+    X(AGENT_LOGOUT, agent_logout, value2, code, NUMBER)                 \
+    X(DESKTOP_OPEN, desktop_open, value, agent, AGENT)                  \
+    X(ROUTED, routed, value, agent, AGENT)                              \
+    X(ROUTED, routed, value2, how, ROUTE)                               \
+    X(LEG_TRACKED, leg_tracked, value, key, HEX)                        \
+    X(LEG_PASSED, leg_passed, value, key, HEX)                          \
+    X(TCD_WRITTEN, tcd_written, value, key, HEX)                        \
+    X(TCD_WRITTEN, tcd_written, value2, disposition, NUMBER)            \
+    X(TCD_STORED, tcd_stored, value, key, HEX)                          \
+    X(TCD_STORED, tcd_stored, value2, recovery_key, NUMBER)             \
+    X(TCD_DUPLICATE, tcd_duplicate, value, key, HEX)                    \
+    X(WRAPUP_ENTERED, wrapup_entered, value, agent, AGENT)              \
+    X(LOOP_LATE, loop_late, value, late, TIME)                          \
+    X(LOOP_LATE, loop_late, value2, stood_still, TIME)                  \
+    X(MEDIA_DROPPED, media_dropped, value, datagrams, NUMBER)           \
+    X(MEDIA_DROPPED, media_dropped, value2, talks, NUMBER)              \
+    X(SIP_RECEIVED, sip_received, value, from, ENDPOINT)                \
+    X(SIP_RECEIVED, sip_received, value2, tcp, FLAG)                    \
+    X(SIP_SENT, sip_sent, value, to, ENDPOINT)                          \
+    X(SIP_SENT, sip_sent, value2, tcp, FLAG)                            \
+    X(SIP_REFUSED, sip_refused, value, from, ENDPOINT)                  \
+    X(SIP_REFUSED, sip_refused, value2, status, NUMBER)                 \
+    X(SIP_TRUNK, sip_trunk, value, up, FLAG)                            \
+    X(CLIENT_OPENED, client_opened, value, from, ENDPOINT)              \
+    X(CLIENT_OPENED, client_opened, value2, masks, HEX)                 \
+    X(CLIENT_REFUSED, client_refused, value, from, ENDPOINT)            \
+    X(CLIENT_REFUSED, client_refused, value2, status, NUMBER)           \
+    X(CLIENT_CLOSED, client_closed, value, from, ENDPOINT)              \
+    X(CLIENT_CLOSED, client_closed, value2, messages, NUMBER)           \
+    X(CLIENT_SNAPSHOT, client_snapshot, value, from, ENDPOINT)          \
+    X(CLIENT_SNAPSHOT, client_snapshot, value2, type, NUMBER)           \
+    X(CLIENT_SERVED, client_served, value, from, ENDPOINT)              \
+    X(CLIENT_SERVED, client_served, value2, masks, HEX)                 \
+    X(CLIENT_SENT, client_sent, value, to, ENDPOINT)                    \
+    X(CLIENT_SENT, client_sent, value2, type, NUMBER)                   \
+    X(CLIENTS_TOLD, clients_told, value, type, NUMBER)                  \
+    X(CLIENTS_TOLD, clients_told, value2, sessions, NUMBER)             \
+    X(OWN_CLIENT_SESSION, own_client_session, value, client, NUMBER)    \
+    X(OWN_CLIENT_SESSION, own_client_session, value2, open, FLAG)       \
+    X(OWN_CLIENT_KNOWS, own_client_knows, value, client, NUMBER)        \
+    X(OWN_CLIENT_KNOWS, own_client_knows, value2, state, NUMBER)        \
+    X(OWN_CLIENT_SYNCED, own_client_synced, value, client, NUMBER)      \
+    X(OWN_CLIENT_SYNCED, own_client_synced, value2, took, TIME)         \
+    X(OWN_CLIENT_WRONGED, own_client_wronged, value, client, NUMBER)    \
+    X(OWN_CLIENT_WRONGED, own_client_wronged, value2, type, NUMBER)     \
+    X(SRST_LEFT, srst_left, value, stayed, TIME)                        \
+    X(SRST_CALL, srst_call, value, called, DEVICE)                      \
+    X(GATEWAY_OPEN, gateway_open, value, open, FLAG)                    \
+    X(CALLER_KEPT, caller_kept, value, patience, TIME)                  \
+    X(CLAIMED, claimed, value, counter, NUMBER)                         \
+    X(CLAIMED, claimed, value2, provisional, FLAG)                      \
+    X(DUPLICATE, duplicate, value, counter, NUMBER)                     \
+    X(DUPLICATE, duplicate, value2, peer_counter, NUMBER)               \
+    X(RESTORE_SENT, restore_sent, value, counter, NUMBER)               \
     X(CLOCK_STEPPED, clock_stepped, value, by, TIME)
 
 /* Each form passes its C type, and the conversion of the stored number `v`, to `F`. */
@@ -199,6 +204,89 @@ static inline uint32_t event_client_opened_services(const struct event *e)
 static inline uint32_t event_client_opened_call_mask(const struct event *e)
 {
     return (uint32_t)((uint64_t)event_client_opened_masks(e) >> 32);
+}
+
+static inline uint32_t event_client_served_agent_mask(const struct event *e)
+{
+    return (uint32_t)event_client_served_masks(e);
+}
+
+static inline uint32_t event_client_served_call_mask(const struct event *e)
+{
+    return (uint32_t)((uint64_t)event_client_served_masks(e) >> 32);
+}
+
+static inline void event_loop_late_clear_standstill(struct event *e)
+{
+    ASSERT(e->kind == EVENT_LOOP_LATE);
+    e->value2 = 0;
+}
+
+/* These values mean the same in several kinds. */
+
+static inline struct agent_id event_agent(const struct event *e)
+{
+    ASSERT(e->kind == EVENT_AGENT_STATE || e->kind == EVENT_AGENT_AFTER ||
+           e->kind == EVENT_AGENT_LOGOUT || e->kind == EVENT_ROUTED);
+    return (struct agent_id){(uint32_t)e->value};
+}
+
+/* The node has applied its log up to this index. */
+static inline int64_t event_applied_index(const struct event *e)
+{
+    ASSERT(e->kind == EVENT_OWNER_CHANGED || e->kind == EVENT_RAFT_SNAPSHOT ||
+           e->kind == EVENT_STATE_HASH);
+    return e->value;
+}
+
+/* The packed endpoint that identifies a CTI client. */
+static inline int64_t event_client(const struct event *e)
+{
+    ASSERT(e->kind == EVENT_CLIENT_SERVED || e->kind == EVENT_CLIENT_SENT ||
+           e->kind == EVENT_CLIENT_CLOSED);
+    return e->value;
+}
+
+static inline int64_t event_own_client(const struct event *e)
+{
+    ASSERT(e->kind == EVENT_OWN_CLIENT_SESSION || e->kind == EVENT_OWN_CLIENT_KNOWS ||
+           e->kind == EVENT_OWN_CLIENT_SYNCED || e->kind == EVENT_OWN_CLIENT_WRONGED);
+    return e->value;
+}
+
+static inline int64_t event_pg_epoch(const struct event *e)
+{
+    ASSERT(e->kind == EVENT_PG_ACTIVE || e->kind == EVENT_PG_GRANTED);
+    return e->value;
+}
+
+static inline int64_t event_record_key(const struct event *e)
+{
+    ASSERT(e->kind == EVENT_LEG_TRACKED || e->kind == EVENT_LEG_PASSED ||
+           e->kind == EVENT_TCD_WRITTEN || e->kind == EVENT_TCD_STORED ||
+           e->kind == EVENT_TCD_DUPLICATE);
+    return e->value;
+}
+
+static inline int64_t event_register_counter(const struct event *e)
+{
+    ASSERT(e->kind == EVENT_REGISTER_SENT || e->kind == EVENT_REGISTERED ||
+           e->kind == EVENT_REGISTER_ACKED || e->kind == EVENT_REGISTER_REFUSED ||
+           e->kind == EVENT_RESTORE_SENT);
+    return e->value;
+}
+
+static inline int64_t event_service_incarnation(const struct event *e)
+{
+    ASSERT(e->kind == EVENT_SERVICE_START || e->kind == EVENT_SERVICE_CRASH ||
+           e->kind == EVENT_SERVICE_STOP);
+    return e->value;
+}
+
+static inline int64_t event_term(const struct event *e)
+{
+    ASSERT(e->kind == EVENT_RAFT_STATE || e->kind == EVENT_RAFT_SERVING);
+    return e->value2;
 }
 
 /* These kinds have a third value, which files store in `text`. */

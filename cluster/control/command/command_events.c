@@ -3,6 +3,7 @@
 #include "cluster/control/command/command.h"
 #include "cluster/control/query/event_text.h"
 #include "cluster/control/terminal/output.h"
+#include "cluster/control/terminal/spreadsheet.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/control/terminal/wrap.h"
@@ -15,16 +16,17 @@
 
 #define FOLLOW_MS 50
 
-static bool follow;
+static bool follow, csv;
 static const char *kind, *node;
 
 struct filter {
     const struct topology *topology;
     enum event_kind kind;
     struct proc_id node;
-    json_t *list; /* NULL: print */
-    bool lines;   /* --json --follow: one object a line */
-    int room;     /* the width of a printed line */
+    json_t *list;    /* NULL: print */
+    json_t *columns; /* of --csv; else NULL */
+    bool json;       /* without a list: one object a line */
+    int room;        /* the width of a printed line */
 };
 
 static void each_event(void *context, const struct event *e, const char *line)
@@ -35,13 +37,21 @@ static void each_event(void *context, const struct event *e, const char *line)
         return;
     }
 
-    if (f->list != NULL) {
-        json_array_append_new(f->list, json_loads(line, 0, NULL));
-    } else if (f->lines) {
-        puts(line);
-    } else {
+    if (!f->json && f->columns == NULL) {
         event_text_put(f->topology, e, f->room);
+        return;
     }
+
+    json_t *object = event_text_json(f->topology, e, line);
+    if (f->columns != NULL) {
+        spreadsheet_row(stdout, f->columns, object);
+    } else if (f->list != NULL) {
+        json_array_append(f->list, object);
+    } else {
+        json_dumpf(object, stdout, JSON_COMPACT);
+        putchar('\n');
+    }
+    json_decref(object);
 }
 
 static enum event_kind read_kind(const char *word)
@@ -79,15 +89,21 @@ static void check_options(const struct options *o)
         exit(outcome_error(OUTCOME_USAGE, "leave --follow out",
                            "a recorded run has no new events to follow"));
     }
+    if (csv && o->json) {
+        exit(outcome_error(OUTCOME_USAGE, "rehome events --csv", "--csv excludes --json"));
+    }
 }
 
 const struct options_spec command_events_spec = {
-    .examples = "rehome events --kind raft_serving\nrehome events --follow --node pga",
+    .examples = "rehome events --kind raft_serving\nrehome events --follow --node pga\n"
+                "rehome events --run latest --kind raft_log --csv",
     .lacks = OPTIONS_NO_WAIT,
     .doc = "What happened, and why.",
     .rows = {{"follow", 'f', NULL, "keep printing events as they happen", &follow, NULL},
              {"kind", 0, "KIND", "only these, for example raft_serving", NULL, &kind},
              {"node", 0, "NAME", "only those of this process", NULL, &node},
+             {"csv", 0, NULL, "a column for each field, as CSV that is safe in a spreadsheet", &csv,
+              NULL},
              OPTIONS_RUN},
     .check = check_options};
 
@@ -95,21 +111,27 @@ int command_events(const struct options *o, struct view *s)
 {
     struct filter f = {.topology = &s->cluster.topology,
                        .kind = kind != NULL ? read_kind(kind) : EVENT_NONE,
-                       .lines = o->json,
+                       .json = o->json,
                        .room = wrap_room(stdout)};
     if (node != NULL) {
         outcome_need(target_process(node, f.topology, &f.node));
     }
 
-    if (follow) {
-        follow_events(&s->cluster, &f);
-        return OUTCOME_DONE;
+    if (csv) {
+        f.columns = event_text_keys(f.kind);
+        spreadsheet_head(stdout, f.columns);
     }
 
-    f.list = o->json ? json_array() : NULL;
-    look_events(s, each_event, &f);
-    if (o->json) {
+    if (follow) {
+        follow_events(&s->cluster, &f);
+    } else if (o->json) {
+        f.list = json_array();
+        look_events(s, each_event, &f);
         table_json(look_add_moment(s, json_pack("{s:i, s:o}", "schema", 1, "events", f.list)));
+    } else {
+        look_events(s, each_event, &f);
     }
+
+    json_decref(f.columns);
     return OUTCOME_DONE;
 }

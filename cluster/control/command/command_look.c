@@ -73,7 +73,7 @@ static void add_to_history(void *context, const struct event *e, const char *lin
         return;
     }
     if (s->list != NULL) {
-        json_array_append_new(s->list, json_loads(line, 0, NULL));
+        json_array_append_new(s->list, event_text_json(s->topology, e, line));
         return;
     }
 

@@ -243,21 +243,42 @@ static void offer_json_keys(struct search *s)
     }
 }
 
-/* The names in the lines of `rehome events`. Many are common words, so they come last, and only
- * for a word that has no other meaning. */
+/* clang-format off */
+#define NAMED(member, name) {name, "its " #member " is named " name}
+#define ROW(KIND, kind, member, name, FORM)                            \
+    {EVENT_##KIND, #member " of the event " #kind, #FORM, #name "_ms", \
+     NAMED(member, #name), NAMED(member, #name "_us")},
+/* clang-format on */
+static const struct field {
+    enum event_kind event;
+    const char *kind, *form, *word_ms;
+    struct row plain, time;
+} fields[] = {EVENT_VALUE_MAP(ROW)};
+#undef ROW
+#undef NAMED
+
+static bool is_time(const struct field *f)
+{
+    return strcmp(f->form, "TIME") == 0;
+}
+
+/* The explanation of an event speaks of `value` and `value2`; this adds their names. */
+static void offer_event_fields(struct search *s)
+{
+    for (const struct field *f = fields; f < fields + sizeof fields / sizeof fields[0]; f++) {
+        offer(s, "field", event_word(f->event), is_time(f) ? f->time.text : f->plain.text);
+    }
+}
+
+/* The names that `rehome events` prints. Many are common words, so they come last, and only for a
+ * word that has no other meaning. */
 static void offer_event_values(struct search *s)
 {
-#define ROW(KIND, kind, member, name, FORM) \
-    {EVENT_##KIND, #member " of the event " #kind, #name, #name "_ms", #FORM},
-    static const struct {
-        enum event_kind event;
-        const char *kind, *word, *word_ms, *form;
-    } values[] = {EVENT_VALUE_MAP(ROW)};
-#undef ROW
-
-    for (size_t i = 0; i < sizeof values / sizeof values[0]; i++) {
-        const char *word = strcmp(values[i].form, "TIME") == 0 ? values[i].word_ms : values[i].word;
-        offer(s, values[i].kind, word, event_explanation(values[i].event));
+    for (const struct field *f = fields; f < fields + sizeof fields / sizeof fields[0]; f++) {
+        if (is_time(f)) {
+            offer(s, f->kind, f->word_ms, event_explanation(f->event));
+        }
+        offer(s, f->kind, is_time(f) ? f->time.word : f->plain.word, event_explanation(f->event));
     }
 }
 
@@ -392,6 +413,7 @@ uint32_t explain_find(const char *word, struct explain_found ret_found[EXPLAIN_F
 {
     struct search s = {.word = word, .found = ret_found, .near = nearest_to(word)};
     offer_everything(&s);
+    offer_event_fields(&s);
     if (s.n == 0) {
         offer_event_values(&s);
     }

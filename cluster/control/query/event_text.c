@@ -4,12 +4,14 @@
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/control/terminal/wrap.h"
+#include "node/base/event_columns.h"
 #include "node/base/event_values.h"
 #include "node/base/members.h"
 
 #include <stdio.h>
 
 #define LINE_LEN 512
+#define KEY_LEN  32
 #define BELOW_AT 28 /* the indentation of a wrapped line */
 
 /* The forms of node/base/event_values.h. */
@@ -45,6 +47,12 @@ struct naming {
 static const struct {
     struct naming value, value2;
 } namings[EVENT_COUNT] = {EVENT_VALUE_MAP(NAMING)};
+
+/* Releases printed these words for `value` in a line, and scripts search for them. */
+static const char *const released_words[EVENT_COUNT] = {
+    [EVENT_SERVICE_START] = "incarnation", [EVENT_NODE_DOWN] = "incarnation",
+    [EVENT_SERVICE_CRASH] = "value",       [EVENT_SERVICE_STOP] = "value",
+    [EVENT_REGISTER_REFUSED] = "value",    [EVENT_PG_HANDING_OVER] = "value"};
 
 static const char *origin_text(unsigned origin)
 {
@@ -146,7 +154,11 @@ const char *event_text_line(const struct topology *t, const struct event *e, cha
         text_add(ret, size, " reason=%s", reason_text(e->reason));
     }
 
-    add_value(ret, size, t, namings[e->kind].value, "value", e->value);
+    struct naming first = namings[e->kind].value;
+    if (released_words[e->kind] != NULL) {
+        first.name = released_words[e->kind];
+    }
+    add_value(ret, size, t, first, "value", e->value);
     if (!event_is_fault(e)) { /* a fault's value2 is its kind, which its text names */
         add_value(ret, size, t, namings[e->kind].value2, "value2", e->value2);
     }
@@ -170,4 +182,98 @@ void event_text_put(const struct topology *t, const struct event *e, int room)
     } else {
         wrap_put_within(stdout, line, room, BELOW_AT, at);
     }
+}
+
+static const char *key_of(struct naming naming, char ret[KEY_LEN])
+{
+    snprintf(ret, KEY_LEN, "%s%s", naming.name, naming.form == FORM_TIME ? "_us" : "");
+    return ret;
+}
+
+static json_t *json_of(const struct topology *t, enum form form, int64_t v)
+{
+    struct device_info device;
+    const char *word = word_of(t, form, v, &device);
+    if (form == FORM_BALLOT) {
+        word = ballot_text((enum ballot)v);
+    }
+    if (word[0] != '?') {
+        return json_string(word);
+    }
+
+    const bool is_id = form == FORM_AGENT || form == FORM_CALL || form == FORM_DEVICE;
+    if (is_id && v == 0) {
+        return json_null();
+    }
+
+    if (form == FORM_FLAG) {
+        return json_boolean(v != 0);
+    }
+    if (form == FORM_NODES) {
+        char names[MEMBERS_NAMES_LEN];
+        return json_string(v != 0 ? members_names(t, (uint64_t)v, names) : "");
+    }
+    if (form == FORM_ENDPOINT) {
+        char endpoint[ENDPOINT_TEXT_LEN];
+        return json_string(endpoint_text(endpoint_unpack(v), endpoint));
+    }
+    if (form == FORM_CALL) {
+        char call[CALL_ID_DIGITS + 1];
+        return json_string(call_id_text((struct call_id){(uint64_t)v}, call));
+    }
+    if (form == FORM_HEX) {
+        /* As text, because jq and spreadsheets round a number of 64 bits. */
+        return json_sprintf("0x%llx", (unsigned long long)v);
+    }
+    return json_integer(v);
+}
+
+static void set_value(json_t *object, const struct topology *t, struct naming naming, int64_t v)
+{
+    char key[KEY_LEN];
+    if (naming.name != NULL) {
+        json_object_set_new(object, key_of(naming, key), json_of(t, naming.form, v));
+    }
+}
+
+json_t *event_text_json(const struct topology *t, const struct event *e, const char *line)
+{
+    ASSERT(e->kind < EVENT_COUNT);
+
+    json_t *object = json_loads(line, 0, NULL);
+    set_value(object, t, namings[e->kind].value, e->value);
+    set_value(object, t, namings[e->kind].value2, e->value2);
+    return object;
+}
+
+static void add_key_once(json_t *keys, struct naming naming)
+{
+    if (naming.name == NULL) {
+        return;
+    }
+
+    char key[KEY_LEN];
+    key_of(naming, key);
+    for (size_t i = 0; i < json_array_size(keys); i++) {
+        if (strcmp(json_string_value(json_array_get(keys, i)), key) == 0) {
+            return;
+        }
+    }
+    json_array_append_new(keys, json_string(key));
+}
+
+json_t *event_text_keys(enum event_kind kind)
+{
+    json_t *keys = json_pack("[s, s]", "at", "at_us");
+#define COLUMN(column, ...) json_array_append_new(keys, json_string(#column));
+    EVENT_COLUMNS(COLUMN, COLUMN)
+#undef COLUMN
+
+    for (enum event_kind k = EVENT_NONE; k < EVENT_COUNT; k++) {
+        if (kind == EVENT_NONE || k == kind) {
+            add_key_once(keys, namings[k].value);
+            add_key_once(keys, namings[k].value2);
+        }
+    }
+    return keys;
 }

@@ -1,10 +1,11 @@
-/* event_text: formats an event as one human-readable line. */
+/* event_text: formats an event as one human-readable line, or by name for JSON and CSV. */
 #ifndef CLUSTER_CONTROL_QUERY_EVENT_TEXT_H
 #define CLUSTER_CONTROL_QUERY_EVENT_TEXT_H
 
 #include "node/base/event.h"
 #include "node/base/topology.h"
 
+#include <jansson.h>
 #include <stddef.h>
 
 /* "fault              peer=sub1 crash": without the time and the process. */
@@ -12,5 +13,10 @@ const char *event_text_line(const struct topology *t, const struct event *e, cha
                             size_t size);
 /* Print the event with its time and process, wrapped at spaces if it does not fit (wrap_room). */
 void event_text_put(const struct topology *t, const struct event *e, int room);
+
+/* A new object with the keys of the event's stored `line`, and its values under their names. */
+json_t *event_text_json(const struct topology *t, const struct event *e, const char *line);
+/* A new list of the keys that such an object can have; for EVENT_NONE, those of all kinds. */
+json_t *event_text_keys(enum event_kind kind);
 
 #endif

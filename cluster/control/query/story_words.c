@@ -399,7 +399,7 @@ static bool node_down(struct story *s, const struct event *e)
 {
     for (const struct event *o = s->events; o < e; o++) {
         if (o->kind == e->kind && proc_id_eq(o->peer, e->peer) &&
-            event_node_down_incarnation(o) == event_node_down_incarnation(e)) {
+            event_node_down_peer_incarnation(o) == event_node_down_peer_incarnation(e)) {
             return false;
         }
     }

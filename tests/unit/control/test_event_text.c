@@ -1,5 +1,6 @@
 #include "cluster/control/query/event_text.h"
 
+#include "node/base/event_values.h"
 #include "tests/unit/support/small.h"
 #include "tests/unit/unit.h"
 
@@ -61,4 +62,58 @@ TEST(test_event_text__a_kind_without_named_values_prints_only_nonzero_raw_ones)
         line_of((struct event){
             .kind = EVENT_FAULT, .peer = {2}, .text = "crash", .value = 9, .value2 = 1}),
         "fault              peer=sub1 value=9 crash");
+}
+
+TEST(test_event_text__a_line_keeps_the_words_of_the_releases)
+{
+    assert_string_equal(line_of((struct event){.kind = EVENT_NODE_DOWN, .value = 2}),
+                        "node_down          incarnation=2");
+    assert_string_equal(line_of((struct event){.kind = EVENT_REGISTER_REFUSED, .value = 2}),
+                        "register_refused   value=2");
+}
+
+static const char *json_of(enum event_kind kind, int64_t value, int64_t value2)
+{
+    const struct event e = {.kind = kind, .value = value, .value2 = value2};
+    small_topology(&topology);
+
+    json_t *object = event_text_json(&topology, &e, "{}");
+    text[json_dumpb(object, text, sizeof text - 1, JSON_COMPACT)] = '\0';
+    json_decref(object);
+    return text;
+}
+
+TEST(test_event_text__json_has_each_value_in_its_form_also_if_it_is_zero)
+{
+    assert_string_equal(json_of(EVENT_RAFT_STATE, RAFT_STATE_LEADER, 0),
+                        "{\"state\":\"leader\",\"term\":0}");
+    assert_string_equal(json_of(EVENT_RAFT_VOTE, BALLOT_VOTED_SELF, 2),
+                        "{\"ballot\":\"voted_self\",\"term\":2}");
+    assert_string_equal(json_of(EVENT_LINK_DOWN, 1234, 0), "{\"silent_us\":1234}");
+    assert_string_equal(json_of(EVENT_DEVICE_LOST, 0, 0), "{\"in_call\":false}");
+    assert_string_equal(json_of(EVENT_SRST_CALL, 0, 0), "{\"called\":null}");
+    assert_string_equal(json_of(EVENT_TCD_DUPLICATE, -1, 0), "{\"key\":\"0xffffffffffffffff\"}");
+    assert_string_equal(json_of(EVENT_CALL_STATE, 4711, 26),
+                        "{\"leg\":4711,\"left\":\"000000000000001a\"}");
+    assert_string_equal(json_of(EVENT_LEASE_GOT, 1, 2), "{}");
+}
+
+static size_t keys_of(enum event_kind kind)
+{
+    json_t *keys = event_text_keys(kind);
+    const size_t n = json_array_size(keys);
+    json_decref(keys);
+    return n;
+}
+
+TEST(test_event_text__no_name_hides_another_key)
+{
+    size_t named[EVENT_COUNT] = {0};
+#define COUNT(KIND, ...) named[EVENT_##KIND]++;
+    EVENT_VALUE_MAP(COUNT)
+#undef COUNT
+
+    for (enum event_kind kind = EVENT_NONE + 1; kind < EVENT_COUNT; kind++) {
+        assert_int_equal(keys_of(kind), keys_of(EVENT_LEASE_GOT) + named[kind]);
+    }
 }
