@@ -1,6 +1,7 @@
 #include "cluster/check/history/device_history.h"
 
 #include "cluster/check/history/claims.h"
+#include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -39,7 +40,7 @@ static void add_move(struct history *h, const struct event *e)
     }
 
     if (lost) {
-        move->in_call = e->value != 0;
+        move->in_call = event_device_lost_in_call(e);
     } else {
         move->node = e->peer;
         move->newest = max(move->newest, e->epoch);

@@ -7,6 +7,7 @@
 #include "cluster/check/history/ways.h"
 #include "cluster/check/history/windows.h"
 
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
@@ -235,7 +236,7 @@ static int64_t last_meddling_us(const struct history *h)
     int64_t last = h->begin_us;
     for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
         if (e->kind == EVENT_RAFT_TAMPERED) {
-            last = max(last, e->at.us + e->value);
+            last = max(last, e->at.us + event_raft_tampered_due_in(e));
         } else if (is_meddling(e)) {
             last = max(last, e->at.us);
         }
@@ -327,7 +328,7 @@ bool history_lacked_lease(const struct history *h, struct proc_id node, int64_t 
 
 static struct members members_in(const struct event *e)
 {
-    return (struct members){(uint64_t)e->value, (uint64_t)e->value2};
+    return (struct members){event_raft_members_voters(e), event_raft_members_standbys(e)};
 }
 
 struct members history_members(const struct history *h, int64_t at)

@@ -1,4 +1,5 @@
 #include "cluster/check/history/history.h"
+#include "node/base/event_values.h"
 
 static uint64_t call_of(const void *events, size_t i)
 {
@@ -27,10 +28,18 @@ static uint64_t proc_key_of(const void *events, size_t i)
 static uint64_t value_of(const void *events, size_t i)
 {
     const struct event *e = &((const struct event *)events)[i];
-    bool is_indexed = e->kind == EVENT_AGENT_STATE || e->kind == EVENT_AGENT_AFTER ||
-                      e->kind == EVENT_AGENT_LOGOUT || e->kind == EVENT_ROUTED ||
-                      e->kind == EVENT_TCD_WRITTEN || e->kind == EVENT_TCD_STORED;
-    return is_indexed ? (uint64_t)e->value : 0;
+    switch ((int)e->kind) {
+    case EVENT_AGENT_STATE:
+    case EVENT_AGENT_AFTER:
+    case EVENT_AGENT_LOGOUT:
+    case EVENT_ROUTED:
+        return event_agent(e).v;
+    case EVENT_TCD_WRITTEN:
+    case EVENT_TCD_STORED:
+        return (uint64_t)event_record_key(e);
+    default:
+        return 0;
+    }
 }
 
 static uint64_t call_of_leg(const void *legs, size_t i)

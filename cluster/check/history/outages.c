@@ -102,7 +102,7 @@ static void begin_outage(struct finder *f, const struct event *e, struct proc_id
                                  .degraded = network,
                                  .injected = injected,
                                  .fault = event_fault(e),
-                                 .outside = injected && e->value == FAULT_PART_OUTSIDE};
+                                 .outside = injected && event_fault_is_outside(e)};
     memcpy(o->what, e->text, sizeof o->what);
 
     if (!f->h->exact && proc.v <= PROCS_MAX && f->last[proc.v] != NULL) {
@@ -114,7 +114,7 @@ static void begin_outage(struct finder *f, const struct event *e, struct proc_id
     if (e->kind == EVENT_FAULT && fault_has_parts(o->fault) && event_fault_id(e) != 0) {
         o->fault_id = event_fault_id(e);
         o->beyond = other_part(f->h, e);
-        o->heard = o->fault == FAULT_ONE_WAY && e->value == FAULT_PART_OTHER;
+        o->heard = o->fault == FAULT_ONE_WAY && event_fault_part(e) == 1;
     }
 }
 
@@ -250,7 +250,8 @@ static void read_events(struct finder *f)
              * lease. */
             const bool served = e->proc.v <= PROCS_MAX && had_lease[e->proc.v];
             begin_outage(f, e, e->proc, fault_service(e->text),
-                         e->reason == REASON_NOT_MEMBER && e->value != 0 && served);
+                         e->reason == REASON_NOT_MEMBER && event_service_incarnation(e) != 0 &&
+                             served);
         } else if (e->kind == EVENT_LEASE_GOT && e->proc.v <= PROCS_MAX) {
             had_lease[e->proc.v] = true;
         } else if (e->kind == EVENT_SERVICE_START) {

@@ -1,5 +1,6 @@
 #include "cluster/check/history/sip_history.h"
 
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 bool sip_history_is(const struct history *h, struct device_id device)
@@ -17,8 +18,8 @@ bool sip_history_in_call(const struct history *h, struct call_id call)
     const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
     for (uint32_t i = 0; i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
-        const bool hears = e->kind == EVENT_MEDIA_BEGIN &&
-                           sip_history_is(h, (struct device_id){(uint32_t)e->value});
+        const bool hears =
+            e->kind == EVENT_MEDIA_BEGIN && sip_history_is(h, event_media_begin_with(e));
         if (call_id_eq(e->call, call) && (hears || sip_history_is(h, e->device))) {
             return true;
         }
@@ -31,7 +32,7 @@ bool sip_history_transferred(const struct history *h, struct call_id call)
     const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
     for (uint32_t i = 0; i < row.n && h->topology->sip_n > 0; i++) {
         const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_KEY_TAKEN && e->value == KEY_TRANSFER_BLIND &&
+        if (e->kind == EVENT_KEY_TAKEN && event_key_taken_key(e) == KEY_TRANSFER_BLIND &&
             call_id_eq(e->call, call) && sip_history_is(h, e->device)) {
             return true;
         }
@@ -65,7 +66,7 @@ static void take_leg_event(struct sip_leg *leg, const struct event *e)
 {
     if (leg->preserved_us != 0) {
         leg->refused += e->kind == EVENT_KEY_REFUSED && e->reason == REASON_PRESERVED;
-        leg->features += e->kind == EVENT_KEY_TAKEN && e->value != KEY_HANGUP;
+        leg->features += e->kind == EVENT_KEY_TAKEN && event_key_taken_key(e) != KEY_HANGUP;
     } else if (e->kind == EVENT_CALL_PRESERVED) {
         leg->preserved_us = e->at.us;
     } else if (e->kind == EVENT_CALL_STATE && leg->answer_us == 0) {
@@ -82,7 +83,7 @@ static bool is_talk_dropped(const struct history *h, struct call_id call)
     for (uint32_t i = 0; i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
         if (call_id_eq(e->call, call) && e->kind == EVENT_CALL_END &&
-            e->reason == REASON_DROPPED_IN_SETUP && e->value > 0) {
+            e->reason == REASON_DROPPED_IN_SETUP && event_call_end_talked(e) > 0) {
             return true;
         }
     }
@@ -98,7 +99,8 @@ static struct sip_leg leg_of(const struct history *h, const struct event *begin)
     for (uint32_t i = key_index_before(row, (size_t)(begin - h->events));
          i < row.n && h->events[row.at[i]].at.us <= death_us; i++) {
         const struct event *e = &h->events[row.at[i]];
-        const bool moves = e->kind == EVENT_CALL_STATE && (uint64_t)e->value2 == leg.call.v;
+        const bool moves =
+            e->kind == EVENT_CALL_STATE && call_id_eq(event_call_state_left(e), leg.call);
         if (!device_id_eq(e->device, begin->device) || !proc_id_eq(e->proc, begin->proc) ||
             !(moves || call_id_eq(e->call, leg.call))) {
             continue;

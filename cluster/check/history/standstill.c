@@ -183,7 +183,7 @@ static void move_events(const struct history *h, struct event *events)
         events[i] = h->events[i];
         events[i].at.us = moved(h, events[i].at.us);
         if (events[i].kind == EVENT_LOOP_LATE) {
-            events[i].value2 = 0; /* the standstill is already subtracted */
+            event_loop_late_clear_standstill(&events[i]); /* it is already subtracted */
         }
     }
 }

@@ -1,5 +1,6 @@
 #include "cluster/check/history/ways.h"
 
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
@@ -205,10 +206,11 @@ static bool knew_owner(const struct history *h, struct proc_id node, struct devi
     const struct event *start = history_last(h, EVENT_PROCESS_START, node, end);
     const struct event *signs[] = {history_last(h, EVENT_OWNER_CHANGED, node, end),
                                    history_last(h, EVENT_RAFT_SNAPSHOT, node, end)};
-    const int64_t index = history_owner_given(h, phone, at)->value;
+    const int64_t index = event_applied_index(history_owner_given(h, phone, at));
 
     for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++) {
-        if (signs[i] != NULL && (start == NULL || signs[i] > start) && signs[i]->value >= index) {
+        if (signs[i] != NULL && (start == NULL || signs[i] > start) &&
+            event_applied_index(signs[i]) >= index) {
             return true;
         }
     }

@@ -1,6 +1,7 @@
 #include "cluster/check/history/windows.h"
 
 #include "node/base/design.h"
+#include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -210,7 +211,7 @@ static void note_acting(struct pair_scan *scan, const struct event *e)
 {
     struct proc_id gone = stops_acting(e);
     if (e->kind == EVENT_PG_ACTIVE && of_pair(scan, e->proc)) {
-        scan->acts_under[e->proc.v] = e->value;
+        scan->acts_under[e->proc.v] = event_pg_epoch(e);
     } else if (of_pair(scan, gone)) {
         scan->acts_under[gone.v] = 0;
     } else if (e->kind == EVENT_PROCESS_START && of_pair(scan, e->proc)) {
@@ -227,8 +228,9 @@ static struct proc_id begins_to_act(const struct pair_scan *scan, const struct e
         return e->proc;
     }
 
-    bool again = e->kind == EVENT_PG_GRANTED && of_pair(scan, e->peer) && e->value != 0 &&
-                 !proc_id_eq(e->peer, scan->active) && scan->acts_under[e->peer.v] == e->value;
+    bool again = e->kind == EVENT_PG_GRANTED && of_pair(scan, e->peer) && event_pg_epoch(e) != 0 &&
+                 !proc_id_eq(e->peer, scan->active) &&
+                 scan->acts_under[e->peer.v] == event_pg_epoch(e);
     return again ? e->peer : (struct proc_id){0};
 }
 

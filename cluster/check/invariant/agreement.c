@@ -1,6 +1,7 @@
 #include "cluster/check/invariant/agreement.h"
 
 #include "cluster/check/history/ways.h"
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 #include <stdarg.h>
@@ -140,7 +141,7 @@ static int64_t committed_by(const struct history *h, int64_t at)
     int64_t index = 0;
     for (const struct event *e = h->events; e < h->events + history_from(h, at); e++) {
         if (e->kind == EVENT_OWNER_CHANGED) {
-            index = max(index, e->value);
+            index = max(index, event_applied_index(e));
         }
     }
     return index;
@@ -157,7 +158,7 @@ static int64_t applied_at_end(const struct history *h, struct proc_id node)
     for (size_t k = 0; k < sizeof kinds / sizeof kinds[0]; k++) {
         const struct event *e = history_last(h, kinds[k], node, h->events_n);
         if (e != NULL && (start == NULL || e > start)) {
-            index = max(index, e->value);
+            index = max(index, event_applied_index(e));
         }
     }
     return index;

@@ -393,8 +393,8 @@ static void judge_logout(const struct history *h, const struct event *e, struct 
 {
     struct agent_info info;
     t->logouts++;
-    if (!topology_agent_by_id(h->topology, (struct agent_id){(uint32_t)e->value}, &info) ||
-        info.device.v < 1 || info.device.v > h->devices_n) {
+    if (!topology_agent_by_id(h->topology, event_agent(e), &info) || info.device.v < 1 ||
+        info.device.v > h->devices_n) {
         return;
     }
 
@@ -424,9 +424,10 @@ void check_agent_1(const struct history *h, struct check_result *ret)
             continue;
         }
 
-        if (e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL) {
+        if (e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL) {
             judge_route(h, e, &t);
-        } else if (e->kind == EVENT_AGENT_LOGOUT && e->value2 == LOGOUT_PHONE_LOST) {
+        } else if (e->kind == EVENT_AGENT_LOGOUT &&
+                   event_agent_logout_code(e) == LOGOUT_PHONE_LOST) {
             judge_logout(h, e, &t);
         }
     }

@@ -3,6 +3,7 @@
 #include "cluster/check/invariant/judges.h"
 #include "cluster/check/ledger/expect.h"
 
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 #include <stdio.h>
@@ -161,7 +162,7 @@ static bool began_media(const struct history *h, struct device_id device, struct
          i < row.n && h->events[row.at[i]].at.us <= until; i++) {
         const struct event *e = &h->events[row.at[i]];
         if (e->kind == EVENT_MEDIA_BEGIN && device_id_eq(e->device, device) &&
-            e->value == other.v) {
+            device_id_eq(event_media_begin_with(e), other)) {
             return true;
         }
     }
@@ -185,7 +186,7 @@ static bool caller_had_left(const struct history *h, const struct history_leg *l
             continue;
         }
 
-        const struct device_id caller = {(uint32_t)e->value};
+        const struct device_id caller = event_media_begin_with(e);
         const struct proc_id server = server_of(h, caller, leg->call, e->at.us);
         return device_id_eq(e->device, leg->device) &&
                !proc_id_eq(server, call_id_owner(leg->call)) &&
@@ -202,10 +203,13 @@ static int64_t silence_of_joined(const struct history *h, const struct history_l
     for (uint32_t i = key_index_before(row, history_from(h, leg->begin_us));
          i < row.n && h->events[row.at[i]].at.us <= leg->end_us; i++) {
         const struct event *begin = &h->events[row.at[i]];
-        struct device_id joined = {(uint32_t)begin->value};
-        if (begin->kind == EVENT_MEDIA_BEGIN && call_id_eq(begin->call, leg->call) &&
-            device_id_eq(begin->device, leg->device) &&
-            !began_media(h, joined, leg->device, leg->begin_us, leg->end_us) &&
+        if (begin->kind != EVENT_MEDIA_BEGIN || !call_id_eq(begin->call, leg->call) ||
+            !device_id_eq(begin->device, leg->device)) {
+            continue;
+        }
+
+        const struct device_id joined = event_media_begin_with(begin);
+        if (!began_media(h, joined, leg->device, leg->begin_us, leg->end_us) &&
             history_may_be_silent(h, server_of(h, joined, leg->call, begin->at.us),
                                   begin->at.us - expect_detection_us(h),
                                   begin->at.us + expect_detection_us(h))) {
@@ -216,7 +220,7 @@ static int64_t silence_of_joined(const struct history *h, const struct history_l
 }
 
 /* Whether the key separates a party from the others in its call. */
-static bool separates_parties(int64_t key)
+static bool separates_parties(enum key key)
 {
     return key == KEY_HOLD || key == KEY_TRANSFER || key == KEY_TRANSFER_BLIND ||
            key == KEY_TRANSFER_COMPLETE || key == KEY_CONFERENCE;
@@ -238,15 +242,15 @@ static int64_t silence_of_parted(const struct history *h, const struct history_l
         }
 
         if (e->kind == EVENT_KEY_TAKEN && call_id_eq(e->call, leg->call)) {
-            asked = separates_parties(e->value);
-            if (e->value == KEY_RETRIEVE) {
+            asked = separates_parties(event_key_taken_key(e));
+            if (event_key_taken_key(e) == KEY_RETRIEVE) {
                 since = leg->end_us; /* media must flow again */
             }
         } else if (e->kind == EVENT_MEDIA_END && other && asked && since == leg->end_us) {
             since = e->at.us;
         } else if (e->kind == EVENT_MEDIA_BEGIN && other) {
             /* The end of the old stream is logged after the begin of the one that replaces it. */
-            asked = asked && e->value != leg->device.v;
+            asked = asked && !device_id_eq(event_media_begin_with(e), leg->device);
             since = leg->end_us;
         }
     }
@@ -351,8 +355,8 @@ void check_call_1(const struct history *h, struct check_result *ret)
     uint64_t without_room = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         if (h->events[i].kind == EVENT_MEDIA_DROPPED) {
-            dropped += (uint64_t)h->events[i].value;
-            without_room += (uint64_t)h->events[i].value2;
+            dropped += (uint64_t)event_media_dropped_datagrams(&h->events[i]);
+            without_room += (uint64_t)event_media_dropped_talks(&h->events[i]);
         }
     }
 
@@ -401,7 +405,7 @@ void check_call_1(const struct history *h, struct check_result *ret)
                  (long long)(t.longest_us / 1000), still);
 }
 
-static bool is_feature(int64_t state)
+static bool is_feature(enum leg state)
 {
     return state == LEG_HOLDING || state == LEG_CONSULTING;
 }
@@ -436,7 +440,7 @@ void check_call_2(const struct history *h, struct check_result *ret)
                 break;
             }
             if (later->kind == EVENT_CALL_STATE && call_id_eq(later->call, e->call) &&
-                is_feature(later->value)) {
+                is_feature(event_call_state_leg(later))) {
                 ret->example = check_example_of(later);
                 bad++;
             }

@@ -8,6 +8,7 @@
 
 #include "cluster/check/invariant/check_sent.h"
 #include "cluster/check/invariant/client_facts.h"
+#include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -75,7 +76,7 @@ static bool is_entry(const struct history *h, const struct event *e)
 static uint32_t client_of(const struct event *e)
 {
     if (e->kind == EVENT_OWN_CLIENT_KNOWS) {
-        return (uint32_t)e->value;
+        return (uint32_t)event_own_client(e);
     }
     return e->kind == EVENT_AGENT_STATE ? SIDES : PHONES;
 }
@@ -164,14 +165,20 @@ static uint32_t state_of(const struct event *e)
     if (e->kind == EVENT_AGENT_STATE) {
         return client_facts_state(e);
     }
-    return (uint64_t)e->value2 < CLIENT_FACTS_STATES ? (uint32_t)e->value2 : CLIENT_FACTS_UNKNOWN;
+    if (e->kind != EVENT_OWN_CLIENT_KNOWS) {
+        return CLIENT_FACTS_UNKNOWN; /* a damaged file gave a client the number of PHONES */
+    }
+
+    const uint64_t state = (uint64_t)event_own_client_knows_state(e);
+    return state < CLIENT_FACTS_STATES ? (uint32_t)state : CLIENT_FACTS_UNKNOWN;
 }
 
 static void blame(struct judge *j, const struct point *p, const char *what, const char *state)
 {
     if (history_covers(j->h, p->synced->at.us) && j->wrong++ == 0) {
         snprintf(j->first, sizeof j->first, "at %lld ms, client %lld of %s, about phone %s: %s%s",
-                 (long long)(p->synced->at.us - j->h->begin_us) / 1000, (long long)p->synced->value,
+                 (long long)(p->synced->at.us - j->h->begin_us) / 1000,
+                 (long long)event_own_client(p->synced),
                  topology_name(j->h->topology, p->synced->peer),
                  topology_device_number(j->h->topology, p->device), what, state);
     }
@@ -191,7 +198,7 @@ static void count(struct judge *j, const struct point *p, const char *excuse)
 /* What the client knew of the agent in this session. */
 static struct run known(const struct judge *j, const struct point *p)
 {
-    return run_of(j, p->synced->value, p->device, p->session->opened,
+    return run_of(j, event_own_client(p->synced), p->device, p->session->opened,
                   (size_t)(p->synced - j->h->events));
 }
 
@@ -299,7 +306,7 @@ static void judge_checkpoint(struct judge *j, const struct event *e, struct sess
                              history_clock_error_us(j->h, e->peer, e->at.us);
     struct point p = {.synced = e,
                       .session = session,
-                      .asked_us = e->at.us - e->value2,
+                      .asked_us = e->at.us - event_own_client_synced_took(e),
                       .skew_us = client_facts_skew_us(j->h) + error_us};
     if (session->judged_us == 0) {
         session->judged_us = e->at.us + p.skew_us;
@@ -328,7 +335,7 @@ static void judge_complaint(struct judge *j, const struct event *e)
         snprintf(
             j->first, sizeof j->first, "at %lld ms, %s sent client %lld a message of type %lld: %s",
             (long long)(e->at.us - j->h->begin_us) / 1000, topology_name(j->h->topology, e->peer),
-            (long long)e->value, (long long)e->value2, e->text);
+            (long long)event_own_client(e), (long long)event_own_client_wronged_type(e), e->text);
     }
 }
 
@@ -368,6 +375,12 @@ static void report(const struct judge *j, struct check_result *ret)
     }
 }
 
+static struct session *session_of(struct session *sessions, const struct event *e)
+{
+    const uint64_t client = (uint64_t)event_own_client(e);
+    return &sessions[client <= CLIENTS_MAX ? client : 0];
+}
+
 void check_client_1(const struct history *h, struct check_result *ret)
 {
     if (h->gaps > 0) {
@@ -383,11 +396,10 @@ void check_client_1(const struct history *h, struct check_result *ret)
 
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
-        struct session *session = &sessions[(uint64_t)e->value <= CLIENTS_MAX ? e->value : 0];
         if (e->kind == EVENT_OWN_CLIENT_SESSION) {
-            *session = (struct session){.opened = i};
-        } else if (e->kind == EVENT_OWN_CLIENT_SYNCED && session->opened != 0) {
-            judge_checkpoint(&j, e, session);
+            *session_of(sessions, e) = (struct session){.opened = i};
+        } else if (e->kind == EVENT_OWN_CLIENT_SYNCED && session_of(sessions, e)->opened != 0) {
+            judge_checkpoint(&j, e, session_of(sessions, e));
         } else if (e->kind == EVENT_OWN_CLIENT_WRONGED) {
             judge_complaint(&j, e);
         }

@@ -1,5 +1,6 @@
 #include "cluster/check/invariant/judges.h"
 
+#include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -43,7 +44,8 @@ static bool skipped_gap(const struct history *h, size_t gap)
     }
 
     const struct event *e = history_next(h, EVENT_CTI_APPLIED, side, gap + 1);
-    while (e != NULL && e < end && e->value < h->events[gap].value2) {
+    while (e != NULL && e < end &&
+           event_cti_applied_up_to(e) < event_cti_gap_got(&h->events[gap])) {
         e = history_next(h, EVENT_CTI_APPLIED, side, (size_t)(e - h->events) + 1);
     }
     return e != NULL && e < end;
@@ -61,7 +63,7 @@ static struct applied *collect(const struct history *h, size_t *ret_n)
     for (size_t i = 0, k = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_CTI_APPLIED) {
-            all[k++] = (struct applied){e->proc.v, e->value2, i};
+            all[k++] = (struct applied){e->proc.v, event_cti_applied_provider(e), i};
         }
     }
 
@@ -96,11 +98,13 @@ void check_cti_1(const struct history *h, struct check_result *ret)
         }
 
         /* The text is the PG's own count of applied events; older recordings lack it. */
-        const bool differs = e->text[0] != '\0' && strtoll(e->text, NULL, 10) != e->value;
+        const bool differs =
+            e->text[0] != '\0' && strtoll(e->text, NULL, 10) != event_cti_applied_up_to(e);
         miscounted += check_note_if(&ret->example, differs, e);
-        if (e->value > last) {
-            applied += history_covers(h, e->at.us) ? (uint64_t)(e->value - last) : 0;
-            last = e->value;
+        if (event_cti_applied_up_to(e) > last) {
+            applied +=
+                history_covers(h, e->at.us) ? (uint64_t)(event_cti_applied_up_to(e) - last) : 0;
+            last = event_cti_applied_up_to(e);
         } else {
             ret->example = check_example_of(e);
             backward++;

@@ -1,5 +1,6 @@
 #include "cluster/check/invariant/judges.h"
 
+#include "node/base/event_values.h"
 #include "proto/msg.h"
 
 #include <string.h>
@@ -111,7 +112,7 @@ static void follow(const struct history *h, const struct event *e, struct life *
     }
 
     if (e->kind == EVENT_MDS_STATE) {
-        life->alone = e->value == MDS_STATE_ISOLATED_ENABLED;
+        life->alone = event_mds_state_state(e) == MDS_STATE_ISOLATED_ENABLED;
         tally->changes += history_covers(h, e->at.us);
         tally->alone += life->alone && history_covers(h, e->at.us);
     } else if (is_link(e) && history_kind(h, e->peer) == PROC_PG &&

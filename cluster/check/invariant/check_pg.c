@@ -4,6 +4,7 @@
 #include "cluster/check/ledger/expect.h"
 #include "proto/msg.h"
 
+#include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -55,7 +56,7 @@ void check_pg_1(const struct history *h, struct check_result *ret)
         const struct event *e = &h->events[i];
         if (is_grant(h, e)) {
             struct proc_id side = e->kind == EVENT_PG_GRANTED ? e->peer : e->proc;
-            all[k++] = (struct granted){pair_of(h, side), e->value, i, side.v};
+            all[k++] = (struct granted){pair_of(h, side), event_pg_epoch(e), i, side.v};
         }
     }
     qsort(all, all_n, sizeof all[0], by_epoch);
@@ -119,7 +120,7 @@ static bool has_serving_path(const struct history *h, struct proc_id side, int64
         }
 
         const struct event *state = history_last(h, EVENT_MDS_STATE, id, history_from(h, at + 1));
-        if (state == NULL || state->value != MDS_STATE_ISOLATED_DISABLED) {
+        if (state == NULL || event_mds_state_state(state) != MDS_STATE_ISOLATED_DISABLED) {
             return true;
         }
     }
@@ -131,7 +132,8 @@ static bool has_serving_path(const struct history *h, struct proc_id side, int64
 static bool is_regrant(const struct history *h, const struct event *e, struct proc_id side,
                        const struct event *active)
 {
-    if (e->kind != EVENT_PG_GRANTED || !proc_id_eq(e->peer, side) || e->value <= active->value) {
+    if (e->kind != EVENT_PG_GRANTED || !proc_id_eq(e->peer, side) ||
+        event_pg_epoch(e) <= event_pg_epoch(active)) {
         return false;
     }
 
@@ -150,7 +152,7 @@ static bool was_outdated(const struct history *h, const struct event *active)
 
         const struct event *grant =
             history_last(h, EVENT_PG_GRANTED, id, (size_t)(active - h->events));
-        while (grant != NULL && grant->value <= active->value) {
+        while (grant != NULL && event_pg_epoch(grant) <= event_pg_epoch(active)) {
             grant = history_last(h, EVENT_PG_GRANTED, id, (size_t)(grant - h->events));
         }
         if (grant != NULL) {
@@ -165,7 +167,8 @@ static bool was_outdated(const struct history *h, const struct event *active)
 static bool is_overruled(const struct history *h, const struct event *e, const struct event *active)
 {
     const bool ends_epoch =
-        e->kind == EVENT_PG_REFUSED || (e->kind == EVENT_PG_GRANTED && e->value > active->value);
+        e->kind == EVENT_PG_REFUSED ||
+        (e->kind == EVENT_PG_GRANTED && event_pg_epoch(e) > event_pg_epoch(active));
     return ends_epoch && proc_id_eq(e->peer, active->proc) && was_outdated(h, active);
 }
 
@@ -179,7 +182,7 @@ static bool is_handover(const struct history *h, const struct event *e, const st
 
     const struct event *order =
         history_last(h, EVENT_PG_HANDING_OVER, e->proc, (size_t)(e - h->events));
-    return order != NULL && order > active && order->value != 0;
+    return order != NULL && order > active && event_pg_handing_over_began(order);
 }
 
 /* When the side was first seen to have lost the control that it got at `active`; `until` at the
@@ -270,7 +273,7 @@ static bool failed_between(const struct history *h, const struct event *active, 
         /* The grant to the other side is logged once it is on disk, so look at when it was decided.
          * It is justified if the controller could not reach this side, or if the sides had lost
          * their private link and the controller weighed them. */
-        int64_t decided = e->at.us - e->value2;
+        int64_t decided = e->at.us - event_pg_granted_took(e);
         if (!has_path(h, side, decided) ||
             (e->reason == REASON_OUTWEIGHED &&
              ends_up(h, side, e->peer, LINK_PRIVATE, decided) == 0)) {
@@ -327,12 +330,12 @@ void check_pg_2(const struct history *h, struct check_result *ret)
          * was replaced; that is no switch if it soon stands down. Any other change of side needs a
          * cause, even under an older epoch: the controller side that granted the newest epoch may
          * be down too. */
-        if (e->value < newest[slot] && !history_healthy(h, e->proc, e->at.us, e->at.us) &&
+        if (event_pg_epoch(e) < newest[slot] && !history_healthy(h, e->proc, e->at.us, e->at.us) &&
             stands_down(h, e)) {
             late += history_covers(h, e->at.us);
             continue;
         }
-        newest[slot] = max(newest[slot], e->value);
+        newest[slot] = max(newest[slot], event_pg_epoch(e));
 
         if (active[slot] != NULL && !proc_id_eq(active[slot]->proc, e->proc)) {
             switches += history_covers(h, e->at.us);

@@ -2,6 +2,7 @@
 
 #include "cluster/check/history/eras.h"
 #include "cluster/check/history/raft_safety.h"
+#include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -38,15 +39,17 @@ static uint64_t collect(const struct history *h, struct claim *all, size_t *ret_
         if (e->kind == EVENT_PROCESS_START) {
             leads[e->proc.v] = 0;
         } else if (e->kind == EVENT_RAFT_STATE) {
-            leads[e->proc.v] = e->value == RAFT_STATE_LEADER ? e->value2 : 0;
+            leads[e->proc.v] =
+                event_raft_state_state(e) == RAFT_STATE_LEADER ? event_raft_state_term(e) : 0;
         } else if (e->kind == EVENT_RAFT_SERVING) {
-            const bool wrong = leads[e->proc.v] != e->value2 && history_covers(h, e->at.us);
+            const bool wrong =
+                leads[e->proc.v] != event_raft_serving_term(e) && history_covers(h, e->at.us);
             not_leading += check_note_if(ret_example, wrong, e);
         }
 
-        bool leader = e->kind == EVENT_RAFT_STATE && e->value == RAFT_STATE_LEADER;
+        bool leader = e->kind == EVENT_RAFT_STATE && event_raft_state_state(e) == RAFT_STATE_LEADER;
         if (leader || e->kind == EVENT_RAFT_SERVING) {
-            all[(*ret_n)++] = (struct claim){e->value2, e->proc.v, i};
+            all[(*ret_n)++] = (struct claim){event_term(e), e->proc.v, i};
         }
     }
     return not_leading;
@@ -90,7 +93,8 @@ void check_raft_1(const struct history *h, struct check_result *ret)
 /* The log index that the node had applied when it logged `e`; 0 if the event carries none. */
 static int64_t applied_by(const struct event *e)
 {
-    return e->kind == EVENT_OWNER_CHANGED || e->kind == EVENT_STATE_HASH ? e->value : 0;
+    const bool applies = e->kind == EVENT_OWNER_CHANGED || e->kind == EVENT_STATE_HASH;
+    return applies ? event_applied_index(e) : 0;
 }
 
 void check_raft_2(const struct history *h, struct check_result *ret)
@@ -121,12 +125,12 @@ void check_raft_2(const struct history *h, struct check_result *ret)
             empty[e->proc.v] = true;
         } else if (e->kind == EVENT_RAFT_STATE) {
             if (terms++ == 0) {
-                first_term = max(e->value2, INT64_C(1));
+                first_term = max(event_raft_state_term(e), INT64_C(1));
             }
-            bool fresh_log = e->value2 <= first_term &&
+            bool fresh_log = event_raft_state_term(e) <= first_term &&
                              (corrupted[e->proc.v] || members_of(history_members(h, e->at.us),
                                                                  e->proc) == MEMBERSHIP_SPARE);
-            const bool back = e->value2 < term[e->proc.v];
+            const bool back = event_raft_state_term(e) < term[e->proc.v];
             const bool excused = back && (fresh_log || empty[e->proc.v]);
             const bool covered = history_covers(h, e->at.us);
             cases_excuse(&ret->cases, excused && covered, "the node began with an empty log");
@@ -134,12 +138,13 @@ void check_raft_2(const struct history *h, struct check_result *ret)
             term_back += check_note_if(&ret->example, back && !excused, e);
             corrupted[e->proc.v] = false;
             empty[e->proc.v] = false;
-            term[e->proc.v] = e->value2;
+            term[e->proc.v] = event_raft_state_term(e);
         } else if (applied_by(e) > 0) {
             indices++;
             ret->cases.judged += history_covers(h, e->at.us);
-            index_back += check_note_if(&ret->example, e->value < applied[e->proc.v], e);
-            applied[e->proc.v] = e->value;
+            index_back +=
+                check_note_if(&ret->example, event_applied_index(e) < applied[e->proc.v], e);
+            applied[e->proc.v] = event_applied_index(e);
         }
     }
 
@@ -174,13 +179,15 @@ static bool report_old_leader(const struct history *h, struct check_result *ret)
 {
     for (const struct event *era = eras_next(h, NULL); era != NULL; era = eras_next(h, era)) {
         for (const struct event *e = era; e < h->events + h->events_n; e++) {
-            if (e->kind == EVENT_RAFT_SERVING && e->value < era->value) {
+            if (e->kind == EVENT_RAFT_SERVING &&
+                event_raft_serving_applied(e) < event_raft_era_index(era)) {
                 ret->example = check_example_of(e);
-                check_report(ret, VERDICT_FAIL,
-                             "%s served in term %lld with %lld entries applied, in an era that is "
-                             "over: a recovery had begun one at entry %lld",
-                             topology_name(h->topology, e->proc), (long long)e->value2,
-                             (long long)e->value, (long long)era->value);
+                check_report(
+                    ret, VERDICT_FAIL,
+                    "%s served in term %lld with %lld entries applied, in an era that is "
+                    "over: a recovery had begun one at entry %lld",
+                    topology_name(h->topology, e->proc), (long long)event_raft_serving_term(e),
+                    (long long)event_raft_serving_applied(e), (long long)event_raft_era_index(era));
                 return true;
             }
         }
@@ -207,20 +214,21 @@ void check_raft_3(const struct history *h, struct check_result *ret)
         if (applied_by(e) > committed) {
             committed = applied_by(e);
         }
-        if (e->kind == EVENT_RAFT_STATE && (n == 0 || e->value2 > all[n - 1].term)) {
-            all[n++] = (struct reached){e->value2, committed};
+        if (e->kind == EVENT_RAFT_STATE && (n == 0 || event_raft_state_term(e) > all[n - 1].term)) {
+            all[n++] = (struct reached){event_raft_state_term(e), committed};
         }
-        if (e->kind != EVENT_RAFT_SERVING || e->value == 0 || committed == 0 ||
+        if (e->kind != EVENT_RAFT_SERVING || event_raft_serving_applied(e) == 0 || committed == 0 ||
             !history_covers(h, e->at.us)) {
             continue;
         }
 
         judged++;
-        if (e->value < required_index(all, n, e->value2, committed)) {
+        if (event_raft_serving_applied(e) <
+            required_index(all, n, event_raft_serving_term(e), committed)) {
             bad++;
             ret->example = check_example_of(e);
             worst = e;
-            lacks = required_index(all, n, e->value2, committed);
+            lacks = required_index(all, n, event_raft_serving_term(e), committed);
         }
     }
 
@@ -230,8 +238,8 @@ void check_raft_3(const struct history *h, struct check_result *ret)
         check_report(
             ret, VERDICT_FAIL,
             "%s served in term %lld with %lld entries applied, although %lld were committed",
-            topology_name(h->topology, worst->proc), (long long)worst->value2,
-            (long long)worst->value, (long long)lacks);
+            topology_name(h->topology, worst->proc), (long long)event_raft_serving_term(worst),
+            (long long)event_raft_serving_applied(worst), (long long)lacks);
     } else if (judged == 0) {
         check_report(ret, VERDICT_INCONCLUSIVE,
                      "no leader began to serve after something was applied");

@@ -4,6 +4,7 @@
 #include "cluster/check/history/eras.h"
 #include "cluster/check/history/outages.h"
 #include "cluster/check/invariant/agreement.h"
+#include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -43,7 +44,7 @@ static struct owned *collect(const struct history *h, size_t *ret_n)
         if (e->kind == EVENT_OWNER_CHANGED && e->device.v <= h->devices_n) {
             all[n++] = (struct owned){.device = e->device.v,
                                       .epoch = e->epoch,
-                                      .index = e->value,
+                                      .index = event_owner_changed_index(e),
                                       .node = e->peer.v,
                                       .replica = (uint64_t)e->proc.v << 32 | e->incarnation.v,
                                       .order = i};
@@ -295,7 +296,8 @@ static bool asked_since(const struct history *h, size_t i, int64_t since)
          k--) {
         const struct event *e = &h->events[row.at[k - 1]];
         if (e->kind == EVENT_REGISTER_SENT && e->device.v == ack->device.v &&
-            e->value == ack->value && proc_id_eq(e->peer, ack->proc)) {
+            event_register_counter(e) == event_register_counter(ack) &&
+            proc_id_eq(e->peer, ack->proc)) {
             return true;
         }
     }
@@ -310,8 +312,8 @@ static void judge_work(const struct history *h, struct fence *f, size_t i, uint3
     const struct event *e = &h->events[i];
     bool ack = e->kind == EVENT_REGISTER_ACKED;
     bool old = e->epoch < known;
-    bool unleased = f->no_lease[e->proc.v] &&
-                    (ack ? asked_since(h, i, f->lost_at[e->proc.v]) : e->value == KEY_DIAL);
+    bool unleased = f->no_lease[e->proc.v] && (ack ? asked_since(h, i, f->lost_at[e->proc.v])
+                                                   : event_key_taken_key(e) == KEY_DIAL);
 
     f->acks += ack && history_covers(h, e->at.us);
     f->presses += !ack && history_covers(h, e->at.us);
@@ -426,7 +428,8 @@ static int by_index(const void *a, const void *b)
 {
     const struct event *x = *(const struct event *const *)a;
     const struct event *y = *(const struct event *const *)b;
-    return x->value != y->value ? compare(x->value, y->value) : compare(x - y, 0);
+    const int order = compare(event_state_hash_index(x), event_state_hash_index(y));
+    return order != 0 ? order : compare(x - y, 0);
 }
 
 /* Two incarnations of one node count as two replicas. */
@@ -455,18 +458,20 @@ void check_reg_4(const struct history *h, struct check_result *ret)
     uint64_t different = 0;
     int64_t where = 0;
     for (size_t i = 0, first = 0; i < n; i++) {
-        if (all[i]->value != all[first]->value) {
+        const int64_t index = event_state_hash_index(all[i]);
+        if (index != event_state_hash_index(all[first])) {
             first = i;
         }
 
         const bool covered = history_covers(h, all[i]->at.us);
-        const bool alone = i == first && (i + 1 == n || all[i + 1]->value != all[i]->value);
+        const bool alone =
+            i == first && (i + 1 == n || event_state_hash_index(all[i + 1]) != index);
         cases_excuse(&ret->cases, alone && covered, "no other replica logged a hash at that index");
         compared += covered && !is_same_replica(all[i], all[first]);
-        if (all[i]->value2 != all[first]->value2) {
+        if (event_state_hash_hash(all[i]) != event_state_hash_hash(all[first])) {
             different++;
             ret->example = check_example_of(all[i]);
-            where = all[i]->value;
+            where = index;
         }
     }
     free(all);

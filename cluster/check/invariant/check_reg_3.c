@@ -2,6 +2,7 @@
 
 #include "cluster/check/history/outages.h"
 #include "cluster/check/invariant/operations.h"
+#include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -64,8 +65,8 @@ static bool is_from_the_future(const struct history *h, const struct operation *
         const struct event *snapshot =
             history_last(h, EVENT_RAFT_SNAPSHOT, id, history_from(h, at + 1));
         const struct event *state = history_last(h, EVENT_RAFT_STATE, id, history_from(h, at + 1));
-        const bool may_lead = state != NULL && state->value != RAFT_STATE_FOLLOWER;
-        if ((snapshot != NULL && snapshot->value >= row->value) ||
+        const bool may_lead = state != NULL && event_raft_state_state(state) != RAFT_STATE_FOLLOWER;
+        if ((snapshot != NULL && event_applied_index(snapshot) >= event_applied_index(row)) ||
             (may_lead && outages_unlogged(h, id, lookup->op.call, at))) {
             return false;
         }

@@ -23,11 +23,12 @@ void check_sent_blame(const struct history *h, struct check_sent *tally, const s
 {
     char client[ENDPOINT_TEXT_LEN];
     if (history_covers(h, at_us) && tally->wrong++ == 0) {
-        snprintf(
-            tally->first, sizeof tally->first, "at %lld ms, the client at %s of %s, about %s: %s%s",
-            (long long)(at_us - h->begin_us) / 1000,
-            endpoint_text(endpoint_unpack(e->value), client), topology_name(h->topology, e->proc),
-            topology_device_number(h->topology, device), what, state);
+        snprintf(tally->first, sizeof tally->first,
+                 "at %lld ms, the client at %s of %s, about %s: %s%s",
+                 (long long)(at_us - h->begin_us) / 1000,
+                 endpoint_text(endpoint_unpack(event_client(e)), client),
+                 topology_name(h->topology, e->proc), topology_device_number(h->topology, device),
+                 what, state);
     }
 }
 
@@ -58,7 +59,7 @@ static void judge_state(const struct history *h, struct check_sent *tally, const
 static bool is_sent(const struct session *s, const struct event *e)
 {
     return e->kind == EVENT_CLIENT_SENT && proc_id_eq(e->proc, s->served->proc) &&
-           e->value == s->served->value;
+           event_client(e) == event_client(s->served);
 }
 
 static bool asks_for(const struct session *s, uint32_t state)
@@ -83,11 +84,12 @@ static void judge_changes(const struct session *s, struct device_id device)
             continue;
         }
 
-        if (is_sent(s, e) && e->value2 == AGENT_EVENT) {
+        if (is_sent(s, e) && event_client_sent_type(e) == AGENT_EVENT) {
             greeted = greeted || !changed;
             before = 1u << e->epoch % CLIENT_FACTS_STATES;
             owed = NULL;
-        } else if (e->kind == EVENT_CLIENT_SENT && e->value2 == AGENT_EVENT && !changed) {
+        } else if (e->kind == EVENT_CLIENT_SENT && event_client_sent_type(e) == AGENT_EVENT &&
+                   !changed) {
             /* What another client is sent shows which state the side took from its peer. */
             before = 1u << e->epoch % CLIENT_FACTS_STATES;
         } else if (e->kind == EVENT_AGENT_STATE) {
@@ -126,7 +128,7 @@ struct news {
 static bool ends_leg(const struct session *s, const struct history_leg *leg, const struct event *e)
 {
     const bool own = device_id_eq(e->device, leg->device) && e->at.us >= leg->begin_us;
-    return e->value2 == END_CALL && (own || !check_sent_has_two_ways(s->served));
+    return event_client_sent_type(e) == END_CALL && (own || !check_sent_has_two_ways(s->served));
 }
 
 static struct news news_of(const struct session *s, const struct history_leg *leg, int64_t until_us)
@@ -140,9 +142,11 @@ static struct news news_of(const struct session *s, const struct history_leg *le
             continue;
         }
 
-        news.ever = news.ever || e->value2 == BEGIN_CALL;
-        news.begun = e->value2 == BEGIN_CALL || (news.begun && !ends_leg(s, leg, e));
-        if (e->value2 == CONNECTION_CLEARED && device_id_eq(e->device, leg->device)) {
+        news.ever = news.ever || event_client_sent_type(e) == BEGIN_CALL;
+        news.begun =
+            event_client_sent_type(e) == BEGIN_CALL || (news.begun && !ends_leg(s, leg, e));
+        if (event_client_sent_type(e) == CONNECTION_CLEARED &&
+            device_id_eq(e->device, leg->device)) {
             news.cleared = true;
         }
     }
@@ -159,8 +163,9 @@ static const struct event *next_of_leg(const struct session *s, const struct eve
     for (uint32_t i = key_index_before(row, (size_t)(tracked - h->events));
          i < row.n && row.at[i] < s->end; i++) {
         const struct event *e = &h->events[row.at[i]];
-        if (e->kind == kind && e->value == tracked->value && proc_id_eq(e->proc, tracked->proc) &&
-            call_id_eq(e->call, tracked->call) && e->at.us < s->end_us) {
+        if (e->kind == kind && event_record_key(e) == event_record_key(tracked) &&
+            proc_id_eq(e->proc, tracked->proc) && call_id_eq(e->call, tracked->call) &&
+            e->at.us < s->end_us) {
             return e;
         }
     }
@@ -237,7 +242,7 @@ static void find_end(struct session *s)
     const struct history *h = s->h;
     const struct proc_id side = s->served->proc;
     const struct event *end = history_next(h, EVENT_CLIENT_CLOSED, side, s->first);
-    while (end != NULL && end->value != s->served->value) {
+    while (end != NULL && event_client(end) != event_client(s->served)) {
         end = history_next(h, EVENT_CLIENT_CLOSED, side, (size_t)(end - h->events) + 1);
     }
 
@@ -284,8 +289,8 @@ static void judge_session(const struct history *h, struct check_sent *tally,
                         .tally = tally,
                         .served = served,
                         .first = (size_t)(served - h->events),
-                        .call_mask = (uint32_t)((uint64_t)served->value2 >> 32),
-                        .agent_mask = (uint32_t)served->value2,
+                        .call_mask = event_client_served_call_mask(served),
+                        .agent_mask = event_client_served_agent_mask(served),
                         .bridge = (served->epoch & ALL_EVENTS) != 0};
     find_end(&s);
     tally->sessions++;
@@ -312,9 +317,11 @@ void check_sent_judge(const struct history *h, struct check_sent *ret)
 
         if (e->kind == EVENT_CLIENT_SERVED) {
             judge_session(h, ret, e);
-        } else if (e->value2 == AGENT_EVENT) {
+        } else if (event_client_sent_type(e) == AGENT_EVENT) {
             judge_state(h, ret, e);
-        } else if (e->value2 == BEGIN_CALL || e->value2 == DELIVERED || e->value2 == DATA_UPDATE) {
+        } else if (event_client_sent_type(e) == BEGIN_CALL ||
+                   event_client_sent_type(e) == DELIVERED ||
+                   event_client_sent_type(e) == DATA_UPDATE) {
             check_sent_variables_judge(h, ret, e);
         }
     }

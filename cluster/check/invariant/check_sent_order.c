@@ -14,7 +14,7 @@ static const struct event *last_of_client(const struct history *h, enum event_ki
                                           const struct event *sent, const struct event *end)
 {
     const struct event *e = history_last(h, kind, sent->proc, index_of(h, end));
-    while (e != NULL && e->value != sent->value) {
+    while (e != NULL && event_client(e) != event_client(sent)) {
         e = history_last(h, kind, sent->proc, index_of(h, e));
     }
     return e;
@@ -22,7 +22,7 @@ static const struct event *last_of_client(const struct history *h, enum event_ki
 
 static bool asks_for(const struct event *served, uint32_t mask)
 {
-    return ((uint64_t)served->value2 >> 32 & mask) == mask;
+    return (event_client_served_call_mask(served) & mask) == mask;
 }
 
 /* Whether the session of `sent` lasts until the event `end`, and asks for all events of `mask`. A
@@ -42,7 +42,7 @@ static bool asks_until(const struct history *h, const struct event *sent, const 
 
 static bool is_to_same_client(const struct event *e, const struct event *sent)
 {
-    return e->kind == EVENT_CLIENT_SENT && e->value == sent->value &&
+    return e->kind == EVENT_CLIENT_SENT && event_client(e) == event_client(sent) &&
            proc_id_eq(e->proc, sent->proc) && call_id_eq(e->call, sent->call);
 }
 
@@ -55,11 +55,11 @@ static void judge_begun(const struct history *h, struct check_sent *tally, const
     for (uint32_t i = key_index_before(row, index_of(h, sent)); i > 0 && row.at[i - 1] > standby;
          i--) {
         const struct event *e = &h->events[row.at[i - 1]];
-        if (is_to_same_client(e, sent) && e->value2 == BEGIN_CALL) {
+        if (is_to_same_client(e, sent) && event_client_sent_type(e) == BEGIN_CALL) {
             tally->cases.judged++;
             return;
         }
-        if (is_to_same_client(e, sent) && e->value2 == END_CALL) {
+        if (is_to_same_client(e, sent) && event_client_sent_type(e) == END_CALL) {
             break;
         }
     }
@@ -83,13 +83,19 @@ static bool is_informed(const struct history *h, const struct event *begin,
          i--) {
         const struct event *e = &h->events[row.at[i - 1]];
         const bool same_party = device_id_eq(e->device, told->device);
-        if (e->kind == EVENT_CLIENTS_TOLD && e->value == told->value && same_party &&
+        if (e->kind == EVENT_CLIENTS_TOLD &&
+            event_clients_told_type(e) == event_clients_told_type(told) && same_party &&
             proc_id_eq(e->proc, told->proc) && call_id_eq(e->call, told->call)) {
             earlier = true;
         }
 
-        const bool same_news = !earlier && e->value2 == told->value && same_party;
-        if (is_to_same_client(e, begin) && (e->value2 == END_CALL || same_news)) {
+        if (!is_to_same_client(e, begin)) {
+            continue;
+        }
+
+        const int64_t type = event_client_sent_type(e);
+        const bool same_news = !earlier && type == event_clients_told_type(told) && same_party;
+        if (type == END_CALL || same_news) {
             return true;
         }
     }
@@ -100,11 +106,12 @@ static bool is_informed(const struct history *h, const struct event *begin,
 static void judge_left(const struct history *h, struct check_sent *tally, const struct event *told)
 {
     const struct key_index_row row = key_index_of(&h->index.by_call, told->call.v);
-    tally->cases.judged += told->value2 > 0;
+    tally->cases.judged += event_clients_told_sessions(told) > 0;
 
     for (uint32_t i = 0; &h->events[row.at[i]] < told; i++) {
         const struct event *e = &h->events[row.at[i]];
-        const bool begins = e->kind == EVENT_CLIENT_SENT && e->value2 == BEGIN_CALL &&
+        const bool begins = e->kind == EVENT_CLIENT_SENT &&
+                            event_client_sent_type(e) == BEGIN_CALL &&
                             proc_id_eq(e->proc, told->proc) && call_id_eq(e->call, told->call);
         if (begins && !is_informed(h, e, told) && asks_until(h, e, told, END_MASK | CLEARED_MASK)) {
             check_sent_blame(h, tally, e, told->device, told->at.us,
@@ -131,7 +138,8 @@ static size_t known_until(const struct history *h, const struct event *tracked)
         }
 
         const bool tells = e->kind == EVENT_CLIENTS_TOLD;
-        const bool leaves = tells && (e->value == CONNECTION_CLEARED || e->value == DIVERTED);
+        const bool leaves = tells && (event_clients_told_type(e) == CONNECTION_CLEARED ||
+                                      event_clients_told_type(e) == DIVERTED);
         const bool cut = e->kind == EVENT_TCD_WRITTEN && event_tcd_written_partial(e);
         if (e > tracked && (leaves || (cut && told))) {
             return row.at[i];
@@ -150,8 +158,9 @@ static bool was_greeted(const struct history *h, const struct event *served, str
 
     for (uint32_t i = key_index_before(row, index_of(h, served)); i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_CLIENT_SENT && e->value2 == BEGIN_CALL && e->value == served->value &&
-            proc_id_eq(e->proc, served->proc) && call_id_eq(e->call, call)) {
+        if (e->kind == EVENT_CLIENT_SENT && event_client_sent_type(e) == BEGIN_CALL &&
+            event_client(e) == event_client(served) && proc_id_eq(e->proc, served->proc) &&
+            call_id_eq(e->call, call)) {
             return true;
         }
     }
@@ -196,10 +205,10 @@ void check_sent_order_judge(const struct history *h, struct check_sent *tally,
 
     if (e->kind == EVENT_LEG_TRACKED) {
         judge_greetings(h, tally, e);
-    } else if (e->kind == EVENT_CLIENTS_TOLD && e->value == CONNECTION_CLEARED) {
+    } else if (e->kind == EVENT_CLIENTS_TOLD && event_clients_told_type(e) == CONNECTION_CLEARED) {
         judge_left(h, tally, e);
-    } else if (e->kind == EVENT_CLIENT_SENT && e->value2 >= DELIVERED && e->value2 <= END_CALL &&
-               e->value2 != BEGIN_CALL) {
+    } else if (e->kind == EVENT_CLIENT_SENT && event_client_sent_type(e) >= DELIVERED &&
+               event_client_sent_type(e) <= END_CALL && event_client_sent_type(e) != BEGIN_CALL) {
         judge_begun(h, tally, e);
     }
 }

@@ -1,6 +1,7 @@
 #include "cluster/check/invariant/client_facts.h"
 
 #include "cluster/check/history/ways.h"
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 /* Cisco's numbers, written out again: a judge includes nothing of what it judges. */
@@ -50,7 +51,8 @@ int64_t client_facts_skew_us(const struct history *h)
 
 uint32_t client_facts_state(const struct event *e)
 {
-    return (uint64_t)e->value2 < AGENT_STATE_COUNT ? ciscos[e->value2] : UNKNOWN;
+    const unsigned state = event_agent_state_state(e);
+    return state < AGENT_STATE_COUNT ? ciscos[state] : UNKNOWN;
 }
 
 const char *client_facts_name(uint32_t state)
@@ -103,7 +105,7 @@ static int64_t followed_until(const struct history *h, const struct event *copie
     const struct event *down =
         ways_last(h, EVENT_LINK_DOWN, side, peer, LINK_PRIVATE, history_from(h, until_us + 1));
     if (down != NULL && down > copied) {
-        until_us = down->at.us - down->value;
+        until_us = down->at.us - event_link_down_silent(down);
     }
 
     /* A copy that was delayed is older than its event. */

@@ -3,6 +3,7 @@
 #include "cluster/check/history/claims.h"
 #include "cluster/check/history/eras.h"
 #include "cluster/check/history/sip_history.h"
+#include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -54,7 +55,7 @@ static int by_question(const void *a, const void *b)
 static const struct question *question_of(const struct operations *l, const struct event *e)
 {
     const struct question wanted = {
-        .proc = e->proc.v, .incarnation = e->incarnation.v, .number = e->value};
+        .proc = e->proc.v, .incarnation = e->incarnation.v, .number = event_looked_up_question(e)};
     if (l->questions_n == 0) {
         return NULL;
     }
@@ -74,7 +75,8 @@ static bool is_answer(const struct history *h, const struct event *e)
     const bool at_device = e->kind == EVENT_REGISTERED;
     const struct proc_id node = at_device ? e->peer : e->proc;
     const int64_t until_us = at_device ? eras_left_us(h, node, e) : e->at.us;
-    const struct history_claim *claim = claims_numbered(h, e->device, node, e->value, until_us);
+    const struct history_claim *claim =
+        claims_numbered(h, e->device, node, event_register_counter(e), until_us);
     return claim == NULL || !claim->provisional;
 }
 
@@ -115,8 +117,10 @@ static void add_event(const struct history *h, struct operations *l, size_t i)
                              .call = h->begin_us,
                              .answer = LINEAR_NEVER,
                              .node = e->peer,
-                             .epoch = e->epoch,
-                             .counter = (uint64_t)e->value};
+                             .epoch = e->epoch};
+    if (e->kind != EVENT_LOOKED_UP) {
+        op->counter = (uint64_t)event_register_counter(e);
+    }
 
     if (e->kind == EVENT_REGISTER_SENT) {
         op->call = earliest_us(h, e);
@@ -139,7 +143,7 @@ static void add_event(const struct history *h, struct operations *l, size_t i)
                                  .answer = latest_us(h, e),
                                  .node = e->peer,
                                  .epoch = e->epoch,
-                                 .state = (enum device_state)e->value2};
+                                 .state = event_looked_up_state(e)};
         operation->sent = q != NULL;
         l->through[q != NULL && q->through <= PROCS_MAX ? q->through : 0]++;
     }
@@ -176,8 +180,9 @@ static void collect(const struct history *h, struct operations *l)
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_LOOKUP_ASKED) {
-            l->questions[l->questions_n++] = (struct question){
-                e->proc.v, e->incarnation.v, e->value, earliest_us(h, e), e->peer.v};
+            l->questions[l->questions_n++] =
+                (struct question){e->proc.v, e->incarnation.v, event_lookup_asked_question(e),
+                                  earliest_us(h, e), e->peer.v};
         }
     }
     if (l->questions_n > 0) {

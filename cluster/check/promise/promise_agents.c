@@ -2,6 +2,7 @@
 #include "cluster/check/promise/incident.h"
 #include "cluster/check/promise/promise.h"
 
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 #include <string.h>
@@ -44,10 +45,10 @@ static bool was_logged_in(const struct history *h, const struct agent_info *info
     struct key_index_row row = key_index_of(&h->index.by_value, info->id.v);
     for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us < at; i++) {
         const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_AGENT_STATE && e->value == info->id.v) {
-            in = e->value2 != AGENT_STATE_LOGGED_OFF;
-        } else if (e->kind == EVENT_AGENT_LOGOUT && e->value == info->id.v &&
-                   e->value2 != LOGOUT_FAILOVER) {
+        if (e->kind == EVENT_AGENT_STATE && agent_id_eq(event_agent(e), info->id)) {
+            in = event_agent_state_state(e) != AGENT_STATE_LOGGED_OFF;
+        } else if (e->kind == EVENT_AGENT_LOGOUT && agent_id_eq(event_agent(e), info->id) &&
+                   event_agent_logout_code(e) != LOGOUT_FAILOVER) {
             in = false;
         }
     }
@@ -61,8 +62,9 @@ static bool was_logged_out(const struct history *h, const struct agent_info *inf
     struct key_index_row row = key_index_of(&h->index.by_value, info->id.v);
     for (uint32_t i = 0; i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
-        if (e->at.us >= from && e->kind == EVENT_AGENT_LOGOUT && e->value == info->id.v &&
-            e->value2 == LOGOUT_PHONE_LOST) {
+        if (e->at.us >= from && e->kind == EVENT_AGENT_LOGOUT &&
+            agent_id_eq(event_agent(e), info->id) &&
+            event_agent_logout_code(e) == LOGOUT_PHONE_LOST) {
             *ret_at = e->at.us;
             return true;
         }
@@ -141,8 +143,8 @@ static uint64_t calls_meanwhile(const struct history *h, const struct agent_info
     struct key_index_row row = key_index_of(&h->index.by_value, info->id.v);
     for (uint32_t i = 0; i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
-        n += e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL && e->value == info->id.v &&
-             e->at.us > known && e->at.us < until;
+        n += e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL &&
+             agent_id_eq(event_routed_agent(e), info->id) && e->at.us > known && e->at.us < until;
     }
     return n;
 }
@@ -195,8 +197,10 @@ static bool at_work_again(const struct history *h, const struct agent_info *info
     struct key_index_row row = key_index_of(&h->index.by_value, info->id.v);
     for (uint32_t i = 0; i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
-        if (e->at.us > from && e->kind == EVENT_AGENT_STATE && e->value == info->id.v &&
-            e->value2 != AGENT_STATE_LOGGED_OFF && e->value2 != AGENT_STATE_UNKNOWN) {
+        if (e->at.us > from && e->kind == EVENT_AGENT_STATE &&
+            agent_id_eq(event_agent(e), info->id) &&
+            event_agent_state_state(e) != AGENT_STATE_LOGGED_OFF &&
+            event_agent_state_state(e) != AGENT_STATE_UNKNOWN) {
             return e->at.us - from <= bound;
         }
     }
@@ -302,14 +306,14 @@ static struct agent_snapshot snapshot_at(const struct history *h, struct agent_i
     struct key_index_row row = key_index_of(&h->index.by_value, agent.v);
     for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us < at; i++) {
         const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_AGENT_AFTER && e->value == agent.v) {
-            s.idle = (enum agent_state)e->value2;
+        if (e->kind == EVENT_AGENT_AFTER && agent_id_eq(event_agent(e), agent)) {
+            s.idle = event_agent_after_state(e);
         }
-        if (e->kind != EVENT_AGENT_STATE || e->value != agent.v) {
+        if (e->kind != EVENT_AGENT_STATE || !agent_id_eq(event_agent(e), agent)) {
             continue;
         }
 
-        s.state = (enum agent_state)e->value2;
+        s.state = event_agent_state_state(e);
         if (is_idle(s.state)) {
             s.idle = s.state;
         }
@@ -328,7 +332,7 @@ static const char *const excuses[KEPTS] = {
 
 static bool is_about(const struct event *e, struct agent_id agent, int64_t t0)
 {
-    return e->kind == EVENT_AGENT_STATE && e->value == agent.v && e->at.us >= t0;
+    return e->kind == EVENT_AGENT_STATE && agent_id_eq(event_agent(e), agent) && e->at.us >= t0;
 }
 
 /* Whether an agent on a break stayed on it: no call was routed to the agent, who did not become
@@ -338,11 +342,12 @@ static enum kept stays_on_break(const struct history *h, struct agent_id agent, 
     struct key_index_row row = key_index_of(&h->index.by_value, agent.v);
     for (uint32_t i = 0; i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
-        bool call = e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL && e->value == agent.v &&
-                    e->at.us >= t0;
-        bool left = is_about(e, agent, t0) &&
-                    (e->value2 == AGENT_STATE_READY || e->value2 == AGENT_STATE_WORK_READY ||
-                     e->value2 == AGENT_STATE_LOGGED_OFF);
+        bool call = e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL &&
+                    agent_id_eq(event_routed_agent(e), agent) && e->at.us >= t0;
+        bool left =
+            is_about(e, agent, t0) && (event_agent_state_state(e) == AGENT_STATE_READY ||
+                                       event_agent_state_state(e) == AGENT_STATE_WORK_READY ||
+                                       event_agent_state_state(e) == AGENT_STATE_LOGGED_OFF);
         if (call || left) {
             return KEPT_NO;
         }
@@ -359,14 +364,14 @@ static enum kept keeps_state(const struct history *h, struct agent_id agent,
     struct key_index_row row = key_index_of(&h->index.by_value, agent.v);
     for (uint32_t i = 0; i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
-        enum agent_state state = (enum agent_state)e->value2;
-        if (e->kind == EVENT_AGENT_AFTER && e->value == agent.v && e->at.us >= t0) {
-            idle = state;
+        if (e->kind == EVENT_AGENT_AFTER && agent_id_eq(event_agent(e), agent) && e->at.us >= t0) {
+            idle = event_agent_after_state(e);
         }
         if (!is_about(e, agent, t0)) {
             continue;
         }
 
+        const enum agent_state state = event_agent_state_state(e);
         if (state == AGENT_STATE_LOGGED_OFF) {
             return KEPT_NO;
         }

@@ -3,6 +3,7 @@
 #include "cluster/check/promise/incident.h"
 #include "cluster/check/promise/promise.h"
 
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 #include <string.h>
@@ -132,9 +133,10 @@ void promise_calls_features(const struct history *h, struct check_result *ret)
         }
 
         refused++;
-        holds += e->value == KEY_HOLD;
-        transfers += e->value == KEY_TRANSFER || e->value == KEY_TRANSFER_BLIND;
-        conferences += e->value == KEY_CONFERENCE;
+        holds += event_key_refused_key(e) == KEY_HOLD;
+        transfers += event_key_refused_key(e) == KEY_TRANSFER ||
+                     event_key_refused_key(e) == KEY_TRANSFER_BLIND;
+        conferences += event_key_refused_key(e) == KEY_CONFERENCE;
     }
 
     check_report(ret, check_verdict(ret, refused, done.verdict == VERDICT_FAIL),
@@ -445,7 +447,7 @@ static int64_t written_at(const struct history *h, const struct history_row *row
     struct key_index_row events = key_index_of(&h->index.by_value, (uint64_t)row->key);
     for (uint32_t i = 0; i < events.n; i++) {
         const struct event *e = &h->events[events.at[i]];
-        if (e->kind == EVENT_TCD_WRITTEN && e->value == row->key) {
+        if (e->kind == EVENT_TCD_WRITTEN && event_tcd_written_key(e) == row->key) {
             return e->at.us;
         }
     }
@@ -664,8 +666,11 @@ void promise_calls_features_stay(const struct history *h, struct check_result *r
             continue;
         }
 
-        bool feature = e->value == LEG_HOLDING || e->value == LEG_CONSULTING;
-        done += e->kind == EVENT_CALL_STATE && feature && call_was_connected(h, fault, e->call);
+        if (e->kind == EVENT_CALL_STATE) {
+            const enum leg leg = event_call_state_leg(e);
+            const bool feature = leg == LEG_HOLDING || leg == LEG_CONSULTING;
+            done += feature && call_was_connected(h, fault, e->call);
+        }
         refused +=
             e->kind == EVENT_KEY_REFUSED && (e->reason == REASON_PRESERVED || failed(e->reason));
         preserved += e->kind == EVENT_CALL_PRESERVED;

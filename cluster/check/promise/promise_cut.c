@@ -3,6 +3,7 @@
 #include "cluster/check/promise/promise.h"
 #include "cluster/check/promise/promise_period.h"
 
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 #define MS              1000
@@ -124,8 +125,8 @@ static void judge_change(const struct history *h, const struct cuts *c,
 
     check_report(ret, check_pass_if(ret, t.as_promised),
                  "%s active %lld ms after the cut, with %lld of %llu monitors, under epoch %lld",
-                 name, (long long)(t.took_us / MS), (long long)t.active->value2,
-                 (unsigned long long)t.monitors_due, (long long)t.active->value);
+                 name, (long long)(t.took_us / MS), (long long)event_pg_active_monitors(t.active),
+                 (unsigned long long)t.monitors_due, (long long)event_pg_epoch(t.active));
 }
 
 void promise_cut_heavier(const struct history *h, struct check_result *ret)
@@ -193,8 +194,8 @@ void promise_cut_one(const struct history *h, struct check_result *ret)
             e->kind == EVENT_PG_GRANTED ? topology_proc_of(h->topology, e->peer) : NULL;
         if (p != NULL && p->pair == pair) {
             grants++;
-            old += e->value < newest;
-            newest = max(newest, e->value);
+            old += event_pg_epoch(e) < newest;
+            newest = max(newest, event_pg_epoch(e));
         }
     }
 

@@ -2,6 +2,7 @@
 #include "cluster/check/promise/promise.h"
 #include "cluster/check/promise/promise_period.h"
 
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 #include <string.h>
@@ -109,7 +110,7 @@ void promise_flap_taken(const struct history *h, struct check_result *ret)
 
     check_report(ret, check_pass_if(ret, t.as_promised),
                  "%s active %lld ms after the first cut, with %lld of %llu monitors", name,
-                 (long long)(t.took_us / MS), (long long)t.active->value2,
+                 (long long)(t.took_us / MS), (long long)event_pg_active_monitors(t.active),
                  (unsigned long long)t.monitors_due);
 }
 

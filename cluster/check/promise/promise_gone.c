@@ -3,6 +3,7 @@
 #include "cluster/check/promise/promise_icm.h"
 
 #include "node/base/design.h"
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
@@ -24,7 +25,8 @@ static bool is_icm(const struct history *h, struct proc_id proc)
 
 static bool serves(const struct event *e)
 {
-    return e->value == MDS_STATE_ISOLATED_ENABLED || e->value == MDS_STATE_PAIRED_ENABLED;
+    return event_mds_state_state(e) == MDS_STATE_ISOLATED_ENABLED ||
+           event_mds_state_state(e) == MDS_STATE_PAIRED_ENABLED;
 }
 
 /* Find the period from the fault that took down the last side until a side serves again. Returns
@@ -162,7 +164,7 @@ void promise_gone_outbox(const struct history *h, struct check_result *ret)
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_TCD_WRITTEN && within(&g, e->at.us)) {
-            bool stored = promise_icm_stored(h, e->value);
+            bool stored = promise_icm_stored(h, event_tcd_written_key(e));
             delivered += stored;
             missing += !stored;
         }
@@ -190,7 +192,7 @@ void promise_gone_pair(const struct history *h, struct check_result *ret)
         for (size_t i = 0; i < h->events_n; i++) {
             const struct event *e = &h->events[i];
             if (e->proc.v == v && e->kind == EVENT_MDS_STATE) {
-                state = e->value;
+                state = event_mds_state_state(e);
                 recovered = false;
             }
             recovered = recovered || (e->proc.v == v && e->kind == EVENT_RECOVERED);

@@ -4,6 +4,7 @@
 #include "cluster/check/promise/incident.h"
 #include "cluster/check/promise/promise.h"
 
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 #define MS            1000
@@ -65,7 +66,7 @@ void promise_icm_alone(const struct history *h, struct check_result *ret)
     for (size_t i = 0; i < h->events_n && took < 0; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_MDS_STATE && proc_id_eq(e->proc, other) && e->at.us >= fault->from &&
-            e->value == MDS_STATE_ISOLATED_ENABLED) {
+            event_mds_state_state(e) == MDS_STATE_ISOLATED_ENABLED) {
             took = e->at.us - fault->from;
         }
     }
@@ -129,7 +130,7 @@ bool promise_icm_stored(const struct history *h, int64_t key)
     struct key_index_row row = key_index_of(&h->index.by_value, (uint64_t)key);
     for (uint32_t i = 0; i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_TCD_STORED && e->value == key) {
+        if (e->kind == EVENT_TCD_STORED && event_tcd_stored_key(e) == key) {
             return true;
         }
     }
@@ -228,11 +229,11 @@ struct promise_icm_return promise_icm_return_of(const struct history *h, struct 
         if (e->kind == EVENT_MDS_STATE) {
             /* A side that has returned is its peer's equal when a stall makes them pair anew. */
             may_lead = may_lead || (back.rows >= 0 && parted_by_standstill(h, e->at.us));
-            back.paired = e->value == MDS_STATE_PAIRED_DISABLED ||
-                          (may_lead && e->value == MDS_STATE_PAIRED_ENABLED);
+            back.paired = event_mds_state_state(e) == MDS_STATE_PAIRED_DISABLED ||
+                          (may_lead && event_mds_state_state(e) == MDS_STATE_PAIRED_ENABLED);
             back.rows = -1;
         } else if (e->kind == EVENT_RECOVERED && back.paired) {
-            back.rows = e->value;
+            back.rows = event_recovered_rows(e);
         }
     }
     return back;

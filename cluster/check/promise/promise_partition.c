@@ -2,6 +2,7 @@
 #include "cluster/check/promise/promise.h"
 #include "cluster/check/promise/promise_period.h"
 
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 /* A node logs a change of its lease in the turn after it, and answers a commit a little later. */
@@ -35,8 +36,9 @@ static void count_node(const struct history *h, struct proc_id node, struct prom
         }
 
         const bool no_quorum = e->reason == REASON_NO_QUORUM;
-        sum->calls_taken += e->kind == EVENT_KEY_TAKEN && e->value == KEY_DIAL;
-        sum->calls_refused += e->kind == EVENT_KEY_REFUSED && e->value == KEY_DIAL && no_quorum;
+        sum->calls_taken += e->kind == EVENT_KEY_TAKEN && event_key_taken_key(e) == KEY_DIAL;
+        sum->calls_refused +=
+            e->kind == EVENT_KEY_REFUSED && event_key_refused_key(e) == KEY_DIAL && no_quorum;
         sum->registered += e->kind == EVENT_REGISTER_ACKED;
         sum->registrations_refused += e->kind == EVENT_REGISTER_REFUSED && no_quorum;
     }

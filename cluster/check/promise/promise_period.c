@@ -1,5 +1,7 @@
 #include "cluster/check/promise/promise_period.h"
 
+#include "node/base/event_values.h"
+
 #include <string.h>
 
 struct promise_period promise_period_since(int64_t from)
@@ -42,7 +44,8 @@ uint64_t promise_period_routed(const struct history *h, struct promise_period pe
     uint64_t n = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
-        n += e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL && promise_period_has(period, e);
+        n += e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL &&
+             promise_period_has(period, e);
     }
     return n;
 }
@@ -50,9 +53,8 @@ uint64_t promise_period_routed(const struct history *h, struct promise_period pe
 bool promise_period_is_route(const struct history *h, const struct event *e, uint32_t pair)
 {
     struct agent_info agent;
-    return e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL &&
-           topology_agent_by_id(h->topology, (struct agent_id){(uint32_t)e->value}, &agent) &&
-           agent.pair == pair;
+    return e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL &&
+           topology_agent_by_id(h->topology, event_routed_agent(e), &agent) && agent.pair == pair;
 }
 
 uint64_t promise_period_routed_at(const struct history *h, struct promise_period period,
@@ -93,7 +95,8 @@ struct promise_takeover promise_period_takeover(const struct history *h,
     struct promise_takeover takeover = {.active = active,
                                         .took_us = active->at.us - period.from,
                                         .monitors_due = monitors_of(h->topology, proc->pair)};
-    bool all_monitors = active->value2 >= 0 && (uint64_t)active->value2 >= takeover.monitors_due;
+    bool all_monitors = event_pg_active_monitors(active) >= 0 &&
+                        (uint64_t)event_pg_active_monitors(active) >= takeover.monitors_due;
     takeover.as_promised = all_monitors && takeover.took_us <= limit_us;
     return takeover;
 }

@@ -2,6 +2,7 @@
 #include "cluster/check/promise/incident.h"
 #include "cluster/check/promise/promise.h"
 #include "cluster/check/promise/promise_period.h"
+#include "node/base/event_values.h"
 
 #include <string.h>
 
@@ -64,7 +65,7 @@ void promise_pg_taken(const struct history *h, struct check_result *ret)
 
     check_report(ret, check_pass_if(ret, t.as_promised),
                  "%s active after %lld ms, with %lld of %llu monitors confirmed", name,
-                 (long long)(t.took_us / MS), (long long)t.active->value2,
+                 (long long)(t.took_us / MS), (long long)event_pg_active_monitors(t.active),
                  (unsigned long long)t.monitors_due);
 }
 
@@ -159,7 +160,7 @@ void promise_pg_routed(const struct history *h, struct check_result *ret)
             active = e->at.us;
         } else if (active >= 0 && e->kind == EVENT_ROUTE_REQUESTED && proc_id_eq(e->proc, side)) {
             asked++;
-        } else if (active >= 0 && e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL &&
+        } else if (active >= 0 && e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL &&
                    (proc_id_eq(e->peer, side) || !proc_id_some(e->peer))) {
             if (first < 0) {
                 first = e->at.us - active;

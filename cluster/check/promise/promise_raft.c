@@ -1,6 +1,7 @@
 /* The judges of the scenarios about Raft itself (docs/reference/raft.md). */
 #include "cluster/check/promise/incident.h"
 #include "cluster/check/promise/promise.h"
+#include "node/base/event_values.h"
 
 #include <string.h>
 
@@ -31,20 +32,22 @@ void promise_raft_split(const struct history *h, struct check_result *ret)
 
     for (const struct event *e = h->events + history_from(h, fault->from);
          e < h->events + h->events_n; e++) {
-        if (split == NULL && e->kind == EVENT_RAFT_VOTE && e->value == BALLOT_VOTED_SELF) {
+        if (split == NULL && e->kind == EVENT_RAFT_VOTE &&
+            event_raft_vote_ballot(e) == BALLOT_VOTED_SELF) {
             split = e;
         }
-        if (split == NULL || e->kind != EVENT_RAFT_STATE || e->value != RAFT_STATE_LEADER) {
+        if (split == NULL || e->kind != EVENT_RAFT_STATE ||
+            event_raft_state_state(e) != RAFT_STATE_LEADER) {
             continue;
         }
 
-        if (e->value2 > split->value2) {
+        if (event_raft_state_term(e) > event_raft_vote_term(split)) {
             check_report(
                 ret, check_pass_if(ret, true),
                 "%s and %s each voted for itself in term %lld; %s won term %lld, %lld ms later",
                 topology_name(h->topology, split->proc), topology_name(h->topology, split->peer),
-                (long long)split->value2, topology_name(h->topology, e->proc), (long long)e->value2,
-                (long long)(e->at.us - split->at.us) / MS);
+                (long long)event_raft_vote_term(split), topology_name(h->topology, e->proc),
+                (long long)event_raft_state_term(e), (long long)(e->at.us - split->at.us) / MS);
             return;
         }
         split = NULL; /* a third node's vote broke the tie in that term */
@@ -80,10 +83,12 @@ static void caught_up(const struct history *h, bool by_snapshot, struct check_re
     }
 
     const int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
-    check_report(ret, check_pass_if(ret, installed == by_snapshot && done->value2 <= bound),
+    const int64_t took_us = event_raft_caught_up_took(done);
+    check_report(ret, check_pass_if(ret, installed == by_snapshot && took_us <= bound),
                  "%s was %lld entries behind, and caught up %s in %lld ms (bound %lld ms)", name,
-                 (long long)done->value, installed ? "by a snapshot" : "from the log",
-                 (long long)done->value2 / MS, (long long)bound / MS);
+                 (long long)event_raft_caught_up_entries(done),
+                 installed ? "by a snapshot" : "from the log", (long long)took_us / MS,
+                 (long long)bound / MS);
 }
 
 void promise_raft_by_log(const struct history *h, struct check_result *ret)
@@ -109,7 +114,7 @@ void promise_raft_deposed(const struct history *h, struct check_result *ret)
     const struct event *down = history_next(h, EVENT_RAFT_STATE, fault->proc, place);
     const struct event *next = first_from(h, fault->from, EVENT_RAFT_SERVING, (struct proc_id){0});
 
-    if (led == NULL || led->value != RAFT_STATE_LEADER) {
+    if (led == NULL || event_raft_state_state(led) != RAFT_STATE_LEADER) {
         check_report(ret, VERDICT_INCONCLUSIVE, "%s did not lead at the fault", name);
         return;
     }
@@ -122,11 +127,12 @@ void promise_raft_deposed(const struct history *h, struct check_result *ret)
     /* The node learns the new term as a follower while the heal is not yet logged. A pre-vote in
      * that term raises none. */
     uint64_t raised = 0;
-    int64_t term = led->value2;
+    int64_t term = event_raft_state_term(led);
     for (const struct event *e = down; e != NULL && e->at.us < fault->until;
          e = history_next(h, EVENT_RAFT_STATE, fault->proc, (size_t)(e - h->events) + 1)) {
-        raised += e->value != RAFT_STATE_FOLLOWER && e->value2 > term;
-        term = e->value2;
+        raised +=
+            event_raft_state_state(e) != RAFT_STATE_FOLLOWER && event_raft_state_term(e) > term;
+        term = event_raft_state_term(e);
     }
 
     const int64_t believed = down->at.us - fault->from;

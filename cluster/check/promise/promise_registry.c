@@ -2,6 +2,7 @@
 #include "cluster/check/promise/promise.h"
 #include "cluster/check/promise/promise_period.h"
 
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 #include <string.h>
@@ -100,7 +101,7 @@ static struct proc_id leader_at(const struct history *h, int64_t at)
     struct proc_id leader = {0};
     for (size_t i = 0; i < h->events_n && h->events[i].at.us < at; i++) {
         const struct event *e = &h->events[i];
-        if (e->kind == EVENT_RAFT_STATE && e->value == RAFT_STATE_LEADER) {
+        if (e->kind == EVENT_RAFT_STATE && event_raft_state_state(e) == RAFT_STATE_LEADER) {
             leader = e->proc;
         } else if (e->kind == EVENT_RAFT_STATE && proc_id_eq(e->proc, leader)) {
             leader = (struct proc_id){0};
@@ -338,7 +339,7 @@ void promise_registry_no_new_call(const struct history *h, struct check_result *
     uint64_t connected = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
-        refused += e->kind == EVENT_KEY_REFUSED && e->value == KEY_DIAL &&
+        refused += e->kind == EVENT_KEY_REFUSED && event_key_refused_key(e) == KEY_DIAL &&
                    e->reason == REASON_NO_QUORUM && promise_period_has(period, e);
     }
 

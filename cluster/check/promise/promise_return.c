@@ -1,5 +1,6 @@
 #include "cluster/check/promise/incident.h"
 #include "cluster/check/promise/promise.h"
+#include "node/base/event_values.h"
 #include "node/base/memory.h"
 
 #include <stdlib.h>
@@ -240,11 +241,11 @@ void promise_return_gateways(const struct history *h, struct check_result *ret)
 static bool hash_at(const struct history *h, struct proc_id node, int64_t index, int64_t *ret_hash)
 {
     const struct event *e = history_last(h, EVENT_STATE_HASH, node, h->events_n);
-    while (e != NULL && e->value != index) {
+    while (e != NULL && event_state_hash_index(e) != index) {
         e = history_last(h, EVENT_STATE_HASH, node, (size_t)(e - h->events));
     }
 
-    *ret_hash = e != NULL ? e->value2 : 0;
+    *ret_hash = e != NULL ? event_state_hash_hash(e) : 0;
     return e != NULL;
 }
 
@@ -271,17 +272,18 @@ void promise_return_hash(const struct history *h, struct check_result *ret)
         for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
             int64_t hash = 0;
             if (members_of(history_members(h, e->at.us), (struct proc_id){v}) != MEMBERSHIP_SPARE) {
-                bool has = hash_at(h, (struct proc_id){v}, e->value, &hash);
+                bool has = hash_at(h, (struct proc_id){v}, event_state_hash_index(e), &hash);
                 nodes++;
                 known += has;
-                same += has && hash == e->value2;
+                same += has && hash == event_state_hash_hash(e);
             }
         }
 
         if (known == nodes) {
             check_report(ret, check_verdict(ret, same, nodes - same),
                          "%llu of %llu nodes with the same hash at index %lld",
-                         (unsigned long long)same, (unsigned long long)nodes, (long long)e->value);
+                         (unsigned long long)same, (unsigned long long)nodes,
+                         (long long)event_state_hash_index(e));
             return;
         }
     }

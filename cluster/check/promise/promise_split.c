@@ -4,6 +4,7 @@
 #include "cluster/check/promise/promise.h"
 #include "cluster/check/promise/promise_icm.h"
 
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 #include <stdio.h>
@@ -99,8 +100,8 @@ static int64_t entered_at(const struct history *h, const struct split *s, struct
 {
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
-        if (e->kind == EVENT_MDS_STATE && proc_id_eq(e->proc, side) && e->value == (int64_t)state &&
-            e->at.us >= s->from && e->at.us < s->until) {
+        if (e->kind == EVENT_MDS_STATE && proc_id_eq(e->proc, side) &&
+            event_mds_state_state(e) == state && e->at.us >= s->from && e->at.us < s->until) {
             return e->at.us;
         }
     }
@@ -163,7 +164,7 @@ void promise_split_one(const struct history *h, struct check_result *ret)
             continue;
         }
 
-        state[e->proc.v] = e->value;
+        state[e->proc.v] = event_mds_state_state(e);
         for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
             alone += state[v] == MDS_STATE_ISOLATED_ENABLED;
         }
@@ -201,7 +202,7 @@ void promise_split_records(const struct history *h, struct check_result *ret)
             continue;
         }
 
-        if (promise_icm_stored(h, e->value)) {
+        if (promise_icm_stored(h, event_tcd_written_key(e))) {
             stored++;
         } else if (ledger_may_be_pending(h, e->at.us, LEDGER_DELIVERY_US)) {
             cases_excuse(&ret->cases, 1, INCIDENT_TIME_LEFT);
