@@ -283,6 +283,7 @@ static void judge_promise(const struct history *h, struct cut_run *cut_run, cons
             if (incident_fault(h, result) != NULL) {
                 result->verdict = known[i].verdict;
                 result->cases = known[i].cases;
+                result->stood_still = known[i].stood_still;
                 memcpy(result->observed, known[i].observed, sizeof result->observed);
                 memcpy(result->same_as, known[i].id, sizeof result->same_as);
             }

@@ -39,6 +39,7 @@ void findings_add(struct check_result findings[CHECK_FINDINGS_MAX], size_t *n,
         f->must = result->must;
         f->example = result->example;
         check_report(f, result->verdict, "%s: %.400s", where, result->observed);
+        f->stood_still = result->stood_still;
     }
 }
 
@@ -72,6 +73,7 @@ size_t findings_recall(const struct check_result *finding, struct check_result *
         r->blind = finding->verdict == VERDICT_INCONCLUSIVE;
         r->must = r->must || finding->must;
         r->example = finding->example;
+        r->stood_still = finding->stood_still;
         memcpy(r->observed, finding->observed, sizeof r->observed);
     } else if (r->verdict != VERDICT_PASS && !is_blind(r) && finding->cases.judged > 0) {
         findings_report_pass(r); /* the last part had nothing to judge */

@@ -1,6 +1,5 @@
 #include "cluster/recording/ending.h"
 
-#include "cluster/check/history/standstill.h"
 #include "cluster/recording/ending_lesson.h"
 #include "cluster/recording/ending_programs.h"
 #include "cluster/recording/ending_reason.h"
@@ -41,7 +40,7 @@ static enum rank rank_of(const struct judged *j, const struct check_result *r)
     if (strncmp(r->id, PROGRAMS_CHECK, strlen(PROGRAMS_CHECK)) == 0) {
         return RANK_USER;
     }
-    return r->blind || strstr(r->observed, STANDSTILL_WORDS) != NULL ? RANK_CAUSE : RANK_DECIDES;
+    return r->blind || r->stood_still ? RANK_CAUSE : RANK_DECIDES;
 }
 
 /* Takes the reference. An advice is given only once. */

@@ -1,6 +1,5 @@
 #include "cluster/recording/ending_reason.h"
 
-#include "cluster/check/history/standstill.h"
 #include "cluster/figures/fault_words.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/page_time.h"
@@ -309,8 +308,7 @@ json_t *ending_reason_json(const struct judged *j, size_t nth)
                         .log = json_string(""),
                         .advice = ""};
 
-    const bool stood_still =
-        r->verdict == VERDICT_INCONCLUSIVE && strstr(r->observed, STANDSTILL_WORDS) != NULL;
+    const bool stood_still = r->verdict == VERDICT_INCONCLUSIVE && r->stood_still;
     if (stood_still) {
         json_text_add(
             t.text, "This machine was overloaded or paused, so a missed deadline proves nothing. ");

@@ -41,6 +41,7 @@ static struct check_result judge_missed(const struct history *h, const json_t *s
     if (still_us > 0) {
         snprintf(still, sizeof still, STANDSTILL_WORDS "%.1f s of that time",
                  (double)still_us / 1e6);
+        r.stood_still = true;
         r.verdict = VERDICT_INCONCLUSIVE;
     }
 

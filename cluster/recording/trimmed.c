@@ -54,10 +54,11 @@ char *trimmed_head(const struct trimmed *t)
             continue;
         }
 
-        json_array_append_new(findings, json_pack("{s:s, s:b, s:o, s:b, s:o}", "id", f->id, "must",
-                                                  f->must, "title", json_text_of(f->title),
-                                                  "failed", f->verdict == VERDICT_FAIL, "observed",
-                                                  json_text_of(f->observed)));
+        json_array_append_new(findings,
+                              json_pack("{s:s, s:b, s:o, s:b, s:o, s:b}", "id", f->id, "must",
+                                        f->must, "title", json_text_of(f->title), "failed",
+                                        f->verdict == VERDICT_FAIL, "observed",
+                                        json_text_of(f->observed), "stood_still", f->stood_still));
     }
 
     json_t *o =
@@ -74,6 +75,17 @@ char *trimmed_head(const struct trimmed *t)
     return text;
 }
 
+static bool read_stood_still(const json_t *finding, const char *observed)
+{
+    const json_t *flag = json_object_get(finding, "stood_still");
+    if (flag != NULL) {
+        return json_is_true(flag);
+    }
+
+    /* Releases up to 1.1 stored only their sentence. */
+    return strstr(observed, "; this machine stood still for ") != NULL;
+}
+
 static enum err read_finding(json_t *o, struct check_result *ret)
 {
     const char *id = NULL, *title = NULL, *observed = NULL;
@@ -87,6 +99,7 @@ static enum err read_finding(json_t *o, struct check_result *ret)
     snprintf(ret->title, sizeof ret->title, "%s", title);
     snprintf(ret->observed, sizeof ret->observed, "%s", observed);
     ret->must = json_is_true(json_object_get(o, "must"));
+    ret->stood_still = read_stood_still(o, observed);
     ret->verdict = failed ? VERDICT_FAIL : VERDICT_INCONCLUSIVE;
     return ERR_OK;
 }

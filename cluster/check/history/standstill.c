@@ -166,6 +166,7 @@ void standstill_excuse(struct check_result *result, int64_t still_us)
     check_report(result, VERDICT_INCONCLUSIVE,
                  "%.380s" STANDSTILL_WORDS "%lld.%lld s, which can explain that", observed,
                  tenths / 10, tenths % 10);
+    result->stood_still = true;
 }
 
 /* -- A copy of the history on a clock that omits the standstills. -- */

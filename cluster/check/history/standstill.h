@@ -8,8 +8,7 @@
 
 #include "cluster/check/history/verdict.h"
 
-/* In the observation of every result that a standstill made inconclusive. Of a trimmed part of a
- * run, only that text is left. */
+/* In the observation of every result that a standstill made inconclusive. */
 #define STANDSTILL_WORDS "; this machine stood still for "
 
 /* Fill h->standstills from the events loop_late. The outages are known already. */

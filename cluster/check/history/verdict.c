@@ -72,6 +72,7 @@ void check_report(struct check_result *result, enum verdict verdict, const char 
 
     fix_singulars(result->observed);
     result->verdict = verdict;
+    result->stood_still = false;
 }
 
 struct check_example check_example_of(const struct event *e)

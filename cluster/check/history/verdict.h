@@ -35,6 +35,7 @@ struct check_result {
     char same_as[CHECK_ID_LEN];   /* the invariant that gave this result; "": none */
     bool must;                    /* if this result is inconclusive, so is the run */
     bool blind;                   /* inconclusive for lack of evidence, and not for lack of cases */
+    bool stood_still;             /* a standstill of the machine can explain what was observed */
     bool decides;                 /* this result decided the run's verdict */
     /* The limits that the promise sets; 0: the judge's default. */
     int64_t at_most_us;
@@ -45,7 +46,7 @@ typedef void check_judge(const struct history *h, struct check_result *ret_resul
 
 const char *check_verdict_text(enum verdict verdict);
 
-/* For the judges: set verdict and sentence. */
+/* For the judges: set verdict and sentence, and clear `stood_still`. */
 __attribute__((format(printf, 3, 4))) void check_report(struct check_result *result,
                                                         enum verdict verdict, const char *format,
                                                         ...);

@@ -354,7 +354,7 @@ static bool synced(const struct history *h, struct proc_id side, int64_t at)
             break;
         }
         if (e->kind == EVENT_LINK_DOWN && proc_id_eq(e->proc, side) &&
-            strstr(e->text, "private") != NULL) {
+            strcmp(e->text, "private") == 0) {
             return false;
         }
     }

@@ -81,11 +81,10 @@ static struct phrase spread(const struct writer *w, enum figure figure)
         return phrase_of(" (no time at all in some runs)");
     }
 
-    const struct phrase range = phrase_range(w->row, figure);
-    if (strstr(range.text, " to ") == NULL) {
+    if (!phrase_varies(w->row, figure)) {
         return (struct phrase){""};
     }
-    return phrase_of(" (%s in different runs)", range.text);
+    return phrase_of(" (%s in different runs)", phrase_range(w->row, figure).text);
 }
 
 /* Describes the outage of the phones or agents that recover without a repair. */

@@ -127,7 +127,8 @@ static void mend(const struct search *s)
         struct redesign *own = &all->at[i].change;
         struct finding *fact = all->at[i].guessed ? hidden_by(s, &all->at[i]) : NULL;
         if (fact != NULL && own->text[0] != '\0') {
-            const char *lead = strstr(fact->change.text, IF_GUESSED) == NULL ? IF_GUESSED : "";
+            const char *lead = fact->change.has_guess ? "" : IF_GUESSED;
+            fact->change.has_guess = true;
             text_add(fact->change.text, sizeof own->text, "%s %s", lead, own->text);
             fact->change.procs |= own->procs;
             own->text[0] = '\0';

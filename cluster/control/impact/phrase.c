@@ -83,14 +83,19 @@ struct phrase phrase_figure(enum figure figure, int64_t value)
     return figures_is_time(figure) ? phrase_time(value) : phrase_number(value);
 }
 
+bool phrase_varies(const struct study_row *row, enum figure figure)
+{
+    return strcmp(phrase_figure(figure, row->min[figure]).text,
+                  phrase_figure(figure, row->max[figure]).text) != 0;
+}
+
 struct phrase phrase_range(const struct study_row *row, enum figure figure)
 {
     const struct phrase low = phrase_figure(figure, row->min[figure]);
-    const struct phrase high = phrase_figure(figure, row->max[figure]);
-    if (strcmp(low.text, high.text) == 0) {
+    if (!phrase_varies(row, figure)) {
         return low;
     }
-    return phrase_of("%s to %s", low.text, high.text);
+    return phrase_of("%s to %s", low.text, phrase_figure(figure, row->max[figure]).text);
 }
 
 const char *phrase_lead(const struct study_row *row)

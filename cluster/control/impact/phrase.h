@@ -24,6 +24,8 @@ struct phrase phrase_devices(int64_t phones, int64_t gateways);
 /* One value of a figure, and the range of a figure over the seeds: "98 s to 104 s". */
 struct phrase phrase_figure(enum figure figure, int64_t value);
 struct phrase phrase_range(const struct study_row *row, enum figure figure);
+/* Whether the ends of that range read differently. */
+bool phrase_varies(const struct study_row *row, enum figure figure);
 
 /* "The loss of ", or "If the guesses are right, the loss of " */
 const char *phrase_lead(const struct study_row *row);

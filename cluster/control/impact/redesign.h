@@ -16,6 +16,7 @@ struct redesign {
     const struct topology_gateway *gateway; /* the new or changed gateway; NULL: none */
     uint32_t link;                          /* the new link, as 1 + its index; 0: none */
     bool login;
+    bool has_guess; /* `text` ends with changes that rest on a guess */
 };
 
 /* Give a lone PG side or controller side its partner. */

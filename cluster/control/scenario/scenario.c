@@ -289,30 +289,21 @@ int scenario_suits_file(const struct scenario *s, const char *topology)
     return code;
 }
 
-/* If the scenario names a process that the site lacks, `why` is taken from scenario_fit's error. */
 bool scenario_applies(const struct scenario *s, const char *topology, char why[SCENARIO_TEXT_LEN])
 {
     char path[DELIVERED_PATH_MAX];
-    char *complaint = NULL;
-    size_t length = 0;
     struct topology *t = memory_new(1, sizeof *t);
     why[0] = '\0';
     if (delivered_find("topologies", topology, path, sizeof path) &&
         topology_file_load(path, NULL, t) == ERR_OK) {
         const char *lack = scenario_needs_lack(s, t);
-        FILE *f = memory_text(&complaint, &length);
-        bool fits = lack != NULL || scenario_fit(s, t, f) == ERR_OK;
-        memory_end(f);
-
-        char *text = strstr(complaint, "there is no process");
         if (lack != NULL) {
             snprintf(why, SCENARIO_TEXT_LEN, "%s", lack);
-        } else if (!fits && text != NULL) {
-            snprintf(why, SCENARIO_TEXT_LEN, "%.*s", (int)strcspn(text, "\n"), text);
+        } else {
+            scenario_fit_missing(s, t, why);
         }
     }
 
-    free(complaint);
     topology_deinit(t);
     free(t);
     return why[0] == '\0';

@@ -5,6 +5,7 @@
 #include "cluster/control/host/delivered.h"
 #include "cluster/control/scenario/scenario_checks.h"
 #include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/text.h"
 #include "node/base/ingress.h"
 #include "node/config/topology_file.h"
 #include "node/config/yaml_file.h"
@@ -12,7 +13,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define HINT_LEN 128
+#define HINT_LEN   128
+#define NO_PROCESS "there is no process or role '%s' in the topology '%s'"
 
 struct fit {
     struct yaml_file file;
@@ -20,6 +22,7 @@ struct fit {
     const struct topology *own;      /* the topology that the scenario names */
     const struct topology *topology; /* the topology that it will be played on */
     char hint[HINT_LEN];
+    char missing[SCENARIO_TEXT_LEN]; /* the first complaint about a process that is not there */
 };
 
 /* "did you mean 'x'?", or NULL. */
@@ -78,8 +81,11 @@ static void judge_target(struct fit *f, const yaml_node_t *at, const char *word)
         return;
     }
     if (near.distance != 0) {
-        yaml_file_complain(&f->file, at, did_you_mean(f, nearest_likely(&near)),
-                           "there is no process or role '%s' in the topology '%s'", word, t->name);
+        yaml_file_complain(&f->file, at, did_you_mean(f, nearest_likely(&near)), NO_PROCESS, word,
+                           t->name);
+        if (f->missing[0] == '\0') {
+            text_add(f->missing, sizeof f->missing, NO_PROCESS, word, t->name);
+        }
         return;
     }
 
@@ -146,33 +152,49 @@ static void judge_results(struct fit *f)
     }
 }
 
-enum err scenario_fit(const struct scenario *s, const struct topology *topology_or_null,
-                      FILE *complaints)
+static enum err judge_file(struct fit *f, const struct topology *topology_or_null, FILE *complaints)
 {
     struct topology *own = memory_new(1, sizeof *own);
-    struct fit f = {.scenario = s, .own = own};
-    enum err err = yaml_file_open(&f.file, s->file, complaints);
+    const struct scenario *s = f->scenario;
+    f->own = own;
+
+    enum err err = yaml_file_open(&f->file, s->file, complaints);
     if (err == ERR_OK) {
-        if (load_own(&f, own)) {
-            f.topology = topology_or_null != NULL ? topology_or_null : own;
-            judge_target(&f, yaml_file_at(&f.file, "target"), s->target);
-            judge_steps(&f, "given", s->given, s->given_count);
-            judge_steps(&f, "when", s->when, s->when_count);
-            judge_steps(&f, "then", s->then, s->then_count);
-            judge_steps(&f, "finally", s->finally, s->finally_count);
-            judge_steps(&f, "actions", s->actions, s->actions_count);
+        if (load_own(f, own)) {
+            f->topology = topology_or_null != NULL ? topology_or_null : own;
+            judge_target(f, yaml_file_at(&f->file, "target"), s->target);
+            judge_steps(f, "given", s->given, s->given_count);
+            judge_steps(f, "when", s->when, s->when_count);
+            judge_steps(f, "then", s->then, s->then_count);
+            judge_steps(f, "finally", s->finally, s->finally_count);
+            judge_steps(f, "actions", s->actions, s->actions_count);
             for (uint32_t i = 0; i < s->faults_count; i++) {
-                judge_fault(&f, i);
+                judge_fault(f, i);
             }
         }
-        judge_results(&f);
-        err = f.file.faults == 0 ? ERR_OK : ERR_INVALID;
+        judge_results(f);
+        err = f->file.faults == 0 ? ERR_OK : ERR_INVALID;
     }
 
-    yaml_file_close(&f.file);
+    yaml_file_close(&f->file);
     topology_deinit(own);
     free(own);
     return err;
+}
+
+enum err scenario_fit(const struct scenario *s, const struct topology *topology_or_null,
+                      FILE *complaints)
+{
+    struct fit f = {.scenario = s};
+    return judge_file(&f, topology_or_null, complaints);
+}
+
+void scenario_fit_missing(const struct scenario *s, const struct topology *t,
+                          char ret_why[SCENARIO_TEXT_LEN])
+{
+    struct fit f = {.scenario = s};
+    err_ignore(judge_file(&f, t, NULL), "other errors are reported when the scenario is played");
+    memcpy(ret_why, f.missing, sizeof f.missing);
 }
 
 enum err scenario_fit_beside(const struct scenario *s, const struct scenario_all *others,

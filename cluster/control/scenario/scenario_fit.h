@@ -14,6 +14,9 @@
  *          ERR_IO       the file cannot be read any more */
 MUST_CHECK enum err scenario_fit(const struct scenario *s, const struct topology *topology_or_null,
                                  FILE *complaints);
+/* Say which process the scenario names and the topology lacks; "" if there is none. */
+void scenario_fit_missing(const struct scenario *s, const struct topology *t,
+                          char ret_why[SCENARIO_TEXT_LEN]);
 /* Complain, naming both files, if another scenario has the same name or number. */
 MUST_CHECK enum err scenario_fit_beside(const struct scenario *s, const struct scenario_all *others,
                                         FILE *complaints);

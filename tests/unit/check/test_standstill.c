@@ -66,6 +66,7 @@ TEST(test_standstill__a_deadline_that_a_stall_explains_is_inconclusive)
         fail_msg("%s", r->observed);
     }
     assert_non_null(strstr(r->observed, "this machine stood still for 8.2 s"));
+    assert_true(r->stood_still);
 
     r = good_run_judged("S1-PHONES");
     assert_int_equal(r->verdict, VERDICT_INCONCLUSIVE);
