@@ -1,5 +1,6 @@
 #include "cluster/check/history/outages.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -8,8 +9,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define BUFFERED_US INT64_C(1000000) /* a process hands its events to the kernel sooner */
 
 struct finder {
     struct history *h;
@@ -109,7 +108,7 @@ static void begin_outage(struct finder *f, const struct event *e, struct proc_id
         o->logged = f->last[proc.v]->at.us - 1;
     }
     if (o->fault == FAULT_CRASH && !o->outside) {
-        o->logged = max(o->logged, o->from - BUFFERED_US);
+        o->logged = max(o->logged, o->from - TOLERANCE_LOG_BUFFER_US);
     }
     if (e->kind == EVENT_FAULT && fault_has_parts(o->fault) && event_fault_id(e) != 0) {
         o->fault_id = event_fault_id(e);
@@ -293,7 +292,7 @@ bool outages_unlogged(const struct history *h, struct proc_id proc, int64_t from
 
     for (HISTORY_OUTAGES(i, h, from, HISTORY_FOREVER)) {
         const struct history_outage *o = &h->outages[i];
-        const bool dead_before = o->injected && !o->outside && o->struck + OUTAGES_KILL_US < from;
+        const bool dead_before = o->injected && !o->outside && o->struck + TOLERANCE_KILL_US < from;
         if (proc_id_eq(o->proc, proc) && o->service == SERVICE_NONE && !history_silences(o) &&
             !dead_before) {
             const struct event *stop =

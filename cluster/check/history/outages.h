@@ -4,9 +4,6 @@
 
 #include "cluster/check/history/history.h"
 
-/* A kill takes effect this soon after it is logged, even on a busy machine. */
-#define OUTAGES_KILL_US INT64_C(2000000)
-
 /* Fill h->outages. */
 void outages_find(struct history *h);
 

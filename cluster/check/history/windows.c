@@ -1,5 +1,6 @@
 #include "cluster/check/history/windows.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
@@ -7,9 +8,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-
-/* A PG side that resumes after a hang learns within this time whether it is still active. */
-#define AWAKE_US INT64_C(2000000)
 
 /* The state of one PG pair during the scan of the events. */
 struct pair_scan {
@@ -148,7 +146,7 @@ static void while_paused(struct pair_scan *scan, const struct event *e)
 {
     bool healed = scan->healed_us != HISTORY_FOREVER;
     /* An event this long after the fault ended is not caused by that fault. */
-    bool late = healed && e->at.us - scan->healed_us > AWAKE_US && !scan->unsure;
+    bool late = healed && e->at.us - scan->healed_us > TOLERANCE_PG_AWAKE_US && !scan->unsure;
 
     if (ends_pause(scan, e)) {
         wake(scan, e);
@@ -253,7 +251,7 @@ static void lose_active(struct pair_scan *scan, const struct event *e)
 {
     open_window(scan, scan->active, e);
     if (e->kind == EVENT_PROVIDER_DOWN && scan->confirmed_us != 0 &&
-        e->at.us - scan->confirmed_us <= AWAKE_US) {
+        e->at.us - scan->confirmed_us <= TOLERANCE_PG_AWAKE_US) {
         scan->w->from = scan->slept_from_us;
     }
     scan->confirmed_us = 0;

@@ -2,16 +2,10 @@
 
 #include "cluster/check/history/claims.h"
 #include "cluster/check/history/sip_history.h"
+#include "cluster/check/history/tolerance.h"
 #include "cluster/check/history/ways.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
-
-/* How long the loss of a phone may take to reach the router, through registry, CTI and PG. */
-#define DELAY_US INT64_C(1500000)
-/* A controller that wakes has read all that waited within this time. */
-#define BACKLOG_US INT64_C(250000)
-/* A logout follows its cause within this time. */
-#define CAUSE_US INT64_C(15000000)
 
 /* Since when the phone has had no CallManager at `at`; FOREVER if it has one. */
 static int64_t lost_since(const struct history *h, struct device_id device, int64_t at)
@@ -37,11 +31,11 @@ static bool was_listed(const struct history *h, struct device_id device, int64_t
     for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
         const struct topology_proc *p = topology_proc_of(h->topology, id);
         if (p->kind == PROC_PG && history_up(h, p->ctimanager_node, SERVICE_NONE, at) &&
-            history_lacked_lease(h, p->ctimanager_node, at - DELAY_US, at)) {
+            history_lacked_lease(h, p->ctimanager_node, at - TOLERANCE_PHONE_NEWS_US, at)) {
             return true;
         }
     }
-    return proc_id_some(history_owner(h, device, at - DELAY_US));
+    return proc_id_some(history_owner(h, device, at - TOLERANCE_PHONE_NEWS_US));
 }
 
 /* Whether the phone's node had lost its link to the fleet, and still waited for the phone to come
@@ -55,8 +49,9 @@ static bool had_grace(const struct history *h, struct device_id device, int64_t 
         return false;
     }
 
-    const struct event *down = ways_last(h, EVENT_LINK_DOWN, owner, t->phones[device.v - 1].fleet,
-                                         LINK_STATION, history_from(h, at + DELAY_US));
+    const struct event *down =
+        ways_last(h, EVENT_LINK_DOWN, owner, t->phones[device.v - 1].fleet, LINK_STATION,
+                  history_from(h, at + TOLERANCE_PHONE_NEWS_US));
     return down != NULL &&
            at - down->at.us <= topology_expiry(t, device).us + t->timers.phone_keepalive.us / 2;
 }
@@ -65,11 +60,12 @@ static bool had_grace(const struct history *h, struct device_id device, int64_t 
  * first answers the requests that waited, from what it knew then. */
 static bool has_just_woken(const struct history *h, const struct event *routed, int64_t lost)
 {
-    const int64_t since = routed->at.us - BACKLOG_US;
+    const int64_t since = routed->at.us - TOLERANCE_BACKLOG_US;
     for (HISTORY_OUTAGES(i, h, since, routed->at.us)) {
         const struct history_outage *o = &h->outages[i];
-        if (proc_id_eq(o->proc, routed->proc) && history_hangs(o) && o->from <= lost + DELAY_US &&
-            o->until > since && o->until < routed->at.us + BACKLOG_US) {
+        if (proc_id_eq(o->proc, routed->proc) && history_hangs(o) &&
+            o->from <= lost + TOLERANCE_PHONE_NEWS_US && o->until > since &&
+            o->until < routed->at.us + TOLERANCE_BACKLOG_US) {
             return true;
         }
     }
@@ -123,14 +119,15 @@ static bool side_was_cut_off(const struct history *h, const struct event *routed
     const struct proc_id side = grant->peer;
     const struct event *gave_up =
         history_next(h, EVENT_PG_STANDBY, side, (size_t)(grant - h->events));
-    if (gave_up != NULL && gave_up->at.us < at - BACKLOG_US) {
+    if (gave_up != NULL && gave_up->at.us < at - TOLERANCE_BACKLOG_US) {
         return false;
     }
 
     const struct topology_timers *t = &h->topology->timers;
     const int64_t due = at - t->jtapi_heartbeat.us * t->cti_misses;
     const int64_t silent = ways_manager_silent_since(h, side, due, at);
-    return due <= silent && silent <= reportable_since(h, routed->device, lost, at) + DELAY_US;
+    return due <= silent &&
+           silent <= reportable_since(h, routed->device, lost, at) + TOLERANCE_PHONE_NEWS_US;
 }
 
 /* Why the router could not know that the phone was lost since `lost`; NULL if it had to. A
@@ -141,13 +138,14 @@ static const char *why_unknown(const struct history *h, const struct event *rout
     const struct device_id device = routed->device;
     const int64_t at = routed->at.us;
 
-    if (at - lost <= DELAY_US) {
+    if (at - lost <= TOLERANCE_PHONE_NEWS_US) {
         return "the phone had been lost for less than 1.5 s";
     }
     if (was_listed(h, device, lost, at)) {
         return "without a majority, the registry could not record the loss of the phone";
     }
-    if (history_missed_ack(h, device, at) || proc_id_some(claims_owner(h, device, at - DELAY_US))) {
+    if (history_missed_ack(h, device, at) ||
+        proc_id_some(claims_owner(h, device, at - TOLERANCE_PHONE_NEWS_US))) {
         return "a node served the phone, which did not know it";
     }
     if (has_just_woken(h, routed, lost)) {
@@ -156,7 +154,7 @@ static const char *why_unknown(const struct history *h, const struct event *rout
     if (side_was_cut_off(h, routed, lost)) {
         return "the CTI Manager fell silent before it could report the loss of the phone";
     }
-    if (had_grace(h, device, at - DELAY_US)) {
+    if (had_grace(h, device, at - TOLERANCE_PHONE_NEWS_US)) {
         return "its node had lost the link to the phone, and still waited for it";
     }
     return NULL;
@@ -177,13 +175,13 @@ static int64_t cause_since(const struct history *h, struct proc_id side, int64_t
      * and begins the next. */
     for (uint32_t i = span.first + span.n; i > span.first; i--) {
         const struct history_window *w = &h->windows[i - 1];
-        if (w->until != HISTORY_FOREVER && w->until + DELAY_US < since) {
+        if (w->until != HISTORY_FOREVER && w->until + TOLERANCE_PHONE_NEWS_US < since) {
             break;
         }
         since = min(since, w->from);
     }
 
-    return since - CAUSE_US;
+    return since - TOLERANCE_LOGOUT_CAUSE_US;
 }
 
 /* Whether the registry changed the phone's owner since the login (`epoch`), which the phone may not
@@ -205,8 +203,8 @@ static bool was_taken(const struct history *h, struct device_id device, uint32_t
 static bool caught_up(const struct history *h, const struct event *applied, int64_t at)
 {
     const struct event *newest = history_owner_given(h, applied->device, at);
-    const struct event *snapshot =
-        history_last(h, EVENT_RAFT_SNAPSHOT, applied->proc, history_from(h, at - DELAY_US));
+    const struct event *snapshot = history_last(h, EVENT_RAFT_SNAPSHOT, applied->proc,
+                                                history_from(h, at - TOLERANCE_PHONE_NEWS_US));
     if (newest == NULL || snapshot == NULL || snapshot < applied) {
         return false;
     }
@@ -233,7 +231,7 @@ static bool node_lagged(const struct history *h, struct proc_id side, struct dev
         if (e->epoch < epoch) {
             return !caught_up(h, e, at);
         }
-        return e->epoch == epoch && at - e->at.us <= DELAY_US;
+        return e->epoch == epoch && at - e->at.us <= TOLERANCE_PHONE_NEWS_US;
     }
     return false;
 }
@@ -243,8 +241,8 @@ static bool node_lagged(const struct history *h, struct proc_id side, struct dev
 static bool was_affected(const struct history *h, struct proc_id side, struct device_id device,
                          uint32_t epoch, int64_t since, int64_t at)
 {
-    uint32_t n = history_moves(h, device, at + DELAY_US);
-    const struct history_move *last = history_last_move(h, device, at + DELAY_US);
+    uint32_t n = history_moves(h, device, at + TOLERANCE_PHONE_NEWS_US);
+    const struct history_move *last = history_last_move(h, device, at + TOLERANCE_PHONE_NEWS_US);
     if (last != NULL && ((n > 1 && last->at >= since) || (epoch != 0 && last->newest > epoch))) {
         return true;
     }
@@ -297,7 +295,8 @@ static bool was_still_talking(const struct history *h, struct device_id device, 
                               int64_t since, int64_t at)
 {
     const struct key_index_row row = key_index_of(&h->index.by_device, device.v);
-    for (uint32_t i = key_index_before(row, history_from(h, at + DELAY_US)); i > 0; i--) {
+    for (uint32_t i = key_index_before(row, history_from(h, at + TOLERANCE_PHONE_NEWS_US)); i > 0;
+         i--) {
         const struct event *e = &h->events[row.at[i - 1]];
         if (!device_id_eq(e->device, device) || e->epoch != epoch) {
             continue;
@@ -347,9 +346,11 @@ static void judge_sip_route(const struct history *h, const struct event *e, stru
 
     const struct event *change = history_owner_given(h, e->device, at);
     const int64_t lost = change != NULL ? change->at.us : h->begin_us;
-    if (at - lost <= DELAY_US || proc_id_some(history_owner(h, e->device, at - DELAY_US))) {
+    if (at - lost <= TOLERANCE_PHONE_NEWS_US ||
+        proc_id_some(history_owner(h, e->device, at - TOLERANCE_PHONE_NEWS_US))) {
         cases_excuse(&t->cases, 1, "the phone had been lost for less than 1.5 s");
-    } else if (was_news_hindered(h, e, max(lost - DELAY_US, at - CAUSE_US))) {
+    } else if (was_news_hindered(
+                   h, e, max(lost - TOLERANCE_PHONE_NEWS_US, at - TOLERANCE_LOGOUT_CAUSE_US))) {
         cases_excuse(&t->cases, 1, "a fault may have kept the loss of a SIP phone from the router");
     } else {
         t->cases.judged++;
@@ -383,7 +384,7 @@ static int64_t registered_us(const struct history *h, struct device_id phone, ui
 {
     const struct history_move *last = history_last_move(h, phone, at);
     if (last == NULL || !proc_id_some(last->node) || last->epoch != epoch ||
-        at - last->at < CAUSE_US) {
+        at - last->at < TOLERANCE_LOGOUT_CAUSE_US) {
         return INT64_MIN;
     }
     return last->at;
@@ -405,13 +406,14 @@ static void judge_logout(const struct history *h, const struct event *e, struct 
     /* A cut may hold a report back until the JTAPI link times out and is resumed. The claim
      * that a registration replaces ends a moment after it. */
     const int64_t held_us = h->topology->timers.jtapi_heartbeat.us * h->topology->timers.cti_misses;
-    const bool caused = was_affected(h, e->proc, info.device, e->epoch, since, e->at.us) ||
-                        was_off(h, info.device, e->at.us) ||
-                        left_view(h, e->proc, info.device, login,
-                                  max(recent - held_us, login + DELAY_US), e->at.us) ||
-                        was_taken(h, info.device, e->epoch, recent - held_us, e->at.us) ||
-                        node_lagged(h, e->proc, info.device, e->epoch, e->at.us) ||
-                        was_still_talking(h, info.device, e->epoch, recent - held_us, e->at.us);
+    const bool caused =
+        was_affected(h, e->proc, info.device, e->epoch, since, e->at.us) ||
+        was_off(h, info.device, e->at.us) ||
+        left_view(h, e->proc, info.device, login,
+                  max(recent - held_us, login + TOLERANCE_PHONE_NEWS_US), e->at.us) ||
+        was_taken(h, info.device, e->epoch, recent - held_us, e->at.us) ||
+        node_lagged(h, e->proc, info.device, e->epoch, e->at.us) ||
+        was_still_talking(h, info.device, e->epoch, recent - held_us, e->at.us);
     t->cases.judged++;
     t->causeless += check_note_if(&t->example, !caused, e);
 }

@@ -3,12 +3,10 @@
 #include "cluster/check/invariant/judges.h"
 
 #include "cluster/check/history/outages.h"
+#include "cluster/check/history/tolerance.h"
 #include "cluster/check/history/ways.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
-
-/* A message has arrived by then, or its link has logged a stall. */
-#define TRANSIT_US INT64_C(250000)
 
 #define RING_NO_ANSWER 19 /* the CallDisposition */
 #define OLD_RELEASE    "the node was of an older release, which lacks this rule"
@@ -109,7 +107,7 @@ static bool may_have_given_up(const struct history *h, const struct outcome *o)
 {
     const struct proc_id owner = call_id_owner(o->end->call);
     const int64_t from = o->ring->at.us;
-    const int64_t until = max(o->end->at.us, o->refusal->at.us) + TRANSIT_US;
+    const int64_t until = max(o->end->at.us, o->refusal->at.us) + TOLERANCE_TRANSIT_US;
     struct agent_info caller;
 
     return until > h->end_us || outages_unlogged(h, owner, from, until) ||
@@ -179,7 +177,7 @@ static void judge_record(const struct history *h, const struct event *written, s
     const struct event *next =
         history_next(h, EVENT_AGENT_STATE, written->proc, index_of(h, written));
     if (next == NULL || !device_id_eq(next->device, written->device) ||
-        next->at.us - written->at.us > TRANSIT_US || !has_returned(h, written) ||
+        next->at.us - written->at.us > TOLERANCE_TRANSIT_US || !has_returned(h, written) ||
         !was_reserved(h, written)) {
         return;
     }
@@ -196,7 +194,7 @@ static const char *why_unknown(const struct history *h, const struct event *shar
                                const struct event *acked)
 {
     const struct event *start = start_before(h, acked->proc, acked);
-    const int64_t arrived = shared->at.us + TRANSIT_US;
+    const int64_t arrived = shared->at.us + TOLERANCE_TRANSIT_US;
     if (is_old(start)) {
         return OLD_RELEASE;
     }

@@ -3,12 +3,11 @@
 #include "cluster/check/invariant/judges.h"
 #include "cluster/check/ledger/expect.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 #include <stdio.h>
-
-#define GAP_INTERVALS 10 /* media intervals that a pause may last */
 
 #define FLEET_FAILED  "the fleet, which measures media, had a fault"
 #define SIP_TOOK_PART "a SIP device took part, and may fall silent when it likes"
@@ -260,7 +259,7 @@ static int64_t silence_of_parted(const struct history *h, const struct history_l
 
 int64_t check_call_pause_max(const struct history *h)
 {
-    return GAP_INTERVALS * h->topology->timers.media_interval.us;
+    return TOLERANCE_GAP_INTERVALS * h->topology->timers.media_interval.us;
 }
 
 /* Why the leg's longest pause does not count; NULL if it does. */

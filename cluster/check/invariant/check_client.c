@@ -6,6 +6,7 @@
  * dropped has none, and so cannot fail the run. */
 #include "cluster/check/invariant/judges.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "cluster/check/invariant/check_sent.h"
 #include "cluster/check/invariant/client_facts.h"
 #include "node/base/event_values.h"
@@ -260,7 +261,7 @@ static void judge_changes(struct judge *j, const struct point *p)
 static void judge_calls(struct judge *j, const struct point *p)
 {
     const struct history *h = j->h;
-    const int64_t from = p->asked_us - p->skew_us - CLIENT_FACTS_NEWS_US,
+    const int64_t from = p->asked_us - p->skew_us - TOLERANCE_CALL_NEWS_US,
                   until = p->synced->at.us + p->skew_us;
     const struct proc_id fleet = h->topology->phones[p->device.v - 1].fleet;
     const struct client_facts_view view = {p->synced->peer, p->device,

@@ -1,6 +1,7 @@
 #include "cluster/check/invariant/judges.h"
 
 #include "cluster/check/history/sip_history.h"
+#include "cluster/check/history/tolerance.h"
 #include "cluster/check/history/ways.h"
 #include "node/base/config.h"
 #include "node/base/minmax.h"
@@ -8,8 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define MS         1000
-#define EARLY_PART 10 /* tolerate 1/10 of fallback_watch: clocks and observers differ */
+#define MS 1000
 
 #define IN_A_CALL "the device was still in a call at the end"
 #define TOO_SOON  "the run ended before the bound"
@@ -410,7 +410,7 @@ static bool had_reason(const struct history *h, struct proc_id fleet, struct pro
 static bool too_early(const struct history *h, struct proc_id home, int64_t moved)
 {
     int64_t watch = h->topology->timers.fallback_watch.us;
-    size_t from = history_from(h, moved - watch + watch / EARLY_PART);
+    size_t from = history_from(h, moved - watch + watch / TOLERANCE_EARLY_PART);
     const struct event *end = &h->events[history_from(h, moved + 1)];
     const struct event *start = history_next(h, EVENT_PROCESS_START, home, from);
     if (start != NULL && start < end) {

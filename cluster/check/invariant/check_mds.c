@@ -1,13 +1,10 @@
 #include "cluster/check/invariant/judges.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "proto/msg.h"
 
 #include <string.h>
-
-/* A side stops in the same step in which it loses a path. It may trace other events in that step,
- * so only an event that comes this much later shows that the side went on. */
-#define STEP_US INT64_C(1000000)
 
 /* The state of one incarnation of a controller side, from its own events. */
 struct life {
@@ -78,7 +75,7 @@ static bool is_later_step(const struct history *h, const struct event *since, co
     if (is_link(e)) {
         return true;
     }
-    return e->at.us - since->at.us > (h->exact ? 0 : STEP_US) &&
+    return e->at.us - since->at.us > (h->exact ? 0 : TOLERANCE_MDS_STEP_US) &&
            !was_paused(h, e->proc, since->at.us, e->at.us);
 }
 

@@ -3,6 +3,7 @@
 #include "cluster/check/history/claims.h"
 #include "cluster/check/history/eras.h"
 #include "cluster/check/history/outages.h"
+#include "cluster/check/history/tolerance.h"
 #include "cluster/check/invariant/agreement.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
@@ -75,11 +76,12 @@ static bool died_in_turn(const struct history *h, const struct history_outage *o
 {
     const int64_t at = h->events[ack].at.us;
     if (o->degraded || history_hangs(o) || o->service != SERVICE_NONE ||
-        o->from - at > OUTAGES_KILL_US) {
+        o->from - at > TOLERANCE_KILL_US) {
         return false;
     }
 
-    for (size_t i = ack; i < h->events_n && h->events[i].at.us <= o->from + OUTAGES_KILL_US; i++) {
+    for (size_t i = ack; i < h->events_n && h->events[i].at.us <= o->from + TOLERANCE_KILL_US;
+         i++) {
         if (proc_id_eq(h->events[i].proc, o->proc)) {
             return h->events[i].kind == EVENT_PROCESS_START;
         }
@@ -349,7 +351,7 @@ static bool still_holds(const struct history *h, const struct history_claim *cla
     const struct event *start =
         history_last(h, EVENT_SERVICE_START, claim->node, (size_t)(work - h->events));
     const bool restarted = start != NULL && start->at.us > claim->until;
-    const bool soon = work->at.us - claim->until <= OUTAGES_KILL_US;
+    const bool soon = work->at.us - claim->until <= TOLERANCE_KILL_US;
     return soon && !restarted && !history_up(h, claim->node, SERVICE_CALLMANAGER, claim->until);
 }
 

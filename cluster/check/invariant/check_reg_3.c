@@ -1,6 +1,7 @@
 #include "cluster/check/invariant/judges.h"
 
 #include "cluster/check/history/outages.h"
+#include "cluster/check/history/tolerance.h"
 #include "cluster/check/invariant/operations.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
@@ -8,9 +9,6 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-
-/* A failover takes about this long, so a wider margin hides the stale reads that it could cause. */
-#define MARGIN_MAX_US INT64_C(1000000)
 
 struct findings {
     uint64_t devices, registrations, lookups, beyond, wrong;
@@ -42,7 +40,7 @@ static void count(const struct history *h, const struct operation *o, enum linea
 
     if (verdict == LINEAR_BEYOND) {
         cases_excuse(cases, 1, "too many requests of the device went unanswered");
-    } else if (widest_error_us(h, h->events[o->at].at.us) > MARGIN_MAX_US) {
+    } else if (widest_error_us(h, h->events[o->at].at.us) > TOLERANCE_CLOCK_ERROR_US) {
         cases_excuse(cases, 1, "the clock of a machine was not known to within a second");
     } else {
         cases->judged++;

@@ -1,5 +1,6 @@
 #include "cluster/check/invariant/check_sent.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "cluster/check/invariant/check_sent_parts.h"
 #include "cluster/check/invariant/client_facts.h"
 #include "node/base/endpoint.h"
@@ -201,7 +202,7 @@ static void judge_leg(const struct session *s, const struct history_leg *leg)
     const struct history *h = s->h;
     const struct client_facts_view view = {s->served->proc, leg->device, s->first};
     const struct proc_id fleet = h->topology->phones[leg->device.v - 1].fleet;
-    const int64_t wait_us = CLIENT_FACTS_NEWS_US + client_facts_skew_us(h) +
+    const int64_t wait_us = TOLERANCE_CALL_NEWS_US + client_facts_skew_us(h) +
                             history_clock_error_us(h, view.side, leg->begin_us) +
                             history_clock_error_us(h, fleet, leg->begin_us);
     const int64_t from = max(leg->begin_us, s->served->at.us + 1), up_us = from + wait_us;
@@ -209,10 +210,10 @@ static void judge_leg(const struct session *s, const struct history_leg *leg)
     /* The side may hear of the end before the phone does, so the leg has to go on for a while. */
     if (leg->preserved || leg->open || history_is_trimmed(h, leg->begin_us) ||
         call_id_some(leg->moved_from) || up_us > s->end_us ||
-        up_us + CLIENT_FACTS_NEWS_US > leg->end_us) {
+        up_us + TOLERANCE_CALL_NEWS_US > leg->end_us) {
         return;
     }
-    if (!client_facts_watched(h, view, from, up_us + CLIENT_FACTS_NEWS_US)) {
+    if (!client_facts_watched(h, view, from, up_us + TOLERANCE_CALL_NEWS_US)) {
         cases_excuse(&s->tally->cases, history_covers(h, up_us), CLIENT_FACTS_UNWATCHED);
         return;
     }

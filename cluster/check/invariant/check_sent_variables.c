@@ -1,16 +1,15 @@
 #include "cluster/check/invariant/check_sent_parts.h"
 
 #include "cluster/check/history/outages.h"
+#include "cluster/check/history/tolerance.h"
 #include "cluster/check/history/ways.h"
 #include "cluster/check/invariant/client_facts.h"
 #include "node/base/minmax.h"
 
 #include <string.h>
 
-/* A side that is short of room may drop the variables of a call that it has missed for longer. */
-#define VARIABLES_KEPT_US INT64_C(180000000)
-#define VARIABLES_MAX     512 /* more than a call has room for */
-#define SETTINGS_MAX      12  /* of one call, whose subsets are tried */
+#define VARIABLES_MAX 512 /* more than a call has room for */
+#define SETTINGS_MAX  12  /* of one call, whose subsets are tried */
 
 static bool is_same_pair(const struct history *h, struct proc_id a, struct proc_id b)
 {
@@ -36,7 +35,7 @@ static bool had_copy(const struct history *h, size_t since, size_t active)
     }
 
     const int64_t from_us = min(copied_us, e->at.us),
-                  sure_us = max(copied_us, e->at.us) + CLIENT_FACTS_COPY_US;
+                  sure_us = max(copied_us, e->at.us) + TOLERANCE_STATE_COPY_US;
     return sure_us < h->events[active].at.us &&
            !ways_hindered(h, e->proc, side, from_us, sure_us) &&
            !ways_hindered(h, side, e->proc, copied_us, h->events[active].at.us);
@@ -65,7 +64,8 @@ static bool had_to_reach(const struct history *h, const struct event *set, const
         const struct proc_id holder = h->events[since].proc;
         const size_t active = next_active(h, holder, since);
         if (active > (size_t)(sent - h->events)) {
-            return proc_id_eq(holder, sent->proc) && sent->at.us - set->at.us < VARIABLES_KEPT_US;
+            return proc_id_eq(holder, sent->proc) &&
+                   sent->at.us - set->at.us < TOLERANCE_VARIABLES_KEPT_US;
         }
         if (proc_id_eq(h->events[active].proc, holder) || !had_copy(h, since, active)) {
             return false;

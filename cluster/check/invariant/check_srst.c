@@ -1,13 +1,12 @@
 #include "cluster/check/invariant/judges.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "proto/msg.h"
 
 #include <stdlib.h>
 #include <string.h>
-
-#define EARLY_PART 10 /* tolerate 1/10 of the monitor's time: clocks differ */
 
 enum served { SERVED_BY_NOBODY, SERVED_BY_NODE, SERVED_BY_ROUTER };
 
@@ -57,7 +56,7 @@ static void judge_return(struct watch *w, const struct event *e)
 
     const int64_t monitor_us = topology_srst_times(w->h->topology, place).monitor.us;
     const int64_t watched_us = e->at.us - w->up_us[e->proc.v][e->peer.v];
-    blame_if(w, watched_us < monitor_us - monitor_us / EARLY_PART, e,
+    blame_if(w, watched_us < monitor_us - monitor_us / TOLERANCE_EARLY_PART, e,
              "left its router before the connection monitor's time");
 }
 

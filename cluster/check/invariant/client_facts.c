@@ -1,5 +1,6 @@
 #include "cluster/check/invariant/client_facts.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "cluster/check/history/ways.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
@@ -21,8 +22,6 @@ enum {
 
 /* Which side had an agent's state from which before a cut is not known. */
 #define ANY_STATE ((1u << CLIENT_FACTS_STATES) - 1)
-
-#define COPY_EXACT_US INT64_C(20000)
 
 static const char *const state_names[CLIENT_FACTS_STATES] = {
     "LOGIN",      "LOGOUT",     "NOT_READY", "AVAILABLE", "TALKING", "WORK_NOT_READY",
@@ -46,7 +45,7 @@ static const uint8_t ciscos[AGENT_STATE_COUNT] = {[AGENT_STATE_LOGGED_OFF] = LOG
 
 int64_t client_facts_skew_us(const struct history *h)
 {
-    return h->exact ? 0 : CLIENT_FACTS_SKEW_US;
+    return h->exact ? 0 : TOLERANCE_STAMP_SKEW_US;
 }
 
 uint32_t client_facts_state(const struct event *e)
@@ -109,7 +108,7 @@ static int64_t followed_until(const struct history *h, const struct event *copie
     }
 
     /* A copy that was delayed is older than its event. */
-    const int64_t since_us = copied->at.us - CLIENT_FACTS_COPY_US;
+    const int64_t since_us = copied->at.us - TOLERANCE_STATE_COPY_US;
     for (HISTORY_OUTAGES(i, h, since_us, until_us)) {
         const struct history_outage *o = &h->outages[i];
         const bool hinders = (history_is_about(o, side) && ways_hinders(h, o, peer)) ||
@@ -120,7 +119,7 @@ static int64_t followed_until(const struct history *h, const struct event *copie
         }
     }
 
-    return until_us - (h->exact ? COPY_EXACT_US : CLIENT_FACTS_COPY_US) -
+    return until_us - (h->exact ? TOLERANCE_STATE_COPY_EXACT_US : TOLERANCE_STATE_COPY_US) -
            history_clock_error_us(h, side, until_us) - history_clock_error_us(h, peer, until_us);
 }
 

@@ -4,13 +4,6 @@
 
 #include "cluster/check/history/history.h"
 
-/* A real process stamps an event with the time at which it took its input, which may be earlier. */
-#define CLIENT_FACTS_SKEW_US INT64_C(250000)
-/* How long the news of a call may take from one process to another, if nothing is disturbed. */
-#define CLIENT_FACTS_NEWS_US INT64_C(3000000)
-/* An input may wait for this long before it is on its way to the standby. */
-#define CLIENT_FACTS_COPY_US INT64_C(1000000)
-
 #define CLIENT_FACTS_UNWATCHED "a fault or a move may have kept the news of a call from the side"
 
 /* States of agents are in Cisco's numbers. */
@@ -25,7 +18,7 @@ struct client_facts_view {
     size_t event;
 };
 
-/* CLIENT_FACTS_SKEW_US; in virtual time, nothing. */
+/* TOLERANCE_STAMP_SKEW_US; in virtual time, nothing. */
 int64_t client_facts_skew_us(const struct history *h);
 /* The new state in an AGENT_STATE event. */
 uint32_t client_facts_state(const struct event *e);

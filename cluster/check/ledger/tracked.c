@@ -4,6 +4,7 @@
 #include "cluster/check/history/ways.h"
 #include "cluster/check/ledger/ledger.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -478,7 +479,7 @@ static bool is_owed(const struct history *h, const struct event *tracked)
 
     /* A killed side loses its last events, so a route point's leg may have passed on unseen. */
     return peer_owes(h, tracked, death->from) &&
-           (h->exact || !was_sent_on(h, tracked, death->from + OUTAGES_KILL_US));
+           (h->exact || !was_sent_on(h, tracked, death->from + TOLERANCE_KILL_US));
 }
 
 /* ---- Records that nobody owed ---- */

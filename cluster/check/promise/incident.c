@@ -4,10 +4,8 @@
 #include "cluster/check/ledger/expect.h"
 #include "cluster/check/promise/promise.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/minmax.h"
-
-/* Failures this close to the first one belong to the same fault. */
-#define AT_ONCE_US INT64_C(2000000)
 
 const struct history_outage *incident_fault(const struct history *h, struct check_result *ret)
 {
@@ -24,7 +22,7 @@ static bool is_of_fault(const struct history *h, const struct history_outage *o)
 {
     const struct history_outage *fault = history_fault(h);
     return fault != NULL && o >= fault && o->injected && o->outside == fault->outside &&
-           o->from - fault->from <= AT_ONCE_US;
+           o->from - fault->from <= TOLERANCE_SAME_FAULT_US;
 }
 
 static bool takes_callmanager(const struct history *h, const struct history_outage *o)
@@ -37,7 +35,7 @@ static const struct history_outage *outage_of(const struct history *h, struct pr
 {
     for (uint32_t i = history_fault_index(h); i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
-        if (o->from - history_fault(h)->from > AT_ONCE_US) {
+        if (o->from - history_fault(h)->from > TOLERANCE_SAME_FAULT_US) {
             return NULL;
         }
         if (proc_id_eq(o->proc, node) && is_of_fault(h, o) && takes_callmanager(h, o)) {

@@ -2,14 +2,13 @@
 #include "cluster/check/promise/incident.h"
 #include "cluster/check/promise/promise.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 #include <string.h>
 
-#define DELAY_US  INT64_C(1500000) /* for the loss of a phone to reach the router */
-#define REST_US   INT64_C(5000000) /* an agent who is not ready for this long is on a break */
-#define NO_ANSWER "32767"          /* the reason code for ring-no-answer */
+#define NO_ANSWER "32767" /* the reason code for ring-no-answer */
 
 /* The nth agent. false: it is excused, because a SIP phone may log its agent out at any time. */
 static bool fleet_agent(const struct history *h, uint32_t nth, struct cases *cases,
@@ -30,7 +29,7 @@ static bool settled_agent(const struct history *h, uint32_t nth, struct cases *c
 {
     if (topology_agent(h->topology, nth, ret_info) && !topology_has_islands(h->topology)) {
         const struct event *last = history_owner_given(h, ret_info->device, h->end_us);
-        if (last != NULL && last->at.us < history_fault(h)->from - DELAY_US &&
+        if (last != NULL && last->at.us < history_fault(h)->from - TOLERANCE_PHONE_NEWS_US &&
             proc_id_some(last->peer) && !history_disturbed(h, last->peer, last->at.us, h->end_us)) {
             return true;
         }
@@ -91,8 +90,8 @@ static bool was_shut_down(const struct history *h, struct proc_id fleet, int64_t
 static bool fell_back(const struct history *h, const struct agent_info *info, uint32_t group,
                       int64_t at)
 {
-    const int64_t within_us =
-        min(at - history_fault(h)->from + DELAY_US, h->topology->timers.live_bound.us);
+    const int64_t within_us = min(at - history_fault(h)->from + TOLERANCE_PHONE_NEWS_US,
+                                  h->topology->timers.live_bound.us);
     struct proc_id home = h->topology->groups[group].members[0];
     const struct history_span *span = &h->moves_of[info->device.v];
     for (uint32_t i = 1; i < span->n; i++) {
@@ -171,12 +170,12 @@ void promise_agents_out(const struct history *h, struct check_result *ret)
         /* If the registry had already moved the phone home, that move may have logged the agent out
          * shortly before the fault. */
         bool moved = !incident_took_callmanager(h, history_owner(h, info.device, fault->from - 1));
-        int64_t since = moved ? fault->from - DELAY_US : fault->from;
+        int64_t since = moved ? fault->from - TOLERANCE_PHONE_NEWS_US : fault->from;
         const bool logged_out = was_logged_out(h, &info, since, &at);
-        int64_t known =
-            incident_struck_us(h, history_server(h, info.device, fault->from)) + DELAY_US;
+        int64_t known = incident_struck_us(h, history_server(h, info.device, fault->from)) +
+                        TOLERANCE_PHONE_NEWS_US;
         if (logged_out && !moved) {
-            known = min(known, at + incident_delay_us(h, DELAY_US));
+            known = min(known, at + incident_delay_us(h, TOLERANCE_PHONE_NEWS_US));
         }
 
         due++;
@@ -389,8 +388,8 @@ static enum kept keeps_state(const struct history *h, struct agent_id agent,
     return KEPT_UNTRIED;
 }
 
-/* An agent who became not ready within the last REST_US may be about to go ready, and is not
- * judged. */
+/* An agent who became not ready within the last TOLERANCE_AGENT_BREAK_US may be about to go ready,
+ * and is not judged. */
 static enum kept kept(const struct history *h, struct agent_id agent,
                       const struct agent_snapshot *s, int64_t t0)
 {
@@ -398,7 +397,8 @@ static enum kept kept(const struct history *h, struct agent_id agent,
         return KEPT_LOGGED_OFF;
     }
     if (s->state == AGENT_STATE_NOT_READY) {
-        return s->since < t0 - REST_US ? stays_on_break(h, agent, t0) : KEPT_PAUSING;
+        return s->since < t0 - TOLERANCE_AGENT_BREAK_US ? stays_on_break(h, agent, t0)
+                                                        : KEPT_PAUSING;
     }
     return keeps_state(h, agent, s, t0);
 }

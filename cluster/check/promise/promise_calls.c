@@ -3,17 +3,13 @@
 #include "cluster/check/promise/incident.h"
 #include "cluster/check/promise/promise.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 #include <string.h>
 
 #define MS 1000
-/* The PG writes a cut call's row when it detects the fault. The limit is RECORD_US plus this many
- * private heartbeats: five seconds with the timers of lab and srnd. */
-#define RECORD_HEARTBEATS 10
-#define RECORD_US         INT64_C(4000000)
-#define DELAY_US          INT64_C(300000) /* for a message in flight at the fault to arrive */
 
 /* When the fault reached the CallManager of the leg's device. Several nodes fail one by one. */
 static int64_t struck_us(const struct history *h, const struct history_leg *leg)
@@ -196,7 +192,7 @@ static bool left_setup_unaware(const struct history *h, const struct history_out
 
     const bool gave_up = leg->reason == REASON_ABANDONED && history_silences(fault);
     return gave_up || (lost != NULL && !h->exact) ||
-           left_us < struck_us(h, leg) + incident_delay_us(h, DELAY_US);
+           left_us < struck_us(h, leg) + incident_delay_us(h, TOLERANCE_IN_FLIGHT_US);
 }
 
 void promise_calls_setup(const struct history *h, struct check_result *ret)
@@ -339,7 +335,8 @@ static void count_records(const struct history *h, const struct history_outage *
     /* Compare talk time, not duration: the duration includes time in the queue before this leg. */
     bool talked = leg->answer_us != 0 && leg->answer_us < fault->from;
     int64_t until_fault = talked ? fault->from - leg->answer_us : 0;
-    int64_t soon = RECORD_US + RECORD_HEARTBEATS * h->topology->timers.private_heartbeat.us;
+    int64_t soon = TOLERANCE_CUT_RECORD_US +
+                   TOLERANCE_CUT_RECORD_HEARTBEATS * h->topology->timers.private_heartbeat.us;
     bool in_time = row != NULL && row->at_us <= fault->from + soon;
     bool so_far =
         row != NULL && row->talk_s * INT64_C(1000000) <= until_fault + soon + INT64_C(1000000);
@@ -515,7 +512,8 @@ static bool moves_on(const struct history *h, const struct history_outage *fault
                      const struct history_leg *leg)
 {
     return (leg->reason == REASON_TRANSFERRED || leg->reason == REASON_CONFERENCED) &&
-           leg->end_us > fault->from && leg->end_us < incident_injected_us(h) + DELAY_US &&
+           leg->end_us > fault->from &&
+           leg->end_us < incident_injected_us(h) + TOLERANCE_IN_FLIGHT_US &&
            incident_callmanager_lost(h);
 }
 
@@ -576,7 +574,7 @@ static bool sent_nowhere(const struct history *h, const struct history_leg *leg)
     for (uint32_t i = 0; i < legs.n && leg->reason == REASON_UNREGISTERED; i++) {
         const struct history_leg *other = &h->legs[legs.at[i]];
         if (call_id_eq(other->call, leg->call) && other->reason == REASON_TRANSFERRED &&
-            other->end_us <= leg->end_us && other->end_us > leg->end_us - DELAY_US &&
+            other->end_us <= leg->end_us && other->end_us > leg->end_us - TOLERANCE_IN_FLIGHT_US &&
             some_callmanager_is_dead(h, leg->end_us)) {
             return true;
         }

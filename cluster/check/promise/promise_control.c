@@ -2,12 +2,11 @@
 #include "cluster/check/promise/promise.h"
 #include "cluster/check/promise/promise_period.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/minmax.h"
 
 #define MS       1000
 #define GAPS_MAX 16
-/* The controller has to learn within this time that a pair has lost control. */
-#define DELAY_US INT64_C(500000)
 
 /* A period in which neither side of a pair could act, and what ended it. */
 struct gap {
@@ -92,8 +91,9 @@ static bool is_unaware(const struct history *h, const struct event *route, const
     const struct event *gave_up =
         history_next(h, EVENT_PG_STANDBY, route->peer, history_from(h, g->from));
 
-    return route->at.us <= g->from + DELAY_US &&
-           (gave_up == NULL || route->at.us <= gave_up->at.us + incident_delay_us(h, DELAY_US));
+    return route->at.us <= g->from + TOLERANCE_CONTROL_NEWS_US &&
+           (gave_up == NULL ||
+            route->at.us <= gave_up->at.us + incident_delay_us(h, TOLERANCE_CONTROL_NEWS_US));
 }
 
 void promise_control_none(const struct history *h, struct check_result *ret)

@@ -3,12 +3,12 @@
 #include "cluster/check/promise/promise.h"
 #include "cluster/check/promise/promise_period.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
-#define MS              1000
-#define CUTS_MAX        32
-#define NOTICE_SLACK_US INT64_C(700000)
+#define MS       1000
+#define CUTS_MAX 32
 
 /* The network cuts around the PG side that was active at the first fault. */
 struct cuts {
@@ -69,7 +69,7 @@ void promise_cut_noticed(const struct history *h, struct check_result *ret)
     struct cuts c;
     const struct topology_timers *t = &h->topology->timers;
     int64_t bound = check_at_most(ret, t->private_heartbeat.us * ((int64_t)t->private_misses + 1) +
-                                           incident_delay_us(h, NOTICE_SLACK_US));
+                                           incident_delay_us(h, TOLERANCE_PG_NOTICE_US));
     if (!find_private(h, ret, &c)) {
         return;
     }

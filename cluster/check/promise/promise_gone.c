@@ -2,6 +2,7 @@
 #include "cluster/check/promise/promise.h"
 #include "cluster/check/promise/promise_icm.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
@@ -10,8 +11,6 @@
 #include <string.h>
 
 #define MS 1000
-/* Slack for work that a stopping side had already begun, and for a leg's setup and teardown. */
-#define DELAY_US INT64_C(500000)
 
 /* The period in which no controller side served. */
 struct gap {
@@ -56,8 +55,8 @@ static bool find(const struct history *h, struct check_result *ret, struct gap *
 
     for (size_t i = 0; i < h->events_n && ret_gap->until == HISTORY_FOREVER; i++) {
         const struct event *e = &h->events[i];
-        bool again =
-            e->kind == EVENT_MDS_STATE && e->at.us > ret_gap->from + incident_delay_us(h, DELAY_US);
+        bool again = e->kind == EVENT_MDS_STATE &&
+                     e->at.us > ret_gap->from + incident_delay_us(h, TOLERANCE_STOPPING_US);
         if (again && serves(e)) {
             ret_gap->until = e->at.us;
         }
@@ -87,7 +86,7 @@ void promise_gone_none_routed(const struct history *h, struct check_result *ret)
         const struct event *e = &h->events[i];
         asked += e->kind == EVENT_ROUTE_REQUESTED && within(&g, e->at.us);
         if (e->kind == EVENT_ROUTED && within(&g, e->at.us)) {
-            const bool is_new = e->at.us > g.from + incident_delay_us(h, DELAY_US);
+            const bool is_new = e->at.us > g.from + incident_delay_us(h, TOLERANCE_STOPPING_US);
             routed += is_new;
             cases_excuse(&ret->cases, !is_new, INCIDENT_IN_FLIGHT);
         }
@@ -137,8 +136,9 @@ void promise_gone_wait(const struct history *h, struct check_result *ret)
         }
 
         bool hung_up = leg->reason == REASON_HUNG_UP || leg->reason == REASON_ABANDONED;
-        bool timed_out = leg->reason == REASON_NO_CONTROLLER &&
-                         leg->end_us - leg->begin_us >= due - incident_delay_us(h, DELAY_US);
+        bool timed_out =
+            leg->reason == REASON_NO_CONTROLLER &&
+            leg->end_us - leg->begin_us >= due - incident_delay_us(h, TOLERANCE_STOPPING_US);
         gave_up += hung_up;
         in_time += timed_out;
         early += !hung_up && !timed_out;

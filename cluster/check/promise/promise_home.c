@@ -1,12 +1,10 @@
 #include "cluster/check/promise/incident.h"
 #include "cluster/check/promise/promise.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/minmax.h"
 
 #define MS 1000
-
-/* The time limit for gateways, which fail over together and without waiting for a timeout. */
-#define AT_ONCE_US INT64_C(3000000)
 
 /* Whether device `d` is of this kind and was registered at a CallManager that the fault took
  * down. */
@@ -103,7 +101,7 @@ void promise_home_gateways(const struct history *h, struct check_result *ret)
 
     /* A silent CallManager is detected only by missed keepalives, which takes the usual bound. */
     if (fault == NULL || (!history_silences(fault) && fault->fault != FAULT_POWER)) {
-        bound = min(bound, AT_ONCE_US);
+        bound = min(bound, TOLERANCE_GATEWAY_FAILOVER_US);
     }
     judge_moved(h, ret, DEVICE_KIND_GATEWAY, "gateways", bound);
 }

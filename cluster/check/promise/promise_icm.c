@@ -4,13 +4,11 @@
 #include "cluster/check/promise/incident.h"
 #include "cluster/check/promise/promise.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
-#define MS            1000
-#define TAKE_OVER_US  INT64_C(500000)  /* to take over, once the partner's loss is detected */
-#define ASK_AGAIN_US  INT64_C(1000000) /* to retry over the other path, after that detection */
-#define CALL_BEGIN_US INT64_C(3000000) /* requests this long before the fault may be pending */
+#define MS 1000
 
 /* The first fault of a side of a duplexed controller, and the other side. If there is none, returns
  * NULL and sets the result to inconclusive. */
@@ -77,7 +75,7 @@ void promise_icm_alone(const struct history *h, struct check_result *ret)
         return;
     }
 
-    int64_t bound = check_at_most(ret, detection_us(h, fault, other) + TAKE_OVER_US);
+    int64_t bound = check_at_most(ret, detection_us(h, fault, other) + TOLERANCE_TAKE_OVER_US);
     check_report(ret, check_pass_if(ret, took <= bound),
                  "%s serves alone %lld ms after the failure (bound %lld ms)",
                  topology_name(h->topology, other), (long long)(took / MS),
@@ -142,7 +140,7 @@ void promise_icm_routed(const struct history *h, struct check_result *ret)
     struct proc_id other;
     const struct history_outage *fault = lost_side(h, ret, &other);
     if (fault != NULL) {
-        promise_icm_routed_within(h, detection_us(h, fault, other) + ASK_AGAIN_US, ret);
+        promise_icm_routed_within(h, detection_us(h, fault, other) + TOLERANCE_ASK_AGAIN_US, ret);
     }
 }
 
@@ -160,7 +158,8 @@ void promise_icm_routed_within(const struct history *h, int64_t usual, struct ch
     uint64_t late = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
-        if (e->kind != EVENT_ROUTE_REQUESTED || e->at.us < fault->from - CALL_BEGIN_US) {
+        if (e->kind != EVENT_ROUTE_REQUESTED ||
+            e->at.us < fault->from - TOLERANCE_ROUTE_PENDING_US) {
             continue;
         }
 

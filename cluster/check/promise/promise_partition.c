@@ -2,11 +2,9 @@
 #include "cluster/check/promise/promise.h"
 #include "cluster/check/promise/promise_period.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
-
-/* A node logs a change of its lease in the turn after it, and answers a commit a little later. */
-#define EDGE_US INT64_C(200000)
 
 /* What the nodes did while they had no lease. */
 struct alone {
@@ -62,7 +60,7 @@ static bool count_alone(const struct history *h, struct check_result *ret, struc
 
         const struct event *got =
             promise_period_first(h, promise_period_since(lost->at.us), EVENT_LEASE_GOT, lost->proc);
-        const int64_t edge_us = incident_delay_us(h, EDGE_US);
+        const int64_t edge_us = incident_delay_us(h, TOLERANCE_LEASE_EDGE_US);
         const struct promise_period period = {lost->at.us + edge_us,
                                               got != NULL ? got->at.us - edge_us : HISTORY_FOREVER};
         ret_sum->nodes += period.from < period.until;

@@ -1,4 +1,5 @@
 /* Promises about which side of a PG pair loses, takes or keeps control. */
+#include "cluster/check/history/tolerance.h"
 #include "cluster/check/promise/incident.h"
 #include "cluster/check/promise/promise.h"
 #include "cluster/check/promise/promise_period.h"
@@ -6,8 +7,7 @@
 
 #include <string.h>
 
-#define MS              1000
-#define NOTICE_SLACK_US INT64_C(700000)
+#define MS 1000
 
 void promise_pg_lost(const struct history *h, struct check_result *ret)
 {
@@ -79,7 +79,7 @@ void promise_pg_noticed(const struct history *h, struct check_result *ret)
 
     int64_t t0 = history_fault(h)->from;
     int64_t bound = check_at_most(ret, t->private_heartbeat.us * ((int64_t)t->private_misses + 1) +
-                                           incident_delay_us(h, NOTICE_SLACK_US));
+                                           incident_delay_us(h, TOLERANCE_PG_NOTICE_US));
 
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];

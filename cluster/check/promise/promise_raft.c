@@ -1,12 +1,12 @@
 /* The judges of the scenarios about Raft itself (docs/reference/raft.md). */
+#include "cluster/check/history/tolerance.h"
 #include "cluster/check/promise/incident.h"
 #include "cluster/check/promise/promise.h"
 #include "node/base/event_values.h"
 
 #include <string.h>
 
-#define MS                  1000
-#define STEP_DOWN_ELECTIONS 4 /* election timeouts that a leader may take to step down */
+#define MS 1000
 
 /* The first event of a kind at or after `at`, by any node. If `peer` is set, the event must be
  * about it. */
@@ -137,7 +137,7 @@ void promise_raft_deposed(const struct history *h, struct check_result *ret)
 
     const int64_t believed = down->at.us - fault->from;
     const int64_t bound =
-        check_at_most(ret, STEP_DOWN_ELECTIONS * h->topology->timers.raft_election.us);
+        check_at_most(ret, TOLERANCE_STEP_DOWN_ELECTIONS * h->topology->timers.raft_election.us);
     check_report(
         ret, check_pass_if(ret, raised == 0 && believed <= bound),
         "%s believed for %lld ms that it led (bound %lld ms), and began %llu terms alone; %s "

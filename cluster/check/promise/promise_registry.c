@@ -2,14 +2,13 @@
 #include "cluster/check/promise/promise.h"
 #include "cluster/check/promise/promise_period.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 #include <string.h>
 
 #define MS 1000
-/* What was committed or admitted before the fault is logged at most this much later. */
-#define DELAY_US INT64_C(500000)
 
 /* Find the period in which the publisher was down. If it never was, returns false and sets the
  * result to inconclusive. */
@@ -61,7 +60,7 @@ static bool without_quorum(const struct history *h, struct check_result *ret,
  * them by the next heartbeat, perhaps from a new leader, which takes as long in virtual time. */
 static struct promise_period after_delay(struct promise_period period)
 {
-    return (struct promise_period){period.from + DELAY_US, period.until};
+    return (struct promise_period){period.from + TOLERANCE_ADMITTED_US, period.until};
 }
 
 static uint64_t count(const struct history *h, struct promise_period period, enum event_kind kind,
@@ -346,7 +345,7 @@ void promise_registry_no_new_call(const struct history *h, struct check_result *
     for (size_t i = 0; i < h->legs_n && lost != HISTORY_FOREVER; i++) {
         const struct history_leg *leg = &h->legs[i];
         if (leg->begin_us > lost && leg->answer_us != 0 && leg->answer_us < period.until) {
-            const bool is_new = leg->begin_us > lost + incident_delay_us(h, DELAY_US);
+            const bool is_new = leg->begin_us > lost + incident_delay_us(h, TOLERANCE_ADMITTED_US);
             connected += is_new;
             cases_excuse(&ret->cases, !is_new, INCIDENT_IN_FLIGHT);
         }

@@ -2,11 +2,10 @@
 #include "cluster/check/promise/promise.h"
 #include "cluster/check/promise/promise_period.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/minmax.h"
 
 #define MS 1000
-/* The controller may log a route this long after the next restart has begun. */
-#define LOG_DELAY_US 1000
 
 static bool is_restart(const struct history_outage *o)
 {
@@ -81,7 +80,7 @@ void promise_rolling_routed(const struct history *h, struct check_result *ret)
             continue;
         }
 
-        int64_t until = history_plus(next_restart(h, o->from), LOG_DELAY_US);
+        int64_t until = history_plus(next_restart(h, o->from), TOLERANCE_ROUTE_LOG_US);
         bool any = promise_period_routed(h, (struct promise_period){o->until, until}) > 0;
         with += any;
         without += !any;

@@ -4,17 +4,15 @@
 #include "cluster/check/promise/promise.h"
 #include "cluster/check/promise/promise_icm.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#define MS           1000
-#define CUTS_MAX     8
-#define TAKE_OVER_US INT64_C(500000) /* to take over, once the partner's loss is detected */
-#define ASK_AGAIN_US \
-    INT64_C(1000000) /* to retry over the other path, once a path's loss is detected */
+#define MS       1000
+#define CUTS_MAX 8
 
 /* A cut of the private network between the controller sides, with the side that must serve alone
  * and the side that must stop. */
@@ -117,8 +115,8 @@ void promise_split_alone(const struct history *h, struct check_result *ret)
     uint64_t bad = 0;
     int64_t slowest = 0;
     const struct topology_timers *t = &h->topology->timers;
-    int64_t bound =
-        check_at_most(ret, t->private_heartbeat.us * (int64_t)t->private_misses + TAKE_OVER_US);
+    int64_t bound = check_at_most(ret, t->private_heartbeat.us * (int64_t)t->private_misses +
+                                           TOLERANCE_TAKE_OVER_US);
 
     for (uint32_t k = 0; k < n; k++) {
         int64_t alone = entered_at(h, &all[k], all[k].alone, MDS_STATE_ISOLATED_ENABLED);
@@ -182,8 +180,8 @@ void promise_split_routed(const struct history *h, struct check_result *ret)
     struct split all[CUTS_MAX];
     const struct topology_timers *t = &h->topology->timers;
     if (find(h, ret, all) > 0) {
-        promise_icm_routed_within(h, t->mesh_heartbeat.us * (int64_t)t->mesh_misses + ASK_AGAIN_US,
-                                  ret);
+        promise_icm_routed_within(
+            h, t->mesh_heartbeat.us * (int64_t)t->mesh_misses + TOLERANCE_ASK_AGAIN_US, ret);
     }
 }
 
