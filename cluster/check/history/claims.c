@@ -118,8 +118,11 @@ struct proc_id claims_owner(const struct history *h, struct device_id device, in
 
 static bool is_about_sdl(const struct event *e)
 {
-    return (e->kind == EVENT_LINK_UP || e->kind == EVENT_LINK_DOWN) &&
-           strcmp(e->text, "sdl") == 0 && e->proc.v <= PROCS_MAX && e->peer.v <= PROCS_MAX;
+    if (e->kind != EVENT_LINK_UP && e->kind != EVENT_LINK_DOWN) {
+        return false;
+    }
+
+    return strcmp(e->text, "sdl") == 0 && e->proc.v <= PROCS_MAX && e->peer.v <= PROCS_MAX;
 }
 
 static void find_sessions(struct history *h)

@@ -271,8 +271,9 @@ bool history_up(const struct history *h, struct proc_id proc, enum service servi
 {
     for (HISTORY_OUTAGES(i, h, at, at)) {
         const struct history_outage *o = &h->outages[i];
-        if (proc_id_eq(o->proc, proc) && !o->degraded && o->from <= at && at < o->until &&
-            (o->service == SERVICE_NONE || o->service == service)) {
+        const bool stops_service =
+            !o->degraded && (o->service == SERVICE_NONE || o->service == service);
+        if (proc_id_eq(o->proc, proc) && stops_service && o->from <= at && at < o->until) {
             return false;
         }
     }

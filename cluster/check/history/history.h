@@ -19,6 +19,12 @@
 
 #define HISTORY_FOREVER INT64_MAX
 
+/* Whether there is an event `e`, and it comes after `other` in the same history. */
+static inline bool history_follows(const struct event *e_or_null, const struct event *other)
+{
+    return e_or_null != NULL && e_or_null > other;
+}
+
 /* `at` plus `us`; HISTORY_FOREVER stays as it is. */
 static inline int64_t history_plus(int64_t at, int64_t us)
 {

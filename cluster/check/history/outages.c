@@ -159,8 +159,12 @@ static bool end_same(struct finder *f, const struct event *e)
 {
     for (uint32_t i = 0; i < f->open_n; i++) {
         const struct history_outage *o = &f->h->outages[f->open[i]];
-        if (proc_id_eq(o->proc, e->peer) && o->from <= e->at.us && comes_back_by_heal(o) &&
-            o->fault == event_fault(e) && (o->fault_id == 0 || o->fault_id == event_fault_id(e))) {
+        if (!proc_id_eq(o->proc, e->peer) || o->from > e->at.us || !comes_back_by_heal(o)) {
+            continue;
+        }
+
+        /* An outage without the id of its fault is matched by the kind alone. */
+        if (o->fault == event_fault(e) && (o->fault_id == 0 || o->fault_id == event_fault_id(e))) {
             end_outage(f, i, healed_at(f->h, o, e));
             return true;
         }

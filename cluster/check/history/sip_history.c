@@ -54,8 +54,10 @@ static int64_t next_death_us(const struct history *h, const struct event *e)
 {
     for (HISTORY_OUTAGES(i, h, e->at.us, h->end_us)) {
         const struct history_outage *o = &h->outages[i];
-        if (proc_id_eq(o->proc, e->proc) && o->injected && !o->degraded && !history_hangs(o) &&
-            o->service != SERVICE_CTIMANAGER && o->from >= e->at.us) {
+        const bool ends_callmanager =
+            !o->degraded && !history_hangs(o) && o->service != SERVICE_CTIMANAGER;
+        if (proc_id_eq(o->proc, e->proc) && o->injected && ends_callmanager &&
+            o->from >= e->at.us) {
             return o->from;
         }
     }

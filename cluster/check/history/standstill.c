@@ -66,8 +66,13 @@ static bool is_late_by_fault(const struct history *h, const struct event *e)
         const bool about = proc_id_eq(o->proc, e->proc) || (o->degraded && !proc_id_some(o->proc));
         const bool only_network = fault_row(o->fault)->target == FAULT_TARGET_PARTS;
 
-        if (about && !only_network && o->from <= e->at.us && from < o->until &&
-            !(o->outside && history_hangs(o) && is_shared(h, o))) {
+        const bool overlaps = o->from <= e->at.us && from < o->until;
+        if (!about || only_network || !overlaps) {
+            continue;
+        }
+
+        const bool of_machine = o->outside && history_hangs(o) && is_shared(h, o);
+        if (!of_machine) {
             return true;
         }
     }

@@ -76,12 +76,12 @@ static bool was_blocked(const struct history *h, struct proc_id proc, struct pro
     if (up == NULL) {
         return down != NULL; /* only one end may log a link, and a trim may have taken the event */
     }
-    if (up->at.us > from || (down != NULL && down > up) || (start != NULL && start > up)) {
+    if (up->at.us > from || history_follows(down, up) || history_follows(start, up)) {
         return true;
     }
 
     const struct event *stalled = ways_last(h, EVENT_LINK_STALLED, proc, peer, link, end);
-    if (stalled == NULL || (start != NULL && start > stalled)) {
+    if (stalled == NULL || history_follows(start, stalled)) {
         return false;
     }
 
@@ -98,7 +98,7 @@ static int64_t stalled_since(const struct history *h, struct proc_id proc, struc
     const struct event *resumed = ways_last(h, EVENT_LINK_RESUMED, proc, peer, link, end);
     const struct event *up = ways_last(h, EVENT_LINK_UP, proc, peer, link, end);
 
-    if (stalled == NULL || (resumed != NULL && resumed > stalled) || (up != NULL && up > stalled)) {
+    if (stalled == NULL || history_follows(resumed, stalled) || history_follows(up, stalled)) {
         return HISTORY_FOREVER;
     }
     return stalled->at.us;
@@ -165,9 +165,16 @@ int64_t ways_manager_silent_since(const struct history *h, struct proc_id side, 
 bool ways_open(const struct history *h, struct proc_id a, struct proc_id b, enum link link,
                int64_t from, int64_t until)
 {
-    return proc_id_eq(a, b) ||
-           (!ways_hindered(h, a, b, from, until) && !ways_hindered(h, b, a, from, until) &&
-            !was_blocked(h, a, b, link, from, until) && !was_blocked(h, b, a, link, from, until));
+    if (proc_id_eq(a, b)) {
+        return true;
+    }
+
+    if (ways_hindered(h, a, b, from, until) || ways_hindered(h, b, a, from, until)) {
+        return false;
+    }
+
+    /* A link may stay down or stalled after the heal. */
+    return !was_blocked(h, a, b, link, from, until) && !was_blocked(h, b, a, link, from, until);
 }
 
 /* -- From a phone to a PG side. -- */
@@ -234,8 +241,8 @@ bool ways_watched(const struct history *h, const struct event *active, struct de
 
     const struct proc_id fleet = h->topology->phones[phone.v - 1].fleet;
     const struct proc_id manager = topology_proc_of(h->topology, active->proc)->ctimanager_node;
-    return ways_open(h, fleet, node, LINK_STATION, from, until) &&
-           ways_open(h, node, manager, LINK_SDL, from, until) &&
-           ways_open(h, manager, active->proc, LINK_JTAPI, from, until) &&
-           knew_owner(h, manager, phone, from) && !may_be_unsure(h, active, from);
+    const bool path_open = ways_open(h, fleet, node, LINK_STATION, from, until) &&
+                           ways_open(h, node, manager, LINK_SDL, from, until) &&
+                           ways_open(h, manager, active->proc, LINK_JTAPI, from, until);
+    return path_open && knew_owner(h, manager, phone, from) && !may_be_unsure(h, active, from);
 }

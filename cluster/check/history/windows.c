@@ -226,9 +226,13 @@ static struct proc_id begins_to_act(const struct pair_scan *scan, const struct e
         return e->proc;
     }
 
-    bool again = e->kind == EVENT_PG_GRANTED && of_pair(scan, e->peer) && event_pg_epoch(e) != 0 &&
-                 !proc_id_eq(e->peer, scan->active) &&
-                 scan->acts_under[e->peer.v] == event_pg_epoch(e);
+    if (e->kind != EVENT_PG_GRANTED || !of_pair(scan, e->peer) ||
+        proc_id_eq(e->peer, scan->active)) {
+        return (struct proc_id){0};
+    }
+
+    const int64_t epoch = event_pg_epoch(e);
+    const bool again = epoch != 0 && scan->acts_under[e->peer.v] == epoch;
     return again ? e->peer : (struct proc_id){0};
 }
 
@@ -306,8 +310,9 @@ static bool gone(const struct history *h, struct proc_id proc, bool polite, int6
 {
     for (HISTORY_OUTAGES(i, h, from, until)) {
         const struct history_outage *o = &h->outages[i];
-        bool counts = !o->degraded && !history_hangs(o) && o->service == SERVICE_NONE &&
-                      (polite || fault_row(o->fault)->notice != FAULT_NOTICE_FAREWELL);
+        const bool dead = !o->degraded && !history_hangs(o) && o->service == SERVICE_NONE;
+        const bool counts =
+            dead && (polite || fault_row(o->fault)->notice != FAULT_NOTICE_FAREWELL);
         if (counts && proc_id_eq(o->proc, proc) && o->from < until && o->until > from) {
             return true;
         }
@@ -340,8 +345,7 @@ static bool synced(const struct history *h, struct proc_id side, int64_t at)
     const struct event *synced = history_last(h, EVENT_PG_SYNCED, side, end);
     const struct event *start = history_last(h, EVENT_PROCESS_START, side, end);
     const struct event *standby = history_last(h, EVENT_PG_STANDBY, side, end);
-    if (synced == NULL || (start != NULL && start > synced) ||
-        (standby != NULL && standby > synced)) {
+    if (synced == NULL || history_follows(start, synced) || history_follows(standby, synced)) {
         return false;
     }
 

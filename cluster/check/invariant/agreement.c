@@ -110,8 +110,11 @@ static bool has_settled(const struct history *h, const struct device_info *info,
 
     const int64_t error_us =
         history_clock_error_us(h, info->fleet, end) + history_clock_error_us(h, last->node, end);
-    return last->at + error_us < end && !asked_again(h, id, last->at, end) &&
-           history_healthy(h, info->fleet, end, end) && history_healthy(h, last->node, end, end) &&
+    if (last->at + error_us >= end || asked_again(h, id, last->at, end)) {
+        return false; /* a registration may still be under way */
+    }
+
+    return history_healthy(h, info->fleet, end, end) && history_healthy(h, last->node, end, end) &&
            !history_lacked_lease(h, last->node, end - h->topology->timers.node_down_after.us, end);
 }
 

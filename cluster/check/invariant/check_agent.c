@@ -63,9 +63,13 @@ static bool has_just_woken(const struct history *h, const struct event *routed, 
     const int64_t since = routed->at.us - TOLERANCE_BACKLOG_US;
     for (HISTORY_OUTAGES(i, h, since, routed->at.us)) {
         const struct history_outage *o = &h->outages[i];
-        if (proc_id_eq(o->proc, routed->proc) && history_hangs(o) &&
-            o->from <= lost + TOLERANCE_PHONE_NEWS_US && o->until > since &&
-            o->until < routed->at.us + TOLERANCE_BACKLOG_US) {
+        if (!proc_id_eq(o->proc, routed->proc) || !history_hangs(o)) {
+            continue;
+        }
+
+        const bool before_news = o->from <= lost + TOLERANCE_PHONE_NEWS_US;
+        const bool just_ended = o->until > since && o->until < routed->at.us + TOLERANCE_BACKLOG_US;
+        if (before_news && just_ended) {
             return true;
         }
     }
@@ -243,7 +247,9 @@ static bool was_affected(const struct history *h, struct proc_id side, struct de
 {
     uint32_t n = history_moves(h, device, at + TOLERANCE_PHONE_NEWS_US);
     const struct history_move *last = history_last_move(h, device, at + TOLERANCE_PHONE_NEWS_US);
-    if (last != NULL && ((n > 1 && last->at >= since) || (epoch != 0 && last->newest > epoch))) {
+    const bool moved_lately = last != NULL && n > 1 && last->at >= since;
+    const bool moved_since_login = last != NULL && epoch != 0 && last->newest > epoch;
+    if (moved_lately || moved_since_login) {
         return true;
     }
 
@@ -251,10 +257,18 @@ static bool was_affected(const struct history *h, struct proc_id side, struct de
      * out, and the registry detects a silent CallManager before the phones do. */
     const bool sip = sip_history_is(h, device);
     const struct proc_id home = sip ? history_owner(h, device, at) : history_server(h, device, at);
+    if (!proc_id_some(home) || !history_up(h, home, SERVICE_CALLMANAGER, at)) {
+        return true;
+    }
+
+    /* The node may have lost the phone before the phone noticed. */
+    if (!sip && ways_hindered(h, home, h->topology->phones[device.v - 1].fleet, since, at)) {
+        return true;
+    }
+
+    /* The side's CTI Manager may have lost the node. */
     const struct topology_proc *p = topology_proc_of(h->topology, side);
-    return !proc_id_some(home) || !history_up(h, home, SERVICE_CALLMANAGER, at) ||
-           (!sip && ways_hindered(h, home, h->topology->phones[device.v - 1].fleet, since, at)) ||
-           (p != NULL && ways_hindered(h, home, p->ctimanager_node, since, at));
+    return p != NULL && ways_hindered(h, home, p->ctimanager_node, since, at);
 }
 
 /* Whether a simulated phone was switched off with its fleet, as at the end of a run. */
@@ -326,8 +340,10 @@ static bool was_news_hindered(const struct history *h, const struct event *route
     for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
         const struct topology_proc *p = topology_proc_of(h->topology, id);
         const bool side = p->kind == PROC_PG && p->pair == agent.pair;
-        if (((side || p->kind == PROC_ICM) && history_disturbed(h, id, since, routed->at.us)) ||
-            (side && history_disturbed(h, p->ctimanager_node, since, routed->at.us))) {
+        if ((side || p->kind == PROC_ICM) && history_disturbed(h, id, since, routed->at.us)) {
+            return true;
+        }
+        if (side && history_disturbed(h, p->ctimanager_node, since, routed->at.us)) {
             return true;
         }
     }

@@ -108,13 +108,22 @@ static bool may_have_given_up(const struct history *h, const struct outcome *o)
     const struct proc_id owner = call_id_owner(o->end->call);
     const int64_t from = o->ring->at.us;
     const int64_t until = max(o->end->at.us, o->refusal->at.us) + TOLERANCE_TRANSIT_US;
-    struct agent_info caller;
 
-    return until > h->end_us || outages_unlogged(h, owner, from, until) ||
-           history_disturbed(h, owner, from, until) ||
-           !ways_open(h, o->refusal->proc, owner, LINK_SDL, from, until) ||
-           (topology_agent_by_device(h->topology, o->end->device, &caller) &&
-            topology_driven(h->topology, caller.id));
+    /* The event of the hang-up may be missing from the recording. */
+    if (until > h->end_us || outages_unlogged(h, owner, from, until)) {
+        return true;
+    }
+
+    /* A fault may have lost the hang-up. */
+    if (history_disturbed(h, owner, from, until) ||
+        !ways_open(h, o->refusal->proc, owner, LINK_SDL, from, until)) {
+        return true;
+    }
+
+    /* A client may have hung up by CTI. */
+    struct agent_info caller;
+    return topology_agent_by_device(h->topology, o->end->device, &caller) &&
+           topology_driven(h->topology, caller.id);
 }
 
 static void judge_route(const struct history *h, const struct event *routed, struct tally *t)
@@ -176,9 +185,9 @@ static void judge_record(const struct history *h, const struct event *written, s
 {
     const struct event *next =
         history_next(h, EVENT_AGENT_STATE, written->proc, index_of(h, written));
-    if (next == NULL || !device_id_eq(next->device, written->device) ||
-        next->at.us - written->at.us > TOLERANCE_TRANSIT_US || !has_returned(h, written) ||
-        !was_reserved(h, written)) {
+    const bool same_step = next != NULL && device_id_eq(next->device, written->device) &&
+                           next->at.us - written->at.us <= TOLERANCE_TRANSIT_US;
+    if (!same_step || !has_returned(h, written) || !was_reserved(h, written)) {
         return;
     }
 

@@ -30,8 +30,9 @@ static bool fleet_failed(const struct history *h, int64_t from, int64_t until, b
     for (HISTORY_OUTAGES(i, h, from, until)) {
         const struct history_outage *o = &h->outages[i];
         bool overlaps = o->from <= until && o->until >= from;
-        bool harmless = o->fault == FAULT_ENTRY || (only && fault_has_parts(o->fault)) ||
-                        (!paused && o->outside && history_hangs(o));
+        bool spares_media = o->fault == FAULT_ENTRY || (only && fault_has_parts(o->fault));
+        bool external_pause = o->outside && history_hangs(o);
+        bool harmless = spares_media || (external_pause && !paused);
         if (history_kind(h, o->proc) == PROC_FLEET && o->injected && overlaps && !harmless) {
             return true;
         }

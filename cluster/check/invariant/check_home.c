@@ -378,8 +378,9 @@ static bool was_down(const struct history *h, struct proc_id node, int64_t from,
 {
     for (HISTORY_OUTAGES(i, h, from, until)) {
         const struct history_outage *o = &h->outages[i];
-        if (proc_id_eq(o->proc, node) && !o->degraded && o->service != SERVICE_CTIMANAGER &&
-            o->from <= until && o->until >= from) {
+        const bool stops_callmanager = !o->degraded && o->service != SERVICE_CTIMANAGER;
+        if (proc_id_eq(o->proc, node) && stops_callmanager && o->from <= until &&
+            o->until >= from) {
             return true;
         }
     }

@@ -31,12 +31,15 @@ static uint64_t homeless(const struct history *h)
     for (uint32_t d = 1; d <= h->devices_n; d++) {
         struct device_info info;
         struct device_id id = {d};
-        if (topology_device(h->topology, id, &info) && info.kind != DEVICE_KIND_ROUTE_POINT &&
-            !info.sip && !info.trunk && !proc_id_some(history_server(h, id, h->end_us)) &&
-            history_busy_until(h, id, h->end_us - h->topology->timers.home_bound.us) <=
-                h->end_us - h->topology->timers.home_bound.us) {
-            n++;
+        if (!topology_device(h->topology, id, &info) || info.kind == DEVICE_KIND_ROUTE_POINT ||
+            info.sip || info.trunk) {
+            continue;
         }
+
+        /* A device in a call registers only after its end. */
+        const int64_t idle_by = h->end_us - h->topology->timers.home_bound.us;
+        n += !proc_id_some(history_server(h, id, h->end_us)) &&
+             history_busy_until(h, id, idle_by) <= idle_by;
     }
     return n;
 }
@@ -182,9 +185,13 @@ static uint32_t passive_pairs(const struct history *h)
  * none. */
 static struct proc_id left_out(const struct history *h, int64_t due)
 {
+    if (due > h->end_us || !history_covers(h, due)) {
+        return (struct proc_id){0};
+    }
+
     for (const struct history_outage *o = h->outages; o < h->outages + h->outages_n; o++) {
         if (fault_row(o->fault)->target != FAULT_TARGET_MEMBERS || o->until > due ||
-            due > h->end_us || !history_covers(h, due) || history_is_trimmed(h, o->until) ||
+            history_is_trimmed(h, o->until) ||
             history_up(h, o->proc, SERVICE_CALLMANAGER, o->until)) {
             continue;
         }
@@ -321,9 +328,9 @@ void check_live_1(const struct history *h, struct check_result *ret)
         return;
     }
 
+    const bool all_serve = without == 0 && leader && passive == 0 && silent == 0;
     /* The end of a part is not the end of the run, and a fault may still last then. */
-    bool well =
-        (without == 0 && leader && passive == 0 && silent == 0) || !history_covers(h, h->end_us);
+    bool well = all_serve || !history_covers(h, h->end_us);
     if (h->end_us < calm + bound && (!well || unnoticed(h))) {
         cases_excuse(&ret->cases, ret->cases.judged, "the run ended before the bound");
         ret->cases.judged = 0;

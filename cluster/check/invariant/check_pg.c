@@ -238,6 +238,18 @@ static bool is_outweighed(const struct history *h, const struct event *e, int64_
            !ways_node_sound(h, manager, from, e->at.us);
 }
 
+/* Whether the side logged that it lacks what an active side needs: a provider or a controller. */
+static bool is_unable(const struct history *h, const struct event *e)
+{
+    if (e->kind == EVENT_PROVIDER_DOWN) {
+        return true;
+    }
+
+    /* The side's word is not enough: its paths must agree. */
+    return e->kind == EVENT_PG_STANDBY && e->reason == REASON_NO_CONTROLLER &&
+           !has_serving_path(h, e->proc, e->at.us);
+}
+
 /* Whether the side had a cause to lose control between its PG_ACTIVE event and `until`. */
 static bool failed_between(const struct history *h, const struct event *active, int64_t until)
 {
@@ -256,13 +268,11 @@ static bool failed_between(const struct history *h, const struct event *active, 
     for (size_t i = history_from(h, from); i < h->events_n && h->events[i].at.us <= until; i++) {
         const struct event *e = &h->events[i];
         bool own = proc_id_eq(e->proc, side);
-        if (own && is_outweighed(h, e, recent)) {
+        if (own && (is_unable(h, e) || is_outweighed(h, e, recent))) {
             return true;
         }
-        if ((own && e->kind == EVENT_PROVIDER_DOWN) || is_regrant(h, e, side, active) ||
-            is_overruled(h, e, active) || is_handover(h, e, active) ||
-            (own && e->kind == EVENT_PG_STANDBY && e->reason == REASON_NO_CONTROLLER &&
-             !has_serving_path(h, side, e->at.us))) {
+        if (is_regrant(h, e, side, active) || is_overruled(h, e, active) ||
+            is_handover(h, e, active)) {
             return true;
         }
         if (e->kind != EVENT_PG_GRANTED || proc_id_eq(e->peer, side) ||
@@ -292,8 +302,9 @@ static bool stands_down(const struct history *h, const struct event *active)
          i++) {
         const struct event *e = &h->events[i];
         bool own = proc_id_eq(e->proc, active->proc);
-        if ((own && (e->kind == EVENT_PG_STANDBY || e->kind == EVENT_PROCESS_START)) ||
-            (e->kind == EVENT_PG_GRANTED && proc_id_eq(e->peer, active->proc))) {
+        bool gives_up = own && (e->kind == EVENT_PG_STANDBY || e->kind == EVENT_PROCESS_START);
+        bool granted = e->kind == EVENT_PG_GRANTED && proc_id_eq(e->peer, active->proc);
+        if (gives_up || granted) {
             return true;
         }
     }

@@ -164,9 +164,11 @@ static const struct event *next_of_leg(const struct session *s, const struct eve
     for (uint32_t i = key_index_before(row, (size_t)(tracked - h->events));
          i < row.n && row.at[i] < s->end; i++) {
         const struct event *e = &h->events[row.at[i]];
-        if (e->kind == kind && event_record_key(e) == event_record_key(tracked) &&
-            proc_id_eq(e->proc, tracked->proc) && call_id_eq(e->call, tracked->call) &&
-            e->at.us < s->end_us) {
+        if (e->kind != kind || !proc_id_eq(e->proc, tracked->proc) || e->at.us >= s->end_us) {
+            continue;
+        }
+        if (call_id_eq(e->call, tracked->call) &&
+            event_record_key(e) == event_record_key(tracked)) {
             return e;
         }
     }
@@ -207,10 +209,14 @@ static void judge_leg(const struct session *s, const struct history_leg *leg)
                             history_clock_error_us(h, fleet, leg->begin_us);
     const int64_t from = max(leg->begin_us, s->served->at.us + 1), up_us = from + wait_us;
 
-    /* The side may hear of the end before the phone does, so the leg has to go on for a while. */
+    /* Only a leg that was recorded whole, in one call and under a CallManager, is judged. */
     if (leg->preserved || leg->open || history_is_trimmed(h, leg->begin_us) ||
-        call_id_some(leg->moved_from) || up_us > s->end_us ||
-        up_us + TOLERANCE_CALL_NEWS_US > leg->end_us) {
+        call_id_some(leg->moved_from)) {
+        return;
+    }
+
+    /* The side may hear of the end before the phone does, so the leg has to go on for a while. */
+    if (up_us > s->end_us || up_us + TOLERANCE_CALL_NEWS_US > leg->end_us) {
         return;
     }
     if (!client_facts_watched(h, view, from, up_us + TOLERANCE_CALL_NEWS_US)) {

@@ -32,7 +32,7 @@ static bool asks_until(const struct history *h, const struct event *sent, const 
 {
     const struct event *served = last_of_client(h, EVENT_CLIENT_SERVED, sent, end);
     const struct event *closed = last_of_client(h, EVENT_CLIENT_CLOSED, sent, end);
-    if (served == NULL || served > sent || (closed != NULL && closed > served) ||
+    if (served == NULL || served > sent || history_follows(closed, served) ||
         !incarnation_eq(served->incarnation, end->incarnation)) {
         return false;
     }
@@ -83,9 +83,10 @@ static bool is_informed(const struct history *h, const struct event *begin,
          i--) {
         const struct event *e = &h->events[row.at[i - 1]];
         const bool same_party = device_id_eq(e->device, told->device);
-        if (e->kind == EVENT_CLIENTS_TOLD &&
-            event_clients_told_type(e) == event_clients_told_type(told) && same_party &&
-            proc_id_eq(e->proc, told->proc) && call_id_eq(e->call, told->call)) {
+        const bool same_type = e->kind == EVENT_CLIENTS_TOLD &&
+                               event_clients_told_type(e) == event_clients_told_type(told);
+        if (same_type && same_party && proc_id_eq(e->proc, told->proc) &&
+            call_id_eq(e->call, told->call)) {
             earlier = true;
         }
 
@@ -158,9 +159,9 @@ static bool was_greeted(const struct history *h, const struct event *served, str
 
     for (uint32_t i = key_index_before(row, index_of(h, served)); i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_CLIENT_SENT && event_client_sent_type(e) == BEGIN_CALL &&
-            event_client(e) == event_client(served) && proc_id_eq(e->proc, served->proc) &&
-            call_id_eq(e->call, call)) {
+        const bool to_client = e->kind == EVENT_CLIENT_SENT && proc_id_eq(e->proc, served->proc) &&
+                               event_client(e) == event_client(served);
+        if (to_client && event_client_sent_type(e) == BEGIN_CALL && call_id_eq(e->call, call)) {
             return true;
         }
     }

@@ -103,9 +103,9 @@ static bool complete_at_end(const struct history *h, struct proc_id logger)
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (proc_id_eq(e->proc, logger)) {
-            complete = e->kind == EVENT_RECOVERED ||
-                       (complete && e->kind != EVENT_MDS_STATE && e->kind != EVENT_PROCESS_START &&
-                        e->kind != EVENT_PROCESS_STOP);
+            const bool changes = e->kind == EVENT_MDS_STATE || e->kind == EVENT_PROCESS_START ||
+                                 e->kind == EVENT_PROCESS_STOP;
+            complete = e->kind == EVENT_RECOVERED || (complete && !changes);
         }
     }
     return complete && history_up(h, logger, SERVICE_NONE, h->end_us);

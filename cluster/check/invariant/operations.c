@@ -82,11 +82,14 @@ static bool is_answer(const struct history *h, const struct event *e)
 
 static bool is_operation(const struct history *h, const struct event *e)
 {
-    return (e->kind == EVENT_REGISTER_SENT || e->kind == EVENT_RESTORE_SENT || is_answer(h, e) ||
-            e->kind == EVENT_LOOKED_UP ||
-            (e->kind == EVENT_REGISTER_REFUSED && e->reason == REASON_NO_QUORUM)) &&
-           device_id_some(e->device) && e->device.v <= h->devices_n &&
-           !history_is_trimmed(h, e->at.us);
+    if (!device_id_some(e->device) || e->device.v > h->devices_n ||
+        history_is_trimmed(h, e->at.us)) {
+        return false;
+    }
+
+    const bool asks = e->kind == EVENT_REGISTER_SENT || e->kind == EVENT_RESTORE_SENT;
+    const bool no_quorum = e->kind == EVENT_REGISTER_REFUSED && e->reason == REASON_NO_QUORUM;
+    return asks || no_quorum || e->kind == EVENT_LOOKED_UP || is_answer(h, e);
 }
 
 /* An operation on another machine is widened, so that an error of its clock cannot order two
@@ -200,6 +203,16 @@ static void collect(const struct history *h, struct operations *l)
     }
 }
 
+static bool is_same_registration(const struct operation *a, const struct operation *b)
+{
+    if (a->op.kind != LINEAR_REGISTER || b->op.kind != LINEAR_REGISTER) {
+        return false;
+    }
+
+    return a->device == b->device && a->era == b->era && a->op.counter == b->op.counter &&
+           proc_id_eq(a->op.node, b->op.node);
+}
+
 /* Merge the events of each registration into one operation, with its call and its first answer. */
 static void merge(const struct history *h, struct operations *l)
 {
@@ -207,11 +220,7 @@ static void merge(const struct history *h, struct operations *l)
     for (size_t i = 0; i < l->n; i++) {
         struct operation *last = n > 0 ? &l->all[n - 1] : NULL;
         const struct operation *d = &l->all[i];
-        bool again = last != NULL && d->op.kind == LINEAR_REGISTER &&
-                     last->op.kind == LINEAR_REGISTER && last->device == d->device &&
-                     last->era == d->era && last->op.counter == d->op.counter &&
-                     proc_id_eq(last->op.node, d->op.node);
-        if (!again) {
+        if (last == NULL || !is_same_registration(last, d)) {
             l->all[n++] = *d;
             continue;
         }

@@ -21,8 +21,11 @@ const struct history_outage *incident_fault(const struct history *h, struct chec
 static bool is_of_fault(const struct history *h, const struct history_outage *o)
 {
     const struct history_outage *fault = history_fault(h);
-    return fault != NULL && o >= fault && o->injected && o->outside == fault->outside &&
-           o->from - fault->from <= TOLERANCE_SAME_FAULT_US;
+    if (fault == NULL || o < fault || !o->injected) {
+        return false;
+    }
+
+    return o->outside == fault->outside && o->from - fault->from <= TOLERANCE_SAME_FAULT_US;
 }
 
 static bool takes_callmanager(const struct history *h, const struct history_outage *o)
@@ -208,8 +211,8 @@ static bool parts(const struct history *h, struct proc_id side, struct proc_id p
 {
     for (uint32_t i = 0; i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
-        if (is_of_fault(h, o) && fault_row(o->fault)->target == FAULT_TARGET_PARTS &&
-            proc_id_eq(o->proc, side) && proc_id_some(peer) && ways_hinders(h, o, peer)) {
+        const bool is_cut = is_of_fault(h, o) && fault_row(o->fault)->target == FAULT_TARGET_PARTS;
+        if (is_cut && proc_id_eq(o->proc, side) && proc_id_some(peer) && ways_hinders(h, o, peer)) {
             return true;
         }
     }

@@ -97,8 +97,9 @@ static bool fell_back(const struct history *h, const struct agent_info *info, ui
     for (uint32_t i = 1; i < span->n; i++) {
         const struct history_move *move = &h->moves[span->first + i];
         struct proc_id before = h->moves[span->first + i - 1].node;
-        if (proc_id_eq(move->node, home) && proc_id_some(before) && !proc_id_eq(before, home) &&
-            move->at >= at - within_us && move->at <= at) {
+        const bool went_home =
+            proc_id_eq(move->node, home) && proc_id_some(before) && !proc_id_eq(before, home);
+        if (went_home && move->at >= at - within_us && move->at <= at) {
             return true;
         }
     }
@@ -142,8 +143,9 @@ static uint64_t calls_meanwhile(const struct history *h, const struct agent_info
     struct key_index_row row = key_index_of(&h->index.by_value, info->id.v);
     for (uint32_t i = 0; i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
-        n += e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL &&
-             agent_id_eq(event_routed_agent(e), info->id) && e->at.us > known && e->at.us < until;
+        const bool gets_call = e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL &&
+                               agent_id_eq(event_routed_agent(e), info->id);
+        n += gets_call && e->at.us > known && e->at.us < until;
     }
     return n;
 }
@@ -196,10 +198,13 @@ static bool at_work_again(const struct history *h, const struct agent_info *info
     struct key_index_row row = key_index_of(&h->index.by_value, info->id.v);
     for (uint32_t i = 0; i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
-        if (e->at.us > from && e->kind == EVENT_AGENT_STATE &&
-            agent_id_eq(event_agent(e), info->id) &&
-            event_agent_state_state(e) != AGENT_STATE_LOGGED_OFF &&
-            event_agent_state_state(e) != AGENT_STATE_UNKNOWN) {
+        if (e->at.us <= from || e->kind != EVENT_AGENT_STATE ||
+            !agent_id_eq(event_agent(e), info->id)) {
+            continue;
+        }
+
+        const enum agent_state state = event_agent_state_state(e);
+        if (state != AGENT_STATE_LOGGED_OFF && state != AGENT_STATE_UNKNOWN) {
             return e->at.us - from <= bound;
         }
     }

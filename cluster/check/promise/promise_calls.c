@@ -246,10 +246,13 @@ static bool is_of_pair(const struct history *h, const struct history_leg *leg, s
 static bool is_cut_leg(const struct history *h, const struct history_outage *fault,
                        const struct history_leg *leg)
 {
+    if (in_progress(h, fault, leg)) {
+        return true;
+    }
+
     struct incident_sides sides;
-    return in_progress(h, fault, leg) ||
-           (leg->begin_us < fault->from && leg->end_us > fault->from &&
-            incident_switches(h, &sides) && is_of_pair(h, leg, sides.before));
+    const bool was_up = leg->begin_us < fault->from && leg->end_us > fault->from;
+    return was_up && incident_switches(h, &sides) && is_of_pair(h, leg, sides.before);
 }
 
 /* Whether the leg's agent may have been in wrap-up when the PG switched. */
@@ -257,8 +260,8 @@ static bool is_in_wrapup(const struct history *h, const struct history_outage *f
                          const struct history_leg *leg)
 {
     struct incident_sides sides;
-    return incident_switches(h, &sides) && is_of_pair(h, leg, sides.before) &&
-           leg->answer_us != 0 && leg->end_us < fault->from &&
+    const bool pair_switches = incident_switches(h, &sides) && is_of_pair(h, leg, sides.before);
+    return pair_switches && leg->answer_us != 0 && leg->end_us < fault->from &&
            leg->end_us > fault->from - expect_wrapup_max_us(h);
 }
 
@@ -393,8 +396,9 @@ static void count_second_rows(const struct history *h, const struct history_outa
     bool linked = false;
     for (uint32_t i = 0; row != NULL && i < entry->rows_n; i++) {
         const struct history_row *other = &h->rows[entry->rows[i]];
-        linked = linked || (other != row && other->router_key != 0 &&
-                            other->router_key == row->router_key && other->day == row->day);
+        const bool same_call = other->router_key != 0 && other->router_key == row->router_key &&
+                               other->day == row->day;
+        linked = linked || (other != row && same_call);
     }
 
     uint32_t rows_max = incident_switches(h, &sides) ? 2 : 1;
@@ -511,8 +515,11 @@ static bool has_struck_party(const struct history *h, const struct history_outag
 static bool moves_on(const struct history *h, const struct history_outage *fault,
                      const struct history_leg *leg)
 {
-    return (leg->reason == REASON_TRANSFERRED || leg->reason == REASON_CONFERENCED) &&
-           leg->end_us > fault->from &&
+    if (leg->reason != REASON_TRANSFERRED && leg->reason != REASON_CONFERENCED) {
+        return false;
+    }
+
+    return leg->end_us > fault->from &&
            leg->end_us < incident_injected_us(h) + TOLERANCE_IN_FLIGHT_US &&
            incident_callmanager_lost(h);
 }
@@ -573,8 +580,10 @@ static bool sent_nowhere(const struct history *h, const struct history_leg *leg)
     struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
     for (uint32_t i = 0; i < legs.n && leg->reason == REASON_UNREGISTERED; i++) {
         const struct history_leg *other = &h->legs[legs.at[i]];
-        if (call_id_eq(other->call, leg->call) && other->reason == REASON_TRANSFERRED &&
-            other->end_us <= leg->end_us && other->end_us > leg->end_us - TOLERANCE_IN_FLIGHT_US &&
+        const bool transferred =
+            call_id_eq(other->call, leg->call) && other->reason == REASON_TRANSFERRED;
+        if (transferred && other->end_us <= leg->end_us &&
+            other->end_us > leg->end_us - TOLERANCE_IN_FLIGHT_US &&
             some_callmanager_is_dead(h, leg->end_us)) {
             return true;
         }

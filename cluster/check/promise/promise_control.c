@@ -59,8 +59,12 @@ static uint32_t find_gaps(const struct history *h, struct check_result *ret,
             const struct topology_proc *p = &h->topology->procs[v - 1];
             bool first = p->kind == PROC_PG && p->side == SIDE_A;
             bool known = n > 0 && gaps[n - 1].pair == p->pair && o->from < gaps[n - 1].until;
-            if (first && o->injected && !known && is_lost(h, p->pair, o->from) &&
-                !is_lost(h, p->pair, o->from - 1)) {
+            if (!first || !o->injected || known) {
+                continue;
+            }
+
+            /* A gap begins with the outage that takes control from the pair. */
+            if (is_lost(h, p->pair, o->from) && !is_lost(h, p->pair, o->from - 1)) {
                 if (n == GAPS_MAX) {
                     check_report(ret, VERDICT_INCONCLUSIVE,
                                  "more than %d times without control: too many to judge", GAPS_MAX);

@@ -114,8 +114,9 @@ static bool is_dialled(const struct history *h, const struct history_leg *leg)
 static bool waited(const struct history *h, const struct history_leg *leg, const struct gap *g)
 {
     struct device_info info;
-    return topology_device(h->topology, leg->device, &info) && info.kind == DEVICE_KIND_GATEWAY &&
-           !leg->incoming && leg->answer_us == 0 && is_dialled(h, leg) && within(g, leg->end_us);
+    const bool outside_caller = topology_device(h->topology, leg->device, &info) &&
+                                info.kind == DEVICE_KIND_GATEWAY && !leg->incoming;
+    return outside_caller && leg->answer_us == 0 && is_dialled(h, leg) && within(g, leg->end_us);
 }
 
 void promise_gone_wait(const struct history *h, struct check_result *ret)

@@ -83,8 +83,9 @@ void promise_pg_noticed(const struct history *h, struct check_result *ret)
 
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
-        if (e->kind == EVENT_LINK_DOWN && e->at.us >= t0 && proc_id_eq(e->proc, sides.other) &&
-            proc_id_eq(e->peer, sides.before) && strcmp(e->text, "private") == 0) {
+        const bool private_down = e->kind == EVENT_LINK_DOWN && strcmp(e->text, "private") == 0;
+        if (private_down && e->at.us >= t0 && proc_id_eq(e->proc, sides.other) &&
+            proc_id_eq(e->peer, sides.before)) {
             check_report(ret, check_pass_if(ret, e->at.us - t0 <= bound),
                          "%s missed %s after %lld ms; the bound is %lld ms",
                          topology_name(h->topology, sides.other),
@@ -156,12 +157,13 @@ void promise_pg_routed(const struct history *h, struct check_result *ret)
         if (e->at.us < t0) {
             continue;
         }
+        const bool to_agent = e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL;
+        const bool for_side = proc_id_eq(e->peer, side) || !proc_id_some(e->peer);
         if (e->kind == EVENT_PG_ACTIVE && proc_id_eq(e->proc, side) && active < 0) {
             active = e->at.us;
         } else if (active >= 0 && e->kind == EVENT_ROUTE_REQUESTED && proc_id_eq(e->proc, side)) {
             asked++;
-        } else if (active >= 0 && e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL &&
-                   (proc_id_eq(e->peer, side) || !proc_id_some(e->peer))) {
+        } else if (active >= 0 && to_agent && for_side) {
             if (first < 0) {
                 first = e->at.us - active;
             }

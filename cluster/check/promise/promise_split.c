@@ -98,8 +98,9 @@ static int64_t entered_at(const struct history *h, const struct split *s, struct
 {
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
-        if (e->kind == EVENT_MDS_STATE && proc_id_eq(e->proc, side) &&
-            event_mds_state_state(e) == state && e->at.us >= s->from && e->at.us < s->until) {
+        const bool enters = e->kind == EVENT_MDS_STATE && proc_id_eq(e->proc, side) &&
+                            event_mds_state_state(e) == state;
+        if (enters && e->at.us >= s->from && e->at.us < s->until) {
             return e->at.us;
         }
     }
