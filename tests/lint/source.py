@@ -9,6 +9,7 @@ COLUMNS_MAX = 100
 SOURCE_LINES_MAX = 800
 SOURCE_LINES_GOOD = 500
 HEADER_LINES_GOOD = 150
+TOLERANCES = "cluster/check/history/tolerance.h"
 TOKEN = re.compile(r'/\*.*?\*/|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])*\'|//[^\n]*', re.S)
 
 
@@ -17,6 +18,14 @@ def slash_comments(text):
     for token in TOKEN.finditer(text):
         if token[0].startswith("//"):
             yield text.count("\n", 0, token.start()) + 1
+
+
+def look_at_check(findings, path, lines):
+    for number, line in enumerate(lines, 1):
+        if re.search(r"(->|\.)value2?\b", line):
+            findings.add(path, number, "a check reads an event by the accessors of node/base/event_values.h")
+        if re.match(r"#define \w+_(US|MS)\s", line) and path != TOLERANCES:
+            findings.add(path, number, f"a time of a check belongs in {TOLERANCES}")
 
 
 def look(findings, path, text):
@@ -30,6 +39,8 @@ def look(findings, path, text):
             findings.add(path, number, "no typedef of a struct, an enum or a union")
         if re.search(r"\bpragma_\w+\s*\(", line, re.I):
             findings.add(path, number, "a PRAGMA with an argument is no table: SQLite versions read it differently")
+    if path.startswith("cluster/check/"):
+        look_at_check(findings, path, lines)
     header = path.endswith(".h")
     if not header and len(lines) > SOURCE_LINES_MAX:
         findings.add(path, 1, f"{len(lines)} lines, more than {SOURCE_LINES_MAX}: two modules")

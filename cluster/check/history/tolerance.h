@@ -91,5 +91,30 @@
  * private heartbeats: five seconds with the timers of lab and srnd. */
 #define TOLERANCE_CUT_RECORD_US         INT64_C(4000000)
 #define TOLERANCE_CUT_RECORD_HEARTBEATS 10
+/* A call record reaches the database at most this long after it was due. */
+#define TOLERANCE_RECORD_DELIVERY_US INT64_C(3000000)
+/* A side whose disk and processor work commits a record at most this long after it wrote it. */
+#define TOLERANCE_COMMIT_US INT64_C(1000000)
+/* A simulated commit takes 1.5 ms at most, and may wait for the one before it. */
+#define TOLERANCE_COMMIT_EXACT_US INT64_C(5000)
+/* A PG side retries a failed commit to its disk after this time. */
+#define TOLERANCE_COMMIT_RETRY_US INT64_C(1000000)
+/* The time of a record is converted from a wall clock, with some error. */
+#define TOLERANCE_SAME_TIME_US INT64_C(1000)
+/* The fleet writes a leg into its log at most this long after its end, plus twice the mean wrap-
+ * up. */
+#define TOLERANCE_LEG_LOG_US INT64_C(4000000)
+/* The news of a leg passes three links, and a link that takes 200 ms is logged as stalled. */
+#define TOLERANCE_LEG_NEWS_US INT64_C(900000)
+/* The step of the search for a time in which a side had to hear of a leg. */
+#define TOLERANCE_LEG_SAMPLE_US INT64_C(100000)
+/* In virtual time, an input of the active side reaches the standby this soon. */
+#define TOLERANCE_LEG_COPY_EXACT_US INT64_C(5000)
+/* If a leg begins or ends this close to a fault or a PG switch, the outcomes of both orders are
+ * accepted. In virtual time, only the news needs time to arrive. */
+#define TOLERANCE_EITHER_ORDER_US       INT64_C(700000)
+#define TOLERANCE_EITHER_ORDER_EXACT_US INT64_C(20000)
+/* A call that its CallManager drops in setup ends this long after the failure at most. */
+#define TOLERANCE_SETUP_DROP_US INT64_C(2000000)
 
 #endif

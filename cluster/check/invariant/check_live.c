@@ -2,6 +2,7 @@
 
 #include "cluster/check/history/prospect.h"
 #include "cluster/check/history/ways.h"
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
@@ -13,9 +14,10 @@ static bool leader_at_end(const struct history *h)
     int64_t term = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
-        if (e->kind == EVENT_RAFT_STATE && e->value == RAFT_STATE_LEADER && e->value2 >= term) {
+        if (e->kind == EVENT_RAFT_STATE && event_raft_state_state(e) == RAFT_STATE_LEADER &&
+            event_raft_state_term(e) >= term) {
             leader = e->proc;
-            term = e->value2;
+            term = event_raft_state_term(e);
         } else if (e->kind == EVENT_RAFT_STATE && proc_id_eq(e->proc, leader)) {
             leader = (struct proc_id){0};
         }

@@ -1,7 +1,9 @@
 #include "cluster/check/invariant/judges.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "cluster/check/ledger/ledger.h"
 #include "cluster/check/ledger/stored.h"
+#include "node/base/event_values.h"
 #include "node/base/memory.h"
 
 #include <stdlib.h>
@@ -65,7 +67,7 @@ void check_tcd_2(const struct history *h, struct check_result *ret)
         if (s->row == NULL) {
             ret->cases.judged += covered;
             ret->example = check_example_of(s->event);
-            example_key = s->event->value2;
+            example_key = event_tcd_stored_recovery_key(s->event);
             continue;
         }
 
@@ -77,7 +79,7 @@ void check_tcd_2(const struct history *h, struct check_result *ret)
         if (known && !same) {
             changed++;
             ret->example = check_example_of(s->event);
-            example_key = s->event->value2;
+            example_key = event_tcd_stored_recovery_key(s->event);
         }
     }
 
@@ -121,7 +123,7 @@ struct compared {
 static void compare_key(const struct history *h, const struct history_row *const *rows, size_t n,
                         struct compared *c)
 {
-    bool recent = ledger_may_be_pending(h, rows[0]->at_us, LEDGER_DELIVERY_US);
+    bool recent = ledger_may_be_pending(h, rows[0]->at_us, TOLERANCE_RECORD_DELIVERY_US);
     bool alike = n == loggers_of(h);
     for (size_t i = 1; i < n; i++) {
         if (history_row_sum(rows[i]) != history_row_sum(rows[0])) {

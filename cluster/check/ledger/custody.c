@@ -3,15 +3,13 @@
 #include "cluster/check/history/outages.h"
 #include "cluster/check/ledger/ledger.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
 #include <string.h>
-
-/* A simulated commit takes 1.5 ms at most, and may wait for the one before it. */
-#define COMMIT_EXACT_US INT64_C(5000)
 
 /* What identifies a record. `event` is NULL for a row. */
 struct record {
@@ -44,9 +42,10 @@ static int by_key_and_time(const void *a, const void *b)
  * waits behind earlier ones for the store's next try. */
 static bool ended_before_commit(const struct history *h, const struct event *written)
 {
-    int64_t committed_us = written->at.us + (h->exact ? COMMIT_EXACT_US : CUSTODY_COMMIT_US);
+    int64_t committed_us =
+        written->at.us + (h->exact ? TOLERANCE_COMMIT_EXACT_US : TOLERANCE_COMMIT_US);
 
-    for (HISTORY_OUTAGES(i, h, written->at.us - CUSTODY_COMMIT_US, committed_us)) {
+    for (HISTORY_OUTAGES(i, h, written->at.us - TOLERANCE_COMMIT_US, committed_us)) {
         const struct history_outage *o = &h->outages[i];
         const enum fault_target target = fault_row(o->fault)->target;
         const bool stalls =
@@ -59,7 +58,7 @@ static bool ended_before_commit(const struct history *h, const struct event *wri
         if (!stalls) {
             return true;
         }
-        committed_us = max(committed_us, history_plus(o->until, CUSTODY_COMMIT_US));
+        committed_us = max(committed_us, history_plus(o->until, TOLERANCE_COMMIT_US));
     }
     return false;
 }
@@ -69,7 +68,8 @@ static bool could_deliver(const struct history *h, struct proc_id side, int64_t 
 {
     for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
         const bool takes_part = proc_id_eq(id, side) || history_kind(h, id) == PROC_ICM;
-        if (takes_part && !history_healthy(h, id, until_us - LEDGER_DELIVERY_US, until_us)) {
+        if (takes_part &&
+            !history_healthy(h, id, until_us - TOLERANCE_RECORD_DELIVERY_US, until_us)) {
             return false;
         }
     }
@@ -92,7 +92,7 @@ static int64_t due_until(const struct history *h, struct proc_id side)
         }
         until_us = min(until_us, h->outages[i - 1].from - 1);
     }
-    return max(emptied_us, until_us - LEDGER_DELIVERY_US);
+    return max(emptied_us, until_us - TOLERANCE_RECORD_DELIVERY_US);
 }
 
 /* The rows from before the cut of a trimmed run are not read. A side that was away may write such a
@@ -170,7 +170,7 @@ static bool came_twice(const struct history *h, const struct history_row *row)
     for (uint32_t i = 0; i < events.n; i++) {
         const struct event *e = &h->events[events.at[i]];
         const bool other = e->kind == EVENT_TCD_STORED && strcmp(e->text, row->hash) != 0;
-        if ((e->kind == EVENT_TCD_DUPLICATE || other) && e->value == row->key) {
+        if ((e->kind == EVENT_TCD_DUPLICATE || other) && event_record_key(e) == row->key) {
             return true;
         }
     }
@@ -185,8 +185,8 @@ static bool may_be_the_peers(const struct history *h, const struct history_row *
     for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
         const struct topology_proc *p = topology_proc_of(h->topology, id);
         if (p->kind == PROC_PG && p->pair == row->pair && !proc_id_eq(id, written->proc) &&
-            outages_unlogged(h, id, row->at_us - CUSTODY_COMMIT_US,
-                             written->at.us + CUSTODY_COMMIT_US)) {
+            outages_unlogged(h, id, row->at_us - TOLERANCE_COMMIT_US,
+                             written->at.us + TOLERANCE_COMMIT_US)) {
             return came_twice(h, row) || ended_before_commit(h, written) ||
                    written->at.us > due_until(h, written->proc);
         }
@@ -203,7 +203,7 @@ static bool is_altered(const struct history *h, const struct history_row *row)
 
     for (uint32_t i = 0; i < events.n; i++) {
         const struct event *e = &h->events[events.at[i]];
-        if (e->kind != EVENT_TCD_WRITTEN || e->value != row->key ||
+        if (e->kind != EVENT_TCD_WRITTEN || event_tcd_written_key(e) != row->key ||
             history_kind(h, e->proc) != PROC_PG ||
             topology_proc_of(h->topology, e->proc)->pair != row->pair) {
             continue;

@@ -8,9 +8,6 @@
 
 #include "cluster/check/history/history.h"
 
-/* A side whose disk and processor work commits a record at most this long after it wrote it. */
-#define CUSTODY_COMMIT_US INT64_C(1000000)
-
 struct custody {
     const struct event **lost; /* one EVENT_TCD_WRITTEN for each record that has no row */
     size_t lost_n;

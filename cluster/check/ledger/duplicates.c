@@ -1,12 +1,11 @@
 #include "cluster/check/ledger/duplicates.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
 #include <string.h>
-
-#define SAME_TIME_US 1000 /* a time is converted from a wall clock, with some error */
 
 /* By all that duplicates share, except their time. */
 static int by_content(const struct history_row *x, const struct history_row *y)
@@ -52,8 +51,9 @@ bool *duplicates_find(const struct history *h)
     qsort(order, n, sizeof *order, by_content_and_time);
 
     for (size_t i = 1; i < n; i++) {
-        repeats[order[i] - h->rows] = by_content(order[i - 1], order[i]) == 0 &&
-                                      order[i]->at_us - order[i - 1]->at_us < SAME_TIME_US;
+        repeats[order[i] - h->rows] =
+            by_content(order[i - 1], order[i]) == 0 &&
+            order[i]->at_us - order[i - 1]->at_us < TOLERANCE_SAME_TIME_US;
     }
 
     free(order);

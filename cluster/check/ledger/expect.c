@@ -1,14 +1,13 @@
 #include "cluster/check/ledger/expect_parts.h"
 
 #include "cluster/check/history/sip_history.h"
+#include "cluster/check/history/tolerance.h"
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
-
-/* A PG side retries a failed commit to its disk after this time. */
-#define RETRY_US INT64_C(1000000)
 
 int64_t expect_slack_us(const struct history *h)
 {
-    return h->exact ? EXPECT_TRANSIT_US : EXPECT_SLACK_US;
+    return h->exact ? TOLERANCE_EITHER_ORDER_EXACT_US : TOLERANCE_EITHER_ORDER_US;
 }
 
 int64_t expect_wrapup_max_us(const struct history *h)
@@ -36,14 +35,15 @@ int64_t expect_wrapup_left_us(const struct history *h, const struct history_leg 
     bool works = false;
     for (uint32_t i = key_index_before(row, history_from(h, leg->answer_us)); i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
-        if (e->kind != EVENT_AGENT_STATE || e->value != leg->agent.v) {
+        if (e->kind != EVENT_AGENT_STATE || !agent_id_eq(event_agent(e), leg->agent)) {
             continue;
         }
 
-        if (e->value2 == AGENT_STATE_WORK_READY || e->value2 == AGENT_STATE_WORK_NOT_READY) {
+        const enum agent_state state = event_agent_state_state(e);
+        if (state == AGENT_STATE_WORK_READY || state == AGENT_STATE_WORK_NOT_READY) {
             works = true;
-        } else if (works || e->value2 == AGENT_STATE_READY || e->value2 == AGENT_STATE_NOT_READY ||
-                   e->value2 == AGENT_STATE_LOGGED_OFF) {
+        } else if (works || state == AGENT_STATE_READY || state == AGENT_STATE_NOT_READY ||
+                   state == AGENT_STATE_LOGGED_OFF) {
             return max(e->at.us, leg->end_us);
         }
     }
@@ -152,8 +152,8 @@ static bool was_routed(const struct history *h, const struct expect_leg *what,
             continue;
         }
 
-        const bool to_agent = !agent_id_some(agent) || e->value == agent.v;
-        if (e->value2 == ROUTE_LABEL && to_agent) {
+        const bool to_agent = !agent_id_some(agent) || agent_id_eq(event_routed_agent(e), agent);
+        if (event_routed_how(e) == ROUTE_LABEL && to_agent) {
             return true;
         }
     }
@@ -198,7 +198,8 @@ static bool rang_for_withdrawn_offer(const struct history *h, const struct histo
             continue;
         }
 
-        if (e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL && e->value == ring->agent.v) {
+        if (e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL &&
+            agent_id_eq(event_routed_agent(e), ring->agent)) {
             routed = true;
             asked_again = false;
         } else if (e->kind == EVENT_ROUTE_REQUESTED) {
@@ -222,7 +223,7 @@ static void note_sip_rings(const struct history *h, struct expect_leg *what)
     const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
     for (uint32_t i = 0; i < row.n && h->topology->sip_n > 0; i++) {
         const struct event *e = &h->events[row.at[i]];
-        const bool rings = e->kind == EVENT_CALL_BEGIN && e->value == CALL_RANG;
+        const bool rings = e->kind == EVENT_CALL_BEGIN && event_call_begin_how(e) == CALL_RANG;
         if (!rings || !call_id_eq(e->call, call) || !sip_history_is(h, e->device)) {
             continue;
         }
@@ -365,7 +366,7 @@ static bool end_is_open(const struct history *h, const struct expect_leg *what)
                near_callmanager_fault(h, what, what->begin_us, what->end_us + expect_slack_us(h));
     }
     return expect_was_dropped(what) &&
-           near_callmanager_fault(h, what, what->end_us - EXPECT_DROP_US,
+           near_callmanager_fault(h, what, what->end_us - TOLERANCE_SETUP_DROP_US,
                                   what->end_us + expect_slack_us(h));
 }
 
@@ -428,7 +429,7 @@ static uint32_t cuts_at_point(const struct history *h, const struct expect_leg *
 int64_t expect_detection_us(const struct history *h)
 {
     const struct topology_timers *t = &h->topology->timers;
-    return t->jtapi_heartbeat.us * t->cti_misses + EXPECT_SLACK_US;
+    return t->jtapi_heartbeat.us * t->cti_misses + TOLERANCE_EITHER_ORDER_US;
 }
 
 static bool is_side_of(const struct history *h, struct proc_id proc, uint32_t pair)
@@ -481,7 +482,8 @@ static bool wrapup_unwritten(const struct history *h, const struct expect_leg *w
 }
 
 /* Whether a call record due in from..until may have been blocked by a disk fault of a PG side, and
- * that side died before storing it. After the disk fault ends, storing takes up to RETRY_US. */
+ * that side died before storing it. After the disk fault ends, storing takes up to
+ * TOLERANCE_COMMIT_RETRY_US. */
 static bool unsaved(const struct history *h, uint32_t pair, int64_t from, int64_t until)
 {
     for (HISTORY_OUTAGES(i, h, from, until)) {
@@ -491,7 +493,7 @@ static bool unsaved(const struct history *h, uint32_t pair, int64_t from, int64_
             continue;
         }
 
-        int64_t stored = history_plus(disk->until, RETRY_US);
+        int64_t stored = history_plus(disk->until, TOLERANCE_COMMIT_RETRY_US);
         for (HISTORY_OUTAGES(k, h, from, stored)) {
             const struct history_outage *o = &h->outages[k];
             const bool dies = !o->degraded && !history_hangs(o);

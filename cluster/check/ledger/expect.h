@@ -23,10 +23,6 @@
 
 #include "cluster/check/history/history.h"
 
-/* If a leg begins or ends this close to a fault or a PG switch, the outcomes of both orders are
- * accepted. There is no other tolerance. In virtual time, only the news needs time to arrive. */
-#define EXPECT_SLACK_US     INT64_C(700000)
-#define EXPECT_TRANSIT_US   INT64_C(20000)
 #define EXPECT_PARTIALS_MAX 20
 #define EXPECT_WHOLES_MAX   2
 /* An outcome is a number of truncated (`partial`) and of complete (`whole`) call records. A set of

@@ -1,5 +1,6 @@
 #include "cluster/check/ledger/expect_parts.h"
 
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
@@ -188,7 +189,8 @@ static uint32_t taken_at_point(const struct history *h, const struct expect_leg 
         const struct event *e = &h->events[i];
         bool lost = e->kind == EVENT_OWNER_CHANGED && device_id_eq(e->device, what->device) &&
                     !proc_id_some(e->peer) && e->epoch > epoch;
-        bool dead = e->kind == EVENT_NODE_DOWN && proc_id_eq(e->peer, home) && e->value > down;
+        bool dead = e->kind == EVENT_NODE_DOWN && proc_id_eq(e->peer, home) &&
+                    event_node_down_peer_incarnation(e) > down;
         if (e->at.us <= what->begin_us || e->at.us >= what->end_us || (!lost && !dead)) {
             continue;
         }
@@ -196,7 +198,7 @@ static uint32_t taken_at_point(const struct history *h, const struct expect_leg 
         if (lost) {
             epoch = e->epoch;
         } else {
-            down = e->value;
+            down = event_node_down_peer_incarnation(e);
         }
         n++;
     }

@@ -5,9 +5,6 @@
 
 #include "cluster/check/ledger/expect.h"
 
-/* A call that its CallManager drops in setup ends this long after the failure at most. */
-#define EXPECT_DROP_US INT64_C(2000000)
-
 /* Which of the CTI events that were queued during a hang reached the PG afterwards. */
 enum expect_delivered {
     EXPECT_DELIVERED_NOTHING,

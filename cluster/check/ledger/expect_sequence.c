@@ -1,5 +1,6 @@
 #include "cluster/check/ledger/expect_parts.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/minmax.h"
 
 /* Whether the phone lost its CallManager through this outage before `end`. A phone may not detect a
@@ -12,7 +13,7 @@ static bool lost_by(const struct history *h, struct device_id device,
     }
 
     const struct history_span *span = &h->moves_of[device.v];
-    int64_t last = history_plus(o->until, EXPECT_DROP_US);
+    int64_t last = history_plus(o->until, TOLERANCE_SETUP_DROP_US);
     for (uint32_t i = history_moves(h, device, o->from - 1); i < span->n; i++) {
         const struct history_move *move = &h->moves[span->first + i];
         if (move->at >= end || move->at > last) {

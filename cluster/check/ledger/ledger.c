@@ -10,6 +10,8 @@
 #include "cluster/check/ledger/tracked.h"
 #include "cluster/check/ledger/truncated.h"
 
+#include "cluster/check/history/tolerance.h"
+#include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -190,7 +192,7 @@ bool ledger_may_be_pending(const struct history *h, int64_t after_us, int64_t wi
 /* How long after the end of a leg the fleet may take to write the leg to its call log. */
 static int64_t log_delay_us(const struct history *h)
 {
-    return LEDGER_LOG_US + 2 * h->topology->traffic.wrapup_mean.us;
+    return TOLERANCE_LEG_LOG_US + 2 * h->topology->traffic.wrapup_mean.us;
 }
 
 /* Whether the entry's call records, or the log lines of the other legs of its call, may still be
@@ -199,11 +201,11 @@ static int64_t log_delay_us(const struct history *h)
 static bool too_recent(const struct history *h, const struct ledger_entry *entry)
 {
     const struct history_leg *leg = &h->legs[entry->leg];
-    int64_t rows = expect_wrapup_max_us(h) + LEDGER_DELIVERY_US;
+    int64_t rows = expect_wrapup_max_us(h) + TOLERANCE_RECORD_DELIVERY_US;
     int64_t ended =
         entry->at_route_point ? leg->end_us : history_busy_until(h, leg->device, leg->end_us);
     return ledger_may_be_pending(h, ended, max(rows, log_delay_us(h))) ||
-           ledger_may_be_pending(h, expect_wrapup_left_us(h, leg), LEDGER_DELIVERY_US);
+           ledger_may_be_pending(h, expect_wrapup_left_us(h, leg), TOLERANCE_RECORD_DELIVERY_US);
 }
 
 /* The times of the leg that a call record describes, taken from the events. */
@@ -540,10 +542,11 @@ static enum ledger_class foreign_class(const struct history *h, const struct his
             continue;
         }
 
-        if (e->value < row->key && row->segment > 0) {
+        if (event_tcd_stored_key(e) < row->key && row->segment > 0) {
             return LEDGER_LEFT_OUT;
         }
-        const bool later_segment = e->value > row->key && (e->value & UINT8_MAX) > 0;
+        const bool later_segment =
+            event_tcd_stored_key(e) > row->key && (event_tcd_stored_key(e) & UINT8_MAX) > 0;
         continued = continued || later_segment;
     }
 

@@ -28,12 +28,6 @@
 #include "cluster/check/history/cases.h"
 #include "cluster/check/ledger/expect.h"
 
-/* A call record reaches the database at most this long after it was due. */
-#define LEDGER_DELIVERY_US INT64_C(3000000)
-/* The fleet writes a leg into its log at most this long after its end, plus twice the mean
- * wrap-up. */
-#define LEDGER_LOG_US INT64_C(4000000)
-
 enum ledger_class {
     LEDGER_OK,
     LEDGER_TRUNCATED,

@@ -1,5 +1,6 @@
 #include "cluster/check/ledger/match.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "cluster/check/history/ways.h"
 #include "node/base/checksum.h"
 #include "node/base/memory.h"
@@ -15,7 +16,7 @@ enum fit { FIT_NONE, FIT_PHONE_AND_TIME, FIT_CALL_AND_PHONE };
  * event of the leg's end, and extends the deadline. */
 static int64_t written_by(const struct history *h, const struct history_leg *leg)
 {
-    int64_t most = expect_wrapup_max_us(h) + LEDGER_DELIVERY_US;
+    int64_t most = expect_wrapup_max_us(h) + TOLERANCE_RECORD_DELIVERY_US;
     int64_t by = leg->end_us + most;
 
     for (HISTORY_OUTAGES(i, h, leg->end_us, by)) {

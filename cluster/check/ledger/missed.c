@@ -1,11 +1,8 @@
 #include "cluster/check/ledger/missed.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "cluster/check/history/ways.h"
 #include "node/base/minmax.h"
-
-/* The news of a leg passes three links, and a link that takes 200 ms is logged as stalled. */
-#define NEWS_US INT64_C(900000)
-#define STEP_US INT64_C(100000)
 
 static size_t index_of(const struct history *h, const struct event *e)
 {
@@ -102,16 +99,18 @@ static bool missed_in(const struct history *h, const struct history_leg *leg,
                       const struct event *active)
 {
     const int64_t untracked_until = min(active_until(h, active), tracked_us(h, leg, active));
-    if (untracked_until < leg->begin_us + NEWS_US || !logs_legs(h, active)) {
+    if (untracked_until < leg->begin_us + TOLERANCE_LEG_NEWS_US || !logs_legs(h, active)) {
         return false;
     }
 
     const struct proc_id fleet = h->topology->phones[leg->device.v - 1].fleet;
-    const int64_t news_us = NEWS_US + 2 * history_clock_error_us(h, active->proc, leg->begin_us) +
+    const int64_t news_us = TOLERANCE_LEG_NEWS_US +
+                            2 * history_clock_error_us(h, active->proc, leg->begin_us) +
                             2 * history_clock_error_us(h, fleet, leg->begin_us);
     const int64_t until = min(logged_until(h, active, untracked_until), served_until(h, leg));
 
-    for (int64_t at = max(leg->begin_us, active->at.us + 1); at + news_us < until; at += STEP_US) {
+    for (int64_t at = max(leg->begin_us, active->at.us + 1); at + news_us < until;
+         at += TOLERANCE_LEG_SAMPLE_US) {
         if (ways_watched(h, active, leg->device, at, at + news_us)) {
             return true;
         }

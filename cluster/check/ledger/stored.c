@@ -1,5 +1,6 @@
 #include "cluster/check/ledger/stored.h"
 
+#include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -93,7 +94,7 @@ static bool is_of_other_pair(const struct history *h, const struct event *stored
 static bool was_replaced(const struct history *h, const struct place *sorted, size_t n,
                          const struct event *event)
 {
-    const struct history_row wanted = {.key = event->value};
+    const struct history_row wanted = {.key = event_tcd_stored_key(event)};
     const struct place key = {.row = &wanted, .logger = event->proc.v};
     const struct place *found = bsearch(&key, sorted, n, sizeof sorted[0], by_key);
 
@@ -103,7 +104,8 @@ static bool was_replaced(const struct history *h, const struct place *sorted, si
     }
 
     for (; found != NULL && found < sorted + n && by_key(found, &key) == 0; found++) {
-        if (is_same_leg(h, event, found->row->call) && found->recovery_key < event->value2 &&
+        if (is_same_leg(h, event, found->row->call) &&
+            found->recovery_key < event_tcd_stored_recovery_key(event) &&
             !is_of_other_pair(h, event, found->row->pair)) {
             return true;
         }
@@ -124,7 +126,8 @@ static void find_rows(const struct history *h, struct place *places, size_t n, s
 
     for (size_t i = 0; i < s->rows_n; i++) {
         const struct event *event = s->rows[i].event;
-        const struct place key = {NULL, pair ? event->proc.v : 0, event->value2};
+        const struct place key = {NULL, pair ? event->proc.v : 0,
+                                  event_tcd_stored_recovery_key(event)};
         const struct place *found = bsearch(&key, places, n, sizeof places[0], by_place);
         s->rows[i].row = found != NULL ? found->row : NULL;
         s->gone_n += found == NULL;
@@ -156,7 +159,7 @@ static int by_number(const void *a, const void *b)
     if (x->proc.v != y->proc.v) {
         return compare(x->proc.v, y->proc.v);
     }
-    return compare(x->value2, y->value2);
+    return compare(event_tcd_stored_recovery_key(x), event_tcd_stored_recovery_key(y));
 }
 
 void stored_find(const struct history *h, struct stored *ret_stored)

@@ -13,9 +13,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* In virtual time, an input of the active side reaches the standby this soon. */
-#define COPY_EXACT_US INT64_C(5000)
-
 #define KEY_EPOCH_SHIFT 36 /* of the PG epoch, in the key of a record */
 
 /* A sign that a leg was tracked, or that its record is no longer owed. */
@@ -61,7 +58,7 @@ static struct mark mark_of(const struct history *h, uint32_t pair, struct device
 static struct mark mark_of_event(const struct history *h, const struct event *e)
 {
     const uint32_t pair = topology_proc_of(h->topology, e->proc)->pair;
-    struct mark mark = mark_of(h, pair, e->device, e->value);
+    struct mark mark = mark_of(h, pair, e->device, event_record_key(e));
     mark.event = e;
     return mark;
 }
@@ -293,7 +290,7 @@ static bool way_was_sound(const struct history *h, const struct event *tracked, 
  * enough after that end. A side waits for a call that it sent on. */
 static bool heard_the_end(const struct history *h, const struct event *tracked, int64_t until)
 {
-    const int64_t wait_us = h->exact ? EXPECT_SLACK_US : LEDGER_DELIVERY_US;
+    const int64_t wait_us = h->exact ? TOLERANCE_EITHER_ORDER_US : TOLERANCE_RECORD_DELIVERY_US;
     int64_t ended = ended_us(h, tracked);
     if (was_sent_on(h, tracked, until)) {
         ended = history_plus(ended, h->topology->timers.reserve_timeout.us);
@@ -328,7 +325,8 @@ static bool was_cut(const struct history *h, const struct event *tracked, size_t
 
         const bool anew = e->kind == EVENT_LEG_TRACKED && call_id_eq(e->call, tracked->call) &&
                           is_route_point(h, e->device) && !was_sent_on(h, tracked, e->at.us);
-        if (anew || (e->kind == EVENT_AGENT_LOGOUT && e->value2 == LOGOUT_PHONE_LOST)) {
+        if (anew ||
+            (e->kind == EVENT_AGENT_LOGOUT && event_agent_logout_code(e) == LOGOUT_PHONE_LOST)) {
             return true;
         }
     }
@@ -451,7 +449,7 @@ static bool peer_owes(const struct history *h, const struct event *tracked, int6
 
     /* A real link that holds an input back for its timeout goes down. */
     const int64_t copy_us =
-        h->exact ? COPY_EXACT_US
+        h->exact ? TOLERANCE_LEG_COPY_EXACT_US
                  : timeout_us * 3 / 2 + history_clock_error_us(h, tracked->proc, died);
 
     /* An earlier fault either ended the link, or the link has delivered all since. A fault that
@@ -509,7 +507,7 @@ static bool is_leg_logged(const struct history *h, const struct history_row *row
         const struct event *e = &h->events[events.at[i]];
         if (e->kind == EVENT_LEG_TRACKED && call_id_eq(e->call, row->call) &&
             device_id_eq(e->device, device) &&
-            e->value >> KEY_EPOCH_SHIFT == row->key >> KEY_EPOCH_SHIFT) {
+            event_leg_tracked_key(e) >> KEY_EPOCH_SHIFT == row->key >> KEY_EPOCH_SHIFT) {
             return true;
         }
     }

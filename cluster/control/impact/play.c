@@ -1,5 +1,6 @@
 #include "cluster/control/impact/play.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "cluster/check/ledger/ledger.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/figures/routing_pause.h"
@@ -14,7 +15,7 @@
 
 int64_t play_record_us(const struct topology *t)
 {
-    return 2 * t->traffic.wrapup_mean.us + LEDGER_DELIVERY_US;
+    return 2 * t->traffic.wrapup_mean.us + TOLERANCE_RECORD_DELIVERY_US;
 }
 
 /* The time until the slowest heartbeat detects a silent peer. */

@@ -1,5 +1,6 @@
 #include "tests/unit/check/ledger_fixture.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/directory.h"
 
 #include <string.h>
@@ -156,8 +157,8 @@ TEST(test_ledger_faults__a_phone_that_rings_too_late_may_have_the_only_record)
 }
 
 /* The active PG side fails just before the leg's end reaches it, and the switch is shorter than
- * EXPECT_SLACK_US. A truncated call record is then allowed, but not if the leg ended a second
- * earlier. */
+ * TOLERANCE_EITHER_ORDER_US. A truncated call record is then allowed, but not if the leg ended a
+ * second earlier. */
 TEST(test_ledger_faults__a_leg_that_ends_at_a_short_pg_switch_may_be_truncated)
 {
     for (unsigned c = 0; c < 4; c++) {
@@ -245,7 +246,7 @@ TEST(test_ledger_faults__a_record_delayed_by_a_partition_still_matches_its_leg)
     good_run_fault(EVENT_FAULT, GOOD_SUB2, "partition", T);
     good_run_fault(EVENT_HEAL, GOOD_SUB2, "partition", T + 5000 * GOOD_MS);
     int64_t after =
-        expect_wrapup_max_us(&good) + LEDGER_DELIVERY_US + expect_detection_us(&good) / 2;
+        expect_wrapup_max_us(&good) + TOLERANCE_RECORD_DELIVERY_US + expect_detection_us(&good) / 2;
 
     uint32_t leg = leg_at(-1000, 3000);
     row_at(false, false, 5000 + after / GOOD_MS);

@@ -3,6 +3,7 @@
 
 #include "cluster/check/history/outages.h"
 #include "cluster/check/history/sip_history.h"
+#include "cluster/check/history/tolerance.h"
 #include "cluster/check/invariant/client_facts.h"
 #include "cluster/check/ledger/ledger.h"
 #include "node/base/minmax.h"
@@ -72,7 +73,7 @@ static void seal(struct history_row *row)
 /* A record of the last moments may still be on its way, so its absence violates nothing. */
 static bool is_due(const struct history *h, const struct event *stored)
 {
-    return !ledger_may_be_pending(h, stored->at.us, LEDGER_DELIVERY_US);
+    return !ledger_may_be_pending(h, stored->at.us, TOLERANCE_RECORD_DELIVERY_US);
 }
 
 /* -- TCD-1. -- */
@@ -445,7 +446,8 @@ static const char *writer_died(const struct history *h, const struct event *stor
 static const char *tracker_died(const struct history *h, const struct event *stored)
 {
     const struct event *tracked = last_of_record(h, stored, EVENT_LEG_TRACKED);
-    const int64_t due = stored->at.us + h->topology->timers.live_bound.us + LEDGER_DELIVERY_US;
+    const int64_t due =
+        stored->at.us + h->topology->timers.live_bound.us + TOLERANCE_RECORD_DELIVERY_US;
     return tracked != NULL && dies_soon(h, tracked, due - tracked->at.us)
                ? "the side that tracked the leg died, and the other may have had no copy"
                : NULL;
