@@ -4,6 +4,7 @@ rehome_library(check FLOOR 4
         findings.c
         history/cases.c
         history/claims.c
+        history/connectivity.c
         history/device_history.c
         history/eras.c
         history/history.c
@@ -18,7 +19,6 @@ rehome_library(check FLOOR 4
         history/sip_history.c
         history/standstill.c
         history/verdict.c
-        history/ways.c
         history/windows.c
         invariant/agreement.c
         invariant/check_agent.c
@@ -86,7 +86,7 @@ rehome_test(history USES check good_run)
 rehome_test(cases USES good_judged)
 rehome_test(custody USES check good_run)
 rehome_test(tracked USES check good_run)
-rehome_test(ways USES check good_run)
+rehome_test(connectivity USES check good_run)
 rehome_test(ledger USES check good_run)
 rehome_test(ledger_faults USES check good_run)
 rehome_test(ledger_pause USES check good_run)

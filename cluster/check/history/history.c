@@ -1,10 +1,10 @@
 #include "cluster/check/history/history.h"
 
 #include "cluster/check/history/claims.h"
+#include "cluster/check/history/connectivity.h"
 #include "cluster/check/history/device_history.h"
 #include "cluster/check/history/outages.h"
 #include "cluster/check/history/standstill.h"
-#include "cluster/check/history/ways.h"
 #include "cluster/check/history/windows.h"
 
 #include "node/base/event_values.h"
@@ -359,7 +359,7 @@ bool history_majority(const struct history *h, int64_t from, int64_t until)
     uint64_t sound = 0;
 
     for (struct proc_id node = {1}; node.v <= h->topology->procs_n; node.v++) {
-        if (history_kind(h, node) == PROC_NODE && ways_node_sound(h, node, from, until)) {
+        if (history_kind(h, node) == PROC_NODE && connectivity_node_sound(h, node, from, until)) {
             sound |= proc_set_of(node);
         }
     }

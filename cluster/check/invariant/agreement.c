@@ -1,6 +1,6 @@
 #include "cluster/check/invariant/agreement.h"
 
-#include "cluster/check/history/ways.h"
+#include "cluster/check/history/connectivity.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
@@ -57,8 +57,8 @@ static bool removal_has_cause(const struct history *h, const struct device_info 
         asked_again(h, id, last->at, at)) {
         return true;
     }
-    return ways_hindered(h, last->node, info->fleet, from, at) ||
-           ways_hindered(h, info->fleet, last->node, from, at) ||
+    return connectivity_hindered(h, last->node, info->fleet, from, at) ||
+           connectivity_hindered(h, info->fleet, last->node, from, at) ||
            history_lacked_lease(h, last->node, from, at + t->node_down_after.us);
 }
 

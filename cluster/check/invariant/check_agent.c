@@ -1,9 +1,9 @@
 #include "cluster/check/invariant/judges.h"
 
 #include "cluster/check/history/claims.h"
+#include "cluster/check/history/connectivity.h"
 #include "cluster/check/history/sip_history.h"
 #include "cluster/check/history/tolerance.h"
-#include "cluster/check/history/ways.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
@@ -50,8 +50,8 @@ static bool had_grace(const struct history *h, struct device_id device, int64_t 
     }
 
     const struct event *down =
-        ways_last(h, EVENT_LINK_DOWN, owner, t->phones[device.v - 1].fleet, LINK_STATION,
-                  history_from(h, at + TOLERANCE_PHONE_NEWS_US));
+        connectivity_last_event(h, EVENT_LINK_DOWN, owner, t->phones[device.v - 1].fleet,
+                                LINK_STATION, history_from(h, at + TOLERANCE_PHONE_NEWS_US));
     return down != NULL &&
            at - down->at.us <= topology_expiry(t, device).us + t->timers.phone_keepalive.us / 2;
 }
@@ -129,7 +129,7 @@ static bool side_was_cut_off(const struct history *h, const struct event *routed
 
     const struct topology_timers *t = &h->topology->timers;
     const int64_t due = at - t->jtapi_heartbeat.us * t->cti_misses;
-    const int64_t silent = ways_manager_silent_since(h, side, due, at);
+    const int64_t silent = connectivity_manager_silent_since(h, side, due, at);
     return due <= silent &&
            silent <= reportable_since(h, routed->device, lost, at) + TOLERANCE_PHONE_NEWS_US;
 }
@@ -262,13 +262,14 @@ static bool was_affected(const struct history *h, struct proc_id side, struct de
     }
 
     /* The node may have lost the phone before the phone noticed. */
-    if (!sip && ways_hindered(h, home, h->topology->phones[device.v - 1].fleet, since, at)) {
+    if (!sip &&
+        connectivity_hindered(h, home, h->topology->phones[device.v - 1].fleet, since, at)) {
         return true;
     }
 
     /* The side's CTI Manager may have lost the node. */
     const struct topology_proc *p = topology_proc_of(h->topology, side);
-    return p != NULL && ways_hindered(h, home, p->ctimanager_node, since, at);
+    return p != NULL && connectivity_hindered(h, home, p->ctimanager_node, since, at);
 }
 
 /* Whether a simulated phone was switched off with its fleet, as at the end of a run. */

@@ -2,9 +2,9 @@
  * docs/reference/protocol/sip-agents.md. */
 #include "cluster/check/invariant/judges.h"
 
+#include "cluster/check/history/connectivity.h"
 #include "cluster/check/history/outages.h"
 #include "cluster/check/history/tolerance.h"
-#include "cluster/check/history/ways.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
@@ -116,7 +116,7 @@ static bool may_have_given_up(const struct history *h, const struct outcome *o)
 
     /* A fault may have lost the hang-up. */
     if (history_disturbed(h, owner, from, until) ||
-        !ways_open(h, o->refusal->proc, owner, LINK_SDL, from, until)) {
+        !connectivity_open(h, o->refusal->proc, owner, LINK_SDL, from, until)) {
         return true;
     }
 
@@ -208,7 +208,7 @@ static const char *why_unknown(const struct history *h, const struct event *shar
         return OLD_RELEASE;
     }
     if (start > shared || acked->at.us < arrived ||
-        !ways_open(h, shared->proc, acked->proc, LINK_SDL, shared->at.us, arrived)) {
+        !connectivity_open(h, shared->proc, acked->proc, LINK_SDL, shared->at.us, arrived)) {
         return "a fault may have kept the news of the call from the phone's next node";
     }
     return NULL;

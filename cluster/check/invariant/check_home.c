@@ -1,8 +1,8 @@
 #include "cluster/check/invariant/judges.h"
 
+#include "cluster/check/history/connectivity.h"
 #include "cluster/check/history/sip_history.h"
 #include "cluster/check/history/tolerance.h"
-#include "cluster/check/history/ways.h"
 #include "node/base/config.h"
 #include "node/base/minmax.h"
 
@@ -57,7 +57,7 @@ static bool has_refuge(const struct history *h, const struct device_info *info, 
     const struct topology_group *g = &h->topology->groups[info->group];
     for (uint32_t i = 0; i < g->members_n; i++) {
         refuge = refuge || (!proc_id_eq(g->members[i], lost) &&
-                            ways_node_sound(h, g->members[i], from, until));
+                            connectivity_node_sound(h, g->members[i], from, until));
     }
     return refuge && (topology_has_islands(h->topology) || history_majority(h, from, until));
 }
@@ -402,7 +402,7 @@ static bool had_reason(const struct history *h, struct proc_id fleet, struct pro
                        int64_t left, int64_t moved)
 {
     int64_t from = left - detection_us(h);
-    return was_down(h, node, from, moved) || ways_hindered(h, node, fleet, from, moved) ||
+    return was_down(h, node, from, moved) || connectivity_hindered(h, node, fleet, from, moved) ||
            history_lacked_lease(h, node, from, moved);
 }
 

@@ -1,7 +1,7 @@
 #include "cluster/check/invariant/judges.h"
 
+#include "cluster/check/history/connectivity.h"
 #include "cluster/check/history/prospect.h"
-#include "cluster/check/history/ways.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -27,7 +27,7 @@ static bool leader_at_end(const struct history *h)
 }
 
 /* The number of idle devices of fleets without a CallManager at the end. */
-static uint64_t homeless(const struct history *h)
+static uint64_t unregistered_devices(const struct history *h)
 {
     uint64_t n = 0;
     for (uint32_t d = 1; d <= h->devices_n; d++) {
@@ -60,7 +60,7 @@ static bool newly_cut_off(const struct history *h, struct device_id id, struct p
         const struct history_outage *o = &h->outages[i];
         const bool parts = fault_row(o->fault)->target == FAULT_TARGET_PARTS &&
                            proc_id_eq(o->proc, server) && proc_set_has(o->beyond, info.fleet) &&
-                           ways_hinders(h, o, info.fleet);
+                           connectivity_hinders(h, o, info.fleet);
         if (parts && o->until == HISTORY_FOREVER &&
             h->end_us < o->from + h->topology->timers.live_bound.us) {
             return true;
@@ -318,7 +318,7 @@ void check_live_1(const struct history *h, struct check_result *ret)
         return;
     }
 
-    uint64_t without = homeless(h);
+    uint64_t without = unregistered_devices(h);
     bool leader = leader_at_end(h);
     uint32_t passive = passive_pairs(h);
     uint32_t silent = unheld(h);

@@ -1,6 +1,6 @@
 #include "cluster/check/invariant/judges.h"
 
-#include "cluster/check/history/ways.h"
+#include "cluster/check/history/connectivity.h"
 #include "cluster/check/ledger/expect.h"
 #include "proto/msg.h"
 
@@ -86,8 +86,8 @@ void check_pg_1(const struct history *h, struct check_result *ret)
 static bool is_up(const struct history *h, struct proc_id one, struct proc_id other, enum link link,
                   size_t end)
 {
-    const struct event *down = ways_last(h, EVENT_LINK_DOWN, one, other, link, end);
-    const struct event *up = ways_last(h, EVENT_LINK_UP, one, other, link, end);
+    const struct event *down = connectivity_last_event(h, EVENT_LINK_DOWN, one, other, link, end);
+    const struct event *up = connectivity_last_event(h, EVENT_LINK_UP, one, other, link, end);
     return down == NULL || (up != NULL && up > down);
 }
 
@@ -210,11 +210,11 @@ static bool was_hindered(const struct history *h, struct proc_id side, int64_t f
     for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
         const bool needed = proc_id_eq(id, manager) || history_kind(h, id) == PROC_ICM ||
                             pair_of(h, id) == pair_of(h, side);
-        if (needed && ways_hindered(h, side, id, from, until)) {
+        if (needed && connectivity_hindered(h, side, id, from, until)) {
             return true;
         }
     }
-    return ways_hindered(h, manager, side, from, until);
+    return connectivity_hindered(h, manager, side, from, until);
 }
 
 /* Whether `e` is the side's standby because it reached no device or no desktop, and a fault since
@@ -228,14 +228,14 @@ static bool is_outweighed(const struct history *h, const struct event *e, int64_
     for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
         const bool client =
             history_kind(h, id) == PROC_FLEET || history_kind(h, id) == PROC_DESKTOP;
-        if (client && ways_hindered(h, id, e->proc, from, e->at.us)) {
+        if (client && connectivity_hindered(h, id, e->proc, from, e->at.us)) {
             return true;
         }
     }
 
     const struct proc_id manager = topology_proc_of(h->topology, e->proc)->ctimanager_node;
     return history_lacked_lease(h, manager, from, e->at.us) ||
-           !ways_node_sound(h, manager, from, e->at.us);
+           !connectivity_node_sound(h, manager, from, e->at.us);
 }
 
 /* Whether the side logged that it lacks what an active side needs: a provider or a controller. */

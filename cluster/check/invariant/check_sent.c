@@ -33,7 +33,7 @@ void check_sent_blame(const struct history *h, struct check_sent *tally, const s
     }
 }
 
-bool check_sent_has_two_ways(const struct event *served)
+bool check_sent_may_hear_twice(const struct event *served)
 {
     return (served->epoch & PERIPHERAL_MONITOR) != 0 ||
            ((served->epoch & ALL_EVENTS) != 0 && device_id_some(served->device));
@@ -129,7 +129,7 @@ struct news {
 static bool ends_leg(const struct session *s, const struct history_leg *leg, const struct event *e)
 {
     const bool own = device_id_eq(e->device, leg->device) && e->at.us >= leg->begin_us;
-    return event_client_sent_type(e) == END_CALL && (own || !check_sent_has_two_ways(s->served));
+    return event_client_sent_type(e) == END_CALL && (own || !check_sent_may_hear_twice(s->served));
 }
 
 static struct news news_of(const struct session *s, const struct history_leg *leg, int64_t until_us)

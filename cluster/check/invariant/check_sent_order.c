@@ -37,7 +37,7 @@ static bool asks_until(const struct history *h, const struct event *sent, const 
         return false;
     }
 
-    return !check_sent_has_two_ways(served) && asks_for(served, mask);
+    return !check_sent_may_hear_twice(served) && asks_for(served, mask);
 }
 
 static bool is_to_same_client(const struct event *e, const struct event *sent)

@@ -23,7 +23,7 @@ void check_sent_blame(const struct history *h, struct check_sent *tally, const s
 
 /* Whether the session that began with `served` may hear of one call in two ways, as by a monitor.
  * The trace does not show which way an event took. */
-bool check_sent_has_two_ways(const struct event *served);
+bool check_sent_may_hear_twice(const struct event *served);
 
 /* check_sent_order: judge an event of a side by the other events of its call.
  * These rules need only the side's own log, so no fault excuses a case. */

@@ -1,8 +1,8 @@
 #include "cluster/check/invariant/check_sent_parts.h"
 
+#include "cluster/check/history/connectivity.h"
 #include "cluster/check/history/outages.h"
 #include "cluster/check/history/tolerance.h"
-#include "cluster/check/history/ways.h"
 #include "cluster/check/invariant/client_facts.h"
 #include "node/base/minmax.h"
 
@@ -37,8 +37,8 @@ static bool had_copy(const struct history *h, size_t since, size_t active)
     const int64_t from_us = min(copied_us, e->at.us),
                   sure_us = max(copied_us, e->at.us) + TOLERANCE_STATE_COPY_US;
     return sure_us < h->events[active].at.us &&
-           !ways_hindered(h, e->proc, side, from_us, sure_us) &&
-           !ways_hindered(h, side, e->proc, copied_us, h->events[active].at.us);
+           !connectivity_hindered(h, e->proc, side, from_us, sure_us) &&
+           !connectivity_hindered(h, side, e->proc, copied_us, h->events[active].at.us);
 }
 
 /* The next activation of either side of a pair after the event `since`; events_n if there is

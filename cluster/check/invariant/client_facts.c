@@ -1,7 +1,7 @@
 #include "cluster/check/invariant/client_facts.h"
 
+#include "cluster/check/history/connectivity.h"
 #include "cluster/check/history/tolerance.h"
-#include "cluster/check/history/ways.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
@@ -101,8 +101,8 @@ static bool add_states(const struct history *h, struct proc_id side, struct devi
 static int64_t followed_until(const struct history *h, const struct event *copied, int64_t until_us)
 {
     const struct proc_id side = copied->proc, peer = copied->peer;
-    const struct event *down =
-        ways_last(h, EVENT_LINK_DOWN, side, peer, LINK_PRIVATE, history_from(h, until_us + 1));
+    const struct event *down = connectivity_last_event(h, EVENT_LINK_DOWN, side, peer, LINK_PRIVATE,
+                                                       history_from(h, until_us + 1));
     if (down != NULL && down > copied) {
         until_us = down->at.us - event_link_down_silent(down);
     }
@@ -111,8 +111,8 @@ static int64_t followed_until(const struct history *h, const struct event *copie
     const int64_t since_us = copied->at.us - TOLERANCE_STATE_COPY_US;
     for (HISTORY_OUTAGES(i, h, since_us, until_us)) {
         const struct history_outage *o = &h->outages[i];
-        const bool hinders = (history_is_about(o, side) && ways_hinders(h, o, peer)) ||
-                             (history_is_about(o, peer) && ways_hinders(h, o, side));
+        const bool hinders = (history_is_about(o, side) && connectivity_hinders(h, o, peer)) ||
+                             (history_is_about(o, peer) && connectivity_hinders(h, o, side));
         if (hinders && (history_silences(o) || o->from >= copied->at.us)) {
             until_us = max(o->from, copied->at.us - h->topology->timers.live_bound.us);
             break;
@@ -179,5 +179,5 @@ bool client_facts_watched(const struct history *h, struct client_facts_view view
                           int64_t until)
 {
     const struct event *active = history_last(h, EVENT_PG_ACTIVE, view.side, view.event);
-    return ways_watched(h, active, view.device, from, until);
+    return connectivity_watched(h, active, view.device, from, until);
 }

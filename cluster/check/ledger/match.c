@@ -1,7 +1,7 @@
 #include "cluster/check/ledger/match.h"
 
+#include "cluster/check/history/connectivity.h"
 #include "cluster/check/history/tolerance.h"
-#include "cluster/check/history/ways.h"
 #include "node/base/checksum.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -101,8 +101,8 @@ static bool offer_was_hindered(const struct history *h, struct call_id call, str
 {
     const struct proc_id node = history_owner(h, phone, at);
     const struct proc_id fleet = h->topology->phones[phone.v - 1].fleet;
-    return !ways_open(h, node, fleet, LINK_STATION, at, until) ||
-           !ways_open(h, call_id_owner(call), node, LINK_SDL, at, until);
+    return !connectivity_open(h, node, fleet, LINK_STATION, at, until) ||
+           !connectivity_open(h, call_id_owner(call), node, LINK_SDL, at, until);
 }
 
 static uint32_t rings_of(const struct history *h, struct call_id call, struct device_id phone)

@@ -1,7 +1,7 @@
 #include "cluster/check/ledger/missed.h"
 
+#include "cluster/check/history/connectivity.h"
 #include "cluster/check/history/tolerance.h"
-#include "cluster/check/history/ways.h"
 #include "node/base/minmax.h"
 
 static size_t index_of(const struct history *h, const struct event *e)
@@ -111,7 +111,7 @@ static bool missed_in(const struct history *h, const struct history_leg *leg,
 
     for (int64_t at = max(leg->begin_us, active->at.us + 1); at + news_us < until;
          at += TOLERANCE_LEG_SAMPLE_US) {
-        if (ways_watched(h, active, leg->device, at, at + news_us)) {
+        if (connectivity_watched(h, active, leg->device, at, at + news_us)) {
             return true;
         }
     }

@@ -1,7 +1,8 @@
 /* missed: legs that a PG side had to track, and did not.
  *
  * A side must track a leg at an agent's phone if it was active for a moment of that leg, with an
- * open way from the phone (ways.h). Faults elsewhere, or at other moments, are no excuse. */
+ * open way from the phone (connectivity.h). Faults elsewhere, or at other moments, are no
+ * excuse. */
 #ifndef CLUSTER_CHECK_LEDGER_MISSED_H
 #define CLUSTER_CHECK_LEDGER_MISSED_H
 

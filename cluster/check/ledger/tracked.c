@@ -1,7 +1,7 @@
 #include "cluster/check/ledger/tracked.h"
 
+#include "cluster/check/history/connectivity.h"
 #include "cluster/check/history/outages.h"
-#include "cluster/check/history/ways.h"
 #include "cluster/check/ledger/ledger.h"
 
 #include "cluster/check/history/tolerance.h"
@@ -386,8 +386,8 @@ static bool were_parted(const struct history *h, struct proc_id side, struct pro
 {
     for (HISTORY_OUTAGES(i, h, from, until)) {
         const struct history_outage *o = &h->outages[i];
-        const bool between = (history_is_about(o, side) && ways_hinders(h, o, peer)) ||
-                             (history_is_about(o, peer) && ways_hinders(h, o, side));
+        const bool between = (history_is_about(o, side) && connectivity_hinders(h, o, peer)) ||
+                             (history_is_about(o, peer) && connectivity_hinders(h, o, side));
         if (between && history_silences(o) && fault_row(o->fault)->target != FAULT_TARGET_DISK) {
             return true;
         }

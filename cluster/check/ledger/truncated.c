@@ -1,8 +1,8 @@
 #include "cluster/check/ledger/truncated.h"
 
+#include "cluster/check/history/connectivity.h"
 #include "cluster/check/history/outages.h"
 #include "cluster/check/history/sip_history.h"
-#include "cluster/check/history/ways.h"
 
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
@@ -50,8 +50,8 @@ static bool gave_up(const struct history *h, const struct event *written)
 
 static bool lost_peer(const struct history *h, const struct cut *cut)
 {
-    return is_within(cut, ways_last(h, EVENT_LINK_DOWN, cut->written->proc, cut->tracked->proc,
-                                    LINK_PRIVATE, cut->end));
+    return is_within(cut, connectivity_last_event(h, EVENT_LINK_DOWN, cut->written->proc,
+                                                  cut->tracked->proc, LINK_PRIVATE, cut->end));
 }
 
 /* Whether the side had begun the agent's wrap-up. The leg was then over, and nothing can cut it. */
@@ -169,13 +169,15 @@ static bool lost_node(const struct history *h, const struct cut *cut, struct pro
 
     PROC_SET_EACH (peer, nodes & ~proc_set_of(node)) {
         /* A bad link may deliver the news of a loss from before the call. */
-        if (ways_hindered(h, node, peer, cut->from, cut->until)) {
+        if (connectivity_hindered(h, node, peer, cut->from, cut->until)) {
             return true;
         }
 
         /* When a session returns, the nodes end the legs that only one of them has. */
-        if (is_within(cut, ways_last(h, EVENT_LINK_DOWN, node, peer, LINK_SDL, cut->end)) ||
-            is_within(cut, ways_last(h, EVENT_LINK_UP, node, peer, LINK_SDL, cut->end))) {
+        if (is_within(
+                cut, connectivity_last_event(h, EVENT_LINK_DOWN, node, peer, LINK_SDL, cut->end)) ||
+            is_within(cut,
+                      connectivity_last_event(h, EVENT_LINK_UP, node, peer, LINK_SDL, cut->end))) {
             return true;
         }
     }

@@ -1,6 +1,6 @@
 #include "cluster/check/promise/incident.h"
 
-#include "cluster/check/history/ways.h"
+#include "cluster/check/history/connectivity.h"
 #include "cluster/check/ledger/expect.h"
 #include "cluster/check/promise/promise.h"
 
@@ -212,7 +212,8 @@ static bool parts(const struct history *h, struct proc_id side, struct proc_id p
     for (uint32_t i = 0; i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
         const bool is_cut = is_of_fault(h, o) && fault_row(o->fault)->target == FAULT_TARGET_PARTS;
-        if (is_cut && proc_id_eq(o->proc, side) && proc_id_some(peer) && ways_hinders(h, o, peer)) {
+        if (is_cut && proc_id_eq(o->proc, side) && proc_id_some(peer) &&
+            connectivity_hinders(h, o, peer)) {
             return true;
         }
     }

@@ -1,9 +1,9 @@
 /* Damage to the moves of phones, to their calls, and to their agents. */
 #include "tests/unit/control/damage.h"
 
+#include "cluster/check/history/connectivity.h"
 #include "cluster/check/history/prospect.h"
 #include "cluster/check/history/sip_history.h"
-#include "cluster/check/history/ways.h"
 #include "cluster/check/invariant/judges.h"
 #include "node/base/minmax.h"
 
@@ -71,7 +71,7 @@ static bool is_only_fault(const struct history *h, struct proc_id dead, int64_t 
 {
     for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
         if (history_kind(h, id) == PROC_NODE && !proc_id_eq(id, dead) &&
-            !ways_node_sound(h, id, from, until)) {
+            !connectivity_node_sound(h, id, from, until)) {
             return false;
         }
     }
@@ -132,7 +132,7 @@ static bool leaves_healthy_node(struct damaged *d, const struct event *moment)
     const struct proc_id other = group->members[group->members_n - 1];
     if (proc_id_eq(other, last->node) || history_last_move(h, phone, at + MS) != last ||
         (owned != NULL && owned->epoch > last->epoch) ||
-        ways_hindered(h, last->node, fleet_of(h, phone), from - 1, at + MS) ||
+        connectivity_hindered(h, last->node, fleet_of(h, phone), from - 1, at + MS) ||
         history_lacked_lease(h, last->node, from, at + MS)) {
         return false;
     }
@@ -236,8 +236,9 @@ static bool leaves_srst_early(struct damaged *d, const struct event *left)
     const struct topology *t = d->sound->topology;
     const int64_t monitor_us =
         topology_srst_times(t, topology_srst_place(t, left->device)).monitor.us;
-    const struct event *up = ways_last(d->sound, EVENT_LINK_UP, left->proc, left->peer,
-                                       LINK_STATION, (size_t)(left - d->sound->events));
+    const struct event *up =
+        connectivity_last_event(d->sound, EVENT_LINK_UP, left->proc, left->peer, LINK_STATION,
+                                (size_t)(left - d->sound->events));
     damaged_event(d, left)->at.us = up->at.us + monitor_us / 2;
     return true;
 }
@@ -299,8 +300,9 @@ static bool active_side_is_cut_off(const struct history *h, uint32_t pair, const
     const struct proc_id node = topology_proc_of(h->topology, active->proc)->ctimanager_node;
     for (HISTORY_OUTAGES(i, h, e->at.us, e->at.us)) {
         const struct history_outage *o = &h->outages[i];
-        const bool between = (history_is_about(o, active->proc) && ways_hinders(h, o, node)) ||
-                             (history_is_about(o, node) && ways_hinders(h, o, active->proc));
+        const bool between =
+            (history_is_about(o, active->proc) && connectivity_hinders(h, o, node)) ||
+            (history_is_about(o, node) && connectivity_hinders(h, o, active->proc));
         if (between && history_silences(o) && o->fault != FAULT_SLOW &&
             fault_row(o->fault)->target != FAULT_TARGET_DISK) {
             return true;

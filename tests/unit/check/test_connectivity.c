@@ -1,4 +1,4 @@
-#include "cluster/check/history/ways.h"
+#include "cluster/check/history/connectivity.h"
 
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
@@ -33,45 +33,45 @@ static void station_link(enum event_kind kind, int64_t at)
 static bool watched(int64_t at)
 {
     const struct event *active = history_last(&good, EVENT_PG_ACTIVE, GOOD_PGB, good.events_n);
-    return ways_watched(&good, active, (struct device_id){7}, at, at + S);
+    return connectivity_watched(&good, active, (struct device_id){7}, at, at + S);
 }
 
-TEST(test_ways__a_cut_parts_only_processes_on_different_sides)
+TEST(test_connectivity__a_cut_parts_only_processes_on_different_sides)
 {
     good_run_make();
     cut_off(7, GOOD_PUB, 50 * S, 55 * S);
     good_run_finish();
 
-    assert_true(ways_hindered(&good, GOOD_SUB1, GOOD_PUB, 51 * S, 52 * S));
-    assert_true(ways_hindered(&good, GOOD_PUB, GOOD_FLEET, 51 * S, 52 * S));
-    assert_false(ways_hindered(&good, GOOD_SUB1, GOOD_FLEET, 51 * S, 52 * S));
+    assert_true(connectivity_hindered(&good, GOOD_SUB1, GOOD_PUB, 51 * S, 52 * S));
+    assert_true(connectivity_hindered(&good, GOOD_PUB, GOOD_FLEET, 51 * S, 52 * S));
+    assert_false(connectivity_hindered(&good, GOOD_SUB1, GOOD_FLEET, 51 * S, 52 * S));
     assert_true(watched(51 * S));
     history_free(&good);
 }
 
-TEST(test_ways__a_cut_without_known_sides_parts_all)
+TEST(test_connectivity__a_cut_without_known_sides_parts_all)
 {
     good_run_make();
     cut_off(0, GOOD_PUB, 50 * S, 55 * S);
     good_run_finish();
 
-    assert_true(ways_hindered(&good, GOOD_SUB1, GOOD_FLEET, 51 * S, 52 * S));
+    assert_true(connectivity_hindered(&good, GOOD_SUB1, GOOD_FLEET, 51 * S, 52 * S));
     history_free(&good);
 }
 
-TEST(test_ways__the_heal_of_one_cut_does_not_end_another)
+TEST(test_connectivity__the_heal_of_one_cut_does_not_end_another)
 {
     good_run_make();
     cut_off(7, GOOD_PUB, 50 * S, 60 * S);
     cut_off(8, GOOD_SUB2, 51 * S, 52 * S);
     good_run_finish();
 
-    assert_true(ways_hindered(&good, GOOD_SUB1, GOOD_PUB, 55 * S, 56 * S));
-    assert_false(ways_hindered(&good, GOOD_SUB1, GOOD_SUB2, 55 * S, 56 * S));
+    assert_true(connectivity_hindered(&good, GOOD_SUB1, GOOD_PUB, 55 * S, 56 * S));
+    assert_false(connectivity_hindered(&good, GOOD_SUB1, GOOD_SUB2, 55 * S, 56 * S));
     history_free(&good);
 }
 
-TEST(test_ways__after_a_heal_a_way_is_closed_only_while_its_link_is_stalled)
+TEST(test_connectivity__after_a_heal_a_way_is_closed_only_while_its_link_is_stalled)
 {
     good_run_make();
     station_link(EVENT_LINK_UP, 40 * S);

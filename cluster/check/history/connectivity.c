@@ -1,4 +1,4 @@
-#include "cluster/check/history/ways.h"
+#include "cluster/check/history/connectivity.h"
 
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
@@ -15,7 +15,8 @@ static bool are_a_pair(const struct history *h, struct proc_id a, struct proc_id
     return kind == history_kind(h, b) && (kind == PROC_PG || kind == PROC_ICM);
 }
 
-bool ways_hinders(const struct history *h, const struct history_outage *outage, struct proc_id peer)
+bool connectivity_hinders(const struct history *h, const struct history_outage *outage,
+                          struct proc_id peer)
 {
     if (outage->fault == FAULT_CLOCK ||
         (outage->fault == FAULT_PRIVATE && !are_a_pair(h, outage->proc, peer))) {
@@ -24,19 +25,20 @@ bool ways_hinders(const struct history *h, const struct history_outage *outage, 
     return outage->beyond == 0 || proc_set_has(outage->beyond, peer);
 }
 
-bool ways_hindered(const struct history *h, struct proc_id proc, struct proc_id peer, int64_t from,
-                   int64_t until)
+bool connectivity_hindered(const struct history *h, struct proc_id proc, struct proc_id peer,
+                           int64_t from, int64_t until)
 {
     for (HISTORY_OUTAGES(i, h, from, until)) {
         const struct history_outage *o = &h->outages[i];
-        if (from < o->until && history_is_about(o, proc) && ways_hinders(h, o, peer)) {
+        if (from < o->until && history_is_about(o, proc) && connectivity_hinders(h, o, peer)) {
             return true;
         }
     }
     return false;
 }
 
-bool ways_node_sound(const struct history *h, struct proc_id node, int64_t from, int64_t until)
+bool connectivity_node_sound(const struct history *h, struct proc_id node, int64_t from,
+                             int64_t until)
 {
     if (history_healthy(h, node, from, until)) {
         return true;
@@ -45,7 +47,7 @@ bool ways_node_sound(const struct history *h, struct proc_id node, int64_t from,
     for (struct proc_id peer = {1}; peer.v <= h->topology->procs_n; peer.v++) {
         const enum proc_kind kind = history_kind(h, peer);
         if ((kind == PROC_NODE || kind == PROC_FLEET) &&
-            ways_hindered(h, node, peer, from - h->topology->timers.live_bound.us, until)) {
+            connectivity_hindered(h, node, peer, from - h->topology->timers.live_bound.us, until)) {
             return false;
         }
     }
@@ -54,8 +56,9 @@ bool ways_node_sound(const struct history *h, struct proc_id node, int64_t from,
 
 /* -- Links. -- */
 
-const struct event *ways_last(const struct history *h, enum event_kind kind, struct proc_id proc,
-                              struct proc_id peer, enum link link, size_t end)
+const struct event *connectivity_last_event(const struct history *h, enum event_kind kind,
+                                            struct proc_id proc, struct proc_id peer,
+                                            enum link link, size_t end)
 {
     const struct event *e = history_last(h, kind, proc, end);
     while (e != NULL && (!proc_id_eq(e->peer, peer) || strcmp(e->text, msg_link_name(link)) != 0)) {
@@ -71,8 +74,8 @@ static bool was_blocked(const struct history *h, struct proc_id proc, struct pro
 {
     const size_t end = history_from(h, until + 1);
     const struct event *start = history_last(h, EVENT_PROCESS_START, proc, end);
-    const struct event *up = ways_last(h, EVENT_LINK_UP, proc, peer, link, end);
-    const struct event *down = ways_last(h, EVENT_LINK_DOWN, proc, peer, link, end);
+    const struct event *up = connectivity_last_event(h, EVENT_LINK_UP, proc, peer, link, end);
+    const struct event *down = connectivity_last_event(h, EVENT_LINK_DOWN, proc, peer, link, end);
     if (up == NULL) {
         return down != NULL; /* only one end may log a link, and a trim may have taken the event */
     }
@@ -80,12 +83,14 @@ static bool was_blocked(const struct history *h, struct proc_id proc, struct pro
         return true;
     }
 
-    const struct event *stalled = ways_last(h, EVENT_LINK_STALLED, proc, peer, link, end);
+    const struct event *stalled =
+        connectivity_last_event(h, EVENT_LINK_STALLED, proc, peer, link, end);
     if (stalled == NULL || history_follows(start, stalled)) {
         return false;
     }
 
-    const struct event *resumed = ways_last(h, EVENT_LINK_RESUMED, proc, peer, link, end);
+    const struct event *resumed =
+        connectivity_last_event(h, EVENT_LINK_RESUMED, proc, peer, link, end);
     return resumed == NULL || resumed < stalled || resumed->at.us > from;
 }
 
@@ -94,9 +99,11 @@ static int64_t stalled_since(const struct history *h, struct proc_id proc, struc
                              enum link link, int64_t at)
 {
     const size_t end = history_from(h, at);
-    const struct event *stalled = ways_last(h, EVENT_LINK_STALLED, proc, peer, link, end);
-    const struct event *resumed = ways_last(h, EVENT_LINK_RESUMED, proc, peer, link, end);
-    const struct event *up = ways_last(h, EVENT_LINK_UP, proc, peer, link, end);
+    const struct event *stalled =
+        connectivity_last_event(h, EVENT_LINK_STALLED, proc, peer, link, end);
+    const struct event *resumed =
+        connectivity_last_event(h, EVENT_LINK_RESUMED, proc, peer, link, end);
+    const struct event *up = connectivity_last_event(h, EVENT_LINK_UP, proc, peer, link, end);
 
     if (stalled == NULL || history_follows(resumed, stalled) || history_follows(up, stalled)) {
         return HISTORY_FOREVER;
@@ -109,12 +116,12 @@ static int64_t stalled_since(const struct history *h, struct proc_id proc, struc
 static bool keeps_silent(const struct history *h, const struct history_outage *o,
                          struct proc_id side, int64_t at)
 {
-    if (fault_row(o->fault)->notice != FAULT_NOTICE_SILENCE || !ways_hinders(h, o, side)) {
+    if (fault_row(o->fault)->notice != FAULT_NOTICE_SILENCE || !connectivity_hinders(h, o, side)) {
         return false;
     }
 
     const struct event *up =
-        ways_last(h, EVENT_LINK_UP, o->proc, side, LINK_JTAPI, history_from(h, at));
+        connectivity_last_event(h, EVENT_LINK_UP, o->proc, side, LINK_JTAPI, history_from(h, at));
     if (up != NULL && up->at.us > o->from) {
         return false;
     }
@@ -128,15 +135,15 @@ static bool was_still_heard(const struct history *h, struct proc_id node, struct
 {
     for (HISTORY_OUTAGES(i, h, at, at)) {
         const struct history_outage *o = &h->outages[i];
-        if (o->heard && proc_id_eq(o->proc, node) && ways_hinders(h, o, side)) {
+        if (o->heard && proc_id_eq(o->proc, node) && connectivity_hinders(h, o, side)) {
             return true;
         }
     }
     return false;
 }
 
-int64_t ways_manager_silent_since(const struct history *h, struct proc_id side, int64_t from,
-                                  int64_t at)
+int64_t connectivity_manager_silent_since(const struct history *h, struct proc_id side,
+                                          int64_t from, int64_t at)
 {
     const struct proc_id node = topology_proc_of(h->topology, side)->ctimanager_node;
     int64_t since = min(stalled_since(h, side, node, LINK_JTAPI, at),
@@ -162,14 +169,15 @@ int64_t ways_manager_silent_since(const struct history *h, struct proc_id side, 
     return since;
 }
 
-bool ways_open(const struct history *h, struct proc_id a, struct proc_id b, enum link link,
-               int64_t from, int64_t until)
+bool connectivity_open(const struct history *h, struct proc_id a, struct proc_id b, enum link link,
+                       int64_t from, int64_t until)
 {
     if (proc_id_eq(a, b)) {
         return true;
     }
 
-    if (ways_hindered(h, a, b, from, until) || ways_hindered(h, b, a, from, until)) {
+    if (connectivity_hindered(h, a, b, from, until) ||
+        connectivity_hindered(h, b, a, from, until)) {
         return false;
     }
 
@@ -224,8 +232,8 @@ static bool knew_owner(const struct history *h, struct proc_id node, struct devi
     return history_healthy(h, node, at, at);
 }
 
-bool ways_watched(const struct history *h, const struct event *active, struct device_id phone,
-                  int64_t from, int64_t until)
+bool connectivity_watched(const struct history *h, const struct event *active,
+                          struct device_id phone, int64_t from, int64_t until)
 {
     const struct proc_id node = history_server(h, phone, from);
     if (active == NULL || active->at.us >= from || !proc_id_some(node) ||
@@ -241,8 +249,8 @@ bool ways_watched(const struct history *h, const struct event *active, struct de
 
     const struct proc_id fleet = h->topology->phones[phone.v - 1].fleet;
     const struct proc_id manager = topology_proc_of(h->topology, active->proc)->ctimanager_node;
-    const bool path_open = ways_open(h, fleet, node, LINK_STATION, from, until) &&
-                           ways_open(h, node, manager, LINK_SDL, from, until) &&
-                           ways_open(h, manager, active->proc, LINK_JTAPI, from, until);
+    const bool path_open = connectivity_open(h, fleet, node, LINK_STATION, from, until) &&
+                           connectivity_open(h, node, manager, LINK_SDL, from, until) &&
+                           connectivity_open(h, manager, active->proc, LINK_JTAPI, from, until);
     return path_open && knew_owner(h, manager, phone, from) && !may_be_unsure(h, active, from);
 }
