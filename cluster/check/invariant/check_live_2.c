@@ -1,5 +1,5 @@
 /* LIVE-2 looks at the site each time that its faults have lasted for another live_bound. It fails
- * only an outage that lasts, because a sound site has short ones: a phone moves, or a lease ends. */
+ * only an outage that lasts, because a sound site has short ones, as when a phone moves. */
 #include "cluster/check/invariant/judges.h"
 
 #include "cluster/check/history/prospect.h"
