@@ -197,8 +197,12 @@ static void hold_down(struct duplex *d, struct instant now)
     ASSERT(d->losses > 0);
     uint32_t doublings = min(d->losses - 1, (uint32_t)TOPOLOGY_HOLD_DOUBLINGS);
 
-    d->hold_until =
-        instant_add(now, (struct duration){d->topology->timers.pg_hold_down.us << doublings});
+    /* The peer may be unable to serve, so the wait must leave time to recover within live_bound. */
+    const struct topology_timers *timers = &d->topology->timers;
+    const int64_t longest_us = max(timers->pg_hold_down.us, timers->live_bound.us / 2);
+    const struct duration wait = {min(timers->pg_hold_down.us << doublings, longest_us)};
+
+    d->hold_until = instant_add(now, wait);
 }
 
 void duplex_provider(struct duplex *d, struct instant now, bool up, enum reason reason)

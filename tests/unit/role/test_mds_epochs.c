@@ -104,25 +104,24 @@ TEST(test_mds_epochs__a_kept_epoch_does_not_replace_a_higher_one_on_disk)
 
 TEST(test_mds_epochs__a_side_with_a_stuck_disk_leaves_the_pair_until_it_can_write)
 {
-    static struct pair p;
     for (int i = 0; i < 2; i++) {
-        pair_start(&p);
-        struct pair_side *stuck = &p.sides[i];
-        const struct proc_id other = p.sides[1 - i].mds.self;
+        pair_start(&pair);
+        struct pair_side *stuck = &pair.sides[i];
+        const struct proc_id other = pair.sides[1 - i].mds.self;
 
         stuck->holds_disk = true;
-        pair_hello(&p, PAIR_PGA, other, 0, false);
-        pair_hello(&p, PAIR_PGA, other, 0, true);
-        pair_pass(&p, 3500, (struct proc_id){0});
-        assert_false(pair_last(&p, PAIR_PGA, MSG_PG_GRANT)->grant.active);
+        pair_hello(&pair, PAIR_PGA, other, 0, false);
+        pair_hello(&pair, PAIR_PGA, other, 0, true);
+        pair_pass(&pair, 3500, nobody);
+        assert_false(pair_last(&pair, PAIR_PGA, MSG_PG_GRANT)->grant.active);
 
-        pair_pass(&p, 1000, (struct proc_id){0});
-        assert_true(pair_last(&p, PAIR_PGA, MSG_PG_GRANT)->grant.active);
+        pair_pass(&pair, 1000, nobody);
+        assert_true(pair_last(&pair, PAIR_PGA, MSG_PG_GRANT)->grant.active);
         assert_int_equal(stuck->mds.state, MDS_STATE_ISOLATED_DISABLED);
 
         stuck->holds_disk = false;
-        pair_settle(&p);
+        pair_settle(&pair);
         assert_int_equal(stuck->mds.state, MDS_STATE_PAIRED_DISABLED);
-        assert_int_equal(mds_sum(&p.sides[0].mds), mds_sum(&p.sides[1].mds));
+        assert_int_equal(mds_sum(&pair.sides[0].mds), mds_sum(&pair.sides[1].mds));
     }
 }

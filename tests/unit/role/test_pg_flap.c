@@ -102,10 +102,10 @@ TEST(test_pg_flap__hold_down_is_capped_and_reset_by_a_calm_minute)
     for (int i = 0; i < 3; i++) {
         assert_int_equal(held_down_ms(w), 1000 << i);
     }
-    assert_int_equal(held_down_ms(w), 8000);
+    assert_int_equal(held_down_ms(w), 5000);
 
     pg_world_run(w, 59000);
-    assert_int_equal(held_down_ms(w), 8000);
+    assert_int_equal(held_down_ms(w), 5000);
 
     pg_world_run(w, 60000);
     assert_int_equal(held_down_ms(w), 1000);
