@@ -37,6 +37,21 @@ static int by_content_and_time(const void *a, const void *b)
     return x->at_us != y->at_us ? compare(x->at_us, y->at_us) : compare(x->key, y->key);
 }
 
+/* How often a node took the call back from the row's phone. */
+static uint32_t returns_of(const struct history *h, const struct history_row *row)
+{
+    const struct device_id phone = topology_number(h->topology, row->instrument);
+    const struct key_index_row events = key_index_of(&h->index.by_call, row->call.v);
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < events.n; i++) {
+        const struct event *e = &h->events[events.at[i]];
+        n += e->kind == EVENT_CALL_RETURNED && call_id_eq(e->call, row->call) &&
+             device_id_eq(e->device, phone);
+    }
+    return n;
+}
+
 bool *duplicates_find(const struct history *h)
 {
     bool *repeats = memory_new(h->rows_n + 1, sizeof repeats[0]);
@@ -50,10 +65,17 @@ bool *duplicates_find(const struct history *h)
     }
     qsort(order, n, sizeof *order, by_content_and_time);
 
+    uint32_t alike = 1;
     for (size_t i = 1; i < n; i++) {
-        repeats[order[i] - h->rows] =
-            by_content(order[i - 1], order[i]) == 0 &&
-            order[i]->at_us - order[i - 1]->at_us < TOLERANCE_SAME_TIME_US;
+        const bool same_time = order[i]->at_us - order[i - 1]->at_us < TOLERANCE_SAME_TIME_US;
+        if (!same_time || by_content(order[i - 1], order[i]) != 0) {
+            alike = 1;
+            continue;
+        }
+
+        /* A call may ring a phone several times, and a side hear of them all at a heal. */
+        alike++;
+        repeats[order[i] - h->rows] = alike > returns_of(h, order[i]);
     }
 
     free(order);

@@ -416,9 +416,8 @@ static bool is_covered(const struct history *h, const struct ledger_entry *entry
     }
 
     const struct history_row *row = &h->rows[entry->rows[0]];
-    const int64_t lasted_us = ((int64_t)row->duration_s + row->work_s) * 1000000;
     return history_covers_call(h, row->call, row->at_us) &&
-           !history_is_trimmed(h, row->at_us - lasted_us - expect_detection_us(h));
+           !history_is_trimmed(h, tracked_earliest_us(h, row));
 }
 
 /* Whether this part has a record of a call that was up at its cut. The part before may have ended

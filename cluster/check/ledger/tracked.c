@@ -514,11 +514,25 @@ static bool is_leg_logged(const struct history *h, const struct history_row *row
     return false;
 }
 
+int64_t tracked_earliest_us(const struct history *h, const struct history_row *row)
+{
+    /* A side that wakes cuts its legs as of the time at which it stopped. */
+    int64_t end = row->at_us;
+    for (HISTORY_OUTAGES(i, h, row->at_us - expect_detection_us(h), row->at_us)) {
+        const struct history_outage *o = &h->outages[i];
+        if (row->partial && history_hangs(o) && history_kind(h, o->proc) == PROC_PG) {
+            end = min(end, o->from);
+        }
+    }
+
+    const int64_t lasted_us = ((int64_t)row->duration_s + row->work_s) * 1000000;
+    return end - lasted_us - expect_detection_us(h);
+}
+
 /* Whether a side of the pair may have tracked the row's leg, and lost that event by its death. */
 static bool may_be_unlogged(const struct history *h, const struct history_row *row)
 {
-    const int64_t lasted_us = ((int64_t)row->duration_s + row->work_s) * 1000000;
-    const int64_t from = row->at_us - lasted_us - expect_detection_us(h);
+    const int64_t from = tracked_earliest_us(h, row);
     if (history_is_trimmed(h, from)) {
         return true;
     }

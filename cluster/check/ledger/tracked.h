@@ -21,4 +21,7 @@ struct tracked {
 void tracked_find(const struct history *h, struct tracked *ret_tracked);
 void tracked_free(struct tracked *tracked);
 
+/* The earliest time at which the leg of a record may have begun. */
+int64_t tracked_earliest_us(const struct history *h, const struct history_row *row);
+
 #endif

@@ -4,6 +4,7 @@
 #include "cluster/check/history/outages.h"
 #include "cluster/check/history/sip_history.h"
 
+#include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -178,6 +179,14 @@ static bool lost_node(const struct history *h, const struct cut *cut, struct pro
                 cut, connectivity_last_event(h, EVENT_LINK_DOWN, node, peer, LINK_SDL, cut->end)) ||
             is_within(cut,
                       connectivity_last_event(h, EVENT_LINK_UP, node, peer, LINK_SDL, cut->end))) {
+            return true;
+        }
+    }
+
+    /* A node ends the legs of a fleet that it has lost, before the registry shows that. */
+    PROC_SET_EACH (fleet, design_kind(h->topology, PROC_FLEET)) {
+        if (is_within(cut, connectivity_last_event(h, EVENT_LINK_DOWN, node, fleet, LINK_STATION,
+                                                   cut->end))) {
             return true;
         }
     }

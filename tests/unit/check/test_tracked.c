@@ -1,9 +1,11 @@
+#include "cluster/check/ledger/duplicates.h"
 #include "cluster/check/ledger/missed.h"
 #include "cluster/check/ledger/tracked.h"
 #include "cluster/check/ledger/truncated.h"
 
 #include "tests/unit/check/ledger_fixture.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 /* The side logs that it tracks a leg at the phone of leg_at; the time is in ms from T. */
@@ -296,6 +298,30 @@ TEST(test_tracked__a_lost_route_point_ends_the_leg_of_a_caller_that_logs_no_end)
         tracked_find(&good, &tracked);
         assert_int_equal(tracked.unwritten_n, lost);
         tracked_free(&tracked);
+        history_free(&good);
+    }
+}
+
+TEST(test_tracked__equal_records_are_duplicates_unless_the_call_rang_as_often)
+{
+    for (int returns = 0; returns <= 2; returns++) {
+        good_run_make();
+        good.rows[1] = good.rows[0];
+        good.rows[1].key += 1 << 8;
+        for (int i = 0; i < returns; i++) {
+            struct event *e = good_run_event(EVENT_CALL_RETURNED, GOOD_SUB1, (5000 + i) * GOOD_MS);
+            e->call = good.rows[0].call;
+            e->device = topology_number(good.topology, good.rows[0].instrument);
+        }
+        good_run_finish();
+
+        bool *repeats = duplicates_find(&good);
+        unsigned found = 0;
+        for (size_t i = 0; i < good.rows_n; i++) {
+            found += repeats[i];
+        }
+        assert_int_equal(found, returns < 2);
+        free(repeats);
         history_free(&good);
     }
 }
