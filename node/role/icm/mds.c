@@ -385,6 +385,7 @@ static void take_status(struct mds *m, enum mds_state peer_state)
 {
     /* A peer that has left the pair acknowledges no more inputs. */
     if (is_enabled(m->state) && is_in_lockstep(m) && !serves(peer_state)) {
+        recovery_unpaired(&m->recovery);
         mds_order_alone(m);
     }
 
