@@ -191,18 +191,13 @@ void duplex_grant(struct duplex *d, struct instant now, const struct msg_pg_gran
     }
 }
 
-/* Delay the next request for a grant by the hold-down, doubled for each further loss. */
-static void hold_down(struct duplex *d, struct instant now)
+/* The delay of the next request for a grant: the hold-down, doubled for each further loss. */
+static struct duration hold_down(const struct duplex *d)
 {
     ASSERT(d->losses > 0);
     uint32_t doublings = min(d->losses - 1, (uint32_t)TOPOLOGY_HOLD_DOUBLINGS);
 
-    /* The peer may be unable to serve, so the wait must leave time to recover within live_bound. */
-    const struct topology_timers *timers = &d->topology->timers;
-    const int64_t longest_us = max(timers->pg_hold_down.us, timers->live_bound.us / 2);
-    const struct duration wait = {min(timers->pg_hold_down.us << doublings, longest_us)};
-
-    d->hold_until = instant_add(now, wait);
+    return (struct duration){d->topology->timers.pg_hold_down.us << doublings};
 }
 
 void duplex_provider(struct duplex *d, struct instant now, bool up, enum reason reason)
@@ -219,7 +214,10 @@ void duplex_provider(struct duplex *d, struct instant now, bool up, enum reason 
     }
 
     if (d->losses > 0 && !d->closed) {
-        hold_down(d, now);
+        /* The peer may be unable to serve, so the wait must leave time within live_bound. */
+        const struct topology_timers *timers = &d->topology->timers;
+        const int64_t longest_us = max(timers->pg_hold_down.us, timers->live_bound.us / 2);
+        d->hold_until.us = now.us + min(hold_down(d).us, longest_us);
     }
     d->closed = false;
 }
@@ -365,7 +363,7 @@ static enum duplex_order give_up(struct duplex *d, struct instant now, enum reas
         /* The heavier side has taken over. Hold down, so that a flapping weight does not switch the
          * pair back and forth. */
         d->losses++;
-        hold_down(d, now);
+        d->hold_until = instant_add(now, hold_down(d));
     }
 
     d->fenced = false;
