@@ -87,7 +87,9 @@ static void drop_legs(struct callmanager *cm, struct device_id device, enum reas
 
         party_publish(cm, p, DEVICE_EVENT_DISCONNECTED, reason, (struct call_id){0});
         if (!proc_id_eq(p->owner, cm->self)) {
-            mesh_gone(cm, p->owner, p->call, p->device, reason);
+            /* To the other party, a device that has moved away is unregistered. */
+            mesh_gone(cm, p->owner, p->call, p->device,
+                      reason == REASON_NOT_OWNER ? REASON_UNREGISTERED : reason);
             party_drop(cm, p);
             continue;
         }
