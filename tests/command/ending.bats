@@ -164,7 +164,10 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
 }
 
 @test "a lesson needs no phone to move, but any other scenario does" {
-    lesson=$BATS_TEST_DIRNAME/../classroom/election-1.0.0.yaml
+    # Without a fall-back, HOME-1 has no case even if all phones end at home.
+    lesson=$PWD/lesson.yaml
+    { cat "$BATS_TEST_DIRNAME/../../deploy/topologies/classroom.yaml" && echo 'policies: {fallback: manual}'; } >site.yaml
+    sed "s|^topology: .*|topology: $PWD/site.yaml|" "$BATS_TEST_DIRNAME/../classroom/election-1.0.0.yaml" >"$lesson"
     "$REHOME" sim --scenario "$lesson" --print | grep -v '^lesson:' >plain.yaml
     echo 'actions: [{step: end, at: 4s}]' >>plain.yaml
     "$REHOME" sim --scenario plain.yaml --json | jq_true '.verdict == "inconclusive"'

@@ -124,6 +124,7 @@ static int undo_after_a_second(void *context, const struct scenario_fault *fault
 
 TEST(test_scenario_step__a_slow_machine_shortens_no_cut_of_a_flap)
 {
+    static const struct scenario scenario;
     static struct cluster cluster;
     static struct cluster_status status;
     struct sim_topology_size size;
@@ -140,7 +141,7 @@ TEST(test_scenario_step__a_slow_machine_shortens_no_cut_of_a_flap)
                                               .make = make_slowly,
                                               .undo = undo_after_a_second};
         struct scenario_step_state st = {
-            .ops = &ops, .cluster = &cluster, .cluster_status = &status};
+            .ops = &ops, .cluster = &cluster, .cluster_status = &status, .scenario = &scenario};
         const struct scenario_step step = {.sides = "pga / sub1", .count = 3};
 
         assert_int_equal(scenario_break_flap(&st, &step, duration_ms(6000)), OUTCOME_DONE);

@@ -58,9 +58,11 @@ TEST(test_msg__a_kind_uses_the_link_that_its_name_prefix_implies)
                 /* A controller side forwards the PGs' messages to the other side. */
                 bool handed_on = owners[i].link == LINK_CONTROLLER &&
                                  msg_allowed((enum msg_kind)kind, LINK_PRIVATE);
-                /* A node asks a SIP phone's owner for the fall-back, in the phone's place. */
-                bool between_nodes =
-                    kind == MSG_STATION_FALLBACK || kind == MSG_STATION_FALLBACK_ANSWER;
+                /* A node asks a SIP phone's owner for the fall-back, in the phone's place. A
+                 * stranded node asks the others directly, too. */
+                bool between_nodes = kind == MSG_STATION_FALLBACK ||
+                                     kind == MSG_STATION_FALLBACK_ANSWER ||
+                                     kind == MSG_STATION_STRANDED || kind == MSG_STATION_TAKEOVER;
                 assert_int_equal(links, handed_on || between_nodes ? 2 : 1);
                 assert_true(msg_allowed((enum msg_kind)kind, owners[i].link));
             }
