@@ -306,12 +306,12 @@ TEST(test_tracked__equal_records_are_duplicates_unless_the_call_rang_as_often)
 {
     for (int returns = 0; returns <= 2; returns++) {
         good_run_make();
-        good.rows[1] = good.rows[0];
-        good.rows[1].key += 1 << 8;
+        good_rows[1] = good_rows[0];
+        good_rows[1].key += 1 << 8;
         for (int i = 0; i < returns; i++) {
             struct event *e = good_run_event(EVENT_CALL_RETURNED, GOOD_SUB1, (5000 + i) * GOOD_MS);
-            e->call = good.rows[0].call;
-            e->device = topology_number(good.topology, good.rows[0].instrument);
+            e->call = good_rows[0].call;
+            e->device = topology_number(good.topology, good_rows[0].instrument);
         }
         good_run_finish();
 
