@@ -55,6 +55,10 @@ says_all() {
     "$REHOME" scenario run split-vote --backend sim --quiet >/dev/null
     face_values check <<<"$("$REHOME" check latest --json)" >>"$BATS_TEST_TMPDIR/face"
 
+    # Checks excuse cases mainly when faults overlap.
+    face_values chaos >>"$BATS_TEST_TMPDIR/face" \
+        <<<"$("$REHOME" chaos --backend sim --topology small --seed 1 --duration 20s --faults crash --rate 60 --lose-quorum --json --quiet)"
+
     # Only a run that did not pass has a check that decides it.
     run -1 "$REHOME" chaos "${face_chaos[@]}" --seed 1 --faults service_crash --at-most steady_ms=1
     face_values check <<<"$("$REHOME" check latest --json)" >>"$BATS_TEST_TMPDIR/face"
