@@ -31,8 +31,8 @@ first_line_has() { [[ "$("$REHOME" status | head -1)" == *"$1"* ]]; }
 
 @test "partition and status name the desktops and phones that are cut off" {
     needs_root
-    "$REHOME" up --topology small --backend netns --quiet
-    run -0 "$REHOME" partition "fleet / pga"
+    "$REHOME" up --topology small --cluster outage --backend netns --quiet
+    run -0 "$REHOME" partition "fleet / pga,pgb"
     [[ "${lines[-2]}" == *" no service (the desktops cannot reach pga, the active PG side)" ]]
 
     "$REHOME" partition "fleet / sub1,sub2" --no-wait
@@ -41,7 +41,7 @@ first_line_has() { [[ "$("$REHOME" status | head -1)" == *"$1"* ]]; }
 
 @test "partition tells how phones and the PG leave a node without a lease" {
     needs_root
-    "$REHOME" up --topology small --backend netns --quiet
+    "$REHOME" up --topology small --cluster outage --backend netns --quiet
     "$REHOME" raft transfer pub
     run -0 "$REHOME" partition "pub / sub1"
     echo "$output"
