@@ -45,7 +45,7 @@ first_line_has() { [[ "$("$REHOME" status | head -1)" == *"$1"* ]]; }
     "$REHOME" raft transfer pub
     run -0 "$REHOME" partition "pub / sub1"
     echo "$output"
-    [[ "$output" == *"leave sub1, which has no lease"*"on sub2"*"pga reaches no phone"*"pgb active"* ]]
+    [[ "$output" == *"leave sub1, which has no lease"*"on sub2"*"pga cannot serve its agents"*"pgb active"* ]]
     [[ "$output" != *"is gone"* && "$output" != *"all callers"* ]]
 }
 

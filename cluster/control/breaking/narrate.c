@@ -224,7 +224,7 @@ static void print_event(struct narrate *u, const struct event *e)
         break;
     case EVENT_PG_STANDBY:
         if (e->reason == REASON_OUTWEIGHED) {
-            add_line(u, e->at.us, "pg", "%s reaches no phone, and hands over", who);
+            add_line(u, e->at.us, "pg", "%s cannot serve its agents, and hands over", who);
         }
         break;
     case EVENT_PG_ACTIVE:
