@@ -10,7 +10,7 @@ setup() {
     kept=$BATS_TEST_TMPDIR/run
 }
 
-# play FAULT...: on the site `small`, whose devices are at sub1, with pub leading. The run must pass.
+# play FAULT...: on the site `small`, with pub leading, and a seed whose devices all begin at sub1. The run must pass.
 play() {
     cat >"$BATS_TEST_TMPDIR/faults.yaml" <<END
 name: faults
@@ -25,7 +25,7 @@ faults:
 $(printf '  - {%s}\n' "$@")
 END
     rm -rf "$kept"
-    "$REHOME" scenario run "$BATS_TEST_TMPDIR/faults.yaml" --backend sim --quiet --report "$kept"
+    "$REHOME" scenario run "$BATS_TEST_TMPDIR/faults.yaml" --backend sim --seed 2 --quiet --report "$kept"
     verdict_has '.verdict == "pass"'
 }
 
