@@ -46,7 +46,8 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
     figure agents_logged_out 100 100
     figure agents_logged_out_briefly 100 100
     figure calls_dropped 0 0
-    figure records_cut 30 100
+    figure records_cut 25 100 # the calls that are up vary with the seed
+    holds '.losses[0].figures.records_cut.median >= 30'
 }
 
 # bats test_tags=computes
