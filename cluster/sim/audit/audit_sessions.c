@@ -173,6 +173,12 @@ void audit_sessions_link_down(struct audit *a, const struct callmanager *cm, str
 
 /* -- Answers. -- */
 
+static bool is_ready_target(const struct callmanager *cm, struct proc_id node)
+{
+    return registry_service_up(cm->registry, node, SERVICE_CALLMANAGER) && cm->mesh[node.v].up &&
+           cm->now.us >= cm->targets[node.v].watched.us;
+}
+
 static void read_permission(struct audit *a, const struct callmanager *cm,
                             const struct msg_station_fallback *m, enum reason reason)
 {
@@ -198,8 +204,7 @@ static void read_permission(struct audit *a, const struct callmanager *cm,
         due = REASON_BY_HAND;
     } else if (phone && d->parties != 0) {
         due = REASON_BUSY;
-    } else if (!registry_service_up(cm->registry, m->target, SERVICE_CALLMANAGER) ||
-               cm->now.us < cm->targets[m->target.v].watched.us ||
+    } else if (!is_ready_target(cm, m->target) ||
                (others >= limit && !(phone && policy == FALLBACK_AUTO))) {
         due = REASON_THROTTLED;
     }

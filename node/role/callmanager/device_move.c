@@ -134,6 +134,11 @@ enum reason device_move_permit(struct callmanager *cm, const struct msg_station_
         return REASON_THROTTLED;
     }
 
+    /* Across a cut between the two nodes, the device would lose its way to all that stays here. */
+    if (!mesh_is_up(cm, m->target)) {
+        return REASON_THROTTLED;
+    }
+
     struct device_move *t = move_slot(cm, m->device);
     if (t == NULL) {
         return REASON_THROTTLED;

@@ -539,3 +539,15 @@ TEST(test_callmanager_device__only_a_steady_node_with_a_lease_offers_a_takeover)
         cluster_free(c);
     }
 }
+
+TEST(test_callmanager_device__nobody_falls_back_to_a_node_that_the_owner_cannot_reach)
+{
+    struct cluster *c = cluster_new();
+    put(c, 2, 1);
+
+    sdl(c, 1, 2, false);
+    assert_int_equal(fallback(c, 1, 1), REASON_THROTTLED);
+    sdl(c, 1, 2, true);
+    assert_int_equal(fallback(c, 1, 1), REASON_NONE);
+    cluster_free(c);
+}
