@@ -1,10 +1,12 @@
 #include "cluster/check/invariant/judges.h"
 
 #include "cluster/check/history/connectivity.h"
+#include "cluster/check/history/prospect.h"
 #include "cluster/check/history/sip_history.h"
 #include "cluster/check/history/tolerance.h"
 #include "node/base/config.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -20,6 +22,7 @@ struct tally {
     struct check_example missing; /* a device that did not move in time */
     uint64_t on_the_way;          /* devices still moving when the run ended */
     struct cases cases;           /* those that are excused */
+    bool kept_away;               /* some devices ended at a backup, and rightly so */
     bool unbound; /* some devices had no healthy node to go to, so no bound applies */
 };
 
@@ -229,6 +232,26 @@ static int64_t manual_until(const struct history *h)
     return until;
 }
 
+/* Whether a device is rightly at `server` when the run ends, although it reaches `home`: a fault
+ * that still lasts has taken the lease of that node, or parts the two nodes. */
+static bool is_kept_away(const struct prospect *p, struct proc_id fleet, struct proc_id home,
+                         struct proc_id server)
+{
+    const struct history *h = p->h;
+    if (!proc_id_some(server) || !prospect_is_promised(h, p->at)) {
+        return false;
+    }
+    if (proc_set_has(p->cut[fleet.v], home) || connectivity_node_sound(h, home, p->at, p->at)) {
+        return false;
+    }
+    if (!proc_set_has(p->links[server.v], home)) {
+        return true;
+    }
+
+    const int64_t watched = p->at - h->topology->timers.fallback_watch.us;
+    return !topology_has_islands(h->topology) && history_lacked_lease(h, home, watched, p->at);
+}
+
 /* Count the idle devices that are at the first living member of their group when the run ends.
  * Devices whose time to settle is not over yet count only if all of them have arrived. */
 static void count_at_home(const struct history *h, struct tally *t)
@@ -245,6 +268,9 @@ static void count_at_home(const struct history *h, struct tally *t)
     int64_t calm = max(history_calm_since(h), manual_us);
     uint64_t early = 0;
     uint64_t on_the_way = 0;
+
+    struct prospect end;
+    prospect_init(&end, h, h->end_us);
 
     for (uint32_t d = 1; d <= h->devices_n && calm <= h->end_us; d++) {
         struct device_id id = {d};
@@ -268,7 +294,10 @@ static void count_at_home(const struct history *h, struct tally *t)
             continue;
         }
 
-        bool there = proc_id_eq(history_server(h, id, h->end_us), target);
+        const struct proc_id server = history_server(h, id, h->end_us);
+        bool there = proc_id_eq(server, target) || is_kept_away(&end, info.fleet, target, server);
+        t->kept_away = t->kept_away || (there && !proc_id_eq(server, target));
+
         if (from > h->end_us - settle || calm > h->end_us - settle) {
             early += there;
             on_the_way += !there;
@@ -350,8 +379,9 @@ void check_home_1(const struct history *h, struct check_result *ret)
         snprintf(left, sizeof left, "%s%s", why_none_moved(&moved, from), from);
     }
     if (home.expected > 0) {
-        snprintf(end, sizeof end, "; %u of %u %sat home at the end", (unsigned)home.moved,
-                 (unsigned)home.expected, moved.expected > 0 ? "" : "devices ");
+        snprintf(end, sizeof end, "; %u of %u %s%s at the end", (unsigned)home.moved,
+                 (unsigned)home.expected, moved.expected > 0 ? "" : "devices ",
+                 home.kept_away ? "in place" : "at home");
     }
     if (bad > 0) {
         ret->example = moved.missing.device.v != 0 ? moved.missing : home.missing;

@@ -294,3 +294,22 @@ TEST(test_check_live__a_run_of_an_earlier_release_keeps_its_verdict)
     assert_int_equal(judged_by(check_live_1), VERDICT_PASS);
     assert_int_equal(judged_by(check_live_2), VERDICT_DOES_NOT_APPLY);
 }
+
+/* -- HOME-1, in a run that ends during a fault. -- */
+
+TEST(test_check_live__devices_may_end_at_their_backup_only_while_their_home_cannot_have_them)
+{
+    enum { NO_LEASE, APART, HEALED, HARMLESS, CASES };
+
+    for (int i = 0; i < CASES; i++) {
+        begin();
+        if (i == NO_LEASE || i == HEALED) {
+            cut_from_leader(GOOD_SUB1, i == HEALED ? HEAL : HISTORY_FOREVER, S);
+        } else {
+            cut(GOOD_SUB1, i == APART ? GOOD_SUB2 : GOOD_PUB, HISTORY_FOREVER);
+        }
+        register_all(GOOD_SUB2, 1, DEVICES, CUT + 2 * S);
+
+        assert_int_equal(judged_by(check_home_1), i <= APART ? VERDICT_PASS : VERDICT_FAIL);
+    }
+}
