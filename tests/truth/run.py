@@ -123,9 +123,12 @@ def falsified(verdict, page, key, ms):
 
 
 def check_plants(_):
-    """A subscriber without a lease refuses every call for seconds."""
-    arguments = ["chaos", "--backend", "sim", "--topology", "small", "--seed", "7", "--duration", "5s"]
+    """A subscriber without a lease refuses every call for seconds, and its devices have no backup."""
     with tempfile.TemporaryDirectory() as folder:
+        small = (Path(__file__).parents[2] / "deploy/topologies/small.yaml").read_text()
+        site = Path(folder, "no-backup.yaml")
+        site.write_text(small.replace("members: [sub1, sub2]", "members: [sub1]"))
+        arguments = ["chaos", "--backend", "sim", "--topology", str(site), "--seed", "7", "--duration", "5s"]
         run, recording, verdict, page = play_chaos(folder, arguments)
 
         missed = list(false_claims_of(run, recording, verdict, page))
