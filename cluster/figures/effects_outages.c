@@ -204,6 +204,15 @@ static void review_agent(struct effects *all, struct device_id id, int64_t at_us
                           agent->since_us != 0 && !agent->off_duty;
     d->logged_out = d->logged_out || logs_out;
 
+    /* A fall-back before the first fault does not count. If that fault has taken the phone when the
+     * agent logs in again, the rest of the outage does. */
+    const bool is_back = d->logged_out_homing && agent->state != AGENT_STATE_LOGGED_OFF;
+    if (is_back && !d->agent.counts && d->agent.blame == EFFECTS_FAULT) {
+        d->agent.counts = true;
+        d->logged_out = false;
+        d->logged_out_homing = false;
+    }
+
     /* The agent is out already, so the time stays with the first reason. */
     if (logs_out && d->went_home && d->agent.counts && !d->agent.worked) {
         d->logged_out_homing = true;
