@@ -55,6 +55,7 @@ first_line_has() { [[ "$("$REHOME" status | head -1)" == *"$1"* ]]; }
     "$REHOME" kill pub --quiet
     "$REHOME" kill sub1 --quiet
     "$REHOME" wait 'devices.registered == 0' --timeout 10s
+    "$REHOME" status --json | jq_true '.devices.unregistered == 64'
 }
 
 @test "kill does not take nodes with slow disks for dead" {
