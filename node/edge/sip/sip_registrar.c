@@ -146,8 +146,12 @@ static void write_flows(const struct sip_edge *e, struct device_id phone,
 {
     for (size_t i = 0; i < SIP_FLOWS_MAX; i++) {
         const struct sip_flow *f = &e->bindings[phone.v].flows[i];
+        if (f == except || f->contact.n == 0) {
+            continue;
+        }
+
         const int64_t left_s = sip_binding_left_s(e, f);
-        if (f != except && f->contact.n > 0 && left_s > 0) {
+        if (left_s > 0) {
             sip_writer_add(w, "Contact: <");
             sip_store_get(e->store, f->contact, w);
             sip_writer_format(w, ">;expires=%u\r\n", (unsigned)left_s);
