@@ -42,7 +42,7 @@ first_line_has() { [[ "$("$REHOME" status | head -1)" == *"$1"* ]]; }
 @test "partition tells how phones and the PG leave a node without a lease" {
     needs_root
     "$REHOME" up --topology small --cluster outage --backend netns --quiet
-    "$REHOME" raft transfer pub
+    "$REHOME" raft transfer pub || [ $? = 73 ] # 73: pub leads already
     run -0 "$REHOME" partition "pub / sub1"
     echo "$output"
     [[ "$output" == *"leave sub1, which has no lease"*"on sub2"*"pga cannot serve its agents"*"pgb active"* ]]
