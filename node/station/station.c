@@ -87,6 +87,7 @@ void station_init(struct station *s, const struct station_env *env, struct devic
         .sip_timed = topology_keeps_sip_time(env->topology, device),
         .counter = env->incarnation.v << COUNTER_BITS,
         .deadline = INSTANT_NEVER,
+        .first_lease_due = INSTANT_NEVER,
         .rand = {.v = env->topology->traffic.seed ^ device.v},
     };
 }
@@ -164,11 +165,16 @@ static void ask_next(struct station *s, struct station_env *env, struct instant 
         any ? after_ms(now, rand_between(&s->rand, PAUSE_MIN_MS, PAUSE_MAX_MS)) : INSTANT_NEVER;
 }
 
+static int64_t start_grace_ms(const struct station_env *env)
+{
+    const int64_t election_ms = duration_to_ms(env->topology->timers.raft_election);
+    return max(START_ELECTIONS * election_ms, START_GRACE_MS);
+}
+
 void station_start(struct station *s, struct station_env *env, struct instant now)
 {
     ASSERT(s->state == STATION_UNREGISTERED);
-    int64_t elections = START_ELECTIONS * duration_to_ms(env->topology->timers.raft_election);
-    s->deadline = after_ms(now, max(elections, START_GRACE_MS));
+    s->deadline = after_ms(now, start_grace_ms(env));
     if (station_env_up(env, group_of(s, env)->members[0])) {
         ask_next(s, env, now);
     }
@@ -221,9 +227,10 @@ void station_link_up(struct station *s, struct station_env *env, struct instant 
     bool first = proc_id_eq(node, group_of(s, env)->members[0]);
     bool waiting = s->deadline.us == INSTANT_NEVER.us;
     bool field = env->topology->timers.tcp_retries.us > 0;
-    if (s->state == STATION_UNREGISTERED && waiting && !first && field) {
-        /* After a heal, the shared links come up in any order. A real phone tries its list from the
-         * top, so give the first member a moment. */
+    bool prefers_first = field || s->epoch == 0;
+    if (s->state == STATION_UNREGISTERED && waiting && !first && prefers_first) {
+        /* At a start or after a heal, the shared links come up in any order. A real phone tries its
+         * list from the top, so give the first member a moment. */
         s->deadline = instant_add(now, topology_register_wait(&env->topology->timers));
     } else if (s->state == STATION_UNREGISTERED && (waiting || first)) {
         s->tried = 0;
@@ -350,6 +357,30 @@ static struct duration fallback_retry_delay(struct station *s, const struct stat
     return (struct duration){pause + rand_between(&s->rand, 0, pause)};
 }
 
+static void ask_again(struct station *s, const struct station_env *env, struct instant now,
+                      int64_t pause_ms)
+{
+    s->cursor = topology_rank(env->topology, s->group, s->asked) % group_of(s, env)->members_n;
+    if (s->tried > 0) {
+        s->tried--;
+    }
+
+    fsm_move(s, INPUT_EXHAUSTED);
+    s->deadline = after_ms(now, pause_ms + rand_between(&s->rand, 1, PAUSE_MIN_MS));
+}
+
+/* In a new cluster the leader has its lease a moment before the others. A starting device that
+ * went on at the first refusal could begin at its backup, although nothing has failed. */
+static bool awaits_first_lease(struct station *s, const struct station_env *env, struct instant now)
+{
+    if (s->epoch != 0 || !proc_id_eq(s->asked, group_of(s, env)->members[0])) {
+        return false;
+    }
+
+    s->first_lease_due = instant_min(s->first_lease_due, after_ms(now, 2 * start_grace_ms(env)));
+    return !instant_reached(now, s->first_lease_due);
+}
+
 static void on_refused(struct station *s, struct station_env *env, struct instant now,
                        struct proc_id peer, const struct msg_station_refused *m)
 {
@@ -375,14 +406,11 @@ static void on_refused(struct station *s, struct station_env *env, struct instan
     }
 
     if (m->reason == REASON_THROTTLED) {
-        /* Ask the same member again after `retry_ms`. */
-        const struct topology_group *g = group_of(s, env);
-        s->cursor = topology_rank(env->topology, s->group, peer) % g->members_n;
-        if (s->tried > 0) {
-            s->tried--;
-        }
-        fsm_move(s, INPUT_EXHAUSTED);
-        s->deadline = after_ms(now, (int64_t)m->retry_ms + rand_between(&s->rand, 1, PAUSE_MIN_MS));
+        ask_again(s, env, now, m->retry_ms);
+        return;
+    }
+    if (m->reason == REASON_NO_QUORUM && awaits_first_lease(s, env, now)) {
+        ask_again(s, env, now, PAUSE_MIN_MS);
         return;
     }
 

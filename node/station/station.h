@@ -60,9 +60,10 @@ struct station {
     bool sip_timed;  /* it follows SIP's timers (silence.h) */
     bool waits;      /* the owner has been silent since a message that needs an answer */
     struct duration waited;
-    bool drains;             /* a gateway: it asks to fall back even while it has calls */
-    struct instant settled;  /* the earliest fall-back after a call; see station_idle */
-    struct instant deadline; /* a retry, a timeout, or the next step of a fall-back */
+    bool drains;                    /* a gateway: it asks to fall back even while it has calls */
+    struct instant settled;         /* the earliest fall-back after a call; see station_idle */
+    struct instant deadline;        /* a retry, a timeout, or the next step of a fall-back */
+    struct instant first_lease_due; /* until then a starting device stays with its first member */
     struct rand_state rand;
 };
 

@@ -257,8 +257,7 @@ history_is_sound() {
     play() {
         sed "s/talk: 5s/talk: 12s/; \$a $1" "$BATS_TEST_DIRNAME/../../deploy/topologies/small.yaml" >site.yaml
         rm -rf run
-        # With this seed all phones begin at home, so no early fall-back logs an agent out.
-        "$REHOME" sim --scenario ./one.yaml --topology ./site.yaml --seeds 2 --report run --quiet >/dev/null || true
+        "$REHOME" sim --scenario ./one.yaml --topology ./site.yaml --seeds 1 --report run --quiet >/dev/null || true
         run --separate-stderr "$REHOME" check run --json
     }
 

@@ -25,7 +25,7 @@ faults:
 $(printf '  - {%s}\n' "$@")
 END
     rm -rf "$kept"
-    "$REHOME" scenario run "$BATS_TEST_TMPDIR/faults.yaml" --backend sim --seed 2 --quiet --report "$kept"
+    "$REHOME" scenario run "$BATS_TEST_TMPDIR/faults.yaml" --backend sim --quiet --report "$kept"
     verdict_has '.verdict == "pass"'
 }
 

@@ -314,8 +314,7 @@ test("a replay of a contact centre shows its failover, its records and the story
   const { home, rehome } = makeHome();
   try {
     const run = join(home, "run");
-    // With this seed all phones begin at home.
-    rehome("sim", "--scenario", "subscriber-fails", "--topology", "small", "--seeds", "2", "--report", run);
+    rehome("sim", "--scenario", "subscriber-fails", "--topology", "small", "--seeds", "1", "--report", run);
     await offline(pathToFileURL(rehome("report", run, "--replay").report).href, async ({ page, press, sees }) => {
       await sees("60 on sub1");
       await press("Replay the fault");

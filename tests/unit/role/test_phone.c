@@ -42,9 +42,34 @@ TEST(test_phone__does_not_wait_for_the_first_member_for_ever)
     assert_int_equal(s->peer.v, FAKE_SUB2.v);
 }
 
+TEST(test_phone__at_its_start_it_gives_the_first_member_a_second_to_get_a_lease)
+{
+    asking_sub1();
+
+    refuse(FAKE_SUB1, 2, REASON_NO_QUORUM, 0);
+    phone_tick(&p, &env, phone_deadline(&p));
+    assert_int_equal(p.station.state, STATION_REGISTERING);
+    assert_int_equal(p.station.asked.v, FAKE_SUB1.v);
+
+    refuse(FAKE_SUB1, 1002, REASON_NO_QUORUM, 0);
+    assert_int_equal(p.station.asked.v, FAKE_SUB2.v);
+}
+
+TEST(test_phone__at_a_late_start_it_prefers_the_first_member_to_the_first_link)
+{
+    setup_at(at(0));
+    phone_tick(&p, &env, phone_deadline(&p));
+
+    up(FAKE_SUB2, 550);
+    up(FAKE_SUB1, 580);
+
+    assert_int_equal(fake_world_next(&w)->peer.v, FAKE_SUB1.v);
+}
+
 TEST(test_phone__after_no_quorum_it_tries_the_next_member_then_pauses)
 {
     asking_sub1();
+    p.station.epoch = 1; /* it has been registered before */
 
     refuse(FAKE_SUB1, 2, REASON_NO_QUORUM, 0);
     (void)fake_world_next(&w);
