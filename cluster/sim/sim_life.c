@@ -77,6 +77,7 @@ static void new_node(struct sim_life *l, const struct sim_life_config *c)
                                  .world = c->world,
                                  .io = sim_raft_io(l->raft),
                                  .era = era,
+                                 .wall_offset_us = c->wall_offset_us,
                                  .secrets = l,
                                  .sip_secret = sip_secret};
     memcpy(config.sip_key, &c->seed, sizeof c->seed);

@@ -53,7 +53,40 @@
     X(NO_RESTORE, "no-restore", "ISL-2", "provisional registrations never reach the registry")     \
     X(NEWER_WINS, "newer-wins", "ISL-3", "of two registrations at a heal the newer one stays")     \
     X(LEAVE_POINTS, "leave-points", "LIVE-1", "the route points of a dead node stay closed")       \
-    X(STAY_LEASELESS, "stay-leaseless", "LIVE-2", "devices stay at a node that has no lease")
+    X(STAY_LEASELESS, "stay-leaseless", "LIVE-2", "devices stay at a node that has no lease")      \
+    PLANT_PUBLISHED_MAP(X)
+
+/* Published bugs of other replicated systems, translated to this code. Each follows the address of
+ * its report. */
+#define PLANT_PUBLISHED_MAP(X)                                                                 \
+    /* https://github.com/RedisLabs/redisraft/issues/18 */                                     \
+    X(EARLY_READ, "early-read", "REG-3", "a new leader answers reads before its barrier")      \
+    /* https://github.com/etcd-io/etcd/issues/741 */                                           \
+    X(LEADER_READ, "leader-read", "STATE-SIM", "a leader answers reads without a majority")    \
+    /* https://github.com/hashicorp/consul/pull/4535 */                                        \
+    X(SNAPSHOT_OMITS, "snapshot-omits", "STATE-SIM", "snapshots lack forwards and settings")   \
+    /* https://github.com/etcd-io/etcd/issues/8411 */                                          \
+    X(RESTORE_SILENT, "restore-silent", "STATE-SIM", "roles miss an installed snapshot")       \
+    /* https://github.com/redpanda-data/redpanda/issues/3039 */                                \
+    X(RETRY_TWICE, "retry-twice", "STATE-SIM", "a repeated batch is applied again")            \
+    /* https://github.com/kamailio/kamailio/issues/3479 */                                     \
+    X(DELETE_LOCAL, "delete-local", "STATE-SIM", "devices of a lost link stay registered")     \
+    /* https://github.com/etcd-io/etcd/issues/6700 */                                          \
+    X(WALL_LEASE, "wall-lease", "STATE-SIM", "a step of the wall clock moves the lease's end") \
+    /* https://github.com/etcd-io/etcd/issues/15247 */                                         \
+    X(STALE_REVOKE, "stale-revoke", "REG-1", "a paused leader declares living nodes dead")     \
+    /* https://github.com/wenweihu86/raft-java/issues/57 */                                    \
+    X(VOTE_LOST, "vote-lost", "STATE-SIM", "a vote is not stored")                             \
+    /* https://github.com/nats-io/nats-server/issues/7564 */                                   \
+    X(LOG_NOSYNC, "log-nosync", "PROC-1", "appends to Raft's log are not synced")              \
+    /* https://github.com/superfly/litefs/pull/127 */                                          \
+    X(DB_NOSYNC, "db-nosync", "TCD-1", "commits of the record stores are not synced")          \
+    /* https://github.com/JDRaftKeeper/RaftKeeper/issues/287 */                                \
+    X(ERROR_IGNORED, "error-ignored", "TCD-1", "a failed commit counts as stored")             \
+    /* https://github.com/zeromq/zyre/pull/204 */                                              \
+    X(NO_HANDOVER, "no-handover", "LIVE-1", "a dead connection blocks its peer's new one")     \
+    /* https://github.com/canonical/lxd/pull/9416 */                                           \
+    X(NO_TIMEOUT, "no-timeout", "LIVE-1", "Raft's connections wait out TCP's backoff")
 
 enum plant {
     PLANT_NONE,

@@ -238,7 +238,6 @@ static int make_driver(const struct main_options *options, enum proc_kind kind)
     }
 
     watch_clock(options->state_dir);
-    plant_from_environment();
     signal(SIGPIPE, SIG_IGN);
     return EX_OK;
 }
@@ -254,6 +253,7 @@ static void fix_heap_thresholds(void)
 struct driver *main_begin(int argc, char **argv, enum proc_kind kind, struct main_options *o)
 {
     fix_heap_thresholds();
+    plant_from_environment();
     parse_options(argc, argv, o);
     if (topology_file_load(o->topology_file, stderr, &o->topology) != ERR_OK) {
         exit(EX_CONFIG);

@@ -326,6 +326,7 @@ static int serve(struct program *p, const struct main_options *options)
                                  .era = p->era,
                                  .empty = !p->joined,
                                  .call_series = (uint8_t)(loop_wall_us() / 1000000),
+                                 .wall_offset_us = loop_wall_offset_us(),
                                  .memory_kib = memory_kib,
                                  .secrets = p->secrets,
                                  .sip_secret = sip_secrets_of};

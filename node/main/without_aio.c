@@ -5,10 +5,14 @@
  * refuses non-blocking writes. libraft then falls back as it does on tmpfs: a thread of the pool
  * submits one write and waits for its result. That write is made here, with libraft's flags. All
  * other calls go to the C library. */
+#include "node/base/plant.h"
+
 #include <dlfcn.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <linux/aio_abi.h>
 #include <stdarg.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/syscall.h>
 #include <sys/uio.h>
@@ -26,12 +30,32 @@ static void *address(long number)
     return (void *)number; /* NOLINT(performance-no-int-to-ptr) */
 }
 
+/* The planted bug: write through a second descriptor, which lacks O_DSYNC. */
+static bool write_unsynced(const struct iocb *w)
+{
+    char path[32];
+    snprintf(path, sizeof path, "/proc/self/fd/%d", (int)w->aio_fildes);
+    const int fd = open(path, O_WRONLY | O_CLOEXEC);
+    if (fd < 0) {
+        return false;
+    }
+
+    const ssize_t written =
+        pwritev(fd, address((long)w->aio_buf), (int)w->aio_nbytes, w->aio_offset);
+    result = (struct io_event){.data = w->aio_data, .res = written >= 0 ? written : -errno};
+    close(fd);
+    return true;
+}
+
 static long submit(long n, struct iocb *const *writes)
 {
     const struct iocb *w = n == 1 ? writes[0] : NULL;
     if (w == NULL || w->aio_lio_opcode != IOCB_CMD_PWRITEV || w->aio_flags != 0) {
         errno = EOPNOTSUPP;
         return -1;
+    }
+    if (PLANTED(LOG_NOSYNC) && write_unsynced(w)) {
+        return 1;
     }
 
     const ssize_t written =

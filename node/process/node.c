@@ -1,5 +1,6 @@
 #include "node/process/node.h"
 
+#include "node/base/plant.h"
 #include "node/edge/sip/sip_preserved.h"
 #include "node/process/node_op.h"
 #include "node/role/callmanager/takeover.h"
@@ -516,11 +517,22 @@ static void tick(void *self, struct instant now)
     node_poll(n, now);
 }
 
+/* A node measures every time on the monotonic clock. Only the planted bug follows the wall clock. */
+static void wall(void *self, int64_t offset_us)
+{
+    struct node *n = self;
+    if (PLANTED(WALL_LEASE)) {
+        n->member.lease_until.us -= offset_us - n->config.wall_offset_us;
+        n->config.wall_offset_us = offset_us;
+    }
+}
+
 struct process node_entries(struct node *n)
 {
     return (struct process){
         .self = n,
         .start = start,
+        .wall = wall,
         .message = message,
         .link_up = link_up,
         .link_down = link_down,

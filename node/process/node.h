@@ -40,6 +40,7 @@ struct node_config {
     /* The top 8 bits of the count in its call ids. They tell two lives with one incarnation apart:
      * a node that lost its folder may serve before it learns of that, as an island does. */
     uint8_t call_series;
+    int64_t wall_offset_us; /* the wall clock minus the monotonic clock, for a planted bug */
     /* How much memory the process uses, in KiB; may be NULL. */
     uint64_t (*memory_kib)(void);
 

@@ -1,5 +1,6 @@
 #include "node/registry/registry.h"
 
+#include "node/base/plant.h"
 #include "node/base/valid.h"
 #include "node/registry/registry_row.h"
 
@@ -364,6 +365,9 @@ bool registry_answered(const struct registry *r, const struct msg_propose *propo
         b->seq == 0 || b->results_n != propose->commands_n) {
         return false;
     }
+    if (PLANTED(RETRY_TWICE)) {
+        return false;
+    }
 
     answer_all(propose, b->index, REASON_NONE, ret_proposed);
     memcpy(ret_proposed->results, b->results, b->results_n * sizeof b->results[0]);
@@ -391,7 +395,8 @@ void registry_apply(struct registry *r, uint64_t index, const struct msg_propose
 
     struct registry_batch *b = &r->batches[propose->origin.v - 1];
     if (propose->incarnation.v < b->incarnation.v ||
-        (incarnation_eq(propose->incarnation, b->incarnation) && propose->seq <= b->seq)) {
+        (incarnation_eq(propose->incarnation, b->incarnation) && propose->seq <= b->seq &&
+         !PLANTED(RETRY_TWICE))) {
         answer_all(propose, index, REASON_STALE_LINK, ret_proposed);
         return;
     }

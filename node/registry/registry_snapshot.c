@@ -1,6 +1,7 @@
 #include "node/registry/registry_snapshot.h"
 
 #include "node/base/checksum.h"
+#include "node/base/plant.h"
 #include "node/base/valid.h"
 #include "node/registry/registry_row.h"
 #include "proto/codec.h"
@@ -147,6 +148,10 @@ static struct msg_command *next_text(struct writer *w, enum command kind)
 
 static void write_texts(struct writer *w, const struct registry *r)
 {
+    if (PLANTED(SNAPSHOT_OMITS)) {
+        return;
+    }
+
     for (uint32_t i = 0; i < r->forwards_n; i++) {
         struct msg_command *c = next_text(w, COMMAND_FORWARD);
         memcpy(c->number, VALID_AT(r->forwards, i).number, sizeof c->number);

@@ -1,6 +1,7 @@
 #include "node/replica/member.h"
 
 #include "node/base/minmax.h"
+#include "node/base/plant.h"
 #include "node/base/valid.h"
 #include "node/replica/member_lead.h"
 #include "node/replica/member_queue.h"
@@ -32,6 +33,9 @@ static void on_changed(void *context, const struct registry_change *change)
 {
     struct member *m = context;
     trace_change(m, change);
+    if (PLANTED(RESTORE_SILENT) && change->kind == REGISTRY_CHANGE_ALL && m->replica.running) {
+        return;
+    }
 
     /* If the ring overflows, one REGISTRY_CHANGE_ALL replaces its contents. */
     if (change->kind == REGISTRY_CHANGE_ALL || m->changes_n == MEMBER_CHANGES_MAX) {
@@ -350,6 +354,9 @@ void member_tick(struct member *m, struct instant now)
         /* If our own loop was stalled, that time does not count as silence of the peers. A peer
          * may have been heard since the stall, so no sign of life moves beyond `now`. */
         struct duration late = instant_since(now, m->renew_at);
+        if (PLANTED(STALE_REVOKE) && m->serving) {
+            late.us = 0;
+        }
         for (uint32_t i = 0; i < PROCS_MAX && late.us > period.us; i++) {
             m->peers[i].counted = instant_min(instant_add(m->peers[i].counted, late), now);
         }

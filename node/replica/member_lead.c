@@ -1,5 +1,6 @@
 #include "node/replica/member_lead.h"
 
+#include "node/base/plant.h"
 #include "node/replica/member_queue.h"
 #include "node/replica/replica_members.h"
 
@@ -203,7 +204,7 @@ void member_lead_tick(struct member *m, struct instant now)
 {
     dismiss_spares(m);
 
-    if (m->serving && !member_has_lease(m, now)) {
+    if (m->serving && !member_has_lease(m, now) && !PLANTED(STALE_REVOKE)) {
         /* A leader without a lease hears no majority on LINK_MEMBER, so it can neither detect dead
          * nodes nor serve. libraft's connections still work, or another node would lead by now, so
          * hand the leadership over. */
@@ -294,6 +295,12 @@ static void confirm(struct member *m)
 
 void member_lead_read(struct member *m, struct proc_id from, uint64_t seq)
 {
+    if ((PLANTED(LEADER_READ) && m->serving) ||
+        (PLANTED(EARLY_READ) && !m->serving && replica_state(&m->replica) == RAFT_STATE_LEADER)) {
+        answer_read(m, from, seq, REASON_NONE, replica_committed(&m->replica));
+        return;
+    }
+
     if (!m->serving) {
         answer_read(m, from, seq, REASON_NO_QUORUM, 0);
         return;

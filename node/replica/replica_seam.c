@@ -1,6 +1,7 @@
 #include "node/replica/replica_seam.h"
 
 #include "node/base/minmax.h"
+#include "node/base/plant.h"
 #include "node/base/valid.h"
 #include "node/replica/replica_era.h"
 #include "node/replica/replica_members.h"
@@ -466,6 +467,9 @@ static int seam_set_term(struct raft_io *io, raft_term term)
 static int seam_set_vote(struct raft_io *io, raft_id id)
 {
     struct replica *r = replica_of(io);
+    if (PLANTED(VOTE_LOST) && id != 0) {
+        return 0;
+    }
     return record_disk_result(r, r->io_set_vote(io, id), log_unchanged(r));
 }
 

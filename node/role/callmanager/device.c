@@ -534,6 +534,9 @@ void device_link_down(struct callmanager *cm, struct proc_id peer)
         uint32_t epoch = d->epoch;
         bool busy = d->parties != 0;
         end_session(cm, device, REASON_OUT_OF_SERVICE);
+        if (PLANTED(DELETE_LOCAL)) {
+            continue;
+        }
         d->orphan = epoch;
         d->last_seen = cm->now;
 

@@ -1,6 +1,7 @@
 #include "node/runtime/raft/raft_tcp.h"
 
 #include "node/base/memory.h"
+#include "node/base/plant.h"
 
 #include <arpa/inet.h>
 #include <netinet/tcp.h>
@@ -413,7 +414,7 @@ static int net_listen(struct raft_uv_transport *transport, raft_uv_accept_cb cb)
 
 static bool set_user_timeout(const uv_tcp_t *tcp)
 {
-    const unsigned ms = RAFT_TCP_UNANSWERED_MS;
+    const unsigned ms = PLANTED(NO_TIMEOUT) ? 0 : RAFT_TCP_UNANSWERED_MS;
     uv_os_fd_t fd;
     return uv_fileno((const uv_handle_t *)tcp, &fd) == 0 &&
            setsockopt(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, &ms, sizeof ms) == 0;

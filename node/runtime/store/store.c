@@ -3,6 +3,7 @@
 #include "node/base/checksum.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/plant.h"
 #include "node/database/database.h"
 #include "node/runtime/os/log.h"
 #include "node/runtime/os/loop.h"
@@ -329,7 +330,11 @@ static void end_commit(struct store *s, struct instant now,
     s->broken = !done;
     s->retry_at = done ? INSTANT_NEVER : instant_add(now, duration_ms(STORE_RETRY_MS));
     s->backend->settled(s->self, done, trace, context);
-    if (done) {
+    if (PLANTED(ERROR_IGNORED)) {
+        s->broken = false;
+        s->retry_at = INSTANT_NEVER;
+    }
+    if (!s->broken) {
         s->used -= s->commit.bytes;
         memmove(s->queue, s->queue + s->commit.bytes, s->used);
         s->durable = s->commit.ticket;

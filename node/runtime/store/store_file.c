@@ -1,5 +1,6 @@
 #include "node/runtime/store/store_file.h"
 
+#include "node/base/plant.h"
 #include "node/database/database.h"
 #include "node/runtime/os/log.h"
 #include "node/runtime/store/rescue.h"
@@ -200,6 +201,10 @@ enum err store_file_open(struct store_file *f, const char *dir, const struct sto
     }
     if (code != SQLITE_OK) {
         return store_file_refuse(f, database_err(code), sqlite3_errmsg(f->db));
+    }
+
+    if (PLANTED(DB_NOSYNC)) {
+        (void)run(f->db, "PRAGMA synchronous=NORMAL");
     }
 
     sqlite3_busy_timeout(f->db, BUSY_MS);

@@ -1,6 +1,7 @@
 #include "node/runtime/zmq/link.h"
 
 #include "node/base/memory.h"
+#include "node/base/plant.h"
 #include "node/runtime/os/zwatch.h"
 #include "node/runtime/zmq/listener.h"
 #include "node/runtime/zmq/zcontext.h"
@@ -104,7 +105,7 @@ enum err link_listen(const struct link_shared *shared, const char *address, uint
 
     zsock_set_sndhwm(s->zmq, LINK_HWM);
     zsock_set_rcvhwm(s->zmq, LINK_HWM);
-    zsock_set_router_handover(s->zmq, 1);
+    zsock_set_router_handover(s->zmq, !PLANTED(NO_HANDOVER));
     zsock_set_router_mandatory(s->zmq, 1);
 
     const struct listener_config listener = {.loop = shared->loop,
