@@ -33,6 +33,7 @@ struct topology_change {
     bool calls_set;
     uint64_t seed; /* of the traffic */
     bool seed_set;
+    uint32_t snapshot_every; /* also resets snapshot_keeps to its default */
     const enum partition *partition;
     const struct topology *kept; /* of a kept cluster, whose phones keep their names; or NULL */
 };

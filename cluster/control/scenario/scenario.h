@@ -217,11 +217,22 @@ static inline bool scenario_is_action(const struct scenario_step *step)
 /* The bugs that a scenario can plant in a simulation. */
 enum scenario_bug { SCENARIO_BUG_NONE, SCENARIO_BUG_COUNTS_OLD_TERMS };
 
+/* What a fault can be aimed at (cluster/control/runner/moment.h). */
+enum scenario_moment {
+    SCENARIO_MOMENT_NONE,
+    SCENARIO_MOMENT_VOTE,
+    SCENARIO_MOMENT_ELECTION,
+    SCENARIO_MOMENT_SNAPSHOT,
+    SCENARIO_MOMENT_INSTALL,
+    SCENARIO_MOMENT_PG_SWITCH
+};
+
 /* An entry of the list `faults`. */
 struct scenario_entry {
     char at[FAULT_PARAMS_LEN]; /* counted from the start of the step that plays the list */
     char lasts[FAULT_PARAMS_LEN];
     enum fault_kind fault;
+    enum scenario_moment upon; /* awaited from `at` on */
     char target[NAME_LEN];
     enum service service;
     char sides[SCENARIO_TEXT_LEN];
@@ -285,6 +296,8 @@ struct scenario {
     bool lose_quorum; /* the faults may affect a majority of the nodes */
     bool exact;       /* its times are kept to the microsecond (nemesis.h) */
     uint32_t lookups; /* registry lookups a second, for REG-3; 0: the default */
+    /* Replaces the topology's settings for snapshots, unless it is 0. */
+    uint32_t snapshot_every;
     /* What a person did in the classroom, in the order of time. The steps above end where the first
      * action begins. */
     struct scenario_step *actions;
