@@ -3,6 +3,7 @@
 #include "node/base/directory.h"
 #include "node/base/minmax.h"
 #include "node/base/number.h"
+#include "node/base/timeouts.h"
 
 #include <string.h>
 
@@ -227,7 +228,7 @@ struct duration topology_expiry(const struct topology *t, struct device_id devic
         return (struct duration){timers->sip_keepalive.us + timers->sip_timeout.us +
                                  timers->phone_keepalive.us / 2};
     }
-    return (struct duration){timers->phone_keepalive.us * ((int64_t)timers->phone_misses + 1)};
+    return (struct duration){timeouts_phone_expiry_us(timers)};
 }
 
 struct duration topology_silence(const struct topology *t)

@@ -6,6 +6,7 @@
 #include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
+#include "node/base/timeouts.h"
 
 /* Since when the phone has had no CallManager at `at`; FOREVER if it has one. */
 static int64_t lost_since(const struct history *h, struct device_id device, int64_t at)
@@ -128,7 +129,7 @@ static bool side_was_cut_off(const struct history *h, const struct event *routed
     }
 
     const struct topology_timers *t = &h->topology->timers;
-    const int64_t due = at - t->jtapi_heartbeat.us * t->cti_misses;
+    const int64_t due = at - timeouts_jtapi_us(t);
     const int64_t silent = connectivity_manager_silent_since(h, side, due, at);
     return due <= silent &&
            silent <= reportable_since(h, routed->device, lost, at) + TOLERANCE_PHONE_NEWS_US;
@@ -422,7 +423,7 @@ static void judge_logout(const struct history *h, const struct event *e, struct 
 
     /* A cut may hold a report back until the JTAPI link times out and is resumed. The claim
      * that a registration replaces ends a moment after it. */
-    const int64_t held_us = h->topology->timers.jtapi_heartbeat.us * h->topology->timers.cti_misses;
+    const int64_t held_us = timeouts_jtapi_us(&h->topology->timers);
     const bool caused =
         was_affected(h, e->proc, info.device, e->epoch, since, e->at.us) ||
         was_off(h, info.device, e->at.us) ||

@@ -5,12 +5,13 @@
 #include "cluster/check/history/outages.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
+#include "node/base/timeouts.h"
 
 /* A session that stays up for this long has delivered what was sent at its start. */
 static int64_t delivery_us(const struct history *h)
 {
     const struct topology_timers *t = &h->topology->timers;
-    return 2 * t->mesh_heartbeat.us * t->mesh_misses;
+    return 2 * timeouts_mesh_us(t);
 }
 
 /* Two claims of different nodes to one device, during a session of those nodes. */

@@ -4,6 +4,7 @@
 #include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
+#include "node/base/timeouts.h"
 
 int64_t expect_slack_us(const struct history *h)
 {
@@ -429,7 +430,7 @@ static uint32_t cuts_at_point(const struct history *h, const struct expect_leg *
 int64_t expect_detection_us(const struct history *h)
 {
     const struct topology_timers *t = &h->topology->timers;
-    return t->jtapi_heartbeat.us * t->cti_misses + TOLERANCE_EITHER_ORDER_US;
+    return timeouts_jtapi_us(t) + TOLERANCE_EITHER_ORDER_US;
 }
 
 static bool is_side_of(const struct history *h, struct proc_id proc, uint32_t pair)

@@ -9,6 +9,7 @@
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
+#include "node/base/timeouts.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -444,8 +445,7 @@ static bool peer_owes(const struct history *h, const struct event *tracked, int6
     }
 
     const int64_t sent = max(tracked->at.us, synced->at.us);
-    const int64_t timeout_us =
-        h->topology->timers.private_heartbeat.us * h->topology->timers.private_misses;
+    const int64_t timeout_us = timeouts_private_us(&h->topology->timers);
 
     /* A real link that holds an input back for its timeout goes down. */
     const int64_t copy_us =

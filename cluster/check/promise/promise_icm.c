@@ -7,6 +7,7 @@
 #include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
+#include "node/base/timeouts.h"
 
 #define MS 1000
 
@@ -43,11 +44,11 @@ static int64_t detection_us(const struct history *h, const struct history_outage
                             struct proc_id other)
 {
     const struct topology_timers *t = &h->topology->timers;
-    const int64_t private_us = t->private_heartbeat.us * (int64_t)t->private_misses;
+    const int64_t private_us = timeouts_private_us(t);
 
     if (fault_row(fault->fault)->notice == FAULT_NOTICE_SILENCE &&
         topology_proc_of(h->topology, other)->side == SIDE_B) {
-        return max(private_us, t->mesh_heartbeat.us * (int64_t)t->mesh_misses);
+        return max(private_us, timeouts_mesh_us(t));
     }
     return private_us;
 }
@@ -209,7 +210,7 @@ void promise_icm_whole(const struct history *h, struct check_result *ret)
 static bool parted_by_standstill(const struct history *h, int64_t at)
 {
     const struct topology_timers *t = &h->topology->timers;
-    const int64_t silence_us = t->private_heartbeat.us * (int64_t)t->private_misses;
+    const int64_t silence_us = timeouts_private_us(t);
     return standstill_us(h, at - silence_us, at) > silence_us / 2;
 }
 

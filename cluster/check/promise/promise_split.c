@@ -7,6 +7,7 @@
 #include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
+#include "node/base/timeouts.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -116,8 +117,7 @@ void promise_split_alone(const struct history *h, struct check_result *ret)
     uint64_t bad = 0;
     int64_t slowest = 0;
     const struct topology_timers *t = &h->topology->timers;
-    int64_t bound = check_at_most(ret, t->private_heartbeat.us * (int64_t)t->private_misses +
-                                           TOLERANCE_TAKE_OVER_US);
+    int64_t bound = check_at_most(ret, timeouts_private_us(t) + TOLERANCE_TAKE_OVER_US);
 
     for (uint32_t k = 0; k < n; k++) {
         int64_t alone = entered_at(h, &all[k], all[k].alone, MDS_STATE_ISOLATED_ENABLED);
@@ -181,8 +181,7 @@ void promise_split_routed(const struct history *h, struct check_result *ret)
     struct split all[CUTS_MAX];
     const struct topology_timers *t = &h->topology->timers;
     if (find(h, ret, all) > 0) {
-        promise_icm_routed_within(
-            h, t->mesh_heartbeat.us * (int64_t)t->mesh_misses + TOLERANCE_ASK_AGAIN_US, ret);
+        promise_icm_routed_within(h, timeouts_mesh_us(t) + TOLERANCE_ASK_AGAIN_US, ret);
     }
 }
 

@@ -4,6 +4,7 @@
 #include "cluster/sim/audit/audit_voice.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/timeouts.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -90,7 +91,7 @@ static enum audit_calm calm_of(const struct audit *a, bool all_run)
 {
     const struct topology_timers *t = &a->topology->timers;
     const int64_t now_us = a->shared->heap.now_us;
-    const int64_t silence_us = t->phone_keepalive.us * (t->phone_misses + 1);
+    const int64_t silence_us = timeouts_phone_expiry_us(t);
 
     if (a->silent || (a->silent_us > 0 && now_us < a->silent_us + silence_us) ||
         now_us < a->changed_us + NOTICE_US || !proc_id_some(a->leader)) {

@@ -2,6 +2,7 @@
 
 #include "cluster/sim/audit/audit_parts.h"
 #include "node/base/proc_set.h"
+#include "node/base/timeouts.h"
 
 #include <string.h>
 
@@ -25,7 +26,7 @@ struct instant audit_controller_now(const struct audit_controller *k)
 struct duration audit_controller_mesh_timeout(const struct audit_controller *k)
 {
     const struct topology_timers *t = &k->audit->topology->timers;
-    return (struct duration){t->mesh_heartbeat.us * t->mesh_misses};
+    return (struct duration){timeouts_mesh_us(t)};
 }
 
 static void start(struct audit *a, struct audit_controller *k, struct proc_id self)

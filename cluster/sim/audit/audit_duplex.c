@@ -2,6 +2,7 @@
  *
  * Source: docs/reference/protocol/private.md. */
 #include "cluster/sim/audit/audit_parts.h"
+#include "node/base/timeouts.h"
 
 #define DRIFT_PERCENT 2 /* more than a simulated clock differs from true time */
 
@@ -180,7 +181,7 @@ static void check_giving_up(const struct step *s)
 {
     const struct duplex *d = s->is;
     struct audit_side *side = s->side;
-    const int64_t mesh_us = s->timers->mesh_heartbeat.us * s->timers->mesh_misses;
+    const int64_t mesh_us = timeouts_mesh_us(s->timers);
     const bool alone = !proc_id_some(d->controller);
     const bool outdone = alone && is_peer_better(d);
 

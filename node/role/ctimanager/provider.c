@@ -2,6 +2,7 @@
 
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
+#include "node/base/timeouts.h"
 #include "node/role/ctimanager/ctimanager.h"
 #include "node/role/ctimanager/reach.h"
 #include "node/role/ctimanager/watch.h"
@@ -241,8 +242,7 @@ void provider_link_down(struct ctimanager *m, struct provider *p, struct instant
 
     const struct topology_timers *timers = &m->topology->timers;
     p->state = PROVIDER_KEPT;
-    p->kept_until = instant_add(
-        now, (struct duration){timers->jtapi_heartbeat.us * (int64_t)timers->cti_misses});
+    p->kept_until = instant_add(now, (struct duration){timeouts_jtapi_us(timers)});
     if (!p->in_service || p->lapsed) {
         provider_forget(m, p);
     }

@@ -2,6 +2,7 @@
 
 #include "node/base/ingress.h"
 #include "node/base/minmax.h"
+#include "node/base/timeouts.h"
 
 #include <string.h>
 
@@ -83,7 +84,7 @@ static void leave_call(const struct gateway *g, struct station_env *env, const s
 static struct duration answer_wait(const struct station_env *env, uint32_t doublings)
 {
     const struct topology_timers *t = &env->topology->timers;
-    return (struct duration){(t->mesh_heartbeat.us * t->mesh_misses) << doublings};
+    return (struct duration){timeouts_mesh_us(t) << doublings};
 }
 
 void trunk_answered(struct gateway *g, const struct station_env *env, struct instant now,

@@ -2,6 +2,7 @@
 
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
+#include "node/base/timeouts.h"
 #include "node/base/valid.h"
 
 static struct grants_pair *pair_of(struct grants *g, struct proc_id peer)
@@ -124,7 +125,7 @@ static bool any_linked(const struct grants *g)
 static void wait_for_all(struct grants *g, struct instant now)
 {
     const struct topology_timers *timers = &g->topology->timers;
-    struct duration timeout = {timers->mesh_heartbeat.us * (int64_t)timers->mesh_misses};
+    struct duration timeout = {timeouts_mesh_us(timers)};
     g->patient_until = instant_add(now, timeout);
     for (uint32_t i = 0; i < g->pairs_n; i++) {
         VALID_AT(g->pairs, i).met[0] = VALID_AT(g->pairs, i).met[1] = false;

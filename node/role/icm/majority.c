@@ -1,6 +1,7 @@
 #include "node/role/icm/majority.h"
 
 #include "node/base/plant.h"
+#include "node/base/timeouts.h"
 #include "node/base/valid.h"
 
 /* `linked` is indexed by process id; NULL means that all processes are linked. */
@@ -48,7 +49,7 @@ void majority_paths(struct majority *m, const bool linked[PROCS_MAX + 1])
 void majority_wait(struct majority *m, struct instant now)
 {
     const struct topology_timers *timers = &m->topology->timers;
-    struct duration timeout = {timers->mesh_heartbeat.us * (int64_t)timers->mesh_misses};
+    struct duration timeout = {timeouts_mesh_us(timers)};
     m->not_before = instant_add(now, timeout);
 }
 

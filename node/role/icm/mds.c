@@ -1,5 +1,6 @@
 #include "node/role/icm/mds.h"
 
+#include "node/base/timeouts.h"
 #include "node/role/icm/icm_state.h"
 #include "node/role/icm/mds_order.h"
 #include "proto/record.h"
@@ -125,7 +126,7 @@ static void stop_serving(struct mds *m)
 bool mds_disk_is_stuck(const struct mds *m)
 {
     const struct topology_timers *t = &m->topology->timers;
-    const int64_t limit_us = DISK_STUCK_AFTER * t->mesh_heartbeat.us * t->mesh_misses;
+    const int64_t limit_us = DISK_STUCK_AFTER * timeouts_mesh_us(t);
     return m->tickets_n > 0 && instant_since(m->now, m->disk_moved).us >= limit_us;
 }
 

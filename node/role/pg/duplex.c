@@ -2,6 +2,7 @@
 
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
+#include "node/base/timeouts.h"
 
 void duplex_init(struct duplex *d, const struct topology *topology, struct proc_id self,
                  const struct world *world)
@@ -65,7 +66,7 @@ static void send_hello(struct duplex *d, bool wants, uint32_t epoch)
 static struct duration mesh_timeout(const struct duplex *d)
 {
     const struct topology_timers *timers = &d->topology->timers;
-    return (struct duration){timers->mesh_heartbeat.us * (int64_t)timers->mesh_misses};
+    return (struct duration){timeouts_mesh_us(timers)};
 }
 
 /* Whether the private link has been down for the mesh timeout. */
