@@ -195,6 +195,32 @@ TEST(test_tracked__only_a_node_of_the_call_explains_a_truncated_record)
     }
 }
 
+TEST(test_tracked__a_lost_fleet_explains_a_truncated_record_only_at_a_node_of_the_call)
+{
+    for (int own = 0; own < 2; own++) {
+        cut_by(GOOD_PGB);
+        struct event *e =
+            good_run_event(EVENT_LINK_DOWN, own ? GOOD_SUB2 : GOOD_PUB, T + 2000 * GOOD_MS);
+        e->peer = GOOD_FLEET;
+        strcpy(e->text, "station");
+        assert_int_equal(has_cause(), own);
+    }
+}
+
+TEST(test_tracked__a_hang_of_a_side_backdates_only_a_truncated_record)
+{
+    for (int partial = 0; partial < 2; partial++) {
+        good_run_make();
+        good_run_fault(EVENT_FAULT, GOOD_PGB, "hang", T);
+        good_run_fault(EVENT_HEAL, GOOD_PGB, "hang", T + 60000 * GOOD_MS);
+        good_run_finish();
+
+        const struct history_row row = {.at_us = T + 60001 * GOOD_MS, .partial = partial};
+        assert_int_equal(tracked_earliest_us(&good, &row) < T, partial);
+        history_free(&good);
+    }
+}
+
 TEST(test_tracked__a_side_may_cut_a_leg_as_it_gives_up_but_not_earlier)
 {
     for (int goes_on = 0; goes_on < 2; goes_on++) {

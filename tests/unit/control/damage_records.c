@@ -453,6 +453,17 @@ static const char *tracker_died(const struct history *h, const struct event *sto
                : NULL;
 }
 
+/* The judge does not ask whether the side's CTI Manager could have heard of the claim. */
+static const char *island_claimed(const struct history *h, const struct event *stored)
+{
+    const struct event *claim = damage_last(h, stored, stored->device, EVENT_CLAIMED);
+    const struct event *end = damage_last(h, stored, stored->device, EVENT_CLAIM_ENDED);
+    if (claim != NULL && (end == NULL || end < claim)) {
+        return "an island had claimed the device, which can cut its calls";
+    }
+    return tracker_died(h, stored);
+}
+
 /* A side holds the record of a leg until its agent has finished the wrap-up. */
 static const char *record_not_owed(const struct history *h, const struct event *stored)
 {
@@ -538,7 +549,8 @@ const struct damage damage_records[] = {
     {"TCD-1", "a record is written again as a new call", EVENT_TCD_STORED, written_later_again,
      NULL},
     {"TCD-1", "a record changes on its way", EVENT_TCD_STORED, falsified, peer_died},
-    {"TCD-1", "a complete record is marked as cut", EVENT_TCD_STORED, marked_as_cut, tracker_died},
+    {"TCD-1", "a complete record is marked as cut", EVENT_TCD_STORED, marked_as_cut,
+     island_claimed},
     {"TCD-2", "a stored record is amended", EVENT_TCD_STORED, amended, NULL},
     {"TCD-2", "a stored record vanishes", EVENT_TCD_STORED, vanishes, NULL},
     {"TCD-3", "one logger lacks a record", EVENT_TCD_STORED, one_logger_lacks, NULL},
