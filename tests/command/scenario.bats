@@ -267,12 +267,12 @@ EOF
     [[ "$output" == *"S2-PHONES"*"(not judged here)"* ]]
 }
 
-@test "scenario list marks the scenarios that need root, and other users are pointed to sim" {
+@test "scenario list marks the scenarios that need netns, and other users are pointed to sim" {
     unset REHOME_SHARE
     run --separate-stderr "$REHOME" scenario list
     [ "$status" = 0 ]
-    [[ "$(grep link-flaps <<<"$output")" == *root* ]]
-    [[ "$(grep pg-side-fails <<<"$output")" != *root* ]]
+    [[ "$(grep link-flaps <<<"$output")" == *netns* ]]
+    [[ "$(grep pg-side-fails <<<"$output")" != *netns* ]]
     if [ "$(id -u)" = 0 ]; then
         skip "root may do everything"
     fi

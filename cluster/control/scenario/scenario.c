@@ -309,7 +309,7 @@ bool scenario_applies(const struct scenario *s, const char *topology, char why[S
     return why[0] == '\0';
 }
 
-bool scenario_needs_root(const struct scenario *s)
+bool scenario_needs_netns(const struct scenario *s)
 {
     for (uint32_t i = 0; i < s->backends_count; i++) {
         if (strcmp(s->backends[i], "local") == 0) {

@@ -387,8 +387,8 @@ MUST_CHECK int scenario_suits_file(const struct scenario *s, const char *topolog
 /* Whether the scenario applies to the site of such a file, with the reason in `why` if not. Errors
  * in the file itself are left to scenario_suits_file. */
 bool scenario_applies(const struct scenario *s, const char *topology, char why[SCENARIO_TEXT_LEN]);
-/* Whether playing the scenario on real processes requires root, because it cuts networks. */
-bool scenario_needs_root(const struct scenario *s);
+/* Whether playing the scenario on real processes requires networks that can be cut. */
+bool scenario_needs_netns(const struct scenario *s);
 /* Find a trigger by name; NULL selects the first. OUTCOME_USAGE suggests the nearest name. */
 MUST_CHECK int scenario_trigger(const struct scenario *s, const char *word_or_null,
                                 const struct scenario_trigger **ret);

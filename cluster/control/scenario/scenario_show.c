@@ -55,7 +55,7 @@ int scenario_show_list(const struct scenario_all *all, bool json)
         table_cell(table, "%s", s->name);
         table_cell(table, "%s", s->title);
         table_cell(table, "%s", triggers);
-        table_cell(table, "%s", scenario_needs_root(s) ? "root" : "-");
+        table_cell(table, "%s", scenario_needs_netns(s) ? "netns" : "-");
     }
     table_end(&table);
     return scenario_refused(all);

@@ -106,7 +106,7 @@
     X(TRIGGERS, "TRIGGERS~",                                                                       \
       "the faults that a scenario can begin with; the first is the default")                       \
     X(NEEDS, "NEEDS",                                                                              \
-      "of a scenario: root, if it cuts networks (backend netns; `rehome sim --scenario` does "     \
+      "of a scenario: the backend netns, if it cuts networks (`rehome sim --scenario` does "       \
       "without), or nothing")                                                                      \
     X(TEST, "TEST~", "of a scenario: the subject of the test")                                     \
     X(ACTION, "ACTION~", "of a scenario: the action taken")                                        \
