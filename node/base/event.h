@@ -103,7 +103,8 @@
       "the logger saw a record again and changed nothing; value: its id")                          \
     X(WRAPUP_ENTERED, wrapup_entered,                                                              \
       "an agent entered wrap-up data; value: agent; text: the data")                               \
-    X(CONFIG_WRITTEN, config_written, "configuration or user data changed; text: name=value")      \
+    X(CONFIG_WRITTEN, config_written,                                                              \
+      "configuration or user data changed; text: name=value; value: Raft index")                   \
     X(WRITE_REFUSED, write_refused,                                                                \
       "a write of configuration or user data was refused; text: name=value; reason: why")          \
     X(LOOP_LATE, loop_late,                                                                        \
@@ -252,7 +253,18 @@
       "a SIP phone may be in a preserved call, so its node gives it no other; value: which "       \
       "dialog")                                                                                    \
     X(TALK_OVER, talk_over,                                                                        \
-      "a node found a call of talk_shared to be over; value: which dialog; reason: how")
+      "a node found a call of talk_shared to be over; value: which dialog; reason: how")           \
+    X(WRITE_ASKED, write_asked,                                                                    \
+      "the workload writes a key (text) through peer; value: number of the request; value2: the "  \
+      "content, or 0 to delete it")                                                                \
+    X(WRITE_ANSWERED, write_answered,                                                              \
+      "peer answered a write of the workload; text: the key; value: number of the request; "       \
+      "reason: why it failed")                                                                     \
+    X(READ_ASKED, read_asked,                                                                      \
+      "the workload reads a key (text) through peer, linearizably; value: number of the request")  \
+    X(READ_ANSWERED, read_answered,                                                                \
+      "peer answered a read of the workload; text: the key; value: number of the request; "        \
+      "value2: the content, or 0 for none; reason: why it failed")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };

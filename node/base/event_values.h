@@ -71,6 +71,13 @@
     X(LOOKUP_ASKED, lookup_asked, value, question, NUMBER)              \
     X(LOOKED_UP, looked_up, value, question, NUMBER)                    \
     X(LOOKED_UP, looked_up, value2, state, DEVICE_STATE)                \
+    X(CONFIG_WRITTEN, config_written, value, index, NUMBER)             \
+    X(WRITE_ASKED, write_asked, value, request, NUMBER)                 \
+    X(WRITE_ASKED, write_asked, value2, content, NUMBER)                \
+    X(WRITE_ANSWERED, write_answered, value, request, NUMBER)           \
+    X(READ_ASKED, read_asked, value, request, NUMBER)                   \
+    X(READ_ANSWERED, read_answered, value, request, NUMBER)             \
+    X(READ_ANSWERED, read_answered, value2, content, NUMBER)            \
     X(DEVICE_LOST, device_lost, value, in_call, FLAG)                   \
     X(CALL_BEGIN, call_begin, value, how, ORIGIN)                       \
     X(CALL_STATE, call_state, value, leg, LEG)                          \
@@ -273,6 +280,13 @@ static inline int64_t event_register_counter(const struct event *e)
     ASSERT(e->kind == EVENT_REGISTER_SENT || e->kind == EVENT_REGISTERED ||
            e->kind == EVENT_REGISTER_ACKED || e->kind == EVENT_REGISTER_REFUSED ||
            e->kind == EVENT_RESTORE_SENT);
+    return e->value;
+}
+
+static inline int64_t event_request(const struct event *e)
+{
+    ASSERT(e->kind == EVENT_WRITE_ASKED || e->kind == EVENT_WRITE_ANSWERED ||
+           e->kind == EVENT_READ_ASKED || e->kind == EVENT_READ_ANSWERED);
     return e->value;
 }
 

@@ -282,7 +282,10 @@
     X(OP_VERB, TIME_OUT, time_out, "make the election timer of a node expire")                 \
     X(OP_VERB, REGISTER, register, "make an idle phone (number) register again")               \
     X(OP_VERB, ENTRY, entry, "a gateway or CVP server (text) is lost (value: 1), or is back")  \
-    X(OP_VERB, HAND_OVER, hand_over, "make the active PG side hand over to its partner")
+    X(OP_VERB, HAND_OVER, hand_over, "make the active PG side hand over to its partner")       \
+    X(OP_VERB, READ, read, "read a forward (number) or a setting (text) linearizably")         \
+    X(OP_VERB, WORKLOAD, workload,                                                             \
+      "write and read back, at a rate per second (value), from a seed (text); 0 ends it")
 
 /* The reason code of a logout because the phone went out of service. */
 #define LOGOUT_PHONE_LOST 50003u

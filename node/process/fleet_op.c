@@ -325,6 +325,8 @@ static void command(struct fleet *f, struct proc_id peer, const struct msg_op_co
     case OP_VERB_MEMBERSHIP:
     case OP_VERB_SNAPSHOT:
     case OP_VERB_TIME_OUT:
+    case OP_VERB_READ:
+    case OP_VERB_WORKLOAD:
     case OP_VERB_COUNT:
         break;
     }

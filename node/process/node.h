@@ -63,10 +63,11 @@ struct node_operation {
     uint64_t id;
     uint64_t ticket;           /* of the proposal or read; answers with older tickets are ignored */
     uint32_t after, most;      /* OP_LIST: which rows were requested */
+    enum command table;        /* READ: FORWARD or CONFIG; else none */
     enum service service;      /* SERVICE_START: the service awaited; else none */
     struct proc_id transferee; /* OP_TRANSFER: the node that is to lead; else none */
     struct instant until;      /* the deadline of SERVICE_START or OP_TRANSFER */
-    char text[EVENT_TEXT_LEN]; /* of a write: key=value */
+    char text[EVENT_TEXT_LEN]; /* of a write: key=value; of a read: the key */
     char was[EVENT_TEXT_LEN];  /* the value that it replaces */
 };
 

@@ -509,6 +509,8 @@ static void run_command(struct node *n, struct proc_id peer, const struct msg_op
     case OP_VERB_TRAFFIC:
     case OP_VERB_ENTRY:
     case OP_VERB_LOOKUPS:
+    case OP_VERB_READ:
+    case OP_VERB_WORKLOAD:
     case OP_VERB_COUNT:
         done(n, peer, c->id, REASON_BAD_REQUEST, 0, "a node does not know how to do that");
         return;
