@@ -20,6 +20,7 @@ struct sim_world_config {
     bool start_together; /* so no first connection fails and waits for its retry */
     bool audited;        /* make the check of audit/audit.h */
     uint32_t lookups;    /* registration lookups a second, for REG-3; 0: none */
+    uint32_t writes;     /* of the workload, a second; 0: none */
     struct duration delay_min, delay_max;
     struct sim_raft_options raft;
     void *context;

@@ -47,9 +47,9 @@ static void on_changed(void *context, const struct registry_change *change)
     }
 }
 
-static void trace_written(const struct member *m, const struct msg_command *c)
+static void trace_written(const struct member *m, uint64_t index, const struct msg_command *c)
 {
-    struct event event = {.kind = EVENT_CONFIG_WRITTEN};
+    struct event event = {.kind = EVENT_CONFIG_WRITTEN, .value = (int64_t)index};
     if (c->kind == COMMAND_FORWARD) {
         snprintf(event.text, sizeof event.text, "%s=%.*s", c->number, NUMBER_LEN, c->text);
     } else {
@@ -67,7 +67,7 @@ static void on_applied(void *context, uint64_t index, const struct msg_propose *
             const struct msg_command *c = &VALID_AT(propose->commands, i);
             if ((c->kind == COMMAND_FORWARD || c->kind == COMMAND_CONFIG) &&
                 proposed->results[i].reason == REASON_NONE) {
-                trace_written(m, c);
+                trace_written(m, index, c);
             }
         }
     }

@@ -31,6 +31,7 @@ struct topology;
 #define SCENARIO_ACTIONS_MAX   1000
 #define SCENARIO_STEP_TEXT_LEN 400
 #define SCENARIO_LOOKUPS       10
+#define SCENARIO_WRITES        5
 #define SCENARIO_TEXT_LEN      200
 #define SCENARIO_PATH_LEN      1024
 
@@ -296,6 +297,7 @@ struct scenario {
     bool lose_quorum; /* the faults may affect a majority of the nodes */
     bool exact;       /* its times are kept to the microsecond (nemesis.h) */
     uint32_t lookups; /* registry lookups a second, for REG-3; 0: the default */
+    uint32_t writes;  /* of the workload, a second; 0: the default */
     /* Replaces the topology's settings for snapshots, unless it is 0. */
     uint32_t snapshot_every;
     /* What a person did in the classroom, in the order of time. The steps above end where the first
@@ -345,6 +347,15 @@ static inline uint32_t scenario_lookups(const struct scenario *s)
         return s->lookups;
     }
     return s->raft_trace ? 0 : SCENARIO_LOOKUPS;
+}
+
+/* An exact scenario must repeat its history, so it gets no writes by default. */
+static inline uint32_t scenario_writes(const struct scenario *s)
+{
+    if (s->writes != 0) {
+        return s->writes;
+    }
+    return s->faults_count > 0 && !s->exact ? SCENARIO_WRITES : 0;
 }
 
 struct scenario_all {
