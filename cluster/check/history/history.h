@@ -53,9 +53,10 @@ struct history_leg {
 /* One row of Termination_Call_Detail, as it stands at the end of the run. */
 struct history_row {
     int64_t recovery_key;
-    int64_t key;   /* ICRCallKey * 2^16 + leg * 2^8 + segment, as in TCD_WRITTEN */
-    int64_t at_us; /* DateTime on the clock of the events */
-    uint32_t pair; /* PeripheralID */
+    int64_t key;     /* ICRCallKey * 2^16 + leg * 2^8 + segment, as in TCD_WRITTEN */
+    int64_t at_us;   /* DateTime on the clock of the events */
+    int64_t skew_us; /* by which the writer's wall clock was ahead; only a simulation knows it */
+    uint32_t pair;   /* PeripheralID */
     uint32_t day, router_key;
     struct call_id call;         /* CallReferenceID */
     struct agent_id agent;       /* AgentPeripheralNumber; none: a route point's row */
