@@ -91,6 +91,40 @@ static void build_procs(const struct raw_topology *raw, struct topology *t)
     }
 }
 
+static bool is_host_taken(const struct topology *t, uint32_t host)
+{
+    for (uint32_t i = 0; i < t->procs_n; i++) {
+        if (t->procs[i].host == host) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Add the node of topology_change.witness to `raw`, and build the processes of `t` again. */
+static void add_witness(struct raw_topology *raw, struct topology *t)
+{
+    const enum partition *policy = raw->policies.partition;
+    if (raw->nodes_count != 2 || policy == NULL || *policy != PARTITION_ISLANDS) {
+        return;
+    }
+    if (t->procs_n == PROCS_MAX || proc_id_some(topology_proc_named(t, TOPOLOGY_FILE_WITNESS))) {
+        return;
+    }
+
+    const enum raw_service service = RAW_CTIMANAGER; /* a node needs one; no PG side uses it */
+    struct raw_node node = {.name = TOPOLOGY_FILE_WITNESS, .role = RAW_SUBSCRIBER, .host = 1};
+    node.services = memory_append(NULL, &node.services_count, &service, 1, sizeof service);
+    while (is_host_taken(t, node.host)) {
+        node.host++;
+    }
+    raw->nodes = memory_append(raw->nodes, &raw->nodes_count, &node, 1, sizeof node);
+
+    memset(t->procs, 0, t->procs_n * sizeof t->procs[0]);
+    t->procs_n = 0;
+    build_procs(raw, t);
+}
+
 static void build_guesses(const struct raw_topology *raw, struct topology *t)
 {
     t->guessed = set_of(raw->guessed, raw->guessed_count);
@@ -258,6 +292,9 @@ static enum err build_as_written(struct yaml_file *f, struct raw_topology *raw,
     }
 
     build_procs(raw, t);
+    if (change->witness) {
+        add_witness(raw, t);
+    }
     build_guesses(raw, t);
     build_groups(raw, t);
     topology_lists_unify(f, raw);

@@ -19,6 +19,8 @@
 #include <stdint.h>
 #include <stdio.h>
 
+#define TOPOLOGY_FILE_WITNESS "witness" /* the name of the node that a change can add */
+
 /* What the options of `rehome up` change; a zero or NULL field keeps the file's value. */
 struct topology_change {
     const char *name;
@@ -35,6 +37,7 @@ struct topology_change {
     bool seed_set;
     uint32_t snapshot_every; /* also resets snapshot_keeps to its default */
     const enum partition *partition;
+    bool witness; /* a site of two servers under `islands` gets a third voter, without devices */
     const struct topology *kept; /* of a kept cluster, whose phones keep their names; or NULL */
 };
 

@@ -173,3 +173,32 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
     "$REHOME" sim --scenario plain.yaml --json | jq_true '.verdict == "inconclusive"'
     "$REHOME" sim --scenario "$lesson" --json | jq_true '.verdict == "pass"'
 }
+
+@test "the file of a chaos run may skip faults as the run may, until it is renamed" {
+    "$REHOME" chaos --backend sim --topology small --seed 2 --duration 20s --rate 60 --print | sed '/step: faults/s/15s/1ms/' >mine.yaml
+    run -0 play --seed 2
+    jq_true '.faults_left_out > 0' <"my run/verdict.json"
+
+    sed -i 's/^name: chaos/name: mine/' mine.yaml
+    run -3 play --seed 2
+    [[ "$output" == *"SKIPPED: "* ]]
+}
+
+@test "either of two servers gets faults, but not both at once" {
+    "$REHOME" topology new two.yaml --servers cm1,cm2 --phones 30 --agents 10 </dev/null
+    run -0 "$REHOME" chaos --backend sim --topology two.yaml --seed 1 --duration 20s --rate 6 --faults rot --json --quiet
+    jq_true '[.faults[].target] | length == 2 and all(startswith("cm"))' <<<"$output"
+
+    listing 'at: 0s, for: 20s, fault: crash, target: cm2' 'at: 1s, for: 1s, fault: crash, target: cm1'
+    sed -i 's/small/two.yaml/' mine.yaml
+    run -3 play
+    jq_true '[.faults[].target] == ["cm2"]' <"my run/verdict.json"
+}
+
+@test "a scenario that needs a majority gives two servers a witness, and says so" {
+    "$REHOME" topology new two.yaml --servers cm1,cm2 --phones 30 --agents 10 </dev/null
+    for scenario in leader-cut-off snapshot-installed; do
+        run -0 "$REHOME" scenario run "$scenario" --backend sim --topology two.yaml
+        [[ "$output" == *"'witness' votes too"* ]]
+    done
+}

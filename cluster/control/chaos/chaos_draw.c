@@ -3,6 +3,7 @@
 #include "cluster/control/breaking/cut_parts.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_file.h"
+#include "cluster/control/scenario/scenario_needs.h"
 #include "cluster/control/scenario/scenario_site.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/sim/sim_topology.h"
@@ -85,7 +86,8 @@ static bool has_entries(const struct topology *t)
 static void make_lanes(struct draw *d, bool lose_quorum, uint32_t kinds)
 {
     const uint32_t voters = members_count(members_first(d->topology).voters);
-    while (d->lanes_n < (lose_quorum ? voters : (voters - 1) / 2)) {
+    const uint32_t may_fail = scenario_needs_one_of_two(d->topology) ? 1 : (voters - 1) / 2;
+    while (d->lanes_n < (lose_quorum ? voters : may_fail)) {
         d->lanes[d->lanes_n++].of = PROC_NODE;
     }
 

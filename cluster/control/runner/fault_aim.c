@@ -3,6 +3,7 @@
 #include "cluster/control/breaking/cut_parts.h"
 #include "cluster/control/breaking/target.h"
 #include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/control/scenario/scenario_needs.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/figures/fault_words.h"
 #include "node/base/ingress.h"
@@ -55,7 +56,13 @@ static bool keeps_quorum(const struct scenario_step_state *st, const struct scen
     }
 
     const uint64_t lost = silenced_by(f, voters);
-    return lost == 0 || members_majority(st->cluster_status->members, well & ~lost);
+    if (lost == 0) {
+        return true;
+    }
+    if (scenario_needs_one_of_two(t)) {
+        return (well & ~lost) != 0;
+    }
+    return members_majority(st->cluster_status->members, well & ~lost);
 }
 
 /* Two faults of one process cannot be undone separately. Cuts can, but their effects would mix. */

@@ -2,11 +2,14 @@
 #include "cluster/control/runner/fault_aim.h"
 #include "cluster/control/runner/scenario_break.h"
 #include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/control/scenario/scenario_file.h"
+#include "cluster/control/scenario/scenario_needs.h"
 #include "cluster/control/scenario/scenario_steps.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/control/verdict/judge.h"
 #include "cluster/recording/json_text.h"
 #include "node/base/minmax.h"
+#include "node/config/topology_file.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -153,14 +156,34 @@ static int run_steps(struct scenario_phases *p, const struct scenario_step *step
     return OUTCOME_DONE;
 }
 
+static bool may_skip_faults(const struct scenario *s)
+{
+    return scenario_is_drawn(s) || scenario_file_is_of_chaos(s);
+}
+
+/* Tell the user where the run will differ from the files. */
+static void announce(const struct scenario_step_state *st)
+{
+    const struct proc_id witness =
+        topology_proc_named(&st->cluster->topology, TOPOLOGY_FILE_WITNESS);
+    if (scenario_needs_witness(st->scenario) && proc_id_some(witness)) {
+        outcome_progress("two voters are too few for this run, so the node '%s' votes too",
+                         TOPOLOGY_FILE_WITNESS);
+    }
+
+    if (!may_skip_faults(st->scenario)) {
+        fault_aim_foresee(st);
+    }
+}
+
 int scenario_phases_run(struct scenario_phases *p, const struct scenario *s,
                         const struct scenario_trigger *trigger)
 {
     p->failed = json_array();
     p->state.trigger = trigger;
     p->state.scenario = s;
-    if (!p->quiet && !scenario_is_drawn(s)) {
-        fault_aim_foresee(&p->state);
+    if (!p->quiet) {
+        announce(&p->state);
     }
 
     int code = run_steps(p, s->given, s->given_count);
@@ -219,7 +242,7 @@ static json_t *claim_of(const struct scenario_step_state *st)
 /* NULL if no fault was skipped that the run needs. */
 static json_t *skipped_json(const struct scenario_step_state *st)
 {
-    if (st->skipped[0] == '\0' || scenario_is_drawn(st->scenario)) {
+    if (st->skipped[0] == '\0' || may_skip_faults(st->scenario)) {
         return NULL;
     }
 

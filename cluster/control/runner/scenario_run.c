@@ -12,6 +12,7 @@
 #include "cluster/control/runner/scenario_live.h"
 #include "cluster/control/runner/scenario_phases.h"
 #include "cluster/control/running/cluster_run.h"
+#include "cluster/control/scenario/scenario_needs.h"
 #include "cluster/control/site/topology_text.h"
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/memory.h"
@@ -173,6 +174,7 @@ static int start(struct run *r)
                                      .quiet = o->quiet};
     up.change.profile = o->profile;
     up.change.partition = o->scenario->partition;
+    up.change.witness = scenario_needs_witness(o->scenario);
     up.change.seed = o->seed;
     up.change.seed_set = o->seed_set;
 

@@ -3,6 +3,7 @@
 #include "cluster/control/runner/scenario_phases.h"
 #include "cluster/control/running/cluster_run.h"
 #include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/control/scenario/scenario_needs.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/control/verdict/judge.h"
@@ -279,7 +280,8 @@ static int load(struct scenario_sim *s)
     struct topology_change change = {.profile = o->profile,
                                      .seed = o->seed,
                                      .seed_set = true,
-                                     .partition = o->scenario->partition};
+                                     .partition = o->scenario->partition,
+                                     .witness = scenario_needs_witness(o->scenario)};
     const char *name = o->topology != NULL ? o->topology : o->scenario->topology;
     TRY(cluster_run_topology(name, path, sizeof path));
     if (topology_file_prepare(path, &change, stderr, &s->cluster.topology, NULL, NULL) != ERR_OK) {

@@ -230,12 +230,20 @@ void scenario_topology(const struct scenario_site *site, const char *profile, st
     ret->policies.partition = site->islands ? PARTITION_ISLANDS : PARTITION_REFUSE;
 }
 
+/* Load a topology file with the nodes that the scenario is played on. */
+static bool load_for(const struct scenario *s, const char *path, FILE *complaints,
+                     struct topology *ret)
+{
+    const struct topology_change change = {.witness = scenario_needs_witness(s)};
+    return topology_file_prepare(path, &change, complaints, ret, NULL, NULL) == ERR_OK;
+}
+
 /* Load a topology, given its file or the name of a delivered one. */
-static int load_site(const char *name, struct topology *ret)
+static int load_site(const struct scenario *s, const char *name, struct topology *ret)
 {
     char path[DELIVERED_PATH_MAX];
     TRY(cluster_run_topology(name, path, sizeof path));
-    return topology_file_load(path, stderr, ret) == ERR_OK ? OUTCOME_DONE : OUTCOME_CONFIG;
+    return load_for(s, path, stderr, ret) ? OUTCOME_DONE : OUTCOME_CONFIG;
 }
 
 int scenario_aim(const struct scenario_all *all, const struct scenario *s, const char *target,
@@ -246,7 +254,7 @@ int scenario_aim(const struct scenario_all *all, const struct scenario *s, const
     if (topology == NULL && scenario_has_site(s)) {
         scenario_topology(&s->site, NULL, t);
     } else {
-        code = load_site(topology != NULL ? topology : s->topology, t);
+        code = load_site(s, topology != NULL ? topology : s->topology, t);
     }
     if (code == OUTCOME_DONE) {
         code = target_known(target, t);
@@ -280,7 +288,7 @@ int scenario_suits(const struct scenario *s, const struct topology *t)
 int scenario_suits_file(const struct scenario *s, const char *topology)
 {
     struct topology *t = memory_new(1, sizeof *t);
-    int code = load_site(topology, t);
+    int code = load_site(s, topology, t);
     if (code == OUTCOME_DONE) {
         code = scenario_suits(s, t);
     }
@@ -294,8 +302,7 @@ bool scenario_applies(const struct scenario *s, const char *topology, char why[S
     char path[DELIVERED_PATH_MAX];
     struct topology *t = memory_new(1, sizeof *t);
     why[0] = '\0';
-    if (delivered_find("topologies", topology, path, sizeof path) &&
-        topology_file_load(path, NULL, t) == ERR_OK) {
+    if (delivered_find("topologies", topology, path, sizeof path) && load_for(s, path, NULL, t)) {
         const char *lack = scenario_needs_lack(s, t);
         if (lack != NULL) {
             snprintf(why, SCENARIO_TEXT_LEN, "%s", lack);

@@ -195,6 +195,18 @@ struct scenario *scenario_file_classroom_frame(void)
     return data;
 }
 
+bool scenario_file_is_of_chaos(const struct scenario *s)
+{
+    for (uint32_t i = 0; i < s->faults_count; i++) {
+        char printed[FAULT_PARAMS_LEN];
+        scenario_entries_time(scenario_entries_us(s->faults[i].at), printed);
+        if (strcmp(s->faults[i].at, printed) != 0) {
+            return false;
+        }
+    }
+    return strcmp(s->name, "chaos") == 0;
+}
+
 void scenario_file_drop_local(struct scenario *s)
 {
     ASSERT(s->backends_count > 1 && strcmp(s->backends[0], "local") == 0);

@@ -1,5 +1,6 @@
 #include "cluster/control/scenario/scenario_needs.h"
 
+#include "node/base/design.h"
 #include "node/base/members.h"
 #include "node/base/proc_set.h"
 
@@ -206,4 +207,26 @@ const char *scenario_needs_lack(const struct scenario *s, const struct topology 
         }
     }
     return NULL;
+}
+
+bool scenario_needs_witness(const struct scenario *s)
+{
+    for (uint32_t i = 0; i < s->needs_count; i++) {
+        if (strcmp(s->needs[i], "majority") == 0 || strcmp(s->needs[i], "three_voters") == 0) {
+            return true;
+        }
+    }
+
+    for (uint32_t i = 0; i < s->faults_count; i++) {
+        if (fault_row(s->faults[i].fault)->target == FAULT_TARGET_MEMBERS) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool scenario_needs_one_of_two(const struct topology *t)
+{
+    const uint32_t servers = members_count(design_kind(t, PROC_NODE));
+    return servers == 2 && nodes(t) == 2 && topology_has_islands(t);
 }

@@ -55,5 +55,10 @@ struct scenario_need {
 const struct scenario_need *scenario_needs(size_t *ret_n);
 /* Why the scenario does not apply to a site; NULL: it does. */
 const char *scenario_needs_lack(const struct scenario *s, const struct topology *t);
+/* Whether the scenario needs a majority without one of the nodes. A site of two servers then gets a
+ * third voter for the run (topology_change.witness). */
+bool scenario_needs_witness(const struct scenario *s);
+/* Whether the site is two servers that each serve alone. One may then fail without `lose_quorum`. */
+bool scenario_needs_one_of_two(const struct topology *t);
 
 #endif
