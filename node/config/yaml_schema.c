@@ -9,7 +9,7 @@
 #include <strings.h>
 
 #define TEXT_MAX   512
-#define FIELDS_MAX 32
+#define FIELDS_MAX 48
 
 static const cyaml_config_t config = {
     .log_fn = NULL,

@@ -32,7 +32,7 @@ static void put_link(FILE *out, const struct cluster *c, const struct cut *cut, 
     const uint64_t others = (cut->from >> id.v & 1) != 0 ? cut->to : cut->from;
     fprintf(out, "FROM=%s.%u TO='", block, topology_proc_of(&c->topology, id)->host);
     for (uint16_t v = 1; v <= c->topology.procs_n; v++) {
-        if ((others >> v & 1) != 0) {
+        if ((others >> v & 1) != 0 && v != id.v) {
             fprintf(out, " %s.%u", block, c->topology.procs[v - 1].host);
         }
     }

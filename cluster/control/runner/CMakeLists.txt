@@ -3,6 +3,7 @@ rehome_library(runner FLOOR 15
         companions.c
         fault_aim.c
         fault_lines.c
+        link_delay.c
         nemesis.c
         policies.c
         pool.c

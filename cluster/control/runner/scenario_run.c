@@ -9,6 +9,7 @@
 #include "cluster/control/host/run_folder.h"
 #include "cluster/control/operator/call_traffic.h"
 #include "cluster/control/operator/membership.h"
+#include "cluster/control/runner/link_delay.h"
 #include "cluster/control/runner/scenario_live.h"
 #include "cluster/control/runner/scenario_phases.h"
 #include "cluster/control/running/cluster_run.h"
@@ -248,7 +249,10 @@ static int run_phases(struct run *r)
     r->live = (struct scenario_live){
         .cluster = &r->cluster, .client = r->client, .companions = &r->companions};
 
-    int code = start_traffic(r);
+    int code = link_delay_make(r->options->scenario, &r->cluster);
+    if (code == OUTCOME_DONE) {
+        code = start_traffic(r);
+    }
     if (code == OUTCOME_DONE) {
         code = start_companions(r);
     }
@@ -427,7 +431,9 @@ static int play(struct run *r)
         set_lookups(r, 0);
     }
 
+    const int restored = link_delay_undo(r->options->scenario, &r->cluster);
     TRY(code);
+    TRY(restored);
     TRY(companions_stop(&r->companions));
     return end(r);
 }

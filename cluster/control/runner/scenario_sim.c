@@ -1,5 +1,6 @@
 #include "cluster/control/runner/scenario_sim.h"
 
+#include "cluster/control/runner/link_delay.h"
 #include "cluster/control/runner/scenario_phases.h"
 #include "cluster/control/running/cluster_run.h"
 #include "cluster/control/scenario/scenario_entries.h"
@@ -501,6 +502,7 @@ int scenario_sim_open(const struct scenario_sim_options *options, struct scenari
         .raft = raft_options(options->scenario),
         .context = s,
         .answer = on_answer});
+    link_delay_simulate(options->scenario, s->world);
     s->client = operator_open_over(&s->cluster.topology, ask, s);
     s->all = memory_new(s->cluster.topology.procs_n, sizeof *s->all);
 

@@ -13,6 +13,7 @@
 #include "node/base/number.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
+#include "node/base/rand.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -553,6 +554,13 @@ struct duration scenario_step_within(const struct scenario_step *step, const str
     if (step->step != SCENARIO_LOOK_ON && t->timers.fallback_watch.us > lab.fallback_watch.us) {
         within.us = within.us / 1000 * (t->timers.fallback_watch.us / 1000) /
                     (lab.fallback_watch.us / 1000) * 1000;
+    }
+
+    /* The simulator draws from the seed itself, so its numbers are not these. */
+    struct duration more = {0};
+    if (step->step == SCENARIO_LOOK_ON && number_read_duration(step->by, &more)) {
+        struct rand_state rand = {t->traffic.seed ^ (uint64_t)more.us << 32};
+        within.us += rand_between(&rand, 0, more.us);
     }
     return within;
 }

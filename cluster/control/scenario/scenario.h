@@ -94,7 +94,8 @@ enum scenario_field {
     X(REST, rest, SCENARIO_FIELD_COUNT, 0,                                                         \
       "let `count` agents, at most 64, be not ready, at once or after their calls; driven agents " \
       "are left alone")                                                                            \
-    X(LOOK_ON, look_on, 0, 0, "let time pass")                                                     \
+    X(LOOK_ON, look_on, 0, SCENARIO_FIELD_BY,                                                      \
+      "let time pass; the seed lengthens it `by` a random time up to that")                        \
     X(ROUTED, routed, 0, 0,                                                                        \
       "wait for one more routed call, unless each PG side or its CTI Manager is broken")           \
     X(PRESERVED_OVER, preserved_over, 0, 0, "wait until no call of a fleet is preserved any more") \
@@ -307,6 +308,8 @@ struct scenario {
     uint32_t lesson;     /* its place in the course; 0: the scenario is no lesson */
     uint32_t branch;     /* the choice that is played at its step `choose`; 0: the first */
     bool start_together; /* see struct sim_world_config */
+    /* The standing delay between any two nodes (link_delay.h); "": none. */
+    char link_latency[FAULT_PARAMS_LEN], link_jitter[FAULT_PARAMS_LEN];
     /* For the simulation; see struct sim_raft_options. */
     bool raft_trace;
     char raft_latency[FAULT_PARAMS_LEN];

@@ -96,6 +96,8 @@ static const cyaml_schema_value_t promise_schema = {
     CYAML_FIELD_BOOL("exact", MAYBE, struct scenario, exact),             \
     CYAML_FIELD_BOOL("lose_quorum", MAYBE, struct scenario, lose_quorum), \
     LIST(faults, MAYBE, scenario_entries_schema, SCENARIO_ENTRIES_MAX),   \
+    CYAML_FIELD_STRING("link_latency", MAYBE, struct scenario, link_latency, 1), \
+    CYAML_FIELD_STRING("link_jitter", MAYBE, struct scenario, link_jitter, 1), \
     CYAML_FIELD_BOOL("start_together", MAYBE, struct scenario, start_together), \
     CYAML_FIELD_BOOL("raft_trace", MAYBE, struct scenario, raft_trace),   \
     CYAML_FIELD_STRING("raft_latency", MAYBE, struct scenario, raft_latency, 1), \
@@ -455,6 +457,15 @@ static void judge_cluster(struct yaml_file *f, const struct scenario *s)
     scenario_site_judge(f, &s->site);
 }
 
+static void judge_delay(struct yaml_file *f, const char *key, const char *time)
+{
+    const int64_t us = scenario_entries_us(time);
+    if (time[0] != '\0' && (us < 0 || us > LATENCY_MAX_US)) {
+        yaml_file_complain(f, yaml_file_at(f, "%s", key), "for example 10ms",
+                           "%s '%s' is not a time of at most 1s", key, time);
+    }
+}
+
 static void judge_numbers(struct yaml_file *f, const struct scenario *s)
 {
     uint64_t seed = 0;
@@ -467,11 +478,9 @@ static void judge_numbers(struct yaml_file *f, const struct scenario *s)
                            PROBE_RATE_MAX);
     }
 
-    const int64_t latency_us = scenario_entries_us(s->raft_latency);
-    if (s->raft_latency[0] != '\0' && (latency_us < 0 || latency_us > LATENCY_MAX_US)) {
-        yaml_file_complain(f, yaml_file_at(f, "raft_latency"), "for example 10ms",
-                           "raft_latency '%s' is not a time of at most 1s", s->raft_latency);
-    }
+    judge_delay(f, "raft_latency", s->raft_latency);
+    judge_delay(f, "link_latency", s->link_latency);
+    judge_delay(f, "link_jitter", s->link_jitter);
     if (has_key(f, "lesson") && s->lesson == 0) {
         yaml_file_complain(f, yaml_file_at(f, "lesson"), NULL, "lessons are numbered from 1");
     }
@@ -493,7 +502,9 @@ static enum err judge(struct yaml_file *f, struct scenario *s)
     judge_partition(f, s);
 
     struct scenario_steps_needs needs = scenario_steps_judge(f, s);
-    needs.cuts = scenario_entries_judge(f, s) || needs.cuts;
+    const bool delays =
+        scenario_entries_us(s->link_latency) > 0 || scenario_entries_us(s->link_jitter) > 0;
+    needs.cuts = scenario_entries_judge(f, s) || needs.cuts || delays;
     needs.simulation = needs.simulation || s->raft_bug != SCENARIO_BUG_NONE;
     if (needs.cuts && !has_key(f, "backends") && s->backends_count > 1) {
         scenario_file_drop_local(s);

@@ -92,8 +92,8 @@
       "how many faults cost phones their server, or the cluster its leader or its active PG side") \
     X(MEDIAN, "MEDIAN>",                                                                           \
       "of the faults that were felt: the median time until phones, leader and PG were in place "   \
-      "again")                                                                                     \
-    X(WORST, "WORST>", "the longest recovery time after a fault")                                  \
+      "again; of a sweep: the median of the trials that have the figure")                          \
+    X(WORST, "WORST>", "the longest recovery time after a fault; of a sweep: the highest value")   \
     X(SEED, "SEED>", "the seed of the run with the longest recovery time")                         \
     X(PACKETS, "PACKETS>", "how many packets a cut of the network has lost or refused")            \
     X(TARGET, "TARGET", "what is broken on purpose")                                               \
@@ -140,6 +140,14 @@
     X(AGREES, "AGREES",                                                                            \
       "whether the measured value lies within the computed ones, with an allowance for chance "    \
       "and for the machine")                                                                       \
+    X(SETTING, "SETTING", "a value of a setting that a sweep varies; the heading is its name")     \
+    X(BACKEND, "BACKEND", "where the trials of a sweep ran; sim is virtual time")                  \
+    X(TRIALS, "TRIALS>", "how many seeds a sweep played with these settings")                      \
+    X(FAILED, "FAILED>", "the trials whose verdict is fail, or that crashed")                      \
+    X(NEVER, "NEVER>", "the trials in which the figure's event did not happen")                    \
+    X(MEAN, "MEAN>", "the average over the trials that have the figure")                           \
+    X(P99, "P99>", "the value that 99 % of the trials with the figure did not exceed")             \
+    X(FORMULA, "FORMULA>", "the mean that the experiment's formula predicts")                      \
     X(RECOVERY_KEY, "RecoveryKey>", NULL)                                                          \
     X(ROUTER_CALL_KEY, "RouterCallKey>", NULL)                                                     \
     X(PERIPHERAL_CALL_KEY, "PeripheralCallKey>", NULL)                                             \

@@ -52,6 +52,12 @@ struct table *table_new(const enum column *columns)
     return t;
 }
 
+void table_rename(struct table *t, size_t column, const char *head)
+{
+    struct libscols_cell *cell = scols_column_get_header(scols_table_get_column(t->scols, column));
+    memory_need(scols_cell_set_data(cell, head) == 0);
+}
+
 void table_row(struct table *t)
 {
     t->line = scols_table_new_line(t->scols, NULL);

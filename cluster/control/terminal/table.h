@@ -15,6 +15,8 @@ struct table;
 /* COLUMN_END ends the list. */
 struct table *table_new(const enum column *columns);
 #define TABLE_OF(...) table_new((const enum column[]){__VA_ARGS__, COLUMN_END})
+/* Replace the heading of a column, counted from 0. */
+void table_rename(struct table *t, size_t column, const char *head);
 /* Begin a row; then one cell after the other. */
 void table_row(struct table *t);
 void table_cell(struct table *t, const char *format, ...) __attribute__((format(printf, 2, 3)));

@@ -1,0 +1,75 @@
+#include "cluster/control/runner/link_delay.h"
+
+#include "cluster/control/breaking/degrade.h"
+#include "cluster/control/host/backend.h"
+#include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/sim/sim_world.h"
+#include "node/base/design.h"
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
+
+static int64_t us_of(const char *time)
+{
+    return max(scenario_entries_us(time), 0);
+}
+
+int64_t link_delay_mean_us(const struct scenario *s)
+{
+    return us_of(s->link_latency) + us_of(s->link_jitter) / 2;
+}
+
+void link_delay_simulate(const struct scenario *s, struct sim_world *world)
+{
+    if (link_delay_mean_us(s) == 0) {
+        return;
+    }
+
+    const uint64_t nodes = design_kind(sim_world_topology(world), PROC_NODE);
+    const struct sim_net_slow slow = {.latency_us = us_of(s->link_latency),
+                                      .jitter_us = us_of(s->link_jitter)};
+    PROC_SET_EACH (from, nodes) {
+        PROC_SET_EACH (to, nodes & ~proc_set_of(from)) {
+            sim_net_slow(sim_world_net(world), SIM_WIRE_VISIBLE, from, to, &slow);
+        }
+    }
+}
+
+/* netem draws its jitter on both sides of the latency. No listed fault has the number 0. */
+static struct fault slow_link_of(const struct scenario *s, const struct cluster *c)
+{
+    const uint64_t nodes = design_kind(&c->topology, PROC_NODE);
+    struct fault f = {.kind = FAULT_SLOW, .cut = {.from = nodes, .to = nodes}};
+
+    scenario_entries_exact_time(link_delay_mean_us(s), f.params.of[FAULT_PARAMS_LATENCY]);
+    scenario_entries_exact_time(us_of(s->link_jitter) / 2, f.params.of[FAULT_PARAMS_JITTER]);
+    return f;
+}
+
+int link_delay_make(const struct scenario *s, const struct cluster *c)
+{
+    if (link_delay_mean_us(s) == 0) {
+        return OUTCOME_DONE;
+    }
+    TRY(backend_cuts(c, "a scenario with a link_latency"));
+
+    /* Such a fault would replace the delay of its links, and remove it at its end. */
+    for (uint32_t i = 0; i < s->faults_count; i++) {
+        if (s->faults[i].fault == FAULT_SLOW) {
+            return outcome_error(OUTCOME_CONFIG, "leave one of them out, or use --backend sim",
+                                 "real processes cannot have both a link_latency and a fault slow");
+        }
+    }
+
+    const struct fault f = slow_link_of(s, c);
+    return degrade_make(c, &f);
+}
+
+int link_delay_undo(const struct scenario *s, const struct cluster *c)
+{
+    if (link_delay_mean_us(s) == 0 || backend_of(c)->cut == NULL) {
+        return OUTCOME_DONE;
+    }
+
+    const struct fault f = slow_link_of(s, c);
+    return degrade_undo(c, &f);
+}
