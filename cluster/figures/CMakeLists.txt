@@ -8,6 +8,7 @@ rehome_library(figures FLOOR 4
         effects_outages.c
         effects_records.c
         fault_words.c
+        replication.c
         routing_pause.c
         site_devices.c
         site_faults.c

@@ -177,7 +177,10 @@ static void start(struct site_state *s, const struct event *e)
     p->started_us = e->at.us;
     p->life.runs = true;
     p->life.pid = event_process_start_pid(e);
-    p->raft = (struct site_raft){.stored = -1, .committed = -1, .progress = p->raft.progress};
+    p->raft = (struct site_raft){.stored = -1,
+                                 .committed = -1,
+                                 .confirmed = p->raft.confirmed,
+                                 .progress = p->raft.progress};
     site_faults_restarted(s, e->proc, e->at.us);
 }
 
@@ -323,6 +326,54 @@ static void take_grant(struct site_state *s, const struct event *e)
     }
 }
 
+/* -- Replication. -- */
+
+static void take_log(struct site_state *s, const struct event *e)
+{
+    struct site_raft *raft = &s->procs[e->proc.v].raft;
+    raft->stored = event_raft_log_stored(e);
+    raft->committed = event_raft_log_committed(e);
+    raft->applied = max(raft->applied, event_raft_log_applied(e));
+
+    /* The next leader may never hear from this one. */
+    if (proc_id_eq(e->proc, site_procs_leader(s)) && raft->state == RAFT_STATE_LEADER) {
+        raft->confirmed = max(min(raft->stored, raft->committed), INT64_C(0));
+    }
+}
+
+/* A new leader has a match index of 0 for every follower, until that follower answers. */
+static void take_follower(struct site_state *s, const struct event *e)
+{
+    s->logs_followers = true;
+    if (proc_id_eq(e->proc, site_procs_leader(s)) && event_raft_follower_match(e) > 0) {
+        s->procs[e->peer.v].raft.confirmed = event_raft_follower_match(e);
+    }
+}
+
+uint32_t site_procs_commits(const struct event *e)
+{
+    if (e->kind != EVENT_RAFT_COMMITS || e->epoch == 0) {
+        return 0;
+    }
+
+    const int64_t mean_us = event_raft_commits_mean(e);
+    return mean_us >= 0 && mean_us <= INT64_MAX / e->epoch ? e->epoch : 0;
+}
+
+static void take_commits(struct site_commits *c, const struct event *e)
+{
+    const uint32_t n = site_procs_commits(e);
+    const int64_t mean_us = event_raft_commits_mean(e);
+    c->n += n;
+    c->sum_us += n * (uint64_t)mean_us;
+
+    for (unsigned i = 0; i < SITE_COMMIT_BUCKETS; i++) {
+        if (mean_us <= (int64_t)SITE_COMMIT_FIRST_US << i) {
+            c->within[i] += n;
+        }
+    }
+}
+
 /* -- Events. -- */
 
 /* Positions and counters, on which no status depends. */
@@ -332,9 +383,16 @@ static void take_progress(struct site_state *s, const struct event *e)
 
     switch ((int)e->kind) {
     case EVENT_RAFT_LOG:
-        p->raft.stored = event_raft_log_stored(e);
-        p->raft.committed = event_raft_log_committed(e);
-        p->raft.applied = max(p->raft.applied, event_raft_log_applied(e));
+        take_log(s, e);
+        break;
+    case EVENT_RAFT_FOLLOWER:
+        take_follower(s, e);
+        break;
+    case EVENT_RAFT_EMPTY:
+        p->raft.confirmed = 0;
+        break;
+    case EVENT_RAFT_COMMITS:
+        take_commits(&s->commits, e);
         break;
     case EVENT_OWNER_CHANGED:
         p->raft.applied = max(p->raft.applied, event_owner_changed_index(e));

@@ -12,6 +12,9 @@ void site_procs_kill(struct site_state *s, struct proc_id id, int64_t at_us);
 /* Compute `status` and `reaches` of every process. */
 void site_procs_review(struct site_state *s, int64_t at_us);
 
+/* How many commits the event reports; 0 for another kind, or for values that cannot be true. */
+uint32_t site_procs_commits(const struct event *e);
+
 /* Whether the node runs a CallManager that accepts calls from the devices that reach it. */
 bool site_procs_serves(const struct site_state *s, struct proc_id node);
 /* The last Raft leader, whether or not it still runs; none before the first election. */

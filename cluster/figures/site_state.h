@@ -55,8 +55,17 @@ struct site_raft {
     enum raft_role state;
     int64_t term, applied, snapshot, hash, hash_index;
     int64_t stored, committed; /* -1: the run has no raft_log events */
+    int64_t confirmed;         /* the last index that a leader knew to be on its disk */
     struct members members;    /* by its own log; without voters: those of the topology */
     enum progress progress;
+};
+
+/* A histogram of commit latencies. The bounds of its buckets double. */
+#define SITE_COMMIT_BUCKETS  16
+#define SITE_COMMIT_FIRST_US 250
+struct site_commits {
+    uint64_t n, sum_us;
+    uint64_t within[SITE_COMMIT_BUCKETS]; /* took at most SITE_COMMIT_FIRST_US << index */
 };
 
 struct site_proc {
@@ -150,6 +159,8 @@ struct site_state {
     uint32_t members_index;
     struct site_term terms[SITE_TERMS_MAX];
     uint32_t terms_n;
+    struct site_commits commits;
+    bool logs_followers;    /* the run has raft_follower events */
     struct proc_id granted; /* the PG side that the controller accepted last, until it gives up */
     uint64_t pairs;         /* the first side of each PG pair that has agents */
     uint64_t control;       /* PG sides that are active, and can use their CTI Manager */

@@ -35,6 +35,7 @@ struct cluster_status_proc {
 
 struct cluster_status {
     bool recorded;
+    bool no_indexes; /* the run did not record the logs, so Raft's indexes are only lower bounds */
     int64_t at_us, wall_us; /* the moment, on the clock of the cluster and on the wall */
     struct cluster_status_proc procs[PROCS_MAX]; /* procs[v - 1] is the one of proc_id v */
     /* Filled in by cluster_status_total. */

@@ -160,6 +160,7 @@ void run_figures_init(struct run_figures *f, const struct history *outline)
     effects_init(&f->effects, outline->topology, from_us);
     find_stalls(&f->effects.stalls, outline);
     tradeoff_init(&f->counter, outline->topology, from_us);
+    replication_init(&f->replication);
     run_details_init(&f->details, outline->topology);
     add_sample(f, outline->begin_us);
 }
@@ -170,6 +171,7 @@ static void take_event(struct run_figures *f, const struct event *e)
     effects_take(&f->effects, e);
     clients_take(&f->clients, &f->effects.state, e);
     tradeoff_take(&f->counter, e);
+    (void)replication_take(&f->replication, &f->effects.state, e);
 
     if (f->effects.state.changed_n > 0 || f->effects.state.control != control) {
         add_sample(f, e->at.us);
@@ -208,6 +210,22 @@ void run_figures_take_leg(struct run_figures *f, const struct history_leg *leg)
     }
 }
 
+static struct replication_sum sum_replication(const struct run_figures *f)
+{
+    const struct effects *all = &f->effects;
+    if (all->n == 0) {
+        return replication_sum(&f->replication, f->rehearsed_us, INT64_MAX);
+    }
+
+    int64_t from_us = INT64_MAX;
+    int64_t until_us = INT64_MIN;
+    for (size_t i = 0; i < all->n; i++) {
+        from_us = min(from_us, all->at[i].fault.from_us);
+        until_us = max(until_us, all->at[i].fault.until_us);
+    }
+    return replication_sum(&f->replication, from_us, until_us);
+}
+
 void run_figures_finish(struct run_figures *f)
 {
     effects_finish(&f->effects, f->end_us);
@@ -216,6 +234,7 @@ void run_figures_finish(struct run_figures *f)
     }
 
     charge_absences(f);
+    f->replicated = sum_replication(f);
     run_details_finish(&f->details);
     f->tradeoff = f->counter.sum;
 }
@@ -225,6 +244,7 @@ void run_figures_free(struct run_figures *f)
     effects_deinit(&f->effects);
     clients_deinit(&f->clients);
     tradeoff_deinit(&f->counter);
+    replication_deinit(&f->replication);
     run_details_deinit(&f->details);
     free(f->samples);
     f->samples = NULL;

@@ -6,6 +6,7 @@
 #include "cluster/check/history/history.h"
 #include "cluster/figures/clients.h"
 #include "cluster/figures/effects.h"
+#include "cluster/figures/replication.h"
 #include "cluster/figures/tradeoff.h"
 #include "cluster/recording/run_details.h"
 
@@ -31,6 +32,9 @@ struct run_figures {
     int64_t clock_margin_us;              /* as history_clock_margin_us */
     uint32_t tampered; /* how often a Raft message was dropped, delayed or duplicated */
     struct run_details details;
+    struct replication replication;
+    /* From the first fault to the end of the last; without faults, of the whole run. */
+    struct replication_sum replicated;
 
     /* The remaining fields are private. */
     struct tradeoff_counter counter;

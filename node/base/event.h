@@ -264,7 +264,10 @@
       "the workload reads a key (text) through peer, linearizably; value: number of the request")  \
     X(READ_ANSWERED, read_answered,                                                                \
       "peer answered a read of the workload; text: the key; value: number of the request; "        \
-      "value2: the content, or 0 for none; reason: why it failed")
+      "value2: the content, or 0 for none; reason: why it failed")                                 \
+    X(RAFT_COMMITS, raft_commits,                                                                  \
+      "the leader committed entries of its own; epoch: how many; value: their mean latency in "    \
+      "us; value2: the longest")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };

@@ -49,6 +49,8 @@
     X(RAFT_ENTRY, raft_entry, value2, term, NUMBER)                     \
     X(RAFT_FOLLOWER, raft_follower, value, match, NUMBER)               \
     X(RAFT_FOLLOWER, raft_follower, value2, next, NUMBER)               \
+    X(RAFT_COMMITS, raft_commits, value, mean, TIME)                    \
+    X(RAFT_COMMITS, raft_commits, value2, longest, TIME)                \
     X(RAFT_VOTED, raft_voted, value, pre_vote, FLAG)                    \
     X(RAFT_VOTED, raft_voted, value2, term, NUMBER)                     \
     X(RAFT_TIMER, raft_timer, value, left, TIME)                        \

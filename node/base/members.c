@@ -4,12 +4,17 @@
 
 #include <stdio.h>
 
+uint32_t members_limit(const struct topology *t)
+{
+    return t->raft.voters != 0 ? t->raft.voters : MEMBERS_VOTERS_DEFAULT;
+}
+
 struct members members_first(const struct topology *t)
 {
     struct members m = {0};
     for (uint16_t v = 1; v <= t->procs_n; v++) {
         if (t->procs[v - 1].kind == PROC_NODE && !t->procs[v - 1].spare) {
-            const bool votes = members_count(m.voters) < MEMBERS_VOTERS_MAX;
+            const bool votes = members_count(m.voters) < members_limit(t);
             m = members_with(m, (struct proc_id){v}, votes ? MEMBERSHIP_VOTER : MEMBERSHIP_STANDBY);
         }
     }

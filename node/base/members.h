@@ -4,17 +4,20 @@
 
 #include "node/base/topology.h"
 
-#define MEMBERS_VOTERS_MAX 5
-#define MEMBERS_VOTERS_MIN 2 /* in a cluster of several nodes; see docs/reference/raft.md */
-#define MEMBERS_NAMES_LEN  (NODES_MAX * (NAME_LEN + 1))
+#define MEMBERS_VOTERS_DEFAULT 5
+#define MEMBERS_VOTERS_MAX     7
+#define MEMBERS_VOTERS_MIN     2 /* in a cluster of several nodes; see docs/reference/raft.md */
+#define MEMBERS_NAMES_LEN      (NODES_MAX * (NAME_LEN + 1))
 
 /* Sets of nodes: bit v stands for the process v. */
 struct members {
     uint64_t voters, standbys;
 };
 
-/* The members at the first start: the first five nodes that are not spares are voters, and the
- * others standbys. */
+/* How many nodes of this site may vote. */
+uint32_t members_limit(const struct topology *t);
+/* The members at the first start: the first nodes that are not spares are voters, up to the limit,
+ * and the others standbys. */
 struct members members_first(const struct topology *t);
 enum membership members_of(struct members m, struct proc_id node);
 struct members members_with(struct members m, struct proc_id node, enum membership as);

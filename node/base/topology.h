@@ -185,11 +185,13 @@ struct topology_networks {
     char private_block[BLOCK_LEN];
 };
 
-/* How the log of Raft is compacted, in entries; 0: the default. */
+/* Raft's settings apart from its timers; 0: the default. */
 #define TOPOLOGY_SNAPSHOT_EVERY 1024
 #define TOPOLOGY_SNAPSHOT_KEEPS 64
 struct topology_raft {
-    uint32_t snapshot_every;
+    uint32_t voters; /* see members_limit */
+    bool no_pre_vote, no_fast_failover;
+    uint32_t snapshot_every; /* entries */
     uint32_t snapshot_keeps; /* entries kept before a snapshot, for a lagging follower */
 };
 
@@ -245,8 +247,8 @@ struct topology_timers {
     struct duration fallback_watch;
     uint32_t fallback_queue;      /* phones that may be falling back at once */
     uint32_t registrations_per_s; /* accepted by one CallManager */
-    uint32_t point_monitors_per_s, phone_monitors_per_s; /* confirmed to one PIM */
-    struct duration raft_election, raft_heartbeat;
+    uint32_t point_monitors_per_s, phone_monitors_per_s;        /* confirmed to one PIM */
+    struct duration raft_election, raft_spread, raft_heartbeat; /* see raft_timers.h */
     struct duration lease_renew, lease_grant, node_down_after;
     struct duration media_interval, media_lost_after;
     struct duration ring_timeout, route_timeout, reserve_timeout;
@@ -276,6 +278,7 @@ struct topology {
     struct topology_networks networks;
     struct topology_raft raft;
     struct topology_timers timers;
+    bool has_srnd_timers; /* the file sets some, whatever its profile */
     struct topology_cti cti;
     uint32_t guessed; /* a set of GUESS_SITE_MAP (guess.h) */
 };

@@ -237,6 +237,13 @@ static void begin_barrier(struct replica *r, struct instant now, bool confirm)
     }
 }
 
+static void count_commit(struct replica *r, struct duration latency)
+{
+    r->commits.n++;
+    r->commits.sum.us += latency.us;
+    r->commits.longest.us = max(r->commits.longest.us, latency.us);
+}
+
 static void end_barrier(struct replica *r)
 {
     r->barrier_busy = false;
@@ -247,7 +254,7 @@ static void end_barrier(struct replica *r)
     }
 }
 
-static void begin_entry(struct replica *r)
+static void begin_entry(struct replica *r, struct instant now)
 {
     size_t len = (r->next_len + ENTRY_ALIGN - 1) / ENTRY_ALIGN * ENTRY_ALIGN;
     struct raft_buffer buf = {.base = raft_malloc(len), .len = len};
@@ -272,6 +279,7 @@ static void begin_entry(struct replica *r)
     }
 
     r->entry_busy = true;
+    r->entry_at = now;
     r->next_len = 0;
 }
 
@@ -283,9 +291,11 @@ static void lead(struct replica *r, struct instant now)
     }
 
     if (r->barrier_busy && applied >= r->barrier.index) {
+        count_commit(r, instant_since(now, r->barrier_at));
         end_barrier(r);
     }
     if (r->entry_busy && applied >= r->apply.index) {
+        count_commit(r, instant_since(now, r->entry_at));
         r->entry_busy = false;
     }
 
@@ -293,7 +303,7 @@ static void lead(struct replica *r, struct instant now)
         begin_barrier(r, now, r->confirm_wanted);
     }
     if (r->serving_term == r->term && !r->entry_busy && r->next_len > 0) {
-        begin_entry(r);
+        begin_entry(r, now);
     }
 }
 

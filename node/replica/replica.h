@@ -82,6 +82,13 @@ struct replica_taking {
     raft_io_snapshot_put_cb cb;
 };
 
+/* How long this node's entries took as a leader, from their append until they were committed and
+ * applied. Whoever reports them clears the struct. */
+struct replica_commits {
+    uint32_t n;
+    struct duration sum, longest;
+};
+
 struct replica {
     struct raft raft;
     struct raft_fsm fsm;
@@ -118,6 +125,7 @@ struct replica {
     uint64_t led_since, ticked_at, leader_heard, dismissed_at; /* by libraft's clock */
     uint32_t snapshot_every;
     struct replica_taking taking;
+    struct replica_commits commits;
 
     struct raft_change change;
     struct raft_apply apply;
@@ -127,14 +135,16 @@ struct replica {
     bool running, closed;
     bool entry_busy, barrier_busy, confirm_wanted, confirm_busy;
     enum err failure;          /* ERR_OK: none */
+    struct instant entry_at;   /* when the latest entry of commands was submitted */
     struct instant barrier_at; /* when the latest barrier was submitted */
     struct instant passed;     /* when the latest committed barrier was submitted */
     uint64_t serving_term;     /* the last term in which our barrier committed; 0: none */
     enum raft_role standing;   /* as last noticed */
     uint64_t term;             /* as last noticed */
 
-    bool ticked;                        /* the first tick has run */
-    uint64_t lost_term;                 /* the term in which the leader's connection closed */
+    bool ticked;        /* the first tick has run */
+    unsigned drawn;     /* libraft's random state when the seam last drew a timeout */
+    uint64_t lost_term; /* the term in which the leader's connection closed */
     struct instant lost_at, lost_until; /* the next and the last time to campaign after that */
     struct duration round_trip;         /* added to the pause between those campaigns */
     uint64_t insists_in;                /* the term in which it gives way to nobody */
@@ -179,7 +189,8 @@ MUST_CHECK enum err replica_confirm(struct replica *r);
 /* The connection to `peer` closed; this is a hint, not proof. If the peer is the leader, this node
  * recognises no leader until it hears one, and asks for pre-votes at once, the voters one after the
  * other so that they do not split the vote; if their requests cross, all but one give way. A voter
- * that still hears the leader grants no pre-vote, and the leader stays. */
+ * that still hears the leader grants no pre-vote, and the leader stays. Does nothing if the site
+ * has turned fast failover off. */
 void replica_peer_lost(struct replica *r, struct instant now, struct proc_id peer);
 
 /* Try to transfer the leadership to the responsive voter with the longest log. */

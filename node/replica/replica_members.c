@@ -181,8 +181,9 @@ enum reason replica_members_step(struct replica *r, struct proc_id node, enum me
     if (lack != NULL) {
         return with_reason(ret_why, REASON_BAD_REQUEST, lack);
     }
-    if (next == MEMBERSHIP_VOTER && members_count(now.voters) == MEMBERS_VOTERS_MAX) {
-        return with_reason(ret_why, REASON_FULL, "five nodes vote already");
+    if (next == MEMBERSHIP_VOTER &&
+        members_count(now.voters) >= members_limit(r->config.topology)) {
+        return with_reason(ret_why, REASON_FULL, "raft.voters allows no further voter");
     }
     if (next == MEMBERSHIP_VOTER && !proc_set_has(heard, node)) {
         return with_reason(ret_why, REASON_BUSY, "it does not answer the leader");

@@ -23,7 +23,7 @@ void replica_members_dismiss(struct replica *r, struct proc_id by, uint64_t inde
  *
  * Returns  NONE         it has that membership, and the entry is committed
  *          BUSY         ask again, perhaps another leader
- *          FULL         it is a standby, and five nodes vote already
+ *          FULL         it is a standby, and members_limit nodes vote already
  *          NO_QUORUM    too few of the remaining voters answer; nothing has changed
  *          BAD_REQUEST  the site cannot do without it; nothing has changed */
 enum reason replica_members_step(struct replica *r, struct proc_id node, enum membership wanted,

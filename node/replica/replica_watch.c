@@ -114,6 +114,20 @@ static bool look_at_marks(struct replica_watch *w, const struct replica *r)
     return true;
 }
 
+static bool look_at_commits(struct replica *r)
+{
+    if (r->commits.n == 0) {
+        return false;
+    }
+
+    world_trace(r->config.world, &(struct event){.kind = EVENT_RAFT_COMMITS,
+                                                 .epoch = r->commits.n,
+                                                 .value = r->commits.sum.us / r->commits.n,
+                                                 .value2 = r->commits.longest.us});
+    r->commits = (struct replica_commits){0};
+    return true;
+}
+
 static bool look_at_vote(struct replica_watch *w, const struct replica *r)
 {
     const uint64_t voted_for = raft_voted_for(&r->raft);
@@ -191,6 +205,7 @@ bool replica_watch_look(struct replica_watch *w, struct replica *r, struct insta
     const bool entries = look_at_entries(w, r);
     const bool followers = look_at_followers(w, r);
     const bool marks = look_at_marks(w, r);
+    const bool commits = look_at_commits(r);
     const bool timer = w->timers && look_at_timer(w, r, now);
-    return voted || entries || followers || marks || timer;
+    return voted || entries || followers || marks || commits || timer;
 }

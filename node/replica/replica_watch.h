@@ -1,5 +1,5 @@
 /* replica_watch: traces what the Raft view shows of a node: the entries of its log, its indexes,
- * its vote, its election timer, and a leader's progress with each follower.
+ * its vote, its election timer, and a leader's commit latency and progress with each follower.
  *
  * It compares the replica with what it traced last, so the caller decides how often it looks, and
  * Raft does not depend on it. Of many new entries it traces the first, the last of each term, and

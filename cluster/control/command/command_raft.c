@@ -336,7 +336,7 @@ static int change_members(struct view *s, const struct options *o)
              action_for(is, is == was ? MEMBERSHIP_SPARE : was), name);
     /* `add` gives a vote while there is room for one. */
     if (is == MEMBERSHIP_SPARE && was == MEMBERSHIP_STANDBY &&
-        s->cluster_status.nodes < MEMBERS_VOTERS_MAX) {
+        s->cluster_status.nodes < members_limit(&s->cluster.topology)) {
         text_add(undo, sizeof undo, " && rehome raft demote %s", name);
     }
 

@@ -452,7 +452,7 @@ static void advise(const struct rescue *r, uint64_t answered, char ret[ADVICE_MA
                 text_add(ret, ADVICE_MAX, "%srehome start %s", ret[0] != '\0' ? "; " : "",
                          name_of(r, id));
             }
-            if (voters < MEMBERS_VOTERS_MAX) {
+            if (voters < members_limit(&r->c->topology)) {
                 text_add(ret, ADVICE_MAX, "%srehome raft promote %s", ret[0] != '\0' ? "; " : "",
                          name_of(r, id));
                 voters++;

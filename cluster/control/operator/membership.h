@@ -7,7 +7,7 @@
 struct membership_change {
     struct proc_id node;
     enum membership wanted;
-    bool or_standby; /* accept standby if five nodes vote already */
+    bool or_standby; /* accept standby if no further node may vote */
     bool no_wait;    /* do not wait for the node to start or stop its services */
     bool tell;       /* print each step on stderr */
 };

@@ -105,7 +105,7 @@ static struct members add_members(const struct kept_edit *edit, struct members m
         const bool declared = is->kind == PROC_NODE && !is->spare && (was == NULL || was->spare);
 
         if (declared && members_of(m, id) == MEMBERSHIP_SPARE) {
-            const bool votes = members_count(m.voters) < MEMBERS_VOTERS_MAX;
+            const bool votes = members_count(m.voters) < members_limit(edit->topology);
             m = members_with(m, id, votes ? MEMBERSHIP_VOTER : MEMBERSHIP_STANDBY);
         }
     }
