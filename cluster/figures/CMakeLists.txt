@@ -7,6 +7,7 @@ rehome_library(figures FLOOR 4
         effects_cause.c
         effects_outages.c
         effects_records.c
+        exercised.c
         fault_words.c
         replication.c
         routing_pause.c
@@ -23,5 +24,6 @@ rehome_library(figures FLOOR 4
 
 rehome_test(clients USES figures)
 rehome_test(tradeoff USES figures check good_run)
+rehome_test(exercised USES figures check good_run)
 rehome_test(site_state USES figures)
 rehome_test(effects USES figures check good_run)

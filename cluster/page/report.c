@@ -357,6 +357,19 @@ static void tradeoff(FILE *f, const struct judged *j)
     fputs("</tbody></table></section>", f);
 }
 
+static void exercised(FILE *f, const struct judged *j)
+{
+    fputs("<section id=exercised><h2>What the run exercised</h2><p class=lead>A pass says nothing "
+          "about what never happened.</p><div class=cards>",
+          f);
+    for (enum exercised_path p = 0; p < EXERCISED_PATHS; p++) {
+        if (exercised_applies(p, j->run.history.topology)) {
+            card_number(f, j->figures.exercised.count[p], exercised_label(p));
+        }
+    }
+    fputs("</div></section>", f);
+}
+
 static void processes(FILE *f, const struct judged *j)
 {
     fputs("<section><h2>Processes</h2>", f);
@@ -499,6 +512,7 @@ enum err report_write(const struct judged *j, const char *path)
     if (chaos || j->figures.effects.ordered_n > 1) {
         report_faults_table(f, j);
     }
+    exercised(f, j);
     checks(f, j);
     if (!chaos) {
         processes(f, j);

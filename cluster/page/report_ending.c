@@ -65,6 +65,8 @@ void report_ending_write(FILE *f, const struct judged *j)
     } else {
         put_between(f, "<p class=cost>", json_text_at(ending, "cost"), "</p>");
     }
+    put_between(f, "<p class=sub>", json_text_at(ending, "never"),
+                " <a href=\"#exercised\">See what did</a></p>");
     put_between(f, "<p class=sub>", json_text_at(ending, "checks"),
                 " <a href=\"#checks\">List them</a></p>");
     fputs("</div></section>", f);

@@ -7,6 +7,7 @@ rehome_library(recording FLOOR 5
         ending.c ending_lesson.c
         ending_programs.c
         ending_reason.c
+        exercised_json.c
         jepsen.c
         json_text.c
         judged.c

@@ -3,6 +3,7 @@
 #include "cluster/recording/ending_lesson.h"
 #include "cluster/recording/ending_programs.h"
 #include "cluster/recording/ending_reason.h"
+#include "cluster/recording/exercised_json.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/summary.h"
 
@@ -59,6 +60,7 @@ static void add_reasons(const struct judged *j, json_t *ending)
 {
     json_t *reasons = json_array();
     json_t *also = json_string("");
+    bool quoted = false;
 
     for (enum rank rank = 0; rank < RANK_NONE; rank++) {
         for (size_t i = 0; i < j->results_n; i++) {
@@ -67,7 +69,9 @@ static void add_reasons(const struct judged *j, json_t *ending)
             }
 
             if (json_array_size(reasons) < ENDING_REASONS_MAX) {
-                add_reason(reasons, ending_reason_json(j, i));
+                const bool quotes = !quoted && rank != RANK_USER;
+                add_reason(reasons, ending_reason_json(j, i, quotes));
+                quoted = quoted || quotes;
             } else {
                 json_text_add(also, "%s %s",
                               json_string_length(also) == 0 ? "Also not passed:" : ",",
@@ -135,6 +139,16 @@ static void add_checks(const struct judged *j, json_t *ending)
     json_object_set_new(ending, "counted", json_integer(passed + missed));
 }
 
+/* A lesson shows one thing, and is no test of the others. */
+static json_t *never_json(const struct judged *j, const json_t *ending)
+{
+    if (json_object_get(ending, "lesson") != NULL) {
+        return json_string("");
+    }
+    return exercised_json_never(&j->figures.exercised, j->run.history.topology,
+                                j->run.trimmed != NULL);
+}
+
 json_t *ending_json(const struct judged *j)
 {
     char summary[SUMMARY_LEN];
@@ -144,6 +158,7 @@ json_t *ending_json(const struct judged *j)
     json_object_set_new(ending, "programs", ending_programs_json(j));
     json_object_set_new(ending, "cost", json_text_of(summary_of(j, summary)));
     json_object_set_new(ending, "lesson", ending_lesson_json(j));
+    json_object_set_new(ending, "never", never_json(j, ending));
     add_checks(j, ending);
     return ending;
 }

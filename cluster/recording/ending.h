@@ -5,6 +5,7 @@
  *     "also"       which further checks failed or decided; may be ""
  *     "programs"   a sentence for each of the user's programs and CTI clients
  *     "cost"       what the faults cost (summary.h)
+ *     "never"      what the run did not exercise; may be "", as it is for a lesson
  *     "checks"     all checks in one line; "passed" and "counted" are its first two numbers
  *     "lesson"     only of a lesson: its checks (ending_lesson.h), which stand in for the cost
  *

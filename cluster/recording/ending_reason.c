@@ -3,12 +3,18 @@
 #include "cluster/figures/fault_words.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/page_time.h"
+#include "cluster/recording/recording.h"
+#include "node/base/design.h"
 #include "node/base/plural.h"
+#include "node/base/proc_set.h"
 
 #include <string.h>
 
 /* A name goes into a command only if a shell takes it as it is. */
 #define PLAIN_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-."
+
+#define EVERY_PROC UINT64_MAX
+#define QUOTES_MAX 3
 
 struct telling {
     const struct judged *j;
@@ -30,24 +36,51 @@ static bool is_in_run(const struct telling *t, int64_t at_us)
     return at_us != 0 && at_us >= t->h->begin_us && at_us <= t->h->end_us;
 }
 
-/* " 12.30 s into the run, 412 ms after sub1 was killed" */
-static void add_moment(struct telling *t, int64_t at_us)
+/* The last fault before a moment that was aimed at one of these processes, or NULL. */
+static const struct site_fault *last_fault(const struct telling *t, uint64_t procs, int64_t at_us)
 {
     const struct effects *all = &t->j->figures.effects;
     const struct site_fault *last = NULL;
-    char time[PAGE_TIME_LEN], clause[FAULT_WORDS_LEN];
 
     for (uint32_t i = 0; i < all->ordered_n; i++) {
-        if (all->at[i].fault.from_us < at_us) {
-            last = &all->at[i].fault;
+        const struct site_fault *f = &all->at[i].fault;
+        const uint64_t hit = fault_words_core(f->parts[0], f->parts[1]);
+        if (f->from_us < at_us && (hit & procs) != 0) {
+            last = f;
         }
     }
+    return last;
+}
 
+/* " 12.30 s into the run" */
+static void add_time(struct telling *t, int64_t at_us)
+{
+    char time[PAGE_TIME_LEN];
     json_text_add(t->text, " %s %s", page_time(at_us - t->h->begin_us, time),
                   t->j->run.trimmed != NULL ? "after the last trim" : "into the run");
-    if (last != NULL) {
-        json_text_add(t->text, ", %s after %s", page_time(at_us - last->from_us, time),
-                      fault_words_clause(t->h->topology, last, clause));
+}
+
+/* ", 412 ms after sub1 was killed"; nothing for NULL. */
+static void add_since(struct telling *t, const struct site_fault *f, int64_t at_us)
+{
+    char time[PAGE_TIME_LEN], clause[FAULT_WORDS_LEN];
+    if (f != NULL) {
+        json_text_add(t->text, ", %s after %s", page_time(at_us - f->from_us, time),
+                      fault_words_clause(t->h->topology, f, clause));
+    }
+}
+
+/* The time of a violation, with the last fault of the processes concerned. A later fault elsewhere
+ * may be the cause too, except of a process's exit. */
+static void add_moment(struct telling *t, uint64_t concerned, int64_t at_us)
+{
+    const struct site_fault *own = last_fault(t, concerned, at_us);
+    const struct site_fault *any = last_fault(t, EVERY_PROC, at_us);
+
+    add_time(t, at_us);
+    add_since(t, own, at_us);
+    if (any != own && !is(t, "PROC-1")) {
+        add_since(t, any, at_us);
     }
 }
 
@@ -94,7 +127,7 @@ static void add_example(struct telling *t)
     }
     if (has_time) {
         json_text_add(t->text, "%s", has_device || proc != NULL ? "," : "");
-        add_moment(t, e->at_us);
+        add_moment(t, proc != NULL ? proc_set_of(e->proc) : 0, e->at_us);
     }
     json_text_add(t->text, ".");
 
@@ -103,6 +136,56 @@ static void add_example(struct telling *t)
         add_word(t, "rehome registrations ", device.name);
     } else {
         show_events(t, proc, e->at_us);
+    }
+}
+
+/* -- Processes that an error keeps down. -- */
+
+static const char *error_of(const struct telling *t, struct proc_id id)
+{
+    return json_text_at(t->j->errors, topology_name(t->h->topology, id));
+}
+
+/* Those that were down at this moment already. */
+static uint64_t down_since(const struct telling *t, int64_t at_us)
+{
+    uint64_t down = 0;
+    PROC_SET_EACH (id, proc_set_all(t->h->topology)) {
+        const struct site_proc *p = &t->j->figures.effects.state.procs[id.v];
+        if (error_of(t, id)[0] != '\0' && p->since_us <= at_us) {
+            down |= proc_set_of(id);
+        }
+    }
+    return down;
+}
+
+static void add_error(struct telling *t, struct proc_id id)
+{
+    const char *name = topology_name(t->h->topology, id);
+    json_text_add(t->text, " %s is down, and its last error was \"%s\".", name, error_of(t, id));
+    if (json_string_length(t->log) == 0) {
+        json_text_add(t->log, RECORDING_LOGS "/%s.log", name);
+    }
+
+    /* A fault that came after its end is not the cause. */
+    const int64_t down_us = t->j->figures.effects.state.procs[id.v].since_us;
+    const struct site_fault *f = last_fault(t, proc_set_of(id), down_us + 1);
+    if (f != NULL && is_in_run(t, f->from_us)) {
+        char clause[FAULT_WORDS_LEN];
+        json_text_add(t->text, " Its last fault came");
+        add_time(t, f->from_us);
+        json_text_add(t->text, ": %s.", fault_words_clause(t->h->topology, f, clause));
+    }
+}
+
+static void add_errors(struct telling *t)
+{
+    uint32_t n = 0;
+    const uint64_t down = down_since(t, INT64_MAX);
+    PROC_SET_EACH (id, down) {
+        if (n++ < QUOTES_MAX) {
+            add_error(t, id);
+        }
     }
 }
 
@@ -173,7 +256,8 @@ static void tell_records(struct telling *t)
     }
     if (e->has_leg && !e->leg.open && is_in_run(t, e->leg.end_us)) {
         json_text_add(t->text, ", which ended");
-        add_moment(t, e->leg.end_us);
+        const struct topology *site = t->h->topology;
+        add_moment(t, design_kind(site, PROC_PG) | design_kind(site, PROC_ICM), e->leg.end_us);
     }
     json_text_add(t->text, ".");
 
@@ -265,7 +349,9 @@ static void tell_step(struct telling *t)
     const int64_t at_us = t->r->example.at_us;
     json_text_add(t->text, "The step \"%s\" was given up", t->r->title);
     if (is_in_run(t, at_us)) {
-        add_moment(t, at_us);
+        const uint64_t down = down_since(t, at_us);
+        add_time(t, at_us);
+        add_since(t, last_fault(t, down != 0 ? down : EVERY_PROC, at_us), at_us);
         show_events(t, NULL, at_us);
     }
     json_text_add(t->text, ": %s.", t->r->observed);
@@ -296,7 +382,7 @@ static void tell_doubt(struct telling *t)
     }
 }
 
-json_t *ending_reason_json(const struct judged *j, size_t nth)
+json_t *ending_reason_json(const struct judged *j, size_t nth, bool quotes)
 {
     const struct check_result *r = &j->results[nth];
     struct telling t = {.j = j,
@@ -322,6 +408,9 @@ json_t *ending_reason_json(const struct judged *j, size_t nth)
         tell_doubt(&t);
     }
 
+    if (quotes) {
+        add_errors(&t);
+    }
     if (stood_still) {
         json_string_set(t.command, "rehome events --kind loop_late");
         t.advice = "Repeat the run when the machine is less busy, or with --profile slow.";

@@ -12,7 +12,8 @@
 
 #include "cluster/recording/judged.h"
 
-/* Of the run's nth result; a new reference. */
-json_t *ending_reason_json(const struct judged *j, size_t nth);
+/* Of the run's nth result; a new reference. With `quotes`, the text ends with the last errors of
+ * the processes that are down. */
+json_t *ending_reason_json(const struct judged *j, size_t nth, bool quotes);
 
 #endif

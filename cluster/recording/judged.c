@@ -5,6 +5,7 @@
 #include "cluster/recording/cases_json.h"
 #include "cluster/recording/clients_json.h"
 #include "cluster/recording/ending.h"
+#include "cluster/recording/exercised_json.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/line.h"
 #include "cluster/recording/pieces.h"
@@ -220,6 +221,7 @@ enum err judged_make_by(struct runfile *runfile, const struct topology *topology
 
     j->timings.client_back = clients_longest(&j->figures.clients);
 
+    j->errors = runfile_errors(runfile);
     j->programs = runfile_programs(runfile);
     add_judges(j);
     add_bounds(j, json_object_get(steps, "at_most"));
@@ -237,6 +239,8 @@ void judged_free(struct judged *judged)
     judged->steps = NULL;
     json_decref(judged->programs);
     judged->programs = NULL;
+    json_decref(judged->errors);
+    judged->errors = NULL;
     load_free(&judged->run);
 }
 
@@ -430,6 +434,7 @@ json_t *judged_json(const struct judged *j, const char *run, const char *report)
     json_object_set_new(o, "devices", devices_json(j));
     json_object_set_new(o, "agents", agents_json(&j->figures.effects));
     json_object_set_new(o, "calls", calls_json(&j->figures));
+    json_object_set_new(o, "exercised", exercised_json(&j->figures.exercised));
     json_object_set_new(o, "stalls", stalls_json(&j->figures.stalls));
     json_object_set_new(o, "partition", partition_json(j));
     json_object_set_new(o, "ledger", ledger_json(&j->run, &j->ledger, &j->wrong));

@@ -26,6 +26,7 @@ struct judged {
     struct ledger ledger; /* only its counts */
     struct ledger_list wrong, explained;
     json_t *programs; /* as programs.h has them; NULL: none */
+    json_t *errors;   /* as runfile_errors */
     json_t *steps;    /* as step_checks.h has them; NULL: none */
 };
 

@@ -6,6 +6,7 @@
 #include "cluster/recording/judged.h"
 #include "cluster/recording/runfile.h"
 
+#define RECORDING_LOGS    "process-logs" /* NAME.log of each process, if the run did not pass */
 #define RECORDING_REPORT  "report.html"
 #define RECORDING_VERDICT "verdict.json"
 

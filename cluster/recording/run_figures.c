@@ -156,6 +156,7 @@ void run_figures_init(struct run_figures *f, const struct history *outline)
     f->end_us = run_figures_end(outline);
     f->rehearsed_us = outline->rehearsed_us;
     f->next_us = INT64_MIN;
+    f->exercised.from_us = from_us;
 
     effects_init(&f->effects, outline->topology, from_us);
     find_stalls(&f->effects.stalls, outline);
@@ -170,6 +171,7 @@ static void take_event(struct run_figures *f, const struct event *e)
     const uint64_t control = f->effects.state.control;
     effects_take(&f->effects, e);
     clients_take(&f->clients, &f->effects.state, e);
+    exercised_take(&f->exercised, &f->effects.state, e);
     tradeoff_take(&f->counter, e);
     (void)replication_take(&f->replication, &f->effects.state, e);
 

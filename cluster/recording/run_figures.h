@@ -6,6 +6,7 @@
 #include "cluster/check/history/history.h"
 #include "cluster/figures/clients.h"
 #include "cluster/figures/effects.h"
+#include "cluster/figures/exercised.h"
 #include "cluster/figures/replication.h"
 #include "cluster/figures/tradeoff.h"
 #include "cluster/recording/run_details.h"
@@ -25,6 +26,7 @@ struct run_figures {
     struct stalls_sum stalls; /* since the first fault */
     struct clients clients;
     struct tradeoff tradeoff;
+    struct exercised exercised;
     struct run_sample *samples; /* one for each millisecond with a change */
     size_t samples_n;
     uint64_t preserved, dropped_in_setup; /* legs */

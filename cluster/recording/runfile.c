@@ -23,6 +23,7 @@
 #define TEXT_MAX    (1u << 20) /* of a topology file */
 #define PROMISES    "promises"
 #define STEPS       "steps"
+#define ERRORS      "errors"
 #define PROGRAMS    "programs"
 
 struct runfile {
@@ -679,6 +680,7 @@ enum err runfile_rehearsal_keep(struct runfile *r, const struct runfile_scenario
     TRY(runfile_meta_set(r, "site", or_empty(what->site)));
     TRY(keep_promises(r, what->promises, what->promises_n));
     TRY(keep_json(r, STEPS, what->steps));
+    TRY(keep_json(r, ERRORS, what->errors));
     return runfile_meta_set(r, "seed", seed);
 }
 
@@ -762,6 +764,11 @@ static json_t *meta_json(struct runfile *r, const char *key)
 json_t *runfile_steps(struct runfile *r)
 {
     return meta_json(r, STEPS);
+}
+
+json_t *runfile_errors(struct runfile *r)
+{
+    return meta_json(r, ERRORS);
 }
 
 json_t *runfile_programs(struct runfile *r)

@@ -73,6 +73,7 @@ MUST_CHECK enum err runfile_records_where(struct runfile *runfile, const char *d
  * checked). */
 struct runfile_scenario {
     const char *scenario, *title;
+    const json_t *errors; /* {name: last error} of the processes that are down; may be NULL */
     /* The outcome of the steps; NULL: all completed. {"unjudged": bool, "missed": [{"title",
      * "observed", and after a timeout "from_us" and "until_us"}]}, with "left_out": n if the run
      * played a list of faults, "at_most": {key of timings: ms}, and "lesson": {"title",
@@ -107,6 +108,8 @@ bool runfile_promises(struct runfile *runfile, struct promise ret_promises[PROMI
 /* How the steps went (runfile_scenario: steps), as a new reference; NULL if all completed or none
  * was awaited. */
 json_t *runfile_steps(struct runfile *runfile);
+/* The `errors` of runfile_scenario, as a new reference; NULL if the run read no logs. */
+json_t *runfile_errors(struct runfile *runfile);
 /* The user's programs (programs.h), as a new reference; NULL if the run had none. */
 json_t *runfile_programs(struct runfile *runfile);
 MUST_CHECK enum err runfile_programs_keep(struct runfile *runfile, const json_t *programs);

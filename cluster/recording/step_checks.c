@@ -51,24 +51,56 @@ static struct check_result judge_missed(const struct history *h, const json_t *s
     return r;
 }
 
+static bool is_invariant(const struct check_result *r)
+{
+    size_t n = 0;
+    const struct check *invariants = check_invariants(&n);
+    for (size_t i = 0; i < n; i++) {
+        if (strcmp(r->id, invariants[i].id) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A lesson shows one thing about Raft, and ends there. That no phone had to move is no flaw. */
 static void release_invariants(struct check_result *results, size_t n)
 {
-    size_t invariants_n = 0;
-    const struct check *invariants = check_invariants(&invariants_n);
-
     for (struct check_result *r = results; r < results + n; r++) {
-        for (size_t i = 0; i < invariants_n; i++) {
-            if (strcmp(r->id, invariants[i].id) == 0 && strcmp(r->id, "RAFT-1") != 0 && !r->blind) {
-                r->must = false;
-            }
+        if (is_invariant(r) && strcmp(r->id, "RAFT-1") != 0 && !r->blind) {
+            r->must = false;
         }
     }
 }
 
+/* Whether the result is the failure of an invariant that needs no time for a recovery. A run that
+ * ends early can cause any other failure. */
+static bool violates_safety(const struct check_result *r)
+{
+    static const char *const liveness[] = {"HOME-1", "LIVE-1", "LIVE-2", "ISL-2"};
+    for (size_t i = 0; i < sizeof liveness / sizeof liveness[0]; i++) {
+        if (strcmp(r->id, liveness[i]) == 0) {
+            return false;
+        }
+    }
+    return r->verdict == VERDICT_FAIL && is_invariant(r);
+}
+
+/* Let only the violations of safety decide. Returns whether there is one. */
+static bool decide_by_safety(struct check_result *results, size_t n)
+{
+    bool any = false;
+    for (struct check_result *r = results; r < results + n; r++) {
+        r->decides = violates_safety(r);
+        any = any || r->decides;
+    }
+    return any;
+}
+
 /* A step that timed out fails the run. If it timed out before the first fault or was impossible
- * (`unjudged`), the run is inconclusive instead. So it is if a fault that is not the run's own
- * (`leftover`) or a standstill of the machine may have caused that, unless a check fails. */
+ * (`unjudged`), the run is inconclusive instead, unless safety was violated. So it is if a fault
+ * that is not the run's own (`leftover`) or a standstill of the machine may have caused that,
+ * unless a check fails. */
 enum verdict step_checks_add(const struct history *h, const json_t *steps,
                              struct check_result results[CHECK_RESULTS_MAX], size_t *n)
 {
@@ -109,6 +141,9 @@ enum verdict step_checks_add(const struct history *h, const json_t *steps,
     const enum verdict verdict = check_sum_up(results, *n);
     if (*n == judges_n || (verdict == VERDICT_FAIL && !unjudged && !excused)) {
         return verdict;
+    }
+    if (json_is_true(json_object_get(steps, "safety_first")) && decide_by_safety(results, *n)) {
+        return VERDICT_FAIL;
     }
 
     /* The run did not go as planned. That is the reason, and not what the judges then lacked. */

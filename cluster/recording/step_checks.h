@@ -7,6 +7,8 @@
  *     "simulated"   failed checks that only a simulation makes: [{"id", "title", "observed"}]
  *     "is_lesson"   true: the run does not have to give every required invariant a case
  *     "claim"       the end of a lesson: {"text", "holds", "observed", "fails": [id]}
+ *     "safety_first"  true: a violation of safety outranks an impossible step. Runs from before
+ *                   1.2.0 lack it, and keep their verdicts.
  *
  * The run file may come from anyone, so any JSON is expected. */
 #ifndef CLUSTER_RECORDING_STEP_CHECKS_H

@@ -27,7 +27,7 @@ import html, json, re, sys, xml.etree.ElementTree as tree
 verdict = json.load(open("my run/verdict.json"))
 ending = verdict["ending"]
 sentences = [verdict["verdict"], *(r[key] for r in ending["reasons"] for key in ("check", "text", "command", "advice")),
-             ending["also"], *ending["programs"], ending["cost"], ending["checks"]]
+             ending["also"], *ending["programs"], ending["cost"], ending["never"], ending["checks"]]
 page = open("my run/report.html").read()
 banner = re.search(r'<section class="banner.*?</section>', page)[0]
 junit = tree.parse("out.xml")
@@ -201,4 +201,17 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
         run -0 "$REHOME" scenario run "$scenario" --backend sim --topology two.yaml
         [[ "$output" == *"'witness' votes too"* ]]
     done
+}
+
+@test "a run counts what it exercised, and its ending names what never happened" {
+    listing 'at: 0s, for: 2s, fault: crash, target: "pg:active"' 'at: 5s, for: 2s, fault: crash, target: leader'
+    run -0 --separate-stderr play
+    told_alike
+    jq_true '.exercised | .elections == 1 and .node_restarts == 1 and .pg_restarts == 1 and .pg_switches >= 1' <"my run/verdict.json"
+    jq_true '.ending.never | test("snapshot installs, controller restarts") and (test("elections|PG") | not)' <"my run/verdict.json"
+    grep -F '<b>1</b><span>node restarts from disk' "my run/report.html"
+
+    run -0 "$REHOME" scenario run snapshot-installed --backend sim --json --quiet
+    jq_true '.exercised | .snapshots_installed == 1 and .elections == 0' <<<"$output"
+    jq_true '.ending.never | test("elections") and (test("installs|PG") | not)' <<<"$output"
 }

@@ -19,6 +19,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/control/verdict/judge.h"
+#include "cluster/control/verdict/process_logs.h"
 #include "cluster/fault/network.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/recording.h"
@@ -281,6 +282,7 @@ void scenario_run_withdraw(const char *folder)
         snprintf(path, sizeof path, "%s/%s", folder, results[i]);
         (void)unlink(path);
     }
+    process_logs_remove(folder);
 }
 
 /* Copy one file of a run. If the run has no such file, remove the copy from an earlier run. */
@@ -308,6 +310,7 @@ int scenario_run_copy(const char *run_folder, const char *to_folder, json_t *ver
         char log[NAME_LEN];
         TRY(copy_one(run_folder, to_folder, companions_log(i, log)));
     }
+    TRY(process_logs_copy(run_folder, to_folder));
     for (size_t i = 0; i < RESULTS_N; i++) {
         TRY(copy_one(run_folder, to_folder, results[i]));
     }

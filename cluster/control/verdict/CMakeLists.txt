@@ -4,6 +4,7 @@ rehome_library(verdict FLOOR 14
         judge_print.c
         junit.c
         overview.c
+        process_logs.c
         sim_run.c
         trim.c
         trim_reader.c

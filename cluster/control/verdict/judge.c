@@ -9,6 +9,7 @@
 #include "cluster/control/scenario/promised.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
+#include "cluster/control/verdict/process_logs.h"
 #include "cluster/page/recording_judge.h"
 #include "cluster/recording/judged.h"
 #include "cluster/recording/load.h"
@@ -154,7 +155,12 @@ int judge_record(const struct cluster *c, const char *run_folder,
     TRY(copy_topology(c, run_folder));
     TRY(fetch_records(c));
 
-    enum err err = recording_collect(run_folder, c->folder, &c->topology, rehearsal);
+    json_t *errors = process_logs_errors(c);
+    struct runfile_scenario with_errors = *rehearsal;
+    with_errors.errors = errors;
+    enum err err = recording_collect(run_folder, c->folder, &c->topology, &with_errors);
+    json_decref(errors);
+
     if (err == ERR_OK) {
         struct run_clocks *clocks = run_clocks_of(c);
         err = run_clock_store(run_folder, &c->topology, clocks);
@@ -171,7 +177,11 @@ int judge_record(const struct cluster *c, const char *run_folder,
 
 int judge_recorded(const struct cluster *c, const char *run_folder, json_t **ret_verdict)
 {
-    return judge_folder(&c->topology, run_folder, NULL, ret_verdict);
+    const int code = judge_folder(&c->topology, run_folder, NULL, ret_verdict);
+    if (code == OUTCOME_DONE && judge_outcome(*ret_verdict) != OUTCOME_DONE) {
+        process_logs_keep(c, run_folder);
+    }
+    return code;
 }
 
 int64_t judge_until(const struct cluster *c)

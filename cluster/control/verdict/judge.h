@@ -22,7 +22,7 @@ MUST_CHECK int judge_ledger(const struct cluster *c, int64_t until_us, json_t **
 MUST_CHECK int judge_record(const struct cluster *c, const char *run_folder,
                             const struct runfile_scenario *rehearsal, int64_t until_us);
 /* Judge that run by the invariants and the scenario, and write verdict.json and report.html there.
- * The verdict is as in docs/reference/chaos.md. */
+ * Unless it passes, keep the logs too. The verdict is as in docs/reference/chaos.md. */
 MUST_CHECK int judge_recorded(const struct cluster *c, const char *run_folder,
                               json_t **ret_verdict);
 /* Make a run of all that a cluster has recorded until a moment, and judge it by the invariants. The

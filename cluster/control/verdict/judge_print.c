@@ -6,12 +6,14 @@
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/wrap.h"
 #include "cluster/recording/json_text.h"
+#include "cluster/recording/recording.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #define NUMBERS_LEN 512
 #define NUMBERS_AT  11 /* the column where the values begin, after their label */
@@ -196,11 +198,20 @@ void judge_print_sentences(FILE *out, const json_t *verdict)
         put_lesson(out, json_object_get(ending, "lesson"));
     }
     fputc('\n', out);
+    if (json_text_at(ending, "never")[0] != '\0') {
+        put_text(out, "", json_text_at(ending, "never"), 0);
+    }
     put_text(out, "", json_text_at(ending, "checks"), 0);
 }
 
-static void put_report(FILE *out, const json_t *verdict)
+static void put_files(FILE *out, const json_t *verdict)
 {
+    char run[WORKDIR_PATH_MAX], logs[WORKDIR_PATH_MAX + sizeof "/" RECORDING_LOGS];
+    snprintf(logs, sizeof logs, "%s/" RECORDING_LOGS, path(verdict, "run", run));
+    if (access(logs, F_OK) == 0) {
+        fprintf(out, "logs   %s\n", logs);
+    }
+
     char report[WORKDIR_PATH_MAX];
     if (path(verdict, "report", report)[0] != '\0') {
         fprintf(out, "report %s\n", report);
@@ -212,7 +223,7 @@ void judge_print_ending(FILE *out, const json_t *verdict)
     char run[WORKDIR_PATH_MAX];
     judge_print_sentences(out, verdict);
     put_command(out, "  list them:", "rehome check --all-checks", path(verdict, "run", run));
-    put_report(out, verdict);
+    put_files(out, verdict);
 }
 
 void judge_print_line(FILE *out, const json_t *verdict)
@@ -241,7 +252,7 @@ void judge_print(const json_t *verdict, struct judge_print_form form)
     if (form.all_checks) {
         judge_print_sentences(stdout, verdict);
         print_checks(verdict);
-        put_report(stdout, verdict);
+        put_files(stdout, verdict);
     } else {
         judge_print_ending(stdout, verdict);
     }

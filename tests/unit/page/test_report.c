@@ -5,6 +5,7 @@
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/recording.h"
 #include "cluster/recording/run_clock.h"
+#include "cluster/recording/step_checks.h"
 #include "cluster/recording/trimmed.h"
 #include "tests/unit/support/good_files.h"
 #include "tests/unit/unit.h"
@@ -333,6 +334,37 @@ TEST(test_report__a_failure_that_only_the_simulation_saw_fails_its_recorded_run)
     assert_string_equal(first_reason("check"), "STATE-SIM");
     assert_non_null(strstr(first_reason("text"), "a call leaks"));
     tear_down();
+}
+
+/* The verdict of a run with an impossible step, in which one check failed. */
+static enum verdict verdict_beside_impossible_step(const char *id, bool safety_first)
+{
+    static struct check_result results[CHECK_RESULTS_MAX];
+    size_t n = 1;
+    results[0] = (struct check_result){.verdict = VERDICT_FAIL};
+    snprintf(results[0].id, sizeof results[0].id, "%s", id);
+
+    json_t *steps =
+        json_pack("{s:b, s:b, s:[{}]}", "safety_first", safety_first, "unjudged", 1, "missed");
+    const enum verdict sum = step_checks_add(&good, steps, results, &n);
+    json_decref(steps);
+
+    assert_int_equal(results[0].decides, sum == VERDICT_FAIL);
+    assert_int_equal(results[1].decides, sum != VERDICT_FAIL);
+    return sum;
+}
+
+TEST(test_report__only_a_violation_of_safety_outranks_an_impossible_step)
+{
+    assert_int_equal(verdict_beside_impossible_step("REG-3", true), VERDICT_FAIL);
+    assert_int_equal(verdict_beside_impossible_step("PROC-1", true), VERDICT_FAIL);
+    assert_int_equal(verdict_beside_impossible_step("LIVE-1", true), VERDICT_INCONCLUSIVE);
+    assert_int_equal(verdict_beside_impossible_step("S1-MOVED", true), VERDICT_INCONCLUSIVE);
+}
+
+TEST(test_report__an_older_run_with_an_impossible_step_keeps_its_verdict)
+{
+    assert_int_equal(verdict_beside_impossible_step("REG-3", false), VERDICT_INCONCLUSIVE);
 }
 
 TEST(test_report__an_overloaded_machine_is_named_before_the_step_that_it_delayed)
