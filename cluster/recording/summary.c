@@ -238,14 +238,14 @@ static void add_callers(struct summary *s)
 /* LIVE-2 has excused each lasting outage that the design accepts. */
 static void add_by_design(struct summary *s, const struct judged *j)
 {
-    const size_t prefix = strlen(PROSPECT_BY_DESIGN);
     bool any = false;
 
     for (const struct check_result *r = j->results; r < j->results + j->results_n; r++) {
         for (uint32_t i = 0; r->same_as[0] == '\0' && i < r->cases.reasons_n; i++) {
-            const char *why = r->cases.excused[i].why;
-            if (strncmp(why, PROSPECT_BY_DESIGN, prefix) == 0) {
-                add(s, "%s%s", any ? "; " : "An outage lasted by design: ", why + prefix);
+            const enum prospect_obstacle obstacle = prospect_named(r->cases.excused[i].why);
+            if (obstacle != PROSPECT_CLEAR) {
+                add(s, "%s%s",
+                    any ? "; " : "An outage lasted by design: ", prospect_clause(obstacle));
                 any = true;
             }
         }

@@ -4,20 +4,43 @@
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
+#include <string.h>
+
 #define PROMISED_SINCE 2 /* of EVENT_SERVICE_REVISION */
+
+#define WORDS(clause) clause, "by design: " clause
+static const struct {
+    const char *clause, *text;
+} obstacles[] = {
+    [PROSPECT_NOTHING_LEFT] = {WORDS("no healthy server was within reach")},
+    [PROSPECT_NO_MAJORITY] = {WORDS("the nodes within reach had no Raft majority")},
+    [PROSPECT_LEADER_STAYS] = {WORDS("the Raft leader kept a majority elsewhere")},
+    [PROSPECT_NO_ROUTER] = {WORDS("the controller side lacked the device majority")},
+    [PROSPECT_NODES_APART] = {WORDS("two serving nodes could not reach each other")},
+    [PROSPECT_SIDE_STAYS] = {WORDS("the active PG side kept its other clients")},
+};
+#undef WORDS
 
 const char *prospect_text(enum prospect_obstacle obstacle)
 {
-    static const char *const texts[] = {
-        [PROSPECT_NOTHING_LEFT] = PROSPECT_BY_DESIGN "no healthy server was within reach",
-        [PROSPECT_NO_MAJORITY] = PROSPECT_BY_DESIGN "the nodes within reach had no Raft majority",
-        [PROSPECT_LEADER_STAYS] = PROSPECT_BY_DESIGN "the Raft leader kept a majority elsewhere",
-        [PROSPECT_NO_ROUTER] = PROSPECT_BY_DESIGN "the controller side lacked the device majority",
-        [PROSPECT_NODES_APART] = PROSPECT_BY_DESIGN "two serving nodes could not reach each other",
-        [PROSPECT_SIDE_STAYS] = PROSPECT_BY_DESIGN "the active PG side kept its other clients"};
-
     ASSERT(obstacle != PROSPECT_CLEAR);
-    return texts[obstacle];
+    return obstacles[obstacle].text;
+}
+
+const char *prospect_clause(enum prospect_obstacle obstacle)
+{
+    ASSERT(obstacle != PROSPECT_CLEAR);
+    return obstacles[obstacle].clause;
+}
+
+enum prospect_obstacle prospect_named(const char *text)
+{
+    for (size_t i = PROSPECT_CLEAR + 1; i < sizeof obstacles / sizeof obstacles[0]; i++) {
+        if (strcmp(text, obstacles[i].text) == 0) {
+            return (enum prospect_obstacle)i;
+        }
+    }
+    return PROSPECT_CLEAR;
 }
 
 /* -- What the processes logged. -- */

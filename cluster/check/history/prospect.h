@@ -7,9 +7,6 @@
 
 #include "cluster/check/history/history.h"
 
-/* The start of the text of every obstacle. The ending finds them by it among a check's excuses. */
-#define PROSPECT_BY_DESIGN "by design: "
-
 enum prospect_obstacle {
     PROSPECT_CLEAR,
     PROSPECT_NOTHING_LEFT,
@@ -35,6 +32,10 @@ struct prospect {
 
 void prospect_init(struct prospect *p, const struct history *h, int64_t at);
 const char *prospect_text(enum prospect_obstacle obstacle);
+/* The obstacle alone, for a sentence that says "by design" itself. */
+const char *prospect_clause(enum prospect_obstacle obstacle);
+/* The inverse of prospect_text, the key of a check's excused cases; else PROSPECT_CLEAR. */
+enum prospect_obstacle prospect_named(const char *text);
 
 /* What keeps a fleet's phone or gateway from a CallManager, a gateway's caller from the router, and
  * an agent's desktop from an active PG side. */

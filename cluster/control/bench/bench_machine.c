@@ -35,7 +35,7 @@ static int64_t sync_us(const char *folder)
         took_us[i] = tick_now_us() - began_us;
     }
     if (!good) {
-        exit(outcome_error(OUTCOME_IO, NULL, "cannot write in %s: %s", folder, strerror(errno)));
+        exit(outcome_errno(OUTCOME_IO, errno, "cannot write in %s", folder));
     }
     close(fd);
 

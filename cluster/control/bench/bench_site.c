@@ -80,7 +80,7 @@ struct bench_site *bench_site_up(const struct bench_site_size *size)
     snprintf(path, sizeof path, "%s/%s.yaml", workdir.root, name);
     write_topology(size, text);
     if (workdir_write(path, text, strlen(text)) != ERR_OK) {
-        exit(outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno)));
+        exit(outcome_errno(OUTCOME_IO, errno, "cannot write %s", path));
     }
 
     struct bench_site *site = memory_new(1, sizeof *site);

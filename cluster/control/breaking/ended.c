@@ -14,11 +14,10 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
-#define BY_ITSELF "ended by itself: "
-
 /* Tell from the end of its event file how a process ended. A killed process logs no process_stop
- * event, one that got SIGTERM logs it without a text, and one that failed gives the reason. */
-static void read_how(const struct cluster *c, const char *name, char ret_how[FAULTS_TEXT_LEN])
+ * event, one that got SIGTERM logs it without a text, and one that failed gives the reason. Returns
+ * whether it ended by itself. */
+static bool read_how(const struct cluster *c, const char *name, char ret_how[FAULTS_TEXT_LEN])
 {
     static const char stop[] = "\"kind\":\"process_stop\"";
     static const char why[] = "\"text\":\"";
@@ -28,7 +27,7 @@ static void read_how(const struct cluster *c, const char *name, char ret_how[FAU
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     snprintf(ret_how, FAULTS_TEXT_LEN, "was killed, or crashed");
     if (fd < 0) {
-        return;
+        return false;
     }
 
     const off_t most = (off_t)sizeof text - 1;
@@ -39,18 +38,19 @@ static void read_how(const struct cluster *c, const char *name, char ret_how[FAU
 
     char *end = strstr(text, stop);
     if (end == NULL || strstr(end, "\"kind\":\"process_start\"") != NULL) {
-        return;
+        return false;
     }
 
     end[strcspn(end, "\n")] = '\0';
     const char *reason = strstr(end, why);
     if (reason == NULL) {
         snprintf(ret_how, FAULTS_TEXT_LEN, "was told to end");
-        return;
+        return false;
     }
 
     reason += strlen(why);
-    snprintf(ret_how, FAULTS_TEXT_LEN, BY_ITSELF "%.*s", (int)strcspn(reason, "\""), reason);
+    snprintf(ret_how, FAULTS_TEXT_LEN, "ended by itself: %.*s", (int)strcspn(reason, "\""), reason);
+    return true;
 }
 
 static bool is_known(const struct faults *faults, const char *name)
@@ -72,8 +72,9 @@ json_t *ended_json(const struct cluster *c, const struct faults *faults)
         const char *name = c->topology.procs[i].name;
         if (!is_known(faults, name) && proc_ended(c, name)) {
             char how[FAULTS_TEXT_LEN];
-            read_how(c, name, how);
-            json_array_append_new(list, json_pack("{s:s, s:s}", "target", name, "how", how));
+            const bool by_itself = read_how(c, name, how);
+            json_array_append_new(list, json_pack("{s:s, s:s, s:b}", "target", name, "how", how,
+                                                  "by_itself", by_itself));
         }
     }
     return list;
@@ -83,7 +84,7 @@ void ended_text(const json_t *one, char ret[FAULTS_TEXT_LEN], char ret_undo[FAUL
 {
     const char *name = json_string_value(json_object_get(one, "target"));
     const char *how = json_string_value(json_object_get(one, "how"));
-    bool by_others = strncmp(how, BY_ITSELF, strlen(BY_ITSELF)) != 0;
+    bool by_others = !json_is_true(json_object_get(one, "by_itself"));
     snprintf(ret, FAULTS_TEXT_LEN, "%s %s%s", name, how, by_others ? ", not by rehome" : "");
     snprintf(ret_undo, FAULTS_TEXT_LEN, "rehome start %s", name);
 }

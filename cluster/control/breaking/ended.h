@@ -6,7 +6,8 @@
 #include "cluster/control/breaking/faults.h"
 
 /* The processes that have ended although no listed fault explains it. Each element has `target` and
- * `how`: "was killed, or crashed", "was told to end" or "ended by itself: " and the reason. */
+ * `how`: "was killed, or crashed", "was told to end" or "ended by itself: " and the reason.
+ * `by_itself` is true for the last. */
 json_t *ended_json(const struct cluster *c, const struct faults *faults);
 /* One such process as a sentence, and the command that brings it back. */
 void ended_text(const json_t *one, char ret[FAULTS_TEXT_LEN], char ret_undo[FAULTS_TEXT_LEN]);

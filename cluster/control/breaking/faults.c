@@ -304,7 +304,7 @@ int faults_save(const struct cluster *c, const struct faults *f)
     char path[WORKDIR_PATH_MAX];
     path_of(c, path, sizeof path);
     if (write_list(c, f) != ERR_OK) {
-        return outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+        return outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
     }
     return OUTCOME_DONE;
 }
@@ -345,8 +345,8 @@ int faults_lock(const struct cluster *c, int *ret_lock)
     while ((*ret_lock = faults_try_lock(c)) < 0) {
         const int64_t waited_us = tick_now_us() - began_us;
         if (errno != EWOULDBLOCK && errno != EINTR) {
-            return outcome_error(OUTCOME_IO, NULL, "cannot lock the list of faults in %s: %s",
-                                 c->folder, strerror(errno));
+            return outcome_errno(OUTCOME_IO, errno, "cannot lock the list of faults in %s",
+                                 c->folder);
         }
         if (waited_us > wait_us) {
             return outcome_error(OUTCOME_TIMEOUT, "wait for it, or end it",

@@ -95,7 +95,7 @@ static int write_new(const struct site_answers *s, const char *path, struct topo
     if (topology_file_parse(path, text, stderr, ret) != ERR_OK) {
         code = outcome_error(OUTCOME_BUG, NULL, "these answers do not make a valid file");
     } else if (whole_file_write(path, text, length, 0644) != ERR_OK) {
-        code = outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+        code = outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
     }
 
     free(text);

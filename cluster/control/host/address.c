@@ -229,7 +229,7 @@ static int save_settings(const struct cluster *c, const struct settings *s)
     const enum err err = workdir_write(path, text, strlen(text));
     free(text);
     if (err != ERR_OK) {
-        return outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", path, strerror(errno));
+        return outcome_errno(OUTCOME_EXISTS, errno, "cannot write %s", path);
     }
     return OUTCOME_DONE;
 }

@@ -335,8 +335,7 @@ static int ask_vagrant(const struct cluster *c, const char *topology,
         code = outcome_error(OUTCOME_UNREACHABLE, "vagrant up", "vagrant ssh-config: %s",
                              shell_first_line(&output, line, sizeof line));
     } else if (workdir_write(ret_path, output.text, output.n) != ERR_OK) {
-        code =
-            outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", ret_path, strerror(errno));
+        code = outcome_errno(OUTCOME_EXISTS, errno, "cannot write %s", ret_path);
     }
 
     shell_output_free(&output);

@@ -173,7 +173,7 @@ int disk_budget_begin_life(const struct cluster *c, int64_t bytes)
 
     workdir_path(c, path, sizeof path, BUDGET_FILE);
     if (code == OUTCOME_DONE && workdir_write(path, text, strlen(text)) != ERR_OK) {
-        code = outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", path, strerror(errno));
+        code = outcome_errno(OUTCOME_EXISTS, errno, "cannot write %s", path);
     }
     free(text);
     json_decref(b.earlier);

@@ -162,7 +162,7 @@ static bool store_answer(struct fetch *f, struct proc_id id, const char *name,
     workdir_proc_path(f->c, proc, name, path, sizeof path);
     const int lock = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
     if (lock < 0 || flock(lock, LOCK_EX) != 0 || !store(f, proc, name, asked, size, rest, n)) {
-        f->code = outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+        f->code = outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
     }
     if (lock >= 0) {
         close(lock);
@@ -250,7 +250,7 @@ static void fetch_whole(struct fetch *f, struct machines_job job, const char *na
     }
 
     if (job.err == ERR_OK && workdir_write(path, job.output.text, job.output.n) != ERR_OK) {
-        f->code = outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+        f->code = outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
     }
     shell_output_free(&job.output);
 }
@@ -303,7 +303,7 @@ static void fetch_logs_and_records(struct fetch *f)
     workdir_path(f->c, path, sizeof path, "ssh/fetch.lock");
     const int lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (lock < 0 || flock(lock, LOCK_EX) != 0) {
-        f->code = outcome_error(OUTCOME_IO, NULL, "cannot lock %s: %s", path, strerror(errno));
+        f->code = outcome_errno(OUTCOME_IO, errno, "cannot lock %s", path);
     }
 
     for (struct proc_id id = {1}; id.v <= f->c->topology.procs_n && f->code == OUTCOME_DONE;

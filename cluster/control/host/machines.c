@@ -53,7 +53,7 @@ static int write_file(const struct cluster *c, const char *name, char *text)
     enum err err = workdir_write(path, text, strlen(text));
     free(text);
     if (err != ERR_OK) {
-        return outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", path, strerror(errno));
+        return outcome_errno(OUTCOME_EXISTS, errno, "cannot write %s", path);
     }
     return OUTCOME_DONE;
 }
@@ -258,7 +258,7 @@ int machines_set_new(const struct cluster *c, const char *name, bool new)
     const bool done =
         new ? workdir_write(path, "", 0) == ERR_OK : unlink(path) == 0 || errno == ENOENT;
     if (!done) {
-        return outcome_error(OUTCOME_IO, NULL, "cannot change %s: %s", path, strerror(errno));
+        return outcome_errno(OUTCOME_IO, errno, "cannot change %s", path);
     }
     return OUTCOME_DONE;
 }

@@ -55,7 +55,7 @@ int out_file_end(struct out_file *d, const char *path)
 
     int code = OUTCOME_DONE;
     if (!written) {
-        code = outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+        code = outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
     }
     free(d->text);
     return code;

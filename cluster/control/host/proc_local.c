@@ -253,8 +253,8 @@ static int await_exec(int report, const char *name, const char *log, const char 
         return outcome_error(OUTCOME_UNREACHABLE, NULL, "cannot run the program of %s: %s", name,
                              strerror(f.error));
     }
-    return outcome_error(OUTCOME_EXISTS, NULL, "cannot write the file of %s, %s: %s", name,
-                         f.step == STEP_LOG ? log : pid_path, strerror(f.error));
+    return outcome_errno(OUTCOME_EXISTS, f.error, "cannot write the file of %s, %s", name,
+                         f.step == STEP_LOG ? log : pid_path);
 }
 
 int proc_local_spawn(const struct cluster *c, const struct proc_local_daemon *d)

@@ -56,7 +56,7 @@ static int save(const struct cluster *c, const char *name, const char *bytes, si
     TRY(workdir_make_folder(dirname(folder)));
 
     if (!write_plainly(path, bytes, length)) {
-        return outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", path, strerror(errno));
+        return outcome_errno(OUTCOME_EXISTS, errno, "cannot write %s", path);
     }
     return OUTCOME_DONE;
 }

@@ -19,7 +19,7 @@ int unfinished_write(const struct cluster *c, const char *kind, uint64_t key, co
 
     int code = OUTCOME_DONE;
     if (workdir_write(path, note, strlen(note)) != ERR_OK) {
-        code = outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+        code = outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
     }
     free(note);
     return code;

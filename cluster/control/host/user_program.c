@@ -313,8 +313,7 @@ int user_program_start(const struct user_program_spec *spec, struct user_program
 {
     const int log = open(spec->log, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600);
     if (log < 0) {
-        return outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", spec->log,
-                             strerror(errno));
+        return outcome_errno(OUTCOME_EXISTS, errno, "cannot write %s", spec->log);
     }
     owner_inherit(spec->log);
 

@@ -41,7 +41,7 @@ static int save(const char *path, char *text)
 {
     int code = OUTCOME_DONE;
     if (workdir_write(path, text, strlen(text)) != ERR_OK) {
-        code = outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+        code = outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
     }
 
     free(text);
@@ -57,7 +57,7 @@ static int lock_folder(const struct workdir *h, const struct topology *site, int
 
     *ret_lock = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (*ret_lock < 0) {
-        return outcome_error(OUTCOME_IO, NULL, "cannot open %s: %s", path, strerror(errno));
+        return outcome_errno(OUTCOME_IO, errno, "cannot open %s", path);
     }
 
     (void)flock(*ret_lock, LOCK_EX); /* a file system without locks still serves a single study */

@@ -94,7 +94,7 @@ static int take_lock(struct run *r)
     workdir_path(&r->cluster, path, sizeof path, "run.lock");
     r->lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (r->lock < 0) {
-        return outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", path, strerror(errno));
+        return outcome_errno(OUTCOME_EXISTS, errno, "cannot write %s", path);
     }
 
     owner_inherit(path);
@@ -393,7 +393,7 @@ static int judge(struct run *r, json_t **ret_verdict)
                         json_integer((tick_now_us() - r->began_us) / 1000));
     snprintf(path, sizeof path, "%s/verdict.json", r->folder);
     if (!json_text_save(*ret_verdict, path)) {
-        return outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+        return outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
     }
 
     TRY(scenario_phases_keep(&r->phases, r->folder));

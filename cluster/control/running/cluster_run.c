@@ -495,7 +495,7 @@ static int prepare(const struct cluster_run_options *options, struct cluster *c,
 
     workdir_path(c, path, sizeof path, "topology.yaml");
     if (workdir_write(path, source->text, source->length) != ERR_OK) {
-        return outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", path, strerror(errno));
+        return outcome_errno(OUTCOME_EXISTS, errno, "cannot write %s", path);
     }
     workdir_path(c, path, sizeof path, "keys");
     enum err err = curve_keys_make(path, &c->topology); /* it prints the file and the cause */

@@ -256,7 +256,7 @@ static int commit(struct rebuild *r, const struct raft_image *image)
     if (r->committed) {
         return OUTCOME_DONE;
     }
-    const int code = outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+    const int code = outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
 
     /* If only the sync of the folder has failed, the nodes will find the new file. */
     struct raft_image stored = {.snapshot = NULL};

@@ -58,7 +58,7 @@ const char *scenario_needs_lack(const struct scenario *s, const struct topology 
 /* Whether the scenario needs a majority without one of the nodes. A site of two servers then gets a
  * third voter for the run (topology_change.witness). */
 bool scenario_needs_witness(const struct scenario *s);
-/* Whether the site is two servers that each serve alone. One may then fail without `lose_quorum`. */
+/* Whether the site is two servers that each serve alone. One may fail without `lose_quorum`. */
 bool scenario_needs_one_of_two(const struct topology *t);
 
 #endif

@@ -28,8 +28,10 @@ static int refuse(enum outcome code, const char *path)
     if (errno == EEXIST) {
         return outcome_error(OUTCOME_EXISTS, IMPORT_FILES_ANOTHER, "%s is there already", path);
     }
-    return outcome_error(code, code == OUTCOME_EXISTS ? IMPORT_FILES_ANOTHER : NULL,
-                         "cannot write %s: %s", path, strerror(errno));
+    if (code != OUTCOME_EXISTS) {
+        return outcome_errno(code, errno, "cannot write %s", path);
+    }
+    return outcome_error(code, IMPORT_FILES_ANOTHER, "cannot write %s: %s", path, strerror(errno));
 }
 
 static int check_absent(const char *path)

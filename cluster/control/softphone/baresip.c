@@ -183,8 +183,7 @@ static int write_folder(const struct phone *p, const char *folder)
         free(text);
 
         if (err != ERR_OK) {
-            return outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", paths[i],
-                                 strerror(cause));
+            return outcome_errno(OUTCOME_IO, cause, "cannot write %s", paths[i]);
         }
         owner_inherit(paths[i]);
     }
@@ -230,8 +229,7 @@ static int print_archive(const struct phone *p)
 
     int code = OUTCOME_DONE;
     if (!written) {
-        code = outcome_error(OUTCOME_IO, NULL, "cannot print the archive: %s",
-                             strerror(archive_errno(tar)));
+        code = outcome_errno(OUTCOME_IO, archive_errno(tar), "cannot print the archive");
     }
     archive_write_free(tar);
     return code;

@@ -17,7 +17,7 @@
 
 static int failed(const char *verb, const char *path)
 {
-    return outcome_error(OUTCOME_IO, NULL, "cannot %s %s: %s", verb, path, strerror(errno));
+    return outcome_errno(OUTCOME_IO, errno, "cannot %s %s", verb, path);
 }
 
 static bool exists(const char *path)

@@ -129,7 +129,7 @@ static int read_node(struct reading *r, struct proc_id id)
     TRY(state_copy_take(r->cluster, id, files, copy));
     snprintf(folder, sizeof folder, "%s/" FOLDER, copy);
     if (raft_install_resume(folder) != ERR_OK) {
-        return outcome_error(OUTCOME_EXISTS, NULL, "cannot write in %s: %s", copy, strerror(errno));
+        return outcome_errno(OUTCOME_EXISTS, errno, "cannot write in %s", copy);
     }
 
     const bool has_vote = raft_disk_has_vote(folder);

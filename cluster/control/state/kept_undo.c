@@ -48,7 +48,7 @@ int kept_undo_prepare(const struct kept_edit *edit, const char *kept_text, const
     char path[WORKDIR_PATH_MAX];
     workdir_path(c, path, sizeof path, "before-%016" PRIx64 ".yaml", c->topology.hash);
     if (workdir_write(path, kept_text, strlen(kept_text)) != ERR_OK) {
-        return outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+        return outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
     }
 
     const json_t *voters = kept_changes_names(changes, "voters", "added");

@@ -25,9 +25,8 @@ void outcome_capture(char *ret, size_t size)
     kept.size = size;
 }
 
-/* Print a message of any length on stderr, wrapped to the terminal. Returns whether it reports a
- * full disk; errno would not tell, because it may be that of an earlier call. */
-__attribute__((format(printf, 2, 0))) static bool put_line(const char *before, const char *format,
+/* Print a message of any length on stderr, wrapped to the terminal. */
+__attribute__((format(printf, 2, 0))) static void put_line(const char *before, const char *format,
                                                            va_list args)
 {
     char *text = NULL;
@@ -37,10 +36,8 @@ __attribute__((format(printf, 2, 0))) static bool put_line(const char *before, c
     vfprintf(out, format, args);
     memory_end(out);
 
-    const bool full = strstr(text, strerror(ENOSPC)) != NULL;
     wrap_line(stderr, text);
     free(text);
-    return full;
 }
 
 int outcome_error(enum outcome code, const char *next, const char *format, ...)
@@ -54,14 +51,26 @@ int outcome_error(enum outcome code, const char *next, const char *format, ...)
     }
 
     fflush(stdout);
-    if (put_line("rehome: ", format, args) && next == NULL) {
-        next = OUTCOME_MAKE_ROOM;
-    }
+    put_line("rehome: ", format, args);
     if (next != NULL) {
         char typed[ADVICE_MAX];
         fprintf(stderr, "  next:  %s\n", advice_typed(next, typed));
     }
     va_end(args);
+    return (int)code;
+}
+
+int outcome_errno(enum outcome code, int error, const char *format, ...)
+{
+    char *text = NULL;
+    va_list args;
+    va_start(args, format);
+    memory_need(vasprintf(&text, format, args) >= 0);
+    va_end(args);
+
+    const char *next = error == ENOSPC ? OUTCOME_MAKE_ROOM : NULL;
+    (void)outcome_error(code, next, "%s: %s", text, strerror(error));
+    free(text);
     return (int)code;
 }
 
@@ -76,7 +85,7 @@ void outcome_progress(const char *format, ...)
 {
     va_list args;
     va_start(args, format);
-    (void)put_line("", format, args);
+    put_line("", format, args);
     va_end(args);
 }
 

@@ -35,9 +35,12 @@ enum outcome { OUTCOME_MAP(OUTCOME_ENUM) };
 
 #define OUTCOME_MAKE_ROOM "make room on that disk, and repeat the command"
 
-/* Print "rehome: MESSAGE", then "  next:  NEXT". If `next` is NULL, only a full disk gets advice.
- * Returns `code`. */
+/* Print "rehome: MESSAGE", then "  next:  NEXT" unless that is NULL. Returns `code`. */
 int outcome_error(enum outcome code, const char *next, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+/* The same for a system call that failed with the errno `error`, whose text is appended. A full
+ * disk gets advice. */
+int outcome_errno(enum outcome code, int error, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* Return if the code is OUTCOME_DONE; otherwise exit with it, the error having been printed
  * already. For commands that have nothing to clean up. */

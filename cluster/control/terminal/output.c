@@ -44,7 +44,7 @@ static void check_at_exit(void)
     if (why == 0) {
         _exit(outcome_error(OUTCOME_IO, NULL, "cannot write to standard output"));
     }
-    _exit(outcome_error(OUTCOME_IO, NULL, "cannot write to standard output: %s", strerror(why)));
+    _exit(outcome_errno(OUTCOME_IO, why, "cannot write to standard output"));
 }
 
 void output_begin(void)

@@ -84,8 +84,7 @@ int judge_copy(const char *from, const char *to)
         return OUTCOME_DONE;
     }
 
-    const int code =
-        outcome_error(OUTCOME_IO, NULL, "cannot copy %s to %s: %s", from, to, strerror(errno));
+    const int code = outcome_errno(OUTCOME_IO, errno, "cannot copy %s to %s", from, to);
     if (plain) {
         (void)unlink(draft);
     }
@@ -360,8 +359,7 @@ int judge_ledger(const struct cluster *c, int64_t until_us, json_t **ret_ledger)
 
     workdir_path(c, folder, sizeof folder, "ledger.XXXXXX");
     if (mkdtemp(folder) == NULL) {
-        return outcome_error(OUTCOME_IO, NULL, "cannot write in %s: %s", c->folder,
-                             strerror(errno));
+        return outcome_errno(OUTCOME_IO, errno, "cannot write in %s", c->folder);
     }
 
     struct runfile *runfile = NULL;

@@ -73,7 +73,7 @@ int overview_write(const char *path, const char *site, const struct overview_row
     bool written = workdir_write(path, text, length) == ERR_OK;
     free(text);
     if (!written) {
-        return outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+        return outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
     }
     return OUTCOME_DONE;
 }

@@ -38,7 +38,7 @@ static const char *after(const char *line, const char *key)
     return at != NULL ? at + strlen(key) : NULL;
 }
 
-/* The quoted explanation in a line that may be fatal, or NULL. The journal's lines have no level. */
+/* The quoted explanation in a line that may be fatal, or NULL. Journal lines have no level. */
 static const char *explanation_of(const char *line)
 {
     const char *level = after(line, " level=");

@@ -22,7 +22,7 @@ static int write_topology(const char *path, const struct topology *t)
         topology_text_write(f, t);
     }
     if (f == NULL || fclose(f) != 0) {
-        return outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+        return outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
     }
     return OUTCOME_DONE;
 }
@@ -52,7 +52,7 @@ int sim_run_keep(const char *folder, const struct history *h,
 
     snprintf(run, sizeof run, "%.*s/" RUNFILE_NAME, WORKDIR_PATH_MAX - 16, folder);
     if (unlink(run) != 0 && errno != ENOENT) {
-        return outcome_error(OUTCOME_IO, NULL, "cannot replace %s: %s", run, strerror(errno));
+        return outcome_errno(OUTCOME_IO, errno, "cannot replace %s", run);
     }
 
     snprintf(path, sizeof path, "%.*s/topology.yaml", WORKDIR_PATH_MAX - 16, folder);

@@ -374,7 +374,7 @@ int trim_cluster(const struct cluster *c)
     workdir_path(c, path, sizeof path, LOCK_FILE);
     const int lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (lock < 0 || flock(lock, LOCK_EX) != 0) {
-        code = outcome_error(OUTCOME_IO, NULL, "cannot lock %s: %s", path, strerror(errno));
+        code = outcome_errno(OUTCOME_IO, errno, "cannot lock %s", path);
     } else {
         owner_inherit(path);
         code = trim_locked(c, &b);

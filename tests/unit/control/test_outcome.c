@@ -1,7 +1,10 @@
 #include "cluster/control/terminal/outcome.h"
 #include "tests/unit/unit.h"
 
+#include <errno.h>
+#include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 TEST(test_outcome__each_reason_maps_to_its_exit_code)
 {
@@ -40,4 +43,28 @@ TEST(test_outcome__the_exit_code_of_every_reason_has_a_description)
     }
 
     assert_null(outcome_meaning(2));
+}
+
+static bool advises_room(int error, const char *path)
+{
+    char text[256] = "";
+    FILE *caught = tmpfile();
+    const int saved = dup(STDERR_FILENO);
+    assert_true(caught != NULL && saved >= 0);
+
+    dup2(fileno(caught), STDERR_FILENO);
+    (void)outcome_errno(OUTCOME_IO, error, "cannot write %s", path);
+    dup2(saved, STDERR_FILENO);
+    close(saved);
+
+    assert_true(pread(fileno(caught), text, sizeof text - 1, 0) > 0);
+    fclose(caught);
+    assert_non_null(strstr(text, strerror(error)));
+    return strstr(text, OUTCOME_MAKE_ROOM) != NULL;
+}
+
+TEST(test_outcome__a_full_disk_is_known_by_its_errno_and_not_by_its_words)
+{
+    assert_true(advises_room(ENOSPC, "file"));
+    assert_false(advises_room(EACCES, strerror(ENOSPC)));
 }
