@@ -355,6 +355,28 @@ static json_t *faults_json(const struct judged *j)
     return list;
 }
 
+static json_t *if_known(int64_t value)
+{
+    return value >= 0 ? json_integer(value) : json_null();
+}
+
+static json_t *replication_json(const struct judged *j)
+{
+    const struct topology *t = j->run.history.topology;
+    const struct replication_sum *r = &j->figures.replicated;
+    json_t *lag = json_array();
+    PROC_SET_EACH (id, design_kind(t, PROC_NODE)) {
+        json_array_append_new(lag, json_pack("{s:s, s:o}", "name", topology_name(t, id), "lag_max",
+                                             if_known(r->lag[id.v])));
+    }
+
+    return json_pack("{s:I, s:o, s:o, s:o, s:o, s:o, s:o}", "commits", (json_int_t)r->commits,
+                     "commit_mean_us", if_known(r->commit_mean), "commit_p50_us",
+                     if_known(r->commit_p50), "commit_p99_us", if_known(r->commit_p99),
+                     "commit_max_us", if_known(r->commit_max), "lag_max", if_known(r->lag_max),
+                     "nodes", lag);
+}
+
 static json_t *devices_json(const struct judged *j)
 {
     const struct timings *t = &j->timings;
@@ -431,6 +453,7 @@ json_t *judged_json(const struct judged *j, const char *run, const char *report)
     json_object_set_new(o, "span", span_json(&j->run));
     json_object_set_new(o, "clock_margin_us", json_integer(j->figures.clock_margin_us));
     json_object_set_new(o, "timings", timings_json(&j->timings));
+    json_object_set_new(o, "replication", replication_json(j));
     json_object_set_new(o, "devices", devices_json(j));
     json_object_set_new(o, "agents", agents_json(&j->figures.effects));
     json_object_set_new(o, "calls", calls_json(&j->figures));

@@ -22,6 +22,7 @@ rehome_library(base FLOOR 0
         name.c
         nearest.c
         number.c
+        raft_timers.c
         roster.c
         time.c
         timer_keys.c

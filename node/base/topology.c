@@ -3,6 +3,7 @@
 #include "node/base/directory.h"
 #include "node/base/minmax.h"
 #include "node/base/number.h"
+#include "node/base/raft_timers.h"
 #include "node/base/timeouts.h"
 
 #include <string.h>
@@ -214,7 +215,7 @@ uint32_t topology_gateway_moves(const struct topology *t)
 
 struct duration topology_register_wait(const struct topology_timers *timers)
 {
-    const int64_t elections_us = REGISTER_ELECTIONS * timers->raft_election.us;
+    const int64_t elections_us = REGISTER_ELECTIONS * raft_timers_unit(timers).us;
     return (struct duration){.us = max(elections_us, duration_ms(REGISTER_WAIT_MS).us)};
 }
 

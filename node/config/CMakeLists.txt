@@ -10,6 +10,7 @@ rehome_library(config FLOOR 5
         topology_lists.c
         topology_names.c
         topology_places.c
+        topology_raft.c
         topology_raw.c
         topology_rows.c
         topology_scale.c

@@ -3,11 +3,11 @@
 #include "node/base/name.h"
 #include "node/base/nearest.h"
 #include "node/base/number.h"
+#include "node/config/topology_raft.h"
 #include "node/config/topology_timers.h"
 
 #include <string.h>
 
-#define LOG_ENTRIES_MAX    100000
 #define MONITORS_PER_S_MAX 100000
 #define HINT_LEN           160
 
@@ -360,16 +360,6 @@ static void check_desktop_servers(struct check *c)
     }
 }
 
-static void check_raft(struct check *c)
-{
-    const struct topology_raft *r = c->raw->raft;
-    if (r != NULL && (r->snapshot_every > LOG_ENTRIES_MAX || r->snapshot_keeps > LOG_ENTRIES_MAX)) {
-        COMPLAIN(c, AT(c, "raft"), "write a smaller number",
-                 "the log is held in memory: snapshot_every and snapshot_keeps are at most %d",
-                 LOG_ENTRIES_MAX);
-    }
-}
-
 bool topology_check_all(struct yaml_file *f, const struct raw_topology *raw)
 {
     struct check c = {.f = f, .raw = raw};
@@ -385,7 +375,7 @@ bool topology_check_all(struct yaml_file *f, const struct raw_topology *raw)
     check_monitors(&c);
     check_desktop_servers(&c);
     topology_timers_check(f, raw);
-    check_raft(&c);
+    topology_raft_check(f, raw);
     return fits;
 }
 

@@ -12,6 +12,7 @@
 #include "node/config/topology_lists.h"
 #include "node/config/topology_names.h"
 #include "node/config/topology_places.h"
+#include "node/config/topology_raft.h"
 #include "node/config/topology_raw.h"
 #include "node/config/topology_scale.h"
 #include "node/config/topology_timers.h"
@@ -221,6 +222,11 @@ static void build_timers(const struct raw_topology *raw, struct topology *t)
     if (raw->profile == RAW_LAB) {
         timers->phone_monitors_per_s = max(timers->phone_monitors_per_s, 2 * t->agents_n);
     }
+    if (raw->raft != NULL) {
+        topology_raft_apply(raw->raft, t);
+    }
+
+    t->has_srnd_timers = raw->srnd_timers != NULL;
     if (raw->profile == RAW_SRND && raw->srnd_timers != NULL) {
         topology_timers_apply(raw->srnd_timers, timers);
     }
@@ -273,9 +279,6 @@ static void build_settings(const struct raw_topology *raw, struct topology *t)
     }
     t->policies.pg_counts_once =
         raw->policies.pg_counts_once != NULL && *raw->policies.pg_counts_once;
-    if (raw->raft != NULL) {
-        t->raft = *raw->raft;
-    }
 
     build_timers(raw, t);
 }

@@ -209,8 +209,16 @@ static const cyaml_schema_field_t monitors_fields[] = {
     UINT("phones_per_s", raw_monitors, phones_per_s, MAYBE), CYAML_FIELD_END};
 
 static const cyaml_schema_field_t raft_fields[] = {
-    UINT("snapshot_every", topology_raft, snapshot_every, MAYBE),
-    UINT("snapshot_keeps", topology_raft, snapshot_keeps, MAYBE), CYAML_FIELD_END};
+    TEXT("election_timeout", raw_raft, election_timeout, 0, RAW_WORD_LEN - 1),
+    TEXT("election_spread", raw_raft, election_spread, 0, RAW_WORD_LEN - 1),
+    TEXT("heartbeat", raw_raft, heartbeat, 0, RAW_WORD_LEN - 1),
+    CYAML_FIELD_BOOL_PTR("pre_vote", CYAML_FLAG_POINTER | MAYBE, struct raw_raft, pre_vote),
+    CYAML_FIELD_BOOL_PTR("fast_failover", CYAML_FLAG_POINTER | MAYBE, struct raw_raft,
+                         fast_failover),
+    CYAML_FIELD_UINT_PTR("voters", CYAML_FLAG_POINTER | MAYBE, struct raw_raft, voters),
+    UINT("snapshot_every", raw_raft, snapshot_every, MAYBE),
+    UINT("snapshot_keeps", raw_raft, snapshot_keeps, MAYBE),
+    CYAML_FIELD_END};
 
 #define TIMER(key, ...) TEXT(#key, raw_timers, texts[TIMER_KEY_##key], 0, RAW_WORD_LEN - 1),
 static const cyaml_schema_field_t timers_fields[] = {TIMER_KEYS_MAP(TIMER, TIMER) CYAML_FIELD_END};

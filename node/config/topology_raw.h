@@ -166,6 +166,13 @@ struct raw_monitors {
     uint32_t phones_per_s;
 };
 
+struct raw_raft {
+    char *election_timeout, *election_spread, *heartbeat; /* NULL: the default */
+    bool *pre_vote, *fast_failover;                       /* NULL means true */
+    uint32_t *voters;
+    uint32_t snapshot_every, snapshot_keeps;
+};
+
 struct raw_timers {
     char *texts[TIMER_KEYS]; /* NULL: the value of the profile */
 };
@@ -216,7 +223,7 @@ struct raw_topology {
     /* NULL if not given. The canonical text then omits them, so they do not affect the topology's
      * hash, which processes compare when they connect. */
     struct raw_monitors *monitors;
-    struct topology_raft *raft;
+    struct raw_raft *raft;
     struct raw_timers *srnd_timers;
     struct raw_cti_server *cti_server;
     char *devices; /* the name of a CSV file, or its text (topology_csv.h) */

@@ -178,7 +178,18 @@
     X("srnd_timers", "sign_ins_per_s", "that one desktop server accepts (default: 40)")            \
     X("srnd_timers", "login_retry", "between the tries of `login: retry` (default: 60s)")          \
     X("srnd_timers", "login_tries", "how many tries it makes (default: 3)")                        \
-    X("", "raft", "how the log of Raft is compacted (docs/reference/raft.md)")                     \
+    X("", "raft", "the settings of Raft, in every profile (docs/reference/raft.md)")               \
+    X("raft", "election_timeout",                                                                  \
+      "the least time that a follower waits for its leader (default: 150ms; 3s in `slow`)")        \
+    X("raft", "election_spread",                                                                   \
+      "a random time up to this is added (default: `election_timeout`)")                           \
+    X("raft", "heartbeat",                                                                         \
+      "between an idle leader's messages (default: 30ms, 600ms in `slow`, but at most a fifth "    \
+      "of `election_timeout`)")                                                                    \
+    X("raft", "pre_vote", "with `false` a candidate raises its term without asking first")         \
+    X("raft", "fast_failover",                                                                     \
+      "with `false` followers wait for their timeout even if the leader's connection closes")      \
+    X("raft", "voters", "how many nodes may vote, up to 7 (default: 5)")                           \
     X("raft", "snapshot_every",                                                                    \
       "entries between two snapshots, unless they fill 2 MiB first (default: 1024)")               \
     X("raft", "snapshot_keeps",                                                                    \

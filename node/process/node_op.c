@@ -179,6 +179,11 @@ static void status(struct node *n, struct proc_id peer, uint64_t id)
     s.standbys = members.standbys;
     s.followers_n = replica_progress_list(r, s.followers);
 
+    /* A row, because an older command would reject a new field. */
+    ASSERT(s.followers_n < MAX_op_follower);
+    s.followers[s.followers_n++] =
+        (struct msg_op_follower){.node = n->config.self, .match = replica_stored(r)};
+
     for (uint32_t v = 1; v <= s.devices; v++) {
         s.registered += proc_id_some(registry_owner(&n->registry, (struct device_id){v}));
     }

@@ -87,7 +87,7 @@ enum err replica_init(struct replica *r, const struct replica_config *config)
     raft_set_election_timeout(&r->raft, election);
     raft_set_heartbeat_timeout(&r->raft, (unsigned)duration_to_ms(timers->raft_heartbeat));
     raft_set_install_snapshot_timeout(&r->raft, election * REPLICA_INSTALL_ELECTIONS);
-    raft_set_pre_vote(&r->raft, true);
+    raft_set_pre_vote(&r->raft, !config->topology->raft.no_pre_vote);
 
     const struct topology_raft *log = &config->topology->raft;
     const uint32_t every = log->snapshot_every != 0 ? log->snapshot_every : TOPOLOGY_SNAPSHOT_EVERY;
@@ -339,6 +339,9 @@ static uint32_t rank_without(const struct replica *r, struct proc_id leader)
 
 void replica_peer_lost(struct replica *r, struct instant now, struct proc_id peer)
 {
+    if (r->config.topology->raft.no_fast_failover) {
+        return;
+    }
     if (!r->running || raft_state(&r->raft) != RAFT_FOLLOWER || !proc_id_some(peer) ||
         !proc_id_eq(replica_leader(r), peer) || replica_members_own(r) != MEMBERSHIP_VOTER) {
         return;

@@ -8,7 +8,8 @@
 
 #define KNOWN_VERSION 2201
 
-_Static_assert(MAX_op_follower >= NODES_MAX - 1, "every follower has a row");
+_Static_assert(MAX_op_follower >= NODES_MAX,
+               "every follower has a row, and so has the node itself");
 
 /* libraft has no getter for a follower's replication mode (probe, pipeline, snapshot) or its
  * next index. In KNOWN_VERSION they are the first fields of a private struct of this size. We only
@@ -32,7 +33,7 @@ static enum progress progress_at(const struct replica *r, unsigned i)
 uint32_t replica_progress_list(const struct replica *r, struct msg_op_follower ret[MAX_op_follower])
 {
     uint32_t n = 0;
-    for (unsigned i = 0; r->running && i < r->raft.configuration.n && n < MAX_op_follower; i++) {
+    for (unsigned i = 0; r->running && i < r->raft.configuration.n && n < NODES_MAX - 1; i++) {
         const struct raft_server *s = &r->raft.configuration.servers[i];
         raft_index match = 0;
         if (s->id != r->raft.id && s->id <= PROCS_MAX && s->role != RAFT_SPARE &&

@@ -2,6 +2,7 @@
 
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
+#include "node/base/rand.h"
 #include "node/base/valid.h"
 #include "node/replica/replica_era.h"
 #include "node/replica/replica_members.h"
@@ -61,6 +62,26 @@ uint64_t replica_seam_last_term(const struct replica *r)
         return trail->snapshot.term;
     }
     return trail->records[(trail->back + trail->size - 1) % trail->size].term;
+}
+
+/* libraft always adds up to one election timeout at random. For another spread, replace each
+ * timeout that it has drawn. It draws nothing else, so a change of its random state shows one. */
+static void spread_timeout(struct replica *r)
+{
+    struct raft *raft = &r->raft;
+    const int64_t spread_ms = duration_to_ms(r->config.topology->timers.raft_spread);
+    if (spread_ms == raft->election_timeout || r->drawn == raft->random) {
+        return;
+    }
+    r->drawn = raft->random;
+
+    struct rand_state rand = {raft->random};
+    const unsigned timeout = raft->election_timeout + (unsigned)rand_between(&rand, 0, spread_ms);
+    if (raft->state == RAFT_FOLLOWER) {
+        raft->follower_state.randomized_election_timeout = timeout;
+    } else if (raft->state == RAFT_CANDIDATE) {
+        raft->candidate_state.randomized_election_timeout = timeout;
+    }
 }
 
 /* Hand a message to libraft. The wrappers that libraft calls meanwhile read the fields set here. */
@@ -457,8 +478,12 @@ static int seam_set_term(struct raft_io *io, raft_term term)
     }
 
     /* Setting the timeout makes a follower draw a new random one. Otherwise it would keep the long
-     * timeout with which it just lost the election. */
+     * timeout with which it just lost the election. The call must not see the heartbeat: for the
+     * sake of dqlite's tests, libraft 0.22.1 triples both times if they are 150 and 15 ms. */
+    const unsigned heartbeat = r->raft.heartbeat_timeout;
+    raft_set_heartbeat_timeout(&r->raft, 0);
     raft_set_election_timeout(&r->raft, r->raft.election_timeout);
+    raft_set_heartbeat_timeout(&r->raft, heartbeat);
 
     r->kept_term = term;
     return record_disk_result(r, r->io_set_term(io, term), log_unchanged(r));
@@ -511,6 +536,8 @@ static void extend_contact_window(struct replica *r)
 static void seam_tick(struct raft_io *io)
 {
     struct replica *r = replica_of(io);
+    spread_timeout(r);
+
     /* Start the election timer at the first tick: no message is received while the disk loads. */
     if (!r->ticked) {
         r->ticked = true;
@@ -530,6 +557,7 @@ static void seam_tick(struct raft_io *io)
     }
 
     r->io_tick(io);
+    spread_timeout(r);
 }
 
 /* libraft looks at its election timer only once per heartbeat. A tick that is due is left to the
@@ -540,6 +568,7 @@ struct instant replica_seam_timer(struct replica *r, struct instant now)
         return INSTANT_NEVER;
     }
 
+    spread_timeout(r);
     const uint64_t now_ms = r->config.io->time(r->config.io);
     const uint64_t expires_ms = raft_timeout(&r->raft);
     if (max(now_ms, expires_ms) >= r->ticked_at + r->raft.heartbeat_timeout) {

@@ -2,6 +2,7 @@
 
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
+#include "node/base/raft_timers.h"
 
 /* At its start a device waits for the first member of its group: for this many election timeouts,
  * and at least START_GRACE_MS. */
@@ -167,7 +168,7 @@ static void ask_next(struct station *s, struct station_env *env, struct instant 
 
 static int64_t start_grace_ms(const struct station_env *env)
 {
-    const int64_t election_ms = duration_to_ms(env->topology->timers.raft_election);
+    const int64_t election_ms = duration_to_ms(raft_timers_unit(&env->topology->timers));
     return max(START_ELECTIONS * election_ms, START_GRACE_MS);
 }
 

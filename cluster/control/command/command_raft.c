@@ -50,8 +50,8 @@ static void raft_table(const struct view *s)
 {
     const struct topology *t = &s->cluster.topology;
     struct table *table =
-        TABLE_OF(COLUMN_NODE, COLUMN_STATE, COLUMN_TERM, COLUMN_COMMIT, COLUMN_APPLIED,
-                 COLUMN_TRAILS, COLUMN_SNAPSHOT, COLUMN_LEASE, COLUMN_HASH);
+        TABLE_OF(COLUMN_NODE, COLUMN_STATE, COLUMN_TERM, COLUMN_COMMIT, COLUMN_STORED,
+                 COLUMN_APPLIED, COLUMN_TRAILS, COLUMN_SNAPSHOT, COLUMN_LEASE, COLUMN_HASH);
 
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct cluster_status_proc *p = &s->cluster_status.procs[i];
@@ -66,11 +66,15 @@ static void raft_table(const struct view *s)
                    as == MEMBERSHIP_VOTER || p->state != CLUSTER_STATUS_UP ? raft_show_word(p)
                                                                            : membership_text(as));
 
-        const uint64_t numbers[] = {p->node.term, p->node.commit, p->node.applied,
-                                    raft_show_trails(&s->cluster_status, p), p->node.snapshot};
-        for (size_t k = 0; k < sizeof numbers / sizeof numbers[0]; k++) {
-            table_number(table, p->state == CLUSTER_STATUS_UP, numbers[k]);
-        }
+        const bool up = p->state == CLUSTER_STATUS_UP;
+        const bool known = up && !s->cluster_status.no_indexes;
+        const int64_t stored = raft_show_stored(&s->cluster_status, p);
+        table_number(table, up, p->node.term);
+        table_number(table, known, p->node.commit);
+        table_number(table, stored >= 0, (uint64_t)stored);
+        table_number(table, known, p->node.applied);
+        table_number(table, known, raft_show_trails(&s->cluster_status, p));
+        table_number(table, up, p->node.snapshot);
         table_cell(table, "%s", label_yes(p->node.lease));
 
         char hash[RAFT_SHOW_HASH_LEN];
@@ -97,7 +101,8 @@ static void members_table(const struct view *s)
         table_cell(table, "%s",
                    as == MEMBERSHIP_SPARE ? cluster_status_state_word(p->state)
                                           : raft_show_word(p));
-        table_number(table, f != NULL || s->cluster_status.leader.v == i + 1,
+        const bool leads = s->cluster_status.leader.v == i + 1;
+        table_number(table, (f != NULL || leads) && !s->cluster_status.no_indexes,
                      f != NULL ? f->match : p->node.last);
         table_cell(table, "%s", f != NULL ? progress_text((enum progress)f->progress) : "-");
     }

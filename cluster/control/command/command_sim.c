@@ -566,6 +566,10 @@ static void read_scenario(struct scenario_all *all, struct range *r)
         outcome_need(scenario_aim(all, r->ask.scenario, words.target, words.topology));
     }
     outcome_need(scenario_trigger(r->ask.scenario, words.trigger, &r->ask.trigger));
+    outcome_need(scenario_sim_warn(&(struct scenario_sim_options){.scenario = r->ask.scenario,
+                                                                  .topology = words.topology,
+                                                                  .profile = r->ask.profile,
+                                                                  .quiet = r->ask.quiet}));
 }
 
 const struct options_spec command_sim_spec = {

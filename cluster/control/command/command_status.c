@@ -111,8 +111,9 @@ static void nodes_table(const struct view *s, const struct cluster_status_homes 
         const char *role = standby ? membership_text(MEMBERSHIP_STANDBY) : raft_show_word(p);
         table_cell(table, "%s", up ? role : "-");
         table_number(table, up, p->node.term);
-        table_number(table, up, p->node.commit);
-        table_number(table, up, raft_show_trails(&s->cluster_status, p));
+        table_number(table, up && !s->cluster_status.no_indexes, p->node.commit);
+        table_number(table, up && !s->cluster_status.no_indexes,
+                     raft_show_trails(&s->cluster_status, p));
         table_cell(table, "%u", homes->by_node[i]);
         message_cell(table, s, faults, &t->procs[i], p);
     }

@@ -4,8 +4,8 @@
 
 #include "node/base/topology.h"
 
-/* The ratio of the topology's election timeout to that of the timer profile `lab`; at least 1. The
- * profile `slow`, for slow machines, has longer elections. */
+/* How many times longer elections take than in the profile `lab`; at least 1. The profile `slow`,
+ * for slow machines, keeps its factor if a site shortens them. */
 uint32_t slowdown_of(const struct topology *t);
 
 #endif

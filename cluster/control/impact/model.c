@@ -5,6 +5,7 @@
 #include "cluster/sim/sim_world.h"
 #include "node/base/ingress.h"
 #include "node/base/minmax.h"
+#include "node/base/raft_timers.h"
 
 #include <string.h>
 
@@ -167,7 +168,7 @@ static void start(struct model *m)
         }
     }
 
-    sim_world_run(m->world, START_ELECTIONS * t->timers.raft_election.us);
+    sim_world_run(m->world, START_ELECTIONS * raft_timers_unit(&t->timers).us);
     sim_world_start(m->world);
 
     /* Until a PG side is active, it refuses each desktop three times a second: millions of messages
@@ -190,7 +191,8 @@ const char *model_new(const struct topology *site, uint64_t seed, struct model *
 
     /* The nodes of an island need no Raft leader, so slow heartbeats do no harm. They save time:
      * heartbeats are most of the work in simulating a quiet site. */
-    t->timers.raft_heartbeat.us = t->timers.raft_election.us * 2 / 3;
+    t->timers.raft_heartbeat.us =
+        max(t->timers.raft_heartbeat.us, t->timers.raft_election.us * 2 / 3);
     t->timers.lease_renew.us = t->timers.lease_grant.us / 3;
 
     m->world = sim_world_new(&(struct sim_world_config){.topology = t,

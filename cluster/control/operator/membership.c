@@ -4,6 +4,7 @@
 #include "cluster/control/host/script.h"
 #include "cluster/control/host/slowdown.h"
 #include "cluster/control/terminal/tick.h"
+#include "node/base/raft_timers.h"
 
 #include <signal.h>
 
@@ -90,7 +91,8 @@ int membership_change(struct operator_client *o, const struct cluster *c,
             busy_us = tick_now_us();
         }
 
-        const bool sure = tick_now_us() - busy_us > DOUBT_ELECTIONS * t->timers.raft_election.us;
+        const bool sure =
+            tick_now_us() - busy_us > DOUBT_ELECTIONS * raft_timers_unit(&t->timers).us;
         if (sure || reason == REASON_FULL || reason == REASON_BAD_REQUEST ||
             (reason == REASON_NONE && has_noticed(s, change))) {
             break;

@@ -10,6 +10,8 @@
 
 const char *raft_show_word(const struct cluster_status_proc *p);
 uint64_t raft_show_trails(const struct cluster_status *s, const struct cluster_status_proc *p);
+/* The last index on the node's disk; -1: unknown, as for a node of a release before 1.2. */
+int64_t raft_show_stored(const struct cluster_status *s, const struct cluster_status_proc *p);
 /* The state's hash at the applied index; NULL: the recording has none for that index. */
 const char *raft_show_hash(const struct cluster_status *s, const struct cluster_status_proc *p,
                            char ret_hash[RAFT_SHOW_HASH_LEN]);

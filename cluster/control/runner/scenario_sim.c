@@ -5,6 +5,7 @@
 #include "cluster/control/running/cluster_run.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_needs.h"
+#include "cluster/control/site/topology_notes.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/control/verdict/judge.h"
@@ -474,12 +475,25 @@ static int play_actions(struct scenario_sim *s)
 /* The seeds record nothing for the Raft view: thousands are played, and nobody looks at them. */
 static struct sim_raft_options raft_options(const struct scenario *s)
 {
-    return (struct sim_raft_options){.trace_logs = s->raft_trace || !s->exact,
+    return (struct sim_raft_options){.trace_logs = s->raft_trace || !scenario_is_seed(s),
                                      .trace_messages = s->raft_trace,
                                      .latency = {max(scenario_entries_us(s->raft_latency), 0)},
                                      .batch = s->raft_batch,
                                      .counts_old_terms =
                                          s->raft_bug == SCENARIO_BUG_COUNTS_OLD_TERMS};
+}
+
+int scenario_sim_warn(const struct scenario_sim_options *options)
+{
+    struct scenario_sim *s = memory_new(1, sizeof *s);
+    s->options = options;
+
+    const int code = load(s);
+    if (code == OUTCOME_DONE && !options->quiet) {
+        topology_notes_settings(&s->cluster.topology, stderr);
+    }
+    scenario_sim_close(&s);
+    return code;
 }
 
 int scenario_sim_open(const struct scenario_sim_options *options, struct scenario_sim **ret)

@@ -41,6 +41,10 @@ struct scenario_sim_options {
 MUST_CHECK int scenario_sim_run(const struct scenario_sim_options *options,
                                 struct sim_outcome *ret_outcome, json_t **ret_verdict);
 
+/* Warn of the topology's unwise settings; call it once for any number of runs. Prints the error if
+ * the topology cannot be loaded. */
+MUST_CHECK int scenario_sim_warn(const struct scenario_sim_options *options);
+
 /* -- The same in parts, for the classroom, which goes on between them. -- */
 
 struct scenario_sim;

@@ -13,6 +13,7 @@
 #include "node/base/number.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
+#include "node/base/raft_timers.h"
 #include "node/base/rand.h"
 
 #include <stdarg.h>
@@ -554,6 +555,9 @@ struct duration scenario_step_within(const struct scenario_step *step, const str
     if (step->step != SCENARIO_LOOK_ON && t->timers.fallback_watch.us > lab.fallback_watch.us) {
         within.us = within.us / 1000 * (t->timers.fallback_watch.us / 1000) /
                     (lab.fallback_watch.us / 1000) * 1000;
+    }
+    if (step->step != SCENARIO_LOOK_ON && within.us > 0) {
+        within.us += raft_timers_slack(&t->timers).us;
     }
 
     /* The simulator draws from the seed itself, so its numbers are not these. */

@@ -47,6 +47,7 @@ int scenario_virtual_run(const struct workdir *h, const struct scenario_run_opti
     if (o.topology != NULL && options->word != NULL) {
         TRY(scenario_suits_file(s, o.topology));
     }
+    TRY(scenario_sim_warn(&o));
     TRY(make_folder(h, s, o.seed, folder));
 
     tick_catch_interrupts();

@@ -13,6 +13,7 @@
 #include "cluster/control/running/cluster_down.h"
 #include "cluster/control/running/startup.h"
 #include "cluster/control/running/stopping.h"
+#include "cluster/control/site/topology_notes.h"
 #include "cluster/control/state/kept.h"
 #include "cluster/control/state/kept_undo.h"
 #include "cluster/control/terminal/advice.h"
@@ -605,6 +606,9 @@ int cluster_run_up(const struct workdir *h, const struct cluster_run_options *op
     struct source source = {.text = NULL};
     int64_t began_us = tick_now_us();
     int code = read_all(h, options, ret, &source);
+    if (code == OUTCOME_DONE && !options->quiet) {
+        topology_notes_settings(&ret->topology, stderr);
+    }
     if (code == OUTCOME_DONE) {
         tick_catch_interrupts();
         code = cluster_run_lock(h, &lock);

@@ -3,13 +3,18 @@
 #include "cluster/recording/json_text.h"
 #include "node/base/design.h"
 #include "node/base/ingress.h"
+#include "node/base/members.h"
 #include "node/base/memory.h"
 #include "node/base/plural.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
+#include <string.h>
 
 #define SENTENCE_LEN 512
+
+#define SHORT_TIMEOUT_MS    50 /* a busy machine delays a process or a synced write for so long */
+#define NARROW_SPREAD_PARTS 10
 
 /* Where the sentences go: to one of the two. */
 struct notes {
@@ -120,6 +125,86 @@ static void note_missing_vru_pg(const struct notes *notes, const struct topology
     }
 }
 
+static void note_raft_timers(const struct notes *notes, const struct topology_timers *t)
+{
+    const int64_t election_ms = duration_to_ms(t->raft_election);
+    const int64_t heartbeat_ms = duration_to_ms(t->raft_heartbeat);
+    const int64_t spread_ms = duration_to_ms(t->raft_spread);
+
+    if (election_ms < SHORT_TIMEOUT_MS) {
+        note(notes, "warning",
+             "raft.election_timeout is only %" PRId64 " ms, so a slow write or a busy machine can "
+             "depose the leader",
+             election_ms);
+    }
+
+    /* libraft skips a heartbeat that follows an entry, so two periods may pass without one. */
+    if (2 * heartbeat_ms > election_ms) {
+        note(notes, "warning",
+             "raft.heartbeat (%" PRId64 " ms) is more than half of the election timeout (%" PRId64
+             " ms), so a healthy leader may not last",
+             heartbeat_ms, election_ms);
+    }
+    if (spread_ms * NARROW_SPREAD_PARTS < election_ms) {
+        note(notes, "warning",
+             "raft.election_spread is only %" PRId64 " ms, so followers stand together and may "
+             "split the vote again and again",
+             spread_ms);
+    }
+}
+
+static void note_raft_votes(const struct notes *notes, const struct topology *t)
+{
+    const uint32_t voters = t->raft.voters;
+    const uint32_t nodes = members_count(design_kind(t, PROC_NODE));
+
+    /* The default is no mistake on a small site, even if the file spells it out. */
+    if (voters > nodes && voters != MEMBERS_VOTERS_DEFAULT) {
+        note(notes, "warning", "raft.voters is %u, but the site has only %u %s", voters, nodes,
+             plural_of(nodes, "node", "nodes"));
+    } else if (voters > 0 && voters % 2 == 0) {
+        note(notes, "warning", "raft.voters is even: %u voters survive no more losses than %u",
+             voters, voters - 1);
+    }
+
+    if (t->raft.no_pre_vote) {
+        note(notes, "warning",
+             "raft.pre_vote is off, so a node that was cut off can depose a healthy leader");
+    }
+}
+
+static void note_ignored(const struct notes *notes, const struct topology *t)
+{
+    bool delay = false;
+    bool monitor = false;
+    for (uint32_t i = 0; i < t->places_n; i++) {
+        delay = delay || t->places[i].srst_delay.us != 0;
+        monitor = monitor || t->places[i].connection_monitor.us != 0;
+    }
+
+    const struct {
+        const char *key;
+        bool given;
+    } all[] = {{"srnd_timers", t->has_srnd_timers},
+               {"srst_delay", delay},
+               {"connection_monitor", monitor}};
+
+    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
+        if (all[i].given && strcmp(t->timers.profile, "srnd") != 0) {
+            note(notes, "warning",
+                 "the profile %s ignores %s, which only `rehome impact` and the profile srnd use",
+                 t->timers.profile, all[i].key);
+        }
+    }
+}
+
+static void note_settings(const struct notes *notes, const struct topology *t)
+{
+    note_raft_timers(notes, &t->timers);
+    note_raft_votes(notes, t);
+    note_ignored(notes, t);
+}
+
 static void note_overload(const struct notes *notes, const struct topology *t)
 {
     note_few_agents(notes, t);
@@ -131,6 +216,12 @@ static void note_all(const struct notes *notes, const struct topology *t)
     note_idle_agents(notes, t);
     note_missing_vru_pg(notes, t);
     note_overload(notes, t);
+    note_settings(notes, t);
+}
+
+void topology_notes_settings(const struct topology *t, FILE *f)
+{
+    note_settings(&(struct notes){.file = f}, t);
 }
 
 void topology_notes_print(const struct topology *t, FILE *f)

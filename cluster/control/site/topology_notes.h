@@ -7,13 +7,15 @@
 #include <jansson.h>
 #include <stdio.h>
 
-/* Print a line for each: "warning: " if the traffic needs more agents or gateway channels than the
- * site has, and "note: " for a skill group whose agents get no calls. */
+/* Print a warning for each unwise setting of Raft, and for each that the profile ignores. */
+void topology_notes_settings(const struct topology *t, FILE *f);
+/* Print those, a warning if the traffic needs more agents or gateway channels than the site has,
+ * and a note for a skill group whose agents get no calls. */
 void topology_notes_print(const struct topology *t, FILE *f);
 
 /* The same sentences as a new array of strings, without their labels. */
 json_t *topology_notes_json(const struct topology *t);
-/* As topology_notes_json, but only the warnings. */
+/* As topology_notes_json, but only the warnings about the traffic. */
 json_t *topology_notes_warnings(const struct topology *t);
 
 #endif

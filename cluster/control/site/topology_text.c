@@ -6,6 +6,7 @@
 #include "node/base/guess.h"
 #include "node/base/name.h"
 #include "node/base/number.h"
+#include "node/base/raft_timers.h"
 #include "node/base/timer_keys.h"
 
 #include <inttypes.h>
@@ -344,13 +345,50 @@ static void write_places(FILE *f, const struct topology *t)
     free(used);
 }
 
-/* The timers that differ from those of the profile. */
-static void write_timers(FILE *f, const struct topology_timers *own)
+static void write_raft(FILE *f, const struct topology *t, const struct topology_timers *usual)
 {
+    const struct topology_timers *own = &t->timers;
+    const struct topology_raft *r = &t->raft;
+    const bool timed = own->raft_election.us != usual->raft_election.us ||
+                       own->raft_spread.us != usual->raft_spread.us ||
+                       own->raft_heartbeat.us != usual->raft_heartbeat.us;
+    const bool compacts = r->snapshot_every != 0 || r->snapshot_keeps != 0;
+    if (!timed && !compacts && !r->no_pre_vote && !r->no_fast_failover && r->voters == 0) {
+        return;
+    }
+
+    fputs("raft:\n", f);
+    if (timed) {
+        fprintf(f, "  election_timeout: %" PRId64 "ms\n", duration_to_ms(own->raft_election));
+        fprintf(f, "  election_spread: %" PRId64 "ms\n", duration_to_ms(own->raft_spread));
+        fprintf(f, "  heartbeat: %" PRId64 "ms\n", duration_to_ms(own->raft_heartbeat));
+    }
+    if (r->no_pre_vote) {
+        fputs("  pre_vote: false\n", f);
+    }
+    if (r->no_fast_failover) {
+        fputs("  fast_failover: false\n", f);
+    }
+    if (r->voters != 0) {
+        fprintf(f, "  voters: %u\n", r->voters);
+    }
+    if (compacts) {
+        fprintf(f, "  snapshot_every: %u\n  snapshot_keeps: %u\n", r->snapshot_every,
+                r->snapshot_keeps);
+    }
+}
+
+/* Raft's settings and the timers, as far as they differ from those of the profile. */
+static void write_timers(FILE *f, const struct topology *t)
+{
+    const struct topology_timers *own = &t->timers;
     struct topology_timers usual;
     if (topology_profile(own->profile, &usual) != ERR_OK) {
         return;
     }
+
+    write_raft(f, t, &usual);
+    raft_timers_set(&usual, own->raft_election, own->raft_spread);
 
     if (usual.point_monitors_per_s != own->point_monitors_per_s ||
         usual.phone_monitors_per_s != own->phone_monitors_per_s) {
@@ -437,11 +475,7 @@ void topology_text_write(FILE *f, const struct topology *t)
         fprintf(f, "networks:\n  visible: %s.0/24\n  private: %s.0/24\n", t->networks.visible_block,
                 t->networks.private_block);
     }
-    if (t->raft.snapshot_every != 0 || t->raft.snapshot_keeps != 0) {
-        fprintf(f, "raft:\n  snapshot_every: %u\n  snapshot_keeps: %u\n", t->raft.snapshot_every,
-                t->raft.snapshot_keeps);
-    }
-    write_timers(f, &t->timers);
+    write_timers(f, t);
     write_cti_server(f, t);
 }
 

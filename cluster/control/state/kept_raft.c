@@ -189,7 +189,7 @@ static int carry_registry(const struct kept_edit *edit, const struct raft_image 
     return OUTCOME_DONE;
 }
 
-static int carry(const struct kept_edit *edit, const struct kept_logs *logs, bool same_roster,
+static int carry(const struct kept_edit *edit, const struct kept_logs *logs, bool same_start,
                  json_t *changes, struct raft_image *ret)
 {
     const struct raft_image *stored = &logs->newest;
@@ -207,7 +207,7 @@ static int carry(const struct kept_edit *edit, const struct kept_logs *logs, boo
     if (problem != NULL) {
         return refuse_members(edit, members, problem);
     }
-    if (same_roster && members_eq(members, stored->members)) {
+    if (same_start && members_eq(members, stored->members)) {
         return OUTCOME_DONE;
     }
 
@@ -228,15 +228,19 @@ int kept_raft_carry(const struct kept_edit *edit, json_t *changes, struct raft_i
                     struct backup *ret_before)
 {
     const struct topology *kept = &edit->last->topology;
-    const bool same_roster = roster_hash(kept) == roster_hash(edit->topology);
-    if (same_roster && same_demands(kept, edit->topology)) {
+
+    /* A node that has lost its log begins with the topology's first members, unless there is a
+     * carried state. With another limit, those would differ from the ones in the other logs. */
+    const bool same_start = roster_hash(kept) == roster_hash(edit->topology) &&
+                            members_limit(kept) == members_limit(edit->topology);
+    if (same_start && same_demands(kept, edit->topology)) {
         return OUTCOME_DONE;
     }
 
     struct kept_logs *logs = NULL;
     TRY(kept_logs_read(edit->last, &logs));
 
-    int code = carry(edit, logs, same_roster, changes, ret_carried);
+    int code = carry(edit, logs, same_start, changes, ret_carried);
     if (code == OUTCOME_DONE && ret_carried->snapshot != NULL) {
         code = kept_backup_extract(edit->last, &logs->newest, ret_before);
     }

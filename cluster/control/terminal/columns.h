@@ -21,8 +21,9 @@
     X(COMMIT, "COMMIT>",                                                                           \
       "the index up to which the log can never be lost; in a recorded run, the highest "           \
       "that any node had applied")                                                                 \
+    X(STORED, "STORED>", "the index up to which this node has the log on its disk")                \
     X(APPLIED, "APPLIED>", "the index up to which this node's registry has applied the log")       \
-    X(TRAILS, "TRAILS>", "how many entries a node is behind the leader's commit index")            \
+    X(TRAILS, "TRAILS>", "how many of the leader's committed entries a node has not applied")      \
     X(SNAPSHOT, "SNAPSHOT>", "the last index that the node's newest snapshot holds; 0: none")      \
     X(MEMBER, "MEMBER", "the node's Raft membership: voter, standby or spare")                     \
     X(MATCH, "MATCH>", "the index up to which the leader knows that a follower stores its log")    \

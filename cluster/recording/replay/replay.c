@@ -75,6 +75,31 @@ static void apply_event(struct replay *r, const struct event *e)
 
 /* -- The cluster status. -- */
 
+/* The rows that a running node gives: its own, and as the leader those of its followers. */
+static void fill_logs(const struct site_state *site, struct proc_id proc,
+                      struct msg_op_node_status *n)
+{
+    const struct site_raft *own = &site->procs[proc.v].raft;
+    if (own->stored < 0) {
+        return;
+    }
+
+    n->last = max(n->last, (uint64_t)own->stored);
+    n->followers[n->followers_n++] =
+        (struct msg_op_follower){.node = proc, .match = (uint64_t)own->stored};
+    if (own->state != RAFT_STATE_LEADER || !site->logs_followers) {
+        return;
+    }
+
+    PROC_SET_EACH (id, design_kind(site->topology, PROC_NODE) & ~proc_set_of(proc)) {
+        const struct site_raft *theirs = &site->procs[id.v].raft;
+        if (members_of(site->members, id) != MEMBERSHIP_SPARE) {
+            n->followers[n->followers_n++] = (struct msg_op_follower){
+                .node = id, .progress = theirs->progress, .match = (uint64_t)theirs->confirmed};
+        }
+    }
+}
+
 static void fill_node(const struct replay *r, struct proc_id proc, struct msg_op_node_status *n)
 {
     const struct site_raft *raft = &r->site.procs[proc.v].raft;
@@ -83,6 +108,7 @@ static void fill_node(const struct replay *r, struct proc_id proc, struct msg_op
     n->raft = raft->state;
     n->term = (uint64_t)raft->term;
     n->commit = n->applied = n->last = (uint64_t)raft->applied;
+    fill_logs(&r->site, proc, n);
     n->snapshot = (uint64_t)raft->snapshot;
     n->voters = raft->members.voters;
     n->standbys = raft->members.standbys;
@@ -263,6 +289,16 @@ static void raise_commit(struct cluster_status *s, uint32_t procs_n)
     }
 }
 
+static bool has_indexes(const struct site_state *site)
+{
+    PROC_SET_EACH (id, design_kind(site->topology, PROC_NODE)) {
+        if (site->procs[id.v].raft.stored >= 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void replay_to(struct replay *r, int64_t at_us, struct cluster_status *ret_status)
 {
     const struct history *h = r->history;
@@ -275,8 +311,10 @@ void replay_to(struct replay *r, int64_t at_us, struct cluster_status *ret_statu
         apply_event(r, &h->events[r->next]);
     }
 
-    r->cluster_status = (struct cluster_status){
-        .recorded = true, .at_us = at_us, .wall_us = at_us + wall_offset(r->wall, at_us)};
+    r->cluster_status = (struct cluster_status){.recorded = true,
+                                                .no_indexes = !has_indexes(&r->site),
+                                                .at_us = at_us,
+                                                .wall_us = at_us + wall_offset(r->wall, at_us)};
     for (uint16_t v = 1; v <= r->topology->procs_n; v++) {
         struct cluster_status_proc *p = &r->cluster_status.procs[v - 1];
         p->state = state_of(r, (struct proc_id){v});

@@ -1,5 +1,6 @@
 #include "node/role/island/island.h"
 
+#include "node/base/raft_timers.h"
 #include "node/registry/registry_view.h"
 #include "node/role/island/restore.h"
 
@@ -32,7 +33,7 @@ void island_start(struct island *is, struct instant now, struct incarnation inca
     is->incarnation = incarnation;
 
     if (is->alone_at.us == INSTANT_NEVER.us) {
-        is->alone_at.us = now.us + START_ELECTIONS * is->topology->timers.raft_election.us;
+        is->alone_at.us = now.us + START_ELECTIONS * raft_timers_unit(&is->topology->timers).us;
     }
 }
 

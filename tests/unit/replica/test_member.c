@@ -23,6 +23,7 @@ static struct cluster *serving_patiently(void)
     struct cluster *c = cluster_new(3, PHONES);
     c->topology.timers.node_down_after = duration_ms(PATIENCE_MS);
     c->topology.timers.raft_election = duration_ms(3000);
+    c->topology.timers.raft_spread = duration_ms(3000);
     c->topology.timers.lease_grant = duration_ms(3000);
     cluster_start_all(c);
     assert_true(cluster_until(c, cluster_services_up, PATIENCE_MS));
