@@ -191,7 +191,9 @@ enum err runfile_open(const char *path, const struct topology *topology,
 static enum err open_read_only(struct runfile *r, const char *path, const char *parameters)
 {
     char name[3 * PATH_LEN + 32];
-    size_t n = (size_t)snprintf(name, sizeof name, "file:");
+
+    /* Without the empty authority, SQLite would take a leading double slash for that of a host. */
+    size_t n = (size_t)snprintf(name, sizeof name, "file:%s", path[0] == '/' ? "//" : "");
     for (; *path != '\0' && n + 4 < sizeof name - sizeof URI_NO_LOCKS; path++) {
         bool plain = *path != '%' && *path != '?' && *path != '#'; /* special in a URI */
         if (plain) {

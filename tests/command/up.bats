@@ -386,3 +386,7 @@ END
     [ "${#lines[@]}" = 4 ]
     [ "$(sort -u <<<"$output")" = "37 71" ]
 }
+
+@test "a run is judged in a state folder that begins with two slashes, as with HOME=/" {
+    REHOME_HOME=/$REHOME_HOME "$REHOME" chaos --backend sim --topology small --seed 1 --duration 5s --json | jq_true '.verdict == "pass"'
+}
