@@ -13,14 +13,17 @@ static pid_t owner; /* the process that `users` counts for */
 static void start(void)
 {
     zsys_handler_set(NULL);
+
+    /* czmq reads the variables ZSYS_…, which may be meant for another program. They are only
+     * hidden, because a user's program that rehome starts may be that other one. */
+    static char *nothing[] = {NULL};
+    char **const environment = environ;
+    environ = nothing;
     const void *context = zsys_init();
+    environ = environment;
     ASSERT(context != NULL);
 
-    /* czmq has read the variables ZSYS_…, which may be meant for another program. */
     zsys_set_max_sockets(SOCKETS_MAX);
-    zsys_set_max_msgsz(INT_MAX);
-    zsys_set_linger(0);
-    zsys_set_ipv6(0);
 
     /* czmq logs to stdout, which carries the command's data. */
     zsys_set_logstream(NULL);

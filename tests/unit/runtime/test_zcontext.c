@@ -80,6 +80,8 @@ TEST(test_zcontext__the_variables_of_czmq_change_no_socket)
     setenv("ZSYS_LINGER", "5000", 1);
     setenv("ZSYS_IPV6", "1", 1);
     setenv("ZSYS_MAX_SOCKETS", "1", 1);
+    setenv("ZSYS_LOGSENDER", "inproc://log", 1);
+    setenv("ZSYS_IO_THREADS", "", 1);
 
     zcontext_acquire();
     void *first = zcontext_socket(ZMQ_PAIR);
@@ -88,6 +90,8 @@ TEST(test_zcontext__the_variables_of_czmq_change_no_socket)
     assert_non_null(second);
     assert_int_equal(zsock_linger(second), 0);
     assert_int_equal(zsock_ipv6(second), 0);
+    assert_int_equal(zmq_ctx_get(zsys_init(), ZMQ_IO_THREADS), 1);
+    assert_non_null(getenv("ZSYS_LOGSENDER"));
 
     zcontext_close(&first);
     zcontext_close(&second);
