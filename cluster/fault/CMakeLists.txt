@@ -6,6 +6,7 @@ rehome_library(fault FLOOR 6
         network.c
         network_list.c
         unsynced.c
+        userns.c
     USES base shell)
 
 rehome_test(cut USES fault)

@@ -1,6 +1,7 @@
 #include "cluster/fault/network.h"
 
 #include "cluster/fault/network_list.h"
+#include "cluster/fault/userns.h"
 #include "node/base/checksum.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -42,17 +43,21 @@ void network_of(const char *name, const char *folder, const struct topology *top
 
 static const char *const nft_from_stdin[] = {"nft", "-f", "-", NULL};
 
-/* Whether a child can make a network namespace, and load `rules` there (NULL: none). */
-static bool can_in_new_namespace(const char *rules)
+/* Whether a child can make a network namespace, and run `argv` (NULL: nothing) there with `text` as
+ * its input. If `rootless`, it does so in a user namespace. */
+static bool can_in_new_namespace(bool rootless, const char *const argv[], const char *text)
 {
     int status = 0;
     fflush(NULL);
     const pid_t pid = fork();
     if (pid == 0) {
         struct subprocess_output output;
-        const bool works =
-            unshare(CLONE_NEWNET) == 0 &&
-            (rules == NULL || subprocess_run(nft_from_stdin, NULL, rules, &output) == ERR_OK);
+        if (rootless && !userns_is_inside() && !userns_create()) {
+            _exit(1);
+        }
+
+        const bool works = unshare(CLONE_NEWNET) == 0 &&
+                           (argv == NULL || subprocess_run(argv, NULL, text, &output) == ERR_OK);
         _exit(works ? 0 : 1);
     }
     if (pid < 0) {
@@ -69,12 +74,30 @@ static bool can_in_new_namespace(const char *rules)
 
 enum err network_permitted(void)
 {
-    return can_in_new_namespace(NULL) ? ERR_OK : ERR_PERMISSION;
+    return can_in_new_namespace(false, NULL, "") ? ERR_OK : ERR_PERMISSION;
+}
+
+bool network_is_rootless(void)
+{
+    return geteuid() != 0 && (userns_is_inside() || network_permitted() != ERR_OK);
+}
+
+bool network_can_make(void)
+{
+    return userns_is_inside() || can_in_new_namespace(network_is_rootless(), NULL, "");
+}
+
+bool network_has_netem(void)
+{
+    static const char *const sh[] = {"sh", NULL};
+    return can_in_new_namespace(network_is_rootless(), sh,
+                                "ip link add lane type ifb && tc qdisc add dev lane root netem");
 }
 
 bool network_can_cut(void)
 {
-    return can_in_new_namespace("add table inet " CUT_TABLE "\n"
+    return can_in_new_namespace(network_is_rootless(), nft_from_stdin,
+                                "add table inet " CUT_TABLE "\n"
                                 "add table netdev " CUT_TABLE "\n"
                                 "add chain netdev " CUT_TABLE
                                 " cuts { type filter hook ingress device lo priority 0; }\n");
@@ -94,16 +117,20 @@ static void batch_open(struct batch *s)
     memory_need(s->out != NULL);
 }
 
-/* Run the batch with ip in the namespace `netns` (NULL: the current one), and free it. With
- * `force`, ip continues after a command that fails. */
-static enum err batch_run_ip(struct batch *s, const char *netns, bool force,
+static const char *const ip_plain[] = {"ip", "-batch", "-", NULL};
+/* It continues after a command that fails. */
+static const char *const ip_forced[] = {"ip", "-force", "-batch", "-", NULL};
+/* After `netns add`, ip returns to its first network. From a user namespace it may not return to
+ * the machine's, so it starts in an empty one. */
+static const char *const ip_apart[] = {"unshare", "--net", "ip", "-batch", "-", NULL};
+
+/* Run the batch with one of these in the namespace `netns` (NULL: the current one), and free it. */
+static enum err batch_run_ip(struct batch *s, const char *netns, const char *const ip[],
                              struct subprocess_output *ret_output)
 {
-    const char *const plain[] = {"ip", "-batch", "-", NULL};
-    const char *const forced[] = {"ip", "-force", "-batch", "-", NULL};
     memory_need(fclose(s->out) == 0);
 
-    enum err err = subprocess_run(force ? forced : plain, netns, s->text, ret_output);
+    enum err err = subprocess_run(ip, netns, s->text, ret_output);
     free(s->text);
     return err;
 }
@@ -129,7 +156,7 @@ static enum err make_namespaces(const struct network *n, struct subprocess_outpu
     for (uint32_t i = 0; i < n->topology->procs_n; i++) {
         fprintf(s.out, "netns add %s%s\n", n->prefix, n->topology->procs[i].name);
     }
-    return batch_run_ip(&s, NULL, false, ret_output);
+    return batch_run_ip(&s, NULL, ip_apart, ret_output);
 }
 
 /* Create the bridges and a veth pair for each process. IPv6 addresses are off: they would only add
@@ -162,7 +189,7 @@ static enum err make_switch(const struct network *n, struct subprocess_output *r
 
     fprintf(s.out, "addr add " OPERATOR_HOST "/%d dev %s\n", MASK, cut_net_word(CUT_VISIBLE));
     network_list_path(n, NETWORK_SWITCH, path);
-    return batch_run_ip(&s, path, false, ret_output);
+    return batch_run_ip(&s, path, ip_plain, ret_output);
 }
 
 static enum err make_proc(const struct network *n, const struct topology_proc *p,
@@ -183,7 +210,7 @@ static enum err make_proc(const struct network *n, const struct topology_proc *p
     }
 
     network_list_path(n, p->name, path);
-    return batch_run_ip(&s, path, false, ret_output);
+    return batch_run_ip(&s, path, ip_plain, ret_output);
 }
 
 enum err network_make(const struct network *n, struct subprocess_output *ret_output)
@@ -248,7 +275,7 @@ enum err network_remove(const struct network *n, struct subprocess_output *ret_o
 
     exclude_switch(list);
     bool killed = kill_all(list);
-    err = batch_run_ip(&s, NULL, true, ret_output);
+    err = batch_run_ip(&s, NULL, ip_forced, ret_output);
     if (err == ERR_IO && network_found(n) == 0) {
         err = ERR_OK; /* another command deleted the namespaces at the same time */
     }
@@ -296,7 +323,7 @@ enum err network_plug(const struct network *n, struct proc_id proc, bool in,
     }
 
     network_list_path(n, NETWORK_SWITCH, path);
-    return batch_run_ip(&s, path, false, ret_output);
+    return batch_run_ip(&s, path, ip_plain, ret_output);
 }
 
 bool network_plugged(const struct network *n, struct proc_id proc)

@@ -29,10 +29,15 @@ struct network {
  * prefix. */
 void network_of(const char *name, const char *folder, const struct topology *topology,
                 struct network *ret);
-/* Check that the caller may create namespaces: ERR_PERMISSION if not. */
+/* Check that the caller may create namespaces as it is: ERR_PERMISSION if not. */
 MUST_CHECK enum err network_permitted(void);
-/* Whether nft can load the kinds of table that cuts need. It tries in a namespace of its own. */
+/* Whether the caller's networks belong in a user namespace (userns.h). */
+bool network_is_rootless(void);
+/* Whether namespaces can be made, nft can load the kinds of table that cuts need, and the kernel
+ * can delay packets. A child tries it, in a user namespace if that is needed. */
+bool network_can_make(void);
 bool network_can_cut(void);
+bool network_has_netem(void);
 
 /* Make all namespaces of the topology, with nothing cut. What is left of an earlier network has to
  * be removed before.

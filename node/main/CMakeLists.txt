@@ -34,6 +34,8 @@ rehome_program(rehome-recorder DESTINATION ${REHOME_DAEMON_DIR}
     USES main_common base proto runtime config process_recorder recording live
     PACKAGES uv)
 
+rehome_program(rehome-userns DESTINATION ${REHOME_DAEMON_DIR} SOURCES userns.c USES base)
+
 # What the scripts of deploy/faults start.
 rehome_program(rehome-link DESTINATION ${REHOME_DAEMON_DIR} SOURCES link.c USES base fault)
 rehome_program(rehome-disk DESTINATION ${REHOME_DAEMON_DIR} SOURCES disk.c disk_fs.c disk_unnamed.c USES base fault PACKAGES fuse)

@@ -131,7 +131,7 @@ static void mark_synced(int fd)
     pthread_mutex_unlock(&disk.lock);
 }
 
-/* Give a new file or folder to the user that created it; this server runs as root. */
+/* Give a new file or folder to the user that created it; this server may run as root. */
 static int chown_to_caller(int at, const char *name)
 {
     const struct fuse_context *caller = fuse_get_context();
@@ -151,6 +151,15 @@ static int open_named(const char *path, int asked, mode_t mode)
     return openat(disk.under, relative_path(path), access | changes | O_NOFOLLOW, mode);
 }
 
+/* A program outside an ordinary user's namespace sees the files under the disk, but not the locks
+ * on it. SQLite would think that it is alone there, and delete the WAL of a running process. */
+static void lock_underneath(int fd, short type)
+{
+    if (geteuid() != 0) {
+        (void)fcntl(fd, F_OFD_SETLK, &(struct flock){.l_type = type, .l_whence = SEEK_SET});
+    }
+}
+
 static int on_create(const char *path, mode_t mode, struct fuse_file_info *file)
 {
     const bool unnamed = (file->flags & O_TMPFILE) == O_TMPFILE;
@@ -167,6 +176,7 @@ static int on_create(const char *path, mode_t mode, struct fuse_file_info *file)
     if ((file->flags & O_TRUNC) != 0) {
         mark_synced(fd);
     }
+    lock_underneath(fd, F_WRLCK);
 
     int result = 0;
     if (unnamed || (file->flags & O_CREAT) != 0) {
@@ -188,6 +198,7 @@ static int on_open(const char *path, struct fuse_file_info *file)
 static int on_release(const char *path, struct fuse_file_info *file)
 {
     (void)path;
+    lock_underneath(fd_of(file), F_UNLCK);
     return fuse_result(close(fd_of(file)));
 }
 
@@ -281,6 +292,11 @@ static int on_getattr(const char *path, struct stat *ret, struct fuse_file_info 
         result = fuse_result(fstat(fd, ret));
     } else {
         result = fuse_result(fstatat(disk.under, relative_path(path), ret, AT_SYMLINK_NOFOLLOW));
+    }
+
+    /* A user namespace knows one group, and refuses writes to the files of any other. */
+    if (geteuid() != 0) {
+        ret->st_gid = getegid();
     }
 
     /* The kernel expects a new O_TMPFILE to have one link, which it then subtracts. */

@@ -4,8 +4,6 @@
 bats_require_minimum_version 1.5.0
 load helper
 
-NOBODY=65534
-
 setup() {
     rehome_find
     rehome_daemons
@@ -81,16 +79,11 @@ remember_namespaces() {
     nothing_is_left
 }
 
-@test "up --backend netns without privileges exits 77 and creates nothing" {
-    chmod a+rx "$BATS_RUN_TMPDIR" "$BATS_TEST_TMPDIR" "$(dirname "$BATS_TEST_TMPDIR")"
-    mkdir -m 777 "$REHOME_HOME"
+@test "up --backend netns as a root without CAP_SYS_ADMIN exits 77 and creates nothing" {
+    mkdir "$REHOME_HOME"
     remember_namespaces
-    nobody=(setpriv --reuid="$NOBODY" --regid="$NOBODY" --clear-groups env REHOME_HOME="$REHOME_HOME")
-    "${nobody[@]}" "$REHOME" --help >/dev/null 2>&1 || skip "another user cannot run $REHOME"
-    run "${nobody[@]}" "$REHOME" up --topology small --backend netns
-    echo "$output"
-    [ "$status" = 77 ]
-    [[ "${lines[0]}" == "rehome: network namespaces are for root only"* ]]
+    run -77 setpriv --bounding-set -sys_admin --inh-caps -sys_admin "$REHOME" up --topology small --backend netns
+    [[ "${lines[0]}" == "rehome: network namespaces take CAP_SYS_ADMIN"* ]]
     [[ "${lines[1]}" == *"--backend local"* ]]
     [ -z "$(ls -A "$REHOME_HOME")" ]
     nothing_is_left

@@ -267,19 +267,12 @@ EOF
     [[ "$output" == *"S2-PHONES"*"(not judged here)"* ]]
 }
 
-@test "scenario list marks the scenarios that need netns, and other users are pointed to sim" {
+@test "scenario list marks the scenarios that need netns" {
     unset REHOME_SHARE
     run --separate-stderr "$REHOME" scenario list
     [ "$status" = 0 ]
     [[ "$(grep link-flaps <<<"$output")" == *netns* ]]
     [[ "$(grep pg-side-fails <<<"$output")" != *netns* ]]
-    if [ "$(id -u)" = 0 ]; then
-        skip "root may do everything"
-    fi
-    run --separate-stderr "$REHOME" scenario run link-flaps
-    [ "$status" = 77 ]
-    [[ "$stderr" == *"rehome sim --seeds 1 --scenario link-flaps"* ]]
-    [[ "$stderr" != *"--backend local"* ]]
 }
 
 @test "a topology that lacks what a scenario needs is refused before anything is started" {

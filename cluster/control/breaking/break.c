@@ -4,12 +4,12 @@
 #include "cluster/control/breaking/fault_log.h"
 #include "cluster/control/breaking/injection.h"
 #include "cluster/control/host/backend.h"
+#include "cluster/control/host/privileges.h"
 #include "cluster/control/host/proc.h"
 #include "cluster/control/host/script.h"
 #include "cluster/control/host/slowdown.h"
 #include "cluster/control/operator/membership.h"
 #include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/base/ingress.h"
 
@@ -34,23 +34,22 @@ int break_possible(const struct cluster *c, enum service service, enum fault_kin
     }
 
     const enum fault_place place = fault_row(how)->place;
+    char problem[FAULTS_TEXT_LEN];
     if (place == FAULT_PLACE_DISKS && !c->disks) {
-        char next[ADVICE_MAX] = "as root: rehome down &&";
-        text_add(next, sizeof next, " %s --disks", c->again);
-        return outcome_error(
-            OUTCOME_CONFIG, next,
-            "%s needs a disk of its own, and this cluster was started without --disks",
-            fault_word(how));
+        snprintf(problem, sizeof problem,
+                 "%s needs a disk of its own, and this cluster was started without --disks",
+                 fault_word(how));
+        return privileges_advise_restart(c, PRIVILEGES_DISKS, OUTCOME_CONFIG, problem);
     }
     if (place == FAULT_PLACE_ROOT && !backend_of(c)->away && geteuid() != 0) {
-        return outcome_error(OUTCOME_PRIVILEGES, "be root",
-                             "%s needs a control group, which only root can make", fault_word(how));
+        snprintf(problem, sizeof problem, "%s needs a control group", fault_word(how));
+        return privileges_advise_restart(c, PRIVILEGES_CGROUPS, OUTCOME_PRIVILEGES, problem);
     }
 
     if (place == FAULT_PLACE_CUTS) {
         char what[NAME_LEN];
         snprintf(what, sizeof what, "%s%s", fault_has_parts(how) ? "" : "--how ", fault_word(how));
-        TRY(backend_cuts(c, what));
+        TRY(backend_cuts(c, how, what));
     }
     if (how == FAULT_POWER && backend_of(c)->can_power != NULL) {
         return backend_of(c)->can_power(c);
@@ -390,11 +389,6 @@ static int note_membership(struct work *w, struct fault *f)
 
 static int make_one(struct work *w, struct fault *fault)
 {
-    if (tick_interrupted()) {
-        return outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted before anything was broken");
-    }
-    TRY(proc_check_pid_file(w->cluster, fault->target));
-    TRY(admit(w, fault));
     if (faults_rank(fault) == FAULTS_RANK_MEMBERS) {
         TRY(note_membership(w, fault));
     }
@@ -415,23 +409,55 @@ static int make_one(struct work *w, struct fault *fault)
     return code;
 }
 
-int break_make(struct operator_client *o, const struct cluster *c, struct fault *fault)
+/* Wait under the lock: the next command would kill a process again that is still exiting. */
+static int await_halt(struct work *w, const struct fault *f)
 {
-    struct work w;
-    int code = begin(&w, o, c);
-    if (code == OUTCOME_DONE) {
-        code = make_one(&w, fault);
+    if (halts_process(f) && !takes_effect(w, f, STOP_MS)) {
+        char next[2 * NAME_LEN + 32];
+        snprintf(next, sizeof next, "rehome kill %s --how crash", f->target);
+        return outcome_error(OUTCOME_TIMEOUT, next, "%s did not exit", f->target);
+    }
+    return OUTCOME_DONE;
+}
+
+static int make_all(struct work *w, struct fault *faults, uint32_t n, uint32_t *ret_made)
+{
+    if (tick_interrupted()) {
+        return outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted before anything was broken");
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        TRY(proc_check_pid_file(w->cluster, faults[i].target));
+        TRY(admit(w, &faults[i]));
     }
 
-    /* Wait under the lock: the next command would kill a process again that is still exiting. */
-    if (code == OUTCOME_DONE && halts_process(fault) && !takes_effect(&w, fault, STOP_MS)) {
-        char next[2 * NAME_LEN + 32];
-        snprintf(next, sizeof next, "rehome kill %s --how crash", fault->target);
-        code = outcome_error(OUTCOME_TIMEOUT, next, "%s did not exit", fault->target);
+    for (uint32_t i = 0; i < n; i++) {
+        TRY(make_one(w, &faults[i]));
+        (*ret_made)++;
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        TRY(await_halt(w, &faults[i]));
+    }
+    return OUTCOME_DONE;
+}
+
+int break_make_all(struct operator_client *o, const struct cluster *c, struct fault *faults,
+                   uint32_t n, uint32_t *ret_made)
+{
+    struct work w;
+    *ret_made = 0;
+    int code = begin(&w, o, c);
+    if (code == OUTCOME_DONE) {
+        code = make_all(&w, faults, n, ret_made);
     }
 
     end(&w);
     return code;
+}
+
+int break_make(struct operator_client *o, const struct cluster *c, struct fault *fault)
+{
+    uint32_t made = 0;
+    return break_make_all(o, c, fault, 1, &made);
 }
 
 /* -- Undoing faults. -- */

@@ -32,6 +32,10 @@ struct fault break_entry(const struct cluster *c, const char *name);
  * OUTCOME_EXISTS if the target already has this fault. After an error the fault is in effect only
  * if it is in the list. */
 MUST_CHECK int break_make(struct operator_client *o, const struct cluster *c, struct fault *fault);
+/* The same for faults of different targets, in their order and without waiting in between. If one
+ * is refused, none is made. After another error, the first `*ret_made` were made. */
+MUST_CHECK int break_make_all(struct operator_client *o, const struct cluster *c,
+                              struct fault *faults, uint32_t n, uint32_t *ret_made);
 /* Undo the fault with this number, and nothing else; it may be undone already. */
 MUST_CHECK int break_undo(struct operator_client *o, const struct cluster *c, uint32_t id);
 /* Bring back a process, or one of its services: plug it in, continue it, start it, start the

@@ -5,6 +5,7 @@
 #include "cluster/control/command/own_programs.h"
 #include "cluster/control/command/verdicts.h"
 #include "cluster/control/host/build_id.h"
+#include "cluster/control/host/privileges.h"
 #include "cluster/control/operator/membership.h"
 #include "cluster/control/runner/scenario_run.h"
 #include "cluster/control/runner/scenario_virtual.h"
@@ -14,6 +15,7 @@
 #include "cluster/control/verdict/judge.h"
 #include "cluster/control/verdict/judge_print.h"
 #include "cluster/control/verdict/junit.h"
+#include "cluster/fault/network.h"
 #include "cluster/recording/json_text.h"
 #include "node/base/checksum.h"
 
@@ -109,6 +111,11 @@ const struct options_spec command_chaos_spec = {
 
 static const char *best_backend(void)
 {
+    /* An ordinary user's seed draws the same faults whether or not user namespaces are allowed. */
+    if (network_is_rootless()) {
+        return "local";
+    }
+
     char why[WHY_LEN];
     outcome_capture(why, sizeof why);
     const int code = backend_netns.permitted("");
@@ -157,7 +164,7 @@ static void find_site(void)
     if (!scenario_virtual_is(words.backend)) {
         outcome_need(backend_named(words.backend, &backend));
         run.topology = backend_topology(backend, run.topology);
-        site.disks = backend->away || scenario_run_has_disks();
+        site.disks = backend->away || scenario_run_has_disks(backend);
     }
     run.backend = words.backend;
 
@@ -194,10 +201,15 @@ static const char *lack_of(enum fault_kind kind, bool named)
     }
 
     if (place == FAULT_PLACE_CUTS && backend->cut == NULL) {
-        return "--backend netns, which takes root";
+        return "--backend netns";
+    }
+    if (kind == FAULT_SLOW && backend == &backend_netns &&
+        privileges_obstacle(PRIVILEGES_SLOW) != NULL) {
+        return "root, or user namespaces with netem or /dev/net/tun";
     }
     if (place == FAULT_PLACE_DISKS && !site.disks) {
-        return run.here ? "a cluster that was started with --disks" : "root and /dev/fuse";
+        return run.here ? "a cluster that was started with --disks"
+                        : "/dev/fuse, and root or --backend netns";
     }
     if (place == FAULT_PLACE_ROOT && !away && !has_control_groups()) {
         return "root, and the control groups of the machine";

@@ -328,7 +328,8 @@ int command_open(const struct options *o, struct view *s)
     }
 
     if (o->cluster != NULL || workdir_running_one(&c->workdir, name)) {
-        outcome_need(workdir_cluster(o->cluster, c));
+        /* A browser's own sandbox may not start inside the cluster's user namespace. */
+        outcome_need(workdir_choose(o->cluster, c));
     }
     if (c->name[0] != '\0' && !workdir_running(&c->workdir, c->name)) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome up && rehome open",

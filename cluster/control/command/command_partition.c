@@ -36,7 +36,7 @@ static void check_options(const struct options *o)
 static int check_parts(const struct options *o, const struct cluster *c)
 {
     TRY(cut_parts_known(o->args[0], &c->topology));
-    return backend_cuts(c, "a partition");
+    return backend_cuts(c, FAULT_PARTITION, "a partition");
 }
 
 const struct options_spec command_partition_spec = {
@@ -102,7 +102,7 @@ static void check_params(const struct options *o)
 static int check_link(const struct options *o, const struct cluster *c)
 {
     TRY(cut_parts_known(o->args[0], &c->topology));
-    return backend_cuts(c, "a slow link");
+    return backend_cuts(c, FAULT_SLOW, "a slow link");
 }
 
 const struct options_spec command_slow_spec = {

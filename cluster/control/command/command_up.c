@@ -72,7 +72,7 @@ const struct options_spec command_up_spec = {
          &topology},
         {"backend", 0, "local|netns|ssh|vagrant",
          "on the loopback (the default), each process in a network namespace of its own, "
-         "which takes root, or each on a machine of its own",
+         "or each on a machine of its own",
          NULL, &backend_word},
         {"phones", 0, "N", "this many phones", NULL, &phones},
         {"agents", 0, "N", "this many agents", NULL, &agents},
@@ -80,7 +80,7 @@ const struct options_spec command_up_spec = {
         {"profile", 0, COMMAND_PROFILES, "the timer profile", NULL, &profile},
         {"disks", 0, NULL,
          "give each server a disk of its own, for `rehome disk` and for power cuts that lose what "
-         "was not synced; takes root",
+         "was not synced; takes root or --backend netns",
          &disks, NULL},
         {"budget", 0, "SIZE",
          "the disk for events, logs, call logs and the run file, as 500MB (default: 2GB, or what "

@@ -19,9 +19,11 @@ rehome_library(host FLOOR 9
         out_file.c
         owner.c
         page_server.c
+        privileges.c
         proc.c
         proc_local.c
         proc_remote.c
+        rootless.c
         run_folder.c
         script.c
         sip_address.c

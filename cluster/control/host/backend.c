@@ -1,9 +1,12 @@
 #include "cluster/control/host/backend.h"
 
-#include "cluster/control/terminal/text.h"
+#include "cluster/control/host/privileges.h"
 #include "node/base/nearest.h"
 
+#include <stdio.h>
 #include <string.h>
+
+#define PROBLEM_LEN 256
 
 static const struct backend *const backends[] = {&backend_local, &backend_netns, &backend_ssh,
                                                  &backend_vagrant};
@@ -49,15 +52,19 @@ const char *backend_topology(const struct backend *b, const char *named_or_null)
     return named_or_null;
 }
 
-int backend_cuts(const struct cluster *c, const char *what)
+int backend_cuts(const struct cluster *c, enum fault_kind kind, const char *what)
 {
     const struct backend *b = backend_of(c);
+    const enum privileges_need need = kind == FAULT_SLOW ? PRIVILEGES_SLOW : PRIVILEGES_CUTS;
     if (b->cut == NULL) {
-        char next[ADVICE_MAX] = "as root: rehome down &&";
-        text_add(next, sizeof next, " %s --backend netns", c->again);
-        return outcome_error(OUTCOME_CONFIG, next,
-                             "%s needs networks that can be cut, and the backend %s has none", what,
-                             b->word);
+        char problem[PROBLEM_LEN];
+        snprintf(problem, sizeof problem,
+                 "%s needs networks that can be cut, and the backend %s has none", what, b->word);
+        return privileges_advise_restart(c, need, OUTCOME_CONFIG, problem);
+    }
+
+    if (kind == FAULT_SLOW && !b->away && privileges_obstacle(need) != NULL) {
+        return privileges_advise_restart(c, need, OUTCOME_PRIVILEGES, "cannot slow the link");
     }
     return OUTCOME_DONE;
 }

@@ -1,7 +1,7 @@
 /* backend: where the processes of a cluster run, and what can be broken there.
  *
  *     local   all processes share the loopback network; needs no privileges
- *     netns   a network namespace for each process, a switch between them; needs root
+ *     netns   a network namespace for each process, a switch between them; see also rootless.h
  *     ssh     a machine for each process, reached by ssh
  *     vagrant as ssh, with the configuration from `vagrant ssh-config`
  *
@@ -86,9 +86,9 @@ const struct backend *backend_of(const struct cluster *c);
 MUST_CHECK int backend_named(const char *word_or_null, const struct backend **ret);
 /* The topology that is named, or else the backend's own; NULL: there is neither. */
 const char *backend_topology(const struct backend *b, const char *named_or_null);
-/* Whether the backend can cut networks; prints an error if not. `what` names the requested
- * action. */
-MUST_CHECK int backend_cuts(const struct cluster *c, const char *what);
+/* Whether the cluster can have this fault of its networks; prints an error if not. `what` names the
+ * requested action. */
+MUST_CHECK int backend_cuts(const struct cluster *c, enum fault_kind kind, const char *what);
 /* Bring the processes' output into the cluster's folder. Prints any error. */
 MUST_CHECK int backend_fetch(const struct cluster *c, bool all);
 /* Remove whatever any backend left of this cluster. */

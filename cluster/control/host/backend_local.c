@@ -38,8 +38,7 @@ static int port_is_taken(const char *port)
 {
     char next[160];
     snprintf(next, sizeof next,
-             "ss -ltunp 'sport = :%s'  # shows its owner; or, as root: rehome up --backend netns",
-             port);
+             "ss -ltunp 'sport = :%s'  # shows its owner; or: rehome up --backend netns", port);
     return outcome_error(OUTCOME_EXISTS, next,
                          "port %s is taken at every address, by a program that is not rehome",
                          port);

@@ -1,7 +1,9 @@
 #include "cluster/control/host/backend.h"
 
 #include "cluster/control/host/address.h"
+#include "cluster/control/host/privileges.h"
 #include "cluster/control/host/proc_local.h"
+#include "cluster/control/host/rootless.h"
 #include "cluster/control/host/script.h"
 #include "cluster/fault/network.h"
 #include "node/base/proc_set.h"
@@ -9,7 +11,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#define NEXT_LEN 1280
 #define DYING_MS 1000
 
 static struct network network(const struct cluster *c)
@@ -53,12 +54,7 @@ static int permitted(const char *instead)
     static const char *const ip[] = {"ip", "-V", NULL};
     static const char *const nft[] = {"nft", "--version", NULL};
     struct subprocess_output output;
-    if (network_permitted() != ERR_OK) {
-        char next[NEXT_LEN];
-        snprintf(next, sizeof next, "run as root; or: %s", instead);
-        return outcome_error(OUTCOME_PRIVILEGES, next,
-                             "network namespaces are for root only (CAP_SYS_ADMIN)");
-    }
+    TRY(privileges_check(PRIVILEGES_CUTS, instead));
 
     enum err err = subprocess_run(ip, NULL, "", &output);
     if (err == ERR_OK) {
@@ -96,6 +92,7 @@ static int remove_network(const struct cluster *c, bool destroy)
     (void)destroy; /* this backend keeps no data outside the cluster's folder */
     struct network n = network(c);
     struct subprocess_output output;
+    rootless_end(c);
     return report(network_remove(&n, &output), "remove the network namespaces", &output);
 }
 
@@ -104,6 +101,7 @@ static int make(const struct cluster *c)
     struct network n = network(c);
     struct subprocess_output output;
     TRY(remove_network(c, false));
+    TRY(rootless_begin(c));
     return report(network_make(&n, &output), "make the network namespaces", &output);
 }
 

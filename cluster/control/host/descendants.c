@@ -23,8 +23,9 @@ void descendants_adopt(void)
 static bool is_daemon(const char *stat)
 {
     static const char *const names[] = {
-        "(rehome-node) ",    "(rehome-pg) ",       "(rehome-icm) ",  "(rehome-fleet) ",
-        "(rehome-desktop) ", "(rehome-recorder) ", "(rehome-link) ", "(rehome-disk) "};
+        "(rehome-node) ",  "(rehome-pg) ",      "(rehome-icm) ",
+        "(rehome-fleet) ", "(rehome-desktop) ", "(rehome-recorder) ",
+        "(rehome-link) ",  "(rehome-disk) ",    "(rehome-userns) "};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         if (strncmp(stat, names[i], strlen(names[i])) == 0) {
             return true;

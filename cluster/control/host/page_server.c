@@ -3,17 +3,12 @@
 #include "cluster/control/host/address.h"
 #include "cluster/control/host/backend.h"
 #include "cluster/control/host/proc_local.h"
-#include "cluster/control/host/slowdown.h"
 #include "cluster/control/terminal/advice.h"
-#include "cluster/control/terminal/tick.h"
 #include "cluster/live/live.h"
 
-#include <signal.h>
 #include <string.h>
 
 #define PID_FILE "page.pid"
-#define STOP_MS  3000
-#define POLL_MS  5
 
 int page_server_begin_life(const struct cluster *c)
 {
@@ -43,7 +38,7 @@ int page_server_start(const struct cluster *c)
     struct settings s;
     workdir_path(c, pid_path, sizeof pid_path, PID_FILE);
     workdir_path(c, log, sizeof log, "page.log");
-    if (proc_local_read(pid_path, &pid) != PROC_STATE_DEAD) {
+    if (proc_local_read(c, pid_path, &pid) != PROC_STATE_DEAD) {
         return OUTCOME_DONE;
     }
 
@@ -64,27 +59,9 @@ int page_server_start(const struct cluster *c)
                                                            .input = socket});
 }
 
-static void signal_and_wait(const struct cluster *c, const struct proc_pid *pid, int signal)
-{
-    const int64_t until_us = tick_now_us() + (int64_t)STOP_MS * 1000 * slowdown_of(&c->topology);
-    if (proc_local_state(pid) != PROC_STATE_DEAD) {
-        (void)kill(pid->pid, signal);
-    }
-
-    while (proc_local_state(pid) != PROC_STATE_DEAD && tick_now_us() < until_us) {
-        tick_sleep_ms(POLL_MS);
-    }
-}
-
 void page_server_stop(const struct cluster *c)
 {
     char path[WORKDIR_PATH_MAX];
-    struct proc_pid pid;
     workdir_path(c, path, sizeof path, PID_FILE);
-    if (proc_local_read(path, &pid) == PROC_STATE_DEAD) {
-        return;
-    }
-
-    signal_and_wait(c, &pid, SIGTERM);
-    signal_and_wait(c, &pid, SIGKILL);
+    proc_local_stop(c, path);
 }

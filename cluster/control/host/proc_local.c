@@ -3,6 +3,7 @@
 #include "cluster/control/host/address.h"
 #include "cluster/control/host/backend.h"
 #include "cluster/control/host/owner.h"
+#include "cluster/control/host/slowdown.h"
 #include "cluster/control/terminal/tick.h"
 
 #include <dirent.h>
@@ -17,8 +18,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define STAT_MAX  1024
-#define BY_SIGNAL 128
+#define STAT_MAX     1024
+#define BY_SIGNAL    128
+#define STOP_MS      3000
+#define POLL_MS      5
+#define PID_TEXT_MAX (WORKDIR_PATH_MAX + 64)
 /* A process with a disk of its own has a copy of its pid file outside that disk, because the death
  * of the disk's server hides the original while the process still runs. */
 #define SPARE_PID_FILE "pid.%s"
@@ -85,40 +89,88 @@ enum proc_state proc_local_state(const struct proc_pid *pid)
     return is_same ? s.state : PROC_STATE_DEAD;
 }
 
-enum proc_state proc_local_read(const char *path, struct proc_pid *ret)
+/* Whether the pid file at `path`, which was written as `origin`, is that of another process or
+ * cluster. A cluster that was moved, or is reached by another path, keeps its processes. */
+static bool is_copy(const struct cluster *c, const char *path, const char *origin)
 {
-    char text[64] = "";
+    const char *within = path + strlen(c->folder);
+    const int folder_length = (int)strlen(origin) - (int)strlen(within);
+    if (folder_length < 0 || strcmp(origin + folder_length, within) != 0) {
+        return true;
+    }
+
+    char folder[WORKDIR_PATH_MAX];
+    struct stat theirs, ours;
+    snprintf(folder, sizeof folder, "%.*s", folder_length, origin);
+    if (stat(folder, &theirs) != 0 || stat(c->folder, &ours) != 0) {
+        return false;
+    }
+    return theirs.st_dev != ours.st_dev || theirs.st_ino != ours.st_ino;
+}
+
+enum proc_state proc_local_read(const struct cluster *c, const char *path, struct proc_pid *ret)
+{
+    char text[PID_TEXT_MAX] = "";
     *ret = (struct proc_pid){0};
     FILE *in = fopen(path, "re");
     if (in == NULL) {
         return PROC_STATE_DEAD;
     }
 
-    bool read = fgets(text, sizeof text, in) != NULL;
+    const size_t n = fread(text, 1, sizeof text - 1, in);
     fclose(in);
+    if (n > 0 && text[n - 1] == '\n') {
+        text[n - 1] = '\0';
+    }
 
     char *end = NULL;
-    long pid = strtol(text, &end, 10);
-    if (!read || *end != ' ' || pid <= 0 || pid > INT32_MAX) {
+    const long pid = strtol(text, &end, 10);
+    if (*end != ' ' || pid <= 0 || pid > INT32_MAX) {
         return PROC_STATE_DEAD;
     }
 
-    ret->pid = (pid_t)pid;
-    ret->started = strtoull(end, NULL, 10);
+    /* Releases up to 1.1 wrote no path. */
+    const uint64_t started = strtoull(end, &end, 10);
+    if (*end == ' ' && is_copy(c, path, end + 1)) {
+        return PROC_STATE_DEAD;
+    }
+
+    *ret = (struct proc_pid){(pid_t)pid, started};
     return proc_local_state(ret);
+}
+
+static void signal_and_wait(const struct cluster *c, const struct proc_pid *pid, int signal)
+{
+    const int64_t until_us = tick_now_us() + (int64_t)STOP_MS * 1000 * slowdown_of(&c->topology);
+    if (proc_local_state(pid) != PROC_STATE_DEAD) {
+        (void)kill(pid->pid, signal);
+    }
+
+    while (proc_local_state(pid) != PROC_STATE_DEAD && tick_now_us() < until_us) {
+        tick_sleep_ms(POLL_MS);
+    }
+}
+
+void proc_local_stop(const struct cluster *c, const char *pid_path)
+{
+    struct proc_pid pid;
+    if (proc_local_read(c, pid_path, &pid) != PROC_STATE_DEAD) {
+        signal_and_wait(c, &pid, SIGTERM);
+        signal_and_wait(c, &pid, SIGKILL);
+    }
 }
 
 static enum proc_state read_pid(const struct cluster *c, const char *name, struct proc_pid *ret)
 {
     char path[WORKDIR_PATH_MAX];
     workdir_proc_path(c, name, "pid", path, sizeof path);
-    const enum proc_state state = proc_local_read(path, ret);
+    const enum proc_state state = proc_local_read(c, path, ret);
     if (ret->pid > 0) {
         return state;
     }
 
     workdir_path(c, path, sizeof path, SPARE_PID_FILE, name);
-    const enum proc_state spare = proc_local_read(path, ret);
+    const enum proc_state spare = proc_local_read(c, path, ret);
     if (spare == PROC_STATE_DEAD) {
         *ret = (struct proc_pid){0};
     }
@@ -141,11 +193,11 @@ static _Noreturn void give_up(int report, enum step step)
     _exit(OUTCOME_BUG);
 }
 
-/* Write a pid file: the pid and the start time of the process. */
+/* Write a pid file: the pid and the start time of the process, and the file's own path. */
 static bool write_pid(const char *path, const struct proc_pid *pid)
 {
-    char text[64];
-    int n = snprintf(text, sizeof text, "%d %" PRIu64 "\n", (int)pid->pid, pid->started);
+    char text[PID_TEXT_MAX];
+    int n = snprintf(text, sizeof text, "%d %" PRIu64 " %s\n", (int)pid->pid, pid->started, path);
     return workdir_write(path, text, (size_t)n) == ERR_OK;
 }
 
@@ -299,7 +351,7 @@ static void copy_pid(const struct cluster *c, const char *name, const char *pid_
     char path[WORKDIR_PATH_MAX];
     struct proc_pid pid = {0};
     workdir_path(c, path, sizeof path, SPARE_PID_FILE, name);
-    if (proc_local_read(pid_path, &pid) != PROC_STATE_DEAD) {
+    if (proc_local_read(c, pid_path, &pid) != PROC_STATE_DEAD) {
         (void)write_pid(path, &pid);
     }
 }

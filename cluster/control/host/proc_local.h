@@ -14,8 +14,11 @@ enum proc_state proc_local_state(const struct proc_pid *pid);
  * it. */
 bool proc_local_ended(const struct proc_pid *pid, long *ret_log_from, int *ret_code);
 
-/* As proc_read, for the pid file at `path`. */
-enum proc_state proc_local_read(const char *path, struct proc_pid *ret);
+/* As proc_read, for the pid file at `path` in the cluster's folder. A file that was copied from
+ * another process or cluster counts as missing. */
+enum proc_state proc_local_read(const struct cluster *c, const char *path, struct proc_pid *ret);
+/* End the process of such a file, if it runs, and wait for that. */
+void proc_local_stop(const struct cluster *c, const char *pid_path);
 
 struct proc_local_daemon {
     const char *name; /* for messages */

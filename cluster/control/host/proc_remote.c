@@ -56,10 +56,11 @@ static void find_script(const struct machines_layout *l, const struct topology_p
                  unit, unit);
     } else {
         snprintf(ret, FIND_LEN,
-                 "read -r pid began 2>/dev/null <'%s/%s/pid' &&"
+                 "read -r pid began whose 2>/dev/null <'%s/%s/pid' &&"
+                 " [ \"${whose:-%s}\" = %s ] &&"
                  " read -r stat 2>/dev/null </proc/$pid/stat &&"
                  " set -- ${stat##*) } && [ \"${20}\" = \"$began\" ]",
-                 l->state, p->name);
+                 l->state, p->name, p->name, p->name);
     }
 }
 
@@ -171,13 +172,13 @@ static struct machines_job start_job(const struct cluster *c, const struct machi
         "mkdir -p \"$state\" && export state etc && cd / || false\n"
         "rm -f \"$state/pid\"\n"
         "setsid sh -c 'read -r stat </proc/self/stat; set -- ${stat##*) }\n"
-        "    echo \"$$ ${20}\" >\"$state/pid.new\" && mv \"$state/pid.new\" \"$state/pid\" &&\n"
+        "    echo \"$$ ${20} %s\" >\"$state/pid.new\" && mv \"$state/pid.new\" \"$state/pid\" &&\n"
         "    exec \"%s/%s\" --topology \"$etc/topology.yaml\" --name %s --state \"$state\""
         " --keys \"$etc/keys\" --block %s --private-block %s' >>\"$state/log\" 2>&1 &\n"
         "n=0; until [ -e \"$state/pid\" ] || [ $n = 500 ]; do sleep 0.01; n=$((n + 1)); done\n"
         "[ -e \"$state/pid\" ]",
-        find, l->state, p->name, l->etc, l->programs, proc_program(p->kind), p->name, c->block,
-        c->private_block);
+        find, l->state, p->name, l->etc, p->name, l->programs, proc_program(p->kind), p->name,
+        c->block, c->private_block);
 }
 
 /* A machine that has rebooted has new clocks. They are measured before its process starts, because

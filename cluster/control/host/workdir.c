@@ -2,6 +2,7 @@
 
 #include "cluster/control/host/backend.h"
 #include "cluster/control/host/owner.h"
+#include "cluster/control/host/rootless.h"
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/text.h"
@@ -439,7 +440,7 @@ void workdir_advise_on(const struct cluster *c, bool named)
     advice_about(named && has_others ? c->name : NULL, c->again);
 }
 
-int workdir_cluster(const char *name_or_null, struct cluster *ret)
+int workdir_choose(const char *name_or_null, struct cluster *ret)
 {
     struct workdir h;
     TRY(workdir_find(&h));
@@ -476,6 +477,12 @@ int workdir_cluster(const char *name_or_null, struct cluster *ret)
     }
     free(all.at);
     return code;
+}
+
+int workdir_cluster(const char *name_or_null, struct cluster *ret)
+{
+    TRY(workdir_choose(name_or_null, ret));
+    return rootless_join(ret);
 }
 
 int workdir_save(const struct cluster *c, bool up)

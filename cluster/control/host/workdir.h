@@ -10,6 +10,7 @@
  *                  changing/          a change of the topology that is not finished (kept.h)
  *                  faults.json        what is broken on purpose at the moment; faults.lock
  *                  page.json          address and token of the live page; every `up` makes it anew
+ *                  userns.pid         the process that keeps its user namespace alive
  *                  keys/              CURVE keys, 0600
  *                  proc/PROCESS/      its state, events.jsonl, log, pid; or fetched copies
  *                  ssh/               how its machines are reached, if it has some
@@ -95,6 +96,8 @@ bool workdir_started_by(const struct workdir *h, const char *again, char ret_nam
 
 /* Load the cluster that a command means: the one named, else the one that runs, else the one that
  * was used last. Prints any error and returns an exit code. */
+MUST_CHECK int workdir_choose(const char *name_or_null, struct cluster *ret);
+/* The same, and enter the cluster's user namespace if it has one (rootless.h). */
 MUST_CHECK int workdir_cluster(const char *name_or_null, struct cluster *ret);
 /* Aim all later advice at this cluster (advice.h). `named`: the user chose it with --cluster. */
 void workdir_advise_on(const struct cluster *c, bool named);

@@ -50,7 +50,7 @@ int link_delay_make(const struct scenario *s, const struct cluster *c)
     if (link_delay_mean_us(s) == 0) {
         return OUTCOME_DONE;
     }
-    TRY(backend_cuts(c, "a scenario with a link_latency"));
+    TRY(backend_cuts(c, FAULT_SLOW, "a scenario with a link_latency"));
 
     /* Such a fault would replace the delay of its links, and remove it at its end. */
     for (uint32_t i = 0; i < s->faults_count; i++) {

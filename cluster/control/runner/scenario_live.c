@@ -75,7 +75,7 @@ static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
     if (proc_id_some(f->target) && f->how != FAULT_SLOW) {
         TRY(break_possible(live->cluster, f->service, f->how));
     } else {
-        TRY(backend_cuts(live->cluster, "a scenario that cuts networks"));
+        TRY(backend_cuts(live->cluster, f->how, "a scenario that cuts networks"));
     }
 
     struct fault fault = fault_of(live->cluster, f);

@@ -5,6 +5,7 @@
 #include "cluster/control/host/delivered.h"
 #include "cluster/control/host/out_file.h"
 #include "cluster/control/host/owner.h"
+#include "cluster/control/host/privileges.h"
 #include "cluster/control/host/proc.h"
 #include "cluster/control/host/run_folder.h"
 #include "cluster/control/operator/call_traffic.h"
@@ -68,9 +69,24 @@ bool scenario_run_owns(const struct cluster *c)
            strcmp(c->again, "rehome up") == 0;
 }
 
-bool scenario_run_has_disks(void)
+bool scenario_run_has_disks(const struct backend *b)
 {
-    return geteuid() == 0 && access("/dev/fuse", W_OK) == 0 && network_permitted() == ERR_OK;
+    if (geteuid() != 0) {
+        return b == &backend_netns && privileges_obstacle(PRIVILEGES_DISKS) == NULL;
+    }
+    return access("/dev/fuse", W_OK) == 0 && network_permitted() == ERR_OK;
+}
+
+/* Refuse a run whose slow links this user cannot make, before it is played in vain. */
+static int check_slow_links(const struct scenario_run_options *o, const char *instead)
+{
+    for (uint32_t i = 0; i < o->scenario->faults_count; i++) {
+        if (o->scenario->faults[i].fault == FAULT_SLOW &&
+            strcmp(o->backend, backend_netns.word) == 0) {
+            return privileges_check(PRIVILEGES_SLOW, instead);
+        }
+    }
+    return OUTCOME_DONE;
 }
 
 /* Whether the servers need disks of their own: for a disk fault, or, where possible, for a power
@@ -83,8 +99,8 @@ static bool wants_disks(const struct scenario_run_options *o)
         disk = disk || fault_row(o->scenario->faults[i].fault)->place == FAULT_PLACE_DISKS;
         power = power || o->scenario->faults[i].fault == FAULT_POWER;
     }
-    return disk ||
-           (power && strcmp(o->backend, backend_netns.word) == 0 && scenario_run_has_disks());
+    return disk || (power && strcmp(o->backend, backend_netns.word) == 0 &&
+                    scenario_run_has_disks(&backend_netns));
 }
 
 /* Two runs in one cluster would each be judged by the other's faults. */
@@ -180,6 +196,7 @@ static int start(struct run *r)
     up.change.seed = o->seed;
     up.change.seed_set = o->seed_set;
 
+    TRY(check_slow_links(o, up.instead));
     TRY(cluster_run_up(r->workdir, &up, &r->cluster));
     return operator_open(&r->cluster, &r->client);
 }

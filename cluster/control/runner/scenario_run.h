@@ -35,7 +35,7 @@ void scenario_run_cluster(int pid, char ret[NAME_LEN]);
 /* Whether a run made the cluster for itself, so that no `up` starts it again. */
 bool scenario_run_owns(const struct cluster *c);
 /* Whether this user can give servers their own disks on this machine. */
-bool scenario_run_has_disks(void);
+bool scenario_run_has_disks(const struct backend *b);
 /* Stop the fleets before the run is judged. On a graceful exit a fleet logs the call legs that
  * still wait for wrap-up or media. */
 MUST_CHECK int scenario_run_stop_fleets(const struct cluster *c);

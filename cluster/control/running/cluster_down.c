@@ -5,6 +5,7 @@
 #include "cluster/control/host/backend.h"
 #include "cluster/control/host/page_server.h"
 #include "cluster/control/host/proc.h"
+#include "cluster/control/host/rootless.h"
 #include "cluster/control/host/script.h"
 #include "cluster/control/host/slowdown.h"
 #include "cluster/control/terminal/tick.h"
@@ -107,6 +108,8 @@ static int take_down(const struct cluster *c, bool destroy)
  * stopped here. If the lock is not released in time, go on without it. */
 int cluster_down(const struct cluster *c, bool destroy)
 {
+    TRY(rootless_join(c));
+
     int lock = -1;
     tick_catch_interrupts(); /* ^C must not leave half a cluster running */
     err_ignore(faults_lock(c, &lock) == OUTCOME_DONE ? ERR_OK : ERR_TIMEOUT, "it was printed");

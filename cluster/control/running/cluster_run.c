@@ -7,7 +7,9 @@
 #include "cluster/control/host/disk_budget.h"
 #include "cluster/control/host/owner.h"
 #include "cluster/control/host/page_server.h"
+#include "cluster/control/host/privileges.h"
 #include "cluster/control/host/proc.h"
+#include "cluster/control/host/rootless.h"
 #include "cluster/control/host/sip_address.h"
 #include "cluster/control/host/slowdown.h"
 #include "cluster/control/running/cluster_down.h"
@@ -363,14 +365,13 @@ static int read_all(const struct workdir *h, const struct cluster_run_options *o
         TRY(sip_address_choose_lan(c, options->lan));
     }
 
-    if (c->disks && !backend->away && geteuid() != 0) {
-        return outcome_error(OUTCOME_PRIVILEGES, "run as root, or do without disk faults",
-                             "only root can mount the disks");
+    const char *instead = options->instead != NULL ? options->instead : "rehome up --backend local";
+    if (c->disks && !backend->away) {
+        TRY(privileges_check_disks(c, instead));
     }
     if (!backend->away) {
         TRY(check_programs(&c->topology));
     }
-    const char *instead = options->instead != NULL ? options->instead : "rehome up --backend local";
     return backend->permitted(instead);
 }
 
@@ -389,6 +390,7 @@ static uint32_t room_mib(const struct topology *t)
  * mounted. An interrupted `up` may have left parts of the network. */
 static int clear_last_life(const struct cluster *last)
 {
+    TRY(rootless_join(last));
     if (last->up) {
         degrade_clear(last);
         TRY(cluster_down_disks(last, "unmount"));

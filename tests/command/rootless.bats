@@ -1,0 +1,207 @@
+#!/usr/bin/env bats
+# The backend netns for an ordinary user. Root prepares what that user finds, in namespaces of the test's own.
+
+bats_require_minimum_version 1.5.0
+load helper
+
+USER_ID=$((30000 + $$ % 30000)) # each test has its own, so all its processes are the test's
+
+setup() {
+    rehome_find
+    rehome_daemons
+    [ "$(id -u)" = 0 ] || skip "only root can be somebody else"
+    command -v nft >/dev/null || skip "nft is not installed"
+    [[ -c /dev/fuse && -c /dev/net/tun ]] || skip "there is no /dev/fuse or no /dev/net/tun"
+
+    chmod a+rx "$BATS_RUN_TMPDIR" "$(dirname "$BATS_TEST_TMPDIR")"
+    chown "$USER_ID:$USER_ID" "$BATS_TEST_TMPDIR"
+    cd "$BATS_TEST_TMPDIR" || return
+    cluster=$REHOME_HOME/clusters/small
+    become=(setpriv --reuid="$USER_ID" --regid="$USER_ID" --clear-groups)
+    devices 666
+    "${user[@]}" unshare --map-root-user --net --mount true 2>/dev/null || skip "user namespaces are forbidden"
+    "${user[@]}" test -x "$REHOME" || skip "another user cannot run $REHOME"
+}
+
+teardown() {
+    rehome down --destroy --no-report >/dev/null 2>&1 || true
+    as_root down --destroy --no-report >/dev/null 2>&1 || true
+}
+
+# devices MODE: set $user, which runs a command as the user. It sees devices of that mode, and no /run/netns.
+devices() {
+    # shellcheck disable=SC2016
+    user=(unshare --mount sh -ec 'mount -t tmpfs -o mode=755 none /run
+        mkdir /run/media && echo kept >/run/media/file && ln -s media /run/link
+        cp -a /dev/fuse /dev/net/tun /run && chmod "$0" /run/fuse /run/tun
+        mount --bind /run/fuse /dev/fuse && mount --bind /run/tun /dev/net/tun
+        exec "$@"' "$1" "${become[@]}")
+}
+
+# From now on the user is in a chroot, where the kernel refuses user namespaces.
+forbid_user_namespaces() {
+    # shellcheck disable=SC2016
+    user=(unshare --mount sh -ec 'mount --rbind / /mnt && exec chroot /mnt "$@"' sh "${become[@]}")
+}
+
+# Root has a state folder of its own.
+as_root() { REHOME_HOME=$BATS_TEST_TMPDIR/of-root "$REHOME" "$@"; }
+
+# With these two, advice can be pasted.
+rehome() { "${user[@]}" "$REHOME" "$@"; }
+sudo() { as_root "${@:2}"; }
+
+follow_advice() {
+    local advice=${output##*next:  }
+    echo "$output"
+    eval "${advice%%   *}"
+}
+
+up() { rehome up --topology small --backend netns --listen 0 --quiet "$@"; }
+pid_of() { cut -d ' ' -f 1 "$cluster/$1"; }
+is_cut() { "$@" faults --json | jq_true '.faults[0].packets > 0'; }
+
+# A namespace ends with its last process. Zombies hold none.
+nothing_runs() { ! pgrep --list-full --uid "$USER_ID" --runstates D,R,S,T; }
+
+@test "an ordinary user follows the advice to a partition, which the live page heals" {
+    rehome up --topology small --backend local --listen 0 --quiet
+    run -78 rehome partition "sub1 / rest"
+    [[ "$output" != *sudo* ]]
+    follow_advice
+    rehome partition "sub1 / rest" --no-wait
+    eventually 10 is_cut rehome
+    rehome wait 'nodes.sub2.phones > 0' --timeout 30s
+
+    # A restarted recorder listens outside again, and the browser runs outside.
+    rehome kill recorder --for 1ms --no-wait
+    # shellcheck disable=SC2016
+    printf '#!/bin/sh\necho "$1" "$(readlink /proc/self/ns/user)" >opened\n' >browser
+    chmod a+rx browser
+    BROWSER=./browser rehome open
+    eventually 10 test -s opened
+    read -r url namespace <opened
+    [ "$namespace" = "$(readlink /proc/self/ns/user)" ]
+    curl --noproxy '*' -sf -m 30 -H "Authorization: Bearer ${url#*token=}" -d '["heal", "--no-wait"]' "${url%/#*}/api/v1/commands" |
+        jq_true '.exit == 0'
+    rehome faults --json | jq_true '.faults == []'
+
+    # The user's files are where they were, also by a relative path.
+    rehome raft backup mine.backup
+    [ -s mine.backup ]
+    [ "$(cat "/proc/$(pid_of userns.pid)/root/run/link/file")" = kept ]
+
+    # Root acts as the owner.
+    "$REHOME" kill pgb --for 1ms --no-wait
+    [ -z "$(find "$REHOME_HOME" ! -uid "$USER_ID" 2>/dev/null)" ]
+
+    rehome down --no-report
+    eventually 10 nothing_runs
+}
+
+@test "an ordinary user's networks outlast all daemons, and are found without their keeper" {
+    all=(pub sub1 sub2 icma pga pgb fleet recorder)
+    up
+    rehome kill "${all[@]}" --how power --no-wait
+    rehome start "${all[@]}"
+
+    kill -KILL "$(pid_of userns.pid)"
+    rehome partition "sub1 / rest" --reject --no-wait
+    eventually 10 is_cut rehome
+    rehome down --no-report
+    eventually 10 nothing_runs
+}
+
+@test "an ordinary user slows links and breaks disks, and down removes their helpers after any damage" {
+    install -d -o "$USER_ID" -g 1 -m 2770 "$REHOME_HOME" # as a folder that a team shares
+    run -77 rehome up --topology small --listen 0 --disks
+    follow_advice
+    rehome slow "sub1 / pgb" --latency 5ms --no-wait
+    rehome disk sub2 --error --no-wait
+    ends_at_a_write() {
+        rehome forward 1001 1002
+        rehome wait 'nodes.sub2.state == down' --timeout 2s
+    }
+    eventually 30 ends_at_a_write
+
+    # A reader that bypasses the disk must not touch the database.
+    run ! "${user[@]}" sqlite3 "$cluster/proc/icma/icm.db" .tables
+    [[ "$output" == *locked* ]]
+    run -0 "${user[@]}" nsenter --target "$(pid_of userns.pid)" --user --mount --preserve-credentials \
+        sqlite3 "$cluster/proc/icma/icm.db" .tables
+    [[ "$output" == *Termination_Call_Detail* ]]
+    rehome tcd --json | jq_true 'has("rows")'
+
+    kill -KILL "$(pid_of userns.pid)"
+    echo damaged >"$cluster/cluster.json"
+    rehome down --destroy --cluster small
+    eventually 10 nothing_runs
+    [ -z "$(ls -A "$REHOME_HOME/clusters")" ]
+}
+
+@test "nothing is left of an ordinary user's up or down that was killed half way" {
+    for moment in cluster.json userns.pid proc/pub proc/pga/pid; do
+        "${user[@]}" "$REHOME" up --topology small --backend netns --disks --listen 0 --quiet 3>&- &
+        as_soon_as $! test -e "$cluster/$moment"
+        kill -KILL $! || true
+        wait $! || true
+        rehome down --destroy --no-report
+        eventually 10 nothing_runs
+    done
+
+    for moment in proc/pub/pid userns.pid; do
+        up --disks --no-wait
+        "${user[@]}" "$REHOME" down --no-report 3>&- &
+        as_soon_as $! test ! -e "$cluster/$moment"
+        kill -KILL $! || true
+        wait $! || true
+    done
+    rehome down --no-report
+    eventually 10 nothing_runs
+}
+
+@test "chaos draws for an ordinary user what the devices allow, and only with --backend netns" {
+    skipped() { rehome chaos --topology small --seed 1 --print "$@" >/dev/null; } 2>&1
+    [[ "$(skipped)" == *partition*disk_full* ]]
+    [[ "$(skipped --backend netns)" == "not drawn here: starve_cpu, starve_memory;"* ]]
+
+    devices 600
+    run -0 skipped --backend netns
+    [[ "$output" == *disk_full* && "$output" != *partition* ]]
+    run -77 up --disks
+    [[ "$output" == *"/dev/fuse"*"next:  sudo rehome up "*" --disks "* ]]
+
+    up
+    run rehome slow "sub1 / pgb" --latency 5ms --no-wait
+    if unshare --net tc qdisc add dev lo root netem; then
+        [ "$status" = 0 ]
+    else
+        [[ "$status $output" == "77 "*/dev/net/tun*"rehome down && sudo rehome up "* ]]
+    fi
+}
+
+@test "where user namespaces are forbidden, the error says so and its commands work" {
+    forbid_user_namespaces
+    run -77 up --cluster "by sudo"
+    [[ "$output" == *"forbids user namespaces"*"rehome up --backend local" ]]
+    [ ! -e "$REHOME_HOME" ]
+    follow_advice
+    as_root down --cluster "by sudo" --destroy --no-report
+
+    run -77 rehome scenario run link-flaps
+    [[ "$output" == *"sudo rehome scenario run link-flaps      rehome sim --seeds 1 --scenario link-flaps" ]]
+
+    rehome up --topology small --cluster by-sudo --listen 0 --quiet
+    run -78 rehome partition "sub1 / rest"
+    [[ "$output" == *"forbids user namespaces"*"rehome open --sim" ]]
+    follow_advice
+    as_root partition "sub1 / rest" --no-wait
+    eventually 10 is_cut as_root
+    run -69 rehome status
+}
+
+# bats test_tags=long
+@test "an ordinary user plays a campaign with faults of networks and disks" {
+    rehome chaos --backend netns --topology small --seeds 1..2 --duration 10s --faults partition,slow,power,disk_slow --report out
+    eventually 10 nothing_runs
+}
