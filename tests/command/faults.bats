@@ -157,3 +157,40 @@ open_in_spine() {
     # Its largest table has 16 MB.
     [ "$(memory_kb)" -lt $((before + 10000)) ]
 }
+
+@test "kill and start take several targets, and a refused one spares the others" {
+    "$REHOME" up --topology small --quiet
+    run -0 "$REHOME" kill sub2 pgb sub2 --no-wait
+    [[ "$output" == "sub2 "*$'\npgb '*"rehome start sub2 pgb" ]]
+    [[ "$(state sub2)$(state pgb)" == [XZ][XZ] ]]
+
+    run -73 "$REHOME" kill sub1 pgb
+    run -64 "$REHOME" kill sub1 sub9
+    run -64 "$REHOME" kill sub1 pga --service ctimanager
+    [ "$(faults_n)" = 2 ]
+
+    "$REHOME" start sub2 pub pgb --json |
+        jq_true '.targets | map([.target, .started]) == [["sub2", true], ["pub", false], ["pgb", true]]'
+    "$REHOME" start pub --json | jq_true '. == {schema: 1, target: "pub", state: "up", started: false}'
+
+    eventually 20 "$REHOME" status
+    "$REHOME" kill any:subscriber any:subscriber --how hang --for 100ms --json |
+        jq_true '.targets | map(.target) | sort == ["sub1", "sub2"]'
+    [ "$(faults_n)" = 0 ]
+    [[ "$(state sub1)$(state sub2)" == [SRD][SRD] ]]
+}
+
+@test "the copy of a process's or a cluster's folder leads to no signal, and a moved cluster can be stopped" {
+    "$REHOME" up --topology small --quiet
+    "$REHOME" kill pub --no-wait
+    cp "$REHOME_HOME"/clusters/small/proc/{sub2,pub}/pid
+    run -73 "$REHOME" kill pub
+
+    cp -a "$REHOME_HOME" "$BATS_TEST_TMPDIR/copy" || true # files come and go meanwhile
+    REHOME_HOME=$BATS_TEST_TMPDIR/copy "$REHOME" down --destroy --no-report
+    [[ "$(state sub2)" == [SRD] ]]
+
+    mv "$REHOME_HOME" "$BATS_TEST_TMPDIR/moved"
+    REHOME_HOME=$BATS_TEST_TMPDIR/moved "$REHOME" down --destroy --no-report
+    [ -z "$(processes_of "$REHOME_HOME")" ]
+}

@@ -26,16 +26,76 @@ static bool is_entry(const struct topology *t, const char *word)
     return ingress_find(t, word) != NULL && target_nearest(word, t).distance != 0;
 }
 
-static int check_target(const struct options *o, const struct cluster *c)
+static int check_targets(const struct options *o, const struct cluster *c)
 {
-    if (!is_entry(&c->topology, o->args[0])) {
-        return target_known(o->args[0], &c->topology);
-    }
-    if (service_word != NULL || (how_word != NULL && fault_named(how_word) != FAULT_POWER)) {
-        return outcome_error(OUTCOME_USAGE, "leave --service and --how out",
-                             "%s is no process, and can only lose its power", o->args[0]);
+    for (uint32_t i = 0; i < o->args_n; i++) {
+        if (!is_entry(&c->topology, o->args[i])) {
+            TRY(target_known(o->args[i], &c->topology));
+        } else if (service_word != NULL ||
+                   (how_word != NULL && fault_named(how_word) != FAULT_POWER)) {
+            return outcome_error(OUTCOME_USAGE, "leave --service and --how out",
+                                 "%s is no process, and can only lose its power", o->args[i]);
+        }
     }
     return OUTCOME_DONE;
+}
+
+/* The processes and entries that the arguments mean, each once. */
+struct targets {
+    uint32_t n;
+    const char *names[OPTIONS_ARGS_MAX];
+};
+
+static void add_target(struct targets *all, const char *name)
+{
+    for (uint32_t i = 0; i < all->n; i++) {
+        if (strcmp(all->names[i], name) == 0) {
+            return;
+        }
+    }
+    all->names[all->n++] = name;
+}
+
+/* All roles are looked up before anything changes. One that several nodes hold means a node that
+ * was not named before, so `follower follower` are two. */
+static struct targets find_targets(const struct options *o, const struct view *s)
+{
+    const struct topology *t = &s->cluster.topology;
+    static struct cluster_status unnamed;
+    struct targets all = {0};
+    unnamed = s->cluster_status;
+
+    for (uint32_t i = 0; i < o->args_n; i++) {
+        const char *word = o->args[i];
+        if (is_entry(t, word)) {
+            add_target(&all, word);
+            continue;
+        }
+
+        struct proc_id id = {0};
+        const bool shared = strcmp(word, "follower") == 0 || strcmp(word, "any:subscriber") == 0;
+        outcome_need(target_find(word, t, shared ? &unnamed : &s->cluster_status, &id));
+        unnamed.procs[id.v - 1].state = CLUSTER_STATUS_DOWN;
+        add_target(&all, topology_name(t, id));
+    }
+
+    ASSERT(all.n > 0);
+    return all;
+}
+
+/* Print and free `list`, which has an object for each target. The form follows the number of
+ * arguments, so that a script knows it beforehand. */
+static void print_json(const struct options *o, json_t *list)
+{
+    json_t *root = json_pack("{s:i}", "schema", 1);
+    if (o->args_n == 1) {
+        json_object_update(root, json_array_get(list, 0));
+    } else {
+        json_object_set(root, "targets", list);
+    }
+
+    json_decref(list);
+    table_json(root);
 }
 
 /* The service that --service names; SERVICE_NONE means the whole process. */
@@ -92,25 +152,25 @@ static void print_fault(const struct view *s, struct proc_id id, enum fault_kind
 }
 
 const struct options_spec command_kill_spec = {
-    .examples = "rehome kill sub1\nrehome kill leader --how hang --for 5s\nrehome kill sub1 "
+    .examples = "rehome kill sub1\nrehome kill leader pg:active\n"
+                "rehome kill leader --how hang --for 5s\nrehome kill sub1 "
                 "--service callmanager\nrehome kill sub2 --how unplug --for 10s",
-    .args_doc = "TARGET",
+    .args_doc = "TARGET...",
     .doc = "Breaks a process (sub1, pga, icma, fleet), a gateway or CVP server, or the process "
            "that holds a role now (leader, "
            "follower, publisher, pg:active, pg:ctimanager, any:subscriber …), and reports the "
-           "effects.",
+           "effects. Several targets are broken in their order, without a wait in between.",
     .rows = {{"service", 0, SERVICES, "only this service of a node", NULL, &service_word},
              {"how", 0, how_words + 1, how_help + 2, NULL, &how_word},
              {"for", 0, "TIME", "bring it back after this long", NULL, &time_word}},
     .args_min = 1,
-    .args_max = 1,
-    .fits = check_target};
+    .args_max = OPTIONS_ARGS_MAX,
+    .fits = check_targets};
 
-static struct fault process_fault(const struct view *s, const char *word)
+static struct fault process_fault(const struct view *s, const char *name)
 {
     const struct topology *t = &s->cluster.topology;
-    struct proc_id id = {0};
-    outcome_need(target_find(word, t, &s->cluster_status, &id));
+    const struct proc_id id = topology_proc_named(t, name);
     enum service service = read_service();
     enum fault_kind how = hows[options_choice("way to break something", how_word, how_words + 1)];
     outcome_need(break_possible(&s->cluster, service, how));
@@ -123,40 +183,101 @@ static struct fault process_fault(const struct view *s, const char *word)
     return break_process(&s->cluster, id, service, how);
 }
 
-int command_kill(const struct options *o, struct view *s)
+static void undo_of_kill(const struct fault *faults, uint32_t n, char ret[ADVICE_MAX])
+{
+    if (n == 1) {
+        faults_undo(&faults[0], ret);
+        return;
+    }
+
+    snprintf(ret, ADVICE_MAX, "rehome start");
+    for (uint32_t i = 0; i < n; i++) {
+        (void)advice_add(ret, ADVICE_MAX, faults_name(&faults[i]));
+    }
+    if (service_word != NULL) {
+        text_add(ret, ADVICE_MAX, " --service %s", faults_service(&faults[0]));
+    }
+}
+
+/* Print a line for each fault, and after the last one the command that undoes them all. */
+static void print_faults(const struct view *s, const struct fault *faults, uint32_t n)
 {
     const struct topology *t = &s->cluster.topology;
-    const char *word = o->args[0];
-    struct fault fault =
-        is_entry(t, word) ? break_entry(&s->cluster, word) : process_fault(s, word);
+    char undo[ADVICE_MAX] = "";
+    for (uint32_t i = 0; i < n; i++) {
+        const struct fault *f = &faults[i];
+        if (i == n - 1) {
+            undo_of_kill(faults, n, undo);
+        }
 
-    char undo[FAULTS_TEXT_LEN];
-    faults_undo(&fault, undo);
-    uint32_t for_ms = time_word != NULL ? options_duration_ms("--for", time_word) : 0;
-    outcome_need(break_make(s->client, &s->cluster, &fault));
+        if (f->kind == FAULT_ENTRY) {
+            outcome_done(undo, "The %s %s loses its power.",
+                         ingress_is_cvp(t, f->entry) ? "CVP server" : "gateway", f->entry);
+        } else {
+            print_fault(s, topology_proc_named(t, f->target), f->kind, undo);
+        }
+    }
+}
 
-    if (!o->quiet && fault.kind == FAULT_ENTRY) {
-        outcome_done(undo, "The %s %s loses its power.",
-                     ingress_is_cvp(t, word) ? "CVP server" : "gateway", word);
-    } else if (!o->quiet) {
-        print_fault(s, topology_proc_named(t, fault.target), fault.kind, undo);
+static json_t *killed_json(const struct fault *faults, uint32_t n)
+{
+    json_t *list = json_array();
+    for (uint32_t i = 0; i < n; i++) {
+        const struct fault *f = &faults[i];
+        char undo[FAULTS_TEXT_LEN], aimed[ADVICE_MAX];
+        faults_undo(f, undo);
+        json_array_append_new(
+            list, json_pack("{s:s, s:s, s:s, s:I, s:s}", "target", faults_name(f), "service",
+                            label_or(service_word, ""), "how", fault_row(f->kind)->how, "at_us",
+                            (json_int_t)f->at_us, "undo", advice_aimed(undo, aimed)));
+    }
+    return list;
+}
+
+/* Undo each fault, also after an error. The last comes first: an entry needs its fleet. */
+static int undo_all(const struct view *s, const struct fault *faults, uint32_t n)
+{
+    int code = OUTCOME_DONE;
+    for (uint32_t i = n; i-- > 0;) {
+        const int one = break_undo(s->client, &s->cluster, faults[i].id);
+        if (code == OUTCOME_DONE) {
+            code = one;
+        }
+    }
+    return code;
+}
+
+int command_kill(const struct options *o, struct view *s)
+{
+    const struct targets all = find_targets(o, s);
+    struct fault faults[OPTIONS_ARGS_MAX] = {0};
+    for (uint32_t i = 0; i < all.n; i++) {
+        const char *name = all.names[i];
+        faults[i] = is_entry(&s->cluster.topology, name) ? break_entry(&s->cluster, name)
+                                                         : process_fault(s, name);
+    }
+
+    const uint32_t for_ms = time_word != NULL ? options_duration_ms("--for", time_word) : 0;
+    uint32_t made = 0;
+    int code = break_make_all(s->client, &s->cluster, faults, all.n, &made);
+    if (code != OUTCOME_DONE && all.n > 1) {
+        print_faults(s, faults, made); /* the error names only one target */
+    }
+    TRY(code);
+
+    if (!o->quiet) {
+        print_faults(s, faults, all.n);
     }
     if (!o->no_wait) {
-        aftermath_watch(s, fault.at_us, AFTERMATH_STEADY_MS, for_ms, o->quiet);
+        aftermath_watch(s, faults[0].at_us, AFTERMATH_STEADY_MS, for_ms, o->quiet);
     }
-
-    int code = OUTCOME_DONE;
     if (for_ms > 0) {
-        aftermath_until(fault.at_us + (int64_t)for_ms * 1000);
-        code = break_undo(s->client, &s->cluster, fault.id);
+        aftermath_until(faults[all.n - 1].at_us + (int64_t)for_ms * 1000);
+        code = undo_all(s, faults, all.n);
     }
 
     if (o->json) {
-        char aimed[ADVICE_MAX];
-        table_json(json_pack("{s:i, s:s, s:s, s:s, s:I, s:s}", "schema", 1, "target",
-                             faults_name(&fault), "service", label_or(service_word, ""), "how",
-                             fault_row(fault.kind)->how, "at_us", (json_int_t)fault.at_us, "undo",
-                             advice_aimed(undo, aimed)));
+        print_json(o, killed_json(faults, all.n));
     }
     return code;
 }
@@ -186,46 +307,30 @@ static bool is_intact(const struct view *s, struct proc_id id)
 }
 
 const struct options_spec command_start_spec = {
-    .args_doc = "TARGET",
-    .examples = "rehome start sub1\nrehome start sub1 --service callmanager",
-    .doc = "Brings back a killed or hung process, service, gateway or CVP server.",
+    .args_doc = "TARGET...",
+    .examples = "rehome start sub1\nrehome start sub1 pga\nrehome start sub1 --service callmanager",
+    .doc = "Brings back killed or hung processes, services, gateways or CVP servers.",
     .rows = {{"service", 0, SERVICES, "only this service of a node", NULL, &service_word}},
     .args_min = 1,
-    .args_max = 1,
-    .fits = check_target};
+    .args_max = OPTIONS_ARGS_MAX,
+    .fits = check_targets};
 
-/* Returns whether there was anything to do. */
-static bool start_entry(const struct view *s, const char *name)
+/* What `start` did for one target. */
+struct started {
+    int code;
+    bool intact; /* there was nothing to do */
+    char undo[ADVICE_MAX];
+};
+
+/* The number of the fault that an entry has; 0: none. */
+static uint32_t fault_of_entry(const struct faults *faults, const char *name)
 {
-    struct faults faults;
-    outcome_need(faults_read(&s->cluster, &faults));
-
-    uint32_t id = 0;
-    for (uint32_t i = 0; i < faults.n; i++) {
-        if (strcmp(faults.at[i].entry, name) == 0) {
-            id = faults.at[i].id;
+    for (uint32_t i = 0; i < faults->n; i++) {
+        if (strcmp(faults->at[i].entry, name) == 0) {
+            return faults->at[i].id;
         }
     }
-    faults_free(&faults);
-
-    if (id != 0) {
-        outcome_need(break_undo(s->client, &s->cluster, id));
-    }
-    return id != 0;
-}
-
-static bool start_process(const struct options *o, struct view *s, struct proc_id id)
-{
-    const enum service service = read_service();
-    if (is_intact(s, id)) {
-        return false;
-    }
-
-    outcome_need(break_start(s->client, &s->cluster, id, service));
-    if (!o->no_wait) {
-        aftermath_lease(s, id);
-    }
-    return true;
+    return 0;
 }
 
 static void add_kill(char undo[ADVICE_MAX], const char *name)
@@ -263,34 +368,79 @@ static void undo_of_start(const struct cluster *c, const struct faults *before, 
     }
 }
 
-int command_start(const struct options *o, struct view *s)
+static void start_one(const struct view *s, const char *name, enum service service,
+                      struct started *ret)
 {
     const struct topology *t = &s->cluster.topology;
-    const char *name = o->args[0];
-    static struct faults before;
+    struct faults before;
     outcome_need(faults_read(&s->cluster, &before));
 
-    bool intact = false;
     if (is_entry(t, name)) {
-        intact = !start_entry(s, name);
+        const uint32_t id = fault_of_entry(&before, name);
+        ret->intact = id == 0;
+        if (!ret->intact) {
+            ret->code = break_undo(s->client, &s->cluster, id);
+        }
     } else {
-        struct proc_id id = {0};
-        outcome_need(target_find(name, t, &s->cluster_status, &id));
-        name = topology_name(t, id);
-        intact = !start_process(o, s, id);
+        const struct proc_id id = topology_proc_named(t, name);
+        ret->intact = is_intact(s, id);
+        if (!ret->intact) {
+            ret->code = break_start(s->client, &s->cluster, id, service);
+        }
     }
 
-    char undo[ADVICE_MAX];
-    undo_of_start(&s->cluster, &before, name, undo);
+    if (ret->code == OUTCOME_DONE) {
+        undo_of_start(&s->cluster, &before, name, ret->undo);
+    }
     faults_free(&before);
+}
 
-    if (o->json) {
-        table_json(json_pack("{s:i, s:s, s:s, s:b}", "schema", 1, "target", name, "state", "up",
-                             "started", !intact));
-    } else if (!o->quiet && intact) {
-        outcome_progress("%s is up already", name);
-    } else if (!o->quiet) {
-        outcome_done(undo, "%s is up again.", name);
+static void finish_start(const struct options *o, struct view *s, const char *name,
+                         const struct started *started)
+{
+    const struct topology *t = &s->cluster.topology;
+    if (!o->no_wait && !started->intact && !is_entry(t, name)) {
+        aftermath_lease(s, topology_proc_named(t, name));
     }
+    if (o->json || o->quiet) {
+        return;
+    }
+
+    if (started->intact) {
+        outcome_progress("%s is up already", name);
+    } else {
+        outcome_done(started->undo, "%s is up again.", name);
+    }
+}
+
+int command_start(const struct options *o, struct view *s)
+{
+    static struct started started[OPTIONS_ARGS_MAX];
+    const struct targets all = find_targets(o, s);
+    const enum service service = read_service();
+
+    /* Start all before waiting for any, because a node gets its lease only from a quorum. */
+    for (uint32_t i = 0; i < all.n; i++) {
+        start_one(s, all.names[i], service, &started[i]);
+    }
+
+    int code = OUTCOME_DONE;
+    for (uint32_t i = 0; i < all.n; i++) {
+        if (started[i].code == OUTCOME_DONE) {
+            finish_start(o, s, all.names[i], &started[i]);
+        } else if (code == OUTCOME_DONE) {
+            code = started[i].code;
+        }
+    }
+    if (code != OUTCOME_DONE || !o->json) {
+        return code;
+    }
+
+    json_t *list = json_array();
+    for (uint32_t i = 0; i < all.n; i++) {
+        json_array_append_new(list, json_pack("{s:s, s:s, s:b}", "target", all.names[i], "state",
+                                              "up", "started", !started[i].intact));
+    }
+    print_json(o, list);
     return OUTCOME_DONE;
 }
