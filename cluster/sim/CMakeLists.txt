@@ -72,6 +72,7 @@ rehome_library(sim FLOOR 5
         sim_ua_send.c
         sim_db.c
         sim_wires.c
+        sim_skews.c
         sim_world.c
     USES base proto hub station check node process_pg process_icm desktop_server process_recorder fleet
     PACKAGES raft)
@@ -94,3 +95,4 @@ rehome_test(sim_message USES sim)
 rehome_bench(sim_raft USES sim replica sim_cluster PACKAGES cmocka)
 rehome_bench(sim USES sim)
 rehome_bench(judges USES sim check)
+rehome_test(sim_skews USES sim)

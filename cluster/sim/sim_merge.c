@@ -5,8 +5,7 @@
 
 #include <stdlib.h>
 
-#define OPERATOR          (PROCS_MAX + 1)
-#define INCARNATION_SHIFT 32 /* an outbox number has the sender's incarnation in its upper half */
+#define OPERATOR (PROCS_MAX + 1)
 
 /* Copy the rows of all controllers, with their times converted to true time, and add them to the
  * digest. Returns their number. */
@@ -28,8 +27,8 @@ static size_t gather_rows(struct sim_shared *shared, struct sim_proc *const *pro
             struct history_row *row = &(*rows)[total++];
             *row = from[i].row;
             row->logger.v = v;
-            row->at_us = sim_proc_true(procs[from[i].sender.v], from[i].outbox >> INCARNATION_SHIFT,
-                                       row->at_us);
+            row->skew_us = sim_proc_record_skew(procs[from[i].sender.v], from[i].outbox);
+            row->at_us -= SIM_CLOCK_WALL_US + row->skew_us;
             sim_history_row(&shared->history, row);
         }
     }

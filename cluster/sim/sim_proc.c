@@ -66,6 +66,32 @@ static void log_leg(void *context, const struct leg_entry *leg)
     sim_history_leg(&p->shared->history, leg, device.number);
 }
 
+/* -- The wall clock. -- */
+
+/* Returns its offset from the monotonic clock, for the roles. */
+static int64_t read_wall_clock(struct sim_proc *p)
+{
+    const int64_t offset_us = wall_us(p) - p->turn.now.us;
+    p->known_skew_us = p->clock.skew_us;
+    sim_skews_step(&p->skews, (struct sim_skews_step){p->turn.now, offset_us, p->clock.skew_us});
+    return offset_us;
+}
+
+/* As the real driver does before the first input of a turn. */
+static void check_wall_clock(struct sim_proc *p)
+{
+    const int64_t by_us = p->clock.skew_us - p->known_skew_us;
+    if (by_us == 0) {
+        return;
+    }
+
+    const int64_t offset_us = read_wall_clock(p);
+    trace(p, &(struct event){.kind = EVENT_CLOCK_STEPPED, .value = by_us});
+    if (p->turn.process->wall != NULL) {
+        p->turn.process->wall(p->turn.process->self, offset_us);
+    }
+}
+
 /* -- What the hub asks of the network. -- */
 
 static enum err ground_listen(void *context, enum link link, bool on)
@@ -403,7 +429,7 @@ void sim_proc_free(struct sim_proc **proc)
     sim_disk_free(&p->disk);
     sim_db_free(&p->store);
     free(p->pending);
-    free(p->skews);
+    sim_skews_deinit(&p->skews);
     free(p);
     *proc = NULL;
 }
@@ -461,9 +487,6 @@ void sim_proc_start(struct sim_proc *p)
 {
     ASSERT(!p->alive);
     p->starts++;
-    p->skews = memory_more(p->skews, p->starts + 1, sizeof p->skews[0]);
-    p->skews[p->starts] = p->clock.skew_us;
-
     p->alive = true;
     p->paused = false;
     p->stored_waits = false;
@@ -483,7 +506,7 @@ void sim_proc_start(struct sim_proc *p)
                                      .self = p->self,
                                      .incarnation = {p->starts},
                                      .world = &p->world,
-                                     .wall_offset_us = wall_us(p) - p->turn.now.us,
+                                     .wall_offset_us = read_wall_clock(p),
                                      .disk = p->disk,
                                      .raft = p->shared->raft,
                                      .seed = rand_next(&p->rand),
@@ -571,6 +594,7 @@ void sim_proc_pause(struct sim_proc *p, bool on)
 
     int64_t slept = true_now(p) - p->paused_at;
     p->turn.now = now_of(p);
+    check_wall_clock(p);
     if (slept > LATE_US) {
         trace(p, &(struct event){.kind = EVENT_LOOP_LATE, .value = slept});
     }
@@ -610,6 +634,11 @@ bool sim_proc_paused(const struct sim_proc *p)
 void sim_proc_skew(struct sim_proc *p, int64_t skew_us)
 {
     p->clock.skew_us = skew_us;
+    if (p->alive && !p->paused) {
+        p->turn.now = now_of(p);
+        check_wall_clock(p);
+        end_turn(p);
+    }
 }
 
 void sim_proc_replace(struct sim_proc *p)
@@ -640,9 +669,7 @@ struct instant sim_proc_clock_at(const struct sim_proc *p, int64_t true_us)
     return sim_clock_now(&p->clock, true_us);
 }
 
-int64_t sim_proc_true(const struct sim_proc *p, uint64_t starts, int64_t wall)
+int64_t sim_proc_record_skew(const struct sim_proc *p, uint64_t outbox)
 {
-    ASSERT(starts > 0);
-    ASSERT(starts <= p->starts);
-    return wall - SIM_CLOCK_WALL_US - p->skews[starts];
+    return sim_skews_of(&p->skews, outbox);
 }

@@ -71,7 +71,7 @@ void sim_proc_ask(struct sim_proc *p, const struct msg *msg);
 /* Recompute the process's deadline, which may now be earlier. */
 void sim_proc_rearm(struct sim_proc *p);
 
-/* The wall clock jumps. */
+/* The wall clock jumps. The roles learn of it at once, or when the process runs again. */
 void sim_proc_skew(struct sim_proc *p, int64_t skew_us);
 /* NULL if this kind of process has no Raft disk, or no store. */
 struct sim_disk *sim_proc_disk(struct sim_proc *p);
@@ -80,8 +80,7 @@ struct sim_db *sim_proc_store(struct sim_proc *p);
 struct sim_life *sim_proc_life(struct sim_proc *p);
 /* What the process's monotonic clock shows at a true time. */
 struct instant sim_proc_clock_at(const struct sim_proc *p, int64_t true_us);
-/* The true time at which the wall clock of the process showed `wall_us`, in incarnation
- * `starts`. */
-int64_t sim_proc_true(const struct sim_proc *p, uint64_t starts, int64_t wall_us);
+/* By how much the clock of a PG side was ahead when it dated the call record with this number. */
+int64_t sim_proc_record_skew(const struct sim_proc *p, uint64_t outbox);
 
 #endif

@@ -3,6 +3,7 @@
 #define CLUSTER_SIM_SIM_PROC_PARTS_H
 
 #include "cluster/sim/sim_proc.h"
+#include "cluster/sim/sim_skews.h"
 #include "node/hub/turn.h"
 
 /* An input that arrived while the process was paused. */
@@ -20,7 +21,8 @@ struct sim_proc {
     struct sim_disk *disk;
     struct sim_wires_host *host;
     uint64_t starts;
-    int64_t *skews; /* the wall clock's skew at each start, by incarnation */
+    struct sim_skews skews;
+    int64_t known_skew_us; /* as the roles last read it */
     struct rand_state rand;
 
     bool alive, paused, stored_waits;

@@ -49,6 +49,10 @@ static uint64_t store_put(void *context, const struct msg *msg)
 {
     struct sim_proc *p = context;
     ASSERT(p->store != NULL); /* only PGs and controllers have a store */
+    if (p->kind == PROC_PG && msg->kind == MSG_RECORD_TCD) {
+        sim_skews_record(&p->skews, p->turn.now, msg->record_tcd.outbox, msg->record_tcd.wall_us);
+    }
+
     audit_stored(p->shared->audit, p->self, msg);
     return sim_db_put(p->store, turn_author(&p->turn, msg), msg);
 }

@@ -318,3 +318,24 @@ END
     run -1 "$REHOME" sim --scenario never.yaml --shrink 1
     [[ "$output" == *"  at 6s for 3500ms: crash of sub1"* ]]
 }
+
+@test "sim: a clock that jumps dates the call records of a running PG side, and the run is judged by the true time" {
+    cd "$BATS_TEST_TMPDIR"
+    export REHOME_HOME=$PWD/home
+    cat >clock.yaml <<'END'
+name: clock
+title: Clocks jump
+topology: small
+faults:
+  - {at: 10s, for: 10s, fault: clock, target: "pg:active", skew: +1h}
+  - {at: 25s, for: 10s, fault: clock, target: "pg:active", skew: -7s}
+  - {at: 36s, for: 10s, fault: clock, target: icma, skew: +72h}
+END
+    "$REHOME" scenario run ./clock.yaml --backend sim --report run --quiet
+    "$REHOME" tcd --run run --json >rows.json
+    jq_true '[.rows[].SkewUs] | unique == [-7e6, 0, 3600e6]' <rows.json
+    jq_true '[.rows[].WallUs] | max - min > 3600e6' <rows.json
+    jq_true '[.rows[] | .WallUs - .SkewUs] | max - min < 120e6' <rows.json
+    jq_true '[.rows[].RouterCallKeyDay | values] | max - min == 3' <rows.json
+    [ "$(jq '.rows | length' rows.json)" = "$(sqlite3 run/run.db 'SELECT count(*) FROM tcd')" ]
+}

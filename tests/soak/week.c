@@ -247,6 +247,9 @@ static void end_hour(struct week *w, uint32_t hour)
     struct history h;
     struct history_row *rows = NULL;
     sim_world_history(w->world, &h, &rows);
+    for (size_t i = 0; i < h.rows_n; i++) {
+        rows[i].skew_us = 0; /* an hour selects its records by their dates */
+    }
 
     for (size_t i = 0; i < h.rows_n; i++) {
         if (rows[i].router_key != 0) {

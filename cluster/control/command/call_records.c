@@ -93,7 +93,10 @@ int call_records_of_run(const struct view *s, struct call_records_range range, j
         return outcome_error(OUTCOME_DATA, NULL, "%s holds no call records", p->path);
     }
 
-    range.until_wall_us = min(range.until_wall_us, s->cluster_status.wall_us);
+    /* The end has every record, also one that a wrong clock has dated later. */
+    if (s->cluster_status.at_us < p->end_us) {
+        range.until_wall_us = min(range.until_wall_us, s->cluster_status.wall_us);
+    }
     return read_rows(runfile_db(p->file), p->path, LAST_ROWS("tcd", "GROUP BY RecoveryKey"), range,
                      rows, columns);
 }

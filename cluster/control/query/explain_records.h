@@ -75,6 +75,7 @@
     X(Partial, "of a record, our own: Y if it was cut at a failure")                               \
     X(FailCause, "of a record, our own: the reason of the failure that cut it")                    \
     X(WallUs, "of a record, our own: DateTime in microseconds since 1970")                         \
+    X(SkewUs, "of a simulated record, our own: by how much a wrong clock has raised WallUs")       \
     X(DurationMs, "of a record, our own: Duration in milliseconds")                                \
     X(TalkMs, "of a record, our own: TalkTime in milliseconds")                                    \
     X(RowChecksum,                                                                                 \

@@ -25,6 +25,7 @@ struct audit_mds {
     struct instant input, waits_until; /* of the last input; for its partner */
     bool slept;                        /* while it was enabled, and has not given up yet */
     uint64_t stored;                   /* the ticket of the last STORED */
+    bool stepped;                      /* its wall clock, and no tick has told of that yet */
 };
 
 struct audit_logger {

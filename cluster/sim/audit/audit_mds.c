@@ -121,6 +121,8 @@ void audit_mds_traced(struct audit_controller *k, const struct event *e)
         s->input = now;
     } else if (e->kind == EVENT_LOOP_LATE) {
         read_pause(k, now);
+    } else if (e->kind == EVENT_CLOCK_STEPPED) {
+        s->stepped = is_enabled(k->m->state) && k->m->peer_synced;
     } else if (e->kind == EVENT_TCD_STORED) {
         s->input = now;
     } else if (e->kind == EVENT_MDS_STATE) {
@@ -151,10 +153,11 @@ static void read_input(struct audit_controller *k, const struct msg_mds_input *i
                           "a write counts as stored too early, or twice");
         k->mds.stored = in->ticket;
     } else if (in->kind == MDS_INPUT_TICK) {
-        audit_rule_always(k->c,
-                          in->at_us >= m->icm.router.first_due.us && m->tick_ordered &&
-                              (int64_t)in->ticket + m->clock_us == m->wall_offset_us,
-                          "a tick is not due, or lacks the wall clock");
+        const bool due = k->mds.stepped || in->at_us >= m->icm.router.first_due.us;
+        k->mds.stepped = false;
+        audit_rule_always(
+            k->c, due && m->tick_ordered && (int64_t)in->ticket + m->clock_us == m->wall_offset_us,
+            "a tick is not due, or lacks the wall clock");
     } else {
         audit_rule_always(k->c, in->ticket == 0, "an input has a ticket that means nothing");
     }
@@ -324,6 +327,7 @@ void audit_mds_turn(struct audit_controller *k, struct instant now)
 
     judge_state(k, now);
     judge_order(k);
+    audit_rule_always(k->c, !s->stepped, "the other router is not told that the wall clock jumped");
     audit_rule_always(k->c, s->open == (m->state != MDS_STATE_ISOLATED_DISABLED ? sides : 0),
                       "a PG side is not told whether its path is open");
     if (s->private_up || sides != k->linked) {

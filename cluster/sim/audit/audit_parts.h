@@ -49,6 +49,7 @@ struct audit {
     int64_t silent_us;     /* when `silent` was last true */
     int64_t broken_us;     /* when the cluster was last less than whole */
     struct proc_id leader; /* that served at the last look */
+    bool days_skipped;     /* a controller side's clock has jumped ahead by more than a day */
 
     int64_t leaderless_us; /* when the leader of a sound cluster crashed; 0 once a node campaigns */
     uint32_t taken[KEY_COUNT], refused[KEY_COUNT]; /* key presses in a whole cluster */

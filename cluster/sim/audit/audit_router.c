@@ -165,6 +165,10 @@ void audit_router_sent(struct audit_controller *k, struct proc_id to, const stru
 
 void audit_router_traced(struct audit_controller *k, const struct event *e)
 {
+    if (e->kind == EVENT_CLOCK_STEPPED && e->value > DAY_US) {
+        k->audit->days_skipped = true;
+    }
+
     struct audit_router *s = &k->router;
     const struct audit_input *in = k->audit->input;
 
@@ -425,7 +429,10 @@ static void judge_keys(struct audit_controller *k)
     audit_rule_always(
         k->c, left <= 2 * CALL_KEYS_RANGE && (keys->ticket != 0 || left + 1 >= CALL_KEYS_RANGE / 2),
         "the router reserves its ids too early or too late");
-    audit_rule_always(k->c, keys->wall_offset_us > DAY_US && keys->day + 1 >= today,
+
+    /* The day changes only with the next call, so a jump of the clock can leave it far behind. */
+    const bool current = keys->day + 1 >= today || k->audit->days_skipped;
+    audit_rule_always(k->c, keys->wall_offset_us > DAY_US && current,
                       "the router's day is not that of the wall clock");
 }
 
