@@ -32,6 +32,19 @@ static struct check_result result_of(const char *id, const char *title, enum ver
     return r;
 }
 
+static struct check_result result_of_audit(const json_t *audit)
+{
+    struct check_result r = result_of(json_text_at(audit, "id"), json_text_at(audit, "title"),
+                                      VERDICT_DOES_NOT_APPLY, audit);
+    r.must = false;
+
+    const json_int_t judged = json_integer_value(json_object_get(audit, "judged"));
+    if (judged > 0) {
+        r.verdict = check_verdict(&r, (uint64_t)judged, 0);
+    }
+    return r;
+}
+
 static struct check_result judge_missed(const struct history *h, const json_t *step, bool excused)
 {
     struct check_result r = result_of(CHECK_STEP, json_text_at(step, "title"), VERDICT_FAIL, step);
@@ -118,6 +131,10 @@ enum verdict step_checks_add(const struct history *h, const json_t *steps,
         r->verdict = check_pass_if(r, json_is_true(json_object_get(claim, "holds")));
     }
 
+    const json_t *audit = json_object_get(steps, "audit");
+    if (audit != NULL && *n < CHECK_RESULTS_MAX) {
+        results[(*n)++] = result_of_audit(audit);
+    }
     for (size_t i = 0; i < json_array_size(simulated) && *n < CHECK_RESULTS_MAX; i++) {
         const json_t *one = json_array_get(simulated, i);
         results[(*n)++] =

@@ -5,6 +5,7 @@
  *
  *     "skipped"     the first fault of a file that was not made: {"observed", "advice"}
  *     "simulated"   failed checks that only a simulation makes: [{"id", "title", "observed"}]
+ *     "audit"       the audit, unless it failed: {"id", "title", "observed", "judged"}
  *     "is_lesson"   true: the run does not have to give every required invariant a case
  *     "claim"       the end of a lesson: {"text", "holds", "observed", "fails": [id]}
  *     "safety_first"  true: a violation of safety outranks an impossible step. Runs from before

@@ -343,6 +343,8 @@ void sim_disk_install(struct sim_disk *d, const struct raft_snapshot *snapshot)
 struct sim_disk_stats sim_disk_stats(const struct sim_disk *d)
 {
     struct sim_disk_stats s = d->stats;
+    s.term = d->store.term;
+    s.vote = d->store.vote;
     s.first = d->store.first;
     s.last = sim_store_last(&d->store);
     s.snapshot = d->store.image != NULL ? d->store.image->index : 0;

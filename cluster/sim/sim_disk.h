@@ -62,6 +62,7 @@ bool sim_disk_damage(struct sim_disk *disk);
 void sim_disk_install(struct sim_disk *disk, const struct raft_snapshot *snapshot);
 
 struct sim_disk_stats {
+    uint64_t term, vote;  /* vote 0: none in that term */
     uint64_t first, last; /* indexes of the log as written; last < first: it is empty */
     uint64_t synced;      /* last entry (or snapshot index) that survives any crash */
     uint64_t snapshot;    /* index of the snapshot; 0: none */

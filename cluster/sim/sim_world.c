@@ -185,7 +185,7 @@ struct sim_world *sim_world_new(const struct sim_world_config *config)
     sim_heap_init(&g->heap);
     sim_history_init(&g->history, config->keep);
     g->history.omitted = config->omitted;
-    g->audit = config->audited ? audit_new(g, w->procs) : NULL;
+    g->audit = audit_new(g, w->procs, config->audit);
 
     g->net = sim_net_new(&(struct sim_net_config){.heap = &g->heap,
                                                   .seed = rand_next(&g->rand),

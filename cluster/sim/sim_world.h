@@ -6,6 +6,7 @@
 #ifndef CLUSTER_SIM_SIM_WORLD_H
 #define CLUSTER_SIM_SIM_WORLD_H
 
+#include "cluster/sim/audit/audit_scope.h"
 #include "cluster/sim/sim_fault.h"
 #include "cluster/sim/sim_phones.h"
 #include "cluster/sim/sim_proc.h"
@@ -14,13 +15,13 @@ struct sim_world_config {
     const struct topology *topology; /* borrowed */
     const bool *omitted;             /* borrowed, as in sim_history.h */
     uint64_t seed;
-    bool keep;           /* store the history; else only its digest */
-    bool true_clocks;    /* no drift and no offsets */
-    bool sip_vices;      /* some SIP phones misbehave */
-    bool start_together; /* so no first connection fails and waits for its retry */
-    bool audited;        /* make the check of audit/audit.h */
-    uint32_t lookups;    /* registration lookups a second, for REG-3; 0: none */
-    uint32_t writes;     /* of the workload, a second; 0: none */
+    bool keep;              /* store the history; else only its digest */
+    bool true_clocks;       /* no drift and no offsets */
+    bool sip_vices;         /* some SIP phones misbehave */
+    bool start_together;    /* so no first connection fails and waits for its retry */
+    enum audit_scope audit; /* make the check of audit/audit.h */
+    uint32_t lookups;       /* registration lookups a second, for REG-3; 0: none */
+    uint32_t writes;        /* of the workload, a second; 0: none */
     struct duration delay_min, delay_max;
     struct sim_raft_options raft;
     void *context;

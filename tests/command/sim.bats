@@ -339,3 +339,18 @@ END
     jq_true '[.rows[].RouterCallKeyDay | values] | max - min == 3' <rows.json
     [ "$(jq '.rows | length' rows.json)" = "$(sqlite3 run/run.db 'SELECT count(*) FROM tcd')" ]
 }
+
+@test "sim: a run on a given topology gets the audit's safety rules, and every run says how far it was audited" {
+    cd "$BATS_TEST_TMPDIR"
+    export REHOME_HOME=$PWD/home
+    audit() { "$REHOME" check --json "$1" | jq -r '.checks[] | select(.id == "STATE-SIM") | "\(.verdict): \(.observed)"'; }
+
+    "$REHOME" chaos --backend sim --topology small --duration 10s --seed 1 --report chaos --quiet
+    [[ "$(audit chaos)" == "pass: no safety rule was broken"*"were not applied" ]]
+    "$REHOME" sim --scenario subscriber-fails --topology small --seeds 1 --report own --quiet
+    [[ "$(audit own)" == "pass: no safety rule was broken"* ]]
+    "$REHOME" sim --scenario snapshot-installed --seeds 1 --report supplied --quiet
+    [[ "$(audit supplied)" == "pass: no rule was broken"* ]]
+    run "$REHOME" sim --scenario figure-8-bug --report broken --quiet
+    [[ "$(audit broken)" == "does not apply: not audited, because raft_bug"* ]]
+}

@@ -10,12 +10,14 @@ typedef int run(const struct scenario_sim_options *options, struct sim_outcome *
                 json_t **ret_verdict);
 run __real_scenario_sim_run, __wrap_scenario_sim_run;
 
-/* The command audits no topology file of a user. Those of the plays are known to suit the audit. */
+/* A user's topology gets only the safety rules. Those of the plays are known to suit all rules. */
 int __wrap_scenario_sim_run(const struct scenario_sim_options *options, struct sim_outcome *ret,
                             json_t **ret_verdict)
 {
     struct scenario_sim_options own = *options;
-    own.audited = own.audited || own.topology != NULL;
+    if (own.topology != NULL) {
+        own.audit = AUDIT_ALL;
+    }
     return __real_scenario_sim_run(&own, ret, ret_verdict);
 }
 

@@ -73,7 +73,7 @@ void sim_seed_case_deinit(struct sim_seed_case *c)
 
 /* The audit's limits of time are made for drawn sites and supplied scenarios. Another site may be
  * overloaded or miswired on purpose, and a lesson slows Raft down or tampers with it. */
-static bool is_audited(const struct sim_seed *s, const struct scenario *scenario)
+static bool suits_all_rules(const struct sim_seed *s, const struct scenario *scenario)
 {
     if (s->topology != NULL || scenario->actions_count > 0 || scenario->raft_trace) {
         return false;
@@ -95,7 +95,8 @@ void sim_seed_play(const struct sim_seed *s, const struct scenario *scenario, ui
                                      .profile = s->profile,
                                      .seed = seed,
                                      .folder = s->report,
-                                     .audited = is_audited(s, scenario),
+                                     .audit =
+                                         suits_all_rules(s, scenario) ? AUDIT_ALL : AUDIT_SAFETY,
                                      .quiet = s->quiet || !s->alone || s->scenario == NULL};
     if (o.trigger == NULL) {
         o.trigger = &scenario->triggers[0];

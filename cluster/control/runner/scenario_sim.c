@@ -307,20 +307,48 @@ static void add_simulated(const struct check_result *r, json_t *steps, struct si
     }
 }
 
+/* NULL if it can be audited. */
+static const char *why_unaudited(const struct scenario *s)
+{
+    if (s->raft_bug != SCENARIO_BUG_NONE) {
+        return "raft_bug breaks Raft on purpose";
+    }
+    return s->lesson != 0 ? "a lesson has the same checks as in the classroom" : NULL;
+}
+
+/* The run keeps the audit's result also if it did not fail, to say how far it was audited. */
+static void add_audit(const struct scenario_sim *s, json_t *steps, struct sim_outcome *ret)
+{
+    struct check_result r = {.id = AUDIT_CHECK, .title = "The simulated processes are audited"};
+    const char *why = why_unaudited(s->options->scenario);
+    if (why != NULL) {
+        check_report(&r, VERDICT_DOES_NOT_APPLY, "not audited, because %s", why);
+    } else {
+        audit_judge(sim_world_audit(s->world), &r);
+    }
+
+    if (r.verdict == VERDICT_FAIL) {
+        add_simulated(&r, steps, ret);
+        return;
+    }
+    json_object_set_new(steps, "audit",
+                        json_pack("{s:s, s:s, s:s, s:I}", "id", r.id, "title", r.title, "observed",
+                                  r.observed, "judged", (json_int_t)r.cases.judged));
+}
+
 /* Complete the results and the verdict. Returns the steps for the run file, a new reference. */
 static json_t *conclude(const struct scenario_sim *s, const struct history *h,
                         struct sim_outcome *ret)
 {
-    struct check_result phones = {.id = ""}, audit = {.id = ""};
+    struct check_result phones = {.id = ""};
     json_t *steps = scenario_phases_json(&s->phases, s->options->at_most);
     json_object_set_new(steps, "simulated", json_array());
 
     if (sim_phones_judge(sim_world_phones(s->world), h, &phones)) {
         add_simulated(&phones, steps, ret);
     }
-    if (s->options->audited) {
-        audit_judge(sim_world_audit(s->world), &audit);
-        add_simulated(&audit, steps, ret);
+    if (s->options->audit != AUDIT_NONE) {
+        add_audit(s, steps, ret);
     }
     ret->verdict = step_checks_add(h, steps, ret->results, &ret->results_n);
 
@@ -508,7 +536,7 @@ int scenario_sim_open(const struct scenario_sim_options *options, struct scenari
         .seed = options->seed,
         .keep = true,
         .start_together = options->scenario->start_together,
-        .audited = options->audited,
+        .audit = why_unaudited(options->scenario) != NULL ? AUDIT_NONE : options->audit,
         .sip_vices = options->topology == NULL && scenario_has_site(options->scenario),
         .lookups = scenario_lookups(options->scenario),
         .delay_min = {DELAY_MIN},

@@ -6,6 +6,7 @@
 #include "cluster/check/check.h"
 #include "cluster/control/scenario/scenario.h"
 #include "cluster/figures/tradeoff.h"
+#include "cluster/sim/audit/audit_scope.h"
 
 #include <jansson.h>
 
@@ -24,14 +25,14 @@ struct sim_outcome {
 struct scenario_sim_options {
     const struct scenario *scenario;
     const struct scenario_trigger *trigger;
-    const char *topology; /* NULL: the scenario's */
-    const char *profile;  /* NULL: the topology's */
-    uint64_t seed;        /* for the simulator, and for the traffic unless `site` sets one */
-    int64_t begin_us;     /* the true time of the start; 0 for an exact scenario */
-    const char *folder;   /* where the run is kept; NULL: nowhere */
-    json_t *at_most;      /* bounds on the timings of a run that is kept; may be NULL */
-    bool failed_only;     /* the run is kept only if it fails */
-    bool audited;         /* add the check STATE-SIM */
+    const char *topology;   /* NULL: the scenario's */
+    const char *profile;    /* NULL: the topology's */
+    uint64_t seed;          /* for the simulator, and for the traffic unless `site` sets one */
+    int64_t begin_us;       /* the true time of the start; 0 for an exact scenario */
+    const char *folder;     /* where the run is kept; NULL: nowhere */
+    json_t *at_most;        /* bounds on the timings of a run that is kept; may be NULL */
+    enum audit_scope audit; /* of the check STATE-SIM */
+    bool failed_only;       /* the run is kept only if it fails */
     bool quiet;
 };
 

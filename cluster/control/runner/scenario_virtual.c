@@ -42,6 +42,7 @@ int scenario_virtual_run(const struct workdir *h, const struct scenario_run_opti
         .seed = options->seed_set ? options->seed : strtoull(scenario_seed(s), NULL, 10),
         .folder = folder,
         .at_most = options->at_most,
+        .audit = AUDIT_SAFETY,
         .quiet = options->quiet};
 
     if (o.topology != NULL && options->word != NULL) {

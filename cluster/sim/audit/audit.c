@@ -7,6 +7,7 @@
 #include "node/base/timeouts.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,18 +15,33 @@
 #define LOOKS_IN_KEEPALIVE 41      /* at most: slow profiles have long runs */
 #define NOTICE_US          1500000 /* for an election, and for the registry to record a death */
 
-struct audit *audit_new(const struct sim_shared *shared, struct sim_proc *const *procs)
+/* Calls, devices and desktops have no safety rules here, so other scopes save their cost. */
+static bool is_full(const struct audit *a)
 {
+    return a->rules.scope == AUDIT_ALL;
+}
+
+struct audit *audit_new(const struct sim_shared *shared, struct sim_proc *const *procs,
+                        enum audit_scope scope)
+{
+    if (scope == AUDIT_NONE) {
+        return NULL;
+    }
+
     struct audit *a = memory_new(1, sizeof *a);
-    audit_heap_begin();
     a->shared = shared;
     a->topology = shared->topology;
     a->sim_procs = procs;
     a->procs = memory_new(a->topology->procs_n + 1, sizeof *a->procs);
     a->copy = memory_new(1, sizeof *a->copy);
-    a->voice = audit_voice_new(a->topology);
     a->rules.topology = a->topology;
     a->rules.now_us = &shared->heap.now_us;
+    a->rules.scope = scope;
+
+    if (is_full(a)) {
+        audit_heap_begin();
+        a->voice = audit_voice_new(a->topology);
+    }
     return a;
 }
 
@@ -36,15 +52,18 @@ void audit_free(struct audit **audit)
         return;
     }
 
+    if (is_full(a)) {
+        audit_voice_free(a->voice);
+        audit_heap_end();
+    }
+
     free(a->records);
     free(a->copy);
     free(a->spare);
     free(a->opc);
-    audit_voice_free(a->voice);
     free(a->procs);
     free(a);
     *audit = NULL;
-    audit_heap_end();
 }
 
 /* -- How calm the cluster is. -- */
@@ -135,6 +154,21 @@ static bool gather(struct audit *a)
     return all_run;
 }
 
+static void look_beyond_safety(struct audit *a, struct proc_id id)
+{
+    const struct sim_life_parts *p = &a->procs[id.v].parts;
+    if (p->node != NULL) {
+        audit_voice_look(a, p->node);
+    } else if (p->pg != NULL) {
+        audit_pg_look(a, &p->pg->pg);
+    } else if (p->fleet != NULL) {
+        audit_fleet_look(a, p->fleet);
+    }
+
+    audit_store_look(a, id);
+    audit_log_look(a, id);
+}
+
 void audit_look(struct audit *a)
 {
     a->look_us += max(a->topology->timers.phone_keepalive.us / LOOKS_IN_KEEPALIVE, LOOK_US);
@@ -142,22 +176,18 @@ void audit_look(struct audit *a)
     if (a->rules.calm < AUDIT_WHOLE) {
         a->broken_us = a->shared->heap.now_us;
     }
-    audit_rule_look(&a->rules, calm_of(a, all_run));
+    audit_rule_look(&a->rules, is_full(a) ? calm_of(a, all_run) : AUDIT_ROUGH);
 
     for (struct proc_id id = {1}; id.v <= a->topology->procs_n; id.v++) {
         const struct sim_life_parts *p = &a->procs[id.v].parts;
         if (p->node != NULL) {
             audit_replica_look(a, p->node);
-            audit_voice_look(a, p->node);
-        } else if (p->pg != NULL) {
-            audit_pg_look(a, &p->pg->pg);
         } else if (p->icm != NULL) {
             audit_icm_look(a, &p->icm->mds);
-        } else if (p->fleet != NULL) {
-            audit_fleet_look(a, p->fleet);
         }
-        audit_store_look(a, id);
-        audit_log_look(a, id);
+        if (is_full(a)) {
+            look_beyond_safety(a, id);
+        }
     }
 }
 
@@ -172,7 +202,7 @@ void audit_traced(struct audit *a, const struct event *e)
     if (e->kind == EVENT_PROCESS_START) {
         memset(&a->procs[e->proc.v], 0, sizeof a->procs[0]);
         a->procs[e->proc.v].parts = sim_life_parts(sim_proc_life(a->sim_procs[e->proc.v]));
-        audit_fence_set(a, e->proc, true);
+        audit_fence_set(a, e->proc, is_full(a));
     }
     if (e->kind == EVENT_PROCESS_START || e->kind == EVENT_PROCESS_STOP) {
         disturb(a);
@@ -182,7 +212,9 @@ void audit_traced(struct audit *a, const struct event *e)
     audit_controller_traced(a, e);
     audit_log_traced(a, e);
     audit_records_traced(a, e);
-    audit_voice_traced(a, e);
+    if (is_full(a)) {
+        audit_voice_traced(a, e);
+    }
     audit_side_traced(a, e);
 }
 
@@ -193,7 +225,9 @@ void audit_sent(struct audit *a, struct proc_id from, struct proc_id to, const s
     }
 
     audit_messages_sent(a, from, to, msg);
-    audit_voice_sent(a, from, to, msg);
+    if (is_full(a)) {
+        audit_voice_sent(a, from, to, msg);
+    }
     audit_side_sent(a, from, msg);
     audit_node_sent(a, from, to, msg);
     audit_controller_sent(a, from, to, msg);
@@ -207,7 +241,9 @@ void audit_received(struct audit *a, const struct audit_input *in, struct instan
 
     a->input = in;
     a->procs[in->at.v].now = now;
-    audit_voice_received(a, in);
+    if (is_full(a)) {
+        audit_voice_received(a, in);
+    }
     audit_side_received(a, in);
     audit_node_received(a, in);
     audit_controller_received(a, in);
@@ -221,7 +257,9 @@ void audit_handled(struct audit *a, const struct audit_input *in)
 
     ASSERT(a->input == in);
     audit_side_step(a, in->at, in);
-    audit_voice_handled(a, in);
+    if (is_full(a)) {
+        audit_voice_handled(a, in);
+    }
     audit_node_handled(a, in);
     audit_controller_handled(a, in);
     a->input = NULL;
@@ -234,7 +272,9 @@ void audit_turn(struct audit *a, struct proc_id proc, struct instant now)
     }
 
     a->procs[proc.v].now = now;
-    audit_voice_turn(a, proc);
+    if (is_full(a)) {
+        audit_voice_turn(a, proc);
+    }
     audit_side_step(a, proc, NULL);
     audit_node_turn(a, proc, now);
     audit_controller_turn(a, proc, now);
@@ -264,8 +304,18 @@ void audit_judge(struct audit *a, struct check_result *ret)
     const struct audit_rules *r = &a->rules;
     *ret = (struct check_result){.id = AUDIT_CHECK,
                                  .title = "The simulated processes agree, answer and leak nothing"};
+    if (!is_full(a)) {
+        snprintf(ret->title, sizeof ret->title, "The simulated processes keep the safety rules");
+    }
+
     if (r->broken[0] != '\0') {
         check_report(ret, check_verdict(ret, r->judged - 1, 1), "%s", r->broken);
+    } else if (!is_full(a)) {
+        check_report(ret, check_verdict(ret, r->judged, 0),
+                     "no safety rule was broken in %" PRIu64
+                     " looks; the audit's rules on calls, leaks "
+                     "and timing were not applied",
+                     r->looks);
     } else {
         check_report(ret, check_verdict(ret, r->judged, 0),
                      "no rule was broken in %" PRIu64 " looks", r->looks);

@@ -10,6 +10,7 @@
 #define CLUSTER_SIM_AUDIT_AUDIT_H
 
 #include "cluster/check/history/verdict.h"
+#include "cluster/sim/audit/audit_scope.h"
 #include "cluster/sim/sim_fault_ids.h"
 #include "cluster/sim/sim_proc.h"
 
@@ -22,8 +23,9 @@ struct audit_input {
     const struct msg *msg;
 };
 
-/* Both arguments are borrowed; `procs` is indexed by process id. */
-struct audit *audit_new(const struct sim_shared *shared, struct sim_proc *const *procs);
+/* Both pointers are borrowed; `procs` is indexed by process id. NULL for AUDIT_NONE. */
+struct audit *audit_new(const struct sim_shared *shared, struct sim_proc *const *procs,
+                        enum audit_scope scope);
 void audit_free(struct audit **audit);
 
 /* The inputs. With NULL for the audit, they do nothing and no look is ever due. */
@@ -39,7 +41,8 @@ int64_t audit_deadline_us(const struct audit *a);
 
 /* Call at the deadline, between the turns of the processes. */
 void audit_look(struct audit *a);
-/* Call after the fleets have stopped. A failure names the first rule that was broken. */
+/* Call after the fleets have stopped. A failure names the first rule that was broken, and a pass
+ * says if only the safety rules were judged. */
 void audit_judge(struct audit *a, struct check_result *ret);
 
 #endif

@@ -57,7 +57,7 @@ static void check_state(const struct step *s)
                       "a side's role does not fit its monitors");
     audit_rule_always(s->c, d->peer_up || (!d->peer_active && !pg->peer_synced),
                       "a side counts on a peer that it cannot reach");
-    audit_rule_always(s->c, d->agreed == 0 || d->agreed == d->highest + 1,
+    audit_rule_safety(s->c, d->agreed == 0 || d->agreed == d->highest + 1,
                       "a side would ask under an old epoch");
     audit_rule_always(s->c, s->side->did.traced[EVENT_PG_HANDING_OVER] == 0,
                       "a side plans a switch that nobody ordered");
@@ -86,7 +86,7 @@ static void check_sleep(const struct step *s)
                       d->unsure == (pg->asleep_since.us != INSTANT_NEVER.us) &&
                           (d->unsure || pg->held_n == 0),
                       "a side holds inputs although it is sure");
-    audit_rule_always(s->c, !d->unsure || pg->opc.seq == was->seq, "an unsure side applies inputs");
+    audit_rule_safety(s->c, !d->unsure || pg->opc.seq == was->seq, "an unsure side applies inputs");
     audit_rule_always(s->c, !d->unsure || !proc_id_some(d->controller) || d->hellos >= d->sure_by,
                       "an unsure side does not ask the controller");
 
@@ -97,7 +97,7 @@ static void check_sleep(const struct step *s)
     } else if (s->was->unsure && !d->unsure && duplex_acts(d)) {
         audit_rule_always(s->c, pg->opc.seq >= was->seq + was->held_n, "a held input is lost");
     } else if (s->slept && s->was->peer_up && !duplex_acts(s->was)) {
-        audit_rule_always(s->c, pg->sync != PG_SYNC_DONE, "a standby that slept trusts its copy");
+        audit_rule_safety(s->c, pg->sync != PG_SYNC_DONE, "a standby that slept trusts its copy");
     }
 }
 
@@ -230,7 +230,7 @@ static void check_status(const struct step *s, const struct msg_private_status *
 {
     const struct duplex *d = s->is;
     const struct audit_side_was *was = &s->side->was;
-    audit_rule_always(s->c, !m->active || !duplex_acts(d) || m->epoch <= d->epoch,
+    audit_rule_safety(s->c, !m->active || !duplex_acts(d) || m->epoch <= d->epoch,
                       "a side acts although it knows of a newer epoch");
     audit_rule_always(s->c, m->active || d->peer_lost || s->pg->sync == PG_SYNC_NONE,
                       "a side keeps the copy of a peer that gave up");

@@ -60,6 +60,25 @@ static void judge_writes(struct audit_node *n, const struct msg_propose *batch,
                       "the logged writes are not those of the batch");
 }
 
+/* A retry may put a batch into the log again, but the registry must then repeat its first answer. */
+static void judge_once(struct audit_node *n, const struct msg_propose *batch,
+                       const struct msg_proposed *answer)
+{
+    struct audit_peer *p = &n->peers[batch->origin.v];
+    if (answer->results[0].reason == REASON_STALE_LINK) {
+        return;
+    }
+
+    const bool repeated =
+        incarnation_eq(batch->incarnation, p->batch_incarnation) && batch->seq <= p->batch_seq;
+    audit_rule_safety(n->c, !repeated || answer->index == p->batch_index,
+                      "a batch is applied twice");
+
+    p->batch_incarnation = batch->incarnation;
+    p->batch_seq = batch->seq;
+    p->batch_index = answer->index;
+}
+
 static void on_applied(void *context, uint64_t index, const struct msg_propose *batch,
                        const struct msg_proposed *answer)
 {
@@ -81,6 +100,7 @@ static void on_applied(void *context, uint64_t index, const struct msg_propose *
                           "a batch stays in flight after it was applied");
     }
 
+    judge_once(n, batch, answer);
     if (answer->index == index) {
         judge_writes(n, batch, answer);
     } else {
@@ -108,7 +128,7 @@ static void on_confirmed(void *context, bool ok, uint64_t index)
     struct audit_node *n = context;
     const struct member *m = &n->node->member;
     audit_rule_always(n->c, m->confirm_busy, "a leadership is confirmed, and nobody has asked");
-    audit_rule_always(n->c,
+    audit_rule_safety(n->c,
                       !ok || (replica_serving(&m->replica) && index >= m->replica.barrier.index),
                       "a leadership is confirmed before its barrier");
 
@@ -122,7 +142,7 @@ static void on_changed(void *context, struct instant now, const struct registry_
     struct audit_node *n = context;
     struct audit_member *s = &n->member;
     const bool all = change->kind == REGISTRY_CHANGE_ALL;
-    audit_rule_always(n->c, s->changes > 0 && all == (s->reload || s->changes > MEMBER_CHANGES_MAX),
+    audit_rule_safety(n->c, s->changes > 0 && all == (s->reload || s->changes > MEMBER_CHANGES_MAX),
                       "the roles hear of a change that the registry did not make");
 
     s->changes = all ? 0 : s->changes - 1;
@@ -140,7 +160,7 @@ static void on_result(void *context, struct instant now, uint64_t tag,
     const bool given_up =
         result->reason == REASON_NO_QUORUM || result->reason == REASON_ROLLED_BACK;
 
-    audit_rule_always(n->c,
+    audit_rule_safety(n->c,
                       n->member.changes == 0 && (late || index <= replica_applied(&m->replica)),
                       "a result overtakes its change");
     audit_rule_always(n->c, given_up == (index == 0), "a result has a wrong index");
@@ -160,7 +180,7 @@ static void on_read(void *context, struct instant now, uint64_t tag, enum reason
     const struct member *m = &n->node->member;
 
     if (reason == REASON_NONE) {
-        audit_rule_always(n->c, index != 0 && index <= replica_applied(&m->replica),
+        audit_rule_safety(n->c, index != 0 && index <= replica_applied(&m->replica),
                           "a read is allowed before its index is applied");
     } else {
         audit_rule_always(n->c, n->member.oldest_read.us <= now.us - m->give_up.us,

@@ -58,13 +58,13 @@ static void look_at_pair(struct audit *a, const struct mds *m)
                           "a logger is wrong about having all rows");
     audit_rule_eventually(c, AUDIT_CLEAR, m->majority.tested == (other != NULL),
                           "a controller side is wrong about its visible link");
-    audit_rule_always(c, m->recovery.given <= m->recovery.reserved,
+    audit_rule_safety(c, m->recovery.given <= m->recovery.reserved,
                       "a RecoveryKey is not reserved");
     audit_rule_eventually(audit_case_of(a, m->self, m->stored), AUDIT_CLEAR, m->tickets_n == 0,
                           "a write of the router does not end");
     if (m->state == MDS_STATE_ISOLATED_ENABLED) {
         const uint32_t block = m->icm.router.call_keys.next / CALL_KEYS_ALONE;
-        audit_rule_always(c, (block % 2 == 1) == (m->side == SIDE_B),
+        audit_rule_safety(c, (block % 2 == 1) == (m->side == SIDE_B),
                           "a lone controller side issues the ids of the other");
     }
     if (other == NULL || m->state != MDS_STATE_PAIRED_DISABLED) {
@@ -147,7 +147,7 @@ void audit_icm_routed(struct audit *a, struct proc_id side, const struct msg_rou
     struct msg_route_answer *earlier = &a->keys[m->key % AUDIT_KEYS];
     audit_rule_always(c, m->key != 0 && m->day != 0 && m->skill != 0,
                       "a route lacks its id or skill group");
-    audit_rule_always(
+    audit_rule_safety(
         c, earlier->key != m->key || earlier->day != m->day || call_id_eq(earlier->call, m->call),
         "two calls have one RouterCallKey");
     *earlier = *m;

@@ -136,7 +136,7 @@ static void on_changed(void *context, const struct registry_change *change)
 
     if (change->kind == REGISTRY_CHANGE_DEVICE) {
         const struct device_id device = change->device;
-        audit_rule_always(n->c, proc_id_some(change->node) != proc_id_some(change->was),
+        audit_rule_safety(n->c, proc_id_some(change->node) != proc_id_some(change->was),
                           "a device changes its owner without a time between");
         audit_rule_always(n->c,
                           !proc_id_eq(change->was, is->self) ||
@@ -185,7 +185,7 @@ void audit_island_traced(struct audit_node *n, const struct event *e)
     } else if (e->kind == EVENT_DUPLICATE) {
         s->duplicates--;
     } else if (e->kind == EVENT_CLAIM_ENDED && e->reason == REASON_OLD_COUNTER) {
-        audit_rule_always(n->c,
+        audit_rule_safety(n->c,
                           claim_at(is, e->device, is->self)->counter <
                               n->node->registry.devices[e->device.v - 1].counter,
                           "a claim is given up for a registration that is not later");
@@ -332,7 +332,7 @@ static void look_at_device(struct audit_node *n, struct device_id device, bool q
     const struct registry_device *row = &is->replica->devices[device.v - 1];
 
     look_at_claims(n, c, device);
-    audit_rule_always(c, seen->counter >= row->counter,
+    audit_rule_safety(c, seen->counter >= row->counter,
                       "the view has an older counter than the registry");
     if (quorum && d->in_flight == 0 && is->in_flight < RESTORE_IN_FLIGHT_MAX) {
         audit_rule_always(c, d->dirty_next == 0 && is_recorded(is, device),

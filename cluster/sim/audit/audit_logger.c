@@ -60,7 +60,7 @@ static void judge_known(struct audit_controller *k, const struct msg *msg, bool 
         if (msg->kind == MSG_PG_GRANT && m->pair == p->pair) {
             const bool holds = p->highest == m->epoch &&
                                proc_id_eq(p->active, p->sides[m->side == SIDE_B ? 1 : 0]);
-            audit_rule_always(k->c,
+            audit_rule_safety(k->c,
                               p->begun >= m->epoch &&
                                   (!adopted || !m->active || p->highest > m->epoch || holds),
                               "a controller side forgets a grant that it has read");
@@ -71,7 +71,7 @@ static void judge_known(struct audit_controller *k, const struct msg *msg, bool 
         const struct msg_route_answer *m = &msg->route_answer;
         const struct audit_issued begun = {.day = keys->begun_day, .key = keys->begun};
         const struct audit_issued next = {.day = keys->day, .key = keys->next};
-        audit_rule_always(
+        audit_rule_safety(
             k->c, reaches(&begun, m->day, m->key) && (!adopted || reaches(&next, m->day, m->key)),
             "a controller side forgets ids that it has read of");
     }
@@ -81,7 +81,7 @@ static void judge_restored(void *context, const struct msg *msg)
 {
     struct audit_controller *k = context;
     judge_known(k, msg, true);
-    audit_rule_always(
+    audit_rule_safety(
         k->c, msg->kind != MSG_RECOVERY_END || k->m->recovery.given == msg->recovery_end.after,
         "RecoveryKeys do not go on after their reservation");
 }
@@ -111,11 +111,11 @@ static void read_bounds(struct audit_controller *k, const struct msg_recovery_he
     const struct audit_logger *s = &k->logger;
     const struct audit_input *in = k->audit->input;
 
-    audit_rule_always(k->c,
+    audit_rule_safety(k->c,
                       s->held.complete ? m->held_a == s->last[0] && m->held_b == s->last[1]
                                        : m->held_a == s->held.held_a && m->held_b == s->held.held_b,
                       "a logger stores wrong bounds");
-    audit_rule_always(k->c,
+    audit_rule_safety(k->c,
                       !m->complete || (in != NULL && in->msg->kind == MSG_RECOVERY_END &&
                                        in->msg->recovery_end.done),
                       "a logger is complete before the last page");
@@ -128,7 +128,7 @@ static void read_row(struct audit_controller *k, int64_t key)
     audit_rule_always(k->c, (key > 0) == proc_id_some(m->peer), "a row lacks its RecoveryKey");
 
     if (m->state == MDS_STATE_ISOLATED_ENABLED) {
-        audit_rule_always(k->c,
+        audit_rule_safety(k->c,
                           (key % 2 == 1) == (m->side == SIDE_B) && key > s->last[key % 2] &&
                               key <= s->reserved && !s->held.complete,
                           "a lone logger stores a row that its partner could miss");
@@ -142,7 +142,7 @@ void audit_logger_stored(struct audit_controller *k, const struct msg *msg)
     if (msg->kind == MSG_RECOVERY_HELD) {
         read_bounds(k, &msg->recovery_held);
     } else if (msg->kind == MSG_ROUTE_ANSWER && msg->route_answer.day == s->issued.day) {
-        audit_rule_always(k->c, msg->route_answer.key >= s->issued.key,
+        audit_rule_safety(k->c, msg->route_answer.key >= s->issued.key,
                           "a range of ids overwrites a later one");
     } else if (record_is(msg->kind)) {
         read_row(k, record_recovery_key(msg));
@@ -182,7 +182,7 @@ void audit_logger_handled(struct audit_controller *k, const struct msg *msg)
     }
 
     judge_known(k, msg, state == MDS_STATE_ISOLATED_DISABLED);
-    audit_rule_always(k->c,
+    audit_rule_safety(k->c,
                       state != MDS_STATE_ISOLATED_DISABLED ||
                           audit_logger_covers(k, &k->logger.issued, true),
                       "what the other controller side has issued is not stored");
@@ -238,7 +238,7 @@ void audit_logger_turn(struct audit_controller *k)
         return;
     }
 
-    audit_rule_always(k->c, audit_logger_covers(k, &k->logger.issued, false),
+    audit_rule_safety(k->c, audit_logger_covers(k, &k->logger.issued, false),
                       "a grant or a range of ids is not given to the store");
     audit_rule_always(k->c, !idle || !awaits_disk(&m->icm),
                       "the router waits for a write that has ended");

@@ -143,11 +143,11 @@ void audit_mds_traced(struct audit_controller *k, const struct event *e)
 static void read_input(struct audit_controller *k, const struct msg_mds_input *in)
 {
     const struct mds *m = k->m;
-    audit_rule_always(k->c,
+    audit_rule_safety(k->c,
                       in->seq != 0 ? is_enabled(m->state) : m->state == MDS_STATE_PAIRED_DISABLED,
                       "an input is ordered or forwarded by the wrong side");
     if (in->kind == MDS_INPUT_STORED) {
-        audit_rule_always(k->c,
+        audit_rule_safety(k->c,
                           in->ticket <= m->stored && in->ticket <= m->peer_stored &&
                               in->ticket > k->mds.stored,
                           "a write counts as stored too early, or twice");
@@ -253,7 +253,7 @@ static void judge_state(struct audit_controller *k, struct instant now)
         audit_rule_always(k->c, !may_be_alone(k, m->now) || other_is(s, MDS_STATE_PAIRED_ENABLED),
                           "a controller side could serve alone, and does not");
     } else if (!s->reported && !is_paired(m->state)) {
-        audit_rule_always(k->c, !must_stop(k), "a controller side serves alone, and must not");
+        audit_rule_safety(k->c, !must_stop(k), "a controller side serves alone, and must not");
     }
 }
 
@@ -289,7 +289,7 @@ static void judge_order(struct audit_controller *k)
     const struct mds *m = k->m;
     const bool follows = m->state == MDS_STATE_PAIRED_DISABLED;
 
-    audit_rule_always(k->c, m->ordered == m->seq + m->unacked.n, "an ordered input is lost");
+    audit_rule_safety(k->c, m->ordered == m->seq + m->unacked.n, "an ordered input is lost");
     audit_rule_always(k->c, follows || m->forwarded.n == 0,
                       "a side that does not follow keeps forwarded inputs");
     audit_rule_always(k->c,

@@ -62,7 +62,7 @@ static void read_grant(struct audit_node *n, struct proc_id to, const struct msg
 {
     const struct member *m = &n->node->member;
     const bool may = n->node->now.us < m->lease_until.us && !m->peers[to.v - 1].down_proposed;
-    audit_rule_always(n->c, n->member.owed == MSG_LEASE_GRANTED && (g->granted_ms > 0) == may,
+    audit_rule_safety(n->c, n->member.owed == MSG_LEASE_GRANTED && (g->granted_ms > 0) == may,
                       "a lease is granted or withheld wrongly");
 }
 
@@ -72,7 +72,7 @@ static void read_index_answer(struct audit_node *n, struct audit_peer *p,
     audit_rule_always(n->c, m->seq != 0 && p->read_seq != 0,
                       "a read is answered twice, or was never asked for");
     if (m->seq == p->read_seq) {
-        audit_rule_always(n->c, m->reason != REASON_NONE || m->index > p->read_after,
+        audit_rule_safety(n->c, m->reason != REASON_NONE || m->index > p->read_after,
                           "a read is confirmed by an entry from before it");
         p->read_seq = 0;
     }
@@ -184,7 +184,7 @@ static void judge_grant(struct audit_node *n, const struct msg_lease_granted *g)
 
     const int64_t until_us =
         g->term >= m->lease_term ? s->renewed.us + 1000 * (int64_t)g->granted_ms : 0;
-    audit_rule_always(n->c, m->lease_until.us == max(s->lease_before.us, until_us),
+    audit_rule_safety(n->c, m->lease_until.us == max(s->lease_before.us, until_us),
                       "a lease does not run from its request");
 }
 
@@ -259,7 +259,7 @@ static void judge_death(struct audit_node *n, struct proc_id dead, struct instan
         silent_us -= max(s->slept.us - 3 * timers_of(n)->lease_renew.us, 0);
     }
 
-    audit_rule_always(n->c, silent_us >= timers_of(n)->node_down_after.us,
+    audit_rule_safety(n->c, silent_us >= timers_of(n)->node_down_after.us,
                       "a node is declared dead too early");
 }
 
@@ -269,7 +269,7 @@ static void judge_commands(struct audit_node *n, struct instant now)
     const struct proc_id leader = replica_leader(&m->replica);
     const struct member_item *newest = item_at(m, m->tail - 1);
 
-    audit_rule_always(n->c, m->head <= m->answered && m->answered <= m->sent && m->sent <= m->tail,
+    audit_rule_safety(n->c, m->head <= m->answered && m->answered <= m->sent && m->sent <= m->tail,
                       "the member's queue is out of order");
     audit_rule_always(n->c, m->answered < m->sent || m->sent == m->tail,
                       "a command is in no batch");
@@ -343,7 +343,7 @@ void audit_member_turn(struct audit_node *n, struct instant now)
     const struct member *m = &n->node->member;
     struct audit_member *s = &n->member;
 
-    audit_rule_always(n->c, s->changes == 0 && m->reads_n + s->reads >= s->pending_reads,
+    audit_rule_safety(n->c, s->changes == 0 && m->reads_n + s->reads >= s->pending_reads,
                       "the roles are not told of a change or a read");
     if (m->head != m->tail) {
         judge_commands(n, now);
@@ -375,7 +375,7 @@ static void look_at_lease(struct audit_node *n, struct members members)
         then |= m->peers[id.v - 1].proven.us >= from_us ? proc_set_of(id) : 0;
         later |= m->peers[id.v - 1].proven.us > from_us ? proc_set_of(id) : 0;
     }
-    audit_rule_always(n->c,
+    audit_rule_safety(n->c,
                       members_majority(members, then) &&
                           (members_count(members.voters) == 1 || !members_majority(members, later)),
                       "the leader's lease is not that of a majority");

@@ -29,6 +29,10 @@ struct audit_peer {
     bool up;
     struct instant heard, dismissed;
     uint64_t read_seq, read_after; /* its open read, and the end of the log when that came */
+
+    /* Its last batch that this node has applied. */
+    struct incarnation batch_incarnation;
+    uint64_t batch_seq, batch_index;
 };
 
 struct audit_raft {

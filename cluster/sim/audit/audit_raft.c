@@ -75,7 +75,7 @@ static void judge_handled(struct audit_node *n, const struct raft *raft)
     const struct audit_peer *f = &n->peers[m->server_id];
     const bool same_term = raft->current_term == s->term_before;
 
-    audit_rule_always(n->c, raft->commit_index >= s->committed, "the commit index falls");
+    audit_rule_safety(n->c, raft->commit_index >= s->committed, "the commit index falls");
     if (m->type == RAFT_REQUEST_VOTE_RESULT && m->request_vote_result.pre_vote) {
         audit_rule_always(n->c, s->campaigned || same_term, "a late pre-vote changes the term");
     } else if (m->type == RAFT_APPEND_ENTRIES_RESULT && m->append_entries_result.term == f->term &&
@@ -86,7 +86,7 @@ static void judge_handled(struct audit_node *n, const struct raft *raft)
         audit_rule_always(n->c, same_term != lost,
                           "a leader is wrong about whether a follower has lost its log");
     } else if (s->open_change != 0 && raft->configuration_uncommitted_index > s->open_change) {
-        audit_rule_always(n->c, raft->configuration_committed_index >= s->open_change,
+        audit_rule_safety(n->c, raft->configuration_committed_index >= s->open_change,
                           "a second change of the members makes a follower forget the first");
     }
 
@@ -192,6 +192,16 @@ static bool tells_of(const struct audit_ballot *logged, const struct raft_reques
     return (uint64_t)logged->term == m->term && logged->pre_vote == m->pre_vote;
 }
 
+/* A node that forgot its vote in a crash could vote again in that term. A later term on the disk
+ * prevents that too. */
+static void judge_vote_stored(const struct audit_node *n, uint64_t term, struct proc_id candidate)
+{
+    const struct sim_disk_stats disk =
+        sim_disk_stats(sim_proc_disk(n->audit->sim_procs[n->c.proc.v]));
+    audit_rule_safety(n->c, disk.term > term || (disk.term == term && disk.vote == candidate.v),
+                      "a vote is sent before it is on the disk");
+}
+
 static void read_request(struct audit_node *n, struct proc_id to, const struct raft_request_vote *m)
 {
     struct audit_raft *s = &n->raft;
@@ -202,6 +212,9 @@ static void read_request(struct audit_node *n, struct proc_id to, const struct r
                       "a request for a vote is not logged");
     audit_rule_always(n->c, (m->pre_vote && !m->disrupt_leader) || m->term <= s->may_ask_in,
                       "a candidate skips the pre-vote");
+    if (!m->pre_vote) {
+        judge_vote_stored(n, m->term, n->c.proc);
+    }
 
     const bool hurried =
         n->ordered || m->disrupt_leader || audit_node_now(n).us < replica_of(n)->lost_until.us;
@@ -227,6 +240,9 @@ static void read_vote(struct audit_node *n, struct proc_id to,
     audit_rule_always(
         n->c, m->term >= n->raft.term_before && (!m->vote_granted || m->term == asked->term),
         "a vote has a wrong term");
+    if (m->vote_granted && !m->pre_vote) {
+        judge_vote_stored(n, m->term, to);
+    }
     if (m->vote_granted) {
         n->raft.campaign_by_ms = 0; /* it gives way */
     }
@@ -235,7 +251,7 @@ static void read_vote(struct audit_node *n, struct proc_id to,
 static void read_snapshot(struct audit_node *n, const struct raft_install_snapshot *m)
 {
     const struct replica_log_row *row = replica_log_row(&replica_of(n)->log, m->last_index);
-    audit_rule_always(n->c,
+    audit_rule_safety(n->c,
                       registry_snapshot_check(m->data.base, m->data.len) == ERR_OK &&
                           m->last_term != 0 && (row == NULL || row->term == m->last_term),
                       "a snapshot is sent with wrong content or a wrong term");

@@ -15,11 +15,11 @@
 static void look_at_rows(struct audit_case c, const struct registry *r)
 {
     for (uint32_t i = 0; i < r->forwards_n; i++) {
-        audit_rule_always(c, registry_forward(r, r->forwards[i].number) == r->forwards[i].to,
+        audit_rule_safety(c, registry_forward(r, r->forwards[i].number) == r->forwards[i].to,
                           "a forward cannot be found");
     }
     for (uint32_t i = 0; i < r->settings_n; i++) {
-        audit_rule_always(c, registry_config(r, r->settings[i].key) == r->settings[i].value,
+        audit_rule_safety(c, registry_config(r, r->settings[i].key) == r->settings[i].value,
                           "a setting cannot be found");
     }
 }
@@ -27,7 +27,7 @@ static void look_at_rows(struct audit_case c, const struct registry *r)
 /* A run installs few snapshots, so the audit restores one into a copy. */
 static void look_at_snapshot(struct audit *a, struct audit_case c, const struct registry *r)
 {
-    audit_rule_always(c, r->hash == registry_row_hash(r),
+    audit_rule_safety(c, r->hash == registry_row_hash(r),
                       "the registry's hash is not that of its rows");
 
     const size_t room = registry_snapshot_room(r);
@@ -39,7 +39,7 @@ static void look_at_snapshot(struct audit *a, struct audit_case c, const struct 
 
     registry_init(a->copy, a->topology, (struct registry_watch){0});
     err = registry_snapshot_decode(a->copy, &a->scratch, bytes, len);
-    audit_rule_always(
+    audit_rule_safety(
         c, err == ERR_OK && registry_row_hash(a->copy) == r->hash && a->copy->applied == r->applied,
         "a snapshot does not restore the registry");
     free(bytes);
@@ -53,7 +53,7 @@ static void look_at_devices(struct audit *a, const struct node *n)
         const struct registry_device *d = &n->registry.devices[i];
         if (proc_id_some(d->owner)) {
             const struct registry_node *owner = &n->registry.nodes[d->owner.v - 1];
-            audit_rule_always(
+            audit_rule_safety(
                 c,
                 owner->up && owner->service_up[SERVICE_CALLMANAGER] &&
                     incarnation_eq(owner->service[SERVICE_CALLMANAGER], d->incarnation),
@@ -107,7 +107,7 @@ static void look_at_member(struct audit *a, const struct node *n)
     const struct instant now = a->procs[n->config.self.v].now;
     struct audit_case c = audit_case_of(a, n->config.self, 0);
 
-    audit_rule_always(c, m->lease_until.us <= now.us + a->topology->timers.lease_grant.us,
+    audit_rule_safety(c, m->lease_until.us <= now.us + a->topology->timers.lease_grant.us,
                       "a lease is longer than a grant");
     if (n->spare || !proc_id_some(a->leader)) {
         return;

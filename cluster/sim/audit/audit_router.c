@@ -95,7 +95,7 @@ static void read_label(struct audit_controller *k, struct proc_id to,
     const struct audit_case c = audit_case_of(k->audit, k->c.proc, m->call.v);
     const struct router_agent *agent = agent_of(r, m->agent);
     const bool reserved = agent != NULL && call_id_eq(agent->reserved, m->call);
-    audit_rule_always(c,
+    audit_rule_safety(c,
                       reserved && agent->state == AGENT_STATE_READY && agent->key == m->key &&
                           (m->request == 0 || strcmp(m->label, agent->info.number) == 0),
                       "a label is not that of a ready agent who is reserved for the call");
@@ -263,10 +263,10 @@ static void judge_hello(struct audit_controller *k, struct proc_id from,
         audit_rule_always(k->c, answered && is->active.v == (held ? 0 : was->active.v),
                           "a standby's hello is not answered, or has a wrong effect");
     } else if (proc_id_some(was->pending) && (held || proc_id_eq(was->pending, from))) {
-        audit_rule_always(k->c, k->router.answers == 0 && is->ticket == was->ticket,
+        audit_rule_safety(k->c, k->router.answers == 0 && is->ticket == was->ticket,
                           "a hello is answered while its grant is being stored");
     } else if (proc_id_some(was->pending) || is_taken(k, side, m->epoch)) {
-        audit_rule_always(k->c, answered && has_logged(k, EVENT_PG_REFUSED),
+        audit_rule_safety(k->c, answered && has_logged(k, EVENT_PG_REFUSED),
                           "a second active side is not refused");
     } else if (held && m->epoch == was->highest) {
         audit_rule_always(k->c, answered && has_logged(k, EVENT_PG_GRANTED),

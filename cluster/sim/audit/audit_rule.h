@@ -5,6 +5,7 @@
 #define CLUSTER_SIM_AUDIT_AUDIT_RULE_H
 
 #include "cluster/check/history/verdict.h"
+#include "cluster/sim/audit/audit_scope.h"
 
 #define AUDIT_RULE_SLOTS 1024 /* open cases of each kind; one whose slot is taken is not judged */
 
@@ -30,10 +31,11 @@ struct audit_open {
     uint64_t first, last; /* the looks at which it was open */
 };
 
-/* The owner sets the first two fields, and zeroes the rest. */
+/* The owner sets the first three fields, and zeroes the rest. */
 struct audit_rules {
     const struct topology *topology;
     const int64_t *now_us;
+    enum audit_scope scope;
     enum audit_calm calm;
     uint64_t looks, judged;
     struct audit_open doubts[AUDIT_RULE_SLOTS], debts[AUDIT_RULE_SLOTS];
@@ -45,6 +47,9 @@ void audit_rule_look(struct audit_rules *r, enum audit_calm calm);
 /* Something failed or came back: forgive all that is open. */
 void audit_rule_disturb(struct audit_rules *r);
 
+/* `ok` must hold with any site, timers, load and faults. The other kinds of rule below are judged
+ * only under AUDIT_ALL. */
+void audit_rule_safety(struct audit_case c, bool ok, const char *rule);
 /* `ok` must hold, whatever the faults. */
 void audit_rule_always(struct audit_case c, bool ok, const char *rule);
 /* `ok` must hold from that level of calm on. */

@@ -215,9 +215,9 @@ static void check_opened(struct audit_case c, const struct audit_side *s, const 
 static void check_outbox(struct audit_case c, const struct pg_process *p, const struct msg *msg)
 {
     const struct outbox *box = &p->pg.outbox;
-    audit_rule_always(c, box->first <= box->stored && box->stored <= box->head,
+    audit_rule_safety(c, box->first <= box->stored && box->stored <= box->head,
                       "the marks of the outbox are out of order");
-    audit_rule_always(c, box->last >> 32 == p->incarnation.v,
+    audit_rule_safety(c, box->last >> 32 == p->incarnation.v,
                       "the outbox may repeat a number of an earlier start");
     audit_rule_always(c,
                       !proc_id_some(box->controller) ||
@@ -321,7 +321,8 @@ void audit_side_step(struct audit *a, struct proc_id proc, const struct audit_in
         audit_opc_input_after(a, pg, in);
     }
 
-    if (pg->pim.monitoring && pg->opc.seq != s->was.seq && pg->opc.seq % TAKEOVER_EVERY == 0) {
+    const bool due = pg->opc.seq != s->was.seq && pg->opc.seq % TAKEOVER_EVERY == 0;
+    if (due && pg->pim.monitoring && a->rules.scope == AUDIT_ALL) {
         audit_opc_try_takeover(a, pg);
     }
     remember(s, pg);

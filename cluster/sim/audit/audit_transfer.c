@@ -97,6 +97,6 @@ void audit_transfer_try(struct audit *a, const struct mds *m)
         t.right = t.right && icm_state_import_end(t.to, &end) != ERR_OK;
         --*fields[i];
     }
-    audit_rule_always(audit_case_of(a, m->self, 0), t.right,
+    audit_rule_safety(audit_case_of(a, m->self, 0), t.right,
                       "a state transfer gives a wrong copy, or accepts damage");
 }

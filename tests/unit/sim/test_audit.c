@@ -15,7 +15,7 @@ enum { PUB = 1, SUB1, SUB2, PGA, PGB, ICMA, FLEET };
 static struct topology topology;
 
 /* A cluster that has had calls, and has come to rest. */
-static struct sim_world *rested(bool audited)
+static struct sim_world *rested(enum audit_scope scope)
 {
     struct sim_topology_size size;
     sim_topology_default(40, "lab", &size);
@@ -24,7 +24,7 @@ static struct sim_world *rested(bool audited)
     struct sim_world *w = sim_world_new(&(struct sim_world_config){.topology = &topology,
                                                                    .seed = 1,
                                                                    .keep = true,
-                                                                   .audited = audited,
+                                                                   .audit = scope,
                                                                    .delay_min = {60},
                                                                    .delay_max = {300}});
     sim_world_start(w);
@@ -61,18 +61,60 @@ static void pretend_key(struct sim_world *w)
 
 TEST(test_audit__a_sound_run_passes_and_keeps_its_history)
 {
-    struct sim_world *w = rested(false);
+    struct sim_world *w = rested(AUDIT_NONE);
     const uint64_t digest = sim_world_recording(w)->digest;
     sim_world_free(&w);
 
-    w = rested(true);
+    w = rested(AUDIT_ALL);
     assert_int_equal(sim_world_recording(w)->digest, digest);
     ends_with(w, VERDICT_PASS, "no rule was broken");
+
+    w = rested(AUDIT_SAFETY);
+    assert_int_equal(sim_world_recording(w)->digest, digest);
+    ends_with(w, VERDICT_PASS, "no safety rule was broken");
+}
+
+TEST(test_audit__the_safety_rules_allow_a_delay_but_no_long_lease)
+{
+    struct sim_world *w = rested(AUDIT_SAFETY);
+    pretend_key(w);
+    parts(w, PUB).node->member.replica.raft.install_snapshot_timeout++;
+    ends_with(w, VERDICT_PASS, "were not applied");
+
+    w = rested(AUDIT_SAFETY);
+    parts(w, sim_world_leader(w).v == PUB ? SUB1 : PUB).node->member.lease_until.us += 60 * S;
+    ends_with(w, VERDICT_FAIL, "a lease is longer than a grant");
+}
+
+static int (*store_vote)(struct raft_io *io, raft_id candidate);
+static bool forgets_own;
+
+static int forget_vote(struct raft_io *io, raft_id candidate)
+{
+    const struct raft *raft = io->data;
+    return (candidate == raft->id) == forgets_own ? 0 : store_vote(io, candidate);
+}
+
+TEST(test_audit__a_voter_or_candidate_that_does_not_store_its_vote_fails)
+{
+    for (int own = 0; own < 2; own++) {
+        struct sim_world *w = rested(AUDIT_SAFETY);
+        forgets_own = own;
+        for (uint16_t v = PUB; v <= SUB2; v++) {
+            struct replica *r = &parts(w, v).node->member.replica;
+            store_vote = r->io_set_vote;
+            r->io_set_vote = forget_vote;
+        }
+
+        const struct sim_fault crash = {.kind = FAULT_CRASH, .target = sim_world_leader(w)};
+        assert_true(sim_world_inject(w, &crash));
+        ends_with(w, VERDICT_FAIL, "a vote is sent before it is on the disk");
+    }
 }
 
 TEST(test_audit__a_leaked_call_fails)
 {
-    struct sim_world *w = rested(true);
+    struct sim_world *w = rested(AUDIT_ALL);
     assert_non_null(call_new(&parts(w, SUB1).node->callmanager));
     ends_with(w, VERDICT_FAIL, "a call has no party");
 }
@@ -82,7 +124,7 @@ TEST(test_audit__a_keepalive_without_an_answer_fails_under_any_fault)
     static const struct msg keepalive = {.kind = MSG_STATION_KEEPALIVE,
                                          .station_keepalive = {.device = {1}}};
     const struct audit_input in = {{SUB1}, {FLEET}, LINK_STATION, &keepalive};
-    struct sim_world *w = rested(true);
+    struct sim_world *w = rested(AUDIT_ALL);
     assert_true(sim_world_inject(w, &(struct sim_fault){.kind = FAULT_HANG, .target = {SUB2}}));
 
     audit_received(sim_world_audit(w), &in, parts(w, SUB1).node->now);
@@ -92,14 +134,14 @@ TEST(test_audit__a_keepalive_without_an_answer_fails_under_any_fault)
 
 TEST(test_audit__a_snapshot_that_nobody_requests_fails)
 {
-    struct sim_world *w = rested(true);
+    struct sim_world *w = rested(AUDIT_ALL);
     parts(w, SUB1).node->ctimanager.providers[0].monitors[1].snapshot = true;
     ends_with(w, VERDICT_FAIL, "nobody asks for a missing snapshot");
 }
 
 TEST(test_audit__a_request_for_a_snapshot_that_stays_open_fails)
 {
-    struct sim_world *w = rested(true);
+    struct sim_world *w = rested(AUDIT_ALL);
     struct ctimanager *m = &parts(w, SUB1).node->ctimanager;
     for (int64_t until = sim_world_now(w) + 4 * S; sim_world_now(w) < until;) {
         m->devices[1] = (struct ctimanager_device){.asked = true};
@@ -111,7 +153,7 @@ TEST(test_audit__a_request_for_a_snapshot_that_stays_open_fails)
 
 TEST(test_audit__a_cti_event_without_a_change_fails)
 {
-    struct sim_world *w = rested(true);
+    struct sim_world *w = rested(AUDIT_ALL);
     struct callmanager *cm = &parts(w, SUB1).node->callmanager;
     const struct device_id phone = {30};
     cm->subscribers.of[phone.v] = proc_set_of(cm->self);
@@ -125,38 +167,38 @@ TEST(test_audit__a_cti_event_without_a_change_fails)
 
 TEST(test_audit__a_standby_with_a_wrong_copy_fails)
 {
-    struct sim_world *w = rested(true);
+    struct sim_world *w = rested(AUDIT_ALL);
     parts(w, PGB).pg->pg.opc.agents[0].login_us++;
     ends_with(w, VERDICT_FAIL, "has a wrong agent");
 }
 
 TEST(test_audit__a_router_that_forgets_ready_agents_fails)
 {
-    struct sim_world *w = rested(true);
+    struct sim_world *w = rested(AUDIT_ALL);
     router_forget(&parts(w, ICMA).icm->mds.icm.router, topology.procs[PGA - 1].pair);
     ends_with(w, VERDICT_FAIL, "the router is wrong about an agent");
 }
 
 TEST(test_audit__a_desktop_may_be_wrong_only_for_a_moment)
 {
-    struct sim_world *w = rested(true);
+    struct sim_world *w = rested(AUDIT_ALL);
     parts(w, FLEET).fleet->agents[0].reason_code++;
     sim_world_run(w, sim_world_now(w) + S / 3);
     parts(w, FLEET).fleet->agents[0].reason_code--;
     ends_with(w, VERDICT_PASS, "no rule was broken");
 
-    w = rested(true);
+    w = rested(AUDIT_ALL);
     parts(w, FLEET).fleet->agents[0].reason_code++;
     ends_with(w, VERDICT_FAIL, "a desktop shows a wrong state");
 }
 
 TEST(test_audit__only_a_fault_excuses_a_missing_answer)
 {
-    struct sim_world *w = rested(true);
+    struct sim_world *w = rested(AUDIT_ALL);
     pretend_key(w);
     ends_with(w, VERDICT_FAIL, "a button is not answered");
 
-    w = rested(true);
+    w = rested(AUDIT_ALL);
     pretend_key(w);
     assert_true(sim_world_inject(w, &(struct sim_fault){.kind = FAULT_CRASH, .target = {SUB1}}));
     ends_with(w, VERDICT_PASS, "no rule was broken");
@@ -164,7 +206,7 @@ TEST(test_audit__only_a_fault_excuses_a_missing_answer)
 
 TEST(test_audit__a_record_with_a_wrong_talk_time_fails)
 {
-    struct sim_world *w = rested(true);
+    struct sim_world *w = rested(AUDIT_ALL);
     struct audit *a = sim_world_audit(w);
     for (size_t i = 0; i < a->records_n; i++) {
         a->records[i].row.talk_ms += 100;
@@ -174,7 +216,7 @@ TEST(test_audit__a_record_with_a_wrong_talk_time_fails)
 
 TEST(test_audit__a_record_with_a_wrong_ring_time_fails)
 {
-    struct sim_world *w = rested(true);
+    struct sim_world *w = rested(AUDIT_ALL);
     struct audit *a = sim_world_audit(w);
     for (size_t i = 0; i < a->records_n; i++) {
         a->records[i].row.ring_ms -= 60;
@@ -184,14 +226,14 @@ TEST(test_audit__a_record_with_a_wrong_ring_time_fails)
 
 TEST(test_audit__keys_that_are_not_on_disk_fail)
 {
-    struct sim_world *w = rested(true);
+    struct sim_world *w = rested(AUDIT_ALL);
     parts(w, ICMA).icm->mds.icm.router.call_keys.durable++;
     ends_with(w, VERDICT_FAIL, "range of ids is not given to the store");
 }
 
 TEST(test_audit__a_row_that_changes_outside_the_log_fails)
 {
-    struct sim_world *w = rested(true);
+    struct sim_world *w = rested(AUDIT_ALL);
     parts(w, PUB).node->registry.devices[0].counter++;
     sim_world_run(w, sim_world_now(w) + 4 * S);
     ends_with(w, VERDICT_FAIL, "hash is not that of its rows");
@@ -199,14 +241,14 @@ TEST(test_audit__a_row_that_changes_outside_the_log_fails)
 
 TEST(test_audit__a_batch_that_the_leader_has_lost_fails)
 {
-    struct sim_world *w = rested(true);
+    struct sim_world *w = rested(AUDIT_ALL);
     parts(w, sim_world_leader(w).v).node->member.peers[SUB2 - 1].queued_seq = UINT64_MAX;
     ends_with(w, VERDICT_FAIL, "a batch counts as being in flight");
 }
 
 TEST(test_audit__an_election_without_a_pre_vote_fails)
 {
-    struct sim_world *w = rested(true);
+    struct sim_world *w = rested(AUDIT_ALL);
     for (uint16_t v = PUB; v <= SUB2; v++) {
         raft_set_pre_vote(&parts(w, v).node->member.replica.raft, false);
     }
@@ -218,7 +260,7 @@ TEST(test_audit__an_election_without_a_pre_vote_fails)
 
 TEST(test_audit__a_reservation_without_a_timer_fails)
 {
-    struct sim_world *w = rested(true);
+    struct sim_world *w = rested(AUDIT_ALL);
     struct router *r = &parts(w, ICMA).icm->mds.icm.router;
     router_reserve(r, &r->agents[0], (struct call_id){1}, (struct instant){INT64_MAX / 2});
     r->first_due = INSTANT_NEVER;
@@ -228,7 +270,7 @@ TEST(test_audit__a_reservation_without_a_timer_fails)
 TEST(test_audit__without_a_fault_only_a_move_makes_an_event_outdated)
 {
     for (unsigned moved = 0; moved < 2; moved++) {
-        struct sim_world *w = rested(true);
+        struct sim_world *w = rested(AUDIT_ALL);
         struct audit *a = sim_world_audit(w);
         const struct event rejected = {.kind = EVENT_MESSAGE_REJECTED,
                                        .at = {sim_world_now(w)},
@@ -249,7 +291,7 @@ TEST(test_audit__without_a_fault_only_a_move_makes_an_event_outdated)
 TEST(test_audit__a_side_may_stay_unsure_only_without_a_controller)
 {
     for (unsigned down = 0; down < 2; down++) {
-        struct sim_world *w = rested(true);
+        struct sim_world *w = rested(AUDIT_ALL);
         const struct sim_fault hang = {.kind = FAULT_HANG, .target = {PGA}};
         const struct sim_fault crash = {.kind = FAULT_CRASH, .target = {ICMA}};
         sim_world_traffic(w, 5000, 0);
@@ -277,7 +319,7 @@ TEST(test_audit__a_side_that_loses_its_peer_may_yield_only_by_the_last_status)
     enum { OUTDONE, NOT_OUTDONE, TOO_SOON, CASES };
 
     for (unsigned c = 0; c < CASES; c++) {
-        struct sim_world *w = rested(true);
+        struct sim_world *w = rested(AUDIT_ALL);
         struct audit *a = sim_world_audit(w);
         struct audit_side *side = &a->procs[PGA].side;
         const int64_t now_us = sim_world_now(w);
