@@ -23,5 +23,5 @@ lose_quorum: true
 faults:
   - {at: 803.621ms, for: 1268.977ms, fault: disk_full, target: "phones:callmanager"}
   - {at: 3768.966ms, for: 5776.395ms, fault: partition, sides: "sub3,pub,sub2,sub4 / rest"}
-  - {at: 9057.961ms, for: 2383.119ms, fault: hang, target: "phones:callmanager"}
+  - {at: 9057.961ms, for: 2383.119ms, fault: hang, target: sub1}
   - {at: 10069.962ms, for: 1789.371ms, fault: partition, sides: pgb / rest}
