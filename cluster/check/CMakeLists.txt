@@ -40,11 +40,13 @@ rehome_library(check FLOOR 4
         invariant/check_raft_lost.c
         invariant/check_reg.c
         invariant/check_reg_3.c
+        invariant/check_reg_5.c
         invariant/check_tcd.c
         invariant/check_sent.c
         invariant/client_facts.c
         invariant/linear.c
         invariant/operations.c
+        invariant/writes.c
         ledger/custody.c
         ledger/duplicates.c
         ledger/expect.c
@@ -99,6 +101,7 @@ rehome_test(check_mds USES good_judged)
 rehome_test(check_pg USES good_judged)
 rehome_test(check_registry USES good_judged)
 rehome_test(check_sip USES good_judged)
+rehome_test(check_writes USES check good_run)
 rehome_test(long_run USES good_judged)
 rehome_test(promise USES good_judged)
 rehome_test(scenario1 USES good_judged)

@@ -2,6 +2,7 @@
 
 #include "cluster/figures/fault_words.h"
 #include "node/base/plural.h"
+#include "node/base/workload_key.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -229,10 +230,14 @@ static void take_centre(struct news *all, const struct event *e, const char *nam
         ADD(PLAIN, "%s %s", name, mds_words(event_mds_state_state(e)));
         break;
     case EVENT_CONFIG_WRITTEN:
-        ADD(PLAIN, "%s stored the setting %s", name, e->text);
+        if (!workload_key_is(e->text)) {
+            ADD(PLAIN, "%s stored the setting %s", name, e->text);
+        }
         break;
     case EVENT_WRITE_REFUSED:
-        ADD(BAD, "%s refused the setting %s: %s", name, e->text, reason_meaning(e->reason));
+        if (!workload_key_is(e->text)) {
+            ADD(BAD, "%s refused the setting %s: %s", name, e->text, reason_meaning(e->reason));
+        }
         break;
     default:
         break;

@@ -1,5 +1,10 @@
 #include "cluster/sim/sim_probe.h"
 
+#include "node/base/design.h"
+#include "node/base/proc_set.h"
+
+#include <string.h>
+
 /* The probe's request ids start far above those of other operator clients. */
 #define FIRST_QUESTION (UINT64_C(1) << 48)
 
@@ -31,6 +36,7 @@ void sim_probe_init(struct sim_probe *l, const struct sim_probe_config *config)
     l->world = (struct world){.context = l, .send = send_to, .connect = connect_to, .trace = trace};
     probe_init(&l->probe, config->topology, &l->world);
     l->probe.questions = FIRST_QUESTION;
+    workload_init(&l->workload, config->topology, &l->world);
 }
 
 static void update_links(struct sim_probe *l)
@@ -70,9 +76,72 @@ void sim_probe_end(struct sim_probe *l)
     l->probe.rate = 0;
 }
 
+/* -- The workload. -- */
+
+static struct instant now_of(const struct sim_probe *l)
+{
+    return (struct instant){l->config.heap->now_us};
+}
+
+static void update_workload_links(struct sim_probe *l)
+{
+    PROC_SET_EACH (node, design_kind(l->config.topology, PROC_NODE)) {
+        const bool alive = l->config.alive(l->config.context, node);
+        if (alive != l->workload.nodes[node.v].up) {
+            workload_link(&l->workload, node, alive);
+        }
+    }
+}
+
+static void on_workload_due(void *self, void *data, uint64_t number)
+{
+    struct sim_probe *l = self;
+    (void)data;
+    (void)number;
+    if (!instant_reached(now_of(l), workload_deadline(&l->workload))) {
+        return; /* an order has moved the deadline, and set a timer of its own */
+    }
+
+    update_workload_links(l);
+    workload_tick(&l->workload, now_of(l));
+    if (l->workload.phase != WORKLOAD_IDLE) {
+        sim_heap_push(l->config.heap, workload_deadline(&l->workload).us, on_workload_due, l, NULL,
+                      0);
+    }
+}
+
+void sim_probe_workload(struct sim_probe *l, uint32_t rate, uint64_t seed)
+{
+    update_workload_links(l);
+    if (rate > 0) {
+        workload_begin(&l->workload, now_of(l), rate, seed);
+    } else {
+        workload_end(&l->workload, now_of(l));
+    }
+    on_workload_due(l, NULL, 0);
+}
+
+static void on_answer_due(void *self, void *data, uint64_t number)
+{
+    struct sim_probe *l = self;
+    const struct sim_probe_answer first = l->answers[0];
+    (void)data;
+    (void)number;
+
+    memmove(&l->answers[0], &l->answers[1], --l->answers_n * sizeof first);
+    workload_answer(&l->workload, now_of(l), first.node, &first.done);
+}
+
 void sim_probe_answer(struct sim_probe *l, struct proc_id node, const struct msg *msg)
 {
     if (msg->kind == MSG_OP_DEVICES) {
         probe_answer(&l->probe, node, &msg->op_devices);
+    }
+
+    /* An answer that finds no room is lost, as on a link that breaks. */
+    if (msg->kind == MSG_OP_DONE && l->workload.phase != WORKLOAD_IDLE &&
+        l->answers_n < sizeof l->answers / sizeof l->answers[0]) {
+        l->answers[l->answers_n++] = (struct sim_probe_answer){node, msg->op_done};
+        sim_heap_push(l->config.heap, now_of(l).us, on_answer_due, l, NULL, 0);
     }
 }

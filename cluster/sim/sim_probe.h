@@ -1,13 +1,13 @@
-/* sim_probe: a client that looks up registrations, as the recorder does in a real run. Without it,
- * the checker of REG-3 would have no lookups to judge.
+/* sim_probe: the clients whose answers REG-3 judges, which the recorder runs in a real run.
  *
- * It is the recorder's own probe with a simulated transport: requests bypass the network and reach
- * any living node, which answers unless it is paused. */
+ * They are the recorder's own probe and workload with a simulated transport: requests bypass the
+ * network and reach any living node, which answers unless it is paused. */
 #ifndef CLUSTER_SIM_SIM_PROBE_H
 #define CLUSTER_SIM_SIM_PROBE_H
 
 #include "cluster/sim/sim_heap.h"
 #include "node/process/probe.h"
+#include "node/process/workload.h"
 
 struct sim_probe_config {
     const struct topology *topology; /* borrowed, like `heap` */
@@ -18,10 +18,19 @@ struct sim_probe_config {
     void (*trace)(void *context, const struct event *event);
 };
 
+struct sim_probe_answer {
+    struct proc_id node;
+    struct msg_op_done done;
+};
+
 struct sim_probe {
     struct sim_probe_config config;
     struct world world;
     struct probe probe;
+    struct workload workload;
+    /* Answers wait here, because the next request must not enter a node during its turn. */
+    struct sim_probe_answer answers[NODES_MAX * WORKLOAD_PENDING_MAX];
+    uint32_t answers_n;
 };
 
 /* `l` must not move afterwards. No lookup is sent before sim_probe_begin. */
@@ -30,6 +39,8 @@ void sim_probe_init(struct sim_probe *l, const struct sim_probe_config *config);
 void sim_probe_begin(struct sim_probe *l, uint32_t rate);
 /* Stop sending lookups. */
 void sim_probe_end(struct sim_probe *l);
+/* Begin the workload with `rate` writes a second; 0 ends it. */
+void sim_probe_workload(struct sim_probe *l, uint32_t rate, uint64_t seed);
 /* A node answered an operator; answers to other clients are ignored. */
 void sim_probe_answer(struct sim_probe *l, struct proc_id node, const struct msg *msg);
 

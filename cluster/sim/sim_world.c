@@ -718,6 +718,11 @@ void sim_world_traffic(struct sim_world *w, uint32_t agents_mps, uint32_t phones
     order_fleets(w, &command);
 }
 
+void sim_world_workload(struct sim_world *w, uint32_t rate)
+{
+    sim_probe_workload(&w->probe, rate, w->config.seed);
+}
+
 void sim_world_finish(struct sim_world *w)
 {
     sim_probe_end(&w->probe);

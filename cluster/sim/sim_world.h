@@ -21,7 +21,6 @@ struct sim_world_config {
     bool start_together;    /* so no first connection fails and waits for its retry */
     enum audit_scope audit; /* make the check of audit/audit.h */
     uint32_t lookups;       /* registration lookups a second, for REG-3; 0: none */
-    uint32_t writes;        /* of the workload, a second; 0: none */
     struct duration delay_min, delay_max;
     struct sim_raft_options raft;
     void *context;
@@ -61,6 +60,8 @@ void sim_world_reach(struct sim_world *w, int64_t at_us);
 int64_t sim_world_now(const struct sim_world *w);
 /* Set the call rates, in thousandths of a call per second. */
 void sim_world_traffic(struct sim_world *w, uint32_t agents_mps, uint32_t phones_mps);
+/* Begin the workload with `rate` writes a second; 0 ends it. */
+void sim_world_workload(struct sim_world *w, uint32_t rate);
 /* Stop the fleets gracefully, so that they log the calls that are still open. */
 void sim_world_finish(struct sim_world *w);
 

@@ -35,9 +35,11 @@ rehome_library(process_recorder FLOOR 4
     SOURCES
         probe.c
         recorder.c
+        workload.c
     USES base proto)
 
 rehome_test(probe USES process_recorder)
+rehome_test(workload USES process_recorder)
 
 rehome_library(node FLOOR 4
     SOURCES

@@ -256,6 +256,19 @@ static void refuse_devices(struct node *n, struct proc_id peer, uint64_t id, enu
     world_send(n->config.world, LINK_OPERATOR, peer, m);
 }
 
+static void send_text(struct node *n, const struct node_operation *o, enum reason reason,
+                      uint64_t index)
+{
+    if (reason != REASON_NONE) {
+        done(n, o->peer, o->id, reason, 0, reason_meaning(reason));
+        return;
+    }
+
+    const char *text = o->table == COMMAND_FORWARD ? registry_forward(&n->registry, o->text)
+                                                   : registry_config(&n->registry, o->text);
+    done(n, o->peer, o->id, reason, index, text != NULL ? text : "");
+}
+
 void node_op_read(struct node *n, uint64_t ticket, enum reason reason, uint64_t index)
 {
     struct node_operation *o = find_operation(n, ticket);
@@ -264,7 +277,9 @@ void node_op_read(struct node *n, uint64_t ticket, enum reason reason, uint64_t 
     }
 
     o->used = false;
-    if (reason == REASON_NONE) {
+    if (o->table != COMMAND_NONE) {
+        send_text(n, o, reason, index);
+    } else if (reason == REASON_NONE) {
         send_devices(n, o->peer, o->id, o->after, o->most, index, false);
     } else {
         refuse_devices(n, o->peer, o->id, reason);
@@ -392,6 +407,21 @@ static void forward(struct node *n, struct proc_id peer, const struct msg_op_com
     propose(n, peer, c->id, &command, text, registry_forward(&n->registry, c->number));
 }
 
+static void read_text(struct node *n, struct proc_id peer, const struct msg_op_command *c)
+{
+    struct node_operation *o = wait_for(n, peer, c->id);
+    if (o == NULL) {
+        done(n, peer, c->id, REASON_FULL, 0, reason_meaning(REASON_FULL));
+        return;
+    }
+
+    o->table = c->number[0] != '\0' ? COMMAND_FORWARD : COMMAND_CONFIG;
+    snprintf(o->text, sizeof o->text, "%s", o->table == COMMAND_FORWARD ? c->number : c->text);
+    if (member_read(&n->member, n->now, o->ticket) != ERR_OK) {
+        node_op_read(n, o->ticket, REASON_FULL, 0);
+    }
+}
+
 static void run_service_command(struct node *n, struct proc_id peer, const struct msg_op_command *c)
 {
     if (c->service != SERVICE_CALLMANAGER && c->service != SERVICE_CTIMANAGER) {
@@ -500,6 +530,9 @@ static void run_command(struct node *n, struct proc_id peer, const struct msg_op
     case OP_VERB_FORWARD:
         forward(n, peer, c);
         return;
+    case OP_VERB_READ:
+        read_text(n, peer, c);
+        return;
     case OP_VERB_PHONE:
         hang_up(n, peer, c);
         return;
@@ -514,7 +547,6 @@ static void run_command(struct node *n, struct proc_id peer, const struct msg_op
     case OP_VERB_TRAFFIC:
     case OP_VERB_ENTRY:
     case OP_VERB_LOOKUPS:
-    case OP_VERB_READ:
     case OP_VERB_WORKLOAD:
     case OP_VERB_COUNT:
         done(n, peer, c->id, REASON_BAD_REQUEST, 0, "a node does not know how to do that");

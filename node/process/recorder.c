@@ -1,5 +1,7 @@
 #include "node/process/recorder.h"
 
+#include "node/base/number.h"
+
 #include <stdio.h>
 
 void recorder_init(struct recorder *r, const struct topology *topology, const struct world *world)
@@ -7,6 +9,7 @@ void recorder_init(struct recorder *r, const struct topology *topology, const st
     r->world = world;
     r->ended = false;
     probe_init(&r->probe, topology, world);
+    workload_init(&r->workload, topology, world);
 }
 
 static void start(void *self, struct instant now)
@@ -14,6 +17,23 @@ static void start(void *self, struct instant now)
     struct recorder *r = self;
     (void)now;
     r->world->listen(r->world->context, LINK_OPERATOR, true);
+}
+
+/* The value of the answer tells whether the workload is still at work. */
+static void set_workload(struct recorder *r, struct instant now, const struct msg_op_command *c,
+                         struct msg_op_done *done)
+{
+    uint64_t seed = 0;
+    if (c->value == 0) {
+        workload_end(&r->workload, now);
+    } else if (c->value <= WORKLOAD_RATE_MAX && number_read(c->text, UINT32_MAX, &seed)) {
+        workload_begin(&r->workload, now, c->value, seed);
+    } else {
+        done->reason = REASON_BAD_REQUEST;
+        snprintf(done->text, sizeof done->text, "a seed, and at most %d writes a second",
+                 WORKLOAD_RATE_MAX);
+    }
+    done->value = r->workload.phase != WORKLOAD_IDLE;
 }
 
 static void run_command(struct recorder *r, struct instant now, struct proc_id peer,
@@ -25,6 +45,8 @@ static void run_command(struct recorder *r, struct instant now, struct proc_id p
 
     if (c->verb == OP_VERB_SHUTDOWN) {
         r->ended = true;
+    } else if (c->verb == OP_VERB_WORKLOAD) {
+        set_workload(r, now, c, done);
     } else if (c->verb != OP_VERB_LOOKUPS) {
         done->reason = REASON_BAD_REQUEST;
         snprintf(done->text, sizeof done->text, "a recorder does not know how to %s",
@@ -32,6 +54,9 @@ static void run_command(struct recorder *r, struct instant now, struct proc_id p
     } else if (probe_set(&r->probe, now, c->value) != ERR_OK) {
         done->reason = REASON_BAD_REQUEST;
         snprintf(done->text, sizeof done->text, "at most %d lookups a second", PROBE_RATE_MAX);
+    } else {
+        /* Every run begins with this order. The one before may have been killed while it wrote. */
+        workload_end(&r->workload, now);
     }
 
     world_send(r->world, LINK_OPERATOR, peer, &m);
@@ -45,6 +70,8 @@ static void message(void *self, struct instant now, enum link link, struct proc_
         run_command(r, now, peer, &msg->op_command);
     } else if (link == LINK_OPERATOR && msg->kind == MSG_OP_DEVICES) {
         probe_answer(&r->probe, peer, &msg->op_devices);
+    } else if (link == LINK_OPERATOR && msg->kind == MSG_OP_DONE) {
+        workload_answer(&r->workload, now, peer, &msg->op_done);
     }
 }
 
@@ -54,6 +81,7 @@ static void link_up(void *self, struct instant now, enum link link, struct proc_
     (void)now;
     if (link == LINK_OPERATOR) {
         probe_link(&r->probe, peer, true);
+        workload_link(&r->workload, peer, true);
     }
 }
 
@@ -65,19 +93,21 @@ static void link_down(void *self, struct instant now, enum link link, struct pro
     (void)reason;
     if (link == LINK_OPERATOR) {
         probe_link(&r->probe, peer, false);
+        workload_link(&r->workload, peer, false);
     }
 }
 
 static struct instant deadline(const void *self)
 {
     const struct recorder *r = self;
-    return probe_deadline(&r->probe);
+    return instant_min(probe_deadline(&r->probe), workload_deadline(&r->workload));
 }
 
 static void tick(void *self, struct instant now)
 {
     struct recorder *r = self;
     probe_tick(&r->probe, now);
+    workload_tick(&r->workload, now);
 }
 
 struct process recorder_entries(struct recorder *r)

@@ -1,14 +1,16 @@
 /* recorder: the recorder as a process of the cluster. It answers operators, and runs the lookup
- * probe on request. The recording itself is done by node/main/recorder.c, from files. */
+ * probe and the workload on request. node/main/recorder.c does the recording itself, from files. */
 #ifndef NODE_PROCESS_RECORDER_H
 #define NODE_PROCESS_RECORDER_H
 
 #include "node/process/probe.h"
+#include "node/process/workload.h"
 
 struct recorder {
     const struct world *world;
     struct probe probe;
-    bool ended; /* SHUTDOWN was requested; the driver checks after each event */
+    struct workload workload; /* uses the links of the probe */
+    bool ended;               /* SHUTDOWN was requested; the driver checks after each event */
 };
 
 /* `topology` and `world` must outlive the recorder. */

@@ -1,6 +1,7 @@
 #include "node/registry/registry_row.h"
 
 #include "node/base/valid.h"
+#include "node/base/workload_key.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -212,7 +213,7 @@ enum reason registry_row_text(struct registry *r, struct proc_id origin,
 
     ASSERT(c->kind == COMMAND_FORWARD);
     struct device_id device = topology_number(r->topology, c->number);
-    if (!device_id_some(device)) {
+    if (!device_id_some(device) && !workload_key_is_forward(c->number)) {
         return REASON_UNKNOWN_NUMBER;
     }
     if (strlen(c->text) >= NUMBER_LEN) {

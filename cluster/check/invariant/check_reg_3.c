@@ -3,6 +3,7 @@
 #include "cluster/check/history/outages.h"
 #include "cluster/check/history/tolerance.h"
 #include "cluster/check/invariant/operations.h"
+#include "cluster/check/invariant/writes.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -14,6 +15,7 @@ struct findings {
     uint64_t devices, registrations, lookups, beyond, wrong;
     struct operation example;
     struct cases cases;
+    struct writes_findings writes;
 };
 
 /* The widest margin at `at`. That of a machine without power grows, but it logs nothing. */
@@ -172,6 +174,14 @@ static void report(const struct history *h, const struct operations *l, const st
                  (long long)((margin_us + 999) / 1000));
     }
 
+    const struct writes_findings *w = &f->writes;
+    char writes[128] = "";
+    if (w->reads > w->unjudged) {
+        snprintf(writes, sizeof writes,
+                 "; so are %llu writes and %llu reads of forwards and settings",
+                 (unsigned long long)w->acknowledged, (unsigned long long)(w->reads - w->unjudged));
+    }
+
     if (f->wrong > 0) {
         const struct linear_op *op = &f->example.op;
         ret->example.device.v = f->example.device;
@@ -183,7 +193,10 @@ static void report(const struct history *h, const struct operations *l, const st
             op->kind == LINEAR_LOOKUP ? "found at" : "registered with",
             proc_id_some(op->node) ? topology_name(h->topology, op->node) : "nobody", op->epoch,
             (double)(op->answer - h->begin_us) / 1e6);
-    } else if (f->lookups == 0) {
+    } else if (w->wrong != NULL) {
+        ret->example = (struct check_example){.at_us = w->wrong->at.us, .proc = w->node};
+        check_report(ret, VERDICT_FAIL, "%s", w->violation);
+    } else if (f->lookups == 0 && w->reads == 0) {
         check_report(ret, VERDICT_INCONCLUSIVE, "there were no linearizable lookups: %s",
                      why_no_lookups(h->topology));
     } else if (f->beyond > 0) {
@@ -196,9 +209,9 @@ static void report(const struct history *h, const struct operations *l, const st
         check_report(
             ret, VERDICT_PASS,
             "%llu lookups through %llu nodes and %llu registrations of %llu devices, in one "
-            "order%s",
+            "order%s%s",
             (unsigned long long)f->lookups, (unsigned long long)nodes,
-            (unsigned long long)f->registrations, (unsigned long long)f->devices, margin);
+            (unsigned long long)f->registrations, (unsigned long long)f->devices, margin, writes);
     }
 }
 
@@ -211,7 +224,11 @@ void check_reg_3(const struct history *h, struct check_result *ret)
     struct linear_op *ops = memory_new(l.n + 1, sizeof ops[0]);
 
     judge_devices(h, &l, search, ops, &f);
+    writes_judge(h, search, &f.writes);
+
     ret->cases = f.cases;
+    ret->cases.judged += f.writes.reads - f.writes.unjudged;
+    cases_excuse(&ret->cases, f.writes.unjudged, "too many requests for the key overlapped");
     cases_excuse(&ret->cases, l.cut_off,
                  "a request of the device was unanswered where the run was cut");
     report(h, &l, &f, ret);

@@ -9,10 +9,12 @@ check_judge check_reg_1;
 /* Nothing is done under an older epoch once the newer one is committed, and a node without a lease
  * accepts no new work. */
 check_judge check_reg_2;
-/* Registrations and linearizable lookups have an order that explains every answer. */
+/* Registrations, writes and linearizable reads have an order that explains every answer. */
 check_judge check_reg_3;
 /* Nodes at the same index have the same hash. */
 check_judge check_reg_4;
+/* The registry drops a device that has given up its node, or whose fleet is down. */
+check_judge check_reg_5;
 
 /* Only under the policy `islands`. Two nodes with a session never go on serving one device. */
 check_judge check_island_1;

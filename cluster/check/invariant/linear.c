@@ -107,6 +107,11 @@ static bool step(const struct row *from, const struct linear_op *op, struct row 
     }
 
     *ret = *from;
+    if (op->kind == LINEAR_WRITE || op->kind == LINEAR_READ) {
+        ret->counter = op->counter;
+        ret->known = true;
+        return op->kind == LINEAR_WRITE || !from->known || from->counter == op->counter;
+    }
     if (op->kind == LINEAR_LOOKUP) {
         const bool reveals = from->owner == SOMEBODY && proc_id_some(op->node);
         bool fits = from->epoch == op->epoch && (from->owner == op->node.v || reveals) &&
@@ -169,6 +174,25 @@ static bool hopeless(const struct row *row, const struct linear_op *op)
            (op->kind == LINEAR_REGISTER ? row->epoch >= op->epoch : row->epoch > op->epoch);
 }
 
+/* The pending operations that are worth trying next. A read that fits changes nothing, so no order
+ * is lost if it goes first. Otherwise every subset of such reads would become a row. */
+static uint64_t candidates(const struct linear *l, const struct row *from)
+{
+    uint64_t all = 0;
+    for (uint32_t i = 0; i < LINEAR_PENDING_MAX; i++) {
+        if (!l->used[i] || (from->done & BIT(i)) != 0) {
+            continue;
+        }
+
+        const struct linear_op *op = &l->ops[l->open[i]];
+        if (op->kind == LINEAR_READ && from->known && from->counter == op->counter) {
+            return BIT(i);
+        }
+        all |= BIT(i);
+    }
+    return all;
+}
+
 /* Add every row that one step leads to from row `at` of `looked_at`. Returns false if there are too
  * many. */
 static bool expand(struct linear *l, uint32_t at, uint32_t target)
@@ -180,8 +204,9 @@ static bool expand(struct linear *l, uint32_t at, uint32_t target)
         return true;
     }
 
-    for (uint32_t i = 0; i < LINEAR_PENDING_MAX; i++) {
-        if (!l->used[i] || (from.done & BIT(i)) != 0 || !step(&from, &l->ops[l->open[i]], &to)) {
+    for (uint64_t left = candidates(l, &from); left != 0; left &= left - 1) {
+        const uint32_t i = (uint32_t)__builtin_ctzll(left);
+        if (!step(&from, &l->ops[l->open[i]], &to)) {
             continue;
         }
 
@@ -242,7 +267,7 @@ static bool is_obsolete(const struct linear_op *op, uint64_t counter)
     if (op->kind == LINEAR_RESTORE) {
         return op->counter < counter;
     }
-    return !answered(op) && op->counter <= counter;
+    return op->kind != LINEAR_WRITE && !answered(op) && op->counter <= counter;
 }
 
 /* Drop the unanswered operations that can no longer take effect in any row, because the device has

@@ -9,7 +9,9 @@
  *
  * Spontaneous changes of the row are rules of the model, not operations: an owner may give a device
  * back or lose it (epoch + 1, no owner), a device without owner may be in a preserved call (same
- * epoch), a route point may be opened. */
+ * epoch), a route point may be opened.
+ *
+ * A forward or a setting is judged by the same search, as a plain register with WRITE and READ. */
 #ifndef CLUSTER_CHECK_INVARIANT_LINEAR_H
 #define CLUSTER_CHECK_INVARIANT_LINEAR_H
 
@@ -25,14 +27,21 @@
 
 /* A RESTORE has no answer. It registers too, but a device without an owner may keep its counter.
  * An ERA is a recovery of the whole registry: as at the start, the next answer reveals the row. */
-enum linear_kind { LINEAR_REGISTER, LINEAR_LOOKUP, LINEAR_RESTORE, LINEAR_ERA };
+enum linear_kind {
+    LINEAR_REGISTER,
+    LINEAR_LOOKUP,
+    LINEAR_RESTORE,
+    LINEAR_ERA,
+    LINEAR_WRITE,
+    LINEAR_READ
+};
 
 struct linear_op {
     enum linear_kind kind;
-    int64_t call, answer;    /* LINEAR_NEVER: no answer */
-    struct proc_id node;     /* REGISTER: where; LOOKUP: the owner that was found */
-    uint32_t epoch;          /* from the answer */
-    uint64_t counter;        /* REGISTER: the device's counter, which must rise */
+    int64_t call, answer; /* LINEAR_NEVER: no answer */
+    struct proc_id node;  /* REGISTER: where; LOOKUP: the owner that was found */
+    uint32_t epoch;       /* from the answer */
+    uint64_t counter; /* REGISTER: the device's counter, which must rise; WRITE, READ: content */
     enum device_state state; /* LOOKUP */
 };
 

@@ -5,6 +5,7 @@
 #include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
+#include "node/base/workload_key.h"
 
 #include <string.h>
 
@@ -89,7 +90,9 @@ static uint64_t count_writes(const struct history *h, struct promise_period peri
         }
 
         memcpy(number, e->text, length);
-        n += device_id_some(topology_number(h->topology, number)) == user;
+        const bool forward =
+            device_id_some(topology_number(h->topology, number)) || workload_key_is_forward(number);
+        n += forward == user;
     }
     return n;
 }

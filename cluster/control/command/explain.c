@@ -74,6 +74,7 @@ static const struct {
     {"invariant, at length", "REG-2", "nothing done for a device under an older epoch is accepted"},
     {"invariant, at length", "REG-3", "registry operations are linearizable"},
     {"invariant, at length", "REG-4", "replicas that applied the same index hold the same state"},
+    {"invariant, at length", "REG-5", "the registry drops a device whose keepalives have stopped"},
     {"invariant, at length", "CALL-1",
      "media of an established call never stops because of a signalling fault"},
     {"invariant, at length", "CALL-2", "a preserved call refuses every feature but hang-up"},

@@ -16,5 +16,6 @@ rehome_library(runner FLOOR 15
         scenario_sim.c
         scenario_step.c
         scenario_virtual.c
+        scenario_workload.c
         scenario_write.c
     USES verdict)

@@ -3,7 +3,7 @@
 #include "cluster/control/runner/fault_aim.h"
 #include "cluster/control/runner/fault_lines.h"
 #include "cluster/control/runner/scenario_break.h"
-#include "cluster/control/runner/scenario_write.h"
+#include "cluster/control/runner/scenario_workload.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/figures/fault_words.h"
@@ -12,7 +12,7 @@
 #include <string.h>
 
 #define POLL_MS  20
-#define AGAIN_US 250000 /* between two tries of a waiting fault, and between two writes */
+#define AGAIN_US 250000 /* between two tries of a waiting fault, and between two lines */
 
 struct nemesis {
     struct scenario_step_state *st;
@@ -169,18 +169,17 @@ static int do_what_is_due(struct nemesis *n)
 
 /* -- Letting time pass. -- */
 
-static int play_with_writes(struct nemesis *n)
+static int play_patiently(struct nemesis *n)
 {
     const struct scenario_step_state *st = n->st;
     const uint32_t others = st->faults_n; /* of earlier steps */
-    int64_t write_us = 0, end_us = INT64_MAX;
+    int64_t print_us = 0, end_us = INT64_MAX;
 
-    for (uint32_t writes = 0; now_us(n) < end_us;) {
+    while (now_us(n) < end_us) {
         TRY(do_what_is_due(n));
-        if (now_us(n) >= write_us) {
-            scenario_write_one(st->client, &st->cluster->topology, &st->forward, writes++);
+        if (now_us(n) >= print_us) {
             fault_lines_print(&n->ticker, now_us(n));
-            write_us = now_us(n) + AGAIN_US;
+            print_us = now_us(n) + AGAIN_US;
         }
 
         /* Go on a little after the last fault, so that its line has its effects. */
@@ -261,6 +260,7 @@ int nemesis_play(struct scenario_step_state *st, const struct scenario_step *ste
     st->played = memory_more(st->played, s->faults_count + 1, sizeof *st->played);
     st->ops->survey(st->ops->context, st->cluster_status);
     fault_lines_init(&n.ticker, st);
+    scenario_workload_begin(st);
 
     n.began_us = now_us(&n);
     for (uint32_t i = 0; i < s->faults_count; i++) {
@@ -273,9 +273,14 @@ int nemesis_play(struct scenario_step_state *st, const struct scenario_step *ste
         code = play_exactly(&n, n.began_us + scenario_entries_us(step->within));
     } else {
         n.patience_us = scenario_step_within(step, &st->cluster->topology).us;
-        code = play_with_writes(&n);
+        code = play_patiently(&n);
     }
     outcome_capture(NULL, 0);
+
+    /* After an error some faults are still on, and would keep the keys from being deleted. */
+    if (code == OUTCOME_DONE || st->ops->world != NULL) {
+        scenario_workload_end(st);
+    }
 
     fault_lines_end(&n.ticker);
     free(n.next_us);

@@ -1,10 +1,10 @@
 /* nemesis: the step that plays a scenario's list of faults, on a real or a simulated cluster, while
- * configuration and user data are written.
+ * its workload runs (scenario_workload.h).
  *
  * A fault waits while no process has its target role, while its target has another fault, and while
  * it would leave no majority of the nodes unaffected. Later faults go ahead meanwhile.
  *
- * In an exact scenario nothing waits and nothing is written, because a write takes time. A fault
+ * In an exact scenario nothing waits, and by default nothing is written. A fault
  * begins and ends at its microsecond, or is left out. Cuts may overlap any other fault, and the
  * step lasts at least its `within`. */
 #ifndef CLUSTER_CONTROL_RUNNER_NEMESIS_H

@@ -13,6 +13,7 @@
 #include "cluster/control/runner/link_delay.h"
 #include "cluster/control/runner/scenario_live.h"
 #include "cluster/control/runner/scenario_phases.h"
+#include "cluster/control/runner/scenario_workload.h"
 #include "cluster/control/running/cluster_run.h"
 #include "cluster/control/scenario/scenario_needs.h"
 #include "cluster/control/site/topology_text.h"
@@ -25,6 +26,7 @@
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/recording.h"
 #include "node/base/design.h"
+#include "node/base/minmax.h"
 #include "node/config/topology_file.h"
 
 #include <errno.h>
@@ -439,7 +441,10 @@ static void undo_own_faults(struct run *r)
 /* Run the steps, with registry lookups in the background, and end the period that is judged. */
 static int play(struct run *r)
 {
-    set_lookups(r, scenario_lookups(r->options->scenario));
+    /* The workload uses the links of the lookups. */
+    const struct scenario *s = r->options->scenario;
+    set_lookups(r, max(scenario_lookups(s), min(scenario_writes(s), 1u)));
+
     const int code = run_phases(r);
     if (code == OUTCOME_INTERRUPTED) {
         tick_forget_interrupt();
@@ -448,6 +453,7 @@ static int play(struct run *r)
         undo_own_faults(r);
     }
     if (code == OUTCOME_DONE || r->options->here) {
+        scenario_workload_await(&r->phases.state);
         set_lookups(r, 0);
     }
 

@@ -6,7 +6,6 @@
 #include <stdlib.h>
 
 #define ORDER_MS 3000
-#define BRIEF_MS 20
 #define IN_A_ROW 100 /* writes between two surveys of the cluster */
 #define CONFIG   "note.rehearsal=1"
 
@@ -31,8 +30,7 @@ static bool has_trial(const struct scenario_step *steps, uint32_t n)
 {
     for (uint32_t i = 0; i < n; i++) {
         const enum scenario_step_kind kind = steps[i].step;
-        if (kind == SCENARIO_ACCEPTED || kind == SCENARIO_REFUSED || kind == SCENARIO_ENTRIES ||
-            kind == SCENARIO_FAULTS) {
+        if (kind == SCENARIO_ACCEPTED || kind == SCENARIO_REFUSED || kind == SCENARIO_ENTRIES) {
             return true;
         }
     }
@@ -111,30 +109,6 @@ bool scenario_write_is(struct operator_client *o, const struct topology *t,
 
     free(asks);
     return n > 0 && as_expected == n;
-}
-
-void scenario_write_one(struct operator_client *o, const struct topology *t,
-                        const struct scenario_forward *forward, uint32_t nth)
-{
-    struct proc_id nodes[PROCS_MAX];
-    uint32_t n = 0;
-    for (uint16_t v = 1; v <= t->procs_n; v++) {
-        nodes[n].v = v;
-        n += t->procs[v - 1].kind == PROC_NODE;
-    }
-    if (n == 0) {
-        return;
-    }
-
-    const bool config = topology_proc_of(t, nodes[nth % n])->publisher;
-    struct msg *m = memory_new(1, sizeof *m);
-    fill(m, t, forward, config ? SCENARIO_WRITE_CONFIG : SCENARIO_WRITE_FORWARD);
-    if (config) {
-        snprintf(m->op_command.text, sizeof m->op_command.text, CONFIG "%u", nth);
-    }
-
-    (void)operator_ask_one(o, nodes[nth % n], m, BRIEF_MS);
-    free(m);
 }
 
 bool scenario_write_until(struct operator_client *o, const struct scenario_forward *forward,

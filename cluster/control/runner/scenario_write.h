@@ -25,10 +25,6 @@ bool scenario_write_is(struct operator_client *o, const struct topology *t,
                        const struct scenario_forward *forward, const struct cluster_status *s,
                        enum scenario_write write, bool accepted,
                        char ret_why[CLUSTER_STATUS_WHY_LEN]);
-/* Send the nth of a steady flow of writes, to the nodes in turn, waiting only briefly for the
- * answer. */
-void scenario_write_one(struct operator_client *o, const struct topology *t,
-                        const struct scenario_forward *forward, uint32_t nth);
 /* Whether the log is committed up to `index`; if not, write some entries at the leader. */
 bool scenario_write_until(struct operator_client *o, const struct scenario_forward *forward,
                           const struct cluster_status *s, uint64_t index);

@@ -11,6 +11,7 @@
 #include "node/config/yaml_print.h"
 #include "node/config/yaml_schema.h"
 #include "node/process/probe.h"
+#include "node/process/workload.h"
 
 #include <string.h>
 #include <unistd.h>
@@ -83,6 +84,7 @@ static const cyaml_schema_value_t promise_schema = {
     CYAML_FIELD_UINT("lesson", MAYBE, struct scenario, lesson),           \
     CYAML_FIELD_UINT("branch", MAYBE, struct scenario, branch),           \
     CYAML_FIELD_UINT("lookups", MAYBE, struct scenario, lookups),         \
+    CYAML_FIELD_UINT("writes", MAYBE, struct scenario, writes),           \
     LIST(partition, MAYBE, partition_schema, PARTITION_COUNT),            \
     LIST(needs, MAYBE, word_schema, 8),                                   \
     CYAML_FIELD_STRING("target", frame, struct scenario, target, 1),      \
@@ -476,6 +478,10 @@ static void judge_numbers(struct yaml_file *f, const struct scenario *s)
     if (has_key(f, "lookups") && (s->lookups == 0 || s->lookups > PROBE_RATE_MAX)) {
         yaml_file_complain(f, yaml_file_at(f, "lookups"), NULL, "lookups must be from 1 to %d",
                            PROBE_RATE_MAX);
+    }
+    if (has_key(f, "writes") && (s->writes == 0 || s->writes > WORKLOAD_RATE_MAX)) {
+        yaml_file_complain(f, yaml_file_at(f, "writes"), NULL, "writes must be from 1 to %d",
+                           WORKLOAD_RATE_MAX);
     }
 
     judge_delay(f, "raft_latency", s->raft_latency);

@@ -11,12 +11,12 @@ static size_t results_n;
 static enum verdict whole;
 
 /* The site of the good run has one controller side and one logger.
- * test_check_mds.c has runs with two. Its nodes are of an older revision than LIVE-2 needs, which
- * test_check_live.c covers. */
+ * test_check_mds.c has runs with two. Its nodes are of an older revision than LIVE-2 and REG-5
+ * need, which test_check_live.c and test_check_writes.c cover. */
 static enum verdict due(const struct check_result *result, enum verdict usual)
 {
     if (strcmp(result->id, "MDS-1") == 0 || strcmp(result->id, "TCD-3") == 0 ||
-        strcmp(result->id, "LIVE-2") == 0) {
+        strcmp(result->id, "LIVE-2") == 0 || strcmp(result->id, "REG-5") == 0) {
         return VERDICT_DOES_NOT_APPLY;
     }
     return usual;

@@ -7,6 +7,7 @@ backends: [sim]
 topology: tests/unit/control/damage_branch.yaml
 partition: [refuse, islands]
 lookups: 1
+writes: 2
 target: leader
 triggers:
   - {name: crash, how: crash, text: for steps that break}

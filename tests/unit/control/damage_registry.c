@@ -2,8 +2,11 @@
 #include "tests/unit/control/damage.h"
 
 #include "cluster/check/history/claims.h"
+#include "cluster/check/history/connectivity.h"
 #include "cluster/check/history/outages.h"
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
+#include "node/base/workload_key.h"
 
 #define MS INT64_C(1000)
 
@@ -435,6 +438,69 @@ static bool duplicate_stays(struct damaged *d, const struct event *duplicate)
     return true;
 }
 
+/* -- The workload, and REG-5. -- */
+
+/* The first read after the acknowledgement finds nothing. */
+static bool write_lost(struct damaged *d, const struct event *site)
+{
+    const struct history *h = d->sound;
+    const struct event *asked = NULL;
+    if (site->reason != REASON_NONE) {
+        return false;
+    }
+
+    for (const struct event *e = site; e < h->events + h->events_n; e++) {
+        if (e->kind == EVENT_WRITE_ASKED && event_write_asked_content(e) == 0) {
+            return false;
+        }
+        if (asked == NULL && e->kind == EVENT_READ_ASKED && strcmp(e->text, site->text) == 0) {
+            asked = e;
+        }
+        if (asked != NULL && e->kind == EVENT_READ_ANSWERED && e->value == asked->value &&
+            event_read_answered_content(e) != 0) {
+            damaged_event(d, e)->value2 = 0;
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool applied_twice(struct damaged *d, const struct event *site)
+{
+    if (!workload_key_is(site->text) || strchr(site->text, '=')[1] == '\0') {
+        return false;
+    }
+
+    struct event *again = damaged_add(d, EVENT_CONFIG_WRITTEN, site->proc, site->at.us + 1);
+    again->value = site->value + 1;
+    memcpy(again->text, site->text, sizeof again->text);
+    return true;
+}
+
+/* The phone stays away from a node that works, and its row never changes again. */
+static bool never_released(struct damaged *d, const struct event *site)
+{
+    const struct history *h = d->sound;
+    const int64_t until_us = site->at.us + h->topology->timers.live_bound.us;
+    const struct history_move *back = history_rehomed(h, site->device, site->at.us);
+    if (back == NULL || back->at < until_us ||
+        !proc_id_eq(history_owner(h, site->device, site->at.us), site->peer)) {
+        return false;
+    }
+    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
+        if (history_kind(h, id) == PROC_NODE &&
+            connectivity_hindered(h, id, site->peer, site->at.us, until_us)) {
+            return false;
+        }
+    }
+
+    for (const struct event *e = damage_next(h, site, site->device, EVENT_OWNER_CHANGED); e != NULL;
+         e = damage_next(h, e, site->device, EVENT_OWNER_CHANGED)) {
+        damaged_drop(d, e);
+    }
+    return true;
+}
+
 /* -- Blind spots. -- */
 
 static const char *node_died(const struct history *h, const struct event *site)
@@ -461,7 +527,11 @@ const struct damage damage_registry[] = {
     {"REG-3", "a lookup returns the row before", EVENT_LOOKED_UP, stale_read, NULL},
     {"REG-3", "a lookup returns a row before its commit", EVENT_LOOKED_UP, early_read, node_died},
     {"REG-3", "a lookup returns another owner", EVENT_LOOKED_UP, false_read, NULL},
+    {"REG-3", "a read finds an acknowledged write lost", EVENT_WRITE_ANSWERED, write_lost, NULL},
+    {"REG-3", "a write is applied twice", EVENT_CONFIG_WRITTEN, applied_twice, NULL},
     {"REG-4", "a replica diverges", EVENT_STATE_HASH, diverges, NULL},
+    {"REG-5", "a phone that is gone stays in the registry", EVENT_DEVICE_LOST, never_released,
+     NULL},
     {"RAFT-1", "a term has two leaders", EVENT_RAFT_STATE, two_leaders, NULL},
     {"RAFT-1", "a node serves that does not lead", EVENT_RAFT_STATE, follower_serves, NULL},
     {"RAFT-2", "a node forgets a term", EVENT_RAFT_STATE, term_forgotten, NULL},

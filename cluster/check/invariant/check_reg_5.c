@@ -1,0 +1,177 @@
+#include "cluster/check/invariant/judges.h"
+
+#include "cluster/check/history/connectivity.h"
+#include "cluster/check/history/eras.h"
+#include "cluster/check/history/outages.h"
+#include "cluster/check/history/prospect.h"
+#include "cluster/check/history/tolerance.h"
+#include "node/base/design.h"
+#include "node/base/minmax.h"
+
+/* A period in which a device sent no keepalive for its registration. */
+struct absence {
+    struct device_id device;
+    struct proc_id fleet, node;
+    uint32_t epoch;
+    int64_t from, until;
+};
+
+struct findings {
+    uint64_t left, stayed, excused;
+    struct absence first; /* that stayed; `until` is its deadline */
+};
+
+static bool is_listed(const struct history *h, const struct absence *a, int64_t at)
+{
+    const struct history_owned *row = history_owned(h, a->device, at);
+    return row != NULL && row->epoch == a->epoch && proc_id_eq(row->owner, a->node);
+}
+
+/* When the node must have released a device that is silent since `from`. */
+static int64_t deadline_us(const struct history *h, const struct absence *a, int64_t from)
+{
+    /* A node looks for silent devices twice in a keepalive period. */
+    const int64_t wait_us = topology_expiry(h->topology, a->device).us +
+                            h->topology->timers.phone_keepalive.us + TOLERANCE_ADMITTED_US +
+                            history_clock_error_us(h, a->fleet, from) +
+                            history_clock_error_us(h, a->node, from);
+
+    /* The wait begins again when the node loses its link to the fleet. */
+    const struct event *down = connectivity_last_event(
+        h, EVENT_LINK_DOWN, a->node, a->fleet, LINK_STATION, history_from(h, from + wait_us));
+    return (down != NULL ? max(from, down->at.us) : from) + wait_us;
+}
+
+/* Whether the node could commit throughout from..until. Its lease shows that enough others ran. */
+static bool could_commit(const struct history *h, struct proc_id node, int64_t from, int64_t until)
+{
+    const uint64_t nodes = design_kind(h->topology, PROC_NODE);
+    for (HISTORY_OUTAGES(i, h, from, until)) {
+        const struct history_outage *o = &h->outages[i];
+        const bool slows_another = o->degraded && history_kind(h, o->proc) == PROC_NODE;
+        const bool among_nodes = o->beyond == 0 || (o->beyond & nodes) != 0;
+        if ((history_is_about(o, node) || slows_another) && among_nodes &&
+            o->fault != FAULT_CLOCK) {
+            return false;
+        }
+    }
+    return prospect_holds_lease(h, node, from) && !history_lacked_lease(h, node, from, until);
+}
+
+/* Whether a keepalive from before the absence may have reached the node in from..until. */
+static bool may_hear_late(const struct history *h, const struct absence *a, int64_t from,
+                          int64_t until)
+{
+    for (HISTORY_OUTAGES(i, h, from - topology_expiry(h->topology, a->device).us, until)) {
+        const struct history_outage *o = &h->outages[i];
+        const bool passes = o->until <= until || o->fault == FAULT_SLOW;
+        if (passes && history_is_about(o, a->fleet) && connectivity_hinders(h, o, a->node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_excused(const struct history *h, const struct absence *a, int64_t from,
+                       int64_t until)
+{
+    if (h->gaps > 0 || outages_unlogged(h, a->node, from, until)) {
+        return true;
+    }
+    return !could_commit(h, a->node, from, until) || may_hear_late(h, a, from, until);
+}
+
+static void judge_absence(const struct history *h, struct absence a, struct findings *f)
+{
+    if (!history_covers(h, a.from) || !is_listed(h, &a, a.from) ||
+        !prospect_is_promised(h, a.from)) {
+        return;
+    }
+
+    /* A recovery clears the registry without an event for each device. */
+    const struct event *then = &h->events[min(history_from(h, a.from), h->events_n - 1)];
+    const struct history_move *back = history_rehomed(h, a.device, a.from);
+    a.until = min(a.until, eras_left_us(h, a.node, then));
+    if (back != NULL) {
+        a.until = min(a.until, back->at);
+    }
+
+    /* After each fault that hindered it, the node gets its whole time again. */
+    for (int64_t from = a.from; from < a.until;) {
+        const int64_t due = deadline_us(h, &a, from);
+        if (!is_listed(h, &a, min(due, a.until))) {
+            f->left++;
+            return;
+        }
+        if (due > a.until) {
+            f->excused += from > a.from;
+            return;
+        }
+
+        if (!is_excused(h, &a, from, due)) {
+            a.until = due;
+            if (f->stayed++ == 0) {
+                f->first = a;
+            }
+            return;
+        }
+
+        const int64_t change = prospect_next_change(h, from);
+        from = min(history_plus(change, h->topology->timers.phone_keepalive.us), due);
+    }
+}
+
+/* The devices of a fleet that is dead or paused log no loss. */
+static void judge_fleet(const struct history *h, const struct history_outage *o, struct findings *f)
+{
+    struct device_info info;
+    for (struct device_id id = {1}; topology_device_place(h->topology, id, &info); id.v++) {
+        const struct history_move *last = history_last_move(h, id, o->struck);
+        if (!info.sip && proc_id_eq(info.fleet, o->proc) && last != NULL &&
+            proc_id_some(last->node)) {
+            judge_absence(
+                h, (struct absence){id, o->proc, last->node, last->epoch, o->struck, o->until}, f);
+        }
+    }
+}
+
+void check_reg_5(const struct history *h, struct check_result *ret)
+{
+    struct findings f = {0};
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        if (e->kind == EVENT_DEVICE_LOST && history_kind(h, e->proc) == PROC_FLEET &&
+            history_kind(h, e->peer) == PROC_NODE) {
+            judge_absence(
+                h, (struct absence){e->device, e->proc, e->peer, e->epoch, e->at.us, h->end_us},
+                &f);
+        }
+    }
+    for (uint32_t i = 0; i < h->outages_n; i++) {
+        if (!h->outages[i].degraded && history_kind(h, h->outages[i].proc) == PROC_FLEET) {
+            judge_fleet(h, &h->outages[i], &f);
+        }
+    }
+
+    if (f.left + f.stayed + f.excused == 0) {
+        check_report(ret, VERDICT_DOES_NOT_APPLY, "%s",
+                     prospect_is_promised(h, h->end_us) ? "no device abandoned its registration"
+                                                        : "a node is of an older release");
+        return;
+    }
+
+    cases_excuse(&ret->cases, f.excused, "a fault hindered its node for as long as it was gone");
+    const enum verdict verdict = check_verdict(ret, f.left, f.stayed);
+    if (verdict != VERDICT_FAIL) {
+        check_report(ret, verdict, "%llu abandoned registrations were removed or replaced in time",
+                     (unsigned long long)f.left);
+        return;
+    }
+
+    ret->example = (struct check_example){f.first.until, f.first.node, f.first.device};
+    check_report(ret, verdict,
+                 "%llu devices were gone, and stayed in the registry; for example device %u, which "
+                 "was still listed at %s after %lld ms",
+                 (unsigned long long)f.stayed, f.first.device.v,
+                 topology_name(h->topology, f.first.node),
+                 (long long)((f.first.until - f.first.from) / 1000));
+}

@@ -1,0 +1,63 @@
+#include "cluster/control/runner/scenario_workload.h"
+
+#include "cluster/sim/sim_world.h"
+#include "node/base/design.h"
+#include "node/base/proc_set.h"
+
+#include <stdio.h>
+
+#define ORDER_MS    1000
+#define ORDER_TRIES 3 /* a session that breaks loses the order */
+#define POLL_MS     50
+
+static bool has_writes(const struct scenario_step_state *st)
+{
+    return st->scenario != NULL && scenario_writes(st->scenario) > 0;
+}
+
+/* Returns whether the workload is known to be at work. */
+static bool set_rate(const struct scenario_step_state *st, uint32_t rate)
+{
+    if (st->ops->world != NULL) {
+        sim_world_workload(st->ops->world, rate);
+        return rate > 0;
+    }
+
+    const struct topology *t = &st->cluster->topology;
+    const uint64_t recorders = design_kind(t, PROC_RECORDER);
+    struct msg m = {.kind = MSG_OP_COMMAND,
+                    .op_command = {.verb = OP_VERB_WORKLOAD, .value = rate}};
+    snprintf(m.op_command.text, sizeof m.op_command.text, "%u", (uint32_t)t->traffic.seed);
+
+    for (int i = 0; i < ORDER_TRIES && recorders != 0; i++) {
+        const struct operator_ask *ask =
+            operator_ask_one(st->client, proc_set_first(recorders), &m, ORDER_MS);
+        if (ask->err == ERR_OK) {
+            return ask->answer.op_done.value != 0;
+        }
+    }
+    return false;
+}
+
+void scenario_workload_begin(const struct scenario_step_state *st)
+{
+    if (has_writes(st) && !set_rate(st, scenario_writes(st->scenario))) {
+        outcome_progress("no forwards or settings are written: that needs a running recorder of "
+                         "this release");
+    }
+}
+
+void scenario_workload_end(const struct scenario_step_state *st)
+{
+    if (has_writes(st)) {
+        (void)set_rate(st, 0);
+    }
+}
+
+void scenario_workload_await(const struct scenario_step_state *st)
+{
+    /* The workload gives up after live_bound. */
+    while (has_writes(st) && set_rate(st, 0) && !st->ops->interrupted(st->ops->context)) {
+        st->ops->pass_ms(st->ops->context, POLL_MS);
+    }
+}

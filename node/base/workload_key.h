@@ -1,0 +1,26 @@
+/* workload_key: the forwards and settings that are reserved for the workload of a chaos run.
+ *
+ * No device can have such a number, and nothing reads a note, so they affect no call. */
+#ifndef NODE_BASE_WORKLOAD_KEY_H
+#define NODE_BASE_WORKLOAD_KEY_H
+
+#include <stdbool.h>
+#include <string.h>
+
+/* A key is one of these prefixes and a digit. */
+#define WORKLOAD_KEY_FORWARD "rehome-trial-"
+#define WORKLOAD_KEY_SETTING "note.rehome-trial-"
+
+/* `text` is a key, or key=value. */
+static inline bool workload_key_is_forward(const char *text)
+{
+    return strncmp(text, WORKLOAD_KEY_FORWARD, strlen(WORKLOAD_KEY_FORWARD)) == 0;
+}
+
+static inline bool workload_key_is(const char *text)
+{
+    return workload_key_is_forward(text) ||
+           strncmp(text, WORKLOAD_KEY_SETTING, strlen(WORKLOAD_KEY_SETTING)) == 0;
+}
+
+#endif

@@ -1,0 +1,67 @@
+/* workload: a client that writes forwards and settings through all nodes and reads them back. It
+ * traces each request and its answer for the judge of REG-3.
+ *
+ * Every write has a content of its own, and is never retried. Once it is acknowledged, its key is
+ * read through every node, also through one that has not answered the last read: a deposed leader
+ * must find a read that began after a newer write. Some keys are written often, and some only at
+ * the start, so that only a snapshot holds them.
+ *
+ *   IDLE --begin--> WRITING --end--> READING_BACK --> DELETING --> IDLE
+ *
+ * The last two phases end when they are complete, or after half of `live_bound` each. */
+#ifndef NODE_PROCESS_WORKLOAD_H
+#define NODE_PROCESS_WORKLOAD_H
+
+#include "node/base/topology.h"
+#include "proto/world.h"
+
+#define WORKLOAD_RATE_MAX    50 /* writes a second */
+#define WORKLOAD_RANKS       5  /* keys in each of the two tables */
+#define WORKLOAD_KEYS        (2 * WORKLOAD_RANKS)
+#define WORKLOAD_WRITES_MAX  2 /* pending at one node */
+#define WORKLOAD_PENDING_MAX 8 /* writes and reads together */
+
+enum workload_phase { WORKLOAD_IDLE, WORKLOAD_WRITING, WORKLOAD_READING_BACK, WORKLOAD_DELETING };
+
+struct workload_request {
+    uint64_t number; /* 0: the slot is free */
+    uint32_t key;
+    enum workload_phase phase; /* in which it was sent */
+    struct instant until;      /* from then on, another request may take the slot */
+};
+
+struct workload_node {
+    bool up;
+    uint32_t unread; /* the keys that are yet to be read back here, a bit each */
+    struct workload_request pending[WORKLOAD_PENDING_MAX]; /* the writes come first */
+};
+
+struct workload {
+    const struct topology *topology;
+    const struct world *world;
+    struct rand_state rand;
+    enum workload_phase phase;
+    uint32_t rate;
+    struct instant next, phase_until;
+    uint64_t number;  /* of the last request */
+    uint64_t unheard; /* the nodes that have answered no read yet, as a proc_set */
+    uint32_t written; /* the keys with an acknowledged write, a bit each */
+    uint32_t dirty;   /* the keys that may have a content */
+    struct workload_node nodes[PROCS_MAX + 1];
+};
+
+/* `topology` and `world` must outlive the workload. The caller connects to the nodes. */
+void workload_init(struct workload *w, const struct topology *topology, const struct world *world);
+/* Begin about `rate` writes a second, 1 to WORKLOAD_RATE_MAX. */
+void workload_begin(struct workload *w, struct instant now, uint32_t rate, uint64_t seed);
+/* Stop writing, if it writes. It then reads every key through every node, and deletes the keys. */
+void workload_end(struct workload *w, struct instant now);
+/* LINK_OPERATOR to a process came up or went down. */
+void workload_link(struct workload *w, struct proc_id peer, bool up);
+/* Handle a node's answer. Unexpected answers are ignored. */
+void workload_answer(struct workload *w, struct instant now, struct proc_id peer,
+                     const struct msg_op_done *m);
+struct instant workload_deadline(const struct workload *w);
+void workload_tick(struct workload *w, struct instant now);
+
+#endif

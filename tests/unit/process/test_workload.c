@@ -1,0 +1,136 @@
+#include "node/process/workload.h"
+
+#include "node/base/workload_key.h"
+#include "tests/unit/unit.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define NODES    3
+#define SENT_MAX 8192
+
+static struct topology cluster;
+static struct workload workload;
+static struct instant now;
+static struct {
+    struct proc_id to;
+    struct msg_op_command command;
+} sent[SENT_MAX];
+static uint32_t sent_n, answered_n;
+
+static void seen_send(void *context, enum link link, struct proc_id peer, const struct msg *msg)
+{
+    (void)context;
+    assert_int_equal(link, LINK_OPERATOR);
+    assert_true(sent_n < SENT_MAX);
+    sent[sent_n].to = peer;
+    sent[sent_n++].command = msg->op_command;
+}
+
+static void seen_trace(void *context, const struct event *event)
+{
+    (void)context;
+    assert_true(workload_key_is(event->text));
+}
+
+static void begin(void)
+{
+    static const struct world world = {.send = seen_send, .trace = seen_trace};
+    cluster.procs_n = NODES;
+    cluster.procs[0].publisher = true;
+    cluster.timers.live_bound = duration_ms(10000);
+    sent_n = answered_n = 0;
+
+    workload_init(&workload, &cluster, &world);
+    for (uint16_t v = 1; v <= NODES; v++) {
+        cluster.procs[v - 1].kind = PROC_NODE;
+        workload_link(&workload, (struct proc_id){v}, true);
+    }
+    workload_begin(&workload, now, 10, 1);
+}
+
+/* Forget what was sent, and run. All nodes but `silent` answer at once. */
+static void pass_ms(int ms, uint16_t silent)
+{
+    memmove(sent, &sent[answered_n], (sent_n - answered_n) * sizeof sent[0]);
+    sent_n -= answered_n;
+    answered_n = 0;
+
+    for (int i = 0; i < ms; i++) {
+        now.us += 1000;
+        workload_tick(&workload, now);
+        for (; answered_n < sent_n; answered_n++) {
+            const struct msg_op_done done = {.id = sent[answered_n].command.id};
+            if (sent[answered_n].to.v != silent) {
+                workload_answer(&workload, now, sent[answered_n].to, &done);
+            }
+        }
+    }
+}
+
+/* `node` 0: any. `start` is that of the key, or of key=value. */
+static uint32_t count(enum op_verb verb, uint16_t node, const char *start)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < sent_n; i++) {
+        const struct msg_op_command *c = &sent[i].command;
+        const char *key = c->number[0] != '\0' ? c->number : c->text;
+        n += c->verb == verb && (node == 0 || sent[i].to.v == node) &&
+             strncmp(key, start, strlen(start)) == 0;
+    }
+    return n;
+}
+
+TEST(test_workload__writes_through_all_nodes_and_reads_each_write_back_everywhere)
+{
+    begin();
+    pass_ms(60000, 0);
+
+    const uint32_t settings = count(OP_VERB_CONFIG_SET, 0, "");
+    const uint32_t writes = settings + count(OP_VERB_FORWARD, 0, "");
+    assert_in_range(writes, 500, 700);
+    assert_int_equal(count(OP_VERB_CONFIG_SET, 1, WORKLOAD_KEY_SETTING), settings);
+    for (uint16_t v = 1; v <= NODES; v++) {
+        assert_true(count(OP_VERB_FORWARD, v, WORKLOAD_KEY_FORWARD) > 100);
+        assert_true(count(OP_VERB_READ, v, "") > writes);
+    }
+
+    assert_int_equal(count(OP_VERB_FORWARD, 0, WORKLOAD_KEY_FORWARD "4"), 1);
+    assert_int_equal(count(OP_VERB_CONFIG_SET, 0, WORKLOAD_KEY_SETTING "4"), 1);
+}
+
+TEST(test_workload__several_reads_wait_at_a_paused_node)
+{
+    begin();
+    pass_ms(2000, 0);
+    pass_ms(5000, 2);
+
+    assert_int_equal(count(OP_VERB_READ, 2, ""), WORKLOAD_PENDING_MAX - WORKLOAD_WRITES_MAX);
+    assert_int_equal(count(OP_VERB_FORWARD, 2, ""), WORKLOAD_WRITES_MAX);
+}
+
+TEST(test_workload__writes_no_forward_while_a_node_may_be_of_an_older_release)
+{
+    begin();
+    pass_ms(20000, 3);
+
+    assert_int_equal(count(OP_VERB_FORWARD, 0, ""), 0);
+    assert_true(count(OP_VERB_CONFIG_SET, 0, "") > 10);
+}
+
+TEST(test_workload__ends_by_reading_back_and_deleting_even_without_one_node)
+{
+    begin();
+    pass_ms(2000, 0);
+    workload_end(&workload, now);
+
+    pass_ms(4000, 3);
+    assert_int_equal(count(OP_VERB_READ, 2, ""), WORKLOAD_KEYS);
+    assert_int_equal(count(OP_VERB_FORWARD, 0, ""), 0);
+
+    workload_link(&workload, (struct proc_id){3}, false);
+    pass_ms(2000, 3);
+    assert_int_equal(count(OP_VERB_FORWARD, 0, ""), WORKLOAD_RANKS);
+    assert_int_equal(count(OP_VERB_CONFIG_SET, 0, ""), WORKLOAD_RANKS);
+    assert_int_equal(workload.phase, WORKLOAD_IDLE);
+}
