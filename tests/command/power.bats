@@ -53,3 +53,11 @@ teardown() {
     "$REHOME" "${up[@]}"
     [ ! -e "$skew" ]
 }
+
+@test "a pid file that was copied on a machine leads to no signal" {
+    "$REHOME" kill pub --no-wait
+    cp "$BATS_TEST_TMPDIR"/there/var/lib/rehome/{sub1,pub}/pid
+    run -73 "$REHOME" kill pub
+    "$REHOME" start pub
+    "$REHOME" wait 'nodes.sub1.state == up' --timeout 10s
+}

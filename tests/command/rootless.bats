@@ -202,6 +202,7 @@ nothing_runs() { ! pgrep --list-full --uid "$USER_ID" --runstates D,R,S,T; }
 
 # bats test_tags=long
 @test "an ordinary user plays a campaign with faults of networks and disks" {
-    rehome chaos --backend netns --topology small --seeds 1..2 --duration 10s --faults partition,slow,power,disk_slow --report out
+    rehome chaos --backend netns --topology small --seeds 1..2 --duration 10s --faults partition,slow,power,disk_slow --junit out.xml
+    [ "$(grep -c '<testsuite ' out.xml)" = 2 ]
     eventually 10 nothing_runs
 }
