@@ -229,6 +229,13 @@ enum err topology_scale_apply(struct raw_topology *raw, const struct topology_ch
         raw->policies.partition = memory_new(1, sizeof *raw->policies.partition);
         *raw->policies.partition = *change->partition;
     }
+    if (change->snapshot_every != 0) {
+        if (raw->raft == NULL) {
+            raw->raft = memory_new(1, sizeof *raw->raft);
+        }
+        raw->raft->snapshot_every = change->snapshot_every;
+        raw->raft->snapshot_keeps = 0;
+    }
     if (change->seed_set) {
         raw->traffic.seed = change->seed;
     }

@@ -47,16 +47,30 @@ static const char *slash_of(const char *text)
     return slash != NULL && strchr(slash + 1, '/') == NULL ? slash : NULL;
 }
 
+/* The processes from which a word takes those that are not in the other part; or none. */
+static uint64_t rest_of(const char *word, const struct topology *t)
+{
+    if (strcmp(word, CUT_PARTS_REST) == 0) {
+        return ((UINT64_C(1) << t->procs_n) - 1) << 1;
+    }
+
+    uint64_t nodes = 0;
+    for (uint32_t i = 0; i < t->procs_n; i++) {
+        nodes |= (uint64_t)(t->procs[i].kind == PROC_NODE) << (i + 1);
+    }
+    return strcmp(word, CUT_PARTS_NODES) == 0 ? nodes : 0;
+}
+
 static int read_part(const char *at, const char *end, const struct topology *t,
-                     const struct cluster_status *cluster_status, uint64_t *ret, bool *ret_rest)
+                     const struct cluster_status *cluster_status, uint64_t *ret, uint64_t *ret_rest)
 {
     char word[WORD_LEN];
     *ret = 0;
-    *ret_rest = false;
+    *ret_rest = 0;
     while (next_word(&at, end, word)) {
         struct proc_id id = {0};
-        if (strcmp(word, CUT_PARTS_REST) == 0) {
-            *ret_rest = true;
+        if (rest_of(word, t) != 0) {
+            *ret_rest |= rest_of(word, t);
             continue;
         }
 
@@ -85,7 +99,7 @@ static bool check_words(const char *at, const char *end, const struct topology *
     char word[WORD_LEN];
     while (next_word(&at, end, word)) {
         struct nearest near = target_nearest(word, t);
-        if (near.distance != 0 && strcmp(word, CUT_PARTS_REST) != 0) {
+        if (near.distance != 0 && rest_of(word, t) == 0) {
             ret->near = near.best;
             return reject(ret, "there is no process or role '%s'", word);
         }
@@ -149,21 +163,15 @@ int cut_parts_find(const char *text, const struct topology *t, const struct clus
         return no_parts(text);
     }
 
-    uint64_t from, to;
-    bool from_rest, to_rest;
+    uint64_t from, to, from_rest, to_rest;
     TRY(read_part(text, slash, t, s, &from, &from_rest));
     TRY(read_part(slash + 1, slash + strlen(slash), t, s, &to, &to_rest));
-    if ((from & to) != 0 || (from_rest && to_rest)) {
+    if ((from & to) != 0 || (from_rest & to_rest) != 0) {
         return outcome_error(OUTCOME_USAGE, NULL, SHARED_PART, text);
     }
 
-    uint64_t all = ((UINT64_C(1) << t->procs_n) - 1) << 1;
-    if (from_rest) {
-        from |= all & ~to;
-    }
-    if (to_rest) {
-        to |= all & ~from;
-    }
+    from |= from_rest & ~to;
+    to |= to_rest & ~from;
     if (from == 0 || to == 0) {
         return no_parts(text);
     }

@@ -7,6 +7,8 @@
 
 /* Every process that is not in the other part. */
 #define CUT_PARTS_REST "rest"
+/* Every node that is not in the other part. */
+#define CUT_PARTS_NODES "other:nodes"
 
 /* Read processes and roles as target_find knows them; one of the parts may be CUT_PARTS_REST. Parts
  * are sets, 1 << proc.v. Prints any error: OUTCOME_USAGE, or OUTCOME_UNREACHABLE if one of the

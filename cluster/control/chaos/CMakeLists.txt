@@ -3,6 +3,7 @@ rehome_library(chaos FLOOR 16
         campaign.c
         campaign_sum.c
         chaos_draw.c
+        chaos_hard.c
         scenario_shrink.c
         sim_seed.c
         sim_verdict.c

@@ -412,14 +412,17 @@ static void place_anywhere(struct draw *d, struct scenario_entry *e)
 
 /* -- The list. -- */
 
-/* In the order of time; of two at one moment the one that was drawn first. */
-static void insert(struct scenario *s, const struct scenario_entry *e)
+void chaos_draw_insert(struct scenario *s, const struct scenario_entry *e)
 {
     uint32_t i = s->faults_count++;
     for (; i > 0 && scenario_entries_us(s->faults[i - 1].at) > scenario_entries_us(e->at); i--) {
         s->faults[i] = s->faults[i - 1];
     }
     s->faults[i] = *e;
+
+    if (fault_row(e->fault)->place == FAULT_PLACE_CUTS && !scenario_needs_netns(s)) {
+        scenario_file_drop_local(s);
+    }
 }
 
 static void draw_faults(struct draw *d, struct scenario *s)
@@ -427,7 +430,6 @@ static void draw_faults(struct draw *d, struct scenario *s)
     s->lose_quorum = d->options->lose_quorum;
     s->faults = memory_new(d->options->faults + 1, sizeof s->faults[0]);
 
-    bool cuts = false;
     for (uint32_t i = 0; i < d->options->faults; i++) {
         struct scenario_entry e = {.fault = deal(d)};
         if (d->harsh != NULL) {
@@ -435,12 +437,7 @@ static void draw_faults(struct draw *d, struct scenario *s)
         } else if (!place_in_lane(d, i, &e)) {
             continue;
         }
-        insert(s, &e);
-        cuts = cuts || fault_row(e.fault)->place == FAULT_PLACE_CUTS;
-    }
-
-    if (cuts) {
-        scenario_file_drop_local(s);
+        chaos_draw_insert(s, &e);
     }
 }
 

@@ -35,6 +35,8 @@ struct scenario *chaos_draw(const struct chaos_options *options, uint64_t seed);
 /* As chaos_draw, but the seed also draws the site, its traffic, the number of faults and a few of
  * `kinds` (0: no faults), and the draw is harsh. `profile` is "lab" or "srnd"; NULL: drawn. */
 struct scenario *chaos_draw_with_site(uint64_t seed, const char *profile, uint32_t kinds);
+/* Add a fault to a drawn scenario that has room for it, after those that begin no later. */
+void chaos_draw_insert(struct scenario *s, const struct scenario_entry *e);
 /* In one of four such scenarios, let the last faults stay until LIVE-2 has judged them. */
 void chaos_draw_lasting(uint64_t seed, struct scenario *s);
 /* Turn some phones of such a scenario into SIP phones. Its faults stay as they are. */

@@ -244,6 +244,9 @@ static void print_text(const struct shrink *s, const char *line)
         const int64_t at_us = list_begins_us(least) + scenario_entries_us(e->at);
         printf("  at %.12gs for %s: %s of %s", (double)at_us / 1e6, e->lasts, fault_word(e->fault),
                scenario_entries_whom(e));
+        if (e->upon != SCENARIO_MOMENT_NONE) {
+            printf(" (upon the next %s)", scenario_entries_moment(e));
+        }
         if (e->service != SERVICE_NONE) {
             printf(" (%s)", service_text(e->service));
         }

@@ -1,6 +1,6 @@
 #include "cluster/control/chaos/sim_seed.h"
 
-#include "cluster/control/chaos/chaos_draw.h"
+#include "cluster/control/chaos/chaos_hard.h"
 #include "cluster/control/host/workdir.h"
 #include "cluster/control/runner/policies.h"
 #include "cluster/control/scenario/scenario_file.h"
@@ -42,7 +42,11 @@ void sim_seed_case_init(const struct sim_seed *s, uint64_t seed, struct sim_seed
     if (whole == NULL) {
         ret->drawn = chaos_draw_with_site(seed, s->profile, s->kinds);
         ret->drawn->site.islands = s->islands;
-        chaos_draw_lasting(seed, ret->drawn);
+        if (seed % CHAOS_HARD_SEED_EVERY == 0 && s->kinds != 0) {
+            chaos_hard_add_to_seed(seed, s->kinds, ret->drawn);
+        } else {
+            chaos_draw_lasting(seed, ret->drawn);
+        }
         if (s->sip) {
             chaos_draw_sip(seed, ret->drawn);
         }

@@ -1,6 +1,6 @@
 /* The subcommand `chaos`: draws random faults from a seed and plays them, once or as a campaign. */
 #include "cluster/control/chaos/campaign_sum.h"
-#include "cluster/control/chaos/chaos_draw.h"
+#include "cluster/control/chaos/chaos_hard.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/own_programs.h"
 #include "cluster/control/command/verdicts.h"
@@ -32,8 +32,8 @@
 static struct {
     const char *duration, *seed, *seeds, *stop_after, *faults, *rate, *backend, *junit, *at_most,
         *report;
-    bool print;
-} words = {.duration = "1m"};
+    bool print, hard, lose_quorum;
+} words;
 
 static struct workdir workdir;
 static struct cluster site; /* with --here the running cluster; else only its topology is set */
@@ -64,17 +64,22 @@ static void check_words(const struct options *o)
     run.at_most = verdicts_bounds(words.at_most);
     run.cluster = o->cluster;
     run.quiet = o->quiet;
+    draw.lose_quorum = words.lose_quorum || words.hard;
+    if (words.duration == NULL) {
+        words.duration = words.hard ? "2m" : "1m";
+    }
 }
 
 const struct options_spec command_chaos_spec = {
     .examples = "rehome chaos\nrehome chaos --duration 10m --seed 7 --faults crash,hang,partition\n"
+                "rehome chaos --hard --topology small\n"
                 "rehome chaos --seed 7 --print >chaos.yaml\nrehome chaos --seeds 1..20 --report "
                 "out --junit chaos.xml",
     .lacks = OPTIONS_NO_WAIT,
     .doc = "Draws random faults from a seed, plays them under traffic in a cluster of its own, "
            "heals all, and judges the run. Exit 0: pass, 1: fail, 3: inconclusive.",
-    .rows = {{"duration", 0, "TIME", "the period in which faults begin (default: 1m)", NULL,
-              &words.duration},
+    .rows = {{"duration", 0, "TIME", "the period in which faults begin (default: 1m; --hard: 2m)",
+              NULL, &words.duration},
              {"seed", 0, "N", "the seed for faults and traffic (default: a new one)", NULL,
               &words.seed},
              {"faults", 0, "KIND,...",
@@ -83,7 +88,10 @@ const struct options_spec command_chaos_spec = {
              {"rate", 0, "R", "faults a minute (default: 12, and fewer with slower timers)", NULL,
               &words.rate},
              {"lose-quorum", 0, NULL, "a majority of the nodes may have faults at once",
-              &draw.lose_quorum, NULL},
+              &words.lose_quorum, NULL},
+             {"hard", 0, NULL,
+              "add long, severe and aimed faults, and many snapshots; implies --lose-quorum",
+              &words.hard, NULL},
              {"topology", 't', "FILE", "a topology file, or the name of a delivered one", NULL,
               &run.topology},
              {"profile", 0, COMMAND_PROFILES, "the timer profile", NULL, &run.profile},
@@ -197,7 +205,7 @@ static const char *lack_of(enum fault_kind kind, bool named)
         return "a target that this site lacks, or needs for its quorum";
     }
     if (fault_row(kind)->target == FAULT_TARGET_MEMBERS && draw.lose_quorum) {
-        return "a quorum that is kept";
+        return words.hard ? "a quorum that is kept, so not --hard" : "a quorum that is kept";
     }
 
     if (place == FAULT_PLACE_CUTS && backend->cut == NULL) {
@@ -273,6 +281,34 @@ static void count_faults(void)
     }
     draw.duration_us = ms * 1000;
     draw.faults = (uint32_t)faults;
+
+    if (words.hard && !chaos_hard_fits(&draw)) {
+        exit(outcome_error(OUTCOME_USAGE, "rehome chaos --hard --duration 10m --seeds 1..100",
+                           "with --hard that may make more than the %d faults of one run",
+                           SCENARIO_ENTRIES_MAX));
+    }
+}
+
+static void print_left_out_of_hard(void)
+{
+    char names[CHAOS_HARD_NAMES_LEN];
+    chaos_hard_left_out(&draw, names);
+    if (names[0] != '\0') {
+        outcome_progress("--hard lacks the kinds of fault or the processes for: %s", names);
+    }
+    if (run.here) {
+        outcome_progress(
+            "a running cluster keeps its raft.snapshot_every, so --hard may see few snapshots");
+    }
+}
+
+static struct scenario *draw_scenario(uint64_t seed)
+{
+    struct scenario *s = chaos_draw(&draw, seed);
+    if (words.hard) {
+        chaos_hard_add(&draw, seed, s);
+    }
+    return s;
 }
 
 static void add_option(char command[ADVICE_MAX], const char *option, const char *value_or_null)
@@ -315,13 +351,13 @@ static int play_real(json_t **ret_verdict)
 
 static int play(uint64_t seed, json_t **ret_verdict)
 {
-    struct scenario *s = chaos_draw(&draw, seed);
+    struct scenario *s = draw_scenario(seed);
     run.scenario = s;
     run.trigger = &s->triggers[0];
     run.seed = seed;
     run.seed_set = true;
 
-    if (!run.quiet && s->faults_count < draw.faults) {
+    if (!run.quiet && !words.hard && s->faults_count < draw.faults) {
         outcome_progress("this site has room for %u of %u faults in that time", s->faults_count,
                          draw.faults);
     }
@@ -369,7 +405,7 @@ static int play_one(const struct options *o, const char *command)
     snprintf(next, sizeof next, "%.*s --seed %u", ADVICE_MAX - 32, command, seed);
 
     if (words.print) {
-        struct scenario *s = chaos_draw(&draw, seed);
+        struct scenario *s = draw_scenario(seed);
         printf(
             "# Drawn from seed %u for the profile %s; `rehome scenario run FILE%s%s` plays it.\n",
             seed, site.topology.timers.profile, run.profile != NULL ? " --profile " : "",
@@ -477,6 +513,9 @@ int command_chaos(const struct options *o, struct view *view)
     find_site();
     count_faults();
     choose_kinds();
+    if (words.hard && !run.quiet) {
+        print_left_out_of_hard();
+    }
     write_command(command);
     if (!words.print) {
         verdicts_prepare(words.report, words.junit);

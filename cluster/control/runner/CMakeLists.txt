@@ -4,6 +4,7 @@ rehome_library(runner FLOOR 15
         fault_aim.c
         fault_lines.c
         link_delay.c
+        moment.c
         nemesis.c
         policies.c
         pool.c

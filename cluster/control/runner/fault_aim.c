@@ -13,6 +13,8 @@
 #define ADVICE_QUORUM "Add `lose_quorum: true` to the scenario file to allow it."
 #define ADVICE_TIME \
     "Give it a later `at` in the scenario file, or the earlier fault a shorter `for`."
+#define ADVICE_MOMENT \
+    "Let another fault bring the moment about, and add `lose_quorum: true` if both hit nodes."
 #define ADVICE_TARGET "Give it another target or another `at` in the scenario file."
 
 struct hindrance {
@@ -159,14 +161,14 @@ static int find_target(const struct scenario_step_state *st, const struct scenar
         f->target = g->fleet;
         return OUTCOME_DONE;
     }
-    if (target_find(e->target, t, st->cluster_status, &f->target) != OUTCOME_DONE) {
+    if (target_find(f->whom, t, st->cluster_status, &f->target) != OUTCOME_DONE) {
         return OUTCOME_NO;
     }
 
     const char *lack = break_lacks(topology_proc_of(t, f->target), e->service, e->fault);
     if (lack != NULL) {
         return outcome_error(OUTCOME_CONFIG, NULL, "%s at %s: %s %s", fault_word(e->fault), e->at,
-                             e->target, lack);
+                             f->whom, lack);
     }
     return OUTCOME_DONE;
 }
@@ -183,15 +185,24 @@ static struct scenario_fault fault_of(const struct scenario_entry *e)
 }
 
 int fault_aim_now(const struct scenario_step_state *st, const struct scenario_entry *e,
-                  struct scenario_fault *ret, const char **ret_advice)
+                  struct proc_id subject, struct scenario_fault *ret, const char **ret_advice)
 {
     *ret = fault_of(e);
     *ret_advice = ADVICE_TARGET;
+    if (e->upon != SCENARIO_MOMENT_NONE && !proc_id_some(subject)) {
+        *ret_advice = ADVICE_MOMENT;
+        return outcome_error(OUTCOME_NO, NULL, "no %s came at which it could be made",
+                             scenario_entries_moment(e));
+    }
+    if (scenario_entries_hits_subject(e)) {
+        ret->whom = topology_name(&st->cluster->topology, subject);
+    }
 
     /* A query gives each process a turn, which can shift its timers: an exact scenario sends
-     * none that it does not need. */
+     * none that it does not need. Nor does a fault whose moment would pass meanwhile. */
     const struct scenario *s = st->scenario;
-    if (!s->exact || !s->lose_quorum || names_a_role(&st->cluster->topology, ret->whom)) {
+    const bool on_time = s->exact || e->upon != SCENARIO_MOMENT_NONE;
+    if (!on_time || !s->lose_quorum || names_a_role(&st->cluster->topology, ret->whom)) {
         st->ops->survey(st->ops->context, st->cluster_status);
     }
     TRY(find_target(st, e, ret));
@@ -234,7 +245,7 @@ static struct hindrance foresee(struct scenario_step_state *paper, const struct 
     const int64_t at_us = scenario_entries_us(e->at);
     struct scenario_fault f = fault_of(e);
     const bool named = e->fault == FAULT_ENTRY || !names_a_role(&paper->cluster->topology, f.whom);
-    if (!named || find_target(paper, e, &f) != OUTCOME_DONE) {
+    if (!named || e->upon != SCENARIO_MOMENT_NONE || find_target(paper, e, &f) != OUTCOME_DONE) {
         return (struct hindrance){NULL, NULL};
     }
 

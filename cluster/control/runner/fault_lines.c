@@ -4,10 +4,11 @@
 
 #include <stdio.h>
 
-static void take(void *context, const struct event *e, const char *line)
+void fault_lines_take(struct fault_lines *t, const struct event *e)
 {
-    (void)line;
-    effects_take(context, e);
+    if (!t->state->quiet) {
+        effects_take(&t->effects, e);
+    }
 }
 
 void fault_lines_init(struct fault_lines *t, const struct scenario_step_state *state)
@@ -19,7 +20,6 @@ void fault_lines_init(struct fault_lines *t, const struct scenario_step_state *s
         fputs("    AT FAULT          TARGET          FOR NOTICED ELECTED REHOMED SWITCH OUT CUT\n",
               stderr);
     }
-    fault_lines_print(t, 0);
 }
 
 static void put_seconds(int width, int decimals, int64_t us)
@@ -50,10 +50,6 @@ static void put_line(const struct effects *all, const struct effect *e)
 void fault_lines_print(struct fault_lines *t, int64_t now_us)
 {
     const struct effects *all = &t->effects;
-    if (t->state->quiet) {
-        return;
-    }
-    t->state->ops->read_events(t->state->ops->context, take, &t->effects);
     while (t->printed < all->n &&
            (now_us == INT64_MAX || effects_is_over(all, &all->at[t->printed], now_us))) {
         put_line(all, &all->at[t->printed++]);

@@ -11,8 +11,10 @@ struct fault_lines {
     uint32_t printed; /* the number of faults whose line is printed */
 };
 
-/* Read the events since the cluster's start, unless `state->quiet` is set. */
+/* Nothing is printed if `state->quiet` is set. */
 void fault_lines_init(struct fault_lines *t, const struct scenario_step_state *state);
+/* Call for each event since the cluster's start. */
+void fault_lines_take(struct fault_lines *t, const struct event *e);
 void fault_lines_print(struct fault_lines *t, int64_t now_us);
 /* Print the remaining lines as far as they are known, and free the state. */
 void fault_lines_end(struct fault_lines *t);

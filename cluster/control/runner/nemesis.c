@@ -2,6 +2,7 @@
 
 #include "cluster/control/runner/fault_aim.h"
 #include "cluster/control/runner/fault_lines.h"
+#include "cluster/control/runner/moment.h"
 #include "cluster/control/runner/scenario_break.h"
 #include "cluster/control/runner/scenario_workload.h"
 #include "cluster/control/scenario/scenario_entries.h"
@@ -12,6 +13,7 @@
 #include <string.h>
 
 #define POLL_MS  20
+#define AIM_MS   1      /* in its place, while a fault waits for its moment */
 #define AGAIN_US 250000 /* between two tries of a waiting fault, and between two lines */
 
 struct nemesis {
@@ -20,12 +22,76 @@ struct nemesis {
     int64_t began_us, patience_us;
     int64_t *next_us; /* when each fault is tried next; INT64_MAX: it is made or left out */
     uint32_t first;   /* that is neither */
+    int64_t end_us;   /* of an exact step */
+    bool aims;        /* some fault has `upon` */
+    struct moment_finder moments;
+    struct proc_id *subjects; /* of each fault: where its moment has come; none: it has not */
     char why[CLUSTER_STATUS_WHY_LEN]; /* of the last error */
 };
 
 static int64_t now_us(const struct nemesis *n)
 {
     return n->st->ops->now_us(n->st->ops->context);
+}
+
+static int64_t due_us(const struct nemesis *n, uint32_t i)
+{
+    return n->began_us + scenario_entries_us(n->st->scenario->faults[i].at);
+}
+
+/* -- Moments. -- */
+
+static bool is_aimed(const struct nemesis *n, uint32_t i)
+{
+    return n->st->scenario->faults[i].upon != SCENARIO_MOMENT_NONE;
+}
+
+/* When a fault that still waits is skipped. */
+static int64_t deadline_us(const struct nemesis *n, uint32_t i)
+{
+    if (is_aimed(n, i) && n->st->scenario->exact) {
+        return max(n->end_us, due_us(n, i));
+    }
+    return due_us(n, i) + n->patience_us;
+}
+
+static bool awaits_moment(const struct nemesis *n, uint32_t i)
+{
+    return is_aimed(n, i) && n->next_us[i] != INT64_MAX && !proc_id_some(n->subjects[i]);
+}
+
+/* From when on some fault waits for its moment; INT64_MAX: none will. */
+static int64_t aiming_from_us(const struct nemesis *n)
+{
+    for (uint32_t i = n->first; n->aims && i < n->st->scenario->faults_count; i++) {
+        if (awaits_moment(n, i)) {
+            return due_us(n, i);
+        }
+    }
+    return INT64_MAX;
+}
+
+static void take_event(void *context, const struct event *e, const char *line)
+{
+    (void)line;
+    struct nemesis *n = context;
+    fault_lines_take(&n->ticker, e);
+
+    const struct moment m = moment_find(&n->moments, e);
+    const struct scenario *s = n->st->scenario;
+    for (uint32_t i = n->first; m.kind != SCENARIO_MOMENT_NONE && i < s->faults_count; i++) {
+        if (s->faults[i].upon == m.kind && awaits_moment(n, i) && e->at.us >= due_us(n, i)) {
+            n->subjects[i] = m.subject;
+            n->next_us[i] = n->began_us; /* before all others */
+        }
+    }
+}
+
+static void read_events(struct nemesis *n)
+{
+    if (n->aims || !n->st->quiet) {
+        n->st->ops->read_events(n->st->ops->context, take_event, n);
+    }
 }
 
 /* -- Making and undoing. -- */
@@ -45,9 +111,13 @@ static void note_played(struct nemesis *n, const struct scenario_entry *e,
     struct scenario_entry *played = &n->st->played[n->st->played_n++];
     char parts[FAULT_WORDS_TARGET_LEN];
     *played = *e;
+    played->upon = SCENARIO_MOMENT_NONE;
 
     if (!n->st->scenario->exact) {
         scenario_entries_time(max(at_us - n->began_us, 0), played->at);
+    } else if (n->aims) {
+        scenario_entries_exact_time(min(max(at_us - n->began_us, 0), (int64_t)UINT32_MAX),
+                                    played->at);
     }
     if (f->how == FAULT_ENTRY) {
         return;
@@ -63,7 +133,7 @@ static void note_played(struct nemesis *n, const struct scenario_entry *e,
 /* When a fault that is made now ends. */
 static int64_t end_of(const struct nemesis *n, const struct scenario_entry *e)
 {
-    if (n->st->scenario->exact) {
+    if (n->st->scenario->exact && e->upon == SCENARIO_MOMENT_NONE) {
         return n->began_us + scenario_entries_us(e->at) + scenario_entries_us(e->lasts);
     }
     return now_us(n) + scenario_entries_us(e->lasts);
@@ -72,8 +142,9 @@ static int64_t end_of(const struct nemesis *n, const struct scenario_entry *e)
 static void postpone_or_skip(struct nemesis *n, uint32_t i, const char *advice)
 {
     const struct scenario_entry *e = &n->st->scenario->faults[i];
-    if (now_us(n) < n->began_us + scenario_entries_us(e->at) + n->patience_us) {
-        n->next_us[i] = now_us(n) + AGAIN_US;
+    if (now_us(n) < deadline_us(n, i)) {
+        n->subjects[i] = (struct proc_id){0};
+        n->next_us[i] = is_aimed(n, i) ? deadline_us(n, i) : now_us(n) + AGAIN_US;
         return;
     }
 
@@ -97,7 +168,7 @@ static int try_one(struct nemesis *n, uint32_t i)
     struct scenario_fault f;
     int64_t at_us = 0;
     const char *advice = NULL;
-    int code = fault_aim_now(st, e, &f, &advice);
+    int code = fault_aim_now(st, e, n->subjects[i], &f, &advice);
     if (code == OUTCOME_DONE) {
         scenario_break_note_active(st, &f);
         scenario_break_allow_split(st);
@@ -159,6 +230,9 @@ static uint32_t next_fault(struct nemesis *n)
 static int do_what_is_due(struct nemesis *n)
 {
     undo_due(n);
+    if (aiming_from_us(n) <= now_us(n)) {
+        read_events(n);
+    }
 
     const uint32_t next = next_fault(n);
     if (next < n->st->scenario->faults_count && n->next_us[next] <= now_us(n)) {
@@ -178,6 +252,7 @@ static int play_patiently(struct nemesis *n)
     while (now_us(n) < end_us) {
         TRY(do_what_is_due(n));
         if (now_us(n) >= print_us) {
+            read_events(n);
             fault_lines_print(&n->ticker, now_us(n));
             print_us = now_us(n) + AGAIN_US;
         }
@@ -188,7 +263,7 @@ static int play_patiently(struct nemesis *n)
             end_us = now_us(n) + 2 * st->cluster->topology.timers.phone_keepalive.us;
         }
 
-        st->ops->pass_ms(st->ops->context, POLL_MS);
+        st->ops->pass_ms(st->ops->context, aiming_from_us(n) <= now_us(n) ? AIM_MS : POLL_MS);
         if (st->ops->interrupted(st->ops->context)) {
             return OUTCOME_INTERRUPTED;
         }
@@ -196,12 +271,13 @@ static int play_patiently(struct nemesis *n)
     return OUTCOME_DONE;
 }
 
-/* When a fault begins or ends next; INT64_MAX: never. */
+/* When a fault may begin or end next; INT64_MAX: never. */
 static int64_t next_change_us(struct nemesis *n)
 {
     const struct scenario_step_state *st = n->st;
     const uint32_t next = next_fault(n);
     int64_t us = next < st->scenario->faults_count ? n->next_us[next] : INT64_MAX;
+    us = min(us, max(aiming_from_us(n), now_us(n) + AIM_MS * INT64_C(1000)));
 
     for (uint32_t i = 0; i < st->faults_n; i++) {
         if (st->faults[i].until_us != 0) {
@@ -211,7 +287,7 @@ static int64_t next_change_us(struct nemesis *n)
     return us;
 }
 
-static int play_exactly(struct nemesis *n, int64_t end_us)
+static int play_exactly(struct nemesis *n)
 {
     const struct scenario_step_ops *ops = n->st->ops;
     for (int64_t us = next_change_us(n); us != INT64_MAX; us = next_change_us(n)) {
@@ -220,10 +296,11 @@ static int play_exactly(struct nemesis *n, int64_t end_us)
             return OUTCOME_INTERRUPTED;
         }
         TRY(do_what_is_due(n));
+        read_events(n);
         fault_lines_print(&n->ticker, now_us(n));
     }
 
-    ops->pass_until(ops->context, end_us);
+    ops->pass_until(ops->context, n->end_us);
     return ops->interrupted(ops->context) ? OUTCOME_INTERRUPTED : OUTCOME_DONE;
 }
 
@@ -253,28 +330,40 @@ static int conclude(const struct nemesis *n, int code)
     return OUTCOME_DONE;
 }
 
+static void schedule(struct nemesis *n, const struct scenario_step *step)
+{
+    const struct scenario *s = n->st->scenario;
+    for (uint32_t i = 0; i < s->faults_count; i++) {
+        n->aims = n->aims || is_aimed(n, i);
+        n->next_us[i] = INT64_MAX;
+    }
+    read_events(n); /* those of an old cluster take long, and hold no moment for us */
+
+    n->began_us = now_us(n);
+    if (s->exact) {
+        n->end_us = n->began_us + scenario_entries_us(step->within);
+    } else {
+        n->patience_us = scenario_step_within(step, &n->st->cluster->topology).us;
+    }
+    for (uint32_t i = 0; i < s->faults_count; i++) {
+        n->next_us[i] = is_aimed(n, i) ? deadline_us(n, i) : due_us(n, i);
+    }
+}
+
 int nemesis_play(struct scenario_step_state *st, const struct scenario_step *step)
 {
     const struct scenario *s = st->scenario;
     struct nemesis n = {.st = st, .next_us = memory_new(s->faults_count + 1, sizeof(int64_t))};
+    n.subjects = memory_new(s->faults_count + 1, sizeof n.subjects[0]);
     st->played = memory_more(st->played, s->faults_count + 1, sizeof *st->played);
     st->ops->survey(st->ops->context, st->cluster_status);
     fault_lines_init(&n.ticker, st);
     scenario_workload_begin(st);
 
-    n.began_us = now_us(&n);
-    for (uint32_t i = 0; i < s->faults_count; i++) {
-        n.next_us[i] = n.began_us + scenario_entries_us(s->faults[i].at);
-    }
+    schedule(&n, step);
 
-    int code = OUTCOME_DONE;
     outcome_capture(n.why, sizeof n.why);
-    if (s->exact) {
-        code = play_exactly(&n, n.began_us + scenario_entries_us(step->within));
-    } else {
-        n.patience_us = scenario_step_within(step, &st->cluster->topology).us;
-        code = play_patiently(&n);
-    }
+    const int code = s->exact ? play_exactly(&n) : play_patiently(&n);
     outcome_capture(NULL, 0);
 
     /* After an error some faults are still on, and would keep the keys from being deleted. */
@@ -282,7 +371,9 @@ int nemesis_play(struct scenario_step_state *st, const struct scenario_step *ste
         scenario_workload_end(st);
     }
 
+    read_events(&n);
     fault_lines_end(&n.ticker);
+    free(n.subjects);
     free(n.next_us);
     return conclude(&n, code);
 }

@@ -195,6 +195,7 @@ static int start(struct run *r)
     up.change.profile = o->profile;
     up.change.partition = o->scenario->partition;
     up.change.witness = scenario_needs_witness(o->scenario);
+    up.change.snapshot_every = o->scenario->snapshot_every;
     up.change.seed = o->seed;
     up.change.seed_set = o->seed_set;
 

@@ -272,6 +272,9 @@ static int load(struct scenario_sim *s)
         if (o->scenario->site.traffic_seed == 0) {
             s->cluster.topology.traffic.seed = o->seed;
         }
+        if (o->scenario->snapshot_every != 0) {
+            s->cluster.topology.raft.snapshot_every = o->scenario->snapshot_every;
+        }
         if (o->scenario->partition != NULL) {
             s->cluster.topology.policies.partition = o->scenario->partition[0];
         }
@@ -282,6 +285,7 @@ static int load(struct scenario_sim *s)
     struct topology_change change = {.profile = o->profile,
                                      .seed = o->seed,
                                      .seed_set = true,
+                                     .snapshot_every = o->scenario->snapshot_every,
                                      .partition = o->scenario->partition,
                                      .witness = scenario_needs_witness(o->scenario)};
     const char *name = o->topology != NULL ? o->topology : o->scenario->topology;

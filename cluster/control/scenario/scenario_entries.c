@@ -14,11 +14,17 @@ static const cyaml_strval_t faults[] = {FAULT_MAP(FAULT_WORD)};
 static const cyaml_strval_t services[] = {{"callmanager", SERVICE_CALLMANAGER},
                                           {"ctimanager", SERVICE_CTIMANAGER}};
 static const cyaml_strval_t nets[] = {{"visible", CUT_VISIBLE}, {"private", CUT_PRIVATE}};
+static const cyaml_strval_t moments[] = {{"vote", SCENARIO_MOMENT_VOTE},
+                                         {"election", SCENARIO_MOMENT_ELECTION},
+                                         {"snapshot", SCENARIO_MOMENT_SNAPSHOT},
+                                         {"install", SCENARIO_MOMENT_INSTALL},
+                                         {"pg_switch", SCENARIO_MOMENT_PG_SWITCH}};
 
 static const cyaml_schema_field_t fields[] = {
     CYAML_FIELD_STRING("at", CYAML_FLAG_DEFAULT, struct scenario_entry, at, 1),
     CYAML_FIELD_STRING("for", CYAML_FLAG_DEFAULT, struct scenario_entry, lasts, 1),
     WORD(fault, CYAML_FLAG_DEFAULT, faults),
+    WORD(upon, MAYBE, moments),
     CYAML_FIELD_STRING("target", MAYBE, struct scenario_entry, target, 1),
     WORD(service, MAYBE, services),
     CYAML_FIELD_STRING("sides", MAYBE, struct scenario_entry, sides, 1),
@@ -49,7 +55,21 @@ void scenario_entries_exact_time(int64_t us, char ret[FAULT_PARAMS_LEN])
 
 const char *scenario_entries_whom(const struct scenario_entry *e)
 {
+    if (scenario_entries_hits_subject(e)) {
+        return "the process of the moment";
+    }
     return e->target[0] != '\0' ? e->target : e->sides;
+}
+
+bool scenario_entries_hits_subject(const struct scenario_entry *e)
+{
+    return e->upon != SCENARIO_MOMENT_NONE && e->target[0] == '\0' && e->sides[0] == '\0';
+}
+
+const char *scenario_entries_moment(const struct scenario_entry *e)
+{
+    ASSERT(e->upon != SCENARIO_MOMENT_NONE && moments[e->upon - 1].val == e->upon);
+    return moments[e->upon - 1].str;
 }
 
 /* Complain if a key of fault `i` is present but not allowed, or required but missing. Returns
@@ -109,9 +129,10 @@ static void judge_entry(struct yaml_file *f, const struct scenario_entry *e, uin
     /* A network fault with a `target` instead of `sides` affects all links of that process. */
     const bool all_links = target == FAULT_TARGET_NETWORK && e->sides[0] == '\0';
     const bool has_parts = fault_has_parts(e->fault) && !(all_links && e->target[0] != '\0');
+    const bool has_subject = e->upon != SCENARIO_MOMENT_NONE && e->fault != FAULT_ENTRY;
 
     judge_times(f, e, i);
-    (void)judge_key(f, i, e->fault, "target", !has_parts, !has_parts);
+    (void)judge_key(f, i, e->fault, "target", !has_parts, !has_parts && !has_subject);
     (void)judge_key(f, i, e->fault, "sides", has_parts, has_parts);
     (void)judge_key(f, i, e->fault, "service", service, service);
     (void)judge_key(f, i, e->fault, "net", e->fault == FAULT_SLOW, false);

@@ -14,7 +14,11 @@ bool scenario_entries_judge(struct yaml_file *f, const struct scenario *s);
 int64_t scenario_entries_us(const char *time);
 void scenario_entries_time(int64_t us, char ret[FAULT_PARAMS_LEN]); /* in hundredths of a second */
 void scenario_entries_exact_time(int64_t us, char ret[FAULT_PARAMS_LEN]);
-/* The entry's `target` or its `sides`; it has one of them. */
+/* The entry's `target` or its `sides`, or else words for the subject of its moment. */
 const char *scenario_entries_whom(const struct scenario_entry *e);
+/* Whether it has neither, and hits the process at which its moment comes. */
+bool scenario_entries_hits_subject(const struct scenario_entry *e);
+/* The word of its `upon`, which it must have. */
+const char *scenario_entries_moment(const struct scenario_entry *e);
 
 #endif

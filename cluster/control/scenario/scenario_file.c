@@ -85,6 +85,7 @@ static const cyaml_schema_value_t promise_schema = {
     CYAML_FIELD_UINT("branch", MAYBE, struct scenario, branch),           \
     CYAML_FIELD_UINT("lookups", MAYBE, struct scenario, lookups),         \
     CYAML_FIELD_UINT("writes", MAYBE, struct scenario, writes),           \
+    CYAML_FIELD_UINT("snapshot_every", MAYBE, struct scenario, snapshot_every), \
     LIST(partition, MAYBE, partition_schema, PARTITION_COUNT),            \
     LIST(needs, MAYBE, word_schema, 8),                                   \
     CYAML_FIELD_STRING("target", frame, struct scenario, target, 1),      \
@@ -487,6 +488,11 @@ static void judge_numbers(struct yaml_file *f, const struct scenario *s)
     judge_delay(f, "raft_latency", s->raft_latency);
     judge_delay(f, "link_latency", s->link_latency);
     judge_delay(f, "link_jitter", s->link_jitter);
+    if (has_key(f, "snapshot_every") &&
+        (s->snapshot_every == 0 || s->snapshot_every > SCENARIO_SITE_SNAPSHOT_MAX)) {
+        yaml_file_complain(f, yaml_file_at(f, "snapshot_every"), NULL,
+                           "snapshot_every must be from 1 to %d", SCENARIO_SITE_SNAPSHOT_MAX);
+    }
     if (has_key(f, "lesson") && s->lesson == 0) {
         yaml_file_complain(f, yaml_file_at(f, "lesson"), NULL, "lessons are numbered from 1");
     }

@@ -5,8 +5,7 @@
 
 #include <inttypes.h>
 
-#define RATE_MAX_MPS       100000
-#define SNAPSHOT_EVERY_MAX 100000 /* as in a topology file */
+#define RATE_MAX_MPS 100000
 
 #define TEXT(key) CYAML_FIELD_STRING(#key, CYAML_FLAG_DEFAULT, struct scenario_site, key, 1)
 
@@ -67,7 +66,7 @@ void scenario_site_judge(struct yaml_file *f, const struct scenario_site *site)
     judge_range(f, "agents", site->agents, site->pg_pairs, site->phones);
     judge_range(f, "cti_clients", site->cti_clients, 0, CTI_OWN_CLIENTS_MAX);
     judge_range(f, "gateways", site->gateways, 1, 4);
-    judge_range(f, "snapshot_every", site->snapshot_every, 0, SNAPSHOT_EVERY_MAX);
+    judge_range(f, "snapshot_every", site->snapshot_every, 0, SCENARIO_SITE_SNAPSHOT_MAX);
 
     judge_rate(f, "agent_calls_per_second", site->agent_calls_per_second);
     judge_rate(f, "phone_calls_per_second", site->phone_calls_per_second);

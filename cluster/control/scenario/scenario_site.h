@@ -8,6 +8,8 @@
 
 #include <stdio.h>
 
+#define SCENARIO_SITE_SNAPSHOT_MAX 100000 /* of snapshot_every, as in a topology file */
+
 extern const cyaml_schema_field_t scenario_site_fields[];
 
 /* Complain about every value from which no cluster can be made. */

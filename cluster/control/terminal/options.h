@@ -11,7 +11,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define OPTIONS_ROWS_MAX 20
+#define OPTIONS_ROWS_MAX 24
 #define OPTIONS_ARGS_MAX 16
 #define OPTIONS_LIST_MAX 8
 

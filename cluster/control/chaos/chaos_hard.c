@@ -1,0 +1,467 @@
+#include "cluster/control/chaos/chaos_hard.h"
+
+#include "cluster/control/breaking/cut_parts.h"
+#include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/text.h"
+#include "node/base/design.h"
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
+#include "node/base/rand.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define KIND(name) CHAOS_DRAW_KIND(FAULT_##name)
+#define KILLS      (KIND(CRASH) | KIND(POWER))
+#define CUTS       (KIND(PARTITION) | KIND(ONE_WAY))
+#define BAD_DISKS  (KIND(DISK_FULL) | KIND(DISK_ERROR) | KIND(DISK_READ_ONLY))
+
+#define ROUND_BEATS      120
+#define ROUND_FAULTS_MAX 100 /* more than the patterns of a round have on average */
+#define WRITES           10  /* a second; with their reads, about 50 entries of the log */
+#define LATENCY_MAX_MS   INT64_C(60000)
+#define PAUSES           4
+#define AT_ONCE_MAX      7 /* processes of one kind */
+#define SEED_USUAL_MAX   4 /* of its usual faults that a hard seed keeps */
+
+/* Linux doubles its wait between retransmissions from 200 ms. After a silence of 25.4 s, the next
+ * one comes at 51 s, so a program that leaves the recovery to TCP is then late by any bound. */
+#define TCP_BACKOFF_US INT64_C(28000000)
+
+struct hard {
+    const struct topology *topology;
+    struct scenario *scenario;
+    struct rand_state rand;
+    uint32_t kinds;
+    uint32_t room;  /* the most faults that the scenario may have */
+    int64_t at_us;  /* when the next fault begins */
+    int64_t end_us; /* when the last fault of the pattern ends */
+};
+
+struct pattern {
+    const char *name;
+    void (*draw)(struct hard *h, const struct pattern *p);
+    uint32_t kinds; /* it needs one of them */
+    enum proc_kind of;
+    uint32_t needs; /* processes of that kind */
+    enum scenario_moment upon;
+    bool opens; /* it comes at the start of a round, in the order of the table */
+};
+
+/* The unit of most times here: 1 s in `lab`. Phones notice a silent node after three. */
+static int64_t beat_us(const struct topology *t)
+{
+    return t->timers.phone_keepalive.us * t->timers.phone_misses / 3;
+}
+
+static int64_t beats(struct hard *h, int64_t least, int64_t most)
+{
+    return rand_between(&h->rand, least * beat_us(h->topology), most * beat_us(h->topology));
+}
+
+static uint32_t count(const struct topology *t, enum proc_kind kind)
+{
+    return members_count(design_kind(t, kind));
+}
+
+/* The number of a random bit of a set. */
+static uint32_t draw_bit(struct hard *h, uint64_t set)
+{
+    ASSERT(set != 0);
+    for (uint64_t skip = rand_below(&h->rand, members_count(set)); skip > 0; skip--) {
+        set &= set - 1;
+    }
+    return (uint32_t)__builtin_ctzll(set);
+}
+
+static enum fault_kind draw_kind(struct hard *h, uint32_t kinds)
+{
+    return (enum fault_kind)draw_bit(h, kinds & h->kinds);
+}
+
+static const char *draw_name(struct hard *h, enum proc_kind of)
+{
+    const struct proc_id id = {(uint16_t)draw_bit(h, design_kind(h->topology, of))};
+    return topology_name(h->topology, id);
+}
+
+/* A process of that kind that others depend on. */
+static const char *draw_busy(struct hard *h, enum proc_kind of)
+{
+    if (of == PROC_NODE) {
+        return rand_below(&h->rand, 2) == 0 ? "leader" : "phones:callmanager";
+    }
+    return of == PROC_PG ? "pg:active" : draw_name(h, of);
+}
+
+/* A fault of a process, or of its links to `others`. */
+static struct scenario_entry entry_of(enum fault_kind kind, const char *whom, const char *others)
+{
+    struct scenario_entry e = {.fault = kind};
+    if (fault_has_parts(kind)) {
+        snprintf(e.sides, sizeof e.sides, "%s / %s", whom, others);
+    } else {
+        snprintf(e.target, sizeof e.target, "%s", whom);
+    }
+    return e;
+}
+
+static void set_dose(struct scenario_entry *e, enum fault_params_part part, int64_t amount,
+                     const char *unit)
+{
+    char text[2 * FAULT_PARAMS_LEN];
+    snprintf(text, sizeof text, "%" PRId64 "%s", amount, unit);
+
+    const bool valid = fault_params_set(&e->params, part, text);
+    ASSERT(valid);
+}
+
+static void add(struct hard *h, struct scenario_entry e, int64_t lasts_us)
+{
+    struct scenario *s = h->scenario;
+    if (s->faults_count == h->room) {
+        return;
+    }
+
+    lasts_us = max(lasts_us, INT64_C(10000)); /* the list has hundredths of a second */
+    scenario_entries_time(h->at_us, e.at);
+    scenario_entries_time(lasts_us, e.lasts);
+    chaos_draw_insert(s, &e);
+    h->end_us = max(h->end_us, h->at_us + lasts_us);
+}
+
+/* Let the next fault begin a little after the others have ended. */
+static void rest(struct hard *h)
+{
+    h->at_us = max(h->at_us, h->end_us) + beats(h, 1, 2);
+}
+
+/* -- The patterns. -- */
+
+/* The process wakes just before or after the others have given it up. */
+static void draw_pauses(struct hard *h, const struct pattern *p)
+{
+    const struct topology_timers *t = &h->topology->timers;
+    const bool node = p->of == PROC_NODE;
+    const int64_t limit_us =
+        node ? t->node_down_after.us : t->private_heartbeat.us * t->private_misses;
+
+    for (uint32_t i = 0; i < PAUSES; i++) {
+        if (i > 0) {
+            rest(h);
+        }
+        add(h, entry_of(FAULT_HANG, node ? "leader" : "pg:active", ""),
+            rand_between(&h->rand, limit_us / 2, 2 * limit_us));
+    }
+}
+
+/* The end of the fault steps the clock the other way. */
+static void draw_clock_steps(struct hard *h, const struct pattern *p)
+{
+    uint32_t n = 0;
+    PROC_SET_EACH (id, design_kind(h->topology, p->of)) {
+        struct scenario_entry e = entry_of(FAULT_CLOCK, topology_name(h->topology, id), "");
+        set_dose(&e, FAULT_PARAMS_SKEW, rand_between(&h->rand, -3600, 3600) | 1, "s");
+        if (n++ < AT_ONCE_MAX) {
+            add(h, e, beats(h, 1, 2));
+        }
+    }
+}
+
+/* Clients still reach the node, which has no majority. Afterwards it needs a snapshot. */
+static void draw_isolations(struct hard *h, const struct pattern *p)
+{
+    (void)p;
+    add(h, entry_of(FAULT_PARTITION, "leader", CUT_PARTS_NODES), beats(h, 1, 3));
+    rest(h);
+    add(h, entry_of(FAULT_PARTITION, "phones:callmanager", CUT_PARTS_NODES), beats(h, 2, 5));
+}
+
+/* Long enough for the registry to drop them. */
+static void draw_lost_devices(struct hard *h, const struct pattern *p)
+{
+    const char *fleet = draw_name(h, p->of);
+    add(h, entry_of(FAULT_PARTITION, fleet, CUT_PARTS_NODES), beats(h, 11, 12));
+}
+
+static void draw_one_link(struct hard *h, const struct pattern *p)
+{
+    const char *ends[] = {"leader", "follower"};
+    if (p->of == PROC_PG) {
+        ends[0] = "pg:active";
+        ends[1] = rand_below(&h->rand, 2) == 0 ? "pg:ctimanager" : "controller:A";
+    }
+
+    const uint64_t from = rand_below(&h->rand, 2);
+    const enum fault_kind kind = draw_kind(h, p->kinds);
+    add(h, entry_of(kind, ends[from], ends[1 - from]), beats(h, 2, 5));
+}
+
+static void draw_lossy_links(struct hard *h, const struct pattern *p)
+{
+    struct scenario_entry e = entry_of(FAULT_SLOW, draw_busy(h, p->of), CUT_PARTS_REST);
+    set_dose(&e, FAULT_PARAMS_LATENCY, rand_between(&h->rand, 1, 40), "ms");
+    set_dose(&e, FAULT_PARAMS_LOSS, rand_between(&h->rand, 10, 40), "%");
+    add(h, e, beats(h, 3, 6));
+}
+
+/* Requests time out and are repeated while the first copy is still on its way. */
+static void draw_slow_links(struct hard *h, const struct pattern *p)
+{
+    (void)p;
+    const int64_t lease_ms = duration_to_ms(h->topology->timers.lease_grant);
+    const int64_t ms = rand_between(&h->rand, lease_ms / 2 + 1, 2 * lease_ms);
+    struct scenario_entry e = entry_of(FAULT_SLOW, "leader", CUT_PARTS_NODES);
+    set_dose(&e, FAULT_PARAMS_LATENCY, min(ms, LATENCY_MAX_MS), "ms");
+    add(h, e, beats(h, 2, 4));
+}
+
+static void draw_bad_disk(struct hard *h, const struct pattern *p)
+{
+    const enum fault_kind kind = draw_kind(h, p->kinds);
+    struct scenario_entry e = entry_of(kind, draw_busy(h, p->of), "");
+    if (kind == FAULT_DISK_SLOW) {
+        set_dose(&e, FAULT_PARAMS_LATENCY, rand_between(&h->rand, 200, 1500), "ms");
+    }
+    add(h, e, beats(h, 3, 6));
+}
+
+/* No copy survives in memory, so only what is on a disk counts. */
+static void draw_blackout(struct hard *h, const struct pattern *p)
+{
+    const enum fault_kind kind = (h->kinds & KIND(POWER)) != 0 ? FAULT_POWER : FAULT_CRASH;
+    uint32_t n = 0;
+    PROC_SET_EACH (id, design_kind(h->topology, p->of)) {
+        if (n++ < AT_ONCE_MAX) {
+            add(h, entry_of(kind, topology_name(h->topology, id), ""), beats(h, 1, 3));
+        }
+    }
+}
+
+/* One fault brings the moment about, and a short one hits the process that has it. */
+static void draw_aimed(struct hard *h, const struct pattern *p)
+{
+    const enum fault_kind cause = draw_kind(h, p->kinds);
+    if (p->upon == SCENARIO_MOMENT_INSTALL) {
+        add(h, entry_of(cause, "follower", ""), beats(h, 3, 4));
+    } else if (p->upon != SCENARIO_MOMENT_SNAPSHOT) {
+        add(h, entry_of(cause, p->of == PROC_PG ? "pg:active" : "leader", ""), beats(h, 1, 3));
+    }
+
+    const struct scenario_entry e = {.fault = draw_kind(h, p->kinds), .upon = p->upon};
+    add(h, e, beats(h, 0, 1));
+    h->end_us += beat_us(h->topology); /* for the wait */
+}
+
+#define AIMED(moment) .upon = SCENARIO_MOMENT_##moment
+
+/* A round opens with the patterns whose harm the checks see only in a calm cluster, and with one
+ * that makes even a short run load and install a snapshot. */
+static const struct pattern patterns[] = {
+    {"pauses of the leader", draw_pauses, KIND(HANG), PROC_NODE, 1, .opens = true},
+    {"clock steps", draw_clock_steps, KIND(CLOCK), PROC_NODE, 1, .opens = true},
+    {"faults upon an install", draw_aimed, KILLS, PROC_NODE, 3, AIMED(INSTALL), .opens = true},
+    {"lost devices", draw_lost_devices, KIND(PARTITION), PROC_FLEET, 1, .opens = true},
+    {"isolated nodes", draw_isolations, KIND(PARTITION), PROC_NODE, .needs = 2},
+    {"cuts of one link", draw_one_link, CUTS, PROC_NODE, .needs = 2},
+    {"lossy links", draw_lossy_links, KIND(SLOW), PROC_NODE, .needs = 1},
+    {"very slow links", draw_slow_links, KIND(SLOW), PROC_NODE, .needs = 2},
+    {"very slow disks", draw_bad_disk, KIND(DISK_SLOW), PROC_NODE, .needs = 1},
+    {"blackouts", draw_blackout, KILLS, PROC_NODE, .needs = 1},
+    {"faults upon a vote", draw_aimed, KILLS, PROC_NODE, 3, AIMED(VOTE)},
+    {"faults upon an election", draw_aimed, KILLS | KIND(HANG), PROC_NODE, 3, AIMED(ELECTION)},
+    {"faults upon a snapshot", draw_aimed, KILLS, PROC_NODE, 1, AIMED(SNAPSHOT)},
+
+    {"pauses of a PG side", draw_pauses, KIND(HANG), PROC_PG, 1, .opens = true},
+    {"cuts of one link", draw_one_link, CUTS, PROC_PG, .needs = 1},
+    {"lossy links", draw_lossy_links, KIND(SLOW), PROC_PG, .needs = 1},
+    {"very slow disks", draw_bad_disk, KIND(DISK_SLOW), PROC_PG, .needs = 1},
+    {"very slow disks", draw_bad_disk, KIND(DISK_SLOW), PROC_ICM, .needs = 1},
+    {"failing disks", draw_bad_disk, BAD_DISKS, PROC_PG, .needs = 1},
+    {"failing disks", draw_bad_disk, BAD_DISKS, PROC_ICM, .needs = 1},
+    {"blackouts", draw_blackout, KILLS, PROC_PG, .needs = 1},
+    {"blackouts", draw_blackout, KILLS, PROC_ICM, .needs = 1},
+    {"faults upon a PG switch", draw_aimed, KILLS | KIND(HANG), PROC_PG, 2, AIMED(PG_SWITCH)},
+};
+#define PATTERNS (sizeof patterns / sizeof patterns[0])
+
+static bool is_possible(const struct pattern *p, const struct topology *t, uint32_t kinds)
+{
+    return (p->kinds & kinds) != 0 && count(t, p->of) >= p->needs;
+}
+
+/* -- A round. -- */
+
+enum deck { DECK_NODES, DECK_SIDES };
+
+static uint64_t full_deck(const struct hard *h, enum deck deck)
+{
+    uint64_t cards = 0;
+    for (size_t i = 0; i < PATTERNS; i++) {
+        const bool side = patterns[i].of == PROC_PG || patterns[i].of == PROC_ICM;
+        if (side == (deck == DECK_SIDES) && is_possible(&patterns[i], h->topology, h->kinds)) {
+            cards |= UINT64_C(1) << i;
+        }
+    }
+    return cards;
+}
+
+/* Deal one pattern after the other. Returns when the last one is over. */
+static int64_t deal(struct hard *h, enum deck deck, int64_t from_us, int64_t until_us)
+{
+    const uint64_t full = full_deck(h, deck);
+    uint64_t left = full;
+
+    /* A seed of `rehome sim` has room for few patterns, and its audit needs no calm. */
+    bool opening = !h->scenario->exact;
+    h->at_us = from_us;
+    h->end_us = from_us;
+
+    while (full != 0 && h->at_us <= until_us) {
+        if (left == 0) {
+            left = full;
+        }
+
+        const uint32_t top = (uint32_t)__builtin_ctzll(left);
+        opening = opening && patterns[top].opens;
+        const uint32_t card = opening ? top : draw_bit(h, left);
+        left &= ~(UINT64_C(1) << card);
+        patterns[card].draw(h, &patterns[card]);
+
+        /* Without a break, no caller would reach an agent, and no record would be at stake. */
+        if (deck == DECK_SIDES) {
+            h->end_us += beats(h, 2, 4);
+        }
+        rest(h);
+    }
+    return h->end_us;
+}
+
+/* Only LIVE-1 asks that a node rejoins, and only after the last fault. So the last long fault is a
+ * silent cut of a node, which no reset helps to recover from. */
+static void draw_long_fault(struct hard *h, bool last)
+{
+    const struct topology *t = h->topology;
+    uint32_t kinds = h->kinds & (CUTS | KILLS | KIND(HANG) | KIND(UNPLUG) | KIND(DISK_STALL));
+    if (last && (kinds & KIND(PARTITION)) != 0) {
+        kinds = KIND(PARTITION);
+    }
+    if (kinds == 0) {
+        return;
+    }
+
+    uint64_t targets = design_kind(t, PROC_NODE);
+    if (!last) {
+        targets |= design_kind(t, PROC_PG) | design_kind(t, PROC_ICM);
+    }
+
+    const char *whom = draw_busy(h, t->procs[draw_bit(h, targets) - 1].kind);
+    const enum fault_kind kind = draw_kind(h, kinds);
+    add(h, entry_of(kind, whom, CUT_PARTS_REST),
+        max(TCP_BACKOFF_US, t->timers.live_bound.us) + beats(h, 1, 3));
+}
+
+/* Remove the usual faults outside their part of each round. */
+static void thin_usual(struct scenario *s, int64_t round_us)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < s->faults_count; i++) {
+        const int64_t us = scenario_entries_us(s->faults[i].at) % round_us;
+        if (us >= round_us * 3 / 8 && us < round_us * 3 / 4) {
+            s->faults[kept++] = s->faults[i];
+        }
+    }
+    s->faults_count = kept;
+}
+
+static struct hard begin(const struct topology *t, uint64_t seed, uint32_t kinds,
+                         struct scenario *s)
+{
+    s->faults = memory_more(s->faults, SCENARIO_ENTRIES_MAX, sizeof s->faults[0]);
+    return (struct hard){.topology = t,
+                         .scenario = s,
+                         .rand = {seed * 0x9fb21c651e98df25 + 3},
+                         .kinds = kinds,
+                         .room = SCENARIO_ENTRIES_MAX};
+}
+
+static int64_t rounds_of(const struct chaos_options *o)
+{
+    return max(o->duration_us / (ROUND_BEATS * beat_us(o->topology)), INT64_C(1));
+}
+
+bool chaos_hard_fits(const struct chaos_options *options)
+{
+    return rounds_of(options) * ROUND_FAULTS_MAX + options->faults / 2 <= SCENARIO_ENTRIES_MAX;
+}
+
+void chaos_hard_add(const struct chaos_options *options, uint64_t seed, struct scenario *s)
+{
+    struct hard h = begin(options->topology, seed, options->kinds, s);
+    const int64_t rounds = rounds_of(options);
+    const int64_t round_us = options->duration_us / rounds;
+
+    /* So few entries that a node needs a snapshot after two or three seconds away. */
+    s->snapshot_every = (uint32_t)rand_between(&h.rand, 32, 64);
+    s->writes = WRITES;
+
+    /* With kinds that no pattern uses, the usual faults are all that there is. */
+    if ((full_deck(&h, DECK_NODES) | full_deck(&h, DECK_SIDES)) != 0) {
+        thin_usual(s, round_us);
+    }
+
+    int64_t from_us = 0;
+    for (int64_t round = 0; round < rounds; round++) {
+        const int64_t until_us = round * round_us + round_us * 3 / 4;
+        (void)deal(&h, DECK_SIDES, from_us, until_us);
+        const int64_t free_us = deal(&h, DECK_NODES, from_us, until_us);
+
+        h.at_us = max(free_us, until_us) + beat_us(h.topology);
+        draw_long_fault(&h, round + 1 == rounds);
+        rest(&h);
+        from_us = h.at_us + h.topology->timers.live_bound.us;
+    }
+}
+
+void chaos_hard_add_to_seed(uint64_t seed, uint32_t kinds, struct scenario *s)
+{
+    struct topology *t = memory_new(1, sizeof *t);
+    scenario_topology(&s->site, NULL, t);
+    struct hard h = begin(t, seed, kinds, s);
+    s->site.snapshot_every = (uint32_t)rand_between(&h.rand, 8, 16);
+    s->faults_count = min(s->faults_count, (uint32_t)SEED_USUAL_MAX);
+
+    /* The sides leave room for the nodes, and those for the long fault. */
+    const int64_t until_us = scenario_entries_us(s->when[0].within);
+    h.room = CHAOS_DRAW_SEED_FAULTS_MAX / 2;
+    const int64_t sides_us = deal(&h, DECK_SIDES, 0, until_us * 3 / 4);
+    h.room = CHAOS_DRAW_SEED_FAULTS_MAX - 1;
+    (void)deal(&h, DECK_NODES, 0, until_us * 3 / 4);
+
+    h.room = CHAOS_DRAW_SEED_FAULTS_MAX;
+    if (rand_below(&h.rand, 2) == 0) {
+        draw_long_fault(&h, false);
+    }
+    const int64_t end_us = max(sides_us, h.end_us);
+    scenario_entries_time(max(until_us, end_us), s->when[0].within);
+
+    topology_deinit(t);
+    free(t);
+}
+
+void chaos_hard_left_out(const struct chaos_options *options, char ret[CHAOS_HARD_NAMES_LEN])
+{
+    ret[0] = '\0';
+    for (const struct pattern *p = patterns; p < patterns + PATTERNS; p++) {
+        bool drawn = false;
+        for (const struct pattern *same = patterns; same < patterns + PATTERNS; same++) {
+            drawn = drawn || (strcmp(same->name, p->name) == 0 &&
+                              is_possible(same, options->topology, options->kinds));
+        }
+
+        if (!drawn && strstr(ret, p->name) == NULL) {
+            text_add(ret, CHAOS_HARD_NAMES_LEN, "%s%s", ret[0] != '\0' ? ", " : "", p->name);
+        }
+    }
+}
