@@ -66,6 +66,12 @@ static void take_snapshot(struct exercised *x, const struct event *e)
 
 void exercised_take(struct exercised *x, const struct site_state *s, const struct event *e)
 {
+    /* A replaced node starts as a new one. In the simulation it logs no raft_empty. */
+    const bool replaces = e->kind == EVENT_FAULT && event_fault(e) == FAULT_REPLACE;
+    if (replaces && topology_proc_of(s->topology, e->peer) != NULL) {
+        x->started &= ~proc_set_of(e->peer);
+    }
+
     const struct topology_proc *proc = topology_proc_of(s->topology, e->proc);
     if (proc == NULL) {
         return;

@@ -36,6 +36,24 @@ static bool is_in_run(const struct telling *t, int64_t at_us)
     return at_us != 0 && at_us >= t->h->begin_us && at_us <= t->h->end_us;
 }
 
+static const char *error_of(const struct telling *t, struct proc_id id)
+{
+    return json_text_at(t->j->errors, topology_name(t->h->topology, id));
+}
+
+/* The processes that an error keeps down from this moment or earlier until the end. */
+static uint64_t down_since(const struct telling *t, int64_t at_us)
+{
+    uint64_t down = 0;
+    PROC_SET_EACH (id, proc_set_all(t->h->topology)) {
+        const struct site_proc *p = &t->j->figures.effects.state.procs[id.v];
+        if (error_of(t, id)[0] != '\0' && p->since_us <= at_us) {
+            down |= proc_set_of(id);
+        }
+    }
+    return down;
+}
+
 /* The last fault before a moment that was aimed at one of these processes, or NULL. */
 static const struct site_fault *last_fault(const struct telling *t, uint64_t procs, int64_t at_us)
 {
@@ -76,10 +94,11 @@ static void add_moment(struct telling *t, uint64_t concerned, int64_t at_us)
 {
     const struct site_fault *own = last_fault(t, concerned, at_us);
     const struct site_fault *any = last_fault(t, EVERY_PROC, at_us);
+    const bool exited = is(t, "PROC-1") || (concerned & down_since(t, at_us)) != 0;
 
     add_time(t, at_us);
     add_since(t, own, at_us);
-    if (any != own && !is(t, "PROC-1")) {
+    if (any != own && !exited) {
         add_since(t, any, at_us);
     }
 }
@@ -140,24 +159,6 @@ static void add_example(struct telling *t)
 }
 
 /* -- Processes that an error keeps down. -- */
-
-static const char *error_of(const struct telling *t, struct proc_id id)
-{
-    return json_text_at(t->j->errors, topology_name(t->h->topology, id));
-}
-
-/* Those that were down at this moment already. */
-static uint64_t down_since(const struct telling *t, int64_t at_us)
-{
-    uint64_t down = 0;
-    PROC_SET_EACH (id, proc_set_all(t->h->topology)) {
-        const struct site_proc *p = &t->j->figures.effects.state.procs[id.v];
-        if (error_of(t, id)[0] != '\0' && p->since_us <= at_us) {
-            down |= proc_set_of(id);
-        }
-    }
-    return down;
-}
 
 static void add_error(struct telling *t, struct proc_id id)
 {

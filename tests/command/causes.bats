@@ -37,7 +37,7 @@ END
     done
     run ! "$REHOME" check ./out --json
     jq_true '.ending.reasons[0] | .log == "process-logs/sub1.log" and (.text | endswith(": sub1 was killed."))' <<<"$output"
-    jq_true '[.ending.reasons[] | select(.check == "STEP").text | contains("after sub1 was killed")] | unique == [true]' <<<"$output"
+    jq_true '[.ending.reasons[] | select(.check | test("STEP|LIVE-1")).text] | any(test("after sub1 was")) and all(test("clock") | not)' <<<"$output"
 
     "$REHOME" scenario run snapshot-installed --backend sim --report out --quiet
     [ ! -e out/process-logs ]

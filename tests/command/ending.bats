@@ -48,7 +48,7 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
     listing "$crash"
     run -0 --separate-stderr play
     told_alike
-    [ "${#lines[@]}" = 5 ]
+    [ "${#lines[@]}" = 6 ]
     [[ "${lines[0]}" == "mine: pass" && "${lines[1]}" == "sub1 was killed. "* && "$output" != *inconclusive* ]]
     grep -E '^([0-9]+) of \1 checks passed; [0-9]+ more had nothing to judge.$' <<<"$output"
 
@@ -204,7 +204,8 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
 }
 
 @test "a run counts what it exercised, and its ending names what never happened" {
-    listing 'at: 0s, for: 2s, fault: crash, target: "pg:active"' 'at: 5s, for: 2s, fault: crash, target: leader'
+    listing 'at: 0s, for: 2s, fault: crash, target: "pg:active"' 'at: 5s, for: 2s, fault: crash, target: leader' \
+        'at: 10s, for: 2s, fault: replace, target: follower'
     run -0 --separate-stderr play
     told_alike
     jq_true '.exercised | .elections == 1 and .node_restarts == 1 and .pg_restarts == 1 and .pg_switches >= 1' <"my run/verdict.json"
