@@ -5,6 +5,11 @@
 
 #define DEVICES_LEN (ENTRY_WORDS_LEN / 2)
 
+/* Stored runs have these words, and entry_words_read needs them. */
+#define REGISTER_AT " register at "
+#define CALLS_TO    "calls to "
+#define GO_TO       " go to "
+
 bool entry_words_together(const struct msg_op_log_row *a, const struct msg_op_log_row *b)
 {
     return a->index == b->index && a->of > 0 && a->command == b->command &&
@@ -41,7 +46,7 @@ void entry_words_describe(const struct topology *t, const struct msg_op_log_row 
 
     switch ((enum command)r->command) {
     case COMMAND_REGISTER:
-        snprintf(ret, ENTRY_WORDS_LEN, "%u register at %s: %s", n, node, devices);
+        snprintf(ret, ENTRY_WORDS_LEN, "%u" REGISTER_AT "%s: %s", n, node, devices);
         return;
     case COMMAND_RESTORE:
         snprintf(ret, ENTRY_WORDS_LEN, "%u kept by the island of %s: %s", n, node, devices);
@@ -68,7 +73,7 @@ void entry_words_describe(const struct topology *t, const struct msg_op_log_row 
         snprintf(ret, ENTRY_WORDS_LEN, "%s is considered dead", node);
         return;
     case COMMAND_FORWARD:
-        snprintf(ret, ENTRY_WORDS_LEN, "calls to %s go to %s", r->number,
+        snprintf(ret, ENTRY_WORDS_LEN, CALLS_TO "%s" GO_TO "%s", r->number,
                  r->text[0] != '\0' ? r->text : r->number);
         return;
     case COMMAND_CONFIG:
@@ -79,4 +84,26 @@ void entry_words_describe(const struct topology *t, const struct msg_op_log_row 
         break;
     }
     snprintf(ret, ENTRY_WORDS_LEN, "%s", "");
+}
+
+/* If `text` begins with `label`, copy the word after that. */
+static void read_field(const char *text, const char *label, char *ret, size_t size)
+{
+    if (strncmp(text, label, strlen(label)) == 0) {
+        const char *word = text + strlen(label);
+        snprintf(ret, size, "%.*s", (int)strcspn(word, ":,"), word);
+    }
+}
+
+struct entry_words_fields entry_words_read(const char *words)
+{
+    struct entry_words_fields fields = {.node = ""};
+    if (strncmp(words, CALLS_TO, strlen(CALLS_TO)) == 0) {
+        const char *number = words + strlen(CALLS_TO);
+        read_field(number + strcspn(number, " "), GO_TO, fields.forward, sizeof fields.forward);
+    } else {
+        const char *after_count = words + strspn(words, "0123456789");
+        read_field(after_count, REGISTER_AT, fields.node, sizeof fields.node);
+    }
+    return fields;
 }

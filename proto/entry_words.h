@@ -15,4 +15,13 @@ bool entry_words_together(const struct msg_op_log_row *a, const struct msg_op_lo
 void entry_words_describe(const struct topology *t, const struct msg_op_log_row *rows,
                           uint32_t named, uint32_t n, char ret[ENTRY_WORDS_LEN]);
 
+/* What the words of an entry hold; "" where it is another command. */
+struct entry_words_fields {
+    char node[NAME_LEN];      /* at which devices register */
+    char forward[NUMBER_LEN]; /* the number that calls go to */
+};
+/* The inverse of entry_words_describe. Runs store an entry only in these words, so they are a file
+ * format, and this is its only reader. */
+struct entry_words_fields entry_words_read(const char *words);
+
 #endif

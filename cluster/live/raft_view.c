@@ -162,9 +162,17 @@ static json_t *contents_json(const struct raft_logs *l)
         char key[48];
         snprintf(key, sizeof key, "%lld/%lld", (long long)c->index, (long long)c->term);
         const char *text = c->kind == LOG_ENTRY_BARRIER ? ENTRY_WORDS_BARRIER : c->text;
-        json_object_set_new(
-            all, key,
-            json_pack("{s:s, s:o}", "kind", log_entry_text(c->kind), "text", json_text_of(text)));
+        json_t *content =
+            json_pack("{s:s, s:o}", "kind", log_entry_text(c->kind), "text", json_text_of(text));
+
+        const struct entry_words_fields fields = entry_words_read(text);
+        if (fields.node[0] != '\0') {
+            json_object_set_new(content, "node", json_text_of(fields.node));
+        }
+        if (fields.forward[0] != '\0') {
+            json_object_set_new(content, "forward", json_text_of(fields.forward));
+        }
+        json_object_set_new(all, key, content);
     }
     return all;
 }

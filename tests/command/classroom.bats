@@ -284,3 +284,14 @@ END
     run -0 "$REHOME" sim --scenario split-brain --topology two-rooms
     run -0 "$REHOME" scenario run election --backend sim --topology small
 }
+
+@test "a lesson takes the server names of release 1.0 beside its own" {
+    "$REHOME" sim --scenario election --target sub1 --report "$folder" --quiet
+    for names in pub:S1 sub1:S2 sub2:S3; do
+        run -0 "$REHOME" events --run "$folder" --node "${names%:*}"
+        [[ "$output" == *raft_state* ]]
+        [ "$output" = "$("$REHOME" events --run "$folder" --node "${names#*:}")" ]
+    done
+    "$REHOME" registrations --run "$folder" --node sub2
+    run -64 "$REHOME" events --run "$folder" --node sub9
+}

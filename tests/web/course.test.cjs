@@ -29,6 +29,8 @@ function look() {
     names: all(".machine .name")
       .map((one) => one.textContent)
       .join(""),
+    cables: all(".scene .cable").length,
+    servers: all(".machine").length,
     drawn: looks(".shelves"),
     explained: looks(".marks"),
     filledGhosts: all(".gone").filter((one) => getComputedStyle(one).backgroundColor !== "rgba(0, 0, 0, 0)").length,
@@ -61,6 +63,7 @@ async function walkAll(page, runs) {
     assert.ok(step.nth > 1 || seen.extras === 0, `${step.hash} shows more than the servers`);
     assert.match(seen.names, /^(S\d)*$/, step.hash);
     assert.deepEqual(seen.explained, seen.drawn, step.hash);
+    if (step.nth > 1) assert.equal(seen.cables, (seen.servers ** 2 - seen.servers) / 2, step.hash);
     assert.equal(seen.filledGhosts, 0, step.hash);
 
     if (seen.outcome) {
@@ -104,4 +107,12 @@ test("the keyboard leads through every branch of the course: the supplied file o
     await offline(`${courseUrl}#run=figure-8&step=6`, roam);
     await offline(courseUrl, play, { reducedMotion: "reduce" });
     await offline(pathToFileURL(file).href, play, { reducedMotion: "reduce", viewport: PHONE });
+  }));
+
+test("the full view of a cut draws the links within each side, and each broken link once", () =>
+  offline(`${courseUrl}#run=five-servers&step=5`, async ({ page }) => {
+    await page.getByText("Show everything").click();
+    await page.locator(".mesh.parted").waitFor();
+    assert.equal(await page.locator(".mesh .intact").count(), 4);
+    assert.equal(await page.locator(".mesh .severed").count(), 6);
   }));

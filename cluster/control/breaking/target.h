@@ -23,8 +23,9 @@
  * would move. */
 #define TARGET_BACKUP "backup:"
 
-/* The full host name that `word` is the first part of, if just one process has such a name; else
- * `word` itself. The functions below take a name in either form. */
+/* The full host name that `word` is the first part of, if just one process has such a name; or
+ * a lesson's server that release 1.0 called `word`; else `word` itself. The functions below take a
+ * name in any of these forms. */
 const char *target_in_full(const char *word, const struct topology *t);
 /* A process by name or role.
  * OUTCOME_USAGE with the nearest name; OUTCOME_UNREACHABLE if no process has that role now. */

@@ -1,6 +1,7 @@
 #include "cluster/live/raft_logs.h"
 
 #include "node/base/rand.h"
+#include "proto/entry_words.h"
 #include "tests/unit/support/small.h"
 #include "tests/unit/unit.h"
 
@@ -120,4 +121,27 @@ TEST_WITH(test_raft_logs__every_known_term_equals_that_of_a_plain_array, set_up,
         }
     }
     assert_true(logs.nodes[PUB].log.first > 1);
+}
+
+static struct entry_words_fields read_back(enum command command, const char *text)
+{
+    char words[ENTRY_WORDS_LEN];
+    struct msg_op_log_row row = {
+        .command = command, .node.v = SUB1, .device.v = 1, .number = "1001"};
+    snprintf(row.text, sizeof row.text, "%s", text);
+    entry_words_describe(&topology, &row, 1, 12, words);
+    return entry_words_read(words);
+}
+
+TEST_WITH(test_raft_logs__the_fields_of_an_entry_are_read_back, set_up, tear_down)
+{
+    assert_string_equal(read_back(COMMAND_REGISTER, "").node, "sub1");
+    assert_string_equal(read_back(COMMAND_FORWARD, "1002").forward, "1002");
+    assert_string_equal(read_back(COMMAND_RESTORE, "").node, "");
+    assert_string_equal(read_back(COMMAND_CONFIG, "a=1 register at sub2").node, "");
+    assert_string_equal(read_back(COMMAND_CONFIG, "a=calls to 1 go to 2").forward, "");
+
+    /* As released runs have them. */
+    assert_string_equal(entry_words_read("1 register at S2: SEP000000000001").node, "S2");
+    assert_string_equal(entry_words_read("calls to 1001 go to 7, etc.").forward, "7");
 }

@@ -59,6 +59,7 @@ export function Told({ ending, run }: { ending: Ending; run?: string }) {
         <p key={i}>{text}</p>
       ))}
       {ending.lesson ? <LessonChecks lesson={ending.lesson} /> : <p class="cost">{ending.cost}</p>}
+      {ending.never && <p class="sub">{ending.never}</p>}
       <p class="sub">
         {ending.checks} {report("checks", "List them")}
       </p>

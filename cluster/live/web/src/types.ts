@@ -192,7 +192,7 @@ export interface RaftView {
   /** In the order of the processes. */
   nodes: RaftNode[];
   /** The contents of the newest entries, and of those where the logs differ, by "INDEX/TERM". */
-  entries: Record<string, { kind: string; text: string }>;
+  entries: Record<string, { kind: string; text: string; node?: string; forward?: string }>;
   /** The first index at which a member's log lacks an entry or has another one. */
   differs_at: number | null;
   /** The first index at which two members have entries of different terms. */
@@ -242,6 +242,8 @@ export interface Ending {
   also: string;
   programs: string[];
   cost: string;
+  /** Missing in the verdicts of older releases. */
+  never?: string;
   checks: string;
   lesson?: {
     checks: { id: string; title: string; verdict: string; observed: string }[];

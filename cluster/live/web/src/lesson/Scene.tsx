@@ -104,10 +104,9 @@ function Letter({
   );
 }
 
-export function Scene({ place, marks: { nodes, packets, cuts } }: { place: Place; marks: Marks }) {
+export function Scene({ place, marks: { nodes, packets, cuts, wired } }: { place: Place; marks: Marks }) {
   const points = new Map(nodes.map((node, i) => [node.name, pointOf(i, nodes.length)]));
   const pairs = [...points].flatMap((a, i) => [...points].slice(i + 1).map((b) => [...a, ...b] as const));
-  const wired = place.shows("messages") || cuts.size > 0;
   return (
     <svg class="scene" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-label="The servers">
       {wired &&

@@ -94,7 +94,7 @@ function Legend({ place: { shows, frame }, marks }: { place: Place; marks: Marks
     );
   return (
     <p class="marks">
-      {item(shows("messages") || marks.cuts.size > 0, "cable", "cable between servers")}
+      {item(marks.wired, "cable", "cable between servers")}
       {item(shows("phone") && !!phoneOf(frame).node, "cable cord", "joins the phone to its server")}
       {item(marks.cuts.size > 0, "cable broken", "cut")}
       {item(marks.packets.length > 0, "letter", "message, with its direction")}

@@ -2,7 +2,7 @@
 import { inFlight, isBallot, isRefusal, kindOf } from "../raft/flight";
 import { lastOf, stateOf } from "../raft/Logs";
 import { leaderOf, type Node, nodesOf, termAt } from "../raft/nodes";
-import { cutsOf } from "../raft/Ring";
+import { cutsAmong } from "../raft/Ring";
 import type { Frame, Message } from "../types";
 import type { Place } from "./guide";
 
@@ -24,7 +24,6 @@ export interface Cell {
 }
 
 const contentOf = ({ frame }: Place, index: number, term?: number) => frame.raft.entries[`${index}/${term}`];
-const ownerIn = (text = "") => text.match(/register at ([^:]+)/)?.[1];
 
 function labelOf(place: Place, index: number, term?: number): string {
   const content = contentOf(place, index, term);
@@ -32,10 +31,8 @@ function labelOf(place: Place, index: number, term?: number): string {
   if (!content) return "";
   if (content.kind === "barrier") return "empty";
   if (content.kind === "members") return "members";
-  if (ownerIn(content.text)) return `phone at\u00a0${ownerIn(content.text)}`;
-
-  const number = content.text.match(/go to (\d+)/)?.[1];
-  return number ? `calls to\u00a0${number}` : "note";
+  if (content.node) return `phone at\u00a0${content.node}`;
+  return content.forward ? `calls to\u00a0${content.forward}` : "note";
 }
 
 /** The server of each phone; undefined if the phone is out of service. */
@@ -58,7 +55,7 @@ export function registryOf(place: Place, node: Node): string | undefined {
     .filter((index) => index <= node.raft.applied);
   return applied
     .sort((a, b) => b - a)
-    .map((index) => ownerIn(contentOf(place, index, termAt(node.log, index))?.text))
+    .map((index) => contentOf(place, index, termAt(node.log, index))?.node)
     .find(Boolean);
 }
 
@@ -134,20 +131,15 @@ export function marksOf(place: Place) {
     return words ? { message, words, lost } : [];
   });
 
-  const unplugged = nodes
-    .filter((node) => node.isolated)
-    .flatMap((a) =>
-      nodes.flatMap((b) => [
-        [a.name, b.name],
-        [b.name, a.name],
-      ]),
-    );
+  const cuts = cutsAmong(nodes, frame.faults);
   return {
     nodes,
     columns,
     packets,
     rows: nodes.map((node) => ({ node, cells: columns.map((index) => cellOf(place, node, index, leaderOf(nodes))) })),
-    cuts: new Set([...frame.faults.flatMap(cutsOf), ...unplugged].map((pair) => pair.join())),
+    cuts,
+    // The first step shows only the servers. The cables then stay, so that a repair does not look like a loss.
+    wired: nodes.length > 1 && (place.nth > 0 || shows("messages") || cuts.size > 0),
   };
 }
 

@@ -1,4 +1,4 @@
-// The nodes in a ring, with their election timers, the cuts between them, and the messages on their way.
+// The nodes in a ring, with their election timers, the links between them, and the messages on their way.
 import type { Playback } from "../playback";
 import type { Fault, FrameProps, Message } from "../types";
 import { inFlight, kindOf, lostAt, nameOf, progressOf } from "./flight";
@@ -105,12 +105,48 @@ function Packet({ message, at: [x, y], choose }: { message: Message; at: Point; 
 }
 
 /** The directions in which a fault cuts the visible network. */
-export function cutsOf(fault: Fault): [string, string][] {
+function cutsOf(fault: Fault): [string, string][] {
   if (fault.kind !== "partition" && fault.kind !== "one_way") return [];
 
   const [first, second] = fault.sides;
   const forth = first.flatMap((a) => second.map((b): [string, string] => [a, b]));
   return fault.kind === "one_way" ? forth : [...forth, ...forth.map(([a, b]): [string, string] => [b, a])];
+}
+
+/** Each direction between two nodes that is cut or unplugged, as "FROM,TO". */
+export function cutsAmong(nodes: Node[], faults: Fault[]): Set<string> {
+  const cut = new Set(faults.flatMap(cutsOf).map((pair) => pair.join()));
+  return new Set(
+    nodes.flatMap((a) =>
+      nodes.flatMap((b) => {
+        const key = `${a.name},${b.name}`;
+        return a !== b && (a.isolated || b.isolated || cut.has(key)) ? key : [];
+      }),
+    ),
+  );
+}
+
+/** During a cut the whole links stand out, because they show the sides. An arrow marks a direction that still works. */
+function Links({ places, cuts, radius }: { places: Map<string, Point>; cuts: Set<string>; radius: number }) {
+  const pairs = [...places].flatMap((a, i) => [...places].slice(i + 1).map((b) => [...a, ...b] as const));
+  return (
+    <g class={cuts.size > 0 ? "mesh parted" : "mesh"}>
+      {pairs.map(([a, first, b, second]) => {
+        const [forth, back] = [cuts.has(`${a},${b}`), cuts.has(`${b},${a}`)];
+        const [from, to] = forth ? [second, first] : [first, second];
+        const at = (share: number) => along(from, to, radius, share, 0);
+        const degrees = (Math.atan2(to[1] - from[1], to[0] - from[0]) * 180) / Math.PI;
+        return (
+          <g key={`${a} ${b}`}>
+            <path class={forth || back ? "severed" : "intact"} d={`M${at(0)}L${at(1)}`} />
+            {forth !== back && (
+              <path d="M-9 0H7m-6-6l6 6l-6 6" transform={`translate(${at(0.5)}) rotate(${degrees})`} />
+            )}
+          </g>
+        );
+      })}
+    </g>
+  );
 }
 
 export function Ring({ site, frame, playback, nodes }: FrameProps & { playback: Playback; nodes: Node[] }) {
@@ -132,10 +168,7 @@ export function Ring({ site, frame, playback, nodes }: FrameProps & { playback: 
   return (
     <div class="ring" ref={size.ref}>
       <svg viewBox={`0 0 ${WIDTH} ${height}`} aria-label="The nodes and their messages">
-        {frame.faults.flatMap(cutsOf).map(([from, to], i) => {
-          const [a, b] = [between(from, to, 0), between(from, to, 0.45)];
-          return a && b && <path key={i} class="severed" d={`M${a}L${b}m-4-4l8 8m0-8l-8 8`} />;
-        })}
+        <Links places={places} cuts={cutsAmong(nodes, frame.faults)} radius={radius} />
         {nodes.map((node) => (
           <Server key={node.name} node={node} at={places.get(node.name) ?? [0, 0]} radius={radius} now={now} />
         ))}
