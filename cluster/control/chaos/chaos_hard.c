@@ -19,7 +19,6 @@
 
 #define ROUND_BEATS      120
 #define ROUND_FAULTS_MAX 100 /* more than the patterns of a round have on average */
-#define WRITES           10  /* a second; with their reads, about 50 entries of the log */
 #define LATENCY_MAX_MS   INT64_C(60000)
 #define PAUSES           4
 #define AT_ONCE_MAX      7 /* processes of one kind */
@@ -95,6 +94,17 @@ static const char *draw_busy(struct hard *h, enum proc_kind of)
     return of == PROC_PG ? "pg:active" : draw_name(h, of);
 }
 
+static uint64_t first_few(const struct hard *h, enum proc_kind of)
+{
+    uint64_t few = 0;
+    PROC_SET_EACH (id, design_kind(h->topology, of)) {
+        if (members_count(few) < AT_ONCE_MAX) {
+            few |= proc_set_of(id);
+        }
+    }
+    return few;
+}
+
 /* A fault of a process, or of its links to `others`. */
 static struct scenario_entry entry_of(enum fault_kind kind, const char *whom, const char *others)
 {
@@ -119,22 +129,19 @@ static void set_dose(struct scenario_entry *e, enum fault_params_part part, int6
 
 static void add(struct hard *h, struct scenario_entry e, int64_t lasts_us)
 {
-    struct scenario *s = h->scenario;
-    if (s->faults_count == h->room) {
-        return;
-    }
-
     lasts_us = max(lasts_us, INT64_C(10000)); /* the list has hundredths of a second */
     scenario_entries_time(h->at_us, e.at);
     scenario_entries_time(lasts_us, e.lasts);
-    chaos_draw_insert(s, &e);
+    if (h->scenario->faults_count < h->room) {
+        chaos_draw_insert(h->scenario, &e);
+    }
     h->end_us = max(h->end_us, h->at_us + lasts_us);
 }
 
 /* Let the next fault begin a little after the others have ended. */
 static void rest(struct hard *h)
 {
-    h->at_us = max(h->at_us, h->end_us) + beats(h, 1, 2);
+    h->at_us = h->end_us + beats(h, 1, 2);
 }
 
 /* -- The patterns. -- */
@@ -148,34 +155,46 @@ static void draw_pauses(struct hard *h, const struct pattern *p)
         node ? t->node_down_after.us : t->private_heartbeat.us * t->private_misses;
 
     for (uint32_t i = 0; i < PAUSES; i++) {
-        if (i > 0) {
-            rest(h);
-        }
         add(h, entry_of(FAULT_HANG, node ? "leader" : "pg:active", ""),
             rand_between(&h->rand, limit_us / 2, 2 * limit_us));
+        rest(h);
     }
 }
 
 /* The end of the fault steps the clock the other way. */
 static void draw_clock_steps(struct hard *h, const struct pattern *p)
 {
-    uint32_t n = 0;
-    PROC_SET_EACH (id, design_kind(h->topology, p->of)) {
+    PROC_SET_EACH (id, first_few(h, p->of)) {
         struct scenario_entry e = entry_of(FAULT_CLOCK, topology_name(h->topology, id), "");
         set_dose(&e, FAULT_PARAMS_SKEW, rand_between(&h->rand, -3600, 3600) | 1, "s");
-        if (n++ < AT_ONCE_MAX) {
-            add(h, e, beats(h, 1, 2));
-        }
+        add(h, e, beats(h, 1, 2));
     }
 }
 
 /* Clients still reach the node, which has no majority. Afterwards it needs a snapshot. */
-static void draw_isolations(struct hard *h, const struct pattern *p)
+static void draw_isolation(struct hard *h, const struct pattern *p)
 {
     (void)p;
-    add(h, entry_of(FAULT_PARTITION, "leader", CUT_PARTS_NODES), beats(h, 1, 3));
-    rest(h);
-    add(h, entry_of(FAULT_PARTITION, "phones:callmanager", CUT_PARTS_NODES), beats(h, 2, 5));
+    add(h, entry_of(FAULT_PARTITION, "phones:callmanager", CUT_PARTS_NODES), beats(h, 2, 4));
+}
+
+/* A node wakes, and hears its clients before it can learn what it has missed. A paused leader loses
+ * its role, so each node is named in turn, and at least one of them leads. */
+static void draw_blind_wakes(struct hard *h, const struct pattern *p)
+{
+    const int64_t limit_us = h->topology->timers.node_down_after.us;
+    PROC_SET_EACH (id, first_few(h, p->of)) {
+        const char *name = topology_name(h->topology, id);
+        const int64_t pause_us = rand_between(&h->rand, limit_us, limit_us * 4 / 3);
+        struct scenario_entry cut = entry_of(FAULT_PARTITION, name, CUT_PARTS_NODES);
+        cut.overlap = true;
+
+        if ((h->kinds & KIND(HANG)) != 0) {
+            add(h, entry_of(FAULT_HANG, name, ""), pause_us);
+        }
+        add(h, cut, pause_us + limit_us);
+        rest(h);
+    }
 }
 
 /* Long enough for the registry to drop them. */
@@ -231,11 +250,8 @@ static void draw_bad_disk(struct hard *h, const struct pattern *p)
 static void draw_blackout(struct hard *h, const struct pattern *p)
 {
     const enum fault_kind kind = (h->kinds & KIND(POWER)) != 0 ? FAULT_POWER : FAULT_CRASH;
-    uint32_t n = 0;
-    PROC_SET_EACH (id, design_kind(h->topology, p->of)) {
-        if (n++ < AT_ONCE_MAX) {
-            add(h, entry_of(kind, topology_name(h->topology, id), ""), beats(h, 1, 3));
-        }
+    PROC_SET_EACH (id, first_few(h, p->of)) {
+        add(h, entry_of(kind, topology_name(h->topology, id), ""), beats(h, 1, 3));
     }
 }
 
@@ -263,12 +279,14 @@ static const struct pattern patterns[] = {
     {"clock steps", draw_clock_steps, KIND(CLOCK), PROC_NODE, 1, .opens = true},
     {"faults upon an install", draw_aimed, KILLS, PROC_NODE, 3, AIMED(INSTALL), .opens = true},
     {"lost devices", draw_lost_devices, KIND(PARTITION), PROC_FLEET, 1, .opens = true},
-    {"isolated nodes", draw_isolations, KIND(PARTITION), PROC_NODE, .needs = 2},
+    {"blind wakes", draw_blind_wakes, KIND(PARTITION), PROC_NODE, .needs = 2},
+    {"isolated nodes", draw_isolation, KIND(PARTITION), PROC_NODE, .needs = 2},
     {"cuts of one link", draw_one_link, CUTS, PROC_NODE, .needs = 2},
     {"lossy links", draw_lossy_links, KIND(SLOW), PROC_NODE, .needs = 1},
     {"very slow links", draw_slow_links, KIND(SLOW), PROC_NODE, .needs = 2},
     {"very slow disks", draw_bad_disk, KIND(DISK_SLOW), PROC_NODE, .needs = 1},
     {"blackouts", draw_blackout, KILLS, PROC_NODE, .needs = 1},
+    {"blackouts", draw_blackout, KILLS, PROC_NODE, .needs = 1}, /* the order of starts matters */
     {"faults upon a vote", draw_aimed, KILLS, PROC_NODE, 3, AIMED(VOTE)},
     {"faults upon an election", draw_aimed, KILLS | KIND(HANG), PROC_NODE, 3, AIMED(ELECTION)},
     {"faults upon a snapshot", draw_aimed, KILLS, PROC_NODE, 1, AIMED(SNAPSHOT)},
@@ -403,8 +421,7 @@ void chaos_hard_add(const struct chaos_options *options, uint64_t seed, struct s
     const int64_t round_us = options->duration_us / rounds;
 
     /* So few entries that a node needs a snapshot after two or three seconds away. */
-    s->snapshot_every = (uint32_t)rand_between(&h.rand, 32, 64);
-    s->writes = WRITES;
+    s->snapshot_every = (uint32_t)rand_between(&h.rand, 24, 40);
 
     /* With kinds that no pattern uses, the usual faults are all that there is. */
     if ((full_deck(&h, DECK_NODES) | full_deck(&h, DECK_SIDES)) != 0) {

@@ -44,7 +44,8 @@ const struct options_spec command_partition_spec = {
                 "--one-way --for 5s\nrehome partition \"pga / pgb\" --net private",
     .args_doc = "\"A,B / C,D\"",
     .doc = "Cuts the network between two sides, each made of processes and roles as `rehome "
-           "kill` knows them, or `rest`: all others. Needs networks that can be cut: netns, "
+           "kill` knows them, or `rest` (all others) or `other:nodes`. "
+           "Needs networks that can be cut: netns, "
            "ssh or vagrant.",
     .rows = {{"one-way", 0, NULL, "cut only the first side's packets", &one_way, NULL},
              {"drop", 0, NULL, "drop packets silently (the default)", &drop, NULL},

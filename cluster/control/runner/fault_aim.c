@@ -94,10 +94,10 @@ static bool can_leave(const struct scenario_step_state *st, struct proc_id node)
 }
 
 static struct hindrance hindrance_of(const struct scenario_step_state *st,
-                                     const struct scenario_fault *f)
+                                     const struct scenario_entry *e, const struct scenario_fault *f)
 {
     const struct scenario *s = st->scenario;
-    if (collides(st, f)) {
+    if (!e->overlap && collides(st, f)) {
         return (struct hindrance){"has another fault", ADVICE_TIME};
     }
     if (fault_row(f->how)->target == FAULT_TARGET_MEMBERS && !s->exact &&
@@ -120,7 +120,8 @@ static bool names_a_role(const struct topology *t, const char *whom)
     snprintf(words, sizeof words, "%s", whom);
 
     for (char *w = strtok_r(rest, " ,/", &rest); w != NULL; w = strtok_r(rest, " ,/", &rest)) {
-        if (strcmp(w, CUT_PARTS_REST) != 0 && !proc_id_some(topology_proc_named(t, w))) {
+        if (strcmp(w, CUT_PARTS_REST) != 0 && strcmp(w, CUT_PARTS_NODES) != 0 &&
+            !proc_id_some(topology_proc_named(t, w))) {
             return true;
         }
     }
@@ -201,13 +202,13 @@ int fault_aim_now(const struct scenario_step_state *st, const struct scenario_en
     /* A query gives each process a turn, which can shift its timers: an exact scenario sends
      * none that it does not need. Nor does a fault whose moment would pass meanwhile. */
     const struct scenario *s = st->scenario;
-    const bool on_time = s->exact || e->upon != SCENARIO_MOMENT_NONE;
+    const bool on_time = s->exact || e->overlap || e->upon != SCENARIO_MOMENT_NONE;
     if (!on_time || !s->lose_quorum || names_a_role(&st->cluster->topology, ret->whom)) {
         st->ops->survey(st->ops->context, st->cluster_status);
     }
     TRY(find_target(st, e, ret));
 
-    const struct hindrance hindrance = hindrance_of(st, ret);
+    const struct hindrance hindrance = hindrance_of(st, e, ret);
     if (hindrance.why != NULL) {
         *ret_advice = hindrance.advice;
         return outcome_error(OUTCOME_NO, NULL, "%s %s", ret->whom, hindrance.why);
@@ -250,7 +251,7 @@ static struct hindrance foresee(struct scenario_step_state *paper, const struct 
     }
 
     end_faults(paper, at_us);
-    if (hindrance_of(paper, &f).why == NULL) {
+    if (hindrance_of(paper, e, &f).why == NULL) {
         f.until_us = at_us + scenario_entries_us(e->lasts);
         paper->faults[paper->faults_n++] = f;
         return (struct hindrance){NULL, NULL};
@@ -258,7 +259,7 @@ static struct hindrance foresee(struct scenario_step_state *paper, const struct 
 
     struct scenario_step_state later = *paper;
     end_faults(&later, at_us + patience_us(paper));
-    return hindrance_of(&later, &f);
+    return hindrance_of(&later, e, &f);
 }
 
 void fault_aim_foresee(const struct scenario_step_state *st)
