@@ -40,7 +40,7 @@ static const struct check invariants[] = {
      always},
     /* conforms: 17 */
     {"REG-4", "All replicas hold the same state at the same index", check_reg_4, never, always},
-    {"REG-5", "A device that is gone leaves the registry", check_reg_5, never, always},
+    {"REG-5", "A device that is gone leaves the registry and its node", check_reg_5, never, always},
     {"HOME-1", "Every idle device finds the first living member of its group", check_home_1, always,
      always},
     {"HOME-2", "A device leaves a healthy CallManager only to go home", check_home_2, never,

@@ -283,10 +283,13 @@ static void write_and_read(struct workload *w, struct instant now)
     }
     send_write(w, now, draw_key(w));
 
-    /* This read goes on while no write succeeds, and so waits for the next leader. */
+    /* This read goes on while no write succeeds, and so waits for the next leader. It leaves the
+     * last slots to the reads that follow that leader's writes. */
     const struct proc_id node = draw_node(w);
     const uint32_t any = (uint32_t)rand_below(&w->rand, (uint64_t)WORKLOAD_KEYS);
-    send_read(w, now, node, rand_below(&w->rand, 2) == 0 ? any : draw_key(w));
+    if (w->nodes[node.v].pending[WORKLOAD_PENDING_MAX / 2].number == 0) {
+        send_read(w, now, node, rand_below(&w->rand, 2) == 0 ? any : draw_key(w));
+    }
 
     w->next.us = now.us + rand_between(&w->rand, 1, 2 * (US_PER_S - QUIET_US) / w->rate);
     if (rand_below(&w->rand, w->rate) == 0) {

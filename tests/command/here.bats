@@ -86,6 +86,30 @@ calls_begin() {
     done
 }
 
+@test "the workload of a run with --here is judged, and leaves forwards and settings as they were" {
+    cd "$BATS_TEST_TMPDIR"
+    "$REHOME" up --topology small --quiet
+    "$REHOME" forward 1060 1059
+    "$REHOME" config set note.mine=kept
+    is_as_before() {
+        "$REHOME" raft backup "$1" --quiet
+        jq_true '.forwards == {"1060": "1059"} and .settings == {"note.mine": "kept"}' "$1"
+    }
+
+    "$REHOME" chaos --here --duration 1m --faults hang --seed 1 --quiet 3>&- &
+    "$REHOME" wait 'faults.length > 0' --timeout 1m
+    kill -TERM $!
+    wait $! || [ $? = 130 ]
+    is_as_before interrupted.backup
+
+    printf '%s\n' 'name: own' 'title: Writes' 'writes: 20' 'faults: [{at: 2s, for: 1s, fault: hang, target: pgb}]' \
+        'number: 0' 'backends: [local]' 'topology: small' 'target: leader' 'triggers: [{name: crash, how: crash, text: unused}]' \
+        'when: [{step: faults, within: 30s, text: it writes}]' {given,then,finally}': [{step: healthy, within: 30s, text: all is well}]' >own.yaml
+    run --separate-stderr "$REHOME" scenario run ./own.yaml --here --json --quiet
+    jq_true '.checks[] | select(.id == "REG-3") | .verdict == "pass" and (.observed | test("reads of forwards"))' <<<"$output"
+    is_as_before finished.backup
+}
+
 @test "down says how to undo a removal that a killed run left" {
     cd "$BATS_TEST_TMPDIR"
     "$REHOME" chaos --backend sim --topology classroom --seed 1 --print | sed '/^faults:/q' >leave.yaml

@@ -6,6 +6,7 @@
 #include "cluster/check/history/prospect.h"
 #include "cluster/check/history/tolerance.h"
 #include "node/base/design.h"
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 /* A period in which a device sent no keepalive for its registration. */
@@ -18,8 +19,13 @@ struct absence {
 
 struct findings {
     uint64_t left, stayed, excused;
-    struct absence first; /* that stayed; `until` is its deadline */
+    struct absence first;                /* that stayed; `until` is its deadline */
+    uint64_t ended, outlived, undecided; /* sessions */
+    const struct event *late;            /* the reset of the first that outlived its registration */
+    int64_t late_us;
 };
+
+/* -- The registry follows the device. -- */
 
 static bool is_listed(const struct history *h, const struct absence *a, int64_t at)
 {
@@ -135,12 +141,147 @@ static void judge_fleet(const struct history *h, const struct history_outage *o,
     }
 }
 
+/* -- The node follows the registry. -- */
+
+/* When the node had applied the end of the session that it resets: a later epoch of the device, or
+ * a snapshot that holds one. Returns the time of the reset if nothing shows an earlier one. */
+static int64_t end_applied_us(const struct history *h, const struct event *reset)
+{
+    int64_t at = reset->at.us;
+    int64_t index = INT64_MAX;
+    for (uint32_t nth = history_owner_since(h, reset->device, at); nth-- > 0;) {
+        const struct event *e = history_owner_change(h, reset->device, nth);
+        const bool own = proc_id_eq(e->proc, reset->proc);
+        if (own && e->epoch <= reset->epoch) {
+            break;
+        }
+        if (e->epoch > reset->epoch) {
+            index = min(index, event_applied_index(e));
+        }
+        if (own) {
+            at = e->at.us;
+        }
+    }
+
+    const struct event *e = history_last(h, EVENT_RAFT_SNAPSHOT, reset->proc, history_from(h, at));
+    while (e != NULL && event_applied_index(e) >= index) {
+        at = e->at.us;
+        e = history_last(h, EVENT_RAFT_SNAPSHOT, reset->proc, (size_t)(e - h->events));
+    }
+    return at;
+}
+
+/* Whether the device may have asked the node for a new session by `at`. The node then keeps the old
+ * one until that request is decided. */
+static bool may_have_asked_again(const struct history *h, const struct event *reset, int64_t at)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_device, reset->device.v);
+    const int64_t until = at + 2 * history_clock_margin_us(h);
+    int64_t granted = -1;
+    int64_t asked = 0;
+
+    for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us <= until; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (!device_id_eq(e->device, reset->device)) {
+            continue;
+        }
+
+        if (e->kind == EVENT_REGISTER_SENT && proc_id_eq(e->peer, reset->proc)) {
+            asked = event_register_counter(e);
+        } else if (e->kind == EVENT_REGISTER_ACKED && e->epoch == reset->epoch) {
+            granted = event_register_counter(e);
+        }
+    }
+    return asked != granted;
+}
+
+/* Since when, in from..until, the node's loop has run freely. */
+static int64_t running_since(const struct history *h, struct proc_id node, int64_t from,
+                             int64_t until)
+{
+    int64_t since = from;
+    for (HISTORY_OUTAGES(i, h, from, until)) {
+        const struct history_outage *o = &h->outages[i];
+        if (history_is_about(o, node) && !history_hits_network(o)) {
+            since = max(since, o->until);
+        }
+    }
+
+    const struct event *late =
+        history_last(h, EVENT_LOOP_LATE, node, history_from(h, until + TOLERANCE_STAMP_SKEW_US));
+    return min(late != NULL ? max(since, late->at.us) : since, until);
+}
+
+static void judge_reset(const struct history *h, const struct event *reset, struct findings *f)
+{
+    /* In an island a node serves by its own claim, whatever the registry says. */
+    struct device_info info;
+    if (topology_has_islands(h->topology) || !history_covers(h, reset->at.us) ||
+        !topology_device_place(h->topology, reset->device, &info) || info.sip ||
+        !prospect_is_promised(h, reset->at.us)) {
+        return;
+    }
+
+    const int64_t applied = end_applied_us(h, reset);
+    const int64_t due =
+        running_since(h, reset->proc, applied, reset->at.us) + TOLERANCE_ADMITTED_US;
+    if (reset->at.us <= due) {
+        f->ended++;
+        return;
+    }
+
+    const int64_t earlier = applied - h->topology->timers.live_bound.us;
+    if (h->gaps > 0 || outages_unlogged(h, info.fleet, earlier, due) ||
+        may_have_asked_again(h, reset, due)) {
+        f->undecided++;
+    } else if (f->outlived++ == 0) {
+        f->late = reset;
+        f->late_us = reset->at.us - applied;
+    }
+}
+
+/* -- The verdict. -- */
+
+static void report(const struct history *h, const struct findings *f, struct check_result *ret)
+{
+    cases_excuse(&ret->cases, f->excused, "a fault hindered its node for as long as it was gone");
+    cases_excuse(&ret->cases, f->undecided, "the device may have been registering there again");
+    const enum verdict verdict = check_verdict(ret, f->left + f->ended, f->stayed + f->outlived);
+
+    if (f->stayed > 0) {
+        ret->example = (struct check_example){f->first.until, f->first.node, f->first.device};
+        check_report(ret, verdict,
+                     "%llu devices were gone, and stayed in the registry; for example device %u, "
+                     "which was still listed at %s after %lld ms",
+                     (unsigned long long)f->stayed, f->first.device.v,
+                     topology_name(h->topology, f->first.node),
+                     (long long)((f->first.until - f->first.from) / 1000));
+    } else if (f->late != NULL) {
+        ret->example = check_example_of(f->late);
+        check_report(ret, verdict,
+                     "%llu sessions outlived their registrations; for example %s kept device %u "
+                     "for %lld ms after its own replica had dropped it",
+                     (unsigned long long)f->outlived, topology_name(h->topology, f->late->proc),
+                     f->late->device.v, (long long)(f->late_us / 1000));
+    } else if (ret->cases.judged + cases_excused(&ret->cases) > 0) {
+        check_report(ret, verdict,
+                     "%llu abandoned registrations and %llu outdated sessions ended in time",
+                     (unsigned long long)f->left, (unsigned long long)f->ended);
+    } else if (prospect_is_promised(h, h->end_us)) {
+        check_report(ret, VERDICT_DOES_NOT_APPLY, "no device left its node");
+    } else {
+        check_report(ret, VERDICT_DOES_NOT_APPLY, "a node is of an older release");
+    }
+}
+
 void check_reg_5(const struct history *h, struct check_result *ret)
 {
     struct findings f = {0};
     for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
-        if (e->kind == EVENT_DEVICE_LOST && history_kind(h, e->proc) == PROC_FLEET &&
-            history_kind(h, e->peer) == PROC_NODE) {
+        if (e->kind == EVENT_RESET_SENT) {
+            judge_reset(h, e, &f);
+        } else if (e->kind == EVENT_DEVICE_LOST && history_kind(h, e->proc) == PROC_FLEET &&
+                   history_kind(h, e->peer) == PROC_NODE) {
             judge_absence(
                 h, (struct absence){e->device, e->proc, e->peer, e->epoch, e->at.us, h->end_us},
                 &f);
@@ -152,26 +293,5 @@ void check_reg_5(const struct history *h, struct check_result *ret)
         }
     }
 
-    if (f.left + f.stayed + f.excused == 0) {
-        check_report(ret, VERDICT_DOES_NOT_APPLY, "%s",
-                     prospect_is_promised(h, h->end_us) ? "no device abandoned its registration"
-                                                        : "a node is of an older release");
-        return;
-    }
-
-    cases_excuse(&ret->cases, f.excused, "a fault hindered its node for as long as it was gone");
-    const enum verdict verdict = check_verdict(ret, f.left, f.stayed);
-    if (verdict != VERDICT_FAIL) {
-        check_report(ret, verdict, "%llu abandoned registrations were removed or replaced in time",
-                     (unsigned long long)f.left);
-        return;
-    }
-
-    ret->example = (struct check_example){f.first.until, f.first.node, f.first.device};
-    check_report(ret, verdict,
-                 "%llu devices were gone, and stayed in the registry; for example device %u, which "
-                 "was still listed at %s after %lld ms",
-                 (unsigned long long)f.stayed, f.first.device.v,
-                 topology_name(h->topology, f.first.node),
-                 (long long)((f.first.until - f.first.from) / 1000));
+    report(h, &f, ret);
 }

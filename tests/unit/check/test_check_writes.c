@@ -221,3 +221,33 @@ TEST(test_check_writes__reg_5_leaves_the_runs_of_older_releases_alone)
     phone_gives_up_at(10000);
     expect(check_reg_5, VERDICT_DOES_NOT_APPLY, "");
 }
+
+/* sub1 learns from a snapshot, at 12 s, that it has lost the phone. */
+static void session_is_reset_at(int64_t ms)
+{
+    phone_is_released_at(10000, EVENT_SERVICE_REVISION);
+    struct event *e = good_run_find(EVENT_OWNER_CHANGED, GOOD_SUB1, 10000 * GOOD_MS);
+    e->proc = GOOD_PUB;
+    e->value = 20;
+    good_run_event(EVENT_RAFT_SNAPSHOT, GOOD_SUB1, 11000 * GOOD_MS)->value = 19;
+    good_run_event(EVENT_RAFT_SNAPSHOT, GOOD_SUB1, 12000 * GOOD_MS)->value = 20;
+
+    e = good_run_event(EVENT_RESET_SENT, GOOD_SUB1, ms * GOOD_MS);
+    e->device.v = 1;
+    e->epoch = 1;
+}
+
+TEST(test_check_writes__reg_5_fails_a_session_that_outlives_its_registration)
+{
+    session_is_reset_at(12400);
+    expect(check_reg_5, VERDICT_PASS, "1 outdated session");
+
+    session_is_reset_at(12600);
+    expect(check_reg_5, VERDICT_FAIL, "sub1 kept device 1 for 600 ms");
+
+    struct event *again = good_run_event(EVENT_REGISTER_SENT, GOOD_FLEET, 11000 * GOOD_MS);
+    again->device.v = 1;
+    again->peer = GOOD_SUB1;
+    again->value = 99;
+    expect(check_reg_5, VERDICT_INCONCLUSIVE, "");
+}

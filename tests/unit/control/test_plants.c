@@ -352,3 +352,27 @@ TEST(test_plants__isl_3_catches_newer_wins)
 {
     expect_caught_in_islands(PLANT_NEWER_WINS);
 }
+
+/* Real processes have no audit, so a check of the events must catch these too. */
+TEST(test_plants__the_events_alone_show_bugs_of_replication)
+{
+    static const struct {
+        enum plant plant;
+        const char *judge;
+    } bugs[] = {{PLANT_LEADER_READ, "REG-3"},
+                {PLANT_RETRY_TWICE, "REG-3"},
+                {PLANT_DELETE_LOCAL, "REG-5"},
+                {PLANT_RESTORE_SILENT, "REG-5"}};
+    struct scenario *s = NULL;
+    assert_int_equal(scenario_file_load("tests/unit/control/replication_faults.yaml", stderr, &s),
+                     ERR_OK);
+
+    for (size_t i = 0; i < sizeof bugs / sizeof bugs[0]; i++) {
+        uint64_t seed = 1;
+        while (verdict_of(s, seed, bugs[i].plant, bugs[i].judge) != VERDICT_FAIL) {
+            assert_true(seed++ < 10);
+        }
+        assert_int_equal(verdict_of(s, seed, PLANT_NONE, bugs[i].judge), VERDICT_PASS);
+    }
+    scenario_file_free(&s);
+}
