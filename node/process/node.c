@@ -2,6 +2,7 @@
 
 #include "node/base/plant.h"
 #include "node/edge/sip/sip_preserved.h"
+#include "node/edge/sip/sip_probe.h"
 #include "node/process/node_op.h"
 #include "node/role/callmanager/takeover.h"
 #include "node/role/ctimanager/reach.h"
@@ -398,6 +399,8 @@ static void message(void *self, struct instant now, enum link link, struct proc_
         sip_edge_message(&n->sip, now, msg);
     } else if (link == LINK_SDL && msg->kind == MSG_SDL_DIALOG) {
         sip_preserved_take(n->sip_calls.preserved, now, &msg->sdl_dialog);
+    } else if (link == LINK_SDL && sip_probe_takes(n->config.topology, n->config.self, msg)) {
+        sip_probe_take(&n->sip, now, peer, &msg->station_fallback);
     } else if (link == LINK_SDL && has_islands(n) && island_takes(msg->kind)) {
         island_message(&n->island, now, peer, msg);
     } else if (link == LINK_STATION || link == LINK_SDL) {

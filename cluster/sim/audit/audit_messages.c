@@ -2,6 +2,8 @@
  * nonsense. Timeouts and retries would otherwise hide such a bug. */
 #include "cluster/sim/audit/audit_parts.h"
 
+#include "node/edge/sip/sip_probe.h"
+
 #include <string.h>
 
 #define REFUSED_MAX 3 /* presses of a key before the first one works */
@@ -185,7 +187,7 @@ void audit_messages_sent(struct audit *a, struct proc_id from, struct proc_id to
     const struct exchange *x = &exchanges[msg->kind];
     if (x->rule != NULL && !x->asks) {
         audit_rule_pay(audit_case_of(a, to, subject_of(msg, x->subject)), x->rule);
-    } else if (x->rule != NULL && !proc_id_eq(from, to)) {
+    } else if (x->rule != NULL && !proc_id_eq(from, to) && !sip_probe_takes(a->topology, to, msg)) {
         audit_rule_owe(audit_case_of(a, from, subject_of(msg, x->subject)), x->rule);
     }
 

@@ -1,6 +1,7 @@
 #include "cluster/sim/audit/audit_voice.h"
 
 #include "node/base/memory.h"
+#include "node/edge/sip/sip_probe.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -172,7 +173,7 @@ static enum service receiver_of(const struct audit_input *in)
 static void node_received(struct audit *a, struct node *n, const struct audit_input *in)
 {
     const enum service service = receiver_of(in);
-    if (service == SERVICE_NONE) {
+    if (service == SERVICE_NONE || sip_probe_takes(a->topology, in->at, in->msg)) {
         return;
     }
     if (!n->services[service].up) {

@@ -21,6 +21,7 @@ rehome_library(sip FLOOR 3
         sip_login.c
         sip_message.c
         sip_preserved.c
+        sip_probe.c
         sip_refusal.c
         sip_registrar.c
         sip_sdp.c

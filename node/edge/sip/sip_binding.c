@@ -4,6 +4,7 @@
 #include "node/base/plant.h"
 #include "node/edge/sip/sip_edge.h"
 #include "node/edge/sip/sip_invite.h"
+#include "node/edge/sip/sip_probe.h"
 
 #define RETRY_MS      50   /* between claims, and between looks for a lease while a request waits */
 #define NO_LEASE_MS   250  /* between looks for a lease while none waits */
@@ -180,18 +181,16 @@ void sip_binding_registers(struct sip_edge *e, struct device_id phone, const str
         return;
     }
 
-    const struct proc_id owner = other_owner(e, phone);
     if (flow->outbound) {
         const struct proc_id first = registry_first_living(e->config.registry, group_of(e, phone));
         if (!flow->refresh && !proc_id_eq(first, e->config.self)) {
             b->retry_at = instant_add(e->now, duration_ms(HEAD_START_MS));
         }
-    } else if (proc_id_some(owner) && precedes(e, phone, owner)) {
-        /* The phone comes home, but may have a call at its owner. */
-        b->ask_at = e->now;
-        b->refused = false;
     } else {
-        b->take_until = flow->answer.until;
+        /* The phone may have moved here, or may still use its owner. Only the owner can tell. */
+        b->ask_at = e->now;
+        b->silent_at.us = 0;
+        b->refused = false;
     }
 }
 
@@ -296,6 +295,31 @@ static void ask_owner(struct sip_edge *e, struct device_id phone)
     sip_edge_station(e, m);
 }
 
+/* A REGISTER without reg-id at a backup takes the phone, unless the owner still reaches it. Returns
+ * when to look again. */
+static struct instant contest(struct sip_edge *e, struct device_id phone)
+{
+    struct sip_binding *b = binding_of(e, phone);
+    struct sip_held *waiting = &b->flows[0].answer;
+    if (waiting->text.n == 0) {
+        b->silent_at.us = 0;
+        return INSTANT_NEVER;
+    }
+
+    if (b->silent_at.us == 0) {
+        b->silent_at = instant_add(e->now, duration_ms(SIP_PROBE_MS));
+        waiting->until = instant_add(waiting->until, duration_ms(SIP_PROBE_MS));
+        ask_owner(e, phone);
+    }
+    if (!instant_reached(e->now, b->silent_at)) {
+        return b->silent_at;
+    }
+
+    b->take_until = waiting->until;
+    claim(e, phone);
+    return INSTANT_NEVER;
+}
+
 /* For a phone with a flow that is not served here: claim it, or ask its owner for it. Returns when
  * to try again. */
 static struct instant pursue(struct sip_edge *e, struct device_id phone, bool works)
@@ -315,8 +339,13 @@ static struct instant pursue(struct sip_edge *e, struct device_id phone, bool wo
         return INSTANT_NEVER;
     }
 
-    if (!precedes(e, phone, owner) || PLANTED(SIP_NO_FALLBACK)) {
+    if (!precedes(e, phone, owner)) {
         b->ask_at.us = 0;
+        return contest(e, phone);
+    }
+
+    b->silent_at.us = 0;
+    if (PLANTED(SIP_NO_FALLBACK)) {
         return INSTANT_NEVER;
     }
 
@@ -428,7 +457,7 @@ void sip_binding_review(struct sip_edge *e, struct device_id phone)
 
     struct instant next = INSTANT_NEVER;
     if (flows_n(b) == 0 || b->epoch != 0) {
-        b->ask_at = b->take_until = (struct instant){0};
+        b->ask_at = b->silent_at = b->take_until = (struct instant){0};
         b->refused = false;
     } else if (b->claim == 0) {
         next = pursue(e, phone, works);
@@ -493,11 +522,14 @@ static void take_reset(struct sip_edge *e, const struct msg_station_reset *m)
 static void take_permission(struct sip_edge *e, const struct msg_station_fallback_answer *m)
 {
     struct sip_binding *b = binding_of(e, m->device);
-    if (b->ask_at.us == 0 || m->epoch != registry_device(e->config.registry, m->device)->epoch) {
+    const bool probed = b->silent_at.us != 0;
+    if ((b->ask_at.us == 0 && !probed) ||
+        m->epoch != registry_device(e->config.registry, m->device)->epoch) {
         return;
     }
 
-    b->refused = m->reason != REASON_NONE;
+    /* A release up to 1.1 cannot probe, and answers BAD_REQUEST. */
+    b->refused = probed ? m->reason == REASON_BUSY : m->reason != REASON_NONE;
     if (!b->refused) {
         b->take_until = instant_add(e->now, topology_register_wait(&e->config.topology->timers));
     }

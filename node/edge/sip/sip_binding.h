@@ -47,10 +47,11 @@ struct sip_binding {
     struct sip_flow flows[SIP_FLOWS_MAX];
     struct instant retry_at;   /* no claim before this */
     struct instant ask_at;     /* when to ask the owner for a fall-back; 0: not planned */
+    struct instant silent_at;  /* when a probe by the owner has failed; 0: none was asked for */
     struct instant take_until; /* until then, it is claimed even though it has another owner */
     struct instant
         flowless_until; /* a phone in a call may open a new flow until then; 0: it has one */
-    bool refused;       /* the owner has refused the fall-back */
+    bool refused;       /* the owner has answered that it keeps the phone */
     uint8_t newest; /* the flow that was bound last; the other may be left from before a restart */
     struct sip_held invite;
     struct wire_path invite_path;

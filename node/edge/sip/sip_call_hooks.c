@@ -8,6 +8,7 @@
 #include "node/edge/sip/sip_call_refer.h"
 #include "node/edge/sip/sip_call_setup.h"
 #include "node/edge/sip/sip_preserved.h"
+#include "node/edge/sip/sip_probe.h"
 #include "node/edge/sip/sip_trunk.h"
 
 /* ---- What follows from an input ---- */
@@ -177,6 +178,10 @@ static void on_response(void *self, struct sip_transaction_id id, struct sip_own
         sip_preserved_response(h->preserved, owner, m);
         return;
     }
+    if (sip_probe_owns(owner)) {
+        sip_probe_response(h->calls->edge, owner);
+        return;
+    }
     if (sip_trunk_owns(owner)) {
         if (m->status >= 200) {
             sip_trunk_probed(h->trunks, owner, true);
@@ -212,7 +217,7 @@ static void on_response(void *self, struct sip_transaction_id id, struct sip_own
 static void on_timeout(void *self, struct sip_transaction_id id, struct sip_owner owner)
 {
     const struct sip_call_hooks *h = self;
-    if (sip_preserved_owns(owner)) {
+    if (sip_preserved_owns(owner) || sip_probe_owns(owner)) {
         return; /* a silent phone may still be talking */
     }
     if (sip_trunk_owns(owner)) {

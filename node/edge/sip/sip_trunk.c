@@ -1,5 +1,7 @@
 #include "node/edge/sip/sip_trunk.h"
 
+#include "node/edge/sip/sip_probe.h"
+
 #include <stdio.h>
 
 #define ADDRESS_LEN 80
@@ -44,28 +46,12 @@ static void probe(struct sip_trunks *all, uint32_t index)
 {
     struct sip_edge *e = all->edge;
     const struct endpoint peer = e->config.topology->gateways[index].sip;
-    char tag[SIP_TAG_LEN];
-    char call_id[SIP_TAG_LEN];
-    sip_edge_tag(e, tag);
-    sip_edge_tag(e, call_id);
+    const struct wire_path path = {.port = e->port, .peer = peer};
 
     char text[ENDPOINT_TEXT_LEN];
-    char from[ADDRESS_LEN];
-    char to[ADDRESS_LEN];
-    snprintf(from, sizeof from, "<sip:rehome@%s>;tag=%s",
-             endpoint_text((struct endpoint){.ip = e->ip}, text), tag);
-    snprintf(to, sizeof to, "<sip:%s>", endpoint_text(peer, text));
-
-    /* Without a device in the owner, the keepalives stay out of the events. */
-    const struct sip_request r = {.method = SIP_METHOD_OPTIONS,
-                                  .path = {.port = e->port, .peer = peer},
-                                  .uri = {to + 1, strlen(to) - 2},
-                                  .from = sip_text_of(from),
-                                  .to = sip_text_of(to),
-                                  .call_id = sip_text_of(call_id),
-                                  .cseq = 1};
-    const struct sip_owner owner = {.ref = PROBE | index};
-    all->trunks[index].asked = sip_transaction_request(e, &r, owner).v != 0;
+    char uri[ADDRESS_LEN];
+    snprintf(uri, sizeof uri, "sip:%s", endpoint_text(peer, text));
+    all->trunks[index].asked = sip_probe_send(e, &path, uri, PROBE | index);
 }
 
 void sip_trunk_tick(struct sip_trunks *all)

@@ -1,6 +1,7 @@
 #include "tests/unit/edge/sip_call_fixture.h"
 
 #include "node/edge/sip/sip_preserved.h"
+#include "node/edge/sip/sip_probe.h"
 
 #define TRUNK_UA (SIP_PHONES + 1)
 #define STEP_MS  100
@@ -12,7 +13,9 @@ struct site *site;
 static void on_send(void *context, enum link link, struct proc_id peer, const struct msg *msg)
 {
     const struct fixture_node *s = context;
-    if (msg->kind != MSG_SDL_DIALOG && (link != LINK_STATION || peer.v != s->node)) {
+    const bool for_edge =
+        msg->kind == MSG_SDL_DIALOG || sip_probe_takes(&site->c->topology, peer, msg);
+    if (!for_edge && (link != LINK_STATION || peer.v != s->node)) {
         fixture_send(context, link, peer, msg);
         return;
     }
@@ -70,7 +73,7 @@ static void on_bytes(void *context, const struct wire_path *path, const void *by
 
         /* A trunk gets OPTIONS from every node; the tests follow only those of its own. */
         u->options += is_options(bytes);
-        if (is_options(bytes) && (u->mute || u->node != s->node)) {
+        if (is_options(bytes) && (u->mute || (u->node != s->node && u->also != s->node))) {
             return;
         }
 
@@ -179,6 +182,9 @@ static void deliver_mail(struct cluster *c)
         const struct letter *l = &site->mail[i];
         if (l->msg.kind == MSG_SDL_DIALOG) {
             sip_preserved_take(site->hooks[l->to].preserved, c->now, &l->msg.sdl_dialog);
+        } else if (l->link == LINK_SDL) {
+            sip_probe_take(&site->edges[l->to], c->now, (struct proc_id){l->from},
+                           &l->msg.station_fallback);
         } else if (sip_edge_takes(l->msg.kind)) {
             sip_edge_message(&site->edges[l->to], c->now, &l->msg);
         } else {
@@ -406,15 +412,27 @@ void ua_return_to(struct ua *u, const struct ua_dialog *d)
     strcpy(u->to, d->to);
 }
 
-void ua_register(struct ua *u)
+void ua_begin_register(struct ua *u, uint16_t node)
 {
     const struct ua_dialog call = ua_dialog(u);
     char number[NUMBER_LEN];
     snprintf(number, sizeof number, "%u", 1000 + u->device);
 
+    u->also = u->node;
+    u->node = node;
     begin(u, "REGISTER", number, "", "");
-    ua_expect(u, "200");
+    u->node = u->also;
+    u->also = 0;
     ua_return_to(u, &call);
+}
+
+void ua_register(struct ua *u)
+{
+    ua_begin_register(u, u->node);
+    if (u->inbox_seen == u->inbox_n) {
+        site_run(SIP_PROBE_MS); /* its former node does not reach it */
+    }
+    ua_expect(u, "200");
 }
 
 struct ua *ua_phone(uint32_t device, uint16_t node, bool tcp)

@@ -27,6 +27,7 @@ struct ua {
     uint32_t device;
     struct endpoint at;
     uint16_t node;   /* to which it sends */
+    uint16_t also;   /* another node whose OPTIONS reach it; 0: none */
     uint32_t stream; /* 0: UDP */
     bool mute;       /* a trunk that answers no OPTIONS */
     bool lapses;     /* a phone that does not refresh its registration */
@@ -80,6 +81,8 @@ struct ua *ua_phone(uint32_t device, uint16_t node, bool tcp);
 struct ua *ua_trunk(uint16_t node);
 /* Register again, from the UA's present port or stream. It keeps its dialog. */
 void ua_register(struct ua *u);
+/* Send a REGISTER to any node, and answer the challenge. The UA stays with its own node. */
+void ua_begin_register(struct ua *u, uint16_t node);
 struct ua_dialog ua_dialog(const struct ua *u);
 void ua_return_to(struct ua *u, const struct ua_dialog *d);
 

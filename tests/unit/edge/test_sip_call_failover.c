@@ -1,4 +1,5 @@
 /* Calls of SIP phones when a node dies. */
+#include "node/edge/sip/sip_probe.h"
 #include "tests/unit/edge/sip_call_fixture.h"
 
 TEST(test_sip_call_failover__the_survivor_gets_no_message_and_loses_its_features)
@@ -143,5 +144,61 @@ TEST(test_sip_call_failover__a_phone_that_moves_in_a_call_causes_no_bye)
     assert_true(site_leg(3, 2)->preserved);
     ua_expect_nothing(a);
     ua_expect_nothing(b);
+    site_close();
+}
+
+static bool serves(uint16_t node, const struct ua *u)
+{
+    return sip_binding_epoch(&site->edges[node], (struct device_id){u->device}) != 0;
+}
+
+static void register_at_backup(struct ua *u, uint32_t status_for_options)
+{
+    ua_begin_register(u, 3);
+    ua_expect(u, "OPTIONS");
+    ua_respond(u, status_for_options, "");
+    ua_expect(u, "200");
+
+    site_run(SIP_PROBE_MS + 1000);
+    assert_true(serves(2, u));
+}
+
+TEST(test_sip_call_failover__a_phone_that_registers_at_both_nodes_keeps_its_call)
+{
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, false);
+    register_at_backup(a, 200);
+    ua_talk(a, b);
+    register_at_backup(a, 486);
+
+    assert_false(site_leg(3, 2)->preserved);
+    ua_request(a, "BYE", "", "");
+    ua_expect(a, "200");
+    ua_expect(b, "BYE");
+
+    site_crash(2);
+    site_run(100);
+    assert_true(serves(3, a));
+    site_close();
+}
+
+TEST(test_sip_call_failover__the_backup_takes_a_phone_that_its_owner_no_longer_reaches)
+{
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    register_at_backup(a, 200);
+    a->mute = true;
+    a->options = 0;
+
+    ua_begin_register(a, 3);
+    site_run(SIP_PROBE_MS - 100);
+    assert_int_equal(a->options, 3);
+    assert_true(serves(2, a));
+    ua_expect_nothing(a);
+
+    site_run(100);
+    ua_expect(a, "200");
+    assert_true(serves(3, a));
     site_close();
 }
