@@ -17,6 +17,7 @@
 #define SHOWN_MAX      160 /* most characters of a line shown on each side of the caret */
 #define CHARACTER_MAX  4   /* bytes */
 #define DIRECTIVES_MAX 16
+#define ANCHORS_MAX    10000 /* libyaml compares each with all earlier ones */
 #define FIRST_BYTES    16384
 
 static bool is_continuation_byte(char byte)
@@ -367,14 +368,14 @@ static void report_parser_error(struct yaml_file *f, const yaml_parser_t *parser
 }
 
 struct walk {
-    uint32_t depth, values, documents;
+    uint32_t depth, values, anchors, documents;
 };
 
 /* Count a parser event against the limits. Returns the error message, or NULL. */
-static const char *check_event(struct walk *w, yaml_event_type_t type, const char **ret_hint)
+static const char *check_event(struct walk *w, const yaml_event_t *event, const char **ret_hint)
 {
     *ret_hint = "leave something out";
-    switch ((int)type) {
+    switch ((int)event->type) {
     case YAML_DOCUMENT_START_EVENT:
         w->documents++;
         return NULL;
@@ -386,10 +387,15 @@ static const char *check_event(struct walk *w, yaml_event_type_t type, const cha
         w->depth--;
         return NULL;
     case YAML_SEQUENCE_START_EVENT:
+        w->depth++;
+        w->anchors += event->data.sequence_start.anchor != NULL;
+        break;
     case YAML_MAPPING_START_EVENT:
         w->depth++;
+        w->anchors += event->data.mapping_start.anchor != NULL;
         break;
     case YAML_SCALAR_EVENT:
+        w->anchors += event->data.scalar.anchor != NULL;
         break;
     default:
         return NULL;
@@ -402,6 +408,10 @@ static const char *check_event(struct walk *w, yaml_event_type_t type, const cha
     }
     if (w->depth > YAML_FILE_DEPTH_MAX) {
         return "lists and fields are nested too deeply";
+    }
+    if (w->anchors > ANCHORS_MAX) {
+        *ret_hint = "leave them out, they have no meaning here";
+        return "the file has too many anchors (&name)";
     }
     if (w->values > YAML_FILE_VALUES_MAX) {
         return "no file needs that many fields and values";
@@ -444,7 +454,7 @@ static enum err walk(struct yaml_file *f, yaml_parser_t *parser)
         }
 
         more = event.type != YAML_STREAM_END_EVENT;
-        const char *wrong = check_event(&w, event.type, &hint);
+        const char *wrong = check_event(&w, &event, &hint);
         if (wrong != NULL) {
             complain_at(f, event.start_mark.line, event.start_mark.column, hint, wrong);
         }

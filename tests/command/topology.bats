@@ -35,6 +35,14 @@ teardown() {
     [ "$seen" -ge 30 ]
 }
 
+@test "a file is refused at its 10,001st anchor, whatever the anchors mark" {
+    for value in x '[]' '{}'; do
+        seq -f "- &a%g $value" 70000 >"$BATS_TEST_TMPDIR/site.yaml"
+        run -78 "$REHOME" topology check "$BATS_TEST_TMPDIR/site.yaml"
+        [[ "$output" == *":10001:3: the file has too many anchors"* ]]
+    done
+}
+
 @test "up with a bad topology exits 78, marks the error with a caret, and creates nothing" {
     cat >"$BATS_TEST_TMPDIR/my.yaml" <<'END'
 name: my
