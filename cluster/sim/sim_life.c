@@ -36,7 +36,7 @@ struct sim_life {
 static void *map_zeroed(size_t size)
 {
     void *memory = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-    ASSERT(memory != MAP_FAILED);
+    memory_need(memory != MAP_FAILED);
     return memory;
 }
 

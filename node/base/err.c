@@ -28,6 +28,6 @@ _Noreturn void err_bug(const char *file, int line, const char *what)
 
 _Noreturn void err_no_memory(void)
 {
-    fprintf(stderr, "rehome: out of memory\n");
+    fprintf(stderr, "rehome: out of memory or address space; free some, or raise `ulimit -v`\n");
     abort();
 }
