@@ -54,17 +54,6 @@ uint32_t ingress_closed_by(const struct topology *t, const char *name)
     return n;
 }
 
-uint64_t ingress_channels_without(const struct topology *t, const char *name)
-{
-    uint64_t channels = 0;
-    for (uint32_t i = 0; i < t->gateways_n; i++) {
-        if (stays_open(&t->gateways[i], name)) {
-            channels += t->gateways[i].channels;
-        }
-    }
-    return channels;
-}
-
 uint64_t ingress_channels_needed(const struct topology *t)
 {
     return design_busy_with(t, t->traffic.ring_mean.us + t->traffic.talk_mean.us);

@@ -18,9 +18,8 @@ bool ingress_is_open(const struct topology_gateway *g, uint32_t lost);
 /* The first gateway that has the entry; NULL if there is none. */
 const struct topology_gateway *ingress_find(const struct topology *t, const char *name);
 bool ingress_is_cvp(const struct topology *t, const char *name);
-/* How many gateways take no call without the entry, and how many channels the others have. */
+/* How many gateways take no call without the entry. */
 uint32_t ingress_closed_by(const struct topology *t, const char *name);
-uint64_t ingress_channels_without(const struct topology *t, const char *name);
 /* The channels that the traffic keeps busy on average: a caller leaves before the wrap-up. */
 uint64_t ingress_channels_needed(const struct topology *t);
 bool ingress_has_cvp(const struct topology *t);

@@ -12,6 +12,7 @@ setup() {
     site=$BATS_TEST_TMPDIR/site.yaml
     json=$BATS_TEST_TMPDIR/impact.json
     unplaced='s/, place: (East|West)//'
+    phones_only='/^peripheral_gateways:/,/icmb/d; /^skills:/,$d; s/, capacity: 40//'
     overloaded='s/^traffic:.*/traffic: {agent_calls_per_second: 1, talk: 20s, wrapup: 60s, patience: 30s}/; s/channels: 10/channels: 40/'
 }
 
@@ -79,8 +80,8 @@ sheet() { tr -d '\n' <"$(jq -r .page "$json")" | sed 's/.*<main>//; s/<div class
     [ "$(grep -c 'gw[1-4].*Office' "$(jq -r .mended "$json")")" = 4 ]
 }
 
-@test "two groups without a backup each count their own phones" {
-    variant "$unplaced" 's/members: .*/members: [sub1]}/; /first: 20001/s/count: 20/count: 14/'
+@test "two groups without a backup each count their own phones, and the larger comes first" {
+    variant "$unplaced" 's/members: .*/members: [sub1]}/; /first: 10001/s/count: 20/count: 14/'
     impact
     holds '[.findings[].harm | capture("leaves (?<n>[0-9]+) phones").n] == ["20", "14"]'
 }
@@ -125,7 +126,7 @@ sheet() { tr -d '\n' <"$(jq -r .page "$json")" | sed 's/.*<main>//; s/<div class
     impact
     holds '.findings | map([.kind, .harm]) == [["group_in_one_place",
         "The loss of all servers in East leaves 20 phones and 2 gateways of this group without a CallManager until the repair."]]'
-    [[ "$(sheet)" == *"<p class=answer><b>All CallManagers of group"*">East?<"* ]]
+    [[ "$(sheet)" == *"<p class=answer><b>The loss of all servers in East leaves 20 phones out"*"flaw: All CallManagers"*">East?<"* ]]
 }
 
 @test "a missing backup in one building needs no second site" {
@@ -145,7 +146,7 @@ sheet() { tr -d '\n' <"$(jq -r .page "$json")" | sed 's/.*<main>//; s/<div class
         variant "s/West/East/; /side: /s/}/, guessed: [$marks]}/"
         impact
         holds '.findings == [] and all(.questions[]; .loss == null) and (.losses[] | select(.loss == "place:East") | .depends_on == null)'
-        [[ "$(sheet)" == *"<b>But all of Unified CM stands in East.</b> The loss of that place stops all routing"*"None. Apart from"* ]]
+        [[ "$(sheet)" == *"All of Unified CM stands in East, whose loss stops all routing"*"None. Apart from"* ]]
     done
     holds '[.questions[].question] == ["Where do the 2 PG sides and 2 controller sides stand?",
         "Does the site have 2 PG sides and 2 controller sides?"]'
@@ -190,4 +191,30 @@ sheet() { tr -d '\n' <"$(jq -r .page "$json")" | sed 's/.*<main>//; s/<div class
     holds '.losses[] | select(.loss == "pga:planned") | .figures.calls_dropped.max == 0'
     row=$(sheet | sed 's/<tr/\n&/g' | grep '^<tr data-losses.*planned')
     [[ "$row" != *"Calls dropped"* ]]
+}
+
+@test "phones that stay out are a fact, although a guessed gateway shares their group" {
+    variant "$unplaced" 's/\[sub2, sub1\]/[sub2]/' '1i guessed: [gateways]'
+    impact
+    holds '.losses[] | select(.loss == "sub2") | .depends_on == null and
+        .summary == "The loss of sub2 leaves 20 phones out of service until the repair."'
+    holds '.questions[0].meanwhile == "If all do, the loss of sub2 leaves 2 gateways out of service until the repair."'
+    row=$(sheet | sed 's/<tr/\n&/g' | grep -m1 '^<tr data-losses')
+    [[ "$row" == *">sub2<"*">part down<"*">part stops?<"*">20 stay out<"* ]]
+}
+
+@test "the loss of both links of a branch is named as that, and does not lead the sheet" {
+    variant "$phones_only" '1i branches: [{name: Town, first: 3000, phones: 5, group: one, links: [East, West]}]'
+    impact
+    holds '.losses[] | select(.loss == "wan:Town") | .summary | startswith("The loss of both links to Town leaves 5 phones")'
+    holds '.losses[] | select(.loss == "wan:East") | .summary | startswith("The loss of all links to East")'
+    [[ "$(sheet)" == *"<p class=answer><b>The site survives"* ]]
+}
+
+@test "the loss of a hub stops all calls, and its remedy links the branches to a second site" {
+    variant "$phones_only" 's/West/East/' '1i branches: [{name: Shop, count: 3, first: 3000, phones: 5, group: two, links: [East]}]'
+    impact
+    holds '.findings[0] | .change == "Move sub1 to a second site. Give 3 branches a link to the place of sub1." and
+        (.after | test("until") | not) and ([.lines | scan("between")] | length == 3)'
+    [[ "$(sheet)" == *"'No routing'>stops<"* && "$(sheet)" != *"part stops"* ]]
 }

@@ -65,7 +65,7 @@ holds() { jq -en "input | ($1)" >/dev/null; }
     holds '[.losses[] | select(.loss | startswith("wan:Branch"))] | length == 16 and
            (.[] | select(.loss == "wan:Branch 20") | .figures.phones_stranded.median == 20 and .stands_for == 4)' <"$BATS_TEST_TMPDIR/impact.json"
     holds 'any(.assumptions[]; startswith("The loss of 16 more places is not computed"))' <"$BATS_TEST_TMPDIR/impact.json"
-    grep -q 'further places is cut off, only its own devices stay down. The loss of 16' "$(jq -r .page "$BATS_TEST_TMPDIR/impact.json")"
+    grep -q '<p class=note>The loss of 16 more places' "$(jq -r .page "$BATS_TEST_TMPDIR/impact.json")"
 }
 
 @test "the live page shows the phones of a twelfth server, and one box for all groups of a server" {

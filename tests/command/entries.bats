@@ -105,10 +105,19 @@ closed() { [ "$("$REHOME" events --kind gateway_open | grep -c "device=$1\$")" =
     done
 }
 
-@test "the card says when the other gateways have too few channels" {
-    sed '/cube2/s/channels: 30/channels: 5/' "$cvp" >"$site"
-    impact "$site" --loss gateway:cube1
-    holds 'any(.losses[0].account[]; .text | test("1 other gateway, with 5 channels. The traffic needs 12"))'
+@test "too few channels until the repair are a partial outage and a finding, unless they are guessed" {
+    # The remedy makes the two gateways alike, so that the first stands for the lost one.
+    sed '/cube1/s/channels: 30/channels: 5/; /cube2/s/channels: 30/channels: 8/' "$cvp" >"$site"
+    impact "$site"
+    holds '.losses[] | select(.loss == "gateway:cube2") | .effect == "partial_outage" and
+        (.summary | endswith("leaves only 5 of the 12 needed channels until the repair.")) and
+        any(.account[]; .text | test("1 other gateway, with 5 channels. The traffic needs 12"))'
+    holds '.findings | map([.kind, .change]) == [["too_few_channels", "Give cube1 at least 12 channels. Give cube2 at least 12 channels."]]'
+    holds '.findings[0].after | test("until") | not'
+
+    sed -i '1i guessed: [channels]' "$site"
+    impact "$site" --loss gateway:cube2
+    holds '.losses[0].effect == "recovers"'
 }
 
 @test "a gateway that is moved to another place gets CVP servers of its own" {

@@ -177,9 +177,9 @@ YAML
     holds '.losses[] | select(.loss == "place:East") | .effect == "outage" and .figures.gateways_stranded.median == 4'
     holds '.findings | map([.kind, .loss]) == [["gateways_in_one_place", "place:East"]]'
     holds '.findings[0] | .change == "Move the gateway gw4 and its trunks to West." and (.after | test("until") | not)'
-    [[ "$(headline)" == "<p class=answer><b>The loss of everything in East stops all routing until the repair. </b>"* ]]
+    [[ "$(headline)" == "<p class=answer><b>The loss of everything in East stops all routing until the repair.</b>"* ]]
     holds '.losses[] | select(.loss == "wan:East") | .effect == "outage"'
-    [[ "$(headline)" == *"any one server"*"The loss of all servers in West "* ]]
+    [[ "$(headline)" == *"1 flaw: Every voice gateway stands in East."*"any one server"* ]]
 
     impact "$(jq -r .mended "$json")" --profile lab --quick
     holds '.findings == [] and all(.losses[]; .effect != "outage")'
@@ -236,6 +236,13 @@ YAML
         -e '/name: sub2/a\  - {name: sub3, role: subscriber, host: 4, services: [callmanager], place: West, capacity: 10}' "$sound" >"$site"
     impact "$site" --profile lab --quick
     holds ".findings | map(.change) == [\"Make sub2 a backup in group 'one'.\"]"
+}
+
+@test "too little address space gets a message that names the limit" {
+    if grep -qa __asan_init "$REHOME"; then skip "ASan reserves more address space"; fi
+    limited() { ulimit -c 0 -v 300000 && "$REHOME" "$@"; }
+    run ! limited impact small --quick --loss sub1
+    [[ "$output" == *"out of memory"*"ulimit -v"* && "$output" != *assertion* ]]
 }
 
 @test "callers who give up while a planned switch is prepared are not dropped by it" {

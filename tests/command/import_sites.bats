@@ -63,7 +63,7 @@ finds() {
 @test "branches: only the planted flaw is found" {
     finds branches group_without_backup "'Shops' has no"
     holds '.questions[0] | .guess == "place" and .loss == null'
-    [[ "$(sheet)" == *"everything in East takes at least the 6 phones there."*"only basic calls"* ]]
+    [[ "$(sheet)" == *"everything in East leaves 6 phones out of service until the repair."*"only basic calls"* ]]
 }
 
 # bats test_tags=computes
@@ -73,7 +73,7 @@ finds() {
 @test "MGCP gateways: only the planted flaw is found" {
     finds mgcp group_without_backup "'Gateways' has no"
     holds '.findings[0].change | test("Move") | not'
-    [[ "$(sheet)" == *"<p class=answer><b>The loss of sub1 "*"<b>All of Unified CM stands in HeadOffice."* ]]
+    [[ "$(sheet)" == *"<p class=answer><b>The loss of sub1 "*"All of Unified CM stands in HeadOffice,"* ]]
     [[ "$(sheet)" == *">2 gateways<"* && "$(sheet)" != *Default* ]]
 }
 
@@ -84,7 +84,7 @@ finds() {
     import "${answers[@]}"
     run -0 --separate-stderr "$REHOME" impact site.yaml --quick --json
     holds '.findings == []'
-    [[ "$(sheet)" == *"But all of Unified CM stands in HeadOffice."*"Express is not modelled"* ]]
+    [[ "$(sheet)" == *"All of Unified CM stands in HeadOffice,"*"Express is not modelled"* ]]
 }
 
 # bats test_tags=computes
@@ -94,8 +94,9 @@ finds() {
     sed -i 's/^guessed: \[/&agents, /' site.yaml
     sed -i '/SEP00AB00004001/s/EastFirst,East/Shops,Harbour/' site-devices.csv
     run -0 --separate-stderr "$REHOME" impact site.yaml --quick --json --profile lab
-    holds '.losses[] | select(.loss == "sub2.example.com") | .depends_on == "agents"'
-    [[ "$(sheet)" == *"<p class=answer><b>CallManager group"*"leaves 5 phones of this group"* ]]
+    holds '.losses[] | select(.loss == "sub2.example.com") | .depends_on == null and (.summary | test("agent") | not)'
+    [[ "$(sheet)" == *"1 flaw: CallManager group"*"leaves 5 phones of this group"* ]]
+    [[ "$(sheet | sed 's/.*<p class=answer>//; s/<.p>.*//')" != *agent* ]]
 }
 
 @test "on a terminal the import asks the two questions, and asks them only once" {

@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 """Check what `rehome impact` says about random sites.
 
-No sentence contradicts its figures, no loss harms what it cannot reach, every remedy improves the loss that it names, and
-no finding rests on a guess. Exits with 1 if one of these fails, or if a planted error goes unnoticed.
+No sentence contradicts its figures or the site, no loss harms what it cannot reach, every remedy improves the loss that it names,
+and no finding rests on a guess. Exits with 1 if one of these fails, or if a planted error goes unnoticed.
 """
 
 import argparse
 import copy
+import html
 import json
 import math
 import os
@@ -35,6 +36,7 @@ SENTENCES = (
     (r"stops the calls through (\d+) gateway", "gateways_unrouted"),
     (rf"through some gateways (?:reach no agent )?for {TIME}", "gateways_unrouted_ms"),
     (rf"Control passes to \w+ after {TIME}", "control_gap_ms"),
+    (r"(\d+) phones? in SRST", "phones_srst"),
     (r"drops (\d+) call", "calls_dropped"),
     (r"Undisturbed: (\d+)\. Voice only[^:]*: (\d+)\. Dropped[^:]*: (\d+)", "calls_go_on calls_preserved calls_dropped"),
     *((rf"interrupts (\d+) (?:dialled )?{kind}? for up to {TIME}", f"{kind}_back {kind}_max_ms") for kind in KINDS),
@@ -72,16 +74,76 @@ def check_words(loss: Row) -> Iterator[str]:
 
     if nothing := NOTHING.search(card):
         yield f"the card says '{nothing[0]}'"
-    if ("stops all routing" in summary) != (of["routing_gap_ms"] == math.inf):
+    only_phones = loss["depends_on"] is None and "callers and agents depends on a guess" in card
+    if ("stops all routing" in summary) != (of["routing_gap_ms"] == math.inf and not only_phones):
         yield "the summary and the figures disagree on whether routing stops"
     if (" until " in summary) != ("outage" in loss["effect"]):
         yield "the summary and the effect disagree on whether something stays down"
+    if "not all callers get through" in card and "outage" not in loss["effect"]:
+        yield "the effect hides a lack of channels"
 
     longest = max(of["routing_gap_ms"], *(of[f"{kind}_max_ms"] for kind in KINDS))
     if re.search("no measurable|affects only|without a pause", summary) and longest >= 100:
         yield f"the summary hides an interruption of {longest} ms"
     if re.search("no measurable|only call records", summary) and of["calls_dropped"] > 0:
         yield "the summary hides dropped calls"
+
+
+def branches_of(site: Row) -> dict[str, Row]:
+    return {f"{row['name']}{n + 1}": row for row in site.get("branches", []) for n in range(row["count"])}
+
+
+def phones_of(site: Row) -> list[Row]:
+    return [*site["phones"], *({**row, "place": name, "count": row["phones"]} for name, row in branches_of(site).items())]
+
+
+def links_at(site: Row, place: str) -> int:
+    ends = [link["between"] for link in site.get("links", [])]
+    ends += [[name, centre] for name, row in branches_of(site).items() for centre in row["links"]]
+    return sum(place in pair for pair in ends)
+
+
+def check_counts(site: Row, loss: Row) -> Iterator[str]:
+    kind, _, name = loss["loss"].partition(":")
+    card = " ".join([loss["summary"]] + [line["text"] for line in loss["account"]])
+    left = [row["channels"] for row in site["gateways"] if name not in (row["name"], row.get("place"))]
+    counts = {
+        r"one of (\d+) equal branches": branches_of(site).get(name.partition("-")[0], {}).get("count"),
+        r"The place takes (\d+) phone": sum(row["count"] for row in phones_of(site) if row.get("place") == name),
+        r"(?:of the|all) (\d+) gateways": len(site["gateways"]),
+        r"(?:of the|all) (\d+) dialled numbers": len(site["dialled"]),
+        r"new calls to (\d+) other gateway": len(left),
+        r"(\d+) (?:of the \d+ needed )?channel": sum(left),
+    }
+    for pattern, count in counts.items():
+        yield from (f"'{match[0]}', but the site has {count}" for match in re.finditer(pattern, card) if int(match[1]) != count)
+
+    links = links_at(site, name) if kind == "wan" else 0
+    if (links > 1 and "of the link" in card) or (links != 2 and "of both links" in card):
+        yield f"it cuts {links} links: {loss['summary']}"
+
+
+def check_finding(site: Row, finding: Row) -> Iterator[str]:
+    group = finding["reason"].partition("'")[2].partition("'")[0]
+    place = finding["loss"].removeprefix("place:")
+    counts = {
+        r"(\d+) phones? [\w ]*of this group": sum(
+            row["count"] for row in phones_of(site) if row["group"] == group and row.get("place") != place),
+        r"Give (\d+) branch": sum(row["group"] == group and len(row["links"]) == 1 for row in branches_of(site).values()),
+    }
+    for pattern, count in counts.items():
+        if (match := re.search(pattern, f"{finding['harm']} {finding['change']}")) and int(match[1]) != count:
+            yield f"'{match[0]}', but the site has {count}"
+
+
+def check_headline(study: Row, sheet: str) -> Iterator[str]:
+    text = html.unescape(re.sub("<[^>]*>", "", sheet.partition("<p class=answer>")[2].partition("</p>")[0]))
+    sentences = text.split(". ")
+    findings = study["findings"]
+    if not text or len(sentences) > 3 or re.search("loss of (both|all|all visible) links|guess", sentences[0]):
+        yield f"the headline is too long, or begins with no fact about a single loss: {text}"
+    if findings and not re.search(rf" {len(findings)} flaws?: {re.escape(findings[0]['reason'])}", text):
+        yield f"the headline lacks the first finding: {text}"
 
 
 def check_reach(site: Row, loss: Row) -> Iterator[str]:
@@ -94,11 +156,12 @@ def check_reach(site: Row, loss: Row) -> Iterator[str]:
     if second == "ctimanager":
         lost = set()
 
-    phones = sum(row["count"] for row in site["phones"] if homes[row["group"]] in lost or (place and row.get("place") == place))
-    if first != "visible" and of["phones_hit"] > phones:
+    phones = sum(row["count"] for row in phones_of(site)
+                 if homes[row["group"]] in lost or (place and (row.get("place") == place or row.get("links") == [place])))
+    if first not in ("visible", "link") and of["phones_hit"] > phones:
         yield f"it hits {of['phones_hit']} phones, but reaches only {phones}"
 
-    used = {*homes.values(), site["peripheral_gateways"][0]["ctimanager"]}
+    used = {*homes.values(), *(side["ctimanager"] for side in site["peripheral_gateways"][:1])}
     idle = {node["name"] for node in site["nodes"]} - used | {"pgb"}
     if first in idle and loss["effect"] != "none":
         yield f"an idle server has an effect: {loss['summary']}"
@@ -110,8 +173,11 @@ def lasting(loss: Row) -> tuple[bool, float]:
     """What stays down, as a user compares it. Without routing, only phones are of any use."""
     of = figures_of(loss)
     if of["routing_gap_ms"] == math.inf:
-        return True, of["phones_stranded"]
-    return False, sum(of[f"{kind}_stranded"] for kind in KINDS) + of["gateways_unrouted"]
+        return True, of["phones_stranded"] + of["phones_srst"]
+
+    channels = re.search(r"(\d+) of the (\d+) needed", loss["summary"])
+    lacking = int(channels[2]) - int(channels[1]) if channels else 0
+    return False, sum(of[f"{kind}_stranded"] for kind in KINDS) + of["phones_srst"] + of["gateways_unrouted"] + lacking
 
 
 def check_remedy(finding: Row, before: Row, after: Row) -> Iterator[str]:
@@ -124,13 +190,13 @@ def check_remedy(finding: Row, before: Row, after: Row) -> Iterator[str]:
 
 
 def check_guesses(site: Row, study: Row) -> Iterator[str]:
-    marks = {*site.get("guessed", []), *site["peripheral_gateways"][0].get("guessed", [])}
+    marks = {*site.get("guessed", []), *(word for side in site["peripheral_gateways"] for word in side.get("guessed", []))}
     for finding in study["findings"]:
         if RESTS_ON.get(finding["kind"]) in marks or ("links" in marks and finding["loss"].startswith("wan:")):
             yield f"a finding rests on a guess: {finding['reason']}"
 
     asked = {question["guess"] for question in study["questions"]}
-    if bool(asked) != bool(marks) or {loss["depends_on"] for loss in study["losses"]} - asked - {None}:
+    if (site["agents"] and bool(asked) != bool(marks)) or {loss["depends_on"] for loss in study["losses"]} - asked - {None}:
         yield "the questions are not those of the guesses"
 
 
@@ -138,12 +204,14 @@ def check_planted(site: Row, study: Row) -> Iterator[str]:
     """Each check must notice an error of its kind."""
     pub = study["losses"][0]
     wrong = copy.deepcopy(pub)
-    wrong["summary"] = "The loss of pub pauses routing for 3 s."
+    wrong["summary"] = "The loss of both links pauses routing for 3 s."
     wrong["figures"]["phones_hit"]["median"] = 1
     useless = {"change": "Wait.", "after": "With this change, the same loss no longer matters."}
+    miscounted = {"reason": "", "loss": "pub", "harm": "", "change": "Give 99 branches a link."}
     unasked = {**study, "losses": [{"depends_on": "timers"}]}
 
-    for check in (check_words(wrong), check_reach(site, wrong), check_remedy(useless, pub, pub), check_guesses(site, unasked)):
+    for check in (check_words(wrong), check_reach(site, wrong), check_remedy(useless, pub, pub), check_guesses(site, unasked),
+                  check_counts(site, wrong), check_finding(site, miscounted), check_headline(study, "<p class=answer>A. B. C. D.")):
         if not list(check):
             yield "a planted error went unnoticed"
 
@@ -158,7 +226,9 @@ def check_site(site: Row, folder: Path, profile: str) -> Iterator[str]:
     study = impact(str(folder / "site.yaml"))
     losses = {loss["loss"]: loss for loss in study["losses"]}
     for name, loss in losses.items():
-        yield from (f"{name}: {error}" for error in (*check_words(loss), *check_reach(site, loss)))
+        yield from (f"{name}: {error}" for error in (*check_words(loss), *check_counts(site, loss), *check_reach(site, loss)))
+    for finding in study["findings"]:
+        yield from check_finding(site, finding)
 
     remedies = [finding for finding in study["findings"] if finding["change"]]
     if bool(remedies) != bool(study["mended"]):
@@ -170,6 +240,7 @@ def check_site(site: Row, folder: Path, profile: str) -> Iterator[str]:
     sheet = Path(study["page"]).read_text(encoding="utf-8").partition("<main>")[2].partition("<div class=appendix>")[0]
     if nothing := NOTHING.search(re.sub("<[^>]*>", "|", sheet)):
         yield f"the first sheet says '{nothing[0]}'"
+    yield from check_headline(study, sheet)
     yield from check_guesses(site, study)
     yield from check_planted(site, study)
 

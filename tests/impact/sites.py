@@ -1,4 +1,5 @@
-"""Small random sites: sound and flawed ones, in one place or several, idle or overloaded, with and without guesses."""
+"""Small random sites: sound and flawed ones, in one place or several, idle or overloaded, with and without guesses,
+branches, named links and a contact centre."""
 
 import random
 from typing import Any
@@ -39,6 +40,21 @@ def add_guesses(rand: random.Random, site: Row) -> None:
         side["guessed"] = [word for word in marks if word == "server" or word in side]
 
 
+def add_branches(rand: random.Random, site: Row) -> None:
+    centres = sorted({node["place"] for node in site["nodes"]})
+    site["branches"] = [
+        {"name": name, "count": rand.randint(2, most), "first": 3000 + 1000 * n, "phones": 1 + n, "srst": rand.random() < 0.5,
+         "group": rand.choice(site["groups"])["name"], "links": rand.choice([centres, centres, centres[:1]])}
+        for n, (name, most) in enumerate((("Kiosk", 25), ("School", 4)))]
+    if len(centres) == 2:
+        site["links"] = [{"name": f"core{n}", "between": centres} for n in range(rand.randint(1, 2))]
+
+
+def remove_contact_centre(site: Row) -> None:
+    site.update(peripheral_gateways=[], controllers=[], skills=[], dialled=[], agents=[])
+    site["traffic"] = {"phone_calls_per_second": 0.5, "talk": "2s"}
+
+
 def draw(seed: int) -> Row:
     """The topology of a seed. As JSON, it is a valid file."""
     rand = random.Random(seed)
@@ -70,4 +86,11 @@ def draw(seed: int) -> Row:
     }
     if rand.random() < 0.35:
         add_guesses(rand, site)
+    if centres and rand.random() < 0.6:
+        add_branches(rand, site)
+    if rand.random() < 0.3:
+        for gateway in site["gateways"][1:]:
+            gateway["channels"] = 1
+    if rand.random() < 0.25:
+        remove_contact_centre(site)
     return site

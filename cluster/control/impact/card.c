@@ -31,7 +31,7 @@ void card_effect(FILE *f, enum study_effect effect)
 
 void card_result(FILE *f, const struct study_row *row)
 {
-    if (row->doubt.open) {
+    if (row->doubt.effect) {
         fprintf(f, "<span class='pill open'>%s</span>", phrase_effect(row).text);
     } else {
         card_effect(f, row->effect);

@@ -198,23 +198,23 @@ static void write_calls(struct writer *w)
     }
 }
 
-static void write_carrier(struct writer *w, uint32_t closed, int64_t channels)
+static void write_carrier(struct writer *w)
 {
+    const struct loss_channels channels = w->row->channels;
     const struct topology *t = w->site;
     fprintf(w->f, "%s sends new calls to %s",
             guess_has(t->guessed, GUESS_GATEWAYS) ? "If every gateway leads to the carrier, it"
                                                   : "The carrier",
-            phrase_count(t->gateways_n - closed, "other gateway").text);
+            phrase_count(channels.gateways, "other gateway").text);
     if (guess_has(t->guessed, GUESS_CHANNELS)) {
         fputs(". ", w->f);
         return;
     }
-    fprintf(w->f, ", with %s. ", phrase_count(channels, "channel").text);
+    fprintf(w->f, ", with %s. ", phrase_count(channels.left, "channel").text);
 
-    const int64_t needed = (int64_t)ingress_channels_needed(t);
-    if (needed > channels && !w->row->calls_guessed) {
+    if (channels.lacking > 0) {
         fprintf(w->f, "The traffic needs %s, so not all callers get through. ",
-                phrase_number(needed).text);
+                phrase_number(channels.left + channels.lacking).text);
     }
 }
 
@@ -226,7 +226,7 @@ static void write_entry(struct writer *w)
         fputs("New calls go to the other CVP servers. ", w->f);
         return;
     }
-    write_carrier(w, closed, (int64_t)ingress_channels_without(w->site, w->loss->entry));
+    write_carrier(w);
 }
 
 static void write_numbers(struct writer *w, int64_t gap)
@@ -247,7 +247,7 @@ static void write_gateways(struct writer *w, int64_t gap)
     const uint32_t all = w->site->gateways_n;
     const int64_t failing = w->of[FIGURE_GATEWAYS_STRANDED] - w->loss->rerouted;
     if (w->loss->rerouted > 0) {
-        write_carrier(w, w->loss->rerouted, (int64_t)w->loss->channels_left);
+        write_carrier(w);
     }
     if (failing > 0) {
         fprintf(w->f, "Calls through %s fail until the repair. ",
@@ -566,7 +566,8 @@ static void write_guessed(struct writer *w)
 {
     const struct doubt doubt = w->row->doubt;
     if (doubt.open) {
-        fprintf(w->f, "This result depends on a guess%s: %s. ",
+        fprintf(w->f, "%s depends on a guess%s: %s. ",
+                doubt.phones_known ? "What happens to callers and agents" : "This result",
                 doubt.guess < GUESS_PLACES ? " about a server" : "", guess_meaning(doubt.guess));
     }
     if (w->row->calls_guessed && w->row->effect != STUDY_NONE) {

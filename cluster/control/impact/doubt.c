@@ -176,10 +176,30 @@ static bool may_switch_sides(const struct topology *t, const struct loss *loss)
     return false;
 }
 
+/* Which phones stay out follows from the groups, the nodes and the ways to them. */
+static bool phones_are_known(const struct topology *t, const struct loss *loss)
+{
+    const uint64_t nodes = design_kind(t, PROC_NODE);
+    const bool by_link = loss->kind == LOSS_WAN || loss->kind == LOSS_LINK || loss->beyond != 0;
+    if (by_link && guess_has(t->guessed, GUESS_LINKS)) {
+        return false;
+    }
+    if ((by_link || loss->kind == LOSS_PLACE) && of_servers(t, nodes, GUESS_PLACE).open) {
+        return false;
+    }
+    return !of_servers(t, nodes & loss->procs, GUESS_SERVER).open;
+}
+
 struct doubt doubt_of(const struct topology *t, const struct loss *loss, const int64_t *of)
 {
     struct doubt doubt = of_effect(t, loss, of);
     if (doubt.open) {
+        const bool stops = of[FIGURE_ROUTING_GAP] == FIGURES_NEVER && !strands_all_phones(t, of);
+        doubt.phones_known =
+            of[FIGURE_PHONES_STRANDED] + of[FIGURE_PHONES_SRST] > 0 && phones_are_known(t, loss);
+        doubt.effect = stops || !doubt.phones_known;
+        doubt.routing = !doubt.effect;
+        doubt.agents = !doubt.effect && topology_agents_total(t) > 0;
         return doubt;
     }
 

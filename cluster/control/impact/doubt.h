@@ -7,8 +7,10 @@
 
 /* All zero: the result is a fact. */
 struct doubt {
-    bool open;
-    enum guess guess; /* the one to check first */
+    bool open;         /* some of what stays down depends on a guess */
+    enum guess guess;  /* the one to check first */
+    bool phones_known; /* it is open, but phones stay out whatever the answers are */
+    bool effect;       /* it is open, and those phones alone do not have the same effect */
 
     /* Columns of the tables whose figure depends on a guess, although the effect does not. */
     bool routing, phones, agents;

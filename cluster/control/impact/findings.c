@@ -1,6 +1,7 @@
 #include "cluster/control/impact/findings.h"
 
 #include "cluster/control/impact/flaws.h"
+#include "cluster/control/impact/loss_entries.h"
 #include "cluster/control/impact/phrase.h"
 #include "cluster/control/impact/rounds.h"
 #include "cluster/control/site/topology_text.h"
@@ -43,7 +44,17 @@ static const struct study_row *after_changes(const struct search *s, const struc
     }
 
     const struct study_row *again = study_find(s->all->trial, row->loss.id);
-    return again != NULL ? study_listed(s->all->trial, again) : row;
+    if (again != NULL) {
+        return study_listed(s->all->trial, again);
+    }
+
+    /* With more channels, another gateway may have come to stand for this one. */
+    STUDY_EACH (other, s->all->trial) {
+        if (loss_entries_alike(&row->loss, &other->loss, &s->all->trial->site)) {
+            return other;
+        }
+    }
+    return row;
 }
 
 static bool relieves(const struct search *s)
@@ -277,7 +288,8 @@ static bool is_covered(const struct search *s, const struct study_row *row)
     for (uint32_t i = 0; i < s->all->n; i++) {
         const struct loss *found = &s->all->at[i].row->loss;
         const bool takes = row->loss.kind != LOSS_LINK || row->loss.procs != 0;
-        if (takes && found->procs == row->loss.procs &&
+        const bool explains = s->all->at[i].remedy.kind != REMEDY_CHANNELS;
+        if (takes && explains && found->procs == row->loss.procs &&
             strcmp(found->entry, row->loss.entry) == 0) {
             return true;
         }
@@ -298,6 +310,9 @@ static int worst_first(const void *a, const void *b)
 {
     const struct finding *x = a, *y = b;
     const int64_t more = study_harm(y->row) - study_harm(x->row);
+    if (more == 0 && x->phones != y->phones) {
+        return y->phones > x->phones ? 1 : -1;
+    }
     if (more == 0) {
         return strcmp(x->reason, y->reason);
     }

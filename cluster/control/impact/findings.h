@@ -25,6 +25,7 @@ struct remedy {
         REMEDY_SECOND_GATEWAY,
         REMEDY_SECOND_CVP,
         REMEDY_SECOND_LINK,
+        REMEDY_CHANNELS,
         REMEDY_LOGIN
     } kind;
     uint64_t servers;
@@ -36,7 +37,8 @@ struct finding {
     const char *kind;            /* "one_ctimanager" */
     const struct study_row *row; /* the loss that shows it */
     char reason[FINDINGS_TEXT_LEN], harm[FINDINGS_TEXT_LEN];
-    bool guessed; /* findings_find returns none of these */
+    uint32_t phones; /* of its group, if it is about one */
+    bool guessed;    /* findings_find returns none of these */
     struct remedy remedy;
     struct redesign change;        /* its text is empty if no change helped */
     char after[FINDINGS_TEXT_LEN]; /* what the same loss does to the mended site */

@@ -60,6 +60,9 @@ void flaws_mend(struct finding *f)
     case REMEDY_SECOND_LINK:
         redesign_second_link(&f->change, r.index);
         return;
+    case REMEDY_CHANNELS:
+        redesign_channels(&f->change);
+        return;
     case REMEDY_LOGIN:
         redesign_login(&f->change);
         return;
@@ -166,7 +169,9 @@ static bool needs_two_places(const struct search *s, uint32_t group)
 static void describe_orphans(const struct topology *t, struct finding *f, struct orphans o)
 {
     const int64_t *of = f->row->median;
-    if (!f->row->doubt.open && of[FIGURE_PHONES_STRANDED] + of[FIGURE_PHONES_SRST] == o.phones) {
+    const int64_t elsewhere =
+        of[FIGURE_PHONES_STRANDED] + of[FIGURE_PHONES_SRST] - f->row->loss.phones;
+    if (!f->row->doubt.open && elsewhere == o.phones) {
         return;
     }
 
@@ -208,9 +213,31 @@ static void find_group(const struct search *s, uint32_t group)
     }
 
     f->guessed = group_is_guessed(t, row, members, orphans);
+    f->phones = orphans.phones;
     describe_orphans(t, f, orphans);
     propose(f, (struct remedy){
                    .kind = REMEDY_BACKUP, .index = group, .apart = needs_two_places(s, group)});
+}
+
+/* The largest group comes first, so that its finding has a change that several groups share. */
+static void find_groups(const struct search *s)
+{
+    const struct topology *t = &s->study->site;
+    int64_t phones[GROUPS_MAX] = {0};
+    for (uint32_t group = 0; group < t->groups_n; group++) {
+        phones[group] = design_phones(t, group);
+    }
+
+    for (uint32_t n = 0; n < t->groups_n; n++) {
+        uint32_t largest = 0;
+        for (uint32_t group = 1; group < t->groups_n; group++) {
+            if (phones[group] > phones[largest]) {
+                largest = group;
+            }
+        }
+        find_group(s, largest);
+        phones[largest] = -1;
+    }
 }
 
 static void find_sides(const struct search *s, uint64_t sides)
@@ -342,6 +369,25 @@ static void find_lone_entries(const struct search *s)
     }
 }
 
+static void find_channels(const struct search *s)
+{
+    const struct study_row *worst = NULL;
+    int64_t most = 0;
+    STUDY_EACH (row, s->study) {
+        if (study_is_fact(row) && row->effect == STUDY_PARTIAL && row->channels.lacking > most) {
+            worst = row;
+            most = row->channels.lacking;
+        }
+    }
+
+    if (worst != NULL) {
+        struct finding *f =
+            flaws_add(s, "too_few_channels", worst, "The gateways have too few spare channels.");
+        f->guessed = f->guessed || guess_has(s->study->site.guessed, GUESS_GATEWAYS);
+        propose(f, (struct remedy){.kind = REMEDY_CHANNELS});
+    }
+}
+
 /* A link that cuts off a whole place is left to the findings about that place. */
 static void find_lone_links(const struct search *s)
 {
@@ -377,9 +423,7 @@ static void find_login(const struct search *s)
 void flaws_find(const struct search *s)
 {
     const struct topology *t = &s->study->site;
-    for (uint32_t group = 0; group < t->groups_n; group++) {
-        find_group(s, group);
-    }
+    find_groups(s);
 
     PROC_SET_EACH (id, design_kind(t, PROC_PG) | design_kind(t, PROC_ICM)) {
         const uint64_t sides = design_sides(t, id);
@@ -392,6 +436,7 @@ void flaws_find(const struct search *s)
 
     find_gateways(s);
     find_lone_entries(s);
+    find_channels(s);
     find_lone_links(s);
     find_login(s);
 }

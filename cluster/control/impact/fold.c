@@ -8,12 +8,21 @@
 #define NEAR_MS   1000
 #define NEAR_PART 5
 
+/* The effect that no answer can make milder; -1: nothing is known. */
+static int known_effect(const struct study_row *row)
+{
+    if (!row->doubt.effect) {
+        return (int)row->effect;
+    }
+    return row->doubt.phones_known ? STUDY_PARTIAL : -1;
+}
+
 static int worst_first(const void *a, const void *b)
 {
     const struct study_row *x = *(const struct study_row *const *)a;
     const struct study_row *y = *(const struct study_row *const *)b;
-    if (x->doubt.open != y->doubt.open) {
-        return x->doubt.open ? 1 : -1;
+    if (known_effect(x) != known_effect(y)) {
+        return compare(known_effect(y), known_effect(x));
     }
     if (x->effect != y->effect) {
         return compare((int)y->effect, (int)x->effect);
@@ -64,7 +73,7 @@ static bool calls_alike(const struct study_row *a, const struct study_row *b, en
 
 static bool is_alike(const struct study_row *a, const struct study_row *b)
 {
-    return a->effect == b->effect && a->doubt.open == b->doubt.open &&
+    return a->effect == b->effect && a->doubt.effect == b->doubt.effect &&
            a->median[FIGURE_PHONES_SRST] == b->median[FIGURE_PHONES_SRST] && routing_alike(a, b) &&
            users_alike(a, b, SITE_PHONES) && users_alike(a, b, SITE_AGENTS) &&
            calls_alike(a, b, FIGURE_CALLS_DROPPED) && calls_alike(a, b, FIGURE_RECORDS_MISSING);

@@ -1,5 +1,5 @@
 /* fold: joins the single losses of a study that have about the same result, worst first. Those
- * that depend on a guess come after the facts. */
+ * that depend wholly on a guess come after the facts. */
 #ifndef CLUSTER_CONTROL_IMPACT_FOLD_H
 #define CLUSTER_CONTROL_IMPACT_FOLD_H
 

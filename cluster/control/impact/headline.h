@@ -1,10 +1,10 @@
-/* headline: the paragraph at the top of the page. What it says in bold rests only on facts. */
+/* headline: up to three sentences at the top of the page. The first rests only on facts. */
 #ifndef CLUSTER_CONTROL_IMPACT_HEADLINE_H
 #define CLUSTER_CONTROL_IMPACT_HEADLINE_H
 
 #include "cluster/control/impact/impact.h"
 
-/* The paragraph as HTML; the caller frees it. */
+/* The paragraph, and the notes on what the study leaves out, as HTML; the caller frees it. */
 char *headline_of(const struct impact_site *site);
 /* The servers whose loss is known to leave something down until the repair. */
 uint64_t headline_critical(const struct study *s);

@@ -65,7 +65,7 @@ static json_t *loss_json(const struct study *s, const struct study_row *row)
                   moves, "figures", figures, "account", description);
     json_object_set_new(json, "stands_for", json_integer(row->loss.twins + 1));
     json_object_set_new(json, "depends_on",
-                        json_text_of(row->doubt.open ? guess_word(row->doubt.guess) : NULL));
+                        json_text_of(row->doubt.effect ? guess_word(row->doubt.guess) : NULL));
     json_object_set_new(json, "mirrors", json_text_of(original != NULL ? original->loss.id : NULL));
     return json;
 }

@@ -54,8 +54,8 @@ static void write_head(FILE *f, const struct impact *i, const char *answer)
     uint32_t all = 0;
     uint32_t open = 0;
     STUDY_EACH (row, s) {
-        counts[row->effect] += study_is_fact(row);
-        open += study_is_listed(row) && row->doubt.open;
+        counts[row->effect] += study_is_listed(row) && !row->doubt.effect;
+        open += study_is_listed(row) && row->doubt.effect;
         all += study_is_listed(row);
     }
 
@@ -167,7 +167,7 @@ static void write_against(FILE *f, const struct impact *i)
 
 static void write_pair_cell(FILE *f, const struct study_row *row, bool sign_only)
 {
-    fprintf(f, "<td class='e%d%s'>", (int)row->effect, row->doubt.open ? " open" : "");
+    fprintf(f, "<td class='e%d%s'>", (int)row->effect, row->doubt.effect ? " open" : "");
     if (sign_only) {
         return;
     }
@@ -307,7 +307,7 @@ static void write_folds_legend(FILE *f, const struct study *s)
         }
     }
 
-    const char *guesses = "What has a ? rests on a guess; such effects come last.";
+    const char *guesses = "What has a ? rests on a guess.";
     write_prose(f, "folds", (const char *[]){srst, doubt_about_results(&s->site) ? guesses : ""});
 }
 

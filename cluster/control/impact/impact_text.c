@@ -69,7 +69,7 @@ static void print_losses(const struct study *s, const char *lead,
     FILE *f = memory_text(&text, &length);
     STUDY_EACH (row, s) {
         if (matches(s, row)) {
-            fprintf(f, ", %s%s", row->loss.id, row->doubt.open ? "?" : "");
+            fprintf(f, ", %s%s", row->loss.id, row->doubt.effect ? "?" : "");
         }
     }
     memory_end(f);

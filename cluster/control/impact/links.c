@@ -51,6 +51,45 @@ static uint16_t other_end(const struct topology_link *link, uint16_t place)
     return link->ends[1] == place ? link->ends[0] : 0;
 }
 
+static bool carries(const struct topology_link *link, enum cut_net net)
+{
+    return link->carries != (net == CUT_VISIBLE ? WAN_PRIVATE : WAN_VISIBLE);
+}
+
+bool links_is_centre(const struct topology *t, uint16_t place)
+{
+    return (links_standing(t, place) & design_servers(t)) != 0;
+}
+
+uint32_t links_at(const struct topology *t, uint16_t place)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < t->links_n; i++) {
+        n += other_end(&t->links[i], place) != 0;
+    }
+    return n;
+}
+
+uint32_t links_to_centres(const struct topology *t, uint16_t place, enum cut_net net)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < t->links_n; i++) {
+        const uint16_t end = other_end(&t->links[i], place);
+        n += end != 0 && carries(&t->links[i], net) && links_is_centre(t, end);
+    }
+    return n;
+}
+
+const struct topology_link *links_between(const struct topology *t, uint16_t one, uint16_t other)
+{
+    for (uint32_t i = 0; i < t->links_n && other != 0; i++) {
+        if (other_end(&t->links[i], one) == other) {
+            return &t->links[i];
+        }
+    }
+    return NULL;
+}
+
 uint64_t links_signature(const struct topology *t, uint16_t place)
 {
     uint64_t sum = 0;
@@ -87,11 +126,6 @@ uint16_t links_place_of(const struct topology *t, struct proc_id id)
 }
 
 /* -- Ways. -- */
-
-static bool carries(const struct topology_link *link, enum cut_net net)
-{
-    return link->carries != (net == CUT_VISIBLE ? WAN_PRIVATE : WAN_VISIBLE);
-}
 
 /* The index of a place among the data centres; centres_n if it is none. */
 static uint32_t centre_of(const struct map *m, uint16_t place)

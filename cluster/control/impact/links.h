@@ -33,6 +33,14 @@ uint32_t links_cuts(const struct links_apart *apart, struct cut ret[LINKS_CUTS_M
 
 /* The servers and fleets that stand in a place. */
 uint64_t links_standing(const struct topology *t, uint16_t place);
+/* Whether a place has servers. */
+bool links_is_centre(const struct topology *t, uint16_t place);
+/* The number of named links that end at a place. */
+uint32_t links_at(const struct topology *t, uint16_t place);
+/* The number of those that carry a network to a data centre. */
+uint32_t links_to_centres(const struct topology *t, uint16_t place, enum cut_net net);
+/* The first named link between two places; NULL: there is none. */
+const struct topology_link *links_between(const struct topology *t, uint16_t one, uint16_t other);
 /* A number that two branches share if they have links to the same data centres; 0: no links. */
 uint64_t links_signature(const struct topology *t, uint16_t place);
 /* The place whose links a process uses; 0: none. A fleet without a place uses those of its devices,

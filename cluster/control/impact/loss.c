@@ -3,6 +3,7 @@
 #include "cluster/control/impact/loss_entries.h"
 #include "cluster/control/impact/loss_links.h"
 #include "cluster/control/terminal/memory.h"
+#include "node/base/ingress.h"
 #include "node/base/members.h"
 
 #include <string.h>
@@ -64,6 +65,31 @@ uint64_t loss_takes(const struct loss *loss, enum service service)
         return 0;
     }
     return loss->procs;
+}
+
+bool loss_closes(const struct loss *loss, const struct topology_gateway *g)
+{
+    if (loss_entries_is(loss)) {
+        return !ingress_is_open(g, ingress_bit(g, loss->entry));
+    }
+    return loss->kind == LOSS_PLACE && proc_set_has(loss->procs, g->fleet);
+}
+
+struct loss_channels loss_channels_of(const struct loss *loss, const struct topology *t)
+{
+    struct loss_channels c = {0};
+    for (uint32_t i = 0; i < t->gateways_n; i++) {
+        if (!loss_closes(loss, &t->gateways[i])) {
+            c.gateways++;
+            c.left += t->gateways[i].channels;
+        }
+    }
+
+    const int64_t needed = (int64_t)ingress_channels_needed(t);
+    if (design_routes(t) && c.gateways > 0 && c.gateways < t->gateways_n && needed > c.left) {
+        c.lacking = needed - c.left;
+    }
+    return c;
 }
 
 bool loss_pauses(const struct loss *loss, const struct topology *t, struct proc_id id)
@@ -146,8 +172,7 @@ static void name(struct loss *l, const struct topology *t)
                  l->phones + l->gateways > 0 ? "everything" : "all servers", p->place);
         return;
     case LOSS_WAN:
-        snprintf(l->id, sizeof l->id, "wan:%s", p->place);
-        snprintf(l->title, sizeof l->title, "the link to %s", p->place);
+        loss_links_name_wan(l, t, p->place);
         return;
     case LOSS_PLANNED:
         snprintf(l->id, sizeof l->id, "%s:planned", p->name);
@@ -212,15 +237,8 @@ static void add_planned(struct loss_list *all, const struct topology *t)
  * takes calls, and fails them. */
 static void count_rerouted(struct loss *l, const struct topology *t)
 {
-    if (l->kind != LOSS_PLACE || l->gateways == t->gateways_n) {
-        return;
-    }
-
-    l->rerouted = l->gateways;
-    for (uint32_t i = 0; i < t->gateways_n; i++) {
-        if (!proc_set_has(l->procs, t->gateways[i].fleet)) {
-            l->channels_left += t->gateways[i].channels;
-        }
+    if (l->kind == LOSS_PLACE && l->gateways < t->gateways_n) {
+        l->rerouted = l->gateways;
     }
 }
 
@@ -265,7 +283,8 @@ static void join_ends(struct loss *one, struct loss *other, const struct topolog
         return;
     }
 
-    snprintf(one->title, sizeof one->title, "the link between %s and %s",
+    snprintf(one->title, sizeof one->title, "%s between %s and %s",
+             one->several ? "all links" : "the link",
              topology_proc_of(t, proc_set_first(one->procs))->place,
              topology_proc_of(t, proc_set_first(other->procs))->place);
     memcpy(other->title, one->title, sizeof other->title);

@@ -37,6 +37,7 @@ struct loss {
     bool hangs;  /* it is silent, but the hosts still acknowledge TCP */
     /* The cut leaves devices together with a CallManager of their group. */
     bool island;
+    bool several; /* it cuts more than one link, so it takes more than one failure */
     /* One cable may have several names, such as that of each end. This is a duplicate; reports show
      * the entry `same_as`. */
     bool alias;
@@ -50,13 +51,19 @@ struct loss {
     uint64_t beyond;           /* stand elsewhere, and reached a peer only through the lost place */
     uint32_t twins;            /* further branches that have an equal loss (branches.h) */
     uint32_t phones, gateways, agents; /* in the place that is lost or cut off */
-    /* Gateways that are lost with their place while others remain, and the others' channels. */
+    /* Gateways that are lost with their place while others remain. */
     uint32_t rerouted;
-    uint64_t channels_left;
     char entry[NAME_LEN];       /* a lost gateway or CVP server; `procs` is then empty */
     uint32_t alike;             /* further entries that it stands for */
     char id[LOSS_ID_LEN];       /* "sub1", "sub1:ctimanager", "wan:Leeds" */
     char title[LOSS_TITLE_LEN]; /* "the CTI Manager of sub1" */
+};
+
+/* Where the carrier can still send callers. */
+struct loss_channels {
+    uint32_t gateways;
+    int64_t left;    /* their channels */
+    int64_t lacking; /* for the traffic; 0 if the loss closes no gateway, or all */
 };
 
 struct loss_list {
@@ -76,6 +83,9 @@ bool loss_group_is_in(const struct topology *t, uint32_t group, uint64_t fleets)
 /* The processes that the loss disables; with a service, the nodes that cannot provide it. A CTI
  * Manager needs the CallManager of its node. */
 uint64_t loss_takes(const struct loss *loss, enum service service);
+/* Whether the carrier sees that the gateway takes no calls. */
+bool loss_closes(const struct loss *loss, const struct topology_gateway *g);
+struct loss_channels loss_channels_of(const struct loss *loss, const struct topology *t);
 /* Whether the process is a fleet of a lost place. Its devices fall silent, but the fleet is only
  * paused, because its call log is the source of the figures. */
 bool loss_pauses(const struct loss *loss, const struct topology *t, struct proc_id id);

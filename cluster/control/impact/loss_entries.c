@@ -143,3 +143,22 @@ bool loss_entries_takes(const struct loss *loss, const struct topology *t, struc
 {
     return loss->kind == LOSS_GATEWAY && strcmp(topology_device_name(t, device), loss->entry) == 0;
 }
+
+static struct candidate candidate_of(const struct loss *loss, const struct topology *t)
+{
+    if (loss->kind == LOSS_CVP) {
+        return server_of(t, loss->entry);
+    }
+    return gateway_of(ingress_find(t, loss->entry));
+}
+
+bool loss_entries_alike(const struct loss *a, const struct loss *b, const struct topology *t)
+{
+    if (!loss_entries_is(a) || a->kind != b->kind) {
+        return false;
+    }
+
+    const struct candidate x = candidate_of(a, t);
+    const struct candidate y = candidate_of(b, t);
+    return x.channels == y.channels && x.likeness == y.likeness;
+}

@@ -17,5 +17,7 @@ bool loss_entries_rename(struct loss *loss, const struct topology *t, const char
 bool loss_entries_is(const struct loss *loss);
 /* Whether the loss is that of this gateway. */
 bool loss_entries_takes(const struct loss *loss, const struct topology *t, struct device_id device);
+/* Whether both lose a gateway, or both a CVP server, and the two are alike in `t`. */
+bool loss_entries_alike(const struct loss *a, const struct loss *b, const struct topology *t);
 
 #endif

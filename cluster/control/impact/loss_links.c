@@ -11,11 +11,6 @@ static const char *place_name(const struct topology *t, uint16_t place)
     return t->places[place - 1].name;
 }
 
-static bool is_centre(const struct topology *t, uint16_t place)
-{
-    return (links_standing(t, place) & design_servers(t)) != 0;
-}
-
 /* The servers and fleets of all data centres but one. */
 static uint64_t other_centres(const struct topology *t, uint16_t place)
 {
@@ -51,6 +46,23 @@ void loss_links_beyond(const struct loss *loss, const struct topology *t, struct
 
 /* -- Names. -- */
 
+void loss_links_name_wan(struct loss *loss, const struct topology *t, const char *name)
+{
+    const uint16_t place = directory_find_place(t, name);
+    const uint32_t named = links_at(t, place);
+
+    /* A data centre may have links without a name as well, so its title gives no number. */
+    const bool centre = named > 0 && links_is_centre(t, place);
+    loss->several = named > 1 || (centre && links_to_centres(t, place, CUT_VISIBLE) == 0);
+
+    const char *links = "the link";
+    if (loss->several) {
+        links = named == 2 && !centre ? "both links" : "all links";
+    }
+    snprintf(loss->id, sizeof loss->id, "wan:%s", name);
+    snprintf(loss->title, sizeof loss->title, "%s to %s", links, name);
+}
+
 static void name_link(struct loss *l, const struct topology *t, const struct topology_link *link)
 {
     snprintf(l->id, sizeof l->id, "link:%s", link->name);
@@ -65,10 +77,13 @@ static void name_network(struct loss *l, const struct topology *t)
     const struct proc_id first = proc_set_first(others);
     const bool one = design_place(t, first) == others;
 
+    l->several = links_to_centres(t, l->place, l->net) > 1;
+    const char *network = l->several ? "all visible links" : "the visible network";
+
     snprintf(l->id, sizeof l->id, "%s:%s", visible ? "visible" : "private",
              place_name(t, l->place));
     snprintf(l->title, sizeof l->title, "%s between %s and %s",
-             visible ? "the visible network" : "all private links", place_name(t, l->place),
+             visible ? network : "all private links", place_name(t, l->place),
              one ? topology_proc_of(t, first)->place : "the other data centres");
 }
 
@@ -182,7 +197,7 @@ static void add_all(struct loss_list *all, const struct topology *t)
 
     for (enum cut_net net = 0; net < CUT_NETS; net++) {
         for (uint16_t place = 1; place <= t->places_n; place++) {
-            if (is_centre(t, place)) {
+            if (links_is_centre(t, place)) {
                 add(all, t, (struct loss){.net = net, .place = place});
             }
         }
@@ -199,9 +214,9 @@ static uint16_t branch_of(const struct loss *l, const struct topology *t)
         place = directory_find_place(t, topology_proc_of(t, proc_set_first(l->procs))->place);
     } else if (l->link != 0) {
         const uint16_t *ends = t->links[l->link - 1].ends;
-        place = is_centre(t, ends[0]) ? ends[1] : ends[0];
+        place = links_is_centre(t, ends[0]) ? ends[1] : ends[0];
     }
-    return place != 0 && !is_centre(t, place) ? place : 0;
+    return place != 0 && !links_is_centre(t, place) ? place : 0;
 }
 
 void loss_links_add(struct loss_list *all, const struct topology *t)
@@ -240,13 +255,12 @@ static bool rename_at(struct loss *l, const struct topology *t, uint16_t twin, c
         if (strncmp(id, "wan:", 4) != 0 || strcmp(id + 4, place_name(t, twin)) != 0) {
             return false;
         }
-        snprintf(l->id, sizeof l->id, "%s", id);
-        snprintf(l->title, sizeof l->title, "the link to %s", place_name(t, twin));
+        loss_links_name_wan(l, t, place_name(t, twin));
         return true;
     }
 
     const uint16_t *own = t->links[l->link - 1].ends;
-    const uint16_t centre = is_centre(t, own[0]) ? own[0] : own[1];
+    const uint16_t centre = links_is_centre(t, own[0]) ? own[0] : own[1];
     for (uint32_t i = 0; i < t->links_n && strncmp(id, "link:", 5) == 0; i++) {
         const struct topology_link *link = &t->links[i];
         const bool equal = (link->ends[0] == twin && link->ends[1] == centre) ||

@@ -15,5 +15,7 @@ void loss_links_beyond(const struct loss *loss, const struct topology *t,
 /* If `id` is the name of the equal loss at one of the twins, give `loss` that name and return
  * true. */
 bool loss_links_rename(struct loss *loss, const struct topology *t, const char *id);
+/* Give the loss of every link of the place `name` its id and title. */
+void loss_links_name_wan(struct loss *loss, const struct topology *t, const char *name);
 
 #endif

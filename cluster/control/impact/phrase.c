@@ -103,12 +103,12 @@ const char *phrase_lead(const struct study_row *row)
     const struct doubt doubt = row->doubt;
     const bool figures =
         row->effect <= STUDY_RECOVERS && (doubt.routing || doubt.phones || doubt.agents);
-    return doubt.open || figures ? "If the guesses are right, the loss of " : "The loss of ";
+    return doubt.effect || figures ? "If the guesses are right, the loss of " : "The loss of ";
 }
 
 struct phrase phrase_effect(const struct study_row *row)
 {
-    return phrase_of("%s%s", study_effect_text(row->effect), row->doubt.open ? "?" : "");
+    return phrase_of("%s%s", study_effect_text(row->effect), row->doubt.effect ? "?" : "");
 }
 
 const char *phrase_noun(enum site_kind kind)
@@ -126,35 +126,78 @@ struct phrase phrase_calls(const struct study_row *row, enum figure figure)
 
 static struct phrase joined(struct phrase first, struct phrase second)
 {
-    return phrase_of("%s%s%s", first.text, first.text[0] != '\0' ? " and " : "", second.text);
+    const bool both = first.text[0] != '\0' && second.text[0] != '\0';
+    return phrase_of("%s%s%s", first.text, both ? " and " : "", second.text);
 }
 
-static struct phrase lasting_harm(const int64_t *of)
+/* "12 phones out of service and 850 phones in SRST"; empty if none stays out. */
+static struct phrase phones_left(const int64_t *of)
 {
+    struct phrase p = {""};
+    if (of[FIGURE_PHONES_STRANDED] > 0) {
+        p = phrase_of("%s out of service", phrase_count(of[FIGURE_PHONES_STRANDED], "phone").text);
+    }
+    if (of[FIGURE_PHONES_SRST] > 0) {
+        p = joined(p, phrase_of("%s in SRST", phrase_count(of[FIGURE_PHONES_SRST], "phone").text));
+    }
+    return p;
+}
+
+/* The first of gateways, agents and dialled numbers of which some stay out; or empty. */
+static struct phrase others_left(const struct study_row *row)
+{
+    for (enum site_kind kind = SITE_GATEWAYS; kind < SITE_KINDS; kind++) {
+        const int64_t n = row->median[figures_like(FIGURE_PHONES_STRANDED, kind)];
+        if (n > (kind == SITE_GATEWAYS ? row->loss.rerouted : 0)) {
+            return phrase_of("%s out of service", phrase_count(n, nouns[kind]).text);
+        }
+    }
+    return phrase_of("%s", "");
+}
+
+static struct phrase lasting_harm(const struct study_row *row, bool with_phones)
+{
+    const int64_t *of = row->median;
     const bool stops = of[FIGURE_ROUTING_GAP] == FIGURES_NEVER;
     const bool by_hand =
         of[FIGURE_LEFT_AGENTS] > 0 && of[FIGURE_PHONES_STRANDED] + of[FIGURE_PHONES_SRST] == 0;
 
-    struct phrase p = phrase_of("%s", stops ? "stops all routing" : "");
-    for (enum site_kind kind = 0; kind < (stops ? SITE_GATEWAYS : SITE_KINDS); kind++) {
-        const int64_t n = of[figures_like(FIGURE_PHONES_STRANDED, kind)];
-        if (n > 0) {
-            p = phrase_of("%s%sleaves %s out of service", p.text, stops ? " and " : "",
-                          phrase_count(n, nouns[kind]).text);
-            break;
-        }
+    struct phrase left = {""};
+    if (!stops && (!with_phones || of[FIGURE_PHONES_STRANDED] == 0)) {
+        left = others_left(row);
+    }
+    if (with_phones) {
+        left = joined(left, phones_left(of));
+    }
+    if (!stops && row->channels.lacking > 0) {
+        const struct loss_channels c = row->channels;
+        left = joined(
+            left,
+            phrase_of("only %s", phrase_share(c.left, c.left + c.lacking, "needed channel").text));
     }
 
-    if (of[FIGURE_PHONES_SRST] > 0) {
-        const struct phrase phones = phrase_count(of[FIGURE_PHONES_SRST], "phone");
-        const char *verb = of[FIGURE_PHONES_STRANDED] > 0 ? "" : "leaves ";
-        p = joined(p, phrase_of("%s%s in SRST", verb, phones.text));
+    struct phrase p = phrase_of("%s", stops ? "stops all routing" : "");
+    if (left.text[0] != '\0') {
+        p = joined(p, phrase_of("leaves %s", left.text));
     }
     if (of[FIGURE_GATEWAYS_UNROUTED] > 0 && !stops && !by_hand) {
         const struct phrase gateways = phrase_count(of[FIGURE_GATEWAYS_UNROUTED], "gateway");
         p = joined(p, phrase_of("stops the calls through %s", gateways.text));
     }
     return phrase_of("%s until %s", p.text, by_hand ? "the agents log in" : "the repair");
+}
+
+struct phrase phrase_known_harm(const struct study_row *row)
+{
+    if (row->doubt.phones_known) {
+        return phrase_of("leaves %s until the repair", phones_left(row->median).text);
+    }
+    return lasting_harm(row, true);
+}
+
+struct phrase phrase_open_harm(const struct study_row *row)
+{
+    return lasting_harm(row, !row->doubt.phones_known);
 }
 
 /* The interruption that matters most; empty if none is felt. */
@@ -207,7 +250,7 @@ static struct phrase slight_harm(const struct study_row *row)
 struct phrase phrase_harm(const struct study_row *row)
 {
     if (row->effect >= STUDY_PARTIAL) {
-        return lasting_harm(row->median);
+        return row->doubt.effect ? lasting_harm(row, true) : phrase_known_harm(row);
     }
     if (row->effect == STUDY_NONE) {
         return phrase_of("has no measurable effect on callers or agents");
@@ -238,6 +281,10 @@ static struct phrase marked(struct phrase cell, const char *nothing, bool guesse
 static struct phrase users_out(const struct study_row *row, enum site_kind kind)
 {
     const int64_t *of = &row->median[figures_like(FIGURE_PHONES_HIT, kind)];
+    if (kind == SITE_PHONES && of[FIGURE_PHONES_STRANDED] > 0 && of[FIGURE_PHONES_SRST] > 0) {
+        return phrase_of("%s out, %s SRST", phrase_number(of[FIGURE_PHONES_STRANDED]).text,
+                         phrase_number(of[FIGURE_PHONES_SRST]).text);
+    }
     if (of[FIGURE_PHONES_STRANDED] > 0) {
         return phrase_of("%s stay out", phrase_number(of[FIGURE_PHONES_STRANDED]).text);
     }
@@ -328,9 +375,11 @@ const char *phrase_no_findings(const struct study *s)
         }
     }
 
-    if (study_worst(s, NULL) != NULL) {
-        return "In the single losses that are modelled, only the devices and agents in the "
-               "affected place stay down.";
+    STUDY_EACH (row, s) {
+        if (study_is_listed(row) && study_known_harm(row) > 0) {
+            return "In the single losses that are modelled, only the devices and agents in the "
+                   "affected place stay down.";
+        }
     }
     return "The site recovers by itself from every single loss that is modelled.";
 }

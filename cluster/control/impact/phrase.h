@@ -37,6 +37,10 @@ const char *phrase_noun(enum site_kind kind);
 struct phrase phrase_calls(const struct study_row *row, enum figure figure);
 /* What follows "The loss of sub1": "stops all routing until the repair". */
 struct phrase phrase_harm(const struct study_row *row);
+/* For a loss that leaves something down: the part of that which is certain, and the part that
+ * depends on a guess. The loss must have that part. */
+struct phrase phrase_known_harm(const struct study_row *row);
+struct phrase phrase_open_harm(const struct study_row *row);
 /* "1,000 for 99 s", "500 stay out"; "-". In this and the next, a guessed figure ends in "?". */
 struct phrase phrase_out(const struct study_row *row, enum site_kind kind);
 /* "106 s", "stops", "part 16 s"; "-" */

@@ -55,7 +55,7 @@ static void add_stake(struct question *q, const char *condition, const char *oth
         MEANWHILE(q, "%s", otherwise);
     } else {
         MEANWHILE(q, "If %s, the loss of %s %s.", condition, q->row->loss.title,
-                  phrase_harm(q->row).text);
+                  phrase_open_harm(q->row).text);
     }
 }
 
@@ -203,19 +203,28 @@ static bool is_open(const struct study *s, enum guess guess)
     }
 }
 
+/* Phones that stay out anyway, or with their place, are no reason to ask. */
+static bool is_at_stake(const struct study_row *row, enum guess guess)
+{
+    if (study_routing_of(row).ms == FIGURES_NEVER) {
+        return true;
+    }
+    if (row->doubt.phones_known) {
+        return guess == GUESS_AGENTS;
+    }
+    return row->loss.kind != LOSS_PLACE || row->effect == STUDY_OUTAGE;
+}
+
 static const struct study_row *worst_under(const struct study *s, enum guess guess)
 {
     const struct study_row *worst = NULL;
     int64_t most = 0;
     STUDY_EACH (row, s) {
         const bool depends = row->doubt.open && row->doubt.guess == guess;
-
-        /* The phones that a lost place takes along stay out wherever the PGs stand. */
-        const bool at_stake = row->loss.kind != LOSS_PLACE || row->effect == STUDY_OUTAGE ||
-                              study_routing_of(row).ms == FIGURES_NEVER;
-        if (study_is_listed(row) && depends && at_stake && study_harm(row) > most) {
+        const int64_t harm = study_harm(row) - study_known_harm(row);
+        if (study_is_listed(row) && depends && is_at_stake(row, guess) && harm > most) {
             worst = row;
-            most = study_harm(row);
+            most = harm;
         }
     }
     return worst;

@@ -1,6 +1,7 @@
 #include "cluster/control/impact/redesign.h"
 
 #include "cluster/control/impact/loss.h"
+#include "cluster/control/impact/phrase.h"
 #include "cluster/control/site/topology_text.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/text.h"
@@ -8,9 +9,12 @@
 #include "node/base/guess.h"
 #include "node/base/ingress.h"
 #include "node/base/members.h"
+#include "node/base/minmax.h"
 #include "node/base/name.h"
+#include "node/base/plural.h"
 
-#define EXCHANGES_MAX 3 /* for one node; more would amount to a new design */
+#define EXCHANGES_MAX 3  /* for one node; more would amount to a new design */
+#define STEM_MAX      50 /* bytes of a name before its number */
 #define DESCRIBE(r, ...)                                                          \
     (text_add((r)->text, sizeof(r)->text, "%s", (r)->text[0] != '\0' ? " " : ""), \
      text_add((r)->text, sizeof(r)->text, __VA_ARGS__))
@@ -134,6 +138,76 @@ void redesign_move(struct redesign *r, struct proc_id server)
     DESCRIBE(r, "Move %s to %s.", p->name, p->place);
 }
 
+static bool has_link(const struct topology *t, const char *name)
+{
+    for (uint32_t i = 0; i < t->links_n; i++) {
+        if (name_is_same_host(t->links[i].name, name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Adds a link like this one with a number after its name, if the file can hold another. */
+static void add_link(struct redesign *r, struct topology_link like)
+{
+    struct topology *t = r->site;
+    if (t->links_n == WAN_LINKS_MAX) {
+        return;
+    }
+
+    int stem = (int)strnlen(like.name, STEM_MAX);
+    while (((unsigned char)like.name[stem] & 0xc0) == 0x80) {
+        stem--; /* not in the middle of a character */
+    }
+
+    struct topology_link link = like;
+    uint32_t n = 2;
+    do {
+        snprintf(link.name, sizeof link.name, "%.*s-%u", min(stem, STEM_MAX), like.name, n++);
+    } while (has_link(t, link.name));
+
+    directory_add_link(t, link);
+    r->links_n++;
+    r->first_link = t->links_n - r->links_n;
+}
+
+/* A branch that reaches the backup only through the place of `home` would lose both at once. */
+static void link_branches(struct redesign *r, uint32_t group, struct proc_id home,
+                          struct proc_id backup)
+{
+    struct topology *t = r->site;
+    const char *name = topology_proc_of(t, backup)->place;
+    if (t->links_n == 0 || name[0] == '\0' || t->places_n == PLACES_MAX) {
+        return;
+    }
+
+    bool uses_group[PLACES_MAX + 1] = {0};
+    struct device_info device;
+    for (struct device_id id = {1}; topology_device_place(t, id, &device); id.v++) {
+        if (device.group == group) {
+            uses_group[directory_find_place(t, topology_place(t, &device))] = true;
+        }
+    }
+
+    const uint16_t hub = links_place_of(t, home);
+    const uint16_t second = directory_place(t, name);
+    for (uint16_t place = 1; place <= t->places_n; place++) {
+        const struct topology_link *spoke = links_between(t, place, hub);
+        if (uses_group[place] && spoke != NULL && !links_is_centre(t, place) &&
+            links_between(t, place, second) == NULL) {
+            struct topology_link link = {.ends = {place, second}, .carries = spoke->carries};
+            memcpy(link.name, t->places[place - 1].name, sizeof link.name);
+            add_link(r, link);
+        }
+    }
+
+    if (r->links_n > 0) {
+        DESCRIBE(r, "Give %u %s a link to the place of %s.", r->links_n,
+                 plural_of(r->links_n, "branch", "branches"), topology_name(t, backup));
+    }
+}
+
 static uint32_t cost_of_backup(const struct topology *t, uint32_t group, struct proc_id home,
                                struct proc_id node)
 {
@@ -183,6 +257,9 @@ void redesign_backup(struct redesign *r, uint32_t group, bool apart)
 
     if (apart && proc_set_has(design_place(t, home), best)) {
         redesign_move(r, best);
+    }
+    if (apart && proc_id_some(best)) {
+        link_branches(r, group, home, best);
     }
 }
 
@@ -334,32 +411,52 @@ void redesign_second_cvp(struct redesign *r)
     DESCRIBE(r, "Add a CVP server, %s, behind %s.", g->cvp[1], g->name);
 }
 
-static bool has_link(const struct topology *t, const char *name)
-{
-    for (uint32_t i = 0; i < t->links_n; i++) {
-        if (name_is_same_host(t->links[i].name, name)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 void redesign_second_link(struct redesign *r, uint32_t link)
 {
+    add_link(r, r->site->links[link]);
+    if (r->links_n > 0) {
+        DESCRIBE(r, "Add a link, %s, that shares no cable or device with it.",
+                 r->site->links[r->first_link].name);
+    }
+}
+
+/* The loss that lacks the most channels; any loss if none does. */
+static struct loss tightest_loss(const struct topology *t)
+{
+    const struct loss_list all = loss_list(t, LOSS_BY_POWER);
+    struct loss tightest = all.at[0];
+    for (uint32_t i = 1; i < all.n; i++) {
+        if (loss_channels_of(&all.at[i], t).lacking > loss_channels_of(&tightest, t).lacking) {
+            tightest = all.at[i];
+        }
+    }
+    free(all.at);
+    return tightest;
+}
+
+void redesign_channels(struct redesign *r)
+{
     struct topology *t = r->site;
-    if (t->links_n == WAN_LINKS_MAX) {
-        return;
-    }
+    while (r->enlarged_n < REDESIGN_ENLARGED_MAX) {
+        const struct loss loss = tightest_loss(t);
+        const int64_t lacking = loss_channels_of(&loss, t).lacking;
 
-    const struct topology_link first = t->links[link];
-    struct topology_link second = first;
-    for (uint32_t n = 2; has_link(t, second.name); n++) {
-        snprintf(second.name, sizeof second.name, "%.50s-%u", first.name, n);
-    }
+        struct topology_gateway *largest = NULL;
+        for (struct topology_gateway *g = t->gateways; g < t->gateways + t->gateways_n; g++) {
+            const bool fits = !loss_closes(&loss, g) && g->channels + lacking <= CHANNELS_MAX;
+            if (fits && (largest == NULL || g->channels > largest->channels)) {
+                largest = g;
+            }
+        }
+        if (lacking == 0 || largest == NULL) {
+            return;
+        }
 
-    directory_add_link(t, second);
-    r->link = t->links_n;
-    DESCRIBE(r, "Add a link, %s, that shares no cable or device with it.", second.name);
+        largest->channels += (uint32_t)lacking;
+        r->enlarged[r->enlarged_n++] = (uint32_t)(largest - t->gateways);
+        DESCRIBE(r, "Give %s at least %s.", largest->name,
+                 phrase_count(largest->channels, "channel").text);
+    }
 }
 
 void redesign_gateway(struct redesign *r)
@@ -581,6 +678,29 @@ void redesign_capacity(struct redesign *r, struct proc_id node, uint32_t phones)
     DESCRIBE(r, "Give %s a larger server.", topology_name(r->site, node));
 }
 
+static void write_gateways(FILE *f, const struct redesign *r)
+{
+    if (r->gateway != NULL || r->enlarged_n > 0) {
+        fputs("gateways:\n", f);
+    }
+    if (r->gateway != NULL) {
+        topology_text_gateway(f, r->site, r->gateway);
+    }
+    for (uint32_t i = 0; i < r->enlarged_n; i++) {
+        topology_text_gateway(f, r->site, &r->site->gateways[r->enlarged[i]]);
+    }
+}
+
+static void write_links(FILE *f, const struct redesign *r)
+{
+    if (r->links_n > 0) {
+        fputs("links:\n", f);
+    }
+    for (uint32_t i = 0; i < r->links_n; i++) {
+        topology_text_link(f, r->site, &r->site->links[r->first_link + i]);
+    }
+}
+
 char *redesign_lines(const struct redesign *r)
 {
     static const char *const lists[] = {[PROC_NODE] = "nodes:\n",
@@ -611,14 +731,8 @@ char *redesign_lines(const struct redesign *r)
         }
     }
 
-    if (r->gateway != NULL) {
-        fputs("gateways:\n", f);
-        topology_text_gateway(f, t, r->gateway);
-    }
-    if (r->link != 0) {
-        fputs("links:\n", f);
-        topology_text_link(f, t, &t->links[r->link - 1]);
-    }
+    write_gateways(f, r);
+    write_links(f, r);
     if (r->login) {
         fputs("policies:\n  login: auto\n", f);
     }

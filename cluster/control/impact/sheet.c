@@ -266,7 +266,7 @@ static void write_rest(FILE *f, const struct fold_list *folds, uint32_t first)
     uint32_t open = 0;
     uint32_t all = 0;
     for (uint32_t i = first; i < folds->n; i++) {
-        if (folds->at[i].worst.doubt.open) {
+        if (folds->at[i].worst.doubt.effect) {
             open += folds->at[i].n;
         } else {
             counts[folds->at[i].worst.effect] += folds->at[i].n;

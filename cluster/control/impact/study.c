@@ -98,14 +98,15 @@ uint32_t study_moved(const struct figures *run)
     return phones;
 }
 
-static enum study_effect effect_of(const struct loss *loss, const struct figures *run)
+static enum study_effect effect_of(const struct study_row *row, const struct figures *run)
 {
+    const struct loss *loss = &row->loss;
     const int64_t *of = run->of;
     if (of[FIGURE_ROUTING_GAP] == FIGURES_NEVER || run->no_phone) {
         return STUDY_OUTAGE;
     }
     if (sum_of_kinds(of, FIGURE_PHONES_STRANDED) + of[FIGURE_PHONES_SRST] > loss->rerouted ||
-        of[FIGURE_GATEWAYS_UNROUTED] > 0) {
+        of[FIGURE_GATEWAYS_UNROUTED] > 0 || row->channels.lacking > 0) {
         return STUDY_PARTIAL;
     }
 
@@ -124,9 +125,9 @@ static const struct figures *median_run(const struct study_row *row, enum figure
         for (const struct figures *other = row->runs; other < row->runs + row->seeds; other++) {
             const bool less = other->of[figure] < run->of[figure] ||
                               (other->of[figure] == run->of[figure] && other < run);
-            before += less && effect_of(&row->loss, other) == row->effect;
+            before += less && effect_of(row, other) == row->effect;
         }
-        if (before == row->seeds_worst / 2 && effect_of(&row->loss, run) == row->effect) {
+        if (before == row->seeds_worst / 2 && effect_of(row, run) == row->effect) {
             return run;
         }
     }
@@ -143,12 +144,18 @@ uint32_t study_whole_runs(const struct study_row *row)
 void study_add_run(const struct study *s, struct study_row *row, const struct figures *run)
 {
     const struct topology *t = &s->site;
-    const enum study_effect effect = effect_of(&row->loss, run);
     if (study_whole_runs(row) == 0) {
         *row = (struct study_row){.loss = row->loss, .runs = row->runs};
     }
     row->runs = memory_append(row->runs, &row->seeds, run, 1, sizeof *run);
 
+    row->calls_guessed = study_calls_are_guessed(s);
+    row->channels = loss_channels_of(&row->loss, t);
+    if (row->calls_guessed || guess_has(t->guessed, GUESS_CHANNELS)) {
+        row->channels.lacking = 0;
+    }
+
+    const enum study_effect effect = effect_of(row, run);
     if (effect > row->effect) {
         row->effect = effect;
         row->seeds_worst = 1;
@@ -164,7 +171,7 @@ void study_add_run(const struct study *s, struct study_row *row, const struct fi
     }
 
     row->doubt = doubt_of(t, &row->loss, row->median);
-    row->calls_guessed = study_calls_are_guessed(s);
+    row->no_gateway = t->gateways_n > 0 && row->median[FIGURE_GATEWAYS_STRANDED] == t->gateways_n;
 }
 
 static const enum figure leading[] = {FIGURE_ROUTING_GAP, FIGURE_PHONES_MAX, FIGURE_AGENTS_MAX};
@@ -254,19 +261,6 @@ bool study_spreads(const struct study_row *row)
            of[FIGURE_AGENTS_STRANDED] > row->loss.agents;
 }
 
-const struct study_row *study_worst(const struct study *s, const struct study_row *except_or_null)
-{
-    const struct study_row *worst = NULL;
-    int64_t most = 0;
-    STUDY_EACH (row, s) {
-        if (study_is_fact(row) && row != except_or_null && study_harm(row) > most) {
-            worst = row;
-            most = study_harm(row);
-        }
-    }
-    return worst;
-}
-
 const struct study_row *study_only_centre(const struct study *s)
 {
     STUDY_EACH (row, s) {
@@ -282,27 +276,39 @@ const struct study_row *study_listed(const struct study *s, const struct study_r
     return row->loss.alias ? study_find(s, row->loss.same_as) : row;
 }
 
+/* A phone in SRST counts half. */
+static int64_t srst_harm(const struct study_row *row)
+{
+    return (row->median[FIGURE_PHONES_SRST] + 1) / 2;
+}
+
 int64_t study_harm(const struct study_row *row)
 {
-    /* A phone in SRST counts half. */
     int64_t harm = sum_of_kinds(row->median, FIGURE_PHONES_STRANDED) - row->loss.rerouted +
-                   row->median[FIGURE_GATEWAYS_UNROUTED] +
-                   (row->median[FIGURE_PHONES_SRST] + 1) / 2;
+                   row->median[FIGURE_GATEWAYS_UNROUTED] + srst_harm(row) + row->channels.lacking;
     if (row->effect == STUDY_OUTAGE) {
         harm += 2 * DEVICES_MAX; /* an outage ranks above any partial outage */
     }
     return harm;
 }
 
+int64_t study_known_harm(const struct study_row *row)
+{
+    if (row->doubt.phones_known) {
+        return row->median[FIGURE_PHONES_STRANDED] + srst_harm(row);
+    }
+    return row->doubt.open ? 0 : study_harm(row);
+}
+
 struct study_routing study_routing_of(const struct study_row *row)
 {
     const int64_t *of = row->median;
     const int64_t gap = figures_felt(of[FIGURE_ROUTING_GAP]);
-    if (gap == FIGURES_NEVER) {
-        return (struct study_routing){false, gap};
+    if (gap == FIGURES_NEVER || row->no_gateway) {
+        return (struct study_routing){false, FIGURES_NEVER};
     }
     if (of[FIGURE_NUMBERS_STRANDED] + of[FIGURE_GATEWAYS_STRANDED] > row->loss.rerouted ||
-        of[FIGURE_GATEWAYS_UNROUTED] > 0) {
+        of[FIGURE_GATEWAYS_UNROUTED] > 0 || row->channels.lacking > 0) {
         return (struct study_routing){true, FIGURES_NEVER};
     }
 

@@ -28,6 +28,8 @@ struct study_row {
     const struct figures *typical; /* the run with the median routing gap */
     int64_t median[FIGURE_COUNT];
     int64_t min[FIGURE_COUNT], max[FIGURE_COUNT]; /* of all seeds */
+    struct loss_channels channels; /* none are lacking while they or the traffic are guessed */
+    bool no_gateway;               /* the site has gateways, and all stay out */
     struct doubt doubt;
     bool calls_guessed; /* its counts of calls are not those of the site */
 };
@@ -80,8 +82,6 @@ bool study_is_listed(const struct study_row *row);
 bool study_spreads(const struct study_row *row);
 /* Whether it is listed, and depends on no guess. */
 bool study_is_fact(const struct study_row *row);
-/* The fact that leaves the most down, apart from one; NULL: none leaves anything down. */
-const struct study_row *study_worst(const struct study *s, const struct study_row *except_or_null);
 /* The loss of the place that is known to have all nodes; NULL: there is none. */
 const struct study_row *study_only_centre(const struct study *s);
 /* The row that is listed for this loss: itself, or the other end of its link. */
@@ -93,7 +93,9 @@ bool study_is_stable(const struct study_row *row);
 int64_t study_spread_ms(const struct study_row *row);
 /* How much stays out of service, to compare losses by; 0: nothing. */
 int64_t study_harm(const struct study_row *row);
-/* For how long new calls fail: all of them, or with `part` those of some numbers or gateways. */
+/* The part of that which depends on no guess. */
+int64_t study_known_harm(const struct study_row *row);
+/* For how long new calls fail: all of them, or with `part` only some. */
 struct study_routing {
     bool part;
     int64_t ms; /* 0: none fail; FIGURES_NEVER: until the repair */

@@ -456,7 +456,6 @@ TEST_WITH(test_topology_rows__gateways_may_be_trunks_and_share_cvp_servers, set_
     assert_string_equal(topology.gateways[0].cvp[1], "two");
     assert_int_equal(ingress_closed_by(&topology, "one"), 0);
     assert_int_equal(ingress_closed_by(&topology, "two"), 1);
-    assert_int_equal(ingress_channels_without(&topology, "two"), 48);
 }
 
 TEST_WITH(test_topology_rows__a_cvp_server_has_a_name_and_a_place_of_its_own, set_up, NULL)

@@ -188,7 +188,7 @@ TEST(test_links__one_branch_stands_for_its_twins_and_takes_their_names)
     assert_false(loss_links_rename(find("link:shop1-West"), &t, "link:shop9-East"));
     assert_true(loss_links_rename(find("link:shop1-East"), &t, "link:shop9-East"));
     assert_true(loss_links_rename(find("wan:shop1"), &t, "wan:shop9"));
-    assert_string_equal(find("wan:shop9")->title, "the link to shop9 (one of 80 equal branches)");
+    assert_string_equal(find("wan:shop9")->title, "both links to shop9 (one of 80 equal branches)");
 }
 
 TEST(test_links__twins_without_a_fleet_of_their_own_keep_their_links)
