@@ -24,12 +24,12 @@ figures() { holds ".losses[0].figures | map_values(.max) | $1"; }
 sheet() { tr -d '\n' <"$(jq -r .page "$json")" | sed 's/.*<main>//; s/<div class=appendix>.*//'; }
 
 @test "on random sites, words match figures, losses stay within reach, and remedies help" {
-    python3 -B tests/impact/properties.py 1..8
+    python3 -B tests/impact/properties.py 1..9
 }
 
 # bats test_tags=long
 @test "the same holds for many more sites, and with Cisco's timers" {
-    python3 -B tests/impact/properties.py 9..60
+    python3 -B tests/impact/properties.py 10..60
     python3 -B tests/impact/properties.py 61..66 --profile srnd
 }
 

@@ -90,6 +90,7 @@ closed() { [ "$("$REHOME" events --kind gateway_open | grep -c "device=$1\$")" =
     impact "$site"
     holds '.findings | map([.kind, .loss]) == [["one_cvp", "cvp:cvp1"], ["one_gateway", "gateway:cube1"]]'
     holds 'all(.findings[]; .after | test("affects only calls in progress"))'
+    run -1 grep -F "survives the loss of any" "$(jq -r .page "$json")"
 
     impact "$(jq -r .mended "$json")" --loss gateway:cube1
     holds '.losses[0] | .effect == "recovers" and any(.account[]; .text | test("sends new calls to 1 other gateway"))'

@@ -63,7 +63,7 @@ finds() {
 @test "branches: only the planted flaw is found" {
     finds branches group_without_backup "'Shops' has no"
     holds '.questions[0] | .guess == "place" and .loss == null'
-    [[ "$(sheet)" == *"everything in East leaves 6 phones out of service until the repair."*"only basic calls"* ]]
+    [[ "$(sheet)" == *"everything in West leaves 6 phones out of service and 4 phones in SRST until the repair."*"only basic calls"* ]]
 }
 
 # bats test_tags=computes

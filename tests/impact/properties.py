@@ -181,10 +181,13 @@ def lasting(loss: Row) -> tuple[bool, float]:
 
 
 def check_remedy(finding: Row, before: Row, after: Row) -> Iterator[str]:
-    if lasting(after) >= lasting(before):
+    # A new gateway helps if the loss takes no more than before.
+    spared = finding["change"].startswith("Add a gateway") and lasting(after) == lasting(before) and after["effect"] != "outage"
+    if lasting(after) >= lasting(before) and not spared:
         yield f"'{finding['change']}' does not help: {after['summary']}"
 
-    result = finding["after"].partition("the same loss ")[2].removesuffix(".").removesuffix(", if the guesses are right")
+    result = re.split("the same loss(?:, which still)? ", finding["after"])[1].removesuffix(".")
+    result = result.removesuffix(", if the guesses are right")
     if not result.startswith("no longer") and not after["summary"].endswith(f" {result}."):
         yield f"'{finding['after']}', but the mended site says: {after['summary']}"
 

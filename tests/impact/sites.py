@@ -67,7 +67,7 @@ def draw(seed: int) -> Row:
     talk, wrapup = rand.randint(2, 5), rand.choice([1, 6])
     load = rand.choice([0.3, 0.7, 2.0])
 
-    site = {
+    site: Row = {
         "name": f"site{seed}",
         **servers(rand, subscribers, centres),
         "fleets": [{"name": "floor", "host": 41}],

@@ -103,7 +103,8 @@ static void say_survival(struct headline *h, uint64_t critical)
     bool survives = critical != design_servers(t);
     int64_t longest = 0;
     STUDY_EACH (row, h->study) {
-        if (row->loss.kind == LOSS_SERVER && (row->loss.procs & critical) == 0) {
+        const bool server = row->loss.kind == LOSS_SERVER || row->loss.kind == LOSS_CVP;
+        if (server && (row->loss.procs & critical) == 0) {
             survives = survives && row->effect <= STUDY_RECOVERS;
             longest = max(longest, study_longest_ms(row));
         }
@@ -176,14 +177,15 @@ char *headline_of(const struct impact_site *site)
     if (h.worst != NULL) {
         say(&h, "The loss of %s %s.", h.worst->loss.title, phrase_known_harm(h.worst).text);
     }
-    say_finding(&h);
 
-    /* The only data centre does not lead, but must not be crowded out. */
-    if (h.sentences == 0) {
+    const bool flawed = site->findings.n > 0 && !site->findings.at[0].row->loss.several;
+    const bool servers_lead = h.worst == NULL && !flawed;
+    if (servers_lead) {
         say_servers(&h);
-        say_centre(&h);
-    } else {
-        say_centre(&h);
+    }
+    say_finding(&h);
+    say_centre(&h);
+    if (!servers_lead) {
         say_servers(&h);
     }
     fputs("</p>", h.f);

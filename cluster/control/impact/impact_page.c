@@ -46,10 +46,10 @@ static void write_lines(FILE *f, char *text)
 
 static void write_head(FILE *f, const struct impact *i, const char *answer)
 {
-    static const char *const meanings[STUDY_EFFECTS] = {
-        "the figures show no harm", "harm, but nothing stays down", "a part stays down",
-        "all routing or all phones stay down"};
     const struct study *s = i->site.study;
+    const char *const meanings[STUDY_EFFECTS] = {
+        "the figures show no harm", "harm, but nothing stays down", "a part stays down",
+        design_routes(&s->site) ? "all routing or all phones stay down" : "all phones stay down"};
     uint32_t counts[STUDY_EFFECTS] = {0};
     uint32_t all = 0;
     uint32_t open = 0;

@@ -352,9 +352,11 @@ struct phrase phrase_size(const struct study *s)
     const uint32_t known = members_count(design_servers(t)) - guessed;
     const char *agent = guess_has(t->guessed, GUESS_AGENTS) ? "guessed agent" : "agent";
 
-    const struct phrase size = phrase_of("%s, %s, %s", phrase_count(t->phones_n, "phone").text,
-                                         phrase_count(topology_agents_total(t), agent).text,
-                                         phrase_count(known, "server").text);
+    struct phrase size = phrase_count(t->phones_n, "phone");
+    if (topology_agents_total(t) > 0) {
+        size = phrase_of("%s, %s", size.text, phrase_count(topology_agents_total(t), agent).text);
+    }
+    size = phrase_of("%s, %s", size.text, phrase_count(known, "server").text);
     return guessed > 0 ? joined(size, phrase_count(guessed, "guessed one")) : size;
 }
 
