@@ -25,5 +25,6 @@ rehome_library(figures FLOOR 4
 rehome_test(clients USES figures)
 rehome_test(tradeoff USES figures check good_run)
 rehome_test(exercised USES figures check good_run)
+rehome_test(replication USES figures)
 rehome_test(site_state USES figures)
 rehome_test(effects USES figures check good_run)

@@ -8,6 +8,7 @@
 
 #define GRAIN_US   1000
 #define FIRST_ROOM 64
+#define RECENT     (REPLICATION_SAMPLES_MAX / 4) /* samples that stay fine, for the live page */
 
 int64_t replication_lag(const struct site_state *s, struct proc_id node)
 {
@@ -53,36 +54,47 @@ static void merge(struct replication_sample *into, const struct replication_samp
 }
 
 /* An event that comes late counts in the newest sample, which keeps the samples in order. */
-static void append(struct replication *r, struct replication_sample sample)
+static void append(struct replication *r, struct replication_sample sample, int64_t grain_us)
 {
-    if (r->n > 0 && sample.at_us / r->grain_us <= r->samples[r->n - 1].at_us / r->grain_us) {
+    if (r->n > 0 && sample.at_us / grain_us <= r->samples[r->n - 1].at_us / grain_us) {
         merge(&r->samples[r->n - 1], &sample);
     } else {
         r->samples[r->n++] = sample;
     }
 }
 
-static void make_room(struct replication *r)
+/* Merge old samples until half of the room is free. */
+static void coarsen(struct replication *r)
 {
-    while (r->n == REPLICATION_SAMPLES_MAX) {
-        r->grain_us *= 2;
+    for (;; r->grain_us *= 2) {
+        const size_t n = r->n;
         r->n = 0;
-        for (size_t i = 0; i < REPLICATION_SAMPLES_MAX; i++) {
-            append(r, r->samples[i]);
+        for (size_t i = 0; i < n; i++) {
+            append(r, r->samples[i], i + RECENT < n ? r->grain_us : GRAIN_US);
+        }
+
+        if (r->n <= REPLICATION_SAMPLES_MAX / 2) {
+            return;
         }
     }
+}
 
+static void make_room(struct replication *r)
+{
+    if (r->n == REPLICATION_SAMPLES_MAX) {
+        coarsen(r);
+    }
     if (r->n == r->room) {
         r->room = max(2 * r->room, (size_t)FIRST_ROOM);
         r->samples = memory_more(r->samples, r->room, sizeof r->samples[0]);
     }
 }
 
-bool replication_take(struct replication *r, const struct site_state *s, const struct event *e)
+void replication_take(struct replication *r, const struct site_state *s, const struct event *e)
 {
     if (e->kind != EVENT_RAFT_COMMITS && e->kind != EVENT_RAFT_LOG &&
         e->kind != EVENT_RAFT_FOLLOWER && e->kind != EVENT_RAFT_MEMBERS) {
-        return false;
+        return;
     }
 
     struct replication_sample sample = {.at_us = e->at.us, .commits = site_procs_commits(e)};
@@ -98,11 +110,10 @@ bool replication_take(struct replication *r, const struct site_state *s, const s
 
     if (sample.commits == 0 && r->n > 0 &&
         memcmp(sample.last, r->samples[r->n - 1].last, sizeof sample.last) == 0) {
-        return false;
+        return;
     }
     make_room(r);
-    append(r, sample);
-    return true;
+    append(r, sample, GRAIN_US);
 }
 
 /* The index of the first sample at or after a moment. */

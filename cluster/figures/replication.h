@@ -38,8 +38,8 @@ int64_t replication_lag(const struct site_state *s, struct proc_id node);
 void replication_init(struct replication *r);
 /* All zero is fine. */
 void replication_deinit(struct replication *r);
-/* Call it after the site has taken each event. Returns whether the samples changed. */
-bool replication_take(struct replication *r, const struct site_state *s, const struct event *e);
+/* Call it after the site has taken each event. */
+void replication_take(struct replication *r, const struct site_state *s, const struct event *e);
 /* Forget what happened after a moment. */
 void replication_rewind(struct replication *r, int64_t at_us);
 

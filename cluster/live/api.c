@@ -167,6 +167,17 @@ static void answer_frame(const struct call *c)
     }
 }
 
+static void answer_replication(const struct call *c)
+{
+    const struct playback *p = c->playback;
+    int64_t from_us = p->config.from_us, until_us = p->end_us;
+    if (read_number(c, http_query(c->request, "from_us"), &from_us) &&
+        read_number(c, http_query(c->request, "until_us"), &until_us)) {
+        http_json(c->request, 200,
+                  timeline_replication(p->timeline, p->config.topology, from_us, until_us));
+    }
+}
+
 static void answer_timeline(const struct call *c)
 {
     int64_t from_us = c->playback->config.from_us, until_us = c->playback->end_us;
@@ -375,6 +386,7 @@ static const struct api_route {
     {"GET", "/api/v1/site", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_site, NULL, NULL},
     {"GET", "/api/v1/frame", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_frame, NULL, NULL},
     {"GET", "/api/v1/course", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_timeline, NULL, NULL},
+    {"GET", "/api/v1/replication", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_replication, NULL, NULL},
     {"GET", "/api/v1/messages", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_messages, NULL, NULL},
     {"GET", "/api/v1/stop", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_stop, NULL, NULL},
     {"GET", "/api/v1/sim", ACCESS_READ, OF_NOTHING, answer_sim, NULL, NULL},

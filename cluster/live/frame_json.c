@@ -5,6 +5,7 @@
 #include "cluster/page/wiring.h"
 #include "cluster/recording/cluster_status.h"
 #include "cluster/recording/json_text.h"
+#include "cluster/recording/run_settings.h"
 #include "node/base/directory.h"
 #include "node/base/memory.h"
 #include "node/base/proc_set.h"
@@ -115,6 +116,7 @@ json_t *frame_json_run(const struct playback *t)
 {
     char text[RUNFILE_META_LEN];
     json_t *site = site_of(t->config.topology);
+    json_object_set_new(site, "settings", run_settings_of(t->config.topology));
 
     runfile_meta(t->config.file, RUNFILE_META_REHEARSED, text);
     json_object_set_new(site, "rehearsed_us", json_integer(strtoll(text, NULL, 10)));

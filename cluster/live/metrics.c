@@ -1,5 +1,6 @@
 #include "cluster/live/metrics.h"
 
+#include "cluster/figures/replication.h"
 #include "node/base/minmax.h"
 
 #include <string.h>
@@ -45,6 +46,38 @@ static bool of_process(const struct site_state *s, struct proc_id id, int64_t at
     return true;
 }
 
+static void write_commit_latency(FILE *f, const struct site_commits *c)
+{
+    static const char name[] = "rehome_raft_commit_latency_seconds";
+    fprintf(f, "# HELP %s From the leader's append of an entry to its commit.\n", name);
+    fprintf(f, "# TYPE %s histogram\n", name);
+
+    for (unsigned i = 0; i < SITE_COMMIT_BUCKETS; i++) {
+        fprintf(f, "%s_bucket{le=\"%g\"} %.15g\n", name, (SITE_COMMIT_FIRST_US << i) / 1e6,
+                (double)c->within[i]);
+    }
+    fprintf(f, "%s_bucket{le=\"+Inf\"} %.15g\n", name, (double)c->n);
+    fprintf(f, "%s_sum %.15g\n", name, (double)c->sum_us / 1e6);
+    fprintf(f, "%s_count %.15g\n", name, (double)c->n);
+}
+
+/* A node whose lag is unknown has no sample. */
+static void write_lag(FILE *f, const struct site_state *s)
+{
+    const struct metric m = {
+        .name = "raft_lag_entries",
+        .help = "Committed entries that the node has not confirmed to be on its disk."};
+    write_head(f, &m);
+
+    PROC_SET_EACH (id, design_kind(s->topology, PROC_NODE)) {
+        const int64_t lag = replication_lag(s, id);
+        if (lag != REPLICATION_UNKNOWN) {
+            fprintf(f, "rehome_%s{process=\"%s\"} %.15g\n", m.name, topology_name(s->topology, id),
+                    (double)lag);
+        }
+    }
+}
+
 void metrics_write(FILE *f, const struct site_state *s, int64_t at_us)
 {
     const struct topology *t = s->topology;
@@ -72,6 +105,9 @@ void metrics_write(FILE *f, const struct site_state *s, int64_t at_us)
         write_head(f, &whole[i]);
         fprintf(f, "rehome_%s %.15g\n", whole[i].name, whole[i].value);
     }
+
+    write_commit_latency(f, &s->commits);
+    write_lag(f, s);
 
     struct metric m;
     for (size_t nth = 0; of_process(s, (struct proc_id){1}, at_us, nth, &m); nth++) {

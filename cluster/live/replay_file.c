@@ -191,6 +191,9 @@ enum err replay_file_add(FILE *out, const struct replay_file *r)
     json_t *index = json_pack("{s:I, s:I, s:i, s:o, s:o, s:O}", "from_us", (json_int_t)r->from_us,
                               "until_us", (json_int_t)r->until_us, "messages_us", MESSAGES_US,
                               "site", frame_json_run(t), "course", timeline, "verdict", r->verdict);
+    json_object_set_new(
+        index, "replication",
+        timeline_replication(t->timeline, t->config.topology, r->from_us, r->until_us));
 
     const enum err err = write_frames(out, r, index);
     write_part(out, r->name, "index", 0, index);

@@ -1,5 +1,6 @@
 #include "cluster/live/timeline.h"
 
+#include "cluster/figures/replication.h"
 #include "cluster/live/frame_json.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -22,11 +23,13 @@ struct timeline {
     size_t forgotten;
     size_t moments_n, moments_cap, faults_n;
     uint64_t version;
+    struct replication replication;
 };
 
 struct timeline *timeline_new(void)
 {
     struct timeline *c = memory_new(1, sizeof *c);
+    replication_init(&c->replication);
     return c;
 }
 
@@ -34,6 +37,7 @@ void timeline_free(struct timeline **timeline)
 {
     free((*timeline)->moments);
     free((*timeline)->faults);
+    replication_deinit(&(*timeline)->replication);
     free(*timeline);
     *timeline = NULL;
 }
@@ -98,6 +102,7 @@ void timeline_note(struct timeline *c, const struct site_state *s, const struct 
         note_fault(c, &s->last_fault);
     }
     note_moment(c, s, e->at.us);
+    replication_take(&c->replication, s, e);
 }
 
 void timeline_rewind(struct timeline *c, const struct site_state *s, int64_t at_us)
@@ -116,6 +121,7 @@ void timeline_rewind(struct timeline *c, const struct site_state *s, int64_t at_
         c->moments_n--;
     }
     note_moment(c, s, at_us);
+    replication_rewind(&c->replication, at_us);
     c->version++;
 }
 
@@ -209,4 +215,40 @@ json_t *timeline_json(const struct timeline *c, const struct topology *t, int64_
     }
 
     return json_pack("{s:o, s:o}", "moments", moments, "faults", faults);
+}
+
+static json_t *slice_json(const struct topology *t, const struct replication_sample *s)
+{
+    json_t *lag = json_array();
+    PROC_SET_EACH (id, design_kind(t, PROC_NODE)) {
+        const bool known = s->peak[id.v] != REPLICATION_UNKNOWN;
+        json_array_append_new(lag, known ? json_integer(s->peak[id.v]) : json_null());
+    }
+
+    return json_pack("{s:I, s:I, s:I, s:I, s:o}", "at_us", (json_int_t)s->at_us, "commits",
+                     (json_int_t)s->commits, "mean_us",
+                     (json_int_t)max(replication_mean_us(s), INT64_C(0)), "longest_us",
+                     (json_int_t)s->longest_us, "lag", lag);
+}
+
+json_t *timeline_replication(const struct timeline *c, const struct topology *t, int64_t from_us,
+                             int64_t until_us)
+{
+    /* Slices lie on a fixed grid, so that a chart does not flicker while its span moves. */
+    int64_t step_us = 1000;
+    while (step_us < (until_us - from_us) / TIMELINE_SLICES) {
+        step_us *= 2;
+    }
+
+    json_t *slices = json_array();
+    struct replication_sample last = {0};
+    for (int64_t at_us = from_us - from_us % step_us; at_us <= until_us; at_us += step_us) {
+        const struct replication_sample s =
+            replication_slice(&c->replication, max(at_us, from_us), at_us + step_us);
+        if (at_us <= from_us || s.commits > 0 || memcmp(s.peak, last.peak, sizeof s.peak) != 0) {
+            json_array_append_new(slices, slice_json(t, &s));
+        }
+        last = s;
+    }
+    return json_pack("{s:I, s:o}", "step_us", (json_int_t)step_us, "slices", slices);
 }

@@ -1,5 +1,6 @@
 /* timeline: what the time bar shows of a whole run: the faults, the status of each process, and how
- * many phones each node served. It stores only changes, so it does not grow in a steady cluster. */
+ * many phones each node served. It stores only changes of those, and a bounded series of commit
+ * latency and lag. */
 #ifndef CLUSTER_LIVE_TIMELINE_H
 #define CLUSTER_LIVE_TIMELINE_H
 
@@ -24,5 +25,9 @@ uint64_t timeline_version(const struct timeline *c);
 /* All faults, and the moments within from_us..until_us, divided into that many slices. */
 json_t *timeline_json(const struct timeline *c, const struct topology *t, int64_t from_us,
                       int64_t until_us, int64_t slices);
+/* Commit latency and lag in about TIMELINE_SLICES slices, without those in which nothing happened.
+ * They do not count for the version. */
+json_t *timeline_replication(const struct timeline *c, const struct topology *t, int64_t from_us,
+                             int64_t until_us);
 
 #endif

@@ -39,11 +39,13 @@ rehome_library(page FLOOR 6
         report_ending.c report_faults.c report_sip.c
         report_clients.c
         report_programs.c
+        report_replication.c
         wiring.c
         ${fragments_source}
         ${glossary_source}
         ${style_source}
     USES base proto check figures recording
     PACKAGES jansson)
+target_link_libraries(rehome_page PUBLIC m)
 
 rehome_test(report USES page good_files)

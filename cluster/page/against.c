@@ -1,12 +1,16 @@
 #include "cluster/page/against.h"
 
+#include "cluster/figures/fault_words.h"
 #include "cluster/page/page.h"
 #include "cluster/page/page_style.h"
 #include "cluster/page/plot.h"
+#include "cluster/page/report_replication.h"
+#include "cluster/recording/run_settings.h"
 #include "cluster/recording/summary.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #define CURVE_HEIGHT    110
 #define CLOSE_UP_MIN_US INT64_C(200000)
@@ -25,6 +29,79 @@ static void write_summary(FILE *f, const struct judged *j, const char *name, int
     page_text(f, name);
     fprintf(f, " <span class=\"pill %s\">%s</span></h2>", verdict, verdict);
     page_printf(f, "%s: %s", j->site, summary_of(j, summary));
+    fputs("</section>", f);
+}
+
+/* Write a row if the values differ. `*rows` counts them, and the first begins the table. */
+static void setting_row(FILE *f, uint32_t *rows, const char *name, const char *a, const char *b)
+{
+    if (strcmp(a, b) == 0) {
+        return;
+    }
+    if ((*rows)++ == 0) {
+        page_fragment(f, "against-settings");
+    }
+
+    fprintf(f, "<tr><td>%s<td>", name);
+    page_text(f, a);
+    fputs("<td>", f);
+    page_text(f, b);
+    fputs("</tr>", f);
+}
+
+static const char *text_at(const json_t *settings, size_t i, const char *key)
+{
+    return json_string_value(json_object_get(json_array_get(settings, i), key));
+}
+
+static const char *first_fault(const struct judged *j, char ret[FAULT_WORDS_LEN])
+{
+    const struct effects *all = &j->figures.effects;
+    if (all->n == 0) {
+        return "none";
+    }
+
+    char target[FAULT_WORDS_TARGET_LEN];
+    snprintf(ret, FAULT_WORDS_LEN, "%.200s: %s",
+             fault_words_target(j->run.history.topology, all->at[0].fault.parts, target),
+             all->at[0].fault.detail);
+    return ret;
+}
+
+static const char *processes_of(const struct judged *j)
+{
+    return j->run.history.exact ? "simulated" : "real";
+}
+
+static const char *delay_of(const struct judged *j, const char *key)
+{
+    const char *text = json_string_value(json_object_get(j->steps, key));
+    return text != NULL && text[0] != '\0' ? text : "none";
+}
+
+static void settings(FILE *f, const struct judged *a, const struct judged *b)
+{
+    char a_fault[FAULT_WORDS_LEN], b_fault[FAULT_WORDS_LEN];
+    uint32_t rows = 0;
+    fputs("<section><h2>Settings that differ</h2>", f);
+    setting_row(f, &rows, "scenario", a->scenario, b->scenario);
+    setting_row(f, &rows, "first fault", first_fault(a, a_fault), first_fault(b, b_fault));
+    setting_row(f, &rows, "processes", processes_of(a), processes_of(b));
+    setting_row(f, &rows, "link_latency", delay_of(a, "link_latency"), delay_of(b, "link_latency"));
+    setting_row(f, &rows, "link_jitter", delay_of(a, "link_jitter"), delay_of(b, "link_jitter"));
+
+    json_t *x = run_settings_of(a->run.history.topology);
+    json_t *y = run_settings_of(b->run.history.topology);
+    for (size_t i = 0; i < json_array_size(x); i++) {
+        setting_row(f, &rows, text_at(x, i, "name"), text_at(x, i, "value"),
+                    text_at(y, i, "value"));
+    }
+    json_decref(x);
+    json_decref(y);
+
+    fputs(rows > 0 ? "</tbody></table></div>"
+                   : "<p>The sites have the same timers, policies, traffic and size.</p>",
+          f);
     fputs("</section>", f);
 }
 
@@ -161,8 +238,11 @@ void against_write(FILE *f, const struct judged *const runs[2], const char *cons
         whole = max(whole, length);
     }
 
+    settings(f, runs[0], runs[1]);
     overlay(f, runs, "The failover", 2 * steady);
     figures(f, runs[0], runs[1]);
     overlay(f, runs, "To the end", whole);
+    report_replication_write(f, runs[0], "Replication in A");
+    report_replication_write(f, runs[1], "Replication in B");
     fputs("</main></body></html>\n", f);
 }

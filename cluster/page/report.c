@@ -8,6 +8,7 @@
 #include "cluster/page/report_ending.h"
 #include "cluster/page/report_faults.h"
 #include "cluster/page/report_programs.h"
+#include "cluster/page/report_replication.h"
 #include "cluster/page/report_sip.h"
 #include "cluster/recording/line.h"
 #include "node/base/minmax.h"
@@ -507,6 +508,7 @@ enum err report_write(const struct judged *j, const char *path)
 
     cards(f, j);
     tradeoff(f, j);
+    report_replication_write(f, j, "Replication");
     report_clients_write(f, j);
     report_programs_write(f, j);
     if (chaos || j->figures.effects.ordered_n > 1) {

@@ -28,6 +28,7 @@ rehome_library(recording FLOOR 5
         run_details.c
         run_events.c
         run_figures.c
+        run_settings.c
         run_tables.c
         runfile.c
         save.c

@@ -173,7 +173,7 @@ static void take_event(struct run_figures *f, const struct event *e)
     clients_take(&f->clients, &f->effects.state, e);
     exercised_take(&f->exercised, &f->effects.state, e);
     tradeoff_take(&f->counter, e);
-    (void)replication_take(&f->replication, &f->effects.state, e);
+    replication_take(&f->replication, &f->effects.state, e);
 
     if (f->effects.state.changed_n > 0 || f->effects.state.control != control) {
         add_sample(f, e->at.us);
@@ -215,13 +215,13 @@ void run_figures_take_leg(struct run_figures *f, const struct history_leg *leg)
 static struct replication_sum sum_replication(const struct run_figures *f)
 {
     const struct effects *all = &f->effects;
-    if (all->n == 0) {
+    if (all->ordered_n == 0) {
         return replication_sum(&f->replication, f->rehearsed_us, INT64_MAX);
     }
 
     int64_t from_us = INT64_MAX;
     int64_t until_us = INT64_MIN;
-    for (size_t i = 0; i < all->n; i++) {
+    for (size_t i = 0; i < all->ordered_n; i++) {
         from_us = min(from_us, all->at[i].fault.from_us);
         until_us = max(until_us, all->at[i].fault.until_us);
     }

@@ -137,6 +137,9 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     kill -KILL "$(cut -d ' ' -f 1 "$REHOME_HOME/clusters/small/proc/sub1/pid")"
     eventually 15 has 'rehome_process_up{process="sub1"} 0'
     eventually 15 has 'rehome_pg_active{process="pgb"} 1'
+    lags() { answers 200 metrics && grep '^rehome_raft_lag_entries{process="sub1"} [1-9]' "$body"; }
+    eventually 15 lags
+    grep '^rehome_raft_commit_latency_seconds_bucket{le="8.192"} [1-9]' "$body"
     [ -z "$(comm -23 <(grep -o 'rehome_[a-z_]*' deploy/grafana/rehome.json | sort -u) <(grep -o '^rehome_[a-z_]*' "$body" | sort -u))" ]
     eventually 10 answers 200 healthz
 }

@@ -39,6 +39,11 @@ leader() { "$REHOME" raft --json | jq -r .leader; }
     [[ "$output" == *" register at sub1: "* ]]
 }
 
+@test "every node tells how much of the log it has stored" {
+    stored() { [ "$("$REHOME" raft --json | jq 'all(.nodes[]; .stored > 1 and .stored == .applied)')" = true ]; }
+    eventually 10 stored
+}
+
 # conforms: 17
 @test "all nodes have the same log" {
     "$REHOME" config set note.greeting=hello --quiet

@@ -293,6 +293,9 @@ async function windThroughFigure8(tools) {
   await sees("All servers are up");
   await press("End");
   await sees("Figure 8, 10 of 10.");
+  await page.getByRole("link", { name: "Replication" }).click();
+  await sees(/^S\d: at most [1-9]/);
+  await sees("a dot at the mean");
   await page.getByRole("link", { name: "Verdict" }).first().click();
   await sees(/^\d+ of \d+ checks passed/);
   await page.getByText("All checks").click();

@@ -428,7 +428,11 @@ int classroom_open(const struct workdir *workdir, const char *topology, const ch
                             .scenario = scenario,
                             .lessons = course_list()};
     *ret = c;
-    return open_session(c, topology, scenario, 0);
+    TRY(open_session(c, topology, scenario, 0));
+
+    struct scenario_sim_options aloud = c->session->options;
+    aloud.quiet = false;
+    return scenario_sim_warn(&aloud);
 }
 
 struct simulator *classroom_simulator(struct classroom *c)

@@ -86,8 +86,10 @@ static void nodes(const struct watch_screen *p, struct frame *f)
         } else if (sp->state == CLUSTER_STATUS_UP) {
             frame_put(f, leads ? FRAME_GOOD : FRAME_PLAIN, "%-11s",
                       raft_role_text((enum raft_role)sp->node.raft));
-            frame_put(f, FRAME_PLAIN, " %5llu %7llu", (unsigned long long)sp->node.term,
-                      (unsigned long long)sp->node.commit);
+            frame_put(f, FRAME_PLAIN, " %5llu", (unsigned long long)sp->node.term);
+            if (!p->cluster_status.no_indexes) {
+                frame_put(f, FRAME_PLAIN, " %7llu", (unsigned long long)sp->node.commit);
+            }
         }
 
         frame_tab(f, BAR_AT);

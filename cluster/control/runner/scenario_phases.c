@@ -257,12 +257,16 @@ static json_t *skipped_json(const struct scenario_step_state *st)
 json_t *scenario_phases_json(const struct scenario_phases *p, json_t *at_most_or_null)
 {
     const struct scenario_step_state *st = &p->state;
-    return json_pack(
+    json_t *steps = json_pack(
         "{s:b, s:O*, s:b, s:o*, s:b, s:b, s:O, s:o*, s:O*, s:o*}", "safety_first", 1, "claim",
         claim_of(st), "is_lesson", st->scenario->lesson > 0, "skipped", skipped_json(st),
         "unjudged", (int)p->unjudged, "leftover", (int)p->leftover, "missed", p->failed, "lesson",
         scenario_phases_lesson(p), "at_most", at_most_or_null, "left_out",
         st->played != NULL ? json_integer(st->scenario->faults_count - st->played_n) : NULL);
+
+    json_object_set_new(steps, "link_latency", json_text_of(st->scenario->link_latency));
+    json_object_set_new(steps, "link_jitter", json_text_of(st->scenario->link_jitter));
+    return steps;
 }
 
 int scenario_phases_keep(const struct scenario_phases *p, const char *run_folder)

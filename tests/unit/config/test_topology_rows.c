@@ -304,6 +304,25 @@ TEST_WITH(test_topology_rows__the_timers_of_the_site_apply_to_srnd_alone, set_up
     expect_error("srnd_timers: {phone_keepalive: 0s}\n", "", "is not a duration from 1s");
 }
 
+TEST_WITH(test_topology_rows__leases_and_bounds_grow_with_the_election_timeout, set_up, NULL)
+{
+    const struct topology_timers *t = &topology.timers;
+    assert_int_equal(load("", "", &other), ERR_OK);
+    assert_int_equal(load("raft: {election_timeout: 1500ms}\n", "", &topology), ERR_OK);
+
+    assert_int_equal(duration_to_ms(t->raft_spread), 1500);
+    assert_int_equal(duration_to_ms(t->raft_heartbeat), 30);
+    assert_int_equal(duration_to_ms(t->lease_grant), 4000);
+    assert_int_equal(duration_to_ms(t->node_down_after), 6000);
+    assert_int_equal(t->home_bound.us - other.timers.home_bound.us, 16 * 1350000);
+    assert_int_equal(t->live_bound.us - other.timers.live_bound.us, 16 * 1350000);
+
+    assert_int_equal(load("raft: {election_timeout: 20ms}\n", "", &topology), ERR_OK);
+    assert_int_equal(duration_to_ms(t->raft_heartbeat), 4);
+    assert_int_equal(t->lease_grant.us, other.timers.lease_grant.us);
+    assert_int_equal(t->live_bound.us, other.timers.live_bound.us);
+}
+
 TEST_WITH(test_topology_rows__every_timer_can_be_set_within_its_limits, set_up, NULL)
 {
     change.profile = "srnd";

@@ -1,11 +1,11 @@
 // A run over time: the phones per node, one lane per process, and the faults as bands over both.
-import { scaleLinear, scaleUtc } from "d3-scale";
+import { scaleLinear } from "d3-scale";
 import { area, curveStepAfter } from "d3-shape";
 import { useMemo } from "preact/hooks";
 import { type Playback, SECOND } from "./playback";
 import { route } from "./route";
 import type { FrameProps, Moment, Site, Timeline } from "./types";
-import { clock, colourOf, toneOf } from "./words";
+import { clock, colourOf, ticksOf, toneOf } from "./words";
 
 const WIDTH = 1000;
 /** More processes get thin lanes, whose names are in their tooltips. */
@@ -110,10 +110,7 @@ export function Chart({ site, frame, playback, lanes, window: [from, until], see
   );
   const at = playback.at.value ?? frame.at_us;
   const left = (us: number) => ({ left: `${(100 * (us - from)) / (until - from)}%` });
-  const offset = frame.wall_us - frame.at_us;
-  const ticks = scaleUtc([(from + offset) / 1000, (until + offset) / 1000], [0, 1]).ticks(
-    innerWidth > 700 && !route.value.other ? 7 : 2,
-  );
+  const ticks = ticksOf(frame, from, until, innerWidth > 700 && !route.value.other ? 11 : 3);
   const drag = (e: PointerEvent & { currentTarget: HTMLElement }) => {
     const box = e.currentTarget.getBoundingClientRect();
     if (e.type === "pointerdown") e.currentTarget.setPointerCapture(e.pointerId);
@@ -158,8 +155,8 @@ export function Chart({ site, frame, playback, lanes, window: [from, until], see
         {at >= from && at <= until && <div class="cursor" style={left(at)} />}
         <div class="ticks">
           {ticks.map((tick) => (
-            <time key={+tick} style={left(+tick * 1000 - offset)}>
-              {clock(frame, +tick * 1000 - offset, until - from < 6 * SECOND ? 1 : 0)}
+            <time key={tick.us} style={left(tick.us)}>
+              {tick.text}
             </time>
           ))}
         </div>

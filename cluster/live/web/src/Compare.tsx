@@ -18,7 +18,7 @@ const TIMES = {
 /** A run without a fault counts from its beginning. */
 const originOf = (playback: Playback) => playback.fault.value?.from_us ?? playback.head.value?.begin_us ?? 0;
 
-function Side({ playback, lead, run }: { playback: Playback; lead: Playback; run?: Run }) {
+function Side({ playback, lead, rival, run }: { playback: Playback; lead: Playback; rival: Playback; run?: Run }) {
   const [site, frame] = [playback.site.value, playback.frame.value];
   if (!site || !frame) return <section>{playback.trouble.value}</section>;
   const shift = originOf(playback) - originOf(lead);
@@ -29,6 +29,8 @@ function Side({ playback, lead, run }: { playback: Playback; lead: Playback; run
     const ms = run?.timings?.[key];
     return typeof ms === "number" ? `${name} ${duration(ms * 1000)}` : [];
   });
+  const theirs = rival.site.value?.settings ?? site.settings;
+  const own = site.settings.filter((setting, i) => setting.value !== theirs[i]?.value);
   return (
     <section>
       <h2>
@@ -39,6 +41,11 @@ function Side({ playback, lead, run }: { playback: Playback; lead: Playback; run
         </small>
       </h2>
       <p class="soft">{[dateOf(playback.run ?? ""), ...times].join(" · ")}</p>
+      {own.length > 0 && (
+        <p class="differs">
+          <b>Differs in</b> {own.map(({ name, value }) => `${name}: ${value}`).join(" · ")}
+        </p>
+      )}
       <Chart
         site={site}
         frame={frame}
@@ -70,7 +77,13 @@ export function Compare({ playback, other }: { playback: Playback; other: string
   return (
     <div class="halves even">
       {[playback, second].map((one, i) => (
-        <Side key={i} playback={one} lead={playback} run={runs?.find((r) => r.run === one.run)} />
+        <Side
+          key={i}
+          playback={one}
+          lead={playback}
+          rival={i === 0 ? second : playback}
+          run={runs?.find((r) => r.run === one.run)}
+        />
       ))}
     </div>
   );

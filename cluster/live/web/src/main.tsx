@@ -12,6 +12,7 @@ import { lessonKey, type Place, placeOf, toggleFullScreen } from "./lesson/guide
 import lessonStyle from "./lesson/lesson.css";
 import { Stage } from "./lesson/Stage";
 import { type Playback, usePlayback } from "./playback";
+import { Replication } from "./Replication";
 import { dateOf, Runs } from "./Runs";
 import { Raft } from "./raft/Raft";
 import raftStyle from "./raft/raft.css";
@@ -23,7 +24,14 @@ import type { Session } from "./types";
 import { Judged } from "./Verdict";
 import { count } from "./words";
 
-const VIEWS = { cluster: "Cluster", raft: "Raft", runs: "Runs", calls: "Calls", verdict: "Verdict" };
+const VIEWS = {
+  cluster: "Cluster",
+  raft: "Raft",
+  runs: "Runs",
+  calls: "Calls",
+  verdict: "Verdict",
+  replication: "Replication",
+};
 const showHelp = () => document.querySelector("dialog")?.showModal();
 
 function hasView(view: string, playback: Playback | null): boolean {
@@ -87,7 +95,7 @@ function Help({ onStage }: { onStage: boolean }) {
     ? STAGE_KEYS
     : [
         ["Page Down, Page Up", "Next and Back in a lesson"],
-        ["1 to 5", "the views"],
+        ["1 to 6", "the views"],
         ["Tab, Enter", "choose a server or a button"],
         ["Esc", "close"],
         ...Object.values(TIME_KEYS),
@@ -147,7 +155,7 @@ function Shown({ playback, view }: { playback: Playback | null; view: string }) 
     ),
     [playback],
   );
-  const View = { raft: Raft, calls: Calls, verdict: Judged }[view] ?? Cluster;
+  const View = { raft: Raft, calls: Calls, verdict: Judged, replication: Replication }[view] ?? Cluster;
   return (
     <>
       {place && !other && view !== "runs" && <Bar {...place} />}

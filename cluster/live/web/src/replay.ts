@@ -1,6 +1,6 @@
 // A replay file: answers the page's requests from the parts that `rehome report --replay` or
 // `--lessons` has put into the document. The frames are the server's; this only unpacks them.
-import type { Frame, Message, Part, Session, Site, Stop, Timeline, Verdict } from "./types";
+import type { Frame, Message, Part, Replicated, Session, Site, Stop, Timeline, Verdict } from "./types";
 
 interface Index {
   run?: string;
@@ -13,6 +13,7 @@ interface Index {
   messages_us: number;
   site: Site;
   course: Timeline;
+  replication: Replicated;
   verdict: Verdict;
 }
 
@@ -142,6 +143,7 @@ export async function replayed(path: string, values: object): Promise<unknown> {
   switch (path) {
     case "site":
     case "course":
+    case "replication":
     case "verdict":
       return index[path];
     case "frame":

@@ -100,8 +100,10 @@ export interface Site {
   profile: string;
   agents: number;
   rehearsed_us: number;
-  /** The shortest; a node draws a timeout of up to twice this. */
+  /** The shortest; a node adds a random time. */
   election_timeout_us: number;
+  /** Every site has the same names, in the same order. */
+  settings: { name: string; value: string }[];
   lesson?: Lesson;
   /** The nodes come first. */
   processes: Member[];
@@ -305,6 +307,19 @@ export interface Moment {
 export interface Timeline {
   moments: Moment[];
   faults: Fault[];
+}
+
+export interface Slice {
+  at_us: number;
+  commits: number;
+  mean_us: number;
+  longest_us: number;
+  /** The largest of each node, which holds until the next slice. */
+  lag: (number | null)[];
+}
+
+export interface Replicated {
+  slices: Slice[];
 }
 
 export interface Run {

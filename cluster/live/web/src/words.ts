@@ -18,6 +18,21 @@ export function clock(frame: Frame, at_us: number, digits = 0): string {
     .slice(11, digits ? 20 + digits : 19);
 }
 
+const TICK_SECONDS = [0.1, 0.2, 0.5, 1, 2, 5, 15, 30, 60, 120, 300, 900, 1800, 3600, 10800, 21600, 43200];
+const DAY_US = 86400e6;
+
+/** At most `most` round times of day within a span, for an axis. */
+export function ticksOf(frame: Frame, from: number, until: number, most: number) {
+  const least = (until - from) / most;
+  const step = TICK_SECONDS.map((s) => s * 1e6).find((us) => us > least) ?? Math.ceil(least / DAY_US) * DAY_US;
+  const offset = frame.wall_us - frame.at_us;
+
+  const ticks = [];
+  for (let us = Math.ceil((from + offset) / step) * step - offset; us <= until; us += step)
+    ticks.push({ us, text: clock(frame, us, step < 1e6 ? 1 : 0) });
+  return ticks;
+}
+
 export const isGone = (standing: string) => ["down", "hung", "unreachable"].includes(standing);
 
 /** The CSS class that colours the status of a process. */

@@ -1,0 +1,12 @@
+/* report_replication: the charts of commit latency and of each follower's lag. */
+#ifndef CLUSTER_PAGE_REPORT_REPLICATION_H
+#define CLUSTER_PAGE_REPORT_REPLICATION_H
+
+#include "cluster/recording/judged.h"
+
+#include <stdio.h>
+
+/* Write the section. Of a run that recorded neither, it says so. */
+void report_replication_write(FILE *f, const struct judged *judged, const char *title);
+
+#endif
