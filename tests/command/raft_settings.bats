@@ -84,6 +84,14 @@ holds() { [ "$(jq "$1" "${2:-/dev/stdin}")" = true ]; }
     done
 }
 
+@test "supplied scenarios pass with a long election timeout" {
+    cp "$BATS_TEST_DIRNAME/../../deploy/topologies/small.yaml" site.yaml
+    echo "raft: {election_timeout: 3s, fast_failover: false}" >>site.yaml
+    for scenario in subscriber-fails leader-replaced; do
+        "$REHOME" sim --scenario "$scenario" --topology ./site.yaml --seeds 1..3 --json | holds '.seeds == 3 and .failed == []'
+    done
+}
+
 @test "five nodes vote, unless the site allows another number" {
     for voters in "" 3 7; do
         site 8 "${voters:+voters: $voters}"

@@ -6,6 +6,7 @@
 #include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
+#include "node/base/raft_timers.h"
 
 #include <string.h>
 
@@ -338,7 +339,7 @@ static void count_records(const struct history *h, const struct history_outage *
     /* Compare talk time, not duration: the duration includes time in the queue before this leg. */
     bool talked = leg->answer_us != 0 && leg->answer_us < fault->from;
     int64_t until_fault = talked ? fault->from - leg->answer_us : 0;
-    int64_t soon = TOLERANCE_CUT_RECORD_US +
+    int64_t soon = TOLERANCE_CUT_RECORD_US + raft_timers_slack(&h->topology->timers).us +
                    TOLERANCE_CUT_RECORD_HEARTBEATS * h->topology->timers.private_heartbeat.us;
     bool in_time = row != NULL && row->at_us <= fault->from + soon;
     bool so_far =

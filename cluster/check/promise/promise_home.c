@@ -3,6 +3,7 @@
 
 #include "cluster/check/history/tolerance.h"
 #include "node/base/minmax.h"
+#include "node/base/raft_timers.h"
 
 #define MS 1000
 
@@ -101,7 +102,8 @@ void promise_home_gateways(const struct history *h, struct check_result *ret)
 
     /* A silent CallManager is detected only by missed keepalives, which takes the usual bound. */
     if (fault == NULL || (!history_silences(fault) && fault->fault != FAULT_POWER)) {
-        bound = min(bound, TOLERANCE_GATEWAY_FAILOVER_US);
+        bound =
+            min(bound, TOLERANCE_GATEWAY_FAILOVER_US + raft_timers_slack(&h->topology->timers).us);
     }
     judge_moved(h, ret, DEVICE_KIND_GATEWAY, "gateways", bound);
 }

@@ -156,6 +156,13 @@ void promise_raft_member(const struct history *h, struct check_result *ret)
     const char *name = topology_name(h->topology, fault->proc);
     const struct event *left =
         history_next(h, EVENT_SERVICE_STOP, fault->proc, history_from(h, fault->from));
+
+    /* The leader tells a spare once in `lease_renew`. A node that is replaced sooner hears it after
+     * its restart. */
+    while (left != NULL && left->reason != REASON_NOT_MEMBER && left->at.us < fault->until) {
+        left = history_next(h, EVENT_SERVICE_STOP, fault->proc, (size_t)(left - h->events) + 1);
+    }
+
     const enum membership is = members_of(history_members(h, h->end_us), fault->proc);
     if (left == NULL || left->reason != REASON_NOT_MEMBER) {
         check_report(ret, check_pass_if(ret, false), "%s never heard that it was removed", name);

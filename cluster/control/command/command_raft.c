@@ -79,7 +79,7 @@ static void raft_table(const struct view *s)
 
         char hash[RAFT_SHOW_HASH_LEN];
         const char *text = raft_show_hash(&s->cluster_status, p, hash);
-        table_cell(table, "%s", text != NULL && p->state == CLUSTER_STATUS_UP ? text : "-");
+        table_cell(table, "%.12s", text != NULL && up ? text : "-");
     }
     table_end(&table);
 }

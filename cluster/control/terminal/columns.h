@@ -36,7 +36,7 @@
     X(COUNTED, "COUNTED~", "what the figures of a row count")                                      \
     X(HASH, "HASH",                                                                                \
       "of the registry at the applied index; the same on all replicas at the same "                \
-      "index")                                                                                     \
+      "index. The table has its first 12 digits")                                                  \
     X(INDEX, "INDEX>", "the place of an entry in the log of Raft")                                 \
     X(KIND, "KIND",                                                                                \
       "of a device: phone, gateway or route_point; of a log entry: commands, barrier "             \

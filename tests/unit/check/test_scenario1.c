@@ -1,3 +1,4 @@
+#include "node/base/raft_timers.h"
 #include "tests/unit/check/spoil.h"
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
@@ -16,6 +17,23 @@ TEST(test_scenario1__a_slow_gateway_is_caught)
     good_run_make();
     spoil_a_slow_gateway();
     good_run_caught("S1-GATEWAYS");
+}
+
+TEST(test_scenario1__longer_elections_excuse_only_the_time_that_they_can_take)
+{
+    for (int in_time = 0; in_time < 2; in_time++) {
+        const struct duration election = duration_ms(in_time ? 300 : 200);
+        const enum verdict expected = in_time ? VERDICT_PASS : VERDICT_FAIL;
+        good_run_make();
+        spoil_a_slow_gateway();
+        spoil_a_record_that_comes_late();
+        raft_timers_set(&good_topology.timers, election, election);
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("S1-GATEWAYS")->verdict, expected);
+        assert_int_equal(good_run_judged("S1-TCD-AT-FAULT")->verdict, expected);
+        history_free(&good);
+    }
 }
 
 /* A power cut closes no connection, so a gateway must miss its keepalives first. */
