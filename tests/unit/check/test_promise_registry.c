@@ -321,3 +321,20 @@ TEST(test_promise_registry__a_return_without_a_leader_is_caught)
     without_quorum();
     good_run_caught("S8-RETURN");
 }
+
+TEST(test_promise_registry__a_replaced_node_must_hear_of_its_removal_if_only_after_its_restart)
+{
+    for (int hears = 0; hears < 2; hears++) {
+        good_run_begin("leader-replaced");
+        good_run_fault(EVENT_FAULT, GOOD_SUB1, "replace", GOOD_FAULT);
+        logs(EVENT_SERVICE_STOP, GOOD_SUB1, GOOD_FAULT + 100 * GOOD_MS, "callmanager", REASON_NONE);
+        logs(EVENT_SERVICE_STOP, GOOD_SUB1, GOOD_FAULT + 900 * GOOD_MS, "callmanager",
+             hears ? REASON_NOT_MEMBER : REASON_NONE);
+        good_run_fault(EVENT_HEAL, GOOD_SUB1, "replace", GOOD_RETURN);
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("S22-MEMBER")->verdict,
+                         hears ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
+}
