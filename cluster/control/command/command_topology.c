@@ -36,7 +36,7 @@ static struct topology_import import;
 /* `t_or_null` is NULL after an error. */
 static void print_json(const char *path, const struct topology *t_or_null)
 {
-    json_t *warnings = t_or_null != NULL ? topology_notes_json(t_or_null) : json_array();
+    json_t *warnings = t_or_null != NULL ? topology_notes_json(t_or_null, true) : json_array();
     table_json(json_pack("{s:i, s:o, s:b, s:o}", "schema", 1, "file", json_text_of(path), "ok",
                          t_or_null != NULL, "warnings", warnings));
 }
@@ -185,7 +185,7 @@ static void print_result(enum action action, const char *path, const char *folde
     printf(action == ACTION_NEW ? "wrote %s" : "%s is fine", path);
     printf(": %u processes, %u devices, %u agents, profile %s\n", t->procs_n, topology_devices(t),
            topology_agents_total(t), t->timers.profile);
-    topology_notes_print(t, stderr);
+    topology_notes_print(t, true, stderr);
     if (action == ACTION_NEW) {
         print_next(path);
     }

@@ -239,7 +239,7 @@ static void print_json(const struct result *r)
         json_pack("{s:i, s:o, s:b, s:o, s:O, s:o}", "schema", 1, "file",
                   json_text_of(r->files.at[IMPORT_FILE_TOPOLOGY].path), "ok", true, "devices_file",
                   json_text_of(r->files.at[IMPORT_FILE_DEVICES].path), "assumptions", r->assumed,
-                  "warnings", topology_notes_json(&r->topology));
+                  "warnings", topology_notes_json(&r->topology, false));
     for (size_t i = 0; i < COUNTS; i++) {
         json_object_set_new(json, r->counts[i].key, json_integer(r->counts[i].n));
     }
@@ -323,7 +323,7 @@ static void print_text(const struct result *r)
     if (r->express) {
         fputs("warning: " IMPORT_EXPRESS "\n", stderr);
     }
-    topology_notes_print(&r->topology, stderr);
+    topology_notes_print(&r->topology, false, stderr);
 
     char command[ADVICE_MAX] = "rehome impact";
     if (advice_add(command, sizeof command, r->files.at[IMPORT_FILE_TOPOLOGY].path)) {

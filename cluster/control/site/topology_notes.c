@@ -211,12 +211,14 @@ static void note_overload(const struct notes *notes, const struct topology *t)
     note_few_channels(notes, t);
 }
 
-static void note_all(const struct notes *notes, const struct topology *t)
+static void note_all(const struct notes *notes, const struct topology *t, bool settings)
 {
     note_idle_agents(notes, t);
     note_missing_vru_pg(notes, t);
     note_overload(notes, t);
-    note_settings(notes, t);
+    if (settings) {
+        note_settings(notes, t);
+    }
 }
 
 void topology_notes_settings(const struct topology *t, FILE *f)
@@ -224,17 +226,17 @@ void topology_notes_settings(const struct topology *t, FILE *f)
     note_settings(&(struct notes){.file = f}, t);
 }
 
-void topology_notes_print(const struct topology *t, FILE *f)
+void topology_notes_print(const struct topology *t, bool settings, FILE *f)
 {
-    note_all(&(struct notes){.file = f}, t);
+    note_all(&(struct notes){.file = f}, t, settings);
 }
 
-json_t *topology_notes_json(const struct topology *t)
+json_t *topology_notes_json(const struct topology *t, bool settings)
 {
     const struct notes notes = {.array = json_array()};
     memory_need(notes.array != NULL);
 
-    note_all(&notes, t);
+    note_all(&notes, t, settings);
     return notes.array;
 }
 
