@@ -12,7 +12,7 @@ static void send_to(void *context, enum link link, struct proc_id peer, const st
 {
     struct sim_probe *l = context;
     ASSERT(link == LINK_OPERATOR);
-    l->config.ask(l->config.context, peer, msg);
+    sim_proc_ask(l->config.procs[peer.v], msg);
 }
 
 /* Nothing to do: every living node counts as connected. */
@@ -44,7 +44,7 @@ static void update_links(struct sim_probe *l)
     for (uint16_t v = 1; v <= l->config.topology->procs_n; v++) {
         const struct proc_id node = {v};
         if (l->config.topology->procs[v - 1].kind == PROC_NODE &&
-            l->config.alive(l->config.context, node) != l->probe.nodes[v].up) {
+            sim_proc_alive(l->config.procs[node.v]) != l->probe.nodes[v].up) {
             probe_link(&l->probe, node, !l->probe.nodes[v].up);
         }
     }
@@ -86,7 +86,7 @@ static struct instant now_of(const struct sim_probe *l)
 static void update_workload_links(struct sim_probe *l)
 {
     PROC_SET_EACH (node, design_kind(l->config.topology, PROC_NODE)) {
-        const bool alive = l->config.alive(l->config.context, node);
+        const bool alive = sim_proc_alive(l->config.procs[node.v]);
         if (alive != l->workload.nodes[node.v].up) {
             workload_link(&l->workload, node, alive);
         }

@@ -6,15 +6,15 @@
 #define CLUSTER_SIM_SIM_PROBE_H
 
 #include "cluster/sim/sim_heap.h"
+#include "cluster/sim/sim_proc.h"
 #include "node/process/probe.h"
 #include "node/process/workload.h"
 
 struct sim_probe_config {
     const struct topology *topology; /* borrowed, like `heap` */
     struct sim_heap *heap;
+    struct sim_proc *const *procs; /* borrowed; by proc.v */
     void *context;
-    bool (*alive)(void *context, struct proc_id node);
-    void (*ask)(void *context, struct proc_id node, const struct msg *msg);
     void (*trace)(void *context, const struct event *event);
 };
 

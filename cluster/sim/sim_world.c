@@ -125,18 +125,6 @@ static void trace_guest(struct sim_world *w, struct event *e)
     sim_history_event(&w->shared.history, e);
 }
 
-static bool probe_node_alive(void *context, struct proc_id node)
-{
-    const struct sim_world *w = context;
-    return sim_proc_alive(w->procs[node.v]);
-}
-
-static void probe_ask_node(void *context, struct proc_id node, const struct msg *msg)
-{
-    struct sim_world *w = context;
-    sim_proc_ask(w->procs[node.v], msg);
-}
-
 static void probe_trace_event(void *context, const struct event *event)
 {
     struct event e = *event;
@@ -204,8 +192,7 @@ struct sim_world *sim_world_new(const struct sim_world_config *config)
     sim_probe_init(&w->probe, &(struct sim_probe_config){.topology = config->topology,
                                                          .heap = &g->heap,
                                                          .context = w,
-                                                         .alive = probe_node_alive,
-                                                         .ask = probe_ask_node,
+                                                         .procs = w->procs,
                                                          .trace = probe_trace_event});
 
     for (uint16_t v = 1; v <= config->topology->procs_n; v++) {
