@@ -258,10 +258,12 @@ static void read_row(sqlite3_stmt *s, const struct columns *c, struct history_ro
     int64_t leg = number(s, c->LegNumber >= 0 ? c->LegNumber : c->Leg);
     row->segment = (uint32_t)number(s, c->Segment);
     row->key = tcd_key(number(s, c->ICRCallKey), leg, row->segment);
+
     row->skew_us = number(s, c->SkewUs);
     if (__builtin_sub_overflow(row_time(s, c), row->skew_us, &row->at_us)) {
         row->at_us = 0; /* matches no leg */
     }
+
     row->pair = (uint32_t)number(s, c->PeripheralID);
     row->day = (uint32_t)number(s, c->RouterCallKeyDay);
     row->router_key = (uint32_t)number(s, c->RouterCallKey);

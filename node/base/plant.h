@@ -60,7 +60,7 @@
  * its report. */
 #define PLANT_PUBLISHED_MAP(X)                                                                 \
     /* https://github.com/RedisLabs/redisraft/issues/18 */                                     \
-    X(EARLY_READ, "early-read", "REG-3", "a new leader answers reads before its barrier")      \
+    X(EARLY_READ, "early-read", "STATE-SIM", "a new leader answers reads before its barrier")  \
     /* https://github.com/etcd-io/etcd/issues/741 */                                           \
     X(LEADER_READ, "leader-read", "STATE-SIM", "a leader answers reads without a majority")    \
     /* https://github.com/hashicorp/consul/pull/4535 */                                        \
@@ -74,11 +74,11 @@
     /* https://github.com/etcd-io/etcd/issues/6700 */                                          \
     X(WALL_LEASE, "wall-lease", "STATE-SIM", "a step of the wall clock moves the lease's end") \
     /* https://github.com/etcd-io/etcd/issues/15247 */                                         \
-    X(STALE_REVOKE, "stale-revoke", "REG-1", "a paused leader declares living nodes dead")     \
+    X(STALE_REVOKE, "stale-revoke", "STATE-SIM", "a paused leader declares living nodes dead") \
     /* https://github.com/wenweihu86/raft-java/issues/57 */                                    \
     X(VOTE_LOST, "vote-lost", "STATE-SIM", "a vote is not stored")                             \
     /* https://github.com/nats-io/nats-server/issues/7564 */                                   \
-    X(LOG_NOSYNC, "log-nosync", "PROC-1", "appends to Raft's log are not synced")              \
+    X(LOG_NOSYNC, "log-nosync", "LIVE-1", "appends to Raft's log are not synced")              \
     /* https://github.com/superfly/litefs/pull/127 */                                          \
     X(DB_NOSYNC, "db-nosync", "TCD-1", "commits of the record stores are not synced")          \
     /* https://github.com/JDRaftKeeper/RaftKeeper/issues/287 */                                \

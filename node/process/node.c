@@ -520,7 +520,7 @@ static void tick(void *self, struct instant now)
     node_poll(n, now);
 }
 
-/* A node measures every time on the monotonic clock. Only the planted bug follows the wall clock. */
+/* All times of a node are monotonic. Only the planted bug follows the wall clock. */
 static void wall(void *self, int64_t offset_us)
 {
     struct node *n = self;

@@ -321,7 +321,6 @@ END
 
 @test "sim: a clock that jumps dates the call records of a running PG side, and the run is judged by the true time" {
     cd "$BATS_TEST_TMPDIR"
-    export REHOME_HOME=$PWD/home
     cat >clock.yaml <<'END'
 name: clock
 title: Clocks jump
@@ -342,7 +341,6 @@ END
 
 @test "sim: a run on a given topology gets the audit's safety rules, and every run says how far it was audited" {
     cd "$BATS_TEST_TMPDIR"
-    export REHOME_HOME=$PWD/home
     audit() { "$REHOME" check --json "$1" | jq -r '.checks[] | select(.id == "STATE-SIM") | "\(.verdict): \(.observed)"'; }
 
     "$REHOME" chaos --backend sim --topology small --duration 10s --seed 1 --report chaos --quiet

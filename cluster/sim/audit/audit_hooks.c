@@ -60,7 +60,7 @@ static void judge_writes(struct audit_node *n, const struct msg_propose *batch,
                       "the logged writes are not those of the batch");
 }
 
-/* A retry may put a batch into the log again, but the registry must then repeat its first answer. */
+/* A retry may put a batch into the log again. The registry must then repeat its first answer. */
 static void judge_once(struct audit_node *n, const struct msg_propose *batch,
                        const struct msg_proposed *answer)
 {

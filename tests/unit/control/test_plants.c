@@ -13,32 +13,42 @@
 #include <stdio.h>
 #include <string.h>
 
-#define ISLAND_US       4000000 /* long enough for phones to leave a silent node */
-#define SEEDS_MAX       1000    /* every planted bug must be caught within this many seeds */
-#define SEED_PHONES_MAX 40      /* larger sites are slower and find no more bugs */
+#define ISLAND_US          4000000 /* long enough for phones to leave a silent node */
+#define SEEDS_MAX          1000    /* every planted bug must be caught within this many seeds */
+#define SEED_PHONES_MAX    40      /* larger sites are slower and find no more bugs */
+#define DIRECTED_SEEDS_MAX 10      /* of a scenario that is made for the bug */
 
 #define OUT_US INT64_C(7000000) /* an outage that is longer than the bound of HOME-1 */
 
 #define BIT(kind) CHAOS_DRAW_KIND(FAULT_##kind)
 
-static enum verdict verdict_of(const struct scenario *s, uint64_t seed, enum plant plant,
-                               const char *judge)
+/* Valid until the next run. */
+static const struct check_result *result_of(const struct scenario *s, uint64_t seed,
+                                            enum plant plant, const char *judge,
+                                            enum audit_scope audit)
 {
     static struct sim_outcome outcome;
     const struct scenario_sim_options options = {
-        .scenario = s, .trigger = &s->triggers[0], .seed = seed, .quiet = true};
+        .scenario = s, .trigger = &s->triggers[0], .seed = seed, .audit = audit, .quiet = true};
 
     plant_set(plant);
     assert_int_equal(scenario_sim_run(&options, &outcome, NULL), OUTCOME_DONE);
     plant_set(PLANT_NONE);
 
-    for (size_t i = 0; i < outcome.results_n; i++) {
-        if (strcmp(outcome.results[i].id, judge) == 0) {
-            return outcome.results[i].verdict;
-        }
+    size_t i = 0;
+    while (i < outcome.results_n && strcmp(outcome.results[i].id, judge) != 0) {
+        i++;
     }
-    fail_msg("there is no judge %s", judge);
-    return VERDICT_INCONCLUSIVE;
+    if (i == outcome.results_n) {
+        fail_msg("there is no judge %s", judge);
+    }
+    return &outcome.results[i];
+}
+
+static enum verdict verdict_of(const struct scenario *s, uint64_t seed, enum plant plant,
+                               const char *judge)
+{
+    return result_of(s, seed, plant, judge, AUDIT_NONE)->verdict;
 }
 
 /* Shrink a drawn scenario's site so that it plays quickly, and extend its faults to `least_us`
@@ -375,4 +385,75 @@ TEST(test_plants__the_events_alone_show_bugs_of_replication)
         assert_int_equal(verdict_of(s, seed, PLANT_NONE, bugs[i].judge), VERDICT_PASS);
     }
     scenario_file_free(&s);
+}
+
+/* -- Published bugs. tests/chaos/plants has those that only real processes can have. -- */
+
+static void expect_broken_rule(enum plant plant, const char *scenario, enum audit_scope audit,
+                               const char *rule)
+{
+    char path[SCENARIO_PATH_LEN];
+    struct scenario *s = NULL;
+    snprintf(path, sizeof path, "tests/chaos/published/%s.yaml", scenario);
+    assert_int_equal(scenario_file_load(path, stderr, &s), ERR_OK);
+    snprintf(path, sizeof path, "deploy/topologies/%.20s.yaml", s->topology);
+    memcpy(s->topology, path, sizeof path);
+
+    const char *judge = plant_judge(plant);
+    bool caught = false;
+    for (uint64_t seed = 1; seed <= DIRECTED_SEEDS_MAX && !caught; seed++) {
+        assert_int_equal(result_of(s, seed, PLANT_NONE, judge, audit)->verdict, VERDICT_PASS);
+
+        const struct check_result *r = result_of(s, seed, plant, judge, audit);
+        print_message("%s\n", r->observed);
+        caught = r->verdict == VERDICT_FAIL && strstr(r->observed, rule) != NULL;
+    }
+
+    scenario_file_free(&s);
+    assert_true(caught);
+}
+
+TEST(test_plants__the_audit_catches_early_read)
+{
+    expect_broken_rule(PLANT_EARLY_READ, "elections", AUDIT_SAFETY, "an entry from before it");
+}
+
+TEST(test_plants__the_audit_catches_leader_read)
+{
+    expect_broken_rule(PLANT_LEADER_READ, "elections", AUDIT_SAFETY, "an entry from before it");
+}
+
+TEST(test_plants__the_audit_catches_vote_lost)
+{
+    expect_broken_rule(PLANT_VOTE_LOST, "elections", AUDIT_SAFETY, "before it is on the disk");
+}
+
+TEST(test_plants__the_audit_catches_snapshot_omits)
+{
+    expect_broken_rule(PLANT_SNAPSHOT_OMITS, "snapshot", AUDIT_SAFETY, "does not restore");
+}
+
+TEST(test_plants__the_audit_catches_restore_silent)
+{
+    expect_broken_rule(PLANT_RESTORE_SILENT, "snapshot", AUDIT_SAFETY, "not told of a change");
+}
+
+TEST(test_plants__the_audit_catches_retry_twice)
+{
+    expect_broken_rule(PLANT_RETRY_TWICE, "retries", AUDIT_SAFETY, "applied twice");
+}
+
+TEST(test_plants__the_audit_catches_wall_lease)
+{
+    expect_broken_rule(PLANT_WALL_LEASE, "clocks", AUDIT_SAFETY, "longer than a grant");
+}
+
+TEST(test_plants__the_audit_catches_stale_revoke)
+{
+    expect_broken_rule(PLANT_STALE_REVOKE, "pauses", AUDIT_SAFETY, "declared dead too early");
+}
+
+TEST(test_plants__the_audit_catches_delete_local)
+{
+    expect_broken_rule(PLANT_DELETE_LOCAL, "fleet-cut", AUDIT_ALL, "does not follow the registry");
 }
