@@ -15,6 +15,7 @@ add_subdirectory(runner)
 add_subdirectory(chaos)
 add_subdirectory(classroom)
 add_subdirectory(impact)
+add_subdirectory(sweep)
 add_subdirectory(command)
 
 rehome_program(rehome SOURCES command/main.c USES command)

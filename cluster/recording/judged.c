@@ -11,6 +11,7 @@
 #include "cluster/recording/pieces.h"
 #include "cluster/recording/step_checks.h"
 #include "cluster/recording/summary.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdio.h>
@@ -188,6 +189,19 @@ static void add_bounds(struct judged *j, json_t *bounds)
     json_decref(timings);
 }
 
+static void take_timings(struct judged *j, const json_t *steps)
+{
+    j->chaos = json_is_integer(json_object_get(steps, "left_out"));
+    j->left_out = (size_t)json_integer_value(json_object_get(steps, "left_out"));
+    if (j->chaos) {
+        j->timings = effects_worst(&j->figures.effects);
+    } else {
+        j->timings = effects_from_first(&j->figures.effects);
+    }
+
+    j->timings.client_back = clients_longest(&j->figures.clients);
+}
+
 enum err judged_make(struct runfile *runfile, const struct topology *topology, judged_older *older,
                      struct judged *ret_judged)
 {
@@ -211,15 +225,7 @@ enum err judged_make_by(struct runfile *runfile, const struct topology *topology
     TRY(judge(j, runfile, topology, older, piece_events));
 
     json_t *steps = runfile_steps(runfile);
-    j->chaos = json_is_integer(json_object_get(steps, "left_out"));
-    j->left_out = (size_t)json_integer_value(json_object_get(steps, "left_out"));
-    if (j->chaos) {
-        j->timings = effects_worst(&j->figures.effects);
-    } else {
-        j->timings = effects_from_first(&j->figures.effects);
-    }
-
-    j->timings.client_back = clients_longest(&j->figures.clients);
+    take_timings(j, steps);
 
     j->errors = runfile_errors(runfile);
     j->programs = runfile_programs(runfile);
@@ -436,6 +442,24 @@ static json_t *span_json(const struct load *run)
     set_time(o, "detail_from", run, h->begin_us);
     set_time(o, "until", run, h->end_us);
     return o;
+}
+
+void judged_figures(const struct history *h, const json_t *steps, json_t *object)
+{
+    struct judged *j = memory_new(1, sizeof *j);
+    j->run.history.topology = h->topology;
+
+    run_figures_init(&j->figures, h);
+    run_figures_take(&j->figures, h);
+    run_figures_finish(&j->figures);
+    take_timings(j, steps);
+
+    json_object_set_new(object, "timings", timings_json(&j->timings));
+    json_object_set_new(object, "replication", replication_json(j));
+    json_object_set_new(object, "exercised", exercised_json(&j->figures.exercised));
+
+    run_figures_free(&j->figures);
+    free(j);
 }
 
 json_t *judged_json(const struct judged *j, const char *run, const char *report)

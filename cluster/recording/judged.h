@@ -47,6 +47,9 @@ void judged_free(struct judged *judged);
 json_t *judged_ledger(const struct load *run, const struct ledger *ledger);
 /* {"calls_refused": 3, ...}, a new reference. */
 json_t *judged_tradeoff(const struct tradeoff *tradeoff);
+/* Add a verdict's `timings`, `replication` and `exercised` to the object, for a run that is whole
+ * in memory and has no file. */
+void judged_figures(const struct history *h, const json_t *steps, json_t *object);
 /* The object of `rehome scenario run --json` (docs/reference/chaos.md), a new reference; `run` and
  * `report` are paths. */
 json_t *judged_json(const struct judged *judged, const char *run, const char *report);

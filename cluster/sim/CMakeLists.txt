@@ -51,6 +51,7 @@ rehome_library(sim FLOOR 5
         sim_heap.c
         sim_history.c
         sim_life.c
+        sim_pages.c
         sim_phones.c
         sim_probe.c
         sim_media.c

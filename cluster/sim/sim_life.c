@@ -2,6 +2,7 @@
 
 #include "cluster/sim/sim_bug.h"
 #include "cluster/sim/sim_era.h"
+#include "cluster/sim/sim_pages.h"
 #include "cluster/sim/sim_raft.h"
 #include "node/base/memory.h"
 #include "node/process/desktop_server.h"
@@ -13,7 +14,6 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/mman.h>
 
 struct sim_life {
     enum proc_kind kind;
@@ -30,23 +30,6 @@ struct sim_life {
     struct replica_watch watch;
     struct raft_tracer bug;
 };
-
-/* Zeroed memory straight from mmap. A process's struct is large and mostly untouched; calloc would
- * clear a reused block, and so make all of it resident. */
-static void *map_zeroed(size_t size)
-{
-    void *memory = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-    memory_need(memory != MAP_FAILED);
-    return memory;
-}
-
-static void unmap(void *memory, size_t size)
-{
-    if (memory != NULL) {
-        int failed = munmap(memory, size);
-        ASSERT(failed == 0);
-    }
-}
 
 /* The secret of a simulated SIP phone is its user name. */
 static void sip_secret(void *life, struct device_id phone, char ret[SIP_SECRET_LEN])
@@ -89,7 +72,7 @@ static void new_node(struct sim_life *l, const struct sim_life_config *c)
         }
     }
 
-    l->node = map_zeroed(sizeof *l->node);
+    l->node = sim_pages_new(sizeof *l->node);
     enum err err = node_init(l->node, &config);
     ASSERT(err == ERR_OK);
     l->process = node_entries(l->node);
@@ -117,27 +100,27 @@ struct sim_life *sim_life_new(const struct sim_life_config *c)
         new_node(l, c);
         break;
     case PROC_PG:
-        l->pg = map_zeroed(sizeof *l->pg);
+        l->pg = sim_pages_new(sizeof *l->pg);
         err = pg_process_init(l->pg, c->topology, c->self, c->incarnation, c->world,
                               c->wall_offset_us);
         ASSERT(err == ERR_OK);
         l->process = pg_process_entries(l->pg);
         break;
     case PROC_ICM:
-        l->icm = map_zeroed(sizeof *l->icm);
+        l->icm = sim_pages_new(sizeof *l->icm);
         icm_process_init(l->icm, c->topology, c->self, c->world, c->wall_offset_us);
         l->process = icm_process_entries(l->icm);
         break;
     case PROC_FLEET:
         l->fleet_bytes = fleet_size(c->topology, c->self);
-        l->fleet =
-            fleet_init(map_zeroed(l->fleet_bytes), c->topology, c->self, c->incarnation, c->world);
+        l->fleet = fleet_init(sim_pages_new(l->fleet_bytes), c->topology, c->self, c->incarnation,
+                              c->world);
         fleet_set_log(l->fleet, c->context, c->log_leg);
         l->process = fleet_entries(l->fleet);
         break;
     case PROC_DESKTOP:
     case PROC_ADMIN:
-        l->desktop = map_zeroed(sizeof *l->desktop);
+        l->desktop = sim_pages_new(sizeof *l->desktop);
         l->process = desktop_server_init(l->desktop, c->topology, c->self, c->world);
         break;
     case PROC_NONE:
@@ -191,16 +174,16 @@ void sim_life_free(struct sim_life **life)
         }
         sim_raft_free(&l->raft);
         node_deinit(l->node);
-        unmap(l->node, sizeof *l->node);
+        sim_pages_free(l->node, sizeof *l->node);
     }
 
     if (l->pg != NULL) {
         pg_process_deinit(l->pg);
-        unmap(l->pg, sizeof *l->pg);
+        sim_pages_free(l->pg, sizeof *l->pg);
     }
-    unmap(l->icm, sizeof *l->icm);
-    unmap(l->desktop, sizeof *l->desktop);
-    unmap(l->fleet, l->fleet_bytes);
+    sim_pages_free(l->icm, sizeof *l->icm);
+    sim_pages_free(l->desktop, sizeof *l->desktop);
+    sim_pages_free(l->fleet, l->fleet_bytes);
 
     free(l);
     *life = NULL;

@@ -304,7 +304,7 @@ endfunction()
 # Install everything that is not a program. The manual pages are generated from --help at install time.
 function(rehome_install)
     install(FILES README.md CHANGELOG.md LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR})
-    install(DIRECTORY deploy/topologies deploy/scenarios deploy/lessons deploy/grafana DESTINATION ${CMAKE_INSTALL_DATADIR}/rehome)
+    install(DIRECTORY deploy/topologies deploy/scenarios deploy/lessons deploy/experiments deploy/grafana DESTINATION ${CMAKE_INSTALL_DATADIR}/rehome)
     install(DIRECTORY deploy/faults DESTINATION ${CMAKE_INSTALL_DATADIR}/rehome USE_SOURCE_PERMISSIONS)
     install(FILES deploy/completion/rehome DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
     install(PROGRAMS deploy/systemd/hold DESTINATION ${REHOME_DAEMON_DIR})

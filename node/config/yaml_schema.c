@@ -244,6 +244,9 @@ static void read_text(struct yaml_file *f, const yaml_node_t *node, const char *
 static void read_value(struct yaml_file *f, const yaml_node_t *node, const char *key,
                        const cyaml_schema_value_t *schema, char *data)
 {
+    if (schema->type == CYAML_IGNORE) {
+        return;
+    }
     if (schema->type == CYAML_MAPPING) {
         read_mapping(f, node, key, schema->mapping.fields, data);
         return;
@@ -272,10 +275,11 @@ static void read_value(struct yaml_file *f, const yaml_node_t *node, const char 
     }
 }
 
-enum err yaml_schema_read(struct yaml_file *f, const cyaml_schema_value_t *schema, void **ret_data)
+static enum err read_node(struct yaml_file *f, const yaml_node_t *node, const char *key,
+                          const cyaml_schema_value_t *schema, void **ret_data)
 {
     char *data = memory_new(1, schema->data_size);
-    read_value(f, yaml_document_get_root_node(&f->document), "the file", schema, data);
+    read_value(f, node, key, schema, data);
     if (f->faults > 0) {
         yaml_schema_free(schema, data);
         return ERR_INVALID;
@@ -283,6 +287,17 @@ enum err yaml_schema_read(struct yaml_file *f, const cyaml_schema_value_t *schem
 
     *ret_data = data;
     return ERR_OK;
+}
+
+enum err yaml_schema_read(struct yaml_file *f, const cyaml_schema_value_t *schema, void **ret_data)
+{
+    return read_node(f, yaml_document_get_root_node(&f->document), "the file", schema, ret_data);
+}
+
+enum err yaml_schema_read_field(struct yaml_file *f, const char *key,
+                                const cyaml_schema_value_t *schema, void **ret_data)
+{
+    return read_node(f, yaml_file_at(f, "%s", key), key, schema, ret_data);
 }
 
 void yaml_schema_free(const cyaml_schema_value_t *schema, void *data)

@@ -15,6 +15,9 @@
  * yaml_schema_free. */
 MUST_CHECK enum err yaml_schema_read(struct yaml_file *f, const cyaml_schema_value_t *schema,
                                      void **ret_data);
+/* The same for one field at the top of the file, which must be there. */
+MUST_CHECK enum err yaml_schema_read_field(struct yaml_file *f, const char *key,
+                                           const cyaml_schema_value_t *schema, void **ret_data);
 void yaml_schema_free(const cyaml_schema_value_t *schema, void *data);
 
 /* The YAML text of `data`; the caller frees it with free(). */

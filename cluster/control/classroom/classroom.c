@@ -35,10 +35,16 @@ struct session {
     size_t written; /* the events that are in the file */
 };
 
+/* What a session plays, as for classroom_open. */
+struct subject {
+    const char *topology, *scenario;
+    const uint32_t *seed;
+};
+
 struct classroom {
     struct simulator simulator; /* first, so that its functions find the classroom */
     const struct workdir *workdir;
-    const char *topology, *scenario;
+    struct subject first;
     struct session *session;
     json_t *lessons;
     uint32_t saves;
@@ -309,10 +315,14 @@ static void session_free(struct session **session)
     }
 }
 
-static int session_begin(struct session *s, const char *topology, const char *scenario,
-                         uint32_t part)
+static int session_begin(struct session *s, const struct subject *subject, uint32_t part)
 {
-    TRY(classroom_script_init(&s->script, topology, scenario));
+    TRY(classroom_script_init(&s->script, subject->topology, subject->scenario));
+    if (subject->seed != NULL) {
+        s->script.seed = *subject->seed;
+        snprintf(s->script.scenario.seed, sizeof s->script.scenario.seed, "%u", *subject->seed);
+    }
+
     s->options = classroom_script_options(&s->script);
     TRY(course_narrow(&s->script.scenario, &s->options, part, &s->part));
     TRY(replay(s, 0));
@@ -327,11 +337,10 @@ static int session_begin(struct session *s, const char *topology, const char *sc
     return write_events(s, -1);
 }
 
-static int open_session(struct classroom *c, const char *topology, const char *scenario,
-                        uint32_t part)
+static int open_session(struct classroom *c, const struct subject *subject, uint32_t part)
 {
     struct session *s = memory_new(1, sizeof *s);
-    const int code = session_begin(s, topology, scenario, part);
+    const int code = session_begin(s, subject, part);
     if (code != OUTCOME_DONE) {
         session_free(&s);
         return code;
@@ -349,13 +358,13 @@ static int open_session(struct classroom *c, const char *topology, const char *s
 static int open_lesson(struct classroom *c, const char *name)
 {
     if (name[0] == '\0') {
-        return open_session(c, c->topology, c->scenario, 0);
+        return open_session(c, &c->first, 0);
     }
 
     for (size_t i = 0; i < json_array_size(c->lessons); i++) {
         const json_t *lesson = json_array_get(c->lessons, i);
         if (strcmp(name, json_string_value(json_object_get(lesson, "name"))) == 0) {
-            return open_session(c, NULL, json_string_value(json_object_get(lesson, "scenario")),
+            return open_session(c, &(struct subject){.scenario = json_text_at(lesson, "scenario")},
                                 (uint32_t)json_integer_value(json_object_get(lesson, "part")));
         }
     }
@@ -415,7 +424,7 @@ static json_t *on_describe(struct simulator *s)
 }
 
 int classroom_open(const struct workdir *workdir, const char *topology, const char *scenario,
-                   struct classroom **ret)
+                   const uint32_t *seed, struct classroom **ret)
 {
     struct classroom *c = memory_new(1, sizeof *c);
     *c = (struct classroom){.simulator = {.run = on_run,
@@ -424,11 +433,10 @@ int classroom_open(const struct workdir *workdir, const char *topology, const ch
                                           .save = on_save,
                                           .describe = on_describe},
                             .workdir = workdir,
-                            .topology = topology,
-                            .scenario = scenario,
+                            .first = {topology, scenario, seed},
                             .lessons = course_list()};
     *ret = c;
-    TRY(open_session(c, topology, scenario, 0));
+    TRY(open_session(c, &c->first, 0));
 
     struct scenario_sim_options aloud = c->session->options;
     aloud.quiet = false;

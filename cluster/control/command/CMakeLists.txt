@@ -22,6 +22,7 @@ rehome_library(command FLOOR 17
         command_scenario.c
         command_sim.c
         command_status.c
+        command_sweep.c
         command_tcd.c
         command_topology.c
         command_traffic.c
@@ -40,4 +41,4 @@ rehome_library(command FLOOR 17
         status_json.c
         topology_import.c
         verdicts.c
-    USES bench chaos classroom impact query softphone ged188)
+    USES bench chaos classroom impact query softphone sweep ged188)

@@ -49,6 +49,7 @@
     X(scenario, NOTHING, "list, show or run a rehearsed failure with a verdict")  \
     X(chaos, NOTHING, "random faults from a seed, under traffic, with a verdict") \
     X(sim, NOTHING, "whole clusters in virtual time, from seeds")                 \
+    X(sweep, NOTHING, "vary a setting over many seeds: a table and charts")       \
     X(bench, NOTHING, "measure registrations, failover, re-homing or events")
 
 #define COMMANDS_PAST(X)                                               \

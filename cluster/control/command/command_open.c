@@ -26,7 +26,7 @@
 
 static struct address_options wish;
 static bool print, as_daemon, simulated;
-static const char *scenario;
+static const char *scenario, *seed_text;
 static const char *run_name;   /* the run that the address shows; NULL: none */
 static const char *run_folder; /* of that run, if it is not below $REHOME_HOME/runs */
 
@@ -40,6 +40,9 @@ static void check_options(const struct options *o)
     if (!simulated && scenario != NULL) {
         exit(outcome_error(OUTCOME_USAGE, "rehome open --sim --scenario NAME",
                            "--scenario is played in virtual time, so it needs --sim"));
+    }
+    if (!simulated && seed_text != NULL) {
+        exit(outcome_error(OUTCOME_USAGE, "rehome open --sim --seed 7", "--seed needs --sim"));
     }
 }
 
@@ -60,6 +63,7 @@ const struct options_spec command_open_spec = {
               NULL},
              {"scenario", 0, "NAME", "with --sim: play this scenario, lesson or file", NULL,
               &scenario},
+             {"seed", 0, "N", "with --sim: in place of the scenario's", NULL, &seed_text},
              ADDRESS_ROWS(wish),
              {"daemon", 0, NULL,
               "serve the page of a cluster on other machines, on the socket that is standard "
@@ -277,9 +281,12 @@ static bool cluster_serves(const struct cluster *c, struct settings *ret)
 static int serve_classroom(const struct options *o, const struct cluster *c)
 {
     struct classroom *classroom = NULL;
+    const uint32_t seed =
+        seed_text != NULL ? options_number("--seed", seed_text, 0, UINT32_MAX) : 0;
     tick_catch_interrupts();
 
-    int code = classroom_open(&c->workdir, o->args[0], scenario, &classroom);
+    int code = classroom_open(&c->workdir, o->args[0], scenario, seed_text != NULL ? &seed : NULL,
+                              &classroom);
     if (code == OUTCOME_DONE) {
         code = serve_in_foreground(o, c, classroom_simulator(classroom));
     }

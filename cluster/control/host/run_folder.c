@@ -31,13 +31,19 @@ void run_folder_point(const struct workdir *h, const char *folder)
 
 int run_folder_make(const struct workdir *h, const char *what, char ret_folder[WORKDIR_PATH_MAX])
 {
+    return run_folder_make_in(h, "runs", what, ret_folder);
+}
+
+int run_folder_make_in(const struct workdir *h, const char *parent, const char *what,
+                       char ret_folder[WORKDIR_PATH_MAX])
+{
     char stamp[32];
     time_t now = (time_t)(tick_wall_us() / 1000000);
     struct tm tm;
     (void)gmtime_r(&now, &tm);
     (void)strftime(stamp, sizeof stamp, "%Y%m%dT%H%M%SZ", &tm);
-    snprintf(ret_folder, WORKDIR_PATH_MAX, "%.*s/runs/%s-%.32s-%d", ROOT_LEN, h->root, stamp, what,
-             (int)getpid());
+    snprintf(ret_folder, WORKDIR_PATH_MAX, "%.*s/%s/%s-%.32s-%d", ROOT_LEN, h->root, parent, stamp,
+             what, (int)getpid());
 
     int code = workdir_make_folder(ret_folder);
     owner_keep(ret_folder);

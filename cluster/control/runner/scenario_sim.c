@@ -11,6 +11,7 @@
 #include "cluster/control/verdict/judge.h"
 #include "cluster/control/verdict/sim_run.h"
 #include "cluster/recording/json_text.h"
+#include "cluster/recording/judged.h"
 #include "cluster/recording/step_checks.h"
 #include "cluster/sim/audit/audit.h"
 #include "cluster/sim/sim_world.h"
@@ -438,6 +439,9 @@ int scenario_sim_judge(struct scenario_sim *s, struct sim_outcome *ret, json_t *
             tradeoff_of(h.topology, h.events, h.events_n, h.rehearsed_us);
     }
     json_t *steps = conclude(s, &h, ret);
+    if (s->options->figures != NULL) {
+        judged_figures(&h, steps, s->options->figures);
+    }
 
     int code = OUTCOME_DONE;
     if (s->options->folder != NULL && (!s->options->failed_only || has_failed(ret))) {

@@ -28,6 +28,7 @@ struct scenario_sim_options {
     const char *topology;   /* NULL: the scenario's */
     const char *profile;    /* NULL: the topology's */
     uint64_t seed;          /* for the simulator, and for the traffic unless `site` sets one */
+    json_t *figures;        /* an object that gets the figures of judged_figures; may be NULL */
     int64_t begin_us;       /* the true time of the start; 0 for an exact scenario */
     const char *folder;     /* where the run is kept; NULL: nowhere */
     json_t *at_most;        /* bounds on the timings of a run that is kept; may be NULL */

@@ -111,6 +111,7 @@ static const cyaml_schema_value_t promise_schema = {
 #define SCENARIO_FIELDS(frame)                                                       \
     HEAD_FIELDS(frame),                                                              \
     CYAML_FIELD_MAPPING("site", MAYBE, struct scenario, site, scenario_site_fields), \
+    CYAML_FIELD_IGNORE("sweep", MAYBE), /* experiment.h reads it */                  \
     TAIL_FIELDS(frame, frame),                                                       \
     CYAML_FIELD_END
 /* clang-format on */
@@ -119,7 +120,7 @@ static const cyaml_schema_field_t scenario_fields[] = {SCENARIO_FIELDS(ALWAYS)};
 static const cyaml_schema_value_t scenario_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, scenario_fields)};
 
-/* A lesson, and a file with a list of faults or actions, may omit the keys of its frame. */
+/* A lesson, an experiment, and a file with faults or actions may omit the keys of its frame. */
 static const cyaml_schema_field_t short_fields[] = {SCENARIO_FIELDS(MAYBE)};
 static const cyaml_schema_value_t short_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, short_fields)};
@@ -532,8 +533,8 @@ static enum err take(struct yaml_file *f, enum err opened, struct scenario **ret
 {
     void *data = NULL;
     enum err err = opened;
-    const bool is_short =
-        err == ERR_OK && (has_key(f, "faults") || has_key(f, "actions") || has_key(f, "lesson"));
+    const bool is_short = err == ERR_OK && (has_key(f, "faults") || has_key(f, "actions") ||
+                                            has_key(f, "lesson") || has_key(f, "sweep"));
     if (err == ERR_OK) {
         err = yaml_schema_read(f, is_short ? &short_schema : &scenario_schema, &data);
     }

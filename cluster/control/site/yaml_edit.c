@@ -132,6 +132,13 @@ static void put_field(FILE *f, int indent, const char *field, json_t *value)
     fputc('\n', f);
 }
 
+void yaml_edit_put_file(FILE *f, json_t *tree)
+{
+    for (void *at = json_object_iter(tree); at != NULL; at = json_object_iter_next(tree, at)) {
+        put_field(f, 0, json_object_iter_key(at), json_object_iter_value(at));
+    }
+}
+
 /* -- Positions -- */
 
 static const char *next_line(const char *at)

@@ -19,5 +19,7 @@ char *yaml_edit_apply(struct yaml_file *file, json_t *wanted);
 
 /* Write a value on one line. */
 void yaml_edit_put(FILE *f, json_t *value);
+/* Write a whole tree, with a line for each field at its top and each entry of their lists. */
+void yaml_edit_put_file(FILE *f, json_t *tree);
 
 #endif

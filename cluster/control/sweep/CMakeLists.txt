@@ -1,0 +1,21 @@
+rehome_embed(prose_source sweep_prose_html sweep_prose.html)
+rehome_embed(style_source sweep_style_css sweep_style.css)
+
+rehome_library(sweep FLOOR 16
+    SOURCES
+        experiment.c
+        graph.c
+        measure.c
+        setting.c
+        sweep.c
+        sweep_charts.c
+        sweep_data.c
+        sweep_page.c
+        sweep_sum.c
+        sweep_text.c
+        sweep_trials.c
+        variant.c
+        ${prose_source}
+        ${style_source}
+    USES runner)
+target_link_libraries(rehome_sweep PUBLIC m)

@@ -1,0 +1,106 @@
+#include "cluster/control/sweep/measure.h"
+
+#include "node/base/percentile.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define TIMING(key, title) key, title, "ms", "timings", key, MEASURE_ONE
+#define COMMIT(key, title) key "_ms", title, "ms", "replication", key "_us", 1
+#define COUNT(key, title)  key, title, "", "exercised", key, MEASURE_ONE
+
+static const struct measure measures[] = {
+    {TIMING("detect_ms", "Time until the fault is noticed")},
+    {TIMING("elect_ms", "Time until a new leader")},
+    {TIMING("first_rehome_ms", "Time until the first phone has re-homed")},
+    {TIMING("rehome_p50_ms", "Time until half the phones have re-homed")},
+    {TIMING("rehome_p99_ms", "Time until 99 % of phones have re-homed")},
+    {TIMING("last_rehome_ms", "Time until the last phone has re-homed")},
+    {TIMING("pg_active_ms", "Time until the other PG side is active")},
+    {TIMING("steady_ms", "Time until phones, leader and PG are in place")},
+    {TIMING("phones_out_ms", "Longest outage of a phone")},
+    {TIMING("agents_out_ms", "Longest outage of an agent")},
+    {TIMING("callers_out_ms", "Longest pause of routing")},
+    {TIMING("phones_cost_ms", "Longest outage of a phone by a fault")},
+    {TIMING("agents_cost_ms", "Longest outage of an agent by a fault")},
+    {TIMING("callers_cost_ms", "Longest pause of routing by a fault")},
+    {TIMING("client_back_ms", "Time until a CTI client is back")},
+    {COMMIT("commit_p50", "Commit latency (a trial's median)")},
+    {COMMIT("commit_p99", "Commit latency (a trial's p99)")},
+    {COMMIT("commit_max", "Commit latency (a trial's worst)")},
+    {"lag_max", "Greatest lag of a follower", "entries", "replication", "lag_max", MEASURE_ONE},
+    {COUNT("elections", "Leaders elected after the first")},
+    {COUNT("terms", "Terms begun")},
+    {COUNT("snapshots_installed", "Snapshots installed")},
+};
+_Static_assert(sizeof measures / sizeof measures[0] == MEASURES, "each figure has a row");
+
+const struct measure *measure_at(uint32_t figure)
+{
+    ASSERT(figure < MEASURES);
+    return &measures[figure];
+}
+
+uint32_t measure_find(struct nearest *near)
+{
+    uint32_t found = MEASURES;
+    for (uint32_t i = 0; i < MEASURES; i++) {
+        nearest_offer(near, measures[i].key);
+        if (strcmp(near->word, measures[i].key) == 0) {
+            found = i;
+        }
+    }
+    return found;
+}
+
+void measure_read(const json_t *verdict, int64_t ret[MEASURES])
+{
+    for (uint32_t i = 0; i < MEASURES; i++) {
+        const struct measure *m = &measures[i];
+        const json_t *value = json_object_get(json_object_get(verdict, m->section), m->field);
+        ret[i] = json_is_integer(value) ? json_integer_value(value) * m->scale : MEASURE_NONE;
+    }
+}
+
+struct measure_sum measure_sum(const int64_t *sorted, uint32_t n)
+{
+    struct measure_sum sum = {.n = n};
+    if (n == 0) {
+        for (enum measure_stat stat = 0; stat < MEASURE_STATS; stat++) {
+            sum.of[stat] = MEASURE_NONE;
+        }
+        return sum;
+    }
+
+    int64_t total = 0;
+    for (uint32_t i = 0; i < n; i++) {
+        total += sorted[i];
+    }
+
+    sum.of[MEASURE_MEAN] = (total + n / 2) / n;
+    sum.of[MEASURE_MIN] = sorted[0];
+    sum.of[MEASURE_P50] = percentile_of(sorted, n, 50);
+    sum.of[MEASURE_P99] = percentile_of(sorted, n, 99);
+    sum.of[MEASURE_P999] = sorted[n - 1 - n / 1000]; /* by nearest rank too */
+    sum.of[MEASURE_MAX] = sorted[n - 1];
+    return sum;
+}
+
+const char *measure_stat_word(enum measure_stat stat)
+{
+    static const char *const words[MEASURE_STATS] = {
+        [MEASURE_MEAN] = "mean", [MEASURE_P50] = "median", [MEASURE_P99] = "p99",
+        [MEASURE_MAX] = "worst", [MEASURE_P999] = "p99.9", [MEASURE_MIN] = "best"};
+    return words[stat];
+}
+
+const char *measure_text(int64_t value, char ret[MEASURE_TEXT_LEN])
+{
+    if (value == MEASURE_NONE) {
+        return "-";
+    }
+
+    const double units = (double)value / MEASURE_ONE;
+    snprintf(ret, MEASURE_TEXT_LEN, units < 100 ? "%.3g" : "%.0f", units);
+    return ret;
+}

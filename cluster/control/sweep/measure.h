@@ -1,0 +1,54 @@
+/* measure: the figures that a sweep takes from the verdict of each trial, and their statistics.
+ *
+ * Every value is in thousandths of its figure's unit, so a time is in microseconds. */
+#ifndef CLUSTER_CONTROL_SWEEP_MEASURE_H
+#define CLUSTER_CONTROL_SWEEP_MEASURE_H
+
+#include "node/base/nearest.h"
+
+#include <jansson.h>
+#include <stdbool.h>
+#include <stdint.h>
+
+#define MEASURES         22
+#define MEASURE_NONE     (-1)
+#define MEASURE_ONE      1000
+#define MEASURE_TEXT_LEN 32
+
+struct measure {
+    const char *key;
+    const char *title;
+    const char *unit;            /* "": a plain count */
+    const char *section, *field; /* of the verdict */
+    int64_t scale;               /* from that field to thousandths */
+};
+
+/* The tables show those before MEASURE_SHOWN. */
+enum measure_stat {
+    MEASURE_MEAN,
+    MEASURE_P50,
+    MEASURE_P99,
+    MEASURE_MAX,
+    MEASURE_SHOWN,
+    MEASURE_P999 = MEASURE_SHOWN,
+    MEASURE_MIN,
+    MEASURE_STATS
+};
+
+struct measure_sum {
+    uint32_t n;
+    int64_t of[MEASURE_STATS]; /* all MEASURE_NONE if n is 0 */
+};
+
+const struct measure *measure_at(uint32_t figure);
+/* MEASURES if no figure has the word of `near` as its key. All keys are offered to `near`. */
+uint32_t measure_find(struct nearest *near);
+void measure_read(const json_t *verdict, int64_t ret[MEASURES]);
+
+struct measure_sum measure_sum(const int64_t *sorted, uint32_t n);
+/* "median" */
+const char *measure_stat_word(enum measure_stat stat);
+/* For people: three digits, or all before the point; "-" for MEASURE_NONE. */
+const char *measure_text(int64_t value, char ret[MEASURE_TEXT_LEN]);
+
+#endif

@@ -1,0 +1,296 @@
+#include "cluster/control/sweep/sweep_charts.h"
+
+#include "cluster/control/sweep/sweep_sum.h"
+#include "cluster/control/terminal/text.h"
+#include "node/base/minmax.h"
+
+#include <stdlib.h>
+
+#define STEPS_MAX    500 /* of one curve; more would not show */
+#define SECONDS_FROM INT64_C(20000000)
+#define GAP_MIN      0.08 /* between two values, as a share of the axis, for their labels */
+#define SHIFT        5.0  /* pixels between the marks of two series */
+
+struct drawing {
+    const struct sweep *sweep;
+    const struct sweep_part *part;
+    uint32_t figure;
+    struct graph *graph;
+
+    uint32_t across; /* the values of the first setting */
+    const char *unit;
+    double per_unit;
+    uint32_t published_n;
+    bool has_real;
+};
+
+static struct drawing begin(const struct sweep_chart *c, struct graph *g)
+{
+    const struct measure *m = measure_at(c->figure);
+    struct drawing d = {.sweep = c->sweep,
+                        .part = c->part,
+                        .figure = c->figure,
+                        .graph = g,
+                        .across = max(c->part->axes[0].n, 1u),
+                        .unit = m->unit[0] != '\0' ? m->unit : "count",
+                        .per_unit = MEASURE_ONE};
+    if (c->figure == c->sweep->compared) {
+        d.published_n = c->part->written.published_count;
+    }
+
+    for (struct sweep_sample at = {0}; sweep_sum_next(c->sweep, c->part, &at);) {
+        d.has_real = d.has_real || at.side == SWEEP_REAL;
+        if (strcmp(m->unit, "ms") == 0 &&
+            sweep_sum_figure(&at, c->figure).of[MEASURE_MAX] >= SECONDS_FROM) {
+            d.unit = "seconds";
+            d.per_unit = 1000.0 * MEASURE_ONE;
+        }
+    }
+
+    memset(g, 0, sizeof *g);
+    text_add(g->title, sizeof g->title, "%s", m->title);
+    return d;
+}
+
+/* Say how many trials are behind the rows, and how many of them the chart cannot show. */
+static void add_counts(const struct drawing *d, uint32_t first, uint32_t n)
+{
+    uint32_t trials[SWEEP_SIDES] = {0}, never = 0, failed = 0;
+    for (uint32_t row = first; row < first + n; row++) {
+        for (enum sweep_side side = 0; side < SWEEP_SIDES; side++) {
+            const struct sweep_sample at = sweep_sum_sample(d->sweep, d->part, row, side);
+            trials[side] += at.trials;
+            failed += at.verdicts[VERDICT_FAIL];
+            never += at.trials - sweep_sum_figure(&at, d->figure).n;
+        }
+    }
+
+    char *text = d->graph->subtitle;
+    text_add(text, GRAPH_TEXT_LEN, "Trials: %u simulated", trials[SWEEP_SIM]);
+    if (trials[SWEEP_REAL] > 0) {
+        text_add(text, GRAPH_TEXT_LEN, ", %u real", trials[SWEEP_REAL]);
+    }
+    if (failed > 0) {
+        text_add(text, GRAPH_TEXT_LEN, "; %u failed", failed);
+    }
+    if (never > 0) {
+        text_add(text, GRAPH_TEXT_LEN, "; in %u it never happened", never);
+    }
+}
+
+static void begin_published(const struct drawing *d, const struct experiment_published *p,
+                            uint32_t colour)
+{
+    char label[GRAPH_TEXT_LEN] = "";
+    text_add(label, sizeof label, "published %s: %s%g", measure_stat_word(p->stat),
+             p->or_more ? "over " : "", (double)experiment_value(p) / d->per_unit);
+    graph_series(d->graph, (struct graph_style){.colour = colour, .mark = GRAPH_DIAMOND}, label);
+}
+
+/* -- The figure against the setting. -- */
+
+/* Numbers stand to scale if they rise and have room. Returns whether a line may join the values. */
+static bool add_ticks(const struct drawing *d)
+{
+    const struct setting *axis = &d->part->axes[0];
+    const bool labelled = d->part->written.labels.at_count > 0;
+    double at[SETTING_VALUES_MAX] = {0};
+    bool numbers = !labelled;
+    for (uint32_t i = 0; i < axis->n; i++) {
+        numbers = numbers && setting_number(axis->values[i], &at[i]);
+    }
+
+    bool to_scale = numbers;
+    const double share = axis->n > 8 ? 0.5 / axis->n : GAP_MIN;
+    for (uint32_t i = 1; i < axis->n; i++) {
+        const double gap = at[i] - at[i - 1];
+        to_scale = to_scale && gap > 0 && gap >= share * (at[axis->n - 1] - at[0]);
+    }
+
+    for (uint32_t i = 0; i < axis->n; i++) {
+        graph_tick(&d->graph->x, to_scale ? at[i] : i, sweep_sum_value(d->part, 0, i));
+    }
+    d->graph->y.linear = to_scale; /* so that a proportion is a straight line */
+    if (!labelled) {
+        text_add(d->graph->x.title, GRAPH_TEXT_LEN, "%s%s", axis->name,
+                 numbers && !to_scale ? " (not to scale)" : "");
+    }
+    return numbers;
+}
+
+static void add_value(const struct drawing *d, uint32_t nth, int64_t value)
+{
+    if (value != MEASURE_NONE) {
+        graph_point(d->graph, d->graph->x.ticks[nth].at, (double)value / d->per_unit);
+    }
+}
+
+static void add_stat(const struct drawing *d, uint32_t line, enum sweep_side side,
+                     enum measure_stat stat)
+{
+    for (uint32_t i = 0; i < d->across; i++) {
+        const struct sweep_sample at =
+            sweep_sum_sample(d->sweep, d->part, line * d->across + i, side);
+        add_value(d, i, sweep_sum_figure(&at, d->figure).of[stat]);
+    }
+}
+
+/* What the means of a line are compared with: real processes, and the formula. */
+static void add_comparisons(const struct drawing *d, uint32_t line, double shift)
+{
+    graph_series(d->graph, (struct graph_style){.colour = line, .mark = GRAPH_RING, .shift = shift},
+                 "");
+    add_stat(d, line, SWEEP_REAL, MEASURE_MEAN);
+
+    if (sweep_sum_has_formula(d->sweep, d->part, d->figure)) {
+        graph_series(d->graph, (struct graph_style){.colour = GRAPH_INK, .line = GRAPH_DASHED}, "");
+        for (uint32_t i = 0; i < d->across; i++) {
+            add_value(d, i, d->part->rows[line * d->across + i].variant.predicted);
+        }
+    }
+}
+
+static void add_stats(const struct drawing *d, struct graph_style style)
+{
+    for (enum measure_stat stat = MEASURE_SHOWN; stat-- > 0;) {
+        if (stat == MEASURE_P99 && d->sweep->seeds[SWEEP_SIM] < 100) {
+            continue; /* it equals the worst, and would hide it */
+        }
+        if (style.line == GRAPH_NO_LINE) {
+            style.shift = stat == MEASURE_P50 ? -2 * SHIFT : 0;
+        }
+
+        style.colour = stat;
+        graph_series(d->graph, style, measure_stat_word(stat));
+        add_stat(d, 0, SWEEP_SIM, stat);
+    }
+    add_comparisons(d, 0, 0);
+}
+
+static void add_means(const struct drawing *d, struct graph_style style)
+{
+    const struct setting *second = &d->part->axes[1];
+    for (uint32_t line = 0; line < second->n; line++) {
+        char label[GRAPH_TEXT_LEN] = "";
+        text_add(label, sizeof label, "%s %s", setting_short(second->name), second->values[line]);
+
+        style.colour = line;
+        style.shift = SHIFT * (2.0 * line + 1 - second->n) / second->n;
+        graph_series(d->graph, style, label);
+        add_stat(d, line, SWEEP_SIM, MEASURE_MEAN);
+        add_comparisons(d, line, style.shift);
+    }
+}
+
+void sweep_charts_trend(const struct sweep_chart *c, struct graph *ret)
+{
+    const struct drawing d = begin(c, ret);
+    const struct graph_style style = {.line = add_ticks(&d) ? GRAPH_SOLID : GRAPH_NO_LINE,
+                                      .mark = GRAPH_DOT};
+    add_counts(&d, 0, c->part->rows_n);
+
+    if (c->part->axes_n == 1) {
+        text_add(ret->y.title, GRAPH_TEXT_LEN, "%s", d.unit);
+        add_stats(&d, style);
+    } else {
+        text_add(ret->y.title, GRAPH_TEXT_LEN, "%s, mean of the trials", d.unit);
+        add_means(&d, style);
+    }
+
+    if (sweep_sum_has_formula(c->sweep, c->part, c->figure)) {
+        graph_series(ret, (struct graph_style){.colour = GRAPH_INK, .line = GRAPH_DASHED},
+                     "mean by the formula");
+    }
+    if (d.has_real) {
+        graph_series(ret, (struct graph_style){.colour = GRAPH_INK, .mark = GRAPH_RING},
+                     "mean on real processes");
+    }
+
+    for (uint32_t i = 0; i < d.published_n; i++) {
+        const struct experiment_published *p = &c->part->written.published[i];
+        begin_published(&d, p, p->stat);
+        ret->series[ret->n - 1].style.shift = style.line == GRAPH_NO_LINE ? 3 * SHIFT : 0;
+        add_value(&d, sweep_sum_published(c->sweep, c->part, p).row->at[0], experiment_value(p));
+    }
+}
+
+/* -- Cumulative distributions. -- */
+
+/* The shares are of all trials, so a curve ends below 100 % if some lack the figure. */
+static void add_curve(const struct drawing *d, uint32_t row, enum sweep_side side)
+{
+    const struct sweep_sample at = sweep_sum_sample(d->sweep, d->part, row, side);
+    struct graph_style style = {.colour = at.row->at[0]};
+    char label[GRAPH_TEXT_LEN] = "";
+    uint32_t n = 0;
+    int64_t *values = sweep_sum_values(&at, d->figure, &n);
+
+    if (side == SWEEP_REAL) {
+        style.mark = GRAPH_RING;
+    } else {
+        style.line = GRAPH_STEPS;
+        text_add(label, sizeof label, "%s",
+                 d->part->axes_n > 0 ? sweep_sum_value(d->part, 0, at.row->at[0]) : "simulated");
+    }
+    if (side == SWEEP_SIM && n < at.trials) {
+        text_add(label, sizeof label, " (%u never)", at.trials - n);
+    }
+
+    graph_series(d->graph, style, label);
+    if (side == SWEEP_SIM && n > 0) {
+        graph_point(d->graph, (double)values[0] / d->per_unit, 0);
+    }
+
+    const uint32_t stride = n / STEPS_MAX + 1;
+    for (uint32_t i = (n + stride - 1) % stride; i < n; i += stride) {
+        graph_point(d->graph, (double)values[i] / d->per_unit, 100.0 * (i + 1) / at.trials);
+    }
+    free(values);
+}
+
+/* A mean has no place on a cumulative curve. */
+static void add_published_shares(const struct drawing *d)
+{
+    static const double percent[MEASURE_STATS] = {
+        [MEASURE_P50] = 50, [MEASURE_P99] = 99, [MEASURE_P999] = 99.9, [MEASURE_MAX] = 100};
+
+    for (uint32_t i = 0; i < d->published_n; i++) {
+        const struct experiment_published *p = &d->part->written.published[i];
+        if (p->stat != MEASURE_MEAN) {
+            begin_published(d, p, sweep_sum_published(d->sweep, d->part, p).row->at[0]);
+            graph_point(d->graph, (double)experiment_value(p) / d->per_unit, percent[p->stat]);
+        }
+    }
+}
+
+void sweep_charts_distribution(const struct sweep_chart *c, uint32_t nth, struct graph *ret)
+{
+    static const char *const shares[] = {"0 %", "25 %", "50 %", "75 %", "100 %"};
+    const struct sweep_part *part = c->part;
+    const struct drawing d = begin(c, ret);
+
+    if (part->axes_n > 0 && part->written.labels.at_count == 0) {
+        text_add(ret->title, GRAPH_TEXT_LEN, ", by %s", setting_short(part->axes[0].name));
+    }
+    if (part->axes_n > 1) {
+        text_add(ret->subtitle, GRAPH_TEXT_LEN, "With %s %s. ", setting_short(part->axes[1].name),
+                 part->axes[1].values[nth]);
+    }
+    add_counts(&d, nth * d.across, d.across);
+
+    text_add(ret->x.title, GRAPH_TEXT_LEN, "%s", d.unit);
+    text_add(ret->y.title, GRAPH_TEXT_LEN, "trials at or below");
+    for (uint32_t i = 0; i < sizeof shares / sizeof shares[0]; i++) {
+        graph_tick(&ret->y, 25.0 * i, shares[i]);
+    }
+
+    for (uint32_t i = 0; i < d.across; i++) {
+        add_curve(&d, nth * d.across + i, SWEEP_SIM);
+        add_curve(&d, nth * d.across + i, SWEEP_REAL);
+    }
+    if (d.has_real) {
+        graph_series(ret, (struct graph_style){.colour = GRAPH_INK, .mark = GRAPH_RING},
+                     "a trial on real processes");
+    }
+    add_published_shares(&d);
+}

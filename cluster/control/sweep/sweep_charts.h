@@ -1,0 +1,19 @@
+/* sweep_charts: the two kinds of chart of a sweep, each for one figure of one part. */
+#ifndef CLUSTER_CONTROL_SWEEP_SWEEP_CHARTS_H
+#define CLUSTER_CONTROL_SWEEP_SWEEP_CHARTS_H
+
+#include "cluster/control/sweep/graph.h"
+#include "cluster/control/sweep/sweep.h"
+
+struct sweep_chart {
+    const struct sweep *sweep;
+    const struct sweep_part *part;
+    uint32_t figure;
+};
+
+/* The figure against the part's first setting, which must exist. */
+void sweep_charts_trend(const struct sweep_chart *c, struct graph *ret);
+/* A cumulative distribution for each value of the first setting, at the nth value of the second. */
+void sweep_charts_distribution(const struct sweep_chart *c, uint32_t nth, struct graph *ret);
+
+#endif

@@ -1,0 +1,12 @@
+/* sweep_data: the results of a sweep for programs. */
+#ifndef CLUSTER_CONTROL_SWEEP_SWEEP_DATA_H
+#define CLUSTER_CONTROL_SWEEP_SWEEP_DATA_H
+
+#include "cluster/control/sweep/sweep.h"
+
+/* The object of `rehome sweep --json`, a new reference. */
+json_t *sweep_data_json(const struct sweep *s);
+/* A row for each trial that is done. */
+void sweep_data_csv(FILE *out, const struct sweep *s);
+
+#endif

@@ -1,0 +1,61 @@
+/* sweep_sum: what the trials of a sweep add up to. Table, JSON and page only print it. */
+#ifndef CLUSTER_CONTROL_SWEEP_SWEEP_SUM_H
+#define CLUSTER_CONTROL_SWEEP_SWEEP_SUM_H
+
+#include "cluster/control/sweep/sweep.h"
+#include "cluster/control/terminal/advice.h"
+
+#define SWEEP_SUM_LABEL_LEN 1024
+
+/* The trials of one row on one side. */
+struct sweep_sample {
+    const struct sweep *sweep;
+    const struct sweep_part *part;
+    const struct sweep_row *row;
+    enum sweep_side side;
+
+    uint32_t trials; /* that are done */
+    uint32_t verdicts[VERDICTS];
+    uint32_t intended; /* of the failed ones */
+    const struct sweep_trial
+        *problem; /* the first of those with the worst verdict; NULL: all pass */
+};
+
+struct sweep_sample sweep_sum_sample(const struct sweep *s, const struct sweep_part *part,
+                                     uint32_t row, enum sweep_side side);
+/* Go through the samples of a part that have trials. `*at` is all zero at first. */
+bool sweep_sum_next(const struct sweep *s, const struct sweep_part *part, struct sweep_sample *at);
+/* The trial of the nth seed, from 0; NULL if it is not done. */
+const struct sweep_trial *sweep_sum_trial(const struct sweep_sample *sample, uint32_t nth);
+uint64_t sweep_sum_seed(const struct sweep_sample *sample, const struct sweep_trial *t);
+
+/* The sorted values of the trials that have the figure. The caller frees them. */
+int64_t *sweep_sum_values(const struct sweep_sample *sample, uint32_t figure, uint32_t *ret_n);
+struct measure_sum sweep_sum_figure(const struct sweep_sample *sample, uint32_t figure);
+/* The trial with the highest value of the first shown figure; NULL if none has it. */
+const struct sweep_trial *sweep_sum_slowest(const struct sweep_sample *sample);
+/* The simulated sample that a published value is about. */
+struct sweep_sample sweep_sum_published(const struct sweep *s, const struct sweep_part *part,
+                                        const struct experiment_published *p);
+/* Whether the formula predicts that figure for some row of the part. */
+bool sweep_sum_has_formula(const struct sweep *s, const struct sweep_part *part, uint32_t figure);
+
+/* Only the counts of all samples together. */
+struct sweep_sample sweep_sum_all(const struct sweep *s);
+uint32_t sweep_sum_planned(const struct sweep *s);
+/* Fail if a trial failed, and inconclusive if a whole sample is, unless that is intended. */
+enum verdict sweep_sum_verdict(const struct sweep *s);
+/* If nobody has chosen figures, show the main ones that the trials have. */
+void sweep_sum_choose_figures(struct sweep *s);
+
+/* A value of an axis, or the experiment's label for it. */
+const char *sweep_sum_value(const struct sweep_part *part, uint32_t axis, uint32_t nth);
+/* "voters 3, link_latency 10ms" */
+const char *sweep_sum_label(const struct sweep_sample *sample, char ret[SWEEP_SUM_LABEL_LEN]);
+/* "1200 trials: 1150 passed, 50 failed" */
+const char *sweep_sum_tally(const struct sweep *s, char ret[SWEEP_SUM_LABEL_LEN]);
+/* The command that shows a trial in the browser. */
+const char *sweep_sum_command(const struct sweep_sample *sample, const struct sweep_trial *t,
+                              char ret[ADVICE_MAX]);
+
+#endif

@@ -1,0 +1,160 @@
+#include "cluster/control/sweep/sweep_text.h"
+
+#include "cluster/control/sweep/sweep_sum.h"
+#include "cluster/control/terminal/table.h"
+#include "cluster/control/terminal/wrap.h"
+
+#include <ctype.h>
+
+#define PROBLEMS_MAX 3 /* the page has one for every row */
+
+static struct table *table_of(const struct sweep *s, const struct sweep_part *part, bool formula)
+{
+    static const enum column always[] = {COLUMN_TRIALS, COLUMN_FAILED, COLUMN_NEVER, COLUMN_MEAN,
+                                         COLUMN_MEDIAN, COLUMN_P99,    COLUMN_WORST};
+    enum column columns[COLUMN_COUNT] = {COLUMN_SETTING, COLUMN_SETTING};
+    size_t n = part->axes_n;
+    if (s->ask.backend != NULL) {
+        columns[n++] = COLUMN_BACKEND;
+    }
+    for (size_t i = 0; i < sizeof always / sizeof always[0]; i++) {
+        columns[n++] = always[i];
+    }
+    columns[n] = formula ? COLUMN_FORMULA : COLUMN_END;
+
+    struct table *table = table_new(columns);
+    for (uint32_t i = part->written.labels.at_count > 0 ? 1 : 0; i < part->axes_n; i++) {
+        char head[SETTING_NAME_LEN];
+        snprintf(head, sizeof head, "%s", setting_short(part->axes[i].name));
+        for (char *c = head; *c != '\0'; c++) {
+            *c = (char)toupper((unsigned char)*c);
+        }
+        table_rename(table, i, head);
+    }
+    return table;
+}
+
+static void print_table(const struct sweep *s, const struct sweep_part *part, uint32_t figure)
+{
+    char text[MEASURE_TEXT_LEN];
+    const bool formula = sweep_sum_has_formula(s, part, figure);
+    struct table *table = table_of(s, part, formula);
+
+    for (struct sweep_sample at = {0}; sweep_sum_next(s, part, &at);) {
+        table_row(table);
+        for (uint32_t i = 0; i < part->axes_n; i++) {
+            table_cell(table, "%s", sweep_sum_value(part, i, at.row->at[i]));
+        }
+        if (s->ask.backend != NULL) {
+            table_cell(table, "%s", sweep_backend(s, at.side));
+        }
+
+        const struct measure_sum sum = sweep_sum_figure(&at, figure);
+        table_cell(table, "%u", at.trials);
+        table_cell(table, "%u", at.verdicts[VERDICT_FAIL]);
+        table_cell(table, "%u", at.trials - sum.n);
+        for (enum measure_stat stat = 0; stat < MEASURE_SHOWN; stat++) {
+            table_cell(table, "%s", measure_text(sum.of[stat], text));
+        }
+        if (formula) {
+            table_cell(table, "%s", measure_text(at.row->variant.predicted, text));
+        }
+    }
+    table_end(&table);
+}
+
+static void print_published(const struct sweep *s, const struct sweep_part *part)
+{
+    for (uint32_t i = 0; i < part->written.published_count; i++) {
+        const struct experiment_published *p = &part->written.published[i];
+        const struct sweep_sample ours = sweep_sum_published(s, part, p);
+        printf("  published for %s: %s %s%s\n", sweep_sum_value(part, 0, ours.row->at[0]),
+               measure_stat_word(p->stat), p->or_more ? "over " : "", p->value);
+    }
+}
+
+static void print_part(const struct sweep *s, const struct sweep_part *part)
+{
+    for (uint32_t i = 0; i < s->figures_n; i++) {
+        const struct measure *m = measure_at(s->figures[i]);
+        putchar('\n');
+        if (i == 0 && part->written.title[0] != '\0') {
+            puts(part->written.title);
+        }
+
+        printf("%s: %s\n", m->title, m->key);
+        print_table(s, part, s->figures[i]);
+        if (s->figures[i] == s->compared) {
+            print_published(s, part);
+        }
+    }
+}
+
+static void print_trial(const char *what, const struct sweep_sample *sample,
+                        const struct sweep_trial *t, const char *detail)
+{
+    char label[SWEEP_SUM_LABEL_LEN], line[ADVICE_MAX], typed[ADVICE_MAX];
+    snprintf(line, sizeof line, "%s: %s, seed %llu: %s", what, sweep_sum_label(sample, label),
+             (unsigned long long)sweep_sum_seed(sample, t), detail);
+    wrap_line(stdout, line);
+
+    printf("  %s\n", advice_typed(sweep_sum_command(sample, t, line), typed));
+}
+
+static void print_slowest(const struct sweep *s, enum sweep_side side)
+{
+    struct sweep_sample sample = {0};
+    int64_t most = MEASURE_NONE;
+    for (const struct sweep_part *part = s->parts; part < s->parts + s->parts_n; part++) {
+        for (struct sweep_sample at = {0}; sweep_sum_next(s, part, &at);) {
+            const struct sweep_trial *t = sweep_sum_slowest(&at);
+            if (at.side == side && t != NULL && t->figures[s->figures[0]] > most) {
+                most = t->figures[s->figures[0]];
+                sample = at;
+            }
+        }
+    }
+    if (most == MEASURE_NONE) {
+        return;
+    }
+
+    char text[MEASURE_TEXT_LEN], detail[SWEEP_WHY_LEN];
+    snprintf(detail, sizeof detail, "%s is %s", measure_at(s->figures[0])->key,
+             measure_text(most, text));
+    print_trial("slowest", &sample, sweep_sum_slowest(&sample), detail);
+}
+
+/* Returns how many it has printed. */
+static uint32_t print_problems(const struct sweep *s, bool intended, uint32_t limit)
+{
+    uint32_t n = 0;
+    for (const struct sweep_part *part = s->parts; part < s->parts + s->parts_n; part++) {
+        for (struct sweep_sample at = {0}; n < limit && sweep_sum_next(s, part, &at);) {
+            if (at.problem != NULL && at.problem->intended == intended) {
+                print_trial(check_verdict_text(at.problem->verdict), &at, at.problem,
+                            at.problem->why);
+                n++;
+            }
+        }
+    }
+    return n;
+}
+
+void sweep_text_print(const struct sweep *s)
+{
+    char tally[SWEEP_SUM_LABEL_LEN];
+    wrap_line(stdout, s->scenario->title);
+    for (uint32_t i = 0; i < s->parts_n; i++) {
+        print_part(s, &s->parts[i]);
+    }
+
+    putchar('\n');
+    wrap_line(stdout, sweep_sum_tally(s, tally));
+    if (print_problems(s, false, PROBLEMS_MAX) == 0) {
+        (void)print_problems(s, true, 1);
+    }
+    print_slowest(s, SWEEP_SIM);
+    print_slowest(s, SWEEP_REAL);
+
+    printf("trials %s/" SWEEP_CSV "\nreport %s/" SWEEP_PAGE "\n", s->folder, s->folder);
+}

@@ -1,0 +1,15 @@
+/* sweep_trials: plays and judges the trials of a sweep: the simulated ones on all cores, and then
+ * the real ones, one at a time so that they do not disturb each other's times. */
+#ifndef CLUSTER_CONTROL_SWEEP_SWEEP_TRIALS_H
+#define CLUSTER_CONTROL_SWEEP_SWEEP_TRIALS_H
+
+#include "cluster/control/sweep/sweep.h"
+
+/* Whether the real backend, if there is one, can play all rows. Prints any error. */
+MUST_CHECK int sweep_trials_check(const struct sweep *s);
+/* Returns OUTCOME_DONE if all were played, whatever their verdicts. Otherwise it prints why not,
+ * and `s->trials` has those that are done. Release them with sweep_trials_free. */
+MUST_CHECK int sweep_trials_play(struct sweep *s);
+void sweep_trials_free(struct sweep *s);
+
+#endif

@@ -1,0 +1,289 @@
+#include "cluster/control/sweep/variant.h"
+
+#include "cluster/control/host/out_file.h"
+#include "cluster/control/runner/link_delay.h"
+#include "cluster/control/running/cluster_run.h"
+#include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/control/scenario/scenario_file.h"
+#include "cluster/control/site/topology_notes.h"
+#include "cluster/control/site/topology_text.h"
+#include "cluster/control/site/yaml_edit.h"
+#include "cluster/control/sweep/setting.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/text.h"
+#include "cluster/recording/json_text.h"
+#include "cluster/recording/run_settings.h"
+#include "node/base/design.h"
+#include "node/base/members.h"
+#include "node/base/minmax.h"
+#include "node/config/topology_file.h"
+
+#define HELP "rehome sweep --help"
+
+/* -- Editing the two files. -- */
+
+static char *text_of(json_t *tree)
+{
+    char *text = NULL;
+    size_t length = 0;
+    FILE *out = memory_text(&text, &length);
+    yaml_edit_put_file(out, tree);
+    memory_end(out);
+    return text;
+}
+
+static int apply(json_t *settings, bool of_scenario, json_t *tree)
+{
+    const char *name = NULL;
+    json_t *value = NULL;
+
+    json_object_foreach(settings, name, value)
+    {
+        if (setting_is_of_scenario(name) != of_scenario) {
+            continue;
+        }
+
+        const char *why = setting_apply(tree, name, json_string_value(value));
+        if (why != NULL) {
+            return outcome_error(OUTCOME_USAGE, HELP, "cannot set %s=%s: %s", name,
+                                 json_string_value(value), why);
+        }
+    }
+    return OUTCOME_DONE;
+}
+
+/* Print a loader's first complaint and its hint, without the place in a file that nobody saw. */
+static int refuse(json_t *settings, bool of_scenario, const char *complaints)
+{
+    char list[EXPERIMENT_LINE_LEN] = "";
+    const char *name = NULL;
+    json_t *value = NULL;
+    json_object_foreach(settings, name, value)
+    {
+        if (setting_is_of_scenario(name) == of_scenario) {
+            text_add(list, sizeof list, " %s=%s", name, json_string_value(value));
+        }
+    }
+
+    char hint[EXPERIMENT_LINE_LEN] = "";
+    const char *why = strchrnul(complaints, ' ');
+    const char *caret = strstr(why, " ^");
+    if (caret != NULL && caret[2] == ' ') {
+        text_add(hint, sizeof hint, ";%.*s", (int)strcspn(caret + 2, "\n"), caret + 2);
+    }
+
+    return outcome_error(OUTCOME_USAGE, HELP, "the %s cannot have%s:%.*s%s",
+                         of_scenario ? "scenario" : "topology", list, (int)strcspn(why, "\n"), why,
+                         hint);
+}
+
+/* Take out of the scenario what would contradict or override a setting. */
+static void make_way(const json_t *settings, json_t *tree)
+{
+    if (json_object_get(settings, "policies.partition") != NULL) {
+        json_object_del(tree, "partition");
+    }
+    if (json_object_get(settings, "topology") != NULL) {
+        json_object_del(tree, "site");
+    }
+
+    const bool delays = scenario_entries_us(json_text_at(settings, "link_latency")) > 0 ||
+                        scenario_entries_us(json_text_at(settings, "link_jitter")) > 0;
+    const json_t *backends = json_object_get(tree, "backends");
+    for (size_t i = 0; i < json_array_size(backends) && delays; i++) {
+        if (strcmp(json_string_value(json_array_get(backends, i)), "local") == 0) {
+            json_object_set_new(tree, "backends", json_pack("[s, s]", "netns", "sim"));
+            break;
+        }
+    }
+}
+
+static int edit_scenario(struct variant *v, struct scenario **ret)
+{
+    make_way(v->settings, v->scenario_tree);
+    TRY(apply(v->settings, true, v->scenario_tree));
+
+    char *text = text_of(v->scenario_tree);
+    char *complaints = NULL;
+    size_t length = 0;
+    FILE *out = memory_text(&complaints, &length);
+    const enum err err = scenario_file_parse("scenario", text, out, ret);
+    memory_end(out);
+
+    const int code = err == ERR_OK ? OUTCOME_DONE : refuse(v->settings, true, complaints);
+    free(complaints);
+    free(text);
+    return code;
+}
+
+/* The text includes any table of devices, so it needs no other file. */
+static int read_topology(const struct scenario *s, struct topology *t, char **ret_text)
+{
+    size_t length = 0;
+    if (scenario_has_site(s)) {
+        FILE *out = memory_text(ret_text, &length);
+        scenario_topology(&s->site, NULL, t);
+        topology_text_write(out, t);
+        memory_end(out);
+        return OUTCOME_DONE;
+    }
+
+    char path[WORKDIR_PATH_MAX];
+    const struct topology_change none = {.name = NULL};
+    TRY(cluster_run_topology(s->topology, path, sizeof path));
+
+    const enum err err = topology_file_prepare(path, &none, stderr, t, ret_text, &length);
+    if (err != ERR_OK) {
+        return OUTCOME_CONFIG;
+    }
+
+    *ret_text = memory_more(*ret_text, length + 1, 1);
+    (*ret_text)[length] = '\0';
+    return OUTCOME_DONE;
+}
+
+static int edit_topology(struct variant *v, const struct scenario *s, struct topology *ret)
+{
+    char *original = NULL;
+    TRY(read_topology(s, ret, &original));
+    json_t *tree = yaml_edit_parse(original);
+    free(original);
+
+    int code = apply(v->settings, false, tree);
+    v->topology_text = text_of(tree);
+    json_decref(tree);
+    TRY(code);
+
+    char *complaints = NULL;
+    size_t length = 0;
+    FILE *out = memory_text(&complaints, &length);
+    const enum err err = topology_file_parse("topology", v->topology_text, out, ret);
+    memory_end(out);
+
+    if (err != ERR_OK) {
+        code = refuse(v->settings, false, complaints);
+    }
+    free(complaints);
+    return code;
+}
+
+/* -- What the page says about a variant. -- */
+
+/* The formula for an election is from chapter 9 of Ongaro's dissertation. It assumes that timers
+ * alone notice the failure. The write of a vote is left out: it takes no virtual time. */
+static int64_t predict(enum experiment_formula formula, const struct scenario *s,
+                       const struct topology *t)
+{
+    const int64_t round_trip_us =
+        2 * (link_delay_mean_us(s) + max(scenario_entries_us(s->raft_latency), 0));
+    if (formula == EXPERIMENT_ROUND_TRIP) {
+        return round_trip_us;
+    }
+    if (formula != EXPERIMENT_ELECTION || !t->raft.no_fast_failover) {
+        return MEASURE_NONE;
+    }
+
+    const int64_t survivors = members_count(members_first(t).voters) - 1;
+    const int64_t first_timeout_us =
+        t->timers.raft_election.us + t->timers.raft_spread.us / (survivors + 1);
+    const int64_t rounds = t->raft.no_pre_vote ? 1 : 2;
+    return first_timeout_us + rounds * round_trip_us - t->timers.raft_heartbeat.us / 2;
+}
+
+/* A topology has some fifty settings, which would bury those that matter to an experiment. */
+static void add_main_settings(json_t *conditions, const struct topology *t)
+{
+    json_t *all = run_settings_of(t);
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        const json_t *one = json_array_get(all, i);
+        const char *name = json_text_at(one, "name");
+        if (strncmp(name, "raft.", strlen("raft.")) == 0 || strcmp(name, "profile") == 0 ||
+            strcmp(name, "phones") == 0) {
+            json_object_set(conditions, name, json_object_get(one, "value"));
+        }
+    }
+    json_decref(all);
+}
+
+static json_t *conditions_of(const struct scenario *s, const struct topology *t)
+{
+    json_t *o = json_object();
+    json_object_set_new(o, "topology", json_text_of(t->name));
+    json_object_set_new(o, "nodes", json_sprintf("%u", members_count(design_kind(t, PROC_NODE))));
+    add_main_settings(o, t);
+
+    const char *const delays[][2] = {{"link_latency", s->link_latency},
+                                     {"link_jitter", s->link_jitter},
+                                     {"raft_latency", s->raft_latency}};
+    for (size_t i = 0; i < sizeof delays / sizeof delays[0]; i++) {
+        if (delays[i][1][0] != '\0') {
+            json_object_set_new(o, delays[i][0], json_text_of(delays[i][1]));
+        }
+    }
+
+    json_object_set_new(o, "lookups", json_sprintf("%u", scenario_lookups(s)));
+    return o;
+}
+
+static void describe(struct variant *v, const struct scenario *s, const struct topology *t)
+{
+    v->conditions = conditions_of(s, t);
+    json_object_update(v->conditions, v->settings);
+
+    size_t length = 0;
+    FILE *out = memory_text(&v->warnings, &length);
+    topology_notes_settings(t, out);
+    memory_end(out);
+
+    /* The classroom makes no lookups unless the file asks for them, and would play another run. */
+    if (scenario_lookups(s) > 0) {
+        json_object_set(v->scenario_tree, "lookups", json_object_get(v->conditions, "lookups"));
+    }
+}
+
+int variant_make(struct variant *v, const json_t *tree, enum experiment_formula formula)
+{
+    struct scenario *s = NULL;
+    v->scenario_tree = json_deep_copy(tree);
+    TRY(edit_scenario(v, &s));
+
+    struct topology *t = memory_new(1, sizeof *t);
+    const int code = edit_topology(v, s, t);
+    if (code == OUTCOME_DONE) {
+        describe(v, s, t);
+        v->predicted = predict(formula, s, t);
+    }
+
+    topology_deinit(t);
+    free(t);
+    scenario_file_free(&s);
+    return code;
+}
+
+int variant_write(struct variant *v, const char *folder, uint32_t number)
+{
+    char path[SCENARIO_PATH_LEN];
+    struct out_file file;
+
+    snprintf(path, sizeof path, "%s/%u-topology.yaml", folder, number);
+    fputs(v->topology_text, out_file_begin(&file));
+    TRY(out_file_end(&file, path));
+
+    json_object_del(v->scenario_tree, "site");
+    json_object_set_new(v->scenario_tree, "topology", json_text_of(path));
+    snprintf(path, sizeof path, "%s/%u.yaml", folder, number);
+    yaml_edit_put_file(out_file_begin(&file), v->scenario_tree);
+    TRY(out_file_end(&file, path));
+
+    return scenario_open(path, &v->files, &v->scenario);
+}
+
+void variant_deinit(struct variant *v)
+{
+    json_decref(v->settings);
+    json_decref(v->conditions);
+    json_decref(v->scenario_tree);
+    free(v->warnings);
+    free(v->topology_text);
+    scenario_free(&v->files);
+}

@@ -1,0 +1,29 @@
+/* variant: a scenario and its topology with one value for each setting of a sweep. They become two
+ * ordinary files, so that every other command can repeat a trial. */
+#ifndef CLUSTER_CONTROL_SWEEP_VARIANT_H
+#define CLUSTER_CONTROL_SWEEP_VARIANT_H
+
+#include "cluster/control/scenario/scenario.h"
+#include "cluster/control/sweep/experiment.h"
+
+struct variant {
+    json_t *settings;   /* by name, in the order in which they apply; the caller sets it */
+    json_t *conditions; /* those, and the other settings that matter most to Raft */
+    char *warnings;     /* lines about unwise settings */
+    int64_t predicted;  /* the mean by the formula; MEASURE_NONE: none applies */
+    const struct scenario *scenario; /* after variant_write */
+
+    /* The remaining fields are private. */
+    json_t *scenario_tree;
+    char *topology_text;
+    struct scenario_all files;
+};
+
+/* Apply the settings to a copy of the tree of a valid scenario, and check the result. Writes no
+ * file. Prints any error. */
+MUST_CHECK int variant_make(struct variant *v, const json_t *tree, enum experiment_formula formula);
+/* Write NUMBER.yaml and NUMBER-topology.yaml, and open the scenario. Prints any error. */
+MUST_CHECK int variant_write(struct variant *v, const char *folder, uint32_t number);
+void variant_deinit(struct variant *v);
+
+#endif

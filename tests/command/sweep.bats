@@ -1,0 +1,196 @@
+#!/usr/bin/env bats
+# `rehome sweep`: its figures, its files, and what it refuses.
+
+# bats file_tags=computes
+bats_require_minimum_version 1.5.0
+load helper
+
+setup() {
+    rehome_find
+    cd "$BATS_TEST_TMPDIR" || return
+    cat >mine.yaml <<'END'
+name: mine
+title: "A <b>leader</b> hangs"
+topology: lesson-three
+exact: true
+faults: [{at: 0s, for: 2s, fault: hang, target: leader}]
+given:
+  - {step: healthy, within: 60s, text: healthy}
+  - {step: look_on, within: 100ms, by: 100ms, text: a random time}
+then: [{step: look_on, within: 1s, text: it follows}]
+when: [{step: faults, within: 1ms, text: it hangs}]
+finally: [{step: healthy, within: 60s, text: healthy}]
+END
+}
+
+teardown() {
+    [ -z "${background:-}" ] || kill "$background" 2>/dev/null || true
+}
+
+# other_worker PID: the sweep in the background has a worker that has used processor time, and is not PID.
+other_worker() {
+    worker=$(pgrep -P "$background") && [ "$worker" != "$1" ] && [ "$(cut -d ' ' -f 14 "/proc/$worker/stat")" -ge 80 ]
+}
+
+# holds FILTER: the JSON of the last `run` satisfies it.
+holds() {
+    [ "$(jq "$1" <<<"$output")" = true ]
+}
+
+# cells COLUMN: that column of out/trials.csv, on one line.
+cells() {
+    python3 -c 'import csv, sys; print(*(row[sys.argv[1]] for row in csv.DictReader(open("out/trials.csv"))))' "$1"
+}
+
+# refused TEXT ARGUMENT...: a usage error with that text, before anything is written.
+refused() {
+    run -64 "$REHOME" sweep "${@:2}" --report out
+    [[ "$output" == *"$1"* ]]
+    [ ! -e out ]
+}
+
+@test "sweep: each combination has a row, whose statistics are those of its trials" {
+    run -0 --separate-stderr "$REHOME" sweep ./mine.yaml --vary raft.election_timeout=150ms,600ms --vary hang.for=3s,4s \
+        --seeds 11..15 --report out --json
+    holds '.schema == 1 and .complete and (.rows | length == 4 and all(.backend == "sim" and .trials == 5 and .failed == 0))'
+    holds '.rows[1].settings == {"raft.election_timeout": "600ms", "hang.for": "3s"}'
+    holds '[.rows[].figures.elect_ms] | .[0].p50 < 310 and .[1].min > 500'
+
+    [[ "$(cells seed)" == "11 12 13 14 15 11 "* ]]
+    times=$(cells elect_ms | jq -cs '.[5:10] | sort')
+    holds ".rows[1].figures.elect_ms | [.n, .mean, .p50, .p99, .max] == ($times | [5, add / 5, .[2], .[4], .[4]])"
+}
+
+@test "sweep: a trial has the figures of the same seed played alone, whatever the number of jobs" {
+    "$REHOME" sweep ./mine.yaml --vary link_latency=10ms --seeds 1..6 --jobs 3 --report three
+    run -0 --separate-stderr "$REHOME" sweep ./mine.yaml --vary link_latency=10ms --seeds 1..6 --jobs 1 --report out --json
+    cmp three/trials.csv out/trials.csv
+
+    "$REHOME" scenario run out/variants/1.yaml --backend sim --seed 6 --json >alone.json
+    for key in $(jq -r '.timings | keys[]' alone.json); do
+        [ "$(cells "$key" | cut -d ' ' -f 6)" = "$(jq -r ".timings.$key // \"\"" alone.json)" ]
+        holds ".rows[0].figures | has(\"$key\")"
+    done
+    [ "$(cells commit_p50_ms | cut -d ' ' -f 6)" = "$(jq '.replication.commit_p50_us / 1000' alone.json)" ]
+}
+
+@test "sweep: the command of the slowest trial opens that very run in the classroom" {
+    run -0 --separate-stderr "$REHOME" sweep ./mine.yaml --seeds 2..9 --json
+    read -ra words < <(jq -r '.rows[0].slowest.command' <<<"$output")
+    "$REHOME" "${words[@]:1}" --listen 0 --json >page.json 3>&- &
+    background=$!
+    as_soon_as "$background" test -s page.json
+
+    curl -fsS -H "Authorization: Bearer $(jq -r .token page.json)" --noproxy '*' -d '{}' \
+        "$(jq -r '.page | sub("/?[#?].*"; "")' page.json)/api/v1/sim/save"
+    holds ".rows[0].figures.elect_ms.max == $(jq .timings.elect_ms "$REHOME_HOME/runs/latest/verdict.json")"
+}
+
+@test "sweep: trials that fail or never elect are counted and shown" {
+    sed -i 's/^then:.*/then: [{step: no_quorum, within: 1s, text: never true}]/' mine.yaml
+    run -1 --separate-stderr "$REHOME" sweep ./mine.yaml --vary faults.1.for=10ms,2s --seeds 1..3 --report out
+    [[ "$output" =~ 10ms\ +3\ +3\ +3\ +-\ +- ]]
+    [[ "$output" =~ 2s\ +3\ +3\ +0\ +[0-9]+ ]]
+    [[ "$output" == *"6 trials: 0 passed, 6 failed"*"seed 1: STEP: never true"* ]]
+    [ "$(cells verdict)" = "fail fail fail fail fail fail" ]
+    grep -q '10ms (3 never)' out/sweep.html
+
+    echo 'sweep: {trials: 2, parts: [{fails: [STEP]}]}' >>mine.yaml
+    run -0 --separate-stderr "$REHOME" sweep ./mine.yaml --json
+    holds '.rows[0].failed == 2'
+    sed -i 's/STEP/HOME-1/' mine.yaml
+    run -1 "$REHOME" sweep ./mine.yaml
+}
+
+@test "sweep: a row that could not be played makes the sweep inconclusive" {
+    run -3 --separate-stderr "$REHOME" sweep ./mine.yaml --vary given.1.within=1ms,9s --seeds 1..2 --json
+    holds '[.rows[].inconclusive] == [2, 0]'
+}
+
+@test "sweep: each chart is saved as the SVG that the page shows, and a user's text stays text" {
+    echo 'sweep: {figures: [elect_ms], parts: [{vary: ["raft.pre_vote=true,false"], labels: ["<i>&", b]}]}' >>mine.yaml
+    run -0 "$REHOME" sweep ./mine.yaml --seeds 1..3 --report out
+    [[ "$output" == *"warning"*"raft.pre_vote is off"* ]]
+
+    python3 - <<'END'
+import re, urllib.parse, xml.etree.ElementTree as tree
+page = open("out/sweep.html", encoding="utf-8").read()
+saved = [urllib.parse.unquote(link) for link in re.findall(r'href="data:image/svg\+xml,([^"]*)"', page)]
+assert len(saved) == 2
+for svg in saved:
+    assert svg in page and "<i>&" in tree.fromstring(svg).itertext() and not re.search("nan|inf", svg)
+assert "<b>leader" not in page and "<script" not in page
+assert "raft.heartbeat <b>30ms" in page and "raft.pre_vote <b>" not in page
+END
+}
+
+@test "sweep: what cannot be meant is refused before any trial" {
+    refused "did you mean 'election_timeout'" ./mine.yaml --vary raft.election_timeot=1s,2s
+    refused "raft.voters=9" ./mine.yaml --vary raft.voters=3,9
+    refused "none of that kind" ./mine.yaml --vary slow.latency=1ms
+    refused "no such entry" ./mine.yaml --vary faults.2.for=1s
+    refused "not a duration" ./mine.yaml --vary hang.for=long
+    refused "no such trigger" subscriber-fails --vary trigger=nod
+    refused "SETTING=VALUE" ./mine.yaml --vary raft.voters
+    refused "at most 32 values" ./mine.yaml --vary "lookups=$(seq -s , 33)"
+    refused "at most 256" ./mine.yaml --vary "lookups=$(seq -s , 20)" --vary "hang.for=$(seq -s , 20)"
+    refused "twice" ./mine.yaml --vary lookups=1 --vary lookups=2
+    refused "at most two" ./mine.yaml --vary lookups=1,2 --vary hang.for=1,2 --vary hang.at=1,2
+    refused "--seeds 1..50000" ./mine.yaml --vary lookups=1,2 --seeds 1..50001
+    refused "elect_ms" ./mine.yaml --figures elect
+    refused "election-timeout" election-timeot
+
+    run -64 "$REHOME" sweep commit-latency --backend local
+    [[ "$output" == *"--backend netns"* ]]
+    echo 'sweep: {parts: [{vary: ["lookups=1,2"], along: [hang.for=1s]}]}' >>mine.yaml
+    run -78 "$REHOME" sweep ./mine.yaml
+    [[ "$output" == *"mine.yaml:12:"*"needs 2 values"* ]]
+}
+
+@test "sweep: it goes on after a worker dies, and an interrupt keeps what is done" {
+    "$REHOME" sweep ./mine.yaml --vary lookups=1,2 --seeds 1..50000 --jobs 1 --report out --json >sweep.json 3>&- &
+    background=$!
+    as_soon_as "$background" other_worker 0
+    kill -KILL "$worker" || true # its round may just have ended
+    as_soon_as "$background" other_worker "$worker"
+
+    kill -INT "$background"
+    code=0
+    wait "$background" || code=$?
+    [ "$code" = 130 ]
+
+    # No trial is missing before the last one, not even that of the dead worker.
+    run cat sweep.json
+    holds ".complete == false and ([.rows[].trials] | add) == $(cells seed | wc -w)"
+    [ "$(cells seed)" = "$(jq '.rows[] | range(.trials) + 1' sweep.json | paste -sd ' ')" ]
+    grep -q 'Stopped after' out/sweep.html
+}
+
+@test "sweep: the supplied experiments show what their pages say" {
+    run -0 --separate-stderr "$REHOME" sweep election-timeout --seeds 1..2 --report out --json
+    holds '.rows | length == 12 and .[4].figures.elect_ms.formula == 157.5'
+    grep -q 'published median: 287' out/sweep.html
+
+    run -0 --separate-stderr "$REHOME" sweep commit-latency --seeds 1 --json
+    holds '.rows | length == 15 and all(.figures.commit_p50_ms | .mean > .formula and .mean < .formula + 2)'
+
+    run -0 --separate-stderr "$REHOME" sweep slow-follower --seeds 1 --json
+    holds '[.rows[].figures] | .[0].lag_max.max < 10 and .[0].snapshots_installed.max == 0 and .[5].snapshots_installed.max > 0'
+
+    run -0 --separate-stderr "$REHOME" sweep pre-vote --vary partition.for=2s --seeds 1..3 --json
+    holds '[.rows[].figures.elections] | length == 2 and .[0].max == 0 and .[1].min > 0'
+
+    run -0 --separate-stderr "$REHOME" sweep keepalive --vary srnd_timers.phone_keepalive=10s --seeds 1 --report out --json
+    holds '.rows[0].figures.last_rehome_ms.max | . > 20000 and . < 31000'
+    run -1 grep -q 'published worst' out/sweep.html
+}
+
+@test "sweep: trials on real processes stand beside the simulated ones" {
+    rehome_daemons
+    run --separate-stderr "$REHOME" sweep ./mine.yaml --vary hang.for=4s --seeds 1..3 --backend local --real-trials 1 --report out --json
+    [[ "$status" == [03] ]] # a busy machine can leave the real trial inconclusive
+    holds '[.rows[] | [.backend, .trials]] == [["sim", 3], ["local", 1]]'
+    holds ".rows[1].figures.elect_ms.max == $(jq .timings.elect_ms "$REHOME_HOME/runs/latest/verdict.json")"
+    grep -q 'a trial on real processes' out/sweep.html
+    [ -z "$(processes_of "$REHOME_HOME")" ]
+}
