@@ -63,6 +63,8 @@ offers() { # offers TEXT WORD...: exactly that
     offers "check import keys new" rehome topology ""
     offers "members log trace snapshot timeout transfer add remove promote demote recover backup restore" rehome raft ""
     offers "on off" rehome traffic ""
+    REHOME_SHARE=$PWD/deploy offers "commit-latency" rehome sweep commit
+    offers "raft.voters=" rehome sweep pre-vote --vary raft.v
     offers "deploy/topologies/small.yaml" rehome topology check deploy/topologies/sm
     offers "pg_active" rehome events --kind pg_a
     offers "HOME-1 HOME-2" rehome explain HOME

@@ -101,7 +101,8 @@ static void add_log_ticks(struct graph_axis *axis, double low, double high)
 static struct scale fit(const struct graph *g, struct graph_axis *axis, double from, double to)
 {
     double low = INFINITY, high = 0;
-    for (const struct graph_series *s = g->series; s != NULL && s < g->series + g->n; s++) {
+    for (size_t k = 0; k < g->n; k++) {
+        const struct graph_series *s = &g->series[k];
         for (size_t i = 0; i < s->n; i++) {
             const double value = axis == &g->x ? s->points[i].x : s->points[i].y;
             low = fmin(low, value);
