@@ -154,20 +154,34 @@ static void draw_pauses(struct hard *h, const struct pattern *p)
     const int64_t limit_us =
         node ? t->node_down_after.us : t->private_heartbeat.us * t->private_misses;
 
-    for (uint32_t i = 0; i < PAUSES; i++) {
+    /* REG-1 excuses a dropped device for a while after its node has had a fault. */
+    if (node && !h->scenario->exact) {
+        h->at_us += t->live_bound.us * 2 / 3;
+    }
+
+    /* From twice the limit down to half of it. */
+    const int64_t step_us = limit_us * 3 / 2 / PAUSES;
+    for (int64_t i = 0; i < PAUSES; i++) {
         add(h, entry_of(FAULT_HANG, node ? "leader" : "pg:active", ""),
-            rand_between(&h->rand, limit_us / 2, 2 * limit_us));
+            2 * limit_us - i * step_us - rand_between(&h->rand, 0, step_us));
         rest(h);
     }
 }
 
-/* The end of the fault steps the clock the other way. */
+/* A clock that goes back could prolong a lease or a timer, which does harm only in a cut. The end
+ * of the fault steps the clock forward. */
 static void draw_clock_steps(struct hard *h, const struct pattern *p)
 {
     PROC_SET_EACH (id, first_few(h, p->of)) {
         struct scenario_entry e = entry_of(FAULT_CLOCK, topology_name(h->topology, id), "");
-        set_dose(&e, FAULT_PARAMS_SKEW, rand_between(&h->rand, -3600, 3600) | 1, "s");
-        add(h, e, beats(h, 1, 2));
+        set_dose(&e, FAULT_PARAMS_SKEW, rand_between(&h->rand, -3600, -1), "s");
+        add(h, e, beats(h, 2, 3));
+    }
+
+    if ((h->kinds & KIND(PARTITION)) != 0 && count(h->topology, PROC_NODE) > 1) {
+        struct scenario_entry e = entry_of(FAULT_PARTITION, "phones:callmanager", CUT_PARTS_NODES);
+        e.overlap = true;
+        add(h, e, beats(h, 2, 3));
     }
 }
 
@@ -260,7 +274,7 @@ static void draw_aimed(struct hard *h, const struct pattern *p)
 {
     const enum fault_kind cause = draw_kind(h, p->kinds);
     if (p->upon == SCENARIO_MOMENT_INSTALL) {
-        add(h, entry_of(cause, "follower", ""), beats(h, 3, 4));
+        add(h, entry_of(cause, "publisher", ""), beats(h, 3, 4));
     } else if (p->upon != SCENARIO_MOMENT_SNAPSHOT) {
         add(h, entry_of(cause, p->of == PROC_PG ? "pg:active" : "leader", ""), beats(h, 1, 3));
     }
@@ -275,9 +289,9 @@ static void draw_aimed(struct hard *h, const struct pattern *p)
 /* A round opens with the patterns whose harm the checks see only in a calm cluster, and with one
  * that makes even a short run load and install a snapshot. */
 static const struct pattern patterns[] = {
-    {"pauses of the leader", draw_pauses, KIND(HANG), PROC_NODE, 1, .opens = true},
     {"clock steps", draw_clock_steps, KIND(CLOCK), PROC_NODE, 1, .opens = true},
     {"faults upon an install", draw_aimed, KILLS, PROC_NODE, 3, AIMED(INSTALL), .opens = true},
+    {"pauses of the leader", draw_pauses, KIND(HANG), PROC_NODE, 1, .opens = true},
     {"lost devices", draw_lost_devices, KIND(PARTITION), PROC_FLEET, 1, .opens = true},
     {"blind wakes", draw_blind_wakes, KIND(PARTITION), PROC_NODE, .needs = 2},
     {"isolated nodes", draw_isolation, KIND(PARTITION), PROC_NODE, .needs = 2},
