@@ -31,7 +31,7 @@ with() {
 }
 
 @test "--hard and the seeds of sim draw long, severe and aimed faults" {
-    draw --hard --seed 1 --topology small >chaos.yaml
+    draw --hard --seed 1 --topology small --duration 3m >chaos.yaml
     for seed in $(seq 5 5 100); do "$REHOME" sim --seeds "$seed" --profile lab --print; done >seeds.yaml
 
     for wanted in 'upon: '{vote,election,snapshot,install,pg_switch} 'for: (29|3.)\...s' 'for: 0\...s, fault: hang, target: leader' \

@@ -275,6 +275,7 @@ static void draw_aimed(struct hard *h, const struct pattern *p)
     const enum fault_kind cause = draw_kind(h, p->kinds);
     if (p->upon == SCENARIO_MOMENT_INSTALL) {
         add(h, entry_of(cause, "publisher", ""), beats(h, 3, 4));
+        h->at_us = h->end_us;
     } else if (p->upon != SCENARIO_MOMENT_SNAPSHOT) {
         add(h, entry_of(cause, p->of == PROC_PG ? "pg:active" : "leader", ""), beats(h, 1, 3));
     }
@@ -293,7 +294,7 @@ static const struct pattern patterns[] = {
     {"faults upon an install", draw_aimed, KILLS, PROC_NODE, 3, AIMED(INSTALL), .opens = true},
     {"pauses of the leader", draw_pauses, KIND(HANG), PROC_NODE, 1, .opens = true},
     {"lost devices", draw_lost_devices, KIND(PARTITION), PROC_FLEET, 1, .opens = true},
-    {"blind wakes", draw_blind_wakes, KIND(PARTITION), PROC_NODE, .needs = 2},
+    {"blind wakes", draw_blind_wakes, KIND(PARTITION), PROC_NODE, 2, .opens = true},
     {"isolated nodes", draw_isolation, KIND(PARTITION), PROC_NODE, .needs = 2},
     {"cuts of one link", draw_one_link, CUTS, PROC_NODE, .needs = 2},
     {"lossy links", draw_lossy_links, KIND(SLOW), PROC_NODE, .needs = 1},
@@ -306,14 +307,14 @@ static const struct pattern patterns[] = {
     {"faults upon a snapshot", draw_aimed, KILLS, PROC_NODE, 1, AIMED(SNAPSHOT)},
 
     {"pauses of a PG side", draw_pauses, KIND(HANG), PROC_PG, 1, .opens = true},
+    {"failing disks", draw_bad_disk, BAD_DISKS, PROC_ICM, 1, .opens = true},
+    {"blackouts", draw_blackout, KILLS, PROC_ICM, 1, .opens = true},
     {"cuts of one link", draw_one_link, CUTS, PROC_PG, .needs = 1},
     {"lossy links", draw_lossy_links, KIND(SLOW), PROC_PG, .needs = 1},
     {"very slow disks", draw_bad_disk, KIND(DISK_SLOW), PROC_PG, .needs = 1},
     {"very slow disks", draw_bad_disk, KIND(DISK_SLOW), PROC_ICM, .needs = 1},
     {"failing disks", draw_bad_disk, BAD_DISKS, PROC_PG, .needs = 1},
-    {"failing disks", draw_bad_disk, BAD_DISKS, PROC_ICM, .needs = 1},
     {"blackouts", draw_blackout, KILLS, PROC_PG, .needs = 1},
-    {"blackouts", draw_blackout, KILLS, PROC_ICM, .needs = 1},
     {"faults upon a PG switch", draw_aimed, KILLS | KIND(HANG), PROC_PG, 2, AIMED(PG_SWITCH)},
 };
 #define PATTERNS (sizeof patterns / sizeof patterns[0])
@@ -400,7 +401,7 @@ static void thin_usual(struct scenario *s, int64_t round_us)
     uint32_t kept = 0;
     for (uint32_t i = 0; i < s->faults_count; i++) {
         const int64_t us = scenario_entries_us(s->faults[i].at) % round_us;
-        if (us >= round_us * 3 / 8 && us < round_us * 3 / 4) {
+        if (us >= round_us / 2 && us < round_us * 3 / 4) {
             s->faults[kept++] = s->faults[i];
         }
     }
@@ -437,6 +438,9 @@ void chaos_hard_add(const struct chaos_options *options, uint64_t seed, struct s
     /* So few entries that a node needs a snapshot after two or three seconds away. */
     s->snapshot_every = (uint32_t)rand_between(&h.rand, 24, 40);
 
+    /* A fault that waited longer would spoil the next pattern. */
+    snprintf(s->when[0].within, sizeof s->when[0].within, "5s");
+
     /* With kinds that no pattern uses, the usual faults are all that there is. */
     if ((full_deck(&h, DECK_NODES) | full_deck(&h, DECK_SIDES)) != 0) {
         thin_usual(s, round_us);
@@ -448,7 +452,8 @@ void chaos_hard_add(const struct chaos_options *options, uint64_t seed, struct s
         (void)deal(&h, DECK_SIDES, from_us, until_us);
         const int64_t free_us = deal(&h, DECK_NODES, from_us, until_us);
 
-        h.at_us = max(free_us, until_us) + beat_us(h.topology);
+        /* Postponed faults must be over: a restart would end the connections that a cut holds. */
+        h.at_us = max(free_us, until_us) + beats(&h, 8, 9);
         draw_long_fault(&h, round + 1 == rounds);
         rest(&h);
         from_us = h.at_us + h.topology->timers.live_bound.us;

@@ -3,7 +3,7 @@
  * They come as patterns of a few faults each, which are dealt like cards: one deck for the nodes,
  * and one for the PG and controller sides. A run has rounds of about two minutes in `lab`:
  *
- *     0            3/8                      3/4               1
+ *     0            1/2                      3/4               1
  *     | patterns    | patterns, usual faults | one long fault  | calm
  *
  * The checks excuse much while faults overlap, so a round begins gently. The long fault is alone,
