@@ -268,6 +268,10 @@ static void put_method(FILE *out, const struct sweep *s)
         PUT(out, s->experiment->formula == EXPERIMENT_ELECTION ? "election" : "round-trip", NULL);
     }
 
+    if (s->ask.backend != NULL) {
+        PUT(out, "real", NULL);
+    }
+
     char seeds[64];
     snprintf(seeds, sizeof seeds, "%llu..%llu", (unsigned long long)s->ask.first_seed,
              (unsigned long long)s->ask.first_seed + s->seeds[SWEEP_SIM] - 1);
