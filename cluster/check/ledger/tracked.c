@@ -516,11 +516,11 @@ static bool is_leg_logged(const struct history *h, const struct history_row *row
 
 int64_t tracked_earliest_us(const struct history *h, const struct history_row *row)
 {
-    /* A side that wakes cuts its legs as of the time at which it stopped. */
+    /* A side that wakes ends its legs as of the time at which it stopped. */
     int64_t end = row->at_us;
     for (HISTORY_OUTAGES(i, h, row->at_us - expect_detection_us(h), row->at_us)) {
         const struct history_outage *o = &h->outages[i];
-        if (row->partial && history_hangs(o) && history_kind(h, o->proc) == PROC_PG) {
+        if (history_hangs(o) && history_kind(h, o->proc) == PROC_PG) {
             end = min(end, o->from);
         }
     }

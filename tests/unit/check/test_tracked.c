@@ -207,16 +207,16 @@ TEST(test_tracked__a_lost_fleet_explains_a_truncated_record_only_at_a_node_of_th
     }
 }
 
-TEST(test_tracked__a_hang_of_a_side_backdates_only_a_truncated_record)
+TEST(test_tracked__a_hang_of_a_side_backdates_only_the_records_of_its_waking)
 {
-    for (int partial = 0; partial < 2; partial++) {
+    for (int later = 0; later < 2; later++) {
         good_run_make();
         good_run_fault(EVENT_FAULT, GOOD_PGB, "hang", T);
         good_run_fault(EVENT_HEAL, GOOD_PGB, "hang", T + 60000 * GOOD_MS);
         good_run_finish();
 
-        const struct history_row row = {.at_us = T + 60001 * GOOD_MS, .partial = partial};
-        assert_int_equal(tracked_earliest_us(&good, &row) < T, partial);
+        const struct history_row row = {.at_us = T + (later ? 80000 : 60001) * GOOD_MS};
+        assert_int_equal(tracked_earliest_us(&good, &row) < T, !later);
         history_free(&good);
     }
 }
