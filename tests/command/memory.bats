@@ -34,7 +34,7 @@ facts() { jq -S '{verdict, summary, ledger, timings, calls, faults, checks: [.ch
 
 # bats test_tags=computes
 @test "two million more events change neither the verdict nor the bound, and a lost record is still found" {
-    simulate --topology small --duration 10m --rate 2
+    simulate --topology small --duration 5m --rate 4
     run -1 in_pieces "$out.first"
 
     # No judge reads these events, and all of them together would take 290 MiB.
