@@ -61,7 +61,7 @@ END
     "$REHOME" sim --scenario ./two.yaml --seeds 1 --report lost
     [ "$(jq -c '[.faults[].target, .faults_left_out]' lost/verdict.json)" = '["sub1","rest / sub2",0]' ]
     run -0 "$REHOME" report kept --against lost
-    [ "$(grep -o '<path' "$output" | wc -l)" = 12 ]
+    [ "$(sed -z 's/<h2>Replication in A.*//' "$output" | grep -o '<path' | wc -l)" = 12 ]
 }
 
 @test "a run does not pass if its faults cannot be injected" {
