@@ -149,6 +149,9 @@ static int fsm_restore(struct raft_fsm *fsm, struct raft_buffer *buf)
     struct replica *r = fsm->data;
     enum err err = registry_snapshot_decode(r->config.registry, &r->decoded, buf->base, buf->len);
     if (err != ERR_OK) {
+        /* The process logs this text. libraft would leave that of an earlier, harmless error. */
+        snprintf(r->config.io->errmsg, sizeof r->config.io->errmsg,
+                 "the snapshot does not hold a valid registry");
         r->failure = ERR_CORRUPT;
         return RAFT_CORRUPT;
     }

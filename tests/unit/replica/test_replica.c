@@ -158,6 +158,20 @@ TEST(test_replica__a_lagging_node_catches_up_from_a_snapshot)
     cluster_free(c);
 }
 
+TEST(test_replica__a_snapshot_that_cannot_be_decoded_is_named_as_the_cause)
+{
+    struct cluster *c = serving(3);
+    struct replica *r = &c->nodes[0].member->replica;
+    char bytes[] = "no registry";
+    struct raft_buffer buf = {.base = bytes, .len = sizeof bytes};
+
+    assert_int_equal(r->fsm.restore(&r->fsm, &buf), RAFT_CORRUPT);
+
+    assert_non_null(strstr(r->config.io->errmsg, "snapshot does not hold"));
+    r->failure = ERR_OK;
+    cluster_free(c);
+}
+
 enum damage_kind { DAMAGE_META, DAMAGE_DATA_GONE, DAMAGE_DATA_EMPTY, DAMAGE_COUNT };
 
 static void damage(const char *path, enum damage_kind how)
