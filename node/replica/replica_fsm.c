@@ -153,6 +153,12 @@ static int fsm_restore(struct raft_fsm *fsm, struct raft_buffer *buf)
         snprintf(r->config.io->errmsg, sizeof r->config.io->errmsg,
                  "the snapshot does not hold a valid registry");
         r->failure = ERR_CORRUPT;
+
+        /* libraft frees a refused snapshot only at its start. */
+        if (r->running) {
+            raft_free(buf->base);
+            buf->base = NULL;
+        }
         return RAFT_CORRUPT;
     }
 

@@ -162,8 +162,9 @@ TEST(test_replica__a_snapshot_that_cannot_be_decoded_is_named_as_the_cause)
 {
     struct cluster *c = serving(3);
     struct replica *r = &c->nodes[0].member->replica;
-    char bytes[] = "no registry";
-    struct raft_buffer buf = {.base = bytes, .len = sizeof bytes};
+    struct raft_buffer buf = {.base = raft_malloc(16), .len = 16};
+    assert_non_null(buf.base);
+    memset(buf.base, 0xff, buf.len);
 
     assert_int_equal(r->fsm.restore(&r->fsm, &buf), RAFT_CORRUPT);
 
