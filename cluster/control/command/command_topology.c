@@ -185,6 +185,7 @@ static void print_result(enum action action, const char *path, const char *folde
     printf(action == ACTION_NEW ? "wrote %s" : "%s is fine", path);
     printf(": %u processes, %u devices, %u agents, profile %s\n", t->procs_n, topology_devices(t),
            topology_agents_total(t), t->timers.profile);
+    fflush(stdout);
     topology_notes_print(t, true, stderr);
     if (action == ACTION_NEW) {
         print_next(path);
