@@ -52,7 +52,7 @@ given: [{step: healthy, within: 30s, text: it is healthy}]
 faults: [{at: 0s, for: 1s, fault: rot, target: "pg:active"}]
 END
     "$REHOME" up --topology small --quiet
-    kill -KILL "$("$REHOME" status --json | jq -e '.nodes[] | select(.name == "sub2").pid')"
+    kill -KILL "$("$REHOME" status --json | jq_true '.nodes[] | select(.name == "sub2").pid')"
     "$REHOME" wait 'nodes.sub2.state == down'
     "$REHOME" start sub2
 

@@ -56,7 +56,7 @@ static void log_probe(const struct user *u, const char *result)
 static void on_answer(void *context, struct proc_id from, const struct msg *msg)
 {
     (void)context;
-    if (msg->kind == MSG_OP_DONE && msg->op_done.id >= FIRST_ORDER) {
+    if (msg->kind == MSG_OP_DONE && msg->op_done.id - FIRST_ORDER < USERS_MAX) {
         struct user *u = &probes.users[msg->op_done.id - FIRST_ORDER];
         u->waits = false;
         log_probe(u, reason_text((enum reason)msg->op_done.reason));
