@@ -20,6 +20,8 @@ STAGES = {
     "a PG side controls all phones": "pg_active_ms",
     "phones, leader and PG in place": "steady_ms",
 }
+EXERCISED = ("re-elections", "new terms", "lost leases", "log truncations", "snapshots", "snapshot loads", "snapshot installs",
+             "node restarts from disk", "PG switches", "PG restarts", "controller restarts")
 
 NOUNS = {"phone": "device LIKE 'SEP%'", "voice gateway": "device LIKE 'gw%'", "agent": "1"}
 WAVES = {
@@ -46,6 +48,7 @@ def check_tiles(verdict: Json, page: str) -> Iterator[str]:
         "parties kept their call without a CallManager": verdict["calls"]["preserved"],
         "parties were cut off while a call was set up or changed": verdict["calls"]["dropped_in_setup"],
     }
+    counts |= dict(zip(EXERCISED, verdict["exercised"].values(), strict=True))
 
     if set(tiles) != set(times) | set(counts):
         yield f"the report has other tiles than those that are checked: {sorted(tiles)}"

@@ -203,6 +203,74 @@ def of_ledger(run: Recording, verdict: Json) -> Allowed:
     }
 
 
+def of_exercised(run: Recording, _: Json) -> Allowed:
+    """What happened before the first fault or during the shutdown may count, too."""
+    first_term = run.one(f"SELECT min(value2) FROM e WHERE {ELECTED}")
+    restart = "kind = 'process_start' AND incarnation > 1"
+    paths = {
+        "elections": f"{ELECTED} AND value2 > {first_term}",
+        "terms": f"id IN (SELECT min(id) FROM event WHERE kind = 'raft_state' AND value2 > {first_term} GROUP BY value2)",
+        "leases_lost": "kind = 'lease_lost'",
+        "log_truncations": "kind = 'raft_truncated'",
+        "node_restarts": """id IN (SELECT min(id) FROM event WHERE kind = 'raft_state' AND incarnation > 1 AND (process, incarnation) NOT IN
+            (SELECT process, incarnation FROM e WHERE kind = 'raft_empty') GROUP BY process, incarnation)""",
+        "pg_switches": """id IN (SELECT id FROM (SELECT id, process != lag(process) OVER (ORDER BY at_us, id) AS other FROM event
+            WHERE kind = 'pg_active') WHERE other)""",
+        "pg_restarts": f"{restart} AND process LIKE 'pg%'",
+        "controller_restarts": f"{restart} AND process LIKE 'icm%'",
+    }
+    paths |= {f"snapshots_{how}": f"kind = 'raft_snapshot' AND text = '{how}'" for how in ("taken", "loaded", "installed")}
+    return {key: between(len(run.times(where, run.begin)), run.one(f"SELECT count(*) FROM event WHERE {where}")) for key, where in paths.items()}
+
+
+def largest_lag(run: Recording, node: str, begin: int, end: int) -> int:
+    """The newest leader's commit index, less what the node had confirmed."""
+    leader, term, confirmed, largest = None, 0, 0, 0
+    committed: dict[str | None, int] = {}
+    for at, kind, process, value, value2 in run.db.execute(f"""SELECT at_us, kind, process, ifnull(value, 0), ifnull(value2, 0) FROM event
+            WHERE (kind = 'raft_log' OR {ELECTED} OR kind = 'raft_follower' AND peer = '{node}' AND value
+            OR kind = 'raft_empty' AND process = '{node}') AND at_us < {end} ORDER BY at_us, id"""):
+        if kind == "raft_state" and value2 > term:
+            leader, term = process, value2
+        elif kind == "raft_empty":
+            confirmed = 0
+        elif kind == "raft_follower" and process == leader:
+            confirmed = value
+        elif kind == "raft_log":
+            committed[process] = value2
+            if process == leader == node:
+                confirmed = min(value, value2)
+
+        lag = 0 if node == leader else max(committed.get(leader, 0) - confirmed, 0)
+        largest = lag if at < begin else max(largest, lag)
+    return largest
+
+
+def of_replication(run: Recording, verdict: Json) -> Iterator[tuple[Path, Allowed]]:
+    """From the first fault to the end of the last. The verdict rounds those moments, so a narrow and a wide period bound each figure."""
+    said, forever = verdict["replication"], 1 << 62
+    ends = [forever if fault["for_ms"] is None else at + fault["for_ms"] * 1000 for at, fault in zip(run.faults, verdict["faults"], strict=True)]
+    narrow = (run.begin + 2000, min(max(ends, default=0), run.end) - 2000)
+    wide = (run.begin - 2000, max(ends) + 2000) if ends else (0, forever)
+
+    commits = "FROM event WHERE kind = 'raft_commits' AND at_us BETWEEN {} AND {}"
+    totals = f"SELECT ifnull(sum(epoch), 0), ifnull(sum(epoch * value), 0), ifnull(max(value2), 0) {commits}"
+    (fewest, least_us, shortest), (most, most_us, longest) = (run.db.execute(totals.format(*period)).fetchone() for period in (narrow, wide))
+    latencies = set(run.column(f"SELECT ifnull(value, 0) {commits.format(*wide)}"))
+    yield (), {
+        "commits": between(fewest, most),
+        "commit_mean_us": between(least_us // max(most, 1), most_us // max(fewest, 1)),
+        "commit_p50_us": [us for us in latencies if us <= (said["commit_p99_us"] or 0)],
+        "commit_p99_us": latencies,
+        "commit_max_us": between(shortest, longest),
+        "lag_max": [max(node["lag_max"] or 0 for node in said["nodes"])],
+    }
+
+    for index, node in enumerate(said["nodes"]):
+        least = largest_lag(run, node["name"], *narrow) if len(run.faults) == 1 and verdict.get("backend") == "sim" else 0
+        yield ("nodes", index), {"lag_max": between(least, largest_lag(run, node["name"], *wide))}
+
+
 def of_client(run: Recording, client: Json) -> Iterator[tuple[Path, Allowed]]:
     named = f"text = '{client['client']}'"
     opened, refused = f"kind = 'client_opened' AND {named}", f"kind = 'client_refused' AND {named}"
@@ -253,8 +321,9 @@ def recount(run: Recording, verdict: Json) -> Iterator[tuple[Path, Allowed]]:
         "duration_ms": between((run.end - run.begin) // 1000, run.end // 1000 + 1000),
     }
     for key, count in (("timings", of_all_timings), ("devices", of_devices), ("agents", of_agents), ("calls", of_calls),
-                       ("stalls", of_stalls), ("partition", of_partition), ("ledger", of_ledger)):
+                       ("stalls", of_stalls), ("partition", of_partition), ("ledger", of_ledger), ("exercised", of_exercised)):
         yield (key,), count(run, verdict)
+    yield from ((("replication", *path), allowed) for path, allowed in of_replication(run, verdict))
 
     checks = [check["verdict"] for check in verdict["checks"] if "same_as" not in check]
     passed = checks.count("pass")
