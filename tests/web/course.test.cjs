@@ -110,9 +110,11 @@ test("the keyboard leads through every branch of the course: the supplied file o
   }));
 
 test("the full view of a cut draws the links within each side, and each broken link once", () =>
-  offline(`${courseUrl}#run=five-servers&step=5`, async ({ page }) => {
-    await page.getByText("Show everything").click();
-    await page.locator(".mesh.parted").waitFor();
-    assert.equal(await page.locator(".mesh .intact").count(), 4);
-    assert.equal(await page.locator(".mesh .severed").count(), 6);
+  withNewCourse(async (file) => {
+    await offline(`${pathToFileURL(file).href}#run=five-servers&step=5`, async ({ page }) => {
+      await page.getByText("Show everything").click();
+      await page.locator(".mesh.parted").waitFor();
+      assert.equal(await page.locator(".mesh .intact").count(), 4);
+      assert.equal(await page.locator(".mesh .severed").count(), 6);
+    });
   }));
