@@ -1,4 +1,4 @@
-/* peers: which process may dial which on each link (docs/reference/protocol.md, "Links"). Keys
+/* peers: which process may dial which on each link (docs/development/protocol.md, "Links"). Keys
  * identify a peer; this module decides which links it may use. */
 #ifndef PROTO_PEERS_H
 #define PROTO_PEERS_H

@@ -1,5 +1,5 @@
 /* rona: "redirection on no answer", Cisco's name for what follows when an agent's phone does not
- * take a routed call. Source: docs/reference/protocol/desktop.md. */
+ * take a routed call. Source: docs/development/protocol/desktop.md. */
 #ifndef NODE_BASE_RONA_H
 #define NODE_BASE_RONA_H
 

@@ -224,7 +224,7 @@ struct topology_cti {
 /* How often a PG side doubles its hold-down; the result stays below the bound of LIVE-1. */
 #define TOPOLOGY_HOLD_DOUBLINGS 3
 
-/* One row of the table of time profiles (docs/reference/protocol.md). */
+/* One row of the table of time profiles (docs/reference/timers.md). */
 struct topology_timers {
     char profile[NAME_LEN];
     struct duration phone_keepalive, standby_keepalive;

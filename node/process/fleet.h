@@ -69,7 +69,7 @@ size_t fleet_size(const struct topology *topology, struct proc_id self);
  * outliving the fleet). `topology` and `world` must outlive the fleet too. */
 struct fleet *fleet_init(void *memory, const struct topology *topology, struct proc_id self,
                          struct incarnation incarnation, const struct world *world);
-/* Set the sink for finished legs (docs/reference/protocol/call-log.md). Call before the start. */
+/* Set the sink for finished legs (docs/development/protocol/call-log.md). Call before the start. */
 void fleet_set_log(struct fleet *f, void *context,
                    void (*write)(void *context, const struct leg_entry *entry));
 /* The entry points for a driver. */

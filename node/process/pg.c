@@ -28,7 +28,7 @@ static void restore(void *self, const struct msg *msg)
     pg_restore(&p->pg, msg);
 }
 
-/* Open the links of a side, as listed in docs/reference/protocol.md. */
+/* Open the links of a side, as listed in docs/development/protocol.md. */
 static void open_links(struct pg_process *p)
 {
     const struct world *w = p->pg.world;

@@ -1,6 +1,6 @@
 /* call_log: the fleet's calls.log: one JSON object a line for each leg that is over.
  *
- * The fields are in docs/reference/protocol/call-log.md. Lines are collected and written with one
+ * The fields are in docs/development/protocol/call-log.md. Lines are collected and written with one
  * write() by call_log_flush, once a turn of the loop; the file holds whole lines, except for the
  * last one after a crash. A gap in `seq` marks lines lost to a full disk. */
 #ifndef NODE_RUNTIME_CALL_LOG_H

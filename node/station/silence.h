@@ -8,7 +8,7 @@
  * The message is the next keepalive, or an earlier attempt to dial. Each device sends its
  * keepalives at its own phase, so the devices of a site give up one after the other.
  *
- * Source: docs/reference/protocol/station.md, "Noticing a silent CallManager". */
+ * Source: docs/development/protocol/station.md, "Noticing a silent CallManager". */
 #ifndef NODE_STATION_SILENCE_H
 #define NODE_STATION_SILENCE_H
 

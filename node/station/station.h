@@ -9,7 +9,7 @@
  * The phone or gateway handles its own calls, and reports here only whether one is established.
  * To go home is to fall back to an earlier member of the device's CallManager group.
  *
- * Source: docs/reference/protocol/station.md, "Registration". */
+ * Source: docs/development/protocol/station.md, "Registration". */
 #ifndef NODE_STATION_STATION_H
 #define NODE_STATION_STATION_H
 

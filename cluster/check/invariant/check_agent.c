@@ -40,7 +40,7 @@ static bool was_listed(const struct history *h, struct device_id device, int64_t
 }
 
 /* Whether the phone's node had lost its link to the fleet, and still waited for the phone to come
- * back (docs/reference/protocol/station.md). The node looks for expired phones twice in a
+ * back (docs/development/protocol/station.md). The node looks for expired phones twice in a
  * keepalive. */
 static bool had_grace(const struct history *h, struct device_id device, int64_t at)
 {
@@ -136,7 +136,7 @@ static bool side_was_cut_off(const struct history *h, const struct event *routed
 }
 
 /* Why the router could not know that the phone was lost since `lost`; NULL if it had to. A
- * late request of the phone can make the registry list it (docs/reference/protocol/station.md). In
+ * late request of the phone can make the registry list it (docs/development/protocol/station.md). In
  * an island a node may still claim the phone, as one does that returns from a hang. */
 static const char *why_unknown(const struct history *h, const struct event *routed, int64_t lost)
 {

@@ -1,4 +1,4 @@
-/* AGT-2: agents who cannot answer. Source: docs/reference/protocol/route-points.md,
+/* AGT-2: agents who cannot answer. Source: docs/development/protocol/route-points.md,
  * docs/reference/protocol/sip-agents.md. */
 #include "cluster/check/invariant/judges.h"
 

@@ -1,4 +1,4 @@
-/* judges: the checkers of the invariants of docs/reference/protocol.md; their list is check.c. */
+/* judges: the checkers of the invariants of docs/reference/verdicts.md; their list is check.c. */
 #ifndef CLUSTER_CHECK_INVARIANT_JUDGES_H
 #define CLUSTER_CHECK_INVARIANT_JUDGES_H
 

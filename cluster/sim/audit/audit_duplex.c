@@ -1,6 +1,6 @@
 /* The audit of a PG side's role: when it asks for the grant, acts, doubts and gives up.
  *
- * Source: docs/reference/protocol/private.md. */
+ * Source: docs/development/protocol/private.md. */
 #include "cluster/sim/audit/audit_parts.h"
 #include "node/base/timeouts.h"
 

@@ -1,4 +1,4 @@
-/* The audit of an island (docs/reference/protocol/islands.md): the view shows the claims that
+/* The audit of an island (docs/development/protocol/islands.md): the view shows the claims that
  * count, the services and the other nodes hear of every change, and the registry is brought in
  * line. */
 #include "cluster/sim/audit/audit_parts.h"

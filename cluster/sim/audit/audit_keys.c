@@ -1,5 +1,5 @@
 /* The audit of dialling and keys at a CallManager: each is relayed intact, refused for the right
- * reason, or has its effect. Source: docs/reference/protocol/calls.md. */
+ * reason, or has its effect. Source: docs/development/protocol/calls.md. */
 #include "cluster/sim/audit/audit_voice.h"
 
 #include <string.h>

@@ -1,5 +1,5 @@
 /* The audit of what a CallManager announces: the device hears of each change of a leg, and every
- * subscriber gets exactly the events for it. Source: docs/reference/protocol/sdl.md, "Device
+ * subscriber gets exactly the events for it. Source: docs/development/protocol/sdl.md, "Device
  * events". */
 #include "cluster/sim/audit/audit_voice.h"
 #include "node/base/members.h"

@@ -1,4 +1,4 @@
-/* The audit of a duplexed controller (docs/reference/protocol/mds.md): from the links and the
+/* The audit of a duplexed controller (docs/development/protocol/mds.md): from the links and the
  * messages alone, it follows in which state a side must be, and what it must have told the
  * others. */
 #include "cluster/sim/audit/audit_parts.h"

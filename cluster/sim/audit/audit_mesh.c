@@ -1,5 +1,5 @@
 /* The audit of the mesh: a CallManager answers or passes on what another sends, and gives up what
- * it shared with a lost one. Source: docs/reference/protocol/sdl.md. */
+ * it shared with a lost one. Source: docs/development/protocol/sdl.md. */
 #include "cluster/sim/audit/audit_voice.h"
 #include "node/base/proc_set.h"
 

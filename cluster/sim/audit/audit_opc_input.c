@@ -1,6 +1,6 @@
 /* The audit of what one message does to the agents and calls of an acting PG side.
  *
- * Source: docs/reference/protocol/desktop.md, docs/reference/protocol/call-records.md,
+ * Source: docs/development/protocol/desktop.md, docs/reference/protocol/call-records.md,
  * docs/development/fsm/agent.md. */
 #include "cluster/sim/audit/audit_parts.h"
 

@@ -1,4 +1,4 @@
-/* The audit of what a CTI Manager tells its PG sides. Source: docs/reference/protocol/jtapi.md. */
+/* The audit of what a CTI Manager tells its PG sides: docs/development/protocol/jtapi.md. */
 #include "cluster/sim/audit/audit_voice.h"
 
 #include <string.h>

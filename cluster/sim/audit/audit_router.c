@@ -1,4 +1,4 @@
-/* The audit of the controller's answers to PG sides (docs/reference/protocol/controller.md). The
+/* The audit of the controller's answers to PG sides (docs/development/protocol/controller.md). The
  * effect of a message is judged where the router gets it at once: in a simplex controller, or a
  * lone side. */
 #include "cluster/sim/audit/audit_parts.h"

@@ -1,5 +1,5 @@
 /* The audit of a call that is not established: it rings, waits at a route point or is about to be
- * offered again, and has the timer for that. Source: docs/reference/protocol/route-points.md. */
+ * offered again, and has the timer for that. Source: docs/development/protocol/route-points.md. */
 #include "cluster/sim/audit/audit_voice.h"
 #include "node/role/callmanager/route.h"
 

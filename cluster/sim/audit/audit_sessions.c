@@ -1,5 +1,5 @@
 /* The audit of a CallManager's sessions with devices: each begins, lasts and ends as the messages
- * and the registry say. Source: docs/reference/protocol/station.md. */
+ * and the registry say. Source: docs/development/protocol/station.md. */
 #include "cluster/sim/audit/audit_voice.h"
 
 static const char unregistering[] = "the registry does not learn that a device has unregistered";

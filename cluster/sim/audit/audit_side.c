@@ -1,7 +1,7 @@
 /* The audit of a PG side's steps: its links, its provider, its outbox and its part as a standby.
  * These rules are about one process, so they hold during every fault.
  *
- * Source: docs/reference/protocol/jtapi.md, docs/reference/protocol/private.md. */
+ * Source: docs/development/protocol/jtapi.md, docs/development/protocol/private.md. */
 #include "cluster/sim/audit/audit_parts.h"
 
 #include "node/base/minmax.h"

@@ -1,5 +1,5 @@
 /* The audit of a device event at a CTI Manager. It plays what each provider gets on a copy of the
- * old view, which must give the new one. Source: docs/reference/protocol/jtapi.md, "Events". */
+ * old view, which must give the new one. Source: docs/development/protocol/jtapi.md, "Events". */
 #include "cluster/sim/audit/audit_voice.h"
 
 #include <string.h>

@@ -7,7 +7,7 @@
  * is down, so a new session is reported to the local CTI Manager (sdl_session), which then requests
  * snapshots.
  *
- * Source: docs/reference/protocol/sdl.md, "Device events". */
+ * Source: docs/development/protocol/sdl.md, "Device events". */
 #ifndef NODE_ROLE_CALLMANAGER_BROKER_H
 #define NODE_ROLE_CALLMANAGER_BROKER_H
 

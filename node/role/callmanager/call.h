@@ -12,7 +12,7 @@
  * A consultation call has the same owner as the call that it put on hold, so that joining the two
  * involves only one node.
  *
- * Source: docs/reference/protocol/calls.md, docs/reference/protocol/route-points.md. */
+ * Source: docs/development/protocol/calls.md, docs/development/protocol/route-points.md. */
 #ifndef NODE_ROLE_CALLMANAGER_CALL_H
 #define NODE_ROLE_CALLMANAGER_CALL_H
 

@@ -13,8 +13,8 @@
  * (numbers), mesh (other CallManagers), broker and subscribers (CTI Managers), takeover (nodes
  * without a lease).
  *
- * Source: docs/reference/protocol/station.md, docs/reference/protocol/calls.md,
- * docs/reference/protocol/route-points.md. */
+ * Source: docs/development/protocol/station.md, docs/development/protocol/calls.md,
+ * docs/development/protocol/route-points.md. */
 #ifndef NODE_ROLE_CALLMANAGER_CALLMANAGER_H
 #define NODE_ROLE_CALLMANAGER_CALLMANAGER_H
 

@@ -7,7 +7,7 @@
  * Pending and served may overlap: a device that registers again stays served until the new epoch is
  * committed. Route points have no session here; only the registry records which node holds them.
  *
- * Source: docs/reference/protocol/station.md, "Registration". */
+ * Source: docs/development/protocol/station.md, "Registration". */
 #ifndef NODE_ROLE_CALLMANAGER_DEVICE_H
 #define NODE_ROLE_CALLMANAGER_DEVICE_H
 

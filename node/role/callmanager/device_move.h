@@ -1,6 +1,6 @@
 /* device_move: the owner's side of a fall-back: which devices may move, and how many at a time.
  *
- * Source: docs/reference/protocol/station.md, "Fall-back". */
+ * Source: docs/development/protocol/station.md, "Fall-back". */
 #ifndef NODE_ROLE_CALLMANAGER_DEVICE_MOVE_H
 #define NODE_ROLE_CALLMANAGER_DEVICE_MOVE_H
 

@@ -1,7 +1,7 @@
 /* device_trunk: the trunks of this node's groups, which it serves without a registration (ADR
  * 0030). The edge watches a real SIP trunk. A trunk in a fleet is watched here, by its keepalives.
  *
- * Source: docs/reference/protocol/station.md, "Trunks". */
+ * Source: docs/development/protocol/station.md, "Trunks". */
 #ifndef NODE_ROLE_CALLMANAGER_DEVICE_TRUNK_H
 #define NODE_ROLE_CALLMANAGER_DEVICE_TRUNK_H
 

@@ -4,7 +4,7 @@
  * session goes down, or the registry marks a service or node down, every call shared with that node
  * is preserved or dropped.
  *
- * Source: docs/reference/protocol/sdl.md, "Calls and failures". */
+ * Source: docs/development/protocol/sdl.md, "Calls and failures". */
 #ifndef NODE_ROLE_CALLMANAGER_MESH_H
 #define NODE_ROLE_CALLMANAGER_MESH_H
 

@@ -6,7 +6,7 @@
  *
  *   owner (party_set) --here, or by sdl_leg--> server (party_show) --> station_call, events
  *
- * Source: docs/reference/protocol/calls.md. */
+ * Source: docs/development/protocol/calls.md. */
 #ifndef NODE_ROLE_CALLMANAGER_PARTY_H
 #define NODE_ROLE_CALLMANAGER_PARTY_H
 

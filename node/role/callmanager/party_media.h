@@ -3,7 +3,7 @@
  * Two devices of fleets find each other in the topology. A SIP device names its address and its
  * codecs when it dials or presses a key; the owner of the call keeps them, and tells the others.
  *
- * Source: docs/reference/protocol/calls.md, "Media addresses". */
+ * Source: docs/development/protocol/calls.md, "Media addresses". */
 #ifndef NODE_ROLE_CALLMANAGER_PARTY_MEDIA_H
 #define NODE_ROLE_CALLMANAGER_PARTY_MEDIA_H
 

@@ -11,7 +11,7 @@
  * retried. A caller stays at the route point until the phone rings, so a busy phone on any node
  * does not end the call. If an agent's phone rings in vain, the caller returns there.
  *
- * Source: docs/reference/protocol/calls.md, docs/reference/protocol/route-points.md. */
+ * Source: docs/development/protocol/calls.md, docs/development/protocol/route-points.md. */
 #ifndef NODE_ROLE_CALLMANAGER_ROUTE_H
 #define NODE_ROLE_CALLMANAGER_ROUTE_H
 

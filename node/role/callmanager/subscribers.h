@@ -4,7 +4,7 @@
  * the devices. So a device's next owner knows the subscribers before the device arrives. A peer's
  * subscription ends with its session, and is sent whole when a session begins.
  *
- * Source: docs/reference/protocol/sdl.md, "Subscriptions". */
+ * Source: docs/development/protocol/sdl.md, "Subscriptions". */
 #ifndef NODE_ROLE_CALLMANAGER_SUBSCRIBERS_H
 #define NODE_ROLE_CALLMANAGER_SUBSCRIBERS_H
 

@@ -7,7 +7,7 @@
  * answer then proves that the devices reach the other node. The stranded node also asks over SDL,
  * to learn whether it should give up its route points and SIP phones, which no fleet moves.
  *
- * Source: docs/reference/protocol/station.md, "Leaving a node without a lease". */
+ * Source: docs/development/protocol/station.md, "Leaving a node without a lease". */
 #ifndef NODE_ROLE_CALLMANAGER_TAKEOVER_H
 #define NODE_ROLE_CALLMANAGER_TAKEOVER_H
 

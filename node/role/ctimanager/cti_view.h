@@ -7,7 +7,7 @@
  * the current state, and providers get the events that can be inferred from it: a missing leg has
  * ended (NO_CALL), a new leg has begun. A call that began and ended in the gap is never reported.
  *
- * Source: docs/reference/protocol/sdl.md, "Device events". */
+ * Source: docs/development/protocol/sdl.md, "Device events". */
 #ifndef NODE_ROLE_CTIMANAGER_CTI_VIEW_H
 #define NODE_ROLE_CTIMANAGER_CTI_VIEW_H
 

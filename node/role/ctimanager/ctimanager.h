@@ -5,7 +5,7 @@
  * to other CTI Managers. IN_SERVICE and OUT_OF_SERVICE are derived from this node's replica of the
  * registry.
  *
- * Source: docs/reference/protocol/jtapi.md, docs/reference/protocol/route-points.md. */
+ * Source: docs/development/protocol/jtapi.md, docs/development/protocol/route-points.md. */
 #ifndef NODE_ROLE_CTIMANAGER_CTIMANAGER_H
 #define NODE_ROLE_CTIMANAGER_CTIMANAGER_H
 

@@ -5,7 +5,7 @@
  * replica may be out of date. The count is sent to the side when it has changed, at most every
  * REACH_EVERY_MS.
  *
- * Source: docs/reference/protocol/private.md, "Side weight". */
+ * Source: docs/development/protocol/private.md, "Side weight". */
 #ifndef NODE_ROLE_CTIMANAGER_REACH_H
 #define NODE_ROLE_CTIMANAGER_REACH_H
 

@@ -5,7 +5,7 @@
  *             --------------> cti_view --> providers
  *   sdl_session, a monitor, a new owner, a lost event --> a snapshot --> the difference
  *
- * Source: docs/reference/protocol/sdl.md, "Device events"; docs/reference/protocol/jtapi.md,
+ * Source: docs/development/protocol/sdl.md, "Device events"; docs/development/protocol/jtapi.md,
  * "Events". */
 #ifndef NODE_ROLE_CTIMANAGER_WATCH_H
 #define NODE_ROLE_CTIMANAGER_WATCH_H

@@ -8,7 +8,7 @@
  * Desktops stay open while it is FOLLOWING, and are closed when it goes back to SEEKING. A message
  * about agent 0 is about the server's own session with the side.
  *
- * Source: docs/reference/protocol/desktop-servers.md. */
+ * Source: docs/development/protocol/desktop-servers.md. */
 #ifndef NODE_ROLE_FINESSE_FINESSE_H
 #define NODE_ROLE_FINESSE_FINESSE_H
 

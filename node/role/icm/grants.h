@@ -71,7 +71,7 @@ void grants_link(struct grants *g, struct instant now, struct proc_id peer, bool
  * epoch is implausible; nothing has changed.
  *
  * Upholds  PG-1: at most one active side per epoch
- * Source   docs/reference/protocol/controller.md, "Grants" */
+ * Source   docs/development/protocol/controller.md, "Grants" */
 MUST_CHECK enum err grants_hello(struct grants *g, struct instant now, struct proc_id peer,
                                  const struct msg_pg_hello *hello);
 /* A side reports its weight.

@@ -2,7 +2,7 @@
  * records.
  *
  * Route requests and agent states are accepted only under the active side's epoch; records are
- * accepted under any epoch (docs/reference/protocol/controller.md). */
+ * accepted under any epoch (docs/development/protocol/controller.md). */
 #ifndef NODE_ROLE_ICM_ICM_H
 #define NODE_ROLE_ICM_ICM_H
 

@@ -16,7 +16,7 @@
  *
  * A controller with one side skips all this: its router gets each input at once.
  *
- * Source: docs/development/adr/0015-duplexed-controller.md; docs/reference/protocol/mds.md */
+ * Source: docs/development/adr/0015-duplexed-controller.md; docs/development/protocol/mds.md */
 #ifndef NODE_ROLE_ICM_MDS_H
 #define NODE_ROLE_ICM_MDS_H
 

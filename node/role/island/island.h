@@ -12,7 +12,7 @@
  *
  * Modules: claim (claims and the view), restore (brings the registry in line with our claims).
  *
- * Source: docs/reference/protocol/islands.md. */
+ * Source: docs/development/protocol/islands.md. */
 #ifndef NODE_ROLE_ISLAND_ISLAND_H
 #define NODE_ROLE_ISLAND_ISLAND_H
 

@@ -4,7 +4,7 @@
  * stays while it has a link to any fleet or desktop server, as a real CTI server does while it has
  * a client.
  *
- * Source: docs/reference/protocol/private.md, "A side that cannot serve". */
+ * Source: docs/development/protocol/private.md, "A side that cannot serve". */
 #ifndef NODE_ROLE_PG_DESERTED_H
 #define NODE_ROLE_PG_DESERTED_H
 

@@ -20,7 +20,7 @@
  * A side that "slept" (was stopped or starved) for long enough that its peer may have timed out may
  * have been replaced. It is then "unsure" and does nothing until the controller confirms its epoch.
  *
- * Source: docs/reference/protocol/private.md. */
+ * Source: docs/development/protocol/private.md. */
 #ifndef NODE_ROLE_PG_DUPLEX_H
 #define NODE_ROLE_PG_DUPLEX_H
 

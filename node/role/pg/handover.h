@@ -5,7 +5,7 @@
  *                                  --the peer can no longer take over--> stays active
  *   standby:  --the peer offers--> prepares --the offer ends, the peer is active--> drops them
  *
- * Source: docs/reference/protocol/private.md, "Planned switch". */
+ * Source: docs/development/protocol/private.md, "Planned switch". */
 #ifndef NODE_ROLE_PG_HANDOVER_H
 #define NODE_ROLE_PG_HANDOVER_H
 

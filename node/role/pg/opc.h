@@ -13,7 +13,7 @@
  * that lost its memory, ever give the same key twice (TCD-1). Epoch and count have 20 bits each,
  * and the count carries into the bits above both (docs/reference/protocol/call-records.md, "Ids").
  *
- * Source: docs/reference/protocol/private.md, docs/reference/protocol/desktop.md,
+ * Source: docs/development/protocol/private.md, docs/development/protocol/desktop.md,
  * docs/reference/protocol/call-records.md. */
 #ifndef NODE_ROLE_PG_OPC_H
 #define NODE_ROLE_PG_OPC_H

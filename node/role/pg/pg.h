@@ -10,7 +10,7 @@
  * write the rows caused by PROVIDER_LOST, and the standby writes the acting side's last rows when
  * that side is lost (standby_rows). Both sides give a row the same key, and the first one wins.
  *
- * Source: docs/reference/protocol/jtapi.md, docs/reference/protocol/private.md,
+ * Source: docs/development/protocol/jtapi.md, docs/development/protocol/private.md,
  * docs/reference/protocol/call-records.md. */
 #ifndef NODE_ROLE_PG_PG_H
 #define NODE_ROLE_PG_PG_H
