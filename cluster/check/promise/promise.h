@@ -33,8 +33,8 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "phones without a call whose CallManager died register with the first living member of "     \
       "their group in time")                                                                       \
     X(gateways_rehome, promise_home_gateways, BOTH,                                                \
-      "gateways whose CallManager died register with the first living member of their group "      \
-      "within `home_bound`, and within 3 s unless it falls silent")                                \
+      "gateways whose CallManager died register with the first living member of their group in "   \
+      "time")                                                                                      \
     X(no_device_lost, promise_home_none_lost, SHARE,                                               \
       "each device that noticed the death of its CallManager moved, at once or after its call")    \
     X(none_at_publisher, promise_home_publisher, NONE,                                             \
@@ -47,7 +47,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(busy_phones_go_home, promise_return_busy, SHARE,                                             \
       "after recovery, phones in a call go home after it")                                         \
     X(gateways_go_home, promise_return_gateways, NONE,                                             \
-      "after recovery, gateways drain, and go home in turns")                                      \
+      "after recovery, gateways finish their calls and go home in turns")                          \
     /* calls */                                                                                    \
     X(busy_phones_wait, promise_calls_stay, SHARE,                                                 \
       "phones whose call outlives its CallManager do not register until the call ends")            \
@@ -63,15 +63,15 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(calls_go_on, promise_calls_go_on, NONE,                                                      \
       "connected calls that are not tied to a failed CallManager continue, and no media pauses")   \
     X(features_work, promise_calls_features_stay, NONE,                                            \
-      "calls from before the fault are held or consulted on, none loses its CallManager, and no "  \
-      "button is refused for want of one")                                                         \
+      "calls from before the fault keep their CallManager, and hold and consultation still work "  \
+      "in them")                                                                                   \
     /* call records */                                                                             \
     X(records_at_fault, promise_calls_records, SHARE,                                              \
-      "each agent's call that the fault takes out of the PG's sight has a record of its data up "  \
-      "to the fault")                                                                              \
+      "when the PG loses sight of an agent's call, it writes a record of that call up to the "     \
+      "fault")                                                                                     \
     X(second_record, promise_calls_second, NONE,                                                   \
-      "an agent's call that the fault takes out of the PG's sight has one further record at most " \
-      "if the PG switches, none if it does not, and no linked one")                                \
+      "an agent's call of which the PG lost sight gets at most one more record, and only if the "  \
+      "PG switches; the two are not linked")                                                       \
     X(late_wrapup, promise_calls_wrapup, NONE, "the record of a cut call holds no wrap-up data")   \
     X(cut_data, promise_calls_data_lost, NONE,                                                     \
       "no record holds wrap-up data entered for calls and wrap-ups that a PG switch cut")          \
@@ -88,13 +88,13 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(no_agent_logged_out, promise_agents_none_out, SHARE,                                         \
       "the fault logs no agent out with 50003")                                                    \
     X(agents_keep_state, promise_agents_states, NONE,                                              \
-      "available stays available, not ready stays not ready, and a call or wrap-up that was cut "  \
-      "returns the agent to the previous state")                                                   \
+      "agents stay available or not ready; an agent whose call or wrap-up was cut returns to the " \
+      "previous state")                                                                            \
     /* PG sides */                                                                                 \
     X(provider_lost, promise_pg_lost, TIME,                                                        \
       "the active PG side loses its provider, and turns to no other CTI Manager")                  \
     X(heartbeats_missed, promise_pg_noticed, TIME,                                                 \
-      "the other PG side misses the heartbeats of the one that died in time")                      \
+      "the surviving PG side notices in time that its partner's heartbeats have stopped")          \
     X(pg_switches, promise_pg_taken, TIME,                                                         \
       "the other PG side confirms all its monitors, then is active")                               \
     X(pg_as_wired, promise_pg_as_due, TIME,                                                        \
@@ -109,13 +109,13 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(no_control, promise_control_none, NONE,                                                      \
       "while neither PG side can act, no side becomes active and no call is routed")               \
     X(control_returns, promise_control_back, TIME,                                                 \
-      "a PG side is active in time after a PG side returned, and after a CTI Manager did")         \
+      "a PG side becomes active in time once a failed side or CTI Manager returns")                \
     X(control_routes, promise_control_routed, NONE,                                                \
       "calls are routed after each time without control")                                          \
     /* cuts around a PG side */                                                                    \
     X(cut_noticed, promise_cut_noticed, TIME,                                                      \
-      "both PG sides miss the heartbeats of the other one in time when the private network is "    \
-      "cut")                                                                                       \
+      "when the private network is cut, both PG sides notice in time that the heartbeats have "    \
+      "stopped")                                                                                   \
     X(cut_keeps, promise_cut_keeps, NONE,                                                          \
       "at the first cut of the private network the active PG side stays active")                   \
     X(cut_heavier, promise_cut_heavier, TIME,                                                      \
@@ -135,8 +135,8 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(cut_stays, promise_cut_stays, NONE,                                                          \
       "the active PG side does not change when the network is whole")                              \
     X(flap_noticed, promise_flap_noticed, NONE,                                                    \
-      "the active PG side notices each cut of a flapping link to its CTI Manager, unless the "     \
-      "link was still down, which excuses half of the cuts at most")                               \
+      "the active PG side notices the cuts of a flapping link to its CTI Manager; up to half are " \
+      "excused if the link was still down")                                                        \
     X(flap_moves, promise_flap_moves, NONE,                                                        \
       "the PG sides become active at most twice in all after the first cut of a flapping link")    \
     X(flap_taken, promise_flap_taken, TIME,                                                        \
@@ -206,12 +206,12 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(controller_returns, promise_icm_returns, NONE,                                               \
       "the side that failed returns, and is given the state and the records that it lacks")        \
     X(controller_routes, promise_icm_routed, BOTH,                                                 \
-      "when a side of the controller fails each request for a route is answered, or its call "     \
-      "ends, within the time that a change of side may take")                                      \
+      "when a controller side fails, each request for a route is answered in time, unless its "    \
+      "call ends first")                                                                           \
     X(controller_pg_stays, promise_icm_pg_stays, NONE,                                             \
       "no PG side becomes active or gives up when a side of the controller fails")                 \
     X(no_record_cut, promise_icm_whole, NONE,                                                      \
-      "no record says that a call was cut when a side of the controller fails")                    \
+      "the failure of a controller side cuts no call record short")                                \
     X(gone_none_routed, promise_gone_none_routed, NONE,                                            \
       "while the whole controller is down, no call is routed")                                     \
     X(gone_wait, promise_gone_wait, NONE,                                                          \
@@ -223,22 +223,22 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "callers who came while the controller was down, and still wait when a side serves again, "  \
       "are answered in time, or leave")                                                            \
     X(gone_pair, promise_gone_pair, NONE,                                                          \
-      "after both sides of the controller were gone they are a pair again, and each logger asked " \
-      "the other one for what it lacks")                                                           \
+      "after both controller sides were down, they pair again, and each asks the other for the "   \
+      "records that it lacks")                                                                     \
     X(split_alone, promise_split_alone, TIME,                                                      \
-      "when the sides of the controller lose each other the side chosen by the PG sides' paths "   \
-      "serves alone in time")                                                                      \
+      "when the controller sides are cut apart, the one chosen by the PG sides' paths serves "     \
+      "alone in time")                                                                             \
     X(split_one, promise_split_one, NONE,                                                          \
       "at no time do both sides of the controller serve alone")                                    \
     X(split_routes, promise_split_routed, BOTH,                                                    \
-      "while the sides of the controller lose each other each request for a route is answered or " \
-      "its call ends, and none waits longer than a change of the path may take")                   \
+      "while the controller sides are cut apart, each request for a route is answered in time, "   \
+      "unless its call ends first")                                                                \
     X(split_records, promise_split_records, SHARE,                                                 \
-      "every call record that a PG side writes since the sides of the controller lost each other " \
-      "is stored")                                                                                 \
+      "every call record that a PG side writes after the controller sides were cut apart is "      \
+      "stored")                                                                                    \
     X(split_returns, promise_split_returns, NONE,                                                  \
-      "after each cut between the sides of the controller the one that had left is given the "     \
-      "state and the records that it lacks")
+      "after each cut between the controller sides, the side that stopped serving gets the state " \
+      "and the records that it lacks")
 
 #define PROMISE_JUDGE(word, function, bounds, meaning) check_judge function;
 PROMISE_JUDGE_MAP(PROMISE_JUDGE)

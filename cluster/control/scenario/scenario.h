@@ -66,43 +66,43 @@ enum scenario_field {
 #define SCENARIO_STEP_MAP(X)                                                                       \
     X(HEALTHY, healthy, 0, 0, "wait until the cluster is healthy")                                 \
     X(TRAFFIC, traffic, SCENARIO_FIELD_COUNT, 0,                                                   \
-      "wait until `count` legs of fleets are up, one on hold if the site holds calls, one being "  \
-      "set up; when time is up, one leg is enough")                                                \
+      "wait until `count` call legs are up, in a mix of states; at the time limit, one leg is "    \
+      "enough to go on")                                                                           \
     X(BREAK, break, 0, SCENARIO_FIELDS_BREAK,                                                      \
-      "break `target` (else: the scenario's) as `how` and `service` say (else: the trigger)")      \
+      "break `target`; omitted fields come from the scenario and its trigger")                     \
     X(CUT, cut, SCENARIO_FIELD_SIDES, SCENARIO_FIELDS_CUT,                                         \
-      "cut the network `net` (else: the visible one) between two `sides`; with `reject` senders "  \
-      "are told at once; with `one_way` only what the first side sends is lost")                   \
+      "cut the network between two `sides`; `net`, `reject` and `one_way` work like the options "  \
+      "of `rehome partition`")                                                                     \
     X(FLAP, flap, SCENARIO_FIELDS_FLAP, SCENARIO_FIELDS_CUT,                                       \
-      "cut and heal the network `count` times, at equal intervals over the time `within`, plus "   \
-      "the time that it takes to make the cuts")                                                   \
+      "cut and heal the network between two `sides` `count` times, at equal intervals over the "   \
+      "time `within`")                                                                             \
     X(FAULTS, faults, 0, 0,                                                                        \
-      "make and undo the scenario's `faults`, each in its time; one that cannot be made "          \
-      "`within` is skipped")                                                                       \
+      "play the scenario's list of `faults`; a fault that has to wait longer than `within` is "    \
+      "skipped")                                                                                   \
     X(REHOMED, rehomed, 0, 0,                                                                      \
-      "wait until the fleets' idle devices are at the first living member")                        \
+      "wait until the idle simulated devices are at the first running node of their group")        \
     X(PG_MOVED, pg_moved, 0, 0,                                                                    \
-      "wait until a PG side other than the one that was active before the fault is active with "   \
-      "all monitors")                                                                              \
+      "wait until the other PG side has taken over all monitors from the side that was active "    \
+      "before the fault")                                                                          \
     X(PG_BACK, pg_back, 0, 0, "wait until either side of the pair is active with all monitors")    \
     X(PG_DUE, pg_due, 0, 0,                                                                        \
-      "wait for the other PG side if the active one, or anything on the node of its CTI Manager, " \
-      "was broken, otherwise for either; not at all while both sides are so broken")               \
+      "like `pg_moved` if the fault hit the active side or its CTI Manager's node, otherwise "     \
+      "like `pg_back`; skipped if it hit both sides")                                              \
     X(PG_NONE, pg_none, 0, 0, "wait until no PG side is active")                                   \
     X(PAIRED, paired, 0, 0,                                                                        \
       "wait until the PG sides see each other, and each its CTI Manager and the controller")       \
     X(REST, rest, SCENARIO_FIELD_COUNT, 0,                                                         \
-      "let `count` agents, at most 64, be not ready, at once or after their calls; driven agents " \
-      "are left alone")                                                                            \
+      "make `count` simulated agents not ready, at most 64; an agent in a call finishes that "     \
+      "call first")                                                                                \
     X(LOOK_ON, look_on, 0, SCENARIO_FIELD_BY,                                                      \
-      "let time pass; the seed lengthens it `by` a random time up to that")                        \
+      "wait for the time `within`, plus a random time of up to `by`")                              \
     X(ROUTED, routed, 0, 0,                                                                        \
       "wait for one more routed call, unless each PG side or its CTI Manager is broken")           \
     X(PRESERVED_OVER, preserved_over, 0, 0, "wait until no call of a fleet is preserved any more") \
     X(QUORUM, quorum, 0, 0, "wait until there is a leader, and every living member has a lease")   \
     X(NO_QUORUM, no_quorum, 0, 0, "wait until there is no leader, and no node has a lease")        \
     X(ACCEPTED, accepted, SCENARIO_FIELD_WRITE, 0,                                                 \
-      "wait until a `write` is taken: of config by the publisher, of forward by every living "     \
+      "wait until a `write` succeeds: `config` at the publisher, or `forward` at every running "   \
       "member")                                                                                    \
     X(REFUSED, refused, SCENARIO_FIELD_WRITE, 0,                                                   \
       "wait until every living member refuses a `write` of config or forward")                     \
@@ -112,24 +112,24 @@ enum scenario_field {
     X(SNAPSHOT, snapshot, 0, SCENARIO_FIELD_TARGET,                                                \
       "let every member with a lease take a snapshot; with `target`, tell that node, and go on")   \
     X(RESTART, restart, 0, 0,                                                                      \
-      "break every node, PG side and controller side, one after the other; after each come "       \
-      "`heal`, `quorum`, `phones_home`, `paired`, `pg_back` and `routed`")                         \
+      "break and heal every node, PG side and controller side in turn, and wait for the cluster "  \
+      "to recover after each")                                                                     \
     X(HEAL, heal, 0, SCENARIO_FIELDS_HEAL,                                                         \
-      "undo the faults of a target, or only that of `how`, or between sides (default: all faults " \
-      "of this scenario)")                                                                         \
+      "undo all faults of this scenario, or only those that match the given `target`, `how` or "   \
+      "`sides`")                                                                                   \
     X(PHONES_HOME, phones_home, 0, 0,                                                              \
-      "wait until every phone of a fleet is at the first living member of its group; when time "   \
-      "is up, one in a call may still be elsewhere")                                               \
+      "wait until every simulated phone is at the first running node of its group; at the time "   \
+      "limit, phones in a call are excused")                                                       \
     X(HOME, home, 0, 0,                                                                            \
-      "wait until every device of a fleet is at the first living member of its group")             \
+      "wait until every simulated device is at the first running node of its group")               \
     X(TRAFFIC_OFF, traffic_off, 0, 0, "let no new simulated call begin")                           \
     X(QUIET, quiet, 0, 0,                                                                          \
-      "wait until all calls of fleets and agents and all wrap-ups are over, and all records "      \
-      "delivered; with registered SIP phones, or agents at work for your own CTI client, the end " \
-      "of `within` is enough")                                                                     \
+      "wait until all simulated calls and wrap-ups are over and all records have reached the "     \
+      "controller; if SIP phones or your own CTI client are in use, reaching the time limit is "   \
+      "no failure")                                                                                \
     X(SETTLED, settled, 0, 0,                                                                      \
-      "wait until all members hold the same state and have reported its hash; with registered "    \
-      "SIP phones, or agents at work for your own CTI client, the end of `within` is enough")      \
+      "wait until all members hold the same state; if SIP phones or your own CTI client are in "   \
+      "use, reaching the time limit is no failure")                                                \
     X(TIME_OUT, time_out, SCENARIO_FIELD_TARGET, 0, "make the election timer of `target` expire")  \
     X(WRITE, write, SCENARIO_FIELD_TARGET, 0,                                                      \
       "ask `target` for one entry, which sets the forwarding of one of the last phones")           \
@@ -145,23 +145,23 @@ enum scenario_field {
       "drop the Raft message with the number `message`, or all that are in flight from the first " \
       "of two `sides` to the second (simulation only)")                                            \
     X(DELAY, delay, SCENARIO_FIELD_BY, SCENARIO_FIELDS_MESSAGES,                                   \
-      "as drop, but they arrive later `by` a time")                                                \
+      "like `drop`, but the messages arrive late, after the time `by`")                            \
     X(DUPLICATE, duplicate, SCENARIO_FIELD_BY, SCENARIO_FIELDS_MESSAGES,                           \
-      "as drop, but they arrive twice, the copy later `by` a time")                                \
+      "like `drop`, but the messages arrive twice, the time `by` apart")                           \
     X(UNTIL, until, 0, 0,                                                                          \
       "wait until a sentence of the Raft view, not about a fault, contains `text` (simulation "    \
       "only)")                                                                                     \
     X(SAY, say, 0, SCENARIO_FIELD_SHOW,                                                            \
       "pause the page, and show `text` as a step of a lesson; a terminal prints it")               \
     X(ASK, ask, SCENARIO_FIELDS_QUESTION, SCENARIO_FIELD_SHOW,                                     \
-      "as say, for a question with `choices`, one of which is the `answer`; bars between blanks "  \
-      "part them")                                                                                 \
+      "like `say`, but ask a question; `choices` lists the possible answers, and `answer` is the " \
+      "right one")                                                                                 \
     X(CHOOSE, choose, SCENARIO_FIELD_CHOICES, SCENARIO_FIELD_SHOW,                                 \
-      "as say; in a lesson of the course, the reader picks one of the `choices`, and sees the "    \
-      "steps of that `branch`")                                                                    \
+      "like `say`, but the reader of the course picks one of the `choices`, and sees the steps "   \
+      "of that `branch`")                                                                          \
     X(CLAIM, claim, SCENARIO_FIELD_EVIDENCE, SCENARIO_FIELD_FAILS,                                 \
       "end a lesson with `text`; the simulation checks it against the sentences in `evidence`")    \
-    X(END, end, 0, 0, "as the last of the `actions`: the run lasts until its time")
+    X(END, end, 0, 0, "end the run at this time; must be the last action")
 
 #define SCENARIO_ENUM(name, word, must, may, meaning) SCENARIO_##name,
 enum scenario_step_kind { SCENARIO_STEP_MAP(SCENARIO_ENUM) SCENARIO_STEPS };
