@@ -191,11 +191,11 @@ static void put_conditions(FILE *f)
 
 TEST(test_manual__every_scenario_keyword_is_documented)
 {
-    check_part(SCENARIOS, "steps", "| step | says | what it does |\n|---|---|---|\n", put_steps);
+    check_part(SCENARIOS, "steps", "| step | fields | what it does |\n|---|---|---|\n", put_steps);
     check_part(SCENARIOS, "roles", "| target | who it is |\n|---|---|\n", put_roles);
     check_part(SCENARIOS, "needs", "| need | the site has it if |\n|---|---|\n", put_needs);
-    check_part(RULES, "judges", "| rule | takes | what must be so |\n|---|---|---|\n", put_judges);
-    check_part(RULES, "conditions", "| when | |\n|---|---|\n", put_conditions);
+    check_part(RULES, "judges", "| rule | takes | what must hold |\n|---|---|---|\n", put_judges);
+    check_part(RULES, "conditions", "| when | holds if |\n|---|---|\n", put_conditions);
 }
 
 static void put_faults(FILE *f)
@@ -227,7 +227,7 @@ static void put_codes(FILE *f)
 TEST(test_manual__every_fault_and_exit_code_is_documented)
 {
     check_part("docs/reference/faults.md", "faults",
-               "| fault | says | needs | what happens |\n|---|---|---|---|\n", put_faults);
+               "| fault | fields | needs | what happens |\n|---|---|---|---|\n", put_faults);
     check_part("docs/reference/chaos.md", "codes", "| code | meaning |\n|---|---|\n", put_codes);
 }
 
