@@ -6,7 +6,7 @@
  * its parameters. Only the SIP edge takes a list apart (node/edge/sip/sip_codecs.h). Protocol
  * version 1 has no such field and speaks PCMU, so that is what an empty one means.
  *
- * Source: docs/reference/protocol/sip-calls.md, "Codecs". */
+ * Source: docs/development/protocol/sip-edge.md, "Codecs". */
 #ifndef PROTO_AUDIO_H
 #define PROTO_AUDIO_H
 

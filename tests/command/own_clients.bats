@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# rehome's own CTI clients against the CTI Server, on real processes and in virtual time (docs/reference/protocol/ged188-client.md).
+# rehome's own CTI clients against the CTI Server, on real processes and in virtual time (docs/development/protocol/cti-server.md).
 
 bats_require_minimum_version 1.5.0
 load helper

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# An agent at a real baresip who cannot answer (docs/reference/protocol/sip-agents.md).
+# An agent at a real baresip who cannot answer (docs/development/protocol/sip-edge.md#agents).
 
 bats_require_minimum_version 1.5.0
 load helper

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# Calls of real SIP devices against real processes: sipp as a trunk, and baresip as phones (docs/reference/protocol/sip-calls.md).
+# Calls of real SIP devices against real processes: sipp as a trunk, and baresip as phones (docs/development/protocol/sip-edge.md).
 
 bats_require_minimum_version 1.5.0
 load helper

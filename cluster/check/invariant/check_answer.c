@@ -1,5 +1,5 @@
 /* AGT-2: agents who cannot answer. Source: docs/development/protocol/route-points.md,
- * docs/reference/protocol/sip-agents.md. */
+ * docs/development/protocol/sip-edge.md#agents. */
 #include "cluster/check/invariant/judges.h"
 
 #include "cluster/check/history/connectivity.h"

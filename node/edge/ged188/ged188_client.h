@@ -1,5 +1,5 @@
 /* ged188_client: our own CTI client. It keeps a session at the active side of a PG pair, and traces
- * what it is told, for the judge CLI-1 (docs/reference/protocol/ged188-client.md).
+ * what it is told, for the judge CLI-1 (docs/development/protocol/cti-server.md).
  *
  * An all-events client follows every agent of its pair. A desktop follows one agent, and works as
  * that agent (ged188_desk.h). */

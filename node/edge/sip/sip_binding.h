@@ -7,7 +7,7 @@
  * A phone has one flow for each registration that it keeps here (RFC 5626). A trunk has no
  * binding: every node of its group serves it, under epoch 0.
  *
- * Source: docs/reference/protocol/sip.md, "Registration" and "Two flows". */
+ * Source: docs/development/protocol/sip-edge.md, "Registration" and "Two flows". */
 #ifndef NODE_EDGE_SIP_SIP_BINDING_H
 #define NODE_EDGE_SIP_SIP_BINDING_H
 

@@ -12,7 +12,7 @@
  * call or a consultation), sip_call_media (offers, hold), sip_call_refer (transfer), sip_call_flow
  * (a phone that moves or restarts), sip_call_hooks (inputs), sip_trunk.
  *
- * Source: docs/reference/protocol/sip-calls.md. */
+ * Source: docs/development/protocol/sip-edge.md. */
 #ifndef NODE_EDGE_SIP_SIP_CALL_H
 #define NODE_EDGE_SIP_SIP_CALL_H
 

@@ -1,7 +1,7 @@
 /* sip_call_dial: turns a device's INVITE into a call or a consultation, by the other calls that its
  * phone has.
  *
- * Source: docs/reference/protocol/sip-calls.md, "A second call". */
+ * Source: docs/development/protocol/sip-edge.md, "A second call". */
 #ifndef NODE_EDGE_SIP_SIP_CALL_DIAL_H
 #define NODE_EDGE_SIP_SIP_CALL_DIAL_H
 

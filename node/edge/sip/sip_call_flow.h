@@ -1,7 +1,7 @@
 /* sip_call_flow: keeps a call with its phone when that changes its port or connection, and finds
  * the calls that a device has forgotten. The caller advances the call afterwards.
  *
- * Source: docs/reference/protocol/sip-calls.md, "A phone that moves or restarts". */
+ * Source: docs/development/protocol/sip-edge.md, "A phone that moves or restarts". */
 #ifndef NODE_EDGE_SIP_SIP_CALL_FLOW_H
 #define NODE_EDGE_SIP_SIP_CALL_FLOW_H
 

@@ -1,6 +1,6 @@
 /* sip_call_hooks: takes the edge's inputs about calls and trunks, and sends what follows from each.
  *
- * Source: docs/reference/protocol/sip-calls.md. */
+ * Source: docs/development/protocol/sip-edge.md. */
 #ifndef NODE_EDGE_SIP_SIP_CALL_HOOKS_H
 #define NODE_EDGE_SIP_SIP_CALL_HOOKS_H
 

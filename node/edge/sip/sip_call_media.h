@@ -3,7 +3,7 @@
  * Each dialog negotiates on its own, so an offer is answered at once, and what it changes reaches
  * the other party through the CallManager.
  *
- * Source: docs/reference/protocol/sip-calls.md, "Media", "Codecs" and "Hold". */
+ * Source: docs/development/protocol/sip-edge.md, "Media" and "Codecs". */
 #ifndef NODE_EDGE_SIP_SIP_CALL_MEDIA_H
 #define NODE_EDGE_SIP_SIP_CALL_MEDIA_H
 

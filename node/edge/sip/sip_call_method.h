@@ -1,6 +1,6 @@
 /* sip_call_method: answers the requests that neither begin nor end a call, by their method.
  *
- * Source: docs/reference/protocol/sip-calls.md, "Dialogs". */
+ * Source: docs/development/protocol/sip-edge.md, "Dialogs". */
 #ifndef NODE_EDGE_SIP_SIP_CALL_METHOD_H
 #define NODE_EDGE_SIP_SIP_CALL_METHOD_H
 

@@ -1,7 +1,7 @@
 /* sip_call_refer: blind and attended transfer by REFER (RFC 3515, RFC 5589), and the NOTIFYs that
  * report its result.
  *
- * Source: docs/reference/protocol/sip-calls.md, "Transfer". */
+ * Source: docs/development/protocol/sip-edge.md, "Transfer". */
 #ifndef NODE_EDGE_SIP_SIP_CALL_REFER_H
 #define NODE_EDGE_SIP_SIP_CALL_REFER_H
 

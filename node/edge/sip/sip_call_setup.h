@@ -1,6 +1,6 @@
 /* sip_call_setup: the first INVITE of a call, in either direction.
  *
- * Source: docs/reference/protocol/sip-calls.md, "A device calls" and "A phone is called". */
+ * Source: docs/development/protocol/sip-edge.md. */
 #ifndef NODE_EDGE_SIP_SIP_CALL_SETUP_H
 #define NODE_EDGE_SIP_SIP_CALL_SETUP_H
 

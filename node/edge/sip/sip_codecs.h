@@ -3,7 +3,7 @@
  * The two edges of a call never talk to each other. Each knows the list of its own device and that
  * of the far party, and both reach the same choice from the two.
  *
- * Source: RFC 3264, RFC 4733; docs/reference/protocol/sip-calls.md, "Codecs". */
+ * Source: RFC 3264, RFC 4733; docs/development/protocol/sip-edge.md, "Codecs". */
 #ifndef NODE_EDGE_SIP_SIP_CODECS_H
 #define NODE_EDGE_SIP_SIP_CODECS_H
 

@@ -1,7 +1,7 @@
 /* sip_dialog: one dialog between the edge and a device (RFC 3261, section 12): what identifies it,
  * and where its requests go.
  *
- * Source: docs/reference/protocol/sip-calls.md, "Dialogs". */
+ * Source: docs/development/protocol/sip-edge.md, "Dialogs". */
 #ifndef NODE_EDGE_SIP_SIP_DIALOG_H
 #define NODE_EDGE_SIP_SIP_DIALOG_H
 

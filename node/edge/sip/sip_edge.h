@@ -4,7 +4,7 @@
  *   bytes --> sip_stream --> sip_intake --> sip_transaction --> the hooks (calls)
  *                                '--> sip_registrar, sip_invite --> sip_binding
  *
- * Source: docs/reference/protocol/sip.md. */
+ * Source: docs/development/protocol/sip-edge.md. */
 #ifndef NODE_EDGE_SIP_SIP_EDGE_H
 #define NODE_EDGE_SIP_SIP_EDGE_H
 

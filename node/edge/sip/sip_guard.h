@@ -5,7 +5,7 @@
  * a flood from one port starves nobody, and one from many ports starves no registered phone, even
  * where all share one address.
  *
- * Source: docs/reference/protocol/sip.md, "Limits". */
+ * Source: docs/development/protocol/sip-edge.md, "Limits". */
 #ifndef NODE_EDGE_SIP_SIP_GUARD_H
 #define NODE_EDGE_SIP_SIP_GUARD_H
 

@@ -1,7 +1,7 @@
 /* sip_intake: takes each message from outside, inspects it (RFC 3261, section 8.2), and passes it
  * to its transaction, to the registrar or to a hook.
  *
- * Source: docs/reference/protocol/sip.md, "Bad input". */
+ * Source: docs/development/protocol/sip-edge.md, "Bad input". */
 #ifndef NODE_EDGE_SIP_SIP_INTAKE_H
 #define NODE_EDGE_SIP_SIP_INTAKE_H
 

@@ -1,7 +1,7 @@
 /* sip_invite: the INVITE with which a phone begins a call. It needs a login, and waits until this
  * node serves the phone.
  *
- * Source: docs/reference/protocol/sip.md, "Registration". */
+ * Source: docs/development/protocol/sip-edge.md, "Registration". */
 #ifndef NODE_EDGE_SIP_SIP_INVITE_H
 #define NODE_EDGE_SIP_SIP_INVITE_H
 

@@ -3,7 +3,7 @@
  * A nonce is a signed serial number, so a challenge needs no memory. Only a successful login is
  * recorded, in the phone's binding.
  *
- * Source: docs/reference/protocol/sip.md, "Authentication". */
+ * Source: docs/reference/protocol/sip.md, "Registration". */
 #ifndef NODE_EDGE_SIP_SIP_LOGIN_H
 #define NODE_EDGE_SIP_SIP_LOGIN_H
 

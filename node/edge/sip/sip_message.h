@@ -3,7 +3,7 @@
  * It allocates nothing: every text points into the caller's bytes. Its time is linear in their
  * number.
  *
- * Source: docs/reference/protocol/sip.md, "Bad input". */
+ * Source: docs/development/protocol/sip-edge.md, "Bad input". */
 #ifndef NODE_EDGE_SIP_SIP_MESSAGE_H
 #define NODE_EDGE_SIP_SIP_MESSAGE_H
 

@@ -4,7 +4,7 @@
  * node keeps a copy of the agents' dialogs, and the phone's next node asks within that dialog until
  * it gets 481. Meanwhile its CallManager gives the phone no call.
  *
- * Source: docs/reference/protocol/sip-agents.md. */
+ * Source: docs/development/protocol/sip-edge.md#agents. */
 #ifndef NODE_EDGE_SIP_SIP_PRESERVED_H
 #define NODE_EDGE_SIP_SIP_PRESERVED_H
 

@@ -4,7 +4,7 @@
  * registers at all its servers. So the backup asks with station_fallback, and the owner sends the
  * phone an OPTIONS. If the phone responds, the owner answers BUSY; if not, it says nothing.
  *
- * Source: docs/reference/protocol/sip.md, "Two flows". */
+ * Source: docs/development/protocol/sip-edge.md, "Two flows". */
 #ifndef NODE_EDGE_SIP_SIP_PROBE_H
 #define NODE_EDGE_SIP_SIP_PROBE_H
 

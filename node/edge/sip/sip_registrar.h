@@ -1,7 +1,7 @@
 /* sip_registrar: turns a REGISTER into flows (RFC 3261, section 10.3). sip_binding answers it once
  * the phone has an owner.
  *
- * Source: docs/reference/protocol/sip.md, "Registration". */
+ * Source: docs/development/protocol/sip-edge.md, "Registration". */
 #ifndef NODE_EDGE_SIP_SIP_REGISTRAR_H
 #define NODE_EDGE_SIP_SIP_REGISTRAR_H
 

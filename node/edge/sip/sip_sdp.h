@@ -3,7 +3,7 @@
  * No description travels through the cluster. The edge reads the address, the direction and the
  * codecs from that of a device, and writes its own from what the CallManager gives.
  *
- * Source: RFC 3264; docs/reference/protocol/sip-calls.md, "Media". */
+ * Source: RFC 3264; docs/development/protocol/sip-edge.md, "Media". */
 #ifndef NODE_EDGE_SIP_SIP_SDP_H
 #define NODE_EDGE_SIP_SIP_SDP_H
 

@@ -1,7 +1,7 @@
 /* sip_stream: the edge's TCP connections: cuts their bytes into messages, answers CRLF keepalives
  * (RFC 5626), and closes those that exceed a limit.
  *
- * Source: docs/reference/protocol/sip.md, "Limits". */
+ * Source: docs/development/protocol/sip-edge.md, "Limits". */
 #ifndef NODE_EDGE_SIP_SIP_STREAM_H
 #define NODE_EDGE_SIP_SIP_STREAM_H
 

@@ -6,7 +6,7 @@
  * Over UDP, a transaction repeats its last message until that is answered. One that is done stays
  * to absorb the peer's retransmissions, but gives up its slot if the table is full.
  *
- * Source: docs/reference/protocol/sip.md, "RFC 3261". */
+ * Source: docs/development/protocol/sip-edge.md, "RFC 3261 and RFC 3264". */
 #ifndef NODE_EDGE_SIP_SIP_TRANSACTION_H
 #define NODE_EDGE_SIP_SIP_TRANSACTION_H
 

@@ -4,7 +4,7 @@
  *
  * A trunk that is down may still call, since not every peer answers OPTIONS.
  *
- * Source: docs/reference/protocol/sip-calls.md, "Trunks"; ADR 0030. */
+ * Source: docs/development/protocol/sip-edge.md, "Trunks"; ADR 0030. */
 #ifndef NODE_EDGE_SIP_SIP_TRUNK_H
 #define NODE_EDGE_SIP_SIP_TRUNK_H
 

@@ -3,7 +3,7 @@
  * A Cisco phone registers only after such a call. To the same effect, the SIP phone is busy for
  * callers and out of service for CTI, until this node's edge reports the end of the call.
  *
- * Source: docs/reference/protocol/sip-agents.md. */
+ * Source: docs/development/protocol/sip-edge.md#agents. */
 #ifndef NODE_ROLE_CALLMANAGER_DEVICE_TALK_H
 #define NODE_ROLE_CALLMANAGER_DEVICE_TALK_H
 

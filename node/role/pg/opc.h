@@ -11,7 +11,7 @@
  *
  * Keys: an ICRCallKey is (epoch << 20) + a count, so that no two activations of a pair, and no side
  * that lost its memory, ever give the same key twice (TCD-1). Epoch and count have 20 bits each,
- * and the count carries into the bits above both (docs/reference/protocol/call-records.md, "Ids").
+ * and the count carries into the bits above both (docs/development/protocol/records.md, "Ids").
  *
  * Source: docs/development/protocol/private.md, docs/development/protocol/desktop.md,
  * docs/reference/protocol/call-records.md. */
