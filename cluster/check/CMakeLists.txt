@@ -1,4 +1,4 @@
-rehome_library(check FLOOR 4
+rehome_library(check LAYER 4
     SOURCES
         check.c
         findings.c

@@ -1,4 +1,4 @@
-# One library for each folder, from the lowest floor up.
+# One library for each folder, from the lowest layer up.
 add_subdirectory(terminal)
 add_subdirectory(host)
 add_subdirectory(site)

@@ -1,4 +1,4 @@
-rehome_library(fault FLOOR 6
+rehome_library(fault LAYER 6
     SOURCES
         cut.c
         delay_line.c

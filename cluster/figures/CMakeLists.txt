@@ -1,4 +1,4 @@
-rehome_library(figures FLOOR 4
+rehome_library(figures LAYER 4
     SOURCES
         clients.c
         effects.c

@@ -26,7 +26,7 @@ ${glossary_rows}    {NULL, NULL}};
 rehome_embed(style_source page_style_css page_style.css)
 rehome_embed(fragments_source page_fragments_html page_fragments.html)
 
-rehome_library(page FLOOR 6
+rehome_library(page LAYER 6
     SOURCES
         against.c
         bands.c

@@ -1,4 +1,4 @@
-rehome_library(recording FLOOR 5
+rehome_library(recording LAYER 5
     SOURCES
         budget.c
         carried.c

@@ -1,4 +1,4 @@
-rehome_library(shell FLOOR 5
+rehome_library(shell LAYER 5
     SOURCES
         shell.c
         subprocess.c

@@ -1,4 +1,4 @@
-rehome_library(sim FLOOR 5
+rehome_library(sim LAYER 5
     SOURCES
         audit/audit.c
         audit/audit_agents.c

@@ -1,6 +1,6 @@
 # How a folder of this project becomes a library, a program or a test.
 #
-#   rehome_library(NAME FLOOR n [SOURCES a.c …] [PROTO a.proto …] [USES name …] [PACKAGES name …])
+#   rehome_library(NAME LAYER n [SOURCES a.c …] [PROTO a.proto …] [USES name …] [PACKAGES name …])
 #   rehome_program(NAME SOURCES a.c … [USES name …] [PACKAGES name …] [DESTINATION dir])
 #   rehome_bench(NAME [USES name …] [PACKAGES name …] [SOURCES more.c …])
 #   rehome_test(MODULE [USES name …] [PACKAGES name …] [SOURCES more.c …] [TIMEOUT seconds])
@@ -47,7 +47,7 @@ set(REHOME_WARNINGS
 add_custom_target(generated)
 
 # What every target is compiled with. GENERATED: code that protoc-c wrote, which casts const away.
-function(rehome_compile target floor)
+function(rehome_compile target layer)
     cmake_parse_arguments(PARSE_ARGV 2 arg "GENERATED" "" "")
     target_include_directories(${target} PUBLIC ${REHOME_SOURCE_DIR} ${PROJECT_BINARY_DIR})
     target_compile_options(${target} PRIVATE ${REHOME_WARNINGS} -fno-omit-frame-pointer
@@ -55,7 +55,7 @@ function(rehome_compile target floor)
     if(arg_GENERATED)
         target_compile_options(${target} PRIVATE -Wno-cast-qual)
     endif()
-    if(floor GREATER_EQUAL 5)
+    if(layer GREATER_EQUAL 5)
         target_compile_definitions(${target} PRIVATE _GNU_SOURCE)
     endif()
     if(REHOME_SLOW_ASSERTS)
@@ -77,17 +77,17 @@ function(rehome_compile target floor)
     endif()
 endfunction()
 
-# A library may use only libraries of lower floors, which are declared before it.
-function(rehome_check_floors target floor)
+# A library may use only libraries of lower layers, which are declared before it.
+function(rehome_check_layers target layer)
     foreach(name IN LISTS ARGN)
         if(NOT TARGET rehome_${name})
             message(FATAL_ERROR "${target} uses `${name}`, which no folder before it declares")
         endif()
-        get_target_property(below rehome_${name} REHOME_FLOOR)
-        # The one exception: replica uses registry, although both are on floor 2 (tests/lint/floors.txt).
-        if(NOT floor GREATER below AND NOT "${target}:${name}" STREQUAL "rehome_replica:registry")
-            message(FATAL_ERROR "${target} is on floor ${floor} and uses `${name}` of floor ${below}: "
-                                "a library links to lower floors only (docs/development/style.md)")
+        get_target_property(below rehome_${name} REHOME_LAYER)
+        # The one exception: replica uses registry, although both are in layer 2 (tests/lint/layers.txt).
+        if(NOT layer GREATER below AND NOT "${target}:${name}" STREQUAL "rehome_replica:registry")
+            message(FATAL_ERROR "${target} is in layer ${layer} and uses `${name}` of layer ${below}: "
+                                "a library links to lower layers only (docs/development/style.md)")
         endif()
     endforeach()
 endfunction()
@@ -156,16 +156,16 @@ const size_t @symbol@_size = sizeof @symbol@ - 1;
 endfunction()
 
 function(rehome_library name)
-    cmake_parse_arguments(PARSE_ARGV 1 arg "" "FLOOR" "SOURCES;PROTO;USES;PACKAGES")
+    cmake_parse_arguments(PARSE_ARGV 1 arg "" "LAYER" "SOURCES;PROTO;USES;PACKAGES")
     rehome_no_leftovers()
-    if(NOT arg_FLOOR MATCHES "^[0-9]+$")
-        message(FATAL_ERROR "${name}: a library says its FLOOR")
+    if(NOT arg_LAYER MATCHES "^[0-9]+$")
+        message(FATAL_ERROR "${name}: a library says its LAYER")
     endif()
     set(target rehome_${name})
     add_library(${target} STATIC ${arg_SOURCES})
-    set_target_properties(${target} PROPERTIES REHOME_FLOOR ${arg_FLOOR})
-    rehome_compile(${target} ${arg_FLOOR})
-    rehome_check_floors(${target} ${arg_FLOOR} ${arg_USES})
+    set_target_properties(${target} PROPERTIES REHOME_LAYER ${arg_LAYER})
+    rehome_compile(${target} ${arg_LAYER})
+    rehome_check_layers(${target} ${arg_LAYER} ${arg_USES})
     rehome_link(${target} USES ${arg_USES} PACKAGES ${arg_PACKAGES})
     if(arg_PROTO)
         rehome_generated(${target} ${arg_PROTO})

@@ -1,4 +1,4 @@
-rehome_library(database FLOOR 2
+rehome_library(database LAYER 2
     SOURCES
         database.c
     USES base

@@ -1,4 +1,4 @@
-rehome_library(hub FLOOR 2
+rehome_library(hub LAYER 2
     SOURCES
         hub.c
         mailbox.c

@@ -5,8 +5,8 @@
  * closed when the winner's HELLO arrives. Operators share a key; each is a guest, with a process
  * number above PROCS_MAX for as long as its session lasts.
  *
- * A hub runs on a "ground": a transport that carries frames and supplies the clock. There are two:
- * sockets (node/runtime/zmq/sockets) and the simulated network (cluster/sim/sim_net). The ground
+ * A hub runs on a transport, which carries frames and supplies the clock. There are two:
+ * sockets (node/runtime/zmq/sockets) and the simulated network (cluster/sim/sim_net). The transport
  * authenticates the sender of a frame before passing it to the hub. */
 #ifndef NODE_HUB_HUB_H
 #define NODE_HUB_HUB_H
@@ -45,7 +45,7 @@ struct hub_transport {
     int64_t (*wall_ms)(void *context);
     /* Open or close the listening socket. Returns any error that prevents listening. */
     enum err (*listen)(void *context, enum link link, bool on);
-    /* Keep dialling the listener of `peer` until hang_up. The ground reports progress through
+    /* Keep dialling the listener of `peer` until hang_up. The transport reports progress through
      * hub_dialled_up, _lost, _refused and _unanswered, but never from inside a call made by the
      * hub. Returns an error if the peer cannot be dialled at all. */
     enum err (*dial)(void *context, enum link link, struct proc_id peer);
@@ -72,7 +72,7 @@ struct hub_config {
 struct hub *hub_new(const struct hub_config *config);
 void hub_free(struct hub **hub);
 
-/* Start or stop listening, or dialling `peer`. Both return the errors of the ground. */
+/* Start or stop listening, or dialling `peer`. Both return the errors of the transport. */
 MUST_CHECK enum err hub_listen(struct hub *hub, enum link link, bool on);
 MUST_CHECK enum err hub_connect(struct hub *hub, enum link link, struct proc_id peer, bool on);
 
@@ -83,7 +83,7 @@ void hub_send(struct hub *hub, enum link link, struct proc_id peer, const struct
 void hub_turn(struct hub *hub, struct instant now);
 struct instant hub_deadline(const struct hub *hub);
 
-/* -- Called by the ground. -- */
+/* -- Called by the transport. -- */
 
 /* A frame from `peer` arrived at our listener, on the connection that `routing` identifies. */
 void hub_accepted_frame(struct hub *hub, enum link link, struct proc_id peer, const char *routing,

@@ -1,4 +1,4 @@
-rehome_library(main_common FLOOR 8 SOURCES main_common.c USES runtime config)
+rehome_library(main_common LAYER 8 SOURCES main_common.c USES runtime config)
 target_compile_definitions(rehome_main_common PRIVATE REHOME_VERSION="${PROJECT_VERSION}")
 
 rehome_program(rehome-fleet DESTINATION ${REHOME_DAEMON_DIR}

@@ -1,10 +1,10 @@
-rehome_library(process_icm FLOOR 4
+rehome_library(process_icm LAYER 4
     SOURCES icm.c
     USES base proto icm)
 
 rehome_test(process_icm USES process_icm)
 
-rehome_library(fleet FLOOR 4
+rehome_library(fleet LAYER 4
     SOURCES
         fleet.c
         fleet_keepalive.c
@@ -21,17 +21,17 @@ rehome_test(fleet USES base proto station phone gateway agent fleet fake_world)
 
 rehome_test(silence USES base proto station phone gateway agent fleet fake_world)
 
-rehome_library(process_pg FLOOR 4
+rehome_library(process_pg LAYER 4
     SOURCES
         pg.c
         pg_edge.c
     USES base proto pg ged188)
 
-rehome_library(desktop_server FLOOR 4
+rehome_library(desktop_server LAYER 4
     SOURCES desktop_server.c
     USES base proto finesse)
 
-rehome_library(process_recorder FLOOR 4
+rehome_library(process_recorder LAYER 4
     SOURCES
         probe.c
         recorder.c
@@ -41,7 +41,7 @@ rehome_library(process_recorder FLOOR 4
 rehome_test(probe USES process_recorder)
 rehome_test(workload USES process_recorder)
 
-rehome_library(node FLOOR 4
+rehome_library(node LAYER 4
     SOURCES
         node.c
         node_op.c

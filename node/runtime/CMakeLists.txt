@@ -1,4 +1,4 @@
-rehome_library(call_log FLOOR 5
+rehome_library(call_log LAYER 5
     SOURCES
         call_log.c
     USES base proto station
@@ -6,8 +6,8 @@ rehome_library(call_log FLOOR 5
 
 rehome_test(call_log USES base proto station call_log fake_world PACKAGES jansson)
 
-# It calls whole_file, so its users name `runtime` after it: libraries of one floor cannot use each other.
-rehome_library(runtime_raft FLOOR 5
+# It calls whole_file, so its users name `runtime` after it: libraries of one layer cannot use each other.
+rehome_library(runtime_raft LAYER 5
     SOURCES
         raft/raft_check.c
         raft/raft_disk.c
@@ -23,7 +23,7 @@ rehome_library(runtime_raft FLOOR 5
     USES replica
     PACKAGES raft uv sodium)
 
-rehome_library(runtime FLOOR 5
+rehome_library(runtime LAYER 5
     SOURCES
         datagrams.c
         driver.c

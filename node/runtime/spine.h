@@ -1,4 +1,4 @@
-/* spine: the event file of a process, one JSON object per line. The same lines are published on a
+/* spine: the event log of a process, one JSON object per line. The same lines are published on a
  * ZeroMQ socket, the tap.
  *
  * Lines are collected during a turn of the loop and written with one write(): the file holds whole

@@ -1,4 +1,4 @@
-rehome_library(station FLOOR 2
+rehome_library(station LAYER 2
     SOURCES
         call_leg.c
         silence.c station.c

@@ -1,4 +1,4 @@
-"""floors ROOT: every #include names a header of the same folder, of a lower floor, or a permitted system header."""
+"""floors ROOT: every #include names a header of the same folder, of a lower layer, or a permitted system header."""
 import fnmatch
 import os
 import re
@@ -9,7 +9,7 @@ import lint
 INCLUDE = re.compile(r'^\s*#\s*include\s*(?:"([^"]+)"|<([^>]+)>)')
 
 
-def may_have(header, folder, floor):
+def may_have(header, folder, layer):
     """Whether `folder` may include the system header."""
     listed = False
     for words in lint.rows("headers.txt"):
@@ -18,40 +18,40 @@ def may_have(header, folder, floor):
             listed = True
             if any(fnmatch.fnmatch(folder, owner) for owner in words if owner not in patterns):
                 return True
-    return not listed and floor >= 5
+    return not listed and layer >= 5
 
 
-def judge(root, floors, path, quoted, system):
+def judge(root, layers, path, quoted, system):
     """What is wrong with one include, or None."""
-    folder = floors.folder(path)
-    floor = floors.floor(folder)
+    folder = layers.folder(path)
+    layer = layers.layer(folder)
     if system:
-        return None if may_have(system, folder, floor) else f"<{system}> is not for {folder}"
+        return None if may_have(system, folder, layer) else f"<{system}> is not for {folder}"
     if quoted.endswith(".pb-c.h"):
         codec = folder == "proto" and path.endswith(".c")
         return None if codec or folder == "tests" else f'"{quoted}" is for the codec files of proto'
     if quoted not in lint.GENERATED and not os.path.exists(os.path.join(root, quoted)):
         return f'"{quoted}" is not a path from the root of the repository'
-    target = floors.folder(quoted)
+    target = layers.folder(quoted)
     if target is None:
-        return f'"{quoted}" is on no floor (tests/lint/floors.txt)'
-    if target != folder and floors.floor(target) > floors.highest(folder):
+        return f'"{quoted}" is in no layer (tests/lint/layers.txt)'
+    if target != folder and layers.layer(target) > layers.highest(folder):
         return f'"{quoted}" is not below {folder}'
     return None
 
 
 def main(root):
-    floors = lint.Floors()
+    layers = lint.Layers()
     findings = lint.Findings()
     for path in lint.files(root, ".c", ".h"):
         findings.seen += 1
-        if floors.folder(path) is None:
-            findings.add(path, 1, "is on no floor (tests/lint/floors.txt)")
+        if layers.folder(path) is None:
+            findings.add(path, 1, "is in no layer (tests/lint/layers.txt)")
             continue
         with open(os.path.join(root, path), encoding="utf-8") as source:
             for number, line in enumerate(source, 1):
                 include = INCLUDE.match(line)
-                wrong = include and judge(root, floors, path, include[1], include[2])
+                wrong = include and judge(root, layers, path, include[1], include[2])
                 if wrong:
                     findings.add(path, number, wrong)
     findings.end("files")

@@ -26,11 +26,11 @@ def files(root, *suffixes):
     return sorted(found)
 
 
-class Floors:
-    """floors.txt: which folder a path belongs to, and what that folder may include."""
+class Layers:
+    """layers.txt: which folder a path belongs to, and what that folder may include."""
 
     def __init__(self):
-        self.table = [(words[0], int(words[1]), words[2]) for words in rows("floors.txt")]
+        self.table = [(words[0], int(words[1]), words[2]) for words in rows("layers.txt")]
 
     def folder(self, path):
         """The folder of the table that holds `path`, or None. Each role is a folder of its own."""
@@ -42,13 +42,13 @@ class Floors:
                 return head
         return None
 
-    def floor(self, folder):
-        return next(floor for pattern, floor, _ in self.table if fnmatch.fnmatch(folder, pattern))
+    def layer(self, folder):
+        return next(layer for pattern, layer, _ in self.table if fnmatch.fnmatch(folder, pattern))
 
     def highest(self, folder):
-        """The highest floor that `folder` may include besides itself."""
-        floor, limit = next((f, m) for pattern, f, m in self.table if fnmatch.fnmatch(folder, pattern))
-        return floor - 1 if limit == "-" else int(limit)
+        """The highest layer that `folder` may include besides itself."""
+        layer, limit = next((f, m) for pattern, f, m in self.table if fnmatch.fnmatch(folder, pattern))
+        return layer - 1 if limit == "-" else int(limit)
 
 
 class Findings:

@@ -28,7 +28,7 @@ def read(name: str) -> tuple[bytes, list[str]]:
 
 @functools.cache
 def digest(name: str) -> bytes:
-    """Of a file with all that it includes; the floors rule out cycles."""
+    """Of a file with all that it includes; the layers rule out cycles."""
     text, headers = read(name)
     return hashlib.sha256(text + b"".join(map(digest, headers))).digest()
 

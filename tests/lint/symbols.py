@@ -1,4 +1,4 @@
-"""symbols BUILD: exported names are unique and begin with their module's name; low floors call only permitted functions."""
+"""symbols BUILD: exported names are unique and begin with their module's name; low layers call only permitted functions."""
 import fnmatch
 import os
 import re
@@ -40,16 +40,16 @@ def granted(table, path, symbol):
     return any(fnmatch.fnmatch(symbol, pattern) for words in rows for pattern in words[1:])
 
 
-def archived(floors, path):
+def archived(layers, path):
     """A source's path as `symbols` gives it: an archive does not record the subfolders of its members."""
-    return os.path.join(floors.folder(path), os.path.basename(path))
+    return os.path.join(layers.folder(path), os.path.basename(path))
 
 
 def main(build):
-    floors = lint.Floors()
+    layers = lint.Layers()
     findings = lint.Findings()
     reach = list(lint.rows("reach.txt"))
-    prefixes = [(archived(floors, words[0]), words[1]) for words in lint.rows("prefixes.txt")]
+    prefixes = [(archived(layers, words[0]), words[1]) for words in lint.rows("prefixes.txt")]
     every = list(symbols(build))
     owners = {}
     for path, kind, name in every:
@@ -64,9 +64,9 @@ def main(build):
             if len(owners[name]) > 1 and owners[name][0] == path:
                 findings.add(path, 0, f"{name} is also in {', '.join(owners[name][1:])}")
         elif name not in owners and not name.startswith("rehome__"):
-            folder = floors.folder(path)
-            if folder and floors.floor(folder) <= 4 and not granted(reach, path, name):
-                findings.add(path, 0, f"{name} is foreign to floor {floors.floor(folder)} (tests/lint/reach.txt)")
+            folder = layers.folder(path)
+            if folder and layers.layer(folder) <= 4 and not granted(reach, path, name):
+                findings.add(path, 0, f"{name} is foreign to layer {layers.layer(folder)} (tests/lint/reach.txt)")
     findings.end("symbols")
 
 

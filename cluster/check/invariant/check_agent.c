@@ -136,8 +136,8 @@ static bool side_was_cut_off(const struct history *h, const struct event *routed
 }
 
 /* Why the router could not know that the phone was lost since `lost`; NULL if it had to. A
- * late request of the phone can make the registry list it (docs/development/protocol/station.md). In
- * an island a node may still claim the phone, as one does that returns from a hang. */
+ * late request of the phone can make the registry list it (docs/development/protocol/station.md).
+ * In an island a node may still claim the phone, as one does that returns from a hang. */
 static const char *why_unknown(const struct history *h, const struct event *routed, int64_t lost)
 {
     const struct device_id device = routed->device;

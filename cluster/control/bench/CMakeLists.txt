@@ -1,4 +1,4 @@
-rehome_library(bench FLOOR 13
+rehome_library(bench LAYER 13
     SOURCES
         bench.c
         bench_clients.c

@@ -1,4 +1,4 @@
-rehome_library(breaking FLOOR 11
+rehome_library(breaking LAYER 11
     SOURCES
         break.c
         cut_parts.c

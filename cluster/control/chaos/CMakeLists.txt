@@ -1,4 +1,4 @@
-rehome_library(chaos FLOOR 16
+rehome_library(chaos LAYER 16
     SOURCES
         campaign.c
         campaign_sum.c

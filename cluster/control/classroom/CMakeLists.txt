@@ -1,4 +1,4 @@
-rehome_library(classroom FLOOR 16
+rehome_library(classroom LAYER 16
     SOURCES
         classroom.c
         classroom_script.c

@@ -1,4 +1,4 @@
-rehome_library(command FLOOR 17
+rehome_library(command LAYER 17
     SOURCES
         aftermath.c
         call_log.c

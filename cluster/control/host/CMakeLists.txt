@@ -1,4 +1,4 @@
-rehome_library(host FLOOR 9
+rehome_library(host LAYER 9
     SOURCES
         address.c
         backend.c

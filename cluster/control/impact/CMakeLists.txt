@@ -4,7 +4,7 @@ foreach(file impact_prose.html impact_summary.css impact_cards.css impact_media.
     list(APPEND embedded ${source})
 endforeach()
 
-rehome_library(impact FLOOR 16
+rehome_library(impact LAYER 16
     SOURCES
         assumptions.c
         baseline.c

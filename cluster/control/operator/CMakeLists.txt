@@ -1,4 +1,4 @@
-rehome_library(operator FLOOR 10
+rehome_library(operator LAYER 10
     SOURCES
         call_traffic.c
         membership.c

@@ -1,4 +1,4 @@
-rehome_library(query FLOOR 12
+rehome_library(query LAYER 12
     SOURCES
         browse.c
         event_text.c

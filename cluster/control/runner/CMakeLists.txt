@@ -1,4 +1,4 @@
-rehome_library(runner FLOOR 15
+rehome_library(runner LAYER 15
     SOURCES
         companions.c
         fault_aim.c

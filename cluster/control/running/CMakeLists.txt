@@ -1,4 +1,4 @@
-rehome_library(running FLOOR 12
+rehome_library(running LAYER 12
     SOURCES
         cluster_down.c
         cluster_run.c

@@ -1,4 +1,4 @@
-rehome_library(scenario FLOOR 13
+rehome_library(scenario LAYER 13
     SOURCES
         promised.c
         scenario.c

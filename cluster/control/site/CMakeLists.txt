@@ -1,4 +1,4 @@
-rehome_library(site FLOOR 9
+rehome_library(site LAYER 9
     SOURCES
         assumed.c
         bundle.c

@@ -1,4 +1,4 @@
-rehome_library(state FLOOR 10
+rehome_library(state LAYER 10
     SOURCES
         backup.c
         kept.c

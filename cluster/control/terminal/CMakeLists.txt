@@ -1,4 +1,4 @@
-rehome_library(terminal FLOOR 8
+rehome_library(terminal LAYER 8
     SOURCES
         advice.c
         columns.c

@@ -1,4 +1,4 @@
-rehome_library(verdict FLOOR 14
+rehome_library(verdict LAYER 14
     SOURCES
         judge.c
         judge_print.c

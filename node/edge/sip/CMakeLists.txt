@@ -1,4 +1,4 @@
-rehome_library(sip FLOOR 3
+rehome_library(sip LAYER 3
     SOURCES
         sip_binding.c
         sip_body.c

@@ -1,4 +1,4 @@
-rehome_library(agent FLOOR 3
+rehome_library(agent LAYER 3
     SOURCES
         agent.c
         cti_client.c

@@ -1,4 +1,4 @@
-rehome_library(callmanager FLOOR 3
+rehome_library(callmanager LAYER 3
     SOURCES
         broker.c
         call.c

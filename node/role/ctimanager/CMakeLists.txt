@@ -1,4 +1,4 @@
-rehome_library(ctimanager FLOOR 3
+rehome_library(ctimanager LAYER 3
     SOURCES
         ctimanager.c
         provider.c

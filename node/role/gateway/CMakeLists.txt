@@ -1,4 +1,4 @@
-rehome_library(gateway FLOOR 3
+rehome_library(gateway LAYER 3
     SOURCES
         channels.c
         gateway.c

@@ -1,4 +1,4 @@
-rehome_library(icm FLOOR 3
+rehome_library(icm LAYER 3
     SOURCES
         grants.c
         icm.c

@@ -1,4 +1,4 @@
-rehome_library(island FLOOR 3
+rehome_library(island LAYER 3
     SOURCES
         claim.c
         island.c

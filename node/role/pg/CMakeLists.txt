@@ -1,4 +1,4 @@
-rehome_library(pg FLOOR 3
+rehome_library(pg LAYER 3
     SOURCES
         deserted.c
         desktop.c

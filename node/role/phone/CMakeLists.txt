@@ -1,4 +1,4 @@
-rehome_library(phone FLOOR 3
+rehome_library(phone LAYER 3
     SOURCES
         person.c
         phone.c

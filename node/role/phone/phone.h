@@ -1,7 +1,7 @@
 /* phone: one phone: its registration, one line and one consultation, and the person behind it.
  *
- * Sans-I/O: events in, effects through the fleet's world. docs/development/protocol/station.md, "Loss
- * of the CallManager", describes how idle and busy phones fail over. */
+ * Sans-I/O: events in, effects through the fleet's world. docs/development/protocol/station.md,
+ * "Loss of the CallManager", describes how idle and busy phones fail over. */
 #ifndef NODE_ROLE_PHONE_PHONE_H
 #define NODE_ROLE_PHONE_PHONE_H
 

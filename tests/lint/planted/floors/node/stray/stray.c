@@ -1,1 +1,1 @@
-/* PLANTED: is on no floor */
+/* PLANTED: is in no layer */
