@@ -5,6 +5,7 @@
 #include "cluster/figures/effects_cause.h"
 #include "cluster/figures/effects_outages.h"
 #include "cluster/figures/effects_records.h"
+#include "cluster/figures/site_outage.h"
 #include "cluster/figures/site_procs.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -102,13 +103,39 @@ static void add_effect(struct effects *all, const struct site_fault *f)
         (struct effect){.fault = *f, .timings = timings_begin(f->from_us), .stall = stall};
 }
 
+static struct site_fault since_start(const struct effects *all, struct site_fault f)
+{
+    f.from_us = max(f.from_us, all->from_us);
+    return f;
+}
+
+void effects_resume(struct effects *all)
+{
+    const struct site_state *s = &all->state;
+    const struct site_outage outage = site_outage_of(s);
+    if (outage.text[0] == '\0') {
+        return;
+    }
+
+    for (uint32_t i = 0; i < s->faults_n; i++) {
+        const struct site_fault f = since_start(all, s->faults[i]);
+        if (is_own_fault(s, &f)) {
+            add_effect(all, &f);
+        }
+    }
+    if (all->n > 0) {
+        effects_outages_resume(all);
+        effects_callers_resume(all);
+    }
+}
+
 static void take_fault(struct effects *all, int64_t at_us)
 {
     const struct site_fault *f = &all->state.last_fault;
     const struct effect *listed = effects_numbered(all, f->number);
 
     if (listed != NULL) {
-        all->at[listed - all->at].fault = *f;
+        all->at[listed - all->at].fault = since_start(all, *f);
     } else if (f->until_us == SITE_NEVER && f->from_us >= all->from_us &&
                is_own_fault(&all->state, f)) {
         add_effect(all, f);

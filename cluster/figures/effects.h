@@ -110,6 +110,9 @@ struct effects {
 void effects_init(struct effects *all, const struct topology *topology, int64_t from_us);
 void effects_deinit(struct effects *all);
 void effects_take(struct effects *all, const struct event *e);
+/* The events so far only stood for a trimmed part, which ends at `from_us`. If somebody is out of
+ * service then, list the faults that last, and time them and the outages from there. */
+void effects_resume(struct effects *all);
 /* The run ends: count the outages that are still open, and move the faults that nobody ordered to
  * the end of the list. No event may follow. */
 void effects_finish(struct effects *all, int64_t end_us);

@@ -115,6 +115,14 @@ void effects_callers_take(struct effects *all, const struct event *e)
     }
 }
 
+void effects_callers_resume(struct effects *all)
+{
+    if (all->routing.closed) {
+        all->routing_cause = effects_cause_of(all, UINT64_MAX, all->from_us);
+        all->routing_blame = effects_blame_at_start(all, all->routing_cause, all->from_us);
+    }
+}
+
 void effects_callers_finish(struct effects *all, int64_t end_us)
 {
     const bool lasts = site_service_is_closed(&all->state);

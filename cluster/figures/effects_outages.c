@@ -268,6 +268,36 @@ void effects_outages_take(struct effects *all, const struct event *e)
     }
 }
 
+static void resume_user(struct effects *all, enum site_kind kind, struct device_id id)
+{
+    const struct site_state *s = &all->state;
+    const struct site_device *d = &s->devices[id.v];
+
+    /* These may never have been in service. */
+    const bool unused = d->sip || (kind == SITE_AGENTS && d->agent.since_us == 0) ||
+                        (kind == SITE_NUMBERS && !site_service_is_closed(s));
+    if (unused || !site_service_is(s, kind, id) || site_service_works(s, kind, id)) {
+        return;
+    }
+
+    /* The events that would show the cause are gone, so the likeliest fault stands for it. */
+    const uint32_t cause = effects_cause_of(all, UINT64_MAX, all->from_us);
+    struct effects_user *user = user_of(all, kind, id);
+    user->cause = cause;
+    user->blame = effects_blame_at_start(all, cause, all->from_us);
+    user->counts = !is_own_doing(all, kind, id);
+    user->downtime.since_us = all->from_us;
+    review_user(all, kind, id, all->from_us);
+}
+
+void effects_outages_resume(struct effects *all)
+{
+    for (struct device_id id = {1}; id.v <= all->state.devices_n; id.v++) {
+        resume_user(all, all->state.devices[id.v].kind, id);
+        resume_user(all, SITE_AGENTS, id);
+    }
+}
+
 /* -- The end. -- */
 
 /* A phone that has only just hung up had no time to register. */

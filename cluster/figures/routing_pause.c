@@ -3,6 +3,8 @@
 #include "cluster/figures/site_service.h"
 #include "node/base/minmax.h"
 
+#include <string.h>
+
 #define BUSY_TIMES 8 /* when all agents are busy: the longest wait for one, in mean waits */
 
 int64_t routing_pause_call_us(const struct topology *t)
@@ -103,9 +105,58 @@ static void note_attempts(struct routing_pause *p, const struct site_state *s,
 
     if (e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_QUEUED) {
         p->queued++;
-    } else if (e->kind == EVENT_CALL_END && e->reason == REASON_ABANDONED) {
-        p->failed_us = e->at.us;
     }
+}
+
+static bool dials_a_number(const struct site_state *s, const struct event *e)
+{
+    if (e->kind != EVENT_CALL_BEGIN || event_call_begin_how(e) != CALL_DIALLED ||
+        e->device.v > s->devices_n) {
+        return false;
+    }
+    return is_about_gateway(s, e) ||
+           s->devices[topology_number(s->topology, e->text).v].kind == SITE_NUMBERS;
+}
+
+static bool ends_wait(const struct event *e, struct call_id call, struct device_id caller)
+{
+    const bool own = device_id_eq(e->device, caller);
+    return call_id_eq(e->call, call) && e->kind == (own ? EVENT_CALL_END : EVENT_CALL_BEGIN);
+}
+
+static void forget_caller(struct routing_callers *all, uint32_t i)
+{
+    all->n--;
+    memmove(&all->at[i], &all->at[i + 1], (all->n - i) * sizeof all->at[0]);
+}
+
+static void note_callers(struct routing_pause *p, const struct site_state *s, const struct event *e)
+{
+    struct routing_callers *all = &p->waiting;
+    for (uint32_t i = all->n; i-- > 0;) {
+        /* No event ends a leg whose fleet or node has died. */
+        const bool vanished = s->devices[all->at[i].device.v].legs == 0;
+        if (vanished || ends_wait(e, all->at[i].call, all->at[i].device)) {
+            forget_caller(all, i);
+            p->failed_us = e->at.us;
+        }
+    }
+
+    if (dials_a_number(s, e)) {
+        if (all->n == ROUTING_PAUSE_CALLERS) {
+            forget_caller(all, 0);
+        }
+        all->at[all->n].call = e->call;
+        all->at[all->n++].device = e->device;
+    }
+}
+
+/* Whether all who tried have left, and nobody has come for longer than callers stay away. */
+static bool is_deserted(const struct routing_pause *p, const struct site_state *s, int64_t now_us)
+{
+    const bool in_service = !p->closed || p->reopened;
+    return p->tried && in_service && p->waiting.n == 0 &&
+           now_us - p->failed_us > lull_us(s->topology);
 }
 
 /* Whether the pause was over when the numbers came back: nobody has tried since for longer than
@@ -142,15 +193,24 @@ struct routing_span routing_pause_take(struct routing_pause *p, const struct sit
                                        const struct event *e)
 {
     const bool reached = s->total.reached != p->reached;
-    const bool was_over = ended_at_reopening(p, s, reached, e->at.us);
+
+    int64_t until_us = SITE_NEVER;
+    if (ended_at_reopening(p, s, reached, e->at.us)) {
+        until_us = p->reopened_us;
+    } else if (reached) {
+        until_us = e->at.us;
+    } else if (is_deserted(p, s, e->at.us)) {
+        until_us = p->failed_us;
+    }
 
     struct routing_span ended = {.from_us = e->at.us, .until_us = e->at.us};
-    if (reached || was_over) {
-        ended = span_until(p, s, was_over ? p->reopened_us : e->at.us);
-        *p = (struct routing_pause){.reached = s->total.reached};
+    if (until_us != SITE_NEVER) {
+        ended = span_until(p, s, until_us);
+        *p = (struct routing_pause){.reached = s->total.reached, .waiting = p->waiting};
     }
 
     note_attempts(p, s, e);
+    note_callers(p, s, e);
     note_service(p, s, e->at.us);
     return ended;
 }

@@ -2,8 +2,8 @@
  *
  * A pause begins when the last dialled number goes out of service, or with the first caller who
  * does not get through. It ends when a routed call rings at an agent's phone, or when a number is
- * back in service if no caller was kept waiting. So no call reaches an agent inside a pause. A
- * wait for busy agents is a pause only if it is longer than the site's traffic explains. */
+ * in service and the last caller has left. So no call reaches an agent inside a pause. A wait for
+ * busy agents is a pause only if it is longer than the site's traffic explains. */
 #ifndef CLUSTER_FIGURES_ROUTING_PAUSE_H
 #define CLUSTER_FIGURES_ROUTING_PAUSE_H
 
@@ -11,11 +11,22 @@
 
 /* The longest time from dialling to ringing that needs no explanation. */
 #define ROUTING_PAUSE_SETUP_US 300000
+/* So many of the newest callers are followed. They tell whether anybody waits. */
+#define ROUTING_PAUSE_CALLERS 16
 
 struct routing_span {
     int64_t from_us, until_us; /* equal: there is no pause */
     int64_t usual_us;          /* a shorter wait would have been none */
     bool all_queued; /* the numbers were in service, and the router queued those who called */
+};
+
+/* Those who have dialled, and have neither got through nor left; the oldest first. */
+struct routing_callers {
+    uint32_t n;
+    struct {
+        struct call_id call;
+        struct device_id device;
+    } at[ROUTING_PAUSE_CALLERS];
 };
 
 /* All zero at first. The times are since a caller last reached an agent. */
@@ -26,6 +37,7 @@ struct routing_pause {
     int64_t reopened_us;         /* since when a number has been in service again */
     int64_t failed_us;           /* the last sign that callers did not get through */
     uint64_t reached;
+    struct routing_callers waiting;
 };
 
 /* After the state has taken the event. Returns the pause that ends with it. */

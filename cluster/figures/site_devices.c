@@ -278,7 +278,7 @@ static void take_agent_state(struct site_state *s, struct site_device *d, const 
     s->total.reserved += a->state == AGENT_STATE_RESERVED;
 
     if (was_in != is_in) {
-        s->logged_in = is_in ? s->logged_in + 1 : s->logged_in - 1;
+        s->total.logins += is_in;
         s->moved_us = e->at.us;
     }
 }

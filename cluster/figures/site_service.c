@@ -46,6 +46,40 @@ bool site_service_is_whole(const struct site_state *s)
     return true;
 }
 
+static bool has_active_side(const struct site_state *s, struct proc_id pg)
+{
+    PROC_SET_EACH (side, design_sides(s->topology, pg)) {
+        const struct site_proc *p = &s->procs[side.v];
+        if (p->life.active && p->reaches != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool site_service_is_logged_in(const struct site_state *s, struct device_id phone)
+{
+    const struct site_agent *a = &s->devices[phone.v].agent;
+    if (a->state == AGENT_STATE_LOGGED_OFF) {
+        return false;
+    }
+
+    /* Without events of its desktop, only the PG tells of an agent. */
+    if (!proc_id_some(a->fleet) || !s->logs_desktops) {
+        return has_active_side(s, (struct proc_id){a->pg});
+    }
+    return proc_id_some(a->desktop) && s->procs[a->fleet.v].reaches != 0;
+}
+
+uint32_t site_service_logged_in(const struct site_state *s)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < s->topology->agents_n; i++) {
+        n += site_service_is_logged_in(s, s->topology->agents[i].phone);
+    }
+    return n;
+}
+
 /* -- The definitions. -- */
 
 /* The nodes that a trunk's calls go to: the first member that would take one. A CVP server tries

@@ -25,6 +25,12 @@ bool site_service_is_whole(const struct site_state *s);
 struct proc_id site_service_side(const struct site_state *s, struct proc_id pg,
                                  struct proc_id node);
 
+/* Whether the agent at that phone is logged in, as its desktop shows it: one without a PG side
+ * shows no login. */
+bool site_service_is_logged_in(const struct site_state *s, struct device_id phone);
+/* How many agents are. */
+uint32_t site_service_logged_in(const struct site_state *s);
+
 /* For the other parts of the reducer. */
 
 /* Take a phone or gateway out of its node's count, before it changes its node. */

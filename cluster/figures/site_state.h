@@ -179,7 +179,6 @@ struct site_state {
     uint32_t
         routable[PROCS_MAX + 1]; /* agents that can get calls, by the first side of their pair */
     bool logs_desktops;          /* the first two releases did not */
-    uint32_t logged_in;          /* agents */
     uint32_t away, preserved;    /* phones and gateways: not at their first choice; `preserved` */
     uint32_t srst;               /* phones; `out` includes them */
     bool devices_stale; /* a process has ended, and its devices are not yet marked as out */
@@ -190,7 +189,7 @@ struct site_state {
     int64_t wall_offset_us;
     struct {
         uint64_t events, missing, faults, elections, switches, registrations, calls, reserved,
-            reached, records, srst_calls;
+            reached, records, srst_calls, logins;
     } total;
 };
 

@@ -88,7 +88,7 @@ static void take_raft(struct dashboard *d, const struct event *e)
 void dashboard_take(struct dashboard *d, const struct event *e)
 {
     const struct topology *t = d->site.topology;
-    const uint32_t logged_in = d->site.logged_in;
+    const uint64_t logins = d->site.total.logins;
     const uint64_t news_added = d->news.added;
     site_state_take(&d->site, e);
     take_raft(d, e);
@@ -98,7 +98,7 @@ void dashboard_take(struct dashboard *d, const struct event *e)
         news_fault(&d->raft_news, &d->site, e);
     } else if (topology_proc_of(t, e->proc) != NULL) {
         news_take(&d->news, t, e);
-        if (d->site.logged_in > logged_in) {
+        if (d->site.total.logins > logins) {
             news_login(&d->news, e);
         }
         if (raft_view_take(&d->raft, &d->site, e)) {

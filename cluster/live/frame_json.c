@@ -2,6 +2,7 @@
 
 #include "cluster/figures/fault_words.h"
 #include "cluster/figures/site_outage.h"
+#include "cluster/figures/site_service.h"
 #include "cluster/page/wiring.h"
 #include "cluster/recording/cluster_status.h"
 #include "cluster/recording/json_text.h"
@@ -237,8 +238,8 @@ static json_t *dashboard_of(const struct dashboard *d, int64_t at_us)
                      (json_int_t)at_us, "wall_us", (json_int_t)(at_us + s->wall_offset_us),
                      "events", (json_int_t)s->total.events, "events_missing",
                      (json_int_t)s->total.missing, "faults_left_out", (int)s->faults_more, "agents",
-                     (int)s->logged_in, "processes", procs, "phones", phones_of(s), "faults",
-                     faults, "terms", terms, "news", news_of(&d->news), "raft_news",
+                     (int)site_service_logged_in(s), "processes", procs, "phones", phones_of(s),
+                     "faults", faults, "terms", terms, "news", news_of(&d->news), "raft_news",
                      news_of(&d->raft_news), "raft", raft_view_json(&d->raft, s));
 }
 

@@ -1,6 +1,7 @@
 #include "cluster/live/metrics.h"
 
 #include "cluster/figures/replication.h"
+#include "cluster/figures/site_service.h"
 #include "node/base/minmax.h"
 
 #include <string.h>
@@ -84,7 +85,7 @@ void metrics_write(FILE *f, const struct site_state *s, int64_t at_us)
     const struct metric whole[] = {
         {"phones", "Phones of the topology.", s->count[SITE_PHONES], PROC_NONE},
         {"agents", "Agents of the topology.", topology_agents_total(t), PROC_NONE},
-        {"agents_logged_in", "Agents who are logged in.", s->logged_in, PROC_NONE},
+        {"agents_logged_in", "Agents who are logged in.", site_service_logged_in(s), PROC_NONE},
         {"faults_active", "Faults that have not been undone.", s->faults_n, PROC_NONE},
         {"events_missing", "Events that a process numbered and the recording lacks.",
          (double)s->total.missing, PROC_NONE},

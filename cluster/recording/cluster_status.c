@@ -101,6 +101,22 @@ void cluster_status_total(const struct topology *t, struct cluster_status *s)
     }
 }
 
+void cluster_status_add_driven(const struct topology *t, const struct msg_op_agent *rows,
+                               uint32_t n, struct cluster_status *s)
+{
+    bool counted[PHONES_MAX + 1] = {false}; /* both sides of a pair may be active */
+    for (uint32_t i = 0; i < n; i++) {
+        const uint32_t phone = rows[i].device.v;
+        if (phone <= PHONES_MAX && !counted[phone] && topology_driven(t, rows[i].agent) &&
+            rows[i].state != AGENT_STATE_LOGGED_OFF) {
+            counted[phone] = true;
+            s->driven_logged_in++;
+            s->agents_logged_in++;
+            s->agents_ready += rows[i].state == AGENT_STATE_READY;
+        }
+    }
+}
+
 struct proc_id cluster_status_node(const struct cluster_status *s, const struct topology *t)
 {
     if (proc_id_some(s->leader)) {
@@ -469,7 +485,7 @@ bool cluster_status_healthy(const struct cluster_status *s, const struct topolog
                            away - homes->away_busy, homes->total - homes->sip);
     }
 
-    uint32_t agents = agents_of_fleets(t);
+    const uint32_t agents = agents_of_fleets(t) + s->driven_logged_in;
     if (s->agents_logged_in < agents) {
         return not_healthy(ret_why, "%u of %u agents are logged in", s->agents_logged_in, agents);
     }

@@ -49,6 +49,7 @@ struct cluster_status {
     uint32_t phones_srst; /* not registered, but served by their branch router */
     uint32_t calls, preserved, media_flowing;
     uint32_t agents, agents_logged_in, agents_ready;
+    uint32_t driven_logged_in; /* the part of `agents_logged_in` that no fleet has */
     bool any_answered;
 };
 
@@ -75,6 +76,9 @@ const char *cluster_status_state_word(enum cluster_status_state state);
 const char *cluster_status_kind_word(enum proc_kind kind);
 /* Fill the sums of a cluster status whose processes are filled. */
 void cluster_status_total(const struct topology *t, struct cluster_status *s);
+/* Then add the agents whom clients drive, from the lists of the active PG sides. */
+void cluster_status_add_driven(const struct topology *t, const struct msg_op_agent *rows,
+                               uint32_t n, struct cluster_status *s);
 /* Count a node as down if the cluster has lost it, although it answers the operator. */
 void cluster_status_mark_down(const struct topology *t, struct cluster_status *s,
                               struct proc_id node);

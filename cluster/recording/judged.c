@@ -286,6 +286,32 @@ static json_t *wrong_json(const struct load *run, const struct ledger_list_entry
     return o;
 }
 
+const struct check_result *judged_records_flaw(const struct judged *j)
+{
+    const struct check_result *blind = NULL;
+    for (const struct check_result *r = j->results; r < j->results + j->results_n; r++) {
+        if (strncmp(r->id, "TCD-", strlen("TCD-")) == 0 && r->verdict == VERDICT_FAIL) {
+            return r;
+        }
+        if (strcmp(r->id, "TCD-1") == 0 && r->verdict == VERDICT_INCONCLUSIVE && r->blind) {
+            blind = r;
+        }
+    }
+    return blind;
+}
+
+/* What TCD-1 observed in the trimmed part, if it gave this verdict; else NULL. */
+static const char *before_trim(const struct load *run, enum verdict verdict)
+{
+    for (size_t i = 0; run->trimmed != NULL && i < run->trimmed->findings_n; i++) {
+        const struct check_result *r = &run->trimmed->findings[i];
+        if (strcmp(r->id, "TCD-1") == 0 && r->verdict == verdict) {
+            return r->observed;
+        }
+    }
+    return NULL;
+}
+
 static json_t *ledger_json(const struct load *run, const struct ledger *l,
                            const struct ledger_list *list)
 {
@@ -300,8 +326,16 @@ static json_t *ledger_json(const struct load *run, const struct ledger *l,
         json_array_append_new(wrong, wrong_json(run, &list->at[i]));
     }
 
+    const char *doubt = l->why_not;
+    if (l->conclusive && list->n == 0) {
+        doubt = before_trim(run, VERDICT_INCONCLUSIVE);
+    }
+
     json_object_set_new(o, "wrong", wrong);
-    json_object_set_new(o, "inconclusive", l->conclusive ? json_null() : json_text_of(l->why_not));
+    json_object_set_new(o, "inconclusive", json_text_of(doubt));
+    if (before_trim(run, VERDICT_FAIL) != NULL) {
+        json_object_set_new(o, "failed_earlier", json_text_of(before_trim(run, VERDICT_FAIL)));
+    }
     return o;
 }
 

@@ -45,6 +45,9 @@ void judged_free(struct judged *judged);
 /* The JSON `ledger` of a run, a new reference. Its key `wrong` lists the legs that the ledger
  * cannot account for. */
 json_t *judged_ledger(const struct load *run, const struct ledger *ledger);
+/* The first check of the call records that failed, or else could not look; NULL if there is none.
+ * The ledger's counts do not show a row that changed, or what was found before a trim. */
+const struct check_result *judged_records_flaw(const struct judged *judged);
 /* {"calls_refused": 3, ...}, a new reference. */
 json_t *judged_tradeoff(const struct tradeoff *tradeoff);
 /* Add a verdict's `timings`, `replication` and `exercised` to the object, for a run that is whole

@@ -6,9 +6,16 @@
 
 #include <stdlib.h>
 
+/* The wall clock of a process, and its last step. */
+struct stepped {
+    int64_t offset_us; /* from the run's clock; 0: no event yet */
+    int64_t seen_us, by_us;
+};
+
 /* Of a TCD_WRITTEN event. */
 struct written {
     int64_t key, at_us, wall_us;
+    int64_t step_seen_us, step_us;
     struct proc_id side;
 };
 
@@ -16,7 +23,8 @@ struct row_times {
     const struct survey *survey;
     struct written *written;
     size_t written_n, capacity;
-    struct numbers recovery_keys, calls; /* what the loggers reported as stored */
+    struct numbers recovery_keys, calls;  /* what the loggers reported as stored */
+    struct stepped clocks[PROCS_MAX + 2]; /* by proc.v; the last is the guest's */
 };
 
 struct row_times *row_times_new(const struct survey *survey)
@@ -36,12 +44,27 @@ void row_times_free(struct row_times **times)
     *times = NULL;
 }
 
+static void read_clock(struct stepped *clock, const struct event *e)
+{
+    const int64_t offset_us = e->wall_us - e->at.us;
+    if (clock->offset_us != 0 && llabs(offset_us - clock->offset_us) > WALL_STEP_US) {
+        clock->seen_us = e->at.us;
+        clock->by_us = offset_us - clock->offset_us;
+    }
+    clock->offset_us = offset_us;
+}
+
 void row_times_take(struct row_times *t, const struct event *e)
 {
+    struct stepped *clock = &t->clocks[min((int)e->proc.v, PROCS_MAX + 1)];
+    if (e->at.us != LIVES_BEFORE) {
+        read_clock(clock, e);
+    }
+
     if (e->kind == EVENT_TCD_WRITTEN) {
         t->written = memory_grow(t->written, t->written_n, &t->capacity, sizeof t->written[0]);
-        t->written[t->written_n++] =
-            (struct written){event_tcd_written_key(e), e->at.us, e->wall_us, e->proc};
+        t->written[t->written_n++] = (struct written){
+            event_tcd_written_key(e), e->at.us, e->wall_us, clock->seen_us, clock->by_us, e->proc};
     } else if (e->kind == EVENT_TCD_STORED) {
         numbers_add(&t->recovery_keys, event_tcd_stored_recovery_key(e));
         numbers_add(&t->calls, (int64_t)e->call.v);
@@ -104,6 +127,18 @@ static bool is_unreported(const struct row_times *t, const struct history_row *r
     return after_cut && row->recovery_key < keys->at[keys->n - 1];
 }
 
+/* A standby dates a row at the end of its leg, and writes it only when it takes over. Its clock may
+ * have stepped in between, so take the last time before the event at which it showed `wall_us`. */
+static int64_t dated_at(const struct written *w, int64_t wall_us)
+{
+    const int64_t by_new_us = w->at_us + wall_us - w->wall_us;
+    const int64_t by_old_us = by_new_us + w->step_us;
+    if (by_old_us > w->step_seen_us) {
+        return by_new_us;
+    }
+    return by_new_us > w->at_us + WALL_STEP_US ? by_old_us : max(by_old_us, by_new_us);
+}
+
 /* The row's TCD_WRITTEN event has a time on both clocks, so it gives the best conversion. */
 int64_t row_times_moment(const struct row_times *t, const struct history_row *row)
 {
@@ -120,7 +155,7 @@ int64_t row_times_moment(const struct row_times *t, const struct history_row *ro
         return wall_us - s->lives.clock.offset_us;
     }
     if (w != NULL) {
-        return w->at_us == LIVES_BEFORE ? LIVES_BEFORE : w->at_us + wall_us - w->wall_us;
+        return w->at_us == LIVES_BEFORE ? LIVES_BEFORE : dated_at(w, wall_us);
     }
     if ((h->part.cut_us != 0 || h->part.until_us != 0) && !is_unreported(t, row)) {
         return LIVES_BEFORE; /* it is of another part, though a skewed clock may date it in this */

@@ -156,6 +156,7 @@ void run_figures_init(struct run_figures *f, const struct history *outline)
     f->end_us = run_figures_end(outline);
     f->rehearsed_us = outline->rehearsed_us;
     f->next_us = INT64_MIN;
+    f->resume_us = outline->part.cut_us > outline->rehearsed_us ? from_us : INT64_MAX;
     f->exercised.from_us = from_us;
 
     effects_init(&f->effects, outline->topology, from_us);
@@ -168,6 +169,11 @@ void run_figures_init(struct run_figures *f, const struct history *outline)
 
 static void take_event(struct run_figures *f, const struct event *e)
 {
+    if (e->at.us >= f->resume_us) {
+        f->resume_us = INT64_MAX;
+        effects_resume(&f->effects);
+    }
+
     const uint64_t control = f->effects.state.control;
     effects_take(&f->effects, e);
     clients_take(&f->clients, &f->effects.state, e);

@@ -42,6 +42,7 @@ struct run_figures {
     struct tradeoff_counter counter;
     size_t samples_room;
     int64_t rehearsed_us, next_us; /* the events before next_us were taken */
+    int64_t resume_us;             /* the cut of a trimmed run, until the events have reached it */
 };
 
 /* The last moment at which the run was still whole: before its processes were shut down for good;

@@ -321,26 +321,38 @@ static void add_stalls(struct summary *s, const struct stalls_sum *stalls)
 
 /* -- The whole. -- */
 
-static void add_records(struct summary *s, const struct ledger *l)
+/* The records that are absent for a good reason, and then the rest. */
+static void add_sound_records(struct summary *s, const struct ledger *l)
 {
-    const uint64_t wrong =
-        l->by_class[LEDGER_LOST] + l->by_class[LEDGER_DUPLICATE] + l->by_class[LEDGER_UNEXPLAINED];
     const uint64_t unseen = l->by_class[LEDGER_UNSEEN];
-    if (!l->conclusive || l->calls + wrong == 0) {
-        return;
-    }
+    const bool held_up = l->awaited > 0 && s->effects->state.faults_n > 0;
 
-    if (wrong > 0) {
+    if (unseen > 0) {
+        add(s, "%llu %s that no surviving PG side saw %s no record; ", (unsigned long long)unseen,
+            plural_of(unseen, "leg", "legs"), plural_of(unseen, "has", "have"));
+    }
+    if (held_up) {
+        add(s, "%s records had not reached a logger at the end; ", unseen > 0 ? "some" : "Some");
+    }
+    if (l->calls > 0 || held_up) {
+        add(s, "%s call record is missing or duplicated.",
+            unseen > 0 || held_up ? "no other" : "No");
+    }
+}
+
+static void add_records(struct summary *s, const struct judged *j)
+{
+    const struct check_result *flaw = judged_records_flaw(j);
+    const uint64_t *n = j->ledger.by_class;
+    const uint64_t wrong = n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED];
+
+    if (j->ledger.conclusive && wrong > 0) {
         add(s, "%llu call %s missing, duplicated or wrong.", (unsigned long long)wrong,
             plural_of(wrong, "record is", "records are"));
-    } else if (unseen > 0) {
-        add(s,
-            "%llu %s that no surviving PG side saw %s no record; no other call record is missing "
-            "or duplicated.",
-            (unsigned long long)unseen, plural_of(unseen, "leg", "legs"),
-            plural_of(unseen, "has", "have"));
-    } else {
-        add(s, "No call record is missing or duplicated.");
+    } else if (flaw != NULL && flaw->verdict == VERDICT_FAIL) {
+        add(s, "Some call records are missing, duplicated or wrong (%s).", flaw->id);
+    } else if (flaw == NULL && j->ledger.conclusive) {
+        add_sound_records(s, &j->ledger);
     }
 }
 
@@ -396,7 +408,7 @@ const char *summary_of(const struct judged *j, char ret[SUMMARY_LEN])
         add(&s, ". ");
     }
     add_stalls(&s, &j->figures.stalls);
-    add_records(&s, &j->ledger);
+    add_records(&s, j);
 
     while (s.n > 0 && ret[s.n - 1] == ' ') {
         ret[--s.n] = '\0';

@@ -125,6 +125,12 @@ static void ledger_line(json_t *ledger)
         }
     }
     wrap_line(stdout, text);
+
+    const char *earlier = json_string_value(json_object_get(ledger, "failed_earlier"));
+    if (earlier != NULL) {
+        snprintf(text, sizeof text, "It failed %s", earlier);
+        wrap_line(stdout, text);
+    }
 }
 
 /* List the legs whose records are wrong, with the keys to find them in the records and events. */
@@ -149,6 +155,10 @@ static void wrong_table(const json_t *wrong)
 /* The exit code of --check. If the ledger is inconclusive, print why. */
 static int ledger_outcome(const json_t *ledger)
 {
+    if (json_object_get(ledger, "failed_earlier") != NULL) {
+        return OUTCOME_NO;
+    }
+
     const char *why = json_string_value(json_object_get(ledger, "inconclusive"));
     if (why != NULL) {
         outcome_progress("inconclusive: %s", why);

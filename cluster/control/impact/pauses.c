@@ -103,7 +103,8 @@ struct pauses_found pauses_take(struct pauses *p, const struct site_state *s, co
     struct routing_pause next = p->routing;
     const struct routing_span ended = routing_pause_take(&next, s, e);
     const struct pauses_found found = trim(p, s, ended, e->at.us);
-    if (next.reached != p->routing.reached || ended.from_us < ended.until_us) {
+    const bool deserted = p->routing.tried && next.tried_us != p->routing.tried_us;
+    if (next.reached != p->routing.reached || deserted || ended.from_us < ended.until_us) {
         *p = (struct pauses){.history = p->history};
     }
 

@@ -73,6 +73,12 @@ void survey_take(struct operator_client *o, const struct cluster *c, uint32_t ti
 
     free(asks);
     cluster_status_total(t, ret);
+
+    if (t->cti.drives_n > 0) {
+        struct msg_op_agent *agents = survey_all_agents(o, ret, &n);
+        cluster_status_add_driven(t, agents, n, ret);
+        free(agents);
+    }
 }
 
 /* The rows of a paged list that have been received so far. */

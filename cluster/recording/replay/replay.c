@@ -1,7 +1,7 @@
 #include "cluster/recording/replay/replay.h"
 
 #include "cluster/check/history/claims.h"
-#include "cluster/figures/site_state.h"
+#include "cluster/figures/site_service.h"
 #include "cluster/recording/replay/replay_legs.h"
 #include "cluster/recording/replay/replay_registry.h"
 #include "node/base/memory.h"
@@ -188,12 +188,6 @@ static void fill_icm(const struct replay *r, struct proc_id proc, struct msg_op_
     m->routed = p->routed;
 }
 
-/* Desktops are open while their pair has an active side. */
-static bool has_desktop(const struct replay *r, uint32_t pair)
-{
-    return proc_id_some(cluster_status_active(&r->cluster_status, r->topology, pair));
-}
-
 static void fill_fleet(struct replay *r, struct proc_id proc, struct msg_op_fleet_status *f)
 {
     for (uint32_t v = 1; v <= r->site.devices_n; v++) {
@@ -209,10 +203,10 @@ static void fill_fleet(struct replay *r, struct proc_id proc, struct msg_op_flee
         }
 
         if (proc_id_eq(d->agent.fleet, proc)) {
-            const bool open = has_desktop(r, r->topology->procs[d->agent.pg - 1].pair);
+            const bool logged_in = site_service_is_logged_in(&r->site, (struct device_id){v});
             f->agents++;
-            f->agents_logged_in += open && d->agent.state != AGENT_STATE_LOGGED_OFF;
-            f->agents_ready += open && d->agent.state == AGENT_STATE_READY;
+            f->agents_logged_in += logged_in;
+            f->agents_ready += logged_in && d->agent.state == AGENT_STATE_READY;
         }
     }
 
@@ -321,21 +315,20 @@ void replay_to(struct replay *r, int64_t at_us, struct cluster_status *ret_statu
         if (p->state != CLUSTER_STATUS_DOWN) {
             p->pid = r->site.procs[v].life.pid;
         }
-    }
-
-    /* Fill the fleets in a second pass: their agent counts depend on which PG sides are active. */
-    for (int fleets = 0; fleets <= 1; fleets++) {
-        for (uint16_t v = 1; v <= r->topology->procs_n; v++) {
-            bool fleet = r->topology->procs[v - 1].kind == PROC_FLEET;
-            if (r->cluster_status.procs[v - 1].state == CLUSTER_STATUS_UP &&
-                fleet == (fleets == 1)) {
-                fill(r, (struct proc_id){v});
-            }
+        if (p->state == CLUSTER_STATUS_UP) {
+            fill(r, (struct proc_id){v});
         }
     }
 
     raise_commit(&r->cluster_status, r->topology->procs_n);
     cluster_status_total(r->topology, &r->cluster_status);
+    if (r->topology->cti.drives_n > 0) {
+        struct msg_op_agent *agents = NULL;
+        uint32_t n = 0;
+        replay_agents(r, &agents, &n);
+        cluster_status_add_driven(r->topology, agents, n, &r->cluster_status);
+        free(agents);
+    }
     *ret_status = r->cluster_status;
 }
 
@@ -482,7 +475,7 @@ void replay_agents(const struct replay *r, struct msg_op_agent **ret_rows, uint3
     for (uint32_t i = 0; topology_agent(r->topology, i, &info); i++) {
         const struct site_device *phone = &r->site.devices[info.device.v];
         const struct site_agent *a = &phone->agent;
-        if (!has_desktop(r, info.pair)) {
+        if (!proc_id_some(cluster_status_active(&r->cluster_status, r->topology, info.pair))) {
             continue;
         }
 

@@ -266,10 +266,10 @@ TEST_WITH(test_site_state__an_agent_gets_calls_but_is_out_until_its_desktop_open
 TEST_WITH(test_site_state__a_side_that_the_desktop_does_not_use_logs_nobody_out, set_up, tear_down)
 {
     set_agent(PGB, AGENT_STATE_LOGGED_OFF);
-    assert_int_equal(s.logged_in, 1);
+    assert_int_equal(site_service_logged_in(&s), 1);
 
     set_agent(PGA, AGENT_STATE_LOGGED_OFF);
-    assert_int_equal(s.logged_in, 0);
+    assert_int_equal(site_service_logged_in(&s), 0);
 }
 
 /* The trunk's group is pub and sub2, so it can lose its nodes while the agent keeps sub1. */
