@@ -9,11 +9,14 @@
 #include "tests/unit/support/manual.h"
 #include "tests/unit/unit.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define RULES     "docs/reference/rules.md"
 #define SCENARIOS "docs/reference/scenarios.md"
+
+#define FIELDS_HEAD "| field | meaning |\n|---|---|\n"
 
 struct file_key {
     const char *where, *key, *meaning;
@@ -38,38 +41,41 @@ static const char *meaning_of(const char *where, const char *key)
 static void put_words(FILE *f, const cyaml_schema_value_t *v)
 {
     for (uint32_t i = 0; i < v->enumeration.count; i++) {
-        fprintf(f, "%s`%s`", i > 0 ? ", " : "", v->enumeration.strings[i].str);
+        if (i > 0) {
+            fputs(i + 1 < v->enumeration.count ? ", " : " or ", f);
+        }
+        fprintf(f, "`%s`", v->enumeration.strings[i].str);
     }
 }
 
+/* Only choices and lists are described: the schema cannot tell a time or a rate from a name. */
 static void put_takes(FILE *f, const cyaml_schema_value_t *v)
 {
-    if (v->type == CYAML_SEQUENCE) {
-        fprintf(f, "up to %u", v->sequence.max);
-        v = v->sequence.entry;
-        if (v->type == CYAML_ENUM) {
-            fputs(" of ", f);
-        } else if (v->type != CYAML_MAPPING) {
-            fputs(", each ", f);
-        }
+    if (v->type == CYAML_ENUM) {
+        put_words(f, v);
+        fputs(": ", f);
+    } else if (v->type == CYAML_SEQUENCE && v->sequence.entry->type == CYAML_ENUM) {
+        fputs("a list of ", f);
+        put_takes(f, v->sequence.entry);
+    } else if (v->type == CYAML_SEQUENCE) {
+        fprintf(f, "a list of %s%u: ", v->sequence.min < v->sequence.max ? "up to " : "",
+                v->sequence.max);
+    }
+}
+
+/* A page that the text names in parentheses becomes a link. */
+static void put_linked(FILE *f, const char *text)
+{
+    static const char folder[] = "docs/reference/";
+    const char *path = strstr(text, folder);
+    if (path == NULL) {
+        fputs(text, f);
+        return;
     }
 
-    switch ((int)v->type) {
-    case CYAML_ENUM:
-        put_words(f, v);
-        return;
-    case CYAML_UINT:
-        fputs("a number", f);
-        return;
-    case CYAML_BOOL:
-        fputs("`true`, `false`", f);
-        return;
-    case CYAML_STRING:
-        fputs("a word", f);
-        return;
-    default:
-        return;
-    }
+    const char *page = path + strlen(folder);
+    int length = (int)strcspn(page, ")");
+    fprintf(f, "%.*s[details](%.*s)%s", (int)(path - text), text, length, page, page + length);
 }
 
 static const cyaml_schema_field_t *fields_of(const cyaml_schema_value_t *v)
@@ -80,20 +86,42 @@ static const cyaml_schema_field_t *fields_of(const cyaml_schema_value_t *v)
     return v->type == CYAML_MAPPING ? v->mapping.fields : NULL;
 }
 
-/* Write a table row for each key of a mapping, recursively. Returns the number of rows. */
-static uint32_t put_rows(FILE *f, const char *where, const cyaml_schema_field_t *fields)
+/* Write the row of a key, and those of the keys inside it. Returns the number of rows. */
+static uint32_t put_rows(FILE *f, const char *where, const cyaml_schema_field_t *k, bool nested)
 {
-    uint32_t n = 0;
-    for (const cyaml_schema_field_t *k = fields; k->key != NULL; k++, n++) {
-        bool optional = (k->value.flags & CYAML_FLAG_OPTIONAL) != 0;
-        const cyaml_schema_field_t *inner = fields_of(&k->value);
-        fprintf(f, inner != NULL ? "| **`%s`** | " : "| `%s` | ", k->key);
-        put_takes(f, &k->value);
-        fprintf(f, " | %s%s |\n", meaning_of(where, k->key),
-                optional && where[0] == '\0' ? "; may be left out" : "");
-        if (inner != NULL) {
-            n += put_rows(f, k->key, inner);
-        }
+    const char *bold = (k->value.flags & CYAML_FLAG_OPTIONAL) != 0 ? "" : "**";
+    fprintf(f, "| %s`", bold);
+    if (nested) {
+        fprintf(f, "%s.", where);
+    }
+    fprintf(f, "%s`%s | ", k->key, bold);
+
+    put_takes(f, &k->value);
+    put_linked(f, meaning_of(where, k->key));
+    fputs(" |\n", f);
+
+    uint32_t n = 1;
+    const cyaml_schema_field_t *inner = fields_of(&k->value);
+    for (; inner != NULL && inner->key != NULL; inner++) {
+        n += put_rows(f, k->key, inner, true);
+    }
+    return n;
+}
+
+/* Write a top-level key that has fields. Returns the number of keys, including its own. */
+static uint32_t put_section(FILE *f, const cyaml_schema_field_t *k)
+{
+    const char *meaning = meaning_of("", k->key);
+    fprintf(f, "\n### `%s`\n\n%c", k->key, toupper((unsigned char)meaning[0]));
+    put_linked(f, meaning + 1);
+    if (k->value.type == CYAML_SEQUENCE) {
+        fprintf(f, ". You can list up to %u", k->value.sequence.max);
+    }
+    fputs(".\n\n" FIELDS_HEAD, f);
+
+    uint32_t n = 1;
+    for (const cyaml_schema_field_t *inner = fields_of(&k->value); inner->key != NULL; inner++) {
+        n += put_rows(f, k->key, inner, false);
     }
     return n;
 }
@@ -105,8 +133,20 @@ TEST(test_manual__every_topology_key_is_documented)
     FILE *f = open_memstream(&text, &length);
     assert_non_null(f);
 
-    fputs("| field | takes | meaning |\n|---|---|---|\n", f);
-    uint32_t n = put_rows(f, "", topology_raw_schema.mapping.fields);
+    const cyaml_schema_field_t *top = topology_raw_schema.mapping.fields;
+    uint32_t n = 0;
+    fputs(FIELDS_HEAD, f);
+    for (const cyaml_schema_field_t *k = top; k->key != NULL; k++) {
+        if (fields_of(&k->value) == NULL) {
+            n += put_rows(f, "", k, false);
+        }
+    }
+
+    for (const cyaml_schema_field_t *k = top; k->key != NULL; k++) {
+        if (fields_of(&k->value) != NULL) {
+            n += put_section(f, k);
+        }
+    }
     assert_int_equal(fclose(f), 0);
 
     assert_int_equal(n, TOPOLOGY_KEYS);
