@@ -116,9 +116,7 @@
     X("links", "between", "its two places; at least one has servers")                             \
     X("links", "carries", "the networks on the link (default: `both`)")                           \
     X("", "devices", "a CSV file beside this one, with a row for each further device")            \
-    X("", "traffic",                                                                              \
-      "the simulated calls. Rates and percentages are 0 by default, and real SIP devices do not"  \
-      " make their share of the calls")                                                           \
+    X("", "traffic", "the calls that the fleets make. Rates and percentages are 0 by default")    \
     X("traffic", "seed", "the seed of the random calls, unless the run has its own")              \
     X("traffic", "agent_calls_per_second",                                                        \
       "the rate of calls to dialled numbers, such as 8 or 0.5")                                   \
