@@ -538,7 +538,7 @@ static void wrap(struct raft_disk *d)
     d->io.close = io_close;
 
     raft_uv_set_segment_size(&d->io, SEGMENT_BYTES);
-    raft_uv_set_auto_recovery(&d->io, false);
+    raft_uv_set_auto_recovery(&d->io, false); /* it would silently drop a damaged end of the log */
     raft_uv_set_disk_retry(&d->io, DISK_RETRY_MS);
     raft_uv_set_tracer(&d->io, &d->watch.tracer);
     raft_uv_set_connect_retry_delay(&d->io, CONNECT_RETRY_MS);
