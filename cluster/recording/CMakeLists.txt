@@ -38,6 +38,7 @@ rehome_library(recording LAYER 5
         step_checks.c
         summary.c
         survey.c
+        time_jumps.c
         trimmed.c
         trimmed_findings.c
         replay/replay.c
@@ -54,3 +55,4 @@ rehome_test(replay USES recording good_run)
 rehome_test(trimmed_head USES recording)
 rehome_test(sip_capture USES recording runtime)
 rehome_test(cluster_status USES recording config PACKAGES cyaml yaml)
+rehome_test(time_jumps USES recording good_run)

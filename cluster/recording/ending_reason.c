@@ -4,6 +4,7 @@
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/page_time.h"
 #include "cluster/recording/recording.h"
+#include "cluster/recording/time_jumps.h"
 #include "node/base/design.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
@@ -363,6 +364,14 @@ static void tell_doubt(struct telling *t)
     if (is(t, CHECK_SKIPPED)) {
         json_text_add(t->text, "The scenario was not played as written: %s.", t->r->observed);
         t->advice = json_text_at(json_object_get(t->j->steps, "skipped"), "advice");
+        return;
+    }
+    if (is(t, TIME_JUMPS_CHECK) && t->r->blind) {
+        json_text_add(t->text,
+                      "%s. That is no bug of rehome, but the machines' events no longer fit "
+                      "together, so this run cannot be judged.",
+                      t->r->observed);
+        t->advice = "A new run, which begins with the next `rehome up`, is judged as usual.";
         return;
     }
     if (is(t, CHECK_RECORD)) {

@@ -11,6 +11,7 @@
 #include "cluster/recording/pieces.h"
 #include "cluster/recording/step_checks.h"
 #include "cluster/recording/summary.h"
+#include "cluster/recording/time_jumps.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -229,6 +230,7 @@ enum err judged_make_by(struct runfile *runfile, const struct topology *topology
 
     j->errors = runfile_errors(runfile);
     j->programs = runfile_programs(runfile);
+    time_jumps_judge(topology, &j->run.clocks, j->results, &j->results_n);
     add_judges(j);
     add_bounds(j, json_object_get(steps, "at_most"));
     j->verdict = step_checks_add(&j->run.history, steps, j->results, &j->results_n);

@@ -12,6 +12,7 @@
 #define AWAY     "away"
 #define BOOT     "clock"
 #define MARGIN   "margin"
+#define JUMP     "jump"
 
 static const char *key_of(const char *what, uint32_t nth, char ret[KEY_LEN])
 {
@@ -56,6 +57,26 @@ void run_clock_margin_parse(const char *text, struct margin *ret)
     }
 }
 
+const char *run_clock_jump_text(const struct run_clock_jump *jump, char ret[RUNFILE_META_LEN])
+{
+    snprintf(ret, RUNFILE_META_LEN, "%" PRId64 " %" PRId64 " %" PRId64 " %d", jump->from_us,
+             jump->until_us, jump->lost_us, jump->went_back);
+    return ret;
+}
+
+struct run_clock_jump run_clock_jump_parse(const char *text)
+{
+    struct run_clock_jump jump = {0};
+    int went_back = 0;
+    if (sscanf(text, "%17" SCNd64 " %17" SCNd64 " %17" SCNd64 " %1d", &jump.from_us, &jump.until_us,
+               &jump.lost_us, &went_back) != 4) {
+        return (struct run_clock_jump){0};
+    }
+
+    jump.went_back = went_back != 0;
+    return jump;
+}
+
 enum err run_clock_keep(struct runfile *r, const struct run_clocks *clocks)
 {
     char text[RUNFILE_META_LEN], key[KEY_LEN];
@@ -82,6 +103,11 @@ enum err run_clock_keep(struct runfile *r, const struct run_clocks *clocks)
         const struct margin *m = &clocks->margins[v];
         if (m->n > 0) {
             err = runfile_meta_set(r, key_of(MARGIN, v, key), run_clock_margin_text(m, text));
+        }
+
+        const struct run_clock_jump *jump = &clocks->jumps[v];
+        if (err == ERR_OK && (jump->lost_us != 0 || jump->went_back)) {
+            err = runfile_meta_set(r, key_of(JUMP, v, key), run_clock_jump_text(jump, text));
         }
     }
     return err;
@@ -128,6 +154,7 @@ void run_clock_read(struct runfile *runfile, struct run_clocks *ret)
     for (uint32_t v = 1; v <= PROCS_MAX && ret->n > 0; v++) {
         run_clock_margin_parse(runfile_meta(runfile, key_of(MARGIN, v, key), text),
                                &ret->margins[v]);
+        ret->jumps[v] = run_clock_jump_parse(runfile_meta(runfile, key_of(JUMP, v, key), text));
     }
 }
 

@@ -18,12 +18,20 @@ struct run_clock {
     uint32_t samples;
 };
 
+/* How a machine left the time of the others, because it was suspended or restored. */
+struct run_clock_jump {
+    int64_t from_us, until_us; /* spans all jumps of its clock, and the wrong times after them */
+    int64_t lost_us;           /* by the longest jump; negative: the recording's clock lost it */
+    bool went_back;            /* it returned to a moment that it had passed */
+};
+
 struct run_clocks {
     struct lives_clock here; /* of the judging machine, which times the run's start and end */
     uint64_t away;           /* 1 << proc.v: machines silent at the end, for no known reason */
     uint32_t n;              /* 0: all was recorded on one machine */
     struct run_clock at[RUN_CLOCKS_MAX];
     struct margin margins[PROCS_MAX + 1]; /* by proc.v */
+    struct run_clock_jump jumps[PROCS_MAX + 1];
 };
 
 MUST_CHECK enum err run_clock_keep(struct runfile *runfile, const struct run_clocks *clocks);
@@ -40,5 +48,8 @@ int64_t run_clock_error(const struct run_clocks *clocks, const char *name);
 const char *run_clock_margin_text(const struct margin *m, char ret[RUNFILE_META_LEN]);
 /* Read that text, as far as it is valid. */
 void run_clock_margin_parse(const char *text, struct margin *ret);
+/* The same for a jump. A text that is not valid gives none. */
+const char *run_clock_jump_text(const struct run_clock_jump *jump, char ret[RUNFILE_META_LEN]);
+struct run_clock_jump run_clock_jump_parse(const char *text);
 
 #endif

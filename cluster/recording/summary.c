@@ -4,6 +4,7 @@
 #include "cluster/figures/fault_words.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/page_time.h"
+#include "cluster/recording/time_jumps.h"
 #include "node/base/plural.h"
 
 #include <stdarg.h>
@@ -383,11 +384,16 @@ const char *summary_of(const struct judged *j, char ret[SUMMARY_LEN])
             trimmed_stamp(j->run.trimmed->cut_wall_us, cut));
     }
 
+    char jump[TIME_JUMPS_TEXT_LEN];
+    if (time_jumps_text(h->topology, &j->run.clocks, jump)[0] != '\0') {
+        add(&s, "%s, so the figures may be wrong. ", jump);
+    }
+
     const uint32_t tampered = j->figures.tampered;
     if (tampered > 0) {
         add(&s, "%u Raft %s dropped, delayed or duplicated. ", tampered,
             plural_of(tampered, "message was", "messages were"));
-    } else if (s.effects->faults_n == 0) {
+    } else if (s.effects->faults_n == 0 && jump[0] == '\0') {
         add(&s, j->run.trimmed != NULL ? "No fault began since. " : "Nothing was broken. ");
     }
 
@@ -404,7 +410,8 @@ const char *summary_of(const struct judged *j, char ret[SUMMARY_LEN])
     }
     add_by_design(&s, j);
 
-    if (add_longer(&s, "No fault explains that ", &s.effects->by[EFFECTS_UNEXPLAINED])) {
+    const char *lead = jump[0] != '\0' ? "Perhaps through that jump, " : "No fault explains that ";
+    if (add_longer(&s, lead, &s.effects->by[EFFECTS_UNEXPLAINED])) {
         add(&s, ". ");
     }
     add_stalls(&s, &j->figures.stalls);

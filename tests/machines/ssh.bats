@@ -272,6 +272,67 @@ machine_back() {
     jq_true '.devices | .moved > .kept_in_call and .moved + .kept_in_call == 64' <<<"$output"
 }
 
+# copy_state MACHINE FROM TO: with the machine off, copies a folder of its disk over another.
+copy_state() {
+    machine_off "$1"
+    rm -rf "${MACHINES:?}/disk/$1/$3"
+    cp -a "$MACHINES/disk/$1/$2" "$MACHINES/disk/$1/$3"
+    sync --file-system "$MACHINES/disk/$1"
+    machine_back "$1"
+}
+
+@test "a machine whose disk is restored is named, nobody is accused, and the next run is judged" {
+    machines_up
+    rehome "${up[@]}" --quiet
+    rehome events --kind process_start
+    copy_state sub1 var snapshot
+    rehome start sub1
+    rehome wait healthy --timeout 90s
+    rehome forward 1001 1002
+    rehome check --json | jq_true 'all(.checks[]; .id != "TIME-JUMP")'
+
+    copy_state sub1 snapshot var
+    rehome start sub1
+    rehome wait healthy --timeout 90s
+    run rehome down --verdict
+    echo "$output"
+    [ "$status" = 3 ]
+    [[ "$output" == *"TIME-JUMP: The machine of sub1 went back in time."* ]]
+    [[ "$output" != *"report a bug"* ]]
+
+    copy_state sub1 snapshot var
+    rehome "${up[@]}" --quiet
+    rehome kill sub1 --for 3s
+    rehome wait healthy --timeout 90s
+    rehome down --verdict
+}
+
+@test "an emptied event file is read from its start; a pause and a rewritten file are jumps in time" {
+    machines_up
+    rehome "${up[@]}" --quiet
+    events=$MACHINES/disk/pub/var/lib/rehome/pub/events.jsonl
+    starts() { rehome events --kind process_start --node pub | grep -c process_start; }
+
+    rehome kill pub
+    [ "$(starts)" = 1 ]
+    : >"$events"
+    rehome start pub
+    [ "$(starts)" = 2 ]
+    rehome check --json | jq_true 'all(.checks[]; .id != "TIME-JUMP")'
+
+    # A namespace's clock cannot stand still, so move the last measurement instead.
+    drift=$REHOME_HOME/clusters/machines/ssh/sub2.drift
+    { flock 4 && jq '.answered.last[2] -= 60e6' "$drift" >"$drift.moved" && mv "$drift.moved" "$drift"; } 4<"$drift.lock"
+    rehome check --json | jq_true '.summary | test("sub2 was suspended")'
+
+    # A machine that is restored with its memory may pass the old length before the next fetch.
+    rehome kill pub
+    [ "$(starts)" = 2 ]
+    sed -i '2,$s/"seq":/"seq": /' "$events"
+    rehome check --json | jq_true '.ending.reasons[0].text | test("pub went back in time")'
+    [ "$(starts)" = 2 ]
+}
+
 @test "a machine that was off during down rejoins the same cluster, but is refused by a new one" {
     machines_up
     rehome "${up[@]}" --quiet

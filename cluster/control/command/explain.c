@@ -11,6 +11,7 @@
 #include "cluster/control/terminal/outcome.h"
 #include "cluster/figures/tradeoff.h"
 #include "cluster/page/glossary.h"
+#include "cluster/recording/time_jumps.h"
 #include "node/base/event_values.h"
 #include "node/base/vocabulary.h"
 #include "node/config/topology_schema.h"
@@ -87,6 +88,8 @@ static const struct {
      "no fail-back: recovery of the former active side changes nothing"},
     {"check", CHECK_RECORD,
      "only if a run cannot be judged for it: events, or lines of a call log, were not written"},
+    {"check", TIME_JUMPS_CHECK,
+     "a machine was suspended or restored from a snapshot, so the run cannot be judged"},
     {"invariant, at length", "TCD-1", "the ledger has no lost, duplicate or unexplained leg"},
     {"invariant, at length", "TCD-2", "a row that was stored is there, and never amended"},
     {"invariant, at length", "TCD-3",

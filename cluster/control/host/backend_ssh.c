@@ -62,7 +62,8 @@ static int reserve(struct cluster *c, const struct backend_place *place, int *re
 static int make(const struct cluster *c)
 {
     TRY(deploy_all(c));
-    return clocks_measure(c, (struct proc_id){0}, false);
+    TRY(clocks_measure(c, (struct proc_id){0}, false));
+    return fetch_before_run(c);
 }
 
 static int remove_deployed(const struct cluster *c, bool destroy)

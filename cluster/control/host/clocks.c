@@ -22,7 +22,13 @@
 #define FILE_NAME    "ssh/clocks.json"
 #define DRIFT_FILE   "ssh/%s.drift"
 #define ANSWER_MS    20000
-#define PROGRAM_LEN  (WORKDIR_PATH_MAX + 64)
+#define PROGRAM_LEN  (WORKDIR_PATH_MAX + 192)
+
+/* The machine names its boot before it answers. A time namespace has a clock of its own. */
+#define BOOT_WORD "boot "
+#define BOOT_SCRIPT   \
+    "echo " BOOT_WORD \
+    "$(cat /proc/sys/kernel/random/boot_id /proc/self/timens_offsets 2>&- | cksum)"
 
 void clocks_read(const struct cluster *c, struct clocks *ret)
 {
@@ -61,11 +67,12 @@ void clocks_read_for(const struct cluster *c, const char *name, struct clocks *r
     read_drift(c, name, &ret->drift);
 }
 
-struct margin clocks_margin(const struct cluster *c, struct proc_id id)
+void clocks_describe(const struct cluster *c, struct proc_id id, struct run_clocks *ret)
 {
     struct drift d;
     read_drift(c, topology_name(&c->topology, id), &d);
-    return d.margin;
+    ret->margins[id.v] = d.margin;
+    ret->jumps[id.v] = d.jump;
 }
 
 static int save(const struct cluster *c, const struct clocks *clocks)
@@ -135,7 +142,7 @@ static bool read_answer(const char *line, int64_t *ret_there_us, int64_t *ret_wa
 }
 
 /* Make one round trip and merge its sample into `best`. false: no answer came in time. */
-static bool take_sample(struct shell *s, struct clocks_one *best)
+static bool take_sample(struct shell *s, struct clocks_one *best, int64_t *boot_id)
 {
     char line[64];
     int64_t there_us = 0;
@@ -155,6 +162,9 @@ static bool take_sample(struct shell *s, struct clocks_one *best)
         if (late || (err != ERR_OK && err != ERR_TRUNCATED)) {
             return false;
         }
+        if (err == ERR_OK && strncmp(line, BOOT_WORD, strlen(BOOT_WORD)) == 0) {
+            *boot_id = strtoll(line + strlen(BOOT_WORD), NULL, 10);
+        }
         answered = err == ERR_OK && read_answer(line, &there_us, &wall_us);
     }
 
@@ -171,18 +181,21 @@ static bool measure(const struct cluster *c, struct proc_id id, struct clocks_on
     char program[PROGRAM_LEN];
     const struct topology_proc *p = topology_proc_of(&c->topology, id);
     (void)machines_layout(c, &l);
-    snprintf(program, sizeof program, "'%s/%s' --clock", l.programs, proc_program(p->kind));
+    snprintf(program, sizeof program, BOOT_SCRIPT "; exec '%s/%s' --clock", l.programs,
+             proc_program(p->kind));
     struct shell *s = machines_program(c, id, program);
 
+    int64_t boot_id = 0;
     struct clocks_one first = {.samples = 0};
     *ret = (struct clocks_one){.samples = 0};
     /* Discard the first sample: it includes the ssh login. */
-    bool good = s != NULL && take_sample(s, &first);
+    bool good = s != NULL && take_sample(s, &first, &boot_id);
     while (good && ret->samples < CLOCKS_SAMPLES) {
-        good = take_sample(s, ret);
+        good = take_sample(s, ret, &boot_id);
     }
 
     snprintf(ret->name, sizeof ret->name, "%s", p->name);
+    ret->boot_id = boot_id;
     shell_close(&s);
     return good;
 }
@@ -213,29 +226,27 @@ static int64_t slowed_us(const struct cluster *c, int64_t seconds)
     return seconds * 1000000 * slowdown_of(&c->topology);
 }
 
-/* Add a measurement in the boot `boot_us` to the drift of a machine; NULL: it failed. */
-static int note_drift(const struct cluster *c, const char *name, int64_t boot_us,
-                      const struct clocks_one *one)
+/* Read the drift of a machine for a change. Returns the lock for store_drift, or -1. */
+static int lock_drift(const struct cluster *c, const char *name, struct drift *ret)
 {
     char path[WORKDIR_PATH_MAX];
-    struct drift d;
-    const int64_t ahead_us = slowed_us(c, CLOCKS_AGE_MAX + 1);
-
     workdir_path(c, path, sizeof path, DRIFT_FILE ".lock", name);
-    const int lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-    bool good = lock >= 0 && flock(lock, LOCK_EX) == 0;
 
-    workdir_path(c, path, sizeof path, DRIFT_FILE, name);
-    drift_read(path, &d);
-    if (one != NULL) {
-        /* A shift that was rounded to zero may be off by twice its uncertainty. */
-        const int64_t error_us = one->shift_us == 0 ? 2 * one->known_to_us : one->known_to_us;
-        const struct drift_point at = {boot_us, one->there_us, one->shift_us};
-        drift_add(&d, (struct drift_measurement){at, error_us, tick_wall_us()}, ahead_us);
-    } else if (d.n > 0) {
-        drift_hold(&d, tick_now_us(), tick_wall_us(), ahead_us);
+    int lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    if (lock >= 0 && flock(lock, LOCK_EX) != 0) {
+        close(lock);
+        lock = -1;
     }
-    good = good && drift_write(path, &d) == ERR_OK;
+
+    read_drift(c, name, ret);
+    return lock;
+}
+
+static int store_drift(const struct cluster *c, const char *name, const struct drift *d, int lock)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, DRIFT_FILE, name);
+    const bool good = lock >= 0 && drift_write(path, d) == ERR_OK;
 
     if (lock >= 0) {
         close(lock);
@@ -244,6 +255,36 @@ static int note_drift(const struct cluster *c, const char *name, int64_t boot_us
         return outcome_error(OUTCOME_IO, NULL, "cannot write %s", path);
     }
     return OUTCOME_DONE;
+}
+
+/* Add a measurement in the boot `boot_us` to the drift of a machine; NULL: it failed. */
+static int note_drift(const struct cluster *c, const char *name, int64_t boot_us,
+                      const struct clocks_one *one)
+{
+    struct drift d;
+    const int64_t ahead_us = slowed_us(c, CLOCKS_AGE_MAX + 1);
+    const int lock = lock_drift(c, name, &d);
+
+    if (one != NULL) {
+        /* A shift that was rounded to zero may be off by twice its uncertainty. */
+        const int64_t error_us = one->shift_us == 0 ? 2 * one->known_to_us : one->known_to_us;
+        const struct drift_point at = {boot_us, one->there_us, one->shift_us};
+        drift_add(&d, (struct drift_measurement){at, error_us, tick_wall_us(), one->boot_id},
+                  ahead_us);
+    } else if (d.n > 0) {
+        drift_hold(&d, tick_now_us(), tick_wall_us(), ahead_us);
+    }
+    return store_drift(c, name, &d, lock);
+}
+
+int clocks_note_went_back(const struct cluster *c, struct proc_id id)
+{
+    struct drift d;
+    const char *name = topology_name(&c->topology, id);
+    const int lock = lock_drift(c, name, &d);
+
+    d.jump.went_back = true;
+    return store_drift(c, name, &d, lock);
 }
 
 bool clocks_are_due(const struct cluster *c, struct proc_id id, enum clocks_age age)
@@ -263,9 +304,8 @@ int clocks_measure_again(const struct cluster *c, struct proc_id id)
     const bool answered = measure(c, id, &one);
     read_drift(c, one.name, &d);
 
-    /* A step of the wall clock changes the boot time, and a pause changes the shift. A reboot
-     * changes both, and is measured when the process starts. */
-    const bool same_boot = llabs(one.boot_us - d.last.at.boot_us) <= SAME_BOOT_US ||
+    /* A new boot is measured when the process starts. Release 1.1 stored no id of the boot. */
+    const bool same_boot = one.boot_id == d.answered.boot_id ||
                            llabs(one.shift_us - d.last.at.shift_us) <= SAME_BOOT_US;
     return note_drift(c, one.name, d.last.at.boot_us, answered && same_boot ? &one : NULL);
 }

@@ -20,6 +20,7 @@ struct clocks_one {
     int64_t boot_us;  /* the machine's boot time: its wall clock when its monotonic one was 0 */
     int64_t here_us;  /* this machine's boot_us at the time of measurement */
     int64_t there_us; /* its monotonic clock at that time; not stored */
+    int64_t boot_id;  /* as in struct drift_measurement; not stored */
     int64_t shift_us; /* add to its monotonic clock to get ours */
     int64_t wall_shift_us; /* the same for its wall clock */
     int64_t known_to_us;   /* the uncertainty of both shifts */
@@ -42,6 +43,7 @@ struct clocks {
 
 /* The age in seconds, times the slowdown, at which a clock is measured again. */
 enum clocks_age {
+    CLOCKS_AGE_ANY = 0,    /* before a verdict, which must know of a jump that has just happened */
     CLOCKS_AGE_USUAL = 10, /* in the background, so that no command has to */
     CLOCKS_AGE_MAX = 14,   /* before times are converted */
 };
@@ -50,8 +52,10 @@ enum clocks_age {
 void clocks_read(const struct cluster *c, struct clocks *ret);
 /* The same with the drift of one machine, for converting its times. */
 void clocks_read_for(const struct cluster *c, const char *name, struct clocks *ret);
-/* How far the converted times of a process may be off since `rehome up`. */
-struct margin clocks_margin(const struct cluster *c, struct proc_id id);
+/* Fill in the margin and the jump of a process, both since `rehome up`. */
+void clocks_describe(const struct cluster *c, struct proc_id id, struct run_clocks *ret);
+/* Note that a machine's files show an earlier state than they did before. Prints any error. */
+MUST_CHECK int clocks_note_went_back(const struct cluster *c, struct proc_id id);
 /* Whether the last measurement of a machine has reached this age. */
 bool clocks_are_due(const struct cluster *c, struct proc_id id, enum clocks_age age);
 /* Measure such a machine again. If it does not answer, its margin grows. Prints any other error. */

@@ -1,7 +1,7 @@
 #include "cluster/control/host/drift.h"
 
 #include "cluster/control/terminal/memory.h"
-#include "cluster/recording/run_clock.h"
+#include "cluster/recording/json_text.h"
 #include "node/base/minmax.h"
 #include "node/runtime/os/whole_file.h"
 
@@ -9,7 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define UNKNOWN_US (INT64_MAX / 4)
+#define UNKNOWN_US  (INT64_MAX / 4)
+#define JUMP_MIN_US INT64_C(1000000) /* a shorter jump only widens the margin */
 
 /* -- The line. -- */
 
@@ -127,7 +128,7 @@ static bool reconcile(const struct drift_measurement *last, struct drift_measure
     return true;
 }
 
-void drift_add(struct drift *d, struct drift_measurement m, int64_t ahead_us)
+static void settle(struct drift *d, struct drift_measurement m, int64_t ahead_us)
 {
     if (d->n == 0 || m.at.boot_us != d->last.at.boot_us) {
         begin_boot(d, &m, ahead_us);
@@ -153,13 +154,49 @@ void drift_add(struct drift *d, struct drift_measurement m, int64_t ahead_us)
     }
 }
 
+/* Within one boot, the shift changes only by drift, unless one of the two clocks stood still. */
+static void note_jump(struct drift *d, const struct drift_measurement *m)
+{
+    const struct drift_measurement *before = &d->answered;
+    if (m->boot_id == 0 || m->boot_id != before->boot_id) {
+        return;
+    }
+
+    const int64_t lost_us = m->at.shift_us - before->at.shift_us;
+    const int64_t passed_us = m->at.there_us - before->at.there_us;
+    const int64_t error_us = before->error_us + m->error_us + margin_drift_us(llabs(passed_us));
+    if (llabs(lost_us) < error_us + JUMP_MIN_US) {
+        return;
+    }
+
+    struct run_clock_jump *jump = &d->jump;
+    if (jump->lost_us == 0) {
+        jump->from_us = here_us(&before->at);
+    }
+    if (llabs(lost_us) > llabs(jump->lost_us)) {
+        jump->lost_us = lost_us;
+    }
+
+    /* Times are right again from the last point on, once the machine's clock has reached it. */
+    const struct drift_point *last = &d->points[d->n - 1];
+    jump->until_us = last->there_us + max(last->shift_us, m->at.shift_us);
+    jump->went_back = jump->went_back || passed_us < 0;
+}
+
+void drift_add(struct drift *d, struct drift_measurement m, int64_t ahead_us)
+{
+    settle(d, m, ahead_us);
+    note_jump(d, &m);
+    d->answered = m;
+}
+
 void drift_hold(struct drift *d, int64_t now_us, int64_t wall_us, int64_t ahead_us)
 {
     ASSERT(d->n > 0);
 
     struct drift_measurement m = {.at = d->last.at, .error_us = UNKNOWN_US, .wall_us = wall_us};
     m.at.there_us = now_us - m.at.shift_us;
-    drift_add(d, m, ahead_us);
+    settle(d, m, ahead_us);
 }
 
 int64_t drift_age_us(const struct drift *d, int64_t now_us, int64_t wall_us)
@@ -182,17 +219,31 @@ static json_t *point_json(const struct drift_point *p)
                      (json_int_t)p->shift_us);
 }
 
+static struct drift_measurement measurement_of(const json_t *o)
+{
+    return (struct drift_measurement){point_of(json_object_get(o, "last")),
+                                      json_integer_value(json_object_get(o, "error_us")),
+                                      json_integer_value(json_object_get(o, "wall_us")),
+                                      json_integer_value(json_object_get(o, "boot_id"))};
+}
+
+static json_t *measurement_json(const struct drift_measurement *m)
+{
+    return json_pack("{s:o, s:I, s:I, s:I}", "last", point_json(&m->at), "error_us",
+                     (json_int_t)m->error_us, "wall_us", (json_int_t)m->wall_us, "boot_id",
+                     (json_int_t)m->boot_id);
+}
+
 void drift_read(const char *path, struct drift *ret)
 {
     json_t *o = json_load_file(path, 0, NULL);
     const json_t *points = json_object_get(o, "points");
-    const char *margin = json_string_value(json_object_get(o, "margin"));
 
     memset(ret, 0, sizeof *ret);
-    ret->last.at = point_of(json_object_get(o, "last"));
-    ret->last.error_us = json_integer_value(json_object_get(o, "error_us"));
-    ret->last.wall_us = json_integer_value(json_object_get(o, "wall_us"));
-    run_clock_margin_parse(margin != NULL ? margin : "", &ret->margin);
+    ret->last = measurement_of(o);
+    ret->answered = measurement_of(json_object_get(o, "answered"));
+    ret->jump = run_clock_jump_parse(json_text_at(o, "jump"));
+    run_clock_margin_parse(json_text_at(o, "margin"), &ret->margin);
 
     for (; ret->n < json_array_size(points) && ret->n < DRIFT_POINTS_MAX; ret->n++) {
         ret->points[ret->n] = point_of(json_array_get(points, ret->n));
@@ -202,15 +253,18 @@ void drift_read(const char *path, struct drift *ret)
 
 enum err drift_write(const char *path, const struct drift *d)
 {
-    char margin[RUNFILE_META_LEN];
+    char jump[RUNFILE_META_LEN], margin[RUNFILE_META_LEN];
     json_t *points = json_array();
     for (uint32_t i = 0; i < d->n; i++) {
         json_array_append_new(points, point_json(&d->points[i]));
     }
 
-    json_t *o = json_pack("{s:o, s:I, s:I, s:s, s:o}", "last", point_json(&d->last.at), "error_us",
-                          (json_int_t)d->last.error_us, "wall_us", (json_int_t)d->last.wall_us,
-                          "margin", run_clock_margin_text(&d->margin, margin), "points", points);
+    json_t *o = measurement_json(&d->last);
+    json_object_set_new(o, "answered", measurement_json(&d->answered));
+    json_object_set_new(o, "jump", json_string(run_clock_jump_text(&d->jump, jump)));
+    json_object_set_new(o, "margin", json_string(run_clock_margin_text(&d->margin, margin)));
+    json_object_set_new(o, "points", points);
+
     char *text = json_dumps(o, JSON_COMPACT);
     json_decref(o);
     memory_need(text != NULL);

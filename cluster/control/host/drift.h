@@ -7,6 +7,7 @@
 #define CLUSTER_CONTROL_HOST_DRIFT_H
 
 #include "cluster/check/history/margin.h"
+#include "cluster/recording/run_clock.h"
 #include "node/base/err.h"
 
 /* A full table drops the point that bends the line least, but none of the newest. */
@@ -23,11 +24,14 @@ struct drift_measurement {
     struct drift_point at;
     int64_t error_us; /* of the shift */
     int64_t wall_us;  /* our wall clock, which also counts the time that this machine sleeps */
+    int64_t boot_id;  /* differs from boot to boot, whatever the clocks do; 0: unknown */
 };
 
 /* A zeroed struct is valid, and has no measurement yet. */
 struct drift {
-    struct drift_measurement last; /* with the shift that was adopted */
+    struct drift_measurement last;     /* with the shift that was adopted */
+    struct drift_measurement answered; /* the last one that the machine answered, as it was taken */
+    struct run_clock_jump jump;
     struct margin margin;
     uint32_t n;
     struct drift_point points[DRIFT_POINTS_MAX]; /* oldest first */

@@ -4,6 +4,7 @@
 #include "cluster/control/host/machines.h"
 #include "cluster/control/host/proc_remote.h"
 #include "cluster/recording/runfile.h"
+#include "node/base/checksum.h"
 #include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/runtime/call_log.h"
@@ -30,12 +31,17 @@ struct cursor {
     int64_t there; /* the offset in the machine's file */
     int64_t here;  /* the length of the local copy at that point */
     struct clocks_life life;
+    int64_t last_n;     /* the length of the last line, which the next fetch reads again */
+    uint64_t last_sum;  /* its checksum */
+    uint64_t first_sum; /* the checksum of the first line; 0: unknown */
+    int64_t broke_at;   /* the offset at which the file no longer matched; 0: it does */
 };
 
 struct fetch {
     const struct cluster *c;
     struct machines_layout layout;
     struct clocks clocks;
+    bool before_run;
     int code;
 };
 
@@ -47,8 +53,11 @@ static struct cursor read_cursor(const struct cluster *c, const char *proc, cons
 
     FILE *in = fopen(path, "re");
     if (in != NULL) {
-        if (fscanf(in, "%" SCNd64 " %" SCNd64 " %" SCNd64 " %" SCNd64, &at.there, &at.here,
-                   &at.life.boot_us, &at.life.began_us) < 2) {
+        if (fscanf(in,
+                   "%" SCNd64 " %" SCNd64 " %" SCNd64 " %" SCNd64 " %" SCNd64 " %" SCNx64
+                   " %" SCNx64 " %" SCNd64,
+                   &at.there, &at.here, &at.life.boot_us, &at.life.began_us, &at.last_n,
+                   &at.last_sum, &at.first_sum, &at.broke_at) < 2) {
             at = (struct cursor){0};
         }
         fclose(in);
@@ -60,11 +69,21 @@ static bool write_cursor(const struct cluster *c, const char *proc, const char *
                          const struct cursor *at)
 {
     char path[WORKDIR_PATH_MAX];
-    char text[96];
-    int n = snprintf(text, sizeof text, "%" PRId64 " %" PRId64 " %" PRId64 " %" PRId64 "\n",
-                     at->there, at->here, at->life.boot_us, at->life.began_us);
+    char text[192];
+    int n = snprintf(text, sizeof text,
+                     "%" PRId64 " %" PRId64 " %" PRId64 " %" PRId64 " %" PRId64 " %" PRIx64
+                     " %" PRIx64 " %" PRId64 "\n",
+                     at->there, at->here, at->life.boot_us, at->life.began_us, at->last_n,
+                     at->last_sum, at->first_sum, at->broke_at);
     workdir_path(c, path, sizeof path, CURSOR_FILE, proc, name);
     return workdir_write(path, text, (size_t)n) == ERR_OK;
+}
+
+/* The checksum of the first line of a text. */
+static uint64_t line_sum(const char *text, size_t n)
+{
+    const char *end = memchr(text, '\n', n);
+    return checksum_fnv1a(CHECKSUM_BEGIN, text, end != NULL ? (size_t)(end - text) : n);
 }
 
 /* Convert the complete lines of `text` to our clocks and append them to a file. Returns the bytes
@@ -96,6 +115,9 @@ static int64_t append(struct fetch *f, const char *proc, const char *path, const
             fprintf(out, "%.*s\n", (int)length, text + used);
         }
         free(line);
+
+        at->last_n = length < LEFT_BYTES ? (int64_t)length + 1 : 0;
+        at->last_sum = line_sum(text + used, length);
         used += length + 1;
     }
 
@@ -107,19 +129,47 @@ static int64_t append(struct fetch *f, const char *proc, const char *path, const
     return (int64_t)used;
 }
 
-/* Append what a machine sent from offset `asked` of its file, which has `size` bytes. Another fetch
- * may have stored a part of it since. The caller holds the file's lock. false: a write failed. */
-static bool store(struct fetch *f, const char *proc, const char *name, int64_t asked, int64_t size,
-                  const char *text, size_t n)
+/* Whether the machine's file, of `size` bytes, still has the last line that was fetched from it. */
+static bool goes_on(const struct cursor *asked, int64_t size, const char *text, size_t n)
+{
+    return size >= asked->there && (asked->last_n == 0 || line_sum(text, n) == asked->last_sum);
+}
+
+/* Whether a file that no longer matches is an older copy, and not a new file. `text` is its start,
+ * which fetch_free_originals may have turned into zeros. */
+static bool is_older_copy(const struct cursor *at, const char *text, size_t n)
+{
+    return text[0] == '\0' || at->first_sum == 0 || line_sum(text, n) == at->first_sum;
+}
+
+/* Append what a machine sent for the cursor `asked` from its file, which has `size` bytes. Another
+ * fetch may have stored a part of it since. The caller holds the file's lock. false: a write failed. */
+static bool store(struct fetch *f, struct proc_id id, const char *name, const struct cursor *asked,
+                  int64_t size, const char *text, size_t n)
 {
     char path[WORKDIR_PATH_MAX];
+    const char *proc = topology_name(&f->c->topology, id);
     struct cursor at = read_cursor(f->c, proc, name);
-    if (size < asked) {
-        /* The machine's file has shrunk, so it was replaced: start again from offset 0. */
-        return at.there != asked || write_cursor(f->c, proc, name, &(struct cursor){0});
+    if (at.broke_at != asked->broke_at) {
+        return true;
     }
 
-    const int64_t stored = at.there - asked;
+    if (!goes_on(asked, size, text, n)) {
+        /* The start of the file will tell what became of it. */
+        const struct cursor start = {
+            .here = at.here, .first_sum = at.first_sum, .broke_at = at.there};
+        return at.there != asked->there || write_cursor(f->c, proc, name, &start);
+    }
+
+    if (at.broke_at != 0 && is_older_copy(&at, text, n)) {
+        /* It is unknown where the two copies part. Miss some lines rather than take any twice. */
+        at.there = min(at.broke_at, size);
+        at.broke_at = 0;
+        const bool noted = f->before_run || clocks_note_went_back(f->c, id) == OUTCOME_DONE;
+        return noted && write_cursor(f->c, proc, name, &at);
+    }
+
+    const int64_t stored = at.there - (asked->there - asked->last_n);
     if (stored < 0 || stored >= (int64_t)n) {
         return true;
     }
@@ -133,20 +183,24 @@ static bool store(struct fetch *f, const char *proc, const char *name, int64_t a
         return used == 0;
     }
 
+    if (at.there == 0) {
+        at.first_sum = line_sum(text, n);
+        at.broke_at = 0;
+    }
     at.there += used;
     return write_cursor(f->c, proc, name, &at);
 }
 
-/* Store a machine's answer: "SIZE\n", then the file's content from offset `asked`. Returns whether
+/* Store a machine's answer: "SIZE\n", then the file's content from the last line of `asked`. Returns whether
  * there may be more to fetch. */
 static bool store_answer(struct fetch *f, struct proc_id id, const char *name,
-                         const struct shell_output *output, int64_t asked)
+                         const struct shell_output *output, const struct cursor *asked)
 {
     char path[WORKDIR_PATH_MAX];
     const char *proc = topology_name(&f->c->topology, id);
     char *rest = NULL;
     const int64_t size = strtoll(output->text, &rest, 10);
-    if (rest == output->text || *rest != '\n' || size == asked) {
+    if (rest == output->text || *rest != '\n' || size == asked->there) {
         return false; /* no such file yet, or nothing new */
     }
     rest++;
@@ -161,14 +215,14 @@ static bool store_answer(struct fetch *f, struct proc_id id, const char *name,
     /* The lock is not held while a machine is asked, which may take minutes. */
     workdir_proc_path(f->c, proc, name, path, sizeof path);
     const int lock = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-    if (lock < 0 || flock(lock, LOCK_EX) != 0 || !store(f, proc, name, asked, size, rest, n)) {
+    if (lock < 0 || flock(lock, LOCK_EX) != 0 || !store(f, id, name, asked, size, rest, n)) {
         f->code = outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
     }
     if (lock >= 0) {
         close(lock);
     }
 
-    return size < asked || (n >= CHUNK_BYTES && memchr(rest, '\n', n) != NULL);
+    return !goes_on(asked, size, rest, n) || (n >= CHUNK_BYTES && memchr(rest, '\n', n) != NULL);
 }
 
 /* Report an unreachable machine once per outage, because a command that follows events fetches
@@ -189,16 +243,17 @@ static void report_unreachable(const struct fetch *f, const struct machines_job 
 /* The script syncs the file before it reads. Otherwise a power cut could shorten the file below our
  * offset, and we would miss the lines written after the reboot. */
 static struct machines_job lines_job(const struct fetch *f, struct proc_id id, const char *name,
-                                     int64_t there)
+                                     const struct cursor *at)
 {
+    const int64_t from = at->there - at->last_n;
     return machines_job(id,
                         "f='%s/%s/%s'\nif [ -e \"$f\" ]; then\n"
                         "size=$(stat -c %%s \"$f\") && echo \"$size\" &&\n"
                         "left=$((size - %" PRId64 ")) && { [ $left -le %d ] || left=%d; } &&\n"
-                        "{ [ $left -le 0 ] || { sync \"$f\" && tail -c +%" PRId64
+                        "{ [ $size -le %" PRId64 " ] || { sync \"$f\" && tail -c +%" PRId64
                         " \"$f\" | head -c $left; }; }\nfi",
-                        f->layout.state, topology_name(&f->c->topology, id), name, there,
-                        CHUNK_BYTES, CHUNK_BYTES, there + 1);
+                        f->layout.state, topology_name(&f->c->topology, id), name, from,
+                        CHUNK_BYTES, CHUNK_BYTES, at->there, from + 1);
 }
 
 /* Fetch the file `name` of a set of processes, to its end. */
@@ -206,14 +261,14 @@ static void fetch_lines(struct fetch *f, const char *name, uint64_t procs)
 {
     const struct topology *t = &f->c->topology;
     struct machines_job jobs[PROCS_MAX];
-    int64_t asked[PROCS_MAX];
+    struct cursor asked[PROCS_MAX];
 
     while (procs != 0 && f->code == OUTCOME_DONE) {
         uint32_t n = 0;
         for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
             if (proc_set_has(procs, id)) {
-                asked[n] = read_cursor(f->c, topology_name(t, id), name).there;
-                jobs[n] = lines_job(f, id, name, asked[n]);
+                asked[n] = read_cursor(f->c, topology_name(t, id), name);
+                jobs[n] = lines_job(f, id, name, &asked[n]);
                 n++;
             }
         }
@@ -223,7 +278,7 @@ static void fetch_lines(struct fetch *f, const char *name, uint64_t procs)
         for (uint32_t i = 0; i < n; i++) {
             struct machines_job *job = &jobs[i];
             report_unreachable(f, job);
-            if (job->err == ERR_OK && store_answer(f, job->to, name, &job->output, asked[i])) {
+            if (job->err == ERR_OK && store_answer(f, job->to, name, &job->output, &asked[i])) {
                 procs |= proc_set_of(job->to);
             }
             shell_output_free(&job->output);
@@ -318,6 +373,28 @@ static void fetch_logs_and_records(struct fetch *f)
     }
 }
 
+static void fetch_all_lines(struct fetch *f)
+{
+    fetch_lines(f, SPINE_FILE, UINT64_MAX);
+    fetch_lines(f, CALL_LOG_FILE, design_kind(&f->c->topology, PROC_FLEET));
+}
+
+int fetch_before_run(const struct cluster *c)
+{
+    struct fetch f = {.c = c, .before_run = true};
+    if (machines_layout(c, &f.layout)) {
+        fetch_all_lines(&f);
+    }
+    return f.code;
+}
+
+static bool needs_measuring(const struct cluster *c, struct proc_id id, enum clocks_age age)
+{
+    const bool answers =
+        !machines_is_silent(c, id) && !machines_is_off(c, topology_name(&c->topology, id));
+    return answers && clocks_are_due(c, id, age);
+}
+
 int fetch_take(const struct cluster *c, bool all)
 {
     struct fetch f = {.c = c};
@@ -325,11 +402,18 @@ int fetch_take(const struct cluster *c, bool all)
         return OUTCOME_DONE; /* the cluster was never started */
     }
 
-    fetch_lines(&f, SPINE_FILE, UINT64_MAX);
-    fetch_lines(&f, CALL_LOG_FILE, design_kind(&c->topology, PROC_FLEET));
-    if (all && f.code == OUTCOME_DONE) {
-        fetch_logs_and_records(&f);
+    fetch_all_lines(&f);
+    if (!all || f.code != OUTCOME_DONE) {
+        return f.code;
     }
+
+    for (struct proc_id id = {1}; id.v <= c->topology.procs_n; id.v++) {
+        if (needs_measuring(c, id, CLOCKS_AGE_ANY)) {
+            TRY(clocks_measure_again(c, id));
+        }
+    }
+
+    fetch_logs_and_records(&f);
     return f.code;
 }
 
@@ -373,9 +457,7 @@ int fetch_events_of(const struct cluster *c, struct proc_id id)
 
     fetch_lines(&f, SPINE_FILE, proc_set_of(id));
 
-    const bool answers =
-        !machines_is_silent(c, id) && !machines_is_off(c, topology_name(&c->topology, id));
-    if (answers && clocks_are_due(c, id, CLOCKS_AGE_USUAL)) {
+    if (needs_measuring(c, id, CLOCKS_AGE_USUAL)) {
         TRY(clocks_measure_again(c, id));
 
         /* Old measurements are thinned out, so convert the legs while theirs are all there. */

@@ -111,7 +111,7 @@ static struct run_clocks *run_clocks_of(const struct cluster *c)
     kept->here = (struct lives_clock){.number = c->clock,
                                       .offset_us = c->wall_us != 0 ? c->wall_us - c->began_us : 0};
     PROC_SET_EACH (id, proc_set_all(&c->topology)) {
-        kept->margins[id.v] = clocks_margin(c, id);
+        clocks_describe(c, id, kept);
         if (machines_is_silent(c, id)) {
             kept->away |= proc_set_of(id);
         }

@@ -34,7 +34,8 @@ static void measure(struct machine *m, int64_t error_us)
 {
     const int64_t shift_us = m->now_us - m->there_us + rand_between(&m->rand, -error_us, error_us);
     const struct drift_point at = {m->boot_us, m->there_us, shift_us};
-    drift_add(&m->drift, (struct drift_measurement){at, error_us, m->now_us}, AHEAD);
+    drift_add(&m->drift, (struct drift_measurement){at, error_us, m->now_us, m->boot_us + 1},
+              AHEAD);
 }
 
 static void run_until(struct machine *m, int64_t until_us)
@@ -86,6 +87,7 @@ TEST(test_drift__times_keep_their_order_and_their_value_and_lie_within_the_margi
         (void)checked_margin(&m, there_us, true_us);
         (void)checked_margin(&m, m.there_us, m.now_us);
     }
+    assert_int_equal(m.drift.jump.lost_us, 0);
 }
 
 TEST(test_drift__the_margin_is_small_again_after_each_reboot)
@@ -99,6 +101,7 @@ TEST(test_drift__the_margin_is_small_again_after_each_reboot)
         m.boot_us = m.now_us;
         m.there_us = 0;
     }
+    assert_int_equal(m.drift.jump.lost_us, 0);
 }
 
 TEST(test_drift__a_clock_that_stopped_has_a_wide_margin_only_around_that_time)
@@ -118,6 +121,40 @@ TEST(test_drift__a_clock_that_stopped_has_a_wide_margin_only_around_that_time)
     }
 }
 
+TEST(test_drift__a_pause_of_either_machine_is_a_jump_that_spans_every_wrong_time)
+{
+    for (int ours = 0; ours < 2; ours++) {
+        struct machine m = {.rand = {5}};
+        const struct run_clock_jump *jump = &m.drift.jump;
+        run_until(&m, 1000 * SECOND);
+        *(ours ? &m.there_us : &m.now_us) += 60 * SECOND;
+
+        for (int i = 0; i < 30; i++) {
+            measure(&m, 500);
+            const int64_t at = converted(&m, m.there_us);
+            const bool is_spanned = jump->from_us <= at && at <= jump->until_us;
+            assert_true(is_spanned || llabs(at - m.now_us) <= BOUND);
+            pass(&m, EVERY);
+        }
+
+        assert_true(llabs(jump->lost_us - (ours ? -60 : 60) * SECOND) <= BOUND);
+        assert_true(jump->until_us - jump->from_us <= 60 * SECOND + EVERY + AHEAD + BOUND);
+        assert_false(jump->went_back);
+    }
+}
+
+TEST(test_drift__a_clock_that_shows_less_than_before_went_back)
+{
+    struct machine m = {.rand = {6}};
+    run_until(&m, 1000 * SECOND);
+    drift_hold(&m.drift, m.now_us, m.now_us, AHEAD);
+
+    m.there_us -= 60 * SECOND;
+    run_until(&m, 2000 * SECOND);
+
+    assert_true(m.drift.jump.went_back);
+}
+
 TEST(test_drift__a_full_table_comes_back_from_its_file)
 {
     struct machine m = {.rand = {4}, .boot_us = 7, .ppm = 50};
@@ -125,6 +162,8 @@ TEST(test_drift__a_full_table_comes_back_from_its_file)
     char path[] = "/tmp/rehome-drift.XXXXXX";
     close(mkstemp(path));
     run_until(&m, DAY);
+    m.there_us -= 60 * SECOND;
+    measure(&m, 500);
 
     drift_read(path, &read);
     assert_int_equal(read.n, 0);
@@ -135,6 +174,9 @@ TEST(test_drift__a_full_table_comes_back_from_its_file)
     assert_int_equal(read.n, DRIFT_POINTS_MAX);
     assert_memory_equal(read.points, m.drift.points, sizeof read.points);
     assert_memory_equal(&read.last, &m.drift.last, sizeof read.last);
+    assert_memory_equal(&read.answered, &m.drift.answered, sizeof read.answered);
+    assert_int_equal(read.jump.until_us, m.drift.jump.until_us);
+    assert_true(read.jump.went_back);
     assert_memory_equal(read.margin.steps, m.drift.margin.steps, sizeof read.margin.steps);
 }
 
