@@ -143,7 +143,8 @@ static bool is_older_copy(const struct cursor *at, const char *text, size_t n)
 }
 
 /* Append what a machine sent for the cursor `asked` from its file, which has `size` bytes. Another
- * fetch may have stored a part of it since. The caller holds the file's lock. false: a write failed. */
+ * fetch may have stored a part of it since. The caller holds the file's lock. false: a write
+ * failed. */
 static bool store(struct fetch *f, struct proc_id id, const char *name, const struct cursor *asked,
                   int64_t size, const char *text, size_t n)
 {
@@ -191,8 +192,8 @@ static bool store(struct fetch *f, struct proc_id id, const char *name, const st
     return write_cursor(f->c, proc, name, &at);
 }
 
-/* Store a machine's answer: "SIZE\n", then the file's content from the last line of `asked`. Returns whether
- * there may be more to fetch. */
+/* Store a machine's answer: "SIZE\n", then the file's content from the last line of `asked`.
+ * Returns whether there may be more to fetch. */
 static bool store_answer(struct fetch *f, struct proc_id id, const char *name,
                          const struct shell_output *output, const struct cursor *asked)
 {

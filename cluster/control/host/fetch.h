@@ -6,8 +6,8 @@
 #include "cluster/control/host/workdir.h"
 
 /* Fetch what was added to event files and call logs since the last time; with `all`, also measure
- * the clocks, and copy the logs and the databases of call records. A machine that cannot be reached is reported, and its data is
- * fetched next time. Prints any other error. */
+ * the clocks, and copy the logs and the databases of call records. A machine that cannot be reached
+ * is reported, and its data is fetched next time. Prints any other error. */
 MUST_CHECK int fetch_take(const struct cluster *c, bool all);
 /* As fetch_take, but a machine that went back in time does not count against the coming run. */
 MUST_CHECK int fetch_before_run(const struct cluster *c);
