@@ -71,7 +71,7 @@
     X("", "gateways", "voice gateways, through which callers come in")                            \
     X("gateways", "name", "the name of a voice gateway")                                          \
     X("gateways", "channels",                                                                     \
-      "how many calls it carries, up to 10000; a real SIP trunk has so many at each node")        \
+      "how many calls it carries, up to 10000; for a real SIP trunk, the limit is per node")      \
     X("gateways", "group", "its CallManager group")                                               \
     X("gateways", "fleet", "the fleet that plays it (default: the first)")                        \
     X("gateways", "place", "where it stands (default: with its fleet)")                           \
@@ -98,11 +98,11 @@
     X("agents", "pair", "the PG pair that they log in to")                                        \
     X("", "branches", "places without servers (docs/reference/places.md)")                        \
     X("branches", "name",                                                                         \
-      "the name of a new place; an entry without devices may name an existing one")               \
+      "a new place; or an existing place, if this item adds no phones or gateway")                \
     X("branches", "count", "how many equal branches; their names end with 1, 2 and so on")        \
     X("branches", "first", "the number of the first phone of the first branch")                   \
     X("branches", "phones", "how many phones each branch has")                                    \
-    X("branches", "channels", "gives each branch a gateway with so many channels")                \
+    X("branches", "channels", "gives each branch a gateway with this many channels")              \
     X("branches", "group", "the CallManager group of these devices")                              \
     X("branches", "fleet", "the fleet that plays them (default: the first)")                      \
     X("branches", "links", "the data centres to which each branch has a WAN link")                \

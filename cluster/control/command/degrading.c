@@ -40,7 +40,7 @@ int degrading_inject(const struct options *o, struct view *s, struct fault *f,
     }
     if (!o->quiet && f->kind == FAULT_ROT) {
         snprintf(undo, sizeof undo, "rehome start %s", f->target);
-        outcome_progress("it was started, and has refused");
+        outcome_progress("%s refused to start with the damaged file", f->target);
         outcome_advice("see why:", undo);
     }
 
