@@ -1,5 +1,7 @@
 #include "cluster/figures/fault_words.h"
 
+#include "node/base/wiped.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -56,7 +58,7 @@ static const char *predicate(const struct site_fault *f)
     case FAULT_CRASH:
         return f->outside ? "died" : "was killed";
     case FAULT_POWER:
-        return "lost its power";
+        return strcmp(f->detail, WIPED_FAULT_TEXT) == 0 ? "was lost" : "lost its power";
     case FAULT_STOP:
         return "was stopped";
     case FAULT_HANG:

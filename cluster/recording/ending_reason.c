@@ -1,5 +1,6 @@
 #include "cluster/recording/ending_reason.h"
 
+#include "cluster/check/history/outages.h"
 #include "cluster/figures/fault_words.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/page_time.h"
@@ -289,6 +290,19 @@ static bool a_fault_lasts(const struct effects *all)
     return false;
 }
 
+/* Whether the check misses call records, and a lost disk may have had their only copies: that of a
+ * PG side, or those of all controller sides. */
+static bool lost_with_a_disk(const struct telling *t)
+{
+    const uint64_t wiped = outages_wiped(t->h);
+    const bool all_loggers = (design_kind(t->h->topology, PROC_ICM) & ~wiped) == 0;
+    const bool an_outbox = (design_kind(t->h->topology, PROC_PG) & wiped) != 0;
+    if (is(t, "TCD-1")) {
+        return t->j->ledger.by_class[LEDGER_LOST] > 0 && (all_loggers || an_outbox);
+    }
+    return is(t, "TCD-2") && all_loggers;
+}
+
 static void tell_violation(struct telling *t)
 {
     if (is(t, "TCD-1") && t->j->wrong.n > 0) {
@@ -301,6 +315,9 @@ static void tell_violation(struct telling *t)
     if (is(t, "PROC-1")) {
         t->advice = "Unless something else on this machine ended the process, keep the run and "
                     "report a bug in rehome.";
+    } else if (lost_with_a_disk(t)) {
+        t->advice = "A disk with call records was lost. A record survives that only on the disk "
+                    "of another controller side.";
     } else if ((is(t, "LIVE-1") || is(t, "HOME-1")) && a_fault_lasts(&t->j->figures.effects)) {
         t->advice = "A fault was never undone. In the next run, heal it and let the cluster "
                     "recover before the end.";

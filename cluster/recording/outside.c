@@ -5,6 +5,7 @@
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
+#include "node/base/wiped.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -108,7 +109,10 @@ static void apply_start(struct outside *s, const struct event *e)
 {
     struct watched *w = &s->of[e->proc.v];
     if (w->last != NULL && e->at.us >= s->cut_us) {
-        add_end(s, e->proc.v, strcmp(e->text, OUTSIDE_BOOT) == 0);
+        add_end(s, e->proc.v, wiped_is_start(e) || strcmp(e->text, OUTSIDE_BOOT) == 0);
+        if (wiped_is_start(e) && w->end != 0) {
+            snprintf(s->found[w->end - 1].text, EVENT_TEXT_LEN, WIPED_FAULT_TEXT);
+        }
     }
 
     for (uint16_t v = 1; v <= PROCS_MAX; v++) {

@@ -1,11 +1,13 @@
 #include "cluster/recording/summary.h"
 
+#include "cluster/check/history/outages.h"
 #include "cluster/check/history/prospect.h"
 #include "cluster/figures/fault_words.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/page_time.h"
 #include "cluster/recording/time_jumps.h"
 #include "node/base/plural.h"
+#include "node/base/proc_set.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -89,6 +91,23 @@ static void add_fault_count(struct summary *s, const struct judged *j)
     }
     if (j->left_out > 0) {
         add(s, "; %zu more %s skipped", j->left_out, plural_of(j->left_out, "was", "were"));
+    }
+}
+
+static void add_wiped(struct summary *s, const struct history *h)
+{
+    const uint64_t wiped = outages_wiped(h);
+    uint32_t left = members_count(wiped);
+
+    PROC_SET_EACH (id, wiped) {
+        add(s, "%s", topology_name(h->topology, id));
+        if (--left > 0) {
+            add(s, left > 1 ? ", " : " and ");
+        }
+    }
+    if (wiped != 0) {
+        add(s, " came back with %s. ",
+            plural_of(members_count(wiped), "an empty disk", "empty disks"));
     }
 }
 
@@ -399,6 +418,7 @@ const char *summary_of(const struct judged *j, char ret[SUMMARY_LEN])
 
     if (s.effects->faults_n > 0) {
         add_faults(&s, j);
+        add_wiped(&s, h);
         add_devices(&s);
         if (topology_agents_total(h->topology) > 0) {
             add_agents(&s);

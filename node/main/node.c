@@ -3,8 +3,10 @@
 #include "node/replica/replica_watch.h"
 
 #include "node/base/memory.h"
+#include "node/base/wiped.h"
 #include "node/main/main_common.h"
 #include "node/main/node_state.h"
+#include "node/replica/replica_members.h"
 #include "node/runtime/os/listen.h"
 #include "node/runtime/os/log.h"
 #include "node/runtime/os/state.h"
@@ -37,6 +39,7 @@ struct program {
     const char *state_dir;
     char folder[FOLDER_LEN]; /* of the Raft log, inside state_dir */
     bool joined;             /* the marker file JOINED exists */
+    bool abstains;           /* the marker file WIPED_ABSTAINS_FILE exists */
     struct registry_era era;
     uv_prepare_t prepare;
     struct replica_watch watch;
@@ -128,6 +131,16 @@ static void note_vote(struct program *p)
     }
 }
 
+static void note_caught_up(struct program *p)
+{
+    const struct replica *r = member_replica(&p->node->member);
+    if (p->abstains && !r->abstains) {
+        p->abstains = false;
+        state_marker_clear(p->state_dir, WIPED_ABSTAINS_FILE);
+        log_line(LOG_INFO, "event=raft_caught_up action=\"votes again\"");
+    }
+}
+
 /* Trace the state of Raft for the live page, at a bounded rate. */
 static void watch_raft(struct program *p, struct instant now)
 {
@@ -147,6 +160,7 @@ static void before_end_of_turn(uv_prepare_t *handle)
     if (!p->node->ended) {
         const struct instant now = loop_now();
         node_poll(p->node, now);
+        note_caught_up(p);
         watch_raft(p, now);
     }
 
@@ -342,6 +356,11 @@ static int serve(struct program *p, const struct main_options *options)
         const int code = refuse_disk(p, err);
         raft_disk_free(&p->disk);
         return code;
+    }
+
+    p->abstains = state_marker_exists(p->state_dir, WIPED_ABSTAINS_FILE);
+    if (p->abstains) {
+        replica_members_abstain(&p->node->member.replica);
     }
 
     struct process process = node_entries(p->node);

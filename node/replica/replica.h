@@ -123,6 +123,7 @@ struct replica {
     struct members members; /* as last traced */
     uint64_t dismissed;     /* index of the entry that removed this node, per a leader; 0: none */
     uint64_t led_since, ticked_at, leader_heard, dismissed_at; /* by libraft's clock */
+    bool abstains;                                             /* see replica_members_abstain */
     uint32_t snapshot_every;
     struct replica_taking taking;
     struct replica_commits commits;

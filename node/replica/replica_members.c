@@ -62,6 +62,16 @@ enum membership replica_members_own(const struct replica *r)
     return membership_of(server_of(r, r->raft.id));
 }
 
+void replica_members_abstain(struct replica *r)
+{
+    r->abstains = true;
+}
+
+bool replica_members_stays_out(const struct replica *r)
+{
+    return r->abstains || replica_members_own(r) == MEMBERSHIP_SPARE;
+}
+
 void replica_members_dismiss(struct replica *r, struct proc_id by, uint64_t index)
 {
     if (!r->running || r->raft.state == RAFT_LEADER ||
@@ -231,7 +241,7 @@ static void receive_request(struct replica *r, struct raft_message *message,
                             struct raft_server *self)
 {
     const int role = self->role;
-    self->role = replica_members_own(r) == MEMBERSHIP_SPARE ? RAFT_SPARE : RAFT_VOTER;
+    self->role = replica_members_stays_out(r) ? RAFT_SPARE : RAFT_VOTER;
     r->io_recv(r->config.io, message);
     self->role = role;
 }

@@ -192,6 +192,16 @@ static void keep_commit(const struct replica *r, struct raft_append_entries *m)
     }
 }
 
+/* A node that lost its disk has the log again when it has stored all that the leader has committed.
+ * Only a commit of the leader's own term is known to follow those of earlier leaders. */
+static void end_abstention(struct replica *r, const struct raft_append_entries *m)
+{
+    if (r->abstains && !r->raft.snapshot.installing && r->raft.last_stored >= m->leader_commit &&
+        term_at(&r->raft.trail, m->leader_commit) == m->term) {
+        r->abstains = false;
+    }
+}
+
 static void seam_recv(struct raft_io *io, struct raft_message *message)
 {
     struct replica *r = replica_of(io);
@@ -213,6 +223,7 @@ static void seam_recv(struct raft_io *io, struct raft_message *message)
     }
 
     if (message->type == RAFT_APPEND_ENTRIES && !is_stale(r, message)) {
+        end_abstention(r, &message->append_entries);
         skip_compacted(r, &message->append_entries);
         keep_commit(r, &message->append_entries);
     }
@@ -545,9 +556,10 @@ static void seam_tick(struct raft_io *io)
     }
 
     if (r->raft.state == RAFT_LEADER) {
+        r->abstains = false; /* a sole voter leads at once, and has nobody to catch up with */
         extend_contact_window(r);
-    } else if (replica_members_own(r) == MEMBERSHIP_SPARE) {
-        r->raft.election_timer_start = io->time(io); /* a spare never campaigns */
+    } else if (replica_members_stays_out(r)) {
+        r->raft.election_timer_start = io->time(io); /* so it never campaigns */
     }
     r->ticked_at = io->time(io);
 

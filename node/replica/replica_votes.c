@@ -21,7 +21,7 @@ static enum ballot refusal(const struct replica *r, const struct raft_request_vo
     if (asked->term < replica_term(r)) {
         return BALLOT_LATER_TERM;
     }
-    if (replica_members_own(r) == MEMBERSHIP_SPARE) {
+    if (replica_members_stays_out(r)) {
         return BALLOT_NOT_VOTING;
     }
     if (!asked->pre_vote && voted != 0 && voted != asked->candidate_id) {

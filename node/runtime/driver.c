@@ -3,6 +3,7 @@
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/wiped.h"
 #include "node/hub/turn.h"
 #include "node/runtime/media.h"
 #include "node/runtime/os/journal.h"
@@ -601,6 +602,11 @@ enum err driver_run(struct driver *d, const struct process *process)
     if (proc_id_some(d->config.self)) {
         struct event e = {
             .kind = EVENT_PROCESS_START, .value = (int64_t)getpid(), .value2 = loop_clock()};
+        if (state_marker_exists(d->config.state_dir, WIPED_FILE)) {
+            snprintf(e.text, sizeof e.text, WIPED_START_TEXT);
+            state_marker_clear(d->config.state_dir, WIPED_FILE);
+        }
+
         trace(d, &e);
         log_line(LOG_INFO, "event=start incarnation=%llu seed=%llu",
                  (unsigned long long)d->incarnation.v, (unsigned long long)d->seed);

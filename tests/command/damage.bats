@@ -298,7 +298,7 @@ same_records() { # of both controller sides, and some
     done
     "$REHOME" kill sub2 --quiet
     before=$(cat "$cluster/proc/sub2/incarnation")
-    rm -r "$cluster/proc/sub2"
+    rm -r "$cluster/proc/sub2" "$cluster/events.jsonl.sub2" # so the command cannot tell it of the loss
     "$REHOME" start sub2 --quiet
     has_outlived() { [ "$(cat "$cluster/proc/sub2/incarnation")" -gt "$before" ]; }
     eventually 20 has_outlived
@@ -322,7 +322,7 @@ wipe_sub1() {
     for node in sub1 "${@:2}"; do
         "$REHOME" kill "$node" --no-wait --quiet
     done
-    rm -r "$cluster/proc/sub1"
+    rm -r "$cluster/proc/sub1" "$cluster/events.jsonl.sub1" # so the command cannot tell it of the loss
     before=$(calls_of_sub1 | wc -l)
     "$REHOME" start sub1 --quiet
     eventually 60 sub1_made_over $((before + 5))

@@ -9,10 +9,8 @@ machines_make() {
     SPACE="rhm$$"
     mkdir -p "$MACHINES/there" "$MACHINES/disk"
     ssh-keygen -q -t ed25519 -N '' -f "$MACHINES/key"
-    ssh-keygen -q -t ed25519 -N '' -f "$MACHINES/host"
     cp "$MACHINES/key.pub" "$MACHINES/authorized"
     cat >"$MACHINES/sshd" <<END
-HostKey $MACHINES/host
 AuthorizedKeysFile $MACHINES/authorized
 StrictModes no
 UsePAM no
@@ -46,6 +44,7 @@ END
         plug "$name" ssh "192.168.121.$host"
         plug "$name" visible "192.168.56.$host"
         plug "$name" private "192.168.57.$host"
+        ssh-keygen -q -t ed25519 -N '' -f "$MACHINES/$name.host" <<<y
         truncate --size 256M "$MACHINES/disk/$name.image"
         mkfs.ext4 -q "$MACHINES/disk/$name.image"
         mkdir "$MACHINES/disk/$name"
@@ -78,7 +77,7 @@ machine_on() {
     nsenter --net="/run/netns/$SPACE-$1" unshare --mount --pid --time --monotonic "$boot" --fork --kill-child --mount-proc sh -c "
         mount --make-rprivate / && mount --bind '$MACHINES/disk/$1' '$MACHINES/there' &&
         mount -t tmpfs none /run && mkdir -p /run/sshd &&
-        exec /usr/sbin/sshd -D -e -f '$MACHINES/sshd'" </dev/null >>"$MACHINES/$1.log" 2>&1 3>&- &
+        exec /usr/sbin/sshd -D -e -f '$MACHINES/sshd' -h '$MACHINES/$1.host'" </dev/null >>"$MACHINES/$1.log" 2>&1 3>&- &
     echo $! >"$MACHINES/$1.pid"
     disown
 }
@@ -98,6 +97,14 @@ machine_off() {
     umount "$MACHINES/disk/$1"
     mv "$MACHINES/disk/$1.kept" "$MACHINES/disk/$1.image"
     mount -o loop "$MACHINES/disk/$1.image" "$MACHINES/disk/$1"
+}
+
+# machine_anew NAME: replaces a machine by one that has only the programs.
+machine_anew() {
+    machine_off "$1"
+    rm -r "${MACHINES:?}/disk/$1"/{etc,var}
+    machine_on "$1"
+    eventually 10 on "$1" true
 }
 
 machines_up() {

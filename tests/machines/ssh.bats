@@ -518,3 +518,98 @@ try_connect() {
     on fleet "tail -1 $MACHINES/there/var/lib/rehome/fleet/events.jsonl" | grep -q fleet
     rehome check --json | jq_true '.verdict == "pass" and .span.trimmed and .ledger.calls > 0'
 }
+
+# -- Machines that are made anew. --
+
+@test "the machines of a node and of a PG side are made anew, and the verdict passes" {
+    machines_up
+    rehome "${up[@]}" --quiet
+    rehome forward 1040 1041 --quiet
+    rehome wait 'icm[0].tcd_rows > 0' --quiet
+
+    machine_anew sub1
+    machine_anew pgb
+    eventually 60 holds sub2 40
+    run -0 rehome start sub1 pgb
+    [[ "$output" == *"sub1 has lost its disk"*"pgb has lost its disk"* ]]
+    rehome wait healthy --timeout 60s
+    holds sub1 60
+    [[ "$(rehome forward 1040 1042 --node sub1 2>&1)" == *"forward 1040 1041"* ]]
+    [ "$(rehome events --kind process_start | grep -c 'sub1 *process_start')" = 2 ]
+
+    run rehome down --verdict --destroy
+    echo "$output"
+    [ "$status" = 0 ]
+    rehome check --json | jq_true '.devices.moved + .devices.kept_in_call == 64 and (.summary | contains("sub1 and pgb came back with empty disks"))'
+    nothing_is_left
+}
+
+@test "a host that is installed anew has another key and no programs, and the advice brings it back" {
+    sed -i -e 's/Checking no/Checking accept-new/' -e "s|/dev/null|$MACHINES/known|" "$MACHINES/ssh"
+    machines_up
+    rehome "${up[@]}" --quiet
+
+    machine_off sub2
+    rm -r "${MACHINES:?}"/disk/sub2/{etc,var}
+    mv "$MACHINES"/disk/sub2/{libexec,packages}
+    ssh-keygen -q -t ed25519 -N '' -f "$MACHINES/sub2.host" <<<y
+    machine_on sub2
+    is_refused() { [[ "$(on sub2 true 2>&1)" == *"HAS CHANGED"* ]]; }
+    eventually 10 is_refused
+
+    run -69 rehome start sub2
+    [[ "$output" == *"the host key of sub2 has changed"* ]]
+    printf '#!/bin/sh\necho yes\n' >"$MACHINES/yes"
+    chmod +x "$MACHINES/yes"
+    SSH_ASKPASS=$MACHINES/yes SSH_ASKPASS_REQUIRE=force ip netns exec "$SPACE-op" sh -ec "${output##*next:}" </dev/null 3>&-
+
+    run -74 rehome start sub2
+    [[ "$output" == *"sub2: there is no "*"install the packages"* ]]
+    mv "$MACHINES"/disk/sub2/{packages,libexec}
+    rehome start sub2
+    rehome wait healthy --timeout 60s
+    rehome down --json | jq_true '.verdict != "fail"'
+}
+
+@test "a majority that is made anew, or wiped while it runs, is told to recover" {
+    machines_up
+    rehome "${up[@]}" --disks --quiet
+    rehome forward 1040 1041 --node pub --quiet
+    rehome kill sub2 --how hang --no-wait --quiet
+    on sub2 "rm -r $MACHINES/there/var/lib/rehome/sub2/*"
+    rehome kill sub2 --no-wait --quiet
+    machine_anew sub1
+
+    run -69 rehome start sub1 sub2
+    [[ "$output" == *"sub1,sub2 lost their disks"*"rehome raft recover pub"* ]]
+    run -0 rehome raft recover pub
+    eval "${output##*next:}"
+    rehome wait healthy --timeout 60s
+    [[ "$(rehome forward 1040 1042 2>&1)" == *"forward 1040 1041"* ]]
+    rehome down --json | jq_true '.verdict != "fail"'
+}
+
+@test "a command whose own machine is made anew evicts the old cluster, with its faults" {
+    machines_up
+    rehome "${up[@]}" --disks --quiet
+    rehome partition "sub1 / rest" --no-wait --quiet
+    rehome slow "pga / icma" --latency 2s --no-wait --quiet
+    rehome kill sub2 --how unplug --no-wait --quiet
+    old=$(pid_on pub)
+
+    cluster=$REHOME_HOME/clusters/machines
+    kill -KILL "$(cut -d ' ' -f 1 "$cluster/page.pid")"
+    eventually 10 rm -r "$cluster"
+    run -74 rehome "${up[@]}"
+    [[ "$output" == *"state of another cluster"*"without its forwards"*"--evict" ]]
+    on pub kill -0 "$old"
+
+    eval "${output##*next:}"
+    on pub "ls -d $MACHINES/there/var/lib/rehome/pub.removed-*/raft"
+
+    # The cluster's own state is never evicted.
+    rehome forward 1040 1041 --quiet
+    rehome down --no-report --quiet
+    rehome "${up[@]}" --evict --quiet
+    [[ "$(rehome forward 1040 1042 2>&1)" == *"forward 1040 1041"* ]]
+}

@@ -5,6 +5,7 @@
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
+#include "node/base/wiped.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -221,6 +222,18 @@ static void note_crash(struct finder *f, const struct event *start, const struct
     begin_outage(f, &crash, start->proc, SERVICE_NONE, false);
 }
 
+/* Events that were not fetched are lost with a disk, however the process ended. */
+static void note_wiped(struct finder *f, const struct event *start)
+{
+    const struct event *last = f->last[start->proc.v];
+    for (uint32_t i = 0; i < f->open_n && last != NULL && wiped_is_start(start); i++) {
+        struct history_outage *o = &f->h->outages[f->open[i]];
+        if (proc_id_eq(o->proc, start->proc)) {
+            o->logged = min(o->logged, last->at.us - 1);
+        }
+    }
+}
+
 static void read_events(struct finder *f)
 {
     const struct history *h = f->h;
@@ -232,6 +245,7 @@ static void read_events(struct finder *f)
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_PROCESS_START && e->proc.v <= PROCS_MAX) {
             note_crash(f, e, f->last[e->proc.v], noticed[e->proc.v]);
+            note_wiped(f, e);
         }
 
         const size_t source = e->proc.v <= PROCS_MAX ? e->proc.v : 0;
@@ -307,4 +321,15 @@ bool outages_unlogged(const struct history *h, struct proc_id proc, int64_t from
         }
     }
     return false;
+}
+
+uint64_t outages_wiped(const struct history *h)
+{
+    uint64_t wiped = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        if (wiped_is_start(&h->events[i])) {
+            wiped |= proc_set_of(h->events[i].proc);
+        }
+    }
+    return wiped;
 }

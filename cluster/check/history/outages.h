@@ -10,5 +10,7 @@ void outages_find(struct history *h);
 /* Whether the process may have lost events of from..until, because it died before they were on
  * disk. */
 bool outages_unlogged(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
+/* The processes that started again after they had lost their disks. */
+uint64_t outages_wiped(const struct history *h);
 
 #endif

@@ -1,6 +1,8 @@
 #include "cluster/check/invariant/judges.h"
 
+#include "cluster/check/history/outages.h"
 #include "node/base/minmax.h"
+#include "node/base/wiped.h"
 
 /* Whether the crash overlaps an injected memory shortage, in which the kernel may kill the
  * process. */
@@ -38,7 +40,8 @@ void check_proc_1(const struct history *h, struct check_result *ret)
         cases_excuse(&ret->cases, crashed && !counts, "the process was short of memory on purpose");
         died += counts;
         hung += o->outside && history_hangs(o);
-        powered_off += o->outside && o->fault == FAULT_POWER;
+        powered_off +=
+            o->outside && o->fault == FAULT_POWER && strcmp(o->what, WIPED_FAULT_TEXT) != 0;
         if (counts && first == NULL) {
             first = o;
         }
@@ -56,7 +59,8 @@ void check_proc_1(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_verdict_of(starts, 0),
-                 "%llu starts, no unexpected exit; %u unexpected hangs%s",
+                 "%llu starts, no unexpected exit; %u unexpected hangs%s%s",
                  (unsigned long long)starts, hung,
-                 powered_off > 0 ? "; a machine was turned off from outside" : "");
+                 powered_off > 0 ? "; a machine was turned off from outside" : "",
+                 outages_wiped(h) != 0 ? "; a disk was lost" : "");
 }

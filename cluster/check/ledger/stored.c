@@ -1,8 +1,11 @@
 #include "cluster/check/ledger/stored.h"
 
+#include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
+#include "node/base/wiped.h"
 
 #include <stdlib.h>
 
@@ -113,6 +116,37 @@ static bool was_replaced(const struct history *h, const struct place *sorted, si
     return false;
 }
 
+/* The first start of the logger after it lost the disk with this row; NULL: it has kept that. */
+static const struct event *loss_after(const struct history *h, const struct event *stored)
+{
+    const struct history *all = history_ending(h);
+    const struct event *start =
+        history_next(all, EVENT_PROCESS_START, stored->proc, history_from(all, stored->at.us));
+    while (start != NULL && !wiped_is_start(start)) {
+        start =
+            history_next(all, EVENT_PROCESS_START, stored->proc, (size_t)(start - all->events) + 1);
+    }
+    return start;
+}
+
+/* Whether the row went with its logger's disk, and the record survives. The logger then stores the
+ * other side's copy, with a new time and checksum, and TCD-3 compares the two. */
+static bool outlived_its_disk(const struct history *h, const struct place *sorted, size_t n,
+                              const struct event *event)
+{
+    if (loss_after(h, event) == NULL) {
+        return false;
+    }
+
+    PROC_SET_EACH (id, design_kind(h->topology, PROC_ICM)) {
+        const struct place key = {NULL, id.v, event_tcd_stored_recovery_key(event)};
+        if (bsearch(&key, sorted, n, sizeof sorted[0], by_place) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void find_rows(const struct history *h, struct place *places, size_t n, struct stored *s)
 {
     const bool pair = has_two_loggers(h);
@@ -124,14 +158,20 @@ static void find_rows(const struct history *h, struct place *places, size_t n, s
         qsort(places, n, sizeof places[0], by_place);
     }
 
+    size_t left = 0;
     for (size_t i = 0; i < s->rows_n; i++) {
         const struct event *event = s->rows[i].event;
+        if (pair && outlived_its_disk(h, places, n, event)) {
+            continue;
+        }
+
         const struct place key = {NULL, pair ? event->proc.v : 0,
                                   event_tcd_stored_recovery_key(event)};
         const struct place *found = bsearch(&key, places, n, sizeof places[0], by_place);
-        s->rows[i].row = found != NULL ? found->row : NULL;
+        s->rows[left++] = (struct stored_row){event, found != NULL ? found->row : NULL};
         s->gone_n += found == NULL;
     }
+    s->rows_n = left;
     if (s->gone_n == 0 || !pair) {
         return;
     }
@@ -140,7 +180,7 @@ static void find_rows(const struct history *h, struct place *places, size_t n, s
     if (n > 0) {
         qsort(places, n, sizeof places[0], by_key);
     }
-    size_t left = 0;
+    left = 0;
     for (size_t i = 0; i < s->rows_n; i++) {
         const struct stored_row *row = &s->rows[i];
         if (row->row != NULL || !was_replaced(h, places, n, row->event)) {
@@ -186,7 +226,8 @@ void stored_find(const struct history *h, struct stored *ret_stored)
         qsort(s->rows, s->rows_n, sizeof s->rows[0], by_number);
     }
     for (size_t i = 1; i < s->rows_n; i++) {
-        s->twice += by_number(&s->rows[i], &s->rows[i - 1]) == 0;
+        s->twice += by_number(&s->rows[i], &s->rows[i - 1]) == 0 &&
+                    loss_after(h, s->rows[i].event) == loss_after(h, s->rows[i - 1].event);
     }
 
     find_rows(h, places, n, s);

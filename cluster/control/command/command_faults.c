@@ -4,6 +4,7 @@
 #include "cluster/control/command/aftermath.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/host/backend.h"
+#include "cluster/control/host/disk_loss.h"
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
@@ -172,6 +173,7 @@ int command_heal(const struct options *o, struct view *s)
     }
 
     outcome_need(heal_all(s, &f));
+    outcome_need(disk_loss_check_quorum(&s->cluster, &s->cluster_status));
     if (!o->no_wait) {
         wait_for_leases(s, &f);
     }

@@ -4,6 +4,7 @@
 #include "cluster/control/command/pg_switch.h"
 #include "cluster/control/command/status_json.h"
 #include "cluster/control/host/disk_budget.h"
+#include "cluster/control/host/disk_loss.h"
 #include "cluster/control/query/label.h"
 #include "cluster/control/query/look.h"
 #include "cluster/control/query/look_outage.h"
@@ -410,6 +411,7 @@ int command_status(const struct options *o, struct view *s)
 
     if (s->past == NULL) {
         (void)kept_logs_warn_of_old_era(&s->cluster, &s->cluster_status);
+        (void)disk_loss_check_quorum(&s->cluster, &s->cluster_status);
     }
     faults_free(&faults);
     return healthy ? OUTCOME_DONE : OUTCOME_NO;

@@ -27,7 +27,7 @@
 static const char *topology, *backend_word, *phones, *agents, *calls, *profile, *lan, *budget;
 static struct backend_place place;
 static struct address_options page;
-static bool disks;
+static bool disks, evict;
 
 /* Parse the options; an invalid number exits with 64. */
 static struct cluster_run_options read_options(const struct options *o)
@@ -39,6 +39,7 @@ static struct cluster_run_options read_options(const struct options *o)
                                     .page = &page,
                                     .lan = lan,
                                     .disks = disks,
+                                    .evict = evict,
                                     .wait = !o->no_wait,
                                     .quiet = o->quiet};
     r.change.profile = profile;
@@ -95,6 +96,8 @@ const struct options_spec command_up_spec = {
         {"power-hints", 0, "FILE",
          "lines `PROCESS COMMAND`: what the live page says to type when that machine is off", NULL,
          &page.power_hints},
+        {"evict", 0, NULL, "stop another cluster that has these machines, and move its state aside",
+         &evict, NULL},
         BACKEND_PLACE_ROWS(place)}};
 
 static bool add_option(char command[ADVICE_MAX], const char *name, const char *value)

@@ -1,6 +1,7 @@
 #include "cluster/control/command/raft_rescue.h"
 
 #include "cluster/control/host/backend.h"
+#include "cluster/control/host/disk_loss.h"
 #include "cluster/control/host/state_copy.h"
 #include "cluster/control/host/unfinished.h"
 #include "cluster/control/running/rebuild.h"
@@ -320,7 +321,8 @@ static int refuse_majority(const struct rescue *r)
 {
     const struct members members = r->rebuild.status.members;
     char names[MEMBERS_NAMES_LEN];
-    if (!is_running(r) || !members_majority(members, r->rebuild.answering)) {
+    if (!is_running(r) ||
+        !members_majority(members, r->rebuild.answering & ~disk_loss_nodes(r->c))) {
         return OUTCOME_DONE;
     }
 

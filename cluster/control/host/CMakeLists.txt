@@ -11,6 +11,7 @@ rehome_library(host LAYER 9
         deploy.c
         descendants.c
         disk_budget.c
+        disk_loss.c
         drift.c
         fetch.c
         fetchers.c

@@ -1,5 +1,6 @@
 #include "cluster/control/host/backend.h"
 
+#include "cluster/control/host/disk_loss.h"
 #include "cluster/control/host/privileges.h"
 #include "node/base/nearest.h"
 
@@ -72,6 +73,9 @@ int backend_cuts(const struct cluster *c, enum fault_kind kind, const char *what
 int backend_fetch(const struct cluster *c, bool all)
 {
     const struct backend *b = backend_of(c);
+    if (all) {
+        disk_loss_restore_events(c);
+    }
     if (b->fetch == NULL) {
         return OUTCOME_DONE;
     }

@@ -498,7 +498,7 @@ char *clocks_line(const struct clocks *clocks, const char *name, const char *lin
             /* value2 of a process_start identifies its monotonic clock, which is now ours. */
             json_object_set_new(o, "value2", json_integer(loop_clock()));
         }
-        if (boots) {
+        if (boots && json_object_get(o, "text") == NULL) { /* "wiped" says more */
             json_object_set_new(o, "text", json_string(OUTSIDE_BOOT));
         }
         free(text);

@@ -1,5 +1,6 @@
 #include "cluster/control/host/deploy.h"
 
+#include "cluster/control/host/proc_remote.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/fault/cut.h"
@@ -16,6 +17,10 @@
 #include <unistd.h>
 
 #define END "REHOME-END-OF-FILE"
+
+/* The exit codes of the checks that have a remedy. */
+#define NO_PROGRAM 100
+#define FOREIGN    101
 
 /* Write shell commands that recreate the local file `path` on a machine. false: it cannot be
  * read. */
@@ -108,11 +113,11 @@ static void put_checks(FILE *out, const struct cluster *c, const struct machines
     }
 
     fprintf(out,
-            "[ -x '%s/%s' ] || { echo 'there is no %s/%s'; return 1; }\n"
+            "[ -x '%s/%s' ] || { echo 'there is no %s/%s'; return %d; }\n"
             "[ ! -e '%s/%s' ] || [ \"$(cat '%s/cluster' 2>/dev/null)\" = '%s' ] ||"
-            " { echo 'it has the state of another cluster: %s/%s'; return 1; }\n",
-            l->programs, proc_program(p->kind), l->programs, proc_program(p->kind), l->state,
-            p->name, l->etc, l->owner, l->state, p->name);
+            " { echo 'it has the state of another cluster: %s/%s'; return %d; }\n",
+            l->programs, proc_program(p->kind), l->programs, proc_program(p->kind), NO_PROGRAM,
+            l->state, p->name, l->etc, l->owner, l->state, p->name, FOREIGN);
 
     if (l->units) {
         fprintf(out,
@@ -193,21 +198,48 @@ static char *script(const struct cluster *c, const struct machines_layout *l,
     return text;
 }
 
-int deploy_all(const struct cluster *c)
+static int check_deployed(const struct cluster *c, const struct machines_job *job)
+{
+    const int exit_code = job->err == ERR_INVALID ? job->output.code : 0;
+    if (exit_code != NO_PROGRAM && exit_code != FOREIGN) {
+        return machines_check(c, job, "deploy the cluster");
+    }
+
+    const char *name = topology_name(&c->topology, job->to);
+    char line[WORKDIR_PATH_MAX];
+    shell_first_line(&job->output, line, sizeof line);
+    if (exit_code == NO_PROGRAM) {
+        return outcome_error(OUTCOME_IO, "install the packages there, and repeat the command",
+                             "cannot deploy the cluster: %s: %s", name, line);
+    }
+
+    /* Only a cluster that `up` has started knows the options of its machines. */
+    char next[ADVICE_MAX] = "";
+    if (strstr(c->again, "--backend") != NULL) {
+        text_add(next, sizeof next, "%s%s --evict", c->up ? "rehome down; " : "", c->again);
+    }
+    return outcome_error(OUTCOME_IO, next[0] != '\0' ? next : NULL,
+                         "cannot deploy the cluster: %s: %s. If that cluster cannot be taken down "
+                         "any more, `up --evict` stops it, and starts without its forwards, "
+                         "settings and call records",
+                         name, line);
+}
+
+static int deploy(const struct cluster *c, uint64_t procs)
 {
     struct machines_layout l;
-    uint32_t n = c->topology.procs_n;
     struct machines_job jobs[PROCS_MAX] = {0};
+    uint32_t n = 0;
     int code = OUTCOME_DONE;
     (void)machines_layout(c, &l);
 
-    for (uint32_t i = 0; i < n; i++) {
-        jobs[i].to.v = (uint16_t)(i + 1);
-        jobs[i].script = script(c, &l, &c->topology.procs[i]);
-        if (jobs[i].script == NULL) {
+    PROC_SET_EACH (id, procs) {
+        char *text = script(c, &l, topology_proc_of(&c->topology, id));
+        if (text != NULL) {
+            jobs[n++] = (struct machines_job){.to = id, .script = text};
+        } else if (code == OUTCOME_DONE) {
             code = outcome_error(OUTCOME_IO, NULL, "cannot read the files in %s: %s", c->folder,
                                  strerror(errno));
-            n = i;
         }
     }
 
@@ -216,17 +248,101 @@ int deploy_all(const struct cluster *c)
     }
     for (uint32_t i = 0; i < n; i++) {
         if (code == OUTCOME_DONE) {
-            code = machines_check(c, &jobs[i], "deploy the cluster");
+            code = check_deployed(c, &jobs[i]);
         }
         shell_output_free(&jobs[i].output);
         free(jobs[i].script);
     }
     TRY(code);
 
-    for (uint32_t i = 0; i < n; i++) {
-        TRY(machines_set_new(c, c->topology.procs[i].name, false));
+    PROC_SET_EACH (id, procs) {
+        TRY(machines_set_new(c, topology_name(&c->topology, id), false));
     }
     return OUTCOME_DONE;
+}
+
+int deploy_all(const struct cluster *c)
+{
+    return deploy(c, proc_set_all(&c->topology));
+}
+
+int deploy_if_missing(const struct cluster *c, struct proc_id id)
+{
+    const char *name = topology_name(&c->topology, id);
+    struct machines_layout l;
+    char what[2 * NAME_LEN];
+    (void)machines_layout(c, &l);
+    snprintf(what, sizeof what, "start %s", name);
+
+    /* A machine that has just failed would be skipped, and the error would lack ssh's reason. */
+    if (machines_is_silent(c, id)) {
+        machines_forget(c, id);
+    }
+
+    /* A process that has a folder has started, so its deployment was complete. */
+    struct shell_output output = {.code = -1};
+    const struct machines_job job =
+        machines_job(id, "grep -qsxF -e '%s' '%s/cluster' && [ -e '%s/%s' ] || echo missing",
+                     l.owner, l.etc, l.state, name);
+    TRY(machines_do(c, job, MACHINES_START_MS, what, &output));
+
+    const bool missing = output.n > 0;
+    shell_output_free(&output);
+    return missing ? deploy(c, proc_set_of(id)) : OUTCOME_DONE;
+}
+
+int deploy_find_foreign(const struct cluster *c, uint64_t *ret_procs)
+{
+    struct machines_layout l;
+    (void)machines_layout(c, &l);
+    *ret_procs = 0;
+
+    PROC_SET_EACH (id, proc_set_all(&c->topology)) {
+        struct shell_output output = {.code = -1};
+        const struct machines_job job =
+            machines_job(id, "[ ! -e '%s/%s' ] || grep -qsxF -e '%s' '%s/cluster' || echo foreign",
+                         l.state, topology_name(&c->topology, id), l.owner, l.etc);
+        TRY(machines_do(c, job, MACHINES_ASK_MS, "look for another cluster", &output));
+
+        *ret_procs |= output.n > 0 ? proc_set_of(id) : 0;
+        shell_output_free(&output);
+    }
+    return OUTCOME_DONE;
+}
+
+static struct machines_job aside_job(const struct cluster *c, const struct machines_layout *l,
+                                     struct proc_id id)
+{
+    const struct topology_proc *p = topology_proc_of(&c->topology, id);
+    struct machines_job job = {.to = id};
+    size_t size = 0;
+    FILE *out = memory_text(&job.script, &size);
+
+    fprintf(out, "(set -e\n'%s/rehome-disk' '%s/%s' unmount >/dev/null 2>&1 || true\n", l->programs,
+            l->state, p->name);
+    if (l->units) {
+        char unit[2 * NAME_LEN];
+        proc_remote_unit(p, unit, sizeof unit);
+        fprintf(out, "systemctl stop %s\n", unit);
+    }
+    put_fresh_start(out, l, p->name);
+    fprintf(out, ")\n");
+
+    memory_end(out);
+    return job;
+}
+
+/* A machine becomes this cluster's only when the state of all its processes is out of the way. */
+int deploy_take_over(const struct cluster *c, uint64_t procs)
+{
+    struct machines_layout l;
+    (void)machines_layout(c, &l);
+
+    PROC_SET_EACH (id, procs) {
+        TRY(machines_do(c, aside_job(c, &l, id), MACHINES_START_MS, "move the state aside", NULL));
+    }
+    TRY(deploy(c, procs));
+    return deploy_remove(c, procs, true);
 }
 
 int deploy_carried(const struct cluster *c, struct proc_id node)
@@ -273,7 +389,7 @@ static struct machines_job remove_job(const struct cluster *c, const struct mach
         "for a in %s.%u %s.%u; do ip -4 -o addr show to $a/32 | while read -r _ dev _; do"
         " ip link set \"$dev\" up; done; done\n"
         "%s"
-        "if %s; then rm -rf '%s/%s' '%s/keys/%s.cert_secret'\n"
+        "if %s; then d='%s/%s'; rm -rf \"$d\" \"$d.pid\" '%s/keys/%s.cert_secret'\n"
         "set -- '%s'/keys/*_secret; [ -e \"$1\" ] ||"
         " rm -rf '%s/topology.yaml' '%s/" RAFT_IMAGE_CARRIED
         "' '%s/network' '%s/keys' '%s/cluster'; fi\n"

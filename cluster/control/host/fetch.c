@@ -418,6 +418,35 @@ int fetch_take(const struct cluster *c, bool all)
     return f.code;
 }
 
+static int rewind_file(const struct cluster *c, const char *proc, const char *name)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_proc_path(c, proc, name, path, sizeof path);
+    const int lock = open(path, O_WRONLY | O_CLOEXEC);
+    if (lock < 0) {
+        return errno == ENOENT ? OUTCOME_DONE
+                               : outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
+    }
+
+    const bool locked = flock(lock, LOCK_EX) == 0;
+    const struct cursor old = read_cursor(c, proc, name);
+    const struct cursor at = {.here = old.here, .life = old.life};
+
+    int code = OUTCOME_DONE;
+    if (!locked || !write_cursor(c, proc, name, &at)) {
+        code = outcome_errno(OUTCOME_IO, errno, "cannot write beside %s", path);
+    }
+    close(lock);
+    return code;
+}
+
+int fetch_rewind(const struct cluster *c, struct proc_id id)
+{
+    const char *proc = topology_name(&c->topology, id);
+    TRY(rewind_file(c, proc, SPINE_FILE));
+    return rewind_file(c, proc, CALL_LOG_FILE);
+}
+
 void fetch_free_originals(const struct cluster *c)
 {
     const struct topology *t = &c->topology;

@@ -4,6 +4,7 @@
 #include "cluster/control/host/ssh_path.h"
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/shell/subprocess.h"
@@ -378,6 +379,42 @@ void machines_run(const struct cluster *c, struct machines_job *jobs, uint32_t n
     }
 }
 
+/* Copy what stands between `before` and `after` in a text. false: they are not there. */
+static bool find_between(const char *text, const char *before, const char *after,
+                         char ret[WORD_LEN])
+{
+    const char *from = text != NULL ? strstr(text, before) : NULL;
+    const char *to = from != NULL ? strstr(from + strlen(before), after) : NULL;
+    if (to == NULL) {
+        return false;
+    }
+
+    from += strlen(before);
+    snprintf(ret, WORD_LEN, "%.*s", (int)(to - from), from);
+    return true;
+}
+
+/* Whether ssh has refused a changed host key. Only the user can tell a new machine from an
+ * impostor, so the commands in `ret` forget the old key, and let ssh ask about the new one. */
+static bool advise_on_host_key(const char *said, const char *config, const char *name,
+                               char ret[ADVICE_MAX])
+{
+    char host[WORD_LEN], file[WORD_LEN];
+    if (!find_between(said, "ost key for ", " has changed", host) ||
+        !find_between(strstr(said, "Offending "), " key in ", ":", file)) {
+        return false;
+    }
+
+    snprintf(ret, ADVICE_MAX, "ssh-keygen -R");
+    (void)advice_add(ret, ADVICE_MAX, host);
+    text_add(ret, ADVICE_MAX, " -f");
+    (void)advice_add(ret, ADVICE_MAX, file);
+    text_add(ret, ADVICE_MAX, "; ssh -o BatchMode=no -o StrictHostKeyChecking=ask -F");
+    (void)advice_add(ret, ADVICE_MAX, config);
+    text_add(ret, ADVICE_MAX, " %s true", name);
+    return true;
+}
+
 int machines_check(const struct cluster *c, const struct machines_job *job, const char *what)
 {
     const char *name = topology_name(&c->topology, job->to);
@@ -387,6 +424,13 @@ int machines_check(const struct cluster *c, const struct machines_job *job, cons
     ssh_file_path(c, "config", config);
     (void)(advice_add(next, sizeof next, config) && advice_add(next, sizeof next, name));
     shell_first_line(&job->output, output, sizeof output);
+
+    if (job->err == ERR_IO && advise_on_host_key(job->output.text, config, name, next)) {
+        return outcome_error(OUTCOME_UNREACHABLE, next,
+                             "cannot %s: the host key of %s has changed. If the machine was "
+                             "installed anew, accept its new key, and repeat the command",
+                             what, name);
+    }
 
     switch ((int)job->err) {
     case ERR_OK:

@@ -1,6 +1,8 @@
 #include "cluster/control/host/proc.h"
 
 #include "cluster/control/host/backend.h"
+#include "cluster/control/host/deploy.h"
+#include "cluster/control/host/disk_loss.h"
 #include "cluster/control/host/proc_local.h"
 #include "cluster/control/host/script.h"
 #include "cluster/control/terminal/tick.h"
@@ -66,6 +68,10 @@ int proc_start(const struct cluster *c, struct proc_id id)
         TRY(workdir_make_folder(folder));
     }
 
+    if (backend_of(c)->away && c->up) { /* otherwise `up` has just deployed it */
+        TRY(deploy_if_missing(c, id));
+    }
+    TRY(disk_loss_prepare(c, id));
     TRY(script_disk(c, proc_set_of(id), "mount"));
     return backend_of(c)->procs->start(c, id);
 }

@@ -23,8 +23,8 @@
 #define STOP_MS      3000
 #define POLL_MS      5
 #define PID_TEXT_MAX (WORKDIR_PATH_MAX + 64)
-/* A process with a disk of its own has a copy of its pid file outside that disk, because the death
- * of the disk's server hides the original while the process still runs. */
+/* A process has a copy of its pid file outside its folder. While it still runs, the folder may be
+ * wiped, or hidden by the death of its disk's server. */
 #define SPARE_PID_FILE "pid.%s"
 
 /* The daemons that this program started: where their logs began, and how they ended. */
@@ -405,7 +405,7 @@ static int start(const struct cluster *c, struct proc_id id)
 
     int code =
         proc_local_spawn(c, &(struct proc_local_daemon){p->name, id, argv, log, pid_path, input});
-    if (code == OUTCOME_DONE && c->disks) {
+    if (code == OUTCOME_DONE) {
         copy_pid(c, p->name, pid_path);
     }
     return code;

@@ -56,7 +56,8 @@ static void find_script(const struct machines_layout *l, const struct topology_p
                  unit, unit);
     } else {
         snprintf(ret, FIND_LEN,
-                 "read -r pid began whose 2>/dev/null <'%s/%s/pid' &&"
+                 "f='%s/%s'; { read -r pid began whose <\"$f/pid\" ||"
+                 " read -r pid began whose <\"$f.pid\"; } 2>/dev/null &&"
                  " [ \"${whose:-%s}\" = %s ] &&"
                  " read -r stat 2>/dev/null </proc/$pid/stat &&"
                  " set -- ${stat##*) } && [ \"${20}\" = \"$began\" ]",
@@ -148,7 +149,7 @@ static bool ended(const struct cluster *c, const char *name)
 /* Start a daemon. One that still runs has survived a `down` that did not reach its machine, and is
  * replaced. A unit is put on hold (no automatic restart) only after its start, because a held unit
  * cannot be started. Without units, the process writes its pid file before its exec, and the script
- * waits for that file. */
+ * waits for that file. A copy beside the folder finds a process whose folder was wiped. */
 static struct machines_job start_job(const struct cluster *c, const struct machines_layout *l,
                                      struct proc_id id)
 {
@@ -176,7 +177,7 @@ static struct machines_job start_job(const struct cluster *c, const struct machi
         "    exec \"%s/%s\" --topology \"$etc/topology.yaml\" --name %s --state \"$state\""
         " --keys \"$etc/keys\" --block %s --private-block %s' >>\"$state/log\" 2>&1 &\n"
         "n=0; until [ -e \"$state/pid\" ] || [ $n = 500 ]; do sleep 0.01; n=$((n + 1)); done\n"
-        "[ -e \"$state/pid\" ]",
+        "cp \"$state/pid\" \"$state.pid\" || [ -e \"$state/pid\" ]",
         find, l->state, p->name, l->etc, p->name, l->programs, proc_program(p->kind), p->name,
         c->block, c->private_block);
 }

@@ -3,6 +3,7 @@
 #include "cluster/control/breaking/degrade.h"
 #include "cluster/control/breaking/faults.h"
 #include "cluster/control/host/backend.h"
+#include "cluster/control/host/disk_loss.h"
 #include "cluster/control/host/page_server.h"
 #include "cluster/control/host/proc.h"
 #include "cluster/control/host/rootless.h"
@@ -83,6 +84,7 @@ static int stop_all(const struct cluster *c, const struct workdir_names *procs)
 
 static int take_down(const struct cluster *c, bool destroy)
 {
+    disk_loss_restore_events(c); /* a process is found by its folder */
     struct workdir_names procs = workdir_procs(c);
     page_server_stop(c);
     /* A disk whose FUSE server has died hides the pid file of its process. */

@@ -5,6 +5,7 @@
 #include "cluster/control/host/backend.h"
 #include "cluster/control/host/delivered.h"
 #include "cluster/control/host/disk_budget.h"
+#include "cluster/control/host/disk_loss.h"
 #include "cluster/control/host/owner.h"
 #include "cluster/control/host/page_server.h"
 #include "cluster/control/host/privileges.h"
@@ -13,6 +14,7 @@
 #include "cluster/control/host/sip_address.h"
 #include "cluster/control/host/slowdown.h"
 #include "cluster/control/running/cluster_down.h"
+#include "cluster/control/running/evict.h"
 #include "cluster/control/running/startup.h"
 #include "cluster/control/running/stopping.h"
 #include "cluster/control/site/topology_notes.h"
@@ -22,6 +24,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
+#include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/base/name.h"
 #include "node/base/nearest.h"
@@ -86,6 +89,13 @@ static int check_none_exited(const struct cluster *c)
     return OUTCOME_DONE;
 }
 
+/* Fail if waiting cannot help. The members are known only when all nodes answer. */
+static int check_can_start(const struct cluster *c, const struct cluster_status *s)
+{
+    TRY(check_none_exited(c));
+    return s->nodes_up == s->nodes ? disk_loss_check_quorum(c, s) : OUTCOME_DONE;
+}
+
 static int check_interrupt(void)
 {
     return tick_interrupted() ? outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted")
@@ -144,7 +154,7 @@ static int poll_until_healthy(struct operator_client *o, const struct cluster *c
             return check_interrupt(); /* printing those lines may have raised SIGPIPE */
         }
 
-        TRY(check_none_exited(c));
+        TRY(check_can_start(c, s));
         if (tick_now_us() > until) {
             if (led * 2 < surveys) {
                 return report_no_leader(c, timeout_ms / 1000);
@@ -216,7 +226,7 @@ static int wait_active(struct operator_client *o, const struct cluster *c)
         survey_take(o, c, SURVEY_MS, s);
         active = is_ready_for_b(&c->topology, s);
 
-        code = check_none_exited(c);
+        code = check_can_start(c, s);
         if (code == OUTCOME_DONE) {
             code = check_interrupt();
         }
@@ -270,8 +280,9 @@ static int check_programs(const struct topology *t)
     return OUTCOME_DONE;
 }
 
-static int check_place(const struct backend_place *place, const struct backend *b)
+static int check_place(const struct cluster_run_options *options, const struct backend *b)
 {
+    const struct backend_place *place = &options->place;
     const char *option = NULL;
     if (place->ssh_config != NULL) {
         option = "--ssh-config";
@@ -279,6 +290,8 @@ static int check_place(const struct backend_place *place, const struct backend *
         option = "--prefix";
     } else if (place->power != NULL) {
         option = "--power";
+    } else if (options->evict) {
+        option = "--evict";
     }
 
     if (option != NULL && !b->away) {
@@ -323,7 +336,7 @@ static int read_all(const struct workdir *h, const struct cluster_run_options *o
 {
     const struct backend *backend = NULL;
     TRY(backend_named(options->backend, &backend));
-    TRY(check_place(&options->place, backend));
+    TRY(check_place(options, backend));
     if (options->page != NULL && options->page->power_hints != NULL && !backend->away) {
         return outcome_error(OUTCOME_USAGE, "--backend ssh",
                              "--power-hints applies to remote machines");
@@ -564,7 +577,14 @@ static bool has_local_page_server(const struct cluster_run_options *options,
 static int start_processes(const struct cluster_run_options *options, struct cluster *c,
                            int64_t began_us, struct operator_client **ret_operator)
 {
+    if (options->evict) {
+        TRY(evict_others(c));
+    }
     TRY(backend_of(c)->make(c));
+    if (disk_loss_nodes(c) == design_kind(&c->topology, PROC_NODE)) {
+        TRY(disk_loss_release(c));
+    }
+
     if (has_local_page_server(options, c)) {
         TRY(page_server_begin_life(c));
     }
@@ -575,7 +595,9 @@ static int start_processes(const struct cluster_run_options *options, struct clu
     if (options->wait) {
         TRY(cluster_run_wait_healthy(*ret_operator, c, began_us, options->quiet));
     }
-    return OUTCOME_DONE;
+
+    /* Its first events are the proof that a process had a disk (disk_loss.h). */
+    return backend_fetch(c, false);
 }
 
 static int start_prepared(const struct cluster_run_options *options, struct cluster *c,

@@ -24,6 +24,7 @@ struct cluster_run_options {
     const char *lan;                    /* the address for SIP and RTP; NULL: those of the block */
     bool disks;                         /* give the servers their own disks */
     int64_t budget_bytes;               /* 0: that of the kept cluster, or the default */
+    bool evict;                         /* clear the machines of another cluster */
     bool wait;
     bool quiet;
 };

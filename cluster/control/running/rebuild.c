@@ -1,6 +1,7 @@
 #include "cluster/control/running/rebuild.h"
 
 #include "cluster/control/breaking/break.h"
+#include "cluster/control/host/disk_loss.h"
 #include "cluster/control/host/machines.h"
 #include "cluster/control/host/proc.h"
 #include "cluster/control/host/slowdown.h"
@@ -299,7 +300,8 @@ int rebuild_write(struct rebuild *r, const struct kept_logs *logs, struct member
 
     const int code = commit(r, &image);
     raft_image_deinit(&image);
-    return code;
+    TRY(code);
+    return disk_loss_release(c);
 }
 
 static bool has_leader(const struct rebuild *r, struct proc_id any, uint64_t index)

@@ -1,6 +1,7 @@
 #include "cluster/control/state/kept_commit.h"
 
 #include "cluster/control/host/deploy.h"
+#include "cluster/control/host/disk_loss.h"
 #include "cluster/control/host/machines.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
@@ -50,6 +51,7 @@ static void retire(const struct cluster *before, uint64_t procs)
         const char *name = topology_name(&before->topology, id);
         workdir_proc_path(before, name, "", path, sizeof path);
         workdir_remove(path);
+        disk_loss_forget(before, name);
 
         workdir_path(before, path, sizeof path, "keys/%s.cert", name);
         (void)unlink(path);

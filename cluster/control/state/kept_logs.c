@@ -6,6 +6,7 @@
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 #include "node/base/roster.h"
+#include "node/base/wiped.h"
 #include "node/runtime/os/state.h"
 #include "node/runtime/raft/raft_disk.h"
 #include "node/runtime/raft/raft_era.h"
@@ -118,12 +119,10 @@ static int count_carried(struct reading *r, struct proc_id id, bool has_vote)
 /* Decide as the node would at its start (node/main/node_state.c). */
 static int read_node(struct reading *r, struct proc_id id)
 {
-    static const char *const files[] = {JOINED,
-                                        RAFT_ERA_MARKER "*",
-                                        FOLDER "/*",
-                                        FOLDER RAFT_INSTALL_NEW "/*",
-                                        FOLDER RAFT_INSTALL_OLD "/*",
-                                        NULL};
+    static const char *const files[] = {
+        JOINED,      WIPED_ABSTAINS_FILE,          RAFT_ERA_MARKER "*",
+        FOLDER "/*", FOLDER RAFT_INSTALL_NEW "/*", FOLDER RAFT_INSTALL_OLD "/*",
+        NULL};
     char copy[WORKDIR_PATH_MAX];
     char folder[WORKDIR_PATH_MAX + sizeof FOLDER];
     TRY(state_copy_take(r->cluster, id, files, copy));
@@ -132,7 +131,9 @@ static int read_node(struct reading *r, struct proc_id id)
         return outcome_errno(OUTCOME_EXISTS, errno, "cannot write in %s", copy);
     }
 
-    const bool has_vote = raft_disk_has_vote(folder);
+    /* The log of a node that abstains may lack entries that it has acknowledged. */
+    const bool abstains = state_marker_exists(copy, WIPED_ABSTAINS_FILE);
+    const bool has_vote = raft_disk_has_vote(folder) && !abstains;
     const struct raft_era_node node = {.topology = &r->cluster->topology,
                                        .self = id,
                                        .state_dir = copy,
@@ -141,7 +142,7 @@ static int read_node(struct reading *r, struct proc_id id)
     if (raft_era_is_due(&node, &r->carried)) {
         return count_carried(r, id, has_vote);
     }
-    if (!has_vote && node.joined) {
+    if (!has_vote && node.joined && !abstains) {
         return outcome_error(OUTCOME_DATA, NULL, "its log is gone");
     }
 

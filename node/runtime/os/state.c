@@ -12,12 +12,11 @@
 #include <time.h>
 #include <unistd.h>
 
-#define FILE_NAME "incarnation"
 #define COUNT_MAX (1u << 30) /* no process starts that often: a higher number is damage */
 
 static enum err read_count(int dir, uint64_t *ret_count)
 {
-    int fd = openat(dir, FILE_NAME, O_RDONLY | O_CLOEXEC);
+    int fd = openat(dir, STATE_COUNT_FILE, O_RDONLY | O_CLOEXEC);
     if (fd < 0) {
         *ret_count = 0;
         return errno == ENOENT ? ERR_OK : ERR_IO;
@@ -40,7 +39,7 @@ static enum err write_count(const char *dir, uint64_t count)
 {
     char path[WHOLE_FILE_PATH_LEN], text[32];
     int len = snprintf(text, sizeof text, "%" PRIu64 "\n", count);
-    int n = snprintf(path, sizeof path, "%s/" FILE_NAME, dir);
+    int n = snprintf(path, sizeof path, "%s/" STATE_COUNT_FILE, dir);
     if (n <= 0 || (size_t)n >= sizeof path) {
         return ERR_TOO_BIG;
     }
@@ -67,11 +66,12 @@ enum err state_count_start(const char *dir, struct incarnation *ret_incarnation)
         return ERR_OK;
     }
 
-    log_line(LOG_ERROR, "event=state_unusable path=%s/" FILE_NAME " reason=\"%s\"", dir,
+    log_line(LOG_ERROR, "event=state_unusable path=%s/" STATE_COUNT_FILE " reason=\"%s\"", dir,
              err == ERR_CORRUPT ? "it cannot be read as a count of starts" : strerror(errno));
     if (err == ERR_CORRUPT) {
         /* Suggest half the Unix time: higher than any real count, and still below COUNT_MAX. */
-        log_next("echo %lld >'%s/" FILE_NAME "'", (long long)time(NULL) / 2, log_quote(dir).text);
+        log_next("echo %lld >'%s/" STATE_COUNT_FILE "'", (long long)time(NULL) / 2,
+                 log_quote(dir).text);
     }
     return err;
 }
@@ -80,7 +80,7 @@ enum err state_count_set(const char *dir, struct incarnation incarnation)
 {
     enum err err = write_count(dir, incarnation.v);
     if (err != ERR_OK) {
-        log_line(LOG_ERROR, "event=state_unusable path=%s/" FILE_NAME " reason=\"%s\"", dir,
+        log_line(LOG_ERROR, "event=state_unusable path=%s/" STATE_COUNT_FILE " reason=\"%s\"", dir,
                  strerror(errno));
     }
     return err;
@@ -114,4 +114,16 @@ bool state_marker_exists(const char *dir, const char *what)
     char path[4096];
     int n = snprintf(path, sizeof path, "%s/%s", dir, what);
     return n > 0 && (size_t)n < sizeof path && access(path, F_OK) == 0;
+}
+
+void state_marker_clear(const char *dir, const char *what)
+{
+    const int at = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (at < 0 || unlinkat(at, what, 0) != 0 || fsync(at) != 0) {
+        log_line(LOG_WARN, "event=marker_stays path=%s/%s reason=\"%s\"", dir, what,
+                 strerror(errno));
+    }
+    if (at >= 0) {
+        close(at);
+    }
 }

@@ -7,6 +7,8 @@
 
 #include <stdbool.h>
 
+#define STATE_COUNT_FILE "incarnation"
+
 /* Increment the number in DIR/incarnation, which counts the starts of the process. The new number
  * is on disk before it is returned.
  *
@@ -24,5 +26,7 @@ MUST_CHECK enum err state_count_set(const char *dir, struct incarnation incarnat
  * Errors   ERR_IO  not writable */
 MUST_CHECK enum err state_marker_set(const char *dir, const char *what);
 bool state_marker_exists(const char *dir, const char *what);
+/* Remove a marker, durably. After a failure, which is logged, the next start finds it again. */
+void state_marker_clear(const char *dir, const char *what);
 
 #endif

@@ -1,4 +1,5 @@
 #include "cluster/check/ledger/stored.h"
+#include "node/base/wiped.h"
 #include "tests/unit/check/good_icm.h"
 #include "tests/unit/unit.h"
 
@@ -85,6 +86,33 @@ static void replace_row(int64_t ordered)
     struct history_leg *leg = good_run_talk(5001, 0x101, 15000 * GOOD_MS, 28000 * GOOD_MS);
     store_other_row(leg, leg->call, ordered);
     compare();
+}
+
+/* icmb stores a row, starts again, and stores one of the same leg. */
+static void store_around_start(const char *text, int64_t ordered)
+{
+    good_icm_begin("controller-fails");
+    struct history_leg *leg = good_run_talk(5001, 0x101, 15000 * GOOD_MS, 28000 * GOOD_MS);
+    store_other_row(leg, leg->call, ordered);
+
+    struct event *start = good_run_event(EVENT_PROCESS_START, GOOD_ICMB, 29500 * GOOD_MS);
+    snprintf(start->text, sizeof start->text, "%s", text);
+    compare();
+}
+
+TEST(test_stored__only_a_logger_that_lost_its_disk_stores_a_row_again_and_none_may_vanish)
+{
+    store_around_start(WIPED_START_TEXT, 0);
+    assert_int_equal(stored.twice + stored.gone_n, 0);
+    release();
+
+    store_around_start("", 0);
+    assert_int_equal(stored.twice, 1);
+    release();
+
+    store_around_start(WIPED_START_TEXT, -5);
+    assert_int_equal(stored.gone_n, 1);
+    release();
 }
 
 TEST(test_stored__a_row_replaced_by_a_lower_recovery_key_is_not_missing)

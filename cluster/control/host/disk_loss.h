@@ -1,0 +1,28 @@
+/* disk_loss: brings back a process whose folder is gone: it was wiped, or its machine is new.
+ *
+ * The events of its earlier lives show that it had a folder. Those of another machine were fetched,
+ * and those of this one have a second hard link outside the folder. The new folder continues the
+ * count of starts, from which the ids of calls and records are made, and gets the markers of
+ * node/base/wiped.h. Functions that return an int print their errors. */
+#ifndef CLUSTER_CONTROL_HOST_DISK_LOSS_H
+#define CLUSTER_CONTROL_HOST_DISK_LOSS_H
+
+#include "cluster/control/host/workdir.h"
+#include "cluster/recording/cluster_status.h"
+
+/* Call before each start of a process, and before its disk is mounted. */
+MUST_CHECK int disk_loss_prepare(const struct cluster *c, struct proc_id id);
+/* Put the events and call logs back into the wiped folders of this machine. */
+void disk_loss_restore_events(const struct cluster *c);
+/* Remove what is kept of a process that has left the topology. */
+void disk_loss_forget(const struct cluster *c, const char *name);
+
+/* The nodes that have lost their disks and do not have the log again, as far as their machines
+ * answer. */
+uint64_t disk_loss_nodes(const struct cluster *c);
+/* The log begins afresh, so no promise binds any more: each node may vote from its next start. */
+MUST_CHECK int disk_loss_release(const struct cluster *c);
+/* Fail, and name the way out, if too few voters have kept their disks to elect a leader. */
+int disk_loss_check_quorum(const struct cluster *c, const struct cluster_status *s);
+
+#endif

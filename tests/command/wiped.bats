@@ -1,0 +1,132 @@
+#!/usr/bin/env bats
+# A process whose folder was wiped comes back as one that lost its disk. tests/machines has the same for whole machines.
+
+bats_require_minimum_version 1.5.0
+load helper
+
+setup() {
+    rehome_find
+    rehome_daemons
+    procs=$REHOME_HOME/clusters/small/proc
+}
+
+teardown() {
+    "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true
+}
+
+rehome() { "$REHOME" "$@"; }
+healthy() { rehome wait healthy --timeout 60s --quiet; }
+has_the_forward() { [[ "$(rehome forward 1040 1042 2>&1)" == *"forward 1040 1041"* ]]; }
+follow_the_advice() { eval "${output##*next:}"; }
+more_records() { rehome wait "icm[0].tcd_rows >= $(rehome status --json | jq ".icm[1].tcd_rows + $1")" --timeout 60s --quiet; }
+
+wipe() {
+    local name
+    rehome kill "$@" --no-wait --quiet
+    for name; do rm -r "${procs:?}/$name"; done
+}
+
+@test "a node that is killed and wiped from outside rejoins, and the run shows the loss and its cost" {
+    rehome up --topology small --calls-per-second 1 --quiet
+    kill -KILL "$(cut -d ' ' -f 1 "$procs/sub1/pid")"
+    rehome wait 'devices.by_node.sub2 >= 40' --quiet
+    rm -r "$procs/sub1"
+
+    run -0 rehome start sub1
+    [[ "$output" == *"sub1 has lost its disk"* ]]
+    healthy
+    rehome check --json | jq_true '.verdict != "fail" and .devices.moved > 0 and
+        (.summary | contains("sub1 came back with an empty disk"))'
+}
+
+@test "a wiped node does not vote before it has the log, even after another restart" {
+    rehome up --topology small --calls-per-second 0 --quiet
+    rehome kill sub2 --no-wait --quiet
+    eventually 30 rehome forward 1040 1041 --quiet
+    rehome kill pub --no-wait --quiet
+    wipe sub1
+    rehome start sub1 --no-wait --quiet
+    rehome kill sub1 --no-wait --quiet
+
+    # With the vote of sub1, sub2 would lead without the forward.
+    rehome start sub1 sub2 --no-wait --quiet
+    run -75 rehome wait 'nodes[2].raft.state == leader' --timeout 2s
+    rehome start pub --quiet
+    healthy
+
+    eventually 30 test ! -e "$procs/sub1/abstains"
+    rehome kill pub --no-wait --quiet
+    rehome wait 'devices.registered == 64' --quiet
+    eventually 30 rehome forward 1007 1008 --quiet
+    has_the_forward
+}
+
+@test "start, status and up name the way out for a wiped majority" {
+    rehome up --topology small --calls-per-second 0 --quiet
+    rehome forward 1040 1041 --node pub --quiet
+    wipe sub1 sub2
+    run -69 rehome start sub1 sub2
+    [[ "$output" == *"sub1,sub2 lost their disks"*"rehome raft recover pub" ]]
+    names_it() { [[ "$(rehome status 2>&1)" == *"rehome raft recover pub"* ]]; }
+    eventually 30 names_it
+
+    rehome down --no-report --quiet
+    run -69 rehome up --topology small --calls-per-second 0
+    run -0 follow_the_advice
+    follow_the_advice
+    has_the_forward
+}
+
+@test "after all nodes were wiped, a backup brings the registry back, and up starts without one" {
+    rehome up --topology small --calls-per-second 0 --quiet
+    rehome forward 1040 1041 --quiet
+    rehome raft backup "$BATS_TEST_TMPDIR/backup" --quiet
+    wipe pub sub1 sub2
+    run -69 rehome heal
+    [[ "$output" == *"rehome raft restore FILE"* ]]
+    rehome raft restore "$BATS_TEST_TMPDIR/backup" --quiet
+    healthy
+    has_the_forward
+
+    wipe pub sub1 sub2
+    run -69 rehome heal
+    eval "${output##*restore FILE}"
+    healthy
+}
+
+@test "a process whose folder is wiped while it runs is still stopped by down" {
+    rehome up --topology small --quiet
+    rm -r "$procs/fleet"
+    rehome down --json | jq_true '.verdict != "fail"'
+    [ -z "$(processes_of "$REHOME_HOME")" ]
+}
+
+# bats test_tags=long
+@test "a wiped PG side and controller side lose no record that the other controller side has" {
+    sed '/name: icma/a\  - {name: icmb, side: B, host: 32}' deploy/topologies/small.yaml >"$BATS_TEST_TMPDIR/site.yaml"
+    rehome up --topology "$BATS_TEST_TMPDIR/site.yaml" --quiet
+    rehome wait 'icm[0].tcd_rows >= 3' --timeout 60s --quiet
+    rehome down --no-report --quiet
+    rehome up --topology "$BATS_TEST_TMPDIR/site.yaml" --quiet
+    more_records 5
+    wipe pga icma
+    rehome heal --quiet
+    healthy
+
+    # The new side A must number its records above the old one's.
+    rehome kill pg:active --for 1s --quiet
+    more_records 10
+    healthy
+    rehome down --verdict
+}
+
+# bats test_tags=long
+@test "the records of a wiped single controller are lost, and the verdict blames the disk" {
+    rehome up --topology small --quiet
+    rehome wait 'icm[0].tcd_rows >= 3' --timeout 60s --quiet
+    wipe icma
+    rehome start icma --quiet
+    rehome wait 'icm[0].tcd_rows >= 5' --timeout 60s --quiet
+    run -1 rehome down --verdict
+    [[ "$output" == *"A disk with call records was lost"* && "$output" != *"report a bug"* ]]
+}
