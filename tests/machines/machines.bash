@@ -22,9 +22,11 @@ END
     cat >"$MACHINES/.bashrc" <<'END'
 [[ "$BASH_EXECUTION_STRING" == *"# by hand" ]] || { echo 3 updates; echo no locale >&2; }
 END
+    # The default key exchange would take most of the processor time of these tests.
     cat >"$MACHINES/ssh" <<END
 Host *
     User root
+    KexAlgorithms curve25519-sha256
     IdentityFile $MACHINES/key
     StrictHostKeyChecking no
     UserKnownHostsFile /dev/null

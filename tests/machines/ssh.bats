@@ -523,7 +523,7 @@ try_connect() {
 
 @test "the machines of a node and of a PG side are made anew, and the verdict passes" {
     machines_up
-    rehome "${up[@]}" --quiet
+    rehome "${up[@]}" --disks --quiet
     rehome forward 1040 1041 --quiet
     rehome wait 'icm[0].tcd_rows > 0' --quiet
 
@@ -573,10 +573,10 @@ try_connect() {
 
 @test "a majority that is made anew, or wiped while it runs, is told to recover" {
     machines_up
-    rehome "${up[@]}" --disks --quiet
+    rehome "${up[@]}" --quiet
     rehome forward 1040 1041 --node pub --quiet
     rehome kill sub2 --how hang --no-wait --quiet
-    on sub2 "rm -r $MACHINES/there/var/lib/rehome/sub2/*"
+    on sub2 "rm -r $MACHINES/there/var/lib/rehome/sub2"
     rehome kill sub2 --no-wait --quiet
     machine_anew sub1
 

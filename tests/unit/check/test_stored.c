@@ -3,6 +3,8 @@
 #include "tests/unit/check/good_icm.h"
 #include "tests/unit/unit.h"
 
+#include <stdio.h>
+
 static struct stored stored;
 
 static void compare(void)
