@@ -76,7 +76,7 @@ void timings_add_later(struct timings *first, const struct timings *later)
 
     if (later->steady == TIMINGS_NONE) {
         first->steady = TIMINGS_NONE;
-    } else if (later->steady > 0 && first->steady != TIMINGS_NONE) {
-        first->steady = max(first->steady, later->fault_at + later->steady - first->fault_at);
+    } else if (first->steady != TIMINGS_NONE) {
+        first->steady = max(first->steady, later->steady);
     }
 }

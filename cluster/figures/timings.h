@@ -63,7 +63,7 @@ void timings_unsteady(struct timings *t, int64_t at_us);
 /* Make `all` the worst of itself and `one`, each counted from its own fault, and add the
  * devices. */
 void timings_add_worst(struct timings *all, const struct timings *one);
-/* Extend the timings of a first fault by the effects of a later one, counted from the first. */
+/* Add a later fault's stages, counted from the first. `steady` becomes the slower recovery. */
 void timings_add_later(struct timings *first, const struct timings *later);
 
 #endif

@@ -197,11 +197,11 @@ TEST_WITH(test_effects__steady_includes_a_phone_that_a_later_fault_moved, set_up
 {
     good_run_fault(EVENT_FAULT, GOOD_SUB1, "slow 80ms", LATER);
     lose_idle_phone(3, LATER + 10 * GOOD_MS);
-    good_run_registers(3, GOOD_SUB2, 9, LATER + 1000 * GOOD_MS, 900);
+    good_run_registers(3, GOOD_SUB2, 9, LATER + 2000 * GOOD_MS, 900);
     find();
 
-    assert_int_equal(effects_from_first(&all).steady, LATER + 1002 * GOOD_MS - GOOD_FAULT);
-    assert_int_equal(effects_worst(&all).steady, 1900 * GOOD_MS);
+    assert_int_equal(effects_from_first(&all).steady, 2002 * GOOD_MS);
+    assert_int_equal(effects_worst(&all).steady, 2002 * GOOD_MS);
 }
 
 TEST_WITH(test_effects__steady_includes_a_later_election_only_if_a_fault_caused_it, set_up,
@@ -214,7 +214,8 @@ TEST_WITH(test_effects__steady_includes_a_later_election_only_if_a_fault_caused_
     elect(GOOD_SUB2, LATER + 9000 * GOOD_MS);
     find();
 
-    assert_int_equal(effects_from_first(&all).steady, LATER + 1200 * GOOD_MS - GOOD_FAULT);
+    assert_int_equal(effects_from_first(&all).steady, 1900 * GOOD_MS);
+    assert_int_equal(all.at[1].timings.steady, 200 * GOOD_MS);
 }
 
 TEST_WITH(test_effects__a_phone_that_never_comes_back_leaves_the_run_unsteady, set_up, tear_down)
