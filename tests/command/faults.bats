@@ -36,11 +36,15 @@ open_in_spine() {
 @test "^C during kill --for undoes the fault in the process, the fault list and the events" {
     "$REHOME" up --topology small --quiet
     # Run in the foreground: a shell makes its background jobs ignore SIGINT.
-    run timeout --preserve-status --signal INT 3 "$REHOME" kill sub1 --how hang --for 60s --quiet
-    echo "$output"
+    run -130 timeout --foreground --preserve-status --signal INT 3 "$REHOME" kill sub1 --how hang --for 60s --quiet
+    [[ "$output" == *"the target was brought back early"* ]]
     [[ "$(state sub1)" == [SRD] ]] # not stopped; a busy machine may show it at work
     [ "$(faults_n)" = 0 ]
     [ "$(open_in_spine sub1 hang)" = 0 ]
+    eventually 20 "$REHOME" status
+
+    run -130 timeout --foreground --preserve-status --signal INT 3 "$REHOME" kill sub2 --service ctimanager --for 60s --quiet
+    [ "$(faults_n)" = 0 ]
     eventually 20 "$REHOME" status
 }
 
@@ -142,6 +146,19 @@ open_in_spine() {
     [[ "$output" == *"no quorum: 1 of 3 nodes runs"*"heal" ]]
     run "$REHOME" kill fleet --quiet
     [ -z "$output" ]
+}
+
+@test "kill says why agents have no service, and what to type in place of 'random' and 'all'" {
+    "$REHOME" up --topology small --quiet
+    run -64 "$REHOME" kill random
+    [[ "$output" == *"'any:subscriber'"* ]]
+    run -64 "$REHOME" kill all
+    [[ "$output" == *"rehome kill pub sub1 sub2" ]]
+    run -64 "$REHOME" start all
+    [[ "$output" == *"rehome heal" ]]
+
+    run -0 "$REHOME" kill pga pgb
+    [[ "$output" == *"no service ("*"no PG side is active"* ]]
 }
 
 @test "a node takes no more memory after its CallManager was restarted" {

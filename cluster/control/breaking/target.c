@@ -90,6 +90,11 @@ struct nearest target_nearest(const char *word, const struct topology *t)
     for (size_t i = 0; i < ROLES; i++) {
         nearest_offer(&near, roles[i]);
     }
+
+    /* These words are near that role in meaning, but not in spelling. */
+    if (near.distance != 0 && (strcmp(name, "random") == 0 || strcmp(name, "any") == 0)) {
+        near.best = roles[ROLE_SUBSCRIBER];
+    }
     return near;
 }
 

@@ -36,8 +36,8 @@ static bool has_island(const struct view *s)
 }
 
 /* Survey the cluster. It has settled if Raft has a leader, every device is at its home node or
- * busy in a call, and every PG pair has a working active side. An island needs no leader, and its
- * devices may be unable to reach their homes, so any node will do. */
+ * busy in a call, and every PG pair that still runs has a working active side. An island needs no
+ * leader, and its devices may be unable to reach their homes, so any node will do. */
 static bool has_settled(struct view *s, uint32_t survey_ms)
 {
     const struct topology *t = &s->cluster.topology;
@@ -57,7 +57,8 @@ static bool has_settled(struct view *s, uint32_t survey_ms)
     }
     for (uint32_t i = 0; i < t->procs_n && settled; i++) {
         const struct topology_proc *p = &t->procs[i];
-        settled = p->kind != PROC_PG || is_controlled(&s->cluster_status, t, p->pair);
+        const bool runs = s->cluster_status.procs[i].state != CLUSTER_STATUS_DOWN;
+        settled = p->kind != PROC_PG || !runs || is_controlled(&s->cluster_status, t, p->pair);
     }
     return settled;
 }
@@ -173,12 +174,16 @@ void aftermath_lease(struct view *s, struct proc_id id)
     }
 }
 
-void aftermath_until(int64_t until_us)
+bool aftermath_until(int64_t until_us)
 {
     tick_catch_interrupts();
     while (tick_now_us() < until_us && !tick_interrupted()) {
         tick_sleep_ms(POLL_MS);
     }
+
+    const bool whole = !tick_interrupted();
+    tick_forget_interrupt();
+    return whole;
 }
 
 int aftermath_follow(struct view *s, const struct options *o, const struct fault *f,
@@ -190,7 +195,7 @@ int aftermath_follow(struct view *s, const struct options *o, const struct fault
     }
 
     if (for_ms > 0) {
-        aftermath_until(f->at_us + (int64_t)for_ms * 1000);
+        (void)aftermath_until(f->at_us + (int64_t)for_ms * 1000);
         outcome_need(break_undo(s->client, &s->cluster, f->id));
     }
 

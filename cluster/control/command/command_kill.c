@@ -9,6 +9,7 @@
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
+#include "node/base/design.h"
 #include "node/base/ingress.h"
 #include "node/base/plural.h"
 
@@ -39,6 +40,40 @@ static int check_targets(const struct options *o, const struct cluster *c)
         }
     }
     return OUTCOME_DONE;
+}
+
+static bool asks_all(const struct options *o, const struct topology *t)
+{
+    const char *word = o->args[0];
+    return strcmp(word, "all") == 0 && !is_entry(t, word) && target_nearest(word, t).distance != 0;
+}
+
+static int check_kill(const struct options *o, const struct cluster *c)
+{
+    const struct topology *t = &c->topology;
+    if (!asks_all(o, t)) {
+        return check_targets(o, c);
+    }
+
+    char next[ADVICE_MAX] = "rehome kill";
+    uint32_t n = 0;
+    PROC_SET_EACH (id, design_kind(t, PROC_NODE)) {
+        if (n++ == OPTIONS_ARGS_MAX) {
+            text_add(next, sizeof next, " && rehome kill");
+        }
+        (void)advice_add(next, sizeof next, topology_name(t, id));
+    }
+    return outcome_error(OUTCOME_USAGE, next,
+                         "there is no target 'all'; name each one, such as every node");
+}
+
+static int check_start(const struct options *o, const struct cluster *c)
+{
+    if (asks_all(o, &c->topology)) {
+        return outcome_error(OUTCOME_USAGE, "rehome heal",
+                             "there is no target 'all'; name each one, or undo every fault");
+    }
+    return check_targets(o, c);
 }
 
 /* The processes and entries that the arguments mean, each once. */
@@ -166,7 +201,7 @@ const struct options_spec command_kill_spec = {
              {"for", 0, "TIME", "bring it back after this long", NULL, &time_word}},
     .args_min = 1,
     .args_max = OPTIONS_ARGS_MAX,
-    .fits = check_targets};
+    .fits = check_kill};
 
 static struct fault process_fault(const struct view *s, const char *name)
 {
@@ -273,8 +308,12 @@ int command_kill(const struct options *o, struct view *s)
         aftermath_watch(s, faults[0].at_us, AFTERMATH_STEADY_MS, for_ms, o->quiet);
     }
     if (for_ms > 0) {
-        aftermath_until(faults[all.n - 1].at_us + (int64_t)for_ms * 1000);
+        const bool whole = aftermath_until(faults[all.n - 1].at_us + (int64_t)for_ms * 1000);
         code = undo_all(s, faults, all.n);
+        if (!whole && code == OUTCOME_DONE) {
+            code = outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted, so %s brought back early",
+                                 plural_of(all.n, "the target was", "the targets were"));
+        }
     }
 
     if (o->json) {
@@ -314,7 +353,7 @@ const struct options_spec command_start_spec = {
     .rows = {{"service", 0, SERVICES, "only this service of a node", NULL, &service_word}},
     .args_min = 1,
     .args_max = OPTIONS_ARGS_MAX,
-    .fits = check_targets};
+    .fits = check_start};
 
 /* What `start` did for one target. */
 struct started {
