@@ -177,9 +177,14 @@ static void wire(struct wiring *w, uint32_t from, uint32_t to, const char *kind)
         snprintf(one->path, sizeof one->path, "M%d %dV%d", a->x + a->width / 2, a->y + half,
                  b->y - half);
     } else {
+        /* A longer arc bulges more, and each ends beside the wires of the phones. */
+        const int rows = b->nth - a->nth;
+        const int bulge = a->x - w->size.across * (rows - 1) / rows;
+        const int top = a->y + half / 2;
+        const int bottom = b->y - half / 2;
         one->kind = "far";
-        snprintf(one->path, sizeof one->path, "M%d %dC%d %d %d %d %d %d", a->x, a->y, a->x - bend,
-                 a->y, b->x - bend, b->y, b->x, b->y);
+        snprintf(one->path, sizeof one->path, "M%d %dC%d %d %d %d %d %d", a->x, top, bulge, top,
+                 bulge, bottom, b->x, bottom);
     }
 }
 

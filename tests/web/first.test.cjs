@@ -21,7 +21,7 @@ const painted = (page, node) =>
     { polling: 100 },
   );
 
-test("a click kills a node, the map of phones is repainted, and a drag rewinds it", () =>
+test("a click kills a node, the map of phones is repainted, a drag rewinds it, and `down` is no failure", () =>
   stage(["--topology", "small"], async ({ page, rehome, sees, press, strike }) => {
     await sees("60 on sub1");
     await painted(page, 1);
@@ -29,6 +29,14 @@ test("a click kills a node, the map of phones is repainted, and a drag rewinds i
     await sees("pgb is now the active PG side");
     await painted(page, 2);
     assert.equal(rehome("faults").faults[0].target, "sub1");
+
+    // Of the three links of Raft, that between pub and sub2 still works.
+    const key = (text, state) => page.locator(".key").getByText(text).waitFor({ state });
+    await page.locator(".diagram .peers").waitFor();
+    await key("on a backup", "visible");
+    await key("one end down", "visible");
+    await key("at home", "hidden");
+    await key("✕ cut", "hidden");
 
     await press("Previous fault");
     await sees("60 without a server");
@@ -43,4 +51,9 @@ test("a click kills a node, the map of phones is repainted, and a drag rewinds i
     await painted(page, 1);
     await page.keyboard.press("l");
     await painted(page, 2);
+
+    rehome("down", "--no-report");
+    await sees("The cluster is shut down");
+    await page.getByRole("alert").locator("code", { hasText: "rehome open" }).waitFor();
+    assert.doesNotMatch(await page.innerText("body"), /`/);
   }));

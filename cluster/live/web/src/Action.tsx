@@ -4,6 +4,7 @@ import { signal } from "@preact/signals";
 import { reason, rehome, session } from "./api";
 import { Told } from "./Ending";
 import { notice } from "./notice";
+import { Prose } from "./Prose";
 import type { Playback } from "./playback";
 import { link, route } from "./route";
 import { act, stepOf } from "./simulation";
@@ -101,7 +102,7 @@ export function Notice() {
       {now && (
         <div class={`notice ${now.tone}`}>
           <div>
-            {now.text} {now.run && <a href={link({ run: now.run })}>Open the run</a>}
+            <Prose text={now.text} /> {now.run && <a href={link({ run: now.run })}>Open the run</a>}
             {now.ending && <Told ending={now.ending} run={now.run} />}
           </div>
           <button

@@ -2,6 +2,7 @@
 import { useMemo, useState } from "preact/hooks";
 import { rehome, useAnswer } from "./api";
 import { Ladder } from "./Ladder";
+import { Prose } from "./Prose";
 import type { Playback } from "./playback";
 import { link, route } from "./route";
 import { save } from "./simulation";
@@ -30,7 +31,12 @@ const CLASSES = {
 
 function Ledger({ of, round, explain }: { of: string[]; round: number; explain: Explain }) {
   const { value, error } = useAnswer(`${round}`, () => rehome<{ ledger: Row }>("tcd", "--tail", "1", "--check", ...of));
-  if (!value) return <p class="soft">{error ?? "Checking every call against its record …"}</p>;
+  if (!value)
+    return (
+      <p class="soft">
+        <Prose text={error ?? "Checking every call against its record …"} />
+      </p>
+    );
   return (
     <details class="ledger">
       <summary>
@@ -40,6 +46,7 @@ function Ledger({ of, round, explain }: { of: string[]; round: number; explain: 
           </span>
         ))}
         {value.ledger.inconclusive && ` Inconclusive: ${value.ledger.inconclusive}`}
+        {value.ledger.failed_earlier && ` Failed ${value.ledger.failed_earlier}`}
       </summary>
       {Object.keys(CLASSES).map((word) => (
         <p key={word}>
@@ -131,7 +138,9 @@ function Records({
         {value?.rows.length ? (
           <Rows rows={value.rows} explain={explain} />
         ) : (
-          <p class="soft">{error ?? (value && "There is no record yet.")}</p>
+          <p class="soft">
+            <Prose text={error ?? (value && "There is no record yet.")} />
+          </p>
         )}
       </section>
       <section>

@@ -1,6 +1,7 @@
 // The fleet, one cell per phone. A cell flashes when its node changes, so that a move of 50 ms is
 // visible.
-import { useLayoutEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { Key } from "./Key";
 import { ABSENT, countOn, inCall, isAbsent, nodeOf } from "./phones";
 import type { FrameProps, Site } from "./types";
 import { colourName, colourOf, count, number } from "./words";
@@ -23,6 +24,8 @@ class Painter {
   constructor(
     private readonly canvas: HTMLCanvasElement,
     site: Site,
+    /** Gets the marks of each picture, separated by blanks. */
+    private readonly report: (marks: string) => void,
   ) {
     this.homes = site.phones.flatMap((range) => Array<number>(range.count).fill(range.home));
     this.moved = new Float64Array(this.homes.length).fill(-Infinity);
@@ -91,11 +94,24 @@ class Painter {
     return new Uint32Array(pen.getImageData(0, 0, size, size).data.buffer);
   }
 
+  /** The entries of the legend that explain a cell. */
+  private marksOf(code: number, away: boolean, flare: number): string[] {
+    const detailed = this.size >= DETAIL_PX;
+    if (isAbsent(code)) return ["absent"];
+    if (nodeOf(code) < 0) return detailed ? [inCall(code) ? "preserved" : "lost"] : [];
+
+    const marks = detailed ? [away ? "away" : "home"] : [];
+    if (inCall(code)) marks.push(detailed ? "call" : "pale");
+    if (flare > 0) marks.push("moved");
+    return marks;
+  }
+
   private paint = () => {
     const { image, size, columns } = this;
     if (!image) return;
     const pixels = new Uint32Array(image.data.buffer);
     const now = performance.now();
+    const marks = new Map<number, string[]>();
     let flaring = false;
     for (let i = 0; i < this.phones.length; i++) {
       const code = this.phones.charCodeAt(i);
@@ -104,6 +120,7 @@ class Painter {
         nodeOf(code) < 0 ? 0 : Math.max(0, Math.ceil(FLARE_STEPS * (1 - (now - (this.moved[i] ?? 0)) / FLARE_MS)));
       const key = code | (+away << 7) | (flare << 8);
       flaring ||= flare > 0;
+      if (!marks.has(key)) marks.set(key, this.marksOf(code, away, flare));
       if (this.painted[i] === key) continue;
       this.painted[i] = key;
       const tile = this.tiles.get(key) ?? this.tile(code, away, flare);
@@ -112,6 +129,7 @@ class Painter {
       for (let y = 0; y < size; y++) pixels.set(tile.subarray(y * size, (y + 1) * size), corner + y * image.width);
     }
     this.canvas.getContext("2d")?.putImageData(image, 0, 0);
+    this.report([...new Set([...marks.values()].flat())].sort().join(" "));
     clearTimeout(this.animation);
     if (flaring) this.animation = setTimeout(this.paint, FLARE_MS / FLARE_STEPS / 2);
   };
@@ -134,9 +152,10 @@ export function Carpet(frameProps: FrameProps) {
   const { site, frame } = frameProps;
   const canvas = useRef<HTMLCanvasElement>(null);
   const painter = useRef<Painter>();
+  const [marks, setMarks] = useState("");
   useLayoutEffect(() => {
     const element = canvas.current as HTMLCanvasElement;
-    painter.current = new Painter(element, site);
+    painter.current = new Painter(element, site, setMarks);
     const { fit } = painter.current;
     const sizes = new ResizeObserver(fit);
     const scheme = matchMedia("(prefers-color-scheme: dark)");
@@ -181,16 +200,27 @@ export function Carpet(frameProps: FrameProps) {
           }}
         />
       </div>
-      <p class="key">
-        <span>■ at home</span>
-        <span>● on a backup</span>
-        <span>
-          <i class="in-call" /> in a call
-        </span>
-        <span>✕ no server</span>
-        <span>▲ no server, call goes on</span>
-        {site.phones.some((range) => range.sip) && <span>□ SIP, not registered</span>}
-      </p>
+      <Key
+        drawn={marks.split(" ")}
+        entries={{
+          home: "■ at home",
+          away: "● on a backup",
+          call: (
+            <>
+              <i class="in-call" /> in a call
+            </>
+          ),
+          pale: "pale: in a call",
+          lost: "✕ no server",
+          preserved: "▲ no server, call goes on",
+          ...(site.phones.some((range) => range.sip) && { absent: "□ SIP, not registered" }),
+          moved: (
+            <>
+              <i class="flare" /> just registered
+            </>
+          ),
+        }}
+      />
     </div>
   );
 }

@@ -2,7 +2,7 @@
 // latest events.
 import { signal } from "@preact/signals";
 import { Action, whyNot } from "./Action";
-import { powerHint } from "./api";
+import { isAway, powerHint } from "./api";
 import { Carpet } from "./Carpet";
 import { Diagram } from "./Diagram";
 import { News } from "./News";
@@ -10,7 +10,7 @@ import { Panel } from "./Panel";
 import { type Census, census } from "./phones";
 import type { Playback } from "./playback";
 import type { Frame, FrameProps, Process } from "./types";
-import { count, duration, isGone, number } from "./words";
+import { clock, count, duration, isGone, number } from "./words";
 
 export const chosen = signal("");
 
@@ -109,25 +109,39 @@ function Summary({ site, frame, playback, all }: FrameProps & { playback: Playba
   );
 }
 
+/** `rehome down` ends the page's server too, so the last frame shows a shutdown half done. */
+function Unreachable({ frame, playback }: { frame: Frame; playback: Playback }) {
+  return (
+    <div class="summary">
+      <div class="headline neutral">
+        <div>
+          <h1>The cluster is shut down, or out of reach</h1>
+          <p>Below is how it stood at {clock(frame, frame.at_us)} UTC.</p>
+          <PowerHints playback={playback} />
+        </div>
+      </div>
+    </div>
+  );
+}
+
 export function Cluster({ playback, ...frameProps }: FrameProps & { playback: Playback }) {
   const all = census(frameProps);
+  const unreachable = !playback.recorded && isAway(playback.trouble.value);
   const choose = (name: string) => {
     chosen.value = chosen.value === name ? "" : name;
   };
   return (
     <div class="cluster">
-      <Summary {...frameProps} playback={playback} all={all} />
+      {unreachable ? (
+        <Unreachable frame={frameProps.frame} playback={playback} />
+      ) : (
+        <Summary {...frameProps} playback={playback} all={all} />
+      )}
       <section>
         <h2>
           Servers <small>click one {whyNot() ? "to learn more" : "to break it"}</small>
         </h2>
         <Diagram {...frameProps} census={all} chosen={chosen.value} choose={choose} />
-        <p class="key">
-          <span>• • calls</span>
-          <span>▬ ▬ registrations</span>
-          <span>- - backup</span>
-          <span>✕ cut</span>
-        </p>
       </section>
       <section>
         <h2>

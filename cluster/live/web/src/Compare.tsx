@@ -3,6 +3,7 @@ import { useEffect } from "preact/hooks";
 import { Carpet } from "./Carpet";
 import { Chart } from "./Chart";
 import { News } from "./News";
+import { Prose } from "./Prose";
 import { type Playback, SECOND, usePlayback } from "./playback";
 import { dateOf, useRuns } from "./Runs";
 import type { Run } from "./types";
@@ -20,7 +21,12 @@ const originOf = (playback: Playback) => playback.fault.value?.from_us ?? playba
 
 function Side({ playback, lead, rival, run }: { playback: Playback; lead: Playback; rival: Playback; run?: Run }) {
   const [site, frame] = [playback.site.value, playback.frame.value];
-  if (!site || !frame) return <section>{playback.trouble.value}</section>;
+  if (!site || !frame)
+    return (
+      <section>
+        <Prose text={playback.trouble.value} />
+      </section>
+    );
   const shift = originOf(playback) - originOf(lead);
   const since = frame.at_us - originOf(playback);
   const [from, until] = lead.window.value;

@@ -1,5 +1,7 @@
 // The connections between processes, and their traffic. The server computes the layout, as for the
 // impact page.
+
+import { Key } from "./Key";
 import type { Census } from "./phones";
 import type { Box, Fault, FrameProps, Wire } from "./types";
 import { colourOf, count, isGone, toneOf } from "./words";
@@ -11,6 +13,17 @@ interface Props extends FrameProps {
   chosen: string;
   choose: (name: string) => void;
 }
+
+interface Look {
+  wire: Wire;
+  line: string;
+  flow: string; // what moves along the line, if anything
+  forth: boolean; // that direction is cut
+  back: boolean;
+  colour?: string;
+}
+
+const LINES: Record<string, string> = { mesh: "peers", far: "peers", private: "private", backup: "backup" };
 
 /** Whether what `from` sends to `to` is lost. */
 function blocks(fault: Fault, wire: Wire, from: string[], to: string[]): boolean {
@@ -25,13 +38,35 @@ function blocks(fault: Fault, wire: Wire, from: string[], to: string[]): boolean
   );
 }
 
-function Link({ wire, frame, census }: Props & { wire: Wire }) {
+/** How a wire is drawn in this frame. */
+function lookOf(wire: Wire, { frame, census }: Props): Look | [] {
   const index = frame.processes.findIndex((p) => p.name === wire.to);
   const to = frame.processes[index];
   const from = frame.processes.find((p) => wire.from.includes(p.name));
+  if (!to) return [];
+
   const forth = frame.faults.some((f) => blocks(f, wire, wire.from, [wire.to]));
   const back = frame.faults.some((f) => blocks(f, wire, [wire.to], wire.from));
-  if (!to || (wire.kind === "far" && !forth && !back)) return null;
+  const dead = isGone(to.standing) || isGone(from?.standing ?? "");
+  const ofPhones = wire.kind === "home" || wire.kind === "backup";
+  const pg = wire.kind === "cti" ? to : wire.kind === "controller" ? from : undefined;
+  const serves = (group: string) => census.groups.get(group)?.[index] !== undefined;
+  const used = !dead && (ofPhones ? wire.groups.some(serves) : pg?.standing === "active");
+
+  let line = LINES[wire.kind] ?? "idle";
+  if (line === "peers" && [from, to].some((p) => p?.raft?.member === "spare")) line = "idle";
+  if (dead) line = "dead";
+  if (used) line = "used";
+  if (forth || back) line = "cut";
+
+  const isRecent = (us = -Infinity) => line === "used" && frame.at_us - us < FLOW_US;
+  let flow = "";
+  if (isRecent(Math.min(to.call_us, (pg ?? to).call_us))) flow = "calls";
+  if (wire.groups.some((group) => isRecent(to.registered_us[group]))) flow = "registrations";
+  return { wire, line, flow, forth, back, colour: ofPhones ? colourOf(index) : undefined };
+}
+
+function Link({ wire, line, flow, forth, back, colour, at_us }: Look & { at_us: number }) {
   if (forth || back) {
     // For a one-way cut, draw only the half of the wire at the end whose packets still arrive.
     return (
@@ -47,28 +82,34 @@ function Link({ wire, frame, census }: Props & { wire: Wire }) {
       </g>
     );
   }
-  const dead = isGone(to.standing) || isGone(from?.standing ?? "");
-  const ofPhones = wire.kind === "home" || wire.kind === "backup";
-  const pg = wire.kind === "cti" ? to : wire.kind === "controller" ? from : undefined;
-  const serves = (group: string) => census.groups.get(group)?.[index] !== undefined;
-  const used = !dead && (ofPhones ? wire.groups.some(serves) : pg?.standing === "active");
-  const registers = wire.groups.some((group) => frame.at_us - (to.registered_us[group] ?? -Infinity) < FLOW_US);
   return (
-    <g
-      class={`link ${wire.kind} ${used ? "used" : dead ? "dead" : ""}`}
-      style={{ color: ofPhones ? colourOf(index) : undefined }}
-    >
+    <g class={`link ${line}`} style={{ color: colour }}>
       <path d={wire.path} />
-      {used && (registers || frame.at_us - Math.min(to.call_us, (pg ?? to).call_us) < FLOW_US) && (
-        <path
-          class={registers ? "registrations" : "calls"}
-          d={wire.path}
-          stroke-dashoffset={-((frame.at_us / 25000) % 16)}
-        />
-      )}
+      {flow && <path class={flow} d={wire.path} stroke-dashoffset={-((at_us / 25000) % 16)} />}
     </g>
   );
 }
+
+const sample = (line: string, text: string, flow?: string) => (
+  <>
+    <svg class={`link ${line}`} aria-hidden="true">
+      <path class={flow} d="M4 5h17" />
+    </svg>
+    {text}
+  </>
+);
+
+const entries = () => ({
+  peers: sample("peers", "Raft"),
+  private: sample("private", "private network"),
+  idle: sample("idle", "idle"),
+  backup: sample("backup", "backup"),
+  used: sample("used", "in use"),
+  dead: sample("dead", "one end down"),
+  cut: "✕ cut",
+  calls: sample("used", "calls", "calls"),
+  registrations: sample("used", "registrations", "registrations"),
+});
 
 const HEADS: Record<string, string> = { "Unified CM": "Call servers", PG: "Peripheral Gateway" };
 
@@ -124,26 +165,30 @@ function Group({ box }: { box: Box }) {
 
 export function Diagram(props: Props) {
   const { width, height, boxes, wires } = props.site.wiring;
+  const looks = wires.flatMap((wire) => lookOf(wire, props));
   return (
-    <svg
-      class="diagram"
-      viewBox={`0 0 ${width} ${height}`}
-      style={{ minHeight: `${height * 0.55}px` }}
-      aria-label="The cluster"
-    >
-      {wires.map((wire) => (
-        <Link key={wire.path} {...props} wire={wire} />
-      ))}
-      {boxes.map((box) => (
-        <g key={`${box.x} ${box.y}`} transform={`translate(0 ${box.y})`}>
-          {box.head && (
-            <text x={box.x + box.width / 2} y={18 - box.y}>
-              {HEADS[box.head] ?? box.head}
-            </text>
-          )}
-          {box.group ? <Group box={box} /> : <Server {...props} box={box} />}
-        </g>
-      ))}
-    </svg>
+    <>
+      <svg
+        class="diagram"
+        viewBox={`0 0 ${width} ${height}`}
+        style={{ minHeight: `${height * 0.55}px` }}
+        aria-label="The cluster"
+      >
+        {looks.map((look) => (
+          <Link key={look.wire.path} {...look} at_us={props.frame.at_us} />
+        ))}
+        {boxes.map((box) => (
+          <g key={`${box.x} ${box.y}`} transform={`translate(0 ${box.y})`}>
+            {box.head && (
+              <text x={box.x + box.width / 2} y={18 - box.y}>
+                {HEADS[box.head] ?? box.head}
+              </text>
+            )}
+            {box.group ? <Group box={box} /> : <Server {...props} box={box} />}
+          </g>
+        ))}
+      </svg>
+      <Key entries={entries()} drawn={looks.flatMap((look) => [look.line, look.flow])} />
+    </>
   );
 }

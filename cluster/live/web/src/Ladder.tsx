@@ -1,6 +1,7 @@
 // The ladder diagram of one call: each step is an arrow from the process of the previous step.
 // A SIP message is an arrow between its node and its device, which has a column of its own.
 import { rehome, useAnswer } from "./api";
+import { Prose } from "./Prose";
 import type { Playback } from "./playback";
 import type { Frame } from "./types";
 import { duration } from "./words";
@@ -24,7 +25,12 @@ export function Ladder({ call, playback, frame }: { call: string; playback: Play
   const { value, error } = useAnswer(call, () =>
     rehome<{ story: Step[] }>("tcd", "--call", call, ...(playback.run ? ["--run", playback.run] : [])),
   );
-  if (!value) return <p class="soft">{error ?? "Reading the events of this call …"}</p>;
+  if (!value)
+    return (
+      <p class="soft">
+        <Prose text={error ?? "Reading the events of this call …"} />
+      </p>
+    );
   const names = [
     ...new Set(
       value.story.flatMap((step) => [step.sip_device, step.process]).filter((name) => name && name !== "guest"),

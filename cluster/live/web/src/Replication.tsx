@@ -4,6 +4,7 @@ import { curveStepAfter, line } from "d3-shape";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { get, useAnswer } from "./api";
+import { Prose } from "./Prose";
 import type { Playback } from "./playback";
 import { useSize } from "./raft/size";
 import type { FrameProps, Replicated, Slice } from "./types";
@@ -164,7 +165,12 @@ export function Replication(props: Props) {
   }, [answer]);
 
   const { value, error } = answer;
-  if (!value) return <section>{error}</section>;
+  if (!value)
+    return (
+      <section>
+        <Prose text={error} />
+      </section>
+    );
 
   // The last slice before the span gives the lag at its start.
   const slices = value.slices.filter((s, i, all) => s.at_us <= until && (all[i + 1]?.at_us ?? Infinity) > from);

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { Action, commandsDone, whyNot } from "./Action";
 import { address, get, rehome, session, useAnswer } from "./api";
 import { Told } from "./Ending";
+import { Prose } from "./Prose";
 import { link } from "./route";
 import type { Run } from "./types";
 
@@ -21,7 +22,11 @@ function Start({ watch }: { watch: () => void }) {
       <h2>
         Start one <small>in the running cluster</small>
       </h2>
-      {(whyNot() || error) && <p class="soft">Nothing can be started here: {whyNot() || error}.</p>}
+      {(whyNot() || error) && (
+        <p class="soft">
+          Nothing can be started here: <Prose text={whyNot() || error} />.
+        </p>
+      )}
       <table>
         <tbody>
           <tr>
@@ -67,7 +72,8 @@ export function Runs({ watch }: { watch: () => void }) {
           )}
         </h2>
         <p class="soft">
-          {error ?? (value?.total === 0 && "There are none yet. A scenario, chaos and rehome down each leave one.")}
+          <Prose text={error} />
+          {!error && value?.total === 0 && "There are none yet. A scenario, chaos and rehome down each leave one."}
         </p>
         <table class="runs">
           <tbody>

@@ -14,15 +14,17 @@ export function powerHint(name: string): string | undefined {
   return Object.hasOwn(hints, name) ? hints[name] : undefined;
 }
 
+const SILENT = "The server of this page does not answer.";
+export const isAway = (message: string) => message.startsWith(SILENT);
+
 /** The message to show when the server does not answer. */
 export function away(): string {
-  const silent = "The server of this page does not answer.";
   const past = "What it shows is out of date. After `rehome down` and `rehome up`, run `rehome open` again.";
-  if (!session.peek()?.machines) return `${silent} ${past} If the recorder was killed, run \`rehome start recorder\`.`;
+  if (!session.peek()?.machines) return `${SILENT} ${past} If the recorder was killed, run \`rehome start recorder\`.`;
 
   const hint = powerHint(poweredOff.peek());
   const power = hint ? ` If it ran on the machine of ${poweredOff.peek()}, run \`${hint}\`.` : "";
-  return `${silent}${power} While the cluster is up, \`rehome open\` starts the server and prints its address.`;
+  return `${SILENT}${power} While the cluster is up, \`rehome open\` starts the server and prints its address.`;
 }
 
 /** A URL with the token in its query, for links and streams, which cannot send a header. */

@@ -11,6 +11,7 @@ import { Contents } from "./lesson/Contents";
 import { lessonKey, type Place, placeOf, toggleFullScreen } from "./lesson/guide";
 import lessonStyle from "./lesson/lesson.css";
 import { Stage } from "./lesson/Stage";
+import { Prose } from "./Prose";
 import { type Playback, usePlayback } from "./playback";
 import { Replication } from "./Replication";
 import { dateOf, Runs } from "./Runs";
@@ -134,7 +135,7 @@ function Trouble({ playback }: { playback: Playback }) {
     (head?.faults_left_out && "There were too many faults at once; `rehome faults` lists them all.");
   return text ? (
     <p class="notice inconclusive" role="alert">
-      {text}
+      <Prose text={text} />
     </p>
   ) : null;
 }
@@ -269,7 +270,7 @@ get<Session>("session").then(
   (error) =>
     render(
       <p class="notice fail" role="alert">
-        The page cannot be shown: {reason(error)}.
+        <Prose text={`The page cannot be shown: ${reason(error)}.`} />
       </p>,
       document.body,
     ),

@@ -2,6 +2,7 @@
 import { scaleLinear } from "d3-scale";
 import { useState } from "preact/hooks";
 import { get, useAnswer } from "../api";
+import { Key } from "../Key";
 import type { Playback } from "../playback";
 import type { FrameProps, Message } from "../types";
 import { duration } from "../words";
@@ -36,13 +37,15 @@ interface ArrowProps {
   choose: () => void;
 }
 
+const hasFailed = (m: Message, now: number) =>
+  m.number && !["received", "in flight", "delayed"].includes(fateOf(m, now));
+
 function Arrow({ message: m, now, x, y, choose }: ArrowProps) {
   const lost = lostAt(m);
   const due = m.delayed_until_us ?? m.due_us ?? m.sent_us;
   const end = Math.min(now, lost ?? m.received_us ?? due);
   const share = m.number ? Math.min(progressOf(m, end), 1) : 1;
   const tip = [x(end), y(m.from) + share * (y(m.to) - y(m.from))];
-  const failed = m.number && !["received", "in flight", "delayed"].includes(fateOf(m, now));
   return (
     <g
       class={`arrow ${kindOf(m)} ${m.number && chosen.value.message === m.number ? "chosen" : ""}`}
@@ -54,7 +57,11 @@ function Arrow({ message: m, now, x, y, choose }: ArrowProps) {
         d={`M${x(m.sent_us)} ${y(m.from)}L${tip}`}
         stroke-dasharray={m.type.startsWith("pre_") ? "4 2" : undefined}
       />
-      {failed ? <path class="lost" d={`M${tip}m-3-3l6 6m0-6l-6 6`} /> : <circle cx={tip[0]} cy={tip[1]} r={2.5} />}
+      {hasFailed(m, now) ? (
+        <path class="lost" d={`M${tip}m-3-3l6 6m0-6l-6 6`} />
+      ) : (
+        <circle cx={tip[0]} cy={tip[1]} r={2.5} />
+      )}
     </g>
   );
 }
@@ -79,6 +86,10 @@ export function SpaceTime({ nodes, ...props }: FrameProps & { playback: Playback
   const y = (name: string) => TOP + pitch * shown.findIndex((node) => node.name === name);
   const origin = span === 0 ? (election.won?.at_us ?? 0) : now;
   const ticks = scaleLinear([from - origin, until - origin], [0, 1]).ticks(width > 450 ? 5 : 3);
+
+  const drawn = messages.map((m) => kindOf(m).replace("acknowledgement", "heartbeat"));
+  if (messages.some((m) => hasFailed(m, now))) drawn.push("lost");
+  if (frame.terms.some((term) => term.at_us >= from)) drawn.push("won");
   return (
     <section class="space-time">
       <h2>
@@ -130,14 +141,19 @@ export function SpaceTime({ nodes, ...props }: FrameProps & { playback: Playback
           ))}
         </svg>
       </div>
-      <p class="key">
-        <span class="ballot">vote request (dashed: pre-vote)</span>
-        <span class="granted">yes</span>
-        <span class="refusal">no</span>
-        {span > 0 && <span class="data">entry</span>}
-        {span > 0 && <span class="heartbeat">heartbeat, ack</span>}
-        {spans.length === 0 && <span>This run records when votes are sent, not when they arrive.</span>}
-      </p>
+      <Key
+        drawn={drawn}
+        entries={{
+          ballot: <span class="ballot">vote request (dashed: pre-vote)</span>,
+          granted: <span class="granted">yes</span>,
+          refusal: <span class="refusal">no</span>,
+          data: <span class="data">entry</span>,
+          heartbeat: <span class="heartbeat">heartbeat, ack</span>,
+          lost: "✕ lost",
+          won: "◯ term won",
+        }}
+      />
+      {spans.length === 0 && <p class="key">This run records when votes are sent, not when they arrive.</p>}
     </section>
   );
 }
