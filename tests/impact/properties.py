@@ -15,7 +15,7 @@ import re
 import subprocess
 import sys
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 import sites
@@ -146,6 +146,18 @@ def check_headline(study: Row, sheet: str) -> Iterator[str]:
         yield f"the headline lacks the first finding: {text}"
 
 
+def check_table(site: Row, study: Row, sheet: str) -> Iterator[str]:
+    losses = sum(loss["modelled"] and loss["same_as"] is None for loss in study["losses"])
+    if f" {losses} losses computed" not in sheet:
+        yield f"the header does not count {losses} losses"
+
+    for words in ("<th>No routing", "<th>Agents out", "<th>Records missing", "Peripheral Gateway (PG)"):
+        if (words in sheet) != bool(site["peripheral_gateways"]):
+            yield f"'{words}' belongs on the sheet of a contact centre, and only there"
+    if len(re.findall("class='wire (?:mesh|far)", sheet)) != math.comb(len(site["nodes"]), 2):
+        yield "the wiring lacks a link between nodes"
+
+
 def check_reach(site: Row, loss: Row) -> Iterator[str]:
     of = figures_of(loss)
     first, _, second = loss["loss"].partition(":")
@@ -199,7 +211,9 @@ def check_guesses(site: Row, study: Row) -> Iterator[str]:
             yield f"a finding rests on a guess: {finding['reason']}"
 
     asked = {question["guess"] for question in study["questions"]}
-    if (site["agents"] and bool(asked) != bool(marks)) or {loss["depends_on"] for loss in study["losses"]} - asked - {None}:
+    # Without a contact centre, there may be nothing to ask about these.
+    moot = set() if site["agents"] else {"channels", "links"}
+    if (asked and not marks) or (marks - moot and not asked) or {loss["depends_on"] for loss in study["losses"]} - asked - {None}:
         yield "the questions are not those of the guesses"
 
 
@@ -217,6 +231,41 @@ def check_planted(site: Row, study: Row) -> Iterator[str]:
                   check_counts(site, wrong), check_finding(site, miscounted), check_headline(study, "<p class=answer>A. B. C. D.")):
         if not list(check):
             yield "a planted error went unnoticed"
+
+
+def check_allowances(site: Row, study: Row) -> Iterator[str]:
+    """Each allowance must cover its own case, and none that differs from it in one point."""
+    def loss(effect: str = "partial_outage", note: str = "", **medians: int | None) -> Row:
+        return {"effect": effect, "summary": "It stays so until the repair.", "depends_on": None, "account": [{"text": note}],
+                "figures": {name: {"median": medians.get(name, 0)} for name in study["losses"][0]["figures"]}}
+
+    def remedy(change: str, after: Row) -> Iterator[str]:
+        return check_remedy({"change": change, "after": "the same loss no longer matters."}, loss(gateways_stranded=1), after)
+
+    def guesses(marks: list[str], agents: Sequence[Row] = (), **said: list[Row]) -> Iterator[str]:
+        return check_guesses({**site, "agents": agents, "peripheral_gateways": [], "guessed": marks},
+                             {"findings": [], "questions": [], "losses": [], **said})
+
+    guessed = loss(note="What happens to callers and agents depends on a guess.", routing_gap_ms=None)
+    allowed = {
+        "a new gateway with an equal loss": remedy("Add a gateway.", loss(gateways_stranded=1)),
+        "no question about channels without agents": guesses(["channels"]),
+        "silence about guessed routing": check_words(guessed),
+    }
+    caught = {
+        "a new gateway with a greater loss": remedy("Add a gateway.", loss(gateways_stranded=2)),
+        "a new gateway that leaves an outage": remedy("Add a gateway.", loss("outage", gateways_stranded=1)),
+        "another change with an equal loss": remedy("Add a node.", loss(gateways_stranded=1)),
+        "no question about channels with agents": guesses(["channels"], [{}]),
+        "no question about gateways": guesses(["gateways"]),
+        "a question without a guess": guesses([], questions=[{"guess": "places"}]),
+        "a result that rests on an unasked guess": guesses(["channels"], losses=[{"depends_on": "channels"}]),
+        "silence about certain routing": check_words({**guessed, "account": []}),
+        "silence in a result that is all a guess": check_words({**guessed, "depends_on": "server"}),
+        "guessed routing as a fact": check_words({**guessed, "summary": "It stops all routing until the repair."}),
+    }
+    yield from (f"{case} was refused" for case, errors in allowed.items() if list(errors))
+    yield from (f"{case} went unnoticed" for case, errors in caught.items() if not list(errors))
 
 
 def check_site(site: Row, folder: Path, profile: str) -> Iterator[str]:
@@ -245,7 +294,9 @@ def check_site(site: Row, folder: Path, profile: str) -> Iterator[str]:
         yield f"the first sheet says '{nothing[0]}'"
     yield from check_headline(study, sheet)
     yield from check_guesses(site, study)
+    yield from check_table(site, study, sheet)
     yield from check_planted(site, study)
+    yield from check_allowances(site, study)
 
 
 def main() -> int:

@@ -54,13 +54,51 @@ static void write_cell(FILE *f, const char *label, struct phrase value)
     }
 }
 
-void card_cells(FILE *f, const struct study_row *row)
+static const struct {
+    const char *head;
+    bool needs_pg;
+} columns[] = {
+    {"No routing", true},     {"Phones out", false},     {"Agents out", true},
+    {"Calls dropped", false}, {"Records missing", true},
+};
+
+#define COLUMNS (sizeof columns / sizeof columns[0])
+
+static bool has_column(const struct topology *t, size_t column)
 {
-    write_cell(f, "No routing", phrase_routing(row));
-    write_cell(f, "Phones out", phrase_out(row, SITE_PHONES));
-    write_cell(f, "Agents out", phrase_out(row, SITE_AGENTS));
-    write_cell(f, "Calls dropped", phrase_calls(row, FIGURE_CALLS_DROPPED));
-    write_cell(f, "Records missing", phrase_calls(row, FIGURE_RECORDS_MISSING));
+    return !columns[column].needs_pg || design_kind(t, PROC_PG) != 0;
+}
+
+int card_columns(const struct topology *t)
+{
+    int n = 2; /* the loss and its effect */
+    for (size_t i = 0; i < COLUMNS; i++) {
+        n += has_column(t, i);
+    }
+    return n;
+}
+
+void card_begin_table(FILE *f, const struct topology *t)
+{
+    fputs("<table class=matrix><thead><tr><th>Loss of<th>Effect", f);
+    for (size_t i = 0; i < COLUMNS; i++) {
+        if (has_column(t, i)) {
+            fprintf(f, "<th>%s", columns[i].head);
+        }
+    }
+    fputs("<tbody>", f);
+}
+
+void card_cells(FILE *f, const struct topology *t, const struct study_row *row)
+{
+    const struct phrase values[COLUMNS] = {
+        phrase_routing(row), phrase_out(row, SITE_PHONES), phrase_out(row, SITE_AGENTS),
+        phrase_calls(row, FIGURE_CALLS_DROPPED), phrase_calls(row, FIGURE_RECORDS_MISSING)};
+    for (size_t i = 0; i < COLUMNS; i++) {
+        if (has_column(t, i)) {
+            write_cell(f, columns[i].head, values[i]);
+        }
+    }
 }
 
 /* Writes the text with a no-break space between a number and its unit. */

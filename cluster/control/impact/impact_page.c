@@ -120,7 +120,7 @@ static void write_questions(FILE *f, const struct impact_site *site)
 static void write_matrix(FILE *f, const struct study *s)
 {
     write_prose(f, "matrix", NULL);
-    write_prose(f, "columns", NULL);
+    card_begin_table(f, &s->site);
 
     const struct study_row *before = NULL;
     STUDY_EACH (row, s) {
@@ -128,7 +128,8 @@ static void write_matrix(FILE *f, const struct study *s)
             continue;
         }
         if (before == NULL || before->loss.kind != row->loss.kind) {
-            fprintf(f, "<tr class=kind><th colspan=7>%s", loss_heading(row->loss.kind));
+            fprintf(f, "<tr class=kind><th colspan=%d>%s", card_columns(&s->site),
+                    loss_heading(row->loss.kind));
         }
         before = row;
 
@@ -136,7 +137,7 @@ static void write_matrix(FILE *f, const struct study *s)
         card_link(f, s, row);
         fputs("<td>", f);
         card_result(f, row);
-        card_cells(f, row);
+        card_cells(f, &s->site, row);
     }
     fputs("</table></section>\n", f);
 }
@@ -292,23 +293,47 @@ static void write_footer(FILE *f, const struct impact *i)
     fputs("</p>", f);
 }
 
-static void write_legend(FILE *f, const struct topology *t)
+static bool has_private_network(const struct topology *t)
 {
-    const char *guesses = doubt_about_design(t) ? "What is dotted or has a ? is guessed." : "";
-    write_prose(f, "wiring", (const char *[]){guesses});
+    PROC_SET_EACH (id, design_kind(t, PROC_PG)) {
+        if (members_count(design_sides(t, id)) > 1) {
+            return true;
+        }
+    }
+    return members_count(design_kind(t, PROC_ICM)) > 1;
+}
+
+static void write_legend(FILE *f, const struct study *s)
+{
+    const struct topology *t = &s->site;
+    const char *pg = "Each side of a Peripheral Gateway (PG) uses the CTI Manager of one node.";
+    const char *const parts[] = {
+        has_private_network(t) ? "; a thick one is a private network" : "",
+        design_kind(t, PROC_PG) != 0 ? pg : "",
+        headline_critical(s) != 0 ? "A red frame marks a single point of failure." : "",
+        doubt_about_design(t) ? "What is dotted or has a ? is guessed." : "",
+    };
+    write_prose(f, "wiring", parts);
 }
 
 static void write_folds_legend(FILE *f, const struct study *s)
 {
+    const char *who = topology_agents_total(&s->site) > 0 ? "phone or agent" : "phone";
+    const char *part = "";
     const char *srst = "";
     STUDY_EACH (row, s) {
+        const struct study_routing routing = study_routing_of(row);
+        if (study_is_listed(row) && routing.part && routing.ms != 0) {
+            part = "“Part”: only some of the new calls fail.";
+        }
         if (study_is_listed(row) && row->median[FIGURE_PHONES_SRST] > 0) {
             srst = "“SRST”: only basic calls, through a local router.";
         }
     }
 
     const char *guesses = "What has a ? rests on a guess.";
-    write_prose(f, "folds", (const char *[]){srst, doubt_about_results(&s->site) ? guesses : ""});
+    write_prose(f, "folds",
+                (const char *[]){who, part, srst, doubt_about_results(&s->site) ? guesses : ""});
 }
 
 static void write_sheet(FILE *f, const struct impact *i)
@@ -325,12 +350,12 @@ static void write_sheet(FILE *f, const struct impact *i)
     fputs("</section>\n", f);
     sheet_write_questions(&sheet, &i->site.questions);
 
-    write_legend(f, &s->site);
+    write_legend(f, s);
     wiring_svg_draw_sheet(f, &s->site, headline_critical(s));
     fputs("</section>\n", f);
 
     write_folds_legend(f, s);
-    write_prose(f, "columns", NULL);
+    card_begin_table(f, &s->site);
     sheet_write_losses(&sheet, s);
     fputs("</table></section>\n", f);
 
@@ -355,7 +380,7 @@ static void write_appendix(FILE *f, const struct impact *i)
     write_matrix(f, s);
 
     if (wiring_svg_is_large(&s->site)) {
-        write_legend(f, &s->site);
+        write_legend(f, s);
         wiring_svg_draw(f, &s->site, headline_critical(s));
         fputs("</section>\n", f);
     }

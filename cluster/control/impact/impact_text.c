@@ -23,24 +23,34 @@ __attribute__((format(printf, 3, 4))) static void print_paragraph(int indent, co
     free(text);
 }
 
-static void add_row(struct table *t, const struct study_row *row)
+static void add_row(struct table *t, const struct study_row *row, bool has_pg)
 {
     table_row(t);
     table_cell(t, "%s", row->loss.id);
     table_cell(t, "%s", phrase_effect(row).text);
-    table_cell(t, "%s", phrase_routing(row).text);
+    if (has_pg) {
+        table_cell(t, "%s", phrase_routing(row).text);
+    }
     table_cell(t, "%s", phrase_out(row, SITE_PHONES).text);
-    table_cell(t, "%s", phrase_out(row, SITE_AGENTS).text);
+    if (has_pg) {
+        table_cell(t, "%s", phrase_out(row, SITE_AGENTS).text);
+    }
     table_cell(t, "%s", phrase_calls(row, FIGURE_CALLS_DROPPED).text);
 }
 
 uint32_t impact_text_table(const struct study *s, uint32_t lines_max)
 {
-    struct table *t = TABLE_OF(COLUMN_LOSS, COLUMN_EFFECT, COLUMN_NO_ROUTING, COLUMN_PHONES_OUT,
-                               COLUMN_AGENTS_OUT, COLUMN_DROPS);
+    static const enum column with_pg[] = {COLUMN_LOSS,       COLUMN_EFFECT,     COLUMN_NO_ROUTING,
+                                          COLUMN_PHONES_OUT, COLUMN_AGENTS_OUT, COLUMN_DROPS,
+                                          COLUMN_END};
+    static const enum column without_pg[] = {COLUMN_LOSS, COLUMN_EFFECT, COLUMN_PHONES_OUT,
+                                             COLUMN_DROPS, COLUMN_END};
+    const bool has_pg = design_kind(&s->site, PROC_PG) != 0;
+
+    struct table *t = table_new(has_pg ? with_pg : without_pg);
     STUDY_EACH (row, s) {
         if (study_is_listed(row) && (row->effect != STUDY_NONE || row->loss.kind == LOSS_SERVER)) {
-            add_row(t, row);
+            add_row(t, row, has_pg);
         }
     }
     return table_end_within(&t, lines_max);

@@ -256,11 +256,12 @@ static void write_fold(FILE *f, const struct study *s, const struct fold *fold, 
 
     fputs("<td>", f);
     card_result(f, &fold->worst);
-    card_cells(f, &fold->worst);
+    card_cells(f, &s->site, &fold->worst);
 }
 
 /* The last row counts the losses of the folds from `first` on, by effect. */
-static void write_rest(FILE *f, const struct fold_list *folds, uint32_t first)
+static void write_rest(FILE *f, const struct topology *t, const struct fold_list *folds,
+                       uint32_t first)
 {
     uint32_t counts[STUDY_EFFECTS] = {0};
     uint32_t open = 0;
@@ -274,7 +275,7 @@ static void write_rest(FILE *f, const struct fold_list *folds, uint32_t first)
         all += folds->at[i].n;
     }
 
-    fprintf(f, "<tr class=rest data-losses=%u><td colspan=7>", all);
+    fprintf(f, "<tr class=rest data-losses=%u><td colspan=%d>", all, card_columns(t));
     fprintf(f, "%s, and only in the <a href=#losses>appendix</a>:",
             open > 0 ? "No worse or not certain" : "No worse");
     for (int effect = STUDY_OUTAGE; effect >= 0; effect--) {
@@ -306,7 +307,7 @@ void sheet_write_losses(struct sheet *sheet, const struct study *s)
         write_fold(sheet->f, s, &folds.at[i], lines);
     }
     if (shown < folds.n) {
-        write_rest(sheet->f, &folds, shown);
+        write_rest(sheet->f, t, &folds, shown);
     }
 
     sheet->room = 0;

@@ -141,10 +141,8 @@ static void draw(FILE *f, const struct topology *t, struct wiring_size size, uin
 
     fputs(height == BOX ? "<g id=wiring>" : "<g>", f);
     for (uint32_t i = 0; i < layout->wires_n; i++) {
-        if (strcmp(layout->wires[i].kind, "far") != 0) {
-            fprintf(f, "<path class='wire %s%s' d='%s'/>", layout->wires[i].kind,
-                    is_guessed(t, &layout->wires[i]) ? " guessed" : "", layout->wires[i].path);
-        }
+        fprintf(f, "<path class='wire %s%s' d='%s'/>", layout->wires[i].kind,
+                is_guessed(t, &layout->wires[i]) ? " guessed" : "", layout->wires[i].path);
     }
     for (const struct wiring_box *b = layout->boxes; b < layout->boxes + WIRING_BOXES_MAX; b++) {
         if (b->name != NULL) {
