@@ -31,15 +31,18 @@ rehome_library(page LAYER 6
         against.c
         bands.c
         chart.c
+        legend.c
         page.c
         page_style.c
         plot.c
         recording_judge.c
         report.c
+        report_anatomy.c
         report_ending.c report_faults.c report_sip.c
         report_clients.c
         report_programs.c
         report_replication.c
+        report_tiles.c
         wiring.c
         ${fragments_source}
         ${glossary_source}

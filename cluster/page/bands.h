@@ -5,7 +5,6 @@
 
 #include "cluster/page/chart.h"
 
-void bands_legend(FILE *f);
 /* Each band links to the element `fault-N` of the page. Times count from the first fault. */
 void bands_draw(FILE *f, const struct judged *judged, struct plot_span s);
 

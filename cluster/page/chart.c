@@ -18,7 +18,7 @@
 #define LABELS_MAX  256
 #define COLUMN      8 /* with many faults, those within this many pixels share a line */
 
-static int64_t time_origin(const struct judged *j)
+int64_t chart_origin(const struct judged *j)
 {
     return j->timings.fault_at != TIMINGS_NONE ? j->timings.fault_at : j->run.history.begin_us;
 }
@@ -30,22 +30,6 @@ const char *chart_colour(struct proc_id node)
                                                  "var(--n3)", "var(--n4)", "var(--n5)",
                                                  "var(--n6)", "var(--n7)", "var(--n8)"};
     return colours[(node.v + COLOURS - 1) % COLOURS];
-}
-
-void chart_legend(FILE *f, const struct judged *j)
-{
-    const struct topology *t = j->run.history.topology;
-    fputs("<div class=legend>", f);
-
-    for (uint16_t v = 1; v <= t->procs_n; v++) {
-        if (t->procs[v - 1].kind == PROC_NODE) {
-            fprintf(f, "<span><i style=\"background:%s\"></i>", chart_colour((struct proc_id){v}));
-            page_text(f, t->procs[v - 1].name);
-            fputs("</span>", f);
-        }
-    }
-
-    page_fragment(f, "legend-end");
 }
 
 /* How many devices each node serves at the end of each bucket: counts[node * (BUCKETS + 1) +
@@ -65,8 +49,8 @@ static uint32_t count_homes(const struct run_figures *figures, struct plot_span 
 }
 
 /* Draw one layer of the stack as a stepped path, and add it to `base`, the sum of the layers
- * below. */
-static void layer(FILE *f, const uint32_t *counts, uint32_t *base, uint32_t total,
+ * below. Returns false if the layer is empty. */
+static bool layer(FILE *f, const uint32_t *counts, uint32_t *base, uint32_t total,
                   const char *colour)
 {
     bool any = false;
@@ -74,7 +58,7 @@ static void layer(FILE *f, const uint32_t *counts, uint32_t *base, uint32_t tota
         any = any || counts[b] > 0;
     }
     if (!any || total == 0) {
-        return;
+        return false;
     }
 
     fprintf(f, "<path fill=\"%s\" d=\"", colour);
@@ -101,6 +85,7 @@ static void layer(FILE *f, const uint32_t *counts, uint32_t *base, uint32_t tota
     for (int b = 0; b <= BUCKETS; b++) {
         base[b] += counts[b];
     }
+    return true;
 }
 
 /* -- Labels of faults and heals above the plot, in lanes so that they do not overlap. A label that
@@ -260,7 +245,8 @@ static void draw_label(FILE *f, const struct label *l)
 }
 
 /* The periods in which no side of a PG pair had control. */
-static void mark_gaps(FILE *f, const struct judged *j, struct plot_span s, uint64_t sides)
+static void mark_gaps(FILE *f, const struct judged *j, struct plot_span s, uint64_t sides,
+                      struct legend *legend)
 {
     int drawn = 0; /* the right edge of the last bar; bars hidden by it are skipped */
     struct plot_span gap;
@@ -271,40 +257,50 @@ static void mark_gaps(FILE *f, const struct judged *j, struct plot_span s, uint6
         const int width = plot_x(s, gap.until) - x;
         if (gap.from < s.until && gap.until > s.from && x + width >= drawn) {
             drawn = x + max(width, 2);
-            fprintf(f, "<rect x=%d y=%d width=%d height=6 fill=\"var(--fail)\" opacity=.55 />", x,
-                    TOP - 7, max(width, 2));
+            fprintf(f, "<rect x=%d y=%d width=%d height=6 fill=\"var(--dim)\"/>", x, TOP - 7,
+                    max(width, 2));
+            legend_add(legend, LEGEND_BAND, "var(--dim)", "no active PG side");
         }
     }
 }
 
 /* Draw the periods without an active PG side, and the labels of faults and heals. */
-static void marks(FILE *f, const struct judged *j, struct plot_span s, const struct labels *labels)
+static void marks(FILE *f, const struct judged *j, struct plot_span s, const struct labels *labels,
+                  struct legend *legend)
 {
     const struct history *h = &j->run.history;
     for (uint32_t i = 0; i < h->index.pairs_n; i++) {
-        mark_gaps(f, j, s, design_pair(h->topology, h->index.pairs[i].pair));
+        mark_gaps(f, j, s, design_pair(h->topology, h->index.pairs[i].pair), legend);
     }
 
     for (uint32_t i = 0; i < labels->n; i++) {
         draw_label(f, &labels->all[i]);
+        if (labels->all[i].fault) {
+            legend_add(legend, LEGEND_LINE, "var(--fail)", "fault");
+        } else {
+            legend_add(legend, LEGEND_DASHES, "var(--ink)", "end of a fault");
+        }
     }
 }
 
-void chart_stack(FILE *f, const struct judged *j, struct plot_span s)
+void chart_stack(FILE *f, const struct judged *j, struct plot_span s, struct legend *legend)
 {
     const struct history *h = &j->run.history;
     uint32_t *counts = memory_new((size_t)(PROCS_MAX + 1) * (BUCKETS + 1), sizeof counts[0]);
     uint32_t *base = memory_new(BUCKETS + 1, sizeof base[0]);
 
     uint32_t total = count_homes(&j->figures, s, counts);
-    for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
-        if (h->topology->procs[v - 1].kind == PROC_NODE) {
-            layer(f, &counts[(size_t)v * (BUCKETS + 1)], base, total,
-                  chart_colour((struct proc_id){v}));
+    PROC_SET_EACH (id, design_kind(h->topology, PROC_NODE)) {
+        if (layer(f, &counts[(size_t)id.v * (BUCKETS + 1)], base, total, chart_colour(id))) {
+            legend_add(legend, LEGEND_AREA, chart_colour(id), topology_name(h->topology, id));
         }
     }
-    layer(f, &counts[TALKING * (BUCKETS + 1)], base, total, "var(--line)");
-    layer(f, counts, base, total, "var(--none)");
+    if (layer(f, &counts[TALKING * (BUCKETS + 1)], base, total, "var(--line)")) {
+        legend_add(legend, LEGEND_AREA, "var(--line)", "in a call without a server");
+    }
+    if (layer(f, counts, base, total, "var(--none)")) {
+        legend_add(legend, LEGEND_AREA, "var(--none)", "out of service");
+    }
 
     fprintf(f, "<text x=%d y=%d text-anchor=end>%u</text>", PLOT_LEFT - 8, TOP + 4, total);
     fprintf(f, "<text x=%d y=%d text-anchor=end>0</text>", PLOT_LEFT - 8, TOP + HEIGHT + 4);
@@ -313,10 +309,10 @@ void chart_stack(FILE *f, const struct judged *j, struct plot_span s)
     free(base);
 }
 
-void chart_phones(FILE *f, const struct judged *j, int64_t from, int64_t until)
+void chart_phones(FILE *f, const struct judged *j, struct plot_span s, int64_t zero_us)
 {
     const struct history *h = &j->run.history;
-    struct plot_span s = {from, until};
+    struct legend legend = {0};
     struct labels *labels = memory_new(1, sizeof *labels);
     find_labels(h, s, labels);
     int above = max(labels->lanes - 1, 0) * LANE_HEIGHT;
@@ -325,80 +321,13 @@ void chart_phones(FILE *f, const struct judged *j, int64_t from, int64_t until)
             "<div class=scroll><svg viewBox=\"0 %d %d %d\" role=img aria-label=\"devices "
             "in service per node over time\">",
             -above, PLOT_WIDTH, above + TOP + HEIGHT + 26);
-    chart_stack(f, j, s);
-    plot_axis(f, s, time_origin(j), TOP + HEIGHT, TOP);
-    marks(f, j, s, labels);
+    chart_stack(f, j, s, &legend);
+    plot_axis(f, s, zero_us, TOP + HEIGHT, TOP);
+    marks(f, j, s, labels, &legend);
     fputs("</svg></div>", f);
+    legend_write(f, &legend);
 
     free(labels);
-}
-
-struct bar {
-    const char *what;
-    int64_t from, until;
-    const char *colour;
-};
-
-static void draw_percent(FILE *f, const char *name, int64_t part, int64_t whole)
-{
-    int64_t permille = part * 1000 / whole;
-    fprintf(f, "%s:%d.%d%%", name, (int)(permille / 10), (int)(permille % 10));
-}
-
-/* Write one row of the grid: the phase, its bar, and the time at which it ended. */
-static void draw_bar(FILE *f, int64_t longest, const struct bar *bar)
-{
-    char time[PAGE_TIME_LEN];
-    bool done = bar->until != TIMINGS_NONE;
-    int64_t from = bar->from != TIMINGS_NONE && bar->from < bar->until ? bar->from : 0;
-
-    fputs("<dt>", f);
-    page_text(f, bar->what);
-    fputs("<dd class=track>", f);
-
-    if (done) {
-        fputs("<i style=\"", f);
-        draw_percent(f, "left", from, longest);
-        draw_percent(f, ";width", bar->until - from, longest);
-        fprintf(f, ";background:%s\"></i>", bar->colour);
-    }
-
-    if (done) {
-        fputs("<dd class=done>", f);
-        page_text(f, page_time(bar->until, time));
-    } else {
-        fputs("<dd class=never>none", f);
-    }
-}
-
-void chart_anatomy(FILE *f, const struct judged *j)
-{
-    const struct timings *t = &j->timings;
-    const char *end = j->verdict == VERDICT_FAIL ? "var(--fail)" : "var(--pass)";
-    const struct bar bars[] = {
-        {"the failure is noticed", 0, t->detect, "var(--bar)"},
-        {"the registry has a new leader", t->detect, t->elect, "var(--bar)"},
-        {"the first phone has another server", t->detect, t->first_rehome, "var(--bar)"},
-        {"the last idle phone has one", t->first_rehome, t->last_rehome, "var(--bar)"},
-        {"a PG side controls all phones", t->detect, t->pg_active, "var(--bar)"},
-        {"phones, leader and PG in place", 0, t->steady, end},
-        {"callers reach agents again", t->pg_active, t->routed, "var(--bar)"},
-    };
-    const size_t n = sizeof bars / sizeof bars[0];
-    if (t->fault_at == TIMINGS_NONE) {
-        return;
-    }
-
-    int64_t longest = 1000;
-    for (size_t i = 0; i < n; i++) {
-        longest = max(longest, bars[i].until);
-    }
-
-    fputs("<dl class=anatomy>", f);
-    for (size_t i = 0; i < n; i++) {
-        draw_bar(f, longest, &bars[i]);
-    }
-    fputs("</dl>", f);
 }
 
 /* Draw the outages of process `v` over its bar. An outage of a service covers the lower half. */
@@ -451,7 +380,7 @@ void chart_processes(FILE *f, const struct judged *j)
         f,
         "<div class=scroll><svg viewBox=\"0 0 %d %d\" role=img aria-label=\"processes over time\">",
         PLOT_WIDTH, rows * 24 + TOP + 26);
-    plot_axis(f, s, time_origin(j), TOP + rows * 24, TOP);
+    plot_axis(f, s, chart_origin(j), TOP + rows * 24, TOP);
 
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
         int top = TOP + (v - 1) * 24 + 5;

@@ -4,6 +4,7 @@
 #include "cluster/page/glossary.h"
 #include "cluster/page/page.h"
 #include "cluster/page/page_style.h"
+#include "cluster/page/report_anatomy.h"
 #include "cluster/page/report_clients.h"
 #include "cluster/page/report_ending.h"
 #include "cluster/page/report_faults.h"
@@ -11,7 +12,6 @@
 #include "cluster/page/report_replication.h"
 #include "cluster/page/report_sip.h"
 #include "cluster/recording/line.h"
-#include "node/base/minmax.h"
 #include "node/base/plural.h"
 
 #include <stdlib.h>
@@ -39,7 +39,7 @@ static void head(FILE *f, const struct judged *j)
     page_text(f, j->site);
     fputs("</p><h1>", f);
     page_text(f, title_of(j));
-    fputs("</h1><p class=lead>", f);
+    fputs("</h1><p class=about>", f);
 
     line_stamp(h->begin_us + wall_offset(&j->run.wall, h->begin_us), stamp);
     /* Cut the stamp to "2026-11-23 20:15:00". */
@@ -51,67 +51,11 @@ static void head(FILE *f, const struct judged *j)
     fputs("</p>", f);
 }
 
-static void card(FILE *f, const char *value, const char *what)
-{
-    fputs("<div class=card><b>", f);
-    page_text(f, value);
-    fputs("</b><span>", f);
-    page_text(f, what);
-    fputs("</span></div>", f);
-}
-
-static void card_number(FILE *f, uint64_t value, const char *what)
-{
-    char text[32];
-    snprintf(text, sizeof text, "%llu", (unsigned long long)value);
-    card(f, text, what);
-}
-
-/* The key figures. Like the summary, they cover all faults of the run. */
-static void cards(FILE *f, const struct judged *j)
-{
-    char text[PAGE_TIME_LEN];
-    const struct timings t = effects_worst(&j->figures.effects);
-
-    fputs("<div class=cards>", f);
-    card(f, page_time(t.callers_cost, text),
-         "the longest that a fault kept all callers from the agents");
-    card(f, page_time(t.phones_cost, text), "the longest that a fault kept a phone or gateway out");
-    card(f, page_time(t.agents_cost, text), "the longest that a fault kept an agent out");
-    card_number(f, t.moved, "moves of idle phones and gateways");
-    card_number(f, t.lost, "found no server");
-    card_number(f, j->figures.preserved, "parties kept their call without a CallManager");
-    card_number(f, j->figures.dropped_in_setup,
-                "parties were cut off while a call was set up or changed");
-    card(f, page_time(j->figures.media_gap_us, text), "the longest silence in a judged call");
-    fputs("</div>", f);
-}
-
 static void timeline(FILE *f, const struct judged *j)
 {
     const struct history *h = &j->run.history;
-    const struct timings *t = &j->timings;
     page_fragment(f, "timeline");
-    chart_legend(f, j);
-    chart_phones(f, j, h->begin_us, h->end_us);
-
-    if (t->fault_at != TIMINGS_NONE) {
-        const int64_t longest = max(t->steady, t->last_rehome);
-        const int64_t shown = max(longest, INT64_C(200000));
-        fputs("<h2 style=\"margin-top:20px\">The failover, close up</h2>", f);
-        chart_phones(f, j, t->fault_at - shown / 8, min(t->fault_at + shown * 5 / 4, h->end_us));
-    }
-    fputs("</section>", f);
-}
-
-static void anatomy(FILE *f, const struct judged *j)
-{
-    if (j->timings.fault_at == TIMINGS_NONE) {
-        return;
-    }
-
-    page_fragment(f, "anatomy");
-    chart_anatomy(f, j);
+    chart_phones(f, j, (struct plot_span){h->begin_us, h->end_us}, chart_origin(j));
     fputs("</section>", f);
 }
 
@@ -260,12 +204,13 @@ static void ledger(FILE *f, const struct judged *j)
 {
     const struct ledger *l = &j->ledger;
     page_fragment(f, "ledger");
+    fprintf(f, " This run left out %llu.", (unsigned long long)l->by_class[LEDGER_LEFT_OUT]);
     if (!l->conclusive) {
         page_printf(f, " Not judged: %s.", l->why_not);
     }
 
     fputs("</p><div class=strip>", f);
-    for (unsigned c = 0; c < LEDGER_LEFT_OUT && l->calls > 0; c++) {
+    for (unsigned c = 0; c < LEDGER_LEFT_OUT; c++) {
         if (l->by_class[c] > 0) {
             fprintf(f, "<i style=\"flex:%llu;background:%s\"></i>",
                     (unsigned long long)l->by_class[c], class_colour((enum ledger_class)c));
@@ -273,10 +218,11 @@ static void ledger(FILE *f, const struct judged *j)
     }
 
     fputs("</div><div class=legend>", f);
-    for (unsigned c = 0; c < LEDGER_CLASSES; c++) {
-        fprintf(f, "<span><i style=\"background:%s\"></i>%llu %s</span>",
-                class_colour((enum ledger_class)c), (unsigned long long)l->by_class[c],
-                c == LEDGER_LEFT_OUT ? "left out" : ledger_class_text((enum ledger_class)c));
+    for (enum ledger_class c = 0; c < LEDGER_LEFT_OUT; c++) {
+        if (l->by_class[c] > 0) {
+            fprintf(f, "<span><i style=\"background:%s\"></i>%llu %s</span>", class_colour(c),
+                    (unsigned long long)l->by_class[c], ledger_class_text(c));
+        }
     }
     fputs("</div>", f);
 
@@ -322,6 +268,11 @@ static void calls(FILE *f, const struct judged *j)
                 (unsigned long long)j->figures.dropped_in_setup,
                 plural_of(j->figures.dropped_in_setup, "was dropped while it was",
                           "were dropped while they were"));
+    if (j->figures.media_gap_us > 0) {
+        char gap[PAGE_TIME_LEN];
+        page_printf(f, " The longest silence in a judged call was %s.",
+                    page_time(j->figures.media_gap_us, gap));
+    }
 
     if (j->figures.preserved + j->figures.dropped_in_setup == 0 || d->touched_n == 0) {
         fputs("</p></section>", f);
@@ -365,7 +316,8 @@ static void exercised(FILE *f, const struct judged *j)
           f);
     for (enum exercised_path p = 0; p < EXERCISED_PATHS; p++) {
         if (exercised_applies(p, j->run.history.topology)) {
-            card_number(f, j->figures.exercised.count[p], exercised_label(p));
+            fprintf(f, "<div class=card><b>%llu</b><span>%s</span></div>",
+                    (unsigned long long)j->figures.exercised.count[p], exercised_label(p));
         }
     }
     fputs("</div></section>", f);
@@ -373,7 +325,7 @@ static void exercised(FILE *f, const struct judged *j)
 
 static void processes(FILE *f, const struct judged *j)
 {
-    fputs("<section><h2>Processes</h2>", f);
+    page_fragment(f, "processes");
     chart_processes(f, j);
     fputs("</section>", f);
 }
@@ -401,7 +353,7 @@ static void moments(FILE *f, const struct judged *j)
 {
     const struct history *h = &j->run.history;
     char at[PAGE_TIME_LEN];
-    int64_t zero = j->timings.fault_at != TIMINGS_NONE ? j->timings.fault_at : h->begin_us;
+    int64_t zero = chart_origin(j);
     const struct run_details *d = &j->figures.details;
 
     page_fragment(f, "moments");
@@ -502,18 +454,17 @@ enum err report_write(const struct judged *j, const char *path)
     if (chaos) {
         report_faults_timeline(f, j);
     } else {
-        anatomy(f, j);
         timeline(f, j);
     }
 
-    cards(f, j);
+    report_anatomy_write(f, j);
+    if (chaos || j->figures.effects.ordered_n > 1) {
+        report_faults_table(f, j);
+    }
     tradeoff(f, j);
     report_replication_write(f, j, "Replication");
     report_clients_write(f, j);
     report_programs_write(f, j);
-    if (chaos || j->figures.effects.ordered_n > 1) {
-        report_faults_table(f, j);
-    }
     exercised(f, j);
     checks(f, j);
     if (!chaos) {

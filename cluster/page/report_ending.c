@@ -1,8 +1,10 @@
 #include "cluster/page/report_ending.h"
 
 #include "cluster/page/page.h"
+#include "cluster/page/report_tiles.h"
 #include "cluster/recording/ending.h"
 #include "cluster/recording/json_text.h"
+#include "cluster/recording/summary.h"
 
 /* Nothing for an empty text. */
 static void put_between(FILE *f, const char *before, const char *text, const char *after)
@@ -42,6 +44,17 @@ static void put_lesson(FILE *f, const json_t *lesson)
     put_between(f, "<p class=cost><b>", json_text_at(lesson, "note"), "</b></p>");
 }
 
+/* The tiles have the figures, so the whole summary appears only on request. */
+static void put_folded_cost(FILE *f, const struct judged *j, const char *cost)
+{
+    char brief[SUMMARY_LEN];
+    fputs("<details class=cost><summary>", f);
+    put_between(f, "<span>", summary_brief(j, brief), "</span> ");
+    fputs("<u>Summary in words</u></summary>", f);
+    put_between(f, "<p>", cost, "</p>");
+    fputs("</details>", f);
+}
+
 void report_ending_write(FILE *f, const struct judged *j)
 {
     json_t *ending = ending_json(j);
@@ -49,6 +62,7 @@ void report_ending_write(FILE *f, const struct judged *j)
     const json_t *programs = json_object_get(ending, "programs");
     const json_t *lesson = json_object_get(ending, "lesson");
     const char *word = check_verdict_text(j->verdict);
+    const bool has_tiles = lesson == NULL && j->figures.effects.faults_n > 0;
 
     fprintf(f, "<section class=\"banner %s\"><div class=word>%s</div><div class=ending>", word,
             word);
@@ -62,6 +76,8 @@ void report_ending_write(FILE *f, const struct judged *j)
 
     if (lesson != NULL) {
         put_lesson(f, lesson);
+    } else if (has_tiles) {
+        put_folded_cost(f, j, json_text_at(ending, "cost"));
     } else {
         put_between(f, "<p class=cost>", json_text_at(ending, "cost"), "</p>");
     }
@@ -71,4 +87,8 @@ void report_ending_write(FILE *f, const struct judged *j)
                 " <a href=\"#checks\">List them</a></p>");
     fputs("</div></section>", f);
     json_decref(ending);
+
+    if (has_tiles) {
+        report_tiles_write(f, j);
+    }
 }

@@ -57,8 +57,6 @@ void report_faults_timeline(FILE *f, const struct judged *j)
     const struct effects *all = &j->figures.effects;
 
     page_fragment(f, "faults-timeline");
-    bands_legend(f);
-    chart_legend(f, j);
     bands_draw(f, j, (struct plot_span){max(h->rehearsed_us, h->begin_us), h->end_us});
 
     for (uint32_t first = 0; all->ordered_n > FAULTS_PER_CHART && first < all->ordered_n;

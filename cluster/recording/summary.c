@@ -230,6 +230,12 @@ static void add_pauses(struct summary *s)
     add(s, pauses->stranded > 0 ? "; none could at the end. " : ". ");
 }
 
+bool summary_names_numbers(const struct effects *all)
+{
+    const struct effects_account *cost = &all->by[EFFECTS_FAULT];
+    return cost->numbers.longest_us > cost->callers.longest_us + ROUTING_PAUSE_SETUP_US;
+}
+
 static void add_callers(struct summary *s)
 {
     const struct effects *all = s->effects;
@@ -244,8 +250,7 @@ static void add_callers(struct summary *s)
         add(s, "Callers kept reaching agents. ");
     }
 
-    /* Callers of the other numbers got through, so the pauses do not show this. */
-    if (cost->numbers.longest_us > cost->callers.longest_us + ROUTING_PAUSE_SETUP_US) {
+    if (summary_names_numbers(all)) {
         if (all->faults_n > 1 && effects_numbered(all, cost->numbers.cause) != common_cause(all)) {
             s->cause_named = false;
         }
@@ -342,10 +347,9 @@ static void add_stalls(struct summary *s, const struct stalls_sum *stalls)
 /* -- The whole. -- */
 
 /* The records that are absent for a good reason, and then the rest. */
-static void add_sound_records(struct summary *s, const struct ledger *l)
+static void add_sound_records(struct summary *s, const struct ledger *l, bool held_up)
 {
     const uint64_t unseen = l->by_class[LEDGER_UNSEEN];
-    const bool held_up = l->awaited > 0 && s->effects->state.faults_n > 0;
 
     if (unseen > 0) {
         add(s, "%llu %s that no surviving PG side saw %s no record; ", (unsigned long long)unseen,
@@ -360,23 +364,35 @@ static void add_sound_records(struct summary *s, const struct ledger *l)
     }
 }
 
-static void add_records(struct summary *s, const struct judged *j)
+struct summary_records summary_records_of(const struct judged *j)
 {
     const struct check_result *flaw = judged_records_flaw(j);
-    const uint64_t *n = j->ledger.by_class;
-    const uint64_t wrong = n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED];
+    const struct ledger *l = &j->ledger;
+    const uint64_t *n = l->by_class;
 
-    if (j->ledger.conclusive && wrong > 0) {
-        add(s, "%llu call %s missing, duplicated or wrong.", (unsigned long long)wrong,
-            plural_of(wrong, "record is", "records are"));
-    } else if (flaw != NULL && flaw->verdict == VERDICT_FAIL) {
-        add(s, "Some call records are missing, duplicated or wrong (%s).", flaw->id);
-    } else if (flaw == NULL && j->ledger.conclusive) {
-        add_sound_records(s, &j->ledger);
+    return (struct summary_records){
+        .wrong = l->conclusive ? n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED] : 0,
+        .failed = flaw != NULL && flaw->verdict == VERDICT_FAIL ? flaw->id : NULL,
+        .sound = flaw == NULL && l->conclusive,
+        .held_up = l->awaited > 0 && j->figures.effects.state.faults_n > 0,
+    };
+}
+
+static void add_records(struct summary *s, const struct judged *j)
+{
+    const struct summary_records r = summary_records_of(j);
+
+    if (r.wrong > 0) {
+        add(s, "%llu call %s missing, duplicated or wrong.", (unsigned long long)r.wrong,
+            plural_of(r.wrong, "record is", "records are"));
+    } else if (r.failed != NULL) {
+        add(s, "Some call records are missing, duplicated or wrong (%s).", r.failed);
+    } else if (r.sound) {
+        add_sound_records(s, &j->ledger, r.held_up);
     }
 }
 
-const char *summary_of(const struct judged *j, char ret[SUMMARY_LEN])
+static const char *summarise(const struct judged *j, bool with_costs, char ret[SUMMARY_LEN])
 {
     const struct history *h = &j->run.history;
     struct summary s = {
@@ -419,6 +435,8 @@ const char *summary_of(const struct judged *j, char ret[SUMMARY_LEN])
     if (s.effects->faults_n > 0) {
         add_faults(&s, j);
         add_wiped(&s, h);
+    }
+    if (s.effects->faults_n > 0 && with_costs) {
         add_devices(&s);
         if (topology_agents_total(h->topology) > 0) {
             add_agents(&s);
@@ -434,11 +452,23 @@ const char *summary_of(const struct judged *j, char ret[SUMMARY_LEN])
     if (add_longer(&s, lead, &s.effects->by[EFFECTS_UNEXPLAINED])) {
         add(&s, ". ");
     }
-    add_stalls(&s, &j->figures.stalls);
-    add_records(&s, j);
+    if (with_costs) {
+        add_stalls(&s, &j->figures.stalls);
+        add_records(&s, j);
+    }
 
     while (s.n > 0 && ret[s.n - 1] == ' ') {
         ret[--s.n] = '\0';
     }
     return ret;
+}
+
+const char *summary_of(const struct judged *j, char ret[SUMMARY_LEN])
+{
+    return summarise(j, true, ret);
+}
+
+const char *summary_brief(const struct judged *j, char ret[SUMMARY_LEN])
+{
+    return summarise(j, false, ret);
 }

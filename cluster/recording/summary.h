@@ -7,5 +7,20 @@
 #define SUMMARY_LEN 2400
 
 const char *summary_of(const struct judged *judged, char ret[SUMMARY_LEN]);
+/* The same without the costs, for a page that shows them as tiles. */
+const char *summary_brief(const struct judged *judged, char ret[SUMMARY_LEN]);
+/* Whether a dialled number was out while callers of the others got through, which the pauses of
+ * routing do not show. */
+bool summary_names_numbers(const struct effects *all);
+
+/* What can be said of the call records: the first of the first three fields that is set. */
+struct summary_records {
+    uint64_t wrong;     /* lost, duplicated or unexplained */
+    const char *failed; /* the id of a check of the records that failed, or NULL */
+    bool sound;
+    bool held_up; /* at the end, a fault kept some from the loggers */
+};
+
+struct summary_records summary_records_of(const struct judged *judged);
 
 #endif

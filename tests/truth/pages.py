@@ -2,12 +2,13 @@
 import base64
 import html
 import json
+import math
 import re
 import zlib
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Any
 
-from claims import same_time, within
+from claims import parse, same_time, seconds, within
 from recount import ELECTED, IDLE_LOSS, LOSS_IN_CALL, PHONE_LOST, Json, Recording
 
 FAULT_COLUMNS = ("for_ms", "detect_ms", "elect_ms", "rehome_p50_ms", "last_rehome_ms", "pg_active_ms", "phones_cost_ms",
@@ -15,11 +16,13 @@ FAULT_COLUMNS = ("for_ms", "detect_ms", "elect_ms", "rehome_p50_ms", "last_rehom
 STAGES = {
     "the failure is noticed": "detect_ms",
     "the registry has a new leader": "elect_ms",
-    "the first phone has another server": "first_rehome_ms",
+    "the first phone has a server again": "first_rehome_ms",
     "the last idle phone has one": "last_rehome_ms",
     "a PG side controls all phones": "pg_active_ms",
     "phones, leader and PG in place": "steady_ms",
 }
+ROUTED = "callers reach agents again"
+ANATOMIES = 8
 EXERCISED = ("re-elections", "new terms", "lost leases", "log truncations", "snapshots", "snapshot loads", "snapshot installs",
              "node restarts from disk", "PG switches", "PG restarts", "controller restarts")
 
@@ -34,55 +37,127 @@ WAVES = {
 }
 
 
-def check_tiles(verdict: Json, page: str) -> Iterator[str]:
-    tiles = {html.unescape(what): value for value, what in re.findall(r"<div class=card><b>(.*?)</b><span>(.*?)</span>", page)}
-    times = {
-        "the longest that a fault kept all callers from the agents": verdict["timings"]["callers_cost_ms"],
-        "the longest that a fault kept a phone or gateway out": verdict["timings"]["phones_cost_ms"],
-        "the longest that a fault kept an agent out": verdict["timings"]["agents_cost_ms"],
-        "the longest silence in a judged call": verdict["calls"]["media_gap_max_ms"],
-    }
-    counts = {
-        "moves of idle phones and gateways": verdict["devices"]["moved"],
-        "found no server": verdict["devices"]["lost"],
-        "parties kept their call without a CallManager": verdict["calls"]["preserved"],
-        "parties were cut off while a call was set up or changed": verdict["calls"]["dropped_in_setup"],
-    }
-    counts |= dict(zip(EXERCISED, verdict["exercised"].values(), strict=True))
+def outage_tile(groups: Sequence[str | None] | None, detail: str) -> Json:
+    if groups is None:
+        return {"because of a fault": "no outage"}
+    hit, longest, _, count, still = groups
+    return {"not all back at the end" if still else "longest outage": longest or "0 ms", "out of service": hit, detail: count, "still out": still}
 
-    if set(tiles) != set(times) | set(counts):
-        yield f"the report has other tiles than those that are checked: {sorted(tiles)}"
+
+def callers_tile(said: Json, summary: str) -> Json:
+    tile = {"routed after the first fault": "no call"} if "No call was routed" in summary else {"of all routing by a fault": "no pause"}
+    if "pause" in said:
+        longest, _, count, together, lasts = said["pause"]
+        tile = {"no routing at the end" if lasts else "longest routing pause": longest, "pauses": count or "1", "together": together}
+    if "numbers" in said:
+        hit, longest, _, still = said["numbers"]
+        tile |= {"dialled numbers out": hit, "for up to": longest, "still out": still}
+    return tile
+
+
+def records_tile(verdict: Json) -> Json:
+    ledger, summary = verdict["ledger"], verdict["summary"]
+    wrong = ledger["lost"] + ledger["duplicate"] + ledger["unexplained"]
+    if "Some call records are" in summary:
+        return {"lost, doubled or wrong": "some"}
+    if "call record" not in summary or ledger["calls"] + wrong == 0:
+        return {"in this run": "not judged"}
+    return {"lost, doubled or wrong": str(wrong), "whole": ledger["ok"], "truncated": ledger["truncated"], "split": ledger["split"],
+            "unseen, no record": ledger["unseen"], "not yet at a logger": "some" if "not reached a logger" in summary else None}
+
+
+def check_tiles(verdict: Json, page: str) -> Iterator[str]:
+    """The tiles have the figures of the summary, which claims.py checks, and no others."""
+    said, _ = parse(verdict["summary"])
+    tiles = dict(re.findall(r'<div class="tile[^>]*><h2>([\w ]+)(.*?)</div>', page))
+    expected = {"Phones": outage_tile(said.get("phones"), "kept their call"), "Agents": outage_tile(said.get("agents"), "logged out"),
+                "Callers": callers_tile(said, verdict["summary"]), "Call records": records_tile(verdict)}
+    if not said.keys() & {"phones", "no phone"}:
+        expected = {}
+    if list(tiles) != list(expected):
+        yield f"the report has other tiles than those that are checked: {list(tiles)}"
         return
-    for what, ms in times.items():
-        yield from same_time(f"the tile '{what}'", tiles[what], ms)
-    for what, count in counts.items():
-        yield from within(f"the tile '{what}'", int(tiles[what]), count, count)
+
+    for title, tile in tiles.items():
+        shown = {what: value for value, what in re.findall(r"<b>(.*?)</b>([^<]*)", tile)} | dict(re.findall(r"<dt>(.*?)<dd>([^<]*)", tile))
+        true = {what: str(value) for what, value in expected[title].items() if value not in (None, 0, "none")}
+        if shown != true:
+            yield f"the tile '{title}' shows {shown}, and not {true}"
+
+        key = f"{title.lower()}_cost_ms"
+        for time in re.findall(r"<b>(\d[^<]*s)</b>", tile):
+            yield from same_time(f"the tile '{title}'", time, verdict["timings"][key])
+        for number in map(int, re.findall(r"after fault (\d+)", tile)):
+            if number <= len(verdict["faults"]) and verdict["faults"][number - 1]["timings"][key] != verdict["timings"][key]:
+                yield f"the tile '{title}' blames the wrong fault"
+
+
+def check_cards(verdict: Json, page: str) -> Iterator[str]:
+    cards = {what: int(value) for value, what in re.findall(r"<div class=card><b>(.*?)</b><span>(.*?)</span>", page)}
+    if cards != dict(zip(EXERCISED, verdict["exercised"].values(), strict=True)):
+        yield f"the report says that the run exercised {cards}"
+
+    silence = re.search(r"silence in a judged call was (.*?s)\.", page)
+    yield from same_time("the longest silence", silence and silence[1], verdict["calls"]["media_gap_max_ms"] or 0)
+
+
+def check_anatomy(fault: Json, article: str) -> Iterator[str]:
+    timings = fault["timings"]
+    stages = dict(re.findall(r"<dt>([^<]*)<dd class=.?track.*?<dd class=\w+>([^<]*)", article))
+    yield from (f"nothing checks the stage '{text}'" for text in stages.keys() - STAGES.keys() - {ROUTED})
+
+    for text, key in STAGES.items():
+        if stages.get(text) != "not yet":
+            yield from same_time(f"the stage '{text}'", stages.get(text), timings[key] or 0)
+    if any(stages.get(text) == "not yet" for text in STAGES) != (timings["steady_ms"] is None):
+        yield "the anatomy and the verdict disagree on whether a recovery ended"
+    if stages.get(ROUTED) != "not yet":
+        yield from within(f"the stage '{ROUTED}'", seconds(stages.get(ROUTED)), timings["callers_cost_ms"] / 1000 - 0.0101, math.inf)
+
+    at, lasted, moved = re.findall(r"<small>(?:at \+(.*?s) · )?(?:for (.*?s)|until the end)(?: · (\d+) idle)?", article)[0]
+    yield from same_time("the start of a fault", at or None, fault["at_ms"])
+    yield from same_time("the length of a fault", lasted or None, fault["for_ms"] or 0)
+    yield from within("the devices that a fault moved", int(moved or 0), fault["moved"], fault["moved"])
+
+
+def check_legends(page: str) -> Iterator[str]:
+    for chart, legend in re.findall(r'aria-label="(?:devices|faults) (.*?)</svg></div>(.*?)</div>', page):
+        drawn = set(re.findall(r'fill="(.*?)"', chart))
+        drawn |= {colour for line, colour in (("mark", "var(--fail)"), ("heal", "var(--ink)")) if f"<line class={line} " in chart}
+        if odd := drawn ^ set(re.findall(r'"color:(.*?)"', legend)):
+            yield f"a chart and its legend differ in {odd}"
+
+    # The live page gives the nth process the nth colour.
+    colours = set(re.findall(r'var\(--n(\d)\)"></i>(pub|sub\d)<', page))
+    if not colours or colours - {("0", "pub"), ("1", "sub1"), ("2", "sub2")}:
+        yield f"the nodes have the colours {colours}"
 
 
 def check_faults(verdict: Json, page: str) -> Iterator[str]:
-    """A list of faults has a table, and a single fault its stages."""
+    """Several faults have a table, and each has its anatomy."""
     rows = re.findall(r"<tr id=fault-.*?</tr>", page)
     for row, fault in zip(rows, verdict["faults"], strict=bool(rows)):
         figures = fault | fault["timings"]
         for key, cell in zip(FAULT_COLUMNS, re.findall(r"<td class=n>([\d.]*)", row)[2:], strict=True):
             yield from within(f"{key} in the table of faults", int(cell or 0), figures[key] or 0, figures[key] or 0)
 
-    stages = dict(re.findall(r"<dt>([^<]*)<dd class=track>.*?<dd class=\w+>([^<]*)", page))
-    for text, key in STAGES.items():
-        if not rows and verdict["timings"][key] is not None:
-            yield from same_time(f"the stage '{text}'", stages[text], verdict["timings"][key])
+    articles = dict(re.findall(r"id=anatomy-(\d+)>(.*?)</article>", page))
+    yield from within("the number of anatomies", len(articles), min(len(verdict["faults"]), ANATOMIES), ANATOMIES)
+    for number, fault in enumerate(verdict["faults"], 1):
+        if str(number) in articles:
+            yield from check_anatomy(fault, articles[str(number)])
 
 
 def check_report(run: Recording, verdict: Json, page: str) -> Iterator[str]:
     yield from check_tiles(verdict, page)
+    yield from check_cards(verdict, page)
     yield from check_faults(verdict, page)
+    yield from check_legends(page)
 
     texts = [verdict["summary"], *(check[key] for check in verdict["checks"] if "same_as" not in check for key in ("observed", "cases_text"))]
-    texts += [f"</i>{count} {word}</span>" for word, count in verdict["ledger"].items() if word not in ("calls", "wrong", "inconclusive")]
+    texts += [f"</i>{count} {word}</span>" for word, count in verdict["ledger"].items() if word != "calls" and isinstance(count, int) and count]
     texts += [f">{verdict['calls']['preserved']} leg", f" media, {verdict['calls']['dropped_in_setup']} w"]
 
-    # The live page gives the nth process the nth colour.
-    texts += [f'var(--n{index})"></i>{name}<' for index, name in enumerate(("pub", "sub1", "sub2"))]
     plain = html.unescape(page)
     yield from (f"the report lacks '{text}'" for text in texts if text not in plain)
 

@@ -225,12 +225,13 @@ TEST(test_report__the_first_fault_always_has_a_label)
     tear_down();
 }
 
-TEST(test_report__verdict_anatomy_and_timeline_come_first)
+TEST(test_report__verdict_tiles_timeline_and_anatomy_come_first)
 {
-    static const char *const order[] = {"class=\"banner pass\"", "Anatomy of the failover",
-                                        "Which nodes served the phones", "class=cards",
-                                        "What was checked"};
+    static const char *const order[] = {
+        "class=\"banner pass\"",         "<span>sub1 was killed.</span>", "class=tiles",
+        "Which nodes served the phones", "Anatomy of the failover",       "What was checked"};
     good_run_make();
+    good_run_add_details();
     judge_run();
 
     char *text = read_report();
@@ -259,6 +260,53 @@ TEST(test_report__the_anatomy_shows_the_time_of_the_election)
 
     tear_down();
     free(text);
+}
+
+/* Whether the report has `wanted` between the first `from` and the next `until`. */
+static bool part_has(const char *from, const char *until, const char *wanted)
+{
+    char *text = read_report();
+    const char *part = strstr(text, from);
+    assert_non_null(part);
+    const char *end = strstr(part, until);
+    assert_non_null(end);
+
+    const char *found = strstr(part, wanted);
+    const bool has = found != NULL && found < end;
+    free(text);
+    return has;
+}
+
+TEST(test_report__a_second_fault_has_its_own_anatomy_and_may_never_end)
+{
+    good_run_make();
+    good_run_add_details();
+    good_run_fault(EVENT_FAULT, GOOD_SUB1, "hang", GOOD_END - 500 * GOOD_MS);
+    struct event *lost = good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, GOOD_END - 377 * GOOD_MS);
+    lost->device.v = 1;
+    lost->peer = GOOD_SUB1;
+    judge_run();
+
+    assert_true(part_has("id=anatomy-1", "</article>", "<dd class=done>1.90 s"));
+    assert_false(part_has("id=anatomy-1", "</article>", "never"));
+    assert_true(part_has("id=anatomy-2", "</article>", "<dd class=done>123 ms"));
+    assert_true(part_has("id=anatomy-2", "</article>", "in place<dd class=\"track overdue"));
+    assert_true(part_has("\"tile fail\"><h2>Phones", "</div>", "still out<dd>22"));
+    tear_down();
+}
+
+TEST(test_report__a_legend_lists_what_its_chart_draws)
+{
+    good_run_make();
+    good_run_add_details();
+    judge_run();
+
+    assert_true(part_has("Which nodes", "</section>", "</i>sub2<"));
+    assert_false(part_has("Which nodes", "</section>", "</i>pub<"));
+    assert_true(part_has("Which nodes", "</section>", "</i>end of a fault<"));
+    assert_false(part_has("close up", "</section>", "</i>end of a fault<"));
+    assert_false(part_has("id=ledger", "</section>", "</i>0 "));
+    tear_down();
 }
 
 static const char *summary(void)
@@ -666,6 +714,7 @@ TEST(test_report__the_page_stays_small_with_600_faults)
     char *text = read_report();
     assert_true(strlen(text) < 200000);
     assert_non_null(strstr(text, "disk_slow and "));
+    assert_non_null(strstr(text, "the 8 of 601 faults"));
     assert_non_null(strstr(text, " more like these."));
 
     free(text);

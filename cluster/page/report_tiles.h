@@ -1,0 +1,12 @@
+/* report_tiles: what the faults of a run cost phones, agents, callers and call records. */
+#ifndef CLUSTER_PAGE_REPORT_TILES_H
+#define CLUSTER_PAGE_REPORT_TILES_H
+
+#include "cluster/recording/judged.h"
+
+#include <stdio.h>
+
+/* Write a tile for each of the four that the site has, with the figures of the summary. */
+void report_tiles_write(FILE *f, const struct judged *judged);
+
+#endif
