@@ -213,6 +213,8 @@ def check_guesses(site: Row, study: Row) -> Iterator[str]:
     asked = {question["guess"] for question in study["questions"]}
     # Without a contact centre, there may be nothing to ask about these.
     moot = set() if site["agents"] else {"channels", "links"}
+    if all("place" in node for node in site["nodes"]) and not site["agents"]:
+        moot.add("places")
     if (asked and not marks) or (marks - moot and not asked) or {loss["depends_on"] for loss in study["losses"]} - asked - {None}:
         yield "the questions are not those of the guesses"
 
@@ -243,7 +245,7 @@ def check_allowances(site: Row, study: Row) -> Iterator[str]:
         return check_remedy({"change": change, "after": "the same loss no longer matters."}, loss(gateways_stranded=1), after)
 
     def guesses(marks: list[str], agents: Sequence[Row] = (), **said: list[Row]) -> Iterator[str]:
-        return check_guesses({**site, "agents": agents, "peripheral_gateways": [], "guessed": marks},
+        return check_guesses({**site, "nodes": [{}], "agents": agents, "peripheral_gateways": [], "guessed": marks},
                              {"findings": [], "questions": [], "losses": [], **said})
 
     guessed = loss(note="What happens to callers and agents depends on a guess.", routing_gap_ms=None)
@@ -258,6 +260,7 @@ def check_allowances(site: Row, study: Row) -> Iterator[str]:
         "another change with an equal loss": remedy("Add a node.", loss(gateways_stranded=1)),
         "no question about channels with agents": guesses(["channels"], [{}]),
         "no question about gateways": guesses(["gateways"]),
+        "no question about a server without a place": guesses(["places"]),
         "a question without a guess": guesses([], questions=[{"guess": "places"}]),
         "a result that rests on an unasked guess": guesses(["channels"], losses=[{"depends_on": "channels"}]),
         "silence about certain routing": check_words({**guessed, "account": []}),
