@@ -39,7 +39,7 @@ static void write_stages(FILE *f, const struct timings *t)
         {"the failure is noticed", 0, t->detect, false},
         {"the registry has a new leader", t->detect, t->elect, false},
         {"the first phone has a server again", t->detect, t->first_rehome, false},
-        {"the last idle phone has one", t->first_rehome, t->last_rehome, t->moved < t->idle},
+        {"the last idle phone has a server", t->first_rehome, t->last_rehome, t->moved < t->idle},
         {"a PG side controls all phones", t->detect, t->pg_active, false},
         {"phones, leader and PG in place", 0, t->steady > 0 ? t->steady : TIMINGS_NONE,
          t->steady == TIMINGS_NONE},

@@ -17,7 +17,7 @@ STAGES = {
     "the failure is noticed": "detect_ms",
     "the registry has a new leader": "elect_ms",
     "the first phone has a server again": "first_rehome_ms",
-    "the last idle phone has one": "last_rehome_ms",
+    "the last idle phone has a server": "last_rehome_ms",
     "a PG side controls all phones": "pg_active_ms",
     "phones, leader and PG in place": "steady_ms",
 }
