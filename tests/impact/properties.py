@@ -151,7 +151,9 @@ def check_table(site: Row, study: Row, sheet: str) -> Iterator[str]:
     if f" {losses} losses computed" not in sheet:
         yield f"the header does not count {losses} losses"
 
-    for words in ("<th>No routing", "<th>Agents out", "<th>Records missing", "Peripheral Gateway (PG)"):
+    if site["gateways"] and "<th>No routing" not in sheet:
+        yield "the table hides what happens to the calls through gateways"
+    for words in ("<th>Agents out", "<th>Records missing", "Peripheral Gateway (PG)"):
         if (words in sheet) != bool(site["peripheral_gateways"]):
             yield f"'{words}' belongs on the sheet of a contact centre, and only there"
     if len(re.findall("class='wire (?:mesh|far)", sheet)) != math.comb(len(site["nodes"]), 2):

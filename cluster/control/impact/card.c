@@ -54,19 +54,18 @@ static void write_cell(FILE *f, const char *label, struct phrase value)
     }
 }
 
-static const struct {
-    const char *head;
-    bool needs_pg;
-} columns[] = {
-    {"No routing", true},     {"Phones out", false},     {"Agents out", true},
-    {"Calls dropped", false}, {"Records missing", true},
-};
+enum { ROUTING, PHONES, AGENTS, CALLS, RECORDS, COLUMNS };
 
-#define COLUMNS (sizeof columns / sizeof columns[0])
+static const char *const heads[COLUMNS] = {"No routing", "Phones out", "Agents out",
+                                           "Calls dropped", "Records missing"};
 
 static bool has_column(const struct topology *t, size_t column)
 {
-    return !columns[column].needs_pg || design_kind(t, PROC_PG) != 0;
+    const bool has_pg = design_kind(t, PROC_PG) != 0;
+    if (column == ROUTING) {
+        return has_pg || t->gateways_n > 0;
+    }
+    return has_pg || (column != AGENTS && column != RECORDS);
 }
 
 int card_columns(const struct topology *t)
@@ -83,7 +82,7 @@ void card_begin_table(FILE *f, const struct topology *t)
     fputs("<table class=matrix><thead><tr><th>Loss of<th>Effect", f);
     for (size_t i = 0; i < COLUMNS; i++) {
         if (has_column(t, i)) {
-            fprintf(f, "<th>%s", columns[i].head);
+            fprintf(f, "<th>%s", heads[i]);
         }
     }
     fputs("<tbody>", f);
@@ -96,7 +95,7 @@ void card_cells(FILE *f, const struct topology *t, const struct study_row *row)
         phrase_calls(row, FIGURE_CALLS_DROPPED), phrase_calls(row, FIGURE_RECORDS_MISSING)};
     for (size_t i = 0; i < COLUMNS; i++) {
         if (has_column(t, i)) {
-            write_cell(f, columns[i].head, values[i]);
+            write_cell(f, heads[i], values[i]);
         }
     }
 }

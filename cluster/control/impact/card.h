@@ -15,7 +15,7 @@ void card_effect(FILE *f, enum study_effect effect);
 /* The effect of a loss. One that depends on a guess has a question mark, and no colour. */
 void card_result(FILE *f, const struct study_row *row);
 
-/* A table of losses has the columns for routing, agents and records only if the site has a PG. */
+/* A table of losses has only the columns that the site can fill. */
 int card_columns(const struct topology *t);
 void card_begin_table(FILE *f, const struct topology *t);
 /* The cells with the figures of a loss. */

@@ -28,9 +28,7 @@ static void add_row(struct table *t, const struct study_row *row, bool has_pg)
     table_row(t);
     table_cell(t, "%s", row->loss.id);
     table_cell(t, "%s", phrase_effect(row).text);
-    if (has_pg) {
-        table_cell(t, "%s", phrase_routing(row).text);
-    }
+    table_cell(t, "%s", phrase_routing(row).text);
     table_cell(t, "%s", phrase_out(row, SITE_PHONES).text);
     if (has_pg) {
         table_cell(t, "%s", phrase_out(row, SITE_AGENTS).text);
@@ -43,8 +41,8 @@ uint32_t impact_text_table(const struct study *s, uint32_t lines_max)
     static const enum column with_pg[] = {COLUMN_LOSS,       COLUMN_EFFECT,     COLUMN_NO_ROUTING,
                                           COLUMN_PHONES_OUT, COLUMN_AGENTS_OUT, COLUMN_DROPS,
                                           COLUMN_END};
-    static const enum column without_pg[] = {COLUMN_LOSS, COLUMN_EFFECT, COLUMN_PHONES_OUT,
-                                             COLUMN_DROPS, COLUMN_END};
+    static const enum column without_pg[] = {COLUMN_LOSS,       COLUMN_EFFECT, COLUMN_NO_ROUTING,
+                                             COLUMN_PHONES_OUT, COLUMN_DROPS,  COLUMN_END};
     const bool has_pg = design_kind(&s->site, PROC_PG) != 0;
 
     struct table *t = table_new(has_pg ? with_pg : without_pg);
