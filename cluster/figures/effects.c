@@ -435,6 +435,19 @@ static void mark_unsteady(struct effects *all, uint32_t cause)
     }
 }
 
+/* The pair has no control at the end. Its last fault may not be the one that took that away. */
+static void mark_by_agents(struct effects *all, struct proc_id pg)
+{
+    for (uint32_t v = 1; v <= all->state.devices_n; v++) {
+        const struct site_device *d = &all->state.devices[v];
+        const struct effects_user *agent = &all->by_device[v].agent;
+        const bool idle = !d->talks && !agent->after_call && !all->by_device[v].logged_out;
+        if (d->agent.pg == pg.v && idle && agent->counts && agent->blame == EFFECTS_FAULT) {
+            mark_unsteady(all, agent->cause);
+        }
+    }
+}
+
 /* The faults after which a device, the leader or a PG pair never came back. */
 static void mark_never_steady(struct effects *all, int64_t end_us)
 {
@@ -453,6 +466,7 @@ static void mark_never_steady(struct effects *all, int64_t end_us)
     PROC_SET_EACH (pg, design_kind(s->topology, PROC_PG)) {
         if (proc_id_some(all->active[pg.v]) && (design_sides(s->topology, pg) & s->control) == 0) {
             mark_unsteady(all, effects_cause_at_pg(all, all->active[pg.v], end_us));
+            mark_by_agents(all, pg);
         }
     }
 }
@@ -518,6 +532,10 @@ struct timings effects_from_first(const struct effects *all)
     for (const struct effect *f = all->at + 1; f < all->at + all->n; f++) {
         if (f->fault.from_us >= t.fault_at && !f->stall) {
             timings_add_later(&t, &f->timings);
+            t.idle += f->timings.idle;
+            t.moved += f->timings.moved;
+            t.lost += f->timings.lost;
+            t.kept_in_call += f->timings.kept_in_call;
         }
     }
 

@@ -51,8 +51,12 @@ static void count_user(struct effects *all, enum effects_blame blame, enum site_
 
     account->logouts.hit += !d->was_logged_out[blame];
     d->was_logged_out[blame] = true;
-    if (blame == EFFECTS_FAULT) {
-        struct effect *f = effects_cause_effect(all, user->cause);
+
+    /* A fault that takes an outage over has not caused the logout before it. */
+    const struct site_agent *agent = &all->state.devices[id.v].agent;
+    struct effect *f = effects_cause_effect(all, user->cause);
+    if (blame == EFFECTS_FAULT && agent->state == AGENT_STATE_LOGGED_OFF &&
+        agent->since_us >= f->fault.from_us) {
         f->logged_out += effects_cause_count(all, f, id, EFFECTS_LOGGED_OUT);
     }
 }
@@ -145,6 +149,27 @@ static void close_blame(struct effects *all, enum site_kind kind, struct device_
     }
 }
 
+/* The cause of an outage that begins at the end of a call. If a later fault now keeps the idle
+ * users of the same group out, it keeps this one out too. */
+static uint32_t cause_after_call(struct effects *all, enum site_kind kind, struct device_id id)
+{
+    const struct site_device *devices = all->state.devices;
+    const uint32_t own = user_of(all, kind, id)->cause;
+
+    for (struct device_id other = {1}; own < all->n && other.v <= all->state.devices_n; other.v++) {
+        const struct effects_user *user = user_of(all, kind, other);
+        const bool alike =
+            site_service_is(&all->state, kind, other) &&
+            devices[other.v].group == devices[id.v].group &&
+            (kind != SITE_AGENTS || devices[other.v].agent.pg == devices[id.v].agent.pg);
+        if (alike && user->counts && user->downtime.running && !user->after_call &&
+            user->blame == EFFECTS_FAULT && user->cause > own) {
+            return user->cause;
+        }
+    }
+    return own;
+}
+
 static void note_crippled(struct effects *all, struct effects_user *user, bool crippled)
 {
     all->crippled -= user->crippled;
@@ -181,6 +206,9 @@ static void review_user(struct effects *all, enum site_kind kind, struct device_
                   user->counts && missed && user->blame == EFFECTS_FAULT && kind != SITE_PHONES);
     if (missed && !user->downtime.running) {
         user->after_call = !user->worked;
+        if (user->after_call && user->blame == EFFECTS_FAULT) {
+            user->cause = cause_after_call(all, kind, id);
+        }
     }
 
     const bool talking = kind == SITE_PHONES && !works && !missed && !s->devices[id.v].sip;

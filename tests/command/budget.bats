@@ -96,6 +96,7 @@ only_that="$failed - [\"TCD-1\"] == [\"TCD-2\"]"
     jq_true '.checks[] | select(.id == "TCD-2") | .verdict == "fail" and (.observed | contains("trim") | not)' <<<"$output"
     [ "$(find "$REHOME_HOME/runs" -name '*-trim-*' | wc -l)" -le 2 ]
     jq_true '.ledger.calls > 0 and .ledger.wrong == []' "$out/verdict"
+    jq_true '.summary | test("missing, duplicated or wrong")' "$out/verdict"
     grep -q "was judged and then trimmed" "$(jq -r .report "$out/verdict")"
     [ "$("$REHOME" tcd --json | jq '.rows[0].RecoveryKey')" = "$records" ]
     [ "$("$REHOME" events --kind registered --json | jq '[.events[].device] | unique | length')" = 64 ]

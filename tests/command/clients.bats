@@ -63,6 +63,7 @@ scenario() {
     desktop=$!
     as_soon_as "$desktop" grep -qs answered "$BATS_TEST_TMPDIR/said"
 
+    "$REHOME" wait 'agents.logged_in == 1' --timeout 60s
     "$REHOME" kill sub1 --quiet
     "$REHOME" wait 'agents.logged_in == 0' --timeout 60s
     "$REHOME" wait 'devices.by_node.sub2 == 64' --timeout 60s

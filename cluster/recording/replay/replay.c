@@ -507,6 +507,20 @@ static void add_islands(const struct replay *r, const struct cluster_status *s,
     }
 }
 
+/* Without a quorum the registry keeps a dead owner. As for a running cluster, a registration counts
+ * only while the device knows of one. */
+static void drop_unacknowledged(const struct replay *r, struct msg_op_device *rows, uint32_t n)
+{
+    for (struct msg_op_device *row = rows; row < rows + n; row++) {
+        const struct site_device *d = &r->site.devices[row->device.v];
+        const bool answers = proc_id_some(d->fleet) &&
+                             r->cluster_status.procs[d->fleet.v - 1].state == CLUSTER_STATUS_UP;
+        if (answers && row->state == DEVICE_STATE_REGISTERED && !proc_id_some(d->node)) {
+            row->state = d->preserved ? DEVICE_STATE_IN_CALL : DEVICE_STATE_UNREGISTERED;
+        }
+    }
+}
+
 enum err replay_homes(struct replay *r, const struct cluster_status *cluster_status,
                       struct cluster_status_homes *ret_homes)
 {
@@ -521,6 +535,7 @@ enum err replay_homes(struct replay *r, const struct cluster_status *cluster_sta
     uint64_t index = 0;
     TRY(replay_devices(r, node, &rows, &n, &index));
     add_islands(r, cluster_status, rows, n);
+    drop_unacknowledged(r, rows, n);
 
     bool *busy = memory_new(DEVICES_MAX + 1, sizeof *busy);
     for (size_t i = 0; i < r->legs.legs_n; i++) {

@@ -111,6 +111,55 @@ TEST_WITH(test_effects__phones_are_out_while_their_server_hangs_unnoticed, set_u
     assert_int_equal(any->devices.cause, all.at[1].fault.number);
 }
 
+TEST_WITH(test_effects__the_devices_of_a_run_are_those_of_all_faults, set_up, tear_down)
+{
+    good_run_fault(EVENT_FAULT, GOOD_SUB1, "crash", LATER);
+    lose_idle_phone(2, LATER + GOOD_MS);
+    find();
+
+    assert_true(all.at[1].timings.lost > 0);
+    assert_int_equal(effects_from_first(&all).lost, all.at[1].timings.lost);
+}
+
+TEST_WITH(test_effects__a_phone_that_hangs_up_during_a_second_fault_is_its_cost, set_up, tear_down)
+{
+    /* Phone 1 keeps its call for eight seconds after the first fault. */
+    good_run_fault(EVENT_FAULT, GOOD_SUB2, "hang", GOOD_FAULT + 7000 * GOOD_MS);
+    good_run_fault(EVENT_HEAL, GOOD_SUB2, "hang", GOOD_FAULT + 12000 * GOOD_MS);
+    find();
+
+    assert_int_equal(all.at[0].timings.phones_cost, 276 * GOOD_MS);
+    assert_int_equal(all.at[1].timings.phones_cost, 5000 * GOOD_MS);
+    assert_int_equal(all.at[1].logged_out, 0);
+}
+
+static void find_after_trim(int64_t cut_us)
+{
+    size_t i = 0;
+    good_run_finish();
+    effects_init(&all, &good_topology, cut_us);
+
+    for (; good_events[i].at.us < cut_us; i++) {
+        effects_take(&all, &good_events[i]);
+    }
+    effects_resume(&all);
+    for (; i < good.events_n; i++) {
+        effects_take(&all, &good_events[i]);
+    }
+    effects_finish(&all, good.end_us);
+}
+
+TEST_WITH(test_effects__an_outage_across_a_trim_counts_from_the_cut, set_up, tear_down)
+{
+    good_run_fault(EVENT_FAULT, GOOD_SUB1, "hang", LATER);
+    good_run_fault(EVENT_HEAL, GOOD_SUB1, "hang", LATER + 900 * GOOD_MS);
+    find_after_trim(LATER + 200 * GOOD_MS);
+
+    assert_int_equal(all.faults_n, 1);
+    assert_int_equal(cost->devices.hit, GOOD_PHONES + GOOD_GATEWAYS);
+    assert_int_equal(cost->devices.longest_us, 700 * GOOD_MS);
+}
+
 static void stall(struct proc_id proc, struct proc_id peer, int64_t from, int64_t until)
 {
     good_run_event(EVENT_LINK_STALLED, proc, from)->peer = peer;

@@ -272,6 +272,19 @@ TEST_WITH(test_site_state__a_side_that_the_desktop_does_not_use_logs_nobody_out,
     assert_int_equal(site_service_logged_in(&s), 0);
 }
 
+TEST_WITH(test_site_state__an_agent_is_logged_in_only_while_its_desktop_is_open, set_up, tear_down)
+{
+    happens(FLEET, (struct event){.kind = EVENT_DESKTOP_OPEN, .device.v = 1, .peer.v = PGA});
+    assert_int_equal(site_service_logged_in(&s), 1);
+
+    happens(PGA, (struct event){.kind = EVENT_PG_STANDBY});
+    happens(PGB, (struct event){.kind = EVENT_PG_ACTIVE});
+    assert_int_equal(site_service_logged_in(&s), 0);
+
+    happens(FLEET, (struct event){.kind = EVENT_DESKTOP_OPEN, .device.v = 1, .peer.v = PGB});
+    assert_int_equal(site_service_logged_in(&s), 1);
+}
+
 /* The trunk's group is pub and sub2, so it can lose its nodes while the agent keeps sub1. */
 static void start_with_sip_trunk(void)
 {
@@ -334,6 +347,67 @@ TEST_WITH(test_site_state__a_routing_pause_ends_when_a_sip_trunk_has_a_node_agai
     assert_int_equal(s.total.reached, 1);
     assert_int_equal(paused_us, 2000000);
     assert_int_equal(open.until_us - open.from_us, 0);
+}
+
+static void queue_caller(uint32_t phone)
+{
+    happens(FLEET, (struct event){.kind = EVENT_CALL_BEGIN,
+                                  .device.v = phone,
+                                  .call.v = phone,
+                                  .value = CALL_DIALLED,
+                                  .text = "80001"});
+    happens(ICMA, (struct event){.kind = EVENT_ROUTED, .call.v = phone, .value2 = ROUTE_QUEUED});
+}
+
+static void abandon(uint32_t phone)
+{
+    happens(FLEET, (struct event){.kind = EVENT_CALL_END,
+                                  .device.v = phone,
+                                  .call.v = phone,
+                                  .reason = REASON_ABANDONED});
+}
+
+/* A minute later, no number is in service for two seconds. */
+static void close_for_two_seconds(void)
+{
+    now_us += 60000000;
+    happens(SUB1, (struct event){.kind = EVENT_LEASE_LOST});
+    now_us += 2000000;
+    happens(SUB1, (struct event){.kind = EVENT_LEASE_GOT});
+}
+
+static int64_t seconds_paused(void)
+{
+    const struct routing_span open = routing_pause_open(&routing, &s, now_us + 60000000);
+    return (paused_us + open.until_us - open.from_us) / 1000000;
+}
+
+TEST_WITH(test_site_state__a_caller_who_has_left_keeps_no_pause_open, set_up, tear_down)
+{
+    start_with_sip_trunk();
+    queue_caller(2);
+    abandon(2);
+    paused_us = 0;
+
+    close_for_two_seconds();
+    close_for_two_seconds();
+    assert_int_equal(seconds_paused(), 4);
+}
+
+TEST_WITH(test_site_state__a_pause_lasts_until_the_last_caller_has_left, set_up, tear_down)
+{
+    start_with_sip_trunk();
+    paused_us = 0;
+    happens(SUB1, (struct event){.kind = EVENT_LEASE_LOST});
+    queue_caller(2);
+    queue_caller(3);
+    happens(SUB1, (struct event){.kind = EVENT_LEASE_GOT});
+
+    abandon(3);
+    now_us += 30000000;
+    abandon(2);
+    close_for_two_seconds();
+    assert_int_equal(seconds_paused(), 32);
 }
 
 TEST_WITH(test_site_state__a_sip_trunk_does_not_hide_the_loss_of_the_simulated_gateways, set_up,

@@ -147,10 +147,14 @@ TEST_WITH(test_replay__a_killed_node_is_down_and_has_no_status, set_up, tear_dow
 TEST_WITH(test_replay__during_a_failover_only_some_phones_have_moved, set_up, tear_down)
 {
     /* Device d registers 120 + 7 d ms after the fault; the first one is in a call. */
-    seek(GOOD_FAULT + 120 * GOOD_MS + 7 * 12 * GOOD_MS);
+    seek(GOOD_FAULT + 120 * GOOD_MS + 7 * 12 * GOOD_MS + 2 * GOOD_MS);
 
     assert_int_equal(homes.by_node[GOOD_SUB2.v - 1], 11);
-    assert_int_equal(homes.by_node[GOOD_SUB1.v - 1], GOOD_PHONES + GOOD_GATEWAYS - 11);
+
+    /* The others know that they have no server, although the registry still names sub1. */
+    assert_int_equal(homes.by_node[GOOD_SUB1.v - 1], 0);
+    assert_int_equal(homes.in_call, 1);
+    assert_int_equal(homes.unregistered, GOOD_PHONES + GOOD_GATEWAYS - 12);
 
     assert_int_equal(replay_devices(replay, GOOD_SUB2, &devices, &n, &at_index), ERR_OK);
     assert_int_equal(n, GOOD_PHONES + GOOD_GATEWAYS + 1);
