@@ -22,8 +22,19 @@ SENTENCES = {
     "homing": rf"Phones that returned to their own server logged (\d+) agents? out(?: for (?:up to )?{TIME})?{STILL}",
     "unexplained": r"No fault explains that (.*)",
     "stalls": rf"Not counted: the machine stalled (?:(\d+) times, for up to|for) {TIME}(?:, so that .*)?",
-    "records": r"(?:(\d+) legs? that no surviving PG side saw ha(?:s|ve) no record; no other|No) call record is missing or duplicated",
+    "records": r"(?:(\d+) legs? that no surviving PG side saw ha(?:s|ve) no record; )?(?:[Ss]ome records had not reached a logger at the end; )?"
+               r"(?:no other|No) call record is missing or duplicated",
     "only fault": r"((?:The .* of |The network between )?\w[\w,]* (?:was|were|lost|got|and) .*)",
+}
+
+# Only a run by hand has these.
+BY_HAND = {
+    "trimmed": r"The verdict covers the run since \S+|The detail before \S+ was judged and then trimmed, so the figures begin there",
+    "no fault": r"No fault began since",
+    "wiped": r"\w+ came back with an empty disk",
+    "no call": r"No call was routed to an agent after the first fault",
+    "by design": r"An outage lasted by design: .*",
+    "wrong records": r"(\d+|Some) call records? (?:is|are) missing, duplicated or wrong(?: \(TCD-\d\))?",
 }
 
 PHONES, GATEWAYS, AGENTS = 60, 4, 20  # of the topology `small`
@@ -46,9 +57,9 @@ def parse(summary):
     """The groups of each sentence, by its name in SENTENCES, and the sentences that have none."""
     said, unknown = {}, []
     for sentence in summary.rstrip(".").split(". "):
-        matches = ((name, re.fullmatch(pattern, sentence)) for name, pattern in SENTENCES.items())
+        matches = ((name, re.fullmatch(pattern, sentence)) for name, pattern in (BY_HAND | SENTENCES).items())
         name, match = next(((name, match) for name, match in matches if match), (None, None))
-        if name is None or (name == "only fault" and said):
+        if name is None or (name == "only fault" and said.keys() - {"trimmed"}):
             unknown.append(sentence)
         else:
             said[name] = match.groups()
@@ -217,7 +228,7 @@ def of_chaos(run, verdict, logouts):
         return
 
     said, unknown = parse(verdict["summary"])
-    for sentence in unknown:
+    for sentence in [*unknown, *said.keys() & BY_HAND.keys()]:
         yield f"nothing checks the sentence '{sentence}'"
 
     yield from check_faults(run, said, verdict)

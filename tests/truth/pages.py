@@ -120,16 +120,16 @@ def check_anatomy(fault: Json, article: str) -> Iterator[str]:
     yield from within("the devices that a fault moved", int(moved or 0), fault["moved"], fault["moved"])
 
 
-def check_legends(page: str) -> Iterator[str]:
+def check_legends(page: str, trimmed: bool) -> Iterator[str]:
     for chart, legend in re.findall(r'aria-label="(?:devices|faults) (.*?)</svg></div>(.*?)</div>', page):
         drawn = set(re.findall(r'fill="(.*?)"', chart))
         drawn |= {colour for line, colour in (("mark", "var(--fail)"), ("heal", "var(--ink)")) if f"<line class={line} " in chart}
         if odd := drawn ^ set(re.findall(r'"color:(.*?)"', legend)):
             yield f"a chart and its legend differ in {odd}"
 
-    # The live page gives the nth process the nth colour.
+    # The live page gives the nth process the nth colour. In what a trim has left, no node need have served.
     colours = set(re.findall(r'var\(--n(\d)\)"></i>(pub|sub\d)<', page))
-    if not colours or colours - {("0", "pub"), ("1", "sub1"), ("2", "sub2")}:
+    if not (colours or trimmed) or colours - {("0", "pub"), ("1", "sub1"), ("2", "sub2")}:
         yield f"the nodes have the colours {colours}"
 
 
@@ -152,7 +152,7 @@ def check_report(run: Recording, verdict: Json, page: str) -> Iterator[str]:
     yield from check_tiles(verdict, page)
     yield from check_cards(verdict, page)
     yield from check_faults(verdict, page)
-    yield from check_legends(page)
+    yield from check_legends(page, verdict["span"]["trimmed"])
 
     texts = [verdict["summary"], *(check[key] for check in verdict["checks"] if "same_as" not in check for key in ("observed", "cases_text"))]
     texts += [f"</i>{count} {word}</span>" for word, count in verdict["ledger"].items() if word != "calls" and isinstance(count, int) and count]

@@ -32,12 +32,14 @@ def between(least: int, most: int) -> range:
 class Recording:
     """The table `e` has the events up to the shutdown of the cluster."""
 
-    def __init__(self, folder: str) -> None:
+    def __init__(self, folder: str, by_hand: bool = False) -> None:
         self.db = sqlite3.connect(f"file:{folder}/run.db?mode=ro", uri=True)
         self.faults = self.column("SELECT min(at_us) FROM event WHERE kind = 'fault' AND epoch GROUP BY epoch ORDER BY 1, epoch")
         self.end: int = self.one("""SELECT min(at_us) FROM event AS s WHERE kind = 'process_stop' AND NOT EXISTS
             (SELECT 1 FROM event WHERE kind = 'process_start' AND process = s.process AND at_us > s.at_us)""")
         self.end = self.end or self.one("SELECT max(at_us) FROM event")
+        if by_hand:  # a process that was stopped as a fault may never start again
+            self.end = int(self.one("SELECT value FROM meta WHERE key = 'until_us'"))
         self.begin: int = self.faults[0] if self.faults else self.end
         self.db.executescript(f"""CREATE TEMP TABLE e AS SELECT * FROM event WHERE at_us <= {self.end}
             AND kind NOT IN ('looked_up', 'lookup_asked', 'raft_log', 'raft_entry', 'raft_follower', 'state_hash');
