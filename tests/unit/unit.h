@@ -37,4 +37,12 @@ void unit_add(struct CMUnitTest test);
     }                                                                                          \
     static void name(void **state __attribute__((unused)))
 
+/* cmocka 2 deprecates assert_in_range for a name that 1.1 lacks. It also defines a macro stop(),
+ * which would replace our functions of that name. */
+#ifdef assert_uint_in_range
+#undef assert_in_range
+#define assert_in_range assert_uint_in_range
+#undef stop
+#endif
+
 #endif

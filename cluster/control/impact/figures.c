@@ -32,7 +32,7 @@ int64_t figures_felt(int64_t ms)
 
 enum figure figures_like(enum figure of_phones, enum site_kind kind)
 {
-    return (enum figure)(of_phones + kind * FIGURE_GATEWAYS_HIT);
+    return (enum figure)(of_phones + (unsigned)kind * FIGURE_GATEWAYS_HIT);
 }
 
 /* One phone, gateway, agent or dialled number in one part of the run. */
