@@ -13,6 +13,7 @@ COPY deploy/provision/packages deploy/provision/archive.bash deploy/packages.txt
 RUN bash /lists/packages --image /lists/packages.txt && apt-get clean
 
 COPY . .
+ARG REHOME_WERROR=
 RUN cmake --preset release -DCMAKE_INSTALL_PREFIX=/usr \
     && cmake --build --preset release \
     && DESTDIR=/staged cmake --install build/release --strip \

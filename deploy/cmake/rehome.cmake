@@ -20,6 +20,12 @@ option(REHOME_PLANTS "bugs that can be planted, for the tests of the judges (doc
 option(REHOME_NEXT_WIRE "take the part of the next version of the protocol (docs/reference/packages.md)" OFF)
 option(REHOME_COVERAGE "count lines and branches (gcov)" OFF)
 option(REHOME_FUZZ "libFuzzer drives the targets of tests/fuzz (clang)" OFF)
+option(REHOME_WERROR "a warning stops the build" OFF)
+
+# The environment decides over the presets, because it reaches the builds inside scripts and packages.
+if(NOT "$ENV{REHOME_WERROR}" STREQUAL "")
+    set_property(CACHE REHOME_WERROR PROPERTY VALUE "$ENV{REHOME_WERROR}")
+endif()
 
 # Where installed daemons and their units are (docs/reference/packages.md).
 set(REHOME_DAEMON_DIR ${CMAKE_INSTALL_LIBEXECDIR}/rehome)
@@ -42,6 +48,10 @@ endif()
 set(REHOME_WARNINGS
     -Wall -Wextra -Wpedantic -Werror -Wshadow -Wconversion -Wundef -Wvla -Wsign-conversion -Wcast-qual
     -Wstrict-prototypes -Wmissing-prototypes -Wswitch-enum -Wformat=2)
+# A user's compiler may be newer than ours, and warn of more.
+if(NOT REHOME_WERROR)
+    list(REMOVE_ITEM REHOME_WARNINGS -Werror)
+endif()
 
 # Only the generated sources: clang-tidy needs them before it can read the hand-written ones (tests/lint/tidy).
 add_custom_target(generated)

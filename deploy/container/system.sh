@@ -182,6 +182,7 @@ system_image() {
 
     # shellcheck disable=SC2046,SC2086 # lists of options
     BUILDKIT_PROGRESS=plain "$engine" build --file "$file" --tag "$(system_image_name "$1")" --force-rm \
+        ${REHOME_WERROR:+--build-arg REHOME_WERROR} \
         $(system_network_options --build-arg) ${REHOME_BASE_IMAGE:+--build-arg "REHOME_BASE_IMAGE=$REHOME_BASE_IMAGE"} ${REHOME_BUILD_OPTIONS:-} . || return
 
     mkdir -p build/container

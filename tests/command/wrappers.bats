@@ -341,6 +341,18 @@ gets_capabilities() {
     FAILING="check --rest" run -1 sh .ci/run
 }
 
+@test "demo and check take REHOME_WERROR into a container" {
+    bare_system
+    with_engine docker
+    there ./demo
+    there ./check
+    run -1 grep REHOME_WERROR "$HOME/asked"
+
+    env -i PATH="$bin" HOME="$HOME" REHOME_WERROR=ON sh -c './demo && ./check'
+    grep -q -- '^build --file Dockerfile .* --build-arg REHOME_WERROR ' "$HOME/asked"
+    grep -q -- '^run .* --env REHOME_WERROR .*inside check' "$HOME/asked"
+}
+
 @test "check asks for the packages of --full only if it runs one of its parts" {
     bare_system
     with_engine docker
