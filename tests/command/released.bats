@@ -84,6 +84,26 @@ says_all() {
     [ -z "$output" ]
 }
 
+@test "the quick commands in the manual of each release keep their exit codes and JSON keys" {
+    for manual in tests/released/*/manual.jsonl; do
+        python3 -B tests/released/manual.py check "${manual%/*}"
+    done
+}
+
+@test "a command of a manual is reported if it changes its exit code or loses a key" {
+    old=$BATS_TEST_TMPDIR/old
+    mkdir -p "$old/docs"
+    printf '%s\n' '```yaml' '# site.yaml' "$(<deploy/topologies/small.yaml)" '```' \
+        '```sh' './rehome up' './rehome topology check site.yaml' './rehome explain no_such_word # exit 64' '```' >"$old/README.md"
+    python3 -B tests/released/manual.py record "$old" "$old"
+    run -0 python3 -B tests/released/manual.py check "$old"
+    [[ "$output" == *"2 commands, 0 broken" ]]
+
+    sed -i 's/"exit": 64/"exit": 0/; s/"warnings"/"gone"/' "$old/manual.jsonl"
+    run -1 python3 -B tests/released/manual.py check "$old"
+    [[ "$output" == *"site.yaml --json: lacks gone"*"no_such_word: ends with 64, not 0"* ]]
+}
+
 @test "every topology and scenario file of each release is still accepted" {
     for release in $RELEASES; do
         unpack "$release"

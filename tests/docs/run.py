@@ -259,7 +259,8 @@ def main(root, pages):
     sys.exit(1 if wrong else 0 if seen else 2)
 
 
-if sys.argv[1] == "--demo":
-    compare_demo(*sys.argv[2:])
-else:
-    main(sys.argv[1], sys.argv[2:])
+if __name__ == "__main__":
+    if sys.argv[1] == "--demo":
+        compare_demo(*sys.argv[2:])
+    else:
+        main(sys.argv[1], sys.argv[2:])
