@@ -253,6 +253,33 @@ history_is_sound() {
     [ "$(jq -r '.checks[] | select(.id == "TCD-3") | .verdict' <<<"$output")" = "does not apply" ]
 }
 
+# play_with_talk TIME: play one.yaml on the small site with that mean talk time. Some phones stay idle.
+play_with_talk() {
+    sed "s/talk: 5s/talk: $1/; s/phone_calls_per_second: 2/phone_calls_per_second: 0.2/" \
+        "$BATS_TEST_DIRNAME/../../deploy/topologies/small.yaml" >site.yaml
+    run --separate-stderr "$REHOME" scenario run ./one.yaml --backend sim --topology ./site.yaml --seed 1 --quiet --json
+}
+
+@test "chaos waits for the end of long calls" {
+    with "at: 0s, for: 2s, fault: crash, target: sub1" >one.yaml
+    play_with_talk 60s
+    is '.verdict == "pass" and .calls.preserved > 0'
+}
+
+@test "the steps preserved_over and home wait for the end of long calls" {
+    # Such calls keep all agents of this site busy, so none can be routed.
+    sed '/step: routed/d' "$BATS_TEST_DIRNAME/../../deploy/scenarios/subscriber-fails.yaml" >one.yaml
+    play_with_talk 60s
+    is '.verdict == "pass" and .calls.preserved > 0'
+}
+
+@test "a cluster that stays unhealthy fails after the extra time for long calls" {
+    with "at: 0s, for: 2s, fault: crash, target: sub1" >one.yaml
+    sed -i '/^finally:/a\  - {step: break, target: pgb, within: 1s, text: it stays down}' one.yaml
+    play_with_talk 6s
+    is '.verdict == "fail" and any(.checks[]; .id == "STEP" and (.observed | startswith("not within 34 s")))'
+}
+
 @test "agents and phones that a policy leaves to a person do not fail a run, unless they cannot work" {
     play() {
         sed "s/talk: 5s/talk: 12s/; \$a $1" "$BATS_TEST_DIRNAME/../../deploy/topologies/small.yaml" >site.yaml

@@ -75,7 +75,9 @@ struct scenario_step_state {
     /* The first fault of that list that was not made, with the reason, and what would allow it. */
     char skipped[2 * SCENARIO_TEXT_LEN + CLUSTER_STATUS_WHY_LEN];
     const char *skipped_advice;
-    uint32_t writes; /* by WRITE steps */
+    uint32_t writes;          /* by WRITE steps */
+    bool traffic_off;         /* a step has stopped new calls */
+    struct duration overtime; /* what long calls added to the limit of the last step */
     struct scenario_forward forward;
     struct scenario_lesson lesson;
     bool quiet;
