@@ -533,7 +533,7 @@ try_connect() {
     run -0 rehome start sub1 pgb
     [[ "$output" == *"sub1 has lost its disk"*"pgb has lost its disk"* ]]
     rehome wait healthy --timeout 60s
-    holds sub1 60
+    eventually 60 holds sub1 60 # phones in a call come last
     [[ "$(rehome forward 1040 1042 --node sub1 2>&1)" == *"forward 1040 1041"* ]]
     [ "$(rehome events --kind process_start | grep -c 'sub1 *process_start')" = 2 ]
 
@@ -563,6 +563,7 @@ try_connect() {
     chmod +x "$MACHINES/yes"
     SSH_ASKPASS=$MACHINES/yes SSH_ASKPASS_REQUIRE=force ip netns exec "$SPACE-op" sh -ec "${output##*next:}" </dev/null 3>&-
 
+    rehome check --json | jq_true '.checks[] | select(.id == "PROC-1") | .verdict == "pass"'
     run -74 rehome start sub2
     [[ "$output" == *"sub2: there is no "*"install the packages"* ]]
     mv "$MACHINES"/disk/sub2/{packages,libexec}

@@ -37,7 +37,7 @@ a_new_last_machine_names_the_command_that_starts_afresh() {
 new_machines_of_a_node_and_a_pg_side_rejoin() {
     inside pub "rehome wait 'icm[0].tcd_rows > 0' --timeout 60s" || return
     make_anew sub1 pga && vagrant up && await_healthy || return
-    status '.devices.by_node.sub1 >= 500' || return
+    until_true 90 status '.devices | .by_node.sub1 == .registered' || return
 
     inside pub "rehome check --json" >"$work/check"
     jq -c '.summary, (.checks[] | select(.verdict == "fail"))' "$work/check"

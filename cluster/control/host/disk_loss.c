@@ -258,14 +258,14 @@ int disk_loss_prepare(const struct cluster *c, struct proc_id id)
     return OUTCOME_DONE;
 }
 
-/* -- The quorum. -- */
+/* -- What is lost. -- */
 
-uint64_t disk_loss_nodes(const struct cluster *c)
+uint64_t disk_loss_find(const struct cluster *c, uint64_t procs)
 {
     struct machines_job jobs[PROCS_MAX];
     uint32_t n = 0;
     uint64_t lost = 0;
-    PROC_SET_EACH (id, design_kind(&c->topology, PROC_NODE)) {
+    PROC_SET_EACH (id, procs) {
         const char *name = topology_name(&c->topology, id);
         if (last_incarnation(c, name) == 0) {
             continue;
@@ -283,6 +283,11 @@ uint64_t disk_loss_nodes(const struct cluster *c)
         lost |= take_answer(&jobs[i].output) != FOLDER_WHOLE ? proc_set_of(jobs[i].to) : 0;
     }
     return lost;
+}
+
+uint64_t disk_loss_nodes(const struct cluster *c)
+{
+    return disk_loss_find(c, design_kind(&c->topology, PROC_NODE));
 }
 
 int disk_loss_release(const struct cluster *c)

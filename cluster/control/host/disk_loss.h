@@ -17,8 +17,10 @@ void disk_loss_restore_events(const struct cluster *c);
 /* Remove what is kept of a process that has left the topology. */
 void disk_loss_forget(const struct cluster *c, const char *name);
 
-/* The nodes that have lost their disks and do not have the log again, as far as their machines
- * answer. */
+/* Those of `procs` that have lost their disks and are not back, as far as their machines answer. A
+ * node is back when it has the log again. */
+uint64_t disk_loss_find(const struct cluster *c, uint64_t procs);
+/* The same for all nodes. */
 uint64_t disk_loss_nodes(const struct cluster *c);
 /* The log begins afresh, so no promise binds any more: each node may vote from its next start. */
 MUST_CHECK int disk_loss_release(const struct cluster *c);

@@ -3,6 +3,7 @@
 #include "cluster/control/breaking/break.h"
 #include "cluster/control/host/backend.h"
 #include "cluster/control/host/clocks.h"
+#include "cluster/control/host/disk_loss.h"
 #include "cluster/control/host/machines.h"
 #include "cluster/control/host/out_file.h"
 #include "cluster/control/host/run_folder.h"
@@ -115,6 +116,11 @@ static struct run_clocks *run_clocks_of(const struct cluster *c)
         if (machines_is_silent(c, id)) {
             kept->away |= proc_set_of(id);
         }
+    }
+
+    /* A new machine answers in place of the old one, whose processes have not crashed. */
+    if (backend_of(c)->away) {
+        kept->away |= disk_loss_find(c, proc_set_all(&c->topology));
     }
 
     for (uint32_t i = 0; i < clocks->n; i++) {
