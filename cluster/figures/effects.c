@@ -532,10 +532,7 @@ struct timings effects_from_first(const struct effects *all)
     for (const struct effect *f = all->at + 1; f < all->at + all->n; f++) {
         if (f->fault.from_us >= t.fault_at && !f->stall) {
             timings_add_later(&t, &f->timings);
-            t.idle += f->timings.idle;
-            t.moved += f->timings.moved;
             t.lost += f->timings.lost;
-            t.kept_in_call += f->timings.kept_in_call;
         }
     }
 

@@ -162,7 +162,7 @@ def check_devices(run: Recording, verdict: Json, begin: int, end: int) -> Iterat
     yield from within("devices.out_of_service", said["out_of_service"], len({span[0] for span in spans}), 64)
     yield from within("devices.still_out", said["still_out"], homeless, said["out_of_service"])
     yield from within("devices.lost", said["lost"], 0 if "stalled" in verdict["summary"] else homeless, said["still_out"])
-    yield from within("devices.moved", said["moved"], sum(fault["moved"] for fault in verdict["faults"]), len(run.times(recount.ANSWER_TO_LOSS, 0)))
+    yield from within("devices.moved", said["moved"], sum(fault["moved"] for fault in verdict["faults"][:1]), len(run.times(recount.ANSWER_TO_LOSS, 0)))
     yield from within("phones_out_ms", verdict["timings"]["phones_out_ms"] or 0, longest_ms - 2, (end - begin) // 1000 + 2)
 
 

@@ -11,8 +11,8 @@
 MUST_CHECK int fetch_take(const struct cluster *c, bool all);
 /* As fetch_take, but a machine that went back in time does not count against the coming run. */
 MUST_CHECK int fetch_before_run(const struct cluster *c);
-/* The files of a process are known to be gone: append its new ones to the copies, and never take
- * them for older ones. Prints any error. */
+/* The files of a process are known to be gone: append its new ones to the copies, and never
+ * take them for older ones. Prints any error. */
 MUST_CHECK int fetch_rewind(const struct cluster *c, struct proc_id id);
 /* Free the disk that the fetched events and call logs take on their machines. */
 void fetch_free_originals(const struct cluster *c);

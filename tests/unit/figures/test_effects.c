@@ -111,7 +111,7 @@ TEST_WITH(test_effects__phones_are_out_while_their_server_hangs_unnoticed, set_u
     assert_int_equal(any->devices.cause, all.at[1].fault.number);
 }
 
-TEST_WITH(test_effects__the_devices_of_a_run_are_those_of_all_faults, set_up, tear_down)
+TEST_WITH(test_effects__a_later_fault_adds_only_to_the_lost_devices, set_up, tear_down)
 {
     good_run_fault(EVENT_FAULT, GOOD_SUB1, "crash", LATER);
     lose_idle_phone(2, LATER + GOOD_MS);
@@ -119,6 +119,7 @@ TEST_WITH(test_effects__the_devices_of_a_run_are_those_of_all_faults, set_up, te
 
     assert_true(all.at[1].timings.lost > 0);
     assert_int_equal(effects_from_first(&all).lost, all.at[1].timings.lost);
+    assert_int_equal(effects_from_first(&all).idle, all.at[0].timings.idle);
 }
 
 TEST_WITH(test_effects__a_phone_that_hangs_up_during_a_second_fault_is_its_cost, set_up, tear_down)
