@@ -1,4 +1,4 @@
-"""floors ROOT: every #include names a header of the same folder, of a lower layer, or a permitted system header."""
+"""layers ROOT: every #include names a header of the same folder, of a lower layer, or a permitted system header."""
 import fnmatch
 import os
 import re
