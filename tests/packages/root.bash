@@ -19,7 +19,7 @@ root_depends() {
 
 # Where this machine has its own release from, there are the others, too.
 root_make() {
-    local folder=$1 include=$2 suite
+    local folder=$1 include=$2 suite expiry
     shift 2
     rm -rf --one-file-system "$folder"
     mkdir -p "$(dirname "$folder")"
@@ -27,8 +27,11 @@ root_make() {
         # shellcheck source=deploy/provision/packages
         (source deploy/provision/packages && derived /etc/apt "$(root_suite)" "$suite" && echo) || return
     done >"$folder.sources"
-    mmdebstrap --variant=apt --dpkgopt=force-unsafe-io --include="$include" "$1" "$folder" "$folder.sources" \
-        >"$folder.log" 2>&1 || { tail -n 20 "$folder.log"; return 1; }
+
+    # A machine whose archive is a snapshot accepts lists that have expired. The root has the same archive, so it gets the same setting.
+    expiry=$(apt-config dump Acquire::Check-Valid-Until)
+    mmdebstrap --variant=apt --dpkgopt=force-unsafe-io ${expiry:+"--aptopt=$expiry"} --include="$include" \
+        "$1" "$folder" "$folder.sources" >"$folder.log" 2>&1 || { tail -n 20 "$folder.log"; return 1; }
     rm -f "$folder"/etc/hostname "$folder"/etc/resolv.conf
 }
 
