@@ -22,7 +22,7 @@ make_anew() {
 
     # The new interfaces have other hardware addresses.
     for name in switch "${!number[@]}"; do ip -n "$hosts_id-$name" neigh flush all; done
-    allow_ssh "${!number[@]}"
+    allow_ssh "$@"
 }
 
 a_new_last_machine_names_the_command_that_starts_afresh() {
