@@ -211,11 +211,13 @@ static void apply_to_peer(struct outside *s, const struct event *e)
     }
 }
 
-/* Whether a peer that logged events after the process was lost still has a session with it. */
-static bool has_live_session(const struct outside *s, const struct watched *w)
+/* Whether a peer that logged events after the process was lost still has a session with it. A
+ * peer that went away too had no time to close its own. */
+static bool has_live_session(const struct outside *s, const struct watched *w, uint64_t away)
 {
     for (uint16_t v = 1; v <= PROCS_MAX; v++) {
-        if (w->sessions[v] > 0 && s->of[v].last != NULL && s->of[v].last->at.us > w->missed_us) {
+        if (w->sessions[v] > 0 && s->of[v].last != NULL && s->of[v].last->at.us > w->missed_us &&
+            (away >> v & 1) == 0) {
             return true;
         }
     }
@@ -241,15 +243,31 @@ void outside_take(struct outside *s, const struct event *e)
     }
 }
 
+/* Whether a process failed and did not start again. */
+static bool has_failed(const struct outside *s, uint16_t proc, uint64_t away)
+{
+    const struct watched *w = &s->of[proc];
+    const bool went_away = (away >> proc & 1) != 0;
+    if (w->last == NULL) {
+        return false;
+    }
+
+    /* A last stop belongs to the end of the run, unless the machine was shut down. */
+    if (w->last->kind == EVENT_PROCESS_STOP) {
+        return went_away;
+    }
+
+    /* A process that is still lost has ended, unless a network fault explains the loss. */
+    return (w->missed_us != 0 || went_away) && w->cuts == 0 &&
+           !has_live_session(s, w, went_away ? away : 0);
+}
+
 void outside_finish(struct outside **scan, uint64_t away, struct event **ret_events, size_t *ret_n)
 {
     struct outside *s = *scan;
 
-    /* A process that is still lost has ended, unless a network fault explains the loss. */
     for (uint16_t v = 1; v <= s->topology->procs_n; v++) {
-        const struct watched *w = &s->of[v];
-        if (w->last != NULL && w->last->kind != EVENT_PROCESS_STOP && w->missed_us != 0 &&
-            w->cuts == 0 && !has_live_session(s, w)) {
+        if (has_failed(s, v, away)) {
             add_end(s, v, (away >> v & 1) != 0);
         }
     }

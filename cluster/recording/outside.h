@@ -17,7 +17,7 @@ struct outside *outside_new(const struct topology *topology, int64_t cut_us);
 /* Take the next event in the order of time. */
 void outside_take(struct outside *scan, const struct event *e);
 /* Free the scan, and return what it found as new events (value: FAULT_PART_OUTSIDE), which the
- * caller frees. `away`: the processes (1 << proc.v) whose machines did not answer at the end. */
+ * caller frees. `away`: the processes (1 << proc.v) whose machines were silent or had rebooted. */
 void outside_finish(struct outside **scan, uint64_t away, struct event **ret_events, size_t *ret_n);
 
 /* The command logs a power cut when it orders it, but another machine may run on for seconds. These

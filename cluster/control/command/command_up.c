@@ -17,6 +17,7 @@
 #include "cluster/recording/budget.h"
 #include "cluster/recording/json_text.h"
 #include "node/config/topology_raw.h"
+#include "node/runtime/os/loop.h"
 
 #include <limits.h>
 #include <stdio.h>
@@ -291,11 +292,21 @@ static void print_down(const struct options *o, const struct cluster *c, bool ra
     }
 }
 
+/* The time on the run's clock. A run on other machines outlasts a reboot of this one, but that
+ * clock does not. */
+static int64_t run_now_us(const struct cluster *c)
+{
+    if (backend_of(c)->away && c->clock != 0 && c->clock != loop_clock()) {
+        return c->began_us + tick_wall_us() - c->wall_us;
+    }
+    return tick_now_us();
+}
+
 static int stop_and_judge(const struct cluster *c, json_t **ret_verdict)
 {
     int64_t until_us = stopping_since(c);
     if (until_us == 0) {
-        until_us = tick_now_us();
+        until_us = run_now_us(c);
     }
 
     const bool noted = stopping_note(c, until_us);
@@ -340,7 +351,7 @@ int command_down(const struct options *o, struct view *s)
 
     /* The next `down` gives the verdict, if the files can be read by then. */
     if (ran && damaged && !unjudged) {
-        (void)stopping_note(c, tick_now_us());
+        (void)stopping_note(c, run_now_us(c));
     }
 
     const bool judges = !damaged && !unjudged && (ran || stopping_since(c) != 0);

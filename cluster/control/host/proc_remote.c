@@ -5,6 +5,8 @@
 #include "cluster/control/host/slowdown.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
+#include "node/base/proc_set.h"
+#include "node/runtime/spine.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -144,6 +146,40 @@ static bool ended(const struct cluster *c, const char *name)
     workdir_proc_path(c, name, "pid", path, sizeof path); /* exists once the process was started */
     return read_pid(c, name, &pid) == PROC_STATE_DEAD &&
            cache.answered[topology_proc_named(&c->topology, name).v] && access(path, F_OK) == 0;
+}
+
+uint64_t proc_remote_rebooted(const struct cluster *c)
+{
+    struct machines_layout l;
+    char find[FIND_LEN];
+    const uint16_t n = (uint16_t)c->topology.procs_n;
+    if (!machines_known(c)) {
+        return 0;
+    }
+
+    struct machines_job *jobs = memory_new(n, sizeof *jobs);
+    (void)machines_layout(c, &l);
+
+    /* systemd makes this folder at each boot, also in a container, which has its host's uptime. */
+    for (uint16_t v = 1; v <= n; v++) {
+        const struct topology_proc *p = &c->topology.procs[v - 1];
+        find_script(&l, p, find);
+        jobs[v - 1] =
+            machines_job((struct proc_id){v}, "[ /run/systemd/system -nt '%s/%s/%s' ] && ! { %s; }",
+                         l.state, p->name, SPINE_FILE, find);
+    }
+    machines_run(c, jobs, n, QUERY_MS * slowdown_of(&c->topology));
+
+    uint64_t rebooted = 0;
+    for (uint16_t v = 1; v <= n; v++) {
+        if (jobs[v - 1].err == ERR_OK) {
+            rebooted |= proc_set_of((struct proc_id){v});
+        }
+        shell_output_free(&jobs[v - 1].output);
+    }
+
+    free(jobs);
+    return rebooted;
 }
 
 /* Start a daemon. One that still runs has survived a `down` that did not reach its machine, and is

@@ -11,5 +11,7 @@ extern const struct proc_ops proc_remote;
 void proc_remote_unit(const struct topology_proc *p, char *ret, size_t size);
 /* Invalidate the cached process states; the next query reads them again. */
 void proc_remote_changed(void);
+/* The set of processes that have not run since systemd last booted their machine. */
+uint64_t proc_remote_rebooted(const struct cluster *c);
 
 #endif

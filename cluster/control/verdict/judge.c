@@ -6,6 +6,7 @@
 #include "cluster/control/host/disk_loss.h"
 #include "cluster/control/host/machines.h"
 #include "cluster/control/host/out_file.h"
+#include "cluster/control/host/proc_remote.h"
 #include "cluster/control/host/run_folder.h"
 #include "cluster/control/scenario/promised.h"
 #include "cluster/control/terminal/memory.h"
@@ -118,9 +119,9 @@ static struct run_clocks *run_clocks_of(const struct cluster *c)
         }
     }
 
-    /* A new machine answers in place of the old one, whose processes have not crashed. */
+    /* A machine that is new or has rebooted answers, but its processes have not crashed. */
     if (backend_of(c)->away) {
-        kept->away |= disk_loss_find(c, proc_set_all(&c->topology));
+        kept->away |= disk_loss_find(c, proc_set_all(&c->topology)) | proc_remote_rebooted(c);
     }
 
     for (uint32_t i = 0; i < clocks->n; i++) {

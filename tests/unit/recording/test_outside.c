@@ -263,3 +263,26 @@ TEST_WITH(test_outside__an_orderly_shutdown_of_the_cluster_is_no_fault, set_up, 
     look();
     assert_int_equal(found_n, 0);
 }
+
+TEST_WITH(test_outside__a_stop_is_a_fault_if_its_machine_was_shut_down, set_up, tear_down)
+{
+    add(EVENT_PROCESS_STOP, GOOD_PGA, 20);
+    add(EVENT_PROCESS_STOP, GOOD_ICMA, 40);
+    away = UINT64_C(1) << GOOD_PGA.v;
+    look();
+
+    assert_int_equal(found_n, 1);
+    is(0, EVENT_FAULT, "stop", 20 * S);
+}
+
+TEST_WITH(test_outside__machines_that_lose_power_together_need_no_witness, set_up, tear_down)
+{
+    away = UINT64_C(1) << GOOD_PGA.v;
+    look();
+    assert_int_equal(found_n, 0); /* icma still has its session */
+
+    away |= UINT64_C(1) << GOOD_ICMA.v;
+    look();
+    assert_int_equal(found_n, 2);
+    is(0, EVENT_FAULT, "power", 10 * S);
+}
