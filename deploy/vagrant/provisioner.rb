@@ -1,7 +1,7 @@
 # provisioner: the steps that Vagrant runs on each machine of the plan. They need nothing on the host but Vagrant's own Ruby.
 #
 #   install   keys, names, packages; where there are no packages, the first machine that needs them builds them
-#   start     at each `vagrant up`: sets the addresses, and starts the cluster once all machines are ready
+#   start     at each `up`, `reload`, `resume` and `provision`: sets the addresses, and starts the cluster once all machines are ready
 #
 # Its state is in .vagrant/rehome, which is removed with the last machine.
 
@@ -10,6 +10,7 @@ require "shellwords"
 require "stringio"
 require "tempfile"
 require_relative "arm_memory"
+require_relative "clones"
 require_relative "docker"
 require_relative "kit"
 require_relative "network"
@@ -31,10 +32,22 @@ module Rehome
     # This folder is in the machine's memory, so the password of a proxy never reaches its disk.
     NETWORK = "/dev/shm/rehome-network"
 
+    # The providers' words for a machine that will not answer until the user starts it.
+    OFF = %i[not_created poweroff aborted saved shutoff paused stopped].freeze
+
+    # The names of the machines that this command has begun to work on.
+    BEGUN = []
+
+    # Vagrant calls this before it boots the machine.
+    def configure(_root_config)
+      BEGUN << config.machine.name
+    end
+
     # Vagrant counts a step as done once it has begun, so `start` repeats an installation that failed.
     def provision
       Docker.connect(@machine, config.plan.addresses(config.machine)) if Docker.provides?(@machine)
-      install if config.step == "install" || !File.exist?(installed)
+      FileUtils.mkdir_p(File.dirname(installed))
+      locked("install", File::LOCK_SH) { install } if config.step == "install" || !File.exist?(installed)
       start if config.step == "start"
     end
 
@@ -66,11 +79,11 @@ module Rehome
     end
 
     def install
-      FileUtils.mkdir_p(File.dirname(installed))
       FileUtils.rm_f(installed)
       release, architecture = hear(". /etc/os-release && echo $VERSION_CODENAME $(dpkg --print-architecture)").split
       files = config.plan.texts(config.machine)
       files["provider"] = "#{@machine.provider_name}\n"
+      files["sources"] = "#{sources_digest}\n"
       files.merge!(keys, scripts, packages(release, architecture))
       deliver(files, ".rehome")
       run_with_network(".rehome/provision")
@@ -78,8 +91,27 @@ module Rehome
     end
 
     def start
-      hear("printf '%s\\n' #{desk_settings.shelljoin} >/srv/rehome/settings") if config.machine == config.plan.desk
-      run("/srv/rehome/start")
+      absent = []
+      if config.machine == config.plan.desk
+        # `vagrant up --provision` may still be installing on the others.
+        locked("install") { hear("printf '%s\\n' #{desk_settings.shelljoin} >/srv/rehome/settings") }
+        absent = config.plan.machines.map(&:name).select { |name| absent?(name) }
+      end
+
+      run(["/srv/rehome/start", *absent].shelljoin)
+      compare_sources
+    end
+
+    # The provider is asked directly: Machine#state locks Vagrant's index, and fails if another thread has that lock.
+    def absent?(name)
+      !BEGUN.include?(name) && OFF.include?(@machine.env.machine(name.to_sym, @machine.provider_name).provider.state.id)
+    end
+
+    # The machine keeps the digest, so that it is still true after a snapshot was restored.
+    def compare_sources
+      return if hear("cat /srv/rehome/sources 2>/dev/null || true").strip == sources_digest
+
+      @machine.ui.warn("The sources differ from what is installed on #{@machine.name}. To install them:  vagrant provision")
     end
 
     # Shell assignments for machine/rehome. They are written at each start, because the user may have set another profile.
@@ -116,6 +148,7 @@ module Rehome
       locked("packages") do
         built = latest(release, architecture)
         built = build(release, architecture) unless built && fresh?(built)
+        say("Installing your own packages, #{built}. An edit gets into them with deploy/package.") unless built.include?("~tree")
         ["rehome-node_#{built}.deb", "rehome_#{built}.deb"].to_h { |name| [name, File.binread(File.join(PACKAGES, name))] }
       end
     end
@@ -141,11 +174,11 @@ module Rehome
       Kit.digest(sources)
     end
 
-    # The first machine builds, because it has the memory for it. If that machine does not exist, this one does.
+    # The first machine builds, because it has the memory for it. If that machine is off, this one does.
     def build(release, architecture)
       first = @machine.env.machine(config.plan.machines.first.name.to_sym, @machine.provider_name, true)
-      builder = first.id ? first : @machine
-      say("There are no packages for Debian #{release} yet: #{builder.name} builds them. That takes some minutes, once; the others wait.")
+      builder = first.id && !absent?(first.name.to_s) ? first : @machine
+      say("There are no packages of these sources for Debian #{release}: #{builder.name} builds them. That takes some minutes.")
       builder.communicate.wait_for_ready(900)
       deliver(sources, ".rehome-sources", builder)
       run_with_network(".rehome-sources/deploy/vagrant/machine/build #{sources_digest}", builder)
@@ -157,9 +190,9 @@ module Rehome
     end
 
     # A provider may create machines in parallel.
-    def locked(what)
-      File.open(memory("#{what}.lock"), "w") do |file|
-        file.flock(File::LOCK_EX)
+    def locked(what, mode = File::LOCK_EX)
+      File.open(memory("#{what}.lock"), File::RDWR | File::CREAT) do |file|
+        file.flock(mode)
         yield
       end
     end
@@ -222,6 +255,7 @@ module Rehome
     action_hook(:rehome, :machine_action_up) { |hook| hook.prepend(MachineRemedies) }
     action_hook(:rehome, :machine_action_up) { |hook| hook.prepend(Docker::BeforeUp) }
     action_hook(:rehome, :machine_action_up) { |hook| hook.prepend(ArmMemory) }
+    Clones::ACTIONS.each { |action| action_hook(:rehome, action) { |hook| hook.prepend(Clones) } }
     action_hook(:rehome, :machine_action_destroy) { |hook| hook.prepend(Docker::AfterDestroy) }
     action_hook(:rehome, :machine_action_ssh_run) { |hook| hook.prepend(Reports::AfterCommand) }
     action_hook(:rehome, :machine_action_destroy) { |hook| hook.prepend(Reports::BeforeDestroy) }

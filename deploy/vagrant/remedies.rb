@@ -6,8 +6,8 @@ module Rehome
 
     # The first row that matches is used.
     ROWS = {
-      # The errors of box/error.rb have their own advice, and a path in their message could match any row.
-      /\AThe box for the machines was not made/ => nil,
+      # The errors of box/error.rb and clones.rb have their own advice, and a path in their message could match any row.
+      /\AThe (box for the machines was not made|machines of another clone)/ => nil,
       # So has deploy/provision/archive.bash, below whatever apt printed.
       /^packages: .*\s+next:  / => nil,
       /The box '.*' could not be found|box you're attempting to add (has no available|doesn't support)|metadata for this box/ =>
@@ -44,11 +44,13 @@ module Rehome
         "install VirtualBox again, with its networking, and restart the computer; then `vagrant up`.",
       /host-only|VBoxNetAdp|allowed range|network .*(in use|overlap|not unique)|address .*(in use|collides)|same subnet/i =>
         "Its network cannot be made, perhaps because something else uses these addresses. Copy deploy/topologies/vagrant.yaml to " \
-        "my.yaml, give `networks` there two others (VirtualBox takes 192.168.56.0 to 192.168.63.0), and set REHOME_TOPOLOGY=my.yaml.",
+        "my.yaml, give `networks` there two others, such as 192.168.60.0/24 and 192.168.61.0/24, and set " \
+        "REHOME_TOPOLOGY=my.yaml. Then `vagrant destroy -f` and `vagrant up`.",
       /VERR_NO_(LOW_)?MEMORY|NS_ERROR_OUT_OF_MEMORY|cannot (allocate|set up guest) memory|out of memory|not enough memory/i =>
         "There is not enough free memory. Close what you do not need, or give each machine less: REHOME_MEMORY=320.",
       /already exists|already taken|VERR_ALREADY_EXISTS|is already (in use|registered)|inaccessible|no (storage vol|domain) with/i =>
-        "A half-made machine of last time is in the way: `vagrant destroy -f`, then `vagrant up`. If it is still there, remove it " \
+        "Another machine has this name. If it belongs to another clone whose folder is named like this one, rename this folder. " \
+        "If it was left half-made: `vagrant destroy -f`, then `vagrant up`. If it is still there, remove it " \
         "in VirtualBox, or with `virsh undefine`.",
       /timed out while waiting for the machine to boot|SSH.*not.*ready/i =>
         "It did not come up in time. `vagrant destroy -f NAME` and `vagrant up` make it anew; if that does not help, look at its " \

@@ -255,6 +255,7 @@ asked_by() {
 for command; do :; done
 case "$command" in
     *os-release*) echo bookworm amd64 ;;
+    "cat /srv/rehome/sources"*) cat "$ASKED.sources" 2>/dev/null ;;
     "cat >"*) cat >/dev/null ;;
     *) echo "$command" >>"$ASKED" ;;
 esac
@@ -265,14 +266,43 @@ END
         ruby "$BATS_TEST_DIRNAME/../vagrant/pretend.rb" /dev/null "$@"
 }
 
-# bats test_tags=no-program
-@test "the next vagrant up finishes an incomplete installation once, and destroy leaves nothing" {
-    command -v ruby >/dev/null || skip "ruby is not installed"
-    local tree="$BATS_TEST_TMPDIR/tree" asked="$BATS_TEST_TMPDIR/asked"
+tree_with_packages() {
     mkdir -p "$tree/build/packages"
     cp -r Vagrantfile deploy "$tree/"
     echo "Distribution: bookworm" >"$tree/build/packages/rehome_1.0_amd64.changes"
     touch "$tree/build/packages/rehome_1.0_amd64.deb" "$tree/build/packages/rehome-node_1.0_amd64.deb"
+}
+
+# bats test_tags=no-program
+@test "vagrant up says when the sources differ from what a machine has" {
+    command -v ruby >/dev/null || skip "ruby is not installed"
+    local tree="$BATS_TEST_TMPDIR/tree" asked="$BATS_TEST_TMPDIR/asked"
+    tree_with_packages
+    kit_digest "$tree" >"$asked.sources"
+    run -0 asked_by up sub1
+    [[ "$output" == *"your own packages"*deploy/package* && "$output" != *differ* ]]
+
+    echo >>"$tree/deploy/package"
+    run -0 asked_by up sub1
+    [[ "$output" == *"differ from what is installed on sub1"*"vagrant provision" ]]
+}
+
+# bats test_tags=no-program
+@test "the last machine is told which machines are off, unless the same command starts them" {
+    command -v ruby >/dev/null || skip "ruby is not installed"
+    local tree="$BATS_TEST_TMPDIR/tree" asked="$BATS_TEST_TMPDIR/asked"
+    tree_with_packages
+    asked_by up pub sub1 pga
+    touch "$VAGRANT_DOTFILE_PATH"/machines/{sub1,pga}/pretend/off
+    asked_by up pga pgb
+    grep -x '/srv/rehome/start sub1 sub2' "$asked"
+}
+
+# bats test_tags=no-program
+@test "the next vagrant up finishes an incomplete installation once, and destroy leaves nothing" {
+    command -v ruby >/dev/null || skip "ruby is not installed"
+    local tree="$BATS_TEST_TMPDIR/tree" asked="$BATS_TEST_TMPDIR/asked"
+    tree_with_packages
     installed() { grep -cx .rehome/provision "$asked"; }
     echo .rehome/provision >"$asked.fails"
     run asked_by up
@@ -333,7 +363,7 @@ END
         Could not find Host Interface Networking driver! Please reinstall")" == *"install VirtualBox again"* ]]
     [[ "$(remedy "Call to virNetworkCreate failed: internal error: Network is already in use by interface virbr1")" == *REHOME_TOPOLOGY* ]]
     [[ "$(remedy "VBoxManage: error: Out of memory condition (VERR_NO_MEMORY)")" == *REHOME_MEMORY* ]]
-    [[ "$(remedy "Name \`rehome_sub1\` of domain about to create is already taken.")" == *"vagrant destroy -f"* ]]
+    [[ "$(remedy "Name \`rehome_sub1\` of domain about to create is already taken.")" == *"rename this folder"*"vagrant destroy -f"* ]]
     [[ "$(remedy "A VirtualBox machine with the name 'sub1' already exists.")" == *"vagrant destroy -f"* ]]
     [[ "$(remedy "VT-x is being used by another hypervisor (VERR_VMX_IN_VMX_ROOT_MODE).")" == *"modprobe -r kvm_intel"* ]]
     [[ "$(remedy "VirtualBox can't enable the AMD-V extension. (VERR_SVM_IN_USE)")" == *"modprobe -r kvm_intel"* ]]

@@ -231,3 +231,40 @@ exports() {
         sh "$BATS_TEST_DIRNAME/../../deploy/faults/starve" on
     [[ "$output" == "systemd counts no memory for rehome-node@pub: "*"--faults" ]]
 }
+
+# bats test_tags=long
+@test "a machine does not start while another clone's run in its networks, and does after either remedy" {
+    needs vagrant
+    local first=$BATS_TEST_TMPDIR/first asked=$BATS_TEST_TMPDIR/asked state=$BATS_TEST_TMPDIR/state
+    program VBoxManage "
+        case \"\$1 \$2\" in
+            --version*) echo 7.0.20r1 ;;
+            'showvminfo theirs') echo VMState=\\\"\$(cat '$state')\\\" ;;
+            showvminfo*) echo 'VMState=\"saved\"' ;;
+            'controlvm theirs') echo poweroff >'$state' ;;
+            startvm*) echo started >>'$asked' && exit 1 ;;
+        esac"
+    echo running >"$state"
+
+    mkdir -p "$first/rehome" "$VAGRANT_HOME/data/machine-index"
+    cp deploy/topologies/vagrant.yaml "$first/rehome/topology.yaml"
+    VAGRANT_DOTFILE_PATH=$first made pub virtualbox
+    printf theirs >"$first/machines/pub/virtualbox/id"
+    printf abc >"$first/machines/pub/virtualbox/index_uuid"
+    jq -n --arg dot "$first" --arg folder "$PWD" '{version: 1, machines: {abc: {name: "pub", provider: "virtualbox", state: "running",
+        local_data_path: $dot, vagrantfile_path: $folder, extra_data: {}}}}' >"$VAGRANT_HOME/data/machine-index/index"
+    made pub virtualbox
+
+    run -1 vagrant up pub
+    [[ "$output" == *"another clone use the network 192.168.56.0/24: $PWD"*"next:  vagrant halt in that folder"* ]]
+    run -1 vagrant resume pub
+    [[ "$output" == *"another clone"* && ! -e "$asked" ]]
+
+    sed 's/168.56/168.60/; s/168.57/168.61/' deploy/topologies/vagrant.yaml >"$BATS_TEST_TMPDIR/my.yaml"
+    REHOME_TOPOLOGY=$BATS_TEST_TMPDIR/my.yaml run vagrant resume pub
+    rm "$asked"
+
+    VAGRANT_DOTFILE_PATH=$first vagrant halt --force pub
+    run vagrant resume pub
+    [ -e "$asked" ]
+}

@@ -83,7 +83,10 @@ hosts_plug() { # hosts_plug NAME NUMBER: creates the host's network interfaces
     ip netns add "$hosts_id-$1"
     ip -n "$hosts_id-$1" link set lo up
     for net in "${!block[@]}"; do
-        ip link add "$net" netns "$hosts_id-$1" type veth peer name "$net$2" netns "$hosts_id-switch"
+        # The namespace of an earlier boot keeps its interfaces until its last socket has timed out. A machine keeps its MAC address.
+        ip -n "$hosts_id-switch" link del "$net$2" 2>/dev/null || true
+        ip link add "$net" address "$(printf '02:00:00:00:%02x:%02x' "${block[$net]##*.}" "$2")" netns "$hosts_id-$1" \
+            type veth peer name "$net$2" netns "$hosts_id-switch"
         ip -n "$hosts_id-switch" link set "$net$2" master "$net" up
         ip -n "$hosts_id-$1" addr add "${block[$net]}.$2/24" dev "$net"
         ip -n "$hosts_id-$1" link set "$net" up

@@ -1,6 +1,11 @@
 # pretend: a minimal stand-in for Vagrant, which runs the Vagrantfile against existing machines.
 #
-#   pretend.rb SSH-CONFIG COMMAND   up | provision | destroy: run the provisioners in parallel; plan: print what it would create
+#   pretend.rb SSH-CONFIG COMMAND [NAME]...
+#
+#   up, provision, destroy   run the provisioners of these machines, or of all; only `up` does it in parallel
+#   plan                     print what it would create
+#
+# A machine counts as off while the file machines/NAME/pretend/off exists.
 #
 # The Vagrantfile must also work on Windows, so any attempt by it to run an external program fails.
 
@@ -82,10 +87,13 @@ module Pretend
     def machine(name, *) = There.new(name, Communicator.new(name.to_s))
     def id = FOLDER.join("machines", name.to_s, "pretend", "id").exist?
     def provider_name = :pretend
+    def provider = self
+    def state = Struct.new(:id).new(id && !data_dir.join("off").exist? ? :running : :poweroff)
     def local_data_path = FOLDER
     def data_dir = FOLDER.join("machines", name.to_s, "pretend")
     def ui = self
     def detail(line) = puts("    #{name}: #{line}")
+    alias_method :warn, :detail
   end
 
   module_function
@@ -99,6 +107,8 @@ module Pretend
 
   def run(machine, command)
     there = There.new(machine.name, Communicator.new(machine.name))
+    return if command == "provision" && there.state.id != :running
+
     first = FOLDER.join("machines", machine.name, "pretend", "id")
     fresh = !first.exist?
     FileUtils.mkdir_p(first.dirname)
@@ -173,13 +183,16 @@ end
 $stdout.sync = true
 command = ARGV[1]
 load ENV.fetch("VAGRANTFILE", "Vagrantfile")
-machines = Vagrant::ROOT.machines
+machines = Vagrant::ROOT.machines.select { |machine| ARGV.size == 2 || ARGV.drop(2).include?(machine.name) }
 case command
 when "plan"
   machines.each { |machine| puts [machine.name, *machine.networks].join(" ") }
+when "provision"
+  machines.each { |machine| Pretend.run(machine, command) }
 when "destroy"
   machines.reverse_each { |machine| Pretend.run(machine, command) }
 else
+  machines.flat_map(&:provisions).each { |_, type, _, config| Pretend::PROVISIONERS.fetch(type).new(nil, config).configure(nil) }
   Thread.report_on_exception = false
   failed = machines.map { |machine| Thread.new { Pretend.run(machine, command) } }.filter_map do |thread|
     thread.join && nil
