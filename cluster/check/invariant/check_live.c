@@ -310,11 +310,29 @@ static bool report_absent(const struct history *h, int64_t calm, struct check_re
     return false;
 }
 
+/* Whether the machine of a fleet was turned off from outside, and the fleet never ran again. */
+static bool fleet_turned_off(const struct history *h)
+{
+    for (HISTORY_OUTAGES(i, h, h->end_us, h->end_us)) {
+        const struct history_outage *o = &h->outages[i];
+        if (o->outside && o->until == HISTORY_FOREVER && history_kind(h, o->proc) == PROC_FLEET &&
+            (o->fault == FAULT_STOP || o->fault == FAULT_POWER)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void check_live_1(const struct history *h, struct check_result *ret)
 {
     int64_t bound = h->topology->timers.live_bound.us;
     if (history_fault(h) == NULL) {
         check_report(ret, VERDICT_INCONCLUSIVE, "there was no fault");
+        return;
+    }
+
+    if (history_covers(h, h->end_us) && fleet_turned_off(h)) {
+        check_report(ret, VERDICT_INCONCLUSIVE, "the machine of the phones was turned off");
         return;
     }
 

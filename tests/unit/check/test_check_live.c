@@ -313,3 +313,22 @@ TEST(test_check_live__devices_may_end_at_their_backup_only_while_their_home_cann
         assert_int_equal(judged_by(check_home_1), i <= APART ? VERDICT_PASS : VERDICT_FAIL);
     }
 }
+
+/* Both PG sides are stopped from outside, and so is `third`. */
+static enum verdict live_1_without(struct proc_id third)
+{
+    const struct proc_id stopped[] = {GOOD_PGA, GOOD_PGB, third};
+    begin();
+    for (size_t i = 0; i < sizeof stopped / sizeof stopped[0]; i++) {
+        good_run_fault(EVENT_FAULT, stopped[i], "stop", CUT);
+        good_events[good.events_n - 1].value = FAULT_PART_OUTSIDE;
+    }
+
+    return judged_by(check_live_1);
+}
+
+TEST(test_check_live__no_recovery_is_due_once_the_machine_of_the_phones_is_turned_off)
+{
+    assert_int_equal(live_1_without(GOOD_SUB2), VERDICT_FAIL);
+    assert_int_equal(live_1_without(GOOD_FLEET), VERDICT_INCONCLUSIVE);
+}
