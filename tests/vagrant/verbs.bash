@@ -67,7 +67,7 @@ ends_with() {
 }
 
 # A new run has had no fault, and a pass needs one.
-ends_unbroken() { ends_with 'there was no fault|verdict: pass'; }
+ends_unbroken() { ends_with 'Nothing was broken|verdict: pass'; }
 
 phones_moved() { until_true 90 status '.nodes[] | select(.name == "sub2") | .phones >= 400'; }
 
@@ -97,7 +97,7 @@ a_run_ends_while_a_subscriber_is_halted() {
 the_advice_for_halted_machines_works() {
     halt sub1 pgb && prints 'next:  vagrant up pgb' inside pub "! rehome status" || return
     prints 'machines are off: sub1$' boot pgb || return
-    boot sub1 && vagrant up && ends_unbroken
+    boot sub1 && prints 'verdict: inconclusive' vagrant up && ends_unbroken
 }
 
 a_subscriber_is_suspended_and_resumed() {
