@@ -47,7 +47,7 @@ module Rehome
         "my.yaml, give `networks` there two others, such as 192.168.60.0/24 and 192.168.61.0/24, and set " \
         "REHOME_TOPOLOGY=my.yaml. Then `vagrant destroy -f` and `vagrant up`.",
       /VERR_NO_(LOW_)?MEMORY|NS_ERROR_OUT_OF_MEMORY|cannot (allocate|set up guest) memory|out of memory|not enough memory/i =>
-        "There is not enough free memory. Close what you do not need, or give each machine less: REHOME_MEMORY=320.",
+        "There is not enough free memory. Close what you do not need, or take less in all: REHOME_MEMORY=448.",
       /already exists|already taken|VERR_ALREADY_EXISTS|is already (in use|registered)|inaccessible|no (storage vol|domain) with/i =>
         "Another machine has this name. If it belongs to another clone whose folder is named like this one, rename this folder. " \
         "If it was left half-made: `vagrant destroy -f`, then `vagrant up`. If it is still there, remove it " \
