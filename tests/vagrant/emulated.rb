@@ -3,6 +3,7 @@
 
 Vagrant.configure("2") do |config|
   config.vm.boot_timeout = 900
+  config.ssh.connect_timeout = 60
   config.ssh.shell = "sh"
 
   config.vm.provider "libvirt" do |provider|
