@@ -27,3 +27,13 @@ teardown() { [ -z "$(ls "$REHOME_HOME/clusters" 2>/dev/null)" ]; }
     run -64 "$REHOME" bench registrations --duration 2m
     run -130 timeout --preserve-status -s INT 2 "$REHOME" bench registrations --rate 10 --duration 60s
 }
+
+@test "a bench that is interrupted while its cluster starts leaves no cluster" {
+    "$REHOME" bench registrations --rate 10 --duration 60s 3>&- &
+    local bench=$! code=0
+    as_soon_as "$bench" compgen -G "$REHOME_HOME/clusters/*/cluster.json"
+
+    kill -TERM "$bench"
+    wait "$bench" || code=$?
+    [ "$code" = 130 ]
+}

@@ -90,13 +90,16 @@ struct bench_site *bench_site_up(const struct bench_site_size *size)
     const int code = cluster_run_up(&workdir, &up, &site->cluster);
     site->up_us = tick_now_us() - began_us;
     unlink(path);
-    if (code != OUTCOME_DONE) {
+
+    /* A start that failed keeps its folder, because the error names the logs there. */
+    if (code != OUTCOME_DONE && code != OUTCOME_INTERRUPTED) {
         free(site);
         exit(code);
     }
 
     current = site;
     cleanup_add(bench_site_down);
+    outcome_need(code);
     outcome_need(operator_open(&site->cluster, &site->client));
     bench_site_await(site, bench_site_steady, "the nodes agree");
     return site;
