@@ -248,8 +248,9 @@ static void end_leg(struct site_state *s, struct site_device *d, int64_t at_us)
 /* Both sides of a pair log an agent's state. The agent sees only that of the side that its desktop
  * is connected to; a side that is cut off logs everybody out for itself alone. */
 static bool is_seen_by_agent(const struct site_state *s, const struct site_device *d,
-                             struct proc_id side)
+                             const struct event *e)
 {
+    const struct proc_id side = e->proc;
     uint64_t reached = design_sides(s->topology, side);
     if (proc_id_some(d->agent.fleet)) {
         reached &= s->procs[d->agent.fleet.v].reaches;
@@ -258,13 +259,19 @@ static bool is_seen_by_agent(const struct site_state *s, const struct site_devic
     if ((reached & s->control) != 0) {
         return proc_set_has(reached & s->control, side);
     }
+
+    /* After a fault, a login can pass a link that still counts as stalled. */
+    if (proc_id_eq(d->agent.desktop, side) &&
+        event_agent_state_state(e) != AGENT_STATE_LOGGED_OFF) {
+        return true;
+    }
     return proc_set_has(reached, side) || reached == 0;
 }
 
 static void take_agent_state(struct site_state *s, struct site_device *d, const struct event *e)
 {
     struct site_agent *a = &d->agent;
-    if (a->pg == 0 || !is_seen_by_agent(s, d, e->proc)) {
+    if (a->pg == 0 || !is_seen_by_agent(s, d, e)) {
         return;
     }
 

@@ -285,6 +285,20 @@ TEST_WITH(test_site_state__an_agent_is_logged_in_only_while_its_desktop_is_open,
     assert_int_equal(site_service_logged_in(&s), 1);
 }
 
+TEST_WITH(test_site_state__a_login_counts_although_its_link_seems_stalled, set_up, tear_down)
+{
+    happens(FLEET, (struct event){.kind = EVENT_DESKTOP_OPEN, .device.v = 1, .peer.v = PGA});
+    set_agent(PGA, AGENT_STATE_LOGGED_OFF);
+    cut(EVENT_FAULT, 1, FLEET, PGA);
+    happens(FLEET, (struct event){.kind = EVENT_LINK_STALLED, .peer.v = PGA});
+    cut(EVENT_HEAL, 1, FLEET, PGA);
+
+    set_agent(PGA, AGENT_STATE_READY);
+    happens(FLEET, (struct event){.kind = EVENT_LINK_RESUMED, .peer.v = PGA});
+
+    assert_int_equal(site_service_logged_in(&s), 1);
+}
+
 /* The trunk's group is pub and sub2, so it can lose its nodes while the agent keeps sub1. */
 static void start_with_sip_trunk(void)
 {
