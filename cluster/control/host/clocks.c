@@ -17,12 +17,13 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#define SAME_BOOT_US INT64_C(2000000)
-#define FAR_US       INT64_C(500000) /* warn of a wall clock that is this far from ours */
-#define FILE_NAME    "ssh/clocks.json"
-#define DRIFT_FILE   "ssh/%s.drift"
-#define ANSWER_MS    20000
-#define PROGRAM_LEN  (WORKDIR_PATH_MAX + 192)
+#define SAME_BOOT_US  INT64_C(2000000)
+#define FAR_US        INT64_C(500000) /* warn of a wall clock that is this far from ours */
+#define FILE_NAME     "ssh/clocks.json"
+#define DRIFT_FILE    "ssh/%s.drift"
+#define ANSWER_MS     20000
+#define LOGIN_SLOW_MS 120000 /* a busy emulated machine can need a minute for an ssh login */
+#define PROGRAM_LEN   (WORKDIR_PATH_MAX + 192)
 
 /* The machine names its boot before it answers. A time namespace has a clock of its own. */
 #define BOOT_WORD "boot "
@@ -142,7 +143,8 @@ static bool read_answer(const char *line, int64_t *ret_there_us, int64_t *ret_wa
 }
 
 /* Make one round trip and merge its sample into `best`. false: no answer came in time. */
-static bool take_sample(struct shell *s, struct clocks_one *best, int64_t *boot_id)
+static bool take_sample(struct shell *s, uint32_t limit_ms, struct clocks_one *best,
+                        int64_t *boot_id)
 {
     char line[64];
     int64_t there_us = 0;
@@ -155,10 +157,10 @@ static bool take_sample(struct shell *s, struct clocks_one *best, int64_t *boot_
 
     /* Skip lines that are no answer, such as a login banner. */
     for (bool answered = false; !answered;) {
-        enum err err = shell_line(s, ANSWER_MS, line, sizeof line);
+        enum err err = shell_line(s, limit_ms, line, sizeof line);
         after_us = tick_now_us();
 
-        bool late = after_us > before_us + ANSWER_MS * INT64_C(1000);
+        bool late = after_us > before_us + limit_ms * INT64_C(1000);
         if (late || (err != ERR_OK && err != ERR_TRUNCATED)) {
             return false;
         }
@@ -189,9 +191,10 @@ static bool measure(const struct cluster *c, struct proc_id id, struct clocks_on
     struct clocks_one first = {.samples = 0};
     *ret = (struct clocks_one){.samples = 0};
     /* Discard the first sample: it includes the ssh login. */
-    bool good = s != NULL && take_sample(s, &first, &boot_id);
+    const uint32_t login_ms = slowdown_of(&c->topology) > 1 ? LOGIN_SLOW_MS : ANSWER_MS;
+    bool good = s != NULL && take_sample(s, login_ms, &first, &boot_id);
     while (good && ret->samples < CLOCKS_SAMPLES) {
-        good = take_sample(s, ret, &boot_id);
+        good = take_sample(s, ANSWER_MS, ret, &boot_id);
     }
 
     snprintf(ret->name, sizeof ret->name, "%s", p->name);
