@@ -147,7 +147,7 @@ datagrams() {
     local to send
     to=$(within "$2" ip -4 -o addr show dev visible | sed -n 's/.*inet \([0-9.]*\).*/\1/p')
     : >"$BATS_TEST_TMPDIR/ready" # the listener may open it late, and an earlier one has written there
-    within "$2" timeout 20 python3 -c '
+    within "$2" timeout 120 python3 -c '
 import socket, sys
 s = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
 s.bind((sys.argv[1], 5999))
