@@ -20,6 +20,7 @@ end
 
 require_relative "deploy/vagrant/box"
 require_relative "deploy/vagrant/docker"
+require_relative "deploy/vagrant/index_lock"
 require_relative "deploy/vagrant/network"
 require_relative "deploy/vagrant/plan"
 require_relative "deploy/vagrant/provisioner"

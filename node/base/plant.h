@@ -3,7 +3,7 @@
  *
  * They exist only in builds with REHOME_PLANTS (the preset `dev`). In every other build PLANTED()
  * is the constant false, so that nothing of a bug is left in the programs. The selected bug is the
- * only mutable global on the lower floors: it is set before a run begins, and a run with no bug
+ * only mutable global in the lower layers: it is set before a run begins, and a run with no bug
  * selected is the same as one without REHOME_PLANTS. */
 #ifndef NODE_BASE_PLANT_H
 #define NODE_BASE_PLANT_H

@@ -36,6 +36,13 @@ pretend() {
     [[ "$output" == *"validated successfully"* ]]
 }
 
+# bats test_tags=no-program
+@test "a machine is not left locked when Vagrant stops watching its boot" {
+    vagrant_is_there
+    run --separate-stderr ruby tests/vagrant/killed-poll.rb
+    [ "$output" = running ]
+}
+
 # The machines and their addresses, as the Vagrantfile wants them where no program can be called.
 plan() {
     ruby "$BATS_TEST_DIRNAME/../vagrant/pretend.rb" /dev/null plan

@@ -145,6 +145,7 @@ end
 
 module Vagrant
   ROOT = Pretend::Machine.new
+  Machine = Class.new
 
   module Errors
     VagrantError = Class.new(StandardError)
