@@ -22,7 +22,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define SOCKET_MAX 90      /* a socket's path has at most 107 bytes, and ssh appends a suffix */
 #define AGAIN_US   3000000 /* before an unreachable machine is tried again */
 #define WORD_LEN   (WORKDIR_PATH_MAX + 64)
 #define ALIVE_S    5 /* between ssh's keepalives; it disconnects after three unanswered ones */
@@ -62,7 +61,6 @@ static int write_file(const struct cluster *c, const char *name, char *text)
 /* ssh uses the first value that it finds for an option, so the user's configuration comes first. */
 static int write_config(const struct cluster *c, const char *own)
 {
-    char path[WORKDIR_PATH_MAX];
     char *text = NULL;
     size_t size = 0;
     FILE *out = memory_text(&text, &size);
@@ -90,16 +88,6 @@ static int write_config(const struct cluster *c, const char *own)
             "    ServerAliveInterval %u\n"
             "    LogLevel ERROR\n",
             MACHINES_CONNECT_S * slowdown, ALIVE_S * min(slowdown, (uint32_t)ALIVE_MOST));
-
-    ssh_file_path(c, "", path);
-    if (strlen(path) + NAME_LEN <= SOCKET_MAX) {
-        fputs("    ControlMaster auto\n    ControlPersist 10m\n    ControlPath \"", out);
-        if (ssh_path_control(out, path)) {
-            fputs("%n\"\n", out);
-        } else {
-            fputs("none\"\n", out);
-        }
-    }
 
     memory_end(out);
     return write_file(c, "config", text);

@@ -2,9 +2,8 @@
  * after it, and reached by the system's ssh.
  *
  *     clusters/NAME/ssh/config         how each is reached: by the user's own configuration, else
- *                                      at its visible address; commands share one connection
+ *                                      at its visible address
  *                       machines.json  the other options of `up`
- *                       PROCESS        the control socket of an open connection
  *                       PROCESS.added  it was added to a kept cluster, and is not deployed yet
  *
  * With a prefix the daemons are in PREFIX/libexec/rehome and are started directly; without one they
@@ -65,7 +64,7 @@ MUST_CHECK int machines_check(const struct cluster *c, const struct machines_job
 /* Start a program on a machine that answers line by line. NULL: no process can be started. */
 struct shell *machines_program(const struct cluster *c, struct proc_id to, const char *program);
 
-/* Close a machine's shell and the connection that outlives the command. */
+/* Close a machine's shell, and the shared connection if the user's ssh configuration keeps one. */
 void machines_forget(const struct cluster *c, struct proc_id id);
 
 /* Whether the machine failed to answer the last request, for no known reason. */

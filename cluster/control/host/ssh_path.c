@@ -28,20 +28,3 @@ void ssh_path_include(FILE *out, const char *path)
     }
     fputc('"', out);
 }
-
-bool ssh_path_control(FILE *out, const char *path)
-{
-    for (const char *c = path; *c != '\0'; c++) {
-        if ((unsigned char)*c < ' ' || strncmp(c, "${", 2) == 0) {
-            return false;
-        }
-    }
-
-    for (; *path != '\0'; path++) {
-        if (*path == '%') {
-            fputc('%', out);
-        }
-        put(out, *path);
-    }
-    return true;
-}

@@ -73,28 +73,3 @@ TEST(test_ssh_path__a_file_of_any_name_is_included)
         rmdir(p.folder);
     }
 }
-
-TEST(test_ssh_path__ssh_reads_an_escaped_control_path_back_unchanged)
-{
-    skip_without_ssh();
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        struct place p = {0};
-        char got[PATH_MAX], wanted[PATH_MAX + 8];
-        make_place(&p, names[i]);
-
-        FILE *config = fopen(p.config, "w");
-        assert_non_null(config);
-        fputs("ControlPath \"", config);
-        bool can = ssh_path_control(config, p.path);
-        fputs("%n\"\n", config);
-        fclose(config);
-
-        ask_ssh(&p, "controlpath", got, sizeof got);
-        snprintf(wanted, sizeof wanted, "%s%s", can ? p.path : "", "host");
-        assert_string_equal(got, wanted);
-        assert_true(can != (strstr(names[i], "${") != NULL || strchr(names[i], '\n') != NULL));
-
-        unlink(p.config);
-        rmdir(p.folder);
-    }
-}
