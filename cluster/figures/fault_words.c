@@ -58,7 +58,11 @@ static const char *predicate(const struct site_fault *f)
     case FAULT_CRASH:
         return f->outside ? "died" : "was killed";
     case FAULT_POWER:
-        return strcmp(f->detail, WIPED_FAULT_TEXT) == 0 ? "was lost" : "lost its power";
+        if (strcmp(f->detail, WIPED_FAULT_TEXT) == 0) {
+            return "was lost";
+        }
+        /* An orderly shutdown looks like a power cut if its last events were not fetched. */
+        return f->outside ? "was turned off" : "lost its power";
     case FAULT_STOP:
         return "was stopped";
     case FAULT_HANG:

@@ -66,6 +66,14 @@ ends_with() {
     ! grep -e 'verdict: fail' -e 'report a bug' "$work/printed" && inside pub "rehome up --quiet"
 }
 
+a_call_was_recorded() { jq_true '.ledger.calls > 0' <<<"$(inside pub "rehome check --json")"; }
+
+# A run in which no call has ended yet is inconclusive.
+ends_in_a_pass() {
+    until_true 90 a_call_was_recorded || { echo "no call was recorded"; return 1; }
+    ends_with 'verdict: pass'
+}
+
 # A new run has had no fault, and a pass needs one.
 ends_unbroken() { ends_with 'Nothing was broken|verdict: pass'; }
 
@@ -74,7 +82,7 @@ phones_moved() { until_true 90 status '.nodes[] | select(.name == "sub2") | .pho
 # -- The tests. --
 
 a_subscriber_is_reloaded() {
-    reload sub1 && ends_with 'verdict: pass'
+    reload sub1 && ends_in_a_pass
 }
 
 the_last_machine_is_reloaded() {
@@ -89,8 +97,9 @@ all_machines_are_halted_and_started() {
     halt "${in_reverse[@]}" && prints 'verdict: inconclusive' boot "${in_order[@]}" && ends_unbroken
 }
 
+# The event of the stop may not have been fetched before the machine is gone.
 a_run_ends_while_a_subscriber_is_halted() {
-    halt sub1 && phones_moved && prints 'sub1 was stopped' inside pub "rehome down" || return
+    halt sub1 && phones_moved && prints 'sub1 was (stopped|turned off)' inside pub "rehome down" || return
     ! grep 'verdict: fail' "$work/printed" && boot sub1 && vagrant up && await_healthy
 }
 
@@ -101,16 +110,16 @@ the_advice_for_halted_machines_works() {
 }
 
 a_subscriber_is_suspended_and_resumed() {
-    suspend sub1 && phones_moved && resume sub1 && ends_with 'verdict: pass'
+    suspend sub1 && phones_moved && resume sub1 && ends_in_a_pass
 }
 
 # Nobody is left to ask, so these pauses have a length: more than any timer of the profile lab.
 the_last_machine_is_suspended_and_resumed() {
-    suspend pgb && sleep 15 && resume pgb && ends_with 'verdict: pass'
+    suspend pgb && sleep 15 && resume pgb && ends_in_a_pass
 }
 
 all_machines_are_suspended_and_resumed() {
-    suspend "${in_order[@]}" && sleep 15 && resume "${in_order[@]}" && ends_with 'verdict: pass'
+    suspend "${in_order[@]}" && sleep 15 && resume "${in_order[@]}" && ends_in_a_pass
 }
 
 a_subscriber_is_restored_from_a_snapshot() {

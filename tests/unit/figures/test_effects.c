@@ -243,6 +243,19 @@ TEST_WITH(test_effects__each_of_two_cuts_without_ids_has_its_own_end, set_up, te
     assert_int_equal(all.at[2].fault.until_us, LATER + 2000 * GOOD_MS);
 }
 
+TEST_WITH(test_effects__only_an_ordered_power_cut_is_called_one, set_up, tear_down)
+{
+    char clause[FAULT_WORDS_LEN];
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "power", LATER);
+    find();
+
+    struct site_fault *cut = &all.at[1].fault;
+    assert_string_equal(fault_words_clause(&good_topology, cut, clause), "pub lost its power");
+
+    cut->outside = true;
+    assert_string_equal(fault_words_clause(&good_topology, cut, clause), "pub was turned off");
+}
+
 TEST_WITH(test_effects__steady_includes_a_phone_that_a_later_fault_moved, set_up, tear_down)
 {
     good_run_fault(EVENT_FAULT, GOOD_SUB1, "slow 80ms", LATER);
