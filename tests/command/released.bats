@@ -104,7 +104,7 @@ says_all() {
     [[ "$output" == *"site.yaml --json: lacks gone"*"no_such_word: ends with 64, not 0"* ]]
 }
 
-@test "every topology and scenario file of each release is still accepted" {
+@test "every topology, scenario and experiment of each release is still accepted" {
     for release in $RELEASES; do
         unpack "$release"
         for file in "$files"/topologies/*.yaml; do
@@ -117,6 +117,11 @@ says_all() {
             "$REHOME" scenario show "$BATS_TEST_TMPDIR/mine.yaml" --json | jq_true '.name | startswith("my-")'
         done
         "$REHOME" sim --scenario "$BATS_TEST_TMPDIR/mine.yaml" --seeds 1 --quiet --json | jq_true '.seeds == 1 and .failed == []'
+
+        [ -d "$files/experiments" ] || continue # they came with 1.2.0
+        for file in "$files"/experiments/*.yaml; do
+            "$REHOME" sweep "$file" --seeds 1 --quiet --json | jq_true '.rows | length > 1'
+        done
     done
 }
 

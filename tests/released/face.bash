@@ -28,6 +28,11 @@ face_values() {
         sed -E 's/(\.raft\.entries|\.followers)\.[^.]+/\1.*/' | sort -u
 }
 
+# face_columns LOOK: prints "LOOK: column NAME" for each column of the CSV file on stdin.
+face_columns() {
+    sed -n '1s/,/\n/gp' | tr -d '\r' | sed "s/^/$1: column /"
+}
+
 # The JSON keys of the read-only commands. It needs a running cluster in which phone 1003 has had a call.
 face_json() {
     local look
@@ -47,6 +52,9 @@ face_later_json() {
     face_values campaign <<<"$("$REHOME" chaos "${face_chaos[@]}" --seeds 1..2 --report "$1/campaign" --json 2>/dev/null)"
     face_values runs <<<"$("$REHOME" runs --json 2>/dev/null)"
     face_values "topology import" <<<"$("$REHOME" topology import docs/example-export -o "$1/imported.yaml" --json </dev/null 2>/dev/null)"
+    face_values sweep <<<"$("$REHOME" sweep election-timeout --vary raft.voters=3,5 --seeds 1..2 --report "$1/sweep" --json 2>/dev/null)"
+    face_columns trials.csv <"$1/sweep/trials.csv"
+    "$REHOME" events --run latest --csv | face_columns "events --csv"
 }
 face_chaos=(--backend sim --topology small --duration 5s)
 
