@@ -37,7 +37,7 @@ TEST(test_rand__another_seed_gives_other_numbers)
 TEST(test_rand__below_stays_in_range_and_yields_every_value)
 {
     struct rand_state r = {.v = 1};
-    int seen[10] = {0};
+    unsigned seen[10] = {0};
 
     for (int i = 0; i < DRAWS; i++) {
         uint64_t n = rand_below(&r, 10);
