@@ -141,6 +141,16 @@ static void note_caught_up(struct program *p)
     }
 }
 
+/* The command may remove the marker. An error of the disk is no proof of that. */
+static void note_released(struct program *p)
+{
+    if (p->abstains && !state_marker_exists(p->state_dir, WIPED_ABSTAINS_FILE) && errno == ENOENT) {
+        p->abstains = false;
+        replica_members_abstain(&p->node->member.replica, false);
+        log_line(LOG_WARN, "event=raft_majority_lost action=\"votes without its log\"");
+    }
+}
+
 /* Trace the state of Raft for the live page, at a bounded rate. */
 static void watch_raft(struct program *p, struct instant now)
 {
@@ -161,6 +171,7 @@ static void before_end_of_turn(uv_prepare_t *handle)
         const struct instant now = loop_now();
         node_poll(p->node, now);
         note_caught_up(p);
+        note_released(p);
         watch_raft(p, now);
     }
 
@@ -359,9 +370,7 @@ static int serve(struct program *p, const struct main_options *options)
     }
 
     p->abstains = state_marker_exists(p->state_dir, WIPED_ABSTAINS_FILE);
-    if (p->abstains) {
-        replica_members_abstain(&p->node->member.replica);
-    }
+    replica_members_abstain(&p->node->member.replica, p->abstains);
 
     struct process process = node_entries(p->node);
     uv_prepare_init(driver_loop(p->driver), &p->prepare);

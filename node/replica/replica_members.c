@@ -62,9 +62,9 @@ enum membership replica_members_own(const struct replica *r)
     return membership_of(server_of(r, r->raft.id));
 }
 
-void replica_members_abstain(struct replica *r)
+void replica_members_abstain(struct replica *r, bool abstains)
 {
-    r->abstains = true;
+    r->abstains = abstains;
 }
 
 bool replica_members_stays_out(const struct replica *r)

@@ -20,6 +20,12 @@ has_the_forward() { [[ "$(rehome forward 1040 1042 2>&1)" == *"forward 1040 1041
 follow_the_advice() { eval "${output##*next:}"; }
 more_records() { rehome wait "icm[0].tcd_rows >= $(rehome status --json | jq ".icm[1].tcd_rows + $1")" --timeout 60s --quiet; }
 
+all_vote() {
+    local name
+    healthy
+    for name in pub sub1 sub2; do eventually 30 test ! -e "$procs/$name/abstains"; done
+}
+
 wipe() {
     local name
     rehome kill "$@" --no-wait --quiet
@@ -61,14 +67,47 @@ wipe() {
     has_the_forward
 }
 
-@test "start, status and up name the way out for a wiped majority" {
+@test "start, heal and up bring a wiped majority back with the survivor's registry" {
     rehome up --topology small --calls-per-second 0 --quiet
     rehome forward 1040 1041 --node pub --quiet
     wipe sub1 sub2
-    run -69 rehome start sub1 sub2
-    [[ "$output" == *"sub1,sub2 lost their disks"*"rehome raft recover pub" ]]
-    names_it() { [[ "$(rehome status 2>&1)" == *"rehome raft recover pub"* ]]; }
-    eventually 30 names_it
+    run -0 rehome start sub1
+    [[ "$output" == *"sub1,sub2 lost their disks"*"had not reached pub"* ]]
+    rehome start sub2 --quiet
+    all_vote
+
+    wipe pub sub2
+    rehome heal --quiet
+    all_vote
+
+    rehome down --no-report --quiet
+    rm -r "$procs"/{pub,sub1}
+    rehome up --topology small --calls-per-second 0 --no-wait --quiet
+    all_vote
+    has_the_forward
+}
+
+@test "a wiped majority waits for the survivor, and elects no empty log" {
+    rehome up --topology small --calls-per-second 0 --quiet
+    rehome forward 1040 1041 --node sub2 --quiet
+    rehome kill sub2 --no-wait --quiet
+    wipe pub sub1
+    rehome start pub sub1 --no-wait --quiet
+    run -75 rehome wait 'nodes[0].raft.term > 1' --timeout 2s
+
+    rehome start sub2 --quiet
+    healthy
+    has_the_forward
+}
+
+@test "if only a standby has kept its disk, start, status and up name the way out" {
+    rehome up --topology small --calls-per-second 0 --quiet
+    rehome raft demote sub2 --quiet
+    rehome forward 1040 1041 --node sub2 --quiet
+    wipe pub sub1
+    run -69 rehome start pub sub1
+    [[ "$output" == *"rehome raft recover sub2" ]]
+    [[ "$(rehome status 2>&1)" == *"rehome raft recover sub2"* ]]
 
     rehome down --no-report --quiet
     run -69 rehome up --topology small --calls-per-second 0
@@ -77,21 +116,23 @@ wipe() {
     has_the_forward
 }
 
-@test "after all nodes were wiped, a backup brings the registry back, and up starts without one" {
+@test "after all nodes were wiped, heal and up start a new log, and a backup brings the registry back" {
     rehome up --topology small --calls-per-second 0 --quiet
     rehome forward 1040 1041 --quiet
     rehome raft backup "$BATS_TEST_TMPDIR/backup" --quiet
     wipe pub sub1 sub2
-    run -69 rehome heal
+    run -0 rehome heal
     [[ "$output" == *"rehome raft restore FILE"* ]]
+    healthy
     rehome raft restore "$BATS_TEST_TMPDIR/backup" --quiet
     healthy
     has_the_forward
 
-    wipe pub sub1 sub2
-    run -69 rehome heal
-    eval "${output##*restore FILE}"
-    healthy
+    run -1 rehome down --verdict
+    [[ "$output" == *"lost their disks"* && "$output" != *"report a bug"* ]]
+    rm -r "$procs"/{pub,sub1,sub2}
+    run -0 rehome up --topology small --calls-per-second 0
+    [[ "$output" == *"the log is gone"* ]]
 }
 
 @test "a process whose folder is wiped while it runs is still stopped by down" {

@@ -572,7 +572,7 @@ try_connect() {
     rehome down --json | jq_true '.verdict != "fail"'
 }
 
-@test "a majority that is made anew, or wiped while it runs, is told to recover" {
+@test "a majority that is made anew, or wiped while it runs, gets the survivor's registry" {
     machines_up
     rehome "${up[@]}" --quiet
     rehome forward 1040 1041 --node pub --quiet
@@ -581,10 +581,8 @@ try_connect() {
     rehome kill sub2 --no-wait --quiet
     machine_anew sub1
 
-    run -69 rehome start sub1 sub2
-    [[ "$output" == *"sub1,sub2 lost their disks"*"rehome raft recover pub"* ]]
-    run -0 rehome raft recover pub
-    eval "${output##*next:}"
+    run -0 rehome start sub1 sub2
+    [[ "$output" == *"sub1,sub2 lost their disks"* ]]
     rehome wait healthy --timeout 60s
     [[ "$(rehome forward 1040 1042 2>&1)" == *"forward 1040 1041"* ]]
     rehome down --json | jq_true '.verdict != "fail"'

@@ -5,7 +5,7 @@
 anew_tests=(
     a_new_last_machine_names_the_command_that_starts_afresh
     new_machines_of_a_node_and_a_pg_side_rejoin
-    a_new_majority_is_told_to_recover
+    a_new_majority_gets_the_registry_of_the_survivor
 )
 
 # make_anew NAME...: as `vagrant destroy -f NAME...`, and the boot of the next `vagrant up`.
@@ -44,15 +44,8 @@ new_machines_of_a_node_and_a_pg_side_rejoin() {
     jq_true '.verdict != "fail" and (.summary | contains("sub1, pga and icma came back with empty disks"))' <"$work/check"
 }
 
-a_new_majority_is_told_to_recover() {
-    local said
+a_new_majority_gets_the_registry_of_the_survivor() {
     inside sub2 "rehome forward 1004 1005 --node sub2" || return
-    make_anew pub sub1 || return
-    said=$(vagrant up 2>&1)
-    echo "$said"
-    [[ "$said" == *"next:  rehome raft recover sub2"* ]] || return
-
-    said=$(inside sub2 "rehome raft recover sub2 2>&1") || { echo "$said"; return 1; }
-    inside sub2 "${said##*next:}" && await_healthy || return
+    make_anew pub sub1 && vagrant up && await_healthy || return
     [[ "$(inside sub2 "rehome forward 1004 off 2>&1")" == *"forward 1004 1005"* ]]
 }

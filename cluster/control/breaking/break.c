@@ -4,14 +4,17 @@
 #include "cluster/control/breaking/fault_log.h"
 #include "cluster/control/breaking/injection.h"
 #include "cluster/control/host/backend.h"
+#include "cluster/control/host/disk_loss.h"
 #include "cluster/control/host/privileges.h"
 #include "cluster/control/host/proc.h"
 #include "cluster/control/host/script.h"
 #include "cluster/control/host/slowdown.h"
 #include "cluster/control/operator/membership.h"
+#include "cluster/control/operator/survey.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/base/ingress.h"
+#include "node/base/proc_set.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -20,6 +23,7 @@
 #include <unistd.h>
 
 #define STOP_MS   5000
+#define SURVEY_MS 1000
 #define POLL_MS   2
 #define ENDING_MS 1000 /* how long a process may outlive the command that signalled it */
 
@@ -608,6 +612,21 @@ static int await_return(struct work *w, struct proc_id target, bool wake)
     return end_rot(w, name);
 }
 
+/* A node that is back without its disk may be needed for a majority. */
+static int regain_quorum(struct work *w, struct proc_id node)
+{
+    const struct cluster *c = w->cluster;
+    if (disk_loss_find(c, proc_set_of(node)) == 0) {
+        return OUTCOME_DONE;
+    }
+
+    struct cluster_status *s = memory_new(1, sizeof *s);
+    survey_take(w->client, c, SURVEY_MS * slowdown_of(&c->topology), s);
+    const int code = disk_loss_regain_quorum(c, s);
+    free(s);
+    return code;
+}
+
 /* Undo the faults of `target` that are at FAULT_ENDS. With `wake`, also start or continue the
  * process and start its missing `service`. */
 static int restore_process(struct work *w, struct proc_id target, bool wake, enum service service,
@@ -634,8 +653,12 @@ static int restore_process(struct work *w, struct proc_id target, bool wake, enu
         TRY(degrade_again(w->cluster, &w->all, target));
     }
     TRY(await_return(w, target, wake));
-    if (ret->restarted && topology_proc_of(&w->cluster->topology, target)->kind == PROC_FLEET) {
+
+    const enum proc_kind kind = topology_proc_of(&w->cluster->topology, target)->kind;
+    if (ret->restarted && kind == PROC_FLEET) {
         repeat_entries(w);
+    } else if (ret->restarted && kind == PROC_NODE) {
+        TRY(regain_quorum(w, target));
     }
 
     if (ret->restarted || ret->rejoined) {

@@ -315,34 +315,67 @@ static struct proc_id longest_log(const struct cluster_status *s, uint64_t nodes
     return best;
 }
 
+/* The standby to recover from, if no voter has kept its disk. Empty voters would ignore its log. */
+static struct proc_id last_copy(const struct cluster_status *s, uint64_t lost)
+{
+    if ((s->members.voters & ~lost) != 0) {
+        return (struct proc_id){0};
+    }
+    return longest_log(s, s->members.standbys & ~lost);
+}
+
+static void tell_cost(const struct topology *t, uint64_t voters, uint64_t lost)
+{
+    char names[MEMBERS_NAMES_LEN], others[MEMBERS_NAMES_LEN];
+    if ((voters & ~lost) == 0) {
+        outcome_progress("every voter lost its disk, so the log is gone; a backup brings the "
+                         "forwards and settings back");
+        outcome_advice("next:", "rehome raft restore FILE");
+        return;
+    }
+
+    outcome_progress("%s lost %s, so writes that had not reached %s are gone",
+                     members_names(t, lost, names),
+                     plural_of(members_count(lost), "its disk", "their disks"),
+                     members_names(t, voters & ~lost, others));
+}
+
+int disk_loss_regain_quorum(const struct cluster *c, const struct cluster_status *s)
+{
+    const uint64_t lost = disk_loss_nodes(c);
+    uint64_t voting = s->members.voters & ~lost;
+    if (members_majority(s->members, voting) || proc_id_some(last_copy(s, lost))) {
+        return OUTCOME_DONE;
+    }
+
+    tell_cost(&c->topology, s->members.voters, lost);
+    PROC_SET_EACH (id, s->members.voters & lost) {
+        const bool up = s->procs[id.v - 1].state == CLUSTER_STATUS_UP;
+        if (up && !members_majority(s->members, voting)) {
+            TRY(let_vote(c, id));
+            voting |= proc_set_of(id);
+        }
+    }
+    return OUTCOME_DONE;
+}
+
 int disk_loss_check_quorum(const struct cluster *c, const struct cluster_status *s)
 {
-    const struct topology *t = &c->topology;
-    const uint64_t nodes = design_kind(t, PROC_NODE);
     const bool led = proc_id_some(s->leader) && s->nodes_up * 2 > s->nodes;
-    if (led || members_count(nodes) == 1) {
+    if (led || s->members.standbys == 0) {
         return OUTCOME_DONE;
     }
 
-    const uint64_t lost = disk_loss_nodes(c);
-    if (lost == 0 || members_majority(s->members, nodes & ~lost)) {
+    const struct proc_id standby = last_copy(s, disk_loss_nodes(c));
+    if (!proc_id_some(standby)) {
         return OUTCOME_DONE;
     }
 
-    char next[ADVICE_MAX], names[MEMBERS_NAMES_LEN];
-    const char *cost = "Without a backup, the forwards and settings are lost";
-    const struct proc_id survivor =
-        longest_log(s, (s->members.voters | s->members.standbys) & ~lost);
-    if (proc_id_some(survivor)) {
-        snprintf(next, sizeof next, "rehome raft recover %s", topology_name(t, survivor));
-        cost = "A recovery loses only what had not reached the survivor";
-    } else {
-        snprintf(next, sizeof next, "rehome raft restore FILE      rehome down%s; rehome up",
-                 lost == nodes ? "" : " --destroy");
-    }
-
+    const char *name = topology_name(&c->topology, standby);
+    char next[ADVICE_MAX];
+    snprintf(next, sizeof next, "rehome raft recover %s", name);
     return outcome_error(OUTCOME_UNREACHABLE, next,
-                         "%s lost %s, so too few voters have the log to elect a leader. %s",
-                         members_names(t, lost, names),
-                         plural_of(members_count(lost), "its disk", "their disks"), cost);
+                         "every voter lost its disk, so none can lead. The standby %s still has "
+                         "the log",
+                         name);
 }

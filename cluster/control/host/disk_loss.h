@@ -24,7 +24,10 @@ uint64_t disk_loss_find(const struct cluster *c, uint64_t procs);
 uint64_t disk_loss_nodes(const struct cluster *c);
 /* The log begins afresh, so no promise binds any more: each node may vote from its next start. */
 MUST_CHECK int disk_loss_release(const struct cluster *c);
-/* Fail, and name the way out, if too few voters have kept their disks to elect a leader. */
+/* If too few voters have kept their disks, let just enough of the empty ones vote. A leader then
+ * needs the vote of every survivor, and so has the newest log that is left. */
+MUST_CHECK int disk_loss_regain_quorum(const struct cluster *c, const struct cluster_status *s);
+/* Fail, and name the way out, if only standbys have kept their disks. */
 int disk_loss_check_quorum(const struct cluster *c, const struct cluster_status *s);
 
 #endif

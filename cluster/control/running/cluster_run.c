@@ -2,6 +2,7 @@
 
 #include "cluster/control/breaking/degrade.h"
 #include "cluster/control/breaking/faults.h"
+#include "cluster/control/breaking/injection.h"
 #include "cluster/control/host/backend.h"
 #include "cluster/control/host/delivered.h"
 #include "cluster/control/host/disk_budget.h"
@@ -28,6 +29,7 @@
 #include "node/base/minmax.h"
 #include "node/base/name.h"
 #include "node/base/nearest.h"
+#include "node/base/proc_set.h"
 #include "node/runtime/cti_password.h"
 #include "node/runtime/os/loop.h"
 #include "node/runtime/zmq/curve_keys.h"
@@ -89,13 +91,6 @@ static int check_none_exited(const struct cluster *c)
     return OUTCOME_DONE;
 }
 
-/* Fail if waiting cannot help. The members are known only when all nodes answer. */
-static int check_can_start(const struct cluster *c, const struct cluster_status *s)
-{
-    TRY(check_none_exited(c));
-    return s->nodes_up == s->nodes ? disk_loss_check_quorum(c, s) : OUTCOME_DONE;
-}
-
 static int check_interrupt(void)
 {
     return tick_interrupted() ? outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted")
@@ -154,7 +149,7 @@ static int poll_until_healthy(struct operator_client *o, const struct cluster *c
             return check_interrupt(); /* printing those lines may have raised SIGPIPE */
         }
 
-        TRY(check_can_start(c, s));
+        TRY(check_none_exited(c));
         if (tick_now_us() > until) {
             if (led * 2 < surveys) {
                 return report_no_leader(c, timeout_ms / 1000);
@@ -226,7 +221,7 @@ static int wait_active(struct operator_client *o, const struct cluster *c)
         survey_take(o, c, SURVEY_MS, s);
         active = is_ready_for_b(&c->topology, s);
 
-        code = check_can_start(c, s);
+        code = check_none_exited(c);
         if (code == OUTCOME_DONE) {
             code = check_interrupt();
         }
@@ -239,15 +234,40 @@ static int wait_active(struct operator_client *o, const struct cluster *c)
     return code;
 }
 
+static int start_nodes(struct operator_client *o, const struct cluster *c)
+{
+    const uint64_t lost = disk_loss_nodes(c);
+    TRY(start_kind(c, PROC_NODE, SIDE_NONE));
+    if (lost == 0) {
+        return OUTCOME_DONE;
+    }
+
+    /* Only the nodes that have kept their logs know the members. */
+    PROC_SET_EACH (id, design_kind(&c->topology, PROC_NODE)) {
+        TRY(injection_wait_answer(o, c, id, true));
+    }
+    TRY(check_none_exited(c));
+
+    struct cluster_status *s = memory_new(1, sizeof *s);
+    survey_take(o, c, SURVEY_MS * slowdown_of(&c->topology), s);
+    int code = disk_loss_check_quorum(c, s);
+    if (code == OUTCOME_DONE) {
+        code = disk_loss_regain_quorum(c, s);
+    }
+    free(s);
+    return code;
+}
+
 static int start_all(struct operator_client *o, const struct cluster *c, bool wait)
 {
     static const struct {
         enum proc_kind kind;
         enum side side;
-    } order[] = {{PROC_NODE, SIDE_NONE},  {PROC_ICM, SIDE_NONE},     {PROC_PG, SIDE_A},
-                 {PROC_PG, SIDE_B},       {PROC_ADMIN, SIDE_NONE},   {PROC_DESKTOP, SIDE_NONE},
-                 {PROC_FLEET, SIDE_NONE}, {PROC_RECORDER, SIDE_NONE}};
+    } order[] = {{PROC_ICM, SIDE_NONE},     {PROC_PG, SIDE_A},         {PROC_PG, SIDE_B},
+                 {PROC_ADMIN, SIDE_NONE},   {PROC_DESKTOP, SIDE_NONE}, {PROC_FLEET, SIDE_NONE},
+                 {PROC_RECORDER, SIDE_NONE}};
 
+    TRY(start_nodes(o, c));
     for (size_t i = 0; i < sizeof order / sizeof order[0]; i++) {
         if (order[i].kind == PROC_PG && order[i].side == SIDE_B && wait) {
             TRY(wait_active(o, c));
@@ -581,9 +601,6 @@ static int start_processes(const struct cluster_run_options *options, struct clu
         TRY(evict_others(c));
     }
     TRY(backend_of(c)->make(c));
-    if (disk_loss_nodes(c) == design_kind(&c->topology, PROC_NODE)) {
-        TRY(disk_loss_release(c));
-    }
 
     if (has_local_page_server(options, c)) {
         TRY(page_server_begin_life(c));

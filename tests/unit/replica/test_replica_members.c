@@ -157,7 +157,7 @@ static struct sim_cluster *lose_a_copy(void)
     sim_disk_free(&c->nodes[1].disk);
     c->nodes[1].disk = sim_disk_new(1);
     assert_int_equal(sim_cluster_start(c, 1), ERR_OK);
-    replica_members_abstain(c->nodes[1].replica);
+    replica_members_abstain(c->nodes[1].replica, true);
     assert_int_equal(sim_cluster_start(c, 2), ERR_OK);
     return c;
 }
