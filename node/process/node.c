@@ -1,6 +1,7 @@
 #include "node/process/node.h"
 
 #include "node/base/plant.h"
+#include "node/base/proc_set.h"
 #include "node/edge/sip/sip_preserved.h"
 #include "node/edge/sip/sip_probe.h"
 #include "node/process/node_op.h"
@@ -298,6 +299,17 @@ static bool is_outlived(const struct node *n)
            (incarnation_eq(last->incarnation, own) && last->seq > n->member.seq);
 }
 
+/* A node with a bad link keeps its SDL sessions, and so stays in the island's view. Only the
+ * majority notices its silences, and devices must not leave a steady node for it. */
+static void defer_fallbacks(struct node *n)
+{
+    PROC_SET_EACH (id, n->island.sessions) {
+        if (!registry_service_up(&n->registry, id, SERVICE_CALLMANAGER)) {
+            device_move_defer(&n->callmanager, n->now, id);
+        }
+    }
+}
+
 void node_poll(struct node *n, struct instant now)
 {
     n->now = now;
@@ -321,6 +333,9 @@ void node_poll(struct node *n, struct instant now)
     takeover_standing(&n->callmanager, now, standing->stranded, standing->steady);
     member_withdraw(&n->member, n->callmanager.relieved);
     reach_standing(&n->ctimanager, now, standing->stranded);
+    if (has_islands(n) && standing->steady) {
+        defer_fallbacks(n);
+    }
 
     if (n->transferring) {
         node_op_check(n);

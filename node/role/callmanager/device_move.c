@@ -11,6 +11,11 @@ struct duration device_move_timeout(const struct topology *t)
                              duration_ms(DEVICE_MOVE_SLACK_MS).us};
 }
 
+void device_move_defer(struct callmanager *cm, struct instant now, struct proc_id node)
+{
+    cm->targets[node.v].watched = instant_add(now, cm->topology->timers.fallback_watch);
+}
+
 void device_move_watch(struct callmanager *cm, struct proc_id node, bool up,
                        struct incarnation incarnation)
 {
@@ -21,7 +26,7 @@ void device_move_watch(struct callmanager *cm, struct proc_id node, bool up,
     }
 
     if (incarnation_eq(target->down, incarnation)) {
-        target->watched = instant_add(cm->now, cm->topology->timers.fallback_watch);
+        device_move_defer(cm, cm->now, node);
     }
     target->down = (struct incarnation){0};
 }

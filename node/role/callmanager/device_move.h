@@ -24,6 +24,8 @@ struct device_move_target {
     struct instant watched;  /* no device falls back to it before this */
 };
 
+/* Let no device fall back to `node` for one fall-back watch. */
+void device_move_defer(struct callmanager *cm, struct instant now, struct proc_id node);
 /* The registry shows another CallManager as up or down. If it returns without a restart, its links
  * to the devices may never have failed, so the owner keeps the fall-back watch for them. Otherwise
  * a flapping link between two nodes would send them back and forth. */
