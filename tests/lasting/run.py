@@ -2,7 +2,8 @@
 """Play faults that last, in virtual time, and measure for how long calls were not answered.
 
 A single fault fails if the verdict is no pass, if calls pause for more than 10 s, or if less than half of the usual calls are answered
-in the last three fifths of the fault. Two faults may leave nothing that could serve, so only the verdict judges them.
+in the last three fifths of the fault. Packet loss has wider limits. Two faults may leave nothing that could serve, so only the verdict
+judges them.
 
     tests/lasting/run.py '^3-refuse pub leads: partition' --verbose
 """
@@ -29,6 +30,11 @@ import cases  # noqa: E402
 PROGRAM = os.environ.get("REHOME", Path(__file__).resolve().parents[2] / "rehome")
 TARGET_S = 10
 
+# A server that loses packets keeps its work until enough are lost in a row, so its pauses are a matter of chance.
+LOSSY_PAUSE_S = 15
+# In islands such a node goes on accepting SIP phones, and they have no reason to leave it.
+LOSSY_SIP_SHARE = 0.2
+
 # When the calls began that were answered, by the fleet's call log. A SIP phone keeps no log, so its node speaks for it.
 ANSWERED = "SELECT begin_us FROM leg WHERE answer_us AND "
 CONNECTED = 5
@@ -38,8 +44,8 @@ CALLS = {
     "SIP": f"SELECT at_us FROM event WHERE kind = 'call_state' AND value = {CONNECTED} AND process != 'fleet'",
 }
 
-# Every sample has these, which once stopped all calls.
-ALWAYS = re.compile(r"^[35]-refuse(-sip)? pub leads: (partition pub/sub1|slow latency=250ms sub1)$")
+# Every sample has these, which once stopped all or most calls.
+ALWAYS = re.compile(r"^[35]-refuse(-sip)? pub leads: (partition pub/sub1|slow latency=250ms sub1)$|^3-islands pub leads: slow loss=30% sub1$")
 
 
 @dataclass
@@ -94,11 +100,16 @@ def owed(case: cases.Case, outcome: Outcome) -> dict[str, Service]:
 
 def problems_of(case: cases.Case, outcome: Outcome, usual: Outcome) -> list[str]:
     problems = [outcome.problem] if outcome.problem else []
+    lossy = "loss" in case.faults[0].how
+    longest_s = LOSSY_PAUSE_S if lossy else TARGET_S
+
     for who, service in owed(case, outcome).items():
+        share = LOSSY_SIP_SHARE if lossy and who == "SIP" and case.site.policy == "islands" else 0.5
+
         # SIP phones move by their own timers, and call too seldom for a pause to mean much.
-        if who != "SIP" and service.pause_s > TARGET_S:
+        if who != "SIP" and service.pause_s > longest_s:
             problems.append(f"{who}: no call for {service.pause_s:.1f} s")
-        elif 2 * service.late_calls < usual.services[who].late_calls:
+        elif service.late_calls < share * usual.services[who].late_calls:
             problems.append(f"{who}: {service.late_calls} calls instead of {usual.services[who].late_calls}")
     return problems
 

@@ -1,0 +1,31 @@
+#!/usr/bin/env bats
+# The limits of tests/lasting/run.py.
+# bats file_tags=no-program
+
+# problems POLICY FAULT WHO PAUSE CALLS: what is found if WHO had this pause, and so many of the usual 100 calls.
+problems() {
+    PYTHONPATH=$BATS_TEST_DIRNAME/../lasting python3 -B - "$@" <<'END'
+import sys
+from cases import Case, Fault, Site
+from run import Outcome, Service, problems_of
+
+policy, how, who, pause_s, calls = sys.argv[1:]
+case = Case(Site(3, policy, True), "pub", (Fault(how, "sub1"),))
+found = problems_of(case, Outcome("", {who: Service(int(pause_s), int(calls))}), Outcome("", {who: Service(1, 100)}))
+print(*found or ["none"])
+END
+}
+
+@test "only packet loss may pause calls for more than 10 s, and not for more than 15 s" {
+    [ "$(problems refuse "slow loss=30%" agents 11 100)" = none ]
+    [ "$(problems refuse "slow loss=30%" agents 16 100)" = "agents: no call for 16.0 s" ]
+    [ "$(problems refuse "slow latency=250ms" agents 11 100)" = "agents: no call for 11.0 s" ]
+}
+
+@test "only SIP phones in islands may lose most calls to packet loss, and not nearly all" {
+    [ "$(problems islands "slow loss=30%" SIP 1 30)" = none ]
+    [ "$(problems islands "slow loss=30%" SIP 1 19)" = "SIP: 19 calls instead of 100" ]
+    [ "$(problems islands "slow loss=30%" agents 1 49)" = "agents: 49 calls instead of 100" ]
+    [ "$(problems refuse "slow loss=30%" SIP 1 49)" = "SIP: 49 calls instead of 100" ]
+    [ "$(problems islands hang SIP 1 49)" = "SIP: 49 calls instead of 100" ]
+}
