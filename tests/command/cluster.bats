@@ -261,6 +261,7 @@ teardown() {
 @test "check judges a cluster with manual faults while the cluster runs, and down judges the whole run" {
     "$REHOME" up --topology small
     "$REHOME" kill sub1
+    "$REHOME" wait 'devices.by_node.sub2 == 64' --timeout 60s # a device in a call moves when the call ends
     "$REHOME" start sub1
 
     run --separate-stderr "$REHOME" check --json
