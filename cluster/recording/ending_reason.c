@@ -303,10 +303,11 @@ static bool lost_with_a_disk(const struct telling *t)
     return is(t, "TCD-2") && all_loggers;
 }
 
-/* Whether the check is about the replicated log, which a majority may have lost. */
+/* Whether the check depends on the replicated log, which a majority may have lost. */
 static bool lost_with_most_disks(const struct telling *t)
 {
-    const bool of_the_log = strncmp(t->r->id, "RAFT-", 5) == 0 || strncmp(t->r->id, "REG-", 4) == 0;
+    const bool of_the_log = strncmp(t->r->id, "RAFT-", 5) == 0 ||
+                            strncmp(t->r->id, "REG-", 4) == 0 || strncmp(t->r->id, "LIVE-", 5) == 0;
     return of_the_log && members_majority(members_first(t->h->topology), outages_wiped(t->h));
 }
 
@@ -326,8 +327,8 @@ static void tell_violation(struct telling *t)
         t->advice = "A disk with call records was lost. A record survives that only on the disk "
                     "of another controller side.";
     } else if (lost_with_most_disks(t)) {
-        t->advice = "Most voters lost their disks. Raft keeps its promises only if each has the "
-                    "log again before a majority is empty.";
+        t->advice = "Most voters lost their disks. If they were empty at the same time, Raft "
+                    "promises nothing. Otherwise keep the run and report a bug in rehome.";
     } else if ((is(t, "LIVE-1") || is(t, "HOME-1")) && a_fault_lasts(&t->j->figures.effects)) {
         t->advice = "A fault was never undone. In the next run, heal it and let the cluster "
                     "recover before the end.";

@@ -129,7 +129,7 @@ wipe() {
     has_the_forward
 
     run -1 rehome down --verdict
-    [[ "$output" == *"lost their disks"* && "$output" != *"report a bug"* ]]
+    [[ "$output" == *"Most voters lost their disks"* ]]
     rm -r "$procs"/{pub,sub1,sub2}
     run -0 rehome up --topology small --calls-per-second 0
     [[ "$output" == *"the log is gone"* ]]
