@@ -202,7 +202,10 @@ static void look_at_server(struct audit *a, struct audit_case c, const struct ag
                     known->state == agent->state && known->reason_code == agent->reason_code &&
                         phone->in_service == agent->in_service,
                     "a desktop shows a wrong state");
-    audit_rule_soon(c, AUDIT_CLEAR, !agent->asked, "a desktop waits for a result");
+
+    /* An unsure side holds the request until a controller answers. */
+    audit_rule_soon(c, AUDIT_CLEAR, !agent->asked || pg->duplex.unsure,
+                    "a desktop waits for a result");
 
     const bool rests =
         agent->state == AGENT_STATE_LOGGED_OFF || agent->state == AGENT_STATE_NOT_READY;

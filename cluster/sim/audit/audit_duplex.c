@@ -209,8 +209,11 @@ static void check_grant(const struct step *s, const struct msg_pg_grant *m)
     const struct duplex *d = s->is;
     const bool asked = s->was->state == DUPLEX_ASKING && !s->slept;
     const bool keeps = duplex_acts(s->was) && m->epoch <= s->was->epoch;
-    audit_rule_always(s->c,
-                      d->highest >= m->epoch && duplex_acts(d) == (m->active && (asked || keeps)),
+    const bool granted = m->active && (asked || keeps);
+
+    /* A side can lose its devices while it waits for the grant, and then hands over at once. */
+    const bool hands_over = granted && d->why == REASON_OUTWEIGHED && only_peer_reaches(d);
+    audit_rule_always(s->c, d->highest >= m->epoch && (duplex_acts(d) == granted || hands_over),
                       "a side does not obey the controller");
 
     if (asked && !m->active) {

@@ -348,3 +348,42 @@ TEST(test_audit__a_side_that_loses_its_peer_may_yield_only_by_the_last_status)
         sim_world_free(&w);
     }
 }
+
+TEST(test_audit__only_an_unsure_side_may_keep_a_desktop_waiting)
+{
+    struct sim_world *w = rested(AUDIT_ALL);
+    parts(w, FLEET).fleet->agents[0].asked = true;
+    ends_with(w, VERDICT_FAIL, "a desktop waits for a result");
+
+    const struct sim_fault hang = {.kind = FAULT_HANG, .target = {PGA}};
+    w = rested(AUDIT_ALL);
+    assert_true(sim_world_inject(w, &(struct sim_fault){.kind = FAULT_CRASH, .target = {ICMA}}));
+    assert_true(sim_world_inject(w, &hang));
+    sim_world_run(w, sim_world_now(w) + S);
+    sim_world_heal(w, &hang);
+    sim_world_run(w, sim_world_now(w) + 10 * S);
+
+    parts(w, FLEET).fleet->agents[0].asked = true;
+    ends_with(w, VERDICT_PASS, "no rule was broken");
+}
+
+TEST(test_audit__only_a_side_without_devices_may_pass_its_grant_on)
+{
+    for (uint32_t weight = 0; weight < 2; weight++) {
+        struct sim_world *w = rested(AUDIT_ALL);
+        struct audit *a = sim_world_audit(w);
+        struct pg *pg = &parts(w, PGB).pg->pg;
+        a->procs[PGB].side.was.duplex.state = DUPLEX_ASKING;
+        pg->duplex.why = REASON_OUTWEIGHED;
+        pg->duplex.weight = weight;
+
+        static const struct msg grant = {.kind = MSG_PG_GRANT, .pg_grant = {.active = true}};
+        audit_duplex_step(a, pg, &(struct audit_input){{PGB}, {ICMA}, LINK_CONTROLLER, &grant});
+        if (weight == 0) {
+            assert_string_equal(a->rules.broken, "");
+        } else {
+            assert_non_null(strstr(a->rules.broken, "does not obey the controller"));
+        }
+        sim_world_free(&w);
+    }
+}
