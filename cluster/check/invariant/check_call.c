@@ -195,8 +195,26 @@ static bool caller_had_left(const struct history *h, const struct history_leg *l
     return false;
 }
 
-/* How long the leg was silent because its new media peer never started its own media: the peer's
- * CallManager died, hung or was cut off before it could send the command. */
+/* Whether the device refused a message of a faulty node that it had left. A node whose log lags
+ * can miss a move, and a desktop can then answer a call there that never rang. */
+static bool refused_old_owner(const struct history *h, struct device_id device, int64_t from,
+                              int64_t until)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_device, device.v);
+    for (uint32_t i = key_index_before(row, history_from(h, from));
+         i < row.n && h->events[row.at[i]].at.us <= until; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_MESSAGE_REJECTED && device_id_eq(e->device, device) &&
+            !proc_id_eq(e->peer, history_server(h, device, e->at.us)) &&
+            history_disturbed(h, e->peer, from, until)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* How long the leg was silent because its new media peer never started its own media: the peer had
+ * left its CallManager, or that died, hung or was cut off before it could send the command. */
 static int64_t silence_of_joined(const struct history *h, const struct history_leg *leg)
 {
     struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
@@ -209,10 +227,14 @@ static int64_t silence_of_joined(const struct history *h, const struct history_l
         }
 
         const struct device_id joined = event_media_begin_with(begin);
-        if (!began_media(h, joined, leg->device, leg->begin_us, leg->end_us) &&
-            history_may_be_silent(h, server_of(h, joined, leg->call, begin->at.us),
-                                  begin->at.us - expect_detection_us(h),
-                                  begin->at.us + expect_detection_us(h))) {
+        if (began_media(h, joined, leg->device, leg->begin_us, leg->end_us)) {
+            continue;
+        }
+
+        const int64_t from = begin->at.us - expect_detection_us(h);
+        const int64_t until = begin->at.us + expect_detection_us(h);
+        if (history_may_be_silent(h, server_of(h, joined, leg->call, begin->at.us), from, until) ||
+            refused_old_owner(h, joined, from, until)) {
             return leg->end_us - begin->at.us;
         }
     }
@@ -283,7 +305,7 @@ static const char *excuse_of(const struct history *h, const struct history_leg *
     if (leg->gap_us <= silence_of_third(h, leg) + most ||
         leg->gap_us <= silence_of_joined(h, leg) + most ||
         leg->gap_us <= silence_of_parted(h, leg) + most) {
-        return "a hold, transfer or conference was left half done";
+        return "a set-up, hold, transfer or conference was left half done";
     }
     return NULL;
 }

@@ -165,6 +165,47 @@ TEST(test_check__call_1_forgives_a_caller_who_had_left_the_node_of_the_call)
     }
 }
 
+/* pub connects phone 7 to phone 3, which starts no media. */
+TEST(test_check__call_1_forgives_a_phone_that_had_left_a_faulty_node)
+{
+    enum { LEFT, STAYED, NO_FAULT, NO_REFUSAL, CASES };
+    const int64_t at = 55000 * GOOD_MS;
+    const struct call_id call = {(uint64_t)GOOD_PUB.v << 56 | 0x700};
+
+    for (unsigned c = 0; c < CASES; c++) {
+        good_run_make();
+        good_legs[good.legs_n++] = (struct history_leg){.device = {7},
+                                                        .call = call,
+                                                        .begin_us = at,
+                                                        .answer_us = at,
+                                                        .end_us = at + 2000 * GOOD_MS,
+                                                        .gap_us = 2000 * GOOD_MS};
+        if (c != NO_FAULT) {
+            good_run_fault(EVENT_FAULT, GOOD_PUB, "disk_stall", at - 5000 * GOOD_MS);
+        }
+
+        struct event *e = good_run_event(EVENT_REGISTERED, GOOD_FLEET, at - 2000 * GOOD_MS);
+        e->device.v = 3;
+        e->peer = c == STAYED ? GOOD_PUB : GOOD_SUB2;
+
+        e = good_run_event(EVENT_MEDIA_BEGIN, GOOD_FLEET, at);
+        e->call = call;
+        e->device.v = 7;
+        e->value = 3;
+
+        if (c != NO_REFUSAL) {
+            e = good_run_event(EVENT_MESSAGE_REJECTED, GOOD_FLEET, at);
+            e->device.v = 3;
+            e->peer = GOOD_PUB;
+        }
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("CALL-1")->verdict,
+                         c == LEFT ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
+}
+
 /* The CallManager died in the middle of a conference, so the third party never joined the call. */
 TEST(test_check__call_1_allows_silence_after_an_unfinished_conference)
 {
