@@ -11,7 +11,7 @@ from run import Outcome, Service, problems_of
 
 policy, how, who, pause_s, calls = sys.argv[1:]
 case = Case(Site(3, policy, True), "pub", (Fault(how, "sub1"),))
-found = problems_of(case, Outcome("", {who: Service(int(pause_s), int(calls))}), Outcome("", {who: Service(1, 100)}))
+found = problems_of(case, Outcome("", {who: Service(int(pause_s), int(calls))}), {who: 100})
 print(*found or ["none"])
 END
 }
@@ -24,7 +24,7 @@ END
 
 @test "only SIP phones in islands may lose most calls to packet loss, and not nearly all" {
     [ "$(problems islands "slow loss=30%" SIP 1 30)" = none ]
-    [ "$(problems islands "slow loss=30%" SIP 1 19)" = "SIP: 19 calls instead of 100" ]
+    [ "$(problems islands "slow loss=30%" SIP 1 29)" = "SIP: 29 calls instead of 100" ]
     [ "$(problems islands "slow loss=30%" agents 1 49)" = "agents: 49 calls instead of 100" ]
     [ "$(problems refuse "slow loss=30%" SIP 1 49)" = "SIP: 49 calls instead of 100" ]
     [ "$(problems islands hang SIP 1 49)" = "SIP: 49 calls instead of 100" ]

@@ -16,6 +16,7 @@ import os
 import random
 import re
 import sqlite3
+import statistics
 import subprocess
 import sys
 import tempfile
@@ -33,7 +34,10 @@ TARGET_S = 10
 # A server that loses packets keeps its work until enough are lost in a row, so its pauses are a matter of chance.
 LOSSY_PAUSE_S = 15
 # In islands such a node goes on accepting SIP phones, and they have no reason to leave it.
-LOSSY_SIP_SHARE = 0.2
+LOSSY_SIP_SHARE = 0.3
+
+# Without any fault, the calls of the SIP phones differ twofold from seed to seed. So the usual calls are a mean.
+USUAL_RUNS = 5
 
 # When the calls began that were answered, by the fleet's call log. A SIP phone keeps no log, so its node speaks for it.
 ANSWERED = "SELECT begin_us FROM leg WHERE answer_us AND "
@@ -71,14 +75,14 @@ def measure(run: Path, seconds: int) -> dict[str, Service]:
     return services
 
 
-def play(options: argparse.Namespace, case: cases.Case) -> Outcome:
+def play(options: argparse.Namespace, seed: int, case: cases.Case) -> Outcome:
     with tempfile.TemporaryDirectory() as scratch:
-        folder = Path(options.keep or scratch, re.sub(r"\W+", "-", str(case))).resolve()
+        folder = Path(options.keep or scratch, re.sub(r"\W+", "-", f"{case} seed {seed}")).resolve()
         folder.mkdir(parents=True, exist_ok=True)
         (folder / "site.yaml").write_text(case.site.topology(), encoding="utf-8")
         (folder / "case.yaml").write_text(case.scenario(folder / "site.yaml", options.seconds), encoding="utf-8")
 
-        command = [PROGRAM, "scenario", "run", "./case.yaml", "--backend", "sim", "--seed", str(options.seed), "--report", "run", "--json", "--quiet"]
+        command = [PROGRAM, "scenario", "run", "./case.yaml", "--backend", "sim", "--seed", str(seed), "--report", "run", "--json", "--quiet"]
         done = subprocess.run(command, cwd=folder, env=dict(os.environ, REHOME_HOME=f"{scratch}/home"), capture_output=True, text=True, check=False)
         if done.returncode not in (0, 1, 3) or not done.stdout:
             return Outcome(f"exit {done.returncode}: {done.stderr.strip()}", {})
@@ -98,7 +102,18 @@ def owed(case: cases.Case, outcome: Outcome) -> dict[str, Service]:
     return services
 
 
-def problems_of(case: cases.Case, outcome: Outcome, usual: Outcome) -> list[str]:
+def usual_calls(options: argparse.Namespace, site: cases.Site) -> dict[str, float]:
+    """The late calls of each service if nothing is broken."""
+    control = cases.control(site)
+    outcomes = [play(options, options.seed + n, control) for n in range(USUAL_RUNS)]
+    for outcome in outcomes:
+        if outcome.problem or not all(service.late_calls for service in owed(control, outcome).values()):
+            sys.exit(f"{site} does not work without a fault: {outcome}")
+
+    return {who: statistics.fmean(outcome.services[who].late_calls for outcome in outcomes) for who in CALLS}
+
+
+def problems_of(case: cases.Case, outcome: Outcome, usual: dict[str, float]) -> list[str]:
     problems = [outcome.problem] if outcome.problem else []
     lossy = "loss" in case.faults[0].how
     longest_s = LOSSY_PAUSE_S if lossy else TARGET_S
@@ -109,8 +124,8 @@ def problems_of(case: cases.Case, outcome: Outcome, usual: Outcome) -> list[str]
         # SIP phones move by their own timers, and call too seldom for a pause to mean much.
         if who != "SIP" and service.pause_s > longest_s:
             problems.append(f"{who}: no call for {service.pause_s:.1f} s")
-        elif service.late_calls < share * usual.services[who].late_calls:
-            problems.append(f"{who}: {service.late_calls} calls instead of {usual.services[who].late_calls}")
+        elif service.late_calls < share * usual[who]:
+            problems.append(f"{who}: {service.late_calls} calls instead of {usual[who]:.0f}")
     return problems
 
 
@@ -150,13 +165,10 @@ def main() -> int:
     failed = 0
     pauses = []
     with ThreadPoolExecutor(options.jobs) as pool:
-        player = functools.partial(play, options)
         sites = {case.site for case in chosen}
-        usual = dict(zip(sites, pool.map(player, map(cases.control, sites))))
-        for site, outcome in usual.items():
-            if outcome.problem or not all(service.late_calls for service in owed(cases.control(site), outcome).values()):
-                sys.exit(f"{site} does not work without a fault: {outcome}")
+        usual = dict(zip(sites, pool.map(functools.partial(usual_calls, options), sites)))
 
+        player = functools.partial(play, options, options.seed)
         for case, outcome in zip(chosen, pool.map(player, chosen)):
             problems = problems_of(case, outcome, usual[case.site])
             failed += bool(problems)
