@@ -195,6 +195,19 @@ static bool caller_had_left(const struct history *h, const struct history_leg *l
     return false;
 }
 
+/* Whether the node had a fault that can delay its log. A wrong clock cannot. */
+static bool may_lag(const struct history *h, struct proc_id node, int64_t from, int64_t until)
+{
+    for (HISTORY_OUTAGES(i, h, from, until)) {
+        const struct history_outage *o = &h->outages[i];
+        if (o->from <= until && from < o->until && o->fault != FAULT_CLOCK &&
+            history_is_about(o, node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether the device refused a message of a faulty node that it had left. A node whose log lags
  * can miss a move, and a desktop can then answer a call there that never rang. */
 static bool refused_old_owner(const struct history *h, struct device_id device, int64_t from,
@@ -206,7 +219,7 @@ static bool refused_old_owner(const struct history *h, struct device_id device, 
         const struct event *e = &h->events[row.at[i]];
         if (e->kind == EVENT_MESSAGE_REJECTED && device_id_eq(e->device, device) &&
             !proc_id_eq(e->peer, history_server(h, device, e->at.us)) &&
-            history_disturbed(h, e->peer, from, until)) {
+            may_lag(h, e->peer, from, until)) {
             return true;
         }
     }

@@ -168,7 +168,7 @@ TEST(test_check__call_1_forgives_a_caller_who_had_left_the_node_of_the_call)
 /* pub connects phone 7 to phone 3, which starts no media. */
 TEST(test_check__call_1_forgives_a_phone_that_had_left_a_faulty_node)
 {
-    enum { LEFT, STAYED, NO_FAULT, NO_REFUSAL, CASES };
+    enum { LEFT, STAYED, NO_FAULT, WRONG_CLOCK, NO_REFUSAL, CASES };
     const int64_t at = 55000 * GOOD_MS;
     const struct call_id call = {(uint64_t)GOOD_PUB.v << 56 | 0x700};
 
@@ -181,7 +181,8 @@ TEST(test_check__call_1_forgives_a_phone_that_had_left_a_faulty_node)
                                                         .end_us = at + 2000 * GOOD_MS,
                                                         .gap_us = 2000 * GOOD_MS};
         if (c != NO_FAULT) {
-            good_run_fault(EVENT_FAULT, GOOD_PUB, "disk_stall", at - 5000 * GOOD_MS);
+            good_run_fault(EVENT_FAULT, GOOD_PUB, c == WRONG_CLOCK ? "clock" : "disk_stall",
+                           at - 5000 * GOOD_MS);
         }
 
         struct event *e = good_run_event(EVENT_REGISTERED, GOOD_FLEET, at - 2000 * GOOD_MS);
