@@ -326,12 +326,12 @@ static void tell_violation(struct telling *t)
     } else if (lost_with_a_disk(t)) {
         t->advice = "A disk with call records was lost. A record survives that only on the disk "
                     "of another controller side.";
-    } else if (lost_with_most_disks(t)) {
-        t->advice = "Most voters lost their disks. If they were empty at the same time, Raft "
-                    "promises nothing. Otherwise keep the run and report a bug in rehome.";
     } else if ((is(t, "LIVE-1") || is(t, "HOME-1")) && a_fault_lasts(&t->j->figures.effects)) {
         t->advice = "A fault was never undone. In the next run, heal it and let the cluster "
                     "recover before the end.";
+    } else if (lost_with_most_disks(t)) {
+        t->advice = "Most voters lost their disks. If they were empty at the same time, Raft "
+                    "promises nothing. Otherwise keep the run and report a bug in rehome.";
     } else if (json_object_get(t->j->steps, "lesson") == NULL) {
         t->advice = "Unless the evidence shows a flaw of your site, keep "
                     "the run and report a bug in rehome.";

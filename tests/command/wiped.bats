@@ -116,6 +116,16 @@ wipe() {
     has_the_forward
 }
 
+@test "a run that ends while most voters are still without a log blames their disks" {
+    rehome up --topology small --calls-per-second 0 --quiet
+    rehome raft demote sub2 --quiet
+    wipe pub sub1
+    run -69 rehome start pub sub1
+    run ! rehome wait healthy --timeout 12s # longer than the bound of LIVE-1
+    run -1 rehome down --verdict
+    [[ "$output" == *"Most voters lost their disks"*"LIVE-1: "* && "$output" != *"a flaw of your site"* ]]
+}
+
 @test "after all nodes were wiped, heal and up start a new log, and a backup brings the registry back" {
     rehome up --topology small --calls-per-second 0 --quiet
     rehome forward 1040 1041 --quiet
