@@ -39,7 +39,14 @@ pretend() {
 # bats test_tags=no-program
 @test "a machine is not left locked when Vagrant stops watching its boot" {
     vagrant_is_there
-    run --separate-stderr ruby tests/vagrant/killed-poll.rb
+    run --separate-stderr ruby tests/vagrant/killed-poll.rb index
+    [ "$output" = running ]
+}
+
+# bats test_tags=no-program
+@test "the thread that watches a boot ends when Vagrant kills it, so that vagrant up can exit" {
+    vagrant_is_there
+    run --separate-stderr ruby tests/vagrant/killed-poll.rb provider
     [ "$output" = running ]
 }
 

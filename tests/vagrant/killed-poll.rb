@@ -1,4 +1,5 @@
-# killed-poll: kills a thread in the middle of Vagrant's Machine#state, and then prints the state of that machine.
+# killed-poll provider|index: kills a thread while Vagrant's Machine#state asks the provider, or writes the index. Prints the state
+# of that machine, unless the thread survived.
 
 require "vagrant"
 require "tmpdir"
@@ -9,28 +10,42 @@ Dir.mktmpdir do |folder|
   entry = index.set(Vagrant::MachineIndex::Entry.new)
   index.release(entry)
 
-  # Machine#state calls `set` while it has the lock.
-  locked = Queue.new
+  reached = Queue.new
   killed = Queue.new
-  index.define_singleton_method(:set) do |changed|
-    locked.close
+  await_kill = lambda do |place|
+    next unless place == ARGV.first
+
+    reached.close
     killed.pop
+  end
+
+  # Machine#state calls `set` while it has the lock.
+  index.define_singleton_method(:set) do |changed|
+    await_kill.call("index")
     super(changed)
+  end
+
+  # The providers for Docker and VirtualBox run a program.
+  provider = Object.new
+  provider.define_singleton_method(:state) do
+    await_kill.call("provider")
+    Vagrant::Util::Subprocess.execute("true")
+    Vagrant::MachineState.new(:running, "running", "")
   end
 
   machine = Vagrant::Machine.allocate
   machine.define_singleton_method(:index_uuid) { entry.id }
   machine.instance_eval do
-    @provider = Struct.new(:state).new(Vagrant::MachineState.new(:running, "running", ""))
+    @provider = provider
     @env = Struct.new(:machine_index).new(index)
     @state_mutex = Mutex.new
   end
 
   poll = Thread.new { machine.state }
-  locked.pop
+  reached.pop
   poll.kill
   killed.close
-  poll.join
+  abort "the thread survived" if poll.value
 
   puts machine.state.id
 end
