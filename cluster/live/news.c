@@ -1,6 +1,7 @@
 #include "cluster/live/news.h"
 
 #include "cluster/figures/fault_words.h"
+#include "node/base/lookup.h"
 #include "node/base/plural.h"
 #include "node/base/workload_key.h"
 
@@ -95,9 +96,8 @@ static uint64_t new_mark(struct news *all)
 static void count(struct news *all, const struct event *e, enum news_tone tone, const char *noun,
                   const char *what, const char *object)
 {
-    struct news_item *item =
-        wave(all, e, tone, (uint64_t)e->peer.v << 16 | (uint64_t)noun[0] << 8 | (uint64_t)what[0],
-             WAVE_US);
+    const uint32_t words = lookup_hash(noun) ^ lookup_hash(what);
+    struct news_item *item = wave(all, e, tone, (uint64_t)e->peer.v << 32 | words, WAVE_US);
     if (item->mark == 0) {
         item->mark = new_mark(all);
     }

@@ -94,6 +94,19 @@ TEST_WITH(test_dashboard__phones_that_move_together_are_one_item, set_up, tear_d
     assert_string_equal(newest(), "7 phones moved to the backup sub2");
 }
 
+TEST_WITH(test_dashboard__phones_that_give_up_for_two_reasons_are_two_items, set_up, tear_down)
+{
+    struct event lost = {
+        .kind = EVENT_DEVICE_LOST, .device.v = 1, .peer.v = SUB1, .reason = REASON_NO_QUORUM};
+    happens(FLEET, lost);
+    assert_string_equal(newest(), "1 phone gave up waiting for the lease of sub1");
+
+    lost.device.v = 2;
+    lost.reason = REASON_ORDERED;
+    happens(FLEET, lost);
+    assert_string_equal(newest(), "1 phone gave up a registration with sub1");
+}
+
 TEST_WITH(test_dashboard__an_agent_whom_both_sides_log_out_counts_once, set_up, tear_down)
 {
     const struct event logout = {
