@@ -31,7 +31,8 @@ WAVES = {
     "registered with": "kind = 'registered' AND epoch = 1",
     "came home to": "kind = 'registered' AND epoch > 1",
     "moved to the backup": "kind = 'registered' AND epoch > 1",
-    "lost the connection to": IDLE_LOSS,
+    "lost the connection to": f"{IDLE_LOSS} AND reason IS NOT 'no_quorum'",
+    "gave up waiting for the lease of": f"{IDLE_LOSS} AND reason = 'no_quorum'",
     "kept talking without": LOSS_IN_CALL,
     "got logged out when the phone left its server": PHONE_LOST,
 }

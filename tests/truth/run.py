@@ -28,9 +28,9 @@ PROGRAM = os.environ.get("REHOME_PROBED", f"{ROOT}/build/release/cluster/control
 LOADS = (["--duration", "5s"], ["--duration", "15s"], ["--duration", "10s", "--rate", "30", "--lose-quorum"])
 
 # Always played: a connection that stays silent after a heal, a node that wakes without its lease, a caller who is turned away,
-# a phone whose home stalls while it goes there, or fails it, one that goes home while a fault keeps its agent out, and devices
-# that two faults move in turn.
-RARE_SEEDS = {258, 452, 986, 995, 953, 286, 642, 324, 654, 831, 542, 557}
+# a phone whose home stalls while it goes there, or fails it, one that goes home while a fault keeps its agent out, devices
+# that two faults move in turn, and phones that give up waiting for a lease.
+RARE_SEEDS = {258, 452, 986, 995, 953, 286, 642, 324, 654, 831, 542, 557, 370}
 
 CLIENTS = "cti_server: {drives: [{first: 5018, count: 3}], own_clients: {desktops: true, all_events: 1}}\n"
 NEWS_EVERY = 10  # the news of one seed in so many are checked, because they need a replay file
