@@ -162,7 +162,8 @@ enum verdict sweep_sum_verdict(const struct sweep *s)
 
     for (const struct sweep_part *part = s->parts; part < s->parts + s->parts_n; part++) {
         for (struct sweep_sample at = {0}; sweep_sum_next(s, part, &at);) {
-            if (at.verdicts[VERDICT_INCONCLUSIVE] == at.trials && !at.problem->intended) {
+            const bool unintended = at.problem != NULL && !at.problem->intended;
+            if (unintended && at.verdicts[VERDICT_INCONCLUSIVE] == at.trials) {
                 return VERDICT_INCONCLUSIVE;
             }
         }
