@@ -301,7 +301,7 @@ static bool may_have_cause(const struct history *h, const struct event *written)
     cut.end = history_from(h, cut.until + 1);
 
     /* A trim may have taken the event of the cause. */
-    if (history_is_trimmed(h, cut.from) || !history_covers_call(h, written->call, began)) {
+    if (history_is_trimmed(h, cut.from)) {
         return true;
     }
 

@@ -186,6 +186,17 @@ TEST(test_tracked__a_truncated_record_needs_a_loss_between_its_call_and_itself)
     }
 }
 
+/* A caller who waits in a queue may reach the agent in the next part of a run. */
+TEST(test_tracked__a_truncated_record_needs_a_cause_unless_its_call_began_before_a_trim)
+{
+    for (int64_t trim_ms = -500; trim_ms <= 500; trim_ms += 1000) {
+        cut_by(GOOD_PGB);
+        good.part.cut_us = T + trim_ms * GOOD_MS;
+        good.part.from_us = T + 1000 * GOOD_MS;
+        assert_int_equal(has_cause(), trim_ms > 0);
+    }
+}
+
 TEST(test_tracked__only_a_node_of_the_call_explains_a_truncated_record)
 {
     for (int own = 0; own < 2; own++) {
