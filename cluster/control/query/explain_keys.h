@@ -46,6 +46,8 @@
     X("seq", "of an event: its number within one life of its process")                        \
     X("value", "of an event: its first number; ask for the kind of the event")                \
     X("value2", "of an event: its second number; ask for the kind of the event")              \
+    X("n", "of a figure of a sweep: the trials that have it")                                 \
+    X("p999", "the 99.9th percentile of several measurements")                                \
     X("min", "the least of several measurements")                                             \
     X("max", "the greatest of several measurements")                                          \
     X("stands_for", "in `impact`: the like losses that this one was played for")              \
