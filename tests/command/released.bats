@@ -43,6 +43,8 @@ lacks() { comm -23 <(sort -u "$1") <(sort -u "$2"); }
 says_all() {
     # A frame shows the log entry of a registration only if it was the first of its batch. A busy phone refuses.
     "$REHOME" phone 1050 register --quiet >/dev/null 2>&1 || true
+    # A frame has only the newest entries, so the forward is set again too.
+    "$REHOME" forward 1005 1006 --quiet
     face_json >>"$BATS_TEST_TMPDIR/face"
     cat tests/released/*/http.txt | grep -E '^(GET|POST) ' | cut -d ' ' -f 1,2 | sort -u | face_http >>"$BATS_TEST_TMPDIR/face"
     lacks <(cat tests/released/*/{json,http}.txt) "$BATS_TEST_TMPDIR/face" | (! grep .)
