@@ -147,7 +147,8 @@ enum link { LINK_MAP(LINK_ENUM) LINK_COUNT };
     X(SDL_DIALOG, sdl_dialog, SdlDialog, LINK_BIT(SDL))                                          \
     X(STATION_STRANDED, station_stranded, StationStranded, LINK_BIT(STATION) | LINK_BIT(SDL))    \
     X(STATION_TAKEOVER, station_takeover, StationTakeover, LINK_BIT(STATION) | LINK_BIT(SDL))    \
-    X(PRIVATE_DESKTOPS, private_desktops, PrivateDesktops, LINK_BIT(PRIVATE))
+    X(PRIVATE_DESKTOPS, private_desktops, PrivateDesktops, LINK_BIT(PRIVATE))                    \
+    X(PRIVATE_UNSTORED, private_unstored, PrivateUnstored, LINK_BIT(PRIVATE))
 
 /* Parts of messages. X(NAME, name, ProtobufName) */
 #define PART_MAP(X)                                     \

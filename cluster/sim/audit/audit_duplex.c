@@ -64,8 +64,7 @@ static void check_state(const struct step *s)
 
     if (pg->pim.monitoring) {
         audit_rule_always(s->c,
-                          pg->opc.epoch == d->epoch && pg->sync == PG_SYNC_NONE &&
-                              pg->late.n == 0 && !d->peer_lost,
+                          pg->opc.epoch == d->epoch && pg->sync == PG_SYNC_NONE && !d->peer_lost,
                           "an acting side has not left its part as the standby");
     }
     if (s->was->peer_active && !d->peer_up && !duplex_acts(s->was)) {

@@ -38,7 +38,7 @@ static void look_at_peer(struct audit *a, const struct pg *pg)
     audit_rule_soon(c, AUDIT_CLEAR, d->highest >= peer->duplex.epoch,
                     "a side does not know the newest epoch");
     audit_rule_soon(c, AUDIT_CLEAR,
-                    pg->late.n == 0 || !d->peer_active ||
+                    pg->late.n == 0 || outbox_unstored(&peer->outbox) > 0 ||
                         pg->late.rows[pg->late.first].at.us >
                             pg->now.us - 2 * (int64_t)STANDBY_ROWS_US,
                     "the standby keeps old rows");

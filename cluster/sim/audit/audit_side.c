@@ -242,8 +242,10 @@ static void check_standby(struct audit_case c, const struct audit_side *s, const
     audit_rule_always(
         c, s->was.sync != PG_SYNC_TAKING || pg->sync >= PG_SYNC_TAKING || pg->opc.calls_n == 0,
         "a side keeps half a copy");
+    audit_rule_always(c, d->peer_up || (pg->late.n == 0 && written >= s->was.late_n),
+                      "a side does not write the last records of its lost peer");
     if (s->was.sync == PG_SYNC_DONE && s->was.duplex.peer_lost && !s->was.duplex.peer_up) {
-        audit_rule_always(c, follows || written >= s->was.legs_n + s->was.late_n,
+        audit_rule_always(c, follows || written >= s->was.legs_n,
                           "a side does not write the records of its lost peer");
     }
     if (!follows || msg == NULL) {
@@ -261,9 +263,10 @@ static void check_standby(struct audit_case c, const struct audit_side *s, const
     if (msg->kind == MSG_PRIVATE_INPUT && msg->private_input.kind == OPC_INPUT_PROVIDER_LOST) {
         audit_rule_always(c, written >= s->was.legs_n, "the standby does not write cut records");
     } else if (msg->kind == MSG_PRIVATE_INPUT) {
-        const bool wrapped = msg->private_input.kind == OPC_INPUT_AGENT_REQUEST &&
-                             pg->opc.legs_n < s->was.legs_n && s->was.late_n < STANDBY_ROWS_ROWS;
-        audit_rule_always(c, written == 0 && (!wrapped || pg->late.n == s->was.late_n + 1),
+        const bool wrapped =
+            msg->private_input.kind == OPC_INPUT_AGENT_REQUEST && pg->opc.legs_n < s->was.legs_n;
+        const bool kept = written == 0 && (!wrapped || pg->late.n == s->was.late_n + 1);
+        audit_rule_always(c, kept || pg->late.n == STANDBY_ROWS_ROWS,
                           "the standby does not just keep its peer's record");
     } else if (pg->late.n != s->was.late_n) {
         audit_rule_always(

@@ -150,3 +150,8 @@ uint64_t outbox_waiting(const struct outbox *r)
 {
     return r->head - r->first;
 }
+
+uint32_t outbox_unstored(const struct outbox *r)
+{
+    return (uint32_t)(r->head - r->stored);
+}

@@ -49,5 +49,7 @@ void outbox_stored(struct outbox *r, uint64_t ticket);
 void outbox_controller(struct outbox *r, struct proc_id controller);
 void outbox_ack(struct outbox *r, uint64_t number);
 uint64_t outbox_waiting(const struct outbox *r);
+/* How many of the waiting records are not durable yet. They are the newest. */
+uint32_t outbox_unstored(const struct outbox *r);
 
 #endif

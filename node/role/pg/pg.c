@@ -89,12 +89,31 @@ static void enter(struct pg *pg, struct instant now)
     }
 }
 
+/* Make the peer keep its copies of the rows that wait for a slow disk. */
+static void report_unstored(struct pg *pg)
+{
+    const uint32_t records = outbox_unstored(&pg->outbox);
+    if (records == 0) {
+        pg->stored_at = pg->now;
+    }
+    if (instant_since(pg->now, pg->stored_at).us <= STANDBY_ROWS_BEHIND_US) {
+        return;
+    }
+
+    struct msg out;
+    out.kind = MSG_PRIVATE_UNSTORED;
+    out.correlation = 0;
+    out.private_unstored.records = records;
+    world_send(pg->world, LINK_PRIVATE, pg->peer, &out);
+}
+
 static void send_status(struct pg *pg)
 {
     pg->status_at = instant_add(pg->now, pg->topology->timers.private_heartbeat);
     if (!pg->duplex.peer_up) {
         return;
     }
+    report_unstored(pg);
 
     struct msg out;
     out.kind = MSG_PRIVATE_STATUS;
@@ -119,7 +138,6 @@ static void cut_for_peer(struct pg *pg)
 
     pg->duplex.peer_lost = false;
     if (pg->sync == PG_SYNC_DONE) {
-        pg_out_standby_rows(pg);
         pg_inputs_cut(pg, REASON_PEER_LOST);
     }
     pg_inputs_drop_sync(pg);
@@ -585,9 +603,7 @@ static void peer_status(struct pg *pg, const struct msg_private_status *m)
 
     duplex_peer_status(&pg->duplex, pg->now, m);
     handover_peer_status(pg, m);
-    if (m->active) {
-        standby_rows_expire(&pg->late, pg->now);
-    }
+    standby_rows_expire(&pg->late, pg->now);
 
     if (!m->active && !pg->duplex.peer_lost) {
         pg_inputs_drop_sync(pg); /* the peer has stopped ordering inputs, so our copy is void */
@@ -624,6 +640,8 @@ static void private_message(struct pg *pg, struct proc_id peer, const struct msg
     } else if (msg->kind == MSG_PRIVATE_DESKTOPS) {
         deserted_reported(pg, msg->private_desktops.epoch);
         settle(pg);
+    } else if (msg->kind == MSG_PRIVATE_UNSTORED) {
+        pg->late.unstored = msg->private_unstored.records;
     } else if (!pg_inputs_private(pg, msg)) {
         pg_out_reject(pg, peer, REASON_BAD_REQUEST, msg_name(msg->kind));
     }
@@ -652,6 +670,7 @@ void pg_link_up(struct pg *pg, struct instant now, enum link link, struct proc_i
     if (link == LINK_JTAPI && proc_id_eq(peer, pg->pim.manager)) {
         pim_link_up(&pg->pim);
     } else if (link == LINK_PRIVATE && proc_id_eq(peer, pg->peer)) {
+        pg_out_standby_rows(pg);
         pg_inputs_forget_peer(pg);
         duplex_peer_link(&pg->duplex, now, true);
         send_status(pg);
@@ -670,6 +689,7 @@ void pg_link_down(struct pg *pg, struct instant now, enum link link, struct proc
     if (link == LINK_JTAPI && proc_id_eq(peer, pg->pim.manager)) {
         pim_link_down(&pg->pim, now);
     } else if (link == LINK_PRIVATE && proc_id_eq(peer, pg->peer)) {
+        pg_out_standby_rows(pg);
         pg_inputs_forget_peer(pg);
         duplex_peer_link(&pg->duplex, now, false);
         handover_review(pg);

@@ -64,6 +64,7 @@ struct pg {
     enum pg_sync sync;
     uint32_t inputs_since_ack;
     struct instant status_at;
+    struct instant stored_at;    /* the last status at which all its records were durable */
     struct instant asleep_since; /* when an unsure side last ran; NEVER: it is not unsure */
     bool cutting;                /* a PROVIDER_LOST input is being applied */
     uint64_t inputs, rejected;

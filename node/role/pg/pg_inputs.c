@@ -78,7 +78,6 @@ void pg_inputs_drop_sync(struct pg *pg)
     if (pg->sync == PG_SYNC_TAKING) {
         opc_clear(&pg->opc);
     }
-    standby_rows_clear(&pg->late);
     pg->sync = PG_SYNC_NONE;
 }
 

@@ -236,9 +236,14 @@ static void handle_row(struct pg *pg, const struct opc_output *o)
 
     if (duplex_acts(&pg->duplex) || pg->cutting) {
         write_row(pg, &row);
-    } else {
-        standby_rows_keep(&pg->late, pg->now, &row);
+        return;
     }
+
+    struct msg_record_tcd oldest;
+    if (pg->late.n == STANDBY_ROWS_ROWS && standby_rows_take(&pg->late, &oldest)) {
+        write_row(pg, &oldest);
+    }
+    standby_rows_keep(&pg->late, pg->now, &row);
 }
 
 void pg_out_standby_rows(struct pg *pg)

@@ -8,7 +8,7 @@
 void pg_out_sink(void *context, const struct opc_output *output);
 /* Count and trace an invalid message. */
 void pg_out_reject(struct pg *pg, struct proc_id peer, enum reason reason, const char *why);
-/* Write the rows that the lost peer may not have stored (standby_rows). */
+/* The session with the peer has ended: write the rows that it may not have stored. */
 void pg_out_standby_rows(struct pg *pg);
 /* Resend the last cancels, all agents and all waiting callers to the controller. */
 void pg_out_resend_all(struct pg *pg);

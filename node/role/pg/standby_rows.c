@@ -1,12 +1,10 @@
 #include "node/role/pg/standby_rows.h"
 
+#include "node/base/err.h"
+
 void standby_rows_keep(struct standby_rows *l, struct instant now, const struct msg_record_tcd *tcd)
 {
-    if (l->n == STANDBY_ROWS_ROWS) {
-        l->first = (l->first + 1) % STANDBY_ROWS_ROWS;
-        l->n--;
-    }
-
+    ASSERT(l->n < STANDBY_ROWS_ROWS);
     l->rows[(l->first + l->n) % STANDBY_ROWS_ROWS] =
         (struct standby_rows_row){.at = now, .tcd = *tcd};
     l->n++;
@@ -14,10 +12,11 @@ void standby_rows_keep(struct standby_rows *l, struct instant now, const struct 
 
 void standby_rows_expire(struct standby_rows *l, struct instant now)
 {
-    while (l->n > 0 && instant_since(now, l->rows[l->first].at).us > STANDBY_ROWS_US) {
+    while (l->n > l->unstored && instant_since(now, l->rows[l->first].at).us > STANDBY_ROWS_US) {
         l->first = (l->first + 1) % STANDBY_ROWS_ROWS;
         l->n--;
     }
+    l->unstored = 0;
 }
 
 bool standby_rows_take(struct standby_rows *l, struct msg_record_tcd *ret_tcd)
@@ -34,5 +33,5 @@ bool standby_rows_take(struct standby_rows *l, struct msg_record_tcd *ret_tcd)
 
 void standby_rows_clear(struct standby_rows *l)
 {
-    l->first = l->n = 0;
+    l->first = l->n = l->unstored = 0;
 }

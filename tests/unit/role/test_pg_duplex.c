@@ -299,6 +299,68 @@ TEST(test_pg_duplex__a_row_that_the_dead_side_may_not_have_stored_is_written_aga
     }
 }
 
+/* A call that agent 1 dials, and that is refused. It leaves one row. */
+static void write_a_row(struct pg_world *w, uint64_t call)
+{
+    pg_world_event(w, A, DEVICE_EVENT_ORIGINATED, (struct device_id){1}, call, REASON_NONE);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, (struct device_id){1}, call, REASON_BUSY);
+}
+
+TEST(test_pg_duplex__a_row_that_waits_for_a_slow_disk_survives_its_side)
+{
+    for (unsigned gives_up = 0; gives_up <= 1; gives_up++) {
+        struct pg_world *w = pair();
+        w->sides[A].holds_disk = true;
+        write_a_row(w, 0x0100010000000001);
+        pg_world_run(w, 5000);
+        assert_int_equal(w->sides[A].rows_n, 1);
+
+        if (gives_up) {
+            pg_world_cti(w, A, false);
+            pg_world_run(w, 5000);
+            assert_true(pg_world_is_active(w, B));
+        }
+        assert_int_equal(w->sides[B].rows_n, 0);
+
+        pg_world_kill(w, A);
+        pg_world_run(w, 2000);
+        assert_int_equal(w->sides[B].rows_n, 1);
+        assert_int_equal(w->sides[B].rows[0].icr_call_key, w->sides[A].rows[0].icr_call_key);
+        pg_world_free(w);
+    }
+}
+
+TEST(test_pg_duplex__the_standby_drops_a_row_once_the_slow_disk_has_it)
+{
+    struct pg_world *w = pair();
+    w->sides[A].holds_disk = true;
+    write_a_row(w, 0x0100010000000001);
+    pg_world_run(w, 5000);
+
+    w->sides[A].holds_disk = false;
+    pg_world_run(w, 500);
+    pg_world_kill(w, A);
+    pg_world_run(w, 2000);
+    assert_int_equal(w->sides[B].rows_n, 0);
+    pg_world_free(w);
+}
+
+TEST(test_pg_duplex__a_standby_without_room_writes_the_oldest_row_itself)
+{
+    struct pg_world *w = pair();
+    w->sides[A].holds_disk = true;
+    for (uint64_t i = 1; i <= STANDBY_ROWS_ROWS + 1; i++) {
+        w->sides[A].rows_n = 0;
+        w->sides[A].events_n = 0;
+        write_a_row(w, 0x0100010000000000 + i);
+        pg_world_run(w, 10);
+    }
+
+    assert_int_equal(w->sides[B].rows_n, 1);
+    assert_true(w->sides[B].rows[0].call.v == 0x0100010000000001);
+    pg_world_free(w);
+}
+
 /* After a switch, an agent regains call control either at once, or only when the call from before
  * the switch has ended. */
 TEST(test_pg_duplex__a_policy_sets_when_call_control_returns_after_a_switch)
