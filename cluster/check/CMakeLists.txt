@@ -2,11 +2,14 @@ rehome_library(check LAYER 4
     SOURCES
         check.c
         findings.c
+        history/calm.c
         history/cases.c
         history/claims.c
         history/connectivity.c
         history/device_history.c
+        history/dial.c
         history/eras.c
+        history/forwards.c
         history/history.c
         history/history_index.c
         history/history_row.c
@@ -17,14 +20,20 @@ rehome_library(check LAYER 4
         history/prospect.c
         history/raft_safety.c
         history/sip_history.c
+        history/staff.c
         history/standstill.c
         history/verdict.c
         history/windows.c
         invariant/agreement.c
+        invariant/arrival.c
         invariant/check_agent.c
         invariant/check_answer.c
         invariant/check_call.c
         invariant/check_client.c
+        invariant/check_content.c
+        invariant/check_queue.c
+        invariant/check_service.c
+        invariant/check_survival.c
         invariant/check_sent_order.c
         invariant/check_sent_variables.c
         invariant/check_srst.c

@@ -47,6 +47,10 @@ static const struct check invariants[] = {
      always},
     {"CALL-1", "Media of an established call never pauses", check_call_1, never, always},
     {"CALL-2", "A preserved call can only be hung up", check_call_2, never, always},
+    {"CALL-3", "An answered call survives the loss of a node", check_survival_call_3, never,
+     always},
+    {"CALL-4", "A call reaches its number, has audio, and can be held and transferred",
+     check_service_call_4, never, always},
     {"CTI-1", "Every CTI event is applied once and in order", check_cti_1, never, always},
     /* conforms: 19 */
     {"CTI-2", "A PG side uses its own CTI Manager only", check_cti_2, never, always},
@@ -62,10 +66,14 @@ static const struct check invariants[] = {
     /* conforms: 42 */
     {"TCD-2", "A record never changes, and never vanishes", check_tcd_2, never, always},
     {"TCD-3", "Both loggers hold the same records", check_tcd_3, never, always},
+    {"TCD-4", "A record has the caller, number, agent and times of its call", check_content_tcd_4,
+     never, always},
     /* conforms: 47 */
     {"AGT-1", "No call for an agent without a phone, no logout without cause", check_agent_1, never,
      always},
     {"AGT-2", "No caller is lost to an agent who cannot answer", check_answer_agt_2, never, always},
+    {"AGT-3", "Idle agents become ready, and a waiting caller gets one", check_queue_agt_3, never,
+     always},
     {"RAFT-1", "At most one leader per term, and no other node serves", check_raft_1, always,
      always},
     {"RAFT-2", "Terms and applied entries never go back on a node", check_raft_2, never, always},

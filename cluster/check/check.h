@@ -4,7 +4,7 @@
 
 #include "cluster/check/history/verdict.h"
 
-#define CHECK_RESULTS_MAX 112 /* for the invariants, the promises, and missed steps */
+#define CHECK_RESULTS_MAX 116 /* for the invariants, the promises, and missed steps */
 
 /* The ids of results that come from no judge. */
 #define CHECK_RECORD  "RECORD"  /* the recording is incomplete */
@@ -14,7 +14,7 @@
 #define CHECK_AT_MOST "AT-MOST" /* a time limit from the command line */
 
 #define CHECK_FINDINGS_MAX \
-    32 /* of the trimmed parts of a run: one for each invariant, and RECORD */
+    36 /* of the trimmed parts of a run: one for each invariant, and RECORD */
 #define CHECK_START_TRIMMED "the start of the scenario was trimmed to keep the disk budget"
 
 struct promise;

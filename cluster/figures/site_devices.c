@@ -224,7 +224,7 @@ static void begin_leg(struct site_state *s, struct site_device *d, const struct 
 
     if (event_call_begin_how(e) == CALL_DIALLED) {
         s->total.calls++;
-    } else {
+    } else if (event_is_ring(e)) {
         take_delivery(s, &d->agent, &d->agent.rang, e);
     }
 }

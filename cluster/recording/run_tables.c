@@ -156,6 +156,7 @@ enum err run_tables_legs(sqlite3 *db, const struct topology *t, const struct liv
 
 #define ROW_COLUMNS(X)       \
     X(AgentPeripheralNumber) \
+    X(ANI)                   \
     X(CallDisposition)       \
     X(CallReferenceID)       \
     X(DateTime)              \
@@ -271,6 +272,8 @@ static void read_row(sqlite3_stmt *s, const struct columns *c, struct history_ro
     row->agent.v = (uint32_t)number(s, c->AgentPeripheralNumber);
     snprintf(row->instrument, sizeof row->instrument, "%s", text(s, c->InstrumentPortNumber));
     snprintf(row->digits, sizeof row->digits, "%s", text(s, c->DigitsDialed));
+    snprintf(row->ani, sizeof row->ani, "%s", text(s, c->ANI));
+    row->has_ani = c->ANI >= 0;
     snprintf(row->wrapup, sizeof row->wrapup, "%s", text(s, c->WrapupData));
     sum_row(s, c, row->hash, sizeof row->hash);
     row->disposition = (uint32_t)number(s, c->CallDisposition);

@@ -14,7 +14,7 @@ static const char table[] =
     " DigitsDialed TEXT, Duration INTEGER, TalkTime INTEGER, WorkTime INTEGER, ICRCallKey INTEGER,"
     " WrapupData TEXT, CallReferenceID TEXT, AgentPeripheralNumber TEXT,"
     " InstrumentPortNumber TEXT, Leg INTEGER, Segment INTEGER, Partial TEXT, FailCause TEXT,"
-    " RowChecksum INTEGER, WallUs INTEGER, Logger TEXT, SkewUs INTEGER)";
+    " RowChecksum INTEGER, WallUs INTEGER, Logger TEXT, SkewUs INTEGER, ANI TEXT)";
 
 struct row {
     sqlite3_stmt *statement;
@@ -81,6 +81,7 @@ static bool put_row(sqlite3_stmt *statement, const struct topology *t, const str
     put_int(&r, h->at_us + wall_us + h->skew_us);
     put_text(&r, proc_id_some(h->logger) ? topology_name(t, h->logger) : "");
     put_int(&r, h->skew_us);
+    put_text(&r, h->ani);
 
     ASSERT(r.column == sqlite3_bind_parameter_count(statement));
     bool done = sqlite3_step(statement) == SQLITE_DONE;
@@ -93,7 +94,7 @@ static bool put_rows(sqlite3 *db, const struct history *h, int64_t wall_us)
     sqlite3_stmt *statement = NULL;
     bool good = sqlite3_exec(db, table, NULL, NULL, NULL) == SQLITE_OK &&
                 sqlite3_prepare_v2(
-                    db, "INSERT INTO tcd VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
+                    db, "INSERT INTO tcd VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
                     -1, &statement, NULL) == SQLITE_OK;
 
     for (size_t i = 0; good && i < h->rows_n; i++) {

@@ -59,7 +59,7 @@ struct sim_db {
     size_t outcomes_n, outcomes_cap;
     size_t committing;
     bool ended;    /* the commit is done, and waits for sim_db_settle */
-    uint64_t life; /* counts crashes; a commit begun before the last one is ignored */
+    uint64_t life; /* counts crashes and heals; an end that was due before the last is ignored */
     uint64_t ticket, in_commit, durable;
     int64_t recovery_key;
     struct msg message;
@@ -211,15 +211,19 @@ static void on_commit(void *self, void *data, uint64_t number)
     }
 }
 
-static void begin_commit(struct sim_db *s, int64_t wait_us)
+static void schedule_commit(struct sim_db *s, int64_t wait_us)
 {
     int64_t at = s->config.heap->now_us + wait_us +
                  rand_between(&s->rand, COMMIT_MIN_US, COMMIT_MAX_US) + s->faults.slow_us;
     at = max(at, s->faults.stall_us);
+    sim_heap_push(s->config.heap, at, on_commit, s, NULL, s->life);
+}
 
+static void begin_commit(struct sim_db *s, int64_t wait_us)
+{
     s->committing = s->queue.n;
     s->in_commit = s->ticket;
-    sim_heap_push(s->config.heap, at, on_commit, s, NULL, s->life);
+    schedule_commit(s, wait_us);
 }
 
 void sim_db_commit(struct sim_db *s)
@@ -310,12 +314,14 @@ static void fill_row(const struct sim_db *s, const struct msg_record_tcd *t,
                                 .duration_s = t->duration_ms / 1000,
                                 .talk_s = t->talk_ms / 1000,
                                 .work_s = t->work_ms / 1000,
-                                .partial = t->partial};
+                                .partial = t->partial,
+                                .has_ani = true};
 
     if (device_id_some(t->device) && topology_device(s->config.topology, t->device, &device)) {
         snprintf(ret->instrument, sizeof ret->instrument, "%s", device.number);
     }
     snprintf(ret->digits, sizeof ret->digits, "%s", t->digits);
+    snprintf(ret->ani, sizeof ret->ani, "%s", t->ani);
     snprintf(ret->wrapup, sizeof ret->wrapup, "%s", t->wrapup);
     if (t->fail_cause != REASON_NONE) {
         snprintf(ret->fail_cause, sizeof ret->fail_cause, "%s",
@@ -541,7 +547,14 @@ bool sim_db_is_idle(const struct sim_db *s)
 
 void sim_db_set(struct sim_db *s, const struct sim_db_faults *faults)
 {
+    const bool delayed = s->faults.slow_us > 0 || s->faults.stall_us > 0;
     s->faults = *faults;
+
+    /* A heal also ends the wait of the commit in progress, as it does in rehome-disk. */
+    if (delayed && s->committing > 0 && !s->ended) {
+        s->life++;
+        schedule_commit(s, 0);
+    }
 }
 
 const struct sim_db_row *sim_db_rows(const struct sim_db *s, size_t *ret_n)

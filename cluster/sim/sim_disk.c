@@ -234,6 +234,18 @@ void sim_disk_set(struct sim_disk *d, const struct sim_disk_faults *faults)
     d->faults = *faults;
 }
 
+void sim_disk_hurry(struct sim_disk *d, struct instant now)
+{
+    const struct instant done = {now.us + SIM_DISK_MAX_US};
+    for (struct lane *l = d->lanes; l < d->lanes + LANE_COUNT; l++) {
+        l->begin = instant_min(l->begin, now);
+        l->end = instant_min(l->end, done);
+        for (struct op *o = l->head; o != NULL; o = o->next) {
+            o->at = instant_min(o->at, done);
+        }
+    }
+}
+
 /* A torn write: only a prefix of the operation's first item reaches the disk. */
 static void tear(struct sim_disk *d, struct op *o)
 {

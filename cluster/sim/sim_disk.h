@@ -49,6 +49,8 @@ void sim_disk_free(struct sim_disk **disk);
 /* Set the faults from now on. After a process has seen an error, all its writes fail whatever is
  * set: it must end. */
 void sim_disk_set(struct sim_disk *disk, const struct sim_disk_faults *faults);
+/* End the wait of the pending operations, as the heal of a slow disk does in rehome-disk. */
+void sim_disk_hurry(struct sim_disk *disk, struct instant now);
 
 /* The machine of the process crashed: lose unsynced data. The process is dead too: call this after
  * sim_raft_free, or right before it. The faults stay as they are. */

@@ -439,6 +439,11 @@ static void set_disk(struct sim_world *w, const struct sim_fault *f, bool on)
         faults.full = on && f->kind == FAULT_DISK_FULL;
         faults.io_error = fails && !faults.full;
         sim_disk_set(sim_proc_disk(p), &faults);
+
+        if (!on && f->kind == FAULT_DISK_SLOW) {
+            sim_disk_hurry(sim_proc_disk(p), sim_proc_clock_at(p, sim_world_now(w)));
+            sim_proc_rearm(p);
+        }
     }
 
     if (sim_proc_store(p) != NULL) {

@@ -267,7 +267,18 @@
       "value2: the content, or 0 for none; reason: why it failed")                                 \
     X(RAFT_COMMITS, raft_commits,                                                                  \
       "the leader committed entries of its own; epoch: how many; value: their mean latency in "    \
-      "us; value2: the longest")
+      "us; value2: the longest")                                                                   \
+    X(KEY_PRESSED, key_pressed,                                                                    \
+      "a person pressed a button in a call, other than release; value: the button; text: the "     \
+      "number; peer: the server of the desktop, if it was pressed there")                          \
+    X(CALL_FORWARDED, call_forwarded,                                                              \
+      "a node follows the forward of the number in text; value: how many forwards in a row")       \
+    X(AGENT_INTENT, agent_intent,                                                                  \
+      "an agent comes to work, or an operator has asked for a state; value: agent; value2: 1 if "  \
+      "the agent wants calls from now on")                                                         \
+    X(DESKTOP_STATE, desktop_state,                                                                \
+      "a desktop begins or ceases to show its agent as ready, or as logged out; value: agent; "    \
+      "value2: state")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };
@@ -275,8 +286,9 @@ enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };
 
 /* What a service of this version does, so that a check does not ask it of an older one.
  *   1  it returns unanswered callers to the queue, and awaits the preserved calls of SIP phones
- *   2  it gives way while it cannot serve, and its node is back within live_bound of a heal */
-#define EVENT_SERVICE_REVISION 2
+ *   2  it gives way while it cannot serve, and its node is back within live_bound of a heal
+ *   3  it logs the forwards that it follows */
+#define EVENT_SERVICE_REVISION 3
 
 /* How a leg began. */
 enum call_origin { CALL_DIALLED = 1, CALL_RANG, CALL_AT_ROUTE_POINT };

@@ -91,6 +91,8 @@
     X(TALK_OVER, talk_over, value, dialog, HEX)                         \
     X(KEY_REFUSED, key_refused, value, key, KEY)                        \
     X(KEY_TAKEN, key_taken, value, key, KEY)                            \
+    X(KEY_PRESSED, key_pressed, value, key, KEY)                        \
+    X(CALL_FORWARDED, call_forwarded, value, hops, NUMBER)              \
     X(MEDIA_BEGIN, media_begin, value, with, DEVICE)                    \
     X(MEDIA_END, media_end, value, datagrams, NUMBER)                   \
     X(MEDIA_END, media_end, value2, longest_gap, TIME)                  \
@@ -114,6 +116,10 @@
     X(AGENT_LOGOUT, agent_logout, value, agent, AGENT)                  \
     X(AGENT_LOGOUT, agent_logout, value2, code, NUMBER)                 \
     X(DESKTOP_OPEN, desktop_open, value, agent, AGENT)                  \
+    X(DESKTOP_STATE, desktop_state, value, agent, AGENT)                \
+    X(DESKTOP_STATE, desktop_state, value2, state, AGENT_STATE)         \
+    X(AGENT_INTENT, agent_intent, value, agent, AGENT)                  \
+    X(AGENT_INTENT, agent_intent, value2, works, FLAG)                  \
     X(ROUTED, routed, value, agent, AGENT)                              \
     X(ROUTED, routed, value2, how, ROUTE)                               \
     X(LEG_TRACKED, leg_tracked, value, key, HEX)                        \
@@ -240,11 +246,30 @@ static inline struct agent_id event_agent(const struct event *e)
     return (struct agent_id){(uint32_t)e->value};
 }
 
+static inline enum key event_key(const struct event *e)
+{
+    ASSERT(e->kind == EVENT_KEY_PRESSED || e->kind == EVENT_KEY_TAKEN);
+    return (enum key)e->value;
+}
+
+/* Whether the key completes a transfer or a conference. */
+static inline bool event_key_completes(const struct event *e)
+{
+    return event_key(e) == KEY_TRANSFER_COMPLETE || event_key(e) == KEY_CONFERENCE_COMPLETE;
+}
+
+/* Whether a phone begins to ring. A caller is *served* when that is the phone of an agent: the
+ * summary, `status` and the checks know no other way, and a place in the queue is none. */
+static inline bool event_is_ring(const struct event *e)
+{
+    return e->kind == EVENT_CALL_BEGIN && event_call_begin_how(e) == CALL_RANG;
+}
+
 /* The node has applied its log up to this index. */
 static inline int64_t event_applied_index(const struct event *e)
 {
     ASSERT(e->kind == EVENT_OWNER_CHANGED || e->kind == EVENT_RAFT_SNAPSHOT ||
-           e->kind == EVENT_STATE_HASH);
+           e->kind == EVENT_STATE_HASH || e->kind == EVENT_RAFT_ERA);
     return e->value;
 }
 

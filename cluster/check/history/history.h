@@ -62,6 +62,8 @@ struct history_row {
     struct agent_id agent;       /* AgentPeripheralNumber; none: a route point's row */
     char instrument[NUMBER_LEN]; /* InstrumentPortNumber */
     char digits[NUMBER_LEN];
+    char ani[NUMBER_LEN];
+    bool has_ani; /* simulated runs of releases up to 1.2.0 lack the column */
     char wrapup[40];
     char hash[EVENT_TEXT_LEN]; /* of the content, as in TCD_STORED */
     uint32_t disposition, call_type, segment;
@@ -78,7 +80,7 @@ int history_row_by_key(const void *a, const void *b);
 void history_row_mark_copies(struct history_row *rows, size_t n);
 
 /* The checksum over the content of a row in a run file, and of a simulated record store: over all
- * of `struct history_row` except wall-clock times and the sum itself. */
+ * of `struct history_row` except wall-clock times, the ANI and the sum itself. */
 uint64_t history_row_sum(const struct history_row *row);
 
 /* A period in which a process, or one of its services, was down or degraded. */
@@ -138,9 +140,10 @@ struct history_move {
     bool in_call;
 };
 
-/* A device's registry row, as the nodes had reported it up to one event. */
+/* A device's registry row, as the nodes had reported it up to one event. A recovery or a restore
+ * replaces the registry: the first raft_era event of its era takes every device from its owner. */
 struct history_owned {
-    uint32_t event;        /* index of the owner_changed event */
+    uint32_t event;        /* index of the owner_changed or raft_era event */
     struct proc_id owner;  /* under the newest epoch so far */
     uint32_t epoch;        /* that newest epoch */
     uint32_t given, taken; /* newest epoch with an owner, and without one */
@@ -296,8 +299,8 @@ struct proc_id history_server(const struct history *h, struct device_id device, 
 /* The same for the device of a leg. A trunk has no server, so it is the node that took the call. */
 struct proc_id history_leg_server(const struct history *h, const struct history_leg *leg,
                                   int64_t at);
-/* The nth owner_changed event of the device, from any node, counted from 0 in time order; or
- * NULL. */
+/* The nth event that changed the device's row (struct history_owned), from any node, counted from 0
+ * in time order; or NULL. */
 const struct event *history_owner_change(const struct history *h, struct device_id device,
                                          uint32_t nth);
 /* The `nth` (see history_owner_change) of the device's first such event at or after `at`. */

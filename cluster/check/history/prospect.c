@@ -94,17 +94,22 @@ static bool routes_alone(const struct history *h, struct proc_id side, int64_t a
     return e != NULL && event_mds_state_state(e) == MDS_STATE_ISOLATED_ENABLED;
 }
 
-bool prospect_is_promised(const struct history *h, int64_t at)
+bool prospect_has_revision(const struct history *h, int64_t revision, int64_t at)
 {
     bool known = false;
     PROC_SET_EACH (proc, proc_set_all(h->topology)) {
         const struct event *start = last_by(h, EVENT_SERVICE_START, proc, at);
-        if (start != NULL && event_service_start_revision(start) < PROMISED_SINCE) {
+        if (start != NULL && event_service_start_revision(start) < revision) {
             return false;
         }
         known = known || start != NULL;
     }
     return known;
+}
+
+bool prospect_is_promised(const struct history *h, int64_t at)
+{
+    return prospect_has_revision(h, PROMISED_SINCE, at);
 }
 
 /* -- The healthy part. -- */
@@ -419,4 +424,28 @@ enum prospect_obstacle prospect_of_desktop(const struct prospect *p, struct proc
         }
     }
     return obstacle_to(p, &need);
+}
+
+enum prospect_obstacle prospect_of_agent(const struct prospect *p,
+                                         const struct topology_agent *agent)
+{
+    const struct topology *t = p->h->topology;
+    struct device_info phone;
+    if (!topology_device_place(t, agent->phone, &phone)) {
+        return PROSPECT_NOTHING_LEFT;
+    }
+
+    const enum prospect_obstacle at_desk = prospect_of_desktop(p, phone.fleet, agent->pair);
+    if (at_desk != PROSPECT_CLEAR) {
+        return at_desk;
+    }
+
+    const struct need need = {.fleet = phone.fleet,
+                              .homes = group_of(t, phone.group),
+                              .sides = design_pair(t, agent->pair)};
+    const enum prospect_obstacle obstacle = obstacle_to(p, &need);
+    if (obstacle == PROSPECT_CLEAR && serve_apart(p, design_kind(t, PROC_NODE))) {
+        return PROSPECT_NODES_APART;
+    }
+    return obstacle;
 }

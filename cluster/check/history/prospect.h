@@ -46,9 +46,14 @@ enum prospect_obstacle prospect_of_caller(const struct prospect *p,
                                           const struct topology_dialled *number);
 enum prospect_obstacle prospect_of_desktop(const struct prospect *p, struct proc_id fleet,
                                            uint32_t pair);
+/* What keeps callers from an agent. A call may need any node that serves. */
+enum prospect_obstacle prospect_of_agent(const struct prospect *p,
+                                         const struct topology_agent *agent);
 
 /* The first moment after `at` at which an outage begins or ends; or HISTORY_FOREVER. */
 int64_t prospect_next_change(const struct history *h, int64_t at);
+/* Whether all nodes have at least this EVENT_SERVICE_REVISION. */
+bool prospect_has_revision(const struct history *h, int64_t revision, int64_t at);
 /* Whether all nodes are of a release that promises service during a fault. */
 bool prospect_is_promised(const struct history *h, int64_t at);
 

@@ -42,6 +42,13 @@
 /* Media may pause for so many of their intervals. */
 #define TOLERANCE_GAP_INTERVALS 10
 
+/* ---- Calm periods (calm.h) ---- */
+
+/* What follows from a change that all notice at once, such as a crash, is over within this time. */
+#define TOLERANCE_CALM_US INT64_C(1500000)
+/* A dialled phone rings, and a key has its effect, within this time. */
+#define TOLERANCE_KEY_US INT64_C(1000000)
+
 /* ---- Agents ---- */
 
 /* How long the loss of a phone may take to reach the router, through registry, CTI and PG. */

@@ -75,6 +75,22 @@ void check_report(struct check_result *result, enum verdict verdict, const char 
     result->stood_still = false;
 }
 
+void check_report_counts(struct check_result *result, enum verdict verdict, const char *lead,
+                         const struct check_count *counts)
+{
+    char text[CHECK_OBSERVED_LEN];
+    snprintf(text, sizeof text, "%s", lead != NULL ? lead : "");
+
+    for (const struct check_count *c = counts; c->one != NULL; c++) {
+        const size_t used = strlen(text);
+        if (c->n > 0) {
+            snprintf(text + used, sizeof text - used, "%s%llu %s", used > 0 ? ", " : "",
+                     (unsigned long long)c->n, c->n == 1 ? c->one : c->many);
+        }
+    }
+    check_report(result, verdict, "%s", text);
+}
+
 struct check_example check_example_of(const struct event *e)
 {
     return (struct check_example){e->at.us, e->proc, e->device};

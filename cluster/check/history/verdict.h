@@ -50,6 +50,16 @@ const char *check_verdict_text(enum verdict verdict);
 __attribute__((format(printf, 3, 4))) void check_report(struct check_result *result,
                                                         enum verdict verdict, const char *format,
                                                         ...);
+/* How often one thing was wrong, and the words that follow that number. */
+struct check_count {
+    uint64_t n;
+    const char *one, *many;
+};
+
+/* As check_report, with a sentence of the counts that are not 0, after `lead` unless that is NULL.
+ * `counts` ends with a row without words. */
+void check_report_counts(struct check_result *result, enum verdict verdict, const char *lead,
+                         const struct check_count *counts);
 struct check_example check_example_of(const struct event *e);
 /* Returns `violates`. The first event that does becomes the example. */
 bool check_note_if(struct check_example *example, bool violates, const struct event *e);

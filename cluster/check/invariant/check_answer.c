@@ -22,11 +22,6 @@ static size_t index_of(const struct history *h, const struct event *e)
     return (size_t)(e - h->events);
 }
 
-static bool is_ring(const struct event *e)
-{
-    return e->kind == EVENT_CALL_BEGIN && event_call_begin_how(e) == CALL_RANG;
-}
-
 /* The start of the CallManager that ran at the node at the time of `e`; or NULL. */
 static const struct event *start_before(const struct history *h, struct proc_id node,
                                         const struct event *e)
@@ -64,7 +59,7 @@ static bool goes_on(const struct event *routed, const struct event *e)
     case EVENT_CALL_STATE:
         return event_call_state_leg(e) == LEG_CONNECTED;
     default:
-        return is_ring(e) && !device_id_eq(e->device, routed->device);
+        return event_is_ring(e) && !device_id_eq(e->device, routed->device);
     }
 }
 
@@ -94,7 +89,7 @@ static bool find_outcome(const struct history *h, const struct event *routed, st
             }
         } else if (hangs_up) {
             ret->refusal = e;
-        } else if (is_ring(e)) {
+        } else if (event_is_ring(e)) {
             ret->ring = e;
         }
     }
@@ -159,7 +154,7 @@ static bool has_returned(const struct history *h, const struct event *written)
     for (uint32_t i = 0; i < row.n && row.at[i] < index_of(h, written); i++) {
         const struct event *e = &h->events[row.at[i]];
         if (call_id_eq(e->call, written->call) && device_id_eq(e->device, written->device) &&
-            (e->kind == EVENT_CALL_RETURNED || is_ring(e))) {
+            (e->kind == EVENT_CALL_RETURNED || event_is_ring(e))) {
             returned = e->kind == EVENT_CALL_RETURNED;
         }
     }
@@ -233,7 +228,7 @@ static void judge_talk(const struct history *h, const struct event *shared, stru
         }
         if (e->kind == EVENT_REGISTER_ACKED) {
             acked = e;
-        } else if (is_ring(e) && acked != NULL && proc_id_eq(e->proc, acked->proc)) {
+        } else if (event_is_ring(e) && acked != NULL && proc_id_eq(e->proc, acked->proc)) {
             ring = e;
         }
     }

@@ -293,6 +293,28 @@ static int64_t silence_of_parted(const struct history *h, const struct history_l
     return leg->end_us - since;
 }
 
+/* How long the leg was silent because a transfer or conference moved its other party into another
+ * call, while a fault kept that news from this phone. */
+static int64_t silence_of_moved(const struct history *h, const struct history_leg *leg)
+{
+    const struct key_index_row legs = key_index_of(&h->index.legs_by_origin, leg->call.v);
+    for (uint32_t i = 0; i < legs.n; i++) {
+        const struct history_leg *other = &h->legs[legs.at[i]];
+        const struct key_index_row row = key_index_of(&h->index.by_call, other->call.v);
+
+        for (uint32_t k = 0; k < row.n && call_id_eq(other->moved_from, leg->call); k++) {
+            const struct event *e = &h->events[row.at[k]];
+            if (e->kind == EVENT_CALL_STATE && call_id_eq(event_call_state_left(e), leg->call) &&
+                history_may_be_silent(h, history_leg_server(h, leg, e->at.us),
+                                      e->at.us - expect_detection_us(h),
+                                      e->at.us + TOLERANCE_IN_FLIGHT_US)) {
+                return leg->end_us - e->at.us;
+            }
+        }
+    }
+    return 0;
+}
+
 int64_t check_call_pause_max(const struct history *h)
 {
     return TOLERANCE_GAP_INTERVALS * h->topology->timers.media_interval.us;
@@ -317,6 +339,7 @@ static const char *excuse_of(const struct history *h, const struct history_leg *
     }
     if (leg->gap_us <= silence_of_third(h, leg) + most ||
         leg->gap_us <= silence_of_joined(h, leg) + most ||
+        leg->gap_us <= silence_of_moved(h, leg) + most ||
         leg->gap_us <= silence_of_parted(h, leg) + most) {
         return "a set-up, hold, transfer or conference was left half done";
     }

@@ -2,7 +2,10 @@
  * only an outage that lasts, because a sound site has short ones, as when a phone moves. */
 #include "cluster/check/invariant/judges.h"
 
+#include "cluster/check/history/dial.h"
 #include "cluster/check/history/prospect.h"
+#include "cluster/check/history/staff.h"
+#include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -16,6 +19,7 @@ enum user { USER_DEVICE, USER_DESKTOP, USER_CALLER, USERS };
 struct look {
     const struct history *h;
     struct prospect prospect;
+    struct staff staff;
     int64_t from, at, until; /* half a bound earlier; the look; the next look or change */
     uint64_t served, unserved[USERS];
     struct check_result *result;
@@ -150,45 +154,80 @@ struct callers {
     uint32_t through, turned_away;
 };
 
-/* A caller whom the router has queued waits for busy agents, which is no outage. */
-static bool got_through(const struct look *l, const struct history_leg *leg)
+/* Whether a skill group had an agent with nothing to do throughout the look, and what kept callers
+ * from the best placed of them. Without such an agent, a wait in the queue is no outage. */
+struct team {
+    bool idle;
+    enum prospect_obstacle obstacle;
+};
+
+/* Whether every process and link works well, or not at all. A slow one may delay any agent. */
+static bool is_nothing_slow(const struct look *l)
 {
-    const struct key_index_row row = key_index_of(&l->h->index.by_call, leg->call.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &l->h->events[row.at[i]];
-        if (e->kind == EVENT_ROUTED && call_id_eq(e->call, leg->call)) {
-            return true;
+    for (HISTORY_OUTAGES(i, l->h, l->from, l->until)) {
+        if (fault_row(l->h->outages[i].fault)->notice == FAULT_NOTICE_DELAY) {
+            return false;
         }
     }
-    return leg->answer_us != 0;
+    return true;
 }
 
-static void take_caller(struct look *l, const struct history_leg *leg,
-                        const struct device_info *gateway, struct callers *by_device)
+static void find_teams(const struct look *l, struct team *teams)
 {
     const struct topology *t = l->h->topology;
-    const struct device_id point = topology_number(t, leg->to);
-    struct device_info number;
-    if (!topology_device_place(t, point, &number) || number.kind != DEVICE_KIND_ROUTE_POINT) {
+    if (l->until - l->at < l->at - l->from || !is_nothing_slow(l)) {
         return;
     }
 
-    if (got_through(l, leg)) {
-        by_device[leg->device.v].through++;
-        by_device[point.v].through++;
+    for (const struct topology_agent *agent = t->agents; agent < t->agents + t->agents_n; agent++) {
+        const struct staff_spell *spell = staff_during(&l->staff, agent, l->at, l->until - 1);
+        struct team *team = &teams[agent->skill];
+        const bool can_improve = !team->idle || team->obstacle != PROSPECT_CLEAR;
+        if (spell != NULL && spell->due <= l->at && can_improve &&
+            is_witness(l, topology_desktop(t, agent->phone))) {
+            *team = (struct team){true, prospect_of_agent(&l->prospect, agent)};
+        }
+    }
+}
+
+static void take_caller(struct look *l, const struct event *e, const struct device_info *gateway,
+                        const struct team *teams, struct callers *by_device)
+{
+    const struct history *h = l->h;
+    const struct topology_dialled *number = dial_route_point(h, e->text);
+    const struct device_id point = topology_number(h->topology, e->text);
+    const struct dial d = dial_follow(h, e);
+    if (number == NULL || d.hops > 0) {
         return;
     }
-    if (leg->begin_us < l->at || leg->open || leg->end_us >= l->until) {
-        return; /* the site still had time to recover, or the next fault may have ended the call */
+
+    if (d.ring != NULL) {
+        const bool served = dial_is_served(h, &d) && d.waited_until < l->until;
+        by_device[e->device.v].through += served;
+        by_device[point.v].through += served;
+        return;
+    }
+    if (e->at.us < l->at) {
+        return; /* the site still had time to recover */
     }
 
-    const enum prospect_obstacle obstacle =
-        prospect_of_caller(&l->prospect, gateway, &t->dialled[number.index]);
+    /* The next fault may have ended the call, so only an earlier end counts. */
+    const bool ended = d.end != NULL && d.end->at.us < l->until;
+    const bool refused = ended && d.end->reason != REASON_ABANDONED;
+    const bool waited = min(d.waited_until, l->until) - e->at.us >= TOLERANCE_CALL_NEWS_US;
+    if (!refused && !(waited && teams[number->skill].idle)) {
+        return;
+    }
+
+    enum prospect_obstacle obstacle = prospect_of_caller(&l->prospect, gateway, number);
+    if (obstacle == PROSPECT_CLEAR && !refused) {
+        obstacle = teams[number->skill].obstacle;
+    }
     if (obstacle != PROSPECT_CLEAR) {
         count(l, USER_CALLER, point, false, obstacle);
         return;
     }
-    by_device[leg->device.v].turned_away++;
+    by_device[e->device.v].turned_away++;
     by_device[point.v].turned_away++;
 }
 
@@ -227,6 +266,8 @@ static void judge_callers(struct look *l)
 {
     const struct history *h = l->h;
     struct callers *by_device = memory_new(h->devices_n + 1, sizeof *by_device);
+    struct team *teams = memory_new(h->topology->skills_n + 1, sizeof *teams);
+    find_teams(l, teams);
 
     for (uint32_t g = 0; g < h->topology->gateways_n; g++) {
         const struct device_id id = topology_gateway(h->topology, g);
@@ -235,9 +276,13 @@ static void judge_callers(struct look *l)
             continue;
         }
 
-        const uint32_t end = history_legs(h, id, l->until);
-        for (uint32_t i = history_legs(h, id, l->from); i < end; i++) {
-            take_caller(l, &h->legs[h->leg_index[h->legs_of[id.v].first + i]], &gateway, by_device);
+        const struct key_index_row row = key_index_of(&h->index.by_device, id.v);
+        const uint32_t end = key_index_before(row, history_from(h, l->until));
+        for (uint32_t i = key_index_before(row, history_from(h, l->from)); i < end; i++) {
+            const struct event *e = &h->events[row.at[i]];
+            if (device_id_eq(e->device, id) && dial_begins(h, e)) {
+                take_caller(l, e, &gateway, teams, by_device);
+            }
         }
         take_refusals(l, id, &gateway, &by_device[id.v]);
     }
@@ -248,6 +293,7 @@ static void judge_callers(struct look *l)
             count(l, USER_CALLER, id, c->through > 0, PROSPECT_CLEAR);
         }
     }
+    free(teams);
     free(by_device);
 }
 
@@ -291,11 +337,13 @@ static void judge_period(struct look *l, int64_t from, int64_t until)
 void check_live_2(const struct history *h, struct check_result *ret)
 {
     struct look l = {.h = h, .result = ret};
+    staff_find(h, &l.staff);
     for (int64_t from = prospect_next_change(h, INT64_MIN); from < h->end_us;) {
         const int64_t until = min(prospect_next_change(h, from), h->end_us);
         judge_period(&l, from, until);
         from = until;
     }
+    staff_free(&l.staff);
 
     const long long bound_ms = h->topology->timers.live_bound.us / 1000;
     const uint64_t bad =
@@ -306,7 +354,7 @@ void check_live_2(const struct history *h, struct check_result *ret)
         check_report(ret, verdict,
                      "the faults had not changed for %lld ms and healthy servers were within "
                      "reach, but %llu times a device could not call, %llu times a desktop had no "
-                     "PG side, and %llu times a gateway or number turned all callers away",
+                     "PG side, and %llu times a gateway or number served none of its callers",
                      bound_ms, (unsigned long long)l.unserved[USER_DEVICE],
                      (unsigned long long)l.unserved[USER_DESKTOP],
                      (unsigned long long)l.unserved[USER_CALLER]);

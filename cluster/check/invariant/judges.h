@@ -47,6 +47,10 @@ int64_t check_call_pause(const struct history *h, const struct history_leg *leg)
 int64_t check_call_pause_max(const struct history *h);
 /* A preserved call refuses everything but hang-up. */
 check_judge check_call_2;
+/* The loss of a node ends no talk, unless a party is in set-up or in a consultation. */
+check_judge check_survival_call_3;
+/* While the cluster is calm, calls reach their number, have audio, and obey the keys. */
+check_judge check_service_call_4;
 
 /* Each CTI event arrives once and in order, and no gap goes unnoticed. */
 check_judge check_cti_1;
@@ -70,6 +74,8 @@ check_judge check_tcd_1;
 check_judge check_tcd_2;
 /* The loggers of both controller sides hold the same rows, once they have synchronized. */
 check_judge check_tcd_3;
+/* A row has the caller, the number, the agent and the times of its leg, and a key of its own. */
+check_judge check_content_tcd_4;
 
 /* No call goes to an agent whose phone is out of service, and every logout with reason code 50003
  * (phone lost) has a cause. */
@@ -77,6 +83,8 @@ check_judge check_agent_1;
 /* A routed call that an agent's phone does not take returns to the queue, and the agent becomes
  * NOT_READY. An agent's SIP phone does not ring during its preserved call. */
 check_judge check_answer_agt_2;
+/* While the cluster is calm, idle agents become ready, and ready agents get the waiting callers. */
+check_judge check_queue_agt_3;
 
 /* Each term has at most one leader, and only the leader serves. */
 check_judge check_raft_1;

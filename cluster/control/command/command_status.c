@@ -157,14 +157,13 @@ static void add_quorum(const struct cluster_status *v, char head[HEAD_LEN])
 }
 
 /* Who has no service comes first, and the state of the servers below it. */
-static void print_degraded(struct view *s, const char *why)
+static void print_degraded(struct view *s, const struct site_outage *outage, const char *why)
 {
-    const struct site_outage outage = look_outage(s);
     char head[HEAD_LEN];
     snprintf(head, sizeof head, "%s  DEGRADED   ", s->cluster.name);
 
-    if (outage.text[0] != '\0') {
-        text_add(head, sizeof head, "%s", outage.text);
+    if (outage->text[0] != '\0') {
+        text_add(head, sizeof head, "%s", outage->text);
         wrap_line(stdout, head);
         snprintf(head, sizeof head, "state  ");
     }
@@ -174,7 +173,8 @@ static void print_degraded(struct view *s, const char *why)
     wrap_line(stdout, head);
 }
 
-static void headline(struct view *s, const struct faults *faults, bool healthy, const char *why)
+static void headline(struct view *s, const struct faults *faults, bool healthy,
+                     const struct site_outage *outage, const char *why)
 {
     char moment[WORKDIR_PATH_MAX];
     if (s->past != NULL) {
@@ -184,7 +184,7 @@ static void headline(struct view *s, const struct faults *faults, bool healthy, 
     if (healthy) {
         printf("%s  healthy\n", s->cluster.name);
     } else {
-        print_degraded(s, why);
+        print_degraded(s, outage, why);
     }
 
     for (uint32_t i = 0; i < faults->n; i++) {
@@ -398,10 +398,20 @@ int command_status(const struct options *o, struct view *s)
     bool healthy = cluster_status_healthy(&s->cluster_status, &s->cluster.topology, &homes, why);
     look_faults(s, &faults);
 
+    /* Behind a cut, every process may report that it is well while callers reach nobody. */
+    struct site_outage outage = {.text = ""};
+    if (healthy ? faults.n > 0 : !o->json) {
+        outage = look_outage(s);
+    }
+    if (healthy && outage.text[0] != '\0') {
+        healthy = false;
+        snprintf(why, sizeof why, "a fault keeps some users from service");
+    }
+
     if (o->json) {
         table_json(look_add_moment(s, status_json_all(s, &homes, healthy, why)));
     } else {
-        headline(s, &faults, healthy, why);
+        headline(s, &faults, healthy, &outage, why);
         nodes_table(s, &homes, &faults);
         last_lines(s, &homes);
         if (s->past == NULL) {

@@ -71,8 +71,8 @@ void agent_init(struct agent *a, const struct agent_env *env, uint32_t nth)
 
 void agent_start(struct agent *a, struct agent_env *env, struct instant now)
 {
-    (void)env;
     a->since = now;
+    cti_client_trace_intent(a, env);
 }
 
 void agent_link_up(struct agent *a, struct agent_env *env, struct instant now, struct proc_id peer)

@@ -175,6 +175,17 @@ static void plan_next_request(struct agent *a, struct agent_env *env, struct ins
     }
 }
 
+/* The PG logs every state. The fleet logs only those that tell whether the agent could get a call. */
+static void trace_state(const struct agent *a, const struct agent_env *env, enum agent_state to)
+{
+    if (a->state == AGENT_STATE_READY || to == AGENT_STATE_READY || to == AGENT_STATE_LOGGED_OFF) {
+        world_trace(env->world, &(struct event){.kind = EVENT_DESKTOP_STATE,
+                                                .device = a->device,
+                                                .value = a->id.v,
+                                                .value2 = to});
+    }
+}
+
 /* The agent is logged out, because its phone was lost. */
 static void follow_login_policy(struct agent *a, const struct agent_env *env, struct instant now)
 {
@@ -193,6 +204,7 @@ static void apply_state(struct agent *a, struct agent_env *env, struct instant n
 {
     bool changed = a->state != (enum agent_state)state || a->in_service != in_service;
     if (a->state != (enum agent_state)state) {
+        trace_state(a, env, (enum agent_state)state);
         a->since = now;
     }
     a->state = (enum agent_state)state;
@@ -362,6 +374,12 @@ bool cti_client_control(struct agent *a, struct agent_env *env, struct call_id c
         return false;
     }
 
+    world_trace(env->world, &(struct event){.kind = EVENT_KEY_PRESSED,
+                                            .peer = a->sides[a->side],
+                                            .device = a->device,
+                                            .call = call,
+                                            .value = key});
+
     struct msg_desktop_control *m = &env->msg.desktop_control;
     *m = (struct msg_desktop_control){.agent = a->id, .call = call, .key = key};
     snprintf(m->number, sizeof m->number, "%s", number);
@@ -415,6 +433,14 @@ static enum agent_goal goal_after(const struct agent *a, enum agent_request requ
     return a->goal;
 }
 
+void cti_client_trace_intent(const struct agent *a, const struct agent_env *env)
+{
+    world_trace(env->world, &(struct event){.kind = EVENT_AGENT_INTENT,
+                                            .device = a->device,
+                                            .value = a->id.v,
+                                            .value2 = a->goal == AGENT_GOAL_WORK});
+}
+
 enum reason cti_client_request(struct agent *a, struct agent_env *env, struct instant now,
                                enum agent_request request, bool *ret_asked)
 {
@@ -433,6 +459,7 @@ enum reason cti_client_request(struct agent *a, struct agent_env *env, struct in
     }
 
     a->goal = goal_after(a, request);
+    cti_client_trace_intent(a, env);
     if (is_redundant(a, request)) {
         return REASON_NONE;
     }

@@ -39,5 +39,7 @@ enum reason cti_client_request(struct agent *a, struct agent_env *env, struct in
                                enum agent_request request, bool *ret_asked);
 /* A random duration between 0.5 and 1.5 times `mean`. */
 struct duration cti_client_draw(struct agent *a, struct duration mean);
+/* Log whether the agent wants calls. */
+void cti_client_trace_intent(const struct agent *a, const struct agent_env *env);
 
 #endif

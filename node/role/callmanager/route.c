@@ -208,9 +208,26 @@ static enum reason await_owner(struct callmanager *cm, struct call *call,
     return REASON_NONE;
 }
 
+/* A run that resumes a cluster has no other trace of the forwards from before. */
+static void trace_forwards(struct callmanager *cm, const struct call *call, const char *number)
+{
+    struct event e = {.kind = EVENT_CALL_FORWARDED, .call = call->id};
+    const char *to = registry_forward(cm->registry, number);
+    for (; to != NULL && to[0] != '\0' && e.value <= DIALPLAN_HOPS_MAX; e.value++) {
+        to = registry_forward(cm->registry, to);
+    }
+
+    if (e.value > 0) {
+        snprintf(e.text, sizeof e.text, "%s", number);
+        callmanager_trace(cm, &e);
+    }
+}
+
 enum reason route_begin(struct callmanager *cm, struct call *call, const char *number)
 {
     ASSERT(call->parties_n >= 1);
+    trace_forwards(cm, call, number);
+
     struct dialplan_target t;
     enum reason reason = dialplan_resolve(cm, number, &t);
     if (reason == REASON_UNREGISTERED) {

@@ -197,6 +197,15 @@ static void key_refused(const struct phone *p, struct station_env *env, struct c
     station_env_trace(env, &e);
 }
 
+static void key_pressed(const struct phone *p, struct station_env *env, struct call_id call,
+                        enum key key, const char *number)
+{
+    struct event e = {
+        .kind = EVENT_KEY_PRESSED, .device = device_of(p), .call = call, .value = key};
+    strcpy(e.text, number);
+    station_env_trace(env, &e);
+}
+
 /* Find the message's leg by its call id, or by its line if the leg has no call id yet; else
  * NULL. */
 static struct call_leg *leg_named(struct phone *p, const struct msg_station_call *m)
@@ -548,15 +557,18 @@ enum reason phone_key(struct phone *p, struct station_env *env, struct instant n
             return REASON_NONE;
         }
         if (leg->state != LEG_IDLE && leg->preserved) {
+            key_pressed(p, env, leg->call, key, number);
             key_refused(p, env, leg->call, key, REASON_PRESERVED);
             return REASON_PRESERVED;
         }
         if ((key_states[key] & (1u << leg->state)) != 0 && call_id_some(leg->call)) {
+            key_pressed(p, env, leg->call, key, number);
             send_key(p, env, leg->call, key, number);
             return REASON_NONE;
         }
     }
 
+    key_pressed(p, env, p->legs[0].call, key, number);
     key_refused(p, env, p->legs[0].call, key, REASON_BAD_STATE);
     return REASON_BAD_STATE;
 }

@@ -77,15 +77,38 @@ static struct proc_id add_proc(enum proc_kind kind, enum side side)
     return (struct proc_id){(uint16_t)good_topology.procs_n};
 }
 
-static void turn_away(uint32_t callers)
+static struct event *call_event(enum event_kind kind, uint32_t device, uint64_t call, int64_t at)
+{
+    struct event *e = good_run_event(kind, GOOD_FLEET, at);
+    e->device.v = device;
+    e->call.v = call;
+    return e;
+}
+
+static void call_in_vain(uint32_t callers, enum reason reason)
 {
     for (uint32_t i = 0; i < callers; i++) {
-        good_legs[good.legs_n++] = (struct history_leg){.device = {GOOD_GATEWAY},
-                                                        .call = {0x200 + i},
-                                                        .to = "80001",
-                                                        .begin_us = (21 + i) * S,
-                                                        .end_us = (26 + i) * S,
-                                                        .reason = REASON_NO_CONTROLLER};
+        struct event *e = call_event(EVENT_CALL_BEGIN, GOOD_GATEWAY, 0x200 + i, (21 + i) * S);
+        e->value = CALL_DIALLED;
+        snprintf(e->text, sizeof e->text, "80001");
+        call_event(EVENT_CALL_END, GOOD_GATEWAY, 0x200 + i, (26 + i) * S)->reason = reason;
+    }
+}
+
+static void turn_away(uint32_t callers)
+{
+    call_in_vain(callers, REASON_NO_CONTROLLER);
+}
+
+/* The router queues three callers, who give up. Agent 1 is at work. */
+static void queue_in_vain(void)
+{
+    call_event(EVENT_AGENT_INTENT, 1, 0, 2 * S)->value2 = true;
+    call_in_vain(3, REASON_ABANDONED);
+    for (uint32_t i = 0; i < 3; i++) {
+        struct event *e = good_run_event(EVENT_ROUTED, GOOD_ICMA, (21 + i) * S + 1);
+        e->call.v = 0x200 + i;
+        e->value2 = ROUTE_QUEUED;
     }
 }
 
@@ -183,7 +206,7 @@ TEST(test_check_live__a_number_must_not_turn_all_callers_away)
 {
     static const struct {
         uint32_t turned_away;
-        bool one_routed;
+        bool one_served;
         enum verdict verdict;
     } rows[] = {{3, false, VERDICT_FAIL}, {2, false, VERDICT_PASS}, {4, true, VERDICT_PASS}};
 
@@ -191,12 +214,36 @@ TEST(test_check_live__a_number_must_not_turn_all_callers_away)
         begin();
         cut(GOOD_PGA, GOOD_ICMA, HEAL);
         turn_away(rows[i].turned_away);
-        if (rows[i].one_routed) {
-            good_run_routed(5001, GOOD_PGB, 0x200, 22 * S);
+        if (rows[i].one_served) {
+            call_event(EVENT_CALL_BEGIN, 1, 0x200, 22 * S)->value = CALL_RANG;
         }
 
         assert_int_equal(judged_by(check_live_2), rows[i].verdict);
     }
+}
+
+TEST(test_check_live__a_place_in_the_queue_is_no_service_unless_all_agents_are_busy)
+{
+    for (int busy = 0; busy <= 1; busy++) {
+        begin();
+        cut(GOOD_PUB, GOOD_PGB, HEAL);
+        queue_in_vain();
+        if (busy) {
+            call_event(EVENT_CALL_BEGIN, 1, 0x100, 5 * S)->value = CALL_RANG;
+        }
+
+        assert_int_equal(judged_by(check_live_2), busy ? VERDICT_PASS : VERDICT_FAIL);
+    }
+}
+
+TEST(test_check_live__callers_queue_by_design_for_agents_beyond_a_cut)
+{
+    begin();
+    register_all(GOOD_SUB2, 1, AGENTS, 5 * S);
+    cut(GOOD_SUB1, GOOD_SUB2, HEAL);
+    queue_in_vain();
+
+    expect_by_design(PROSPECT_NODES_APART);
 }
 
 TEST(test_check_live__a_gateway_whose_calls_are_all_refused_is_not_served)

@@ -315,3 +315,24 @@ TEST(test_sim_db__a_graceful_stop_retries_a_failed_commit_at_once)
         end(&b);
     }
 }
+
+TEST(test_sim_db__a_heal_ends_the_wait_of_a_slow_commit)
+{
+    struct fixture b;
+    begin(&b, false);
+    sim_db_set(b.db, &(struct sim_db_faults){.slow_us = 2000000});
+
+    const struct msg m = record(1, 1);
+    const uint64_t ticket = put(&b, &m);
+    sim_db_commit(b.db);
+    run(&b, 500000);
+    assert_int_equal(b.done, 0);
+
+    sim_db_set(b.db, &(struct sim_db_faults){0});
+    run(&b, 10000);
+    assert_true(sim_db_settle(b.db, on_trace, &b) == ticket);
+
+    run(&b, 3000000);
+    assert_int_equal(b.done, 1);
+    end(&b);
+}

@@ -477,6 +477,24 @@ TEST(test_sim_disk__no_append_completes_during_a_stall)
     fixture_end(&b);
 }
 
+TEST(test_sim_disk__a_heal_ends_the_wait_of_slow_appends)
+{
+    struct fixture b = fixture_make(10);
+    sim_disk_set(b.disk, &(struct sim_disk_faults){.write_min = {2000000}, .write_max = {2000000}});
+    append(&b, 0, 1, 2, 1);
+    run(&b, 1000);
+    append(&b, 1, 1, 3, 1);
+    run(&b, 499000);
+    assert_int_equal(b.ends, 0);
+
+    sim_disk_set(b.disk, &(struct sim_disk_faults){0});
+    sim_disk_hurry(b.disk, b.now);
+    append(&b, 2, 1, 4, 1);
+    run(&b, 10000);
+    assert_int_equal(b.ends, 3);
+    fixture_end(&b);
+}
+
 TEST(test_sim_disk__a_full_disk_fails_all_writes_until_the_process_restarts)
 {
     struct fixture b = fixture_make(11);

@@ -1,0 +1,74 @@
+#include "cluster/check/history/dial.h"
+
+#include "node/base/event_values.h"
+#include "node/base/minmax.h"
+
+bool dial_begins(const struct history *h, const struct event *e)
+{
+    return e->kind == EVENT_CALL_BEGIN && event_call_begin_how(e) == CALL_DIALLED &&
+           history_kind(h, e->proc) == PROC_FLEET && !history_is_srst_call(h, e->call);
+}
+
+struct dial dial_follow(const struct history *h, const struct event *e)
+{
+    const size_t place = (size_t)(e - h->events);
+    const bool transfers = e->kind == EVENT_KEY_PRESSED;
+    const struct key_index_row row = key_index_of(&h->index.by_call, e->call.v);
+    struct dial d = {.ring = NULL};
+
+    /* The events of a node, or of another fleet, may come just before the caller's own. */
+    for (uint32_t i = transfers ? key_index_before(row, place) : 0; i < row.n; i++) {
+        const struct event *next = &h->events[row.at[i]];
+        if (!call_id_eq(next->call, e->call)) {
+            continue;
+        }
+
+        /* After a transfer, the caller is the party that stays. */
+        const bool at_caller = device_id_eq(next->device, e->device) != transfers;
+        if (next->kind == EVENT_CALL_FORWARDED && d.ring == NULL) {
+            d.hops += event_call_forwarded_hops(next) & UINT8_MAX;
+        } else if (event_is_ring(next) && d.ring == NULL) {
+            d.ring = next;
+        } else if (next->kind == EVENT_CALL_END && at_caller && d.end == NULL) {
+            d.end = next;
+        }
+    }
+
+    const struct event *restart = history_next(h, EVENT_PROCESS_START, e->proc, place);
+    const struct event *signs[] = {d.ring, d.end, restart};
+    d.waited_until = h->end_us;
+    for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++) {
+        if (signs[i] != NULL) {
+            d.waited_until = min(d.waited_until, signs[i]->at.us);
+        }
+    }
+    return d;
+}
+
+bool dial_is_served(const struct history *h, const struct dial *dial)
+{
+    struct agent_info agent;
+    return dial->ring != NULL && topology_agent_by_device(h->topology, dial->ring->device, &agent);
+}
+
+bool dial_was_forwarded(const struct history *h, struct call_id call)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
+    for (uint32_t i = 0; i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_CALL_FORWARDED && call_id_eq(e->call, call)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const struct topology_dialled *dial_route_point(const struct history *h, const char *number)
+{
+    struct device_info info;
+    if (!topology_device_place(h->topology, topology_number(h->topology, number), &info) ||
+        info.kind != DEVICE_KIND_ROUTE_POINT) {
+        return NULL;
+    }
+    return &h->topology->dialled[info.index];
+}

@@ -1,0 +1,32 @@
+/* staff: when a simulated agent was at work with an idle phone, and whether its desktop then showed
+ * READY. It reads only what the fleet logged. */
+#ifndef CLUSTER_CHECK_HISTORY_STAFF_H
+#define CLUSTER_CHECK_HISTORY_STAFF_H
+
+#include "cluster/check/history/history.h"
+
+/* A time in which nothing changed for an agent who wanted calls, and whose phone was registered and
+ * idle. */
+struct staff_spell {
+    const struct topology_agent *agent;
+    int64_t from, until;
+    bool ready;
+    int64_t due; /* when wrap-up, a reservation, or the pause after a missed call was over */
+};
+
+struct staff {
+    struct staff_spell *spells; /* grouped by agent, each in order of time */
+    size_t n;
+};
+
+/* An agent at a SIP phone, one that a CTI client drives, or one of an older fleet has no spell. Nor
+ * has one who lost the phone, until READY again, unless the policy `login` is `auto`. Free with
+ * staff_free. */
+void staff_find(const struct history *h, struct staff *ret_staff);
+void staff_free(struct staff *staff);
+/* The agent's spell that holds from..until; or NULL. */
+const struct staff_spell *staff_during(const struct staff *staff,
+                                       const struct topology_agent *agent, int64_t from,
+                                       int64_t until);
+
+#endif

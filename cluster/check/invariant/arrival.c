@@ -1,0 +1,85 @@
+#include "cluster/check/invariant/arrival.h"
+
+#include "cluster/check/history/dial.h"
+#include "cluster/check/history/tolerance.h"
+
+#define QUEUE_FULL_MIN 256 /* fewer callers cannot have filled the router's queue */
+
+static bool gave_up(const struct dial *d)
+{
+    return d->end->reason == REASON_ABANDONED || d->end->reason == REASON_HUNG_UP;
+}
+
+static bool may_queue_be_full(const struct history *h, int64_t at)
+{
+    const int64_t since = at - 2 * h->topology->traffic.patience.us;
+    uint32_t callers = 0;
+    for (uint32_t i = 0; i < h->topology->gateways_n; i++) {
+        const struct device_id gateway = topology_gateway(h->topology, i);
+        callers += history_legs(h, gateway, at) - history_legs(h, gateway, since);
+    }
+    return callers >= QUEUE_FULL_MIN;
+}
+
+/* AGT-3 judges how long the caller waits. */
+static enum verdict reach_agent(const struct calm *calm, const struct event *e,
+                                const struct dial *d, const struct topology_dialled *number)
+{
+    const struct calm_period *p = calm_during(calm, e->at.us, d->waited_until);
+    if (p == NULL || !calm_has_pair(calm, p, number->pair) ||
+        !calm_serves(calm, p, e->device, e->at.us, d->waited_until)) {
+        return VERDICT_INCONCLUSIVE;
+    }
+
+    if (d->ring != NULL) {
+        struct agent_info agent;
+        const bool rang = topology_agent_by_device(calm->h->topology, d->ring->device, &agent);
+        return rang && agent.skill == number->skill ? VERDICT_PASS : VERDICT_FAIL;
+    }
+    if (d->end == NULL || gave_up(d) || may_queue_be_full(calm->h, d->end->at.us)) {
+        return VERDICT_INCONCLUSIVE;
+    }
+    return VERDICT_FAIL;
+}
+
+static enum verdict reach_phone(const struct calm *calm, const struct event *e,
+                                const struct dial *d, struct device_id phone)
+{
+    if (d->ring != NULL) {
+        return device_id_eq(d->ring->device, phone) ? VERDICT_PASS : VERDICT_FAIL;
+    }
+
+    const int64_t due = e->at.us + TOLERANCE_KEY_US;
+    const struct calm_period *p = calm_during(calm, e->at.us, due);
+    if (p == NULL || !calm_serves(calm, p, phone, e->at.us, due)) {
+        return VERDICT_INCONCLUSIVE;
+    }
+
+    const bool left = d->end != NULL && d->end->at.us < due && gave_up(d);
+    const bool busy = history_had_leg(calm->h, phone, e->at.us - TOLERANCE_KEY_US, due);
+    return left || busy ? VERDICT_INCONCLUSIVE : VERDICT_FAIL;
+}
+
+enum verdict arrival_judge(const struct calm *calm, const struct forwards *forwards,
+                           const struct event *e)
+{
+    const struct topology *t = calm->h->topology;
+    const int64_t at = e->at.us;
+    const struct calm_period *p = calm_during(calm, at, at);
+    const struct forwards_target target = forwards_follow(forwards, e->text, at);
+    if (p == NULL || !calm_serves(calm, p, target.device, at, at)) {
+        return VERDICT_INCONCLUSIVE;
+    }
+
+    /* Only the nodes know a forward from an earlier run, or one at the phone of an agent. */
+    const struct dial d = dial_follow(calm->h, e);
+    struct device_info info;
+    if (d.hops > target.hops || !topology_device_place(t, target.device, &info)) {
+        return VERDICT_INCONCLUSIVE;
+    }
+
+    if (info.kind == DEVICE_KIND_ROUTE_POINT) {
+        return reach_agent(calm, e, &d, &t->dialled[info.index]);
+    }
+    return reach_phone(calm, e, &d, target.device);
+}

@@ -1,0 +1,14 @@
+/* arrival: whether a call in a calm period arrives where its caller wanted. It is a part of CALL-4. */
+#ifndef CLUSTER_CHECK_INVARIANT_ARRIVAL_H
+#define CLUSTER_CHECK_INVARIANT_ARRIVAL_H
+
+#include "cluster/check/history/calm.h"
+#include "cluster/check/history/forwards.h"
+#include "cluster/check/history/verdict.h"
+
+/* Whether the call reached the number that `e` dials or transfers to, or that number's forward.
+ * Inconclusive if it did not have to, as when the phone was busy. */
+enum verdict arrival_judge(const struct calm *calm, const struct forwards *forwards,
+                           const struct event *e);
+
+#endif

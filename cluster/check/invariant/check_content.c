@@ -1,0 +1,244 @@
+/* TCD-4: a call record tells what happened in its call. TCD-1 has matched the records with the legs
+ * of the fleet's log. Source: docs/reference/protocol/call-records.md. */
+#include "cluster/check/invariant/judges.h"
+
+#include "cluster/check/history/calm.h"
+#include "cluster/check/history/dial.h"
+#include "cluster/check/history/outages.h"
+#include "cluster/check/history/prospect.h"
+#include "cluster/check/history/sip_history.h"
+#include "cluster/check/history/tolerance.h"
+#include "cluster/check/ledger/ledger.h"
+#include "node/base/design.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define TYPE_ROUTED 2       /* the PeripheralCallType */
+#define SECOND_US   1000000 /* a record has whole seconds, rounded down */
+
+struct content {
+    const struct history *h;
+    struct calm calm;
+    int64_t slack_us; /* between a time at the phone and the same time at the PG */
+    uint64_t right, callers, numbers, agents, times, shared;
+    struct check_example example;
+};
+
+/* The leg that began the call, if the call had at most two legs and never changed; else NULL. */
+static const struct history_leg *plain_caller(const struct history *h, struct call_id call)
+{
+    const struct key_index_row legs = key_index_of(&h->index.legs_by_call, call.v);
+    const struct history_leg *caller = NULL;
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < legs.n; i++) {
+        const struct history_leg *leg = &h->legs[legs.at[i]];
+        if (!call_id_eq(leg->call, call)) {
+            continue;
+        }
+        if (leg->transferred || leg->open) {
+            return NULL;
+        }
+
+        n++;
+        if (!leg->incoming) {
+            caller = leg;
+        }
+    }
+    return n <= 2 && !sip_history_in_call(h, call) ? caller : NULL;
+}
+
+/* -- Numbers and agent. -- */
+
+static bool has_caller(const struct history_row *row, const struct history_leg *caller)
+{
+    if (!row->has_ani) {
+        return true;
+    }
+    return caller != NULL ? strcmp(row->ani, caller->from) == 0 : row->ani[0] != '\0';
+}
+
+/* A side that did not see the call routed or forwarded knows only the phone or the route point. */
+static bool has_number(const struct content *c, const struct history_row *row,
+                       const struct history_leg *caller)
+{
+    if (caller == NULL || strcmp(row->digits, caller->to) == 0) {
+        return row->digits[0] != '\0';
+    }
+    if (dial_was_forwarded(c->h, row->call)) {
+        return row->digits[0] != '\0';
+    }
+
+    const bool routed = row->router_key != 0 && agent_id_some(row->agent);
+    return !routed && strcmp(row->digits, row->instrument) == 0;
+}
+
+/* The record of a phone names no agent who was logged out. The router picks only one who is not. */
+static bool has_agent(const struct content *c, const struct history_row *row,
+                      const struct history_leg *leg, const struct history_leg *caller)
+{
+    struct agent_info agent;
+    if (!topology_agent_by_device(c->h->topology, leg->device, &agent)) {
+        return true;
+    }
+    if (agent_id_some(row->agent)) {
+        return agent_id_eq(row->agent, agent.id);
+    }
+
+    const bool routed = caller != NULL && caller != leg && row->segment == 0 &&
+                        dial_route_point(c->h, caller->to) != NULL &&
+                        !dial_was_forwarded(c->h, row->call);
+    return !routed || leg->answer_us == 0 ||
+           calm_during(&c->calm, leg->begin_us, leg->answer_us) == NULL;
+}
+
+/* -- Times. -- */
+
+static bool is_between(const struct content *c, uint32_t seconds, int64_t least_us, int64_t most_us)
+{
+    const int64_t us = (int64_t)seconds * SECOND_US;
+    return us > least_us - SECOND_US - c->slack_us && us <= history_plus(most_us, c->slack_us);
+}
+
+/* The PG sees a leg as it is while the cluster stays calm. What follows may be cut off. */
+static bool has_times(const struct content *c, const struct history_row *row,
+                      const struct history_leg *leg, const struct history_leg *caller)
+{
+    const struct history *h = c->h;
+    const struct calm_period *p = calm_during(&c->calm, leg->begin_us, leg->answer_us);
+    const bool alone =
+        history_legs(h, leg->device, leg->end_us) == history_legs(h, leg->device, leg->begin_us);
+    if (p == NULL || caller == NULL || leg->answer_us == 0 || row->segment != 0 || !alone ||
+        !calm_serves(&c->calm, p, leg->device, leg->begin_us, leg->answer_us)) {
+        return true;
+    }
+
+    const int64_t seen_until = min(leg->end_us, p->until);
+    const int64_t talk_us = seen_until - leg->answer_us - leg->held_us;
+    if (calm_during(&c->calm, leg->begin_us, row->at_us) == NULL || row->partial) {
+        return is_between(c, row->talk_s, talk_us, HISTORY_FOREVER) &&
+               is_between(c, row->duration_s, seen_until - leg->begin_us, HISTORY_FOREVER);
+    }
+
+    const int64_t work_us = row->at_us - leg->end_us;
+    return is_between(c, row->talk_s, talk_us, talk_us) &&
+           is_between(c, row->work_s, work_us, work_us) &&
+           is_between(c, row->duration_s, row->at_us - leg->begin_us,
+                      row->at_us - caller->begin_us);
+}
+
+static void judge_row(struct content *c, const struct ledger_entry *entry,
+                      const struct history_row *row)
+{
+    const struct history_leg *leg = &c->h->legs[entry->leg];
+    const struct history_leg *caller =
+        call_id_eq(row->call, leg->call) ? plain_caller(c->h, leg->call) : NULL;
+
+    uint64_t *count = &c->right;
+    if (!has_caller(row, caller)) {
+        count = &c->callers;
+    } else if (!has_number(c, row, caller)) {
+        count = &c->numbers;
+    } else if (!entry->at_route_point && !has_agent(c, row, leg, caller)) {
+        count = &c->agents;
+    } else if (!entry->at_route_point && !has_times(c, row, leg, caller)) {
+        count = &c->times;
+    }
+
+    (*count)++;
+    if (count != &c->right && c->example.at_us == 0) {
+        c->example = (struct check_example){.at_us = leg->begin_us, .device = leg->device};
+    }
+}
+
+/* -- RouterCallKeys. -- */
+
+static int by_router_key(const void *a, const void *b)
+{
+    const struct history_row *x = *(const struct history_row *const *)a;
+    const struct history_row *y = *(const struct history_row *const *)b;
+    if (x->day != y->day) {
+        return compare(x->day, y->day);
+    }
+    return x->router_key != y->router_key ? compare(x->router_key, y->router_key)
+                                          : compare(x - y, 0);
+}
+
+/* The rows of earlier runs count too, and come last. A caller may change calls, but not numbers. */
+static void judge_keys(struct content *c)
+{
+    const struct history *h = c->h;
+    const size_t all = max(h->rows_all_n, h->rows_n);
+    const struct history_row **rows = memory_new(all + 1, sizeof *rows);
+    size_t n = 0;
+    for (const struct history_row *row = h->rows; row < h->rows + all; row++) {
+        if (row->router_key != 0 && row->call_type == TYPE_ROUTED && row->has_ani && !row->copy) {
+            rows[n++] = row;
+        }
+    }
+    qsort(rows, n, sizeof *rows, by_router_key);
+
+    for (size_t i = 1; i < n; i++) {
+        const struct history_row *a = rows[i - 1];
+        const struct history_row *b = rows[i];
+        const struct history_row *newer = b < h->rows + h->rows_n ? b : a;
+        if (a->day != b->day || a->router_key != b->router_key || call_id_eq(a->call, b->call) ||
+            strcmp(a->ani, b->ani) == 0 || newer >= h->rows + h->rows_n ||
+            !history_covers(h, newer->at_us) || !prospect_is_promised(h, newer->at_us)) {
+            continue;
+        }
+
+        if (c->shared++ == 0 && c->example.at_us == 0) {
+            c->example.at_us = newer->at_us;
+        }
+    }
+    free(rows);
+}
+
+void check_content_tcd_4(const struct history *h, struct check_result *ret)
+{
+    const struct ledger *l = h->ledger;
+    struct content c = {.h = h,
+                        .slack_us = TOLERANCE_IN_FLIGHT_US + 2 * history_clock_margin_us(h)};
+    calm_find(h, &c.calm);
+
+    for (const struct ledger_entry *entry = l->entries; entry < l->entries + l->entries_n;
+         entry++) {
+        if (entry->leg == UINT32_MAX || entry->found >= LEDGER_LOST ||
+            !prospect_is_promised(h, h->legs[entry->leg].begin_us)) {
+            continue;
+        }
+        for (uint32_t i = 0; i < entry->rows_n; i++) {
+            judge_row(&c, entry, &h->rows[entry->rows[i]]);
+        }
+    }
+    calm_free(&c.calm);
+
+    /* A controller that has lost its disk cannot know which keys it has issued. */
+    if ((outages_wiped(history_ending(h)) & design_kind(h->topology, PROC_ICM)) == 0) {
+        judge_keys(&c);
+    }
+
+    const uint64_t wrong = c.callers + c.numbers + c.agents + c.times + c.shared;
+    const enum verdict verdict = check_verdict(ret, c.right, wrong);
+    ret->example = c.example;
+    if (wrong == 0) {
+        check_report(ret, verdict, "%llu records agree with the fleet's log",
+                     (unsigned long long)c.right);
+        return;
+    }
+
+    check_report_counts(
+        ret, verdict, NULL,
+        (const struct check_count[]){
+            {c.callers, "record has a wrong caller", "records have a wrong caller"},
+            {c.numbers, "record has a wrong dialled number", "records have a wrong dialled number"},
+            {c.agents, "record has a wrong agent", "records have a wrong agent"},
+            {c.times, "record has wrong times", "records have wrong times"},
+            {c.shared, "RouterCallKey went to a second caller",
+             "RouterCallKeys went to a second caller"},
+            {0}});
+}

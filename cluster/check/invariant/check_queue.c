@@ -1,0 +1,215 @@
+/* AGT-3: in a calm period, an idle agent becomes ready, and no caller waits beside a ready agent of
+ * the skill group, or is overtaken by a later caller. */
+#include "cluster/check/invariant/judges.h"
+
+#include "cluster/check/history/calm.h"
+#include "cluster/check/history/dial.h"
+#include "cluster/check/history/staff.h"
+#include "cluster/check/history/tolerance.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
+
+#include <stdlib.h>
+
+/* Proof that the skill group could have served a caller who waited from before `late` until after
+ * `early`: an agent was ready from `early` to `late`, or a caller who dialled at `late` reached an
+ * agent at `early`. */
+struct chance {
+    uint32_t skill;
+    int64_t early, late;
+};
+
+struct queues {
+    const struct history *h;
+    struct calm calm;
+    struct chance *chances; /* by skill and `early`; `late` is then the highest so far */
+    size_t chances_n, chances_cap;
+    uint64_t ready, stuck, served, passed_over;
+    struct check_example example;
+};
+
+static void add_chance(struct queues *q, struct chance chance)
+{
+    if (q->chances_n == q->chances_cap) {
+        q->chances_cap = 2 * q->chances_cap + 1;
+        q->chances = memory_more(q->chances, q->chances_cap, sizeof *q->chances);
+    }
+    q->chances[q->chances_n++] = chance;
+}
+
+static void note_example(struct queues *q, int64_t at, struct device_id device)
+{
+    if (q->example.at_us == 0 || at < q->example.at_us) {
+        q->example = (struct check_example){.at_us = at, .device = device};
+    }
+}
+
+/* -- Agents. -- */
+
+static void judge_spell(struct queues *q, const struct calm_period *p, const struct staff_spell *s)
+{
+    const int64_t from = max(s->from, p->from);
+    const int64_t until = min(s->until, p->until);
+    const struct proc_id node = history_server(q->h, s->agent->phone, from);
+    if (!proc_set_has(p->nodes, node) || !calm_has_pair(&q->calm, p, s->agent->pair)) {
+        return;
+    }
+
+    if (s->ready) {
+        q->ready += s->from >= p->from && history_covers(q->h, s->from);
+        if (until - from >= TOLERANCE_CALL_NEWS_US) {
+            add_chance(q, (struct chance){s->agent->skill, from, until});
+        }
+        return;
+    }
+
+    const int64_t bound = max(q->h->topology->timers.live_bound.us / 2, TOLERANCE_CALL_NEWS_US);
+    const int64_t due = max(from, s->due) + bound;
+    if (due < until && history_covers(q->h, due)) {
+        q->stuck++;
+        note_example(q, due, s->agent->phone);
+    }
+}
+
+static void judge_agents(struct queues *q)
+{
+    const struct calm_period *end = q->calm.periods + q->calm.n;
+    struct staff staff;
+    staff_find(q->h, &staff);
+
+    for (const struct staff_spell *s = staff.spells; s < staff.spells + staff.n; s++) {
+        for (const struct calm_period *p = calm_after(&q->calm, s->from);
+             p < end && p->from < s->until; p++) {
+            judge_spell(q, p, s);
+        }
+    }
+    staff_free(&staff);
+}
+
+/* -- Callers. -- */
+
+static int by_skill_and_time(const void *a, const void *b)
+{
+    const struct chance *x = a;
+    const struct chance *y = b;
+    return x->skill != y->skill ? compare(x->skill, y->skill) : compare(x->early, y->early);
+}
+
+static void sort_chances(struct queues *q)
+{
+    if (q->chances_n > 0) {
+        qsort(q->chances, q->chances_n, sizeof *q->chances, by_skill_and_time);
+    }
+
+    for (size_t i = 1; i < q->chances_n; i++) {
+        if (q->chances[i].skill == q->chances[i - 1].skill) {
+            q->chances[i].late = max(q->chances[i].late, q->chances[i - 1].late);
+        }
+    }
+}
+
+static bool had_chance(const struct queues *q, uint32_t skill, int64_t from, int64_t until)
+{
+    const struct chance key = {.skill = skill, .early = until - TOLERANCE_CALL_NEWS_US};
+    size_t low = 0;
+    size_t high = q->chances_n;
+    while (low < high) {
+        const size_t middle = low + (high - low) / 2;
+        if (by_skill_and_time(&q->chances[middle], &key) <= 0) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+
+    return until - from >= TOLERANCE_CALL_NEWS_US && low > 0 &&
+           q->chances[low - 1].skill == skill &&
+           q->chances[low - 1].late >= from + TOLERANCE_CALL_NEWS_US;
+}
+
+/* The number whose queue the caller of `e` joins; NULL if it is no such caller. */
+static const struct topology_dialled *queue_of(const struct history *h, const struct event *e,
+                                               struct dial *ret_dial)
+{
+    const struct topology_dialled *number = dial_begins(h, e) ? dial_route_point(h, e->text) : NULL;
+    if (number == NULL || history_is_trimmed(h, e->at.us)) {
+        return NULL;
+    }
+
+    *ret_dial = dial_follow(h, e);
+    return ret_dial->hops == 0 ? number : NULL;
+}
+
+static void note_served(struct queues *q, const struct event *e)
+{
+    struct dial d;
+    const struct topology_dialled *number = queue_of(q->h, e, &d);
+    if (number == NULL || !dial_is_served(q->h, &d) ||
+        calm_during(&q->calm, e->at.us, d.waited_until) == NULL) {
+        return;
+    }
+
+    q->served += history_covers_call(q->h, e->call, e->at.us);
+    add_chance(q, (struct chance){number->skill, d.waited_until, e->at.us});
+}
+
+static void judge_caller(struct queues *q, const struct event *e)
+{
+    const struct history *h = q->h;
+    struct dial d;
+    const struct topology_dialled *number = queue_of(h, e, &d);
+    if (number == NULL || !history_covers_call(h, e->call, e->at.us)) {
+        return;
+    }
+
+    const struct device_id point = topology_number(h->topology, e->text);
+    const struct calm_period *end = q->calm.periods + q->calm.n;
+    for (const struct calm_period *p = calm_after(&q->calm, e->at.us);
+         p < end && p->from < d.waited_until; p++) {
+        const int64_t from = max(e->at.us, p->from);
+        const int64_t until = min(d.waited_until, p->until);
+        if (calm_has_pair(&q->calm, p, number->pair) &&
+            proc_set_has(p->nodes, call_id_owner(e->call)) &&
+            calm_serves(&q->calm, p, point, from, until) &&
+            had_chance(q, number->skill, from, until)) {
+            q->passed_over++;
+            note_example(q, from, e->device);
+            return;
+        }
+    }
+}
+
+void check_queue_agt_3(const struct history *h, struct check_result *ret)
+{
+    struct queues q = {.h = h};
+    calm_find(h, &q.calm);
+    judge_agents(&q);
+
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        note_served(&q, e);
+    }
+    sort_chances(&q);
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        judge_caller(&q, e);
+    }
+    free(q.chances);
+    calm_free(&q.calm);
+
+    const enum verdict verdict = check_verdict(ret, q.served + q.ready, q.passed_over + q.stuck);
+    ret->example = q.example;
+    if (verdict == VERDICT_FAIL) {
+        check_report_counts(ret, verdict, "while the cluster was calm",
+                            (const struct check_count[]){
+                                {q.passed_over, "caller was kept waiting beside a free agent",
+                                 "callers were kept waiting beside a free agent"},
+                                {q.stuck, "time an idle agent did not become ready",
+                                 "times an idle agent did not become ready"},
+                                {0}});
+        return;
+    }
+    check_report(ret, verdict,
+                 "while the cluster was calm, %llu callers reached an agent, and %llu times an "
+                 "agent became ready",
+                 (unsigned long long)q.served, (unsigned long long)q.ready);
+}

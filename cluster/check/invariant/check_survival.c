@@ -1,0 +1,164 @@
+/* CALL-3: an answered call survives the loss of a node. Whether a party was in set-up or in a
+ * consultation follows from the other legs, and not from the reason that the leg was given. */
+#include "cluster/check/invariant/judges.h"
+
+#include "cluster/check/history/prospect.h"
+#include "cluster/check/history/sip_history.h"
+#include "cluster/check/history/tolerance.h"
+#include "node/base/event_values.h"
+
+#define COINCIDENCES_MAX 2 /* so many people may really hang up just as their node is lost */
+
+struct tally {
+    uint64_t kept, dropped, coinciding;
+    const struct history_leg *first_dropped, *first_coinciding;
+};
+
+static bool is_ended_by_a_person(const struct history_leg *leg)
+{
+    return leg->reason == REASON_HUNG_UP || leg->reason == REASON_TRANSFERRED ||
+           leg->reason == REASON_CONFERENCED;
+}
+
+/* Whether the phone of `leg` had a second leg at `at`, or until just before. */
+static bool was_consulting(const struct history *h, const struct history_leg *leg, int64_t at)
+{
+    const int64_t since = at - TOLERANCE_SETUP_DROP_US;
+    if (leg->device.v > h->topology->phones_n) {
+        return false;
+    }
+
+    for (uint32_t k = history_legs(h, leg->device, at + TOLERANCE_IN_FLIGHT_US); k > 0; k--) {
+        const uint32_t place = h->legs_of[leg->device.v].first + k - 1;
+        const struct history_leg *other = &h->legs[h->leg_index[place]];
+        if (h->busy[place].latest < since) {
+            break;
+        }
+
+        const bool overlaps = other->begin_us < (leg->open ? HISTORY_FOREVER : leg->end_us) &&
+                              (other->open || other->end_us > leg->begin_us);
+        if (other != leg && overlaps && (other->open || other->end_us >= since)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a party asked for a transfer or a conference after `since`. The node may have begun it,
+ * and a fault may have kept that from the phone. */
+static bool was_being_changed(const struct history *h, struct call_id call, int64_t since,
+                              int64_t until)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
+    for (uint32_t i = key_index_before(row, history_from(h, since));
+         i < row.n && h->events[row.at[i]].at.us <= until; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if ((e->kind != EVENT_KEY_PRESSED && e->kind != EVENT_KEY_TAKEN) ||
+            !call_id_eq(e->call, call)) {
+            continue;
+        }
+
+        const enum key key = event_key(e);
+        if (key == KEY_TRANSFER_BLIND || key == KEY_TRANSFER || key == KEY_CONFERENCE) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether another party was still in the call when the leg ended, and all had answered and were in
+ * no other call. */
+static bool ended_in_a_talk(const struct history *h, const struct history_leg *leg)
+{
+    const int64_t at = leg->end_us;
+    const struct key_index_row row = key_index_of(&h->index.legs_by_call, leg->call.v);
+    int64_t answered = 0;
+    bool accompanied = false;
+
+    for (uint32_t i = 0; i < row.n; i++) {
+        const struct history_leg *party = &h->legs[row.at[i]];
+        const bool gone = !party->open && party->end_us < at - TOLERANCE_SETUP_DROP_US;
+        if (!call_id_eq(party->call, leg->call) || party->begin_us > at || gone) {
+            continue;
+        }
+        if (party->answer_us == 0 || party->answer_us > at || was_consulting(h, party, at)) {
+            return false;
+        }
+
+        answered = party->answer_us > answered ? party->answer_us : answered;
+        accompanied = accompanied || (party != leg && (party->open || party->end_us >= at));
+    }
+    return accompanied && !was_being_changed(h, leg->call, answered, at);
+}
+
+/* A fleet that fails, or a gateway that loses its power, takes its calls with it. */
+static bool had_fleet_failed(const struct history *h, int64_t at)
+{
+    for (HISTORY_OUTAGES(i, h, at - h->topology->timers.live_bound.us, at)) {
+        const struct history_outage *o = &h->outages[i];
+        if (history_kind(h, o->proc) == PROC_FLEET && !fault_has_parts(o->fault)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool ended_with_its_node(const struct history *h, const struct history_leg *leg)
+{
+    const struct history_move *move = history_last_move(h, leg->device, leg->end_us);
+    return !leg->preserved && move != NULL && !proc_id_some(move->node) && move->at >= leg->end_us;
+}
+
+static void judge_leg(const struct history *h, const struct history_leg *leg, struct tally *t,
+                      struct cases *cases)
+{
+    /* CALL-1 judges the silence after which a phone gives a call up. */
+    const bool fell_silent = leg->gap_us >= h->topology->timers.media_lost_after.us;
+    const bool dropped = !leg->open && !is_ended_by_a_person(leg) && !fell_silent;
+    if (!dropped && (leg->open || !ended_with_its_node(h, leg))) {
+        t->kept += leg->preserved;
+        return;
+    }
+
+    if (had_fleet_failed(h, leg->end_us)) {
+        cases_excuse(cases, 1, "the fleet or a gateway had a fault");
+    } else if (!ended_in_a_talk(h, leg)) {
+        return;
+    } else if (dropped && t->dropped++ == 0) {
+        t->first_dropped = leg;
+    } else if (!dropped && t->coinciding++ == 0) {
+        t->first_coinciding = leg;
+    }
+}
+
+void check_survival_call_3(const struct history *h, struct check_result *ret)
+{
+    struct tally t = {0};
+    for (const struct history_leg *leg = h->legs; leg < h->legs + h->legs_n; leg++) {
+        if (leg->answer_us != 0 && history_covers_leg(h, leg) &&
+            !history_is_srst_call(h, leg->call) && !sip_history_in_call(h, leg->call) &&
+            prospect_is_promised(h, leg->answer_us)) {
+            judge_leg(h, leg, &t, &ret->cases);
+        }
+    }
+
+    /* So many did not hang up by chance, whatever their legs say. */
+    if (t.coinciding > COINCIDENCES_MAX && 2 * t.coinciding > t.kept) {
+        t.dropped += t.coinciding;
+        t.first_dropped = t.first_coinciding;
+    }
+
+    const enum verdict verdict = check_verdict(ret, t.kept, t.dropped);
+    if (t.first_dropped == NULL) {
+        check_report(ret, verdict, "%llu legs lost their node in a talk, and none was dropped",
+                     (unsigned long long)t.kept);
+        return;
+    }
+
+    ret->example =
+        (struct check_example){.at_us = t.first_dropped->end_us, .device = t.first_dropped->device};
+    check_report(ret, verdict,
+                 "%llu legs were dropped in a talk, although no party was in set-up or in a "
+                 "consultation",
+                 (unsigned long long)t.dropped);
+}
