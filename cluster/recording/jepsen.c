@@ -48,13 +48,14 @@ static void add_registry_writes(struct export *s, const struct history *h, uint3
 
     for (uint32_t i = 0; (e = history_owner_change(h, (struct device_id){device}, i)) != NULL;
          i++) {
-        if (before != NULL && event_owner_changed_index(e) <= event_owner_changed_index(before) &&
+        if (before != NULL && event_applied_index(e) <= event_applied_index(before) &&
             e->epoch <= before->epoch) {
             continue; /* the same change, logged by another node */
         }
 
-        if (!proc_id_some(e->peer) || info.kind == DEVICE_KIND_ROUTE_POINT ||
-            history_is_trimmed(h, e->at.us)) {
+        const bool unasked = !proc_id_some(e->peer) || info.kind == DEVICE_KIND_ROUTE_POINT ||
+                             history_is_trimmed(h, e->at.us);
+        if (unasked && e->kind != EVENT_RAFT_ERA) { /* an era is among the operations */
             /* A trimmed run keeps some changes from before its beginning. */
             const int64_t since_us = before != NULL ? before->at.us : min(h->begin_us, e->at.us);
             add(s, device,

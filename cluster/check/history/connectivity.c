@@ -94,9 +94,8 @@ static bool was_blocked(const struct history *h, struct proc_id proc, struct pro
     return resumed == NULL || resumed < stalled || resumed->at.us > from;
 }
 
-/* When `proc` logged the stall of its link to `peer` that lasts at `at`; or FOREVER. */
-static int64_t stalled_since(const struct history *h, struct proc_id proc, struct proc_id peer,
-                             enum link link, int64_t at)
+int64_t connectivity_stalled_since(const struct history *h, struct proc_id proc,
+                                   struct proc_id peer, enum link link, int64_t at)
 {
     const size_t end = history_from(h, at);
     const struct event *stalled =
@@ -146,8 +145,8 @@ int64_t connectivity_manager_silent_since(const struct history *h, struct proc_i
                                           int64_t from, int64_t at)
 {
     const struct proc_id node = topology_proc_of(h->topology, side)->ctimanager_node;
-    int64_t since = min(stalled_since(h, side, node, LINK_JTAPI, at),
-                        stalled_since(h, node, side, LINK_JTAPI, at));
+    int64_t since = min(connectivity_stalled_since(h, side, node, LINK_JTAPI, at),
+                        connectivity_stalled_since(h, node, side, LINK_JTAPI, at));
 
     /* Only an end that has sent something notices a stall, so the faults count too. */
     int64_t deaf_since = HISTORY_FOREVER;

@@ -24,6 +24,9 @@ const struct event *connectivity_last_event(const struct history *h, enum event_
                                             struct proc_id proc, struct proc_id peer,
                                             enum link link, size_t end);
 
+/* When `proc` logged the stall of its link to `peer` that lasts at `at`; or FOREVER. */
+int64_t connectivity_stalled_since(const struct history *h, struct proc_id proc,
+                                   struct proc_id peer, enum link link, int64_t at);
 /* Since when the link between a PG side and its CTI Manager has carried nothing at `at`; or
  * FOREVER. Faults that ended before `from` are not considered, nor is a cut from the side to the
  * node that began before `from`: the side may hear heartbeats through it. */

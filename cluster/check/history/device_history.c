@@ -1,6 +1,7 @@
 #include "cluster/check/history/device_history.h"
 
 #include "cluster/check/history/claims.h"
+#include "cluster/check/history/eras.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -73,14 +74,13 @@ static bool is_owner_change(const struct history *h, const struct event *e)
 }
 
 /* Epochs decide, not the order of events: a node that catches up logs old owners late. */
-static void add_owned(struct history *h, size_t event)
+static void add_owned(struct history *h, struct device_id device, const struct event *e)
 {
-    const struct event *e = &h->events[event];
-    struct history_span *span = &h->owned_of[e->device.v];
+    struct history_span *span = &h->owned_of[device.v];
     struct history_owned *owned = &h->owned[span->first + span->n++];
 
     *owned = span->n > 1 ? owned[-1] : (struct history_owned){0};
-    owned->event = (uint32_t)event;
+    owned->event = (uint32_t)(e - h->events);
     if (e->epoch >= owned->epoch) {
         owned->owner = e->peer;
         owned->epoch = e->epoch;
@@ -93,24 +93,41 @@ static void add_owned(struct history *h, size_t event)
     }
 }
 
-static void find_owners(struct history *h)
+static void count_owned(struct history *h, struct device_id device, const struct event *e)
 {
-    size_t total = 0;
-    for (size_t i = 0; i < h->events_n; i++) {
-        if (is_owner_change(h, &h->events[i])) {
-            h->owned_of[h->events[i].device.v].n++;
-            total++;
+    (void)e;
+    h->owned_of[device.v].n++;
+}
+
+/* Call `take` for each change of a device's row, in order of time. */
+static void each_change(struct history *h,
+                        void (*take)(struct history *, struct device_id, const struct event *))
+{
+    const struct event *era = eras_next(h, NULL);
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        if (is_owner_change(h, e)) {
+            take(h, e->device, e);
+        } else if (e == era) {
+            for (struct device_id device = {1}; is_known(h, device); device.v++) {
+                take(h, device, e);
+            }
+            era = eras_next(h, e);
         }
     }
+}
 
+static void find_owners(struct history *h)
+{
+    each_change(h, count_owned);
+
+    size_t total = 0;
+    for (uint32_t d = 1; d <= h->devices_n; d++) {
+        total += h->owned_of[d].n;
+    }
     h->owned = memory_new(total + 1, sizeof h->owned[0]);
 
     lay_out(h->owned_of, h->devices_n);
-    for (size_t i = 0; i < h->events_n; i++) {
-        if (is_owner_change(h, &h->events[i])) {
-            add_owned(h, i);
-        }
-    }
+    each_change(h, add_owned);
 }
 
 /* A sort key: the call log has legs in the order of their ends, but lookups go by start. */

@@ -4,6 +4,7 @@
 #include "cluster/check/history/connectivity.h"
 #include "cluster/check/history/sip_history.h"
 #include "cluster/check/history/tolerance.h"
+#include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/timeouts.h"
@@ -111,8 +112,30 @@ static int64_t reportable_since(const struct history *h, struct device_id device
     return max(lost, change->at.us);
 }
 
-/* Whether the CTI Manager of the agent's PG side fell silent before it could report the loss, and
- * the side did not yet have to give it up. */
+/* Since when the side's link to a controller side has been stalled at `at`; or FOREVER. */
+static int64_t path_stalled_since(const struct history *h, struct proc_id side, int64_t at)
+{
+    int64_t since = HISTORY_FOREVER;
+    PROC_SET_EACH (router, design_kind(h->topology, PROC_ICM)) {
+        const int64_t stalled = connectivity_stalled_since(h, side, router, LINK_CONTROLLER, at);
+        if (stalled >= at - timeouts_mesh_us(&h->topology->timers)) {
+            since = min(since, stalled);
+        }
+    }
+    return since;
+}
+
+/* Since when a link has held up all news on its way from the CTI Manager through the side to the
+ * router, without having to time out by `at`; or FOREVER. */
+static int64_t news_held_since(const struct history *h, struct proc_id side, int64_t at)
+{
+    const int64_t due = at - timeouts_jtapi_us(&h->topology->timers);
+    const int64_t silent = connectivity_manager_silent_since(h, side, due, at);
+    return min(silent >= due ? silent : HISTORY_FOREVER, path_stalled_since(h, side, at));
+}
+
+/* Whether a link of the agent's PG side fell silent before it could carry the news of the loss. A
+ * link that resumes delivers its backlog in order, so earlier route requests overtake that news. */
 static bool side_was_cut_off(const struct history *h, const struct event *routed, int64_t lost)
 {
     const struct event *grant = last_grant(h, routed);
@@ -128,11 +151,9 @@ static bool side_was_cut_off(const struct history *h, const struct event *routed
         return false;
     }
 
-    const struct topology_timers *t = &h->topology->timers;
-    const int64_t due = at - timeouts_jtapi_us(t);
-    const int64_t silent = connectivity_manager_silent_since(h, side, due, at);
-    return due <= silent &&
-           silent <= reportable_since(h, routed->device, lost, at) + TOLERANCE_PHONE_NEWS_US;
+    const int64_t held =
+        min(news_held_since(h, side, at), news_held_since(h, side, at - TOLERANCE_BACKLOG_US));
+    return held <= reportable_since(h, routed->device, lost, at) + TOLERANCE_PHONE_NEWS_US;
 }
 
 /* Why the router could not know that the phone was lost since `lost`; NULL if it had to. A
@@ -157,7 +178,7 @@ static const char *why_unknown(const struct history *h, const struct event *rout
         return "the controller had hung since the phone was lost";
     }
     if (side_was_cut_off(h, routed, lost)) {
-        return "the CTI Manager fell silent before it could report the loss of the phone";
+        return "a link fell silent before it could carry the news that the phone was lost";
     }
     if (had_grace(h, device, at - TOLERANCE_PHONE_NEWS_US)) {
         return "its node had lost the link to the phone, and still waited for it";
@@ -205,15 +226,16 @@ static bool was_taken(const struct history *h, struct device_id device, uint32_t
 
 /* Whether the node had the device's newest row in a snapshot, well before `at`. It logs no entry
  * that it gets in that way, so `applied`, the last one that it did log, is out of date. */
-static bool caught_up(const struct history *h, const struct event *applied, int64_t at)
+static bool caught_up(const struct history *h, struct device_id device, const struct event *applied,
+                      int64_t at)
 {
-    const struct event *newest = history_owner_given(h, applied->device, at);
+    const struct event *newest = history_owner_given(h, device, at);
     const struct event *snapshot = history_last(h, EVENT_RAFT_SNAPSHOT, applied->proc,
                                                 history_from(h, at - TOLERANCE_PHONE_NEWS_US));
     if (newest == NULL || snapshot == NULL || snapshot < applied) {
         return false;
     }
-    return event_raft_snapshot_index(snapshot) >= event_owner_changed_index(newest);
+    return event_raft_snapshot_index(snapshot) >= event_applied_index(newest);
 }
 
 /* Whether the node of the side's CTI Manager had not yet applied the registration under `epoch`, or
@@ -234,7 +256,7 @@ static bool node_lagged(const struct history *h, struct proc_id side, struct dev
         }
 
         if (e->epoch < epoch) {
-            return !caught_up(h, e, at);
+            return !caught_up(h, device, e, at);
         }
         return e->epoch == epoch && at - e->at.us <= TOLERANCE_PHONE_NEWS_US;
     }

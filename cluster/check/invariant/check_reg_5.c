@@ -1,7 +1,6 @@
 #include "cluster/check/invariant/judges.h"
 
 #include "cluster/check/history/connectivity.h"
-#include "cluster/check/history/eras.h"
 #include "cluster/check/history/outages.h"
 #include "cluster/check/history/prospect.h"
 #include "cluster/check/history/tolerance.h"
@@ -94,10 +93,8 @@ static void judge_absence(const struct history *h, struct absence a, struct find
         return;
     }
 
-    /* A recovery clears the registry without an event for each device. */
-    const struct event *then = &h->events[min(history_from(h, a.from), h->events_n - 1)];
     const struct history_move *back = history_rehomed(h, a.device, a.from);
-    a.until = min(a.until, eras_left_us(h, a.node, then));
+    a.until = min(a.until, h->end_us);
     if (back != NULL) {
         a.until = min(a.until, back->at);
     }

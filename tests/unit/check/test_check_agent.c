@@ -75,6 +75,8 @@ TEST(test_check_agent__agt_1_excuses_a_side_only_while_it_waits_for_its_cti_mana
         enum event_kind over;
         enum verdict verdict;
     } links[] = {{54000, 57000, EVENT_LINK_RESUMED, VERDICT_PASS},
+                 {54000, 56499, EVENT_LINK_RESUMED, VERDICT_PASS}, /* it reads its backlog */
+                 {54000, 56200, EVENT_LINK_RESUMED, VERDICT_FAIL},
                  {54000, 54500, EVENT_LINK_RESUMED, VERDICT_FAIL},
                  {54000, 54500, EVENT_LINK_UP, VERDICT_FAIL},
                  {56200, 57000, EVENT_LINK_RESUMED, VERDICT_FAIL},
@@ -103,6 +105,35 @@ static void route_to_phone_3(int64_t at_ms)
     struct event *e = good_run_event(EVENT_ROUTED, GOOD_ICMA, at_ms * GOOD_MS);
     e->device.v = 3;
     e->value2 = ROUTE_LABEL;
+}
+
+TEST(test_check_agent__agt_1_excuses_a_router_only_while_it_reads_the_backlog_of_its_path)
+{
+    const struct {
+        int64_t stalled_ms, resumed_ms;
+        enum verdict verdict;
+    } paths[] = {{55400, 56399, VERDICT_PASS},
+                 {55400, 56100, VERDICT_FAIL},
+                 {55600, 56399, VERDICT_FAIL},  /* the news was due before */
+                 {54000, 56399, VERDICT_FAIL}}; /* the link had to time out */
+
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
+        good_run_make();
+        good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, 54000 * GOOD_MS)->device.v = 3;
+        route_to_phone_3(56400);
+
+        for (int resumes = 0; resumes <= 1; resumes++) {
+            struct event *e =
+                good_run_event(resumes ? EVENT_LINK_RESUMED : EVENT_LINK_STALLED, GOOD_PGB,
+                               (resumes ? paths[i].resumed_ms : paths[i].stalled_ms) * GOOD_MS);
+            e->peer = GOOD_ICMA;
+            strcpy(e->text, "controller");
+        }
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("AGT-1")->verdict, paths[i].verdict);
+        history_free(&good);
+    }
 }
 
 /* Neither end of the link sends anything, so neither logs a stall. */

@@ -215,6 +215,28 @@ TEST(test_check_writes__reg_5_waits_for_a_node_that_cannot_commit_but_not_for_ev
     }
 }
 
+/* The phone notices the loss of its node just before the recovery, or just after it. */
+TEST(test_check_writes__reg_5_knows_that_a_recovery_empties_the_registry)
+{
+    for (int64_t lost_ms = 9995; lost_ms <= 10005; lost_ms += 10) {
+        phone_is_released_at(60000, EVENT_SERVICE_REVISION);
+        phone_gives_up_at(lost_ms);
+        struct event *era = good_run_event(EVENT_RAFT_ERA, GOOD_SUB1, 10000 * GOOD_MS);
+        era->value2 = 1000;
+        era->epoch = 1000;
+
+        good_run_finish();
+        const struct device_id phone = {1};
+        assert_true(proc_id_eq(history_owner(&good, phone, 9999 * GOOD_MS), GOOD_SUB1));
+        assert_false(proc_id_some(history_owner(&good, phone, 10000 * GOOD_MS)));
+
+        struct check_result result = {0};
+        check_reg_5(&good, &result);
+        assert_int_not_equal(result.verdict, VERDICT_FAIL);
+        history_free(&good);
+    }
+}
+
 TEST(test_check_writes__reg_5_leaves_the_runs_of_older_releases_alone)
 {
     phone_is_released_at(60000, 1);
