@@ -1,5 +1,5 @@
-# Scenario 16: the link between the active PG side and its CTI Manager comes and goes. Each time the connection is reset, so
-# that the side notices; if the pair followed each time, nobody would be routed for as long as the link flaps.
+# Scenario 16: the link between the active PG side and its CTI Manager comes and goes. The connection is reset as soon as the
+# side sends in a cut; if the pair followed each time, nobody would be routed for as long as the link flaps.
 name: link-flaps
 number: 16
 title: The link between the active PG side and its CTI Manager comes and goes, ten times

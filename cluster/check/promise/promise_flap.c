@@ -2,6 +2,7 @@
 #include "cluster/check/promise/promise.h"
 #include "cluster/check/promise/promise_period.h"
 
+#include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
@@ -15,6 +16,7 @@ struct flaps {
     struct incident_sides sides;
     uint32_t n, noticed;
     uint32_t down;       /* cuts that went unnoticed because the link was still down */
+    uint32_t brief;      /* or that fit between two heartbeats: only a sender gets the reset */
     int64_t from, until; /* the start of the first cut, and the end of the last */
 };
 
@@ -47,8 +49,11 @@ static bool find(const struct history *h, struct check_result *ret, struct flaps
         ret_flaps->n++;
         if (promise_period_link_down(h, cut, o->proc, "jtapi") != NULL) {
             ret_flaps->noticed++;
-        } else {
-            ret_flaps->down += was_down(h, o->proc, o->from);
+        } else if (was_down(h, o->proc, o->from)) {
+            ret_flaps->down++;
+        } else if (o->until <=
+                   o->from + h->topology->timers.jtapi_heartbeat.us + TOLERANCE_TRANSIT_US) {
+            ret_flaps->brief++;
         }
         ret_flaps->from = min(ret_flaps->from, o->from);
         ret_flaps->until = max(ret_flaps->until, o->until);
@@ -63,14 +68,19 @@ static bool find(const struct history *h, struct check_result *ret, struct flaps
 void promise_flap_noticed(const struct history *h, struct check_result *ret)
 {
     struct flaps f;
-    if (find(h, ret, &f)) {
-        /* A link that is down for most of the cuts did not come and go. */
-        const uint32_t excused = 2 * f.down <= f.n ? f.down : 0;
-        cases_excuse(&ret->cases, excused, "the link was still down from the cut before");
-        check_report(ret, check_verdict(ret, f.noticed, f.n - f.noticed - excused),
-                     "%s noticed %u of %u cuts", topology_name(h->topology, f.sides.before),
-                     f.noticed, f.n);
+    if (!find(h, ret, &f)) {
+        return;
     }
+
+    /* A side that misses most of the cuts has not seen its link come and go. */
+    if (2 * f.noticed >= f.n) {
+        cases_excuse(&ret->cases, f.down, "the link was still down from the cut before");
+        cases_excuse(&ret->cases, f.brief, "the cut fitted between two heartbeats");
+    }
+
+    const uint64_t missed = f.n - f.noticed - cases_excused(&ret->cases);
+    check_report(ret, check_verdict(ret, f.noticed, missed), "%s noticed %u of %u cuts",
+                 topology_name(h->topology, f.sides.before), f.noticed, f.n);
 }
 
 void promise_flap_moves(const struct history *h, struct check_result *ret)

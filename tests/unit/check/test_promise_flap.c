@@ -107,9 +107,24 @@ TEST(test_promise_flap__a_side_that_fails_back_afterwards_is_caught)
     good_run_caught("S16-PG-STAYS");
 }
 
-TEST(test_promise_flap__a_missed_cut_is_excused_only_if_the_link_was_still_down)
+TEST(test_promise_flap__a_missed_cut_is_excused_if_it_fitted_between_two_heartbeats)
 {
     make();
+    good_run_find(EVENT_LINK_DOWN, GOOD_PGA, GOOD_FAULT)->kind = EVENT_LINK_UP;
+    good_run_finish();
+    const struct check_result *r = good_run_judged("S16-FLAPS");
+    assert_int_equal(r->verdict, VERDICT_PASS);
+    assert_int_equal(cases_excused(&r->cases), 1);
+    history_free(&good);
+
+    good_topology.timers.jtapi_heartbeat.us = 500 * GOOD_MS;
+    good_run_caught("S16-FLAPS");
+}
+
+TEST(test_promise_flap__a_longer_cut_is_excused_only_if_the_link_was_still_down)
+{
+    make();
+    good_topology.timers.jtapi_heartbeat.us = 500 * GOOD_MS;
     struct event *e = good_run_find(EVENT_LINK_DOWN, GOOD_PGA, GOOD_FAULT + PERIOD);
     e->kind = EVENT_LINK_UP;
     good_run_finish();
