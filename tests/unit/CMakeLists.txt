@@ -23,6 +23,7 @@ rehome_fixture(damage
         control/damage_agents.c
         control/damage_control.c
         control/damage_homes.c
+        control/damage_outcomes.c
         control/damage_records.c
         control/damage_registry.c
         control/drawn_run.c

@@ -72,7 +72,12 @@ static bool has_number(const struct content *c, const struct history_row *row,
         return row->digits[0] != '\0';
     }
 
-    const bool routed = row->router_key != 0 && agent_id_some(row->agent);
+    /* A state transfer between controller sides omits the number that another pair would need. */
+    const struct topology_dialled *number = dial_route_point(c->h, caller->to);
+    const bool transferable = members_count(design_kind(c->h->topology, PROC_ICM)) > 1;
+    const bool untold = transferable && number != NULL && number->pair != row->pair;
+
+    const bool routed = row->router_key != 0 && agent_id_some(row->agent) && !untold;
     return !routed && strcmp(row->digits, row->instrument) == 0;
 }
 

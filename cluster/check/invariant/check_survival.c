@@ -6,6 +6,7 @@
 #include "cluster/check/history/sip_history.h"
 #include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
+#include "node/base/minmax.h"
 
 #define COINCIDENCES_MAX 2 /* so many people may really hang up just as their node is lost */
 
@@ -85,18 +86,21 @@ static bool ended_in_a_talk(const struct history *h, const struct history_leg *l
             return false;
         }
 
-        answered = party->answer_us > answered ? party->answer_us : answered;
+        answered = max(answered, party->answer_us);
         accompanied = accompanied || (party != leg && (party->open || party->end_us >= at));
     }
     return accompanied && !was_being_changed(h, leg->call, answered, at);
 }
 
-/* A fleet that fails, or a gateway that loses its power, takes its calls with it. */
+/* A gateway that loses its power takes its calls with it, and a fleet that wakes does at once all
+ * that was due. */
 static bool had_fleet_failed(const struct history *h, int64_t at)
 {
-    for (HISTORY_OUTAGES(i, h, at - h->topology->timers.live_bound.us, at)) {
+    for (HISTORY_OUTAGES(i, h, at - TOLERANCE_SETUP_DROP_US, at)) {
         const struct history_outage *o = &h->outages[i];
-        if (history_kind(h, o->proc) == PROC_FLEET && !fault_has_parts(o->fault)) {
+        const bool runs_on =
+            fault_has_parts(o->fault) || o->fault == FAULT_UNPLUG || o->fault == FAULT_CLOCK;
+        if (history_kind(h, o->proc) == PROC_FLEET && !runs_on) {
             return true;
         }
     }

@@ -13,7 +13,7 @@ static enum verdict whole;
 /* The site of the good run has one controller side and one logger.
  * test_check_mds.c has runs with two. Its nodes are of an older revision than LIVE-2 and REG-5
  * need, which test_check_live.c and test_check_writes.c cover. So are they for the checks of
- * outcomes, which test_check_outcomes.c covers. */
+ * outcomes, which test_damage.c covers. */
 static enum verdict due(const struct check_result *result, enum verdict usual)
 {
     if (strcmp(result->id, "MDS-1") == 0 || strcmp(result->id, "TCD-3") == 0 ||
@@ -522,6 +522,10 @@ static void recover_and_register(uint32_t epoch)
     e->value2 = 2000;
     e->epoch = 200000;
 
+    /* The nodes restart, so all devices lose theirs. */
+    for (uint32_t device = 1; device <= GOOD_PHONES + GOOD_GATEWAYS; device++) {
+        good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, 65000 * GOOD_MS)->device.v = device;
+    }
     good_run_registers(GOOD_PHONES, GOOD_SUB2, epoch, 66000 * GOOD_MS, 2000002);
 }
 

@@ -13,8 +13,8 @@
 
 const struct damage *damage_kind(size_t nth)
 {
-    const struct damage *const lists[] = {damage_registry, damage_homes, damage_records,
-                                          damage_control, damage_agents};
+    const struct damage *const lists[] = {damage_registry, damage_homes,  damage_records,
+                                          damage_control,  damage_agents, damage_outcomes};
 
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
         for (const struct damage *kind = lists[i]; kind->name != NULL; kind++) {

@@ -43,7 +43,7 @@ void damaged_free(struct damaged *d);
 /* -- For the kinds. Each list ends with a row of zeros. -- */
 
 extern const struct damage damage_registry[], damage_homes[], damage_records[], damage_control[],
-    damage_agents[];
+    damage_agents[], damage_outcomes[];
 
 /* The copy of an event of the sound run. */
 struct event *damaged_event(struct damaged *d, const struct event *sound);

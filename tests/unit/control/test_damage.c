@@ -20,7 +20,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define KINDS_MAX   80
+#define KINDS_MAX   96
 #define TRIM_ONE_IN 12  /* of the damage to runs that are long enough */
 #define MISSES_IN   100 /* one may be missed in this many */
 #define RARE_TIMES  3   /* how much more often a check is tried that only some sites have */
@@ -70,7 +70,7 @@ static struct check_result judge_whole(const struct history *whole, const char *
     struct history h = *whole;
     struct ledger ledger = {0};
 
-    if (strcmp(id, "TCD-1") == 0) {
+    if (strcmp(id, "TCD-1") == 0 || strcmp(id, "TCD-4") == 0) {
         ledger_make(&h, &ledger);
         h.ledger = &ledger;
     }

@@ -1,0 +1,322 @@
+/* Damage to what people got: talks, calls, keys, agents and the content of records. */
+#include "tests/unit/control/damage.h"
+
+#include "cluster/check/history/dial.h"
+#include "cluster/check/history/sip_history.h"
+#include "node/base/event_values.h"
+#include "node/base/minmax.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define S INT64_C(1000000)
+
+/* Whether no fault and no start of a PG side was near from..until, and the run went on. */
+static bool is_quiet(const struct history *h, int64_t from, int64_t until)
+{
+    const int64_t before = from - h->topology->timers.live_bound.us - 2 * S;
+    for (HISTORY_OUTAGES(i, h, before, until)) {
+        return false;
+    }
+
+    for (uint32_t i = 0; i < h->windows_n; i++) {
+        if (h->windows[i].from < until && h->windows[i].until > from - 2 * S) {
+            return false;
+        }
+    }
+    return from > h->begin_us + 3 * S && until < h->end_us;
+}
+
+/* Whether the device is simulated, and had its CallManager from a second before until `until`. */
+static bool stays(const struct history *h, struct device_id device, int64_t from, int64_t until)
+{
+    return !sip_history_is(h, device) && proc_id_some(history_server(h, device, from)) &&
+           history_moves(h, device, from - S) == history_moves(h, device, until);
+}
+
+/* The other leg, if the call had just two, both answered, and no key but those of a hold. */
+static const struct history_leg *other_leg(const struct history *h, const struct history_leg *leg)
+{
+    const struct history_leg *other = NULL;
+    for (const struct history_leg *l = h->legs; l < h->legs + h->legs_n; l++) {
+        if (l == leg ||
+            (!call_id_eq(l->call, leg->call) && !call_id_eq(l->moved_from, leg->call))) {
+            continue;
+        }
+        if (other != NULL || l->transferred || l->open || l->answer_us == 0) {
+            return NULL;
+        }
+        other = l;
+    }
+
+    for (size_t i = history_from(h, leg->begin_us); i < history_from(h, leg->end_us); i++) {
+        const struct event *e = &h->events[i];
+        const bool is_key = e->kind == EVENT_KEY_PRESSED || e->kind == EVENT_KEY_TAKEN;
+        if (is_key && call_id_eq(e->call, leg->call) && event_key(e) >= KEY_TRANSFER &&
+            event_key(e) != KEY_HANGUP && event_key(e) != KEY_ROUTE) {
+            return NULL;
+        }
+    }
+    return other;
+}
+
+static bool is_only_leg(const struct history *h, const struct history_leg *leg)
+{
+    return leg->device.v > h->topology->phones_n ||
+           (history_legs(h, leg->device, leg->end_us) ==
+                history_legs(h, leg->device, leg->begin_us) &&
+            history_busy_until(h, leg->device, leg->begin_us - 1) < leg->begin_us);
+}
+
+/* The leg of the event, if it is one of a plain talk of two simulated parties. */
+static const struct history_leg *plain_leg(const struct history *h, const struct event *e)
+{
+    const struct history_leg *leg = history_leg(h, e->device, e->call, HISTORY_FOREVER);
+    if (leg == NULL || leg->open || leg->transferred || leg->answer_us == 0 ||
+        sip_history_in_call(h, e->call) || history_is_srst_call(h, e->call)) {
+        return NULL;
+    }
+
+    const struct history_leg *other = other_leg(h, leg);
+    return other != NULL && is_only_leg(h, leg) && is_only_leg(h, other) ? leg : NULL;
+}
+
+/* The same, if all was quiet around the event, and both parties talked on for two seconds. */
+static const struct history_leg *quiet_leg(const struct history *h, const struct event *e)
+{
+    if (history_kind(h, e->proc) != PROC_FLEET || !is_quiet(h, e->at.us, e->at.us + 2 * S)) {
+        return NULL;
+    }
+
+    const struct history_leg *leg = plain_leg(h, e);
+    if (leg == NULL || !is_quiet(h, leg->begin_us, e->at.us)) {
+        return NULL;
+    }
+
+    const struct history_leg *both[] = {leg, other_leg(h, leg)};
+    for (size_t i = 0; i < 2; i++) {
+        if (both[i]->end_us < e->at.us + 2 * S || both[i]->begin_us < h->begin_us + 3 * S ||
+            !stays(h, both[i]->device, both[i]->begin_us, e->at.us + 2 * S)) {
+            return NULL;
+        }
+    }
+    return leg;
+}
+
+/* -- CALL-3 and CALL-4. -- */
+
+static bool talk_dropped(struct damaged *d, const struct event *preserved)
+{
+    const struct history *h = d->sound;
+    const int64_t at = preserved->at.us;
+    const struct history_leg *leg = plain_leg(h, preserved);
+    if (leg == NULL || history_kind(h, preserved->proc) != PROC_FLEET ||
+        other_leg(h, leg)->answer_us > at || other_leg(h, leg)->end_us < at) {
+        return false;
+    }
+
+    struct history_leg *dropped = &d->legs[leg - h->legs];
+    dropped->end_us = at;
+    dropped->gap_us = 0;
+    dropped->preserved = false;
+    dropped->reason = REASON_DROPPED_IN_SETUP;
+    return true;
+}
+
+static bool rings_elsewhere(struct damaged *d, const struct event *ring)
+{
+    const struct history *h = d->sound;
+    struct agent_info agent;
+    const struct device_id wrong = damaged_any_phone(d, ring->at.us);
+    if (!event_is_ring(ring) || !device_id_some(wrong) || device_id_eq(wrong, ring->device) ||
+        topology_agent_by_device(h->topology, wrong, &agent) || quiet_leg(h, ring) == NULL) {
+        return false;
+    }
+
+    damaged_event(d, ring)->device = wrong;
+    return true;
+}
+
+static bool no_stream(struct damaged *d, const struct event *begin)
+{
+    if (quiet_leg(d->sound, begin) == NULL) {
+        return false;
+    }
+
+    damaged_drop(d, begin);
+    return true;
+}
+
+static bool key_ignored(struct damaged *d, const struct event *press)
+{
+    const struct history *h = d->sound;
+    const struct event *state = damage_next(h, press, press->device, EVENT_CALL_STATE);
+    if (state == NULL || state->at.us > press->at.us + S / 10 || quiet_leg(h, press) == NULL) {
+        return false;
+    }
+
+    for (const struct event *e = state; e->at.us < press->at.us + 2 * S; e++) {
+        if (e->kind == EVENT_CALL_STATE && call_id_eq(e->call, press->call)) {
+            damaged_drop(d, e);
+        }
+    }
+    return true;
+}
+
+/* -- AGT-3. -- */
+
+static bool is_at_desk(const struct history *h, const struct event *ready, int64_t from,
+                       int64_t until)
+{
+    return event_desktop_state_state(ready) == AGENT_STATE_READY && is_quiet(h, from, until) &&
+           stays(h, ready->device, from, until) &&
+           damage_next(h, ready, ready->device, EVENT_AGENT_INTENT) == NULL;
+}
+
+/* The agent logs in at the start, and nothing more happens at that desk. */
+static bool never_ready(struct damaged *d, const struct event *ready)
+{
+    const struct history *h = d->sound;
+    const int64_t from = h->begin_us + 3 * S + 1;
+    const int64_t until = from + h->topology->timers.live_bound.us / 2 + S;
+    if (ready->at.us > from || damage_last(h, ready, ready->device, EVENT_CALL_BEGIN) != NULL ||
+        !is_at_desk(h, ready, from, until)) {
+        return false;
+    }
+
+    for (const struct event *e = ready; e->at.us < until; e++) {
+        if (device_id_eq(e->device, ready->device) && proc_id_eq(e->proc, ready->proc)) {
+            damaged_drop(d, e);
+        }
+    }
+    return true;
+}
+
+static bool caller_waits(struct damaged *d, const struct event *ready)
+{
+    const struct history *h = d->sound;
+    const struct topology *t = h->topology;
+    const int64_t from = max(ready->at.us, h->begin_us + 3 * S + 1);
+    const int64_t until = from + 4 * S;
+    const struct event *next = damage_next(h, ready, ready->device, EVENT_DESKTOP_STATE);
+
+    struct agent_info agent;
+    uint32_t number = 0;
+    if (!is_at_desk(h, ready, from, until) || (next != NULL && next->at.us < until) ||
+        history_had_leg(h, ready->device, ready->at.us, until) ||
+        !topology_agent_by_device(t, ready->device, &agent)) {
+        return false;
+    }
+    while (number < t->dialled_n && t->dialled[number].skill != agent.skill) {
+        number++;
+    }
+    if (number == t->dialled_n) {
+        return false;
+    }
+
+    const uint64_t node = history_server(h, ready->device, from).v;
+    for (int ends = 0; ends <= 1; ends++) {
+        struct event *e = damaged_add(d, ends ? EVENT_CALL_END : EVENT_CALL_BEGIN, ready->proc,
+                                      ends ? until : from);
+        e->device = topology_gateway(t, 0);
+        e->call.v = node << CALL_ID_NODE_SHIFT | UINT32_MAX;
+        e->value = ends ? 0 : CALL_DIALLED;
+        e->reason = ends ? REASON_ABANDONED : REASON_NONE;
+        snprintf(e->text, sizeof e->text, "%s", ends ? "" : t->dialled[number].number);
+    }
+    return true;
+}
+
+/* -- TCD-4. -- */
+
+/* The only row of the agent in a routed, plain talk; with `quiet`, of one that began undisturbed. */
+static struct history_row *routed_row(struct damaged *d, const struct event *stored, bool quiet)
+{
+    const struct history *h = d->sound;
+    const struct history_leg *leg = plain_leg(h, stored);
+    if (leg == NULL || (quiet && !(is_quiet(h, leg->begin_us, leg->answer_us + 3 * S) &&
+                                   stays(h, leg->device, leg->begin_us, leg->answer_us) &&
+                                   leg->held_us == 0 && leg->end_us > leg->answer_us + 3 * S))) {
+        return NULL;
+    }
+
+    for (size_t i = 0; i < h->rows_n; i++) {
+        const struct history_row *row = &h->rows[i];
+        if (row->key == event_tcd_stored_key(stored) && call_id_eq(row->call, stored->call) &&
+            row->router_key != 0 && agent_id_some(row->agent) && !row->copy) {
+            return &d->rows[i];
+        }
+    }
+    return NULL;
+}
+
+static bool wrong_caller(struct damaged *d, const struct event *stored)
+{
+    struct history_row *row = routed_row(d, stored, false);
+    if (row != NULL) {
+        row->ani[rand_below(d->rand, strlen(row->ani))] = '\0';
+    }
+    return row != NULL;
+}
+
+static bool wrong_number(struct damaged *d, const struct event *stored)
+{
+    struct history_row *row = routed_row(d, stored, false);
+    const struct topology_dialled *number =
+        row != NULL ? dial_route_point(d->sound, row->digits) : NULL;
+    if (number == NULL || number->pair != row->pair) {
+        return false;
+    }
+
+    memcpy(row->digits, row->instrument, sizeof row->digits);
+    return true;
+}
+
+static bool wrong_agent(struct damaged *d, const struct event *stored)
+{
+    struct history_row *row = routed_row(d, stored, false);
+    if (row != NULL) {
+        row->agent.v++;
+    }
+    return row != NULL;
+}
+
+static bool no_talk_time(struct damaged *d, const struct event *stored)
+{
+    struct history_row *row = routed_row(d, stored, true);
+    if (row != NULL) {
+        row->talk_s = 0;
+    }
+    return row != NULL;
+}
+
+/* A long run is judged in parts, so the two records are close in time. */
+static bool key_shared(struct damaged *d, const struct event *stored)
+{
+    struct history_row *row = routed_row(d, stored, false);
+    for (const struct history_row *other = d->rows; row != NULL && other < row; other++) {
+        if (other->call_type == row->call_type && other->router_key != 0 && !other->copy &&
+            llabs(other->at_us - row->at_us) < 3 * S && !call_id_eq(other->call, row->call) &&
+            strcmp(other->ani, row->ani) != 0) {
+            row->day = other->day;
+            row->router_key = other->router_key;
+            return true;
+        }
+    }
+    return false;
+}
+
+const struct damage damage_outcomes[] = {
+    {"CALL-3", "a talk ends with its node", EVENT_CALL_PRESERVED, talk_dropped, NULL},
+    {"CALL-4", "a call rings at another phone", EVENT_CALL_BEGIN, rings_elsewhere, NULL},
+    {"CALL-4", "a connected leg gets no stream", EVENT_MEDIA_BEGIN, no_stream, NULL},
+    {"CALL-4", "a key has no effect", EVENT_KEY_PRESSED, key_ignored, NULL},
+    {"AGT-3", "an agent never becomes ready", EVENT_DESKTOP_STATE, never_ready, NULL},
+    {"AGT-3", "a caller waits beside a ready agent", EVENT_DESKTOP_STATE, caller_waits, NULL},
+    {"TCD-4", "a record has a wrong caller", EVENT_TCD_STORED, wrong_caller, NULL},
+    {"TCD-4", "a record has the extension as its number", EVENT_TCD_STORED, wrong_number, NULL},
+    {"TCD-4", "a record has a wrong agent", EVENT_TCD_STORED, wrong_agent, NULL},
+    {"TCD-4", "a record has no talk time", EVENT_TCD_STORED, no_talk_time, NULL},
+    {"TCD-4", "two callers share a RouterCallKey", EVENT_TCD_STORED, key_shared, NULL},
+    {0}};
