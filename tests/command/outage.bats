@@ -49,6 +49,21 @@ first_line_has() { [[ "$("$REHOME" status | head -1)" == *"$1"* ]]; }
     [[ "$output" != *"is gone"* && "$output" != *"all callers"* ]]
 }
 
+@test "status and LIVE-2 do not take a place in the queue for service" {
+    sed -e '/name: home, members/a\  - {name: away, members: [sub2, sub1]}' -e 's/count: 60, group: home/count: 60, group: away/' \
+        deploy/topologies/small.yaml >"$BATS_TEST_TMPDIR/site.yaml"
+    cd "$BATS_TEST_TMPDIR"
+    printf '%s\n' 'name: apart' 'title: The gateways and the agents are apart' 'topology: ./site.yaml' 'lose_quorum: true' \
+        'given: [{step: healthy, within: 20s, text: healthy}, {step: lead, target: pub, within: 5s, text: pub leads}]' \
+        'faults: [{at: 5s, for: 35s, fault: partition, sides: sub1 / sub2}]' >apart.yaml
+
+    run -0 "$REHOME" scenario run ./apart.yaml --backend sim --quiet --report run
+    [[ "$output" == *"by design: two serving nodes could not reach each other"* ]]
+
+    run -1 "$REHOME" status --run run --at 35s
+    [[ "$output" == *"DEGRADED"*"all callers have no service"* ]]
+}
+
 @test "a device counts as registered only if it knows that itself" {
     "$REHOME" up --topology small --quiet
     # Without a quorum, the registry keeps all devices at the dead node.

@@ -1,0 +1,245 @@
+/* What the checks of outcomes excuse, and what they still catch. test_damage.c damages whole runs. */
+#include "cluster/check/history/calm.h"
+#include "cluster/check/invariant/judges.h"
+#include "node/base/event_values.h"
+
+#include "tests/unit/support/good_run.h"
+#include "tests/unit/unit.h"
+
+#include <stdio.h>
+
+#define S    (1000 * GOOD_MS)
+#define CALL 0x0200010000000001 /* of sub1 */
+
+/* sub1 has all devices, and pga is active. */
+static void begin(void)
+{
+    good_run_begin(NULL);
+    struct event *start = good_run_event(EVENT_SERVICE_START, GOOD_SUB1, 1);
+    snprintf(start->text, sizeof start->text, "callmanager");
+    start->value2 = EVENT_SERVICE_REVISION;
+
+    for (uint32_t d = 1; d <= GOOD_ROUTE_POINT; d++) {
+        good_run_registers(d, GOOD_SUB1, 1, S, d);
+    }
+    good_run_event(EVENT_LOOKUP_ASKED, GOOD_RECORDER, GOOD_END);
+}
+
+static struct event *at_phone(enum event_kind kind, uint32_t device, uint64_t call, int64_t at)
+{
+    struct event *e = good_run_event(kind, GOOD_FLEET, at);
+    e->device.v = device;
+    e->call.v = call;
+    return e;
+}
+
+static void dials(uint32_t device, const char *number, uint64_t call, int64_t at)
+{
+    struct event *e = at_phone(EVENT_CALL_BEGIN, device, call, at);
+    e->value = CALL_DIALLED;
+    snprintf(e->text, sizeof e->text, "%s", number);
+}
+
+static void rings(uint32_t device, uint64_t call, int64_t at)
+{
+    at_phone(EVENT_CALL_BEGIN, device, call, at)->value = CALL_RANG;
+}
+
+static enum verdict judged_by(check_judge *judge)
+{
+    struct check_result result = {0};
+    good_run_finish();
+    judge(&good, &result);
+    history_free(&good);
+    return result.verdict;
+}
+
+/* -- Calm periods. -- */
+
+TEST(test_check_outcomes__calm_returns_soon_after_a_crash_and_late_after_silence)
+{
+    static const struct {
+        const char *fault;
+        int64_t calm_from;
+    } rows[] = {{"crash", 21500 * GOOD_MS}, {"hang", 30 * S}, {"disk_stall", 50 * S}};
+
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        begin();
+        good_run_fault(EVENT_FAULT, GOOD_PUB, rows[i].fault, 20 * S);
+        good_run_fault(EVENT_HEAL, GOOD_PUB, rows[i].fault, 40 * S);
+        good_run_finish();
+
+        struct calm calm;
+        calm_find(&good, &calm);
+        assert_non_null(calm_during(&calm, 5 * S, 19 * S));
+        assert_null(calm_during(&calm, rows[i].calm_from - 1, rows[i].calm_from));
+        assert_non_null(calm_during(&calm, rows[i].calm_from, rows[i].calm_from + S));
+        calm_free(&calm);
+        history_free(&good);
+    }
+}
+
+/* -- CALL-1. -- */
+
+/* Phone 1 consults phone 2, which a conference moves into the first call at 20 s. */
+TEST(test_check_outcomes__silence_after_a_conference_needs_a_fault_that_held_the_news_up)
+{
+    for (int cut = 0; cut <= 1; cut++) {
+        begin();
+        struct history_leg *legs = good_run_talk(5001, CALL + 1, 15 * S, 22 * S);
+        legs[0].gap_us = 2 * S;
+        legs[1].device.v = 2;
+        legs[1].call.v = CALL;
+        legs[1].moved_from.v = CALL + 1;
+        legs[1].end_us = 30 * S;
+
+        struct event *moves = at_phone(EVENT_CALL_STATE, 2, CALL, 20 * S);
+        moves->value = LEG_CONNECTED;
+        moves->value2 = CALL + 1;
+        if (cut) {
+            good_run_cut(GOOD_SUB1, true, 1, 19 * S, 23 * S);
+            good_run_cut(GOOD_FLEET, false, 1, 19 * S, 23 * S);
+        }
+
+        assert_int_equal(judged_by(check_call_1), cut ? VERDICT_PASS : VERDICT_FAIL);
+    }
+}
+
+/* -- CALL-3. -- */
+
+/* The phone of an agent loses its node at 20 s, and its leg ends at once. */
+static struct history_leg *talk_ends(uint32_t phone, enum reason reason)
+{
+    struct history_leg *leg = good_run_talk(5000 + phone, CALL + phone, 15 * S, 22 * S);
+    leg->end_us = 20 * S;
+    leg->reason = reason;
+    at_phone(EVENT_DEVICE_LOST, phone, 0, 20 * S);
+    return leg;
+}
+
+TEST(test_check_outcomes__a_talk_may_drop_only_in_set_up_or_a_consultation)
+{
+    begin();
+    (void)talk_ends(1, REASON_DROPPED_IN_SETUP);
+    assert_int_equal(judged_by(check_survival_call_3), VERDICT_FAIL);
+
+    begin();
+    talk_ends(1, REASON_DROPPED_IN_SETUP)[1].answer_us = 0;
+    assert_int_not_equal(judged_by(check_survival_call_3), VERDICT_FAIL);
+
+    begin();
+    (void)talk_ends(1, REASON_DROPPED_IN_SETUP);
+    good_run_talk(5001, CALL + 9, 19 * S, 20 * S)->answer_us = 0;
+    assert_int_not_equal(judged_by(check_survival_call_3), VERDICT_FAIL);
+}
+
+TEST(test_check_outcomes__not_everybody_hangs_up_just_as_the_node_is_lost)
+{
+    for (uint32_t people = 2; people <= 3; people++) {
+        begin();
+        for (uint32_t phone = 1; phone <= people; phone++) {
+            (void)talk_ends(phone, REASON_HUNG_UP);
+        }
+        assert_int_equal(judged_by(check_survival_call_3) == VERDICT_FAIL, people == 3);
+    }
+}
+
+/* -- CALL-4. -- */
+
+static void forwards(const char *text, int64_t at)
+{
+    struct event *e = good_run_event(EVENT_CONFIG_WRITTEN, GOOD_SUB1, at);
+    e->value = at;
+    snprintf(e->text, sizeof e->text, "%s", text);
+}
+
+TEST(test_check_outcomes__a_call_rings_at_its_number_or_its_forward)
+{
+    static const struct {
+        const char *write; /* NULL: none in this run */
+        int64_t hops;      /* by the node's own account */
+        uint32_t rings;
+        enum verdict verdict;
+    } rows[] = {
+        {NULL, 0, 12, VERDICT_PASS},         {NULL, 0, 13, VERDICT_FAIL},
+        {NULL, 1, 13, VERDICT_INCONCLUSIVE}, /* a forward from an earlier run */
+        {"1012=1013", 1, 13, VERDICT_PASS},  {"1012=1013", 0, 12, VERDICT_FAIL},
+        {"1012=1013", 1, 14, VERDICT_FAIL},  {"1012=", 0, 12, VERDICT_PASS},
+    };
+
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        begin();
+        if (rows[i].write != NULL) {
+            forwards("1012=1020", 5 * S);
+            forwards(rows[i].write, 10 * S);
+        }
+
+        struct event *e = good_run_event(EVENT_CALL_FORWARDED, GOOD_SUB1, 20 * S - 1);
+        e->call.v = CALL;
+        e->value = rows[i].hops;
+        dials(11, "1012", CALL, 20 * S);
+        rings(rows[i].rings, CALL, 20 * S + 1);
+
+        assert_int_equal(judged_by(check_service_call_4), rows[i].verdict);
+    }
+}
+
+TEST(test_check_outcomes__only_a_phone_that_has_a_call_may_be_called_busy)
+{
+    for (int talks = 0; talks <= 1; talks++) {
+        begin();
+        dials(11, "1001", CALL, 20 * S);
+        at_phone(EVENT_CALL_END, 11, CALL, 20 * S + 1)->reason = REASON_BUSY;
+        if (talks) {
+            (void)good_run_talk(5001, CALL + 1, 15 * S, 25 * S);
+        }
+
+        assert_int_equal(judged_by(check_service_call_4) == VERDICT_FAIL, !talks);
+    }
+}
+
+/* -- AGT-3. -- */
+
+static void intends(bool works, int64_t at)
+{
+    at_phone(EVENT_AGENT_INTENT, 1, 0, at)->value2 = works;
+}
+
+static void desktop_shows(enum agent_state state, int64_t at)
+{
+    at_phone(EVENT_DESKTOP_STATE, 1, 0, at)->value2 = state;
+}
+
+TEST(test_check_outcomes__an_agent_stays_away_only_by_order_or_by_policy)
+{
+    enum { BY_ITSELF, BY_ORDER, BY_POLICY };
+    for (int why = BY_ITSELF; why <= BY_POLICY; why++) {
+        begin();
+        intends(true, 1);
+        desktop_shows(AGENT_STATE_READY, 4 * S);
+        desktop_shows(AGENT_STATE_LOGGED_OFF, 20 * S);
+        if (why == BY_ORDER) {
+            intends(false, 20 * S - 1);
+        } else if (why == BY_POLICY) {
+            good_topology.policies.login = LOGIN_MANUAL;
+        }
+
+        assert_int_equal(judged_by(check_queue_agt_3),
+                         why == BY_ITSELF ? VERDICT_FAIL : VERDICT_PASS);
+    }
+}
+
+TEST(test_check_outcomes__a_later_caller_must_not_overtake_one_who_waits)
+{
+    for (int forgotten = 0; forgotten <= 1; forgotten++) {
+        begin();
+        dials(GOOD_GATEWAY, "80001", CALL, 10 * S);
+        dials(GOOD_GATEWAY, "80001", CALL + 1, 14 * S);
+        rings(1, CALL + 1, 18 * S);
+        if (!forgotten) {
+            rings(2, CALL, 17 * S);
+        }
+
+        assert_int_equal(judged_by(check_queue_agt_3), forgotten ? VERDICT_FAIL : VERDICT_PASS);
+    }
+}
