@@ -95,6 +95,7 @@ static bool is_unrest(const struct history *h, const struct event *e)
     case EVENT_CLAIMED:
         return is_route_point(h, e->device);
     case EVENT_LOOP_LATE:
+        return event_loop_late_late(e) > TOLERANCE_TRANSIT_US;
     case EVENT_LEASE_GOT:
     case EVENT_LEASE_LOST:
     case EVENT_RAFT_SERVING:
@@ -127,6 +128,16 @@ struct unrests {
 static void add(struct unrests *all, int64_t from, int64_t until)
 {
     all->at[all->n++] = (struct unrest){from, until};
+}
+
+/* A process that was late only has to read what has waited for it. */
+static void add_event(const struct event *e, struct unrests *all)
+{
+    if (e->kind == EVENT_LOOP_LATE) {
+        add(all, e->at.us - event_loop_late_late(e), e->at.us + TOLERANCE_BACKLOG_US);
+    } else {
+        add(all, e->at.us, e->at.us + TOLERANCE_CALM_US);
+    }
 }
 
 /* Others notice at once that a process has ended, but silence only after their timeouts. Without
@@ -163,8 +174,7 @@ static struct unrests find_unrests(const struct history *h)
     for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
         /* A process that is unplugged keeps logging, and disturbs nobody. */
         if (is_unrest(h, e) && history_up(h, e->proc, SERVICE_NONE, e->at.us)) {
-            const int64_t late_us = e->kind == EVENT_LOOP_LATE ? event_loop_late_late(e) : 0;
-            add(&all, e->at.us - late_us, e->at.us + TOLERANCE_CALM_US);
+            add_event(e, &all);
         }
     }
     for (HISTORY_OUTAGES(i, h, INT64_MIN, HISTORY_FOREVER)) {

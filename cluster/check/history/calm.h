@@ -1,9 +1,9 @@
 /* calm: the periods of a run in which service must be as good as without any fault.
  *
- * Processes may be down in such a period, but none is degraded, and nothing has changed for a while:
- * no fault, link, lease, leader, active side or owner of a route point. The checks of outcomes judge
- * only these periods, so they need no excuses for overlapping faults. LIVE-1 and LIVE-2 see to it
- * that the cluster gets there. */
+ * Processes may be down in such a period, but none is degraded, and nothing has changed for a
+ * while: no fault, link, lease, leader, active side or owner of a route point. The checks of
+ * outcomes judge only these periods, so they need no excuses for overlapping faults. LIVE-1 and
+ * LIVE-2 see to it that the cluster gets there. */
 #ifndef CLUSTER_CHECK_HISTORY_CALM_H
 #define CLUSTER_CHECK_HISTORY_CALM_H
 

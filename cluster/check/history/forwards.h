@@ -1,4 +1,4 @@
-/* forwards: the number at which a call must arrive, by the forwards that were written in the run. */
+/* forwards: the number at which a call must arrive, by the forwards written in the run. */
 #ifndef CLUSTER_CHECK_HISTORY_FORWARDS_H
 #define CLUSTER_CHECK_HISTORY_FORWARDS_H
 

@@ -108,6 +108,8 @@
 #define TOLERANCE_COMMIT_RETRY_US INT64_C(1000000)
 /* The time of a record is converted from a wall clock, with some error. */
 #define TOLERANCE_SAME_TIME_US INT64_C(1000)
+/* A record has whole seconds. */
+#define TOLERANCE_ROUNDING_US INT64_C(1000000)
 /* The fleet writes a leg into its log at most this long after its end, plus twice the mean wrap-
  * up. */
 #define TOLERANCE_LEG_LOG_US INT64_C(4000000)

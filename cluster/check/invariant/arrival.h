@@ -1,4 +1,4 @@
-/* arrival: whether a call in a calm period arrives where its caller wanted. It is a part of CALL-4. */
+/* arrival: whether a call in a calm period arrives where its caller wanted; for CALL-4. */
 #ifndef CLUSTER_CHECK_INVARIANT_ARRIVAL_H
 #define CLUSTER_CHECK_INVARIANT_ARRIVAL_H
 

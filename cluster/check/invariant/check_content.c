@@ -16,13 +16,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define TYPE_ROUTED 2       /* the PeripheralCallType */
-#define SECOND_US   1000000 /* a record has whole seconds, rounded down */
+#define TYPE_ROUTED 2 /* the PeripheralCallType */
 
 struct content {
     const struct history *h;
     struct calm calm;
-    int64_t slack_us; /* between a time at the phone and the same time at the PG */
+    int64_t slack_us; /* between a time at the phone and the same time in a record */
     uint64_t right, callers, numbers, agents, times, shared;
     struct check_example example;
 };
@@ -96,16 +95,19 @@ static bool has_agent(const struct content *c, const struct history_row *row,
     const bool routed = caller != NULL && caller != leg && row->segment == 0 &&
                         dial_route_point(c->h, caller->to) != NULL &&
                         !dial_was_forwarded(c->h, row->call);
-    return !routed || leg->answer_us == 0 ||
-           calm_during(&c->calm, leg->begin_us, leg->answer_us) == NULL;
+
+    /* A phone that moves logs its agent out, even while a routed call is on its way. */
+    const int64_t routed_us = leg->begin_us - TOLERANCE_KEY_US;
+    const struct calm_period *p = calm_during(&c->calm, routed_us, leg->begin_us);
+    return !routed || p == NULL || !calm_serves(&c->calm, p, leg->device, routed_us, leg->begin_us);
 }
 
 /* -- Times. -- */
 
 static bool is_between(const struct content *c, uint32_t seconds, int64_t least_us, int64_t most_us)
 {
-    const int64_t us = (int64_t)seconds * SECOND_US;
-    return us > least_us - SECOND_US - c->slack_us && us <= history_plus(most_us, c->slack_us);
+    const int64_t us = duration_ms((int64_t)seconds * 1000).us;
+    return us > least_us - c->slack_us && us < history_plus(most_us, c->slack_us);
 }
 
 /* The PG sees a leg as it is while the cluster stays calm. What follows may be cut off. */
@@ -206,8 +208,9 @@ static void judge_keys(struct content *c)
 void check_content_tcd_4(const struct history *h, struct check_result *ret)
 {
     const struct ledger *l = h->ledger;
-    struct content c = {.h = h,
-                        .slack_us = TOLERANCE_IN_FLIGHT_US + 2 * history_clock_margin_us(h)};
+    const int64_t news_us = h->exact ? TOLERANCE_IN_FLIGHT_US : TOLERANCE_LEG_NEWS_US;
+    struct content c = {
+        .h = h, .slack_us = TOLERANCE_ROUNDING_US + news_us + 2 * history_clock_margin_us(h)};
     calm_find(h, &c.calm);
 
     for (const struct ledger_entry *entry = l->entries; entry < l->entries + l->entries_n;

@@ -175,7 +175,7 @@ static void plan_next_request(struct agent *a, struct agent_env *env, struct ins
     }
 }
 
-/* The PG logs every state. The fleet logs only those that tell whether the agent could get a call. */
+/* The PG logs every state. The fleet logs those that tell whether the agent could get a call. */
 static void trace_state(const struct agent *a, const struct agent_env *env, enum agent_state to)
 {
     if (a->state == AGENT_STATE_READY || to == AGENT_STATE_READY || to == AGENT_STATE_LOGGED_OFF) {
