@@ -23,4 +23,11 @@ static inline bool workload_key_is(const char *text)
            strncmp(text, WORKLOAD_KEY_SETTING, strlen(WORKLOAD_KEY_SETTING)) == 0;
 }
 
+/* Whether the workload also deletes this key while it runs. It spares the keys that it writes most
+ * and least, because a deletion of unknown outcome can hide a lost write. */
+static inline bool workload_key_comes_and_goes(const char *key)
+{
+    return strpbrk(key, "123") != NULL;
+}
+
 #endif

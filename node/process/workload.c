@@ -110,7 +110,16 @@ static struct proc_id draw_node(struct workload *w)
     return n > 0 ? up[rand_below(&w->rand, n)] : (struct proc_id){0};
 }
 
-/* The content is the number of the request, or nothing while the keys are deleted. */
+/* This draws no random number, so that deletions change no other request of a seed. */
+static bool deletes(const struct workload *w, uint32_t key, const char *name)
+{
+    if (w->phase != WORKLOAD_WRITING) {
+        return true;
+    }
+    return workload_key_comes_and_goes(name) && (w->written & w->filled & KEY_BIT(key)) != 0;
+}
+
+/* The content is the number of the request, or nothing for a deletion. */
 static void send_write(struct workload *w, struct instant now, uint32_t key)
 {
     /* A node of release 1.1 would refuse these forwards when it applies them, and so diverge. Such
@@ -129,10 +138,13 @@ static void send_write(struct workload *w, struct instant now, uint32_t key)
     char name[NUMBER_LEN];
     char content[NUMBER_LEN] = "";
     name_key(key, name);
-    if (w->phase == WORKLOAD_WRITING) {
+    if (deletes(w, key, name)) {
+        w->filled &= ~KEY_BIT(key);
+    } else {
         snprintf(content, sizeof content, "%" PRIu64, r->number);
         asked.value2 = (int64_t)r->number;
         w->dirty |= KEY_BIT(key);
+        w->filled |= KEY_BIT(key);
     }
 
     struct msg_op_command c = {.id = FIRST_ID + r->number};

@@ -1,10 +1,10 @@
 /* workload: a client that writes forwards and settings through all nodes and reads them back. It
  * traces each request and its answer for the judge of REG-3.
  *
- * Every write has a content of its own, and is never retried. Once it is acknowledged, its key is
+ * No content is written twice, and no write is ever retried. Once it is acknowledged, its key is
  * read through every node, also through one that has not answered the last read: a deposed leader
  * must find a read that began after a newer write. Some keys are written often, and some only at
- * the start, so that only a snapshot holds them.
+ * the start, so that only a snapshot holds them. The others are written and deleted in turn.
  *
  *   IDLE --begin--> WRITING --end--> READING_BACK --> DELETING --> IDLE
  *
@@ -47,6 +47,7 @@ struct workload {
     uint64_t unheard; /* the nodes that have answered no read yet, as a proc_set */
     uint32_t written; /* the keys with an acknowledged write, a bit each */
     uint32_t dirty;   /* the keys that may have a content */
+    uint32_t filled;  /* the keys whose last request gave them a content */
     struct workload_node nodes[PROCS_MAX + 1];
 };
 

@@ -20,6 +20,7 @@ struct row {
     uint64_t done; /* a bit for each slot of linear.open */
     uint64_t counter;
     uint32_t epoch;
+    uint32_t deletions; /* how many of linear.deletions have taken effect */
     uint16_t owner;
     uint8_t state;
     bool known;
@@ -47,6 +48,7 @@ struct linear {
     struct rows storage[3];
     bool used[LINEAR_PENDING_MAX];
     size_t open[LINEAR_PENDING_MAX]; /* the pending operations, as indices into `ops` */
+    uint32_t deletions;              /* those that were called, and get no answer */
     struct moment *moments;
     size_t moments_max;
 };
@@ -75,14 +77,22 @@ static bool same(const struct row *a, const struct row *b)
            a->owner == b->owner && a->state == b->state && a->known == b->known;
 }
 
-/* Add the row unless it is in the set already. Returns false if the set is full. */
+/* Add the row unless it is in the set already. Returns false if the set is full. Of rows that are
+ * otherwise the same, the one with the fewest deletions allows all that the others do. */
 static bool rows_add(struct rows *r, const struct row *row)
 {
     uint32_t slot = hash_of(row) & (SLOTS - 1);
     for (; r->slot[slot] >> PLACE_BITS == r->cleared; slot = (slot + 1) & (SLOTS - 1)) {
-        if (same(&r->at[(r->slot[slot] & PLACE_MASK) - 1], row)) {
+        struct row *other = &r->at[(r->slot[slot] & PLACE_MASK) - 1];
+        if (!same(other, row)) {
+            continue;
+        }
+        if (other->deletions <= row->deletions) {
             return true;
         }
+
+        /* The search may be past `other`, so the row is added too. */
+        other->deletions = row->deletions;
     }
 
     if (r->n == LINEAR_ROWS_MAX) {
@@ -99,7 +109,8 @@ static bool answered(const struct linear_op *op)
 }
 
 /* The sequential model: apply `op` to a row. Returns false if the operation is impossible there. */
-static bool step(const struct row *from, const struct linear_op *op, struct row *ret)
+static bool step(const struct linear *l, const struct row *from, const struct linear_op *op,
+                 struct row *ret)
 {
     if (op->kind == LINEAR_ERA) {
         *ret = (struct row){.done = from->done};
@@ -110,7 +121,12 @@ static bool step(const struct row *from, const struct linear_op *op, struct row 
     if (op->kind == LINEAR_WRITE || op->kind == LINEAR_READ) {
         ret->counter = op->counter;
         ret->known = true;
-        return op->kind == LINEAR_WRITE || !from->known || from->counter == op->counter;
+        if (op->kind == LINEAR_WRITE || !from->known || from->counter == op->counter) {
+            return true;
+        }
+
+        ret->deletions++;
+        return op->counter == 0 && ret->deletions <= l->deletions;
     }
     if (op->kind == LINEAR_LOOKUP) {
         const bool reveals = from->owner == SOMEBODY && proc_id_some(op->node);
@@ -206,7 +222,7 @@ static bool expand(struct linear *l, uint32_t at, uint32_t target)
 
     for (uint64_t left = candidates(l, &from); left != 0; left &= left - 1) {
         const uint32_t i = (uint32_t)__builtin_ctzll(left);
-        if (!step(&from, &l->ops[l->open[i]], &to)) {
+        if (!step(l, &from, &l->ops[l->open[i]], &to)) {
             continue;
         }
 
@@ -304,6 +320,12 @@ static void drop_obsolete(struct linear *l)
 
 static bool on_call(struct linear *l, size_t op)
 {
+    const struct linear_op *called = &l->ops[op];
+    if (called->kind == LINEAR_WRITE && called->counter == 0 && !answered(called)) {
+        l->deletions++;
+        return true;
+    }
+
     for (uint32_t i = 0; i < LINEAR_PENDING_MAX; i++) {
         if (!l->used[i]) {
             l->used[i] = true;
@@ -369,6 +391,7 @@ enum linear_verdict linear_check(struct linear *l, const struct linear_op *ops, 
 
     l->ops = ops;
     l->route_point = route_point;
+    l->deletions = 0;
     memset(l->used, 0, sizeof l->used);
     rows_clear(l->now);
     bool added = rows_add(l->now, &unknown);

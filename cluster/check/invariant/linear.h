@@ -11,7 +11,9 @@
  * back or lose it (epoch + 1, no owner), a device without owner may be in a preserved call (same
  * epoch), a route point may be opened.
  *
- * A forward or a setting is judged by the same search, as a plain register with WRITE and READ. */
+ * A forward or a setting is judged by the same search, as a plain register with WRITE and READ. A
+ * WRITE of 0 is a deletion. Deletions without an answer are all alike, so the search only counts
+ * them, and applies one when a READ needs it. */
 #ifndef CLUSTER_CHECK_INVARIANT_LINEAR_H
 #define CLUSTER_CHECK_INVARIANT_LINEAR_H
 

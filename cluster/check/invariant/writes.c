@@ -106,6 +106,13 @@ static bool was_refused(struct request r)
     return reason == REASON_NO_QUORUM || reason == REASON_FULL || reason == REASON_NOT_MEMBER;
 }
 
+/* Whether a deletion of the key may be missing from the recording, and take effect at any time. */
+static bool may_lack_deletions(const struct key_history *k)
+{
+    const bool incomplete = k->h->gaps > 0 || k->h->part.cut_us != 0;
+    return incomplete && workload_key_comes_and_goes(k->events[0]->text);
+}
+
 static void add_request(struct key_history *k, struct request r)
 {
     const struct event *first = k->h->events;
@@ -123,8 +130,10 @@ static void add_request(struct key_history *k, struct request r)
     if (r.asked->kind == EVENT_WRITE_ASKED && !was_refused(r)) {
         op.counter = (uint64_t)event_write_asked_content(r.asked);
     } else if (succeeded(r, EVENT_READ_ANSWERED)) {
-        op.kind = LINEAR_READ;
         op.counter = (uint64_t)event_read_answered_content(r.answered);
+
+        /* A read that finds nothing then stands for such a deletion. */
+        op.kind = op.counter == 0 && may_lack_deletions(k) ? LINEAR_WRITE : LINEAR_READ;
     } else {
         return;
     }

@@ -12,13 +12,14 @@
 #define UNANSWERED 0
 
 static int64_t requests = 100;
+static const char *key = KEY;
 
 static struct event *logs(enum event_kind kind, int64_t ms)
 {
     struct event *e = good_run_event(kind, GOOD_RECORDER, ms * GOOD_MS);
     e->peer = GOOD_SUB2;
     e->value = requests;
-    snprintf(e->text, sizeof e->text, KEY);
+    snprintf(e->text, sizeof e->text, "%s", key);
     return e;
 }
 
@@ -33,6 +34,15 @@ static int64_t writes(int64_t call, int64_t answer, enum reason reason)
     return content;
 }
 
+static void deletes(int64_t call, int64_t answer, enum reason reason)
+{
+    requests++;
+    logs(EVENT_WRITE_ASKED, call);
+    if (answer != UNANSWERED) {
+        logs(EVENT_WRITE_ANSWERED, answer)->reason = reason;
+    }
+}
+
 static void reads(int64_t call, int64_t answer, int64_t content)
 {
     requests++;
@@ -43,6 +53,7 @@ static void reads(int64_t call, int64_t answer, int64_t content)
 static int64_t begin_with_a_write(void)
 {
     good_run_begin(NULL);
+    key = KEY;
     return writes(5000, 5010, REASON_NONE);
 }
 
@@ -116,6 +127,63 @@ TEST(test_check_writes__many_open_requests_do_not_blind_the_search)
         reads(7000 + i, 8000 - i, content);
     }
     expect(check_reg_3, VERDICT_PASS, "50 reads");
+}
+
+TEST(test_check_writes__a_deleted_content_that_returns_fails)
+{
+    const int64_t old = begin_with_a_write();
+    deletes(6000, 6010, REASON_NONE);
+    reads(6020, 6030, 0);
+    expect(check_reg_3, VERDICT_PASS, "");
+
+    reads(7000, 7010, old);
+    expect(check_reg_3, VERDICT_FAIL, "after it had held nothing");
+}
+
+TEST(test_check_writes__a_refused_deletion_explains_nothing)
+{
+    begin_with_a_write();
+    deletes(6000, 6010, REASON_NO_QUORUM);
+    reads(7000, 7010, 0);
+    expect(check_reg_3, VERDICT_FAIL, "found nothing");
+}
+
+TEST(test_check_writes__each_of_many_deletions_of_unknown_outcome_takes_effect_at_most_once)
+{
+    begin_with_a_write();
+    for (int64_t i = 0; i < 100; i++) {
+        deletes(6000 + i, UNANSWERED, REASON_NONE);
+    }
+    for (int64_t at = 7000; at < 8000; at += 10) {
+        writes(at, at + 1, REASON_NONE);
+        reads(at + 2, at + 3, 0);
+    }
+    expect(check_reg_3, VERDICT_PASS, "100 reads");
+
+    writes(9000, 9010, REASON_NONE);
+    reads(9020, 9030, 0);
+    expect(check_reg_3, VERDICT_FAIL, "found nothing");
+}
+
+TEST(test_check_writes__a_deletion_from_before_a_cut_may_land_but_no_content_returns)
+{
+    good_run_begin(NULL);
+    good.part.cut_us = 4000 * GOOD_MS;
+    key = WORKLOAD_KEY_FORWARD "1";
+    const int64_t old = writes(5000, 5010, REASON_NONE);
+    reads(6000, 6010, 0);
+    expect(check_reg_3, VERDICT_PASS, "");
+
+    reads(7000, 7010, old);
+    expect(check_reg_3, VERDICT_FAIL, "");
+}
+
+TEST(test_check_writes__a_cut_excuses_no_lost_write_of_a_key_that_is_never_deleted)
+{
+    begin_with_a_write();
+    good.part.cut_us = 4000 * GOOD_MS;
+    reads(6000, 6010, 0);
+    expect(check_reg_3, VERDICT_FAIL, "found nothing");
 }
 
 TEST(test_check_writes__a_write_from_before_a_cut_may_land_once)

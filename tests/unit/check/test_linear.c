@@ -390,3 +390,64 @@ TEST(test_linear__an_epoch_may_leap_at_a_recovery_and_only_there)
     finds(SUB1, 1, 60, 70);
     assert_int_equal(judged(false), LINEAR_NO);
 }
+
+/* -- A plain register. -- */
+
+static bool may_be_next(uint32_t left, size_t i)
+{
+    for (size_t k = 0; k < ops_n; k++) {
+        if ((left >> k & 1) != 0 && ops[k].answer < ops[i].call) {
+            return false;
+        }
+    }
+    return (left >> i & 1) != 0;
+}
+
+/* A write that never took effect is the same as one that comes last. */
+static bool any_order_of_register(uint32_t left, uint64_t content)
+{
+    for (size_t i = 0; i < ops_n; i++) {
+        const bool fits = ops[i].kind == LINEAR_WRITE || ops[i].counter == content;
+        if (fits && may_be_next(left, i) &&
+            any_order_of_register(left & ~(1u << i), ops[i].counter)) {
+            return true;
+        }
+    }
+    return left == 0;
+}
+
+static void add_random_request(struct rand_state *r, int64_t at)
+{
+    const int64_t call = at - rand_between(r, 0, 15);
+    struct linear_op *op = add(LINEAR_READ, NOONE, 0, call, at + rand_between(r, 0, 25));
+    op->counter = rand_below(r, 2);
+    if (rand_below(r, 2) == 0) {
+        op->kind = LINEAR_WRITE;
+    }
+    if (op->kind == LINEAR_WRITE && op->counter == 0 && rand_below(r, 4) != 0) {
+        op->answer = LINEAR_NEVER;
+    }
+}
+
+TEST(test_linear__counting_unanswered_deletions_agrees_with_trying_every_order)
+{
+    struct rand_state r = {20270102};
+    struct linear *search = linear_new();
+    uint32_t yes = 0;
+
+    for (int round = 0; round < 20000; round++) {
+        begin();
+        add(LINEAR_WRITE, NOONE, 0, -100, -100)->counter = 1;
+        for (int64_t at = 0; at < 100; at += 10) {
+            add_random_request(&r, at);
+        }
+
+        const bool expected = any_order_of_register((1u << ops_n) - 1, 1);
+        const enum linear_verdict found = linear_check(search, ops, ops_n, false, &where);
+        assert_int_equal(found, expected ? LINEAR_YES : LINEAR_NO);
+        yes += expected;
+    }
+
+    linear_free(&search);
+    assert_in_range(yes, 2000, 18000);
+}

@@ -440,12 +440,12 @@ static bool duplicate_stays(struct damaged *d, const struct event *duplicate)
 
 /* -- The workload, and REG-5. -- */
 
-/* The first read after the acknowledgement finds nothing. */
+/* The first read after the acknowledgement finds nothing, which no deletion can explain. */
 static bool write_lost(struct damaged *d, const struct event *site)
 {
     const struct history *h = d->sound;
     const struct event *asked = NULL;
-    if (site->reason != REASON_NONE) {
+    if (site->reason != REASON_NONE || workload_key_comes_and_goes(site->text)) {
         return false;
     }
 

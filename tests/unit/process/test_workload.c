@@ -99,6 +99,28 @@ TEST(test_workload__writes_through_all_nodes_and_reads_each_write_back_everywher
     assert_int_equal(count(OP_VERB_CONFIG_SET, 0, WORKLOAD_KEY_SETTING "4"), 1);
 }
 
+TEST(test_workload__deletes_every_second_time_all_but_the_hottest_and_the_coldest_keys)
+{
+    uint32_t writes[WORKLOAD_KEYS] = {0};
+    begin();
+    pass_ms(100000, 0);
+
+    for (uint32_t i = 0; i < sent_n; i++) {
+        const struct msg_op_command *c = &sent[i].command;
+        if (c->verb == OP_VERB_READ) {
+            continue;
+        }
+
+        const bool forward = c->verb == OP_VERB_FORWARD;
+        const char *digit = strpbrk(forward ? c->number : c->text, "01234");
+        const char *content = forward ? c->to : digit + 2;
+        const uint32_t rank = (uint32_t)(*digit - '0');
+        const uint32_t nth = writes[forward ? rank : WORKLOAD_RANKS + rank]++;
+        assert_int_equal(content[0] == '\0', rank != 0 && rank != 4 && nth % 2 == 1);
+    }
+    assert_true(writes[1] > 10 && writes[WORKLOAD_RANKS + 1] > 10);
+}
+
 TEST(test_workload__several_reads_wait_at_a_paused_node)
 {
     begin();
