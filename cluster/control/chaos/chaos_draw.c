@@ -20,6 +20,8 @@
 #define LASTING_ONE_IN 4
 #define LASTING_MAX    3 /* more faults at once seldom leave anything that could serve */
 
+#define SERVICE_MIN_US (10 * S) /* of calls after a recovery: enough to ring, talk and hang up */
+
 _Static_assert(FAULT_COUNT <= 32, "a set of fault kinds has 32 bits");
 
 /* Room for one fault at a time, at a process of a kind. */
@@ -441,11 +443,28 @@ static void draw_faults(struct draw *d, struct scenario *s)
     }
 }
 
+int64_t chaos_draw_calm_us(const struct topology_timers *timers)
+{
+    return timers->live_bound.us + max(SERVICE_MIN_US, timers->live_bound.us / 5);
+}
+
+/* The frame itself must not change, because it completes the files that users have written. */
+static void keep_traffic(const struct topology *t, struct scenario *s)
+{
+    struct scenario_step calm = {.step = SCENARIO_LOOK_ON,
+                                 .text = "calls went on after the last heal"};
+    scenario_entries_time(chaos_draw_calm_us(&t->timers), calm.within);
+
+    s->then = memory_more(s->then, s->then_count + 1, sizeof s->then[0]);
+    memmove(&s->then[1], &s->then[0], s->then_count++ * sizeof s->then[0]);
+    s->then[0] = calm;
+}
+
 struct scenario *chaos_draw(const struct chaos_options *options, uint64_t seed)
 {
     struct scenario *s = scenario_file_frame();
     snprintf(s->topology, sizeof s->topology, "%s", options->site);
-    scenario_entries_time(options->topology->timers.live_bound.us, s->then[1].within);
+    keep_traffic(options->topology, s);
 
     struct draw d = {.options = options, .topology = options->topology, .rand = {seed}};
     make_lanes(&d, options->lose_quorum, options->kinds);
@@ -502,11 +521,17 @@ static uint32_t draw_some_kinds(struct draw *d, uint32_t kinds)
     return some | (kinds & (CHAOS_DRAW_KIND(FAULT_REMOVE) | CHAOS_DRAW_KIND(FAULT_REPLACE)));
 }
 
-static void set_phases(const struct tempo *tempo, struct scenario *s)
+static struct topology_timers timers_of(const char *profile)
 {
     struct topology_timers timers;
-    const enum err err = topology_profile(tempo->profile, &timers);
+    const enum err err = topology_profile(profile, &timers);
     ASSERT(err == ERR_OK);
+    return timers;
+}
+
+static void set_phases(const struct tempo *tempo, struct scenario *s)
+{
+    const struct topology_timers timers = timers_of(tempo->profile);
     const int64_t home_us = timers.fallback_watch.us + 2 * timers.home_bound.us;
     const int64_t calm_us = max(home_us, timers.live_bound.us) + tempo->settle_us;
 
@@ -550,11 +575,8 @@ void chaos_draw_lasting(uint64_t seed, struct scenario *s)
         return;
     }
 
-    struct topology_timers timers;
-    const enum err err = topology_profile(s->site.profile, &timers);
-    ASSERT(err == ERR_OK);
-
     /* One bound is for the recovery, and one for the callers who test it. */
+    const struct topology_timers timers = timers_of(s->site.profile);
     const int64_t end_us = scenario_entries_us(s->when[0].within) + 2 * timers.live_bound.us;
     scenario_entries_time(end_us, s->when[0].within);
 
@@ -563,6 +585,13 @@ void chaos_draw_lasting(uint64_t seed, struct scenario *s)
         struct scenario_entry *e = &s->faults[i];
         scenario_entries_exact_time(end_us - scenario_entries_us(e->at), e->lasts);
     }
+}
+
+void chaos_draw_calm_end(struct scenario *s)
+{
+    const struct topology_timers timers = timers_of(s->site.profile);
+    const int64_t healed_us = scenario_entries_us(s->when[0].within);
+    scenario_entries_time(healed_us + chaos_draw_calm_us(&timers), s->when[0].within);
 }
 
 void chaos_draw_sip(uint64_t seed, struct scenario *s)

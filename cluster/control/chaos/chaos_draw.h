@@ -30,6 +30,8 @@ struct chaos_options {
 
 /* The kinds of fault for which this site has a target. */
 uint32_t chaos_draw_kinds(const struct topology *t, bool lose_quorum);
+/* How long calls go on after a heal, so that the checks can judge those of a recovered site. */
+int64_t chaos_draw_calm_us(const struct topology_timers *timers);
 /* The same options and seed give the same scenario, which is freed by scenario_file_free. */
 struct scenario *chaos_draw(const struct chaos_options *options, uint64_t seed);
 /* As chaos_draw, but the seed also draws the site, its traffic, the number of faults and a few of
@@ -39,6 +41,8 @@ struct scenario *chaos_draw_with_site(uint64_t seed, const char *profile, uint32
 void chaos_draw_insert(struct scenario *s, const struct scenario_entry *e);
 /* In one of four such scenarios, let the last faults stay until LIVE-2 has judged them. */
 void chaos_draw_lasting(uint64_t seed, struct scenario *s);
+/* Let the calls of such a scenario go on after its last heal, as those of chaos_draw do. */
+void chaos_draw_calm_end(struct scenario *s);
 /* Turn some phones of such a scenario into SIP phones. Its faults stay as they are. */
 void chaos_draw_sip(uint64_t seed, struct scenario *s);
 /* The same for a CTI Server, with our own clients. */

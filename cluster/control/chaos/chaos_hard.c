@@ -408,6 +408,85 @@ static void thin_usual(struct scenario *s, int64_t round_us)
     s->faults_count = kept;
 }
 
+/* -- The single faults. -- */
+
+struct single {
+    const char *name;
+    enum proc_kind of;
+    enum fault_kind best; /* if the run may use that kind */
+};
+
+static const struct single singles[] = {
+    {"a single fault of a node", PROC_NODE, FAULT_CRASH},
+    {"a single fault of a PG side", PROC_PG, FAULT_HANG},
+    {"a single fault of a controller", PROC_ICM, FAULT_CRASH},
+};
+#define SINGLES (sizeof singles / sizeof singles[0])
+
+/* The kinds that can take the process out of service; 0: there is no such kind or process. */
+static uint32_t kinds_of_single(const struct single *one, const struct topology *t, uint32_t kinds)
+{
+    if (count(t, one->of) == 0) {
+        return 0;
+    }
+    if ((kinds & CHAOS_DRAW_KIND(one->best)) != 0) {
+        return CHAOS_DRAW_KIND(one->best);
+    }
+
+    uint32_t others = KILLS | KIND(STOP) | KIND(HANG) | KIND(UNPLUG) | KIND(PARTITION);
+    if (one->of == PROC_NODE) {
+        others |= KIND(SERVICE_CRASH) | KIND(SERVICE_STOP);
+    }
+    return kinds & others;
+}
+
+static void draw_single(struct hard *h, enum proc_kind of, enum fault_kind kind)
+{
+    /* The others have time to notice even a silent process. */
+    if (of != PROC_NODE) {
+        add(h, entry_of(kind, draw_busy(h, of), CUT_PARTS_REST), beats(h, 4, 5));
+        return;
+    }
+
+    struct scenario_entry e = entry_of(kind, "phones:callmanager", CUT_PARTS_REST);
+    if (fault_row(kind)->target == FAULT_TARGET_SERVICE) {
+        e.service = SERVICE_CALLMANAGER;
+    }
+
+    /* HOME-1 would accept a late phone that finds its node back within the bound. */
+    add(h, e, h->topology->timers.home_bound.us + beats(h, 2, 3));
+}
+
+/* Put the single faults ahead of the others. They are drawn last, so that a seed keeps those. */
+static void open_with_singles(struct hard *h)
+{
+    struct scenario *s = h->scenario;
+    struct scenario_entry *others = s->faults;
+    const uint32_t others_n = s->faults_count;
+    s->faults = memory_new(SCENARIO_ENTRIES_MAX, sizeof s->faults[0]);
+    s->faults_count = 0;
+
+    h->room -= others_n;
+    h->at_us = h->topology->timers.live_bound.us;
+    h->end_us = 0;
+    for (const struct single *one = singles; one < singles + SINGLES; one++) {
+        const uint32_t kinds = kinds_of_single(one, h->topology, h->kinds);
+        if (kinds != 0) {
+            draw_single(h, one->of, draw_kind(h, kinds));
+            h->at_us = h->end_us + chaos_draw_calm_us(&h->topology->timers);
+        }
+    }
+
+    const int64_t delay_us = s->faults_count > 0 ? h->at_us : 0;
+    for (struct scenario_entry *e = others; e < others + others_n; e++) {
+        scenario_entries_time(scenario_entries_us(e->at) + delay_us, e->at);
+        chaos_draw_insert(s, e);
+    }
+    free(others);
+}
+
+/* -- A run. -- */
+
 static struct hard begin(const struct topology *t, uint64_t seed, uint32_t kinds,
                          struct scenario *s)
 {
@@ -458,6 +537,8 @@ void chaos_hard_add(const struct chaos_options *options, uint64_t seed, struct s
         rest(&h);
         from_us = h.at_us + h.topology->timers.live_bound.us;
     }
+
+    open_with_singles(&h);
 }
 
 void chaos_hard_add_to_seed(uint64_t seed, uint32_t kinds, struct scenario *s)
@@ -486,9 +567,22 @@ void chaos_hard_add_to_seed(uint64_t seed, uint32_t kinds, struct scenario *s)
     free(t);
 }
 
+static void list_once(char list[CHAOS_HARD_NAMES_LEN], const char *name)
+{
+    if (strstr(list, name) == NULL) {
+        text_add(list, CHAOS_HARD_NAMES_LEN, "%s%s", list[0] != '\0' ? ", " : "", name);
+    }
+}
+
 void chaos_hard_left_out(const struct chaos_options *options, char ret[CHAOS_HARD_NAMES_LEN])
 {
     ret[0] = '\0';
+    for (const struct single *one = singles; one < singles + SINGLES; one++) {
+        if (kinds_of_single(one, options->topology, options->kinds) == 0) {
+            list_once(ret, one->name);
+        }
+    }
+
     for (const struct pattern *p = patterns; p < patterns + PATTERNS; p++) {
         bool drawn = false;
         for (const struct pattern *same = patterns; same < patterns + PATTERNS; same++) {
@@ -496,8 +590,8 @@ void chaos_hard_left_out(const struct chaos_options *options, char ret[CHAOS_HAR
                               is_possible(same, options->topology, options->kinds));
         }
 
-        if (!drawn && strstr(ret, p->name) == NULL) {
-            text_add(ret, CHAOS_HARD_NAMES_LEN, "%s%s", ret[0] != '\0' ? ", " : "", p->name);
+        if (!drawn) {
+            list_once(ret, p->name);
         }
     }
 }

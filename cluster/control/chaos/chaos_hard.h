@@ -9,6 +9,9 @@
  * The checks excuse much while faults overlap, so a round begins gently. The long fault is alone,
  * so that LIVE-2 judges the time in which it lasts, and LIVE-1 or LIVE-2 the recovery from it.
  *
+ * Before the first round come three single faults, with calm around each: of the phones' node, the
+ * active PG side and a controller side. Only there can the checks enforce every bound.
+ *
  * The random numbers are a stream of their own, and only the kinds that were asked for are used. */
 #ifndef CLUSTER_CONTROL_CHAOS_CHAOS_HARD_H
 #define CLUSTER_CONTROL_CHAOS_CHAOS_HARD_H
@@ -20,7 +23,7 @@
 
 /* Turn the result of chaos_draw into a hard run. */
 void chaos_hard_add(const struct chaos_options *options, uint64_t seed, struct scenario *s);
-/* The same for chaos_draw_with_site, in a single short round. */
+/* The same for chaos_draw_with_site, in a single short round and without single faults. */
 void chaos_hard_add_to_seed(uint64_t seed, uint32_t kinds, struct scenario *s);
 /* Whether the faults of such a run fit into a scenario. */
 bool chaos_hard_fits(const struct chaos_options *options);

@@ -13,6 +13,13 @@
 #include <string.h>
 #include <unistd.h>
 
+/* Only one seed in five keeps its traffic, which makes it slower. That is never a hard one, whose
+ * aimed faults would then wait longer for their moments. */
+static bool ends_calmly(uint64_t seed)
+{
+    return seed % CHAOS_HARD_SEED_EVERY == CHAOS_HARD_SEED_EVERY - 1;
+}
+
 static bool is_kept(const struct sim_seed *s, uint32_t index)
 {
     if (index >= s->faults_max) {
@@ -46,6 +53,9 @@ void sim_seed_case_init(const struct sim_seed *s, uint64_t seed, struct sim_seed
             chaos_hard_add_to_seed(seed, s->kinds, ret->drawn);
         } else {
             chaos_draw_lasting(seed, ret->drawn);
+        }
+        if (ends_calmly(seed) && s->kinds != 0) {
+            chaos_draw_calm_end(ret->drawn);
         }
         if (s->sip) {
             chaos_draw_sip(seed, ret->drawn);
