@@ -36,6 +36,18 @@ with() {
     [[ "$output" == *"slow needs --backend netns"* ]]
 }
 
+@test "callers keep coming after the last heal, and the workload deletes before it" {
+    "$REHOME" "${virtual[@]}" --seed 1 --report chaos
+    "$REHOME" sim --seeds 4 --profile lab --traffic 20 --report seed --quiet
+    for run in chaos seed; do
+        "$REHOME" events --run "$run" --json |
+            jq_true '.events | map(select(.kind == "routed"))[-1].at_us - map(select(.kind == "heal"))[-1].at_us > 15e6'
+    done
+
+    "$REHOME" events --run chaos --json |
+        jq_true '.events | map(select(.kind == "heal"))[-1].at_us as $healed | any(.kind == "write_asked" and .content == 0 and .at_us < $healed)'
+}
+
 @test "an error in a list of faults is reported with its line number" {
     while IFS='|' read -r fault words; do
         with "at: 1s, for: 1s, fault: crash, target: sub1" "$fault" >wrong.yaml

@@ -30,6 +30,27 @@ with() {
     [[ "$(draw --seed 1)" != *snapshot_every* ]]
 }
 
+@test "after its single faults, --hard draws those that it drew in 1.2.0, at the same distances" {
+    sum() {
+        draw --hard "$@" | grep '{at:' | tail -n +4 |
+            awk '{ if (NR == 1) first = $3 + 0; $3 = sprintf("%.2f", $3 - first); print }' | cksum
+    }
+    [ "$(sum --seed 1)" = "1856006168 3618" ]
+    [ "$(sum --seed 7 --topology duplex-icm --duration 10m --faults crash,slow)" = "850206420 17363" ]
+}
+
+@test "--hard opens with a single fault of each process that the site has, of the kinds that it may use" {
+    first() { draw --hard --seed 1 --quiet "$@" | grep -m 3 '{at:' | sed 's/.*fault: //' | tr -d '"}' | paste -sd '|'; }
+    [ "$(first)" = "crash, target: phones:callmanager|hang, target: pg:active|crash, target: icma" ]
+    [ "$(first --faults stop,clock)" = "stop, target: phones:callmanager|stop, target: pg:active|stop, target: icma" ]
+    [[ "$(first --faults service_stop)" == "service_stop, target: phones:callmanager, service: callmanager|"* ]]
+
+    run -0 --separate-stderr draw --hard --seed 1 --topology classroom
+    [[ "$stderr" == *"single fault of a PG side"* && "$stderr" != *"single fault of a node"* && "$output" != *pg:* ]]
+    run -0 --separate-stderr draw --hard --seed 1 --faults clock
+    [[ "$stderr" == *"single fault of a node"* && "$output" == *"{at: 0.00s"* ]]
+}
+
 @test "--hard and the seeds of sim draw long, severe and aimed faults" {
     draw --hard --seed 1 --topology small --duration 3m >chaos.yaml
     for seed in $(seq 5 5 100); do "$REHOME" sim --seeds "$seed" --profile lab --print; done >seeds.yaml
@@ -61,10 +82,12 @@ with() {
     [[ "$output" == *"backends: [local,"* ]]
 }
 
-@test "a hard run takes, loads and installs snapshots, and its printed file repeats it" {
+@test "a hard run times a failover, takes, loads and installs snapshots, and its printed file repeats it" {
     words=(--hard --topology small --duration 30s --seed 2)
     run -0 --separate-stderr "$REHOME" chaos --backend sim "${words[@]}" --json --quiet
     is '.exercised | .snapshots_taken > 0 and .snapshots_loaded > 0 and .snapshots_installed > 0'
+    is '.checks[] | select(.id == "HOME-1") | .cases.judged > 64 and (.observed | test("^6[0-4] of 6[0-4] devices .* moved"))'
+    is '.faults | [.[1].at_ms - .[0].at_ms, .[2].at_ms - .[1].at_ms, .[3].at_ms - .[2].at_ms] | min > 24000'
     first=$(jq -c '[.faults, .exercised]' <<<"$output")
 
     draw "${words[@]}" >hard.yaml
