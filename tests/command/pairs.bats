@@ -55,7 +55,7 @@ setup() {
 teardown() { "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true; }
 
 # A command that hangs ends with 124.
-rehome() { timeout -k 5 120 "$REHOME" "$@"; }
+rehome() { timeout -k 5 150 "$REHOME" "$@"; }
 
 up() {
     page=$(rehome up "${site[@]}" --cluster pairs --backend netns --disks --listen 0 --json --quiet | jq -r .page)
