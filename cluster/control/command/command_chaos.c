@@ -90,7 +90,7 @@ const struct options_spec command_chaos_spec = {
              {"lose-quorum", 0, NULL, "a majority of the nodes may have faults at once",
               &words.lose_quorum, NULL},
              {"hard", 0, NULL,
-              "add single, long, severe and aimed faults, and many snapshots; implies --lose-quorum",
+              "add long, severe and aimed faults, and many snapshots; implies --lose-quorum",
               &words.hard, NULL},
              {"topology", 't', "FILE", "a topology file, or the name of a delivered one", NULL,
               &run.topology},
