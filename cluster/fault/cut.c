@@ -34,23 +34,6 @@ enum fault_kind cut_kind(const struct cut *cut)
     return cut->one_way ? FAULT_ONE_WAY : FAULT_PARTITION;
 }
 
-static void append_detail(char word[CUT_WORD_LEN], enum fault_kind kind)
-{
-    size_t used = strlen(word);
-    snprintf(word + used, CUT_WORD_LEN - used, " %s", fault_row(kind)->detail);
-}
-
-void cut_word(const struct cut *cut, char ret[CUT_WORD_LEN])
-{
-    snprintf(ret, CUT_WORD_LEN, "%s", fault_row(FAULT_PARTITION)->how);
-    if (cut->one_way) {
-        append_detail(ret, FAULT_ONE_WAY);
-    }
-    if (cut->net == CUT_PRIVATE) {
-        append_detail(ret, FAULT_PRIVATE);
-    }
-}
-
 void cut_table(uint32_t host, char ret[CUT_PORT_LEN])
 {
     ASSERT(host > 0 && host < 255);

@@ -19,8 +19,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#define CUT_PORT_LEN 16 /* the kernel's limit for the name of an interface */
-#define CUT_WORD_LEN 40
+#define CUT_PORT_LEN 16       /* the kernel's limit for the name of an interface */
 #define CUT_TABLE    "rehome" /* the switch's nftables table; for a process's, see cut_table */
 
 enum cut_net { CUT_VISIBLE, CUT_PRIVATE, CUT_NETS };
@@ -48,8 +47,6 @@ void cut_port(enum cut_net net, uint32_t host, char ret[CUT_PORT_LEN]);
 
 /* The kind of fault. A cut of the private network is FAULT_PRIVATE, whether one-way or not. */
 enum fault_kind cut_kind(const struct cut *cut);
-/* The text of the cut's events: "partition one-way private". */
-void cut_word(const struct cut *cut, char ret[CUT_WORD_LEN]);
 /* The table with the rules of one process: "rehome12". */
 void cut_table(uint32_t host, char ret[CUT_PORT_LEN]);
 /* The two sides by name: "sub1 / pub,sub2". */

@@ -106,6 +106,22 @@ int64_t fault_params_value(const struct fault_params *params, enum fault_params_
     return read_part(part, params->of[part], &value) ? value : 0;
 }
 
+struct fault_amounts fault_params_amounts(const struct fault_params *params)
+{
+    int64_t of[FAULT_PARAMS_PARTS];
+    for (enum fault_params_part p = 0; p < FAULT_PARAMS_PARTS; p++) {
+        of[p] = fault_params_value(params, p);
+    }
+
+    /* A fault has at most one of the four that make `amount`. */
+    return (struct fault_amounts){.amount = of[FAULT_PARAMS_LATENCY] + of[FAULT_PARAMS_SKEW] +
+                                            of[FAULT_PARAMS_CPU] + of[FAULT_PARAMS_MEMORY],
+                                  .jitter_us = (int32_t)of[FAULT_PARAMS_JITTER],
+                                  .loss_ppm =
+                                      (int32_t)(of[FAULT_PARAMS_LOSS] * 1000000 / FAULT_PARAMS_ALL),
+                                  .rate_kbit = (int32_t)(of[FAULT_PARAMS_RATE] / 1000)};
+}
+
 const char *fault_params_text(const struct fault_params *params, char ret[FAULT_PARAMS_TEXT_LEN])
 {
     _Static_assert(FAULT_PARAMS_PARTS * (FAULT_PARAMS_LEN + 1) < FAULT_PARAMS_TEXT_LEN,

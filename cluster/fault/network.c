@@ -380,7 +380,7 @@ static int64_t counted_at(const struct network *n, const char *who, const char *
 {
     struct subprocess_output output;
     char path[NETWORK_PATH_LEN];
-    char name[CUT_WORD_LEN];
+    char name[NAME_LEN];
     const char *const list[] = {"nft", "list", "counter", cut->reject ? "inet" : "netdev",
                                 table, name,   NULL};
 

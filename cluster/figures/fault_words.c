@@ -5,7 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define CLAUSE_MAX (2 * FAULT_WORDS_TARGET_LEN + 2 * EVENT_TEXT_LEN)
+#define AMOUNTS_LEN 128
+#define CLAUSE_MAX  (2 * FAULT_WORDS_TARGET_LEN + 2 * EVENT_TEXT_LEN + FAULT_WORDS_LEN)
 
 uint64_t fault_words_core(uint64_t first, uint64_t second)
 {
@@ -51,6 +52,45 @@ const char *fault_words_target(const struct topology *t, const uint64_t parts[2]
     return ret;
 }
 
+/* " (80 ms, 20 ms of jitter, 1% loss)"; empty if the run has recorded none. */
+static const char *amounts_of(const struct site_fault *f, char ret[AMOUNTS_LEN])
+{
+    const struct fault_amounts *a = &f->amounts;
+    const bool cpu = f->kind == FAULT_STARVE_CPU, memory = f->kind == FAULT_STARVE_MEMORY;
+    const struct {
+        double value;
+        const char *unit;
+    } all[] = {{cpu || memory ? 0 : (double)a->amount / 1e3, " ms"},
+               {cpu ? (double)a->amount / 1e3 : 0, "% of a processor"},
+               {memory ? (double)a->amount : 0, " bytes"},
+               {a->jitter_us / 1e3, " ms of jitter"},
+               {a->loss_ppm / 1e4, "% loss"},
+               {a->rate_kbit, " kbit/s"}};
+
+    ret[0] = '\0';
+    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
+        if (all[i].value != 0) {
+            /* A further amount overwrites the closing bracket. */
+            const size_t n = ret[0] != '\0' ? strlen(ret) - 1 : 0;
+            snprintf(ret + n, AMOUNTS_LEN - n, "%s%.14g%s)", n > 0 ? ", " : " (", all[i].value,
+                     all[i].unit);
+        }
+    }
+    return ret;
+}
+
+const char *fault_words_how(const struct site_fault *f, char ret[FAULT_WORDS_LEN])
+{
+    char amounts[AMOUNTS_LEN];
+    if (amounts_of(f, amounts)[0] == '\0') {
+        return f->detail;
+    }
+
+    snprintf(ret, FAULT_WORDS_LEN, "%s%s%s", fault_word(f->kind),
+             f->net == FAULT_NET_PRIVATE ? " private" : "", amounts);
+    return ret;
+}
+
 /* What happened to the target of a fault that has only one; NULL: see its detail. */
 static const char *predicate(const struct site_fault *f)
 {
@@ -91,15 +131,17 @@ static void write_network(const struct topology *t, const struct site_fault *f,
     const char *others = other[0] != '\0' ? other : "the rest";
 
     if (f->kind == FAULT_SLOW) {
-        snprintf(ret, CLAUSE_MAX, "the network between %s and %s was slowed", one, others);
+        char amounts[AMOUNTS_LEN];
+        snprintf(ret, CLAUSE_MAX, "the %s%snetwork between %s and %s was slowed%s",
+                 fault_net_word(f->net), f->net != FAULT_NET_NONE ? " " : "", one, others,
+                 amounts_of(f, amounts));
         return;
     }
 
-    const bool private = strstr(f->detail, fault_row(FAULT_PRIVATE)->detail) != NULL;
-    const bool one_way = strstr(f->detail, fault_row(FAULT_ONE_WAY)->detail) != NULL;
     snprintf(ret, CLAUSE_MAX, "%s %s cut off from %s%s%s", one,
              members_count(f->parts[core]) > 1 ? "were" : "was", others,
-             private ? " on the private network" : "", one_way ? ", one way" : "");
+             f->net == FAULT_NET_PRIVATE ? " on the private network" : "",
+             f->one_way ? ", one way" : "");
 }
 
 const char *fault_words_clause(const struct topology *t, const struct site_fault *f,
@@ -115,12 +157,12 @@ const char *fault_words_clause(const struct topology *t, const struct site_fault
     } else if (row->target == FAULT_TARGET_SERVICE) {
         snprintf(clause, sizeof clause, "the %s of %s was %s",
                  service_meaning(fault_service(f->detail)), target, row->done);
-    } else if (row->target == FAULT_TARGET_ENTRY && strchr(f->detail, ' ') != NULL) {
-        snprintf(clause, sizeof clause, "%s lost its power", strchr(f->detail, ' ') + 1);
+    } else if (f->entry[0] != '\0') {
+        snprintf(clause, sizeof clause, "%s lost its power", f->entry);
     } else if (predicate(f) != NULL) {
         snprintf(clause, sizeof clause, "%s %s", target, predicate(f));
     } else {
-        snprintf(clause, sizeof clause, "%s got the fault '%s'", target, f->detail);
+        snprintf(clause, sizeof clause, "%s got the fault '%s'", target, fault_words_how(f, ret));
     }
 
     if (snprintf(ret, FAULT_WORDS_LEN, "%s", clause) >= FAULT_WORDS_LEN) {

@@ -13,6 +13,8 @@ uint64_t fault_words_core(uint64_t first, uint64_t second);
 /* "sub1", "pga / pgb", "sub1 / rest" */
 const char *fault_words_target(const struct topology *t, const uint64_t parts[2],
                                char ret[FAULT_WORDS_TARGET_LEN]);
+/* The text of its events, with the network and the amounts: "slow private (80 ms, 1% loss)" */
+const char *fault_words_how(const struct site_fault *f, char ret[FAULT_WORDS_LEN]);
 /* "sub1 was killed", "the CTI Manager of sub1 was stopped", "sub1 was cut off from the rest" */
 const char *fault_words_clause(const struct topology *t, const struct site_fault *f,
                                char ret[FAULT_WORDS_LEN]);

@@ -1,6 +1,7 @@
 #include "cluster/figures/site_faults.h"
 
 #include "cluster/figures/site_procs.h"
+#include "node/base/fault_event.h"
 
 #include <string.h>
 
@@ -14,7 +15,8 @@ static bool extends(const struct site_fault *f, const struct event *e)
     return f->id != 0 || (fault_has_parts(f->kind) && strcmp(f->detail, e->text) == 0);
 }
 
-static struct site_fault *find_or_add(struct site_state *s, const struct event *e)
+static struct site_fault *find_or_add(struct site_state *s, const struct event *e,
+                                      const struct fault_event *fault)
 {
     for (uint32_t i = 0; i < s->faults_n; i++) {
         if (extends(&s->faults[i], e)) {
@@ -29,27 +31,38 @@ static struct site_fault *find_or_add(struct site_state *s, const struct event *
 
     struct site_fault *f = &s->faults[s->faults_n++];
     *f = (struct site_fault){.number = ++s->total.faults,
-                             .id = event_fault_id(e),
-                             .kind = event_fault(e),
-                             .outside = event_fault_is_outside(e),
+                             .id = fault->id,
+                             .kind = fault->kind,
+                             .outside = fault->outside,
+                             .one_way = fault->one_way,
+                             .net = fault->net,
+                             .amounts = fault->amounts,
                              .from_us = e->at.us,
                              .until_us = SITE_NEVER};
+    memcpy(f->entry, fault->entry, sizeof f->entry);
     memcpy(f->detail, e->text, sizeof f->detail);
     return f;
 }
 
 static void begin(struct site_state *s, const struct event *e)
 {
-    const struct fault_row *row = fault_row(event_fault(e));
+    const struct fault_event fault = fault_event_read(e);
+    const struct fault_row *row = fault_row(fault.kind);
     if (row->target == FAULT_TARGET_PROCESS && row->life == FAULT_LIFE_ENDS) {
         site_procs_kill(s, e->peer, e->at.us);
     }
 
-    struct site_fault *f = find_or_add(s, e);
-    if (f != NULL) {
-        f->parts[event_fault_part(e)] |= proc_set_of(e->peer);
-        s->last_fault = *f;
+    struct site_fault *f = find_or_add(s, e, &fault);
+    if (f == NULL) {
+        return;
     }
+
+    f->parts[0] |= fault.parts[0];
+    f->parts[1] |= fault.parts[1];
+    if (fault_event_is_harmless(s->topology, &fault, e->peer)) {
+        f->spared |= proc_set_of(e->peer);
+    }
+    s->last_fault = *f;
 }
 
 static void end(struct site_state *s, struct site_fault *f, int64_t at_us)
@@ -124,6 +137,21 @@ bool site_faults_has(const struct site_state *s, struct proc_id id, enum fault_l
     return false;
 }
 
+uint64_t site_faults_harms(const struct site_fault *f)
+{
+    return (f->parts[0] | f->parts[1]) & ~f->spared;
+}
+
+bool site_faults_any_harms(const struct site_state *s)
+{
+    for (uint32_t i = 0; i < s->faults_n; i++) {
+        if (site_faults_harms(&s->faults[i]) != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 uint64_t site_faults_cuts(const struct site_state *s, const struct site_fault *f, struct proc_id id)
 {
     uint64_t other_part = f->parts[1];
@@ -132,7 +160,7 @@ uint64_t site_faults_cuts(const struct site_state *s, const struct site_fault *f
     }
 
     const bool cuts = f->kind == FAULT_UNPLUG || fault_row(f->kind)->target == FAULT_TARGET_PARTS;
-    if (!cuts || strstr(f->detail, fault_row(FAULT_PRIVATE)->detail) != NULL) {
+    if (!cuts || f->net == FAULT_NET_PRIVATE) {
         return 0;
     }
 

@@ -93,9 +93,14 @@ struct site_fault {
     uint32_t id;     /* as in its events */
     enum fault_kind kind;
     bool outside; /* nobody ordered it */
+    bool one_way;
+    enum fault_net net;
+    struct fault_amounts amounts;
+    char entry[NAME_LEN];
     char detail[EVENT_TEXT_LEN];
     int64_t from_us, until_us; /* SITE_NEVER: it lasts */
     uint64_t parts[2];         /* its target alone is the first */
+    uint64_t spared;           /* those of them at which it is harmless (fault_event.h) */
 };
 
 struct site_term {

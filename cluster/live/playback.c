@@ -11,8 +11,8 @@
 
 #define LATE_US INT64_C(5000000) /* a row is written at most this long after its time */
 
-#define ROWS(how, order)                                \
-    "SELECT " EVENT_COLUMN_NAMES ", id FROM event " how \
+#define ROWS(how, order)                                               \
+    "SELECT " EVENT_COLUMN_NAMES ", id FROM event " how EVENT_OR_OLDER \
     " WHERE id > ?1 AND id <= ?2 AND at_us > ?3 AND at_us <= ?4 ORDER BY " order
 
 /* Selects the rows with ids[0] < id <= ids[1] and times[0] < at_us <= times[1]. */

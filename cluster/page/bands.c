@@ -69,7 +69,7 @@ static void draw_fault_lane(FILE *f, const struct judged *j, struct plot_span s,
         const struct effect *e = &j->figures.effects.at[i];
         const struct plot_span time = {e->timings.fault_at, e->fault.until_us};
         const char *colour = families[fault_row(e->fault.kind)->target].colour;
-        char target[FAULT_WORDS_TARGET_LEN];
+        char target[FAULT_WORDS_TARGET_LEN], how[FAULT_WORDS_LEN];
         if (!targets(e, v) || time.until < s.from || time.from > s.until) {
             continue;
         }
@@ -80,7 +80,7 @@ static void draw_fault_lane(FILE *f, const struct judged *j, struct plot_span s,
             plot_x(s, time.from), y, plot_x(s, time.until) - plot_x(s, time.from), bottom - y,
             colour, i + 1);
         page_printf(f, "%u. %s: %s", i + 1, fault_words_target(t, e->fault.parts, target),
-                    e->fault.detail);
+                    fault_words_how(&e->fault, how));
         fputs("</title>", f);
         bar(f, s, time, y, colour, fault_word(e->fault.kind));
         fputs("</a>", f);

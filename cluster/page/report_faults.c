@@ -30,7 +30,7 @@ static void close_up(FILE *f, const struct judged *j)
     const struct history *h = &j->run.history;
     const struct effect *e = worst_of(&j->figures.effects);
     const struct timings *t = &e->timings;
-    char target[FAULT_WORDS_TARGET_LEN], time[PAGE_TIME_LEN];
+    char target[FAULT_WORDS_TARGET_LEN], how[FAULT_WORDS_LEN], time[PAGE_TIME_LEN];
     const bool recovered = t->steady != TIMINGS_NONE;
     const int64_t took =
         recovered ? max(t->steady, CLOSE_UP_MIN_US) : h->topology->timers.live_bound.us;
@@ -38,7 +38,8 @@ static void close_up(FILE *f, const struct judged *j)
 
     fputs("<section><h2>The worst moment, close up</h2><p class=lead>", f);
     page_printf(f, "Fault %td, %s: %s. ", e - j->figures.effects.at + 1,
-                fault_words_target(h->topology, e->fault.parts, target), e->fault.detail);
+                fault_words_target(h->topology, e->fault.parts, target),
+                fault_words_how(&e->fault, how));
     if (recovered) {
         page_printf(f, "Phones, leader and PG were in place again after %s.",
                     page_time(t->steady, time));
@@ -86,12 +87,12 @@ static void row(FILE *f, const struct judged *j, const struct effect *e, bool wo
 {
     const struct timings *t = &e->timings;
     const int64_t times[] = {t->detect, t->elect, t->p50, t->last_rehome, t->pg_active};
-    char target[FAULT_WORDS_TARGET_LEN];
+    char target[FAULT_WORDS_TARGET_LEN], how[FAULT_WORDS_LEN];
 
     fprintf(f, "<tr id=fault-%td%s><td class=n>%td<td class=n>%.1f<td>",
             e - j->figures.effects.at + 1, worst ? " class=worst" : "",
             e - j->figures.effects.at + 1, (double)(t->fault_at - j->timings.fault_at) / 1e6);
-    page_text(f, e->fault.detail);
+    page_text(f, fault_words_how(&e->fault, how));
     fputs("<td>", f);
     page_text(f, fault_words_target(j->run.history.topology, e->fault.parts, target));
 

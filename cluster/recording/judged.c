@@ -12,6 +12,7 @@
 #include "cluster/recording/step_checks.h"
 #include "cluster/recording/summary.h"
 #include "cluster/recording/time_jumps.h"
+#include "node/base/event_columns.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -380,12 +381,25 @@ static json_t *fault_json(const struct judged *j, const struct effect *e)
     const int64_t lasted_us = f->until_us != SITE_NEVER ? f->until_us - f->from_us : TIMINGS_NONE;
     char target[FAULT_WORDS_TARGET_LEN];
 
-    return json_pack("{s:s, s:o, s:s, s:o, s:o, s:o, s:I, s:i, s:i}", "fault", fault_word(f->kind),
-                     "how", json_text_of(f->detail), "target",
-                     fault_words_target(j->run.history.topology, f->parts, target), "at_ms",
-                     milliseconds(f->from_us - first_us), "for_ms", milliseconds(lasted_us),
-                     "timings", timings_json(&e->timings), "moved", (json_int_t)e->timings.moved,
-                     "agents_out", (int)e->logged_out, "records_cut", (int)e->records_cut);
+    json_t *o =
+        json_pack("{s:s, s:o, s:s, s:o, s:o, s:o, s:I, s:i, s:i}", "fault", fault_word(f->kind),
+                  "how", json_text_of(f->detail), "target",
+                  fault_words_target(j->run.history.topology, f->parts, target), "at_ms",
+                  milliseconds(f->from_us - first_us), "for_ms", milliseconds(lasted_us), "timings",
+                  timings_json(&e->timings), "moved", (json_int_t)e->timings.moved, "agents_out",
+                  (int)e->logged_out, "records_cut", (int)e->records_cut);
+
+    /* The network and the amounts have the keys of the fault's events. */
+#define NUMBER(column, member, ...)                               \
+    if (f->member != 0) {                                         \
+        json_object_set_new(o, #column, json_integer(f->member)); \
+    }
+#define WORD(column, member, ...)                                                \
+    if (f->member != FAULT_NET_NONE) {                                           \
+        json_object_set_new(o, #column, json_string(fault_net_word(f->member))); \
+    }
+    EVENT_FAULT_COLUMNS(NUMBER, WORD)
+    return o;
 }
 
 static json_t *faults_json(const struct judged *j)

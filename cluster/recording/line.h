@@ -33,6 +33,7 @@ enum reason line_reason(const char *word);
 #define LINE_READ_device(t, word, to) ((to) = line_device(t, word))
 #define LINE_READ_call(t, word, to)   ((to).v = strtoull(word, NULL, 16))
 #define LINE_READ_reason(t, word, to) ((to) = line_reason(word))
+#define LINE_READ_net(t, word, to)    ((to) = fault_net_named(word))
 #define LINE_READ_text(t, word, to)   snprintf(to, sizeof(to), "%s", word)
 
 #endif

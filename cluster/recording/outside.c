@@ -2,6 +2,7 @@
 
 #include "node/base/design.h"
 #include "node/base/event_values.h"
+#include "node/base/fault_event.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -47,11 +48,9 @@ static void add(struct outside *s, enum event_kind kind, uint16_t proc, enum fau
                         .at = {at_us},
                         .wall_us = reference->wall_us + at_us - reference->at.us,
                         .proc = {PROCS_MAX + 1},
-                        .incarnation = {1},
-                        .peer = {proc},
-                        .value = FAULT_PART_OUTSIDE,
-                        .value2 = fault};
-    fault_text(fault, SERVICE_NONE, e->text, sizeof e->text);
+                        .incarnation = {1}};
+    fault_event_write(&(struct fault_event){.kind = fault, .outside = true}, (struct proc_id){proc},
+                      e);
 }
 
 /* When the process ended. Peers detect a kill at once, because the kernel closes the sockets. They
@@ -172,17 +171,19 @@ static void apply_link_down(struct outside *s, struct watched *w, uint16_t sourc
     }
 }
 
-static bool cuts_network(const struct event *e)
+static bool cuts_network(const struct outside *s, const struct event *e)
 {
-    const struct fault_row *fault = fault_row(event_fault(e));
-    return fault->life == FAULT_LIFE_RUNS || fault->life == FAULT_LIFE_ALONE;
+    const struct fault_event fault = fault_event_read(e);
+    const enum fault_life life = fault_row(fault.kind)->life;
+    return (life == FAULT_LIFE_RUNS || life == FAULT_LIFE_ALONE) &&
+           !fault_event_is_harmless(s->topology, &fault, e->peer);
 }
 
-static void apply_fault(struct watched *w, const struct event *e)
+static void apply_fault(const struct outside *s, struct watched *w, const struct event *e)
 {
     const struct fault_row *fault = fault_row(event_fault(e));
 
-    if (cuts_network(e)) {
+    if (cuts_network(s, e)) {
         w->cuts++;
     }
     if (fault->life == FAULT_LIFE_ENDS && fault->target == FAULT_TARGET_PROCESS) {
@@ -205,8 +206,8 @@ static void apply_to_peer(struct outside *s, const struct event *e)
     } else if (e->kind == EVENT_LINK_DOWN) {
         apply_link_down(s, w, source, e);
     } else if (e->kind == EVENT_FAULT) {
-        apply_fault(w, e);
-    } else if (e->kind == EVENT_HEAL && cuts_network(e) && w->cuts > 0) {
+        apply_fault(s, w, e);
+    } else if (e->kind == EVENT_HEAL && cuts_network(s, e) && w->cuts > 0) {
         w->cuts--;
     }
 }

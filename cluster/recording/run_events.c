@@ -148,14 +148,15 @@ static enum err prepare(struct run_events *r, sqlite3 *db)
     }
     if (!shifted) {
         return run_tables_prepare(
-            db, "SELECT " EVENT_COLUMN_NAMES ", at_us FROM event ORDER BY at_us", &r->rows);
+            db, "SELECT " EVENT_COLUMN_NAMES ", at_us FROM event" EVENT_OR_OLDER " ORDER BY at_us",
+            &r->rows);
     }
 
     TRY(database_err(
         sqlite3_create_function(db, "shift", 2, SQLITE_UTF8, r, shift_of, NULL, NULL)));
     return run_tables_prepare(db,
                               "SELECT " EVENT_COLUMN_NAMES ", at_us + shift(process, incarnation)"
-                              " AS moment FROM event ORDER BY moment",
+                              " AS moment FROM event" EVENT_OR_OLDER " ORDER BY moment",
                               &r->rows);
 }
 

@@ -71,7 +71,10 @@ void run_tables_event(const struct topology *t, sqlite3_stmt *s, struct event *e
 #define NUMBER(column, member, type, always) e->member = (type)sqlite3_column_int64(s, ++n);
 
 #define WORD(column, member, noun) LINE_READ_##noun(t, run_tables_text(s, ++n), e->member);
-    EVENT_COLUMNS(NUMBER, WORD)
+    EVENT_COMMON_COLUMNS(NUMBER, WORD)
+    if (event_is_fault(e)) {
+        EVENT_FAULT_COLUMNS(NUMBER, WORD)
+    }
     event_complete(e);
 }
 

@@ -34,10 +34,12 @@ struct runfile {
     const char *records; /* the clause that chooses the call records to copy */
 };
 
-#define INTEGER(column, ...) ", " #column " INTEGER"
-#define TEXT(column, ...)    ", " #column " TEXT"
-#define MARK(...)            ", ?"
-#define EVENT_TABLE          "at_us INTEGER, wall_us INTEGER" EVENT_COLUMNS(INTEGER, TEXT)
+#define INTEGER(column, ...)   ", " #column " INTEGER"
+#define TEXT(column, ...)      ", " #column " TEXT"
+#define ADD_INTEGER(name, ...) "ALTER TABLE event ADD " #name " INTEGER;"
+#define ADD_TEXT(name, ...)    "ALTER TABLE event ADD " #name " TEXT;"
+#define MARK(...)              ", ?"
+#define EVENT_TABLE            "at_us INTEGER, wall_us INTEGER" EVENT_COLUMNS(INTEGER, TEXT)
 
 static const char schema[] =
     "CREATE TABLE IF NOT EXISTS meta(key TEXT PRIMARY KEY, value TEXT) WITHOUT ROWID;"
@@ -147,6 +149,9 @@ static enum err open_anywhere(struct runfile *r, const char *path)
 static enum err open_for_writing(struct runfile *r, const char *path)
 {
     TRY(open_anywhere(r, path));
+    if (run_sql(r->db, "SELECT net FROM event LIMIT 0") != ERR_OK) { /* of an older release */
+        TRY(run_sql(r->db, "BEGIN;" EVENT_FAULT_COLUMNS(ADD_INTEGER, ADD_TEXT) "COMMIT"));
+    }
 
     if (sqlite3_prepare_v2(r->db,
                            "INSERT INTO event(" EVENT_COLUMN_NAMES

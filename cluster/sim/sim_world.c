@@ -6,6 +6,7 @@
 #include "cluster/sim/sim_members.h"
 #include "cluster/sim/sim_merge.h"
 #include "cluster/sim/sim_probe.h"
+#include "node/base/fault_event.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -295,18 +296,6 @@ static bool in_group(const struct sim_fault *f, uint16_t v)
     return v == f->target.v || (f->group >> v & 1) != 0;
 }
 
-static void trace_fault(struct sim_world *w, enum event_kind kind, const struct sim_fault *f,
-                        uint32_t id, struct proc_id at)
-{
-    struct event e = {.kind = kind,
-                      .peer = at,
-                      .epoch = id,
-                      .value = in_group(f, at.v) ? FAULT_PART_TARGET : FAULT_PART_OTHER,
-                      .value2 = f->kind};
-    sim_fault_text(f, e.text, sizeof e.text);
-    trace_guest(w, &e);
-}
-
 static bool is_cut_off(const struct sim_fault *f, uint16_t v)
 {
     return f->others != 0 ? (f->others >> v & 1) != 0 : !in_group(f, v);
@@ -340,9 +329,21 @@ static void trace_around(struct sim_world *w, enum event_kind kind, const struct
                                             : sim_fault_ids_close(&w->fault_ids, f);
     audit_faults(w->shared.audit, &w->fault_ids);
 
-    for (uint16_t v = 1; v <= w->config.topology->procs_n; v++) {
-        if (exists(w, v) && is_disturbed(w, f, v)) {
-            trace_fault(w, kind, f, id, (struct proc_id){v});
+    const bool private = f->private || f->kind == FAULT_PRIVATE;
+    struct fault_event fault = {.id = id,
+                                .kind = f->kind,
+                                .service = f->service,
+                                .one_way = f->one_way,
+                                .net = private ? FAULT_NET_PRIVATE : FAULT_NET_VISIBLE,
+                                .amounts = f->amounts,
+                                .parts[1] = ~(f->group | proc_set_of(f->target))};
+    memcpy(fault.entry, f->entry, sizeof fault.entry);
+
+    for (struct proc_id at = {1}; at.v <= w->config.topology->procs_n; at.v++) {
+        if (exists(w, at.v) && is_disturbed(w, f, at.v)) {
+            struct event e = {.kind = kind};
+            fault_event_write(&fault, at, &e);
+            trace_guest(w, &e);
         }
     }
 }
@@ -383,7 +384,8 @@ static void cut_all(struct sim_world *w, const struct sim_fault *f, bool on)
 
 static void slow_all(struct sim_world *w, const struct sim_fault *f, int sign)
 {
-    const struct sim_net_slow more = {sign * f->amount, sign * f->jitter_us, sign * f->loss_ppm};
+    const struct fault_amounts *by = &f->amounts;
+    const struct sim_net_slow more = {sign * by->amount, sign * by->jitter_us, sign * by->loss_ppm};
     const enum sim_wire wire = f->private ? SIM_WIRE_PRIVATE : SIM_WIRE_VISIBLE;
     for (struct proc_id a = {1}; a.v <= w->config.topology->procs_n; a.v++) {
         for (struct proc_id b = {1}; b.v <= w->config.topology->procs_n; b.v++) {
@@ -431,8 +433,8 @@ static void set_disk(struct sim_world *w, const struct sim_fault *f, bool on)
     if (sim_proc_disk(p) != NULL) {
         struct sim_disk_faults faults = {0};
         if (on && f->kind == FAULT_DISK_SLOW) {
-            faults.write_min.us = f->amount / 2;
-            faults.write_max.us = f->amount;
+            faults.write_min.us = f->amounts.amount / 2;
+            faults.write_max.us = f->amounts.amount;
         } else if (on && f->kind == FAULT_DISK_STALL) {
             faults.stall_until = sim_proc_clock_at(p, f->until_us);
         }
@@ -449,7 +451,7 @@ static void set_disk(struct sim_world *w, const struct sim_fault *f, bool on)
     if (sim_proc_store(p) != NULL) {
         struct sim_db_faults faults = {0};
         if (on && f->kind == FAULT_DISK_SLOW) {
-            faults.slow_us = f->amount;
+            faults.slow_us = f->amounts.amount;
         } else if (on && f->kind == FAULT_DISK_STALL) {
             faults.stall_us = f->until_us;
         }
@@ -544,11 +546,9 @@ static void end_process(struct sim_world *w, const struct sim_fault *f)
 
 static void kill_by_kernel(struct sim_world *w, const struct sim_fault *f)
 {
-    trace_guest(w, &(struct event){.kind = EVENT_FAULT,
-                                   .peer = f->target,
-                                   .value = FAULT_PART_OUTSIDE,
-                                   .value2 = FAULT_CRASH,
-                                   .text = "crash"});
+    struct event e = {.kind = EVENT_FAULT};
+    fault_event_write(&(struct fault_event){.kind = FAULT_CRASH, .outside = true}, f->target, &e);
+    trace_guest(w, &e);
     end_process(w, f);
 }
 
@@ -607,10 +607,10 @@ static void set(struct sim_world *w, const struct sim_fault *f, bool on)
         }
         return;
     case FAULT_CLOCK:
-        sim_proc_skew(p, on ? f->amount : 0);
+        sim_proc_skew(p, on ? f->amounts.amount : 0);
         return;
     case FAULT_STARVE_CPU:
-        starve(w, f->target, on ? f->amount : 0);
+        starve(w, f->target, on ? f->amounts.amount : 0);
         return;
     case FAULT_STARVE_MEMORY: /* memory is not modelled: the process is OOM-killed at once */
         if (on) {

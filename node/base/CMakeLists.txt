@@ -14,6 +14,7 @@ rehome_library(base LAYER 0
         err.c
         event.c
         fault.c
+        fault_event.c
         guess.c
         ingress.c
         session.c
@@ -40,6 +41,7 @@ rehome_test(endpoint USES base)
 rehome_test(err USES base)
 rehome_test(event USES base)
 rehome_test(fault USES base)
+rehome_test(fault_event USES base)
 rehome_test(lookup USES base)
 rehome_test(minmax USES base)
 rehome_test(name USES base)

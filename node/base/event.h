@@ -295,20 +295,22 @@ enum call_origin { CALL_DIALLED = 1, CALL_RANG, CALL_AT_ROUTE_POINT };
 
 struct event {
     enum event_kind kind;
+    struct proc_id proc; /* the source; filled by the driver */
+    struct proc_id peer;
     struct instant at;              /* filled by the driver */
     int64_t wall_us;                /* filled by the driver */
     struct hlc hlc;                 /* filled by the driver */
-    struct proc_id proc;            /* the source; filled by the driver */
     uint64_t seq;                   /* per process and incarnation; filled by the driver */
     struct incarnation incarnation; /* of the process; filled by the driver */
-    struct proc_id peer;
-    struct device_id device;
     struct call_id call;
+    struct device_id device;
     uint32_t epoch;
     enum reason reason;
+    enum fault_net net; /* of a fault or a heal, like `amounts` (fault_event.h) */
     int64_t value;
     int64_t value2;
     char text[EVENT_TEXT_LEN];
+    struct fault_amounts amounts;
 };
 
 /* Whether it is a fault or a heal. */

@@ -59,6 +59,22 @@ const char *fault_word(enum fault_kind kind)
     return fault_row(kind)->word;
 }
 
+const char *fault_net_word(enum fault_net net)
+{
+    static const char *const words[] = {"", "visible", "private"};
+    return words[net];
+}
+
+enum fault_net fault_net_named(const char *word)
+{
+    for (enum fault_net net = FAULT_NET_VISIBLE; net <= FAULT_NET_PRIVATE; net++) {
+        if (strcmp(fault_net_word(net), word) == 0) {
+            return net;
+        }
+    }
+    return FAULT_NET_NONE;
+}
+
 void fault_text(enum fault_kind kind, enum service service, char *ret, size_t size)
 {
     const struct fault_row *row = fault_row(kind);

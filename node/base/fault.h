@@ -10,6 +10,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 /* The kind of target. */
 enum fault_target {
@@ -117,6 +118,16 @@ enum fault_place {
 enum fault_kind { FAULT_NONE, FAULT_MAP(FAULT_ENUM) FAULT_COUNT };
 #undef FAULT_ENUM
 
+/* The network of a cut or a slow link. NONE: another kind of fault, or it was not recorded. */
+enum fault_net { FAULT_NET_NONE, FAULT_NET_VISIBLE, FAULT_NET_PRIVATE };
+
+struct fault_amounts {
+    /* In microseconds: the delay of a packet or a sync, the offset of a clock, or the time that a
+     * starved process runs in every 100 ms. For STARVE_MEMORY, the bytes that it may still take. */
+    int64_t amount;
+    int32_t jitter_us, loss_ppm, rate_kbit; /* of SLOW; a rate of 0 is no limit */
+};
+
 struct fault_row {
     const char *word, *how, *detail;
     enum fault_target target;
@@ -141,6 +152,9 @@ bool fault_survived(enum fault_kind kind);
 enum fault_kind fault_named(const char *word);
 /* The fault's name in commands and scenarios: "crash", "disk_slow". */
 const char *fault_word(enum fault_kind kind);
+/* "visible", "private"; empty for FAULT_NET_NONE, which any other word names. */
+const char *fault_net_word(enum fault_net net);
+enum fault_net fault_net_named(const char *word);
 /* Write the text of the fault's events: "crash callmanager", "partition one-way". */
 void fault_text(enum fault_kind kind, enum service service, char *ret, size_t size);
 /* Add the name of the gateway or CVP server to that text, if there is one: "entry gw1". */

@@ -56,6 +56,7 @@ refused() { [[ "$(within "$1" timeout "$3" bash -c ": </dev/tcp/10.77.0.$2/9" 2>
 @test "slow delays or drops packets on the named link only, and refuses a second delay on the same link" {
     "$REHOME" slow "pub / pga" --latency 600ms --no-wait
     listed '.kind, .target, .latency' "slow pub / pga 600ms"
+    "$REHOME" events --kind fault --json | jq_true '.events[-1] | [.text, .net, .amount] == ["slow 600ms", "visible", 600000]'
     run ! refused pub 21 1.1
     refused pub 21 10
     run -73 "$REHOME" slow "pga / rest" --latency 1ms

@@ -171,7 +171,8 @@ async function measureLive({ page, url, home, rehome }) {
   sql(
     `${home}/runs/1-hour/run.db`,
     `PRAGMA journal_mode = OFF; CREATE TEMP TABLE part AS SELECT * FROM event WHERE at_us > ${after.at_us - SECONDS * 1e6} AND at_us <= ${after.at_us};
-    INSERT INTO event SELECT NULL, at_us + shift.value, wall_us + shift.value, hlc, process, incarnation, seq, kind, peer, device, call, epoch, reason, part.value, value2, text
+    INSERT INTO event SELECT NULL, at_us + shift.value, wall_us + shift.value, hlc, process, incarnation, seq, kind, peer, device, call, epoch, reason, part.value, value2, text,
+    net, amount, jitter_us, loss_ppm, rate_kbit
     FROM generate_series(${SECONDS * 1e6}, ${HOUR}, ${SECONDS * 1e6}) AS shift CROSS JOIN part`,
   );
   const began = Date.now();

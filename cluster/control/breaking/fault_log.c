@@ -143,20 +143,13 @@ static void put_one(const struct cluster *c, FILE *out, enum event_kind kind, co
 {
     struct event e = kind == EVENT_FAULT ? event_at(kind, f->at_us, f->wall_us, seq)
                                          : event_at(kind, tick_now_us(), tick_wall_us(), seq);
-    e.peer = peer;
-    e.epoch = f->id;
-    e.value = (f->cut.to >> peer.v & 1) != 0 ? FAULT_PART_OTHER : FAULT_PART_TARGET;
-    e.value2 = f->kind;
+    const struct fault_event fault = faults_describe(f);
+    fault_event_write(&fault, peer, &e);
 
-    if (faults_is_cut(f)) {
-        cut_word(&f->cut, e.text);
-    } else {
-        char params[FAULT_PARAMS_TEXT_LEN];
-        fault_text(f->kind, f->service, e.text, sizeof e.text);
-        fault_add_entry(f->entry, e.text, sizeof e.text);
-        size_t used = strlen(e.text);
-        snprintf(e.text + used, sizeof e.text - used, "%s", fault_params_text(&f->params, params));
-    }
+    /* Scripts search the text for the amounts as they were typed. */
+    char params[FAULT_PARAMS_TEXT_LEN];
+    const size_t used = strlen(e.text);
+    snprintf(e.text + used, sizeof e.text - used, "%s", fault_params_text(&f->params, params));
 
     put_event(c, out, &e);
 }

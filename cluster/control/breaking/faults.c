@@ -56,6 +56,20 @@ const char *faults_name(const struct fault *f)
     return f->kind == FAULT_ENTRY ? f->entry : f->target;
 }
 
+struct fault_event faults_describe(const struct fault *f)
+{
+    struct fault_event fault = {.id = f->id,
+                                .kind = f->kind,
+                                .service = f->service,
+                                .one_way = f->cut.one_way,
+                                .net = f->cut.net == CUT_PRIVATE ? FAULT_NET_PRIVATE
+                                                                 : FAULT_NET_VISIBLE,
+                                .amounts = fault_params_amounts(&f->params),
+                                .parts = {f->cut.from, f->cut.to}};
+    memcpy(fault.entry, f->entry, sizeof fault.entry);
+    return fault;
+}
+
 /* -- The file. -- */
 
 static uint64_t read_part(const struct topology *t, const json_t *names)

@@ -9,6 +9,7 @@
 #include "cluster/control/host/workdir.h"
 #include "cluster/fault/cut.h"
 #include "cluster/fault/fault_params.h"
+#include "node/base/fault_event.h"
 
 #include <jansson.h>
 
@@ -53,6 +54,8 @@ bool faults_is_cut(const struct fault *f);
 const char *faults_service(const struct fault *f);
 /* The process, gateway or CVP server that the user named. */
 const char *faults_name(const struct fault *f);
+/* What its events record. */
+struct fault_event faults_describe(const struct fault *f);
 
 /* Lock the list and the state that depends on it; other commands wait. Closing the descriptor
  * releases the lock. Prints any error (OUTCOME_TIMEOUT: the lock was held for too long). */

@@ -176,7 +176,8 @@ static void on_fault(struct narrate *u, const struct event *e)
     const uint64_t key = (uint64_t)event_fault_id(e) * EVENT_COUNT + e->kind;
     if (key != u->last_fault) {
         u->last_fault = key;
-        add_line(u, e->at.us, what, "%s of the network", e->text);
+        add_line(u, e->at.us, what, "%s of the %snetwork", e->text,
+                 event_fault(e) == FAULT_SLOW && e->net == FAULT_NET_PRIVATE ? "private " : "");
     }
 }
 

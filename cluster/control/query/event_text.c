@@ -266,8 +266,7 @@ json_t *event_text_keys(enum event_kind kind)
 {
     json_t *keys = json_pack("[s, s]", "at", "at_us");
 #define COLUMN(column, ...) json_array_append_new(keys, json_string(#column));
-    EVENT_COLUMNS(COLUMN, COLUMN)
-#undef COLUMN
+    EVENT_COMMON_COLUMNS(COLUMN, COLUMN)
 
     for (enum event_kind k = EVENT_NONE; k < EVENT_COUNT; k++) {
         if (kind == EVENT_NONE || k == kind) {
@@ -275,5 +274,9 @@ json_t *event_text_keys(enum event_kind kind)
             add_key_once(keys, namings[k].value2);
         }
     }
+
+    /* These come last, so that the older columns of a CSV file keep their places. */
+    EVENT_FAULT_COLUMNS(COLUMN, COLUMN)
+#undef COLUMN
     return keys;
 }

@@ -46,6 +46,12 @@
     X("seq", "of an event: its number within one life of its process")                        \
     X("value", "of an event: its first number; ask for the kind of the event")                \
     X("value2", "of an event: its second number; ask for the kind of the event")              \
+    X("net", "of a cut or a slow link: its network, visible or private")                      \
+    X("amount",                                                                               \
+      "of a fault: its delay or skew in us, its processor time in us of 100 ms, or bytes")    \
+    X("jitter_us", "of a slow link: by how much its delay varies")                            \
+    X("loss_ppm", "of a slow link: how many of a million packets it loses")                   \
+    X("rate_kbit", "of a slow link: the kilobits that it carries in a second")                \
     X("n", "of a figure of a sweep: the trials that have it")                                 \
     X("p999", "the 99.9th percentile of several measurements")                                \
     X("min", "the least of several measurements")                                             \

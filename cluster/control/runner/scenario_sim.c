@@ -195,24 +195,17 @@ static enum fault_kind kind_of(const struct scenario_fault *f)
 
 static struct sim_fault fault_of(const struct scenario_fault *f)
 {
-    const struct fault_params *d = &f->params;
-    struct sim_fault fault = {
-        .kind = kind_of(f),
-        .until_us = f->until_us,
-        .target = proc_id_some(f->target) ? f->target : proc_set_first(f->cut.from),
-        .service = f->service,
-        .group = f->cut.from,
-        .others = f->cut.to,
-        .reject = f->cut.reject,
-        .one_way = f->cut.one_way,
-        .private = f->cut.net == CUT_PRIVATE,
-        /* A fault has at most one of these three. */
-        .amount = fault_params_value(d, FAULT_PARAMS_LATENCY) +
-                  fault_params_value(d, FAULT_PARAMS_SKEW) +
-                  fault_params_value(d, FAULT_PARAMS_CPU),
-        .jitter_us = fault_params_value(d, FAULT_PARAMS_JITTER),
-        .loss_ppm =
-            (int32_t)(fault_params_value(d, FAULT_PARAMS_LOSS) * 1000000 / FAULT_PARAMS_ALL)};
+    struct sim_fault fault = {.kind = kind_of(f),
+                              .until_us = f->until_us,
+                              .target =
+                                  proc_id_some(f->target) ? f->target : proc_set_first(f->cut.from),
+                              .service = f->service,
+                              .group = f->cut.from,
+                              .others = f->cut.to,
+                              .reject = f->cut.reject,
+                              .one_way = f->cut.one_way,
+                              .private = f->cut.net == CUT_PRIVATE,
+                              .amounts = fault_params_amounts(&f->params)};
 
     if (f->how == FAULT_ENTRY) {
         snprintf(fault.entry, sizeof fault.entry, "%s", f->whom);

@@ -127,22 +127,6 @@ TEST(test_cut__a_one_way_reject_has_rules_only_at_the_sending_side)
     assert_string_equal(refusals(&cut, 1, 3), EMPTY_SENDER("rehome11"));
 }
 
-TEST(test_cut__the_event_text_names_direction_and_network)
-{
-    const struct {
-        struct cut cut;
-        const char *word;
-    } rows[] = {{{.net = CUT_VISIBLE}, "partition"},
-                {{.net = CUT_VISIBLE, .one_way = true}, "partition one-way"},
-                {{.net = CUT_PRIVATE}, "partition private"},
-                {{.net = CUT_PRIVATE, .one_way = true}, "partition one-way private"}};
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        char word[CUT_WORD_LEN];
-        cut_word(&rows[i].cut, word);
-        assert_string_equal(word, rows[i].word);
-    }
-}
-
 TEST(test_cut__the_text_lists_both_sides_and_is_truncated_to_fit)
 {
     const struct cut cut = {.from = PUB | SUB1, .to = PGA | PGB};

@@ -392,3 +392,32 @@ TEST(test_runfile__a_line_of_a_mebibyte_or_more_is_counted_and_skipped)
 
     tear_down();
 }
+
+TEST(test_runfile__a_file_without_the_amounts_of_faults_gains_them_when_it_is_continued)
+{
+    set_up();
+    assert_int_equal(
+        sqlite3_exec(runfile_db(run),
+                     "ALTER TABLE event DROP net; ALTER TABLE event DROP amount;"
+                     "ALTER TABLE event DROP jitter_us; ALTER TABLE event DROP loss_ppm;"
+                     "ALTER TABLE event DROP rate_kbit",
+                     NULL, NULL, NULL),
+        SQLITE_OK);
+    runfile_free(&run);
+
+    open_run();
+    const struct event slow = {.kind = EVENT_FAULT,
+                               .at = {1},
+                               .proc = GOOD_GUEST,
+                               .peer = GOOD_PGA,
+                               .value2 = FAULT_SLOW,
+                               .net = FAULT_NET_PRIVATE,
+                               .amounts.amount = 1000};
+    assert_int_equal(runfile_event(run, &slow), ERR_OK);
+    assert_int_equal(load_run(run, &good_topology, &loaded), ERR_OK);
+
+    assert_int_equal(loaded.history.events[0].net, FAULT_NET_PRIVATE);
+    assert_int_equal(loaded.history.events[0].amounts.amount, 1000);
+    load_free(&loaded);
+    tear_down();
+}
