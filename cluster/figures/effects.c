@@ -5,6 +5,7 @@
 #include "cluster/figures/effects_cause.h"
 #include "cluster/figures/effects_outages.h"
 #include "cluster/figures/effects_records.h"
+#include "cluster/figures/site_faults.h"
 #include "cluster/figures/site_outage.h"
 #include "cluster/figures/site_procs.h"
 #include "node/base/memory.h"
@@ -86,7 +87,7 @@ static bool is_own_fault(const struct site_state *s, const struct site_fault *f)
     uint64_t excused = design_kind(s->topology, PROC_RECORDER);
     for (const struct site_fault *other = s->faults; other < s->faults + s->faults_n; other++) {
         if (!other->outside && !fault_has_parts(other->kind)) {
-            excused |= other->parts[0];
+            excused |= site_faults_harms(other);
         }
     }
     return (f->parts[0] & excused) == 0;
@@ -519,17 +520,29 @@ static void set_outages(const struct effects *all, struct timings *t)
     t->callers_cost = cost->callers.longest_us;
 }
 
+/* The fault under test, as in history_fault_index. */
+static const struct effect *first_effect(const struct effects *all)
+{
+    for (const struct effect *f = all->at; f < all->at + all->ordered_n; f++) {
+        if (site_faults_harms(&f->fault) != 0) {
+            return f;
+        }
+    }
+    return all->at;
+}
+
 struct timings effects_from_first(const struct effects *all)
 {
     if (all->n == 0) {
         return timings_none();
     }
 
-    struct timings t = all->at[0].timings;
+    const struct effect *first = first_effect(all);
+    struct timings t = first->timings;
     if (t.steady != TIMINGS_NONE) {
         t.steady = max(t.steady, t.detect);
     }
-    for (const struct effect *f = all->at + 1; f < all->at + all->n; f++) {
+    for (const struct effect *f = first + 1; f < all->at + all->n; f++) {
         if (f->fault.from_us >= t.fault_at && !f->stall) {
             timings_add_later(&t, &f->timings);
             t.lost += f->timings.lost;

@@ -1,6 +1,7 @@
 #include "cluster/figures/effects_cause.h"
 
 #include "cluster/figures/fault_words.h"
+#include "cluster/figures/site_faults.h"
 #include "node/base/memory.h"
 
 struct effect *effects_cause_effect(const struct effects *all, uint32_t cause)
@@ -57,7 +58,7 @@ uint32_t effects_cause_of(const struct effects *all, uint64_t lost, int64_t at_u
         /* No timer runs on the wall clock, so a wrong one loses nobody. */
         const bool possible = f->fault.kind != FAULT_CLOCK && f->fault.from_us <= at_us &&
                               effects_cause_is_recent(all, f, at_us) &&
-                              ((f->fault.parts[0] | f->fault.parts[1]) & lost) != 0;
+                              (site_faults_harms(&f->fault) & lost) != 0;
         if (possible && likelihood(f, lost, at_us) >= best_score) {
             best = i + 1;
             best_score = likelihood(f, lost, at_us);
@@ -86,13 +87,14 @@ bool effects_cause_hits(const struct effects *all, const struct effect *f, enum 
         needed |= proc_set_of(side) | proc_set_of(pg->ctimanager_node);
     }
     return fault_row(f->fault.kind)->notice != FAULT_NOTICE_DELAY && f->fault.kind != FAULT_CLOCK &&
-           (fault_words_core(f->fault.parts[0], f->fault.parts[1]) & needed) != 0;
+           (fault_words_core(f->fault.parts[0], f->fault.parts[1]) & ~f->fault.spared & needed) !=
+               0;
 }
 
 uint32_t effects_cause_present(const struct effects *all)
 {
     const struct site_fault *f = &all->state.last_fault;
-    if (f->number == 0 || f->until_us != SITE_NEVER) {
+    if (f->number == 0 || f->until_us != SITE_NEVER || site_faults_harms(f) == 0) {
         return 0;
     }
 

@@ -187,8 +187,8 @@ static bool is_free(const struct labels *l, const struct label *label, int lane)
  * that its label is always shown. */
 static void find_labels(const struct history *h, struct plot_span s, struct labels *l)
 {
-    l->column = 2 * h->outages_n > LABELS_MAX ? COLUMN : 1;
-    for (uint32_t i = 0; i < h->outages_n; i++) {
+    l->column = 2 * h->outages_all_n > LABELS_MAX ? COLUMN : 1;
+    for (uint32_t i = 0; i < h->outages_all_n; i++) {
         if (h->outages[i].injected) {
             add_labels(h, s, &h->outages[i], l);
         }
@@ -337,8 +337,12 @@ static void draw_outages(FILE *f, const struct history *h, struct plot_span s, u
     int process_drawn = 0;
     int service_drawn = 0;
 
-    for (uint32_t i = 0; i < h->outages_n; i++) {
+    for (uint32_t i = 0; i < h->outages_all_n; i++) {
         const struct history_outage *o = &h->outages[i];
+        if (i == h->outages_n) {
+            process_drawn = 0; /* the harmless ones begin again at the left */
+        }
+
         bool of_service = o->service != SERVICE_NONE;
         int *drawn = of_service ? &service_drawn : &process_drawn;
         int x = plot_x(s, o->from);

@@ -2,6 +2,7 @@
 
 #include "cluster/check/history/outages.h"
 #include "cluster/figures/fault_words.h"
+#include "cluster/figures/site_faults.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/page_time.h"
 #include "cluster/recording/recording.h"
@@ -64,7 +65,7 @@ static const struct site_fault *last_fault(const struct telling *t, uint64_t pro
 
     for (uint32_t i = 0; i < all->ordered_n; i++) {
         const struct site_fault *f = &all->at[i].fault;
-        const uint64_t hit = fault_words_core(f->parts[0], f->parts[1]);
+        const uint64_t hit = fault_words_core(f->parts[0], f->parts[1]) & ~f->spared;
         if (f->from_us < at_us && (hit & procs) != 0) {
             last = f;
         }
@@ -283,7 +284,7 @@ static bool is_invariant(const struct telling *t)
 static bool a_fault_lasts(const struct effects *all)
 {
     for (uint32_t i = 0; i < all->n; i++) {
-        if (all->at[i].fault.until_us == SITE_NEVER) {
+        if (all->at[i].fault.until_us == SITE_NEVER && site_faults_harms(&all->at[i].fault) != 0) {
             return true;
         }
     }

@@ -3,6 +3,7 @@
 #include "cluster/check/history/outages.h"
 #include "cluster/check/history/prospect.h"
 #include "cluster/figures/fault_words.h"
+#include "cluster/figures/site_faults.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/page_time.h"
 #include "cluster/recording/time_jumps.h"
@@ -374,7 +375,7 @@ struct summary_records summary_records_of(const struct judged *j)
         .wrong = l->conclusive ? n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED] : 0,
         .failed = flaw != NULL && flaw->verdict == VERDICT_FAIL ? flaw->id : NULL,
         .sound = flaw == NULL && l->conclusive,
-        .held_up = l->awaited > 0 && j->figures.effects.state.faults_n > 0,
+        .held_up = l->awaited > 0 && site_faults_any_harms(&j->figures.effects.state),
     };
 }
 

@@ -18,8 +18,13 @@ static bool are_a_pair(const struct history *h, struct proc_id a, struct proc_id
 bool connectivity_hinders(const struct history *h, const struct history_outage *outage,
                           struct proc_id peer)
 {
-    if (outage->fault == FAULT_CLOCK ||
-        (outage->fault == FAULT_PRIVATE && !are_a_pair(h, outage->proc, peer))) {
+    const bool pair = are_a_pair(h, outage->proc, peer);
+    if (outage->fault == FAULT_CLOCK || (outage->net == FAULT_NET_PRIVATE && !pair)) {
+        return false;
+    }
+
+    /* Only controller sides also test each other over the visible network. */
+    if (outage->net == FAULT_NET_VISIBLE && pair && history_kind(h, peer) == PROC_PG) {
         return false;
     }
     return outage->beyond == 0 || proc_set_has(outage->beyond, peer);

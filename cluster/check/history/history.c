@@ -211,7 +211,7 @@ uint32_t history_fault_index(const struct history *h)
 const struct history_outage *history_fault(const struct history *h)
 {
     uint32_t first = history_fault_index(h);
-    return first < h->outages_n ? &h->outages[first] : NULL;
+    return first < h->outages_all_n ? &h->outages[first] : NULL;
 }
 
 static bool is_meddling(const struct event *e)
@@ -244,27 +244,54 @@ static int64_t last_meddling_us(const struct history *h)
     return last;
 }
 
-static int64_t last_fault_us(const struct history *h)
+static int64_t changed_us(const struct history_outage *o)
+{
+    return o->until != HISTORY_FOREVER ? o->until : o->from;
+}
+
+static int64_t last_fault_us(const struct history *h, bool with_private)
 {
     int64_t last = last_meddling_us(h);
     for (uint32_t i = 0; i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
-        if (!o->injected) {
-            continue;
+        if (o->injected && (with_private || o->net != FAULT_NET_PRIVATE)) {
+            last = max(last, changed_us(o));
         }
-        int64_t at = o->until != HISTORY_FOREVER ? o->until : o->from;
-        last = max(last, at);
     }
 
     return max(last, standstill_last_us(h));
 }
 
-int64_t history_calm_since(const struct history *h)
+static int64_t calm_since(const struct history *h, bool with_private)
 {
-    if (h->part.outline != NULL && last_fault_us(h->part.outline) > h->end_us) {
+    if (h->part.outline != NULL && last_fault_us(h->part.outline, with_private) > h->end_us) {
         return h->end_us;
     }
-    return last_fault_us(h);
+    return last_fault_us(h, with_private);
+}
+
+int64_t history_calm_since(const struct history *h)
+{
+    return calm_since(h, true);
+}
+
+int64_t history_visible_calm_since(const struct history *h)
+{
+    return calm_since(h, false);
+}
+
+int64_t history_recovers_since(const struct history *h)
+{
+    const struct history *whole = history_ending(h);
+    int64_t since = history_calm_since(h);
+    if (history_fault(whole) == NULL || !history_fault(whole)->harmless) {
+        return since;
+    }
+
+    for (uint32_t i = whole->outages_n; i < whole->outages_all_n; i++) {
+        since = max(since, min(changed_us(&whole->outages[i]), h->end_us));
+    }
+    return since;
 }
 
 bool history_up(const struct history *h, struct proc_id proc, enum service service, int64_t at)

@@ -96,7 +96,9 @@ struct history_outage {
     bool injected;
     bool outside;              /* not injected by the rehome command */
     bool heard;                /* a one-way cut lets the packets of this process through */
+    bool harmless;             /* it excuses nothing, and is not among the first outages_n */
     enum fault_kind fault;     /* FAULT_NONE: not injected */
+    enum fault_net net;        /* the only network that it affects; NONE: any */
     char what[EVENT_TEXT_LEN]; /* readable description */
     uint32_t fault_id;         /* of a cut or a slow link; 0: unknown */
     uint64_t
@@ -216,6 +218,10 @@ struct history {
     int64_t begin_us, end_us; /* of the recording; the judges treat it as "now" */
     uint32_t devices_n, outages_n, windows_n, both_n;
     struct history_outage *outages; /* in the order of their start */
+    /* outages_n plus the harmless ones (fault_event.h), which come last and in the same order. They
+     * are for lists of the faults; a judge treats the run as if they had not happened. */
+    uint32_t outages_all_n;
+    int64_t harmless_us; /* the longest delay of one of them */
     /* The longest time for which desktop servers may have kept an agent from its wrap-up. */
     int64_t desktops_away_us;
     struct history_window *windows;         /* grouped by pair, each in order of time */
@@ -259,7 +265,8 @@ bool history_is_srst_call(const struct history *h, struct call_id call);
 /* The index of the first event at or after `at`; events_n if there is none. */
 size_t history_from(const struct history *h, int64_t at);
 /* The index in `outages` of the fault under test: the first one injected since rehearsed_us;
- * outages_n if none. An external fault counts only if there is no other. */
+ * outages_all_n if none. A harmless fault counts only if no other was ordered, and an external one
+ * only if none was. */
 uint32_t history_fault_index(const struct history *h);
 /* The outage that history_fault_index selects, or NULL. Timings count from its `from`. */
 const struct history_outage *history_fault(const struct history *h);
@@ -267,6 +274,11 @@ const struct history_outage *history_fault(const struct history *h);
  * counts as a fault, and so do a changed Raft message, a forced timeout and an ordered
  * registration. If a later part is known to have one, this is end_us. */
 int64_t history_calm_since(const struct history *h);
+/* The same without the faults of the private network, for a check of nodes and devices. */
+int64_t history_visible_calm_since(const struct history *h);
+/* From when a recovery is timed: history_calm_since, or the last change of a harmless fault if that
+ * is the fault under test. */
+int64_t history_recovers_since(const struct history *h);
 /* Whether an operator did one of those three things within from..until. */
 bool history_meddled(const struct history *h, int64_t from, int64_t until);
 /* Whether the process (and the service, unless NONE) was up at `at`. */

@@ -80,8 +80,8 @@ void history_index_make(struct history *h)
 static uint32_t first_fault(const struct history *h, bool outside)
 {
     uint32_t i = 0;
-    while (i < h->outages_n && (!h->outages[i].injected || h->outages[i].outside != outside ||
-                                h->outages[i].from < h->rehearsed_us)) {
+    while (i < h->outages_all_n && (!h->outages[i].injected || h->outages[i].outside != outside ||
+                                    h->outages[i].from < h->rehearsed_us)) {
         i++;
     }
     return i;
@@ -95,7 +95,7 @@ void history_index_outages(struct history *h)
     }
 
     h->index.first_fault = first_fault(h, false);
-    if (h->index.first_fault == h->outages_n) {
+    if (h->index.first_fault == h->outages_all_n) {
         h->index.first_fault = first_fault(h, true);
     }
 }

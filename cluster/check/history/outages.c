@@ -1,7 +1,9 @@
 #include "cluster/check/history/outages.h"
 
 #include "cluster/check/history/tolerance.h"
+#include "node/base/design.h"
 #include "node/base/event_values.h"
+#include "node/base/fault_event.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -10,6 +12,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+_Static_assert(FAULT_EVENT_HARMLESS_US *FAULT_EVENT_HARMLESS_PART <=
+                   TOLERANCE_EITHER_ORDER_EXACT_US,
+               "the news of a leg passes several links, and each may have a harmless delay");
 
 struct finder {
     struct history *h;
@@ -75,6 +81,29 @@ static uint64_t other_part(const struct history *h, const struct event *fault)
     return others;
 }
 
+/* Add what the event of a fault tells about its network, its sides and its strength. */
+static void describe_fault(struct history *h, const struct event *e, struct history_outage *o)
+{
+    const struct fault_event fault = fault_event_read(e);
+    o->outside = fault.outside;
+    o->net = fault.net;
+    if (fault_has_parts(fault.kind) && fault.id != 0) {
+        o->fault_id = fault.id;
+        o->beyond = other_part(h, e);
+        o->heard = fault.kind == FAULT_ONE_WAY && fault.parts[1] != 0;
+    }
+
+    /* A side uses the private network only for its partner. */
+    const bool partner_near = fault.net == FAULT_NET_PRIVATE && o->beyond != 0 &&
+                              history_kind(h, o->proc) != PROC_NONE &&
+                              (o->beyond & design_sides(h->topology, o->proc)) == 0;
+    o->harmless = partner_near || fault_event_is_harmless(h->topology, &fault, o->proc);
+
+    if (fault_event_is_harmless(h->topology, &fault, (struct proc_id){0})) {
+        h->harmless_us = max(h->harmless_us, fault.amounts.amount + fault.amounts.jitter_us);
+    }
+}
+
 static void begin_outage(struct finder *f, const struct event *e, struct proc_id proc,
                          enum service service, bool injected)
 {
@@ -101,20 +130,17 @@ static void begin_outage(struct finder *f, const struct event *e, struct proc_id
                                  .logged = e->at.us,
                                  .degraded = network,
                                  .injected = injected,
-                                 .fault = event_fault(e),
-                                 .outside = injected && event_fault_is_outside(e)};
+                                 .fault = event_fault(e)};
     memcpy(o->what, e->text, sizeof o->what);
+    if (e->kind == EVENT_FAULT) {
+        describe_fault(f->h, e, o);
+    }
 
     if (!f->h->exact && proc.v <= PROCS_MAX && f->last[proc.v] != NULL) {
         o->logged = f->last[proc.v]->at.us - 1;
     }
     if (o->fault == FAULT_CRASH && !o->outside) {
         o->logged = max(o->logged, o->from - TOLERANCE_LOG_BUFFER_US);
-    }
-    if (e->kind == EVENT_FAULT && fault_has_parts(o->fault) && event_fault_id(e) != 0) {
-        o->fault_id = event_fault_id(e);
-        o->beyond = other_part(f->h, e);
-        o->heard = o->fault == FAULT_ONE_WAY && event_fault_part(e) == 1;
     }
 }
 
@@ -281,6 +307,26 @@ static void read_events(struct finder *f)
     }
 }
 
+/* Move the harmless outages behind outages_n, where no judge looks for an excuse. */
+static void set_harmless_aside(struct history *h)
+{
+    struct history_outage *aside = memory_new(h->outages_n + 1, sizeof aside[0]);
+    uint32_t aside_n = 0;
+    h->outages_all_n = h->outages_n;
+    h->outages_n = 0;
+
+    for (uint32_t i = 0; i < h->outages_all_n; i++) {
+        if (h->outages[i].harmless) {
+            aside[aside_n++] = h->outages[i];
+        } else {
+            h->outages[h->outages_n++] = h->outages[i];
+        }
+    }
+
+    memcpy(h->outages + h->outages_n, aside, aside_n * sizeof aside[0]);
+    free(aside);
+}
+
 void outages_find(struct history *h)
 {
     struct finder f = {.h = h};
@@ -297,7 +343,9 @@ void outages_find(struct history *h)
 
     h->outages = memory_new(most + 1, sizeof h->outages[0]);
     f.open = memory_new(most + 1, sizeof f.open[0]);
+    h->harmless_us = 0;
     read_events(&f);
+    set_harmless_aside(h);
 
     free(f.open);
 }
@@ -318,6 +366,27 @@ bool outages_unlogged(const struct history *h, struct proc_id proc, int64_t from
             const bool stopped_cleanly = stop != NULL && stop->at.us < o->until;
             return !stopped_cleanly &&
                    o->logged <= until + 2 * history_clock_error_us(h, proc, until);
+        }
+    }
+    return false;
+}
+
+bool outages_gateway_off(const struct history *h, const struct device_info *info, int64_t from,
+                         int64_t until)
+{
+    if (info->kind != DEVICE_KIND_GATEWAY) {
+        return false;
+    }
+
+    char what[EVENT_TEXT_LEN];
+    fault_text(FAULT_ENTRY, SERVICE_NONE, what, sizeof what);
+    fault_add_entry(info->name, what, sizeof what);
+
+    for (HISTORY_OUTAGES(i, h, from, until)) {
+        const struct history_outage *o = &h->outages[i];
+        if (o->fault == FAULT_ENTRY && o->from <= until && from <= o->until &&
+            strcmp(o->what, what) == 0) {
+            return true;
         }
     }
     return false;

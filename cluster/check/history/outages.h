@@ -10,6 +10,9 @@ void outages_find(struct history *h);
 /* Whether the process may have lost events of from..until, because it died before they were on
  * disk. */
 bool outages_unlogged(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
+/* Whether the device is a gateway that had no power at some time in from..until. */
+bool outages_gateway_off(const struct history *h, const struct device_info *info, int64_t from,
+                         int64_t until);
 /* The processes that started again after they had lost their disks. */
 uint64_t outages_wiped(const struct history *h);
 

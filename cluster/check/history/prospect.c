@@ -130,7 +130,7 @@ static void take_outage(struct prospect *p, const struct history_outage *o, stru
         return; /* the process works on, and no timer runs by its wall clock */
     }
 
-    if (o->fault == FAULT_PRIVATE) {
+    if (o->net == FAULT_NET_PRIVATE) {
         p->unpaired |= proc_set_of(proc);
     } else if (o->beyond == 0) {
         p->healthy &= ~proc_set_of(proc);

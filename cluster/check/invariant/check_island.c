@@ -135,7 +135,8 @@ void check_island_1(const struct history *h, struct check_result *ret)
 static bool ends_healed(const struct history *h)
 {
     for (HISTORY_OUTAGES(i, h, h->end_us, h->end_us)) {
-        if (history_silences(&h->outages[i]) && h->outages[i].until == HISTORY_FOREVER) {
+        const struct history_outage *o = &h->outages[i];
+        if (history_silences(o) && o->net != FAULT_NET_PRIVATE && o->until == HISTORY_FOREVER) {
             return false;
         }
     }
@@ -177,7 +178,7 @@ void check_island_2(const struct history *h, struct check_result *ret)
     }
 
     const int64_t bound = h->topology->timers.live_bound.us;
-    const int64_t calm = history_calm_since(h);
+    const int64_t calm = history_visible_calm_since(h);
     uint32_t agree = 0;
     uint32_t late = 0;
     struct device_id example = {0};

@@ -510,7 +510,7 @@ static const char *judge_leg(const struct history *h, struct ledger_entry *entry
     }
 
     const bool bad = entry->found >= LEDGER_LOST && entry->found != LEDGER_LEFT_OUT;
-    if (leg->open || (bad && too_recent(h, entry))) {
+    if (leg->open || ((bad || entry->found == LEDGER_UNSEEN) && too_recent(h, entry))) {
         entry->found = LEDGER_LEFT_OUT;
         return h->part.until_us != 0 ? "the leg outlasted the part of the run in which it began"
                                      : NOT_DUE;

@@ -449,7 +449,7 @@ static bool peer_owes(const struct history *h, const struct event *tracked, int6
 
     /* A real link that holds an input back for its timeout goes down. */
     const int64_t copy_us =
-        h->exact ? TOLERANCE_LEG_COPY_EXACT_US
+        h->exact ? TOLERANCE_LEG_COPY_EXACT_US + h->harmless_us
                  : timeout_us * 3 / 2 + history_clock_error_us(h, tracked->proc, died);
 
     /* An earlier fault either ended the link, or the link has delivered all since. A fault that

@@ -185,7 +185,7 @@ void look_faults(const struct view *s, struct faults *ret)
 
     const struct history *h = &s->past->load.history;
     *ret = (struct faults){0};
-    for (HISTORY_OUTAGES(i, h, s->cluster_status.at_us, s->cluster_status.at_us)) {
+    for (uint32_t i = 0; i < h->outages_all_n; i++) {
         const struct history_outage *o = &h->outages[i];
         if (o->injected && o->from <= s->cluster_status.at_us &&
             s->cluster_status.at_us < o->until) {

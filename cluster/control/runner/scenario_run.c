@@ -244,11 +244,16 @@ static int start_companions(struct run *r)
     return companions_start(&r->companions);
 }
 
-static bool has_faults(const struct cluster *c)
+static bool has_harmful_faults(const struct cluster *c)
 {
     struct faults faults;
     (void)faults_read(c, &faults);
-    const bool any = faults.n > 0;
+
+    bool any = false;
+    for (uint32_t i = 0; i < faults.n; i++) {
+        const struct fault_event fault = faults_describe(&faults.at[i]);
+        any = any || !fault_event_is_harmless(&c->topology, &fault, (struct proc_id){0});
+    }
     faults_free(&faults);
     return any;
 }
@@ -266,7 +271,7 @@ static int run_phases(struct run *r)
     r->phases.quiet = r->options->quiet;
     r->phases.began_us = r->began_us;
     r->phases.real = true;
-    r->phases.leftover = has_faults(&r->cluster);
+    r->phases.leftover = has_harmful_faults(&r->cluster);
     r->live = (struct scenario_live){
         .cluster = &r->cluster, .client = r->client, .companions = &r->companions};
 
