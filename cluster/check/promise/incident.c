@@ -317,6 +317,10 @@ int64_t incident_returned(const struct history *h, struct check_result *ret)
     if (incident_fault(h, ret) == NULL) {
         return -1;
     }
+    if (history_fault(h)->harmless) {
+        check_report(ret, VERDICT_INCONCLUSIVE, "the fault was harmless, so nothing had to return");
+        return -1;
+    }
 
     int64_t back = -1;
     for (uint32_t i = 0; i < h->outages_n; i++) {
