@@ -1,10 +1,12 @@
 #include "cluster/check/invariant/judges.h"
 
 #include "cluster/check/history/connectivity.h"
+#include "cluster/check/history/outages.h"
 #include "cluster/check/history/prospect.h"
 #include "cluster/check/history/sip_history.h"
 #include "cluster/check/history/tolerance.h"
 #include "node/base/config.h"
+#include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
@@ -14,6 +16,7 @@
 #define MS 1000
 
 #define IN_A_CALL "the device was still in a call at the end"
+#define NO_POWER  "the gateway had no power"
 #define TOO_SOON  "the run ended before the bound"
 
 struct tally {
@@ -51,6 +54,59 @@ static bool stayed(const struct history *h, struct device_id id, const struct hi
     return proc_id_eq(history_server(h, id, at), o->proc);
 }
 
+/* The fleets whose devices must leave the node of the outage. A cut takes the node from those
+ * beyond it, and from all if it also takes the majority that grants the node its lease. */
+static uint64_t fleets_deprived(const struct history *h, const struct history_outage *o)
+{
+    const uint64_t fleets = design_kind(h->topology, PROC_FLEET);
+    if (history_kind(h, o->proc) != PROC_NODE || o->service == SERVICE_CTIMANAGER) {
+        return 0;
+    }
+    if (!o->degraded) {
+        return fleets;
+    }
+
+    if (fault_row(o->fault)->target != FAULT_TARGET_PARTS || !prospect_is_promised(h, o->from) ||
+        !topology_proc_of(h->topology, o->proc)->callmanager) {
+        return 0;
+    }
+    const bool keeps_lease = topology_has_islands(h->topology) ||
+                             members_majority(history_members(h, o->from), ~o->beyond);
+    return keeps_lease ? fleets & o->beyond : fleets;
+}
+
+/* Whether the cut is the only fault between nodes and fleets in from..until. */
+static bool is_only_fault(const struct history *h, const struct history_outage *cut, int64_t from,
+                          int64_t until)
+{
+    const uint64_t needed =
+        design_kind(h->topology, PROC_NODE) | design_kind(h->topology, PROC_FLEET);
+
+    for (HISTORY_OUTAGES(i, h, from, until)) {
+        const struct history_outage *o = &h->outages[i];
+        const bool hinders =
+            o->fault != FAULT_CLOCK && (o->beyond == 0 || (o->beyond & needed) != 0);
+        if (o->fault_id != cut->fault_id && proc_set_has(needed, o->proc) && hinders) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Whether a device that is cut off from its node could register elsewhere up to `until`. A cut is
+ * an outage of the backups too, so has_refuge would never find one. */
+static bool has_refuge_beyond(const struct history *h, const struct device_info *info,
+                              const struct history_outage *cut, int64_t until)
+{
+    if (!is_only_fault(h, cut, cut->from - h->topology->timers.live_bound.us, until)) {
+        return false;
+    }
+
+    struct prospect p;
+    prospect_init(&p, h, min(min(until, h->end_us), cut->until - 1));
+    return prospect_of_device(&p, info) == PROSPECT_CLEAR;
+}
+
 /* Whether a device that loses `lost` could register elsewhere throughout from..until. That needs a
  * healthy member of its group, and without islands a healthy majority of the voters (REG-2). */
 static bool has_refuge(const struct history *h, const struct device_info *info, struct proc_id lost,
@@ -82,22 +138,41 @@ static int64_t free_to_go(const struct history *h, struct device_id id, int64_t 
     return at;
 }
 
-/* Whether the device is a gateway that had no power at some time in from..until. */
-static bool was_off(const struct history *h, const struct device_info *info, int64_t from,
-                    int64_t until)
+/* As free_to_go, for a cut that only takes the node's lease. The phone has no loss to detect, and
+ * the node may still ring it until it has left. */
+static int64_t free_of_calls(const struct history *h, struct device_id id,
+                             const struct history_outage *cut, int64_t at)
 {
-    char what[EVENT_TEXT_LEN];
-    fault_text(FAULT_ENTRY, SERVICE_NONE, what, sizeof what);
-    fault_add_entry(info->name, what, sizeof what);
+    const struct history_move *move = history_rehomed(h, id, cut->from);
+    const int64_t there_until = min(move != NULL ? move->at - 1 : h->end_us, cut->until);
 
-    for (HISTORY_OUTAGES(i, h, from, until)) {
-        const struct history_outage *o = &h->outages[i];
-        if (o->fault == FAULT_ENTRY && o->from <= until && from <= o->until &&
-            strcmp(o->what, what) == 0) {
-            return true;
+    while (at != HISTORY_FOREVER) {
+        const uint32_t n =
+            history_legs(h, id, min(at + h->topology->timers.home_bound.us, there_until));
+        if (n == 0 || h->busy[h->legs_of[id.v].first + n - 1].until <= at) {
+            break;
         }
+        at = h->busy[h->legs_of[id.v].first + n - 1].until;
     }
-    return false;
+    return at;
+}
+
+/* From when the device has home_bound to leave the node of the outage; or HISTORY_FOREVER. */
+static int64_t due_from(const struct history *h, struct device_id id,
+                        const struct device_info *info, const struct history_outage *o)
+{
+    if (info->kind != DEVICE_KIND_PHONE) {
+        return o->from;
+    }
+
+    const int64_t idle = history_busy_until(h, id, o->from);
+    if (idle == HISTORY_FOREVER) {
+        return idle;
+    }
+    if (o->degraded && !proc_set_has(o->beyond, info->fleet)) {
+        return free_of_calls(h, id, o, idle);
+    }
+    return free_to_go(h, id, idle, h->topology->timers.home_bound.us);
 }
 
 /* Count the devices of a failed CallManager that had to register elsewhere within the bound, and
@@ -106,6 +181,7 @@ static void count_failovers(const struct history *h, const struct history_outage
                             struct tally *t)
 {
     int64_t bound = h->topology->timers.home_bound.us;
+    const uint64_t fleets = fleets_deprived(h, o);
     uint64_t early = 0;
     uint64_t on_the_way = 0;
     int64_t slowest = 0;
@@ -114,26 +190,27 @@ static void count_failovers(const struct history *h, const struct history_outage
         struct device_id id = {d};
         struct device_info info;
         if (!topology_device(h->topology, id, &info) || info.kind == DEVICE_KIND_ROUTE_POINT ||
-            !proc_id_eq(history_server(h, id, o->from), o->proc)) {
+            !proc_id_eq(history_server(h, id, o->from), o->proc) ||
+            (o->degraded && !proc_set_has(fleets, info.fleet))) {
             continue;
         }
 
-        int64_t from = o->from;
-        if (info.kind == DEVICE_KIND_PHONE) {
-            from = history_busy_until(h, id, o->from);
-            if (from != HISTORY_FOREVER) {
-                from = free_to_go(h, id, from, bound);
-            }
-        }
+        const int64_t from = due_from(h, id, &info, o);
         if (from == HISTORY_FOREVER || from > h->end_us) {
             cases_excuse(&t->cases, 1, IN_A_CALL);
             continue;
         }
-        if (info.kind == DEVICE_KIND_GATEWAY && was_off(h, &info, from, from + bound)) {
-            cases_excuse(&t->cases, 1, "the gateway had no power");
+        if (outages_gateway_off(h, &info, from, from + bound)) {
+            cases_excuse(&t->cases, 1, NO_POWER);
             continue;
         }
-        if (!has_refuge(h, &info, o->proc, o->from, from + bound)) {
+
+        /* Such a device is no case: many cuts would outweigh the moves that were judged. */
+        if (o->degraded && !has_refuge_beyond(h, &info, o, from + bound)) {
+            t->unbound = true;
+            continue;
+        }
+        if (!o->degraded && !has_refuge(h, &info, o->proc, o->from, from + bound)) {
             t->unbound = true;
             cases_excuse(&t->cases, 1,
                          "the device had no healthy backup, or the registry no majority");
@@ -234,14 +311,13 @@ static int64_t manual_until(const struct history *h)
 
 /* Whether a device is rightly at `server` when the run ends, although it reaches `home`: a fault
  * that still lasts has taken the lease of that node, or parts the two nodes. */
-static bool is_kept_away(const struct prospect *p, struct proc_id fleet, struct proc_id home,
-                         struct proc_id server)
+static bool is_kept_away(const struct prospect *p, struct proc_id home, struct proc_id server)
 {
     const struct history *h = p->h;
     if (!proc_id_some(server) || !prospect_is_promised(h, p->at)) {
         return false;
     }
-    if (proc_set_has(p->cut[fleet.v], home) || connectivity_node_sound(h, home, p->at, p->at)) {
+    if (connectivity_node_sound(h, home, p->at, p->at)) {
         return false;
     }
     if (!proc_set_has(p->links[server.v], home)) {
@@ -250,6 +326,19 @@ static bool is_kept_away(const struct prospect *p, struct proc_id fleet, struct 
 
     const int64_t watched = p->at - h->topology->timers.fallback_watch.us;
     return !topology_has_islands(h->topology) && history_lacked_lease(h, home, watched, p->at);
+}
+
+/* The first member of the device's group that lives, and is not cut off from it; or none. */
+static struct proc_id first_in_reach(const struct prospect *p, const struct device_info *info)
+{
+    const struct topology_group *g = &p->h->topology->groups[info->group];
+    for (uint32_t i = 0; i < g->members_n; i++) {
+        if (history_up(p->h, g->members[i], SERVICE_CALLMANAGER, p->at) &&
+            !proc_set_has(p->cut[info->fleet.v], g->members[i])) {
+            return g->members[i];
+        }
+    }
+    return (struct proc_id){0};
 }
 
 /* Count the idle devices that are at the first living member of their group when the run ends.
@@ -265,7 +354,7 @@ static void count_at_home(const struct history *h, struct tally *t)
     /* Before it goes home a device waits for fallback_watch; then devices move in small batches. */
     const int64_t monitor_us = topology_srst_longest(h->topology).monitor.us;
     int64_t settle = max(timers->fallback_watch.us, monitor_us) + 2 * timers->home_bound.us;
-    int64_t calm = max(history_calm_since(h), manual_us);
+    int64_t calm = max(history_visible_calm_since(h), manual_us);
     uint64_t early = 0;
     uint64_t on_the_way = 0;
 
@@ -286,7 +375,12 @@ static void count_at_home(const struct history *h, struct tally *t)
             continue;
         }
 
-        struct proc_id target = history_first_living(h, info.group, h->end_us);
+        if (outages_gateway_off(h, &info, h->end_us, h->end_us)) {
+            cases_excuse(&t->cases, 1, NO_POWER);
+            continue;
+        }
+
+        struct proc_id target = first_in_reach(&end, &info);
         int64_t from =
             info.kind == DEVICE_KIND_GATEWAY ? drained_at(h, id, info.group, calm) : calm;
         if (!proc_id_some(target)) {
@@ -295,7 +389,7 @@ static void count_at_home(const struct history *h, struct tally *t)
         }
 
         const struct proc_id server = history_server(h, id, h->end_us);
-        bool there = proc_id_eq(server, target) || is_kept_away(&end, info.fleet, target, server);
+        bool there = proc_id_eq(server, target) || is_kept_away(&end, target, server);
         t->kept_away = t->kept_away || (there && !proc_id_eq(server, target));
 
         if (from > h->end_us - settle || calm > h->end_us - settle) {
@@ -352,8 +446,7 @@ void check_home_1(const struct history *h, struct check_result *ret)
     const char *from = "";
     for (uint32_t i = 0; i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
-        if (!o->degraded && history_kind(h, o->proc) == PROC_NODE &&
-            o->service != SERVICE_CTIMANAGER && history_covers(h, o->from)) {
+        if (history_covers(h, o->from) && fleets_deprived(h, o) != 0) {
             count_failovers(h, o, &moved);
             sip_history_count(h, o, &sip);
             const char *name = topology_name(h->topology, o->proc);
