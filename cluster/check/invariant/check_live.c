@@ -1,8 +1,10 @@
 #include "cluster/check/invariant/judges.h"
 
 #include "cluster/check/history/connectivity.h"
+#include "cluster/check/history/outages.h"
 #include "cluster/check/history/prospect.h"
 #include "node/base/event_values.h"
+#include "node/base/fault_event.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
@@ -34,7 +36,7 @@ static uint64_t unregistered_devices(const struct history *h)
         struct device_info info;
         struct device_id id = {d};
         if (!topology_device(h->topology, id, &info) || info.kind == DEVICE_KIND_ROUTE_POINT ||
-            info.sip || info.trunk) {
+            info.sip || info.trunk || outages_gateway_off(h, &info, h->end_us, h->end_us)) {
             continue;
         }
 
@@ -255,6 +257,11 @@ static int64_t undone_at(const struct history *h, const struct history_outage *o
             continue;
         }
 
+        const struct fault_event fault = fault_event_read(e);
+        if (fault_event_is_harmless(h->topology, &fault, o->proc)) {
+            continue;
+        }
+
         last_us = e->at.us;
         if (fault_row(event_fault(e))->target == FAULT_TARGET_PROCESS) {
             faults += e->kind == EVENT_FAULT ? 1 : -1;
@@ -340,7 +347,7 @@ void check_live_1(const struct history *h, struct check_result *ret)
     bool leader = leader_at_end(h);
     uint32_t passive = passive_pairs(h);
     uint32_t silent = unheld(h);
-    int64_t calm = history_calm_since(h);
+    int64_t calm = history_recovers_since(h);
     int64_t steady = steady_after(h, calm);
 
     ret->cases.judged = history_covers(h, h->end_us);

@@ -42,8 +42,9 @@ static int by_key_and_time(const void *a, const void *b)
  * waits behind earlier ones for the store's next try. */
 static bool ended_before_commit(const struct history *h, const struct event *written)
 {
-    int64_t committed_us =
-        written->at.us + (h->exact ? TOLERANCE_COMMIT_EXACT_US : TOLERANCE_COMMIT_US);
+    /* A harmless delay holds up both this commit and the one before it. */
+    const int64_t exact_us = TOLERANCE_COMMIT_EXACT_US + 2 * h->harmless_us;
+    int64_t committed_us = written->at.us + (h->exact ? exact_us : TOLERANCE_COMMIT_US);
 
     for (HISTORY_OUTAGES(i, h, written->at.us - TOLERANCE_COMMIT_US, committed_us)) {
         const struct history_outage *o = &h->outages[i];
