@@ -177,7 +177,9 @@ static void consult_ended(struct agent *a, struct instant now)
 static void call_ended(struct agent *a, struct instant now, bool answered)
 {
     if (answered) {
+        const bool away = a->desktop != AGENT_DESKTOP_OPEN || a->state == AGENT_STATE_LOGGED_OFF;
         a->last = a->call;
+        a->late = a->incoming && away;
     }
     if (!call_id_some(a->consult)) {
         reset_call(a);

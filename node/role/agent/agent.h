@@ -8,7 +8,8 @@
  * The agent gets its phone's events through agent_phone() and presses keys through the callback
  * `key`, so this module does not depend on the phone. After a logout with reason code 50003 (phone
  * lost), the agent logs in again as the policy `login` says. A preserved call is left to the
- * phone's own simulated person. */
+ * phone's own simulated person. An agent whose wrap-up a failure took enters the data all the same,
+ * once idle and logged in. */
 #ifndef NODE_ROLE_AGENT_AGENT_H
 #define NODE_ROLE_AGENT_AGENT_H
 
@@ -73,6 +74,7 @@ struct agent {
     enum leg leg;           /* the state of the leg in `call` */
     enum leg consult_leg;
     bool incoming;
+    bool late;      /* a failure may have taken the wrap-up of `last` */
     bool hands_off; /* the call is preserved or an operator controls it: press no keys */
     enum agent_plan plan;
     uint32_t step; /* of the plan: 0 not begun, 1 held or consulting, 2 answered, 3 completing */

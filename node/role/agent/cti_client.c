@@ -56,6 +56,7 @@ static void close_desktop(struct agent *a, struct instant now)
 {
     a->desktop = AGENT_DESKTOP_CLOSED;
     a->asked = false;
+    a->late = a->late || cti_client_phase(a) == CTI_CLIENT_WRAPUP;
     a->side = (a->side + 1) % AGENT_SIDES;
     a->desktop_at = soon(a, now, CTI_CLIENT_OPEN_AGAIN_MIN_MS, CTI_CLIENT_OPEN_AGAIN_MAX_MS);
 }
@@ -199,6 +200,31 @@ static void follow_login_policy(struct agent *a, const struct agent_env *env, st
     }
 }
 
+static void enter_wrapup_data(struct agent *a, struct agent_env *env)
+{
+    a->late = false;
+    if (!call_id_some(a->last)) {
+        return;
+    }
+
+    struct msg_desktop_wrapup *m = &env->msg.desktop_wrapup;
+    *m = (struct msg_desktop_wrapup){.agent = a->id, .call = a->last};
+    a->wrapups++;
+    snprintf(m->text, sizeof m->text, "W%u-%u", a->id.v, a->wrapups);
+
+    struct event e = {.kind = EVENT_WRAPUP_ENTERED,
+                      .device = a->device,
+                      .call = a->last,
+                      .peer = a->sides[a->side],
+                      .value = a->id.v};
+    snprintf(e.text, sizeof e.text, "%s", m->text);
+    world_trace(env->world, &e);
+
+    env->wrapup(env->context, a->device, a->last, m->text);
+    send(a, env, MSG_DESKTOP_WRAPUP);
+    a->last = (struct call_id){0};
+}
+
 static void apply_state(struct agent *a, struct agent_env *env, struct instant now, uint32_t state,
                         bool in_service, uint32_t reason_code)
 {
@@ -215,6 +241,10 @@ static void apply_state(struct agent *a, struct agent_env *env, struct instant n
         a->login_at = INSTANT_NEVER;
     } else if (reason_code == LOGOUT_PHONE_LOST) {
         follow_login_policy(a, env, now);
+    }
+
+    if (a->late && cti_client_phase(a) == CTI_CLIENT_IDLE) {
+        enter_wrapup_data(a, env);
     }
 
     if (changed || a->desktop_at.us == INSTANT_NEVER.us) {
@@ -299,24 +329,7 @@ void cti_client_message(struct agent *a, struct agent_env *env, struct instant n
 
 static void finish_wrapup(struct agent *a, struct agent_env *env, struct instant now)
 {
-    if (call_id_some(a->last)) {
-        struct msg_desktop_wrapup *m = &env->msg.desktop_wrapup;
-        *m = (struct msg_desktop_wrapup){.agent = a->id, .call = a->last};
-        a->wrapups++;
-        snprintf(m->text, sizeof m->text, "W%u-%u", a->id.v, a->wrapups);
-
-        struct event e = {.kind = EVENT_WRAPUP_ENTERED,
-                          .device = a->device,
-                          .call = a->last,
-                          .peer = a->sides[a->side],
-                          .value = a->id.v};
-        snprintf(e.text, sizeof e.text, "%s", m->text);
-        world_trace(env->world, &e);
-
-        env->wrapup(env->context, a->device, a->last, m->text);
-        send(a, env, MSG_DESKTOP_WRAPUP);
-        a->last = (struct call_id){0};
-    }
+    enter_wrapup_data(a, env);
     ask(a, env, now, AGENT_REQUEST_WRAPUP_DONE);
 }
 

@@ -354,6 +354,47 @@ TEST(test_agent__answers_talks_hangs_up_and_enters_wrapup)
     assert_int_equal(fake_world_events(&w, EVENT_WRAPUP_ENTERED), 1);
 }
 
+TEST(test_agent__enters_the_wrapup_of_a_preserved_call_once_it_has_logged_in_again)
+{
+    working();
+    phone(100, CALL, LEG_RINGING, true);
+    phone(200, CALL, LEG_CONNECTED, true);
+    report_state(FAKE_PGA, 300, AGENT_STATE_LOGGED_OFF, 50003, false);
+    phone(400, CALL, LEG_ENDED, true);
+    report_state(FAKE_PGA, 500, AGENT_STATE_LOGGED_OFF, 50003, true);
+    assert_null(run_until(1000, MSG_DESKTOP_WRAPUP));
+
+    report_state(FAKE_PGA, 1001, AGENT_STATE_NOT_READY, 0, true);
+    const struct fake_sent *s = fake_world_next_of(&w, MSG_DESKTOP_WRAPUP);
+    assert_non_null(s);
+    assert_true(call_id_eq(s->wrapup.call, CALL));
+    assert_string_equal(wrapup, s->wrapup.text);
+
+    report_state(FAKE_PGA, 1500, AGENT_STATE_READY, 0, true);
+    assert_null(run_until(20000, MSG_DESKTOP_WRAPUP));
+}
+
+/* Without a switch, the wrap-up was ended on purpose. */
+TEST(test_agent__enters_the_data_of_an_unfinished_wrapup_only_after_a_switch)
+{
+    for (int switched = 0; switched < 2; switched++) {
+        working();
+        phone(100, CALL, LEG_RINGING, true);
+        phone(200, CALL, LEG_CONNECTED, true);
+        phone(300, CALL, LEG_ENDED, true);
+        report_state(FAKE_PGA, 310, AGENT_STATE_WORK_READY, 0, true);
+
+        if (switched) {
+            link(FAKE_PGA, 320, false);
+            assert_non_null(run_until(1000, MSG_DESKTOP_OPEN));
+            opened(FAKE_PGB, 1001, REASON_NONE, AGENT_STATE_READY, true);
+        } else {
+            report_state(FAKE_PGA, 320, AGENT_STATE_READY, 0, true);
+        }
+        assert_int_equal(run_until(20000, MSG_DESKTOP_WRAPUP) != NULL, switched);
+    }
+}
+
 TEST(test_agent__holds_and_retrieves_the_call)
 {
     working();
