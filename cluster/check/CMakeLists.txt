@@ -69,6 +69,7 @@ rehome_library(check LAYER 4
         ledger/tracked.c
         ledger/truncated.c
         promise/incident.c
+        promise/incident_leg.c
         promise/promise.c
         promise/promise_agents.c
         promise/promise_calls.c
@@ -82,6 +83,7 @@ rehome_library(check LAYER 4
         promise/promise_period.c
         promise/promise_pg.c
         promise/promise_raft.c
+        promise/promise_records.c
         promise/promise_registry.c
         promise/promise_return.c
         promise/promise_rolling.c

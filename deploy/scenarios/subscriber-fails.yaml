@@ -24,6 +24,7 @@ then:
   - {step: preserved_over, within: 15s, text: the preserved calls are over}
 finally:
   - {step: heal, within: 10s, text: it is back}
+  - {step: paired, within: 10s, text: both PG sides see each other and their CTI Managers}
   - {step: phones_home, within: 20s, text: all phones are at home again}
   - {step: traffic_off, within: 5s, text: no new calls}
   - {step: home, within: 20s, text: "all gateways are drained and at home, too"}

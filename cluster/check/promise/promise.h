@@ -45,7 +45,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(idle_phones_go_home, promise_return_idle, SHARE,                                             \
       "after recovery, phones without a call go home")                                             \
     X(busy_phones_go_home, promise_return_busy, SHARE,                                             \
-      "after recovery, phones in a call go home after it")                                         \
+      "after recovery, phones in a call go home after it, and not before")                         \
     X(gateways_go_home, promise_return_gateways, NONE,                                             \
       "after recovery, gateways finish their calls and go home in turns")                          \
     /* calls */                                                                                    \
@@ -54,27 +54,30 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(busy_phones_rehome, promise_calls_after_hangup, BOTH,                                        \
       "phones whose call outlived its CallManager register again in time once it is over")         \
     X(preserved_media, promise_calls_media, BOTH,                                                  \
-      "the media of calls that outlive their CallManager does not pause")                          \
+      "answered calls outlive their CallManager, and their media does not pause")                  \
     X(preserved_features, promise_calls_features, NONE,                                            \
       "in calls that outlive their CallManager hold, transfer and conference are refused")         \
     X(setup_drops, promise_calls_setup, SHARE,                                                     \
       "calls that were being set up when their CallManager died drop, and are "                    \
-      "logged as dropped")                                                                         \
+      "logged as dropped; no other call is")                                                       \
     X(calls_go_on, promise_calls_go_on, NONE,                                                      \
       "connected calls that are not tied to a failed CallManager continue, and no media pauses")   \
     X(features_work, promise_calls_features_stay, NONE,                                            \
       "calls from before the fault keep their CallManager, and hold and consultation still work "  \
       "in them")                                                                                   \
     /* call records */                                                                             \
-    X(records_at_fault, promise_calls_records, SHARE,                                              \
+    X(records_at_fault, promise_records_at_fault, SHARE,                                           \
       "when the PG loses sight of an agent's call, it writes a record of that call up to the "     \
       "fault")                                                                                     \
-    X(second_record, promise_calls_second, NONE,                                                   \
+    X(second_record, promise_records_second, NONE,                                                 \
       "an agent's call of which the PG lost sight gets at most one more record, and only if the "  \
       "PG switches; the two are not linked")                                                       \
-    X(late_wrapup, promise_calls_wrapup, NONE, "the record of a cut call holds no wrap-up data")   \
-    X(cut_data, promise_calls_data_lost, NONE,                                                     \
-      "no record holds wrap-up data entered for calls and wrap-ups that a PG switch cut")          \
+    X(late_wrapup, promise_records_wrapup, NONE,                                                   \
+      "wrap-up data that an agent enters for a cut call is not in the cut record; if the phone "   \
+      "lost "                                                                                      \
+      "its CallManager, it is in no record")                                                       \
+    X(cut_data, promise_records_data_lost, NONE,                                                   \
+      "the record of a call or wrap-up that a PG switch cut holds no data that the agent enters")  \
     /* agents */                                                                                   \
     X(agents_logged_out, promise_agents_out, NONE,                                                 \
       "agents whose phone lost its CallManager are logged out with 50003, and get no call until "  \

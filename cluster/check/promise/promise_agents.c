@@ -359,17 +359,33 @@ static enum kept stays_on_break(const struct history *h, struct agent_id agent, 
     return KEPT_YES;
 }
 
+/* Whether the call that was last routed to the agent went unanswered at the agent's phone. */
+static bool missed_call(const struct history *h, const struct event *routed_or_null)
+{
+    if (routed_or_null == NULL) {
+        return false;
+    }
+
+    const struct history_leg *leg =
+        history_leg(h, routed_or_null->device, routed_or_null->call, HISTORY_FOREVER);
+    return leg == NULL || leg->answer_us == 0;
+}
+
 /* Whether the agent kept the state from before the fault. For a ready agent the next state decides;
  * for a busy one, the next idle state. */
 static enum kept keeps_state(const struct history *h, struct agent_id agent,
                              const struct agent_snapshot *s, int64_t t0)
 {
     enum agent_state idle = s->idle;
+    const struct event *routed = NULL;
     struct key_index_row row = key_index_of(&h->index.by_value, agent.v);
     for (uint32_t i = 0; i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
         if (e->kind == EVENT_AGENT_AFTER && agent_id_eq(event_agent(e), agent) && e->at.us >= t0) {
             idle = event_agent_after_state(e);
+        }
+        if (e->kind == EVENT_ROUTED && agent_id_eq(event_routed_agent(e), agent)) {
+            routed = e;
         }
         if (!is_about(e, agent, t0)) {
             continue;
@@ -384,7 +400,7 @@ static enum kept keeps_state(const struct history *h, struct agent_id agent,
         }
         if (is_idle(state)) {
             /* Ring-no-answer makes an agent not ready, whatever the fault did. */
-            if (strcmp(e->text, NO_ANSWER) == 0) {
+            if (strcmp(e->text, NO_ANSWER) == 0 && missed_call(h, routed)) {
                 return KEPT_NO_ANSWER;
             }
             return state == idle ? KEPT_YES : KEPT_NO;

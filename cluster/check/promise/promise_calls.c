@@ -1,30 +1,26 @@
+/* Promises about what becomes of the calls that are up at the fault. */
 #include "cluster/check/invariant/judges.h"
-#include "cluster/check/ledger/ledger.h"
 #include "cluster/check/promise/incident.h"
+#include "cluster/check/promise/incident_leg.h"
 #include "cluster/check/promise/promise.h"
 
 #include "cluster/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
-#include "node/base/raft_timers.h"
-
-#include <string.h>
 
 #define MS 1000
 
-/* When the fault reached the CallManager of the leg's device. Several nodes fail one by one. */
-static int64_t struck_us(const struct history *h, const struct history_leg *leg)
-{
-    return incident_struck_us(h, history_leg_server(h, leg, history_fault(h)->from));
-}
+/* So many calls that end early are no longer the work of an operator who hangs up by hand. */
+#define EARLY_CALLS_MIN 3
+/* About every second person tries a feature in a preserved call, so among so many somebody does. */
+#define SOMEBODY_TRIES_AMONG 25
 
-/* Whether the leg was up when the fault took down the CallManager of its device. */
-static bool in_progress(const struct history *h, const struct history_outage *fault,
-                        const struct history_leg *leg)
+/* How many of the calls that ended early count against the cluster. */
+static uint64_t broken_off(const struct history *h, uint64_t early)
 {
-    const int64_t at = struck_us(h, leg);
-    return leg->begin_us < at && (leg->open || leg->end_us > at) &&
-           incident_took_callmanager(h, history_leg_server(h, leg, fault->from));
+    const struct topology_traffic *t = &h->topology->traffic;
+    const bool all_by_hand = t->agent_calls_mps == 0 && t->phone_calls_mps == 0;
+    return all_by_hand || early < EARLY_CALLS_MIN ? 0 : early;
 }
 
 void promise_calls_stay(const struct history *h, struct check_result *ret)
@@ -38,7 +34,7 @@ void promise_calls_stay(const struct history *h, struct check_result *ret)
     uint64_t early = 0;
     for (size_t i = 0; i < h->legs_n; i++) {
         const struct history_leg *leg = &h->legs[i];
-        if (!leg->preserved || !incident_is_phone(h, leg->device) || !in_progress(h, fault, leg)) {
+        if (!incident_is_phone(h, leg->device) || !incident_leg_outlived(h, leg)) {
             continue;
         }
 
@@ -85,11 +81,13 @@ void promise_calls_media(const struct history *h, struct check_result *ret)
 
     uint64_t kept = 0;
     uint64_t bad = 0;
+    uint64_t early = 0;
     int64_t longest = 0;
     int64_t bound = check_at_most(ret, check_call_pause_max(h));
     for (size_t i = 0; i < h->legs_n; i++) {
         const struct history_leg *leg = &h->legs[i];
-        if (!leg->preserved) {
+        early += incident_leg_was_hit(h, leg) && incident_leg_ended_early(h, leg);
+        if (!leg->preserved && !incident_leg_outlived(h, leg)) {
             continue;
         }
         if (was_left_alone(h, leg)) {
@@ -97,15 +95,31 @@ void promise_calls_media(const struct history *h, struct check_result *ret)
             continue;
         }
 
-        int64_t pause = check_call_pause(h, leg);
+        int64_t pause = max(check_call_pause(h, leg), incident_leg_muted_us(h, leg));
         longest = max(longest, pause);
         bad += pause > bound;
         kept++;
     }
 
+    if (broken_off(h, early) > 0) {
+        check_report(ret, check_share(ret, kept - bad, bad + early),
+                     "%llu calls ended after the failure, sooner than their people would hang up",
+                     (unsigned long long)early);
+        return;
+    }
+
     check_report(ret, check_share(ret, kept - bad, bad),
                  "%llu preserved legs, %llu of them silent for too long, the longest pause %lld ms",
                  (unsigned long long)kept, (unsigned long long)bad, (long long)(longest / MS));
+}
+
+static uint64_t phones_that_talked_on(const struct history *h)
+{
+    uint64_t n = 0;
+    for (const struct history_leg *leg = h->legs; leg < h->legs + h->legs_n; leg++) {
+        n += !leg->open && incident_is_phone(h, leg->device) && incident_leg_outlived(h, leg);
+    }
+    return n;
 }
 
 void promise_calls_features(const struct history *h, struct check_result *ret)
@@ -136,6 +150,15 @@ void promise_calls_features(const struct history *h, struct check_result *ret)
         conferences += event_key_refused_key(e) == KEY_CONFERENCE;
     }
 
+    /* A button that does nothing and gives no reason is in no log. */
+    const uint64_t phones = phones_that_talked_on(h);
+    if (refused == 0 && phones >= SOMEBODY_TRIES_AMONG) {
+        check_report(ret, check_verdict(ret, 0, phones),
+                     "%llu phones kept their call, and none refused a button for that reason",
+                     (unsigned long long)phones);
+        return;
+    }
+
     check_report(ret, check_verdict(ret, refused, done.verdict == VERDICT_FAIL),
                  "%llu button presses refused (%llu hold, %llu transfer, %llu conference); %s",
                  (unsigned long long)refused, (unsigned long long)holds,
@@ -156,7 +179,7 @@ void promise_calls_after_hangup(const struct history *h, struct check_result *re
     int64_t bound = check_at_most(ret, h->topology->timers.home_bound.us);
     for (size_t i = 0; i < h->legs_n; i++) {
         const struct history_leg *leg = &h->legs[i];
-        if (!leg->preserved || !incident_is_phone(h, leg->device) || !in_progress(h, fault, leg)) {
+        if (!incident_is_phone(h, leg->device) || !incident_leg_outlived(h, leg)) {
             continue;
         }
 
@@ -193,7 +216,7 @@ static bool left_setup_unaware(const struct history *h, const struct history_out
 
     const bool gave_up = leg->reason == REASON_ABANDONED && history_silences(fault);
     return gave_up || (lost != NULL && !h->exact) ||
-           left_us < struck_us(h, leg) + incident_delay_us(h, TOLERANCE_IN_FLIGHT_US);
+           left_us < incident_leg_struck_us(h, leg) + incident_delay_us(h, TOLERANCE_IN_FLIGHT_US);
 }
 
 void promise_calls_setup(const struct history *h, struct check_result *ret)
@@ -205,19 +228,22 @@ void promise_calls_setup(const struct history *h, struct check_result *ret)
 
     uint64_t dropped = 0;
     uint64_t other = 0;
+    uint64_t talking = 0;
     for (size_t i = 0; i < h->legs_n; i++) {
         const struct history_leg *leg = &h->legs[i];
-        if (!in_progress(h, fault, leg)) {
+        if (!incident_leg_was_hit(h, leg)) {
             continue;
         }
 
-        const int64_t at = struck_us(h, leg);
+        const int64_t at = incident_leg_struck_us(h, leg);
         const bool named = leg->reason == REASON_DROPPED_IN_SETUP;
         if (!named && leg->answer_us != 0 && leg->answer_us <= at) {
             continue;
         }
 
-        if (!named && left_setup_unaware(h, fault, leg)) {
+        if (named && leg->answer_us != 0 && !incident_leg_was_in_transfer(h, leg)) {
+            talking++;
+        } else if (!named && left_setup_unaware(h, fault, leg)) {
             cases_excuse(&ret->cases, 1,
                          "it was answered or ended before its device noticed the failure");
         } else if (named && !leg->open && leg->end_us < at + h->topology->timers.home_bound.us) {
@@ -227,260 +253,17 @@ void promise_calls_setup(const struct history *h, struct check_result *ret)
         }
     }
 
+    if (talking > 0) {
+        check_report(ret, check_share(ret, dropped, other + talking),
+                     "%llu legs were dropped as if in setup, although answered and in no transfer",
+                     (unsigned long long)talking);
+        return;
+    }
+
     check_report(
         ret, check_share(ret, dropped, other),
         "%llu legs in setup or in mid-transfer dropped and logged as dropped, %llu did not",
         (unsigned long long)dropped, (unsigned long long)other);
-}
-
-/* Whether the leg is of an agent whose PG pair this side belongs to. */
-static bool is_of_pair(const struct history *h, const struct history_leg *leg, struct proc_id side)
-{
-    struct agent_info agent;
-    const struct topology_proc *p = topology_proc_of(h->topology, side);
-    return p != NULL && topology_agent_by_id(h->topology, leg->agent, &agent) &&
-           agent.pair == p->pair;
-}
-
-/* Whether the agent's leg was up at the fault, which took it out of the PG's view: any leg of a
- * pair that switches sides, or a leg of a dead CallManager. */
-static bool is_cut_leg(const struct history *h, const struct history_outage *fault,
-                       const struct history_leg *leg)
-{
-    if (in_progress(h, fault, leg)) {
-        return true;
-    }
-
-    struct incident_sides sides;
-    const bool was_up = leg->begin_us < fault->from && leg->end_us > fault->from;
-    return was_up && incident_switches(h, &sides) && is_of_pair(h, leg, sides.before);
-}
-
-/* Whether the leg's agent may have been in wrap-up when the PG switched. */
-static bool is_in_wrapup(const struct history *h, const struct history_outage *fault,
-                         const struct history_leg *leg)
-{
-    struct incident_sides sides;
-    const bool pair_switches = incident_switches(h, &sides) && is_of_pair(h, leg, sides.before);
-    return pair_switches && leg->answer_us != 0 && leg->end_us < fault->from &&
-           leg->end_us > fault->from - expect_wrapup_max_us(h);
-}
-
-/* Whether the PG may have missed the begin of a leg that the fault cut, or heard of its end. */
-static bool crosses_fault(const struct history *h, const struct history_outage *fault,
-                          const struct history_leg *leg)
-{
-    return leg->end_us > fault->from && (leg->begin_us >= fault->from - expect_slack_us(h) ||
-                                         leg->end_us <= struck_us(h, leg) + expect_slack_us(h));
-}
-
-static const struct history_row *cut_row(const struct history *h, const struct ledger_entry *entry)
-{
-    for (uint32_t i = 0; i < entry->rows_n; i++) {
-        if (h->rows[entry->rows[i]].partial) {
-            return &h->rows[entry->rows[i]];
-        }
-    }
-    return NULL;
-}
-
-/* What the judges of call records count. Each judge uses some of the fields. */
-struct counts {
-    uint64_t judged, bad;
-    uint64_t wrapups_entered; /* legs whose agent entered wrap-up data */
-    uint64_t wrapups_cut;     /* rows of wrap-ups that a PG switch cut */
-    uint64_t with_second;     /* legs with exactly two rows */
-};
-
-/* Call `look` for each leg of an agent that `pick` accepts. Returns false, with an inconclusive
- * result, if there was no fault or the ledger is inconclusive. */
-static bool each_leg(const struct history *h, struct check_result *ret,
-                     bool (*pick)(const struct history *h, const struct history_outage *fault,
-                                  const struct history_leg *leg),
-                     void (*look)(const struct history *h, const struct history_outage *fault,
-                                  const struct ledger_entry *entry, struct counts *counts),
-                     struct counts *counts)
-{
-    const struct ledger *l = h->ledger;
-    const struct history_outage *fault = incident_fault(h, ret);
-    if (fault == NULL) {
-        return false;
-    }
-    if (!l->conclusive) {
-        check_report(ret, VERDICT_INCONCLUSIVE, "%s", l->why_not);
-        return false;
-    }
-
-    for (size_t i = 0; i < l->entries_n; i++) {
-        const struct ledger_entry *entry = &l->entries[i];
-        if (entry->leg == UINT32_MAX || entry->at_route_point ||
-            !pick(h, fault, &h->legs[entry->leg])) {
-            continue;
-        }
-
-        if (entry->found == LEDGER_LEFT_OUT) {
-            cases_excuse(&ret->cases, 1, "the ledger could not judge the leg");
-        } else if (cut_row(h, entry) == NULL && crosses_fault(h, fault, &h->legs[entry->leg])) {
-            cases_excuse(&ret->cases, 1,
-                         "the news of its begin or end may have crossed the failure");
-        } else {
-            look(h, fault, entry, counts);
-        }
-    }
-    return true;
-}
-
-static void count_records(const struct history *h, const struct history_outage *fault,
-                          const struct ledger_entry *entry, struct counts *counts)
-{
-    const struct history_leg *leg = &h->legs[entry->leg];
-    const struct history_row *row = cut_row(h, entry);
-
-    /* Compare talk time, not duration: the duration includes time in the queue before this leg. */
-    bool talked = leg->answer_us != 0 && leg->answer_us < fault->from;
-    int64_t until_fault = talked ? fault->from - leg->answer_us : 0;
-    int64_t soon = TOLERANCE_CUT_RECORD_US + raft_timers_slack(&h->topology->timers).us +
-                   TOLERANCE_CUT_RECORD_HEARTBEATS * h->topology->timers.private_heartbeat.us;
-    bool in_time = row != NULL && row->at_us <= fault->from + soon;
-    bool so_far =
-        row != NULL && row->talk_s * INT64_C(1000000) <= until_fault + soon + INT64_C(1000000);
-
-    counts->judged++;
-    counts->bad += !(in_time && so_far);
-}
-
-void promise_calls_records(const struct history *h, struct check_result *ret)
-{
-    struct counts counts = {0};
-    if (each_leg(h, ret, is_cut_leg, count_records, &counts)) {
-        uint64_t good = counts.judged - counts.bad;
-        check_report(
-            ret, check_share(ret, good, counts.bad),
-            "%llu legs in progress have a record of the time of the failure, %llu have not",
-            (unsigned long long)good, (unsigned long long)counts.bad);
-    }
-}
-
-static void count_wrapup_data(const struct history *h, const struct history_outage *fault,
-                              const struct ledger_entry *entry, struct counts *counts)
-{
-    const struct history_leg *leg = &h->legs[entry->leg];
-    const struct history_row *row = cut_row(h, entry);
-    (void)fault;
-
-    counts->wrapups_entered += leg->wrapup[0] != '\0';
-    if (row != NULL) {
-        counts->judged++;
-        counts->bad += row->wrapup[0] != '\0';
-    }
-}
-
-void promise_calls_wrapup(const struct history *h, struct check_result *ret)
-{
-    struct counts counts = {0};
-    if (each_leg(h, ret, is_cut_leg, count_wrapup_data, &counts)) {
-        check_report(
-            ret, check_verdict(ret, counts.judged - counts.bad, counts.bad),
-            "%llu agents entered wrap-up after the failure, %llu of %llu cut records hold any",
-            (unsigned long long)counts.wrapups_entered, (unsigned long long)counts.bad,
-            (unsigned long long)counts.judged);
-    }
-}
-
-static void count_second_rows(const struct history *h, const struct history_outage *fault,
-                              const struct ledger_entry *entry, struct counts *counts)
-{
-    const struct history_row *row = cut_row(h, entry);
-    struct incident_sides sides;
-    (void)fault;
-
-    bool linked = false;
-    for (uint32_t i = 0; row != NULL && i < entry->rows_n; i++) {
-        const struct history_row *other = &h->rows[entry->rows[i]];
-        const bool same_call = other->router_key != 0 && other->router_key == row->router_key &&
-                               other->day == row->day;
-        linked = linked || (other != row && same_call);
-    }
-
-    uint32_t rows_max = incident_switches(h, &sides) ? 2 : 1;
-    counts->judged++;
-    counts->with_second += entry->rows_n == 2;
-    counts->bad += entry->rows_n > rows_max || linked;
-}
-
-void promise_calls_second(const struct history *h, struct check_result *ret)
-{
-    struct counts counts = {0};
-    if (each_leg(h, ret, is_cut_leg, count_second_rows, &counts)) {
-        check_report(ret, check_verdict(ret, counts.judged - counts.bad, counts.bad),
-                     "%llu of %llu legs in progress have a further record; %llu have more, or a "
-                     "linked one",
-                     (unsigned long long)counts.with_second, (unsigned long long)counts.judged,
-                     (unsigned long long)counts.bad);
-    }
-}
-
-/* When the active side lost control or the other side was granted it, whichever came first. Rows
- * written from then on are of calls and wrap-ups that the switch cut. */
-static int64_t cut_at(const struct history *h, const struct history_outage *fault)
-{
-    struct incident_sides sides;
-    if (!incident_switches(h, &sides)) {
-        return HISTORY_FOREVER;
-    }
-
-    size_t from = history_from(h, fault->from);
-    const struct event *causes[] = {history_next(h, EVENT_PG_STANDBY, sides.before, from),
-                                    history_next(h, EVENT_PROVIDER_DOWN, sides.before, from),
-                                    history_next(h, EVENT_PG_GRANTED, sides.other, from)};
-
-    int64_t at = HISTORY_FOREVER;
-    for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++) {
-        if (causes[i] != NULL) {
-            at = min(at, causes[i]->at.us);
-        }
-    }
-    return at;
-}
-
-/* When a PG side wrote the row, by its TCD_WRITTEN event: the row's own time is wall-clock time. */
-static int64_t written_at(const struct history *h, const struct history_row *row)
-{
-    struct key_index_row events = key_index_of(&h->index.by_value, (uint64_t)row->key);
-    for (uint32_t i = 0; i < events.n; i++) {
-        const struct event *e = &h->events[events.at[i]];
-        if (e->kind == EVENT_TCD_WRITTEN && event_tcd_written_key(e) == row->key) {
-            return e->at.us;
-        }
-    }
-    return h->begin_us;
-}
-
-static void count_cut_wrapups(const struct history *h, const struct history_outage *fault,
-                              const struct ledger_entry *entry, struct counts *counts)
-{
-    int64_t at = cut_at(h, fault);
-    for (uint32_t i = 0; i < entry->rows_n; i++) {
-        const struct history_row *row = &h->rows[entry->rows[i]];
-        if (written_at(h, row) >= at) {
-            counts->wrapups_cut++;
-            counts->bad += row->wrapup[0] != '\0';
-        }
-    }
-}
-
-void promise_calls_data_lost(const struct history *h, struct check_result *ret)
-{
-    struct counts counts = {0};
-    if (each_leg(h, ret, is_cut_leg, count_wrapup_data, &counts) &&
-        each_leg(h, ret, is_in_wrapup, count_cut_wrapups, &counts)) {
-        check_report(
-            ret, check_verdict(ret, counts.judged + counts.wrapups_cut - counts.bad, counts.bad),
-            "%llu records of calls that were cut, %llu of wrap-ups that were cut; %llu hold "
-            "the entered data",
-            (unsigned long long)counts.judged, (unsigned long long)counts.wrapups_cut,
-            (unsigned long long)counts.bad);
-    }
 }
 
 /* Whether the leg was connected when the fault began. */
@@ -617,6 +400,7 @@ void promise_calls_go_on(const struct history *h, struct check_result *ret)
     struct check_result media = {.verdict = VERDICT_INCONCLUSIVE};
     uint64_t kept = 0;
     uint64_t bad = 0;
+    uint64_t early = 0;
     for (size_t i = 0; i < h->legs_n; i++) {
         const struct history_leg *leg = &h->legs[i];
         if (!was_connected(fault, leg) || has_struck_party(h, fault, leg->call)) {
@@ -625,6 +409,7 @@ void promise_calls_go_on(const struct history *h, struct check_result *ret)
 
         if (!leg->preserved && !failed(leg->reason)) {
             kept++;
+            early += incident_leg_ended_early(h, leg);
         } else if (touches_dead(h, fault, leg->call) || sent_nowhere(h, leg)) {
             cases_excuse(&ret->cases, 1,
                          "a transfer or a second call tied it to a failed CallManager");
@@ -634,6 +419,9 @@ void promise_calls_go_on(const struct history *h, struct check_result *ret)
             bad++;
         }
     }
+
+    kept -= broken_off(h, early);
+    bad += broken_off(h, early);
 
     check_call_1(h, &media);
     bool pause = media.verdict == VERDICT_FAIL;

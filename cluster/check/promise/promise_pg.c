@@ -1,4 +1,5 @@
 /* Promises about which side of a PG pair loses, takes or keeps control. */
+#include "cluster/check/history/sip_history.h"
 #include "cluster/check/history/tolerance.h"
 #include "cluster/check/promise/incident.h"
 #include "cluster/check/promise/promise.h"
@@ -134,6 +135,24 @@ void promise_pg_as_due(const struct history *h, struct check_result *ret)
     }
 }
 
+/* Whether the call log refutes the router's event: the caller has gone, and no phone rang. */
+static bool never_arrived(const struct history *h, const struct event *routed)
+{
+    const struct key_index_row legs = key_index_of(&h->index.legs_by_call, routed->call.v);
+    bool caller_left = false;
+    for (uint32_t i = 0; i < legs.n; i++) {
+        const struct history_leg *leg = &h->legs[legs.at[i]];
+        if (!call_id_eq(leg->call, routed->call)) {
+            continue;
+        }
+        if (leg->incoming || leg->open || leg->answer_us != 0) {
+            return false;
+        }
+        caller_left = true;
+    }
+    return caller_left && !sip_history_is(h, routed->device);
+}
+
 void promise_pg_routed(const struct history *h, struct check_result *ret)
 {
     struct incident_sides sides;
@@ -163,7 +182,7 @@ void promise_pg_routed(const struct history *h, struct check_result *ret)
             active = e->at.us;
         } else if (active >= 0 && e->kind == EVENT_ROUTE_REQUESTED && proc_id_eq(e->proc, side)) {
             asked++;
-        } else if (active >= 0 && to_agent && for_side) {
+        } else if (active >= 0 && to_agent && for_side && !never_arrived(h, e)) {
             if (first < 0) {
                 first = e->at.us - active;
             }

@@ -1,3 +1,4 @@
+#include "cluster/check/history/tolerance.h"
 #include "cluster/check/promise/incident.h"
 #include "cluster/check/promise/promise.h"
 #include "node/base/event_values.h"
@@ -13,12 +14,17 @@ static int64_t returned(const struct history *h, struct check_result *ret)
     return incident_dead_callmanager(h, ret) != NULL ? incident_returned(h, ret) : -1;
 }
 
-/* `due` devices had to be at home by the end, and `home` of them were; `early` ones still had
- * time. */
+/* `due` devices had to be at home by the end, and `home` of them went there without a call;
+ * `early` ones still had time. */
 struct homes {
     uint64_t due, home, early;
     int64_t slowest;
 };
+
+static bool moved_in_call(const struct history *h, struct device_id id, int64_t at)
+{
+    return history_busy_until(h, id, at - TOLERANCE_IN_FLIGHT_US) > at + TOLERANCE_IN_FLIGHT_US;
+}
 
 /* Count the idle or the busy devices of one kind whose home CallManager failed and returned at
  * `back`. */
@@ -56,8 +62,12 @@ static struct homes count_homes(const struct history *h, int64_t back, enum devi
         }
 
         all.due++;
-        all.home++;
         const struct history_move *move = history_rehomed(h, id, back);
+        if (move != NULL && moved_in_call(h, id, move->at)) {
+            continue;
+        }
+
+        all.home++;
         if (move != NULL && move->at - back > all.slowest) {
             all.slowest = move->at - back;
         }

@@ -20,12 +20,14 @@ static void make_calls(void)
     struct history_leg *kept = good_run_talk(5001, 0x101, 15000 * GOOD_MS, 28000 * GOOD_MS);
     struct history_row *cut = good_run_row(kept, 1, GOOD_TAKEN + 1 * GOOD_MS);
     cut->partial = true;
+    cut->disposition = 27;
     cut->talk_s = 5;
 
     struct history_row *second = good_run_row(kept, 5, 29000 * GOOD_MS);
     second->day = 0;
     second->router_key = 0;
     snprintf(second->wrapup, sizeof second->wrapup, "sale");
+    snprintf(kept->wrapup, sizeof kept->wrapup, "sale");
 
     struct event *hold = good_run_event(EVENT_CALL_STATE, GOOD_FLEET, GOOD_FAULT + 300 * GOOD_MS);
     hold->device = kept->device;

@@ -103,6 +103,157 @@ TEST(test_scenario1__a_call_in_setup_that_survives_the_fault_is_caught)
     good_run_caught("S1-SETUP");
 }
 
+static enum verdict verdict_of(const char *id)
+{
+    good_run_finish();
+    const enum verdict verdict = good_run_judged(id)->verdict;
+    history_free(&good);
+    return verdict;
+}
+
+static struct event *leg_event(enum event_kind kind, const struct history_leg *leg, int64_t at)
+{
+    struct event *e = good_run_event(kind, GOOD_FLEET, at);
+    e->device = leg->device;
+    e->call = leg->call;
+    return e;
+}
+
+/* Returns the agent's leg; the gateway's follows it. */
+static struct history_leg *talk_that_ends_at_the_fault(uint32_t agent, int64_t talked_ms)
+{
+    const int64_t begin = GOOD_FAULT - (talked_ms + 900) * GOOD_MS;
+    return good_run_talk(agent, 0x200 + agent, begin, GOOD_FAULT + 10 * GOOD_MS);
+}
+
+TEST(test_scenario1__an_answered_leg_that_calls_itself_dropped_in_setup_is_caught)
+{
+    for (int gateway = 0; gateway < 2; gateway++) {
+        good_run_make();
+        talk_that_ends_at_the_fault(5007, 3000)[gateway].reason = REASON_DROPPED_IN_SETUP;
+        good_run_caught("S1-SETUP");
+    }
+}
+
+TEST(test_scenario1__a_phone_in_a_consultation_may_drop_its_answered_leg)
+{
+    good_run_make();
+    talk_that_ends_at_the_fault(5007, 3000)->reason = REASON_DROPPED_IN_SETUP;
+    struct history_leg *consult = talk_that_ends_at_the_fault(5007, 500);
+    consult->call.v++;
+    consult->reason = REASON_DROPPED_IN_SETUP;
+    good.legs_n--;
+
+    assert_int_equal(verdict_of("S1-SETUP"), VERDICT_PASS);
+}
+
+TEST(test_scenario1__a_transferred_caller_may_drop_only_until_it_is_connected_again)
+{
+    for (int connected = 0; connected < 2; connected++) {
+        good_run_make();
+        struct history_leg *agent = talk_that_ends_at_the_fault(5007, 3000);
+        agent->end_us = GOOD_FAULT - 900 * GOOD_MS;
+        leg_event(EVENT_CALL_END, agent, agent->end_us)->reason = REASON_TRANSFERRED;
+        agent[1].reason = REASON_DROPPED_IN_SETUP;
+        if (connected) {
+            leg_event(EVENT_CALL_STATE, &agent[1], GOOD_FAULT - GOOD_MS)->value = LEG_CONNECTED;
+        }
+
+        assert_int_equal(verdict_of("S1-SETUP"), connected ? VERDICT_FAIL : VERDICT_PASS);
+    }
+}
+
+/* People talk for 2.5 s at least. An operator may hang up sooner, but hardly in three calls. */
+TEST(test_scenario1__calls_that_are_hung_up_sooner_than_people_would_are_caught)
+{
+    static const struct {
+        uint32_t calls, traffic_mps;
+        int64_t talked_ms;
+        enum verdict verdict;
+    } cases[] = {{3, 1000, 2000, VERDICT_FAIL},
+                 {3, 1000, 2500, VERDICT_PASS},
+                 {2, 1000, 2000, VERDICT_PASS},
+                 {3, 0, 2000, VERDICT_PASS}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        good_run_make();
+        good_topology.traffic.talk_mean = duration_ms(5000);
+        good_topology.traffic.agent_calls_mps = cases[i].traffic_mps;
+        for (uint32_t k = 0; k < cases[i].calls; k++) {
+            talk_that_ends_at_the_fault(5007 + k, cases[i].talked_ms);
+        }
+
+        assert_int_equal(verdict_of("S1-MEDIA"), cases[i].verdict);
+    }
+}
+
+TEST(test_scenario1__a_preserved_leg_that_stops_its_media_is_caught_without_a_gap)
+{
+    for (int early = 0; early < 2; early++) {
+        good_run_make();
+        const struct history_leg *kept = &good_legs[GOOD_LEG_KEPT];
+        leg_event(EVENT_MEDIA_BEGIN, kept, kept->answer_us);
+        leg_event(EVENT_MEDIA_END, kept, early ? GOOD_FAULT + 6 * GOOD_MS : kept->end_us);
+
+        assert_int_equal(verdict_of("S1-MEDIA"), early ? VERDICT_FAIL : VERDICT_PASS);
+    }
+}
+
+TEST(test_scenario1__a_phone_that_registers_in_a_call_is_caught_if_it_denies_the_preservation)
+{
+    good_run_make();
+    good_legs[GOOD_LEG_KEPT].preserved = false;
+    spoil_a_phone_that_leaves_its_call();
+    good_run_caught("S1-IN-CALL");
+}
+
+TEST(test_scenario1__a_phone_that_goes_home_in_a_call_is_caught)
+{
+    good_run_make();
+    good_run_registers(6, GOOD_SUB1, 3, 40000 * GOOD_MS, 80);
+    good_run_caught("S1-HOME-BUSY");
+}
+
+TEST(test_scenario1__a_route_to_a_phone_that_never_rings_does_not_count)
+{
+    good_run_make();
+    for (struct history_leg *leg = good_legs; leg < good_legs + good.legs_n; leg++) {
+        if (leg->call.v == 0x104 && leg->incoming) {
+            leg->call.v = 0x204;
+        } else if (leg->call.v == 0x104) {
+            leg->answer_us = 0;
+        }
+    }
+
+    good_run_caught("S1-ROUTED-AGAIN");
+}
+
+TEST(test_scenario1__a_cut_record_that_says_handled_is_caught)
+{
+    good_run_make();
+    good_rows[GOOD_ROW_KEPT].disposition = 13;
+    good_run_caught("S1-TCD-AT-FAULT");
+}
+
+TEST(test_scenario1__without_a_late_wrapup_its_check_is_inconclusive)
+{
+    good_run_make();
+    good_legs[GOOD_LEG_KEPT].wrapup[0] = '\0';
+    assert_int_equal(verdict_of("S1-WRAPUP"), VERDICT_INCONCLUSIVE);
+}
+
+TEST(test_scenario1__late_wrapup_in_the_record_of_a_later_call_is_caught)
+{
+    for (int entered_again = 0; entered_again < 2; entered_again++) {
+        good_run_make();
+        struct history_leg *next = good_run_talk(5001, 0x107, 50000 * GOOD_MS, 55000 * GOOD_MS);
+        strcpy(next->wrapup, entered_again ? "sale" : "complaint");
+        strcpy(good_run_row(next, 7, 56000 * GOOD_MS)->wrapup, "sale");
+
+        assert_int_equal(verdict_of("S1-WRAPUP"), entered_again ? VERDICT_PASS : VERDICT_FAIL);
+    }
+}
+
 TEST(test_scenario1__a_record_that_comes_late_is_caught)
 {
     good_run_make();

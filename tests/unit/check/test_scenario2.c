@@ -1,6 +1,8 @@
 #include "tests/unit/check/good_switch.h"
 #include "tests/unit/unit.h"
 
+#include <string.h>
+
 #define SCENARIO "pg-side-fails"
 
 TEST(test_scenario2__a_good_run_passes)
@@ -65,6 +67,47 @@ TEST(test_scenario2__a_call_that_loses_its_callmanager_is_caught)
     good_switch_make(SCENARIO);
     good_switch_call_is_preserved();
     good_run_caught("S2-MEDIA");
+}
+
+TEST(test_scenario2__calls_that_are_hung_up_sooner_than_people_would_are_caught)
+{
+    good_switch_make(SCENARIO);
+    good_topology.traffic.talk_mean = duration_ms(20000);
+    good_topology.traffic.agent_calls_mps = 1000;
+    for (uint32_t agent = 5005; agent <= 5007; agent++) {
+        good_run_talk(agent, agent, GOOD_FAULT - 2000 * GOOD_MS, GOOD_TAKEN);
+    }
+
+    good_run_caught("S2-MEDIA");
+}
+
+TEST(test_scenario2__the_code_for_a_missed_call_excuses_only_an_agent_who_missed_one)
+{
+    for (int missed = 0; missed < 2; missed++) {
+        good_switch_make(SCENARIO);
+        good_run_routed(5001, GOOD_PGA, 0x101, 14900 * GOOD_MS);
+        if (missed) {
+            good_run_routed(5001, GOOD_PGB, 0x108, 28500 * GOOD_MS);
+        }
+        struct event *idle = good_run_find(EVENT_AGENT_STATE, GOOD_PGB, 29000 * GOOD_MS);
+        idle->value2 = AGENT_STATE_NOT_READY;
+        strcpy(idle->text, "32767");
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("S2-AGENTS-KEPT")->verdict,
+                         missed ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
+}
+
+TEST(test_scenario2__without_entered_data_its_check_is_inconclusive)
+{
+    good_switch_make(SCENARIO);
+    good_legs[0].wrapup[0] = '\0';
+
+    good_run_finish();
+    assert_int_equal(good_run_judged("S2-DATA-LOST")->verdict, VERDICT_INCONCLUSIVE);
+    history_free(&good);
 }
 
 TEST(test_scenario2__a_refused_feature_key_is_caught)
