@@ -114,8 +114,11 @@ def play_by_hand(site: Site) -> Verdict:
         site.rehome("wait", "healthy")
         site.watch_calls()
     finally:
-        verdict = site.rehome("down", "--verdict", "--destroy")
-    return verdict
+        site.rehome("down", "--verdict", "--destroy")
+
+    # `down` prints no checks.
+    verdict = site.home / "runs/latest/verdict.json"
+    return json.loads(verdict.read_text()) if verdict.exists() else {}
 
 
 @dataclass(frozen=True)
