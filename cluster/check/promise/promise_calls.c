@@ -12,8 +12,6 @@
 
 /* So many calls that end early are no longer the work of an operator who hangs up by hand. */
 #define EARLY_CALLS_MIN 3
-/* About every second person tries a feature in a preserved call, so among so many somebody does. */
-#define SOMEBODY_TRIES_AMONG 25
 
 /* How many of the calls that ended early count against the cluster. */
 static uint64_t broken_off(const struct history *h, uint64_t early)
@@ -113,13 +111,27 @@ void promise_calls_media(const struct history *h, struct check_result *ret)
                  (unsigned long long)kept, (unsigned long long)bad, (long long)(longest / MS));
 }
 
-static uint64_t phones_that_talked_on(const struct history *h)
+/* Whether the event is a button of a phone without a CallManager, which did not refuse it. */
+static bool is_unrefused(const struct history *h, const struct event *press)
 {
-    uint64_t n = 0;
-    for (const struct history_leg *leg = h->legs; leg < h->legs + h->legs_n; leg++) {
-        n += !leg->open && incident_is_phone(h, leg->device) && incident_leg_outlived(h, leg);
+    if (press->kind != EVENT_KEY_PRESSED || proc_id_some(press->peer)) {
+        return false;
     }
-    return n;
+
+    const struct history_leg *leg = history_leg(h, press->device, press->call, press->at.us);
+    const struct history_move *lost = incident_noticed(h, press->device);
+    if (leg == NULL || lost == NULL || press->at.us <= lost->at || !incident_leg_outlived(h, leg)) {
+        return false;
+    }
+
+    const struct key_index_row row = key_index_of(&h->index.by_device, press->device.v);
+    for (uint32_t i = key_index_before(row, (size_t)(press - h->events) + 1); i < row.n; i++) {
+        const struct event *next = &h->events[row.at[i]];
+        if (proc_id_eq(next->proc, press->proc) && device_id_eq(next->device, press->device)) {
+            return next->kind != EVENT_KEY_REFUSED || next->reason != REASON_PRESERVED;
+        }
+    }
+    return true;
 }
 
 void promise_calls_features(const struct history *h, struct check_result *ret)
@@ -130,6 +142,7 @@ void promise_calls_features(const struct history *h, struct check_result *ret)
     }
 
     uint64_t refused = 0;
+    uint64_t unrefused = 0;
     uint64_t holds = 0;
     uint64_t transfers = 0;
     uint64_t conferences = 0;
@@ -138,6 +151,7 @@ void promise_calls_features(const struct history *h, struct check_result *ret)
 
     for (size_t i = history_from(h, fault->from); i < h->events_n; i++) {
         const struct event *e = &h->events[i];
+        unrefused += is_unrefused(h, e);
         if (e->kind != EVENT_KEY_REFUSED || e->reason != REASON_PRESERVED ||
             history_kind(h, e->proc) != PROC_FLEET) {
             continue;
@@ -150,12 +164,10 @@ void promise_calls_features(const struct history *h, struct check_result *ret)
         conferences += event_key_refused_key(e) == KEY_CONFERENCE;
     }
 
-    /* A button that does nothing and gives no reason is in no log. */
-    const uint64_t phones = phones_that_talked_on(h);
-    if (refused == 0 && phones >= SOMEBODY_TRIES_AMONG) {
-        check_report(ret, check_verdict(ret, 0, phones),
-                     "%llu phones kept their call, and none refused a button for that reason",
-                     (unsigned long long)phones);
+    if (unrefused > 0) {
+        check_report(ret, check_verdict(ret, refused, unrefused),
+                     "%llu button presses in preserved calls got no refusal for that reason",
+                     (unsigned long long)unrefused);
         return;
     }
 

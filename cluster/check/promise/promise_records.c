@@ -16,6 +16,8 @@
 #define CUT_FAILED  27
 #define CUT_PARTIAL 53
 
+#define TYPE_ROUTED 2 /* the PeripheralCallType */
+
 /* Whether the leg is of an agent whose PG pair this side belongs to. */
 static bool is_of_pair(const struct history *h, const struct history_leg *leg, struct proc_id side)
 {
@@ -132,9 +134,10 @@ static void count_records(const struct history *h, const struct history_outage *
         row != NULL && row->talk_s * INT64_C(1000000) <= until_fault + soon + INT64_C(1000000);
     bool says_cut =
         row != NULL && (row->disposition == CUT_FAILED || row->disposition == CUT_PARTIAL);
+    bool has_key = row != NULL && (row->call_type != TYPE_ROUTED || row->router_key != 0);
 
     counts->judged++;
-    counts->bad += !(in_time && so_far && says_cut);
+    counts->bad += !(in_time && so_far && says_cut && has_key);
 }
 
 void promise_records_at_fault(const struct history *h, struct check_result *ret)

@@ -207,6 +207,18 @@ TEST(test_scenario1__a_phone_that_registers_in_a_call_is_caught_if_it_denies_the
     good_run_caught("S1-IN-CALL");
 }
 
+TEST(test_scenario1__a_button_that_a_preserved_call_ignores_is_caught)
+{
+    for (int ignored = 0; ignored < 2; ignored++) {
+        good_run_make();
+        const struct event *refusal = good_run_find(EVENT_KEY_REFUSED, GOOD_FLEET, GOOD_FAULT);
+        const int64_t at = refusal->at.us + (ignored ? GOOD_MS : -1);
+        leg_event(EVENT_KEY_PRESSED, &good_legs[GOOD_LEG_KEPT], at)->value = KEY_HOLD;
+
+        assert_int_equal(verdict_of("S1-FEATURES"), ignored ? VERDICT_FAIL : VERDICT_PASS);
+    }
+}
+
 TEST(test_scenario1__a_phone_that_goes_home_in_a_call_is_caught)
 {
     good_run_make();
@@ -232,6 +244,13 @@ TEST(test_scenario1__a_cut_record_that_says_handled_is_caught)
 {
     good_run_make();
     good_rows[GOOD_ROW_KEPT].disposition = 13;
+    good_run_caught("S1-TCD-AT-FAULT");
+}
+
+TEST(test_scenario1__a_cut_record_of_a_routed_call_without_its_key_is_caught)
+{
+    good_run_make();
+    good_rows[GOOD_ROW_KEPT].router_key = 0;
     good_run_caught("S1-TCD-AT-FAULT");
 }
 
