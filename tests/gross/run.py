@@ -25,7 +25,7 @@ ROOT = Path(__file__).resolve().parents[2]
 BUILD = ROOT / "build/release"
 DAEMONS = BUILD / "node/main"
 QUICK = ("phones-drop", "wrapup-recorded")  # the bugs that --quick plays
-RECORDS_AWAITED = 40  # by hand, a user watches so many calls after the kill, and again after the recovery
+RECORDS_AWAITED = 120  # by hand, a user watches so many calls after the kill, and again after the recovery
 
 Verdict = dict[str, Any]
 
