@@ -26,6 +26,7 @@ finally:
   - {step: heal, within: 10s, text: it is back}
   - {step: paired, within: 10s, text: both PG sides see each other and their CTI Managers}
   - {step: phones_home, within: 20s, text: all phones are at home again}
+  - {step: look_on, within: 10s, text: "calls go on at home, with holds and transfers"}
   - {step: traffic_off, within: 5s, text: no new calls}
   - {step: home, within: 20s, text: "all gateways are drained and at home, too"}
   - {step: quiet, within: 40s, text: all calls are over and all records delivered}

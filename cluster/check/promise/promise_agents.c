@@ -211,6 +211,27 @@ static bool at_work_again(const struct history *h, const struct agent_info *info
     return false;
 }
 
+/* Whether the agent has wanted calls ever since `from`, but the desktop never showed ready. */
+static bool never_ready(const struct history *h, const struct agent_info *info, int64_t from)
+{
+    bool wants_calls = false;
+    struct key_index_row row = key_index_of(&h->index.by_device, info->device.v);
+    for (uint32_t i = 0; i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (!device_id_eq(e->device, info->device)) {
+            continue;
+        }
+
+        if (e->kind == EVENT_AGENT_INTENT) {
+            wants_calls = event_agent_intent_works(e) && (wants_calls || e->at.us <= from);
+        } else if (e->kind == EVENT_DESKTOP_STATE && e->at.us > from &&
+                   event_desktop_state_state(e) == AGENT_STATE_READY) {
+            return false;
+        }
+    }
+    return wants_calls;
+}
+
 void promise_agents_back(const struct history *h, struct check_result *ret)
 {
     const struct history_outage *fault = incident_dead_callmanager(h, ret);
@@ -230,7 +251,8 @@ void promise_agents_back(const struct history *h, struct check_result *ret)
 
         const struct history_move *move = history_rehomed(h, info.device, fault->from);
         int64_t able = move == NULL ? HISTORY_FOREVER : max(move->at, at);
-        bool again = at_work_again(h, &info, at, check_at_most(ret, HISTORY_FOREVER));
+        bool again = at_work_again(h, &info, at, check_at_most(ret, HISTORY_FOREVER)) &&
+                     !never_ready(h, &info, at);
         if (!again && able > h->end_us - h->topology->timers.live_bound.us) {
             early++; /* the phone returned too late to require a login */
             continue;
@@ -241,8 +263,8 @@ void promise_agents_back(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_share(ret, back > early ? back : 0, due - back),
-                 "%llu of %llu logged in again, %llu have time left", (unsigned long long)back,
-                 (unsigned long long)due, (unsigned long long)early);
+                 "%llu of %llu logged in again and can work, %llu have time left",
+                 (unsigned long long)back, (unsigned long long)due, (unsigned long long)early);
     ret->cases.judged = due;
     cases_excuse(&ret->cases, early, INCIDENT_TIME_LEFT);
 }

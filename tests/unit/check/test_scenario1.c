@@ -355,6 +355,26 @@ TEST(test_scenario1__an_agent_who_cannot_log_in_again_is_caught)
     good_run_caught("S1-AGENTS-BACK");
 }
 
+TEST(test_scenario1__an_agent_who_wants_calls_and_never_becomes_ready_is_caught)
+{
+    enum { STUCK, ON_A_BREAK, READY, CASES };
+    for (int which = 0; which < CASES; which++) {
+        good_run_make();
+        struct event *intent = good_run_event(EVENT_AGENT_INTENT, GOOD_FLEET, 0);
+        intent->device.v = 2;
+        intent->value = 5002;
+        intent->value2 = which != ON_A_BREAK;
+
+        struct event *shown = good_run_event(EVENT_DESKTOP_STATE, GOOD_FLEET, GOOD_RETURN);
+        shown->device.v = 2;
+        shown->value = 5002;
+        shown->value2 = which == READY ? AGENT_STATE_READY : AGENT_STATE_NOT_READY;
+
+        assert_int_equal(verdict_of("S1-AGENTS-BACK"),
+                         which == STUCK ? VERDICT_FAIL : VERDICT_PASS);
+    }
+}
+
 TEST(test_scenario1__an_idle_phone_that_does_not_fall_back_is_caught)
 {
     good_run_make();
