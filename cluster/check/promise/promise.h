@@ -83,8 +83,8 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "agents whose phone lost its CallManager are logged out with 50003, and get no call until "  \
       "it is registered")                                                                          \
     X(agents_return, promise_agents_back, BOTH,                                                    \
-      "agents who were logged out log in again once their phone is registered; `at_most` counts "  \
-      "from the logout")                                                                           \
+      "agents who were logged out log in again once their phone is registered, and become ready "  \
+      "if they want calls; `at_most` counts from the logout to the login")                         \
     X(other_agents_stay, promise_agents_others, SHARE,                                             \
       "agents whose CallManager lives while another one dies stay logged in, unless their phone "  \
       "goes home")                                                                                 \
