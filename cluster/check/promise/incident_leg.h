@@ -1,7 +1,7 @@
 /* incident_leg: what the fault of a scenario did to a call leg.
  *
- * The answers come from the times of the legs and from what the other parties did. The reason that a
- * device logs for its own act excuses nothing. There must be a fault. */
+ * The answers come from the times of the legs and from what the other parties did. The reason that
+ * a device logs for its own act excuses nothing. There must be a fault. */
 #ifndef CLUSTER_CHECK_PROMISE_INCIDENT_LEG_H
 #define CLUSTER_CHECK_PROMISE_INCIDENT_LEG_H
 
