@@ -57,9 +57,12 @@ static struct call_leg *leg_at(struct phone *p, uint32_t nth)
     return &p->legs[nth];
 }
 
-/* Once the last leg has ended, the phone may register again or fall back. */
+/* A leg has ended. After the last one, the phone may register again or fall back. */
 static void check_idle(struct phone *p, struct station_env *env, struct instant now)
 {
+    /* A consultation that outlives its first call is an ordinary call. */
+    p->legs[0].consult_of = p->legs[1].consult_of = (struct call_id){0};
+
     if (phone_idle(p)) {
         person_reset(&p->person);
         station_call_over(&p->station, env, now);

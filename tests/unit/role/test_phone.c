@@ -355,6 +355,22 @@ TEST(test_phone__a_call_with_an_open_consultation_is_dropped_on_link_down)
     assert_int_equal(p.station.state, STATION_REGISTERING);
 }
 
+TEST(test_phone__a_consultation_that_outlives_its_first_call_is_preserved)
+{
+    in_call_at_sub1();
+    call(FAKE_SUB1, 31,
+         (struct msg_station_call){.call = CALL, .state = LEG_HOLDING, .peer = PEER});
+    call(FAKE_SUB1, 33,
+         (struct msg_station_call){.call = CALL2, .state = LEG_DIALING, .consult_of = CALL});
+    call(FAKE_SUB1, 34, (struct msg_station_call){.call = CALL, .state = LEG_ENDED});
+    call(FAKE_SUB1, 35,
+         (struct msg_station_call){.call = CALL2, .state = LEG_CONNECTED, .peer = {3}});
+
+    down(FAKE_SUB1, 100);
+    assert_true(p.legs[1].preserved);
+    assert_int_equal(ended, 1);
+}
+
 TEST(test_phone__a_transfer_moves_the_leg_to_the_new_call)
 {
     in_call_at_sub1();
