@@ -22,7 +22,7 @@ struct content {
     const struct history *h;
     struct calm calm;
     int64_t slack_us; /* between a time at the phone and the same time in a record */
-    uint64_t right, callers, numbers, agents, times, shared;
+    uint64_t right, callers, numbers, agents, times, wrapups, shared;
     struct check_example example;
 };
 
@@ -137,6 +137,22 @@ static bool has_times(const struct content *c, const struct history_row *row,
                       row->at_us - caller->begin_us);
 }
 
+/* A failure, a move of the phone or a further call may end a wrap-up before its data is entered,
+ * and a CTI client may replace that. */
+static bool has_wrapup(const struct content *c, const struct history_row *row,
+                       const struct history_leg *leg)
+{
+    const struct history *h = c->h;
+    const int64_t until = row->at_us + TOLERANCE_KEY_US;
+    const struct calm_period *p = calm_during(&c->calm, leg->begin_us, until);
+    if (p == NULL || h->topology->cti.on || row->work_s == 0 || leg->wrapup[0] == '\0' ||
+        !calm_serves(&c->calm, p, leg->device, leg->begin_us, until) ||
+        history_legs(h, leg->device, row->at_us) != history_legs(h, leg->device, leg->begin_us)) {
+        return true;
+    }
+    return strcmp(row->wrapup, leg->wrapup) == 0;
+}
+
 static void judge_row(struct content *c, const struct ledger_entry *entry,
                       const struct history_row *row)
 {
@@ -153,6 +169,8 @@ static void judge_row(struct content *c, const struct ledger_entry *entry,
         count = &c->agents;
     } else if (!entry->at_route_point && !has_times(c, row, leg, caller)) {
         count = &c->times;
+    } else if (!entry->at_route_point && caller != NULL && !has_wrapup(c, row, leg)) {
+        count = &c->wrapups;
     }
 
     (*count)++;
@@ -230,7 +248,7 @@ void check_content_tcd_4(const struct history *h, struct check_result *ret)
         judge_keys(&c);
     }
 
-    const uint64_t wrong = c.callers + c.numbers + c.agents + c.times + c.shared;
+    const uint64_t wrong = c.callers + c.numbers + c.agents + c.times + c.wrapups + c.shared;
     const enum verdict verdict = check_verdict(ret, c.right, wrong);
     ret->example = c.example;
     if (wrong == 0) {
@@ -246,6 +264,7 @@ void check_content_tcd_4(const struct history *h, struct check_result *ret)
             {c.numbers, "record has a wrong dialled number", "records have a wrong dialled number"},
             {c.agents, "record has a wrong agent", "records have a wrong agent"},
             {c.times, "record has wrong times", "records have wrong times"},
+            {c.wrapups, "record lacks its wrap-up data", "records lack their wrap-up data"},
             {c.shared, "RouterCallKey went to a second caller",
              "RouterCallKeys went to a second caller"},
             {0}});

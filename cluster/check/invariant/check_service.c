@@ -256,11 +256,21 @@ static void count(struct users *s, struct tally *t, enum verdict outcome, const 
     t->denied += check_note_if(&s->example, outcome == VERDICT_FAIL, e);
 }
 
-/* A gateway that goes home, or a phone that has just begun to ring, is busy on purpose. */
 static bool is_refused_dial(const struct event *e)
 {
-    return e->kind == EVENT_KEY_REFUSED && event_key_refused_key(e) == KEY_DIAL &&
-           e->reason != REASON_BUSY && e->reason != REASON_FULL && e->reason != REASON_BAD_REQUEST;
+    return e->kind == EVENT_KEY_REFUSED && event_key_refused_key(e) == KEY_DIAL;
+}
+
+/* A phone may have begun to ring just as it dialled, and a gateway that goes home takes no call. */
+static enum verdict judge_refusal(const struct history *h, const struct event *e)
+{
+    const bool may_be_busy =
+        e->device.v > h->topology->phones_n ||
+        history_had_leg(h, e->device, e->at.us - TOLERANCE_KEY_US, e->at.us + TOLERANCE_KEY_US);
+    if (e->reason == REASON_FULL || (e->reason == REASON_BUSY && may_be_busy)) {
+        return VERDICT_INCONCLUSIVE;
+    }
+    return VERDICT_FAIL;
 }
 
 static void judge_event(struct users *s, const struct calm_period *p, const struct event *e)
@@ -282,7 +292,7 @@ static void judge_event(struct users *s, const struct calm_period *p, const stru
     } else if (e->kind == EVENT_KEY_PRESSED) {
         count(s, &s->keys, judge_key(s, e), e);
     } else if (e->kind == EVENT_KEY_REFUSED) {
-        count(s, &s->calls, VERDICT_FAIL, e);
+        count(s, &s->calls, judge_refusal(h, e), e);
     } else {
         count(s, &s->calls, arrival_judge(&s->calm, &s->forwards, e), e);
     }

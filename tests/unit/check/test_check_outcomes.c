@@ -1,4 +1,4 @@
-/* What the checks of outcomes excuse, and what they still catch. test_damage.c damages whole runs. */
+/* What the checks of outcomes excuse, and what they still catch. See also test_damage.c. */
 #include "cluster/check/history/calm.h"
 #include "cluster/check/invariant/judges.h"
 #include "node/base/event_values.h"
@@ -195,6 +195,20 @@ TEST(test_check_outcomes__only_a_phone_that_has_a_call_may_be_called_busy)
         }
 
         assert_int_equal(judged_by(check_service_call_4) == VERDICT_FAIL, !talks);
+    }
+}
+
+TEST(test_check_outcomes__a_node_must_not_refuse_the_call_of_an_idle_phone)
+{
+    const enum reason reasons[] = {REASON_BUSY, REASON_BAD_REQUEST, REASON_NO_QUORUM};
+    for (size_t i = 0; i < sizeof reasons / sizeof reasons[0]; i++) {
+        begin();
+        struct event *e = good_run_event(EVENT_KEY_REFUSED, GOOD_SUB1, 20 * S);
+        e->device.v = 11;
+        e->value = KEY_DIAL;
+        e->reason = reasons[i];
+
+        assert_int_equal(judged_by(check_service_call_4), VERDICT_FAIL);
     }
 }
 

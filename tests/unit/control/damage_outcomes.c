@@ -230,7 +230,7 @@ static bool caller_waits(struct damaged *d, const struct event *ready)
 
 /* -- TCD-4. -- */
 
-/* The only row of the agent in a routed, plain talk; with `quiet`, of one that began undisturbed. */
+/* The only row of the agent in a routed, plain talk; with `quiet`, of an undisturbed one. */
 static struct history_row *routed_row(struct damaged *d, const struct event *stored, bool quiet)
 {
     const struct history *h = d->sound;
@@ -291,6 +291,22 @@ static bool no_talk_time(struct damaged *d, const struct event *stored)
     return row != NULL;
 }
 
+static bool no_wrapup(struct damaged *d, const struct event *stored)
+{
+    const struct history *h = d->sound;
+    struct history_row *row = routed_row(d, stored, true);
+    const struct history_leg *leg = row != NULL ? plain_leg(h, stored) : NULL;
+    if (leg == NULL || row->wrapup[0] == '\0' || row->work_s == 0 || h->topology->cti.on ||
+        !is_quiet(h, leg->begin_us, row->at_us + S) ||
+        !stays(h, leg->device, leg->begin_us, row->at_us + S) ||
+        history_had_leg(h, leg->device, leg->end_us + 1, row->at_us)) {
+        return false;
+    }
+
+    row->wrapup[0] = '\0';
+    return true;
+}
+
 /* A long run is judged in parts, so the two records are close in time. */
 static bool key_shared(struct damaged *d, const struct event *stored)
 {
@@ -318,5 +334,6 @@ const struct damage damage_outcomes[] = {
     {"TCD-4", "a record has the extension as its number", EVENT_TCD_STORED, wrong_number, NULL},
     {"TCD-4", "a record has a wrong agent", EVENT_TCD_STORED, wrong_agent, NULL},
     {"TCD-4", "a record has no talk time", EVENT_TCD_STORED, no_talk_time, NULL},
+    {"TCD-4", "a record loses its wrap-up data", EVENT_TCD_STORED, no_wrapup, NULL},
     {"TCD-4", "two callers share a RouterCallKey", EVENT_TCD_STORED, key_shared, NULL},
     {0}};
