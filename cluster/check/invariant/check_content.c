@@ -50,6 +50,18 @@ static const struct history_leg *plain_caller(const struct history *h, struct ca
     return n <= 2 && !sip_history_in_call(h, call) ? caller : NULL;
 }
 
+/* Whether the row is the one that covers the start of its leg. A node that wakes can show the PG a
+ * leg that it has already cut, and then two rows claim that. */
+static bool covers_start(const struct history *h, const struct ledger_entry *entry,
+                         const struct history_row *row)
+{
+    uint32_t claims = 0;
+    for (uint32_t i = 0; i < entry->rows_n; i++) {
+        claims += h->rows[entry->rows[i]].segment == 0;
+    }
+    return row->segment == 0 && claims == 1;
+}
+
 /* -- Numbers and agent. -- */
 
 static bool has_caller(const struct history_row *row, const struct history_leg *caller)
@@ -92,7 +104,7 @@ static bool has_agent(const struct content *c, const struct history_row *row,
         return agent_id_eq(row->agent, agent.id);
     }
 
-    const bool routed = caller != NULL && caller != leg && row->segment == 0 &&
+    const bool routed = caller != NULL && caller != leg &&
                         dial_route_point(c->h, caller->to) != NULL &&
                         !dial_was_forwarded(c->h, row->call);
 
@@ -118,7 +130,7 @@ static bool has_times(const struct content *c, const struct history_row *row,
     const struct calm_period *p = calm_during(&c->calm, leg->begin_us, leg->answer_us);
     const bool alone =
         history_legs(h, leg->device, leg->end_us) == history_legs(h, leg->device, leg->begin_us);
-    if (p == NULL || caller == NULL || leg->answer_us == 0 || row->segment != 0 || !alone ||
+    if (p == NULL || caller == NULL || leg->answer_us == 0 || !alone ||
         !calm_serves(&c->calm, p, leg->device, leg->begin_us, leg->answer_us)) {
         return true;
     }
@@ -160,14 +172,17 @@ static void judge_row(struct content *c, const struct ledger_entry *entry,
     const struct history_leg *caller =
         call_id_eq(row->call, leg->call) ? plain_caller(c->h, leg->call) : NULL;
 
+    /* Only such a row must know how the call began. */
+    const struct history_leg *seen_caller = covers_start(c->h, entry, row) ? caller : NULL;
+
     uint64_t *count = &c->right;
     if (!has_caller(row, caller)) {
         count = &c->callers;
     } else if (!has_number(c, row, caller)) {
         count = &c->numbers;
-    } else if (!entry->at_route_point && !has_agent(c, row, leg, caller)) {
+    } else if (!entry->at_route_point && !has_agent(c, row, leg, seen_caller)) {
         count = &c->agents;
-    } else if (!entry->at_route_point && !has_times(c, row, leg, caller)) {
+    } else if (!entry->at_route_point && !has_times(c, row, leg, seen_caller)) {
         count = &c->times;
     } else if (!entry->at_route_point && caller != NULL && !has_wrapup(c, row, leg)) {
         count = &c->wrapups;

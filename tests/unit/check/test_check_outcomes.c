@@ -1,6 +1,7 @@
 /* What the checks of outcomes excuse, and what they still catch. See also test_damage.c. */
 #include "cluster/check/history/calm.h"
 #include "cluster/check/invariant/judges.h"
+#include "cluster/check/ledger/ledger.h"
 #include "node/base/event_values.h"
 
 #include "tests/unit/support/good_run.h"
@@ -209,6 +210,39 @@ TEST(test_check_outcomes__a_node_must_not_refuse_the_call_of_an_idle_phone)
         e->reason = reasons[i];
 
         assert_int_equal(judged_by(check_service_call_4), VERDICT_FAIL);
+    }
+}
+
+/* -- TCD-4. -- */
+
+/* A node that wakes from a hang shows the PG a leg whose row was cut long ago. */
+TEST(test_check_outcomes__a_leg_that_is_tracked_anew_has_a_row_without_its_past)
+{
+    for (uint32_t rows_n = 1; rows_n <= 2; rows_n++) {
+        begin();
+        const struct history_leg *leg = good_run_talk(5001, CALL, 15 * S, 30 * S);
+
+        struct history_row *anew = good_run_row(leg, 2, 29 * S);
+        anew->partial = true;
+        anew->agent.v = anew->router_key = anew->duration_s = 0;
+
+        struct history_row *cut = good_run_row(leg, 1, 23 * S);
+        cut->partial = true;
+        cut->talk_s = 7;
+
+        good_run_fault(EVENT_FAULT, GOOD_SUB1, "hang", 20 * S);
+        good_run_fault(EVENT_HEAL, GOOD_SUB1, "hang", 28 * S);
+
+        struct ledger_entry entry = {
+            .found = LEDGER_SPLIT, .rows = (const uint32_t[]){0, 1}, .rows_n = rows_n};
+        const struct ledger ledger = {.entries = &entry, .entries_n = 1};
+        struct check_result result = {0};
+        good_run_finish();
+        good.ledger = &ledger;
+        check_content_tcd_4(&good, &result);
+        history_free(&good);
+
+        assert_int_equal(result.verdict, rows_n == 1 ? VERDICT_FAIL : VERDICT_PASS);
     }
 }
 
