@@ -6,6 +6,7 @@ rehome_library(check LAYER 4
         history/cases.c
         history/claims.c
         history/connectivity.c
+        history/consultation.c
         history/device_history.c
         history/dial.c
         history/eras.c

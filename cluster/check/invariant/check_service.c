@@ -3,6 +3,7 @@
  * could not expect that, and is then not counted. */
 #include "cluster/check/invariant/judges.h"
 
+#include "cluster/check/history/consultation.h"
 #include "cluster/check/history/dial.h"
 #include "cluster/check/history/sip_history.h"
 #include "cluster/check/history/tolerance.h"
@@ -121,27 +122,6 @@ static bool is_up(const struct history_leg *leg, int64_t from, int64_t until)
     return leg->begin_us <= until && (leg->open || leg->end_us >= from);
 }
 
-/* The leg that the phone of `leg` had beside it at some time in from..until; or NULL. */
-static const struct history_leg *second_leg(const struct history *h, const struct history_leg *leg,
-                                            int64_t from, int64_t until)
-{
-    if (leg->device.v > h->topology->phones_n) {
-        return NULL;
-    }
-
-    for (uint32_t k = history_legs(h, leg->device, until); k > 0; k--) {
-        const uint32_t place = h->legs_of[leg->device.v].first + k - 1;
-        const struct history_leg *other = &h->legs[h->leg_index[place]];
-        if (h->busy[place].latest < from) {
-            break;
-        }
-        if (other != leg && is_up(other, from, until)) {
-            return other;
-        }
-    }
-    return NULL;
-}
-
 /* The leg at which the key was pressed, if its call had two parties, the other was in no second
  * call, and a node of the period controlled both. Else NULL. */
 static const struct history_leg *plain_leg(const struct users *s, const struct calm_period *p,
@@ -170,7 +150,7 @@ static const struct history_leg *plain_leg(const struct users *s, const struct c
         parties++;
         if (device_id_eq(leg->device, press->device)) {
             own = leg;
-        } else if (second_leg(h, leg, at - TOLERANCE_KEY_US, at + TOLERANCE_KEY_US) != NULL) {
+        } else if (consultation_leg(h, leg, at - TOLERANCE_KEY_US, at + TOLERANCE_KEY_US) != NULL) {
             return NULL;
         }
     }
@@ -195,7 +175,8 @@ static enum verdict judge_effect(const struct users *s, const struct event *pres
 {
     const int64_t at = press->at.us;
     const enum key key = event_key(press);
-    const struct history_leg *consult = second_leg(s->h, leg, at - TOLERANCE_TRANSIT_US, at - 1);
+    const struct history_leg *consult =
+        consultation_leg(s->h, leg, at - TOLERANCE_TRANSIT_US, at - 1);
 
     if (event_key_completes(press) && a->state == LEG_HOLDING && may_complete(consult, at)) {
         return has(a->other, LEG_CONNECTED) ? VERDICT_PASS : VERDICT_FAIL;
@@ -219,8 +200,8 @@ static enum verdict judge_effect(const struct users *s, const struct event *pres
         return arrival_judge(&s->calm, &s->forwards, press);
     }
     if ((key == KEY_TRANSFER || key == KEY_CONFERENCE) && press->text[0] != '\0') {
-        return second_leg(s->h, leg, at, at + TOLERANCE_KEY_US) != NULL ? VERDICT_PASS
-                                                                        : VERDICT_FAIL;
+        return consultation_leg(s->h, leg, at, at + TOLERANCE_KEY_US) != NULL ? VERDICT_PASS
+                                                                              : VERDICT_FAIL;
     }
     return VERDICT_INCONCLUSIVE;
 }

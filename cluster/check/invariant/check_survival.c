@@ -2,6 +2,7 @@
  * consultation follows from the other legs, and not from the reason that the leg was given. */
 #include "cluster/check/invariant/judges.h"
 
+#include "cluster/check/history/consultation.h"
 #include "cluster/check/history/prospect.h"
 #include "cluster/check/history/sip_history.h"
 #include "cluster/check/history/tolerance.h"
@@ -24,25 +25,9 @@ static bool is_ended_by_a_person(const struct history_leg *leg)
 /* Whether the phone of `leg` had a second leg at `at`, or until just before. */
 static bool was_consulting(const struct history *h, const struct history_leg *leg, int64_t at)
 {
-    const int64_t since = at - TOLERANCE_SETUP_DROP_US;
-    if (leg->device.v > h->topology->phones_n) {
-        return false;
-    }
-
-    for (uint32_t k = history_legs(h, leg->device, at + TOLERANCE_IN_FLIGHT_US); k > 0; k--) {
-        const uint32_t place = h->legs_of[leg->device.v].first + k - 1;
-        const struct history_leg *other = &h->legs[h->leg_index[place]];
-        if (h->busy[place].latest < since) {
-            break;
-        }
-
-        const bool overlaps = other->begin_us < (leg->open ? HISTORY_FOREVER : leg->end_us) &&
-                              (other->open || other->end_us > leg->begin_us);
-        if (other != leg && overlaps && (other->open || other->end_us >= since)) {
-            return true;
-        }
-    }
-    return false;
+    const int64_t last = leg->open ? HISTORY_FOREVER : leg->end_us - 1;
+    return consultation_leg(h, leg, max(at - TOLERANCE_SETUP_DROP_US, leg->begin_us + 1),
+                            min(at + TOLERANCE_IN_FLIGHT_US, last)) != NULL;
 }
 
 /* Whether a party asked for a transfer or a conference after `since`. The node may have begun it,

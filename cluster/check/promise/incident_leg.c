@@ -1,5 +1,6 @@
 #include "cluster/check/promise/incident_leg.h"
 
+#include "cluster/check/history/consultation.h"
 #include "cluster/check/history/sip_history.h"
 #include "cluster/check/history/tolerance.h"
 #include "cluster/check/promise/incident.h"
@@ -33,30 +34,11 @@ bool incident_leg_outlived(const struct history *h, const struct history_leg *le
            (lost != NULL && leg->answer_us != 0 && leg->end_us > lost->at + TOLERANCE_IN_FLIGHT_US);
 }
 
-/* Whether the leg's phone had a second leg at `at`. */
-static bool shared_its_phone(const struct history *h, const struct history_leg *leg, int64_t at)
-{
-    if (!incident_is_phone(h, leg->device)) {
-        return false;
-    }
-
-    for (uint32_t k = history_legs(h, leg->device, at); k > 0; k--) {
-        const uint32_t place = h->legs_of[leg->device.v].first + k - 1;
-        const struct history_leg *other = &h->legs[h->leg_index[place]];
-        if (h->busy[place].latest < at) {
-            return false;
-        }
-        if (other != leg && (other->open || other->end_us >= at)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* A consultation stays one after the held caller has left, so its begin counts, too. */
 static bool was_consulting(const struct history *h, const struct history_leg *leg)
 {
-    return shared_its_phone(h, leg, leg->begin_us) || shared_its_phone(h, leg, leg->end_us);
+    return consultation_leg(h, leg, leg->begin_us, leg->begin_us) != NULL ||
+           consultation_leg(h, leg, leg->end_us, leg->end_us) != NULL;
 }
 
 static bool is_of_leg(const struct event *e, const struct history_leg *leg)

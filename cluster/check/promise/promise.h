@@ -73,9 +73,8 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "an agent's call of which the PG lost sight gets at most one more record, and only if the "  \
       "PG switches; the two are not linked")                                                       \
     X(late_wrapup, promise_records_wrapup, NONE,                                                   \
-      "wrap-up data that an agent enters for a cut call is not in the cut record; if the phone "   \
-      "lost "                                                                                      \
-      "its CallManager, it is in no record")                                                       \
+      "wrap-up data that an agent enters for a cut call is not in the cut record; if the "         \
+      "phone lost its CallManager, it is in no record")                                            \
     X(cut_data, promise_records_data_lost, NONE,                                                   \
       "the record of a call or wrap-up that a PG switch cut holds no data that the agent enters")  \
     /* agents */                                                                                   \
