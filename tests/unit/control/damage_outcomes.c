@@ -82,7 +82,7 @@ static const struct history_leg *plain_leg(const struct history *h, const struct
     return other != NULL && is_only_leg(h, leg) && is_only_leg(h, other) ? leg : NULL;
 }
 
-/* The same, if all was quiet around the event, and both parties talked on for two seconds. */
+/* The same, if all was quiet since the call began, and both parties talked on for two seconds. */
 static const struct history_leg *quiet_leg(const struct history *h, const struct event *e)
 {
     if (history_kind(h, e->proc) != PROC_FLEET || !is_quiet(h, e->at.us, e->at.us + 2 * S)) {
@@ -90,13 +90,13 @@ static const struct history_leg *quiet_leg(const struct history *h, const struct
     }
 
     const struct history_leg *leg = plain_leg(h, e);
-    if (leg == NULL || !is_quiet(h, leg->begin_us, e->at.us)) {
+    if (leg == NULL) {
         return NULL;
     }
 
     const struct history_leg *both[] = {leg, other_leg(h, leg)};
     for (size_t i = 0; i < 2; i++) {
-        if (both[i]->end_us < e->at.us + 2 * S || both[i]->begin_us < h->begin_us + 3 * S ||
+        if (both[i]->end_us < e->at.us + 2 * S || !is_quiet(h, both[i]->begin_us, e->at.us) ||
             !stays(h, both[i]->device, both[i]->begin_us, e->at.us + 2 * S)) {
             return NULL;
         }
