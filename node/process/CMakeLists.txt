@@ -19,6 +19,7 @@ rehome_library(fleet LAYER 4
 
 rehome_test(fleet USES base proto station phone gateway agent fleet fake_world)
 
+rehome_test(leg_log USES fleet)
 rehome_test(silence USES base proto station phone gateway agent fleet fake_world)
 
 rehome_library(process_pg LAYER 4

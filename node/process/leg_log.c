@@ -62,15 +62,23 @@ void leg_log_add(struct leg_log *l, const struct leg_entry *entry, struct instan
     }
 }
 
+/* A transferred call can return to a phone whose earlier leg still waits. What arrives then belongs
+ * to the leg that ended last. */
 static struct leg_log_wait *find(struct leg_log *l, struct device_id device, struct call_id call)
 {
+    struct leg_log_wait *last = NULL;
     for (uint32_t i = 0; i < l->high; i++) {
         struct leg_log_wait *w = &l->waits[i];
-        if (w->used && device_id_eq(w->entry.device, device) && call_id_eq(w->entry.call, call)) {
-            return w;
+        if (!w->used || !device_id_eq(w->entry.device, device) ||
+            !call_id_eq(w->entry.call, call)) {
+            continue;
+        }
+
+        if (last == NULL || w->entry.end.us > last->entry.end.us) {
+            last = w;
         }
     }
-    return NULL;
+    return last;
 }
 
 void leg_log_media(struct leg_log *l, const struct media_report *report)
