@@ -231,7 +231,8 @@ static bool call_was_hit(const struct history *h, const struct event *written)
     const int64_t until = written->at.us;
     int64_t from = until;
 
-    for (const struct event *e = h->events; e <= written; e++) {
+    /* The target of a transfer appears only after the record. */
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
         if (!call_id_eq(e->call, written->call) || !device_id_some(e->device)) {
             continue;
         }
