@@ -295,6 +295,16 @@ static struct party *consulting_leg(struct callmanager *cm, struct proc_id peer,
     return p;
 }
 
+/* A consultation that outlives its held call is an ordinary call, as it is at its owner. */
+static void forget_held_call(struct callmanager *cm, const struct party *held)
+{
+    for (uint32_t i = cm->devices[held->device.v].parties; i != 0; i = party_at(cm, i)->next) {
+        if (call_id_eq(party_at(cm, i)->consult_of, held->call)) {
+            party_at(cm, i)->consult_of = no_call;
+        }
+    }
+}
+
 static void take_leg(struct callmanager *cm, struct proc_id peer, const struct msg_sdl_leg *m)
 {
     if (!proc_id_eq(call_id_owner(m->call), peer) || !device_exists(cm, m->device)) {
@@ -341,9 +351,15 @@ static void take_leg(struct callmanager *cm, struct proc_id peer, const struct m
                              .codecs2 = m->codecs2,
                              .consult_of = m->consult_of};
     party_show(cm, p, &c, moved);
-    if (p->state == LEG_ENDED) {
-        party_drop(cm, p);
+    if (p->state != LEG_ENDED) {
+        return;
     }
+
+    /* A transfer ends the consultation too. */
+    if (m->reason != REASON_TRANSFERRED) {
+        forget_held_call(cm, p);
+    }
+    party_drop(cm, p);
 }
 
 /* ---- Keys: from the server of the device to the owner of the call ---- */

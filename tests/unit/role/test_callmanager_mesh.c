@@ -213,6 +213,20 @@ TEST(test_callmanager_mesh__a_crash_of_the_consulted_node_keeps_the_first_call)
     cluster_free(c);
 }
 
+TEST(test_callmanager_mesh__a_consultation_that_outlives_its_first_call_is_preserved)
+{
+    struct cluster *c = spread();
+    struct call_id first = talk(c, 11, 1);
+    assert_int_equal(press(c, 1, first, KEY_TRANSFER, "1021"), REASON_NONE);
+    assert_int_equal(press(c, 21, call_of(c, 21), KEY_ANSWER, ""), REASON_NONE);
+    assert_int_equal(press(c, 11, first, KEY_HANGUP, ""), REASON_NONE);
+
+    crash(c, 2);
+    check_leg(c, 1, LEG_CONNECTED, REASON_PRESERVED, 21);
+    check_leg(c, 21, LEG_CONNECTED, REASON_PRESERVED, 1);
+    cluster_free(c);
+}
+
 /* conforms: 16 */
 TEST(test_callmanager_mesh__a_lost_session_preserves_the_call_at_both_ends)
 {
