@@ -53,7 +53,8 @@ static void read_leg(struct audit *a, struct callmanager *cm, const struct msg_s
     }
 
     if (p == NULL && m->state != LEG_DIALING) {
-        p = party_find(cm, m->consult_of, m->device);
+        const struct party *previous = party_find(cm, m->consult_of, m->device);
+        p = previous != NULL && !previous->preserved ? previous : NULL;
     }
     if (p == NULL && (m->state != LEG_DIALING || d->epoch == 0)) {
         expect(a, MSG_SDL_GONE, REASON_NO_CALL, "the owner of a call is not told of a missing leg");

@@ -324,8 +324,10 @@ static void take_leg(struct callmanager *cm, struct proc_id peer, const struct m
 
     if (p == NULL && m->state == LEG_DIALING) {
         p = consulting_leg(cm, peer, m);
-    } else if (p == NULL && previous != NULL && proc_id_eq(previous->owner, peer)) {
-        /* A transfer or conference moves the leg from its previous call into this one. */
+    } else if (p == NULL && previous != NULL && proc_id_eq(previous->owner, peer) &&
+               !previous->preserved) {
+        /* A transfer or conference moves the leg from its previous call into this one. A phone
+         * would not follow with a preserved leg. */
         p = previous;
         moved = m->consult_of;
         party_move(cm, p, m->call);

@@ -1,3 +1,5 @@
+#include "node/role/callmanager/mesh.h"
+
 #include "tests/unit/support/callmanager_fixture.h"
 
 /* Phones 1, 2 at node 1, phones 11, 12 at node 2, phones 21, 22 at node 3. */
@@ -224,6 +226,25 @@ TEST(test_callmanager_mesh__a_consultation_that_outlives_its_first_call_is_prese
     crash(c, 2);
     check_leg(c, 1, LEG_CONNECTED, REASON_PRESERVED, 21);
     check_leg(c, 21, LEG_CONNECTED, REASON_PRESERVED, 1);
+    cluster_free(c);
+}
+
+/* The phone refuses the move, so its node must keep the leg in the old call. */
+TEST(test_callmanager_mesh__a_late_transfer_does_not_move_a_preserved_leg)
+{
+    struct cluster *c = spread();
+    struct call_id first = talk(c, 1, 2);
+    assert_int_equal(press(c, 2, first, KEY_TRANSFER, "1011"), REASON_NONE);
+    struct call_id second = call_of(c, 11);
+    assert_int_equal(press(c, 11, second, KEY_ANSWER, ""), REASON_NONE);
+
+    struct callmanager *server = &c->nodes[2].cm;
+    mesh_node_lost(server, (struct proc_id){1}, MESH_ANY_INCARNATION);
+    c->letters_n = 0; /* the owner has not heard of that yet */
+    assert_int_equal(press(c, 2, first, KEY_TRANSFER_COMPLETE, ""), REASON_NONE);
+
+    assert_non_null(party_find(server, second, (struct device_id){11}));
+    assert_null(party_find(server, first, (struct device_id){11}));
     cluster_free(c);
 }
 
