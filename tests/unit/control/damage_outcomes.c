@@ -90,11 +90,12 @@ static const struct history_leg *quiet_leg(const struct history *h, const struct
     }
 
     const struct history_leg *leg = plain_leg(h, e);
-    if (leg == NULL) {
+    const struct history_leg *other = leg != NULL ? other_leg(h, leg) : NULL;
+    if (other == NULL) {
         return NULL;
     }
 
-    const struct history_leg *both[] = {leg, other_leg(h, leg)};
+    const struct history_leg *both[] = {leg, other};
     for (size_t i = 0; i < 2; i++) {
         if (both[i]->end_us < e->at.us + 2 * S || !is_quiet(h, both[i]->begin_us, e->at.us) ||
             !stays(h, both[i]->device, both[i]->begin_us, e->at.us + 2 * S)) {

@@ -390,7 +390,7 @@ static bool notices_first_fault(const struct run *r, const struct history *h, bo
 
 static const struct damage *draw_damage(struct run *r)
 {
-    size_t n = 0;
+    size_t n = 1;
     while (damage_kind(n) != NULL) {
         n++;
     }
