@@ -276,7 +276,9 @@ json_t *event_text_keys(enum event_kind kind)
     }
 
     /* These come last, so that the older columns of a CSV file keep their places. */
-    EVENT_FAULT_COLUMNS(COLUMN, COLUMN)
+    if (kind == EVENT_NONE || kind == EVENT_FAULT || kind == EVENT_HEAL) {
+        EVENT_FAULT_COLUMNS(COLUMN, COLUMN)
+    }
 #undef COLUMN
     return keys;
 }
