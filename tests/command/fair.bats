@@ -20,10 +20,16 @@ play() {
 
 home_1() { jq_true ".checks[] | select(.id == \"HOME-1\") | $1" <<<"$output"; }
 
+# The last call of a run may end too late for HOME-1 to judge where its phones are, whatever the faults were.
+all_moves_judged() {
+    home_1 '.observed | startswith("64 of 64 devices of sub1 moved")'
+    home_1 'all(.cases.reasons[]; .why == "the device was still in a call at the end")'
+}
+
 @test "a slow private network excuses no move, and the verdict names the network and the amounts" {
     run -0 --separate-stderr play 'at: 0s, for: 40s, fault: slow, sides: "pgb,sub2 / rest", net: private, latency: 20ms, loss: 0.5%' "$crash"
 
-    home_1 '.cases.excused == 0 and (.observed | startswith("64 of 64 devices of sub1 moved"))'
+    all_moves_judged
     jq_true '.faults[0] | [.how, .net, .amount, .loss_ppm] == ["slow", "private", 20000, 5000]' <<<"$output"
     "$REHOME" events --run run --kind heal --json | jq_true '.events[-1] | [.text, .net, .amount] == ["slow", "private", 20000]'
 }
@@ -31,7 +37,7 @@ home_1() { jq_true ".checks[] | select(.id == \"HOME-1\") | $1" <<<"$output"; }
 @test "beside a millisecond of delay, a crash is the fault under test and gets the blame" {
     run -0 --separate-stderr play 'at: 0s, for: 40s, fault: slow, sides: "sub2 / rest", latency: 1ms' "$crash"
 
-    home_1 '.cases.excused == 0'
+    all_moves_judged
     jq_true '.timings.detect_ms < 1000 and .faults[0].moved == 0 and .faults[0].records_cut == 0' <<<"$output"
     jq_true '.ending.cost | contains("The worst: sub1 was killed")' <<<"$output"
 }
