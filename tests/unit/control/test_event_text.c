@@ -1,5 +1,6 @@
 #include "cluster/control/query/event_text.h"
 
+#include "node/base/event_columns.h"
 #include "node/base/event_values.h"
 #include "tests/unit/support/small.h"
 #include "tests/unit/unit.h"
@@ -111,6 +112,11 @@ TEST(test_event_text__no_name_hides_another_key)
     size_t named[EVENT_COUNT] = {0};
 #define COUNT(KIND, ...) named[EVENT_##KIND]++;
     EVENT_VALUE_MAP(COUNT)
+#undef COUNT
+
+    /* Only a fault and its heal have the columns of faults. */
+#define COUNT(...) named[EVENT_FAULT]++, named[EVENT_HEAL]++;
+    EVENT_FAULT_COLUMNS(COUNT, COUNT)
 #undef COUNT
 
     for (enum event_kind kind = EVENT_NONE + 1; kind < EVENT_COUNT; kind++) {
