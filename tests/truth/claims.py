@@ -24,7 +24,7 @@ SENTENCES = {
     "stalls": rf"Not counted: the machine stalled (?:(\d+) times, for up to|for) {TIME}(?:, so that .*)?",
     "records": r"(?:(\d+) legs? that no surviving PG side saw ha(?:s|ve) no record; )?(?:[Ss]ome records had not reached a logger at the end; )?"
                r"(?:no other|No) call record is missing or duplicated",
-    "only fault": r"((?:The .* of |The network between )?\w[\w,]* (?:was|were|lost|got|and) .*)",
+    "only fault": r"((?:The .* of |The (?:\w+ )?network between )?\w[\w,]* (?:was|were|lost|got|and) .*)",
 }
 
 # Only a run by hand has these.
@@ -140,6 +140,17 @@ def check_faults(run, said, verdict):
         yield from within(f"the length of the {fault.kind}", listed["for_ms"], for_ms - 1.01, for_ms + 0.01)
 
 
+def check_slow_link(said, verdict):
+    """recount.py checks the amounts in the verdict."""
+    words = re.search(r"was slowed \((.*)\)", said.get("only fault", [""])[0])
+    if words:
+        units = (("amount", 1e3, " ms"), ("jitter_us", 1e3, " ms of jitter"), ("loss_ppm", 1e4, "% loss"), ("rate_kbit", 1, " kbit/s"))
+        fault = verdict["faults"][0]
+        true = ", ".join(f"{fault[key] / divisor:g}{unit}" for key, divisor, unit in units if fault.get(key))
+        if words[1] != true:
+            yield f"the slow link is given as '{words[1]}', but was '{true}'"
+
+
 def check_phones(run, said, verdict):
     hit, time, cause, kept, still = said.get("phones", (0, None, None, 0, 0))
     hit, claimed = int(hit), seconds(time)
@@ -232,6 +243,7 @@ def of_chaos(run, verdict, logouts):
         yield f"nothing checks the sentence '{sentence}'"
 
     yield from check_faults(run, said, verdict)
+    yield from check_slow_link(said, verdict)
     yield from check_phones(run, said, verdict)
     yield from check_agents(run, said, verdict, logouts)
     yield from check_callers(run, said, verdict)

@@ -128,11 +128,12 @@ class Run:
         return longest(gap for number in self.probes["agent"] for gap in gaps(self.conversations(number), *common))
 
     def possibly_out(self, kind):
-        """For all users, the times between two proofs of service: a prompt answer, or a call."""
+        """For all users, the times between two proofs of service: a prompt answer, a call, or one that rang out."""
         spans = []
         for number, probes in self.probes[kind].items():
             served = [p for p in probes if p.reason == SERVED[kind] and p.answered - p.sent <= PROMPT]
             proofs = [Span(p.sent, p.answered) for p in served] + self.conversations(number)
+            proofs += [Span(leg.begin, leg.end) for leg in self.legs if leg.number == number and leg.reason == "no_answer"]
             spans += gaps(proofs, self.begin, self.end)
         return spans
 

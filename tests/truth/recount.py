@@ -22,6 +22,7 @@ ANSWER_TO_LOSS = """kind = 'registered' AND (SELECT kind = 'device_lost' AND NOT
                     AND o.kind IN ('device_lost', 'registered') AND o.id < e.id ORDER BY o.id DESC LIMIT 1)"""
 ON_THE_WAY_HOME = """ifnull((SELECT kind = 'fallback' FROM e AS o WHERE o.device = e.device AND o.epoch = e.epoch AND o.at_us <= e.at_us
                      AND o.kind IN ('fallback', 'fallback_ended', 'device_lost') ORDER BY o.at_us DESC, o.id DESC LIMIT 1), 0)"""
+AMOUNTS = ("amount", "jitter_us", "loss_ppm", "rate_kbit")
 USERS = ("phones", "agents", "callers")
 
 
@@ -99,7 +100,8 @@ def of_fault(run: Recording, at: int, verdict: Json, said: Json) -> Allowed:
     moved = run.devices(ANSWER_TO_LOSS, at)
     displaced = run.devices(f"{PHONE_LOST} AND device IN (SELECT device FROM e WHERE kind = 'device_lost') "
                             "AND (device, epoch) NOT IN (SELECT device, epoch FROM e WHERE kind = 'fallback')", at)
-    return {
+    amounts: Allowed = {key: run.column(f"SELECT {key} FROM event WHERE kind = 'fault' AND at_us = {at}") for key in AMOUNTS if key in said}
+    return amounts | {
         "at_ms": [(at - run.begin) // 1000],
         "for_ms": run.times("kind = 'heal'", at),
         "moved": between(moved if alone else 0, moved),
