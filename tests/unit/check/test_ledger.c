@@ -571,6 +571,31 @@ TEST(test_ledger__a_record_of_a_leg_that_never_rang_needs_a_fault_to_explain_it)
     }
 }
 
+/* Like the record of a route point, this one has no agent. But it does not describe the leg of the
+ * caller who dialled its number. */
+TEST(test_ledger__a_fault_explains_a_missed_ring_at_a_phone_whose_agent_is_logged_out)
+{
+    for (unsigned cut = 0; cut <= 1; cut++) {
+        good_run_make();
+        if (cut == 1) {
+            good_run_fault(EVENT_FAULT, GOOD_SUB2, "partition", T - 500 * GOOD_MS);
+            good_run_fault(EVENT_HEAL, GOOD_SUB2, "partition", T + 4000 * GOOD_MS);
+        }
+
+        struct event *dial = good_run_event(EVENT_CALL_BEGIN, GOOD_FLEET, T);
+        dial->call.v = 0x700;
+        dial->device.v = 8;
+        snprintf(dial->text, sizeof dial->text, "1007");
+        struct event *end = good_run_event(EVENT_CALL_END, GOOD_FLEET, T + 1000 * GOOD_MS);
+        end->call = dial->call;
+        end->device = dial->device;
+
+        row_at(false, false, 1000);
+        good_rows[good.rows_n - 1].agent.v = 0;
+        assert_int_equal(found_at(UINT32_MAX), cut == 1 ? LEDGER_LEFT_OUT : LEDGER_UNEXPLAINED);
+    }
+}
+
 /* The call is transferred away and back to the same agent. The first leg's late call record must
  * not go to the second leg. */
 TEST(test_ledger__a_call_transferred_back_has_a_record_for_each_leg)

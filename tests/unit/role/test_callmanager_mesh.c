@@ -472,6 +472,42 @@ TEST(test_callmanager_mesh__a_living_server_is_told_of_the_legs_that_were_given_
     cluster_free(c);
 }
 
+/* The replica of node `at` lags, and shows an owner that the device has long left. */
+static void apply_old_move(struct cluster *c, uint16_t at, uint32_t device, uint16_t to)
+{
+    const struct registry_change move = {.kind = REGISTRY_CHANGE_DEVICE, .device = {device}};
+    struct registry_device *row = &c->nodes[at].registry.devices[device - 1];
+    const struct proc_id owner = row->owner;
+
+    row->owner.v = to;
+    callmanager_registry_changed(&c->nodes[at].cm, c->now, &move);
+    row->owner = owner;
+    settle(c);
+}
+
+TEST(test_callmanager_mesh__an_old_move_between_other_nodes_leaves_a_newer_call_alone)
+{
+    struct cluster *c = spread();
+    const struct call_id call = talk(c, 1, 11);
+
+    apply_old_move(c, 1, 11, 3);
+    check_leg(c, 1, LEG_CONNECTED, REASON_NONE, 11);
+    assert_int_equal(press(c, 1, call, KEY_HANGUP, ""), REASON_NONE);
+    check_leg(c, 11, LEG_ENDED, REASON_HUNG_UP, 0);
+    cluster_free(c);
+}
+
+TEST(test_callmanager_mesh__the_server_is_told_of_a_leg_that_an_old_move_to_the_owner_drops)
+{
+    struct cluster *c = spread();
+    talk(c, 1, 11);
+
+    apply_old_move(c, 1, 11, 1);
+    check_leg(c, 1, LEG_CONNECTED, REASON_PRESERVED, 11);
+    check_leg(c, 11, LEG_CONNECTED, REASON_PRESERVED, 1);
+    cluster_free(c);
+}
+
 /* Node 1 lagged when the call began, and a snapshot took it past the earlier death of node 2. */
 TEST(test_callmanager_mesh__a_server_whose_restart_was_learnt_late_can_still_be_lost)
 {

@@ -247,6 +247,23 @@ TEST(test_pg_weight__the_active_side_stays_if_neither_reaches_anything)
     pg_world_free(w);
 }
 
+/* A duplexed controller keeps the last report of a side that changes its path. */
+TEST(test_pg_weight__a_weight_that_falls_to_zero_between_two_paths_is_reported)
+{
+    struct pg_world *w = pair();
+    assert_int_equal(w->weight[B].devices, FULL);
+
+    pg_world_controller(w, false);
+    pg_world_cti(w, B, false);
+    pg_world_run(w, 500);
+    assert_int_equal(w->sides[B].pg.duplex.weight, 0);
+
+    pg_world_controller(w, true);
+    pg_world_run(w, 500);
+    assert_int_equal(w->weight[B].devices, 0);
+    pg_world_free(w);
+}
+
 static void desktop_tries_b(struct pg_world *w, int64_t ms)
 {
     for (int64_t passed = 0; passed < ms; passed += 100) {
