@@ -106,7 +106,9 @@ static uint32_t reach_of(const struct ctimanager *m, const struct provider *p)
         n += t->agents[i].pair == pair && reaches(m, t->agents[i].phone);
     }
     for (uint32_t i = 0; i < t->dialled_n; i++) {
-        n += t->dialled[i].pair == pair && reaches(m, topology_route_point(t, i));
+        const struct device_id point = topology_route_point(t, i);
+        const bool is_free = !m->stranded && !proc_id_some(m->registry->devices[point.v - 1].owner);
+        n += t->dialled[i].pair == pair && (is_free || reaches(m, point));
     }
     return n;
 }

@@ -227,9 +227,11 @@ static void look_at_provider(struct audit *a, const struct pg *pg, const struct 
         p++;
     }
 
+    const struct topology *t = a->topology;
     uint32_t reach = 0;
     for (uint32_t i = 0; i < pim->monitors_n; i++) {
-        reach += proc_id_some(registry_owner(cti->registry, pim->monitors[i]));
+        const bool is_route_point = pim->monitors[i].v > t->phones_n + t->gateways_n;
+        reach += is_route_point || proc_id_some(registry_owner(cti->registry, pim->monitors[i]));
     }
 
     const struct audit_case c = audit_case_of(a, pg->self, 0);

@@ -23,7 +23,9 @@ static uint32_t count(const struct ctimanager *m, uint32_t pair)
         n += t->agents[i].pair == pair && reached(m, t->agents[i].phone);
     }
     for (uint32_t i = 0; i < t->dialled_n; i++) {
-        n += t->dialled[i].pair == pair && reached(m, topology_route_point(t, i));
+        const struct device_id point = topology_route_point(t, i);
+        const bool is_free = !proc_id_some(registry_owner(m->registry, point));
+        n += t->dialled[i].pair == pair && (is_free || reached(m, point));
     }
     return n;
 }

@@ -1,9 +1,10 @@
 /* reach: how much of the cluster a PG side reaches through this CTI Manager, which is its weight.
  *
  * A device of the side's pair counts while its owner is this node, or one that the local
- * CallManager has a session with. None counts at a stranded node, which cannot route, and whose
- * replica may be out of date. The count is sent to the side when it has changed, at most every
- * REACH_EVERY_MS.
+ * CallManager has a session with. A route point also counts while nobody holds it, because the side
+ * could take it; a pair without agents has no other weight. None counts at a stranded node, which
+ * cannot route, and whose replica may be out of date. The count is sent to the side when it has
+ * changed, at most every REACH_EVERY_MS.
  *
  * Source: docs/development/protocol/private.md, "Side weight". */
 #ifndef NODE_ROLE_CTIMANAGER_REACH_H

@@ -2,6 +2,7 @@
 #include "tests/unit/role/ctimanager_fixture.h"
 
 #include "node/base/directory.h"
+#include "node/role/ctimanager/reach.h"
 
 static void session(struct cluster *c, struct proc_id node, bool up)
 {
@@ -115,5 +116,18 @@ TEST(test_ctimanager_reach__a_restarted_callmanager_has_none_of_its_earlier_sess
     ctimanager_local_callmanager(&c->m, c->now, true);
     run(c, 300);
     assert_int_equal(reported_reach(c), 5 + DIALLED);
+    stop(c);
+}
+
+/* Otherwise both sides of a pair without agents weigh 0, and the stranded one stays active. */
+TEST(test_ctimanager_reach__a_free_route_point_counts_unless_the_node_is_stranded)
+{
+    struct cluster *c = start();
+    open_provider(c, 0, 0);
+    assert_int_equal(reported_reach(c), DIALLED);
+
+    reach_standing(&c->m, c->now, true);
+    run(c, 300);
+    assert_int_equal(reported_reach(c), 0);
     stop(c);
 }
