@@ -136,6 +136,18 @@ static bool is_in_lockstep(const struct mds *m)
            (m->peer_synced && m->peer_state == MDS_STATE_PAIRED_DISABLED);
 }
 
+/* A side that takes over must store a range of call keys before it can route. If its disk is no
+ * better, the enabled side routes for longer, with the keys that it has left. */
+static bool peer_could_go_on(const struct mds *m)
+{
+    if (!is_enabled(m->state) || m->peer_stored == m->ticket) {
+        return true;
+    }
+
+    const struct duration idle = instant_since(m->now, m->peer_disk_moved);
+    return idle.us <= m->topology->timers.private_heartbeat.us;
+}
+
 static void ask_state(struct mds *m)
 {
     struct msg msg;
@@ -304,7 +316,7 @@ void mds_tick(struct mds *m, struct instant now)
     }
 
     /* A pair waits for both disks, so it could grant nothing while this side stayed in it. */
-    if (mds_disk_is_stuck(m) && is_in_lockstep(m)) {
+    if (mds_disk_is_stuck(m) && is_in_lockstep(m) && peer_could_go_on(m)) {
         stop_serving(m);
     }
 

@@ -6,7 +6,8 @@
  *   PAIRED_* --private link lost, device majority--> ISOLATED_ENABLED, else ISOLATED_DISABLED
  *   ISOLATED_ENABLED --device majority lost, or B learns that A serves--> ISOLATED_DISABLED
  *   any --it slept--> ISOLATED_DISABLED (and a PAIRED_DISABLED side becomes PAIRED_ENABLED)
- *   PAIRED_* --its disk is stuck--> ISOLATED_DISABLED (the same), until a write completes
+ *   PAIRED_* --its disk is stuck--> ISOLATED_DISABLED (the same), until a write completes;
+ *                                   the enabled side leaves only if the other's disk works
  *
  * The enabled side numbers all inputs: messages from PG sides, changes of their links, ticks and
  * completed writes. It sends each input to the other side, and applies it once that side has
@@ -86,7 +87,8 @@ struct mds {
     enum mds_state peer_state; /* as last reported; ISOLATED_DISABLED before any report */
     bool peer_synced;          /* the peer has our state, so we send it every input */
     uint64_t peer_stored;
-    bool state_asked, taking; /* the peer's state was requested; is arriving */
+    struct instant peer_disk_moved; /* when that last rose */
+    bool state_asked, taking;       /* the peer's state was requested; is arriving */
     struct instant beat_at;
 
     /* The order of inputs. */

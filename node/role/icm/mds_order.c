@@ -394,7 +394,10 @@ void mds_order_ack(struct mds *m, const struct msg_mds_ack *ack)
     }
 
     apply_up_to(m, ack->seq);
-    m->peer_stored = max(m->peer_stored, ack->stored);
+    if (ack->stored > m->peer_stored) {
+        m->peer_stored = ack->stored;
+        m->peer_disk_moved = m->now;
+    }
     order_stored(m);
 }
 

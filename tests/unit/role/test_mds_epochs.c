@@ -125,3 +125,22 @@ TEST(test_mds_epochs__a_side_with_a_stuck_disk_leaves_the_pair_until_it_can_writ
         assert_int_equal(mds_sum(&pair.sides[0].mds), mds_sum(&pair.sides[1].mds));
     }
 }
+
+TEST(test_mds_epochs__the_enabled_side_does_not_leave_for_a_disk_that_is_stuck_too)
+{
+    pair_start(&pair);
+    pair_hello(&pair, PAIR_PGA, PAIR_ICMA, 0, false);
+    pair_hello(&pair, PAIR_PGA, PAIR_ICMA, 0, true);
+
+    pair.sides[0].holds_disk = true;
+    pair_record(&pair, PAIR_PGA, PAIR_ICMA, 1, 1);
+    pair_pass(&pair, 2000, nobody);
+    pair.sides[1].holds_disk = true;
+    pair_record(&pair, PAIR_PGA, PAIR_ICMA, 2, 2);
+    pair_pass(&pair, 10000, nobody);
+
+    assert_int_equal(pair.sides[0].mds.state, MDS_STATE_PAIRED_ENABLED);
+    pair_agent(&pair, PAIR_PGA, PAIR_ICMA, 5001, AGENT_STATE_READY);
+    pair_route(&pair, PAIR_PGA, PAIR_ICMA, 7);
+    assert_int_not_equal(pair_last(&pair, PAIR_PGA, MSG_ROUTE_ANSWER)->answer.key, 0);
+}
