@@ -26,6 +26,7 @@
 static struct {
     int under; /* descriptor of the real folder, below the mount */
     atomic_int fault;
+    atomic_int synced_fd; /* see was_just_synced; 0: none */
     _Atomic int64_t latency_us, refused;
     pthread_mutex_t lock; /* guards `unsynced`, and the writes that it tracks */
     struct unsynced unsynced;
@@ -208,10 +209,18 @@ static int on_read(const char *path, char *bytes, size_t n, off_t at, struct fus
     return fuse_result(pread(fd_of(file), bytes, n, at));
 }
 
+/* Whether on_write has synced this file for the last write. Some kernels then ask for a sync as
+ * well, which must not delay that write a second time. */
+static bool was_just_synced(const struct fuse_file_info *file)
+{
+    int fd = fd_of(file);
+    return atomic_compare_exchange_strong(&disk.synced_fd, &fd, 0);
+}
+
 static int on_fsync(const char *path, int data_only, struct fuse_file_info *file)
 {
     (void)path;
-    if (!is_handle_spared(file)) {
+    if (!is_handle_spared(file) && !was_just_synced(file)) {
         wait_for_medium();
     }
 
@@ -244,7 +253,9 @@ static int on_write(const char *path, const char *bytes, size_t n, off_t at,
 
     /* After a direct write, such as libraft's, the kernel may send no sync request for O_DSYNC. */
     if (written >= 0 && (file->flags & O_DIRECT) != 0 && (file->flags & O_DSYNC) != 0) {
+        disk.synced_fd = 0;
         TRY(on_fsync(path, 1, file));
+        disk.synced_fd = fd_of(file);
     }
     return written;
 }
