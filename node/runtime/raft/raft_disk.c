@@ -1,7 +1,6 @@
 #include "node/runtime/raft/raft_disk.h"
 
 #include "node/base/memory.h"
-#include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 #include "node/runtime/raft/raft_check.h"
 #include "node/runtime/raft/raft_tcp.h"
@@ -11,6 +10,7 @@
 #include <fcntl.h>
 #include <raft/uv.h>
 #include <signal.h>
+#include <stdatomic.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -37,11 +37,11 @@ struct raft_disk {
     struct raft_uv_transport transport;
     uv_timer_t timer;
     uv_work_t mark_work;
-    uv_mutex_t mark_lock; /* guards `mark`, its file, and changes of `stored` */
+    uv_mutex_t mark_lock; /* guards `mark` and its file; it is held during a sync */
     int mark_fd;
-    uint64_t mark;   /* the index in the mark file */
-    uint64_t next;   /* the index of the next append */
-    uint64_t stored; /* the last index that is on disk */
+    uint64_t mark;           /* the index in the mark file */
+    uint64_t next;           /* the index of the next append */
+    _Atomic uint64_t stored; /* the last index that is on disk; only the loop changes it */
     struct raft_watch watch;
     bool marking, closing, free_wanted, failed;
     uint64_t lost;    /* peers to probe again at the next timer tick; bit v is process v */
@@ -106,9 +106,10 @@ static void mark_in_thread(uv_work_t *work)
 {
     struct raft_disk *d = work->data;
     uv_mutex_lock(&d->mark_lock);
-    if (d->stored > d->mark) {
+    const uint64_t stored = d->stored;
+    if (stored > d->mark) {
         /* A failure leaves an older mark, which is safe. The log's writes report a broken disk. */
-        (void)mark_write(d, d->stored);
+        (void)mark_write(d, stored);
     }
     uv_mutex_unlock(&d->mark_lock);
 }
@@ -226,7 +227,6 @@ static void on_timer(uv_timer_t *timer)
         d->lost = 0;
     }
 
-    /* No lock is needed to read `stored`: only this thread changes it. */
     if (d->marking || d->closing || d->stored <= d->mark) {
         return;
     }
@@ -241,7 +241,9 @@ static int mark_lower(struct raft_disk *d, uint64_t index)
 {
     int code = 0;
     uv_mutex_lock(&d->mark_lock);
-    d->stored = min(d->stored, index);
+    if (d->stored > index) {
+        d->stored = index;
+    }
     if (index < d->mark) {
         code = mark_write(d, index);
     }
@@ -322,17 +324,27 @@ static int io_load(struct raft_io *io, raft_term *term, raft_id *voted_for,
     return code;
 }
 
+/* libraft dials a node when it first has a message for it. Followers would therefore connect to
+ * each other only in their first election, and delay it by several round trips. */
+static int io_start(struct raft_io *io, unsigned msecs, raft_io_tick_cb tick, raft_io_recv_cb recv)
+{
+    struct raft_disk *d = disk_of(io);
+    TRY(d->original.start(io, msecs, tick, recv));
+
+    probe_peers(d, ~proc_set_of(d->book.self));
+    return 0;
+}
+
 static void on_append(struct raft_io_append *req, int status)
 {
     struct append *a = req->data;
     struct raft_disk *d = a->disk;
     struct raft_io_append *theirs = a->theirs;
 
-    /* If the log was truncated below `last` during the write, those entries are not stored. */
+    /* If the log was truncated below `last` during the write, those entries are not stored. Taking
+     * mark_lock here would stop the event loop for as long as the mark's sync takes. */
     if (status == 0 && a->last < d->next && a->last > d->stored) {
-        uv_mutex_lock(&d->mark_lock);
         d->stored = a->last;
-        uv_mutex_unlock(&d->mark_lock);
     }
 
     raft_free(a);
@@ -529,6 +541,7 @@ static void wrap(struct raft_disk *d)
     d->original = d->io;
     d->io.init = io_init;
     d->io.load = io_load;
+    d->io.start = io_start;
     d->io.append = io_append;
     d->io.truncate = io_truncate;
     d->io.snapshot_put = io_snapshot_put;

@@ -400,3 +400,23 @@ TEST(test_raft_tcp__a_vote_that_meets_a_dead_connection_is_sent_on_a_new_one)
         cluster_free(c);
     }
 }
+
+static bool all_have_dialled(struct cluster *c)
+{
+    uint32_t n = 0;
+    for (int fd = 3; fd < 1024; fd++) {
+        n += is_dialled(fd);
+    }
+    return n == c->n * (c->n - 1);
+}
+
+/* With one voter, no election makes the others connect. */
+TEST(test_raft_tcp__followers_dial_each_other_at_the_start)
+{
+    struct cluster *c = cluster_new(3, PHONES);
+    c->topology.raft.voters = 1;
+    cluster_start_all(c);
+
+    assert_true(cluster_until(c, all_have_dialled, 5000));
+    cluster_free(c);
+}
