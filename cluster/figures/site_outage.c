@@ -51,27 +51,53 @@ static uint64_t awake_among(const struct site_state *s, uint64_t procs)
 
 /* -- Nodes. -- */
 
+/* A voter that reaches `node` and a majority, and so could give it a lease; none if there is no
+ * such voter, or if the leader reaches the node itself. */
+static struct proc_id better_leader(const struct site_state *s, struct proc_id node,
+                                    struct proc_id leader)
+{
+    if (proc_set_has(s->procs[leader.v].reaches, node)) {
+        return (struct proc_id){0};
+    }
+
+    PROC_SET_EACH (id, s->members.voters & s->procs[leader.v].reaches) {
+        const uint64_t reached = s->procs[id.v].reaches;
+        if (proc_set_has(reached, node) && members_majority(s->members, reached)) {
+            return id;
+        }
+    }
+    return (struct proc_id){0};
+}
+
 static void explain_lease(const struct site_state *s, struct proc_id node, struct causes *c)
 {
     uint32_t voters = 0;
     uint32_t awake = 0;
     bool hung = false;
-    bool led = false;
+    struct proc_id leader = {0};
     PROC_SET_EACH (id, s->members.voters) {
         const struct site_proc *p = &s->procs[id.v];
         voters++;
         awake += p->status > SITE_HUNG;
         hung = hung || p->status == SITE_HUNG;
-        led = led || (p->status > SITE_HUNG && p->raft.state == RAFT_STATE_LEADER);
+        if (p->status > SITE_HUNG && p->raft.state == RAFT_STATE_LEADER) {
+            leader = id;
+        }
     }
 
+    const struct topology *t = s->topology;
+    const struct proc_id better = better_leader(s, node, leader);
     if (awake * 2 <= voters) {
         add_cause(c, "no quorum: %u of %u nodes %s%s", awake, voters, hung ? "answer" : "run",
                   plural_of(awake, "s", ""));
-    } else if (!led) {
+    } else if (!proc_id_some(leader)) {
         add_cause(c, "there is no Raft leader");
+    } else if (proc_id_some(better)) {
+        add_cause(c,
+                  "%s has no lease, as it cannot reach the leader; try `rehome raft transfer %s`",
+                  topology_name(t, node), topology_name(t, better));
     } else {
-        add_cause(c, "%s has no lease", topology_name(s->topology, node));
+        add_cause(c, "%s has no lease", topology_name(t, node));
     }
 }
 
@@ -174,6 +200,22 @@ static void explain_pair(const struct site_state *s, uint64_t sides, struct proc
     }
 }
 
+/* The active side monitors phones and takes route points through the node of its CTI Manager.
+ * Returns whether that node runs, and lacks the lease for this. */
+static bool explain_stranded_side(const struct site_state *s, uint64_t sides, struct causes *c)
+{
+    PROC_SET_EACH (side, awake_among(s, sides)) {
+        const struct proc_id node = topology_proc_of(s->topology, side)->ctimanager_node;
+        const struct site_proc *p = &s->procs[node.v];
+        if (s->procs[side.v].life.active && p->status > SITE_HUNG && p->life.callmanager &&
+            !site_procs_serves(s, node)) {
+            explain_lease(s, node, c);
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool has_desktop_server(const struct site_state *s, uint64_t servers, struct proc_id fleet,
                                struct proc_id side)
 {
@@ -206,7 +248,7 @@ static void explain_agent(const struct site_state *s, const struct site_device *
     } else if (d->agent.state == AGENT_STATE_LOGGED_OFF) {
         add_cause(c, "agents are logged out");
         c->recovers = c->recovers || t->policies.login != LOGIN_MANUAL;
-    } else {
+    } else if (!explain_stranded_side(s, proc_set_of(side), c)) {
         add_cause(c, "the desktops are not yet connected");
         c->recovers = true;
     }
@@ -222,7 +264,7 @@ static void explain_number(const struct site_state *s, uint32_t dialled, struct 
     const struct proc_id side = site_service_side(s, proc_set_first(sides), holder);
 
     if (!site_procs_serves(s, holder)) {
-        if (c->n == 0) {
+        if (!explain_stranded_side(s, sides, c) && c->n == 0) {
             explain_device(s, point, c);
         }
     } else if (!proc_id_some(side)) {
