@@ -60,6 +60,7 @@ rehome_library(sim LAYER 5
         sim_message.c
         sim_net.c
         sim_net_flight.c
+        sim_net_resend.c
         sim_proc.c
         sim_proc_world.c
         sim_raft.c
@@ -88,6 +89,8 @@ rehome_test(sim_raft USES sim replica sim_cluster TIMEOUT 1200)
 rehome_test(replica_seam USES sim replica sim_cluster)
 rehome_test(replica_members USES sim replica sim_cluster)
 rehome_test(replica_election USES sim replica sim_cluster)
+rehome_test(replica_patience USES sim replica sim_cluster)
+rehome_test(replica_rejoin USES sim replica sim_cluster)
 rehome_test(replica_votes USES sim replica sim_cluster)
 rehome_test(sim_disk USES sim)
 rehome_test(sim_life USES sim fake_world)

@@ -41,7 +41,8 @@ struct sim_disk {
     struct sim_store store;
     struct lane lanes[LANE_COUNT];
     uint64_t ops;
-    int broken; /* the first error; all operations fail until the process ends */
+    struct instant block_end; /* of the syncs that the process waits for */
+    int broken;               /* the first error; all operations fail until the process ends */
     struct sim_disk_stats stats;
 };
 
@@ -61,18 +62,39 @@ static int64_t latency(struct sim_disk *d)
     return rand_between(&d->rand, lo, hi);
 }
 
+/* How many files libraft syncs, one after the other. Before it shortens or replaces the log, it
+ * closes the open segment. A snapshot has two files. */
+static int64_t syncs_of(const struct op *o)
+{
+    switch (o->kind) {
+    case OP_APPEND:
+        return 1;
+    case OP_TRUNCATE:
+        return 2;
+    case OP_PUT:
+        return o->trailing == 0 ? 3 : 2;
+    case OP_GET:
+        break;
+    }
+    return 0;
+}
+
 static void push(struct sim_disk *d, enum lane_name name, struct instant now, size_t len,
                  struct op op)
 {
     struct lane *l = &d->lanes[name];
     struct op *o = memory_bytes(sizeof *o);
 
-    /* A write that arrives before the next batch starts joins that batch. */
+    /* A write that arrives before the next batch starts joins that batch, and shares its sync. */
+    int64_t syncs = syncs_of(&op);
     if (instant_reached(now, l->begin)) {
         l->begin.us = max(now.us, l->end.us);
         l->end = l->begin;
         l->end.us += latency(d);
+    } else if (op.kind == OP_APPEND) {
+        syncs = 0;
     }
+    l->end.us += syncs * d->faults.slow.us;
     l->end.us += (int64_t)(len / SIM_DISK_BYTES_PER_US);
 
     op.at = l->end;
@@ -237,6 +259,8 @@ void sim_disk_set(struct sim_disk *d, const struct sim_disk_faults *faults)
 void sim_disk_hurry(struct sim_disk *d, struct instant now)
 {
     const struct instant done = {now.us + SIM_DISK_MAX_US};
+    d->block_end = instant_min(d->block_end, done);
+
     for (struct lane *l = d->lanes; l < d->lanes + LANE_COUNT; l++) {
         l->begin = instant_min(l->begin, now);
         l->end = instant_min(l->end, done);
@@ -318,6 +342,7 @@ void sim_disk_leave(struct sim_disk *d)
     }
 
     d->broken = 0;
+    d->block_end.us = 0;
     for (unsigned i = 0; i < LANE_COUNT; i++) {
         for (struct op *o = d->lanes[i].head; o != NULL; o = o->next) {
             o->tag = NULL;
@@ -389,6 +414,17 @@ int sim_disk_set_vote(struct sim_disk *d, uint64_t vote)
         d->store.vote = vote;
     }
     return code;
+}
+
+bool sim_disk_block(struct sim_disk *d, struct instant now)
+{
+    d->block_end.us = max(d->block_end.us, now.us) + d->faults.slow.us;
+    return !instant_reached(now, sim_disk_block_end(d));
+}
+
+struct instant sim_disk_block_end(const struct sim_disk *d)
+{
+    return (struct instant){max(d->block_end.us, d->faults.stall_until.us)};
 }
 
 static int write_configuration(struct sim_disk *d, const struct raft_configuration *configuration)

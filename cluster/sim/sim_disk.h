@@ -9,7 +9,8 @@
  *                                    └── crash: a prefix stays, the next record perhaps torn
  *
  * Writes that come while another is going on share the next one (group commit). Term, vote and
- * bootstrap are synced when the call returns. A snapshot is stored completely or not at all. */
+ * bootstrap are stored when the call returns, and sim_disk_block says when that would have been. A
+ * snapshot is stored completely or not at all. */
 #ifndef CLUSTER_SIM_SIM_DISK_H
 #define CLUSTER_SIM_SIM_DISK_H
 
@@ -29,8 +30,8 @@ struct sim_disk;
 struct sim_disk_faults {
     /* The latency of a write with its sync. Both 0: SIM_DISK_MIN_US to SIM_DISK_MAX_US. */
     struct duration write_min, write_max;
-    /* No operation ends before this time, by the process's clock; 0: no stall. Term and vote are
-     * exempt, because libraft writes them synchronously. */
+    struct duration slow; /* added to each sync of a file */
+    /* No operation ends before this time, by the process's clock; 0: no stall. */
     struct instant stall_until;
     uint64_t capacity; /* bytes for log and snapshots; 0: no limit */
     bool full;         /* appends and snapshots fail with RAFT_NOSPACE */
@@ -82,6 +83,10 @@ uint64_t sim_disk_digest(const struct sim_disk *disk);
 
 int sim_disk_set_term(struct sim_disk *disk, uint64_t term);
 int sim_disk_set_vote(struct sim_disk *disk, uint64_t vote);
+/* The process syncs a term or a vote, and does nothing else until sim_disk_block_end. Returns false
+ * if the disk has no fault that delays it: that sync then takes no time. */
+bool sim_disk_block(struct sim_disk *disk, struct instant now);
+struct instant sim_disk_block_end(const struct sim_disk *disk);
 /* RAFT_CANTBOOTSTRAP: the disk is not new. */
 int sim_disk_bootstrap(struct sim_disk *disk, const struct raft_configuration *configuration);
 /* Force a configuration by appending it to the log. */

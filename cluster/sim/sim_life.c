@@ -10,6 +10,7 @@
 #include "node/process/icm.h"
 #include "node/process/node.h"
 #include "node/process/pg.h"
+#include "node/replica/replica_rejoin.h"
 #include "node/replica/replica_watch.h"
 
 #include <stdio.h>
@@ -60,6 +61,7 @@ static void new_node(struct sim_life *l, const struct sim_life_config *c)
                                  .world = c->world,
                                  .io = sim_raft_io(l->raft),
                                  .era = era,
+                                 .empty = c->empty,
                                  .wall_offset_us = c->wall_offset_us,
                                  .secrets = l,
                                  .sip_secret = sip_secret};
@@ -81,6 +83,9 @@ static void new_node(struct sim_life *l, const struct sim_life_config *c)
     l->options = c->raft;
     l->watch.timers = c->raft.trace_messages;
     replica->round_trip.us = 2 * c->raft.latency.us;
+    if (c->abstains) {
+        replica_rejoin_begin(replica);
+    }
     if (c->raft.batch > 0) {
         raft_set_max_inflight_entries(&replica->raft, c->raft.batch);
     }
@@ -196,6 +201,11 @@ struct instant sim_life_raft_deadline(const struct sim_life *l)
     return l->raft != NULL ? sim_raft_deadline(l->raft) : INSTANT_NEVER;
 }
 
+bool sim_life_raft_blocked(const struct sim_life *l)
+{
+    return l->raft != NULL && sim_raft_blocked(l->raft);
+}
+
 void sim_life_raft_watch(struct sim_life *l, struct instant now)
 {
     if (l->options.trace_logs) {
@@ -234,6 +244,11 @@ void sim_life_raft_connected(struct sim_life *l, struct instant now, struct proc
         node_peer_lost(l->node, now, peer);
     }
     node_poll(l->node, now);
+}
+
+void sim_life_raft_may_send(struct sim_life *l, struct proc_id peer)
+{
+    sim_raft_connected(l->raft, peer, true);
 }
 
 void sim_life_raft_lost(struct sim_life *l, struct instant now, struct proc_id peer)

@@ -19,6 +19,7 @@ struct sim_life_config {
     const struct world *world;
     int64_t wall_offset_us;
     struct sim_disk *disk; /* nodes */
+    bool empty, abstains;  /* it has lost its disk; it has not had the log since */
     struct sim_raft_options raft;
     uint64_t seed;
     void *context;
@@ -48,16 +49,20 @@ void sim_life_last(struct sim_life *l, struct instant now);
 bool sim_life_ended(const struct sim_life *l);
 void sim_life_free(struct sim_life **l);
 
-/* -- libraft. Only nodes have it; the first three functions are safe for any process. -- */
+/* -- libraft. Only nodes have it; the first four functions are safe for any process. -- */
 
 /* Run libraft's due work; false: there was none. */
 bool sim_life_raft_turn(struct sim_life *l, struct instant now);
 /* Trace what the turn has changed, if the options ask for that. */
 void sim_life_raft_watch(struct sim_life *l, struct instant now);
 struct instant sim_life_raft_deadline(const struct sim_life *l);
+/* As sim_raft_blocked. */
+bool sim_life_raft_blocked(const struct sim_life *l);
 void sim_life_raft_receive(struct sim_life *l, struct instant now, struct proc_id from,
                            const uint8_t *bytes, size_t len);
 void sim_life_raft_connected(struct sim_life *l, struct instant now, struct proc_id peer, bool up);
+/* Let libraft send to the peer, before the node hears of the connection. */
+void sim_life_raft_may_send(struct sim_life *l, struct proc_id peer);
 void sim_life_raft_lost(struct sim_life *l, struct instant now, struct proc_id peer);
 
 #endif

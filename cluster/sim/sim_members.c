@@ -40,7 +40,7 @@ void sim_members_answer(struct sim_members *s, const struct msg *msg)
 
 static bool is_running(const struct sim_proc *p)
 {
-    return sim_proc_alive(p) && !sim_proc_paused(p);
+    return sim_proc_alive(p) && !sim_proc_waits(p);
 }
 
 static void request_step(struct sim_members *s, struct proc_id node, enum membership wanted)

@@ -12,11 +12,8 @@
 #define CONNECT_US      500000  /* an unanswered connection attempt times out */
 #define HANDSHAKE_US    1000000 /* the handshake with a hung listener times out */
 #define HANDSHAKE_TRIPS 4       /* one-way trips for TCP, ZMTP and CURVE */
-#define RETRANSMIT_US   200000  /* the first retransmission timeout; doubles */
-#define RETRANSMIT_MAX  120000000
 #define STRAY_LATE_US   500000
-#define UNANSWERED_US   2000000 /* libraft's connections time out (RAFT_TCP_UNANSWERED_MS) */
-#define SMALL_PACKET    384     /* bytes; packets up to this size are recycled */
+#define SMALL_PACKET    384 /* bytes; packets up to this size are recycled */
 
 struct sim_net *sim_net_new(const struct sim_net_config *config)
 {
@@ -115,11 +112,6 @@ void sim_net_free(struct sim_net **ret_net)
 
 /* -- Paths. -- */
 
-static struct path *path_of(struct sim_net *net, const struct conn *c, int from)
-{
-    return &net->paths[sim_net_wire(c->link)][c->ends[from].v][c->ends[1 - from].v];
-}
-
 bool sim_net_open(const struct sim_net *net, enum sim_wire wire, struct proc_id from,
                   struct proc_id to)
 {
@@ -132,19 +124,12 @@ int32_t sim_net_loss(const struct sim_net *net, enum sim_wire wire, struct proc_
     return net->paths[wire][from.v][to.v].slow.loss_ppm;
 }
 
-static bool way_is_open(struct sim_net *net, const struct conn *c, int from)
-{
-    return path_of(net, c, from)->cuts == 0;
-}
-
 static bool draw_loss(struct rand_state *rand, const struct path *path)
 {
     return path->slow.loss_ppm > 0 && rand_below(rand, 1000000) < (uint64_t)path->slow.loss_ppm;
 }
 
-/* Draw whether a packet that is sent now gets through. Each retransmission draws again, so it meets
- * the path as it is then. */
-static bool passes(struct sim_net *net, const struct conn *c, int from)
+bool sim_net_passes(struct sim_net *net, const struct conn *c, int from)
 {
     return way_is_open(net, c, from) && !draw_loss(&net->rand, path_of(net, c, from));
 }
@@ -155,8 +140,10 @@ static int64_t draw_delay(const struct sim_net *net, struct rand_state *rand,
     const struct sim_net_config *c = &net->config;
     int64_t us = rand_between(rand, c->delay_min.us, c->delay_max.us) + path->slow.latency_us;
 
+    /* As in netem, the jitter lies on both sides of the latency, and makes no delay negative. */
     if (path->slow.jitter_us > 0) {
-        us += rand_between(rand, 0, path->slow.jitter_us);
+        const int64_t by_us = rand_between(rand, -path->slow.jitter_us, path->slow.jitter_us);
+        us += max(by_us, -path->slow.latency_us);
     }
     return us;
 }
@@ -181,11 +168,6 @@ bool sim_net_draw_loss(const struct sim_net *net, struct rand_state *rand, struc
 bool sim_net_refuses(const struct sim_net *net, struct proc_id from, struct proc_id to)
 {
     return net->paths[SIM_WIRE_VISIBLE][from.v][to.v].refusals > 0;
-}
-
-static int64_t now_of(const struct sim_net *net)
-{
-    return net->config.heap->now_us;
 }
 
 /* When something that one end sends now arrives at the other. */
@@ -222,8 +204,7 @@ static void notify(struct sim_net *net, struct proc_id to, enum sim_net_event_ki
 
 static void try_later(struct sim_net *net, struct conn *c, int64_t us);
 
-/* One end detects that its connection has closed. The dialler then reconnects. */
-static void notice_close(struct sim_net *net, struct conn *c, int end)
+void sim_net_notice_close(struct sim_net *net, struct conn *c, int end)
 {
     if (!c->open[end]) {
         return;
@@ -245,7 +226,7 @@ static void on_closed(void *self, void *data, uint64_t number)
 {
     struct conn *c = data;
     if (c->generation == number >> 1) {
-        notice_close(self, c, (int)(number & 1));
+        sim_net_notice_close(self, c, (int)(number & 1));
     }
 }
 
@@ -254,7 +235,7 @@ static void on_closed(void *self, void *data, uint64_t number)
 static void send_close(struct sim_net *net, struct conn *c, int end, bool linger)
 {
     int other = 1 - end;
-    if (!c->open[other] || !passes(net, c, end)) {
+    if (!c->open[other] || !sim_net_passes(net, c, end)) {
         return;
     }
 
@@ -327,7 +308,7 @@ void sim_net_on_packet(void *self, void *data, uint64_t number)
     }
 
     if (c->generation == generation && !c->open[to] && c->open[1 - to] &&
-        net->procs[c->ends[to].v].powered && passes(net, c, to)) {
+        net->procs[c->ends[to].v].powered && sim_net_passes(net, c, to)) {
         /* The receiver has closed its socket, so its kernel answers with a reset. */
         int64_t at = draw_arrival(net, c, to);
         sim_heap_push(net->config.heap, at, on_closed, net, c,
@@ -370,7 +351,7 @@ static void free_packet_item(struct sim_net *net, const struct sim_item *item)
     }
 }
 
-static void transmit(struct sim_net *net, struct conn *c, int from, struct sim_packet *p)
+void sim_net_transmit(struct sim_net *net, struct conn *c, int from, struct sim_packet *p)
 {
     struct way *w = &c->ways[from];
     int64_t at = draw_arrival(net, c, from);
@@ -379,93 +360,6 @@ static void transmit(struct sim_net *net, struct conn *c, int from, struct sim_p
     p->due_us = w->last_us;
     sim_heap_push(net->config.heap, w->last_us, sim_net_on_packet, net, p,
                   (uint64_t)c->generation << 1 | (uint64_t)(1 - from));
-}
-
-/* The first retransmission after `now` of data that was first sent at `since`. */
-static int64_t retransmission(int64_t since, int64_t now)
-{
-    int64_t wait = RETRANSMIT_US;
-    int64_t at = since + wait;
-    while (at <= now) {
-        wait = min(wait * 2, RETRANSMIT_MAX);
-        at += wait;
-    }
-    return at;
-}
-
-static void transmit_held(struct sim_net *net, struct conn *c, int from)
-{
-    struct way *w = &c->ways[from];
-    while (w->held != NULL) {
-        struct sim_packet *p = w->held;
-        w->held = p->next;
-        transmit(net, c, from, p);
-    }
-    w->held_last = NULL;
-}
-
-static sim_call on_resume;
-
-/* Schedule the next retransmission. Behind a cut none would arrive, so the heal does that. */
-static void resume(struct sim_net *net, struct conn *c, int from)
-{
-    struct way *w = &c->ways[from];
-    if (w->held != NULL && w->resume_us == 0 && way_is_open(net, c, from)) {
-        w->resume_us = retransmission(w->held_since, now_of(net));
-        sim_heap_push(net->config.heap, w->resume_us, on_resume, net, c, (uint64_t)from);
-    }
-}
-
-static void on_resume(void *self, void *data, uint64_t number)
-{
-    struct sim_net *net = self;
-    struct conn *c = data;
-    int from = (int)(number & 1);
-    struct way *w = &c->ways[from];
-    if (w->resume_us != now_of(net)) {
-        return; /* the timer of a connection that has closed */
-    }
-
-    w->resume_us = 0;
-    if (passes(net, c, from)) {
-        transmit_held(net, c, from);
-    } else {
-        resume(net, c, from);
-    }
-}
-
-/* Close a libraft connection whose data has been unacknowledged for UNANSWERED_US. `number` is
- * generation << 1 | sending end. */
-static void on_unanswered(void *self, void *data, uint64_t number)
-{
-    struct sim_net *net = self;
-    struct conn *c = data;
-    int from = (int)(number & 1);
-    const struct way *w = &c->ways[from];
-    if (c->generation == number >> 1 && w->held != NULL &&
-        w->held_since + UNANSWERED_US <= now_of(net)) {
-        notice_close(net, c, from);
-    }
-}
-
-/* Queue a packet behind a cut or a lost packet. */
-static void hold(struct sim_net *net, struct conn *c, int end, struct sim_packet *p)
-{
-    struct way *w = &c->ways[end];
-    net->stats.held++;
-    if (w->held == NULL) {
-        w->held = p;
-        w->held_since = now_of(net);
-        if (c->link == SIM_NET_RAFT) {
-            sim_heap_push(net->config.heap, now_of(net) + UNANSWERED_US, on_unanswered, net, c,
-                          (uint64_t)c->generation << 1 | (uint64_t)end);
-        }
-    } else {
-        w->held_last->next = p;
-    }
-    w->held_last = p;
-
-    resume(net, c, end);
 }
 
 enum err sim_net_send(struct sim_net *net, struct proc_id from, struct proc_id to, uint32_t link,
@@ -479,7 +373,6 @@ enum err sim_net_send(struct sim_net *net, struct proc_id from, struct proc_id t
         return ERR_UNKNOWN;
     }
 
-    struct way *w = &c->ways[end];
     if (path_of(net, c, end)->refusals > 0) {
         sim_heap_push(net->config.heap, now_of(net), on_closed, net, c,
                       (uint64_t)c->generation << 1 | (uint64_t)end);
@@ -489,11 +382,7 @@ enum err sim_net_send(struct sim_net *net, struct proc_id from, struct proc_id t
     struct sim_packet *p = sim_net_packet_new(net, frame);
     net->stats.frames++;
     net->stats.bytes += frame->batch_len;
-    if (w->held == NULL && passes(net, c, end)) {
-        transmit(net, c, end, p);
-    } else {
-        hold(net, c, end, p);
-    }
+    sim_net_resend_put(net, c, end, p);
 
     if (link == SIM_NET_RAFT) {
         p->number = ++net->numbered;
@@ -533,8 +422,8 @@ static void on_connected(void *self, void *data, uint64_t number)
     c->generation++;
     c->open[DIALLER] = true;
     c->open[LISTENER] = true;
-    c->ways[DIALLER].last_us = now_of(net);
-    c->ways[LISTENER].last_us = now_of(net);
+    c->ways[DIALLER] = (struct way){.last_us = now_of(net), .window = WINDOW_FIRST};
+    c->ways[LISTENER] = c->ways[DIALLER];
 
     net->stats.opened++;
     notify(net, c->ends[DIALLER], SIM_NET_DIALLED_UP, c, c->ends[LISTENER], NULL);
@@ -563,7 +452,7 @@ static void on_try(void *self, void *data, uint64_t number)
     }
 
     const struct link_end *e = &net->procs[c->ends[LISTENER].v];
-    bool path_open = passes(net, c, DIALLER) && passes(net, c, LISTENER);
+    bool path_open = sim_net_passes(net, c, DIALLER) && sim_net_passes(net, c, LISTENER);
     if (path_of(net, c, DIALLER)->refusals > 0) {
         sim_heap_push(net->config.heap, now_of(net), on_refused, net, c, number);
         return;
@@ -611,8 +500,8 @@ void sim_net_hang_up(struct sim_net *net, struct proc_id from, struct proc_id to
 
     c->dialled = false;
     c->dial++;
-    if (linger && passes(net, c, DIALLER)) {
-        transmit_held(net, c, DIALLER);
+    if (linger && sim_net_passes(net, c, DIALLER)) {
+        sim_net_resend_flush(net, c, DIALLER);
     }
     close_end(net, c, DIALLER, true, linger);
 }
@@ -685,9 +574,9 @@ void sim_net_cut(struct sim_net *net, enum sim_wire wire, struct proc_id from, s
     for (size_t i = 0; i < net->list_n && path->cuts == 0; i++) {
         struct conn *c = net->list[i];
         if (c->ends[0].v == from.v && c->ends[1].v == to.v) {
-            resume(net, c, DIALLER);
+            sim_net_resend_schedule(net, c, DIALLER);
         } else if (c->ends[1].v == from.v && c->ends[0].v == to.v) {
-            resume(net, c, LISTENER);
+            sim_net_resend_schedule(net, c, LISTENER);
         }
     }
 

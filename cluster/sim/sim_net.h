@@ -30,6 +30,7 @@ struct sim_packet {
     struct sim_packet *next; /* in a queue */
     void *conn;              /* private to sim_net */
     uint32_t refs, cap;
+    bool missing;             /* it is held, and the receiver does not have it either */
     uint32_t number;          /* of a libraft message, from 1 */
     int64_t due_us;           /* when it arrives; 0: it is held back, or was dropped */
     struct codec_frame frame; /* for SIM_NET_RAFT, only batch and batch_len are set */
@@ -128,8 +129,8 @@ void sim_net_cut(struct sim_net *net, enum sim_wire wire, struct proc_id from, s
 void sim_net_refuse(struct sim_net *net, enum sim_wire wire, struct proc_id from, struct proc_id to,
                     bool on);
 struct sim_net_slow {
-    int64_t latency_us, jitter_us;
-    int32_t loss_ppm; /* of packets; a stream waits for the retransmission */
+    int64_t latency_us, jitter_us; /* a delay lies within the latency plus or minus the jitter */
+    int32_t loss_ppm;              /* of packets; a stream waits for the retransmission */
 };
 void sim_net_slow(struct sim_net *net, enum sim_wire wire, struct proc_id from, struct proc_id to,
                   const struct sim_net_slow *more);

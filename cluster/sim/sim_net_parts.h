@@ -8,12 +8,18 @@
 #define DIALLER  0
 #define LISTENER 1
 
+#define WINDOW_FIRST 10 /* packets; the initial congestion window of Linux */
+
 /* One direction of a connection. */
 struct way {
     int64_t last_us;                     /* when the last packet sent will arrive */
     struct sim_packet *held, *held_last; /* queued behind a cut or a lost packet */
     int64_t held_since;
     int64_t resume_us; /* the next retransmission; 0: none is scheduled */
+    bool backs_off;    /* a timeout or a cut has left the recovery to the timer */
+    bool probed;       /* the tail loss probe is used up */
+    uint32_t window;   /* the most packets that may be unacknowledged during a recovery */
+    uint32_t unacknowledged;
 };
 
 struct conn {
@@ -50,6 +56,35 @@ struct sim_net {
     uint32_t numbered; /* libraft messages so far */
     struct sim_net_flight last_flight;
 };
+
+static inline int64_t now_of(const struct sim_net *net)
+{
+    return net->config.heap->now_us;
+}
+
+static inline struct path *path_of(struct sim_net *net, const struct conn *c, int from)
+{
+    return &net->paths[sim_net_wire(c->link)][c->ends[from].v][c->ends[1 - from].v];
+}
+
+static inline bool way_is_open(struct sim_net *net, const struct conn *c, int from)
+{
+    return path_of(net, c, from)->cuts == 0;
+}
+
+/* Draw whether a packet that is sent now gets through. */
+bool sim_net_passes(struct sim_net *net, const struct conn *c, int from);
+/* Put a packet on its way. It arrives after those before it. */
+void sim_net_transmit(struct sim_net *net, struct conn *c, int from, struct sim_packet *p);
+/* One end detects that its connection has closed. The dialler then reconnects. */
+void sim_net_notice_close(struct sim_net *net, struct conn *c, int end);
+
+/* Send a packet, or hold it behind a cut or a lost packet. */
+void sim_net_resend_put(struct sim_net *net, struct conn *c, int from, struct sim_packet *p);
+/* Schedule the next retransmission after a timeout, unless the way is cut: the heal does it then. */
+void sim_net_resend_schedule(struct sim_net *net, struct conn *c, int from);
+/* Transmit all that is held. */
+void sim_net_resend_flush(struct sim_net *net, struct conn *c, int from);
 
 struct sim_packet *sim_net_packet_new(struct sim_net *net, const struct codec_frame *frame);
 /* The heap's call for a packet that arrives. `number` is generation << 1 | receiving end. */

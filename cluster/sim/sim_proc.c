@@ -6,7 +6,10 @@
 #include "cluster/sim/sim_proc_parts.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/wiped.h"
 #include "node/hub/turn.h"
+#include "node/process/node.h"
+#include "node/replica/replica_rejoin.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -166,7 +169,11 @@ static void wake(void *self, void *data, uint64_t number);
 /* Schedule a wake-up for the earliest deadline of the process. */
 static void schedule_wake(struct sim_proc *p)
 {
-    struct instant at = instant_min(turn_deadline(&p->turn), sim_life_raft_deadline(p->life));
+    struct instant at = sim_life_raft_deadline(p->life);
+    if (!p->blocked) {
+        at = instant_min(at, turn_deadline(&p->turn));
+    }
+
     int64_t true_at = sim_clock_true(&p->clock, at);
     if (p->kind == PROC_FLEET) {
         int64_t media = sim_media_deadline(p->shared->media, p->self);
@@ -187,6 +194,24 @@ void sim_proc_rearm(struct sim_proc *p)
     }
 }
 
+/* Set why the process cannot take inputs. */
+static void set_waiting(struct sim_proc *p, bool paused, bool blocked)
+{
+    const bool waited = sim_proc_waits(p);
+    p->paused = paused;
+    p->blocked = blocked;
+    if (waited == sim_proc_waits(p)) {
+        return;
+    }
+
+    sim_wires_pause(p->host, !waited);
+    if (!waited) {
+        p->waits_since = true_now(p);
+    }
+}
+
+/* A real node would finish the turn after its sync. This one finishes it before, except that
+ * libraft's messages wait. */
 static void end_turn(struct sim_proc *p)
 {
     turn_end(&p->turn);
@@ -197,8 +222,11 @@ static void end_turn(struct sim_proc *p)
     }
 
     audit_turn(p->shared->audit, p->self, p->turn.now);
+    set_waiting(p, p->paused, sim_life_raft_blocked(p->life));
     schedule_wake(p);
 }
+
+static void resume(struct sim_proc *p);
 
 static void wake(void *self, void *data, uint64_t number)
 {
@@ -209,7 +237,13 @@ static void wake(void *self, void *data, uint64_t number)
     }
 
     p->wake_at = INT64_MAX;
-    if (!p->paused) {
+    if (p->paused) {
+        return;
+    }
+
+    if (p->blocked) {
+        resume(p);
+    } else {
         p->turn.now = now_of(p);
         end_turn(p);
     }
@@ -298,13 +332,17 @@ static void defer(struct sim_proc *p, const struct pending *what)
     p->pending[p->pending_n++] = *what;
 }
 
-static void drop_pending(struct sim_proc *p)
+static void drop_pending(struct sim_proc *p, size_t n)
 {
-    for (size_t i = 0; i < p->pending_n; i++) {
+    for (size_t i = 0; i < n; i++) {
         release(p, &p->pending[i].event);
         free(p->pending[i].order);
     }
-    p->pending_n = 0;
+
+    p->pending_n -= n;
+    if (p->pending_n > 0) {
+        memmove(p->pending, p->pending + n, p->pending_n * sizeof p->pending[0]);
+    }
 }
 
 void sim_proc_net_event(struct sim_proc *p, const struct sim_net_event *event)
@@ -313,7 +351,7 @@ void sim_proc_net_event(struct sim_proc *p, const struct sim_net_event *event)
         release(p, event);
         return;
     }
-    if (p->paused) {
+    if (sim_proc_waits(p)) {
         defer(p, &(struct pending){.event = *event});
         return;
     }
@@ -348,7 +386,7 @@ void sim_proc_ask(struct sim_proc *p, const struct msg *msg)
     if (!p->alive) {
         return;
     }
-    if (p->paused) {
+    if (sim_proc_waits(p)) {
         struct pending later = {.order = memory_bytes(sizeof *msg)};
         memcpy(later.order, msg, sizeof *msg);
         defer(p, &later);
@@ -488,7 +526,7 @@ void sim_proc_start(struct sim_proc *p)
     ASSERT(!p->alive);
     p->starts++;
     p->alive = true;
-    p->paused = false;
+    p->paused = p->blocked = false;
     p->stored_waits = false;
     p->wake_at = INT64_MAX;
     p->event_seq = 0;
@@ -508,6 +546,8 @@ void sim_proc_start(struct sim_proc *p)
                                      .world = &p->world,
                                      .wall_offset_us = read_wall_clock(p),
                                      .disk = p->disk,
+                                     .empty = p->wiped,
+                                     .abstains = p->abstains,
                                      .raft = p->shared->raft,
                                      .seed = rand_next(&p->rand),
                                      .context = p,
@@ -519,7 +559,13 @@ void sim_proc_start(struct sim_proc *p)
 
     sim_net_start(p->shared->net, p->self);
     sim_wires_start(p->host);
-    trace(p, &(struct event){.kind = EVENT_PROCESS_START, .value = p->self.v});
+
+    struct event started = {.kind = EVENT_PROCESS_START, .value = p->self.v};
+    if (p->wiped) {
+        snprintf(started.text, sizeof started.text, WIPED_START_TEXT);
+        p->wiped = false;
+    }
+    trace(p, &started);
 
     if (p->store != NULL) {
         p->turn.stored = sim_db_settle(p->store, trace, p);
@@ -539,6 +585,7 @@ void sim_proc_start(struct sim_proc *p)
 static void tear_down(struct sim_proc *p, enum sim_end how)
 {
     audit_ended(p->shared->audit, p->self);
+    p->abstains = sim_proc_abstains(p);
     p->alive = false;
     p->turn.process = NULL;
     sim_life_free(&p->life);
@@ -546,7 +593,7 @@ static void tear_down(struct sim_proc *p, enum sim_end how)
     sim_wires_end(p->host, how);
     hub_free(&p->turn.hub);
     mailbox_free(&p->turn.local);
-    drop_pending(p);
+    drop_pending(p, p->pending_n);
     if (p->kind == PROC_FLEET) {
         sim_media_end(p->shared->media, p->self);
     }
@@ -580,20 +627,31 @@ void sim_proc_stop(struct sim_proc *p)
     tear_down(p, SIM_END_CLOSED);
 }
 
-void sim_proc_pause(struct sim_proc *p, bool on)
+/* A real libraft queues its messages until it has connected. So what the first tick after a pause
+ * sends must not be lost because the news of a connection still waits. */
+static void use_new_connections(struct sim_proc *p)
 {
-    ASSERT(p->alive);
-    ASSERT(p->paused != on);
-    p->paused = on;
-    sim_net_pause(p->shared->net, p->self, on);
-    sim_wires_pause(p->host, on);
-    if (on) {
-        p->paused_at = true_now(p);
+    for (size_t i = 0; i < p->pending_n; i++) {
+        const struct pending *one = &p->pending[i];
+        if (one->order == NULL && one->event.link == SIM_NET_RAFT &&
+            one->event.kind == SIM_NET_DIALLED_UP) {
+            sim_life_raft_may_send(p->life, one->event.peer);
+        }
+    }
+}
+
+/* Go on after a pause or a sync, unless the sync has not ended yet. */
+static void resume(struct sim_proc *p)
+{
+    p->wake_at = INT64_MAX;
+    p->turn.now = now_of(p);
+    if (p->blocked && !instant_reached(p->turn.now, sim_life_raft_deadline(p->life))) {
+        schedule_wake(p);
         return;
     }
+    set_waiting(p, false, false);
 
-    int64_t slept = true_now(p) - p->paused_at;
-    p->turn.now = now_of(p);
+    int64_t slept = true_now(p) - p->waits_since;
     check_wall_clock(p);
     if (slept > LATE_US) {
         trace(p, &(struct event){.kind = EVENT_LOOP_LATE, .value = slept});
@@ -603,22 +661,35 @@ void sim_proc_pause(struct sim_proc *p, bool on)
     }
 
     /* As in the real event loop, libraft's timer runs first, and then the queued inputs. */
+    use_new_connections(p);
     sim_life_raft_turn(p->life, p->turn.now);
-    for (size_t i = 0; i < p->pending_n; i++) {
-        struct pending *one = &p->pending[i];
+    size_t n = 0;
+    for (; n < p->pending_n && !sim_life_raft_blocked(p->life); n++) {
+        struct pending *one = &p->pending[n];
         if (one->order != NULL) {
             dispatch_order(p, one->order);
         } else {
             dispatch(p, &one->event);
         }
     }
-    drop_pending(p);
+    drop_pending(p, n);
     if (p->stored_waits) {
         deliver_stored(p);
     }
 
     p->wake_at = INT64_MAX;
     end_turn(p);
+}
+
+void sim_proc_pause(struct sim_proc *p, bool on)
+{
+    ASSERT(p->alive);
+    ASSERT(p->paused != on);
+    set_waiting(p, on, p->blocked);
+    sim_net_pause(p->shared->net, p->self, on);
+    if (!on) {
+        resume(p);
+    }
 }
 
 bool sim_proc_alive(const struct sim_proc *p)
@@ -631,22 +702,48 @@ bool sim_proc_paused(const struct sim_proc *p)
     return p->alive && p->paused;
 }
 
+bool sim_proc_waits(const struct sim_proc *p)
+{
+    return p->alive && (p->paused || p->blocked);
+}
+
 void sim_proc_skew(struct sim_proc *p, int64_t skew_us)
 {
     p->clock.skew_us = skew_us;
-    if (p->alive && !p->paused) {
+    if (p->alive && !sim_proc_waits(p)) {
         p->turn.now = now_of(p);
         check_wall_clock(p);
         end_turn(p);
     }
 }
 
+static void replace_disk(struct sim_proc *p)
+{
+    sim_disk_free(&p->disk);
+    p->disk = sim_disk_new(rand_next(&p->rand));
+}
+
 void sim_proc_replace(struct sim_proc *p)
 {
     sim_proc_stop(p);
-    sim_disk_free(&p->disk);
-    p->disk = sim_disk_new(rand_next(&p->rand));
+    replace_disk(p);
     sim_proc_start(p);
+}
+
+void sim_proc_wipe(struct sim_proc *p)
+{
+    ASSERT(!p->alive && p->kind == PROC_NODE);
+    replace_disk(p);
+    p->wiped = true;
+    p->abstains = true;
+}
+
+bool sim_proc_abstains(const struct sim_proc *p)
+{
+    if (!p->abstains || !p->alive) {
+        return p->abstains;
+    }
+    return replica_rejoin_abstains(&sim_life_parts(p->life).node->member.replica);
 }
 
 struct sim_disk *sim_proc_disk(struct sim_proc *p)

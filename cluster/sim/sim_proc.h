@@ -55,10 +55,16 @@ void sim_proc_kill(struct sim_proc *p, enum sim_end how);
 void sim_proc_stop(struct sim_proc *p);
 /* A node stops, and starts again with an empty disk. */
 void sim_proc_replace(struct sim_proc *p);
+/* A node that is not alive loses its disk. It rejoins as one that `rehome start` brings back. */
+void sim_proc_wipe(struct sim_proc *p);
+/* Whether the node has lost its disk, and does not have the log again. */
+bool sim_proc_abstains(const struct sim_proc *p);
 /* Hang or resume the process; its input queues up while it hangs. */
 void sim_proc_pause(struct sim_proc *p, bool on);
 bool sim_proc_alive(const struct sim_proc *p);
 bool sim_proc_paused(const struct sim_proc *p);
+/* Whether it is paused, or blocked in a sync. */
+bool sim_proc_waits(const struct sim_proc *p);
 
 /* Deliver a network event. Takes ownership of its packet. */
 void sim_proc_net_event(struct sim_proc *p, const struct sim_net_event *event);

@@ -6,7 +6,7 @@
 #include "cluster/sim/sim_skews.h"
 #include "node/hub/turn.h"
 
-/* An input that arrived while the process was paused. */
+/* An input that arrived while the process was paused or blocked. */
 struct pending {
     struct sim_net_event event;
     struct msg *order; /* an operator's message; if NULL, `event` holds a network event */
@@ -25,8 +25,12 @@ struct sim_proc {
     int64_t known_skew_us; /* as the roles last read it */
     struct rand_state rand;
 
-    bool alive, paused, stored_waits;
-    int64_t paused_at;
+    bool wiped;    /* it has not started since it lost its disk */
+    bool abstains; /* at its next start, as with the marker file of a real node */
+
+    bool alive, stored_waits;
+    bool paused, blocked; /* by a fault; by a sync. Either way, its inputs wait. */
+    int64_t waits_since;
     struct sim_life *life;
     struct world world;
     struct turn turn;

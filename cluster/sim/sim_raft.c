@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <utlist.h>
 
 enum wait_kind { WAIT_APPEND, WAIT_PUT, WAIT_GET };
 
@@ -30,6 +31,14 @@ struct sent {
     int code;
 };
 
+/* A message that libraft sent after a sync which has not ended yet. */
+struct unsent {
+    struct unsent *next;
+    struct proc_id to;
+    size_t len;
+    uint8_t bytes[];
+};
+
 struct sim_raft {
     struct raft_io io;
     struct sim_raft_config config;
@@ -38,6 +47,8 @@ struct sim_raft {
     bool connected[PROCS_MAX + 1]; /* by process */
     bool started, closing;
     bool inside; /* a libraft callback is running */
+    bool blocked;
+    struct unsent *unsent;
     struct duration tick_every;
     struct instant tick_at;
     raft_io_tick_cb tick;
@@ -176,13 +187,22 @@ static int io_recover(struct raft_io *io, const struct raft_configuration *conf)
     return record_failure(of(io), sim_disk_recover(of(io)->config.disk, conf));
 }
 
+static void block(struct sim_raft *r)
+{
+    if (sim_disk_block(r->config.disk, now_of(r))) {
+        r->blocked = true;
+    }
+}
+
 static int io_set_term(struct raft_io *io, raft_term term)
 {
+    block(of(io));
     return record_failure(of(io), sim_disk_set_term(of(io)->config.disk, term));
 }
 
 static int io_set_vote(struct raft_io *io, raft_id id)
 {
+    block(of(io));
     return record_failure(of(io), sim_disk_set_vote(of(io)->config.disk, id));
 }
 
@@ -241,6 +261,35 @@ static void sent_add(struct sim_raft *r, struct raft_io_send *request, int code)
     r->sent[r->sent_n++] = (struct sent){request, code};
 }
 
+/* Send the message in `out`, as soon as the process runs. */
+static void send_encoded(struct sim_raft *r, struct proc_id to)
+{
+    if (!r->blocked) {
+        r->config.send(r->config.context, to, r->out.base, r->out.len);
+        return;
+    }
+
+    struct unsent *u = memory_bytes(sizeof *u + r->out.len);
+    u->to = to;
+    u->len = r->out.len;
+    memcpy(u->bytes, r->out.base, u->len);
+    LL_APPEND(r->unsent, u);
+}
+
+/* The sync has ended, or the process. Only the former sends the messages that have waited. */
+static void unblock(struct sim_raft *r)
+{
+    r->blocked = false;
+    while (r->unsent != NULL) {
+        struct unsent *u = r->unsent;
+        r->unsent = u->next;
+        if (!r->closing) {
+            r->config.send(r->config.context, u->to, u->bytes, u->len);
+        }
+        free(u);
+    }
+}
+
 static int io_send(struct raft_io *io, struct raft_io_send *req, const struct raft_message *message,
                    raft_io_send_cb cb)
 {
@@ -262,7 +311,7 @@ static int io_send(struct raft_io *io, struct raft_io_send *req, const struct ra
         sim_message_encode(&r->out, r->address, message);
         r->stats.sent++;
         r->stats.sent_bytes += r->out.len;
-        r->config.send(r->config.context, to, r->out.base, r->out.len);
+        send_encoded(r, to);
     } else {
         r->stats.unconnected++;
     }
@@ -347,6 +396,7 @@ static int io_random(struct raft_io *io, int min, int max)
 static void finish(struct sim_raft *r)
 {
     raft_io_close_cb closed = r->closed;
+    unblock(r);
     complete_sends(r, RAFT_CANCELED);
     for (struct wait *w = r->waits; w != NULL; w = r->waits) {
         wait_end(r, w, RAFT_CANCELED, NULL);
@@ -376,6 +426,10 @@ struct instant sim_raft_deadline(const struct sim_raft *r)
         return r->closed != NULL ? at_once : INSTANT_NEVER;
     }
 
+    if (r->blocked) {
+        return sim_disk_block_end(r->config.disk);
+    }
+
     struct instant at = sim_disk_deadline(r->config.disk);
     return r->started ? instant_min(at, r->tick_at) : at;
 }
@@ -399,6 +453,11 @@ void sim_raft_tick(struct sim_raft *r, struct instant now)
         }
         return;
     }
+
+    if (r->blocked && !instant_reached(now, sim_disk_block_end(r->config.disk))) {
+        return;
+    }
+    unblock(r);
 
     r->io.capacity = sim_disk_room(r->config.disk);
     while (sim_disk_pop(r->config.disk, now, &end)) {
@@ -468,6 +527,11 @@ void sim_raft_free(struct sim_raft **raft)
     sim_bytes_free(&r->out);
     free(r->sent);
     free(r);
+}
+
+bool sim_raft_blocked(const struct sim_raft *r)
+{
+    return r->blocked;
 }
 
 enum err sim_raft_failure(const struct sim_raft *r)

@@ -6,6 +6,7 @@
 #include "cluster/sim/sim_members.h"
 #include "cluster/sim/sim_merge.h"
 #include "cluster/sim/sim_probe.h"
+#include "node/base/design.h"
 #include "node/base/fault_event.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -433,8 +434,7 @@ static void set_disk(struct sim_world *w, const struct sim_fault *f, bool on)
     if (sim_proc_disk(p) != NULL) {
         struct sim_disk_faults faults = {0};
         if (on && f->kind == FAULT_DISK_SLOW) {
-            faults.write_min.us = f->amounts.amount / 2;
-            faults.write_max.us = f->amounts.amount;
+            faults.slow.us = f->amounts.amount;
         } else if (on && f->kind == FAULT_DISK_STALL) {
             faults.stall_until = sim_proc_clock_at(p, f->until_us);
         }
@@ -444,6 +444,8 @@ static void set_disk(struct sim_world *w, const struct sim_fault *f, bool on)
 
         if (!on && f->kind == FAULT_DISK_SLOW) {
             sim_disk_hurry(sim_proc_disk(p), sim_proc_clock_at(p, sim_world_now(w)));
+        }
+        if (!on && (f->kind == FAULT_DISK_SLOW || f->kind == FAULT_DISK_STALL)) {
             sim_proc_rearm(p);
         }
     }
@@ -490,9 +492,22 @@ static bool has_disk(const struct sim_world *w, struct proc_id target)
     return kind == PROC_NODE || kind == PROC_PG || kind == PROC_ICM;
 }
 
+/* If most voters lost their disks, an operator would have to choose what to give up. */
+static bool may_wipe(const struct sim_world *w, struct proc_id node)
+{
+    const uint64_t nodes = design_kind(w->config.topology, PROC_NODE);
+    uint64_t kept = nodes & ~proc_set_of(node);
+    PROC_SET_EACH (id, nodes) {
+        if (sim_proc_abstains(w->procs[id.v])) {
+            kept &= ~proc_set_of(id);
+        }
+    }
+    return proc_set_has(nodes, node) && members_majority(w->members.known[node.v], kept);
+}
+
 static bool is_applicable(const struct sim_world *w, const struct sim_fault *f)
 {
-    if (!exists(w, f->target.v)) {
+    if (!exists(w, f->target.v) || (f->wipe && !may_wipe(w, f->target))) {
         return false;
     }
 
@@ -541,6 +556,10 @@ static void end_process(struct sim_world *w, const struct sim_fault *f)
     } else {
         bool silent = fault_row(f->kind)->notice == FAULT_NOTICE_SILENCE;
         sim_proc_kill(p, silent ? SIM_END_SILENT : SIM_END_CLOSED);
+    }
+
+    if (f->wipe) {
+        sim_proc_wipe(p);
     }
 }
 

@@ -6,7 +6,7 @@
 #include "node/base/wiped.h"
 #include "node/main/main_common.h"
 #include "node/main/node_state.h"
-#include "node/replica/replica_members.h"
+#include "node/replica/replica_rejoin.h"
 #include "node/runtime/os/listen.h"
 #include "node/runtime/os/log.h"
 #include "node/runtime/os/state.h"
@@ -111,8 +111,10 @@ static void log_recovery_advice(const struct program *p, uint32_t nodes)
                             "forwards and no configuration of its own\"");
     }
 
-    log_next("mv '%s' '%s.damaged-%lld'; rm -f '%s/" JOINED "'", log_quote(p->folder).text,
-             log_quote(p->folder).text, (long long)(loop_wall_us() / 1000000),
+    /* The new marker tells the next start that the node has forgotten its promises. */
+    log_next("mv '%s' '%s.damaged-%lld'; rm -f '%s/" JOINED "'; touch '%s/" WIPED_ABSTAINS_FILE "'",
+             log_quote(p->folder).text, log_quote(p->folder).text,
+             (long long)(loop_wall_us() / 1000000), log_quote(p->state_dir).text,
              log_quote(p->state_dir).text);
 }
 
@@ -134,7 +136,7 @@ static void note_vote(struct program *p)
 static void note_caught_up(struct program *p)
 {
     const struct replica *r = member_replica(&p->node->member);
-    if (p->abstains && !r->abstains) {
+    if (p->abstains && !replica_rejoin_abstains(r)) {
         p->abstains = false;
         state_marker_clear(p->state_dir, WIPED_ABSTAINS_FILE);
         log_line(LOG_INFO, "event=raft_caught_up action=\"votes again\"");
@@ -146,7 +148,7 @@ static void note_released(struct program *p)
 {
     if (p->abstains && !state_marker_exists(p->state_dir, WIPED_ABSTAINS_FILE) && errno == ENOENT) {
         p->abstains = false;
-        replica_members_abstain(&p->node->member.replica, false);
+        replica_rejoin_release(&p->node->member.replica);
         log_line(LOG_WARN, "event=raft_majority_lost action=\"votes without its log\"");
     }
 }
@@ -370,7 +372,9 @@ static int serve(struct program *p, const struct main_options *options)
     }
 
     p->abstains = state_marker_exists(p->state_dir, WIPED_ABSTAINS_FILE);
-    replica_members_abstain(&p->node->member.replica, p->abstains);
+    if (p->abstains) {
+        replica_rejoin_begin(&p->node->member.replica);
+    }
 
     struct process process = node_entries(p->node);
     uv_prepare_init(driver_loop(p->driver), &p->prepare);

@@ -10,7 +10,9 @@ rehome_library(replica LAYER 2
         replica_fsm.c
         replica_log.c
         replica_members.c
+        replica_patience.c
         replica_progress.c
+        replica_rejoin.c
         replica_replay.c
         replica_seam.c
         replica_votes.c

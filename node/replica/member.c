@@ -6,6 +6,7 @@
 #include "node/replica/member_lead.h"
 #include "node/replica/member_queue.h"
 #include "node/replica/replica_members.h"
+#include "node/replica/replica_rejoin.h"
 #include "proto/codec.h"
 
 #include <stdio.h>
@@ -222,6 +223,32 @@ static void on_granted(struct member *m, const struct msg_lease_granted *granted
     m->lease_until.us = max(m->lease_until.us, until.us);
 }
 
+/* -- After the loss of the disk. -- */
+
+/* A leader answers a read only when it has committed a barrier that it appended afterwards. That is
+ * the commit for which replica_rejoin waits. The node knows no leader yet, so it asks everybody. */
+static void ask_for_commit(struct member *m, struct proc_id peer)
+{
+    if (!replica_rejoin_needs_commit(&m->replica) || !m->peers[peer.v - 1].up) {
+        return;
+    }
+
+    m->out.kind = MSG_READ_INDEX;
+    m->out.correlation = 0;
+    m->out.read_index.seq = ++m->read_seq;
+    world_send(m->config.world, LINK_MEMBER, peer, &m->out);
+}
+
+static void on_read_answer(struct member *m, const struct msg_read_index_answer *answer)
+{
+    const bool of_this_life = answer->seq >> 32 == m->read_seq >> 32;
+    if (of_this_life && answer->reason == REASON_NONE) {
+        replica_rejoin_committed(&m->replica, answer->index);
+    }
+
+    member_queue_read_answer(m, answer);
+}
+
 /* -- Services. -- */
 
 /* Propose SERVICE_UP or SERVICE_DOWN if the registry disagrees with the local state of the
@@ -298,7 +325,7 @@ void member_message(struct member *m, struct instant now, struct proc_id peer,
     } else if (msg->kind == MSG_READ_INDEX) {
         member_lead_read(m, peer, msg->read_index.seq);
     } else if (msg->kind == MSG_READ_INDEX_ANSWER) {
-        member_queue_read_answer(m, &msg->read_index_answer);
+        on_read_answer(m, &msg->read_index_answer);
     } else {
         m->dropped++;
     }
@@ -312,6 +339,7 @@ void member_link_up(struct member *m, struct instant now, struct proc_id peer)
 
     m->peers[peer.v - 1].up = true;
     m->peers[peer.v - 1].counted = now;
+    ask_for_commit(m, peer);
 
     if (proc_id_eq(replica_leader(&m->replica), peer)) {
         member_queue_resend(m, now);
@@ -363,6 +391,9 @@ void member_tick(struct member *m, struct instant now)
 
         m->renew_at = instant_add(now, period);
         renew(m, now);
+        for (uint32_t i = 0; i < m->config.peers_n; i++) {
+            ask_for_commit(m, m->config.peers[i].id);
+        }
         member_lead_tick(m, now);
         member_queue_tick(m, now);
     }

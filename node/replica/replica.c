@@ -344,7 +344,7 @@ void replica_peer_lost(struct replica *r, struct instant now, struct proc_id pee
     }
     if (!r->running || raft_state(&r->raft) != RAFT_FOLLOWER || !proc_id_some(peer) ||
         !proc_id_eq(replica_leader(r), peer) || replica_members_own(r) != MEMBERSHIP_VOTER ||
-        r->abstains) {
+        r->rejoin.abstains) {
         return;
     }
 
@@ -390,7 +390,7 @@ void replica_insist(struct replica *r)
 enum err replica_time_out(struct replica *r)
 {
     if (!r->running || raft_state(&r->raft) == RAFT_LEADER ||
-        replica_members_own(r) != MEMBERSHIP_VOTER || r->abstains) {
+        replica_members_own(r) != MEMBERSHIP_VOTER || r->rejoin.abstains) {
         return ERR_STATE;
     }
 

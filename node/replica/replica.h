@@ -53,8 +53,8 @@ struct replica_config {
 
 /* What the leader tracks about a follower. Times are in ms, by libraft's clock. */
 struct replica_follower {
-    uint64_t term, stored;         /* the log position that it reported in this term */
-    uint64_t less_since;           /* since when it reports less than `stored`; 0: it does not */
+    uint64_t term, stored;         /* the last entry that it acknowledged in this term */
+    uint64_t less_since;           /* since when it denies having that entry; 0: it does not */
     uint64_t heard;                /* the time of its last answer */
     uint64_t lacked, behind_since; /* entries it lacked on returning, and when; 0: not behind */
     uint64_t awaits;               /* notify it that this index is committed; 0: nothing due */
@@ -87,6 +87,19 @@ struct replica_taking {
 struct replica_commits {
     uint32_t n;
     struct duration sum, longest;
+};
+
+/* See replica_rejoin.h. All zero: the node has its disk. */
+struct replica_rejoin {
+    bool deaf, abstains;
+    uint64_t committed; /* the entry that a majority has committed without it; 0: none yet */
+};
+
+/* See replica_patience.h. Times are in ms, by libraft's clock. */
+struct replica_patience {
+    uint64_t term, votes; /* its last campaign, unless it has won that, and who voted for it */
+    uint64_t synced_at;   /* when a sync began whose length is not known yet; 0: none */
+    uint64_t voted_until; /* after a slow vote, it ignores pre-votes until then */
 };
 
 struct replica {
@@ -123,7 +136,8 @@ struct replica {
     struct members members; /* as last traced */
     uint64_t dismissed;     /* index of the entry that removed this node, per a leader; 0: none */
     uint64_t led_since, ticked_at, leader_heard, dismissed_at; /* by libraft's clock */
-    bool abstains;                                             /* see replica_members_abstain */
+    struct replica_rejoin rejoin;
+    struct replica_patience patience;
     uint32_t snapshot_every;
     struct replica_taking taking;
     struct replica_commits commits;

@@ -62,14 +62,9 @@ enum membership replica_members_own(const struct replica *r)
     return membership_of(server_of(r, r->raft.id));
 }
 
-void replica_members_abstain(struct replica *r, bool abstains)
-{
-    r->abstains = abstains;
-}
-
 bool replica_members_stays_out(const struct replica *r)
 {
-    return r->abstains || replica_members_own(r) == MEMBERSHIP_SPARE;
+    return r->rejoin.abstains || replica_members_own(r) == MEMBERSHIP_SPARE;
 }
 
 void replica_members_dismiss(struct replica *r, struct proc_id by, uint64_t index)

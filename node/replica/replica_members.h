@@ -15,10 +15,7 @@ struct members replica_members(const struct replica *r);
 uint64_t replica_members_committed(const struct replica *r);
 /* This node's membership, from its log or a leader's later message. */
 enum membership replica_members_own(const struct replica *r);
-/* A node that has lost its disk could vote twice in a term, or for a log that lacks an entry which
- * it has acknowledged. So it neither votes nor campaigns until it has the log again. */
-void replica_members_abstain(struct replica *r, bool abstains);
-/* Whether it takes no part in elections: it abstains, or is a spare. */
+/* Whether it takes no part in elections: it abstains (replica_rejoin.h), or is a spare. */
 bool replica_members_stays_out(const struct replica *r);
 /* A leader says that the committed entry `index` leaves this node out. The claim is ignored while
  * this node hears a different leader. */

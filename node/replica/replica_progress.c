@@ -116,15 +116,18 @@ static struct replica_follower *follower_of(struct replica *r, raft_id id)
  * treats these answers as delayed, and sends it no entries for the rest of the term
  * (progressMaybeDecrement and progressMaybeUpdate, src/progress.c). Raising the term in the answer
  * forces an election, after which the leader probes every follower again. Answers can really be
- * delayed, for example after a pause, so wait REPLICA_LOST_LOG_ELECTIONS timeouts first. */
+ * delayed, for example after a pause, so wait REPLICA_LOST_LOG_ELECTIONS timeouts first.
+ *
+ * Only a refusal shows that the follower lacks entries. An acknowledgement tells what is on its
+ * disk, which is less during a slow write, and 0 while it installs a snapshot. */
 static void detect_lost_log(const struct replica *r, struct replica_follower *f,
                             struct raft_append_entries_result *m)
 {
     if (m->last_log_index >= f->stored) {
-        f->stored = m->last_log_index;
+        f->stored = m->rejected == 0 ? m->last_log_index : f->stored;
         f->less_since = 0;
     } else if (f->less_since == 0) {
-        f->less_since = f->heard;
+        f->less_since = m->rejected != 0 ? f->heard : 0;
     } else if (f->heard - f->less_since >=
                (uint64_t)REPLICA_LOST_LOG_ELECTIONS * r->raft.election_timeout) {
         m->term++;
@@ -141,7 +144,7 @@ void replica_progress_receive(struct replica *r, struct raft_message *message)
 
     /* A follower that returns after a silence starts a catch-up, which is traced when it ends. */
     uint64_t has = m->last_log_index;
-    if (f->heard != 0) {
+    if (f->stored != 0) {
         has = min(has, f->stored);
     }
     if (!is_responsive(r, f) && f->lacked == 0 &&

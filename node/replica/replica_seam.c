@@ -6,7 +6,9 @@
 #include "node/base/valid.h"
 #include "node/replica/replica_era.h"
 #include "node/replica/replica_members.h"
+#include "node/replica/replica_patience.h"
 #include "node/replica/replica_progress.h"
+#include "node/replica/replica_rejoin.h"
 #include "node/replica/replica_votes.h"
 
 #include <string.h>
@@ -192,20 +194,22 @@ static void keep_commit(const struct replica *r, struct raft_append_entries *m)
     }
 }
 
-/* A node that lost its disk has the log again when it has stored all that the leader has committed.
- * Only a commit of the leader's own term is known to follow those of earlier leaders. */
-static void end_abstention(struct replica *r, const struct raft_append_entries *m)
+/* Whether the node acts as if the message had not arrived. */
+static bool ignores(struct replica *r, const struct raft_message *message)
 {
-    if (r->abstains && !r->raft.snapshot.installing && r->raft.last_stored >= m->leader_commit &&
-        term_at(&r->raft.trail, m->leader_commit) == m->term) {
-        r->abstains = false;
+    if (replica_era_is_over(r, message)) {
+        return true;
     }
+    if (is_from_leader(message) && !is_stale(r, message) && !replica_rejoin_admits(r, message)) {
+        return true;
+    }
+    return !replica_patience_admits(r, message);
 }
 
 static void seam_recv(struct raft_io *io, struct raft_message *message)
 {
     struct replica *r = replica_of(io);
-    if (replica_era_is_over(r, message) && !r->raft.legacy.closing) {
+    if (!r->raft.legacy.closing && ignores(r, message)) {
         drop(message);
         return;
     }
@@ -223,7 +227,6 @@ static void seam_recv(struct raft_io *io, struct raft_message *message)
     }
 
     if (message->type == RAFT_APPEND_ENTRIES && !is_stale(r, message)) {
-        end_abstention(r, &message->append_entries);
         skip_compacted(r, &message->append_entries);
         keep_commit(r, &message->append_entries);
     }
@@ -330,6 +333,7 @@ static int seam_send(struct raft_io *io, struct raft_io_send *req,
 
     fixed.server_address = current_address(r, message->server_id, message->server_address);
     replica_members_send(r, &fixed);
+    replica_patience_send(r, &fixed);
     replica_votes_trace(r, &fixed);
     return r->io_send(io, req, &fixed, cb);
 }
@@ -496,16 +500,25 @@ static int seam_set_term(struct raft_io *io, raft_term term)
     raft_set_election_timeout(&r->raft, r->raft.election_timeout);
     raft_set_heartbeat_timeout(&r->raft, heartbeat);
 
+    /* libraft also stores an unchanged term before a vote. That would cost a sync, and erase a vote
+     * that it is only repeating. */
+    if (term == r->kept_term) {
+        return 0;
+    }
+
     r->kept_term = term;
+    replica_patience_sync(r);
     return record_disk_result(r, r->io_set_term(io, term), log_unchanged(r));
 }
 
 static int seam_set_vote(struct raft_io *io, raft_id id)
 {
     struct replica *r = replica_of(io);
-    if (PLANTED(VOTE_LOST) && id != 0) {
-        return 0;
+    if (id == 0 || PLANTED(VOTE_LOST)) {
+        return 0; /* a new term is stored without a vote */
     }
+
+    replica_patience_sync(r);
     return record_disk_result(r, r->io_set_vote(io, id), log_unchanged(r));
 }
 
@@ -548,6 +561,7 @@ static void seam_tick(struct raft_io *io)
 {
     struct replica *r = replica_of(io);
     spread_timeout(r);
+    replica_patience_tick(r);
 
     /* Start the election timer at the first tick: no message is received while the disk loads. */
     if (!r->ticked) {
@@ -556,7 +570,7 @@ static void seam_tick(struct raft_io *io)
     }
 
     if (r->raft.state == RAFT_LEADER) {
-        r->abstains = false; /* a sole voter leads at once, and has nobody to catch up with */
+        replica_rejoin_release(r); /* a sole voter leads at once, and has nobody to wait for */
         extend_contact_window(r);
     } else if (replica_members_stays_out(r)) {
         r->raft.election_timer_start = io->time(io); /* so it never campaigns */

@@ -1,5 +1,6 @@
 #include "cluster/check/history/prospect.h"
 
+#include "cluster/check/history/outages.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
@@ -198,12 +199,25 @@ static uint64_t of_newest_era(const struct prospect *p, uint64_t nodes)
     return newest;
 }
 
+/* A node that has lost its disk votes again only when a majority without it has sent it the log. */
+static uint64_t abstaining(const struct prospect *p)
+{
+    uint64_t nodes = 0;
+    PROC_SET_EACH (node, outages_wiped(p->h)) {
+        const struct event *vote = last_by(p->h, EVENT_RAFT_VOTE, node, p->at);
+        if (vote != NULL && event_raft_vote_ballot(vote) == BALLOT_NOT_VOTING) {
+            nodes |= proc_set_of(node);
+        }
+    }
+    return nodes;
+}
+
 static void find_leases(struct prospect *p)
 {
     const struct members m = history_members(p->h, p->at);
     const uint64_t nodes = (m.voters | m.standbys) & proc_set_all(p->h->topology);
     const uint64_t members = of_newest_era(p, nodes);
-    const uint64_t voters = m.voters & members;
+    const uint64_t voters = m.voters & members & ~abstaining(p);
     if (members_count(voters) > NODES_MAX) {
         return; /* the file is damaged, and the search would never end */
     }

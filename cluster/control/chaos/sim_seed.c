@@ -1,6 +1,7 @@
 #include "cluster/control/chaos/sim_seed.h"
 
 #include "cluster/control/chaos/chaos_hard.h"
+#include "cluster/control/chaos/chaos_wipe.h"
 #include "cluster/control/host/workdir.h"
 #include "cluster/control/runner/policies.h"
 #include "cluster/control/scenario/scenario_file.h"
@@ -53,6 +54,7 @@ void sim_seed_case_init(const struct sim_seed *s, uint64_t seed, struct sim_seed
             chaos_hard_add_to_seed(seed, s->kinds, ret->drawn);
         } else {
             chaos_draw_lasting(seed, ret->drawn);
+            chaos_wipe_add_to_seed(seed, s->kinds, ret->drawn);
         }
         if (ends_calmly(seed) && s->kinds != 0) {
             chaos_draw_calm_end(ret->drawn);

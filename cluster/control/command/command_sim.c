@@ -567,6 +567,7 @@ static void read_scenario(struct scenario_all *all, struct range *r)
     }
     outcome_need(scenario_trigger(r->ask.scenario, words.trigger, &r->ask.trigger));
     outcome_need(scenario_sim_warn(&(struct scenario_sim_options){.scenario = r->ask.scenario,
+                                                                  .trigger = r->ask.trigger,
                                                                   .topology = words.topology,
                                                                   .profile = r->ask.profile,
                                                                   .quiet = r->ask.quiet}));

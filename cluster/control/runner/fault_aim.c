@@ -179,6 +179,7 @@ static struct scenario_fault fault_of(const struct scenario_entry *e)
     return (struct scenario_fault){.whom = scenario_entries_whom(e),
                                    .how = e->fault,
                                    .service = e->service,
+                                   .wipe = e->wipe,
                                    .params = e->params,
                                    .cut = {.net = e->fault == FAULT_PRIVATE ? CUT_PRIVATE : e->net,
                                            .one_way = e->fault == FAULT_ONE_WAY,

@@ -13,9 +13,15 @@ static int64_t us_of(const char *time)
     return max(scenario_entries_us(time), 0);
 }
 
+/* `link_jitter` is added to the latency, but the jitter of a slow link lies on both sides of it. */
+static int64_t jitter_us_of(const struct scenario *s)
+{
+    return us_of(s->link_jitter) / 2;
+}
+
 int64_t link_delay_mean_us(const struct scenario *s)
 {
-    return us_of(s->link_latency) + us_of(s->link_jitter) / 2;
+    return us_of(s->link_latency) + jitter_us_of(s);
 }
 
 void link_delay_simulate(const struct scenario *s, struct sim_world *world)
@@ -25,8 +31,8 @@ void link_delay_simulate(const struct scenario *s, struct sim_world *world)
     }
 
     const uint64_t nodes = design_kind(sim_world_topology(world), PROC_NODE);
-    const struct sim_net_slow slow = {.latency_us = us_of(s->link_latency),
-                                      .jitter_us = us_of(s->link_jitter)};
+    const struct sim_net_slow slow = {.latency_us = link_delay_mean_us(s),
+                                      .jitter_us = jitter_us_of(s)};
     PROC_SET_EACH (from, nodes) {
         PROC_SET_EACH (to, nodes & ~proc_set_of(from)) {
             sim_net_slow(sim_world_net(world), SIM_WIRE_VISIBLE, from, to, &slow);
@@ -34,14 +40,14 @@ void link_delay_simulate(const struct scenario *s, struct sim_world *world)
     }
 }
 
-/* netem draws its jitter on both sides of the latency. No listed fault has the number 0. */
+/* No listed fault has the number 0. */
 static struct fault slow_link_of(const struct scenario *s, const struct cluster *c)
 {
     const uint64_t nodes = design_kind(&c->topology, PROC_NODE);
     struct fault f = {.kind = FAULT_SLOW, .cut = {.from = nodes, .to = nodes}};
 
     scenario_entries_exact_time(link_delay_mean_us(s), f.params.of[FAULT_PARAMS_LATENCY]);
-    scenario_entries_exact_time(us_of(s->link_jitter) / 2, f.params.of[FAULT_PARAMS_JITTER]);
+    scenario_entries_exact_time(jitter_us_of(s), f.params.of[FAULT_PARAMS_JITTER]);
     return f;
 }
 

@@ -72,6 +72,12 @@ static struct fault fault_of(const struct cluster *cluster, const struct scenari
 static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
 {
     struct scenario_live *live = context;
+    if (f->wipe) {
+        return outcome_error(OUTCOME_CONFIG, "add --backend sim",
+                             "only the simulation wipes a disk; on real processes, kill the node "
+                             "and delete its folder");
+    }
+
     if (proc_id_some(f->target) && f->how != FAULT_SLOW) {
         TRY(break_possible(live->cluster, f->service, f->how));
     } else {

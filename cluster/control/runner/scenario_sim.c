@@ -4,6 +4,7 @@
 #include "cluster/control/runner/scenario_phases.h"
 #include "cluster/control/running/cluster_run.h"
 #include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/control/scenario/scenario_limits.h"
 #include "cluster/control/scenario/scenario_needs.h"
 #include "cluster/control/site/topology_notes.h"
 #include "cluster/control/terminal/memory.h"
@@ -203,6 +204,7 @@ static struct sim_fault fault_of(const struct scenario_fault *f)
                               .group = f->cut.from,
                               .others = f->cut.to,
                               .reject = f->cut.reject,
+                              .wipe = f->wipe,
                               .one_way = f->cut.one_way,
                               .private = f->cut.net == CUT_PRIVATE,
                               .amounts = fault_params_amounts(&f->params)};
@@ -520,6 +522,7 @@ int scenario_sim_warn(const struct scenario_sim_options *options)
     const int code = load(s);
     if (code == OUTCOME_DONE && !options->quiet) {
         topology_notes_settings(&s->cluster.topology, stderr);
+        scenario_limits_note(options->scenario, options->trigger, stderr);
     }
     scenario_sim_close(&s);
     return code;

@@ -19,6 +19,7 @@ struct scenario_fault {
     enum service service;
     enum fault_kind how;
     struct cut cut;
+    bool wipe;
     struct fault_params params;
     int64_t until_us; /* when a fault from the list `faults` ends; 0: a step undoes it */
     uint32_t id;      /* in the list of faults; set when the fault is made */

@@ -6,6 +6,7 @@ rehome_library(scenario LAYER 13
         scenario_entries.c
         scenario_file.c
         scenario_fit.c
+        scenario_limits.c
         scenario_needs.c
         scenario_show.c
         scenario_site.c

@@ -30,6 +30,7 @@ static const cyaml_schema_field_t fields[] = {
     CYAML_FIELD_STRING("sides", MAYBE, struct scenario_entry, sides, 1),
     WORD(net, MAYBE, nets),
     CYAML_FIELD_BOOL("reject", MAYBE, struct scenario_entry, reject),
+    CYAML_FIELD_BOOL("wipe", MAYBE, struct scenario_entry, wipe),
     CYAML_FIELD_BOOL("overlap", MAYBE, struct scenario_entry, overlap),
     FAULT_PARAMS_MAP(FAULT_PARAMS_FIELD) CYAML_FIELD_END};
 
@@ -139,6 +140,8 @@ static void judge_entry(struct yaml_file *f, const struct scenario_entry *e, uin
     (void)judge_key(f, i, e->fault, "net", e->fault == FAULT_SLOW, false);
     (void)judge_key(f, i, e->fault, "reject", target == FAULT_TARGET_PARTS, false);
     (void)judge_key(f, i, e->fault, "overlap", target == FAULT_TARGET_PARTS, false);
+    (void)judge_key(f, i, e->fault, "wipe", e->fault == FAULT_CRASH || e->fault == FAULT_POWER,
+                    false);
     judge_params(f, e, i);
 }
 

@@ -5,6 +5,7 @@
 #include "cluster/control/running/cluster_run.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_file.h"
+#include "cluster/control/scenario/scenario_limits.h"
 #include "cluster/control/site/topology_notes.h"
 #include "cluster/control/site/topology_text.h"
 #include "cluster/control/site/yaml_edit.h"
@@ -233,6 +234,7 @@ static void describe(struct variant *v, const struct scenario *s, const struct t
     size_t length = 0;
     FILE *out = memory_text(&v->warnings, &length);
     topology_notes_settings(t, out);
+    scenario_limits_note(s, NULL, out);
     memory_end(out);
 
     /* The classroom makes no lookups unless the file asks for them, and would play another run. */

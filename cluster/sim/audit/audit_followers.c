@@ -40,12 +40,12 @@ static struct audit_peer *follower_of(struct audit_node *n, uint64_t id)
     return f;
 }
 
-void audit_followers_heard(struct audit_node *n, uint64_t id, uint64_t stored)
+void audit_followers_heard(struct audit_node *n, uint64_t id, uint64_t stored, bool refuses)
 {
     struct audit_peer *f = follower_of(n, id);
     const uint64_t now = audit_node_now_ms(n);
     if (f->heard_ms == 0 || now - f->heard_ms >= audit_node_election_ms(n)) {
-        const uint64_t had = f->heard_ms != 0 ? min(stored, f->stored) : stored;
+        const uint64_t had = f->stored != 0 ? min(stored, f->stored) : stored;
         const uint64_t committed = replica_committed(replica_of(n));
         if (f->lacked == 0 && had + REPLICA_PROGRESS_IN_FLIGHT < committed) {
             f->lacked = committed - had;
@@ -54,9 +54,9 @@ void audit_followers_heard(struct audit_node *n, uint64_t id, uint64_t stored)
 
     f->heard_ms = now;
     if (stored >= f->stored) {
-        f->stored = stored;
+        f->stored = refuses ? f->stored : stored;
         f->less_since_ms = 0;
-    } else if (f->less_since_ms == 0) {
+    } else if (refuses && f->less_since_ms == 0) {
         f->less_since_ms = now;
     }
 }

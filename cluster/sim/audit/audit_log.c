@@ -75,10 +75,10 @@ static void look_at_node(struct audit *a, struct audit_case c, const struct audi
         look_at_raft_view(c, p, r);
     }
     if (n->member.serving) {
-
-        audit_rule_always(c,
-                          (uint64_t)p->last[EVENT_RAFT_ASK].value2 == replica_term(r) ||
-                              members_count(members.voters) == 1,
+        /* If its votes came late, it had begun the pre-vote for the next term. */
+        const struct event *ask = &p->last[EVENT_RAFT_ASK];
+        const uint64_t asked_in = (uint64_t)ask->value2 - (strcmp(ask->text, "pre-vote") == 0);
+        audit_rule_always(c, asked_in == replica_term(r) || members_count(members.voters) == 1,
                           "a leader has logged no request for votes");
     }
 }

@@ -103,8 +103,9 @@ void audit_member_sent(struct audit_node *n, struct proc_id to, const struct msg
         read_grant(n, to, &msg->lease_granted);
         break;
     case MSG_READ_INDEX:
-        audit_rule_always(n->c, m->reads_n > 0 && m->reads[m->reads_n - 1].index == 0,
-                          "an index is asked for, and no read needs it");
+        audit_rule_always(
+            n->c, (m->reads_n > 0 && m->reads[m->reads_n - 1].index == 0) || m->replica.rejoin.deaf,
+            "an index is asked for, and no read needs it");
         audit_rule_when(n->c, AUDIT_UNHURT, !s->reading, "an index is asked for twice");
         s->reading = true;
         break;
@@ -425,7 +426,7 @@ void audit_member_look(struct audit_node *n)
     const struct member *m = &n->node->member;
     const struct replica *r = &m->replica;
     const struct members members = replica_members(r);
-    if (sim_proc_paused(n->audit->sim_procs[n->c.proc.v])) {
+    if (sim_proc_waits(n->audit->sim_procs[n->c.proc.v])) {
         return;
     }
 

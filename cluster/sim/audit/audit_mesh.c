@@ -282,7 +282,7 @@ static void look_at_subscribers(struct audit *a, const struct callmanager *cm)
     }
 
     /* A CTI Manager sends nothing to a CallManager that does not serve. */
-    if ((cti->callmanager_up || !cti->running) && !sim_proc_paused(a->sim_procs[cm->self.v])) {
+    if ((cti->callmanager_up || !cti->running) && !sim_proc_waits(a->sim_procs[cm->self.v])) {
         audit_rule_soon(c, AUDIT_ROUGH, wrong == 0, "a subscription differs from the monitors");
     }
     PROC_SET_EACH (peer, nodes & ~self) {
@@ -305,7 +305,7 @@ static void look_at_peer(struct audit *a, const struct callmanager *cm, struct p
                           "a CallManager's registry is wrong about another");
     audit_rule_soon(c, AUDIT_CLEAR, !peer->up || other == NULL || knows_subscription(cm, other),
                     "a CallManager is wrong about a subscription");
-    if (cti->callmanager_up && !sim_proc_paused(a->sim_procs[cm->self.v])) {
+    if (cti->callmanager_up && !sim_proc_waits(a->sim_procs[cm->self.v])) {
         audit_rule_soon(c, AUDIT_ROUGH, cti->sessions[id.v] == peer->up,
                         "a CTI Manager is wrong about the mesh");
     }

@@ -121,7 +121,7 @@ void audit_raft_traced(struct audit_node *n, const struct event *e);
 void audit_raft_turn(struct audit_node *n, struct instant now);
 void audit_raft_look(struct audit_node *n);
 
-void audit_followers_heard(struct audit_node *n, uint64_t id, uint64_t stored);
+void audit_followers_heard(struct audit_node *n, uint64_t id, uint64_t stored, bool refuses);
 void audit_followers_traced(struct audit_node *n, const struct event *e);
 void audit_followers_look(struct audit_node *n, const struct replica *r);
 

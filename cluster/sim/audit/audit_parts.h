@@ -62,6 +62,7 @@ struct audit {
     struct icm *spare; /* for trial transfers; NULL before the first */
     struct opc *opc;   /* for trial takeovers */
     struct msg scratch, page;
+    uint64_t followed[PROCS_MAX + 1]; /* by node, in any life: the term of its last leader */
 };
 
 static inline struct audit_case audit_case_of(struct audit *a, struct proc_id proc,

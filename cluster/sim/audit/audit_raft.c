@@ -38,6 +38,13 @@ static uint64_t led_term(const struct raft_message *m)
 
 /* -- Messages that arrive. -- */
 
+/* Whether a node that has lost its disk cannot be sure that the message is of a current leader. */
+static bool is_ignored(const struct replica *r, const struct raft_message *m)
+{
+    return r->rejoin.deaf && (m->type != RAFT_APPEND_ENTRIES || r->rejoin.committed == 0 ||
+                              m->append_entries.leader_commit < r->rejoin.committed);
+}
+
 static void on_received(void *context, const struct raft_message *m)
 {
     struct audit_node *n = context;
@@ -53,7 +60,7 @@ static void on_received(void *context, const struct raft_message *m)
     if (m->type == RAFT_TIMEOUT_NOW) {
         s->may_ask_in = max(s->may_ask_in, (uint64_t)m->timeout_now.term + 1);
         s->leader_ms = audit_node_now_ms(n);
-    } else if (led_term(m) >= s->term_before) {
+    } else if (led_term(m) >= s->term_before && !is_ignored(r, m)) {
         s->leader = m->server_id;
         s->leader_term = led_term(m);
         s->leader_ms = audit_node_now_ms(n);
@@ -64,7 +71,8 @@ static void on_received(void *context, const struct raft_message *m)
         s->may_ask_in = s->term_before + 1;
     } else if (m->type == RAFT_APPEND_ENTRIES_RESULT && r->raft.state == RAFT_LEADER &&
                m->append_entries_result.term == s->term_before) {
-        audit_followers_heard(n, m->server_id, m->append_entries_result.last_log_index);
+        audit_followers_heard(n, m->server_id, m->append_entries_result.last_log_index,
+                              m->append_entries_result.rejected != 0);
     }
 }
 
@@ -91,9 +99,14 @@ static void judge_handled(struct audit_node *n, const struct raft *raft)
     }
 
     if (raft->state == RAFT_FOLLOWER && led_term(m) == raft->current_term &&
-        m->type == RAFT_APPEND_ENTRIES) {
+        m->type == RAFT_APPEND_ENTRIES && !replica_of(n)->rejoin.deaf) {
         audit_rule_always(n->c, raft->follower_state.current_leader.id == m->server_id,
                           "a follower does not recognise its leader");
+
+        uint64_t *followed = &n->audit->followed[n->c.proc.v];
+        audit_rule_safety(n->c, !replica_of(n)->rejoin.abstains || raft->current_term >= *followed,
+                          "a node that lost its disk follows a leader that it knew to be replaced");
+        *followed = raft->current_term;
     }
 }
 
@@ -137,7 +150,7 @@ static void on_disconnected(void *context, struct proc_id peer)
     struct audit_node *n = context;
     const struct replica *r = replica_of(n);
     if (r->raft.state != RAFT_FOLLOWER || !proc_id_eq(replica_leader(r), peer) ||
-        replica_members_own(r) != MEMBERSHIP_VOTER) {
+        replica_members_own(r) != MEMBERSHIP_VOTER || r->rejoin.abstains) {
         return;
     }
 
@@ -321,7 +334,7 @@ static bool is_true(const struct audit_node *n, enum ballot reason)
 
     switch (reason) {
     case BALLOT_GRANTED:
-        return !n->node->spare;
+        return !n->node->spare && !r->rejoin.abstains;
     case BALLOT_LEADS:
         return r->raft.state == RAFT_LEADER;
     case BALLOT_HEARS_LEADER:
@@ -331,7 +344,7 @@ static bool is_true(const struct audit_node *n, enum ballot reason)
     case BALLOT_INSTALLING:
         return r->raft.snapshot.installing;
     case BALLOT_NOT_VOTING:
-        return replica_members_own(r) == MEMBERSHIP_SPARE;
+        return replica_members_own(r) == MEMBERSHIP_SPARE || r->rejoin.abstains;
     case BALLOT_VOTED_SELF:
         return !asked->pre_vote && voted == n->c.proc.v;
     case BALLOT_VOTED_OTHER:

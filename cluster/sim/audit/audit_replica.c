@@ -113,6 +113,8 @@ static void look_at_member(struct audit *a, const struct node *n)
         return;
     }
     audit_rule_eventually(c, AUDIT_CLEAR, m->leased, "a member gets no lease");
+    audit_rule_eventually(c, AUDIT_CLEAR, !m->replica.rejoin.abstains,
+                          "a node that lost its disk does not vote again");
 
     c.subject = replica_applied(&m->replica);
     audit_rule_eventually(c, AUDIT_CLEAR,

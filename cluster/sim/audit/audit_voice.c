@@ -43,7 +43,7 @@ void audit_voice_free(struct audit_voice *v)
 
 bool audit_voice_is_overdue(const struct audit *a, struct proc_id proc, struct instant at)
 {
-    return at.us < a->procs[proc.v].now.us - LATE_US && !sim_proc_paused(a->sim_procs[proc.v]);
+    return at.us < a->procs[proc.v].now.us - LATE_US && !sim_proc_waits(a->sim_procs[proc.v]);
 }
 
 bool audit_voice_is_drawn(struct instant at, struct instant now, struct duration mean)

@@ -1,6 +1,7 @@
 #include "cluster/check/history/prospect.h"
 #include "cluster/check/invariant/judges.h"
 
+#include "node/base/wiped.h"
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
 
@@ -191,6 +192,26 @@ TEST(test_check_live__nodes_without_a_majority_are_out_by_design)
     good_run_fault(EVENT_FAULT, GOOD_SUB2, "crash", CUT);
 
     expect_by_design(PROSPECT_NO_MAJORITY);
+}
+
+/* sub1 and sub2 run, and sub2 refuses its vote. Only a lost disk is a reason for that. */
+TEST(test_check_live__a_node_without_its_log_makes_no_majority)
+{
+    for (int wiped = 0; wiped <= 1; wiped++) {
+        begin();
+        good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", CUT);
+        good_run_event(EVENT_LEASE_LOST, GOOD_SUB1, CUT + S);
+        good_run_event(EVENT_LEASE_LOST, GOOD_SUB2, CUT + S);
+        good_run_event(EVENT_RAFT_VOTE, GOOD_SUB2, CUT + S)->value = BALLOT_NOT_VOTING;
+
+        if (wiped) {
+            struct event *start = good_run_find(EVENT_PROCESS_START, GOOD_SUB2, 0);
+            snprintf(start->text, sizeof start->text, WIPED_START_TEXT);
+            expect_by_design(PROSPECT_NO_MAJORITY);
+        } else {
+            assert_int_equal(judged_by(check_live_2), VERDICT_FAIL);
+        }
+    }
 }
 
 TEST(test_check_live__a_leader_with_a_majority_need_not_give_way)

@@ -145,40 +145,6 @@ TEST(test_replica_members__a_second_change_commits_the_first_at_a_follower)
     sim_cluster_free(c);
 }
 
-/* Nodes 0 and 1 commit entries without node 2. Then node 0 dies, and node 1 loses its disk. */
-static struct sim_cluster *lose_a_copy(void)
-{
-    struct sim_cluster *c = cluster(3);
-    sim_cluster_kill(c, 2, false, true);
-    sim_cluster_write(c, 5);
-    sim_cluster_kill(c, 0, false, true);
-
-    sim_cluster_kill(c, 1, true, true);
-    sim_disk_free(&c->nodes[1].disk);
-    c->nodes[1].disk = sim_disk_new(1);
-    assert_int_equal(sim_cluster_start(c, 1), ERR_OK);
-    replica_members_abstain(c->nodes[1].replica, true);
-    assert_int_equal(sim_cluster_start(c, 2), ERR_OK);
-    return c;
-}
-
-TEST(test_replica_members__a_node_that_abstains_elects_no_log_that_lacks_what_it_acknowledged)
-{
-    struct sim_cluster *c = lose_a_copy();
-    assert_false(sim_cluster_until(c, sim_cluster_has_leader, 5000));
-    assert_int_equal(replica_state(c->nodes[1].replica), RAFT_STATE_FOLLOWER);
-    assert_int_equal(replica_time_out(c->nodes[1].replica), ERR_STATE);
-
-    assert_int_equal(sim_cluster_start(c, 0), ERR_OK);
-    sim_cluster_settles(c);
-    assert_int_equal(sim_cluster_leader(c), 0);
-
-    sim_cluster_run(c, 200);
-    sim_cluster_kill(c, 0, false, true);
-    assert_true(sim_cluster_until(c, sim_cluster_has_leader, 5000));
-    sim_cluster_free(c);
-}
-
 TEST(test_replica_members__a_false_dismissal_expires_while_the_leader_sends_entries)
 {
     struct sim_cluster *c = cluster(3);

@@ -2,6 +2,7 @@
 #include "node/base/proc_set.h"
 
 #include "cluster/sim/audit/audit_parts.h"
+#include "cluster/sim/sim_raft.h"
 #include "cluster/sim/sim_topology.h"
 #include "cluster/sim/sim_world.h"
 #include "tests/unit/unit.h"
@@ -383,6 +384,74 @@ TEST(test_audit__only_a_side_without_devices_may_pass_its_grant_on)
             assert_string_equal(a->rules.broken, "");
         } else {
             assert_non_null(strstr(a->rules.broken, "does not obey the controller"));
+        }
+        sim_world_free(&w);
+    }
+}
+
+/* A consultation can outlive the preserved call, and then takes the button. */
+TEST(test_audit__a_button_must_be_refused_only_while_the_phone_has_a_preserved_call)
+{
+    for (unsigned preserved = 0; preserved < 2; preserved++) {
+        struct sim_world *w = rested(AUDIT_ALL);
+        struct audit *a = sim_world_audit(w);
+        struct phone *p = &parts(w, FLEET).fleet->phones[0];
+        p->legs[0].state = LEG_CONNECTED;
+        p->legs[0].preserved = preserved == 1;
+        p->person.try_at.us = a->procs[FLEET].now.us - S;
+
+        audit_fleet_look(a, parts(w, FLEET).fleet);
+        assert_int_equal(strstr(a->rules.broken, "is not refused") != NULL, preserved);
+        sim_world_free(&w);
+    }
+}
+
+/* The new members are logged later than the first answer of a node that is only announced. */
+TEST(test_audit__the_first_answer_of_a_node_that_is_added_again_counts)
+{
+    struct sim_world *w = rested(AUDIT_ALL);
+    struct audit_node *n = &sim_world_audit(w)->procs[sim_world_leader(w).v].node;
+    struct raft *raft = &n->node->member.replica.raft;
+    struct raft_configuration *all = &raft->configuration;
+    struct raft_server *server = &all->servers[all->servers[0].id == raft->id ? 1 : 0];
+    const struct raft_server removed = *server;
+    const raft_id added = removed.id;
+    assert_true(n->peers[added].stored > 1);
+
+    /* The third node answers while this one is no member. */
+    *server = all->servers[--all->n];
+    audit_followers_heard(n, PUB + SUB1 + SUB2 - raft->id - added, raft->last_stored, false);
+    *server = removed;
+    all->n++;
+    audit_followers_heard(n, added, 1, false);
+
+    const int64_t members = (int64_t)proc_set_of((struct proc_id){(uint16_t)added});
+    audit_raft_traced(n, &(struct event){.kind = EVENT_RAFT_MEMBERS, .value = members});
+    assert_int_equal(n->peers[added].term, raft->current_term);
+    assert_int_equal(n->peers[added].stored, 1);
+    sim_world_free(&w);
+}
+
+/* libraft does not campaign while it writes, and the write may end before the turn does. */
+TEST(test_audit__only_a_follower_that_was_writing_may_miss_its_turn_to_campaign)
+{
+    for (unsigned writes = 0; writes < 2; writes++) {
+        struct sim_world *w = rested(AUDIT_ALL);
+        struct audit *a = sim_world_audit(w);
+        const struct proc_id leader = sim_world_leader(w);
+        struct audit_node *n = &a->procs[leader.v == PUB ? SUB1 : PUB].node;
+        struct raft *raft = &n->node->member.replica.raft;
+
+        raft->last_stored -= writes;
+        sim_raft_lost(n->node->config.io->impl, leader);
+        raft->follower_state.current_leader.id = 0;
+        raft->last_stored += writes;
+
+        audit_raft_turn(n, (struct instant){audit_node_now(n).us + S});
+        if (writes == 1) {
+            assert_string_equal(a->rules.broken, "");
+        } else {
+            assert_non_null(strstr(a->rules.broken, "misses its turn to campaign"));
         }
         sim_world_free(&w);
     }

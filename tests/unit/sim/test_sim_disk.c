@@ -198,6 +198,40 @@ TEST(test_sim_disk__writes_that_arrive_during_a_write_share_the_next_batch)
     fixture_end(&b);
 }
 
+TEST(test_sim_disk__a_slow_disk_adds_its_delay_to_each_sync)
+{
+    struct fixture b = fixture_make(4);
+    struct sim_disk_faults slow = {.write_min = {100}, .write_max = {100}, .slow = {50000}};
+    sim_disk_set(b.disk, &slow);
+
+    append(&b, 0, 1, 2, 1);
+    assert_int_equal(sim_disk_deadline(b.disk).us - b.now.us, 50100);
+    run(&b, 50100);
+
+    put(&b, 1, 2, 1);
+    assert_int_equal(sim_disk_deadline(b.disk).us - b.now.us, 100100);
+    fixture_end(&b);
+}
+
+TEST(test_sim_disk__term_and_vote_block_until_their_syncs_end_or_the_disk_is_healed)
+{
+    struct fixture b = fixture_make(4);
+    assert_false(sim_disk_block(b.disk, b.now));
+
+    sim_disk_set(b.disk, &(struct sim_disk_faults){.slow = {50000}});
+    assert_true(sim_disk_block(b.disk, b.now));
+    assert_true(sim_disk_block(b.disk, b.now));
+    assert_int_equal(sim_disk_block_end(b.disk).us - b.now.us, 100000);
+
+    sim_disk_hurry(b.disk, b.now);
+    assert_int_equal(sim_disk_block_end(b.disk).us - b.now.us, SIM_DISK_MAX_US);
+
+    sim_disk_set(b.disk, &(struct sim_disk_faults){.stall_until = {9000000}});
+    assert_true(sim_disk_block(b.disk, b.now));
+    assert_int_equal(sim_disk_block_end(b.disk).us, 9000000);
+    fixture_end(&b);
+}
+
 TEST(test_sim_disk__a_crash_leaves_a_prefix_of_what_was_not_synced)
 {
     uint32_t none = 0;

@@ -260,6 +260,68 @@ TEST(test_sim_net__loss_delays_a_stream_and_loses_nothing)
     end(&b);
 }
 
+/* Lose one packet on a link with a round trip of 10 ms. Returns when it was sent. */
+static int64_t lose_one(struct fixture *b)
+{
+    const struct sim_net_slow delay = {.latency_us = 5000};
+    sim_net_slow(b->net, SIM_WIRE_VISIBLE, A, B, &delay);
+    sim_net_slow(b->net, SIM_WIRE_VISIBLE, B, A, &delay);
+
+    sim_net_slow(b->net, SIM_WIRE_VISIBLE, A, B, &(struct sim_net_slow){.loss_ppm = 1000000});
+    assert_int_equal(send_text(b, A, B, true, "lost"), ERR_OK);
+    sim_net_slow(b->net, SIM_WIRE_VISIBLE, A, B, &(struct sim_net_slow){.loss_ppm = -1000000});
+    return b->heap.now_us;
+}
+
+TEST(test_sim_net__a_lost_packet_is_resent_when_the_next_is_acknowledged)
+{
+    struct fixture b;
+    connected(&b);
+    const int64_t next_us = lose_one(&b) + 30000;
+    run(&b, next_us);
+    assert_int_equal(send_text(&b, A, B, true, "next"), ERR_OK);
+    run(&b, 1000000);
+
+    assert_int_equal(b.n, 2);
+    assert_string_equal(b.bytes[0], "lost");
+    assert_in_range(b.at[0] - next_us, 15000, 16000);
+    end(&b);
+}
+
+TEST(test_sim_net__a_lost_packet_that_none_follows_waits_for_the_timeout)
+{
+    struct fixture b;
+    connected(&b);
+    const int64_t sent_us = lose_one(&b);
+    run(&b, 1000000);
+
+    assert_int_equal(b.n, 1);
+    assert_in_range(b.at[0] - sent_us, 215000, 216000);
+    end(&b);
+}
+
+TEST(test_sim_net__jitter_lies_on_both_sides_of_the_latency)
+{
+    struct fixture b;
+    connected(&b);
+    sim_net_slow(b.net, SIM_WIRE_VISIBLE, A, B,
+                 &(struct sim_net_slow){.latency_us = 20000, .jitter_us = 30000});
+
+    struct rand_state rand = {1};
+    uint32_t none = 0;
+    uint32_t longer = 0;
+    for (int i = 0; i < 600; i++) {
+        const int64_t us = sim_net_draw_delay(b.net, &rand, A, B);
+        assert_in_range(us, 100, 50900);
+        none += us <= 900;
+        longer += us > 20500;
+    }
+
+    assert_in_range(none, 70, 130);
+    assert_in_range(longer, 260, 340);
+    end(&b);
+}
+
 TEST(test_sim_net__packets_in_flight_at_a_close_are_lost_or_arrive_late)
 {
     struct fixture b;

@@ -323,11 +323,26 @@ void sim_cluster_free(struct sim_cluster *c)
 
 /* -- Running. -- */
 
-static void deliver(struct sim_cluster *c)
+static bool is_blocked(const struct sim_node *node)
 {
-    struct sim_mail *mail = c->mail;
+    return node->raft != NULL && sim_raft_blocked(node->raft);
+}
+
+/* The link to the first mail whose receiver is not blocked in a sync. */
+static struct sim_mail **next_mail(struct sim_cluster *c)
+{
+    struct sim_mail **link = &c->mail;
+    while (*link != NULL && is_blocked(&c->nodes[(*link)->to])) {
+        link = &(*link)->next;
+    }
+    return link;
+}
+
+static void deliver(struct sim_cluster *c, struct sim_mail **link)
+{
+    struct sim_mail *mail = *link;
     struct sim_node *to = &c->nodes[mail->to];
-    c->mail = mail->next;
+    *link = mail->next;
     if (to->raft != NULL && to->life == mail->to_life &&
         c->nodes[mail->from].life == mail->from_life && !c->down[mail->from][mail->to] &&
         !c->mute[mail->from][mail->to]) {
@@ -355,13 +370,16 @@ static void poll_node(struct sim_cluster *c, struct sim_node *node)
 
 bool sim_cluster_step(struct sim_cluster *c, struct instant end)
 {
-    struct instant next = c->mail != NULL ? c->mail->at : INSTANT_NEVER;
+    struct sim_mail **mail = next_mail(c);
+    struct instant next = *mail != NULL ? (*mail)->at : INSTANT_NEVER;
     struct sim_node *due = NULL;
     for (uint32_t i = 0; i < c->n; i++) {
         struct sim_node *node = &c->nodes[i];
         if (node->raft != NULL) {
-            struct instant at =
-                instant_min(sim_raft_deadline(node->raft), replica_deadline(node->replica));
+            struct instant at = sim_raft_deadline(node->raft);
+            if (!is_blocked(node)) {
+                at = instant_min(at, replica_deadline(node->replica));
+            }
             if (at.us < next.us) {
                 due = node;
                 next = at;
@@ -381,9 +399,9 @@ bool sim_cluster_step(struct sim_cluster *c, struct instant end)
     if (due != NULL) {
         sim_raft_tick(due->raft, c->now);
     } else {
-        assert_non_null(c->mail);
-        due = &c->nodes[c->mail->to];
-        deliver(c);
+        assert_non_null(*mail);
+        due = &c->nodes[(*mail)->to];
+        deliver(c, mail);
     }
     poll_node(c, due);
     return true;

@@ -1,0 +1,12 @@
+/* chaos_wipe: lost disks in the seeds of `rehome sim`. They are drawn apart from a seed's other
+ * faults, which therefore stay what they are. */
+#ifndef CLUSTER_CONTROL_CHAOS_CHAOS_WIPE_H
+#define CLUSTER_CONTROL_CHAOS_CHAOS_WIPE_H
+
+#include "cluster/control/scenario/scenario.h"
+
+/* In one seed of five, nodes lose their disks when they crash, and one does so while an old leader
+ * sleeps behind a cut. `kinds` must allow crashes, hangs and cuts, and no change of members. */
+void chaos_wipe_add_to_seed(uint64_t seed, uint32_t kinds, struct scenario *s);
+
+#endif

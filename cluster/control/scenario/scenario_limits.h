@@ -1,0 +1,14 @@
+/* scenario_limits: where a simulation of a scenario's faults is known to differ from real processes.
+ * tests/bench/twin.py measures that, and accepts no difference that has no note here. */
+#ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_LIMITS_H
+#define CLUSTER_CONTROL_SCENARIO_SCENARIO_LIMITS_H
+
+#include "cluster/control/scenario/scenario.h"
+
+#include <stdio.h>
+
+/* Print one line for each limit that the faults meet. `trigger` may be NULL: the default. */
+void scenario_limits_note(const struct scenario *s, const struct scenario_trigger *trigger,
+                          FILE *out);
+
+#endif
