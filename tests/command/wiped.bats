@@ -67,6 +67,21 @@ wipe() {
     has_the_forward
 }
 
+@test "a node whose log alone was removed does not vote before it has the log" {
+    rehome up --topology small --calls-per-second 0 --quiet
+    rehome kill sub2 --no-wait --quiet
+    eventually 30 rehome forward 1040 1041 --quiet
+    rehome kill pub sub1 --no-wait --quiet
+    rm -r "$procs"/sub1/{raft,joined}
+
+    run -0 rehome start sub1 sub2 --no-wait
+    [[ "$output" == *"waits for pub"* ]]
+    run -75 rehome wait 'nodes[2].raft.state == leader' --timeout 2s
+    rehome start pub --quiet
+    all_vote
+    has_the_forward
+}
+
 @test "start, heal and up bring a wiped majority back with the survivor's registry" {
     rehome up --topology small --calls-per-second 0 --quiet
     rehome forward 1040 1041 --node pub --quiet
@@ -92,11 +107,36 @@ wipe() {
     rehome forward 1040 1041 --node sub2 --quiet
     rehome kill sub2 --no-wait --quiet
     wipe pub sub1
-    rehome start pub sub1 --no-wait --quiet
+    run -0 rehome start pub sub1 --no-wait
+    [[ "$output" == *"waits for sub2"*"rehome start sub2"*"rehome raft recover pub"* ]]
     run -75 rehome wait 'nodes[0].raft.term > 1' --timeout 2s
+    run -1 rehome status
+    [[ "$output" == *"waits for sub2"* ]]
 
     rehome start sub2 --quiet
     healthy
+    has_the_forward
+}
+
+@test "the second way out of that wait gives up the survivor" {
+    rehome up --topology small --calls-per-second 0 --quiet
+    rehome kill sub2 --no-wait --quiet
+    wipe pub sub1
+    run -0 rehome start pub sub1 --no-wait
+    run -0 eval "$(grep -o 'up: .*' <<<"$output" | cut -d ' ' -f 2-) --yes"
+    eventually 30 rehome forward 1040 1041 --quiet
+}
+
+@test "lost disks are noticed in a cluster that a release before 1.2 has started" {
+    rehome up --topology small --calls-per-second 0 --quiet
+    rehome forward 1040 1041 --node pub --quiet
+    rehome down --no-report --quiet
+    rm "$procs"/../{events.jsonl,calls.log}.*
+    rm -r "$procs"/{sub1,sub2}
+
+    run -0 rehome up --topology small --calls-per-second 0
+    [[ "$output" == *"sub1 has lost its disk"*"sub2 has lost its disk"* ]]
+    all_vote
     has_the_forward
 }
 

@@ -2,6 +2,7 @@
 
 #include "cluster/control/breaking/break.h"
 #include "cluster/control/breaking/narrate.h"
+#include "cluster/control/host/disk_loss.h"
 #include "cluster/control/host/slowdown.h"
 #include "cluster/control/query/look_outage.h"
 #include "cluster/control/terminal/table.h"
@@ -172,6 +173,17 @@ void aftermath_lease(struct view *s, struct proc_id id)
         }
         tick_sleep_ms(POLL_MS * slowdown_of(&s->cluster.topology));
     }
+}
+
+int aftermath_lost_disks(struct view *s)
+{
+    TRY(disk_loss_check_quorum(&s->cluster, &s->cluster_status));
+
+    if (disk_loss_nodes(&s->cluster) != 0) {
+        survey_take(s->client, &s->cluster, PATIENT_MS, &s->cluster_status);
+        disk_loss_explain_wait(&s->cluster, &s->cluster_status);
+    }
+    return OUTCOME_DONE;
 }
 
 bool aftermath_until(int64_t until_us)

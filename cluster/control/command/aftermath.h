@@ -18,6 +18,9 @@ int aftermath_follow(struct view *s, const struct options *o, const struct fault
 /* Wait until a restarted or reconnected node holds a lease again. Returns at once for a spare, for
  * a process that is not a node, and without a quorum. */
 void aftermath_lease(struct view *s, struct proc_id id);
+/* After processes were started: say what nodes without their disks still wait for. Returns an exit
+ * code, which is an error if no start can end that wait. */
+MUST_CHECK int aftermath_lost_disks(struct view *s);
 /* Sleep until `until_us`, or until ^C; then it returns false. That ^C is used up, so that the
  * caller can still wait for the undoing of its fault. */
 bool aftermath_until(int64_t until_us);

@@ -4,7 +4,6 @@
 #include "cluster/control/command/aftermath.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/host/backend.h"
-#include "cluster/control/host/disk_loss.h"
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
@@ -173,7 +172,7 @@ int command_heal(const struct options *o, struct view *s)
     }
 
     outcome_need(heal_all(s, &f));
-    outcome_need(disk_loss_check_quorum(&s->cluster, &s->cluster_status));
+    outcome_need(aftermath_lost_disks(s));
     if (!o->no_wait) {
         wait_for_leases(s, &f);
     }

@@ -4,7 +4,6 @@
 #include "cluster/control/command/aftermath.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/host/backend.h"
-#include "cluster/control/host/disk_loss.h"
 #include "cluster/control/query/label.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"
@@ -463,7 +462,7 @@ int command_start(const struct options *o, struct view *s)
     for (uint32_t i = 0; i < all.n; i++) {
         start_one(s, all.names[i], service, &started[i]);
     }
-    TRY(disk_loss_check_quorum(&s->cluster, &s->cluster_status));
+    TRY(aftermath_lost_disks(s));
 
     int code = OUTCOME_DONE;
     for (uint32_t i = 0; i < all.n; i++) {

@@ -422,6 +422,7 @@ int command_status(const struct options *o, struct view *s)
     if (s->past == NULL) {
         (void)kept_logs_warn_of_old_era(&s->cluster, &s->cluster_status);
         (void)disk_loss_check_quorum(&s->cluster, &s->cluster_status);
+        disk_loss_explain_wait(&s->cluster, &s->cluster_status);
     }
     faults_free(&faults);
     return healthy ? OUTCOME_DONE : OUTCOME_NO;

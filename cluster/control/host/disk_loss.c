@@ -23,7 +23,14 @@
 #define RELEASED         "released" /* beside the links: disk_loss_release has freed the node */
 #define UNFETCHED_STARTS 16 /* a process may have started this often in events that are lost */
 
-enum folder { FOLDER_WHOLE, FOLDER_EMPTY, FOLDER_ABSTAINS };
+/* NO_LOG: somebody has removed a node's damaged log, and the marker that would stop its start. */
+enum folder { FOLDER_WHOLE, FOLDER_EMPTY, FOLDER_ABSTAINS, FOLDER_NO_LOG };
+
+static bool is_node(const struct cluster *c, const char *name)
+{
+    return proc_set_has(design_kind(&c->topology, PROC_NODE),
+                        topology_proc_named(&c->topology, name));
+}
 
 /* -- What outlives a folder. -- */
 
@@ -72,17 +79,25 @@ void disk_loss_forget(const struct cluster *c, const char *name)
     (void)unlink(spare_path(c, name, RELEASED, path));
 }
 
-/* The incarnation in the last events that were kept of a process; 0: it has never run. */
-static uint64_t last_incarnation(const struct cluster *c, const char *name)
+int disk_loss_introduce(const struct cluster *c, const char *name)
+{
+    char path[WORKDIR_PATH_MAX];
+    if (workdir_write(spare_path(c, name, SPINE_FILE, path), "", 0) != ERR_OK) {
+        return outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
+    }
+    return OUTCOME_DONE;
+}
+
+static bool has_spare(const struct cluster *c, const char *name)
+{
+    char path[WORKDIR_PATH_MAX];
+    return access(spare_path(c, name, SPINE_FILE, path), F_OK) == 0;
+}
+
+/* The incarnation in the last events of a file; 0: it has none. */
+static uint64_t incarnation_in(const char *path)
 {
     static const char key[] = "\"incarnation\":";
-    char path[WORKDIR_PATH_MAX];
-    if (backend_of(c)->away) {
-        workdir_proc_path(c, name, SPINE_FILE, path, sizeof path);
-    } else {
-        spare_path(c, name, SPINE_FILE, path);
-    }
-
     const int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0) {
         return 0;
@@ -105,6 +120,44 @@ static uint64_t last_incarnation(const struct cluster *c, const char *name)
     return last;
 }
 
+static uint64_t incarnation_in_folder(const struct cluster *c, const char *name)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_proc_path(c, name, SPINE_FILE, path, sizeof path);
+    return incarnation_in(path);
+}
+
+/* Releases before 1.2 made no links. If one of them has started some process, it has started all,
+ * and the others tell roughly how often. */
+static uint64_t guess_incarnation(const struct cluster *c)
+{
+    uint64_t most = 0;
+    for (uint32_t i = 0; i < c->topology.procs_n; i++) {
+        const char *name = c->topology.procs[i].name;
+        if (!has_spare(c, name)) {
+            const uint64_t starts = incarnation_in_folder(c, name);
+            most = max(most, starts);
+        }
+    }
+    return most != 0 ? most + UNFETCHED_STARTS : 0;
+}
+
+/* The highest incarnation that a process is known to have had; 0: it has never run. */
+static uint64_t last_incarnation(const struct cluster *c, const char *name)
+{
+    char path[WORKDIR_PATH_MAX];
+    if (backend_of(c)->away) {
+        /* Releases before 1.2 fetched no events at `up`. */
+        const uint64_t fetched = incarnation_in_folder(c, name);
+        return fetched == 0 && c->up && !has_spare(c, name) ? 1 : fetched;
+    }
+
+    if (has_spare(c, name)) {
+        return incarnation_in(spare_path(c, name, SPINE_FILE, path));
+    }
+    return guess_incarnation(c);
+}
+
 /* -- Folders on this machine. -- */
 
 static bool lacks(const struct cluster *c, const char *name, const char *file)
@@ -122,7 +175,12 @@ static enum folder look_here(const struct cluster *c, const char *name)
 
     char folder[WORKDIR_PATH_MAX];
     workdir_proc_path(c, name, "", folder, sizeof folder);
-    return state_marker_exists(folder, WIPED_ABSTAINS_FILE) ? FOLDER_ABSTAINS : FOLDER_WHOLE;
+    if (state_marker_exists(folder, WIPED_ABSTAINS_FILE)) {
+        return FOLDER_ABSTAINS;
+    }
+
+    const bool no_log = is_node(c, name) && lacks(c, name, "raft") && lacks(c, name, "joined");
+    return no_log ? FOLDER_NO_LOG : FOLDER_WHOLE;
 }
 
 void disk_loss_restore_events(const struct cluster *c)
@@ -160,15 +218,19 @@ static int mark_here(const struct cluster *c, struct proc_id id, uint64_t starts
 static struct machines_job look_job(const struct cluster *c, struct proc_id id)
 {
     struct machines_layout l;
+    const char *name = topology_name(&c->topology, id);
     (void)machines_layout(c, &l);
     return machines_job(id,
                         "d='%s/%s'\n"
                         "if [ -e \"$d/" STATE_COUNT_FILE "\" ] || [ -e \"$d/" SPINE_FILE "\" ]\n"
-                        "then [ ! -e \"$d/" WIPED_ABSTAINS_FILE "\" ] || echo %d\n"
+                        "then if [ -e \"$d/" WIPED_ABSTAINS_FILE "\" ]; then echo %d\n"
+                        "  elif %s && [ ! -e \"$d/raft\" ] && [ ! -e \"$d/joined\" ]\n"
+                        "  then echo %d; fi\n"
                         /* A disk whose server has died hides its files, and cannot be listed. */
                         "elif ls \"$d\" >/dev/null 2>&1 || ! grep -qF \" $d \" /proc/mounts\n"
                         "then echo %d; fi",
-                        l.state, topology_name(&c->topology, id), FOLDER_ABSTAINS, FOLDER_EMPTY);
+                        l.state, name, FOLDER_ABSTAINS, is_node(c, name) ? "true" : "false",
+                        FOLDER_NO_LOG, FOLDER_EMPTY);
 }
 
 /* Frees the output. */
@@ -198,6 +260,24 @@ static int mark_there(const struct cluster *c, struct proc_id id, uint64_t start
 
 /* -- Starting. -- */
 
+static int make_abstain(const struct cluster *c, struct proc_id id)
+{
+    const char *name = topology_name(&c->topology, id);
+    struct machines_layout l;
+    if (backend_of(c)->away && machines_layout(c, &l)) {
+        const struct machines_job job = machines_job(
+            id, "(cd '%s/%s' && touch " WIPED_ABSTAINS_FILE " && sync .)", l.state, name);
+        return machines_do(c, job, MACHINES_ASK_MS, "mark the empty log", NULL);
+    }
+
+    char folder[WORKDIR_PATH_MAX];
+    workdir_proc_path(c, name, "", folder, sizeof folder);
+    if (state_marker_set(folder, WIPED_ABSTAINS_FILE) != ERR_OK) {
+        return outcome_errno(OUTCOME_IO, errno, "cannot write in %s", folder);
+    }
+    return OUTCOME_DONE;
+}
+
 static int mark_if_lost(const struct cluster *c, struct proc_id id)
 {
     const char *name = topology_name(&c->topology, id);
@@ -211,7 +291,12 @@ static int mark_if_lost(const struct cluster *c, struct proc_id id)
     if (away) {
         TRY(machines_do(c, look_job(c, id), MACHINES_ASK_MS, "look at the folder", &output));
     }
-    if ((away ? take_answer(&output) : look_here(c, name)) != FOLDER_EMPTY) {
+
+    const enum folder folder = away ? take_answer(&output) : look_here(c, name);
+    if (folder == FOLDER_NO_LOG) {
+        return make_abstain(c, id);
+    }
+    if (folder != FOLDER_EMPTY) {
         return OUTCOME_DONE;
     }
 
@@ -357,6 +442,35 @@ int disk_loss_regain_quorum(const struct cluster *c, const struct cluster_status
         }
     }
     return OUTCOME_DONE;
+}
+
+void disk_loss_explain_wait(const struct cluster *c, const struct cluster_status *s)
+{
+    uint64_t up = 0;
+    PROC_SET_EACH (id, s->members.voters) {
+        up |= s->procs[id.v - 1].state == CLUSTER_STATUS_UP ? proc_set_of(id) : 0;
+    }
+    if (proc_id_some(s->leader) || up == s->members.voters || !members_majority(s->members, up)) {
+        return;
+    }
+
+    const uint64_t lost = disk_loss_nodes(c);
+    const uint64_t awaited = s->members.voters & ~up & ~lost;
+    if (awaited == 0 || members_majority(s->members, up & ~lost)) {
+        return;
+    }
+
+    const struct topology *t = &c->topology;
+    char empty[MEMBERS_NAMES_LEN], absent[MEMBERS_NAMES_LEN], next[ADVICE_MAX];
+    outcome_progress("the cluster waits for %s, which may have the only copy of some writes; %s "
+                     "lost %s, and will not vote before that",
+                     members_names(t, awaited, absent), members_names(t, up & lost, empty),
+                     plural_of(members_count(up & lost), "its disk", "their disks"));
+
+    snprintf(next, sizeof next, "rehome start %s", topology_name(t, proc_set_first(awaited)));
+    outcome_advice("next:", next);
+    snprintf(next, sizeof next, "rehome raft recover %s", topology_name(t, longest_log(s, up)));
+    outcome_advice("or, to give those writes up:", next);
 }
 
 int disk_loss_check_quorum(const struct cluster *c, const struct cluster_status *s)

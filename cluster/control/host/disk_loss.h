@@ -14,6 +14,8 @@
 MUST_CHECK int disk_loss_prepare(const struct cluster *c, struct proc_id id);
 /* Put the events and call logs back into the wiped folders of this machine. */
 void disk_loss_restore_events(const struct cluster *c);
+/* Note that a process has joined the topology, so that its lack of a folder is no loss. */
+MUST_CHECK int disk_loss_introduce(const struct cluster *c, const char *name);
 /* Remove what is kept of a process that has left the topology. */
 void disk_loss_forget(const struct cluster *c, const char *name);
 
@@ -27,6 +29,8 @@ MUST_CHECK int disk_loss_release(const struct cluster *c);
 /* If too few voters have kept their disks, let just enough of the empty ones vote. A leader then
  * needs the vote of every survivor, and so has the newest log that is left. */
 MUST_CHECK int disk_loss_regain_quorum(const struct cluster *c, const struct cluster_status *s);
+/* If a majority runs, but waits for a node that has kept its disk, say so and name the ways out. */
+void disk_loss_explain_wait(const struct cluster *c, const struct cluster_status *s);
 /* Fail, and name the way out, if only standbys have kept their disks. */
 int disk_loss_check_quorum(const struct cluster *c, const struct cluster_status *s);
 

@@ -70,6 +70,7 @@ static int begin_afresh(const struct cluster *c, const char *name)
     if (exists(left) && whole_file_rename(left, aside) != ERR_OK) {
         return failed("move", left);
     }
+    TRY(disk_loss_introduce(c, name));
 
     if (!machines_known(c)) {
         return OUTCOME_DONE;
