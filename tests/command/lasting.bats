@@ -6,11 +6,11 @@
 problems() {
     PYTHONPATH=$BATS_TEST_DIRNAME/../lasting python3 -B - "$@" <<'END'
 import sys
-from cases import Case, Fault, Site
+from cases import Case, Fault, variant
 from run import Outcome, Service, problems_of
 
 policy, how, who, pause_s, calls = sys.argv[1:]
-case = Case(Site(3, policy, True), "pub", (Fault(how, "sub1"),))
+case = Case(variant(3, policy, True), "pub", (Fault(how, "sub1"),))
 found = problems_of(case, Outcome("", {who: Service(int(pause_s), int(calls))}), {who: 100})
 print(*found or ["none"])
 END

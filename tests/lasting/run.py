@@ -28,7 +28,6 @@ sys.dont_write_bytecode = True
 
 import cases  # noqa: E402
 
-PROGRAM = os.environ.get("REHOME", Path(__file__).resolve().parents[2] / "rehome")
 TARGET_S = 10
 
 # A server that loses packets keeps its work until enough are lost in a row, so its pauses are a matter of chance.
@@ -36,8 +35,8 @@ LOSSY_PAUSE_S = 15
 # In islands such a node goes on accepting SIP phones, and they have no reason to leave it.
 LOSSY_SIP_SHARE = 0.3
 
-# Without any fault, the calls of the SIP phones differ twofold from seed to seed. So the usual calls are a mean.
-USUAL_RUNS = 5
+# Without any fault, the calls of the SIP phones differ twofold from seed to seed. So their usual calls are a mean.
+USUAL_SIP_RUNS = 5
 
 # When the calls began that were answered, by the fleet's call log. A SIP phone keeps no log, so its node speaks for it.
 ANSWERED = "SELECT begin_us FROM leg WHERE answer_us AND "
@@ -49,7 +48,8 @@ CALLS = {
 }
 
 # Every sample has these, which once stopped all or most calls.
-ALWAYS = re.compile(r"^[35]-refuse(-sip)? pub leads: (partition pub/sub1|slow latency=250ms sub1)$|^3-islands pub leads: slow loss=30% sub1$")
+ALWAYS = re.compile(r"^[35]-refuse(-sip)? pub leads: (partition pub/sub1|slow latency=250ms sub1)$|^3-islands pub leads: slow loss=30% sub1$"
+                    r"|^cvp pub leads: partition pub/sub1$")
 
 
 @dataclass
@@ -79,10 +79,10 @@ def play(options: argparse.Namespace, seed: int, case: cases.Case) -> Outcome:
     with tempfile.TemporaryDirectory() as scratch:
         folder = Path(options.keep or scratch, re.sub(r"\W+", "-", f"{case} seed {seed}")).resolve()
         folder.mkdir(parents=True, exist_ok=True)
-        (folder / "site.yaml").write_text(case.site.topology(), encoding="utf-8")
+        (folder / "site.yaml").write_text(case.site.topology, encoding="utf-8")
         (folder / "case.yaml").write_text(case.scenario(folder / "site.yaml", options.seconds), encoding="utf-8")
 
-        command = [PROGRAM, "scenario", "run", "./case.yaml", "--backend", "sim", "--seed", str(seed), "--report", "run", "--json", "--quiet"]
+        command = [cases.PROGRAM, "scenario", "run", "./case.yaml", "--backend", "sim", "--seed", str(seed), "--report", "run", "--json", "--quiet"]
         done = subprocess.run(command, cwd=folder, env=dict(os.environ, REHOME_HOME=f"{scratch}/home"), capture_output=True, text=True, check=False)
         if done.returncode not in (0, 1, 3) or not done.stdout:
             return Outcome(f"exit {done.returncode}: {done.stderr.strip()}", {})
@@ -105,7 +105,7 @@ def owed(case: cases.Case, outcome: Outcome) -> dict[str, Service]:
 def usual_calls(options: argparse.Namespace, site: cases.Site) -> dict[str, float]:
     """The late calls of each service if nothing is broken."""
     control = cases.control(site)
-    outcomes = [play(options, options.seed + n, control) for n in range(USUAL_RUNS)]
+    outcomes = [play(options, options.seed + n, control) for n in range(USUAL_SIP_RUNS if site.sip else 1)]
     for outcome in outcomes:
         if outcome.problem or not all(service.late_calls for service in owed(control, outcome).values()):
             sys.exit(f"{site} does not work without a fault: {outcome}")
