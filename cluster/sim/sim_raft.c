@@ -283,7 +283,7 @@ static void unblock(struct sim_raft *r)
     while (r->unsent != NULL) {
         struct unsent *u = r->unsent;
         r->unsent = u->next;
-        if (!r->closing) {
+        if (!r->closing && r->connected[u->to.v]) {
             r->config.send(r->config.context, u->to, u->bytes, u->len);
         }
         free(u);
