@@ -76,6 +76,7 @@ rehome_library(sim LAYER 5
         sim_wires.c
         sim_skews.c
         sim_world.c
+        sim_world_faults.c
     USES base proto hub station check node process_pg process_icm desktop_server process_recorder fleet
     PACKAGES raft)
 

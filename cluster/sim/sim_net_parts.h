@@ -81,7 +81,7 @@ void sim_net_notice_close(struct sim_net *net, struct conn *c, int end);
 
 /* Send a packet, or hold it behind a cut or a lost packet. */
 void sim_net_resend_put(struct sim_net *net, struct conn *c, int from, struct sim_packet *p);
-/* Schedule the next retransmission after a timeout, unless the way is cut: the heal does it then. */
+/* Schedule the retransmission after a timeout. If the way is cut, the heal does that. */
 void sim_net_resend_schedule(struct sim_net *net, struct conn *c, int from);
 /* Transmit all that is held. */
 void sim_net_resend_flush(struct sim_net *net, struct conn *c, int from);

@@ -51,8 +51,8 @@ void sim_raft_free(struct sim_raft **r);
 struct instant sim_raft_deadline(const struct sim_raft *r);
 void sim_raft_tick(struct sim_raft *r, struct instant now);
 
-/* Whether the process waits for the sync of a term or a vote, which libraft makes in the event loop.
- * It should then get no input until sim_raft_deadline, when the tick sends what was held back. */
+/* Whether the process waits for the sync of a term or a vote, which libraft makes in the event
+ * loop. It should get no input until sim_raft_deadline, when the tick sends what was held back. */
 bool sim_raft_blocked(const struct sim_raft *r);
 
 /* Bytes came from a peer. Malformed data is dropped and counted. */

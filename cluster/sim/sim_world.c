@@ -1,13 +1,9 @@
 #include "cluster/sim/sim_world.h"
 
 #include "cluster/sim/audit/audit.h"
-#include "cluster/sim/sim_era.h"
-#include "cluster/sim/sim_fault_ids.h"
-#include "cluster/sim/sim_members.h"
 #include "cluster/sim/sim_merge.h"
-#include "cluster/sim/sim_probe.h"
+#include "cluster/sim/sim_world_parts.h"
 #include "node/base/design.h"
-#include "node/base/fault_event.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -16,41 +12,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define GUEST         (PROCS_MAX + 1) /* the process id in the operator's events */
-#define START_SPREAD  20000           /* us between the first and the last start */
+#define START_SPREAD  20000 /* us between the first and the last start */
 #define OFFSET_MAX_US INT64_C(3600000000)
 #define DRIFT_PPM_MAX 200
 #define RESTART_US    20000 /* from the stop of the nodes in a recovery until their start */
 #define SKEW_MAX_US   INT64_C(3600000000) /* of the wrong clocks that chaos draws */
-#define PAIRS_MAX     16
-#define PERIOD_US     100000 /* a starved process runs for a share of this period, as in a cgroup */
-
-struct active {
-    uint32_t pair;
-    struct proc_id side;
-};
-
-struct starved {
-    int64_t runs_us; /* run time in each period; 0: not starved */
-    uint64_t nth;    /* counts changes; turns scheduled before the last one are ignored */
-};
-
-struct sim_world {
-    struct sim_world_config config;
-    struct sim_shared shared;
-    struct sim_proc *procs[PROCS_MAX + 1];
-    struct sim_phones *phones;
-    uint64_t fired[FAULT_COUNT];
-    struct sim_fault_ids fault_ids;
-    uint64_t guest_seq, orders; /* the operator's last event number and command id */
-    struct sim_probe probe;
-    struct sim_members members;
-    struct sim_era era;
-    struct proc_id leader;
-    struct active active[PAIRS_MAX];
-    uint32_t pairs_n;
-    struct starved starved[PROCS_MAX + 1];
-};
 
 /* -- Callbacks from the processes and the network. -- */
 
@@ -116,7 +82,7 @@ static void on_traffic(void *context, const struct msg_op_command *command)
 
 /* -- The probe, which looks up registrations. -- */
 
-static void trace_guest(struct sim_world *w, struct event *e)
+void sim_world_trace_guest(struct sim_world *w, struct event *e)
 {
     e->at.us = w->shared.heap.now_us;
     e->wall_us = SIM_CLOCK_WALL_US + e->at.us;
@@ -130,7 +96,7 @@ static void trace_guest(struct sim_world *w, struct event *e)
 static void probe_trace_event(void *context, const struct event *event)
 {
     struct event e = *event;
-    trace_guest(context, &e);
+    sim_world_trace_guest(context, &e);
 }
 
 /* -- Creating and running the world. -- */
@@ -290,385 +256,6 @@ int64_t sim_world_now(const struct sim_world *w)
     return w->shared.heap.now_us;
 }
 
-/* -- Faults. -- */
-
-static bool in_group(const struct sim_fault *f, uint16_t v)
-{
-    return v == f->target.v || (f->group >> v & 1) != 0;
-}
-
-static bool is_cut_off(const struct sim_fault *f, uint16_t v)
-{
-    return f->others != 0 ? (f->others >> v & 1) != 0 : !in_group(f, v);
-}
-
-static bool exists(const struct sim_world *w, uint16_t v)
-{
-    return w->procs[v] != NULL;
-}
-
-/* Whether a fault affects process `v`. A cut affects both its sides; a cut of the private network
- * affects only the target's pair. */
-static bool is_disturbed(const struct sim_world *w, const struct sim_fault *f, uint16_t v)
-{
-    const struct topology *t = w->config.topology;
-    const struct topology_proc *p = &t->procs[v - 1];
-    if (f->kind == FAULT_PRIVATE && f->others == 0) {
-        const struct topology_proc *own = topology_proc_of(t, f->target);
-        return p->kind == own->kind && p->pair == own->pair;
-    }
-
-    if (fault_row(f->kind)->target == FAULT_TARGET_PARTS || f->others != 0) {
-        return in_group(f, v) || is_cut_off(f, v);
-    }
-    return v == f->target.v;
-}
-
-static void trace_around(struct sim_world *w, enum event_kind kind, const struct sim_fault *f)
-{
-    const uint32_t id = kind == EVENT_FAULT ? sim_fault_ids_open(&w->fault_ids, f)
-                                            : sim_fault_ids_close(&w->fault_ids, f);
-    audit_faults(w->shared.audit, &w->fault_ids);
-
-    const bool private = f->private || f->kind == FAULT_PRIVATE;
-    struct fault_event fault = {.id = id,
-                                .kind = f->kind,
-                                .service = f->service,
-                                .one_way = f->one_way,
-                                .net = private ? FAULT_NET_PRIVATE : FAULT_NET_VISIBLE,
-                                .amounts = f->amounts,
-                                .parts[1] = ~(f->group | proc_set_of(f->target))};
-    memcpy(fault.entry, f->entry, sizeof fault.entry);
-
-    for (struct proc_id at = {1}; at.v <= w->config.topology->procs_n; at.v++) {
-        if (exists(w, at.v) && is_disturbed(w, f, at.v)) {
-            struct event e = {.kind = kind};
-            fault_event_write(&fault, at, &e);
-            trace_guest(w, &e);
-        }
-    }
-}
-
-static void cut_path(struct sim_world *w, const struct sim_fault *f, enum sim_wire wire,
-                     struct proc_id from, struct proc_id to, bool on)
-{
-    if (f->reject) {
-        sim_net_refuse(w->shared.net, wire, from, to, on);
-    } else {
-        sim_net_cut(w->shared.net, wire, from, to, on);
-    }
-}
-
-static void cut_all(struct sim_world *w, const struct sim_fault *f, bool on)
-{
-    for (struct proc_id from = {1}; from.v <= w->config.topology->procs_n; from.v++) {
-        for (struct proc_id to = {1}; to.v <= w->config.topology->procs_n; to.v++) {
-            if (from.v == to.v || !in_group(f, from.v) || !is_cut_off(f, to.v)) {
-                continue;
-            }
-
-            if (f->kind != FAULT_PRIVATE) {
-                cut_path(w, f, SIM_WIRE_VISIBLE, from, to, on);
-            }
-            if (f->kind != FAULT_ONE_WAY && f->kind != FAULT_PRIVATE) {
-                cut_path(w, f, SIM_WIRE_VISIBLE, to, from, on);
-            }
-            if (f->kind == FAULT_UNPLUG || f->kind == FAULT_PRIVATE) {
-                cut_path(w, f, SIM_WIRE_PRIVATE, from, to, on);
-            }
-            if (f->kind == FAULT_UNPLUG || (f->kind == FAULT_PRIVATE && !f->one_way)) {
-                cut_path(w, f, SIM_WIRE_PRIVATE, to, from, on);
-            }
-        }
-    }
-}
-
-static void slow_all(struct sim_world *w, const struct sim_fault *f, int sign)
-{
-    const struct fault_amounts *by = &f->amounts;
-    const struct sim_net_slow more = {sign * by->amount, sign * by->jitter_us, sign * by->loss_ppm};
-    const enum sim_wire wire = f->private ? SIM_WIRE_PRIVATE : SIM_WIRE_VISIBLE;
-    for (struct proc_id a = {1}; a.v <= w->config.topology->procs_n; a.v++) {
-        for (struct proc_id b = {1}; b.v <= w->config.topology->procs_n; b.v++) {
-            if (in_group(f, a.v) && is_cut_off(f, b.v)) {
-                sim_net_slow(w->shared.net, wire, a, b, &more);
-                sim_net_slow(w->shared.net, wire, b, a, &more);
-            }
-        }
-    }
-}
-
-/* Pause or resume a starved process, and schedule the next switch. `number` is nth * GUEST + the
- * process id. */
-static void on_starve_turn(void *self, void *data, uint64_t number)
-{
-    struct sim_world *w = self;
-    (void)data;
-    const struct starved *s = &w->starved[number % GUEST];
-    struct sim_proc *p = w->procs[number % GUEST];
-    if (s->nth != number / GUEST || !sim_proc_alive(p) ||
-        (s->runs_us == 0 && !sim_proc_paused(p))) {
-        return;
-    }
-
-    sim_proc_pause(p, !sim_proc_paused(p));
-    if (s->runs_us > 0) {
-        int64_t turn_us = sim_proc_paused(p) ? PERIOD_US - s->runs_us : s->runs_us;
-        sim_heap_push(&w->shared.heap, w->shared.heap.now_us + turn_us, on_starve_turn, w, NULL,
-                      number);
-    }
-}
-
-static void starve(struct sim_world *w, struct proc_id target, int64_t runs_us)
-{
-    struct starved *s = &w->starved[target.v];
-    s->runs_us = runs_us;
-    on_starve_turn(w, NULL, ++s->nth * GUEST + target.v);
-}
-
-static void set_disk(struct sim_world *w, const struct sim_fault *f, bool on)
-{
-    struct sim_proc *p = w->procs[f->target.v];
-    const bool fails = on && f->kind != FAULT_DISK_SLOW && f->kind != FAULT_DISK_STALL;
-
-    if (sim_proc_disk(p) != NULL) {
-        struct sim_disk_faults faults = {0};
-        if (on && f->kind == FAULT_DISK_SLOW) {
-            faults.slow.us = f->amounts.amount;
-        } else if (on && f->kind == FAULT_DISK_STALL) {
-            faults.stall_until = sim_proc_clock_at(p, f->until_us);
-        }
-        faults.full = on && f->kind == FAULT_DISK_FULL;
-        faults.io_error = fails && !faults.full;
-        sim_disk_set(sim_proc_disk(p), &faults);
-
-        if (!on && f->kind == FAULT_DISK_SLOW) {
-            sim_disk_hurry(sim_proc_disk(p), sim_proc_clock_at(p, sim_world_now(w)));
-        }
-        if (!on && (f->kind == FAULT_DISK_SLOW || f->kind == FAULT_DISK_STALL)) {
-            sim_proc_rearm(p);
-        }
-    }
-
-    if (sim_proc_store(p) != NULL) {
-        struct sim_db_faults faults = {0};
-        if (on && f->kind == FAULT_DISK_SLOW) {
-            faults.slow_us = f->amounts.amount;
-        } else if (on && f->kind == FAULT_DISK_STALL) {
-            faults.stall_us = f->until_us;
-        }
-        faults.fails = fails;
-        sim_db_set(sim_proc_store(p), &faults);
-    }
-}
-
-static void order_service(struct sim_world *w, const struct sim_fault *f, enum op_verb verb)
-{
-    struct msg_op_command command = {
-        .id = ++w->orders, .verb = (uint32_t)verb, .service = (uint32_t)f->service};
-    sim_proc_order(w->procs[f->target.v], &command);
-}
-
-static void order_fleets(struct sim_world *w, struct msg_op_command *command)
-{
-    for (uint16_t v = 1; v <= w->config.topology->procs_n; v++) {
-        if (w->config.topology->procs[v - 1].kind == PROC_FLEET) {
-            command->id = ++w->orders;
-            sim_proc_order(w->procs[v], command);
-        }
-    }
-}
-
-static void order_entry(struct sim_world *w, const struct sim_fault *f, bool lost)
-{
-    struct msg_op_command command = {.verb = OP_VERB_ENTRY, .value = lost};
-    snprintf(command.text, sizeof command.text, "%s", f->entry);
-    order_fleets(w, &command);
-}
-
-static bool has_disk(const struct sim_world *w, struct proc_id target)
-{
-    enum proc_kind kind = topology_proc_of(w->config.topology, target)->kind;
-    return kind == PROC_NODE || kind == PROC_PG || kind == PROC_ICM;
-}
-
-/* If most voters lost their disks, an operator would have to choose what to give up. */
-static bool may_wipe(const struct sim_world *w, struct proc_id node)
-{
-    const uint64_t nodes = design_kind(w->config.topology, PROC_NODE);
-    uint64_t kept = nodes & ~proc_set_of(node);
-    PROC_SET_EACH (id, nodes) {
-        if (sim_proc_abstains(w->procs[id.v])) {
-            kept &= ~proc_set_of(id);
-        }
-    }
-    return proc_set_has(nodes, node) && members_majority(w->members.known[node.v], kept);
-}
-
-static bool is_applicable(const struct sim_world *w, const struct sim_fault *f)
-{
-    if (!exists(w, f->target.v) || (f->wipe && !may_wipe(w, f->target))) {
-        return false;
-    }
-
-    const struct topology_proc *t = topology_proc_of(w->config.topology, f->target);
-    const struct sim_proc *p = w->procs[f->target.v];
-    const struct fault_row *row = fault_row(f->kind);
-    bool running = sim_proc_alive(p) && !sim_proc_paused(p);
-
-    switch (row->target) {
-    case FAULT_TARGET_PROCESS: /* a hung process can be killed, but cannot stop gracefully */
-        return running || row->life == FAULT_LIFE_ALONE ||
-               (sim_proc_alive(p) && row->life == FAULT_LIFE_ENDS &&
-                row->notice != FAULT_NOTICE_FAREWELL);
-    case FAULT_TARGET_SERVICE:
-        return running && t->kind == PROC_NODE &&
-               (f->service == SERVICE_CALLMANAGER ? t->callmanager : t->ctimanager);
-    case FAULT_TARGET_DISK:
-        return has_disk(w, f->target);
-    case FAULT_TARGET_PARTS:
-        return f->kind != FAULT_PRIVATE || t->kind == PROC_PG || t->kind == PROC_ICM ||
-               f->others != 0;
-    case FAULT_TARGET_MEMBERS:
-        return t->kind == PROC_NODE;
-    case FAULT_TARGET_MACHINE:
-    case FAULT_TARGET_ENTRY:
-        return running;
-    case FAULT_TARGET_NETWORK:
-    case FAULT_TARGET_CLOCK:
-        return true;
-    }
-    UNREACHABLE("all that can be met is listed");
-}
-
-static void start_again(struct sim_world *w, const struct sim_fault *f)
-{
-    if (!sim_proc_alive(w->procs[f->target.v])) {
-        sim_proc_start(w->procs[f->target.v]);
-    }
-}
-
-static void end_process(struct sim_world *w, const struct sim_fault *f)
-{
-    struct sim_proc *p = w->procs[f->target.v];
-    if (fault_row(f->kind)->notice == FAULT_NOTICE_FAREWELL) {
-        sim_proc_stop(p);
-    } else {
-        bool silent = fault_row(f->kind)->notice == FAULT_NOTICE_SILENCE;
-        sim_proc_kill(p, silent ? SIM_END_SILENT : SIM_END_CLOSED);
-    }
-
-    if (f->wipe) {
-        sim_proc_wipe(p);
-    }
-}
-
-static void kill_by_kernel(struct sim_world *w, const struct sim_fault *f)
-{
-    struct event e = {.kind = EVENT_FAULT};
-    fault_event_write(&(struct fault_event){.kind = FAULT_CRASH, .outside = true}, f->target, &e);
-    trace_guest(w, &e);
-    end_process(w, f);
-}
-
-static void set_membership(struct sim_world *w, const struct sim_fault *f, bool on)
-{
-    if (on) {
-        sim_members_remove(&w->members, f->target, f->kind == FAULT_REPLACE);
-    } else {
-        sim_members_add(&w->members, f->target);
-    }
-}
-
-/* Inject a fault (`on`), or heal it. */
-static void set(struct sim_world *w, const struct sim_fault *f, bool on)
-{
-    struct sim_proc *p = w->procs[f->target.v];
-    switch (f->kind) {
-    case FAULT_CRASH:
-    case FAULT_POWER:
-    case FAULT_STOP:
-    case FAULT_ROT: /* log damage is not simulated here: the process only stays down */
-        if (on) {
-            end_process(w, f);
-        } else {
-            start_again(w, f);
-        }
-        return;
-    case FAULT_HANG:
-        if (sim_proc_paused(p) != on) {
-            sim_proc_pause(p, on);
-        }
-        return;
-    case FAULT_SERVICE_CRASH:
-        order_service(w, f, on ? OP_VERB_SERVICE_CRASH : OP_VERB_SERVICE_START);
-        return;
-    case FAULT_SERVICE_STOP:
-        order_service(w, f, on ? OP_VERB_SERVICE_STOP : OP_VERB_SERVICE_START);
-        return;
-    case FAULT_UNPLUG:
-    case FAULT_PARTITION:
-    case FAULT_ONE_WAY:
-    case FAULT_PRIVATE:
-        cut_all(w, f, on);
-        return;
-    case FAULT_SLOW:
-        slow_all(w, f, on ? 1 : -1);
-        return;
-    case FAULT_DISK_SLOW:
-    case FAULT_DISK_STALL:
-    case FAULT_DISK_FULL:
-    case FAULT_DISK_ERROR:
-    case FAULT_DISK_READ_ONLY:
-        set_disk(w, f, on);
-        if (!on) {
-            start_again(w, f);
-        }
-        return;
-    case FAULT_CLOCK:
-        sim_proc_skew(p, on ? f->amounts.amount : 0);
-        return;
-    case FAULT_STARVE_CPU:
-        starve(w, f->target, on ? f->amounts.amount : 0);
-        return;
-    case FAULT_STARVE_MEMORY: /* memory is not modelled: the process is OOM-killed at once */
-        if (on) {
-            kill_by_kernel(w, f);
-        } else {
-            start_again(w, f);
-        }
-        return;
-    case FAULT_REMOVE:
-    case FAULT_REPLACE:
-        set_membership(w, f, on);
-        return;
-    case FAULT_ENTRY:
-        order_entry(w, f, on);
-        return;
-    case FAULT_NONE:
-    case FAULT_COUNT:
-        break;
-    }
-    UNREACHABLE("every kind of fault is listed");
-}
-
-bool sim_world_inject(struct sim_world *w, const struct sim_fault *f)
-{
-    if (!is_applicable(w, f)) {
-        return false;
-    }
-    w->fired[f->kind]++;
-    trace_around(w, EVENT_FAULT, f);
-    set(w, f, true);
-    return true;
-}
-
-void sim_world_heal(struct sim_world *w, const struct sim_fault *f)
-{
-    trace_around(w, EVENT_HEAL, f);
-    set(w, f, false);
-}
-
 /* -- Commands, getters and the end of a run. -- */
 
 void sim_world_change_member(struct sim_world *w, struct proc_id node, bool votes)
@@ -719,14 +306,14 @@ void sim_world_tamper(struct sim_world *w, enum sim_world_tamper how,
         e.value = copy.due_us - sim_world_now(w);
         e.value2 = copy.number;
     }
-    trace_guest(w, &e);
+    sim_world_trace_guest(w, &e);
 }
 
 void sim_world_traffic(struct sim_world *w, uint32_t agents_mps, uint32_t phones_mps)
 {
     struct msg_op_command command = {.verb = OP_VERB_TRAFFIC, .value = agents_mps};
     snprintf(command.to, sizeof command.to, "%u", phones_mps);
-    order_fleets(w, &command);
+    sim_world_order_fleets(w, &command);
 }
 
 void sim_world_workload(struct sim_world *w, uint32_t rate)

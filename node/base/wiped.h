@@ -11,8 +11,8 @@
 
 /* The next start is the first after the loss. The process removes the marker. */
 #define WIPED_FILE "wiped"
-/* A node has forgotten what it promised, (node/replica/replica_rejoin.h). It removes the marker
- * when it has the log again. The command removes it earlier if there is no majority without the node. */
+/* A node has forgotten what it promised (node/replica/replica_rejoin.h). It removes the marker when
+ * it has the log again. The command does so earlier if there is no majority without the node. */
 #define WIPED_ABSTAINS_FILE "abstains"
 
 #define WIPED_START_TEXT "wiped"      /* of that first process_start */

@@ -124,7 +124,9 @@ static void detect_lost_log(const struct replica *r, struct replica_follower *f,
                             struct raft_append_entries_result *m)
 {
     if (m->last_log_index >= f->stored) {
-        f->stored = m->rejected == 0 ? m->last_log_index : f->stored;
+        if (m->rejected == 0) {
+            f->stored = m->last_log_index;
+        }
         f->less_since = 0;
     } else if (f->less_since == 0) {
         f->less_since = m->rejected != 0 ? f->heard : 0;

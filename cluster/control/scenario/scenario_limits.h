@@ -1,4 +1,4 @@
-/* scenario_limits: where a simulation of a scenario's faults is known to differ from real processes.
+/* scenario_limits: where a scenario's simulated faults are known to differ from real ones.
  * tests/bench/twin.py measures that, and accepts no difference that has no note here. */
 #ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_LIMITS_H
 #define CLUSTER_CONTROL_SCENARIO_SCENARIO_LIMITS_H

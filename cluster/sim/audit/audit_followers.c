@@ -54,7 +54,9 @@ void audit_followers_heard(struct audit_node *n, uint64_t id, uint64_t stored, b
 
     f->heard_ms = now;
     if (stored >= f->stored) {
-        f->stored = refuses ? f->stored : stored;
+        if (!refuses) {
+            f->stored = stored;
+        }
         f->less_since_ms = 0;
     } else if (refuses && f->less_since_ms == 0) {
         f->less_since_ms = now;
