@@ -281,7 +281,7 @@ words() {
 
 # bats test_tags=docs
 @test "the command and the daemons print the newest version of the changelog" {
-    newest=$(sed -nE 's/^## ([0-9]+\.[0-9]+\.[0-9]+)$/\1/p' CHANGELOG.md | head -n 1)
+    newest=$(sed -nE 's/^## ([0-9]+\.[0-9]+\.[0-9]+)(, not yet released)?$/\1/p' CHANGELOG.md | head -n 1)
     [ "$("$REHOME" --version)" = "rehome $newest" ]
     [ "$("$(dirname "$REHOME")/../../node/main/rehome-node" --version)" = "rehome $newest" ]
 }
