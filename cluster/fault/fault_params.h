@@ -12,14 +12,15 @@
 #define FAULT_PARAMS_ALL      100000 /* a share is counted in thousandths of a percent */
 
 /* X(NAME, word, unit, minimum, maximum, the expected form for error messages) */
-#define FAULT_PARAMS_MAP(X)                                                          \
-    X(LATENCY, latency, TIME, 1, INT64_C(60000000), "a time up to 1m, as 80ms")      \
-    X(JITTER, jitter, TIME, 0, INT64_C(60000000), "a time up to 1m, as 20ms")        \
-    X(LOSS, loss, SHARE, 0, FAULT_PARAMS_ALL, "a share, as 1% or 0.5%")              \
-    X(RATE, rate, BITS, 8000, INT64_C(10000000000), "8kbit to 10gbit, as 1mbit")     \
-    X(SKEW, skew, TIME, INT64_C(-31536000000000), INT64_C(31536000000000),           \
-      "a time up to 8760h, ahead or behind, as +3s or -1h")                          \
-    X(CPU, cpu, SHARE, 1000, FAULT_PARAMS_ALL, "1% to 100% of one processor, as 5%") \
+#define FAULT_PARAMS_MAP(X)                                                                       \
+    X(LATENCY, latency, TIME, 1, INT64_C(60000000),                                               \
+      "a time up to 1m, as 80ms; " NUMBER_TIME_UNITS)                                             \
+    X(JITTER, jitter, TIME, 0, INT64_C(60000000), "a time up to 1m, as 20ms; " NUMBER_TIME_UNITS) \
+    X(LOSS, loss, SHARE, 0, FAULT_PARAMS_ALL, "a share, as 1% or 0.5%")                           \
+    X(RATE, rate, BITS, 8000, INT64_C(10000000000), "8kbit to 10gbit, as 1mbit")                  \
+    X(SKEW, skew, TIME, INT64_C(-31536000000000), INT64_C(31536000000000),                        \
+      "a time up to 8760h, ahead or behind, as +3s or -1h; " NUMBER_TIME_UNITS)                   \
+    X(CPU, cpu, SHARE, 1000, FAULT_PARAMS_ALL, "1% to 100% of one processor, as 5%")              \
     X(MEMORY, memory, BYTES, 0, INT64_C(1) << 40, "bytes, as 0, 256k or 8m")
 
 #define FAULT_PARAMS_ENUM(name, ...) FAULT_PARAMS_##name,

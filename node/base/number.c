@@ -121,6 +121,17 @@ static bool thousandths(const char *text, uint64_t *ret, const char **ret_rest)
     return true;
 }
 
+/* `unit` is in lower case, and the text in either. */
+static bool is_unit(const char *text, const char *unit)
+{
+    for (; *unit != '\0'; text++, unit++) {
+        if (*text != *unit && *text != *unit - 'a' + 'A') {
+            return false;
+        }
+    }
+    return *text == '\0';
+}
+
 bool number_read_duration(const char *text, struct duration *ret)
 {
     static const struct {
@@ -134,8 +145,13 @@ bool number_read_duration(const char *text, struct duration *ret)
         return false;
     }
 
+    /* rehome itself prints a blank before the unit. */
+    if (unit[0] == ' ' && unit[1] != '\0') {
+        unit++;
+    }
+
     for (size_t i = 0; i < sizeof units / sizeof units[0]; i++) {
-        if (strcmp(unit, units[i].unit) == 0 && v <= YEAR_MS * 1000000 / (uint64_t)units[i].us) {
+        if (is_unit(unit, units[i].unit) && v <= YEAR_MS * 1000000 / (uint64_t)units[i].us) {
             ret->us = (int64_t)v * (units[i].us / 1000);
             return true;
         }

@@ -13,8 +13,11 @@
 bool number_is_whole(const char *text);
 /* Read a whole number. Returns false if the text is not one, or is greater than `max`. */
 bool number_read(const char *text, uint64_t max, uint64_t *ret);
-/* Read "5s", "300ms", "2m" or "1h"; the default unit is seconds. Returns false if the text is not a
- * duration, or is longer than a year. */
+/* For the message about a text that is no duration. */
+#define NUMBER_TIME_UNITS "the units are ms, s, m and h"
+
+/* Read "5s", "300 ms", "2m" or "1H"; the default unit is seconds. Returns false if the text is not
+ * a duration, or is longer than a year. */
 bool number_read_duration(const char *text, struct duration *ret);
 /* Read a rate such as "8" or "0.5", in thousandths. Returns false if the text is not a rate, or is
  * above a million. */

@@ -261,7 +261,7 @@ static void check_duration(struct check *c, const char *key, const char *text)
 {
     struct duration d;
     if (text[0] != '\0' && !number_read_duration(text, &d)) {
-        COMPLAIN(c, AT(c, "traffic.%s", key), "write for example 5s or 300ms",
+        COMPLAIN(c, AT(c, "traffic.%s", key), "write for example 5s or 300ms; " NUMBER_TIME_UNITS,
                  "%s '%s' is not a duration", key, text);
     }
 }

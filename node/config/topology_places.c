@@ -115,7 +115,7 @@ static bool read_timer(struct topology_rows *r, const struct raw_branch *b, cons
 
     if (!number_read_duration(text, ret) || duration_to_ms(*ret) < 1000 ||
         duration_to_ms(*ret) > TIMER_S_MAX * 1000LL) {
-        topology_rows_complain(r, key, "write for example 30s",
+        topology_rows_complain(r, key, "write for example 30s; " NUMBER_TIME_UNITS,
                                "%s '%s' is not a duration from 1s to %ds", key, text, TIMER_S_MAX);
         return false;
     }

@@ -44,13 +44,14 @@ static void check_time(struct yaml_file *f, const char *key, const char *text_or
 
     const yaml_node_t *at = yaml_file_at(f, "raft.%s", key);
     struct duration time = {0};
-    if (!number_read_duration(text_or_null, &time) || duration_to_ms(time) < least_ms ||
-        duration_to_ms(time) > TIME_MAX_S * INT64_C(1000)) {
-        yaml_file_complain(f, at, "write for example 100ms",
+    const bool known = number_read_duration(text_or_null, &time);
+    if (number_is_whole(text_or_null) && time.us > 0) {
+        yaml_file_complain(f, at, "add ms or s", "%s '%s' has no unit", key, text_or_null);
+    } else if (!known || duration_to_ms(time) < least_ms ||
+               duration_to_ms(time) > TIME_MAX_S * INT64_C(1000)) {
+        yaml_file_complain(f, at, "write for example 100ms; " NUMBER_TIME_UNITS,
                            "%s '%s' is not a duration from %dms to %ds", key, text_or_null,
                            least_ms, TIME_MAX_S);
-    } else if (number_is_whole(text_or_null) && time.us > 0) {
-        yaml_file_complain(f, at, "add ms or s", "%s '%s' has no unit", key, text_or_null);
     } else if (time.us % 1000 != 0) {
         yaml_file_complain(f, at, "round it", "%s is '%s', but libraft counts whole milliseconds",
                            key, text_or_null);

@@ -1,6 +1,7 @@
 #include "node/config/topology_timers.h"
 
 #include "node/base/minmax.h"
+#include "node/base/number.h"
 
 #include <inttypes.h>
 
@@ -24,8 +25,9 @@ static void complain(struct yaml_file *f, enum timer_key key, const char *text, 
     const struct timer_keys_row *row = timer_keys_row(key);
     char least[TEXT_LEN];
     char most[TEXT_LEN];
-    char hint[2 * TEXT_LEN];
-    snprintf(hint, sizeof hint, "write for example %s", text_of(row, usual, least));
+    char hint[2 * TEXT_LEN + sizeof NUMBER_TIME_UNITS];
+    snprintf(hint, sizeof hint, "write for example %s%s", text_of(row, usual, least),
+             row->is_time ? "; " NUMBER_TIME_UNITS : "");
 
     yaml_file_complain(f, yaml_file_at(f, "srnd_timers.%s", row->key), hint,
                        "%s '%s' is not a %s from %s to %s", row->key, text,

@@ -252,8 +252,9 @@ static void read_value(struct yaml_file *f, const yaml_node_t *node, const char 
         return;
     }
     if (node->type != YAML_SCALAR_NODE) {
-        yaml_file_complain(f, node, "write one value here",
-                           "%s takes exactly one value, not a list", key);
+        const bool is_list = node->type == YAML_SEQUENCE_NODE;
+        yaml_file_complain(f, node, "write one value here", "%s takes exactly one value, not %s",
+                           key, is_list ? "a list" : "`name: value`");
         return;
     }
 

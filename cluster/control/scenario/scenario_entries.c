@@ -113,13 +113,15 @@ static void judge_times(struct yaml_file *f, const struct scenario_entry *e, uin
 {
     const yaml_node_t *at = yaml_file_at(f, "faults[%u].at", i);
     if (scenario_entries_us(e->at) < 0) {
-        yaml_file_complain(f, at, "for example 2.5s", "at '%s' is not a time", e->at);
+        yaml_file_complain(f, at, "for example 2.5s; " NUMBER_TIME_UNITS, "at '%s' is not a time",
+                           e->at);
     } else if (i > 0 && scenario_entries_us(e->at) < scenario_entries_us(e[-1].at)) {
         yaml_file_complain(f, at, "move the line up", "%s is earlier than the fault before it",
                            e->at);
     }
     if (scenario_entries_us(e->lasts) <= 0) {
-        yaml_file_complain(f, yaml_file_at(f, "faults[%u].for", i), "for example 5s or 300ms",
+        yaml_file_complain(f, yaml_file_at(f, "faults[%u].for", i),
+                           "for example 5s or 300ms; " NUMBER_TIME_UNITS,
                            "for '%s' is not a duration", e->lasts);
     }
 }

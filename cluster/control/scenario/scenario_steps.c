@@ -140,7 +140,7 @@ static void judge_duration(const struct place *p, const char *key, const char *t
     struct duration duration = {0};
     const bool known = number_read_duration(text, &duration);
     if (text[0] != '\0' && duration.us <= 0) {
-        yaml_file_complain(p->file, node_of(p, key), "for example 5s or 300ms",
+        yaml_file_complain(p->file, node_of(p, key), "for example 5s or 300ms; " NUMBER_TIME_UNITS,
                            known ? "%s '%s' leaves no time" : "%s '%s' is not a duration", key,
                            text);
     }

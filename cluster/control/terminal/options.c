@@ -261,6 +261,11 @@ void options_parse(const struct options_spec *spec, int argc, char **argv, struc
     }
 
     for (; optind < argc; optind++) {
+        if (ret->args_n == OPTIONS_ARGS_MAX) {
+            char limit[64];
+            snprintf(limit, sizeof limit, "takes at most %d arguments, so not", OPTIONS_ARGS_MAX);
+            usage_error(&all, limit, argv[optind], NULL);
+        }
         if (ret->args_n == spec->args_max) {
             usage_error(&all, "takes no", argv[optind], NULL);
         }
@@ -343,7 +348,8 @@ uint32_t options_duration_ms(const char *what, const char *text)
     struct duration d = {0};
     if (!number_read_duration(text, &d) || d.us > 86400000000) {
         exit(outcome_error(OUTCOME_USAGE, NULL,
-                           "%s '%s' is not a duration up to 24h; write for example 20s or 500ms",
+                           "%s '%s' is not a duration up to 24h; write for example 20s or "
+                           "500ms; " NUMBER_TIME_UNITS,
                            what, text));
     }
 

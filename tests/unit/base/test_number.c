@@ -42,7 +42,21 @@ TEST(test_number__a_duration_is_at_most_one_year)
     assert_true(number_read_duration("31536000s", &d));
     assert_false(number_read_duration("31536001s", &d));
     assert_false(number_read_duration("9999999999m", &d));
-    assert_false(number_read_duration("5 s", &d));
+}
+
+TEST(test_number__a_unit_may_follow_a_blank_and_be_in_capitals)
+{
+    static const char *const good[] = {"150ms", "150 ms", "150MS", "0.15 S"};
+    static const char *const bad[] = {"150 ", " 150ms", "150 m s", "1 50ms", "150us", "150ms "};
+
+    for (size_t i = 0; i < sizeof good / sizeof good[0]; i++) {
+        struct duration d = {0};
+        assert_true(number_read_duration(good[i], &d));
+        assert_int_equal(d.us, 150000);
+    }
+    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
+        assert_false(number_read_duration(bad[i], &(struct duration){0}));
+    }
 }
 
 TEST(test_number__a_phone_number_must_not_have_a_leading_zero)
