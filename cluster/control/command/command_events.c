@@ -4,7 +4,6 @@
 #include "cluster/control/query/event_text.h"
 #include "cluster/control/terminal/output.h"
 #include "cluster/control/terminal/spreadsheet.h"
-#include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/control/terminal/wrap.h"
 #include "node/base/nearest.h"
@@ -23,10 +22,10 @@ struct filter {
     const struct topology *topology;
     enum event_kind kind;
     struct proc_id node;
-    json_t *list;    /* NULL: print */
-    json_t *columns; /* of --csv; else NULL */
-    bool json;       /* without a list: one object a line */
-    int room;        /* the width of a printed line */
+    const char *separator; /* before the next object of a JSON array; NULL: there is no array */
+    json_t *columns;       /* of --csv; else NULL */
+    bool json;             /* without an array: one object a line */
+    int room;              /* the width of a printed line */
 };
 
 static void each_event(void *context, const struct event *e, const char *line)
@@ -45,8 +44,10 @@ static void each_event(void *context, const struct event *e, const char *line)
     json_t *object = event_text_json(f->topology, e, line);
     if (f->columns != NULL) {
         spreadsheet_row(stdout, f->columns, object);
-    } else if (f->list != NULL) {
-        json_array_append(f->list, object);
+    } else if (f->separator != NULL) {
+        fputs(f->separator, stdout);
+        json_dumpf(object, stdout, JSON_COMPACT);
+        f->separator = ",";
     } else {
         json_dumpf(object, stdout, JSON_COMPACT);
         putchar('\n');
@@ -81,6 +82,20 @@ static void follow_events(const struct cluster *c, struct filter *f)
     }
 
     tail_free(&tail);
+}
+
+/* The array is written event by event, because a run may have millions. */
+static void print_json(struct view *s, struct filter *f)
+{
+    json_t *head = look_add_moment(s, json_pack("{s:i}", "schema", 1));
+    putchar('{');
+    json_dumpf(head, stdout, JSON_COMPACT | JSON_EMBED);
+    json_decref(head);
+
+    fputs(",\"events\":[", stdout);
+    f->separator = "";
+    look_events(s, each_event, f);
+    puts("]}");
 }
 
 static void check_options(const struct options *o)
@@ -125,9 +140,7 @@ int command_events(const struct options *o, struct view *s)
     if (follow) {
         follow_events(&s->cluster, &f);
     } else if (o->json) {
-        f.list = json_array();
-        look_events(s, each_event, &f);
-        table_json(look_add_moment(s, json_pack("{s:i, s:o}", "schema", 1, "events", f.list)));
+        print_json(s, &f);
     } else {
         look_events(s, each_event, &f);
     }
