@@ -20,11 +20,13 @@ rehome_library(figures LAYER 4
         stalls.c
         timings.c
         tradeoff.c
+        write_waits.c
     USES base)
 
 rehome_test(clients USES figures)
 rehome_test(tradeoff USES figures check good_run)
 rehome_test(exercised USES figures check good_run)
 rehome_test(replication USES figures)
+rehome_test(write_waits USES figures)
 rehome_test(site_state USES figures)
 rehome_test(effects USES figures check good_run)

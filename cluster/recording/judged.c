@@ -426,11 +426,32 @@ static json_t *replication_json(const struct judged *j)
                                              if_known(r->lag[id.v])));
     }
 
-    return json_pack("{s:I, s:o, s:o, s:o, s:o, s:o, s:o}", "commits", (json_int_t)r->commits,
-                     "commit_mean_us", if_known(r->commit_mean), "commit_p50_us",
-                     if_known(r->commit_p50), "commit_p99_us", if_known(r->commit_p99),
-                     "commit_max_us", if_known(r->commit_max), "lag_max", if_known(r->lag_max),
-                     "nodes", lag);
+    json_t *o = json_pack("{s:I, s:o, s:o, s:o, s:o, s:o, s:o}", "commits", (json_int_t)r->commits,
+                          "commit_mean_us", if_known(r->commit_mean), "commit_p50_us",
+                          if_known(r->commit_p50), "commit_p99_us", if_known(r->commit_p99),
+                          "commit_max_us", if_known(r->commit_max), "lag_max", if_known(r->lag_max),
+                          "nodes", lag);
+
+    const uint64_t *count = j->figures.since_fault.count;
+    json_object_set_new(o, "elections", json_integer((json_int_t)count[EXERCISED_ELECTIONS]));
+    json_object_set_new(o, "terms", json_integer((json_int_t)count[EXERCISED_TERMS]));
+
+    const struct write_waits_sum *w = &j->figures.written;
+    json_object_set_new(o, "write_p50_us", if_known(w->p50));
+    json_object_set_new(o, "write_p99_us", if_known(w->p99));
+    json_object_set_new(o, "write_max_us", if_known(w->max));
+    return o;
+}
+
+/* Say how the run differs from its file. */
+static void add_deviations(json_t *o, const struct judged *j, const json_t *steps)
+{
+    const bool ended_early = json_is_true(json_object_get(steps, "unjudged"));
+    const bool unplayed = json_object_get(steps, "skipped") != NULL ||
+                          (ended_early && j->figures.effects.ordered_n == 0);
+
+    json_object_set_new(o, "unplayed", json_boolean(unplayed));
+    json_object_set_new(o, "put_off", json_text_of(json_text_at(steps, "put_off")));
 }
 
 static json_t *devices_json(const struct judged *j)
@@ -507,6 +528,7 @@ void judged_figures(const struct history *h, const json_t *steps, json_t *object
     json_object_set_new(object, "timings", timings_json(&j->timings));
     json_object_set_new(object, "replication", replication_json(j));
     json_object_set_new(object, "exercised", exercised_json(&j->figures.exercised));
+    add_deviations(object, j, steps);
 
     run_figures_free(&j->figures);
     free(j);
@@ -539,5 +561,6 @@ json_t *judged_json(const struct judged *j, const char *run, const char *report)
     json_object_set_new(o, "clients", clients_json_of(j));
     json_object_set_new(o, "programs", programs_json(j->programs));
     json_object_set_new(o, "faults_left_out", json_integer((json_int_t)j->left_out));
+    add_deviations(o, j, j->steps);
     return o;
 }

@@ -158,6 +158,8 @@ void run_figures_init(struct run_figures *f, const struct history *outline)
     f->next_us = INT64_MIN;
     f->resume_us = outline->part.cut_us > outline->rehearsed_us ? from_us : INT64_MAX;
     f->exercised.from_us = from_us;
+    f->since_fault.from_us = from_us;
+    f->waits.from_us = from_us;
 
     effects_init(&f->effects, outline->topology, from_us);
     find_stalls(&f->effects.stalls, outline);
@@ -174,11 +176,18 @@ static void take_event(struct run_figures *f, const struct event *e)
         effects_resume(&f->effects);
     }
 
+    if (e->kind == EVENT_FAULT && e->at.us >= f->since_fault.from_us && !f->has_fault) {
+        f->has_fault = true;
+        memset(f->since_fault.count, 0, sizeof f->since_fault.count);
+    }
+
     const uint64_t control = f->effects.state.control;
     effects_take(&f->effects, e);
     clients_take(&f->clients, &f->effects.state, e);
     exercised_take(&f->exercised, &f->effects.state, e);
+    exercised_take(&f->since_fault, &f->effects.state, e);
     tradeoff_take(&f->counter, e);
+    write_waits_take(&f->waits, e);
     replication_take(&f->replication, &f->effects.state, e);
 
     if (f->effects.state.changed_n > 0 || f->effects.state.control != control) {
@@ -243,6 +252,7 @@ void run_figures_finish(struct run_figures *f)
 
     charge_absences(f);
     f->replicated = sum_replication(f);
+    f->written = write_waits_sum(&f->waits, f->end_us);
     run_details_finish(&f->details);
     f->tradeoff = f->counter.sum;
 }
@@ -253,6 +263,7 @@ void run_figures_free(struct run_figures *f)
     clients_deinit(&f->clients);
     tradeoff_deinit(&f->counter);
     replication_deinit(&f->replication);
+    write_waits_deinit(&f->waits);
     run_details_deinit(&f->details);
     free(f->samples);
     f->samples = NULL;

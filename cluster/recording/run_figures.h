@@ -9,6 +9,7 @@
 #include "cluster/figures/exercised.h"
 #include "cluster/figures/replication.h"
 #include "cluster/figures/tradeoff.h"
+#include "cluster/figures/write_waits.h"
 #include "cluster/recording/run_details.h"
 
 /* What was in service from one moment until the next sample. */
@@ -27,7 +28,8 @@ struct run_figures {
     struct clients clients;
     struct tradeoff tradeoff;
     struct exercised exercised;
-    struct run_sample *samples; /* one for each millisecond with a change */
+    struct exercised since_fault; /* without the set-up; in a run without a fault, with it */
+    struct run_sample *samples;   /* one for each millisecond with a change */
     size_t samples_n;
     uint64_t preserved, dropped_in_setup; /* legs */
     int64_t media_gap_us;                 /* the longest pause of an established call's media */
@@ -37,9 +39,12 @@ struct run_figures {
     struct replication replication;
     /* From the first fault to the end of the last; without faults, of the whole run. */
     struct replication_sum replicated;
+    struct write_waits_sum written;
 
     /* The remaining fields are private. */
     struct tradeoff_counter counter;
+    struct write_waits waits;
+    bool has_fault;
     size_t samples_room;
     int64_t rehearsed_us, next_us; /* the events before next_us were taken */
     int64_t resume_us;             /* the cut of a trimmed run, until the events have reached it */

@@ -425,6 +425,10 @@ static const char *summarise(const struct judged *j, bool with_costs, char ret[S
         add(&s, "%s, so the figures may be wrong. ", jump);
     }
 
+    if (json_text_at(j->steps, "put_off")[0] != '\0') {
+        add(&s, "%s ", json_text_at(j->steps, "put_off"));
+    }
+
     const uint32_t tampered = j->figures.tampered;
     if (tampered > 0) {
         add(&s, "%u Raft %s dropped, delayed or duplicated. ", tampered,

@@ -110,11 +110,11 @@ static void on_workload_due(void *self, void *data, uint64_t number)
     }
 }
 
-void sim_probe_workload(struct sim_probe *l, uint32_t rate, uint64_t seed)
+void sim_probe_workload(struct sim_probe *l, struct workload_plan plan)
 {
     update_workload_links(l);
-    if (rate > 0) {
-        workload_begin(&l->workload, now_of(l), rate, seed);
+    if (plan.rate > 0) {
+        workload_begin(&l->workload, now_of(l), plan);
     } else {
         workload_end(&l->workload, now_of(l));
     }

@@ -40,7 +40,7 @@ void sim_probe_begin(struct sim_probe *l, uint32_t rate);
 /* Stop sending lookups. */
 void sim_probe_end(struct sim_probe *l);
 /* Begin the workload with `rate` writes a second; 0 ends it. */
-void sim_probe_workload(struct sim_probe *l, uint32_t rate, uint64_t seed);
+void sim_probe_workload(struct sim_probe *l, struct workload_plan plan);
 /* A node answered an operator; answers to other clients are ignored. */
 void sim_probe_answer(struct sim_probe *l, struct proc_id node, const struct msg *msg);
 

@@ -316,9 +316,9 @@ void sim_world_traffic(struct sim_world *w, uint32_t agents_mps, uint32_t phones
     sim_world_order_fleets(w, &command);
 }
 
-void sim_world_workload(struct sim_world *w, uint32_t rate)
+void sim_world_workload(struct sim_world *w, uint32_t rate, bool even)
 {
-    sim_probe_workload(&w->probe, rate, w->config.seed);
+    sim_probe_workload(&w->probe, (struct workload_plan){rate, w->config.seed, even});
 }
 
 void sim_world_finish(struct sim_world *w)

@@ -61,7 +61,7 @@ int64_t sim_world_now(const struct sim_world *w);
 /* Set the call rates, in thousandths of a call per second. */
 void sim_world_traffic(struct sim_world *w, uint32_t agents_mps, uint32_t phones_mps);
 /* Begin the workload with `rate` writes a second; 0 ends it. */
-void sim_world_workload(struct sim_world *w, uint32_t rate);
+void sim_world_workload(struct sim_world *w, uint32_t rate, bool even);
 /* Stop the fleets gracefully, so that they log the calls that are still open. */
 void sim_world_finish(struct sim_world *w);
 

@@ -278,7 +278,10 @@
       "the agent wants calls from now on")                                                         \
     X(DESKTOP_STATE, desktop_state,                                                                \
       "a desktop begins or ceases to show its agent as ready, or as logged out; value: agent; "    \
-      "value2: state")
+      "value2: state")                                                                             \
+    X(WRITE_DUE, write_due,                                                                        \
+      "the workload's schedule calls for a write; value: number of the request, also if it "       \
+      "cannot be sent; value2: us since it was due")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };

@@ -77,6 +77,8 @@
     X(WRITE_ASKED, write_asked, value, request, NUMBER)                 \
     X(WRITE_ASKED, write_asked, value2, content, NUMBER)                \
     X(WRITE_ANSWERED, write_answered, value, request, NUMBER)           \
+    X(WRITE_DUE, write_due, value, request, NUMBER)                     \
+    X(WRITE_DUE, write_due, value2, late, TIME)                         \
     X(READ_ASKED, read_asked, value, request, NUMBER)                   \
     X(READ_ANSWERED, read_answered, value, request, NUMBER)             \
     X(READ_ANSWERED, read_answered, value2, content, NUMBER)            \

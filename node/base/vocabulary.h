@@ -285,7 +285,8 @@
     X(OP_VERB, HAND_OVER, hand_over, "make the active PG side hand over to its partner")       \
     X(OP_VERB, READ, read, "read a forward (number) or a setting (text) linearizably")         \
     X(OP_VERB, WORKLOAD, workload,                                                             \
-      "write and read back, at a rate per second (value), from a seed (text); 0 ends it")
+      "write and read back, at a rate per second (value), from a seed (text), perhaps on a "   \
+      "schedule (even); 0 ends it")
 
 /* The reason code of a logout because the phone went out of service. */
 #define LOGOUT_PHONE_LOST 50003u

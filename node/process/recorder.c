@@ -27,7 +27,7 @@ static void set_workload(struct recorder *r, struct instant now, const struct ms
     if (c->value == 0) {
         workload_end(&r->workload, now);
     } else if (c->value <= WORKLOAD_RATE_MAX && number_read(c->text, UINT32_MAX, &seed)) {
-        workload_begin(&r->workload, now, c->value, seed);
+        workload_begin(&r->workload, now, (struct workload_plan){c->value, seed, c->even});
     } else {
         done->reason = REASON_BAD_REQUEST;
         snprintf(done->text, sizeof done->text, "a seed, and at most %d writes a second",

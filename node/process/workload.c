@@ -98,14 +98,14 @@ static void read_everywhere(struct workload *w, struct instant now, uint32_t key
     }
 }
 
-/* A connected node; none if there is none. */
+/* A connected node; none if there is none. A spare's refusals would spoil a measurement. */
 static struct proc_id draw_node(struct workload *w)
 {
     struct proc_id up[PROCS_MAX];
     uint32_t n = 0;
     PROC_SET_EACH (node, all_nodes(w)) {
         up[n] = node;
-        n += w->nodes[node.v].up;
+        n += w->nodes[node.v].up && !(w->plan.even && w->nodes[node.v].spare);
     }
     return n > 0 ? up[rand_below(&w->rand, n)] : (struct proc_id){0};
 }
@@ -204,6 +204,7 @@ static void on_read(struct workload *w, struct proc_id node, const struct worklo
     trace(w, r, e);
 
     w->unheard &= ~proc_set_of(node);
+    w->nodes[node.v].spare = e.reason == REASON_NOT_MEMBER;
     const bool final = e.reason == REASON_NONE || e.reason == REASON_NOT_MEMBER;
     if (final && r->phase == WORKLOAD_READING_BACK) {
         w->nodes[node.v].unread &= ~KEY_BIT(r->key);
@@ -249,17 +250,24 @@ static void enter(struct workload *w, struct instant now, enum workload_phase ph
     w->phase_until.us = now.us + w->topology->timers.live_bound.us / 2;
 }
 
-void workload_begin(struct workload *w, struct instant now, uint32_t rate, uint64_t seed)
+void workload_begin(struct workload *w, struct instant now, struct workload_plan plan)
 {
-    ASSERT(rate >= 1 && rate <= WORKLOAD_RATE_MAX);
-    w->rate = rate;
-    w->rand.v = seed * UINT64_C(0xda942042e4dd58b5) + 3; /* the traffic has the plain seed */
+    ASSERT(plan.rate >= 1 && plan.rate <= WORKLOAD_RATE_MAX);
+    w->plan = plan;
+    w->rand.v = plan.seed * UINT64_C(0xda942042e4dd58b5) + 3; /* the traffic has the plain seed */
     w->written = 0;
     w->unheard = all_nodes(w);
 
     /* The log may hold the writes of an earlier life of this process. The clock has outrun their
      * numbers. */
     w->number = max(w->number, (uint64_t)now.us);
+
+    /* The random start keeps the schedule out of step with the faults. */
+    if (plan.even) {
+        w->due = instant_add(now, duration_ms(WORKLOAD_LEAD_IN_MS));
+        w->due.us += rand_between(&w->rand, 0, US_PER_S / plan.rate);
+    }
+
     enter(w, now, WORKLOAD_WRITING);
     read_everywhere(w, now, 0);
 }
@@ -286,27 +294,68 @@ static uint32_t draw_key(struct workload *w)
     return rand_below(&w->rand, SETTING_ONE_IN) == 0 ? WORKLOAD_RANKS + rank : rank;
 }
 
-static void write_and_read(struct workload *w, struct instant now)
+static void fill_keys(struct workload *w, struct instant now)
 {
     for (uint32_t key = 0; key < WORKLOAD_KEYS; key++) {
         if ((w->written & KEY_BIT(key)) == 0 && !is_pending(w, all_nodes(w), key)) {
             send_write(w, now, key);
         }
     }
-    send_write(w, now, draw_key(w));
+}
 
-    /* This read goes on while no write succeeds, and so waits for the next leader. It leaves the
-     * last slots to the reads that follow that leader's writes. */
+/* This read goes on while no write succeeds, and so waits for the next leader. It leaves the last
+ * slots to the reads that follow that leader's writes. */
+static void read_somewhere(struct workload *w, struct instant now)
+{
     const struct proc_id node = draw_node(w);
     const uint32_t any = (uint32_t)rand_below(&w->rand, (uint64_t)WORKLOAD_KEYS);
     if (w->nodes[node.v].pending[WORKLOAD_PENDING_MAX / 2].number == 0) {
         send_read(w, now, node, rand_below(&w->rand, 2) == 0 ? any : draw_key(w));
     }
+}
 
-    w->next.us = now.us + rand_between(&w->rand, 1, 2 * (US_PER_S - QUIET_US) / w->rate);
-    if (rand_below(&w->rand, w->rate) == 0) {
+static void write_in_bursts(struct workload *w, struct instant now)
+{
+    fill_keys(w, now);
+    send_write(w, now, draw_key(w));
+    read_somewhere(w, now);
+
+    w->next.us = now.us + rand_between(&w->rand, 1, 2 * (US_PER_S - QUIET_US) / w->plan.rate);
+    if (rand_below(&w->rand, w->plan.rate) == 0) {
         w->next.us += QUIET_US;
     }
+}
+
+static void send_due_write(struct workload *w, struct instant now)
+{
+    /* A client that has lost the publisher can still write forwards. */
+    uint32_t key = draw_key(w);
+    if (!w->nodes[topology_publisher(w->topology).v].up) {
+        key %= WORKLOAD_RANKS;
+    }
+
+    const uint64_t number = w->number + 1;
+    world_trace(w->world, &(struct event){.kind = EVENT_WRITE_DUE,
+                                          .value = (int64_t)number,
+                                          .value2 = now.us - w->due.us});
+    send_write(w, now, key);
+    w->number = number; /* also if the write could not be sent */
+}
+
+static void write_on_schedule(struct workload *w, struct instant now)
+{
+    if (!instant_reached(now, w->due)) {
+        fill_keys(w, now);
+        w->next.us = min(w->next.us, w->due.us);
+        return;
+    }
+
+    send_due_write(w, now);
+    fill_keys(w, now);
+    read_somewhere(w, now);
+
+    w->due.us += US_PER_S / w->plan.rate;
+    w->next.us = max(w->due.us, now.us + 1);
 }
 
 static void read_back(struct workload *w, struct instant now)
@@ -353,8 +402,10 @@ void workload_tick(struct workload *w, struct instant now)
     }
 
     w->next = instant_add(now, duration_ms(CLOSING_MS));
-    if (w->phase == WORKLOAD_WRITING) {
-        write_and_read(w, now);
+    if (w->phase == WORKLOAD_WRITING && w->plan.even) {
+        write_on_schedule(w, now);
+    } else if (w->phase == WORKLOAD_WRITING) {
+        write_in_bursts(w, now);
     } else if (w->phase == WORKLOAD_READING_BACK) {
         read_back(w, now);
     } else {

@@ -6,6 +6,9 @@
  * must find a read that began after a newer write. Some keys are written often, and some only at
  * the start, so that only a snapshot holds them. The others are written and deleted in turn.
  *
+ * Writes come in random bursts, which find more bugs, or on an even schedule, which measures what a
+ * client waits. As in wrk2, that schedule never waits for an answer.
+ *
  *   IDLE --begin--> WRITING --end--> READING_BACK --> DELETING --> IDLE
  *
  * The last two phases end when they are complete, or after half of `live_bound` each. */
@@ -18,8 +21,15 @@
 #define WORKLOAD_RATE_MAX    50 /* writes a second */
 #define WORKLOAD_RANKS       5  /* keys in each of the two tables */
 #define WORKLOAD_KEYS        (2 * WORKLOAD_RANKS)
-#define WORKLOAD_WRITES_MAX  2 /* pending at one node */
-#define WORKLOAD_PENDING_MAX 8 /* writes and reads together */
+#define WORKLOAD_WRITES_MAX  2   /* pending at one node */
+#define WORKLOAD_PENDING_MAX 8   /* writes and reads together */
+#define WORKLOAD_LEAD_IN_MS  500 /* before the schedule; the keys get their first contents then */
+
+struct workload_plan {
+    uint32_t rate; /* writes a second, 1 to WORKLOAD_RATE_MAX */
+    uint64_t seed;
+    bool even;
+};
 
 enum workload_phase { WORKLOAD_IDLE, WORKLOAD_WRITING, WORKLOAD_READING_BACK, WORKLOAD_DELETING };
 
@@ -32,6 +42,7 @@ struct workload_request {
 
 struct workload_node {
     bool up;
+    bool spare;      /* it has answered the last read as no member */
     uint32_t unread; /* the keys that are yet to be read back here, a bit each */
     struct workload_request pending[WORKLOAD_PENDING_MAX]; /* the writes come first */
 };
@@ -41,20 +52,20 @@ struct workload {
     const struct world *world;
     struct rand_state rand;
     enum workload_phase phase;
-    uint32_t rate;
+    struct workload_plan plan;
     struct instant next, phase_until;
-    uint64_t number;  /* of the last request */
-    uint64_t unheard; /* the nodes that have answered no read yet, as a proc_set */
-    uint32_t written; /* the keys with an acknowledged write, a bit each */
-    uint32_t dirty;   /* the keys that may have a content */
-    uint32_t filled;  /* the keys whose last request gave them a content */
+    struct instant due; /* the next write of the even schedule */
+    uint64_t number;    /* of the last request */
+    uint64_t unheard;   /* the nodes that have answered no read yet, as a proc_set */
+    uint32_t written;   /* the keys with an acknowledged write, a bit each */
+    uint32_t dirty;     /* the keys that may have a content */
+    uint32_t filled;    /* the keys whose last request gave them a content */
     struct workload_node nodes[PROCS_MAX + 1];
 };
 
 /* `topology` and `world` must outlive the workload. The caller connects to the nodes. */
 void workload_init(struct workload *w, const struct topology *topology, const struct world *world);
-/* Begin about `rate` writes a second, 1 to WORKLOAD_RATE_MAX. */
-void workload_begin(struct workload *w, struct instant now, uint32_t rate, uint64_t seed);
+void workload_begin(struct workload *w, struct instant now, struct workload_plan plan);
 /* Stop writing, if it writes. It then reads every key through every node, and deletes the keys. */
 void workload_end(struct workload *w, struct instant now);
 /* LINK_OPERATOR to a process came up or went down. */

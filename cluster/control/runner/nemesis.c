@@ -7,14 +7,22 @@
 #include "cluster/control/runner/scenario_workload.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/text.h"
 #include "cluster/figures/fault_words.h"
 #include "node/base/minmax.h"
 
 #include <string.h>
 
 #define POLL_MS  20
-#define AIM_MS   1      /* in its place, while a fault waits for its moment */
-#define AGAIN_US 250000 /* between two tries of a waiting fault, and between two lines */
+#define AIM_MS   1       /* in its place, while a fault waits for its moment */
+#define AGAIN_US 250000  /* between two tries of a waiting fault, and between two lines */
+#define LATE_US  1000000 /* making a fault may take this long, and it is still on time */
+
+/* What a fault had to wait for at first. */
+struct wait {
+    char why[SCENARIO_TEXT_LEN]; /* "": it has not waited */
+    const char *advice;
+};
 
 struct nemesis {
     struct scenario_step_state *st;
@@ -26,6 +34,7 @@ struct nemesis {
     bool aims;        /* some fault has `upon` */
     struct moment_finder moments;
     struct proc_id *subjects; /* of each fault: where its moment has come; none: it has not */
+    struct wait *waits;       /* of each fault */
     char why[CLUSTER_STATUS_WHY_LEN]; /* of the last error */
 };
 
@@ -130,6 +139,26 @@ static void note_played(struct nemesis *n, const struct scenario_entry *e,
     }
 }
 
+static void note_put_off(struct nemesis *n, uint32_t i, const struct scenario_fault *f,
+                         int64_t at_us)
+{
+    struct scenario_step_state *st = n->st;
+    const struct wait *wait = &n->waits[i];
+    const bool late = !is_aimed(n, i) && at_us - due_us(n, i) > LATE_US;
+    if ((wait->why[0] == '\0' && !late) || st->put_off_n++ > 0) {
+        return;
+    }
+
+    text_add(st->put_off, sizeof st->put_off, "The fault '%s' of %s at %s was put off until %.1f s",
+             fault_word(f->how), f->whom, st->scenario->faults[i].at,
+             (double)(at_us - n->began_us) / 1e6);
+    if (wait->why[0] != '\0') {
+        text_add(st->put_off, sizeof st->put_off, ", because %s. %s", wait->why, wait->advice);
+    } else {
+        text_add(st->put_off, sizeof st->put_off, ".");
+    }
+}
+
 /* When a fault that is made now ends. */
 static int64_t end_of(const struct nemesis *n, const struct scenario_entry *e)
 {
@@ -143,6 +172,11 @@ static void postpone_or_skip(struct nemesis *n, uint32_t i, const char *advice)
 {
     const struct scenario_entry *e = &n->st->scenario->faults[i];
     if (now_us(n) < deadline_us(n, i)) {
+        if (n->waits[i].why[0] == '\0') {
+            text_add(n->waits[i].why, sizeof n->waits[i].why, "%s", n->why);
+            n->waits[i].advice = advice;
+        }
+
         n->subjects[i] = (struct proc_id){0};
         n->next_us[i] = is_aimed(n, i) ? deadline_us(n, i) : now_us(n) + AGAIN_US;
         return;
@@ -186,6 +220,7 @@ static int try_one(struct nemesis *n, uint32_t i)
         f.until_us = end_of(n, e); /* making it took time */
         st->faults[st->faults_n++] = f;
         note_played(n, e, &f, at_us);
+        note_put_off(n, i, &f, at_us);
     }
     if (code == OUTCOME_TIMEOUT) {
         blame(n);
@@ -355,6 +390,7 @@ int nemesis_play(struct scenario_step_state *st, const struct scenario_step *ste
     const struct scenario *s = st->scenario;
     struct nemesis n = {.st = st, .next_us = memory_new(s->faults_count + 1, sizeof(int64_t))};
     n.subjects = memory_new(s->faults_count + 1, sizeof n.subjects[0]);
+    n.waits = memory_new(s->faults_count + 1, sizeof n.waits[0]);
     st->played = memory_more(st->played, s->faults_count + 1, sizeof *st->played);
     st->ops->survey(st->ops->context, st->cluster_status);
     fault_lines_init(&n.ticker, st);
@@ -367,12 +403,13 @@ int nemesis_play(struct scenario_step_state *st, const struct scenario_step *ste
     outcome_capture(NULL, 0);
 
     /* After an error some faults are still on, and would keep the keys from being deleted. */
-    if (code == OUTCOME_DONE || st->ops->world != NULL) {
+    if (!scenario_workload_spans_steps(s) && (code == OUTCOME_DONE || st->ops->world != NULL)) {
         scenario_workload_end(st);
     }
 
     read_events(&n);
     fault_lines_end(&n.ticker);
+    free(n.waits);
     free(n.subjects);
     free(n.next_us);
     return conclude(&n, code);

@@ -1,6 +1,8 @@
 #include "cluster/control/runner/scenario_phases.h"
 #include "cluster/control/runner/fault_aim.h"
 #include "cluster/control/runner/scenario_break.h"
+#include "cluster/control/runner/scenario_workload.h"
+#include "cluster/control/scenario/all_nodes.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_file.h"
 #include "cluster/control/scenario/scenario_needs.h"
@@ -138,6 +140,11 @@ static int run_steps(struct scenario_phases *p, const struct scenario_step *step
             continue;
         }
 
+        /* These steps wait for a cluster at rest. */
+        if (steps[i].step == SCENARIO_QUIET || steps[i].step == SCENARIO_SETTLED) {
+            scenario_workload_end(&p->state);
+        }
+
         int code = run_step(p, &steps[i]);
         if (code != OUTCOME_DONE && p->state.ops->interrupted(p->state.ops->context)) {
             return OUTCOME_INTERRUPTED;
@@ -157,11 +164,6 @@ static int run_steps(struct scenario_phases *p, const struct scenario_step *step
     return OUTCOME_DONE;
 }
 
-static bool may_skip_faults(const struct scenario *s)
-{
-    return scenario_is_drawn(s) || scenario_file_is_of_chaos(s);
-}
-
 /* Tell the user where the run will differ from the files. */
 static void announce(const struct scenario_step_state *st)
 {
@@ -172,14 +174,34 @@ static void announce(const struct scenario_step_state *st)
                          TOPOLOGY_FILE_WITNESS);
     }
 
-    if (!may_skip_faults(st->scenario)) {
+    if (!scenario_file_is_random(st->scenario)) {
         fault_aim_foresee(st);
     }
 }
 
-int scenario_phases_run(struct scenario_phases *p, const struct scenario *s,
+/* The phases `when` and `then`, under the workload. */
+static int run_trial(struct scenario_phases *p, const struct scenario *s)
+{
+    scenario_workload_lead_in(&p->state);
+
+    int code = run_steps(p, s->when, s->when_count);
+    if (code == OUTCOME_DONE && !p->unjudged) {
+        code = run_steps(p, s->then, s->then_count);
+    }
+
+    /* After an error some faults are still on, and would keep the keys from being deleted. */
+    if (code == OUTCOME_DONE || p->state.ops->world != NULL) {
+        scenario_workload_end(&p->state);
+    }
+    return code;
+}
+
+int scenario_phases_run(struct scenario_phases *p, const struct scenario *written,
                         const struct scenario_trigger *trigger)
 {
+    p->expanded = all_nodes_expand(written, &p->state.cluster->topology);
+    const struct scenario *s = p->expanded != NULL ? p->expanded : written;
+
     p->failed = json_array();
     p->state.trigger = trigger;
     p->state.scenario = s;
@@ -190,13 +212,11 @@ int scenario_phases_run(struct scenario_phases *p, const struct scenario *s,
     int code = run_steps(p, s->given, s->given_count);
     p->unjudged = json_array_size(p->failed) > 0;
 
-    const struct {
-        const struct scenario_step *steps;
-        uint32_t n;
-    } rest[] = {{s->when, s->when_count}, {s->then, s->then_count}, {s->finally, s->finally_count}};
-    for (size_t i = 0; i < sizeof rest / sizeof rest[0] && code == OUTCOME_DONE && !p->unjudged;
-         i++) {
-        code = run_steps(p, rest[i].steps, rest[i].n);
+    if (code == OUTCOME_DONE && !p->unjudged) {
+        code = run_trial(p, s);
+    }
+    if (code == OUTCOME_DONE && !p->unjudged) {
+        code = run_steps(p, s->finally, s->finally_count);
     }
     return code;
 }
@@ -243,7 +263,7 @@ static json_t *claim_of(const struct scenario_step_state *st)
 /* NULL if no fault was skipped that the run needs. */
 static json_t *skipped_json(const struct scenario_step_state *st)
 {
-    if (st->skipped[0] == '\0' || may_skip_faults(st->scenario)) {
+    if (st->skipped[0] == '\0' || scenario_file_is_random(st->scenario)) {
         return NULL;
     }
 
@@ -255,6 +275,21 @@ static json_t *skipped_json(const struct scenario_step_state *st)
     return json_pack("{s:o, s:s}", "observed", observed, "advice", st->skipped_advice);
 }
 
+/* NULL if every fault that a person has written came on time, or not at all. */
+static json_t *put_off_json(const struct scenario_step_state *st)
+{
+    if (st->put_off_n == 0 || scenario_file_is_random(st->scenario)) {
+        return NULL;
+    }
+
+    json_t *text = json_text_of(st->put_off);
+    if (st->put_off_n > 1) {
+        json_text_add(text, " In all, %u of %u faults were put off.", st->put_off_n,
+                      st->scenario->faults_count);
+    }
+    return text;
+}
+
 json_t *scenario_phases_json(const struct scenario_phases *p, json_t *at_most_or_null)
 {
     const struct scenario_step_state *st = &p->state;
@@ -264,6 +299,11 @@ json_t *scenario_phases_json(const struct scenario_phases *p, json_t *at_most_or
         "unjudged", (int)p->unjudged, "leftover", (int)p->leftover, "missed", p->failed, "lesson",
         scenario_phases_lesson(p), "at_most", at_most_or_null, "left_out",
         st->played != NULL ? json_integer(st->scenario->faults_count - st->played_n) : NULL);
+
+    json_t *put_off = put_off_json(st);
+    if (put_off != NULL) {
+        json_object_set_new(steps, "put_off", put_off);
+    }
 
     json_object_set_new(steps, "link_latency", json_text_of(st->scenario->link_latency));
     json_object_set_new(steps, "link_jitter", json_text_of(st->scenario->link_jitter));
@@ -300,5 +340,6 @@ void scenario_phases_free(struct scenario_phases *p)
     p->failed = NULL;
     free(p->state.played);
     p->state.played = NULL;
+    all_nodes_free(&p->expanded);
     scenario_lesson_deinit(&p->state.lesson);
 }

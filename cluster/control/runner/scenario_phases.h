@@ -9,6 +9,7 @@
 
 struct scenario_phases {
     struct scenario_step_state state; /* filled by the caller, except for target and trigger */
+    struct scenario *expanded;        /* as all_nodes_expand gives it */
     int64_t began_us;
     int64_t delivered_us; /* when all calls were over and all records delivered; 0: not seen */
     bool real;            /* the steps wait in real time */
@@ -23,7 +24,7 @@ struct scenario_phases {
  * continues, so that later steps show how serious it is. A step that cannot be done is noted too,
  * but then all faults are undone, and the run ends. OUTCOME_DONE: played to the end;
  * OUTCOME_INTERRUPTED; any other error has been printed. */
-MUST_CHECK int scenario_phases_run(struct scenario_phases *p, const struct scenario *s,
+MUST_CHECK int scenario_phases_run(struct scenario_phases *p, const struct scenario *written,
                                    const struct scenario_trigger *trigger);
 /* Let a simulation run until the time of one of the `actions`, and play it. If it cannot be done,
  * state.why says why, and the run is unjudged. */

@@ -76,6 +76,10 @@ struct scenario_step_state {
     /* The first fault of that list that was not made, with the reason, and what would allow it. */
     char skipped[2 * SCENARIO_TEXT_LEN + CLUSTER_STATUS_WHY_LEN];
     const char *skipped_advice;
+    /* How many faults of that list came later than written, and sentences about the first. */
+    uint32_t put_off_n;
+    char put_off[3 * SCENARIO_TEXT_LEN + CLUSTER_STATUS_WHY_LEN];
+    bool writing;             /* the workload has begun, and not yet ended */
     uint32_t writes;          /* by WRITE steps */
     bool traffic_off;         /* a step has stopped new calls */
     struct duration overtime; /* what long calls added to the limit of the last step */

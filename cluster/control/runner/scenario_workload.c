@@ -1,8 +1,10 @@
 #include "cluster/control/runner/scenario_workload.h"
 
+#include "cluster/control/scenario/scenario_file.h"
 #include "cluster/sim/sim_world.h"
 #include "node/base/design.h"
 #include "node/base/proc_set.h"
+#include "node/process/workload.h"
 
 #include <stdio.h>
 
@@ -18,15 +20,16 @@ static bool has_writes(const struct scenario_step_state *st)
 /* Returns whether the workload is known to be at work. */
 static bool set_rate(const struct scenario_step_state *st, uint32_t rate)
 {
+    const bool even = !scenario_file_is_random(st->scenario);
     if (st->ops->world != NULL) {
-        sim_world_workload(st->ops->world, rate);
+        sim_world_workload(st->ops->world, rate, even);
         return rate > 0;
     }
 
     const struct topology *t = &st->cluster->topology;
     const uint64_t recorders = design_kind(t, PROC_RECORDER);
     struct msg m = {.kind = MSG_OP_COMMAND,
-                    .op_command = {.verb = OP_VERB_WORKLOAD, .value = rate}};
+                    .op_command = {.verb = OP_VERB_WORKLOAD, .value = rate, .even = even}};
     snprintf(m.op_command.text, sizeof m.op_command.text, "%u", (uint32_t)t->traffic.seed);
 
     for (int i = 0; i < ORDER_TRIES && recorders != 0; i++) {
@@ -39,17 +42,36 @@ static bool set_rate(const struct scenario_step_state *st, uint32_t rate)
     return false;
 }
 
-void scenario_workload_begin(const struct scenario_step_state *st)
+bool scenario_workload_spans_steps(const struct scenario *s)
 {
-    if (has_writes(st) && !set_rate(st, scenario_writes(st->scenario))) {
+    return s->writes > 0 && !scenario_file_is_random(s);
+}
+
+void scenario_workload_begin(struct scenario_step_state *st)
+{
+    if (!has_writes(st) || st->writing) {
+        return;
+    }
+
+    st->writing = true;
+    if (!set_rate(st, scenario_writes(st->scenario))) {
         outcome_progress("no forwards or settings are written: that needs a running recorder of "
                          "this release");
     }
 }
 
-void scenario_workload_end(const struct scenario_step_state *st)
+void scenario_workload_lead_in(struct scenario_step_state *st)
 {
-    if (has_writes(st)) {
+    if (has_writes(st) && !scenario_file_is_random(st->scenario)) {
+        scenario_workload_begin(st);
+        st->ops->pass_ms(st->ops->context, WORKLOAD_LEAD_IN_MS);
+    }
+}
+
+void scenario_workload_end(struct scenario_step_state *st)
+{
+    if (st->writing) {
+        st->writing = false;
         (void)set_rate(st, 0);
     }
 }

@@ -1,5 +1,6 @@
 rehome_library(scenario LAYER 13
     SOURCES
+        all_nodes.c
         promised.c
         scenario.c
         scenario_checks.c

@@ -213,6 +213,11 @@ bool scenario_file_is_of_chaos(const struct scenario *s)
     return strcmp(s->name, "chaos") == 0;
 }
 
+bool scenario_file_is_random(const struct scenario *s)
+{
+    return scenario_is_drawn(s) || scenario_file_is_of_chaos(s);
+}
+
 void scenario_file_drop_local(struct scenario *s)
 {
     ASSERT(s->backends_count > 1 && strcmp(s->backends[0], "local") == 0);
@@ -410,7 +415,8 @@ static void judge_bound(struct yaml_file *f, const struct promise *p, uint32_t i
     if (judge == NULL || (judge->bounds & kind) == 0) {
         yaml_file_complain(f, at, NULL, "the rule %s has no %s", p->judge, key);
     } else if (!promise_bounds(&one, &unused)) {
-        yaml_file_complain(f, at, time ? "for example 200ms" : "for example 99%",
+        yaml_file_complain(f, at,
+                           time ? "for example 200ms; " NUMBER_TIME_UNITS : "for example 99%",
                            "%s '%s' is not a %s", key, text, time ? "time" : "share");
     }
 }
@@ -465,7 +471,7 @@ static void judge_delay(struct yaml_file *f, const char *key, const char *time)
 {
     const int64_t us = scenario_entries_us(time);
     if (time[0] != '\0' && (us < 0 || us > LATENCY_MAX_US)) {
-        yaml_file_complain(f, yaml_file_at(f, "%s", key), "for example 10ms",
+        yaml_file_complain(f, yaml_file_at(f, "%s", key), "for example 10ms; " NUMBER_TIME_UNITS,
                            "%s '%s' is not a time of at most 1s", key, time);
     }
 }

@@ -26,6 +26,8 @@ struct scenario *scenario_file_classroom_frame(void);
 /* Whether `rehome chaos` wrote the list of faults. Its files have never had a key for that, so they
  * are known by the frame's name and by the form of their times. */
 bool scenario_file_is_of_chaos(const struct scenario *s);
+/* Whether its faults were drawn by `rehome sim` or `rehome chaos`, and not written by a person. */
+bool scenario_file_is_random(const struct scenario *s);
 /* Take `local` out of the backends of such a frame, for a scenario that cuts networks. */
 void scenario_file_drop_local(struct scenario *s);
 /* NULL is accepted. */

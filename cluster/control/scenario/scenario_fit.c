@@ -3,6 +3,7 @@
 #include "cluster/control/breaking/cut_parts.h"
 #include "cluster/control/breaking/target.h"
 #include "cluster/control/host/delivered.h"
+#include "cluster/control/scenario/all_nodes.h"
 #include "cluster/control/scenario/scenario_checks.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/text.h"
@@ -113,7 +114,14 @@ static void judge_whom(struct fit *f, const char *list, uint32_t i, const char *
 static void judge_fault(struct fit *f, uint32_t i)
 {
     const struct scenario_entry *e = &f->scenario->faults[i];
-    if (e->fault != FAULT_ENTRY) {
+    if (e->fault != FAULT_ENTRY && strcmp(e->target, ALL_NODES) == 0) {
+        if (e->fault == FAULT_SLOW && !all_nodes_fit(f->topology)) {
+            yaml_file_complain(&f->file, yaml_file_at(&f->file, "faults[%u].target", i),
+                               "name the links in `sides`",
+                               "the names of all nodes together must have fewer than %d letters",
+                               SCENARIO_TEXT_LEN);
+        }
+    } else if (e->fault != FAULT_ENTRY) {
         judge_whom(f, "faults", i, e->target, e->sides);
     } else if (ingress_find(f->topology, e->target) == NULL) {
         yaml_file_complain(&f->file, yaml_file_at(&f->file, "faults[%u].target", i),

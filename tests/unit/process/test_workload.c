@@ -17,6 +17,8 @@ static struct {
     struct msg_op_command command;
 } sent[SENT_MAX];
 static uint32_t sent_n, answered_n;
+static int64_t due_us[SENT_MAX];
+static uint32_t due_n;
 
 static void seen_send(void *context, enum link link, struct proc_id peer, const struct msg *msg)
 {
@@ -30,23 +32,33 @@ static void seen_send(void *context, enum link link, struct proc_id peer, const 
 static void seen_trace(void *context, const struct event *event)
 {
     (void)context;
-    assert_true(workload_key_is(event->text));
+    if (event->kind == EVENT_WRITE_DUE) {
+        assert_true(due_n < SENT_MAX);
+        due_us[due_n++] = now.us - event->value2;
+    } else {
+        assert_true(workload_key_is(event->text));
+    }
 }
 
-static void begin(void)
+static void begin_as(bool even)
 {
     static const struct world world = {.send = seen_send, .trace = seen_trace};
     cluster.procs_n = NODES;
     cluster.procs[0].publisher = true;
     cluster.timers.live_bound = duration_ms(10000);
-    sent_n = answered_n = 0;
+    sent_n = answered_n = due_n = 0;
 
     workload_init(&workload, &cluster, &world);
     for (uint16_t v = 1; v <= NODES; v++) {
         cluster.procs[v - 1].kind = PROC_NODE;
         workload_link(&workload, (struct proc_id){v}, true);
     }
-    workload_begin(&workload, now, 10, 1);
+    workload_begin(&workload, now, (struct workload_plan){.rate = 10, .seed = 1, .even = even});
+}
+
+static void begin(void)
+{
+    begin_as(false);
 }
 
 /* Forget what was sent, and run. All nodes but `silent` answer at once. */
@@ -155,4 +167,31 @@ TEST(test_workload__ends_by_reading_back_and_deleting_even_without_one_node)
     assert_int_equal(count(OP_VERB_FORWARD, 0, ""), WORKLOAD_RANKS);
     assert_int_equal(count(OP_VERB_CONFIG_SET, 0, ""), WORKLOAD_RANKS);
     assert_int_equal(workload.phase, WORKLOAD_IDLE);
+}
+
+TEST(test_workload__an_even_schedule_waits_neither_for_a_node_nor_for_its_own_process)
+{
+    begin_as(true);
+    pass_ms(WORKLOAD_LEAD_IN_MS - 1, 0);
+    assert_int_equal(due_n, 0);
+    assert_int_equal(workload.written, (1u << WORKLOAD_KEYS) - 1);
+
+    pass_ms(5001, 3);
+    now.us += 2000000;
+    pass_ms(3000, 3);
+
+    assert_int_equal(due_n, 100);
+    for (uint32_t i = 1; i < due_n; i++) {
+        assert_int_equal(due_us[i] - due_us[i - 1], 100000);
+    }
+}
+
+TEST(test_workload__an_even_schedule_does_without_the_publisher)
+{
+    begin_as(true);
+    pass_ms(1000, 0);
+    workload_link(&workload, (struct proc_id){1}, false);
+    pass_ms(10000, 0);
+
+    assert_int_equal(count(OP_VERB_FORWARD, 0, ""), 100);
 }

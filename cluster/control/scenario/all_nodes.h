@@ -1,0 +1,18 @@
+/* all_nodes: the target `all:nodes` in a list of faults, which stands for a fault at every node.
+ * For the fault `slow` it stands for the links between the nodes. */
+#ifndef CLUSTER_CONTROL_SCENARIO_ALL_NODES_H
+#define CLUSTER_CONTROL_SCENARIO_ALL_NODES_H
+
+#include "cluster/control/scenario/scenario.h"
+
+#define ALL_NODES "all:nodes"
+
+/* Whether the names of all nodes fit into the `sides` of a fault. */
+bool all_nodes_fit(const struct topology *t);
+/* A copy of the scenario in which such faults are spelt out; NULL if it has none. The copy borrows
+ * everything but its list from `s`, and may lose the quorum. */
+struct scenario *all_nodes_expand(const struct scenario *s, const struct topology *t);
+/* Accepts NULL. */
+void all_nodes_free(struct scenario **expanded);
+
+#endif
