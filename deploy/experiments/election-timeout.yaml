@@ -15,6 +15,7 @@ then:
   - {step: quorum, within: 10s, text: a new leader serves within 10 s}
 finally:
   - {step: rehomed, within: 1s, text: the phone has a server}
+  - {step: look_on, within: 100ms, text: its registration is complete}
 
 sweep:
   figures: [elect_ms]
@@ -33,11 +34,11 @@ sweep:
         - {at: 50ms, stat: worst, value: 513}
       text: >-
         Without randomness all followers stand at once, and the vote splits again and again. Often not even
-        a first leader is found, and such a trial is inconclusive. A spread of a few one-way delays ends that.
-        At 5 ms we are slower than the paper. Its 15 ms for a round of messages included a disk write, and
-        we spend them all on the network, so a request for votes comes too late to stop a rival. With a
-        link_latency of 2 ms our median is near the published one. The paper also gave two of the four
-        survivors logs too short to win; ours are equal.
+        a first leader is found, and such a trial is unplayed. A spread of a few one-way delays ends that.
+        At 5 ms we are slower than the paper: a request for votes takes 7.5 ms, and comes too late to stop a rival.
+        With a link_latency of 2 ms our median is near the published one. The paper's 15 ms for a round of messages
+        included a disk write, which the experiment election-disks plays. It also gave two of the four survivors
+        logs too short to win; ours are equal.
 
     - title: How short a timeout? (Figure 16, bottom)
       vary: ["raft.election_timeout=12ms,25ms,50ms,100ms,150ms"]
@@ -67,5 +68,5 @@ sweep:
       text: >-
         After two failures a candidate needs every remaining vote. A second candidate then always splits the
         vote, which costs another timeout and makes the steps in the curve. The formula knows no split votes.
-        The published times start all timers at the crash, so they are half a heartbeat too long. Below 1,000
-        seeds our p99.9 is only the worst trial, and tends to be too low.
+        The published times start all timers at the crash, so they are half a heartbeat too long. Our p99.9
+        needs 1,000 seeds.

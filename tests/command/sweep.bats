@@ -102,9 +102,116 @@ refused() {
     run -1 "$REHOME" sweep ./mine.yaml
 }
 
-@test "sweep: a row that could not be played makes the sweep inconclusive" {
+@test "sweep: a row that could not be played is counted apart, and makes the sweep inconclusive" {
     run -3 --separate-stderr "$REHOME" sweep ./mine.yaml --vary given.1.within=1ms,9s --seeds 1..2 --json
-    holds '[.rows[].inconclusive] == [2, 0]'
+    holds '[.rows[] | [.inconclusive, .trials_unplayed, .figures.elections.n]] == [[2, 2, 0], [0, 0, 2]]'
+
+    run -3 "$REHOME" sweep ./mine.yaml --vary given.1.within=1ms,9s --seeds 1..2 --figures elect_ms --report out
+    [[ "$output" =~ UNPLAYED\ NEVER.*1ms\ +2\ +0\ +2\ +0\ +- ]]
+    [ "$(cells unplayed)" = "true true false false" ]
+    run -1 grep -q 'never)' out/sweep.html
+}
+
+@test "sweep: a mean has Student's interval, and a p99 needs a hundred trials" {
+    for trials in 4 30; do
+        run -0 --separate-stderr "$REHOME" sweep ./mine.yaml --seeds "1..$trials" --report out --json
+        margin=$(cells elect_ms | jq -s '(add / length) as $mean | (map(pow(. - $mean; 2)) | add) / (length - 1) / length
+            | sqrt * {"4": 3.1824, "30": 2.0452}[$n]' --arg n "$trials")
+        holds ".rows[0].figures.elect_ms | [.mean_ci95[0] - .mean + $margin, .mean_ci95[1] - .mean - $margin] | all(fabs < 0.05)"
+    done
+
+    run -0 "$REHOME" sweep ./mine.yaml --seeds 1..99 --figures elect_ms
+    [[ "$output" =~ \+-[0-9.]+\ +[0-9]+\ +-\ +[0-9]+ ]]
+    run -0 "$REHOME" sweep ./mine.yaml --seeds 1..100 --figures elect_ms
+    [[ "$output" =~ \+-[0-9.]+\ +[0-9]+\ +[0-9]+\ +[0-9]+ ]]
+
+    run -0 --separate-stderr "$REHOME" sweep ./mine.yaml --seeds 100 --json
+    holds '.rows[0].figures.elect_ms | .n == 1 and .p99 == .max and (has("mean_ci95") | not)'
+    [[ "$stderr" == *"write 1..100"* ]]
+}
+
+@test "sweep: a formula is shown only where a leader lasts and votes seldom split" {
+    run --separate-stderr "$REHOME" sweep election-timeout --vary raft.voters=2,5 --vary raft.election_spread=5ms,150ms \
+        --vary given.1.within=1s --vary then.1.within=1s --seeds 1 --report out --json
+    holds '[.rows[].figures.elect_ms.formula_holds] == [false, false, false, true]'
+
+    run "$REHOME" sweep election-timeout --vary raft.voters=2,5 --vary then.1.within=1s --seeds 1
+    [[ "$output" =~ $'\n'2\ [-0-9\ ]*-$'\n'5\ [-0-9\ ]*180$'\n' ]]
+}
+
+@test "sweep: a fault that was put off is named in the row, the ending, the JSON and the report" {
+    cat >both.yaml <<'END'
+name: both
+title: Two of three servers die together
+topology: lesson-three
+faults:
+  - {at: 0s, for: 2s, fault: crash, target: S1}
+  - {at: 0s, for: 2s, fault: crash, target: S2}
+END
+    told="The fault 'crash' of S2 at 0s was put off until 2."
+    run -0 "$REHOME" scenario run ./both.yaml --backend sim --quiet
+    [[ "$output" == *"$told"*"lose_quorum: true"* ]]
+    [[ "$(jq -r .put_off "$REHOME_HOME/runs/latest/verdict.json")" == "$told"* ]]
+    grep -q 'was put off until' "$REHOME_HOME/runs/latest/report.html"
+
+    run -0 --separate-stderr "$REHOME" sweep ./both.yaml --vary faults.2.at=0s,4s --seeds 1..2 --report out --json
+    holds '[.rows[].trials_put_off] == [2, 0] and (.rows[0].put_off | test("lose_quorum: true"))'
+    grep -q 'Not as written' out/sweep.html
+    run -0 "$REHOME" sweep ./both.yaml --seeds 1
+    [[ "$output" == *PUT_OFF*"not as written: "*"$told"* ]]
+
+    echo 'lose_quorum: true' >>both.yaml
+    run -0 --separate-stderr "$REHOME" scenario run ./both.yaml --backend sim --json
+    holds '.put_off == "" and .faults[1].at_ms < 100'
+}
+
+@test "sweep: all:nodes slows every disk, and each link once" {
+    run -0 --separate-stderr "$REHOME" sweep slow-disks --vary disk_slow.latency=20ms --vary topology=seven --seeds 1 --report out --json
+    holds '.rows[0].figures.commit_p50_ms.mean > 20'
+    run -0 --separate-stderr "$REHOME" scenario run out/variants/1.yaml --backend sim --json
+    holds '[.faults[].target] == ["S1", "S2", "S3", "S4", "S5", "S6", "S7"]'
+
+    run -0 --separate-stderr "$REHOME" sweep packet-loss --vary slow.loss=0% --vary raft.heartbeat=30ms \
+        --vary raft.election_timeout=150ms --seeds 1..6 --json
+    holds '.rows[0].figures.commit_p50_ms | .min > 10 and .max < 12'
+}
+
+@test "sweep: a writer's wait shows a slow time that has few commits" {
+    cat >slow.yaml <<'END'
+name: slow
+title: All disks are slow most of the time
+topology: lesson-three
+faults:
+  - {at: 2s, for: 10s, fault: disk_slow, target: "all:nodes", latency: 1s}
+END
+    run -0 --separate-stderr "$REHOME" sweep ./slow.yaml --seeds 1..2 --json
+    holds '.rows[0].figures | .write_p50_ms.min > 1000 and .write_max_ms.min >= .write_p99_ms.min'
+
+    run -0 --separate-stderr "$REHOME" sweep ./mine.yaml --seeds 1 --json
+    holds '.rows[0].figures.write_p50_ms.n == 0'
+}
+
+@test "sweep: a label is the value as it was understood, and a value without an effect gets a warning" {
+    run -0 --separate-stderr "$REHOME" sweep ./mine.yaml --vary 'hang.for=1,500 MS' --vary lookups=1,2 --seeds 1
+    [[ "$output" == *$'\n1s '*$'\n500ms '* ]]
+    [ "$(grep warning <<<"$stderr")" = "warning: hang.for=1 has no unit, so it means seconds; give each value its unit" ]
+
+    run -0 --separate-stderr "$REHOME" sweep ./mine.yaml --vary raft.voters=3,5 --seeds 1..2 --report out --quiet
+    [[ "$output" == *"5 (plays 3)"* ]]
+    [[ "$stderr" == *"raft.voters=5 is played as 3"*"raft.voters=5 gave the same figures as 3"* ]]
+    grep -q 'gave the same figures' out/sweep.html
+
+    echo 'sweep: {parts: [{vary: ["hang.for=1s,2s", "target=leader,follower"], fails: [STEP, LIVE-1, NOPE]}]}' >>mine.yaml
+    run -0 --separate-stderr "$REHOME" sweep ./mine.yaml --seeds 1 --json
+    holds '.warnings | length == 2 and (.[0] | startswith("target=follower gave the same")) and (.[1] | test("NOPE"))'
+}
+
+@test "sweep: a supplied experiment warns only of the user's own settings" {
+    run -0 --separate-stderr "$REHOME" sweep election-timeout --vary raft.voters=3,5,7 --seeds 57..59 --quiet
+    [[ -z "$stderr" && "$output" == *"9 trials: 9 passed"$'\n'* ]]
+
+    run -0 --separate-stderr "$REHOME" sweep election-timeout --vary raft.voters=5,6 --seeds 1 --quiet
+    [[ "$stderr" == "warning: raft.voters is even"* ]]
 }
 
 @test "sweep: each chart is saved as the SVG that the page shows, and a user's text stays text" {
@@ -131,6 +238,10 @@ END
     refused "no such entry" ./mine.yaml --vary faults.2.for=1s
     refused "not a duration" ./mine.yaml --vary hang.for=long
     refused "no such trigger" subscriber-fails --vary trigger=nod
+    refused "in lower case" ./mine.yaml --vary Raft.Voters=3,5
+    refused "did you mean 'raft.voters'" ./mine.yaml --vary voters=3,5
+    refused "has no unit" ./mine.yaml --vary raft.election_timeout=150
+    refused "the units are ms, s" ./mine.yaml --vary link_latency=500us
     refused "SETTING=VALUE" ./mine.yaml --vary raft.voters
     refused "at most 32 values" ./mine.yaml --vary "lookups=$(seq -s , 33)"
     refused "at most 256" ./mine.yaml --vary "lookups=$(seq -s , 20)" --vary "hang.for=$(seq -s , 20)"
@@ -176,6 +287,7 @@ END
 
     run -0 --separate-stderr "$REHOME" sweep slow-follower --seeds 1 --json
     holds '[.rows[].figures] | .[0].lag_max.max < 10 and .[0].snapshots_installed.max == 0 and .[5].snapshots_installed.max > 0'
+    holds '.rows[0].figures.elections.max == 0' # the step `lead` only sets the trial up
 
     run -0 --separate-stderr "$REHOME" sweep pre-vote --vary partition.for=2s --seeds 1..3 --json
     holds '[.rows[].figures.elections] | length == 2 and .[0].max == 0 and .[1].min > 0'
@@ -183,6 +295,20 @@ END
     run -0 --separate-stderr "$REHOME" sweep keepalive --vary srnd_timers.phone_keepalive=10s --seeds 1 --report out --json
     holds '.rows[0].figures.last_rehome_ms.max | . > 20000 and . < 31000'
     run -1 grep -q 'published worst' out/sweep.html
+}
+
+@test "sweep: the supplied experiments on disks, loss and handovers show what their pages say" {
+    run -0 --separate-stderr "$REHOME" sweep election-disks --seeds 1..3 --json
+    holds '.warnings == [] and ([.rows[].figures.elect_ms] | .[0].p50 > 1000 and .[3].p50 < 400)'
+
+    run -0 --separate-stderr "$REHOME" sweep slow-disks --seeds 1..2 --json
+    holds '[.rows[].figures.write_p50_ms] | .[0].min > 5 and .[0].max < 10 and .[4].min > 400'
+
+    run -0 --separate-stderr "$REHOME" sweep packet-loss --seeds 1..2 --json
+    holds '[.rows[].figures.elections] | .[0].max == 0 and .[4].min > 0 and (.[11:] | all(.max == 0))'
+
+    run -0 --separate-stderr "$REHOME" sweep handover --seeds 1..3 --json
+    holds '[.rows[].figures.write_max_ms] | .[0].min > 120 and (.[1:] | all(.max < 100))'
 }
 
 @test "sweep: trials on real processes stand beside the simulated ones" {

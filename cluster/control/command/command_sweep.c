@@ -3,12 +3,14 @@
 #include "cluster/control/command/verdicts.h"
 #include "cluster/control/host/out_file.h"
 #include "cluster/control/sweep/sweep_data.h"
+#include "cluster/control/sweep/sweep_doubts.h"
 #include "cluster/control/sweep/sweep_page.h"
 #include "cluster/control/sweep/sweep_sum.h"
 #include "cluster/control/sweep/sweep_text.h"
 #include "cluster/control/sweep/sweep_trials.h"
 #include "cluster/control/terminal/table.h"
 #include "node/base/memory.h"
+#include "node/base/number.h"
 
 #define BACKENDS    "sim|local|netns|ssh|vagrant"
 #define EXAMPLE     "rehome sweep election-timeout --vary raft.voters=3,5,7 --seeds 1..500"
@@ -26,8 +28,9 @@ const struct options_spec command_sweep_spec = {
     .args_doc = "NAME|FILE",
     .doc = "Play an experiment, or any scenario, over many seeds for each value of one or two "
            "settings. It prints a table, and writes a CSV file and a page of charts. The supplied "
-           "experiments are election-timeout (Figure 16 of the Raft paper), commit-latency, "
-           "slow-follower, pre-vote and keepalive.\n\n"
+           "experiments are election-timeout (Figure 16 of the Raft paper), election-disks, "
+           "commit-latency, slow-disks, slow-follower, packet-loss, pre-vote, handover and "
+           "keepalive.\n\n"
            "A SETTING is a field of the topology (raft.election_timeout, raft.election_spread, "
            "raft.heartbeat, raft.pre_vote, raft.fast_failover, raft.voters, phones.1.count), of "
            "the scenario (link_latency, trigger, topology), of all faults of a kind "
@@ -94,18 +97,28 @@ static int read_options(const struct options *o)
     return read_backend();
 }
 
-/* A supplied experiment is unwise on purpose, so only its page has the warnings. */
-static void warn(const struct sweep *s)
+static void warn_of_settings(const struct sweep *s)
 {
-    if (s->supplied && s->ask.settings_n == 0) {
-        return;
-    }
-
     json_t *lines = sweep_warnings(s->rows, s->rows_n);
     for (void *at = json_object_iter(lines); at != NULL; at = json_object_iter_next(lines, at)) {
-        outcome_progress("%s", json_object_iter_key(at));
+        if (json_object_get(s->meant, json_object_iter_key(at)) == NULL) {
+            outcome_progress("%s", json_object_iter_key(at));
+        }
     }
     json_decref(lines);
+
+    if (seeds != NULL && number_is_whole(seeds) && s->ask.first_seed > 1) {
+        outcome_progress("note: --seeds %s plays that one seed; for %s trials, write 1..%s", seeds,
+                         seeds, seeds);
+    }
+}
+
+static void warn_of_doubts(const struct sweep *s)
+{
+    for (void *at = json_object_iter(s->doubts); at != NULL;
+         at = json_object_iter_next(s->doubts, at)) {
+        outcome_progress("warning: %s", json_object_iter_key(at));
+    }
 }
 
 static int save(const struct sweep *s, const char *name, void (*put)(FILE *, const struct sweep *))
@@ -121,6 +134,9 @@ static int save(const struct sweep *s, const char *name, void (*put)(FILE *, con
 static int conclude(struct sweep *s, bool json)
 {
     sweep_sum_choose_figures(s);
+    sweep_doubts_find(s);
+    warn_of_doubts(s);
+
     TRY(save(s, SWEEP_CSV, sweep_data_csv));
     TRY(save(s, SWEEP_PAGE, sweep_page_write));
 
@@ -141,7 +157,7 @@ static int run(struct sweep *s, bool json)
 {
     TRY(sweep_plan(s));
     TRY(sweep_trials_check(s));
-    warn(s);
+    warn_of_settings(s);
 
     const int played = sweep_trials_play(s);
     const int code = conclude(s, json);

@@ -17,6 +17,9 @@
       "of a fault: the partial call records that it left in the database; in `impact`: "      \
       "legs with one partial record")                                                         \
     X("faults_left_out", "the faults of the list that were skipped")                          \
+    X("trials_unplayed", "of a row of a sweep: the trials whose fault was not made")          \
+    X("trials_put_off", "of a row of a sweep: the trials in which a fault came late")         \
+    X("mean_ci95", "the 95 % confidence interval of a mean, as [low, high]")                  \
     X("clock_margin_us", "how far the clocks of the run's machines may differ")               \
     X("judged", "the cases that a check judged")                                              \
     X("count", "how many there are")                                                          \

@@ -4,12 +4,15 @@ rehome_embed(style_source sweep_style_css sweep_style.css)
 rehome_library(sweep LAYER 16
     SOURCES
         experiment.c
+        formula.c
         graph.c
         measure.c
         setting.c
         sweep.c
         sweep_charts.c
         sweep_data.c
+        sweep_doubts.c
+        sweep_labels.c
         sweep_page.c
         sweep_sum.c
         sweep_text.c

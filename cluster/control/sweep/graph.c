@@ -6,13 +6,9 @@
 
 #include <math.h>
 
-#define WIDTH       640
 #define MARGIN      16
 #define LEFT        76
-#define RIGHT       (WIDTH - 28)
-#define TOP         72
-#define BOTTOM      352
-#define LEGEND      (BOTTOM + 76)
+#define LEGEND      76 /* below the axis */
 #define LEGEND_LINE 22
 #define KEY_WIDTH   24
 #define LETTER      0.56 /* the width of an average letter, as a share of the font's size */
@@ -20,6 +16,12 @@
 #define LOG_FROM    25 /* the ratio of the highest value to the lowest */
 #define INK         "#1b2330"
 #define SOFT        "#5a6678"
+
+/* A picture that is being written. All measures are in pixels. */
+struct sheet {
+    FILE *out;
+    int width, right, top, bottom;
+};
 
 /* How the values of an axis become pixels. */
 struct scale {
@@ -98,7 +100,7 @@ static void add_log_ticks(struct graph_axis *axis, double low, double high)
     }
 }
 
-static struct scale fit(const struct graph *g, struct graph_axis *axis, double from, double to)
+static struct scale fit(struct graph *g, struct graph_axis *axis, double from, double to)
 {
     double low = INFINITY, high = 0;
     for (size_t k = 0; k < g->n; k++) {
@@ -138,59 +140,68 @@ static double width_of(const char *text, double size)
 }
 
 /* A text that is wider than the picture gets a smaller font. */
-static void put_text(FILE *out, struct graph_point at, double size, const char *style,
-                     const char *text)
+static void put_text(const struct sheet *sheet, struct graph_point at, double size,
+                     const char *style, const char *text)
 {
-    size = fmin(size, (WIDTH - 4 * MARGIN) / fmax(width_of(text, 1), 1));
+    FILE *out = sheet->out;
+    size = fmin(size, (sheet->width - 4 * MARGIN) / fmax(width_of(text, 1), 1));
     fprintf(out, "<text x='%.1f' y='%.1f' style='font-size:%.1fpx;%s'>", at.x, at.y, size, style);
     page_text(out, text);
     fputs("</text>", out);
 }
 
-static void put_axis_title(FILE *out, struct graph_point at, const struct graph_axis *axis,
-                           bool is_log)
+static void put_axis_title(const struct sheet *sheet, struct graph_point at,
+                           const struct graph_axis *axis, bool is_log)
 {
     char title[2 * GRAPH_TEXT_LEN];
     snprintf(title, sizeof title, "%s%s", axis->title, is_log ? " (log scale)" : "");
-    put_text(out, at, FONT + 1, "text-anchor:middle;fill:" INK, title);
+    put_text(sheet, at, FONT + 1, "text-anchor:middle;fill:" INK, title);
 }
 
-static void put_axes(FILE *out, const struct graph *g, const struct scale *x, const struct scale *y)
+static void put_axes(const struct sheet *sheet, const struct graph *g, const struct scale *x,
+                     const struct scale *y)
 {
+    FILE *out = sheet->out;
     double taken = 0; /* labels reach up to here */
     for (uint32_t i = 0; i < g->x.ticks_n; i++) {
         const double at = place(x, g->x.ticks[i].at);
         const double half = width_of(g->x.ticks[i].label, FONT) / 2;
-        fprintf(out, "<path d='M%.1f %dV%d' stroke='#e6e9ef'/>", at, TOP, BOTTOM);
+        fprintf(out, "<path d='M%.1f %dV%d' stroke='#e6e9ef'/>", at, sheet->top, sheet->bottom);
         if (at - half > taken) {
             taken = at + half + 4;
-            put_text(out, (struct graph_point){at, BOTTOM + 21}, FONT,
+            put_text(sheet, (struct graph_point){at, sheet->bottom + 21}, FONT,
                      "text-anchor:middle;fill:" SOFT, g->x.ticks[i].label);
         }
     }
 
     for (uint32_t i = 0; i < g->y.ticks_n; i++) {
         const double at = place(y, g->y.ticks[i].at);
-        fprintf(out, "<path d='M%d %.1fH%d' stroke='#e6e9ef'/>", LEFT, at, RIGHT);
-        put_text(out, (struct graph_point){LEFT - 8, at + 5}, FONT, "text-anchor:end;fill:" SOFT,
+        fprintf(out, "<path d='M%d %.1fH%d' stroke='#e6e9ef'/>", LEFT, at, sheet->right);
+        put_text(sheet, (struct graph_point){LEFT - 8, at + 5}, FONT, "text-anchor:end;fill:" SOFT,
                  g->y.ticks[i].label);
     }
 
-    fprintf(out, "<path d='M%d %dV%dH%d' fill='none' stroke='" SOFT "'/>", LEFT, TOP, BOTTOM,
-            RIGHT);
-    put_axis_title(out, (struct graph_point){(LEFT + RIGHT) / 2.0, BOTTOM + 45}, &g->x, x->log);
+    fprintf(out, "<path d='M%d %dV%dH%d' fill='none' stroke='" SOFT "'/>", LEFT, sheet->top,
+            sheet->bottom, sheet->right);
+    put_axis_title(sheet, (struct graph_point){(LEFT + sheet->right) / 2.0, sheet->bottom + 45},
+                   &g->x, x->log);
     fputs("<g transform='rotate(-90)'>", out);
-    put_axis_title(out, (struct graph_point){-(TOP + BOTTOM) / 2.0, MARGIN + 2}, &g->y, y->log);
+    put_axis_title(sheet, (struct graph_point){-(sheet->top + sheet->bottom) / 2.0, MARGIN + 2},
+                   &g->y, y->log);
     fputs("</g>", out);
 }
 
 /* The first six are from Okabe and Ito's palette for colour-blind readers. */
 static const char *colour_of(const struct graph_style *style)
 {
-    static const char *const palette[] = {"#0072b2", "#009e73", "#e69f00", "#d55e00", "#cc79a7",
-                                          "#56b4e9", "#6a3d9a", "#7f9a1f", "#8c564b", "#7f7f7f"};
+    static const char *const palette[] = {"#0072b2", "#009e73", "#e69f00", "#d55e00",
+                                          "#cc79a7", "#56b4e9", "#6a3d9a", "#7f9a1f",
+                                          "#8c564b", "#00868b", "#b0125b", "#3d3dc4"};
     if (style->colour == GRAPH_INK) {
         return INK;
+    }
+    if (style->colour == GRAPH_SOFT) {
+        return SOFT;
     }
     return palette[style->colour % (sizeof palette / sizeof palette[0])];
 }
@@ -203,16 +214,29 @@ static void put_line(FILE *out, const struct graph_style *style, const struct gr
         return;
     }
 
+    static const char *const strokes[] = {[GRAPH_SOLID] = "stroke-width='2.5'",
+                                          [GRAPH_THIN] = "stroke-width='1'",
+                                          [GRAPH_DASHED] =
+                                              "stroke-width='1.5' stroke-dasharray='6 4'",
+                                          [GRAPH_STEPS] = "stroke-width='2.5'"};
     fprintf(out, "<path fill='none' stroke='%s' stroke-linejoin='round' %s d='M%.1f %.1f",
-            colour_of(style),
-            style->line == GRAPH_DASHED ? "stroke-width='1.5' stroke-dasharray='6 4'"
-                                        : "stroke-width='2.5'",
-            points[0].x, points[0].y);
+            colour_of(style), strokes[style->line], points[0].x, points[0].y);
     for (size_t i = 1; i < n; i++) {
         fprintf(out, style->line == GRAPH_STEPS ? "H%.1fV%.1f" : "L%.1f %.1f", points[i].x,
                 points[i].y);
     }
     fputs("'/>", out);
+}
+
+static void put_bars(FILE *out, const struct graph_style *style, const struct graph_point *points,
+                     size_t n)
+{
+    for (size_t i = 0; i + 1 < n; i += 2) {
+        fprintf(out,
+                "<path fill='none' stroke='%s' stroke-width='1.5' "
+                "d='M%.1f %.1fh12m-6 0V%.1fm-6 0h12'/>",
+                colour_of(style), points[i].x - 6, points[i].y, points[i + 1].y);
+    }
 }
 
 static void put_mark(FILE *out, const struct graph_style *style, struct graph_point at)
@@ -229,41 +253,55 @@ static void put_mark(FILE *out, const struct graph_style *style, struct graph_po
                 "<path d='M%.1f %.1fm0-8l8 8-8 8-8-8z' fill='%s' stroke='" INK
                 "' stroke-width='1.5'/>",
                 at.x, at.y, colour);
+    } else if (style->mark != GRAPH_NO_MARK) {
+        static const char *const outlines[] = {[GRAPH_SQUARE] = "m-4-4h8v8h-8z",
+                                               [GRAPH_CROSS] = "m-4-4l8 8m0-8l-8 8",
+                                               [GRAPH_DASH] = "m-7 0h14",
+                                               [GRAPH_TRIANGLE] = "m0-5l5 9h-10z"};
+        fprintf(out, "<path d='M%.1f %.1f%s' fill='#fff' stroke='%s' stroke-width='1.5'/>", at.x,
+                at.y, outlines[style->mark], colour);
     }
 }
 
-static void put_series(FILE *out, struct graph_series *s, const struct scale *x,
+static void put_series(FILE *out, const struct graph_series *s, const struct scale *x,
                        const struct scale *y)
 {
+    struct graph_point *pixels = memory_new(s->n + 1, sizeof *pixels);
     for (size_t i = 0; i < s->n; i++) {
-        s->points[i].x = place(x, s->points[i].x) + s->style.shift;
-        s->points[i].y = place(y, s->points[i].y);
+        pixels[i].x = place(x, s->points[i].x) + s->style.shift;
+        pixels[i].y = place(y, s->points[i].y);
     }
 
-    put_line(out, &s->style, s->points, s->n);
-    for (size_t i = 0; i < s->n; i++) {
-        put_mark(out, &s->style, s->points[i]);
+    if (s->style.line == GRAPH_BARS) {
+        put_bars(out, &s->style, pixels, s->n);
+    } else {
+        put_line(out, &s->style, pixels, s->n);
     }
+    for (size_t i = 0; i < s->n; i++) {
+        put_mark(out, &s->style, pixels[i]);
+    }
+    free(pixels);
 }
 
 /* Returns the height of the whole picture. Without `out` it only measures. */
-static double put_legend(FILE *out, const struct graph *g)
+static double put_legend(const struct sheet *sheet, const struct graph *g)
 {
-    struct graph_point at = {MARGIN, LEGEND};
+    FILE *out = sheet->out;
+    struct graph_point at = {MARGIN, sheet->bottom + LEGEND};
     for (size_t i = 0; i < g->n; i++) {
         const struct graph_series *s = &g->series[i];
         const double width = KEY_WIDTH + 6 + width_of(s->label, FONT);
         if (s->label[0] == '\0') {
             continue;
         }
-        if (at.x > MARGIN && at.x + width > WIDTH - MARGIN) {
+        if (at.x > MARGIN && at.x + width > sheet->width - MARGIN) {
             at = (struct graph_point){MARGIN, at.y + LEGEND_LINE};
         }
 
         if (out != NULL) {
             put_line(out, &s->style, (struct graph_point[]){at, {at.x + KEY_WIDTH, at.y}}, 2);
             put_mark(out, &s->style, (struct graph_point){at.x + KEY_WIDTH / 2.0, at.y});
-            put_text(out, (struct graph_point){at.x + KEY_WIDTH + 6, at.y + 5}, FONT, "fill:" INK,
+            put_text(sheet, (struct graph_point){at.x + KEY_WIDTH + 6, at.y + 5}, FONT, "fill:" INK,
                      s->label);
         }
         at.x += width + MARGIN;
@@ -271,32 +309,47 @@ static double put_legend(FILE *out, const struct graph *g)
     return at.y + LEGEND_LINE;
 }
 
-void graph_end(struct graph *g, FILE *out)
+void graph_write(const struct graph *g, enum graph_form form, FILE *out)
 {
+    static const struct sheet sheets[] = {
+        [GRAPH_WIDE] = {.width = 640, .right = 612, .top = 72, .bottom = 352},
+        [GRAPH_NARROW] = {.width = 360, .right = 340, .top = 16, .bottom = 246}};
+    struct sheet sheet = sheets[form];
+    const double height = put_legend(&sheet, g);
+    sheet.out = out;
+
     /* Given ticks are where the points are, so they keep clear of the frame. */
-    const double inset = g->x.ticks_n > 0 ? (double)(RIGHT - LEFT) / (3 * g->x.ticks_n) : 0;
-    const struct scale x = fit(g, &g->x, LEFT + inset, RIGHT - inset);
-    const struct scale y = fit(g, &g->y, BOTTOM, TOP);
-    const double height = put_legend(NULL, g);
+    struct graph fitted = *g;
+    const double inset = g->x.ticks_n > 0 ? (double)(sheet.right - LEFT) / (3 * g->x.ticks_n) : 0;
+    const struct scale x = fit(&fitted, &fitted.x, LEFT + inset, sheet.right - inset);
+    const struct scale y = fit(&fitted, &fitted.y, sheet.bottom, sheet.top);
 
     fprintf(
         out,
         "<svg xmlns='http://www.w3.org/2000/svg' width='%d' height='%.0f' viewBox='0 0 %d %.0f' "
         "role='img' font-family='Helvetica,Arial,sans-serif'><title>",
-        WIDTH, height, WIDTH, height);
+        sheet.width, height, sheet.width, height);
     page_printf(out, "%s. %s", g->title, g->subtitle);
     fputs("</title><rect width='100%' height='100%' rx='8' fill='#fff'/>", out);
 
-    put_text(out, (struct graph_point){MARGIN, 28}, FONT + 5, "font-weight:bold;fill:" INK,
-             g->title);
-    put_text(out, (struct graph_point){MARGIN, 49}, FONT, "fill:" SOFT, g->subtitle);
-    put_axes(out, g, &x, &y);
-    (void)put_legend(out, g);
+    if (form == GRAPH_WIDE) {
+        put_text(&sheet, (struct graph_point){MARGIN, 28}, FONT + 5, "font-weight:bold;fill:" INK,
+                 g->title);
+        put_text(&sheet, (struct graph_point){MARGIN, 49}, FONT, "fill:" SOFT, g->subtitle);
+    }
+    put_axes(&sheet, &fitted, &x, &y);
+    (void)put_legend(&sheet, g);
 
     for (size_t i = 0; i < g->n; i++) {
         put_series(out, &g->series[i], &x, &y);
-        free(g->series[i].points);
     }
     fputs("</svg>", out);
+}
+
+void graph_deinit(struct graph *g)
+{
+    for (size_t i = 0; i < g->n; i++) {
+        free(g->series[i].points);
+    }
     free(g->series);
 }

@@ -10,10 +10,23 @@
 
 #define GRAPH_TEXT_LEN  256
 #define GRAPH_TICKS_MAX 32
-#define GRAPH_INK       UINT32_MAX /* as a colour: that of the text */
+#define GRAPH_INK       UINT32_MAX       /* as a colour: that of the text */
+#define GRAPH_SOFT      (UINT32_MAX - 1) /* and that of the axes */
 
-enum graph_line { GRAPH_NO_LINE, GRAPH_SOLID, GRAPH_DASHED, GRAPH_STEPS };
-enum graph_mark { GRAPH_NO_MARK, GRAPH_DOT, GRAPH_RING, GRAPH_DIAMOND };
+/* With GRAPH_BARS, each pair of points is the two ends of an error bar. */
+enum graph_line { GRAPH_NO_LINE, GRAPH_SOLID, GRAPH_THIN, GRAPH_DASHED, GRAPH_STEPS, GRAPH_BARS };
+enum graph_mark {
+    GRAPH_NO_MARK,
+    GRAPH_DOT,
+    GRAPH_RING,
+    GRAPH_DIAMOND,
+    GRAPH_SQUARE,
+    GRAPH_CROSS,
+    GRAPH_DASH,
+    GRAPH_TRIANGLE
+};
+/* The narrow form is for a phone. It lacks the titles, which the page can wrap. */
+enum graph_form { GRAPH_WIDE, GRAPH_NARROW };
 
 struct graph_style {
     uint32_t colour; /* an index; the palette repeats */
@@ -57,7 +70,7 @@ void graph_tick(struct graph_axis *axis, double at, const char *label);
 void graph_series(struct graph *g, struct graph_style style, const char *label);
 /* Add a point to the last series. */
 void graph_point(struct graph *g, double x, double y);
-/* Write the picture, and release the series. */
-void graph_end(struct graph *g, FILE *out);
+void graph_write(const struct graph *g, enum graph_form form, FILE *out);
+void graph_deinit(struct graph *g);
 
 #endif

@@ -2,12 +2,13 @@
 
 #include "node/base/percentile.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <string.h>
 
-#define TIMING(key, title) key, title, "ms", "timings", key, MEASURE_ONE
-#define COMMIT(key, title) key "_ms", title, "ms", "replication", key "_us", 1
-#define COUNT(key, title)  key, title, "", "exercised", key, MEASURE_ONE
+#define TIMING(key, title)         key, title, "ms", "timings", key, MEASURE_ONE
+#define LATENCY(key, title)        key "_ms", title, "ms", "replication", key "_us", 1
+#define COUNT(section, key, title) key, title, "", section, key, MEASURE_ONE
 
 static const struct measure measures[] = {
     {TIMING("detect_ms", "Time until the fault is noticed")},
@@ -25,13 +26,16 @@ static const struct measure measures[] = {
     {TIMING("agents_cost_ms", "Longest outage of an agent by a fault")},
     {TIMING("callers_cost_ms", "Longest pause of routing by a fault")},
     {TIMING("client_back_ms", "Time until a CTI client is back")},
-    {COMMIT("commit_p50", "Commit latency (a trial's median)")},
-    {COMMIT("commit_p99", "Commit latency (a trial's p99)")},
-    {COMMIT("commit_max", "Commit latency (a trial's worst)")},
+    {LATENCY("commit_p50", "Commit latency (a trial's median)")},
+    {LATENCY("commit_p99", "Commit latency (a trial's p99)")},
+    {LATENCY("commit_max", "Commit latency (a trial's worst)")},
     {"lag_max", "Greatest lag of a follower", "entries", "replication", "lag_max", MEASURE_ONE},
-    {COUNT("elections", "Leaders elected after the first")},
-    {COUNT("terms", "Terms begun")},
-    {COUNT("snapshots_installed", "Snapshots installed")},
+    {COUNT("replication", "elections", "Leaders elected since the first fault")},
+    {COUNT("replication", "terms", "Terms begun since the first fault")},
+    {COUNT("exercised", "snapshots_installed", "Snapshots installed")},
+    {LATENCY("write_p50", "A writer's wait (a trial's median)")},
+    {LATENCY("write_p99", "A writer's wait (a trial's p99)")},
+    {LATENCY("write_max", "A writer's wait (a trial's worst)")},
 };
 _Static_assert(sizeof measures / sizeof measures[0] == MEASURES, "each figure has a row");
 
@@ -62,9 +66,30 @@ void measure_read(const json_t *verdict, int64_t ret[MEASURES])
     }
 }
 
+/* The 97.5th percentile of Student's t distribution. Beyond the table, the first terms of its
+ * expansion around the normal distribution are exact to 0.001. */
+static double student_t(uint32_t degrees)
+{
+    static const double table[] = {12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306,
+                                   2.262,  2.228, 2.201, 2.179, 2.160, 2.145, 2.131};
+    if (degrees <= sizeof table / sizeof table[0]) {
+        return table[degrees - 1];
+    }
+    return 1.95996 + 2.37227 / degrees + 2.82250 / degrees / degrees;
+}
+
+static int64_t margin_of(const int64_t *values, uint32_t n, double mean)
+{
+    double squares = 0;
+    for (uint32_t i = 0; i < n; i++) {
+        squares += pow((double)values[i] - mean, 2);
+    }
+    return llround(student_t(n - 1) * sqrt(squares / (n - 1) / n));
+}
+
 struct measure_sum measure_sum(const int64_t *sorted, uint32_t n)
 {
-    struct measure_sum sum = {.n = n};
+    struct measure_sum sum = {.n = n, .margin = MEASURE_NONE};
     if (n == 0) {
         for (enum measure_stat stat = 0; stat < MEASURE_STATS; stat++) {
             sum.of[stat] = MEASURE_NONE;
@@ -83,7 +108,19 @@ struct measure_sum measure_sum(const int64_t *sorted, uint32_t n)
     sum.of[MEASURE_P99] = percentile_of(sorted, n, 99);
     sum.of[MEASURE_P999] = sorted[n - 1 - n / 1000]; /* by nearest rank too */
     sum.of[MEASURE_MAX] = sorted[n - 1];
+
+    if (n > 1) {
+        sum.margin = margin_of(sorted, n, (double)total / n);
+    }
     return sum;
+}
+
+int64_t measure_supported(const struct measure_sum *sum, enum measure_stat stat)
+{
+    /* With fewer trials none lies beyond the percentile, which then only repeats the worst. */
+    static const uint32_t least[MEASURE_STATS] = {
+        [MEASURE_P50] = 2, [MEASURE_P99] = 100, [MEASURE_P999] = 1000};
+    return sum->n >= least[stat] ? sum->of[stat] : MEASURE_NONE;
 }
 
 const char *measure_stat_word(enum measure_stat stat)

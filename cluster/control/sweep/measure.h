@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define MEASURES         22
+#define MEASURES         25
 #define MEASURE_NONE     (-1)
 #define MEASURE_ONE      1000
 #define MEASURE_TEXT_LEN 32
@@ -38,6 +38,7 @@ enum measure_stat {
 struct measure_sum {
     uint32_t n;
     int64_t of[MEASURE_STATS]; /* all MEASURE_NONE if n is 0 */
+    int64_t margin; /* half the width of the mean's 95 % interval; MEASURE_NONE if n is below 2 */
 };
 
 const struct measure *measure_at(uint32_t figure);
@@ -46,6 +47,8 @@ uint32_t measure_find(struct nearest *near);
 void measure_read(const json_t *verdict, int64_t ret[MEASURES]);
 
 struct measure_sum measure_sum(const int64_t *sorted, uint32_t n);
+/* For tables and charts: MEASURE_NONE for a percentile that the trials are too few for. */
+int64_t measure_supported(const struct measure_sum *sum, enum measure_stat stat);
 /* "median" */
 const char *measure_stat_word(enum measure_stat stat);
 /* For people: three digits, or all before the point; "-" for MEASURE_NONE. */

@@ -39,6 +39,9 @@ const char *setting_parse(const char *text, struct setting *ret)
 {
     const size_t length = strspn(text, NAME_LETTERS);
     memset(ret, 0, sizeof *ret);
+    if (isupper((unsigned char)text[length])) {
+        return "the name of a setting is in lower case, as in raft.voters=3,5";
+    }
     if (length == 0 || length >= SETTING_NAME_LEN || text[length] != '=') {
         return FORM;
     }

@@ -3,7 +3,9 @@
 #include "cluster/control/host/delivered.h"
 #include "cluster/control/host/run_folder.h"
 #include "cluster/control/site/yaml_edit.h"
+#include "cluster/control/sweep/sweep_labels.h"
 #include "cluster/recording/json_text.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <limits.h>
@@ -291,13 +293,53 @@ static int write_variants(struct sweep *s)
     return OUTCOME_DONE;
 }
 
+static int make_variants(struct sweep *s, const json_t *tree)
+{
+    for (uint32_t i = 0; i < s->rows_n; i++) {
+        TRY(variant_make(&s->rows[i].variant, tree, s->experiment->formula));
+    }
+    return OUTCOME_DONE;
+}
+
+static void free_variants(struct sweep *s)
+{
+    for (uint32_t i = 0; i < s->rows_n; i++) {
+        variant_deinit(&s->rows[i].variant);
+    }
+}
+
+/* A supplied experiment is unwise on purpose. What it earns without options is not the user's. */
+static int find_meant_warnings(struct sweep *s, const json_t *tree)
+{
+    struct sweep *plain = memory_new(1, sizeof *plain);
+    plain->scenario = s->scenario;
+    plain->experiment = s->experiment;
+
+    int code = plan_parts(plain);
+    if (code == OUTCOME_DONE) {
+        code = make_variants(plain, tree);
+    }
+    if (code == OUTCOME_DONE) {
+        s->meant = sweep_warnings(plain->rows, plain->rows_n);
+    }
+
+    free_variants(plain);
+    free(plain);
+    return code;
+}
+
 static int plan(struct sweep *s, const json_t *tree)
 {
     TRY(plan_figures(s));
     TRY(plan_parts(s));
     TRY(plan_seeds(s));
-    for (uint32_t i = 0; i < s->rows_n; i++) {
-        TRY(variant_make(&s->rows[i].variant, tree, s->experiment->formula));
+    TRY(make_variants(s, tree));
+
+    for (uint32_t i = 0; i < s->parts_n; i++) {
+        sweep_labels_make(s, &s->parts[i], tree);
+    }
+    if (s->supplied) {
+        TRY(find_meant_warnings(s, tree));
     }
 
     TRY(workdir_find(&s->workdir));
@@ -307,6 +349,7 @@ static int plan(struct sweep *s, const json_t *tree)
 int sweep_plan(struct sweep *s)
 {
     json_t *tree = NULL;
+    s->doubts = json_object();
     TRY(open_scenario(s));
 
     int code = read_experiment(s, &tree);
@@ -319,9 +362,9 @@ int sweep_plan(struct sweep *s)
 
 void sweep_deinit(struct sweep *s)
 {
-    for (uint32_t i = 0; i < s->rows_n; i++) {
-        variant_deinit(&s->rows[i].variant);
-    }
+    free_variants(s);
+    json_decref(s->meant);
+    json_decref(s->doubts);
     experiment_free(&s->experiment);
     scenario_free(&s->files);
 }

@@ -13,6 +13,7 @@
 #define SWEEP_TRIALS_MAX 100000
 #define SWEEP_REAL_MAX   1000
 #define SWEEP_WHY_LEN    200
+#define SWEEP_LATE_LEN   320
 #define SWEEP_RUN_LEN    72
 #define SWEEP_FOLDER_LEN 900
 #define SWEEP_PAGE       "sweep.html"
@@ -24,9 +25,11 @@ enum sweep_side { SWEEP_SIM, SWEEP_REAL, SWEEP_SIDES };
 struct sweep_trial {
     _Atomic bool done; /* set last, because an interrupt may end its worker at any moment */
     bool intended;     /* only checks that the experiment breaks on purpose kept it from passing */
+    bool unplayed;     /* its fault was never made, or one of its list was skipped */
     enum verdict verdict;
-    char why[SWEEP_WHY_LEN]; /* unless it passed */
-    char run[SWEEP_RUN_LEN]; /* on real processes: the id of the recorded run */
+    char put_off[SWEEP_LATE_LEN]; /* if a fault came later than written */
+    char why[SWEEP_WHY_LEN];      /* unless it passed */
+    char run[SWEEP_RUN_LEN];      /* on real processes: the id of the recorded run */
     int64_t figures[MEASURES];
 };
 
@@ -39,6 +42,7 @@ struct sweep_row {
 struct sweep_part {
     struct experiment_part written; /* borrowed; without what the command line has made untrue */
     struct setting axes[EXPERIMENT_AXES_MAX];
+    struct setting shown[EXPERIMENT_AXES_MAX]; /* the same, with labels in place of the values */
     uint32_t axes_n;
     struct sweep_row *rows; /* the first axis changes fastest */
     uint32_t rows_n;
@@ -66,7 +70,9 @@ struct sweep {
     struct scenario_all files;
     const struct scenario *scenario;
     struct experiment *experiment;
-    bool supplied; /* the experiment comes with rehome */
+    bool supplied;  /* the experiment comes with rehome */
+    json_t *meant;  /* the warnings that it earns on purpose, as keys */
+    json_t *doubts; /* lines about what may not have been played as the user meant, as keys */
 
     struct sweep_part parts[EXPERIMENT_PARTS_MAX];
     struct sweep_row rows[SWEEP_ROWS_MAX];

@@ -11,13 +11,18 @@
 #define GAP_MIN      0.08 /* between two values, as a share of the axis, for their labels */
 #define SHIFT        5.0  /* pixels between the marks of two series */
 
+/* The mark shows a value that has no neighbour to be joined with. */
+#define FORMULA_STYLE \
+    ((struct graph_style){.colour = GRAPH_INK, .line = GRAPH_DASHED, .mark = GRAPH_DASH})
+
 struct drawing {
     const struct sweep *sweep;
     const struct sweep_part *part;
     uint32_t figure;
     struct graph *graph;
 
-    uint32_t across; /* the values of the first setting */
+    uint32_t across;       /* the values of the first setting */
+    uint32_t first_colour; /* of those values; the second setting's follow them */
     const char *unit;
     double per_unit;
     uint32_t published_n;
@@ -34,6 +39,10 @@ static struct drawing begin(const struct sweep_chart *c, struct graph *g)
                         .across = max(c->part->axes[0].n, 1u),
                         .unit = m->unit[0] != '\0' ? m->unit : "count",
                         .per_unit = MEASURE_ONE};
+    /* On a page, a colour stands for one value of one setting. */
+    for (const struct sweep_part *part = c->sweep->parts; part < c->part; part++) {
+        d.first_colour += max(part->axes[0].n, 1u) + part->axes[1].n;
+    }
     if (c->figure == c->sweep->compared) {
         d.published_n = c->part->written.published_count;
     }
@@ -55,13 +64,15 @@ static struct drawing begin(const struct sweep_chart *c, struct graph *g)
 /* Say how many trials are behind the rows, and how many of them the chart cannot show. */
 static void add_counts(const struct drawing *d, uint32_t first, uint32_t n)
 {
-    uint32_t trials[SWEEP_SIDES] = {0}, never = 0, failed = 0;
+    uint32_t trials[SWEEP_SIDES] = {0}, never = 0, failed = 0, unplayed = 0;
     for (uint32_t row = first; row < first + n; row++) {
         for (enum sweep_side side = 0; side < SWEEP_SIDES; side++) {
             const struct sweep_sample at = sweep_sum_sample(d->sweep, d->part, row, side);
-            trials[side] += at.trials;
+            const struct measure_sum sum = sweep_sum_figure(&at, d->figure);
+            trials[side] += at.trials - at.unplayed;
+            unplayed += at.unplayed;
             failed += at.verdicts[VERDICT_FAIL];
-            never += at.trials - sweep_sum_figure(&at, d->figure).n;
+            never += sweep_sum_never(&at, &sum);
         }
     }
 
@@ -69,6 +80,9 @@ static void add_counts(const struct drawing *d, uint32_t first, uint32_t n)
     text_add(text, GRAPH_TEXT_LEN, "Trials: %u simulated", trials[SWEEP_SIM]);
     if (trials[SWEEP_REAL] > 0) {
         text_add(text, GRAPH_TEXT_LEN, ", %u real", trials[SWEEP_REAL]);
+    }
+    if (unplayed > 0) {
+        text_add(text, GRAPH_TEXT_LEN, ", and %u unplayed", unplayed);
     }
     if (failed > 0) {
         text_add(text, GRAPH_TEXT_LEN, "; %u failed", failed);
@@ -78,9 +92,9 @@ static void add_counts(const struct drawing *d, uint32_t first, uint32_t n)
     }
 }
 
-static void begin_published(const struct drawing *d, const struct experiment_published *p,
-                            uint32_t colour)
+static void begin_published(const struct drawing *d, const struct experiment_published *p)
 {
+    const uint32_t colour = d->first_colour + sweep_sum_published(d->sweep, d->part, p).row->at[0];
     char label[GRAPH_TEXT_LEN] = "";
     text_add(label, sizeof label, "published %s: %s%g", measure_stat_word(p->stat),
              p->or_more ? "over " : "", (double)experiment_value(p) / d->per_unit);
@@ -125,60 +139,95 @@ static void add_value(const struct drawing *d, uint32_t nth, int64_t value)
     }
 }
 
+static struct measure_sum sum_at(const struct drawing *d, uint32_t line, uint32_t nth,
+                                 enum sweep_side side)
+{
+    const struct sweep_sample at =
+        sweep_sum_sample(d->sweep, d->part, line * d->across + nth, side);
+    return sweep_sum_figure(&at, d->figure);
+}
+
 static void add_stat(const struct drawing *d, uint32_t line, enum sweep_side side,
                      enum measure_stat stat)
 {
     for (uint32_t i = 0; i < d->across; i++) {
-        const struct sweep_sample at =
-            sweep_sum_sample(d->sweep, d->part, line * d->across + i, side);
-        add_value(d, i, sweep_sum_figure(&at, d->figure).of[stat]);
+        const struct measure_sum sum = sum_at(d, line, i, side);
+        add_value(d, i, measure_supported(&sum, stat));
     }
 }
 
-/* What the means of a line are compared with: real processes, and the formula. */
-static void add_comparisons(const struct drawing *d, uint32_t line, double shift)
+static void add_mean(const struct drawing *d, uint32_t line, enum sweep_side side,
+                     struct graph_style style, const char *label)
 {
-    graph_series(d->graph, (struct graph_style){.colour = line, .mark = GRAPH_RING, .shift = shift},
-                 "");
-    add_stat(d, line, SWEEP_REAL, MEASURE_MEAN);
+    graph_series(d->graph, style, label);
+    add_stat(d, line, side, MEASURE_MEAN);
+
+    style.line = GRAPH_BARS;
+    style.mark = GRAPH_NO_MARK;
+    graph_series(d->graph, style, "");
+    for (uint32_t i = 0; i < d->across; i++) {
+        const struct measure_sum sum = sum_at(d, line, i, side);
+        if (sum.margin != MEASURE_NONE) {
+            add_value(d, i, max(sum.of[MEASURE_MEAN] - sum.margin, INT64_C(0)));
+            add_value(d, i, sum.of[MEASURE_MEAN] + sum.margin);
+        }
+    }
+}
+
+/* The simulated means of a line, beside those of real processes and of the formula. */
+static void add_line(const struct drawing *d, uint32_t line, struct graph_style style,
+                     const char *label)
+{
+    add_mean(d, line, SWEEP_SIM, style, label);
+
+    style.line = GRAPH_NO_LINE;
+    style.mark = GRAPH_RING;
+    style.shift += 2 * SHIFT;
+    add_mean(d, line, SWEEP_REAL, style, "");
 
     if (sweep_sum_has_formula(d->sweep, d->part, d->figure)) {
-        graph_series(d->graph, (struct graph_style){.colour = GRAPH_INK, .line = GRAPH_DASHED}, "");
+        graph_series(d->graph, FORMULA_STYLE, "");
         for (uint32_t i = 0; i < d->across; i++) {
-            add_value(d, i, d->part->rows[line * d->across + i].variant.predicted);
+            add_value(d, i, formula_shown(&d->part->rows[line * d->across + i].variant.predicted));
         }
     }
 }
 
+/* The colours belong to the values of the setting, so the statistics differ by their marks. */
 static void add_stats(const struct drawing *d, struct graph_style style)
 {
-    for (enum measure_stat stat = MEASURE_SHOWN; stat-- > 0;) {
-        if (stat == MEASURE_P99 && d->sweep->seeds[SWEEP_SIM] < 100) {
-            continue; /* it equals the worst, and would hide it */
-        }
-        if (style.line == GRAPH_NO_LINE) {
-            style.shift = stat == MEASURE_P50 ? -2 * SHIFT : 0;
-        }
+    static const enum graph_mark marks[MEASURE_SHOWN] = {
+        [MEASURE_P50] = GRAPH_SQUARE, [MEASURE_P99] = GRAPH_CROSS, [MEASURE_MAX] = GRAPH_TRIANGLE};
+    const bool joined = style.line != GRAPH_NO_LINE;
 
-        style.colour = stat;
-        graph_series(d->graph, style, measure_stat_word(stat));
+    for (enum measure_stat stat = MEASURE_MAX; stat >= MEASURE_P50; stat--) {
+        const struct graph_style faint = {.colour = GRAPH_SOFT,
+                                          .line = joined ? GRAPH_THIN : GRAPH_NO_LINE,
+                                          .mark = marks[stat],
+                                          .shift = joined ? 0 : -3 * SHIFT};
+        graph_series(d->graph, faint, measure_stat_word(stat));
         add_stat(d, 0, SWEEP_SIM, stat);
+
+        struct graph_series *added = &d->graph->series[d->graph->n - 1];
+        if (added->n == 0) {
+            added->label[0] = '\0';
+        }
     }
-    add_comparisons(d, 0, 0);
+
+    style.colour = GRAPH_INK;
+    add_line(d, 0, style, "mean, with its 95 % interval");
 }
 
 static void add_means(const struct drawing *d, struct graph_style style)
 {
-    const struct setting *second = &d->part->axes[1];
+    const struct setting *second = &d->part->shown[1];
     for (uint32_t line = 0; line < second->n; line++) {
         char label[GRAPH_TEXT_LEN] = "";
         text_add(label, sizeof label, "%s %s", setting_short(second->name), second->values[line]);
 
-        style.colour = line;
+        style.colour = d->first_colour + d->across + line;
         style.shift = SHIFT * (2.0 * line + 1 - second->n) / second->n;
-        graph_series(d->graph, style, label);
-        add_stat(d, line, SWEEP_SIM, MEASURE_MEAN);
-        add_comparisons(d, line, style.shift);
+        add_line(d, line, style, label);
     }
 }
 
@@ -193,13 +242,12 @@ void sweep_charts_trend(const struct sweep_chart *c, struct graph *ret)
         text_add(ret->y.title, GRAPH_TEXT_LEN, "%s", d.unit);
         add_stats(&d, style);
     } else {
-        text_add(ret->y.title, GRAPH_TEXT_LEN, "%s, mean of the trials", d.unit);
+        text_add(ret->y.title, GRAPH_TEXT_LEN, "%s, mean and 95 %% interval", d.unit);
         add_means(&d, style);
     }
 
     if (sweep_sum_has_formula(c->sweep, c->part, c->figure)) {
-        graph_series(ret, (struct graph_style){.colour = GRAPH_INK, .line = GRAPH_DASHED},
-                     "mean by the formula");
+        graph_series(ret, FORMULA_STYLE, "mean by the formula");
     }
     if (d.has_real) {
         graph_series(ret, (struct graph_style){.colour = GRAPH_INK, .mark = GRAPH_RING},
@@ -208,7 +256,7 @@ void sweep_charts_trend(const struct sweep_chart *c, struct graph *ret)
 
     for (uint32_t i = 0; i < d.published_n; i++) {
         const struct experiment_published *p = &c->part->written.published[i];
-        begin_published(&d, p, p->stat);
+        begin_published(&d, p);
         ret->series[ret->n - 1].style.shift = style.line == GRAPH_NO_LINE ? 3 * SHIFT : 0;
         add_value(&d, sweep_sum_published(c->sweep, c->part, p).row->at[0], experiment_value(p));
     }
@@ -216,11 +264,12 @@ void sweep_charts_trend(const struct sweep_chart *c, struct graph *ret)
 
 /* -- Cumulative distributions. -- */
 
-/* The shares are of all trials, so a curve ends below 100 % if some lack the figure. */
+/* The shares are of all played trials, so a curve ends below 100 % if some lack the figure. */
 static void add_curve(const struct drawing *d, uint32_t row, enum sweep_side side)
 {
     const struct sweep_sample at = sweep_sum_sample(d->sweep, d->part, row, side);
-    struct graph_style style = {.colour = at.row->at[0]};
+    struct graph_style style = {.colour = d->first_colour + at.row->at[0]};
+    const uint32_t played = at.trials - at.unplayed;
     char label[GRAPH_TEXT_LEN] = "";
     uint32_t n = 0;
     int64_t *values = sweep_sum_values(&at, d->figure, &n);
@@ -232,8 +281,10 @@ static void add_curve(const struct drawing *d, uint32_t row, enum sweep_side sid
         text_add(label, sizeof label, "%s",
                  d->part->axes_n > 0 ? sweep_sum_value(d->part, 0, at.row->at[0]) : "simulated");
     }
-    if (side == SWEEP_SIM && n < at.trials) {
-        text_add(label, sizeof label, " (%u never)", at.trials - n);
+    if (side == SWEEP_SIM && n < played) {
+        text_add(label, sizeof label, " (%u never)", played - n);
+    } else if (side == SWEEP_SIM && played == 0) {
+        text_add(label, sizeof label, " (unplayed)");
     }
 
     graph_series(d->graph, style, label);
@@ -243,7 +294,7 @@ static void add_curve(const struct drawing *d, uint32_t row, enum sweep_side sid
 
     const uint32_t stride = n / STEPS_MAX + 1;
     for (uint32_t i = (n + stride - 1) % stride; i < n; i += stride) {
-        graph_point(d->graph, (double)values[i] / d->per_unit, 100.0 * (i + 1) / at.trials);
+        graph_point(d->graph, (double)values[i] / d->per_unit, 100.0 * (i + 1) / played);
     }
     free(values);
 }
@@ -257,7 +308,7 @@ static void add_published_shares(const struct drawing *d)
     for (uint32_t i = 0; i < d->published_n; i++) {
         const struct experiment_published *p = &d->part->written.published[i];
         if (p->stat != MEASURE_MEAN) {
-            begin_published(d, p, sweep_sum_published(d->sweep, d->part, p).row->at[0]);
+            begin_published(d, p);
             graph_point(d->graph, (double)experiment_value(p) / d->per_unit, percent[p->stat]);
         }
     }
@@ -274,7 +325,7 @@ void sweep_charts_distribution(const struct sweep_chart *c, uint32_t nth, struct
     }
     if (part->axes_n > 1) {
         text_add(ret->subtitle, GRAPH_TEXT_LEN, "With %s %s. ", setting_short(part->axes[1].name),
-                 part->axes[1].values[nth]);
+                 part->shown[1].values[nth]);
     }
     add_counts(&d, nth * d.across, d.across);
 

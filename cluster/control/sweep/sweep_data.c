@@ -17,6 +17,14 @@ static json_t *number_of(int64_t value)
 
 /* -- JSON. -- */
 
+/* Few trials that spread widely give an interval that reaches below zero. */
+static json_t *interval_json(const struct measure_sum *sum)
+{
+    const int64_t mean = sum->of[MEASURE_MEAN];
+    return json_pack("[f, f]", (double)(mean - sum->margin) / MEASURE_ONE,
+                     (double)(mean + sum->margin) / MEASURE_ONE);
+}
+
 static json_t *figures_json(const struct sweep_sample *sample)
 {
     static const char *const keys[MEASURE_STATS] = {
@@ -31,8 +39,13 @@ static json_t *figures_json(const struct sweep_sample *sample)
             json_object_set_new(o, keys[stat], number_of(sum.of[stat]));
         }
 
+        if (sum.margin != MEASURE_NONE) {
+            json_object_set_new(o, "mean_ci95", interval_json(&sum));
+        }
         if (i == sample->sweep->compared) {
-            json_object_set_new(o, "formula", number_of(sample->row->variant.predicted));
+            const struct formula *formula = &sample->row->variant.predicted;
+            json_object_set_new(o, "formula", number_of(formula->mean));
+            json_object_set_new(o, "formula_holds", json_boolean(formula->holds));
         }
         json_object_set_new(figures, measure_at(i)->key, o);
     }
@@ -60,6 +73,11 @@ static json_t *row_json(const struct sweep_sample *sample)
                   "failed", (json_int_t)sample->verdicts[VERDICT_FAIL], "inconclusive",
                   (json_int_t)sample->verdicts[VERDICT_INCONCLUSIVE]);
 
+    const struct sweep_trial *late = sample->first_put_off;
+    json_object_set_new(o, "trials_unplayed", json_integer(sample->unplayed));
+    json_object_set_new(o, "trials_put_off", json_integer(sample->put_off));
+    json_object_set_new(o, "put_off", json_text_of(late != NULL ? late->put_off : ""));
+
     json_object_set_new(o, "figures", figures_json(sample));
     json_object_set_new(o, "file", json_text_of(v->scenario->file));
     json_object_set_new(o, "slowest", trial_json(sample, sweep_sum_slowest(sample)));
@@ -83,10 +101,17 @@ json_t *sweep_data_json(const struct sweep *s)
         }
     }
 
-    return json_pack("{s:i, s:s, s:s, s:b, s:o, s:o, s:o}", "schema", 1, "scenario",
+    json_t *warnings = json_array();
+    for (void *at = json_object_iter(s->doubts); at != NULL;
+         at = json_object_iter_next(s->doubts, at)) {
+        json_array_append_new(warnings, json_string(json_object_iter_key(at)));
+    }
+
+    return json_pack("{s:i, s:s, s:s, s:b, s:o, s:o, s:o, s:o}", "schema", 1, "scenario",
                      s->scenario->name, "verdict", check_verdict_text(sweep_sum_verdict(s)),
                      "complete", sweep_sum_all(s).trials == sweep_sum_planned(s), "report",
-                     path_json(s, SWEEP_PAGE), "csv", path_json(s, SWEEP_CSV), "rows", rows);
+                     path_json(s, SWEEP_PAGE), "csv", path_json(s, SWEEP_CSV), "rows", rows,
+                     "warnings", warnings);
 }
 
 /* -- CSV. -- */
@@ -109,6 +134,8 @@ static json_t *columns_of(const struct sweep *s)
     for (uint32_t i = 0; i < MEASURES; i++) {
         json_array_append_new(columns, json_string(measure_at(i)->key));
     }
+    json_array_append_new(columns, json_string("unplayed"));
+    json_array_append_new(columns, json_string("put_off"));
     json_array_append_new(columns, json_string("run"));
     json_array_append_new(columns, json_string("reason"));
     return columns;
@@ -124,6 +151,8 @@ static void put_trial(FILE *out, const json_t *columns, const struct sweep_sampl
                   (json_int_t)sweep_sum_seed(sample, t), "verdict", check_verdict_text(t->verdict),
                   "run", json_text_of(t->run), "reason", json_text_of(t->why));
     json_object_update(o, sample->row->variant.conditions);
+    json_object_set_new(o, "unplayed", json_boolean(t->unplayed));
+    json_object_set_new(o, "put_off", json_text_of(t->put_off));
 
     /* As text, because a real number would get 17 digits. */
     for (uint32_t i = 0; i < MEASURES; i++) {

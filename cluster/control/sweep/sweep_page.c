@@ -1,10 +1,12 @@
 #include "cluster/control/sweep/sweep_page.h"
 
+#include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_file.h"
 #include "cluster/control/scenario/scenario_steps.h"
 #include "cluster/control/sweep/sweep_charts.h"
 #include "cluster/control/sweep/sweep_sum.h"
 #include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/text.h"
 #include "cluster/page/page.h"
 #include "cluster/page/page_style.h"
 #include "node/base/minmax.h"
@@ -27,10 +29,14 @@ static void put_chart(FILE *out, const struct sweep_chart *c, struct graph *g, u
     char *svg = NULL;
     size_t length = 0;
     FILE *picture = memory_text(&svg, &length);
-    graph_end(g, picture);
+    graph_write(g, GRAPH_WIDE, picture);
     memory_end(picture);
 
-    fprintf(out, "<figure>%s<figcaption><a download=\"%s-%d-%s-%u.svg\" href=\"data:image/svg+xml,",
+    PUT(out, "narrow-chart", g->title, g->subtitle);
+    graph_write(g, GRAPH_NARROW, out);
+    graph_deinit(g);
+
+    fprintf(out, "</div>%s<figcaption><a download=\"%s-%d-%s-%u.svg\" href=\"data:image/svg+xml,",
             svg, c->sweep->scenario->name, (int)(c->part - c->sweep->parts) + 1,
             measure_at(c->figure)->key, number);
     for (size_t i = 0; i < length; i++) {
@@ -74,6 +80,7 @@ static void put_count(FILE *out, uint32_t count)
     fprintf(out, "<td class=\"n%s\">%u", count > 0 ? " bad" : "", count);
 }
 
+/* The results come before the counts, because a phone shows only the first columns. */
 static void put_row(FILE *out, const struct sweep_sample *at, uint32_t figure, bool formula)
 {
     char text[MEASURE_TEXT_LEN];
@@ -81,21 +88,31 @@ static void put_row(FILE *out, const struct sweep_sample *at, uint32_t figure, b
 
     fputs("<tr>", out);
     for (uint32_t i = 0; i < at->part->axes_n; i++) {
-        fputs("<td class=id>", out);
+        fputs("<td>", out);
         page_text(out, sweep_sum_value(at->part, i, at->row->at[i]));
     }
+    if (at->sweep->ask.backend != NULL) {
+        fprintf(out, "<td>%s", sweep_backend(at->sweep, at->side));
+    }
 
-    fprintf(out, "<td>%s<td class=n>%u", sweep_backend(at->sweep, at->side), at->trials);
-    put_count(out, at->verdicts[VERDICT_FAIL]);
-    put_count(out, at->verdicts[VERDICT_INCONCLUSIVE]);
-    put_count(out, at->trials - sum.n);
-
-    for (enum measure_stat stat = 0; stat < MEASURE_SHOWN; stat++) {
-        fprintf(out, "<td class=n>%s", measure_text(sum.of[stat], text));
+    fprintf(out, "<td class=n>%s", measure_text(sum.of[MEASURE_MEAN], text));
+    if (sum.margin != MEASURE_NONE) {
+        fprintf(out, " <small>±%s</small>", measure_text(sum.margin, text));
+    }
+    for (enum measure_stat stat = MEASURE_P50; stat < MEASURE_SHOWN; stat++) {
+        fprintf(out, "<td class=n>%s", measure_text(measure_supported(&sum, stat), text));
     }
     if (formula) {
-        fprintf(out, "<td class=n>%s", measure_text(at->row->variant.predicted, text));
+        fprintf(out, "<td class=n>%s",
+                measure_text(formula_shown(&at->row->variant.predicted), text));
     }
+
+    fprintf(out, "<td class=n>%u", at->trials);
+    put_count(out, sweep_sum_never(at, &sum));
+    put_count(out, at->verdicts[VERDICT_FAIL]);
+    put_count(out, at->verdicts[VERDICT_INCONCLUSIVE]);
+    put_count(out, at->unplayed);
+    put_count(out, at->put_off);
     fputs("</tr>", out);
 }
 
@@ -106,11 +123,14 @@ static void put_table(FILE *out, const struct sweep *s, const struct sweep_part 
     PUT(out, "table", measure_at(figure)->title, measure_at(figure)->key);
     for (uint32_t i = 0; i < part->axes_n; i++) {
         const bool labelled = i == 0 && part->written.labels.at_count > 0;
-        fputs("<th>", out);
-        page_text(out, labelled ? "setting" : part->axes[i].name);
+        fputs("<th class=setting>", out);
+        page_text(out, labelled ? "setting" : setting_short(part->axes[i].name));
     }
-    PUT(out, "columns", NULL);
-    fprintf(out, "%s</tr></thead><tbody>", formula ? "<th class=n>formula" : "");
+
+    fputs(s->ask.backend != NULL ? "<th>backend" : "", out);
+    PUT(out, "statistics", NULL);
+    fputs(formula ? "<th class=n>formula" : "", out);
+    PUT(out, "counts", NULL);
 
     for (struct sweep_sample at = {0}; sweep_sum_next(s, part, &at);) {
         put_row(out, &at, figure, formula);
@@ -122,20 +142,28 @@ static void put_published(FILE *out, const struct sweep *s, const struct sweep_p
 {
     PUT(out, "published", part->written.source);
     for (uint32_t i = 0; i < part->written.published_count; i++) {
-        char label[SWEEP_SUM_LABEL_LEN], text[MEASURE_TEXT_LEN], difference[MEASURE_TEXT_LEN] = "";
+        char text[MEASURE_TEXT_LEN], difference[SWEEP_WHY_LEN] = "";
         const struct experiment_published *p = &part->written.published[i];
         const struct sweep_sample at = sweep_sum_published(s, part, p);
         const struct measure_sum ours = sweep_sum_figure(&at, s->compared);
+        const int64_t value = measure_supported(&ours, p->stat);
 
-        if (ours.n < at.trials) {
-            snprintf(difference, sizeof difference, "%u of %u never", at.trials - ours.n,
-                     at.trials);
-        } else if (ours.n > 0 && !p->or_more && experiment_value(p) > 0) {
-            const double ratio = (double)ours.of[p->stat] / (double)experiment_value(p);
-            snprintf(difference, sizeof difference, "%+ld %%", lround(100 * (ratio - 1)));
+        if (value != MEASURE_NONE && !p->or_more && experiment_value(p) > 0) {
+            const double ratio = (double)value / (double)experiment_value(p);
+            text_add(difference, sizeof difference, "%+ld %%", lround(100 * (ratio - 1)));
+        } else if (ours.n > 0 && value == MEASURE_NONE) {
+            text_add(difference, sizeof difference, "too few trials");
+        } else if (at.unplayed == at.trials) {
+            text_add(difference, sizeof difference, "unplayed");
         }
-        PUT(out, "published-row", sweep_sum_label(&at, label), measure_stat_word(p->stat),
-            p->or_more ? "over " : "", p->value, measure_text(ours.of[p->stat], text), difference);
+        if (sweep_sum_never(&at, &ours) > 0) {
+            text_add(difference, sizeof difference, " (%u of %u never)",
+                     sweep_sum_never(&at, &ours), at.trials - at.unplayed);
+        }
+
+        PUT(out, "published-row", sweep_sum_value(part, 0, at.row->at[0]),
+            measure_stat_word(p->stat), p->or_more ? "over " : "", p->value,
+            measure_text(value, text), difference);
     }
     fputs(TABLE_END, out);
 }
@@ -208,6 +236,12 @@ static void put_part(FILE *out, const struct sweep *s, const struct sweep_part *
     if (part->written.title[0] != '\0') {
         PUT(out, "heading", part->written.title);
     }
+
+    const struct sweep_trial *late = sweep_sum_part(s, part).first_put_off;
+    if (late != NULL) {
+        PUT(out, "doubt", "Not as written", late->put_off);
+    }
+
     put_charts(out, s, part);
     PUT(out, "text", part->written.text);
 
@@ -231,11 +265,26 @@ static void put_part(FILE *out, const struct sweep *s, const struct sweep_part *
     fputs("</section>", out);
 }
 
-static void put_steps(FILE *out, const struct scenario_step *steps, uint32_t n)
+static void put_faults(FILE *out, const struct scenario *s)
+{
+    fputs("<ul>", out);
+    for (const struct scenario_entry *e = s->faults; e < s->faults + s->faults_count; e++) {
+        char amounts[FAULT_PARAMS_TEXT_LEN];
+        PUT(out, "fault", e->at, e->lasts, fault_word(e->fault),
+            fault_params_text(&e->params, amounts), scenario_entries_whom(e));
+    }
+    fputs("</ul>", out);
+}
+
+static void put_steps(FILE *out, const struct scenario *s, const struct scenario_step *steps,
+                      uint32_t n)
 {
     for (uint32_t i = 0; i < n; i++) {
         fputs("<li>", out);
         page_text(out, scenario_steps_text(&steps[i]));
+        if (steps[i].step == SCENARIO_FAULTS) {
+            put_faults(out, s);
+        }
     }
 }
 
@@ -257,13 +306,18 @@ static void put_scenario(FILE *out, const struct scenario *scenario)
 static void put_method(FILE *out, const struct sweep *s)
 {
     const struct scenario *first = s->rows[0].variant.scenario;
-    fputs("<section class=long><h2>What a trial does</h2><ol>", out);
-    put_steps(out, first->given, first->given_count);
-    put_steps(out, first->when, first->when_count);
-    put_steps(out, first->then, first->then_count);
-    put_steps(out, first->finally, first->finally_count);
+    PUT(out, "steps", NULL);
+    put_steps(out, first, first->given, first->given_count);
+    put_steps(out, first, first->when, first->when_count);
+    put_steps(out, first, first->then, first->then_count);
+    put_steps(out, first, first->finally, first->finally_count);
     fputs("</ol>", out);
 
+    if (scenario_writes(first) > 0) {
+        char rate[MEASURE_TEXT_LEN];
+        snprintf(rate, sizeof rate, "%u", scenario_writes(first));
+        PUT(out, "writes", rate);
+    }
     if (s->experiment->formula != EXPERIMENT_NO_FORMULA) {
         PUT(out, s->experiment->formula == EXPERIMENT_ELECTION ? "election" : "round-trip", NULL);
     }
@@ -291,6 +345,10 @@ void sweep_page_write(FILE *out, const struct sweep *s)
 
     PUT(out, "top", s->scenario->name, s->scenario->title, check_verdict_text(sweep_sum_verdict(s)),
         sweep_sum_tally(s, tally));
+    for (void *at = json_object_iter(s->doubts); at != NULL;
+         at = json_object_iter_next(s->doubts, at)) {
+        PUT(out, "doubt", "Warning", json_object_iter_key(at));
+    }
     for (uint32_t i = 0; i < s->parts_n; i++) {
         put_part(out, s, &s->parts[i]);
     }

@@ -37,7 +37,11 @@ static void count(struct sweep_sample *sample, const struct sweep_trial *t)
     sample->trials++;
     sample->verdicts[t->verdict]++;
     sample->intended += t->verdict == VERDICT_FAIL && t->intended;
+    sample->unplayed += t->unplayed;
 
+    if (t->put_off[0] != '\0' && sample->put_off++ == 0) {
+        sample->first_put_off = t;
+    }
     if (severity(t) > severity(sample->problem)) {
         sample->problem = t;
     }
@@ -78,7 +82,7 @@ int64_t *sweep_sum_values(const struct sweep_sample *sample, uint32_t figure, ui
     *ret_n = 0;
     for (uint32_t i = 0; i < sample->sweep->seeds[sample->side]; i++) {
         const struct sweep_trial *t = sweep_sum_trial(sample, i);
-        if (t != NULL && t->figures[figure] != MEASURE_NONE) {
+        if (t != NULL && !t->unplayed && t->figures[figure] != MEASURE_NONE) {
             values[(*ret_n)++] = t->figures[figure];
         }
     }
@@ -96,6 +100,11 @@ struct measure_sum sweep_sum_figure(const struct sweep_sample *sample, uint32_t 
     return sum;
 }
 
+uint32_t sweep_sum_never(const struct sweep_sample *sample, const struct measure_sum *sum)
+{
+    return sample->trials - sample->unplayed - sum->n;
+}
+
 const struct sweep_trial *sweep_sum_slowest(const struct sweep_sample *sample)
 {
     const uint32_t figure = sample->sweep->figures[0];
@@ -104,7 +113,7 @@ const struct sweep_trial *sweep_sum_slowest(const struct sweep_sample *sample)
 
     for (uint32_t i = 0; i < sample->sweep->seeds[sample->side]; i++) {
         const struct sweep_trial *t = sweep_sum_trial(sample, i);
-        if (t != NULL && t->figures[figure] > most) {
+        if (t != NULL && !t->unplayed && t->figures[figure] > most) {
             most = t->figures[figure];
             slowest = t;
         }
@@ -126,7 +135,7 @@ struct sweep_sample sweep_sum_published(const struct sweep *s, const struct swee
 bool sweep_sum_has_formula(const struct sweep *s, const struct sweep_part *part, uint32_t figure)
 {
     for (uint32_t i = 0; i < part->rows_n; i++) {
-        if (part->rows[i].variant.predicted != MEASURE_NONE) {
+        if (formula_shown(&part->rows[i].variant.predicted) != MEASURE_NONE) {
             return figure == s->compared;
         }
     }
@@ -140,17 +149,29 @@ uint32_t sweep_sum_planned(const struct sweep *s)
     return s->rows_n * (s->seeds[SWEEP_SIM] + s->seeds[SWEEP_REAL]);
 }
 
-struct sweep_sample sweep_sum_all(const struct sweep *s)
+static struct sweep_sample count_rows(const struct sweep *s, const struct sweep_row *rows,
+                                      uint32_t n)
 {
     struct sweep_sample all = {.sweep = s};
     for (enum sweep_side side = 0; side < SWEEP_SIDES; side++) {
         for (uint32_t i = 0; i < s->rows_n * s->seeds[side]; i++) {
-            if (s->trials[side][i].done) {
+            const struct sweep_row *row = &s->rows[i % s->rows_n];
+            if (s->trials[side][i].done && row >= rows && row < rows + n) {
                 count(&all, &s->trials[side][i]);
             }
         }
     }
     return all;
+}
+
+struct sweep_sample sweep_sum_part(const struct sweep *s, const struct sweep_part *part)
+{
+    return count_rows(s, part->rows, part->rows_n);
+}
+
+struct sweep_sample sweep_sum_all(const struct sweep *s)
+{
+    return count_rows(s, s->rows, s->rows_n);
 }
 
 enum verdict sweep_sum_verdict(const struct sweep *s)
@@ -184,8 +205,8 @@ static bool occurs(const struct sweep *s, uint32_t figure)
 
 void sweep_sum_choose_figures(struct sweep *s)
 {
-    static const char *const usual[] = {"elect_ms", "last_rehome_ms", "pg_active_ms",
-                                        "commit_p50_ms"};
+    static const char *const usual[] = {"elect_ms",      "last_rehome_ms", "pg_active_ms",
+                                        "commit_p50_ms", "write_p50_ms",   "write_max_ms"};
     if (s->figures_n > 0) {
         return;
     }
@@ -209,7 +230,7 @@ const char *sweep_sum_value(const struct sweep_part *part, uint32_t axis, uint32
     if (axis == 0 && part->written.labels.at_count > 0) {
         return part->written.labels.at[nth];
     }
-    return part->axes[axis].values[nth];
+    return part->shown[axis].values[nth];
 }
 
 const char *sweep_sum_label(const struct sweep_sample *sample, char ret[SWEEP_SUM_LABEL_LEN])
@@ -252,6 +273,12 @@ const char *sweep_sum_tally(const struct sweep *s, char ret[SWEEP_SUM_LABEL_LEN]
     }
     if (all.verdicts[VERDICT_INCONCLUSIVE] > 0) {
         text_add(ret, SWEEP_SUM_LABEL_LEN, ", %u inconclusive", all.verdicts[VERDICT_INCONCLUSIVE]);
+    }
+    if (all.unplayed > 0) {
+        text_add(ret, SWEEP_SUM_LABEL_LEN, "; in %u a fault was not made", all.unplayed);
+    }
+    if (all.put_off > 0) {
+        text_add(ret, SWEEP_SUM_LABEL_LEN, "; in %u a fault was put off", all.put_off);
     }
     return ret;
 }

@@ -17,8 +17,10 @@ struct sweep_sample {
     uint32_t trials; /* that are done */
     uint32_t verdicts[VERDICTS];
     uint32_t intended; /* of the failed ones */
-    const struct sweep_trial
-        *problem; /* the first of those with the worst verdict; NULL: all pass */
+    uint32_t unplayed, put_off;
+
+    /* The first of the trials with the worst verdict, and of those put off; NULL: there is none. */
+    const struct sweep_trial *problem, *first_put_off;
 };
 
 struct sweep_sample sweep_sum_sample(const struct sweep *s, const struct sweep_part *part,
@@ -29,10 +31,12 @@ bool sweep_sum_next(const struct sweep *s, const struct sweep_part *part, struct
 const struct sweep_trial *sweep_sum_trial(const struct sweep_sample *sample, uint32_t nth);
 uint64_t sweep_sum_seed(const struct sweep_sample *sample, const struct sweep_trial *t);
 
-/* The sorted values of the trials that have the figure. The caller frees them. */
+/* The sorted values of the played trials that have the figure. The caller frees them. */
 int64_t *sweep_sum_values(const struct sweep_sample *sample, uint32_t figure, uint32_t *ret_n);
 struct measure_sum sweep_sum_figure(const struct sweep_sample *sample, uint32_t figure);
-/* The trial with the highest value of the first shown figure; NULL if none has it. */
+/* How many trials were played, and lack the figure. */
+uint32_t sweep_sum_never(const struct sweep_sample *sample, const struct measure_sum *sum);
+/* The played trial with the highest value of the first shown figure; NULL if none has it. */
 const struct sweep_trial *sweep_sum_slowest(const struct sweep_sample *sample);
 /* The simulated sample that a published value is about. */
 struct sweep_sample sweep_sum_published(const struct sweep *s, const struct sweep_part *part,
@@ -40,7 +44,8 @@ struct sweep_sample sweep_sum_published(const struct sweep *s, const struct swee
 /* Whether the formula predicts that figure for some row of the part. */
 bool sweep_sum_has_formula(const struct sweep *s, const struct sweep_part *part, uint32_t figure);
 
-/* Only the counts of all samples together. */
+/* Only the counts of a part's samples together, or of all. */
+struct sweep_sample sweep_sum_part(const struct sweep *s, const struct sweep_part *part);
 struct sweep_sample sweep_sum_all(const struct sweep *s);
 uint32_t sweep_sum_planned(const struct sweep *s);
 /* Fail if a trial failed, and inconclusive if a whole sample is, unless that is intended. */
@@ -48,7 +53,7 @@ enum verdict sweep_sum_verdict(const struct sweep *s);
 /* If nobody has chosen figures, show the main ones that the trials have. */
 void sweep_sum_choose_figures(struct sweep *s);
 
-/* A value of an axis, or the experiment's label for it. */
+/* The label of a value of an axis. */
 const char *sweep_sum_value(const struct sweep_part *part, uint32_t axis, uint32_t nth);
 /* "voters 3, link_latency 10ms" */
 const char *sweep_sum_label(const struct sweep_sample *sample, char ret[SWEEP_SUM_LABEL_LEN]);

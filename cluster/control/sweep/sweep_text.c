@@ -8,19 +8,38 @@
 
 #define PROBLEMS_MAX 3 /* the page has one for every row */
 
-static struct table *table_of(const struct sweep *s, const struct sweep_part *part, bool formula)
+/* The columns that a table has only if they say something. */
+struct extras {
+    bool unplayed, put_off, formula;
+};
+
+static struct table *table_of(const struct sweep *s, const struct sweep_part *part,
+                              struct extras has)
 {
-    static const enum column always[] = {COLUMN_TRIALS, COLUMN_FAILED, COLUMN_NEVER, COLUMN_MEAN,
-                                         COLUMN_MEDIAN, COLUMN_P99,    COLUMN_WORST};
+    const struct {
+        enum column column;
+        bool shown;
+    } all[] = {{COLUMN_BACKEND, s->ask.backend != NULL},
+               {COLUMN_TRIALS, true},
+               {COLUMN_FAILED, true},
+               {COLUMN_UNPLAYED, has.unplayed},
+               {COLUMN_PUT_OFF, has.put_off},
+               {COLUMN_NEVER, true},
+               {COLUMN_MEAN, true},
+               {COLUMN_CI95, true},
+               {COLUMN_MEDIAN, true},
+               {COLUMN_P99, true},
+               {COLUMN_WORST, true},
+               {COLUMN_FORMULA, has.formula},
+               {COLUMN_END, true}};
+
     enum column columns[COLUMN_COUNT] = {COLUMN_SETTING, COLUMN_SETTING};
     size_t n = part->axes_n;
-    if (s->ask.backend != NULL) {
-        columns[n++] = COLUMN_BACKEND;
+    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
+        if (all[i].shown) {
+            columns[n++] = all[i].column;
+        }
     }
-    for (size_t i = 0; i < sizeof always / sizeof always[0]; i++) {
-        columns[n++] = always[i];
-    }
-    columns[n] = formula ? COLUMN_FORMULA : COLUMN_END;
 
     struct table *table = table_new(columns);
     for (uint32_t i = part->written.labels.at_count > 0 ? 1 : 0; i < part->axes_n; i++) {
@@ -34,31 +53,49 @@ static struct table *table_of(const struct sweep *s, const struct sweep_part *pa
     return table;
 }
 
-static void print_table(const struct sweep *s, const struct sweep_part *part, uint32_t figure)
+static void add_row(struct table *table, const struct sweep_sample *at, uint32_t figure,
+                    struct extras has)
 {
     char text[MEASURE_TEXT_LEN];
-    const bool formula = sweep_sum_has_formula(s, part, figure);
-    struct table *table = table_of(s, part, formula);
+    table_row(table);
+    for (uint32_t i = 0; i < at->part->axes_n; i++) {
+        table_cell(table, "%s", sweep_sum_value(at->part, i, at->row->at[i]));
+    }
+    if (at->sweep->ask.backend != NULL) {
+        table_cell(table, "%s", sweep_backend(at->sweep, at->side));
+    }
 
+    table_cell(table, "%u", at->trials);
+    table_cell(table, "%u", at->verdicts[VERDICT_FAIL]);
+    if (has.unplayed) {
+        table_cell(table, "%u", at->unplayed);
+    }
+    if (has.put_off) {
+        table_cell(table, "%u", at->put_off);
+    }
+
+    const struct measure_sum sum = sweep_sum_figure(at, figure);
+    table_cell(table, "%u", sweep_sum_never(at, &sum));
+    table_cell(table, "%s", measure_text(sum.of[MEASURE_MEAN], text));
+    table_cell(table, "%s%s", sum.margin != MEASURE_NONE ? "+-" : "",
+               measure_text(sum.margin, text));
+    for (enum measure_stat stat = MEASURE_P50; stat < MEASURE_SHOWN; stat++) {
+        table_cell(table, "%s", measure_text(measure_supported(&sum, stat), text));
+    }
+    if (has.formula) {
+        table_cell(table, "%s", measure_text(formula_shown(&at->row->variant.predicted), text));
+    }
+}
+
+static void print_table(const struct sweep *s, const struct sweep_part *part, uint32_t figure)
+{
+    const struct sweep_sample all = sweep_sum_part(s, part);
+    const struct extras has = {all.unplayed > 0, all.put_off > 0,
+                               sweep_sum_has_formula(s, part, figure)};
+
+    struct table *table = table_of(s, part, has);
     for (struct sweep_sample at = {0}; sweep_sum_next(s, part, &at);) {
-        table_row(table);
-        for (uint32_t i = 0; i < part->axes_n; i++) {
-            table_cell(table, "%s", sweep_sum_value(part, i, at.row->at[i]));
-        }
-        if (s->ask.backend != NULL) {
-            table_cell(table, "%s", sweep_backend(s, at.side));
-        }
-
-        const struct measure_sum sum = sweep_sum_figure(&at, figure);
-        table_cell(table, "%u", at.trials);
-        table_cell(table, "%u", at.verdicts[VERDICT_FAIL]);
-        table_cell(table, "%u", at.trials - sum.n);
-        for (enum measure_stat stat = 0; stat < MEASURE_SHOWN; stat++) {
-            table_cell(table, "%s", measure_text(sum.of[stat], text));
-        }
-        if (formula) {
-            table_cell(table, "%s", measure_text(at.row->variant.predicted, text));
-        }
+        add_row(table, &at, figure, has);
     }
     table_end(&table);
 }
@@ -140,6 +177,18 @@ static uint32_t print_problems(const struct sweep *s, bool intended, uint32_t li
     return n;
 }
 
+static void print_put_off(const struct sweep *s)
+{
+    for (const struct sweep_part *part = s->parts; part < s->parts + s->parts_n; part++) {
+        for (struct sweep_sample at = {0}; sweep_sum_next(s, part, &at);) {
+            if (at.first_put_off != NULL) {
+                print_trial("not as written", &at, at.first_put_off, at.first_put_off->put_off);
+                return;
+            }
+        }
+    }
+}
+
 void sweep_text_print(const struct sweep *s)
 {
     char tally[SWEEP_SUM_LABEL_LEN];
@@ -150,6 +199,7 @@ void sweep_text_print(const struct sweep *s)
 
     putchar('\n');
     wrap_line(stdout, sweep_sum_tally(s, tally));
+    print_put_off(s);
     if (print_problems(s, false, PROBLEMS_MAX) == 0) {
         (void)print_problems(s, true, 1);
     }

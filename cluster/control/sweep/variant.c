@@ -1,7 +1,6 @@
 #include "cluster/control/sweep/variant.h"
 
 #include "cluster/control/host/out_file.h"
-#include "cluster/control/runner/link_delay.h"
 #include "cluster/control/running/cluster_run.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_file.h"
@@ -16,7 +15,6 @@
 #include "cluster/recording/run_settings.h"
 #include "node/base/design.h"
 #include "node/base/members.h"
-#include "node/base/minmax.h"
 #include "node/config/topology_file.h"
 
 #define HELP "rehome sweep --help"
@@ -143,6 +141,38 @@ static int read_topology(const struct scenario *s, struct topology *t, char **re
     return OUTCOME_DONE;
 }
 
+static json_t *settings_in_force(const struct topology *t)
+{
+    json_t *all = run_settings_of(t);
+    json_t *by_name = json_object();
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        const json_t *one = json_array_get(all, i);
+        json_object_set(by_name, json_text_at(one, "name"), json_object_get(one, "value"));
+    }
+    json_decref(all);
+    return by_name;
+}
+
+/* Tables show "voters" for raft.voters, so people type that. */
+static int refuse_short_names(const json_t *settings, const struct topology *t)
+{
+    json_t *known = settings_in_force(t);
+    const char *name = NULL;
+    json_t *value = NULL;
+    int code = OUTCOME_DONE;
+
+    json_object_foreach(known, name, value)
+    {
+        const char *word = setting_short(name);
+        if (word != name && json_object_get(settings, word) != NULL && code == OUTCOME_DONE) {
+            code = outcome_error(OUTCOME_USAGE, HELP,
+                                 "there is no setting '%s'; did you mean '%s'?", word, name);
+        }
+    }
+    json_decref(known);
+    return code;
+}
+
 static int edit_topology(struct variant *v, const struct scenario *s, struct topology *ret)
 {
     char *original = NULL;
@@ -150,7 +180,10 @@ static int edit_topology(struct variant *v, const struct scenario *s, struct top
     json_t *tree = yaml_edit_parse(original);
     free(original);
 
-    int code = apply(v->settings, false, tree);
+    int code = refuse_short_names(v->settings, ret);
+    if (code == OUTCOME_DONE) {
+        code = apply(v->settings, false, tree);
+    }
     v->topology_text = text_of(tree);
     json_decref(tree);
     TRY(code);
@@ -170,48 +203,26 @@ static int edit_topology(struct variant *v, const struct scenario *s, struct top
 
 /* -- What the page says about a variant. -- */
 
-/* The formula for an election is from chapter 9 of Ongaro's dissertation. It assumes that timers
- * alone notice the failure. The write of a vote is left out: it takes no virtual time. */
-static int64_t predict(enum experiment_formula formula, const struct scenario *s,
-                       const struct topology *t)
-{
-    const int64_t round_trip_us =
-        2 * (link_delay_mean_us(s) + max(scenario_entries_us(s->raft_latency), 0));
-    if (formula == EXPERIMENT_ROUND_TRIP) {
-        return round_trip_us;
-    }
-    if (formula != EXPERIMENT_ELECTION || !t->raft.no_fast_failover) {
-        return MEASURE_NONE;
-    }
-
-    const int64_t survivors = members_count(members_first(t).voters) - 1;
-    const int64_t first_timeout_us =
-        t->timers.raft_election.us + t->timers.raft_spread.us / (survivors + 1);
-    const int64_t rounds = t->raft.no_pre_vote ? 1 : 2;
-    return first_timeout_us + rounds * round_trip_us - t->timers.raft_heartbeat.us / 2;
-}
-
 /* A topology has some fifty settings, which would bury those that matter to an experiment. */
-static void add_main_settings(json_t *conditions, const struct topology *t)
+static void add_main_settings(json_t *conditions, json_t *in_force)
 {
-    json_t *all = run_settings_of(t);
-    for (size_t i = 0; i < json_array_size(all); i++) {
-        const json_t *one = json_array_get(all, i);
-        const char *name = json_text_at(one, "name");
+    const char *name = NULL;
+    json_t *value = NULL;
+    json_object_foreach(in_force, name, value)
+    {
         if (strncmp(name, "raft.", strlen("raft.")) == 0 || strcmp(name, "profile") == 0 ||
             strcmp(name, "phones") == 0) {
-            json_object_set(conditions, name, json_object_get(one, "value"));
+            json_object_set(conditions, name, value);
         }
     }
-    json_decref(all);
 }
 
-static json_t *conditions_of(const struct scenario *s, const struct topology *t)
+static json_t *conditions_of(const struct scenario *s, const struct topology *t, json_t *in_force)
 {
     json_t *o = json_object();
     json_object_set_new(o, "topology", json_text_of(t->name));
     json_object_set_new(o, "nodes", json_sprintf("%u", members_count(design_kind(t, PROC_NODE))));
-    add_main_settings(o, t);
+    add_main_settings(o, in_force);
 
     const char *const delays[][2] = {{"link_latency", s->link_latency},
                                      {"link_jitter", s->link_jitter},
@@ -228,7 +239,8 @@ static json_t *conditions_of(const struct scenario *s, const struct topology *t)
 
 static void describe(struct variant *v, const struct scenario *s, const struct topology *t)
 {
-    v->conditions = conditions_of(s, t);
+    v->in_force = settings_in_force(t);
+    v->conditions = conditions_of(s, t, v->in_force);
     json_object_update(v->conditions, v->settings);
 
     size_t length = 0;
@@ -253,7 +265,7 @@ int variant_make(struct variant *v, const json_t *tree, enum experiment_formula 
     const int code = edit_topology(v, s, t);
     if (code == OUTCOME_DONE) {
         describe(v, s, t);
-        v->predicted = predict(formula, s, t);
+        v->predicted = formula_predict(formula, s, t);
     }
 
     topology_deinit(t);
@@ -284,6 +296,7 @@ void variant_deinit(struct variant *v)
 {
     json_decref(v->settings);
     json_decref(v->conditions);
+    json_decref(v->in_force);
     json_decref(v->scenario_tree);
     free(v->warnings);
     free(v->topology_text);

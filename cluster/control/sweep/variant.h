@@ -4,13 +4,14 @@
 #define CLUSTER_CONTROL_SWEEP_VARIANT_H
 
 #include "cluster/control/scenario/scenario.h"
-#include "cluster/control/sweep/experiment.h"
+#include "cluster/control/sweep/formula.h"
 
 struct variant {
     json_t *settings;   /* by name, in the order in which they apply; the caller sets it */
     json_t *conditions; /* those, and the other settings that matter most to Raft */
     char *warnings;     /* lines about unwise settings */
-    int64_t predicted;  /* the mean by the formula; MEASURE_NONE: none applies */
+    json_t *in_force;   /* the settings of the topology, as the processes understand them */
+    struct formula predicted;
     const struct scenario *scenario; /* after variant_write */
 
     /* The remaining fields are private. */

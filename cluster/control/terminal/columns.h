@@ -145,7 +145,10 @@
     X(BACKEND, "BACKEND", "where the trials of a sweep ran; sim is virtual time")                  \
     X(TRIALS, "TRIALS>", "how many seeds a sweep played with these settings")                      \
     X(FAILED, "FAILED>", "the trials whose verdict is fail, or that crashed")                      \
-    X(NEVER, "NEVER>", "the trials in which the figure's event did not happen")                    \
+    X(UNPLAYED, "UNPLAYED>", "the trials whose fault was not made; the figures leave them out")    \
+    X(PUT_OFF, "PUT_OFF>", "the trials in which a fault came later than the file says")            \
+    X(NEVER, "NEVER>", "the played trials in which the figure's event did not happen")             \
+    X(CI95, "CI95>", "with 95 % confidence, the true mean is at most this far from MEAN")          \
     X(MEAN, "MEAN>", "the average over the trials that have the figure")                           \
     X(P99, "P99>", "the value that 99 % of the trials with the figure did not exceed")             \
     X(FORMULA, "FORMULA>", "the mean that the experiment's formula predicts")                      \

@@ -1,0 +1,111 @@
+#include "cluster/control/sweep/sweep_doubts.h"
+
+#include "cluster/check/check.h"
+#include "cluster/control/scenario/scenario_checks.h"
+#include "cluster/control/sweep/sweep_sum.h"
+#include "cluster/recording/json_text.h"
+#include "cluster/sim/audit/audit.h"
+
+#include <stdarg.h>
+
+void sweep_doubts_add(struct sweep *s, const char *format, ...)
+{
+    char line[SWEEP_SUM_LABEL_LEN];
+    va_list args;
+    va_start(args, format);
+    vsnprintf(line, sizeof line, format, args);
+    va_end(args);
+
+    json_t *text = json_text_of(line);
+    json_object_set_new(s->doubts, json_string_value(text), json_null());
+    json_decref(text);
+}
+
+/* -- Values that made no difference. -- */
+
+/* Adds the pairs of played trials that it has compared to `*compared`. */
+static bool rows_differ(const struct sweep *s, const struct sweep_row *one,
+                        const struct sweep_row *other, uint32_t *compared)
+{
+    const struct sweep_sample left = {.sweep = s, .row = one, .side = SWEEP_SIM};
+    const struct sweep_sample right = {.sweep = s, .row = other, .side = SWEEP_SIM};
+
+    for (uint32_t i = 0; i < s->seeds[SWEEP_SIM]; i++) {
+        const struct sweep_trial *a = sweep_sum_trial(&left, i);
+        const struct sweep_trial *b = sweep_sum_trial(&right, i);
+        if (a == NULL || b == NULL) {
+            continue;
+        }
+
+        if (a->verdict != b->verdict || memcmp(a->figures, b->figures, sizeof a->figures) != 0) {
+            return true;
+        }
+        *compared += !a->unplayed;
+    }
+    return false;
+}
+
+/* A setting often acts only beside some values of the other one, which is no mistake. So the two
+ * values must be alike beside all of them. */
+static bool are_alike(const struct sweep *s, const struct sweep_part *part, uint32_t axis,
+                      uint32_t first, uint32_t second)
+{
+    const uint32_t apart = (second - first) * (axis == 0 ? 1 : part->axes[0].n);
+    uint32_t compared = 0;
+
+    for (const struct sweep_row *row = part->rows; row < part->rows + part->rows_n; row++) {
+        if (row->at[axis] == first && rows_differ(s, row, row + apart, &compared)) {
+            return false;
+        }
+    }
+    return compared > 0;
+}
+
+static void find_alike(struct sweep *s, const struct sweep_part *part, uint32_t axis)
+{
+    const struct setting *setting = &part->axes[axis];
+    for (uint32_t second = 1; second < setting->n; second++) {
+        uint32_t first = 0;
+        while (first < second && !are_alike(s, part, axis, first, second)) {
+            first++;
+        }
+
+        if (first < second) {
+            sweep_doubts_add(s,
+                             "%s=%s gave the same figures as %s for every seed, so that change "
+                             "may have no effect in this scenario",
+                             setting->name, setting->values[second], setting->values[first]);
+        }
+    }
+}
+
+/* -- Expected failures. -- */
+
+static bool is_check(const struct sweep *s, const char *id)
+{
+    static const char *const own[] = {CHECK_RECORD, CHECK_STEP, CHECK_SKIPPED, CHECK_CLAIM,
+                                      AUDIT_CHECK};
+    for (size_t i = 0; i < sizeof own / sizeof own[0]; i++) {
+        if (strcmp(id, own[i]) == 0) {
+            return true;
+        }
+    }
+    return scenario_checks_judges(s->scenario, id);
+}
+
+void sweep_doubts_find(struct sweep *s)
+{
+    for (const struct sweep_part *part = s->parts; part < s->parts + s->parts_n; part++) {
+        for (uint32_t axis = 0; axis < part->axes_n; axis++) {
+            find_alike(s, part, axis);
+        }
+
+        const struct experiment_list *fails = &part->written.fails;
+        for (uint32_t i = 0; i < fails->at_count; i++) {
+            if (!is_check(s, fails->at[i])) {
+                sweep_doubts_add(s, "`fails` names '%s', which is no check of this scenario",
+                                 fails->at[i]);
+            }
+        }
+    }
+}
