@@ -31,6 +31,6 @@ faults:
   - {at: 23878.170ms, for: 6121.830ms, fault: disk_stall, target: "pg:ctimanager"}
   - {at: 24322.516ms, for: 980.713ms, fault: disk_error, target: sub5}
   - {at: 25116.796ms, for: 1247.480ms, fault: unplug, target: sub3}
-  - {at: 25122.523ms, for: 4877.477ms, fault: crash, target: leader}
+  - {at: 25122.523ms, for: 4877.477ms, fault: crash, target: pub}
   - {at: 27351.055ms, for: 2648.945ms, fault: service_stop, target: sub1, service: callmanager}
   - {at: 28058.749ms, for: 583.064ms, fault: crash, target: pgb}
