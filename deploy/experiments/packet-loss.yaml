@@ -25,8 +25,9 @@ sweep:
       text: >-
         TCP repairs most losses within a few round trips. A packet that is lost again and again waits for a
         retransmission timeout of 200 ms or more, and all later messages wait behind it. Only then is there an election.
+        Above 5 % the simulation is too kind: real processes lose more leaders, as --backend netns shows.
     - title: How many heartbeats in a timeout, at a loss of 10 %?
       vary: ["raft.heartbeat=15ms,30ms,75ms", "raft.election_timeout=150ms,300ms,600ms"]
       text: >-
         The ratio hardly matters, because more heartbeats only queue behind the lost one. What helps is an election
-        timeout that is longer than TCP's retransmission timeout.
+        timeout that is well above TCP's retransmission timeout.

@@ -81,6 +81,7 @@ ROWS = [
     of_raft_links("latency: 40ms, jitter: 40ms"),
     of_raft_links("latency: 5ms, loss: 1%"),
     of_raft_links("latency: 5ms, loss: 5%"),
+    of_raft_links("latency: 5ms, loss: 10%"),
     of_raft_links("latency: 5ms, loss: 30%", "phones_cost_ms"),
     of_raft_links("rate: 10mbit"),
     of_raft_links("rate: 100kbit"),
