@@ -207,13 +207,18 @@ def of_ledger(run: Recording, verdict: Json) -> Allowed:
     }
 
 
-def of_exercised(run: Recording, _: Json) -> Allowed:
-    """What happened before the first fault or during the shutdown may count, too."""
+def after_first_leader(run: Recording) -> dict[str, str]:
     first_term = run.one(f"SELECT min(value2) FROM e WHERE {ELECTED}")
-    restart = "kind = 'process_start' AND incarnation > 1"
-    paths = {
+    return {
         "elections": f"{ELECTED} AND value2 > {first_term}",
         "terms": f"id IN (SELECT min(id) FROM event WHERE kind = 'raft_state' AND value2 > {first_term} GROUP BY value2)",
+    }
+
+
+def of_exercised(run: Recording, _: Json) -> Allowed:
+    """What happened before the first fault or during the shutdown may count, too."""
+    restart = "kind = 'process_start' AND incarnation > 1"
+    paths = after_first_leader(run) | {
         "leases_lost": "kind = 'lease_lost'",
         "log_truncations": "kind = 'raft_truncated'",
         "node_restarts": """id IN (SELECT min(id) FROM event WHERE kind = 'raft_state' AND incarnation > 1 AND (process, incarnation) NOT IN
@@ -250,6 +255,16 @@ def largest_lag(run: Recording, node: str, begin: int, end: int) -> int:
     return largest
 
 
+def of_writes(run: Recording) -> Allowed:
+    """A write lasts from when it was due until its own acknowledgement, or else until the first of a later write."""
+    acknowledged = "SELECT min(at_us) FROM event WHERE kind = 'write_answered' AND reason IS NULL AND value"
+    waits = sorted(run.column(f"""SELECT coalesce(({acknowledged} = due.value), ({acknowledged} > due.value), {run.end})
+        - at_us + ifnull(value2, 0) FROM event AS due WHERE kind = 'write_due'"""))
+    if not waits:
+        return {}
+    return {f"write_{name}_us": [waits[(len(waits) * percent - 1) // 100]] for name, percent in (("p50", 50), ("p99", 99), ("max", 100))}
+
+
 def of_replication(run: Recording, verdict: Json) -> Iterator[tuple[Path, Allowed]]:
     """From the first fault to the end of the last. The verdict rounds those moments, so a narrow and a wide period bound each figure."""
     said, forever = verdict["replication"], 1 << 62
@@ -269,6 +284,9 @@ def of_replication(run: Recording, verdict: Json) -> Iterator[tuple[Path, Allowe
         "commit_max_us": between(shortest, longest),
         "lag_max": [max(node["lag_max"] or 0 for node in said["nodes"])],
     }
+    yield (), of_writes(run)
+    yield (), {key: between(len(run.times(where, narrow[0])), run.one(f"SELECT count(*) FROM event WHERE {where} AND at_us >= {wide[0]}"))
+               for key, where in after_first_leader(run).items()}
 
     for index, node in enumerate(said["nodes"]):
         least = largest_lag(run, node["name"], *narrow) if len(run.faults) == 1 and verdict.get("backend") == "sim" else 0
