@@ -393,6 +393,28 @@ static void add_records(struct summary *s, const struct judged *j)
     }
 }
 
+/* What the recording lacks, and how the run differs from its file. */
+static void add_caveats(struct summary *s, const struct judged *j)
+{
+    const struct history *h = &j->run.history;
+    if (h->gaps > 0 || h->lines_gone > 0) {
+        add(s, "The recording is incomplete, so this run cannot rule out a violation. ");
+    }
+
+    if (j->run.trimmed != NULL) {
+        char began[TRIMMED_STAMP_LEN], cut[TRIMMED_STAMP_LEN];
+        add(s,
+            "The verdict covers the run since %s. The detail before %s was judged and then "
+            "trimmed, so the figures begin there. ",
+            trimmed_stamp(j->run.trimmed->began_wall_us, began),
+            trimmed_stamp(j->run.trimmed->cut_wall_us, cut));
+    }
+
+    if (json_text_at(j->steps, "put_off")[0] != '\0') {
+        add(s, "%s ", json_text_at(j->steps, "put_off"));
+    }
+}
+
 static const char *summarise(const struct judged *j, bool with_costs, char ret[SUMMARY_LEN])
 {
     const struct history *h = &j->run.history;
@@ -407,26 +429,11 @@ static const char *summarise(const struct judged *j, bool with_costs, char ret[S
         return ret;
     }
 
-    if (h->gaps > 0 || h->lines_gone > 0) {
-        add(&s, "The recording is incomplete, so this run cannot rule out a violation. ");
-    }
-
-    if (j->run.trimmed != NULL) {
-        char began[TRIMMED_STAMP_LEN], cut[TRIMMED_STAMP_LEN];
-        add(&s,
-            "The verdict covers the run since %s. The detail before %s was judged and then "
-            "trimmed, so the figures begin there. ",
-            trimmed_stamp(j->run.trimmed->began_wall_us, began),
-            trimmed_stamp(j->run.trimmed->cut_wall_us, cut));
-    }
+    add_caveats(&s, j);
 
     char jump[TIME_JUMPS_TEXT_LEN];
     if (time_jumps_text(h->topology, &j->run.clocks, jump)[0] != '\0') {
         add(&s, "%s, so the figures may be wrong. ", jump);
-    }
-
-    if (json_text_at(j->steps, "put_off")[0] != '\0') {
-        add(&s, "%s ", json_text_at(j->steps, "put_off"));
     }
 
     const uint32_t tampered = j->figures.tampered;
