@@ -1,6 +1,7 @@
 /* The audit of phones and gateways: they agree with their servers, and no simulated person
  * is stuck. A fleet that stopped making calls would let every other check pass. */
 #include "cluster/sim/audit/audit_voice.h"
+#include "node/base/checksum.h"
 
 #include <string.h>
 
@@ -205,6 +206,15 @@ static void look_at_phone(struct audit *a, const struct fleet *f, const struct p
     }
 }
 
+/* A call that was just dialled has no id yet, so its caller's number tells it from the next. */
+static uint64_t subject_of(const struct call_leg *leg)
+{
+    if (call_id_some(leg->call)) {
+        return leg->call.v;
+    }
+    return checksum_bytes(CHECKSUM_BEGIN, leg->from, strlen(leg->from));
+}
+
 static void look_at_gateway(struct audit *a, const struct fleet *f, const struct gateway *g)
 {
     const struct audit_case c = audit_case_of(a, f->self, g->station.device.v);
@@ -221,7 +231,7 @@ static void look_at_gateway(struct audit *a, const struct fleet *f, const struct
             continue;
         }
 
-        look_at_leg(a, audit_case_of(a, f->self, leg->call.v), &g->station, leg, ch->hangup_at);
+        look_at_leg(a, audit_case_of(a, f->self, subject_of(leg)), &g->station, leg, ch->hangup_at);
         drained = drained && leg->preserved;
         audit_rule_always(c, audit_voice_is_set(ch->hangup_at), "a caller will never hang up");
         audit_rule_when(c, AUDIT_CLEAR, ch->hangup_at.us >= a->procs[f->self.v].now.us,
