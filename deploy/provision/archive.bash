@@ -2,7 +2,7 @@
 #
 #   archive_begin FOLDER      take the proxy and the mirror from the environment; FOLDER is an empty one that the caller removes
 #   archive_leave_container   in the build of an image: look for the host's loopback where the engine offers it
-#   archive_get ARG...        apt-get, as root
+#   archive_get ARG...        apt-get, as root; it waits while another apt holds a lock, and says so on the descriptor REHOME_NOTICES
 #   archive_cache ARG...      apt-cache
 #   archive_update            apt-get update
 #   archive_failed            whether that failed for the archive's own lists; archive_own_trouble prints how
@@ -19,6 +19,9 @@ archive_cache_options=()
 
 # The warnings and errors of the last apt-get.
 archive_trouble=""
+
+# How long to wait for another apt. A new machine may spend minutes on its own updates.
+archive_lock_wait_s=900
 
 as_root() {
     if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
@@ -144,7 +147,7 @@ archive_cache() {
 
 # sudo drops the proxy's variables, and writes those that it is told to keep into the system's log. Every user can read a
 # command line. So they go to root through a pipe.
-archive_get() {
+archive_get_once() {
     local errors name status=0
     errors=$(mktemp)
 
@@ -156,9 +159,31 @@ archive_get() {
         done
     ) || status=$?
 
-    cat "$errors" >&2
+    archive_errors=$(<"$errors")
     archive_trouble=$(grep '^[WE]: ' "$errors") || true
     rm -f "$errors"
+    return "$status"
+}
+
+# apt can wait for the lock of dpkg by itself, but not for those of its lists and downloads.
+archive_get() {
+    local archive_errors status lock told="" deadline=$((SECONDS + archive_lock_wait_s))
+
+    while true; do
+        status=0
+        archive_get_once "$@" || status=$?
+        lock=$(grep -m 1 '^E: Could not get lock ' <<<"$archive_trouble") || break
+        [ "$SECONDS" -lt "$deadline" ] || break
+
+        if [ -z "$told" ]; then
+            told=yes
+            printf 'packages: waiting up to %d minutes for another apt to end\n          %s\n' \
+                $((archive_lock_wait_s / 60)) "${lock#E: }" >&"${REHOME_NOTICES:-2}"
+        fi
+        sleep 2
+    done
+
+    [ -z "$archive_errors" ] || echo "$archive_errors" >&2
     return "$status"
 }
 

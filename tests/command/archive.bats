@@ -123,6 +123,48 @@ no_secret() {
     unreachable "Connection refused"
 }
 
+# hold_lock FILE: lock it as apt does, until the output has a notice of the wait.
+hold_lock() {
+    python3 - "$root/$1" "$BATS_TEST_TMPDIR" 3>&- <<'END' &
+import fcntl, pathlib, sys, time
+folder = pathlib.Path(sys.argv[2])
+lock = open(sys.argv[1], "w")
+fcntl.lockf(lock, fcntl.LOCK_EX)
+(folder / "held").touch()
+for _ in range(1200):
+    if "waiting" in (folder / "said").read_text():
+        break
+    time.sleep(0.05)
+END
+    (source tests/stages.bash && until_true 30 rm "$BATS_TEST_TMPDIR/held")
+}
+
+@test "the installation waits for each lock of another apt, and says so once" {
+    local said=$BATS_TEST_TMPDIR/said
+    export http_proxy=http://$tinyproxy_login@$proxy
+
+    : >"$said"
+    hold_lock var/lib/apt/lists/lock
+    packages --possible tool 2>"$said"
+    [ "$(grep -c "^packages: waiting up to 15 minutes for another apt" "$said")" = 1 ]
+
+    : >"$said"
+    hold_lock var/lib/dpkg/lock-frontend
+    REHOME_NOTICES=8 packages tool 8>"$said"
+    grep -q "lock-frontend. It is held by process" "$said"
+    has tool 1
+}
+
+@test "a lock that stays is named after the wait" {
+    sed -i 's/^archive_lock_wait_s=.*/archive_lock_wait_s=0/' "$bin/archive.bash"
+    : >"$BATS_TEST_TMPDIR/said"
+    hold_lock var/lib/apt/lists/lock
+
+    run -69 packages tool
+    echo waiting >"$BATS_TEST_TMPDIR/said"
+    [[ "${lines[-2]}" == "packages: apt is in use: Could not get lock "* ]]
+}
+
 @test "a source that names a list of mirrors, as in Debian's disk image, is understood with and without lists" {
     echo "http://127.0.0.2:$port/debian" >"$root/etc/apt/debian.list"
     echo "deb mirror+file://$root/etc/apt/debian.list trixie main" >"$root/etc/apt/sources.list"

@@ -146,8 +146,8 @@ bash 999:1.0" ]
     names() { sed -e 's/#.*//' "$@" | awk 'NF { print $1 }' | sort; }
     [ "$(names packages{,-check,-full,-long}.txt | uniq -d)" = "" ]
 
-    # `./demo --phone` installs a part of what the tests need.
-    [ "$(comm -23 <(names packages-phone.txt) <(names packages-full.txt))" = "" ]
+    # ./demo installs a part of what the tests need.
+    [ "$(comm -23 <(names packages-{phone,netns}.txt) <(names packages-{check,full}.txt))" = "" ]
 }
 
 # A system whose apt has libraft 0.15.0, and in its backports the version in $backported, if that is set.

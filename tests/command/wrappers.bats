@@ -81,6 +81,26 @@ there() {
     [ "$output" = "<kill><a b>" ]
 }
 
+@test "on a terminal, the rehome wrapper says that the sources are newer than the build, before it plays anything" {
+    command -v script >/dev/null || skip "script is not installed"
+    bare_system
+    printf 'rule copy\n  command = cp $in $out\nbuild programs: copy ../../source.c\n' >build/release/build.ninja
+    touch -d '1 hour ago' source.c
+    ninja -C build/release
+    on_terminal() { script -qec "./rehome $*" /dev/null; }
+
+    run -0 on_terminal up
+    [[ "$output" == "native as"* ]]
+
+    touch -d '1 hour' source.c
+    run -0 on_terminal sim --seeds 1
+    [[ "$output" == *"newer than the build"*"cmake --build ./build/release"*"native as"* ]]
+    run -0 on_terminal status
+    [[ "$output" == "native as"* ]]
+    run -0 ./rehome up
+    [[ "$output" == "native as"* ]]
+}
+
 @test "the hints of demo use the path by which demo was called" {
     bare_system
     with_libraries
@@ -97,6 +117,25 @@ there() {
     run there ./demo
     [ "$status" = 0 ]
     [ "$output" = $'demo: configure\ndemo: build\nnative as ./rehome' ]
+}
+
+@test "demo installs the tools that cut networks, goes on if it cannot, and then does not ask again" {
+    bare_system
+    with_libraries
+    with_apt 77 "no root"
+    sed -i 's|PATH=$PATH:/usr/sbin:/sbin && system_has ip|system_has ip|' demo
+
+    run -0 there ./demo
+    [[ "$output" == *"installing iproute2 and nftables"*"going on without them"*"native as ./rehome" ]]
+    run -0 there ./demo
+    [[ "$output" != *nftables* ]]
+    [ "$(wc -l <"$HOME/asked")" = 1 ]
+
+    rm "$bin/cmake"
+    stand_in packages 'echo "$*" >"$HOME/asked"'
+    mv "$bin/packages" deploy/provision/
+    run there ./demo
+    [ "$(<"$HOME/asked")" = "deploy/packages.txt deploy/packages-netns.txt" ]
 }
 
 @test "without libraries and without an engine, demo and check name what to install" {
