@@ -15,18 +15,23 @@
 
 /* -- What serves. -- */
 
-static const struct event *last_by(const struct history *h, enum event_kind kind,
-                                   struct proc_id proc, int64_t at)
+/* The last event of a kind since the process started. A new life begins out of service. */
+static const struct event *last_in_life(const struct history *h, enum event_kind kind,
+                                        struct proc_id proc, int64_t at)
 {
-    return history_last(h, kind, proc, history_from(h, at + 1));
+    const struct event *last = history_last(h, kind, proc, history_from(h, at + 1));
+    const struct event *start = history_last(h, EVENT_PROCESS_START, proc, history_from(h, at + 1));
+    return last != NULL && (start == NULL || start < last) ? last : NULL;
 }
 
 static bool has_router(const struct history *h, int64_t at)
 {
-    PROC_SET_EACH (router, design_kind(h->topology, PROC_ICM)) {
-        const struct event *e = last_by(h, EVENT_MDS_STATE, router, at);
-        const bool disabled = e != NULL && event_mds_state_state(e) == MDS_STATE_ISOLATED_DISABLED;
-        if (history_up(h, router, SERVICE_NONE, at) && !disabled) {
+    const uint64_t routers = design_kind(h->topology, PROC_ICM);
+    PROC_SET_EACH (router, routers) {
+        const struct event *e = last_in_life(h, EVENT_MDS_STATE, router, at);
+        const bool single = routers == proc_set_of(router);
+        const bool serves = e != NULL && event_mds_state_state(e) != MDS_STATE_ISOLATED_DISABLED;
+        if (history_up(h, router, SERVICE_NONE, at) && (single || serves)) {
             return true;
         }
     }
@@ -41,7 +46,7 @@ static bool has_desktops(const struct history *h, struct proc_id side, int64_t a
     bool served = servers == 0;
 
     PROC_SET_EACH (server, servers) {
-        const struct event *e = last_by(h, EVENT_DESKTOP_SERVER, server, at);
+        const struct event *e = last_in_life(h, EVENT_DESKTOP_SERVER, server, at);
         if (!history_up(h, server, SERVICE_NONE, at)) {
             continue;
         }

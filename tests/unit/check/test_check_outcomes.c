@@ -4,6 +4,7 @@
 #include "cluster/check/ledger/ledger.h"
 #include "node/base/event_values.h"
 
+#include "tests/unit/check/good_icm.h"
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
 
@@ -75,6 +76,32 @@ TEST(test_check_outcomes__calm_returns_soon_after_a_crash_and_late_after_silence
         assert_non_null(calm_during(&calm, 5 * S, 19 * S));
         assert_null(calm_during(&calm, rows[i].calm_from - 1, rows[i].calm_from));
         assert_non_null(calm_during(&calm, rows[i].calm_from, rows[i].calm_from + S));
+        calm_free(&calm);
+        history_free(&good);
+    }
+}
+
+TEST(test_check_outcomes__a_controller_side_that_restarts_routes_only_once_it_says_so)
+{
+    for (int enabled = 0; enabled <= 1; enabled++) {
+        good_icm_begin(NULL);
+        good_run_event(EVENT_SERVICE_START, GOOD_SUB1, 1)->value2 = EVENT_SERVICE_REVISION;
+        good_run_event(EVENT_LOOKUP_ASKED, GOOD_RECORDER, GOOD_END);
+
+        good_run_fault(EVENT_FAULT, GOOD_ICMA, "crash", 20 * S);
+        good_run_fault(EVENT_FAULT, GOOD_ICMB, "crash", 20 * S);
+        good_run_fault(EVENT_HEAL, GOOD_ICMB, "crash", 25 * S);
+        good_run_event(EVENT_PROCESS_START, GOOD_ICMB, 25 * S);
+        if (enabled) {
+            good_icm_becomes(GOOD_ICMB, MDS_STATE_ISOLATED_ENABLED, 26 * S);
+        }
+        good_run_finish();
+
+        struct calm calm;
+        calm_find(&good, &calm);
+        const struct calm_period *period = calm_during(&calm, 40 * S, 41 * S);
+        assert_non_null(period);
+        assert_int_equal(calm_has_pair(&calm, period, 5000), enabled);
         calm_free(&calm);
         history_free(&good);
     }
