@@ -30,7 +30,8 @@ dot = File.expand_path(ENV["VAGRANT_DOTFILE_PATH"] || ".vagrant", __dir__)
 settings = Rehome::Settings.new(dot, File.join(__dir__, "deploy/topologies/vagrant.yaml"))
 made = Dir.glob("machines/*/*/id", base: dot).map { |id| id.split("/")[1] }
 begin
-  plan = Rehome::Plan.new(settings.topology, apart: settings["REHOME_MACHINES"] == "all", made: made)
+  plan = Rehome::Plan.new(settings.topology, apart: settings["REHOME_MACHINES"] == "all", made: made,
+                          ssh_file: File.join(dot, "rehome", "ssh"))
   if ARGV.include?("up")
     Rehome::Plan.check_profile(settings["REHOME_PROFILE"])
     Rehome::Network.check_mirror(settings["REHOME_MIRROR"])

@@ -14,6 +14,9 @@ module Rehome
     KINDS = %w[nodes peripheral_gateways controllers desktop_servers admin_servers recorders fleets].freeze
     PROFILES = %w[lab srnd slow].freeze
 
+    # The networks that VirtualBox allows.
+    ALLOWED = (56..63).map { |n| "192.168.#{n}" }.freeze
+
     attr_reader :machines, :topology_file
 
     # rehome would refuse a wrong name too, but only after all machines are made.
@@ -24,8 +27,10 @@ module Rehome
     end
 
     # `made` names the machines that exist. An earlier release gave a recorder its own machine, and Vagrant must still know it.
-    def initialize(topology_file, apart: false, made: [])
+    # `ssh_file` is where the text of `ssh` is kept for them.
+    def initialize(topology_file, apart: false, made: [], ssh_file: nil)
       @topology_file = topology_file
+      @kept_third = File.binread(ssh_file)[/HostName ([\d.]+)\.\d+/, 1] if ssh_file && File.file?(ssh_file)
       @topology = read(YAML.parse(File.read(topology_file, mode: "r:BOM|UTF-8")).root)
       @topology["networks"] or raise ArgumentError, "#{topology_file} does not say in which networks its machines are: networks: {visible: ...}"
       groups = apart ? separate(made) : shared
@@ -43,9 +48,7 @@ module Rehome
     # The visible and the private network, and a third one for ssh, which stays up when a machine is unplugged from the other two.
     def networks
       blocks = %w[visible private].map { |name| @topology["networks"][name].sub(%r{\.0/24$}, "") }
-      *start, third = blocks.last.split(".").map(&:to_i)
-      desk = (third + 1..third + 255).map { |n| [*start, n % 256].join(".") }.find { |block| !blocks.include?(block) }
-      [*blocks, desk]
+      [*blocks, third_network(blocks)]
     end
 
     def addresses(machine)
@@ -88,6 +91,16 @@ module Rehome
     end
 
     private
+
+    # The next network after the private one. If only that would be outside VirtualBox's range, the last free one inside; but
+    # machines that an earlier release made for another provider keep theirs.
+    def third_network(blocks)
+      *start, last = blocks.last.split(".").map(&:to_i)
+      following = (last + 1..last + 255).map { |n| [*start, n % 256].join(".") }.find { |block| !blocks.include?(block) }
+      return following if following == @kept_third || ([*blocks, following] - ALLOWED) != [following]
+
+      (ALLOWED - blocks).last
+    end
 
     # Read every value as a string, as rehome does: a process may be called `no`, and host 010 is 10.
     def read(node)

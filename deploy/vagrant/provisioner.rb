@@ -248,16 +248,32 @@ module Rehome
     def call(env) = Docker.provides?(env[:machine]) ? @app.call(env) : super
   end
 
+  # Hooks apply to all machines of a command, and `vagrant destroy ID` may name one of another project. This skips a step for those.
+  class OwnMachines
+    def initialize(app, env, step)
+      @app = app
+      @step = step.new(app, env)
+    end
+
+    def call(env)
+      own = env[:machine].config.vm.provisioners.any? { |provisioner| provisioner.type == :rehome }
+      own ? @step.call(env) : @app.call(env)
+    end
+  end
+
   class Plugin < Vagrant.plugin("2")
     name "rehome"
     config(:rehome, :provisioner) { Config }
     provisioner(:rehome) { Provisioner }
-    action_hook(:rehome, :machine_action_up) { |hook| hook.prepend(MachineRemedies) }
-    action_hook(:rehome, :machine_action_up) { |hook| hook.prepend(Docker::BeforeUp) }
-    action_hook(:rehome, :machine_action_up) { |hook| hook.prepend(ArmMemory) }
-    Clones::ACTIONS.each { |action| action_hook(:rehome, action) { |hook| hook.prepend(Clones) } }
-    action_hook(:rehome, :machine_action_destroy) { |hook| hook.prepend(Docker::AfterDestroy) }
-    action_hook(:rehome, :machine_action_ssh_run) { |hook| hook.prepend(Reports::AfterCommand) }
-    action_hook(:rehome, :machine_action_destroy) { |hook| hook.prepend(Reports::BeforeDestroy) }
+
+    def self.step(action, step) = action_hook(:rehome, action) { |hook| hook.prepend(OwnMachines, step) }
+
+    step(:machine_action_up, MachineRemedies)
+    step(:machine_action_up, Docker::BeforeUp)
+    step(:machine_action_up, ArmMemory)
+    Clones::ACTIONS.each { |action| step(action, Clones) }
+    step(:machine_action_destroy, Docker::AfterDestroy)
+    step(:machine_action_ssh_run, Reports::AfterCommand)
+    step(:machine_action_destroy, Reports::BeforeDestroy)
   end
 end

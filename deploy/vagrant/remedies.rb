@@ -3,6 +3,8 @@
 module Rehome
   class Remedies
     VERSIONS = "VirtualBox 7.1 needs Vagrant 2.4.2 or later, and 7.2 needs Vagrant 2.4.9 or later.".freeze
+    OTHER_NETWORKS = "Copy deploy/topologies/vagrant.yaml to my.yaml, give `networks` there two others, such as 192.168.60.0/24 and " \
+                     "192.168.61.0/24, and set REHOME_TOPOLOGY=my.yaml. Then `vagrant destroy -f` and `vagrant up`.".freeze
 
     # The first row that matches is used.
     ROWS = {
@@ -42,10 +44,14 @@ module Rehome
       %r{/dev/vboxnetctl|Could not find Host Interface Networking driver} =>
         "VirtualBox cannot use its driver for host-only networks. On Linux, load it: `sudo modprobe vboxnetadp`. Otherwise " \
         "install VirtualBox again, with its networking, and restart the computer; then `vagrant up`.",
+      /RawFile#\d+ failed to create the raw output file \/dev\/null/ =>
+        "The box sends the serial port to /dev/null, which the VirtualBox of Windows cannot open. Let rehome make its box anew: " \
+        "`vagrant destroy -f`, `vagrant box remove rehome-debian-13-amd64`, unset REHOME_BOX, then `vagrant up`.",
+      /vmnet_start_interface returned/ =>
+        "macOS refused a host-only network. It may be outside 192.168.56.0 to 192.168.63.0, or something else may use these " \
+        "addresses. #{OTHER_NETWORKS}",
       /host-only|VBoxNetAdp|allowed range|network .*(in use|overlap|not unique)|address .*(in use|collides)|same subnet/i =>
-        "Its network cannot be made, perhaps because something else uses these addresses. Copy deploy/topologies/vagrant.yaml to " \
-        "my.yaml, give `networks` there two others, such as 192.168.60.0/24 and 192.168.61.0/24, and set " \
-        "REHOME_TOPOLOGY=my.yaml. Then `vagrant destroy -f` and `vagrant up`.",
+        "Its network cannot be made, perhaps because something else uses these addresses. #{OTHER_NETWORKS}",
       /VERR_NO_(LOW_)?MEMORY|NS_ERROR_OUT_OF_MEMORY|cannot (allocate|set up guest) memory|out of memory|not enough memory/i =>
         "There is not enough free memory. Close what you do not need, or take less in all: REHOME_MEMORY=448.",
       /already exists|already taken|VERR_ALREADY_EXISTS|is already (in use|registered)|inaccessible|no (storage vol|domain) with/i =>

@@ -375,6 +375,8 @@ tree_with_packages() {
         VBoxNetAdpCtl: Error while adding new interface: failed to open /dev/vboxnetctl: No such file")" == *vboxnetadp* ]]
     [[ "$(remedy "Failed to create the host-only adapter
         Could not find Host Interface Networking driver! Please reinstall")" == *"install VirtualBox again"* ]]
+    [[ "$(remedy "VBoxManage: error: Error: vmnet_start_interface returned 1001 (VERR_INVALID_PARAMETER).")" == *macOS*REHOME_TOPOLOGY* ]]
+    [[ "$(remedy "RawFile#0 failed to create the raw output file /dev/null (VERR_PATH_NOT_FOUND)")" == *"vagrant box remove"* ]]
     [[ "$(remedy "Call to virNetworkCreate failed: internal error: Network is already in use by interface virbr1")" == *REHOME_TOPOLOGY* ]]
     [[ "$(remedy "VBoxManage: error: Out of memory condition (VERR_NO_MEMORY)")" == *REHOME_MEMORY* ]]
     [[ "$(remedy "Name \`rehome_sub1\` of domain about to create is already taken.")" == *"rename this folder"*"vagrant destroy -f"* ]]

@@ -264,7 +264,71 @@ exports() {
     REHOME_TOPOLOGY=$BATS_TEST_TMPDIR/my.yaml run vagrant resume pub
     rm "$asked"
 
+    # After a reboot, Vagrant's index still says that the other machine runs.
+    echo aborted >"$state"
+    run vagrant resume pub
+    rm "$asked"
+
+    echo running >"$state"
     VAGRANT_DOTFILE_PATH=$first vagrant halt --force pub
     run vagrant resume pub
     [ -e "$asked" ]
+}
+
+@test "the third network stays in VirtualBox's range, unless machines already have another" {
+    needs ruby
+    third() {
+        sed "s/192.168.56/$1/; s/192.168.57/$2/" deploy/topologies/vagrant.yaml >"$BATS_TEST_TMPDIR/my.yaml"
+        REHOME_TOPOLOGY=$BATS_TEST_TMPDIR/my.yaml plan | awk 'NR == 1 { print $4 }'
+    }
+    [ "$(third 192.168.60 192.168.61)" = 192.168.62.200 ]
+    [ "$(third 192.168.62 192.168.63)" = 192.168.61.200 ]
+    [ "$(third 192.168.63 192.168.62)" = 192.168.61.200 ]
+    [ "$(third 192.168.60 192.168.63)" = 192.168.62.200 ]
+    [ "$(third 10.0.62 10.0.63)" = 10.0.64.200 ]
+
+    mkdir -p "$VAGRANT_DOTFILE_PATH/rehome"
+    printf 'Host pub\n    HostName 192.168.64.200\n' >"$VAGRANT_DOTFILE_PATH/rehome/ssh"
+    [ "$(third 192.168.62 192.168.63)" = 192.168.64.200 ]
+}
+
+@test "inside WSL, the serial port goes to the null device of Windows" {
+    needs ruby
+    port() {
+        ruby -r ./deploy/vagrant/box/virtualbox -e '
+            module Vagrant; module Util; module Platform; def self.wsl? = ARGV[0] == "wsl"; end; end; end
+            provider = Class.new { def customize(words) = puts(words.last) }.new
+            eval(Rehome::Box::VirtualBox::SERIAL_PORT)' "$1"
+    }
+    [ "$(port wsl)" = NUL ]
+    [ "$(port linux)" = /dev/null ]
+}
+
+# bats test_tags=long
+@test "a machine of another project can be named by its id" {
+    needs vagrant
+    local other=$BATS_TEST_TMPDIR/other
+    program VBoxManage "
+        case \"\$1\" in
+            --version) echo 7.0.20r1 ;;
+            showvminfo) echo 'VMState=\"saved\"' ;;
+            list) echo 'Default machine folder: $other/none' ;;
+            startvm) echo 'VERR_NO_MEMORY' >&2 && exit 1 ;;
+            unregistervm) touch '$other/destroyed' ;;
+        esac"
+
+    VAGRANT_DOTFILE_PATH=$other/.vagrant made default virtualbox
+    echo 'Vagrant.configure("2") { |config| config.vm.box = "any" }' >"$other/Vagrantfile"
+    mkdir -p "$VAGRANT_HOME/data/machine-index"
+    jq -n --arg at "$other" '{version: 1, machines: {abcdef12: {name: "default", provider: "virtualbox", state: "saved",
+        vagrantfile_path: $at, local_data_path: ($at + "/.vagrant")}}}' >"$VAGRANT_HOME/data/machine-index/index"
+    unset VAGRANT_DOTFILE_PATH
+    mkdir "$BATS_TEST_TMPDIR/clone"
+    cp -r Vagrantfile deploy "$BATS_TEST_TMPDIR/clone"
+    cd "$BATS_TEST_TMPDIR/clone"
+
+    VAGRANT_HOST_ARCHITECTURE=arm64 run -1 vagrant up abcdef12
+    [[ "$output" == *VERR_NO_MEMORY* && "$output" != *REHOME_MEMORY* ]]
+    vagrant destroy -f abcdef12
+    [ -e "$other/destroyed" ]
 }

@@ -23,7 +23,10 @@ module Rehome
           end
         end
       RUBY
-      SERIAL_PORT = 'provider.customize ["modifyvm", :id, "--uart1", "0x3F8", "4", "--uartmode1", "file", File::NULL]'.freeze
+
+      # A Vagrant inside WSL drives the VirtualBox of Windows, which cannot open /dev/null.
+      SERIAL_PORT = 'provider.customize ["modifyvm", :id, "--uart1", "0x3F8", "4", "--uartmode1", "file", ' \
+                    'Vagrant::Util::Platform.wsl? ? "NUL" : File::NULL]'.freeze
 
       module_function
 
