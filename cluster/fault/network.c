@@ -130,7 +130,7 @@ static enum err batch_run_ip(struct batch *s, const char *netns, const char *con
 {
     memory_need(fclose(s->out) == 0);
 
-    enum err err = subprocess_run(ip, netns, s->text, ret_output);
+    enum err err = userns_run(ip, netns, s->text, ret_output);
     free(s->text);
     return err;
 }
@@ -143,7 +143,7 @@ static enum err batch_run_nft(const struct network *n, const char *who, struct b
     network_list_path(n, who, path);
     memory_need(fclose(s->out) == 0);
 
-    enum err err = subprocess_run(nft_from_stdin, path, s->text, ret_output);
+    enum err err = userns_run(nft_from_stdin, path, s->text, ret_output);
     free(s->text);
     return err;
 }
@@ -302,9 +302,9 @@ uint32_t network_found(const struct network *n)
 
 enum err network_enter(const struct network *n, const char *who)
 {
-    char path[NETWORK_PATH_LEN];
+    char path[NETWORK_PATH_LEN], room[PATH_MAX];
     network_list_path(n, who, path);
-    return subprocess_enter(path);
+    return subprocess_enter(userns_path(path, room));
 }
 
 enum err network_plug(const struct network *n, struct proc_id proc, bool in,
@@ -338,7 +338,7 @@ bool network_plugged(const struct network *n, struct proc_id proc)
 
     network_list_path(n, NETWORK_SWITCH, path);
     /* ip prints the port only if it is up. */
-    return subprocess_run(show, path, "", &output) != ERR_OK || output.n > 0;
+    return userns_run(show, path, "", &output) != ERR_OK || output.n > 0;
 }
 
 uint32_t network_kill(const struct network *n, struct proc_id proc)
@@ -386,7 +386,7 @@ static int64_t counted_at(const struct network *n, const char *who, const char *
 
     snprintf(name, sizeof name, "cut%u", cut->id);
     network_list_path(n, who, path);
-    if (subprocess_run(list, path, "", &output) != ERR_OK) {
+    if (userns_run(list, path, "", &output) != ERR_OK) {
         return -1;
     }
     return (int64_t)cut_counted(output.text);

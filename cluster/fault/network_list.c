@@ -1,5 +1,7 @@
 #include "cluster/fault/network_list.h"
 
+#include "cluster/fault/userns.h"
+
 #include <dirent.h>
 #include <signal.h>
 #include <stdlib.h>
@@ -17,8 +19,9 @@ void network_list_path(const struct network *n, const char *who, char ret[NETWOR
 
 void network_list_find(const struct network *n, struct network_list *ret)
 {
+    char room[PATH_MAX];
     ret->n = 0;
-    DIR *dir = opendir(FOLDER);
+    DIR *dir = opendir(userns_path(FOLDER, room));
     if (dir == NULL) {
         return;
     }
@@ -57,9 +60,9 @@ uint32_t network_list_signal(const struct network_list *list, int signal)
     struct stat spaces[NETWORK_LIST_MAX];
     uint32_t spaces_n = 0;
     for (uint32_t i = 0; i < list->n; i++) {
-        char path[2 * NETWORK_PATH_LEN];
+        char path[2 * NETWORK_PATH_LEN], room[PATH_MAX];
         snprintf(path, sizeof path, FOLDER "/%s", list->names[i]);
-        if (stat(path, &spaces[spaces_n]) == 0) {
+        if (stat(userns_path(path, room), &spaces[spaces_n]) == 0) {
             spaces_n++;
         }
     }

@@ -1,22 +1,52 @@
-/* userns: a user namespace, in which an ordinary user may make networks and mount disks.
+/* userns: the user namespaces in which an ordinary user may make networks and mount disks.
  *
- * It comes with a mount namespace that has a /run/netns of its own, and otherwise the machine's
- * files. The caller keeps its uid and its network, and the programs that it starts inherit its
- * capabilities. Only a process with one thread can enter, and it cannot leave again. */
+ *     the user's shell
+ *       outer    the command, and the user's programs; they keep the mounts of the shell
+ *         inner  the daemons and tools; it owns the networks, and mounts with /run/netns and disks
+ *
+ * Only a process that has capabilities can enter a network, so the command has to leave the shell's
+ * namespace. A user's program has none. A command that it runs gets them by entering the inner one.
+ *
+ * Everybody keeps their uid. Only a process with one thread can enter, and it cannot leave. */
 #ifndef CLUSTER_FAULT_USERNS_H
 #define CLUSTER_FAULT_USERNS_H
 
+#include "cluster/shell/subprocess.h"
+
+#include <limits.h>
 #include <stdbool.h>
 #include <sys/types.h>
 
-/* Whether this process is in such a namespace. */
+/* Descriptors of the inner mount namespace and of its root folder. They keep it alive. */
+struct userns {
+    int mounts, root;
+};
+
+/* Whether this process has created or joined such namespaces, or was started by a daemon. */
 bool userns_is_inside(void);
-/* Move this process into a new one. false: see errno; the process may be half way in. */
+/* Whether it has joined those of release 1.2, which made only the inner one. */
+bool userns_is_flat(void);
+/* Make both, and move this process into the outer one. false: see errno; it may be half way in. */
 bool userns_create(void);
-/* Find the one in which the file `path` exists, through the process `likely` (0: none) or any other
- * of the user `owner`. Returns a descriptor that the caller closes, or -1. */
-int userns_find(uid_t owner, pid_t likely, const char *path);
-/* Move this process into one that was found. false: see errno. */
-bool userns_join(int found);
+/* Find those in which the file `path` exists, through the process `likely` (0: none) or any other
+ * of the user `owner`. The caller passes the result to userns_join. */
+bool userns_find(uid_t owner, pid_t likely, const char *path, struct userns *ret);
+/* Move this process into the outer one, or from there into the inner one. Its mounts stay.
+ * false: see errno. */
+bool userns_join(struct userns found);
+
+/* The others also work for a process that has no such namespaces. */
+
+/* The path by which this process reaches a file of the inner mounts. */
+const char *userns_path(const char *path, char ret[PATH_MAX]);
+/* The descriptor that such a path needs; -1: none. */
+int userns_root(void);
+/* In a child that becomes a daemon or a tool: move to the inner mounts. false: see errno. */
+bool userns_enter(void);
+/* subprocess_run, among the inner mounts. */
+MUST_CHECK enum err userns_run(const char *const argv[], const char *netns, const char *text,
+                               struct subprocess_output *ret_output);
+/* In a child that becomes a user's program: give up the capabilities. false: see errno. */
+bool userns_drop(void);
 
 #endif

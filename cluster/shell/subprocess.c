@@ -4,7 +4,6 @@
 #include <fcntl.h>
 #include <sched.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -143,6 +142,12 @@ static int wait_for(pid_t pid)
 enum err subprocess_run(const char *const argv[], const char *netns, const char *text,
                         struct subprocess_output *ret_output)
 {
+    return subprocess_run_after(NULL, argv, netns, text, ret_output);
+}
+
+enum err subprocess_run_after(bool (*prepare)(void), const char *const argv[], const char *netns,
+                              const char *text, struct subprocess_output *ret_output)
+{
     int report[2];
     int in = text_file(text);
     *ret_output = (struct subprocess_output){0};
@@ -158,6 +163,9 @@ enum err subprocess_run(const char *const argv[], const char *netns, const char 
     pid_t self = getpid();
     pid_t pid = fork();
     if (pid == 0) {
+        if (prepare != NULL && !prepare()) {
+            _exit(NO_NAMESPACE);
+        }
         exec_child(argv, netns, in, report[1], self);
     }
     close(in);

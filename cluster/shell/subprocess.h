@@ -4,6 +4,7 @@
 
 #include "node/base/err.h"
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #define SUBPROCESS_OUTPUT_LEN 4096
@@ -22,6 +23,10 @@ struct subprocess_output {
  *          ERR_IO          it failed; `ret_output` has its output */
 MUST_CHECK enum err subprocess_run(const char *const argv[], const char *netns, const char *text,
                                    struct subprocess_output *ret_output);
+/* The same, but the child first calls `prepare`; ERR_PERMISSION if that returns false. */
+MUST_CHECK enum err subprocess_run_after(bool (*prepare)(void), const char *const argv[],
+                                         const char *netns, const char *text,
+                                         struct subprocess_output *ret_output);
 /* Move this thread, and everything that it starts from now on, into a network namespace.
  * Errors  ERR_UNKNOWN     there is no such namespace
  *         ERR_PERMISSION  it takes privileges

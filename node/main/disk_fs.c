@@ -5,12 +5,14 @@
 #include "node/base/fault.h"
 #include "node/base/minmax.h"
 #include "node/main/disk_unnamed.h"
+#include "node/runtime/store/store_outside.h"
 
 #include <dirent.h>
 #include <err.h>
 #include <errno.h>
 #include <fnmatch.h>
 #include <fuse.h>
+#include <limits.h>
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdio.h>
@@ -24,7 +26,8 @@
 #define SPARED      (UINT64_C(1) << 32) /* flag in a file handle: faults skip this file */
 
 static struct {
-    int under; /* descriptor of the real folder, below the mount */
+    int under;     /* descriptor of the real folder, below the mount */
+    bool bypassed; /* programs outside the namespace use that folder directly (store_outside.h) */
     atomic_int fault;
     atomic_int synced_fd; /* see was_just_synced; 0: none */
     _Atomic int64_t latency_us, refused;
@@ -152,15 +155,6 @@ static int open_named(const char *path, int asked, mode_t mode)
     return openat(disk.under, relative_path(path), access | changes | O_NOFOLLOW, mode);
 }
 
-/* A program outside an ordinary user's namespace sees the files under the disk, but not the locks
- * on it. SQLite would think that it is alone there, and delete the WAL of a running process. */
-static void lock_underneath(int fd, short type)
-{
-    if (geteuid() != 0) {
-        (void)fcntl(fd, F_OFD_SETLK, &(struct flock){.l_type = type, .l_whence = SEEK_SET});
-    }
-}
-
 static int on_create(const char *path, mode_t mode, struct fuse_file_info *file)
 {
     const bool unnamed = (file->flags & O_TMPFILE) == O_TMPFILE;
@@ -177,7 +171,9 @@ static int on_create(const char *path, mode_t mode, struct fuse_file_info *file)
     if ((file->flags & O_TRUNC) != 0) {
         mark_synced(fd);
     }
-    lock_underneath(fd, F_WRLCK);
+
+    /* A program outside may write the WAL too, so the kernel must not cache it. */
+    file->direct_io = disk.bypassed && fnmatch("*-wal", path, 0) == 0;
 
     int result = 0;
     if (unnamed || (file->flags & O_CREAT) != 0) {
@@ -199,7 +195,6 @@ static int on_open(const char *path, struct fuse_file_info *file)
 static int on_release(const char *path, struct fuse_file_info *file)
 {
     (void)path;
-    lock_underneath(fd_of(file), F_UNLCK);
     return fuse_result(close(fd_of(file)));
 }
 
@@ -293,8 +288,27 @@ static int on_truncate(const char *path, off_t size, struct fuse_file_info *file
 
 /* -- Names. -- */
 
+static int on_readlink(const char *path, char *ret, size_t size)
+{
+    char link[32], folder[PATH_MAX] = "";
+    snprintf(link, sizeof link, "/proc/self/fd/%d", disk.under);
+    if (readlink(link, folder, sizeof folder - 1) < 0) {
+        return -errno;
+    }
+
+    const int n = snprintf(ret, size, STORE_OUTSIDE "%s%s", folder, path);
+    return (size_t)n < size ? 0 : -ENAMETOOLONG;
+}
+
 static int on_getattr(const char *path, struct stat *ret, struct fuse_file_info *file)
 {
+    /* The link exists before its database, so that SQLite creates the real file. */
+    if (disk.bypassed && fnmatch("*.db", path, 0) == 0) {
+        *ret = (struct stat){
+            .st_mode = S_IFLNK | 0777, .st_nlink = 1, .st_uid = geteuid(), .st_gid = getegid()};
+        return 0;
+    }
+
     const int unnamed = disk_unnamed_fd(path);
     const int fd = file != NULL ? fd_of(file) : unnamed;
 
@@ -442,6 +456,7 @@ int disk_fs_serve(const char *folder)
                                                       .fallocate = on_fallocate,
                                                       .truncate = on_truncate,
                                                       .getattr = on_getattr,
+                                                      .readlink = on_readlink,
                                                       .readdir = on_readdir,
                                                       .fsyncdir = on_fsyncdir,
                                                       .mkdir = on_mkdir,
@@ -456,8 +471,10 @@ int disk_fs_serve(const char *folder)
 
     char name[] = "rehome-disk";
     char options[] = "-oallow_other,default_permissions";
-    char *argv[] = {name, options, NULL};
-    struct fuse_args args = FUSE_ARGS_INIT(2, argv);
+    char uncached[] = "-oentry_timeout=0,attr_timeout=0";
+    char *argv[] = {name, options, uncached, NULL};
+    disk.bypassed = access(STORE_OUTSIDE, F_OK) == 0;
+    struct fuse_args args = FUSE_ARGS_INIT(disk.bypassed ? 3 : 2, argv);
 
     closefrom(STDERR_FILENO + 1);
     disk.under = open(folder, O_RDONLY | O_DIRECTORY);

@@ -53,6 +53,7 @@ rehome_library(runtime LAYER 5
         store/rescue.c
         store/store.c
         store/store_file.c
+        store/store_outside.c
         store/store_pin.c
         zmq/certificate.c
         zmq/curve_keys.c

@@ -44,6 +44,14 @@ forbid_user_namespaces() {
     user=(unshare --mount sh -ec 'mount --rbind / /mnt && exec chroot /mnt "$@"' sh "${become[@]}")
 }
 
+# From now on the user sees the folder `disk` as `share` and /run/late, and works in $WITHIN.
+mount_disk() {
+    install -d -o "$USER_ID" disk disk/below share
+    # shellcheck disable=SC2016
+    user=("${user[@]:0:${#user[@]}-${#become[@]}}" sh -ec 'mkdir /run/late
+        mount --bind disk share && mount --bind disk /run/late && cd "${WITHIN:-.}" && exec "$@"' sh "${become[@]}")
+}
+
 # Root has a state folder of its own.
 as_root() { REHOME_HOME=$BATS_TEST_TMPDIR/of-root "$REHOME" "$@"; }
 
@@ -124,12 +132,14 @@ nothing_runs() { ! pgrep --list-full --uid "$USER_ID" --runstates D,R,S,T; }
     }
     eventually 30 ends_at_a_write
 
-    # A reader that bypasses the disk must not touch the database.
-    run ! "${user[@]}" sqlite3 "$cluster/proc/icma/icm.db" .tables
-    [[ "$output" == *locked* ]]
+    # A reader among the daemons' mounts shares the database with those outside.
     run -0 "${user[@]}" nsenter --target "$(pid_of userns.pid)" --user --mount --preserve-credentials \
         sqlite3 "$cluster/proc/icma/icm.db" .tables
-    [[ "$output" == *Termination_Call_Detail* ]]
+    [[ "$output" == *Termination_Call_Detail* && -e "$cluster/proc/icma/icm.db-wal" ]]
+
+    # The user's primary group is another one by now, as after newgrp.
+    "${user[@]/--regid=*/--regid=1}" "$REHOME" heal --no-wait
+    rehome faults --json | jq_true '.faults == []'
     rehome tcd --json | jq_true 'has("rows")'
 
     kill -KILL "$(pid_of userns.pid)"
@@ -137,6 +147,84 @@ nothing_runs() { ! pgrep --list-full --uid "$USER_ID" --runstates D,R,S,T; }
     rehome down --destroy --cluster small
     eventually 10 nothing_runs
     [ -z "$(ls -A "$REHOME_HOME/clusters")" ]
+}
+
+@test "an ordinary user's paths mean what they mean in the shell, also on a disk that was mounted after up" {
+    up
+    mount_disk
+
+    rehome raft backup share/relative
+    rehome raft backup /run/late/absolute
+    WITHIN=share/below rehome raft backup here
+    rehome report -o share/report.html
+    [[ -s disk/relative && -s disk/absolute && -s disk/below/here && -s disk/report.html ]]
+
+    # The tools and daemons that a command starts do not mind that they cannot see its folder.
+    WITHIN=share/below rehome kill pgb --for 1ms --no-wait
+
+    cat >disk/below/mine.yaml <<'END'
+name: mine
+number: 100
+title: The publisher dies
+backends: [netns]
+topology: small
+target: pub
+triggers:
+  - {name: crash, how: crash, text: it dies}
+given:
+  - {step: healthy, within: 60s, text: the cluster is healthy}
+when:
+  - {step: break, within: 10s, text: it fails}
+then:
+  - {step: look_on, within: 1s, text: traffic goes on}
+finally:
+  - {step: heal, within: 30s, text: it is back}
+promises:
+  - {id: LEDGER, judge: TCD-1, text: The ledger is clean}
+END
+    cat >disk/below/program <<'END'
+grep '^Cap\(Inh\|Prm\|Eff\|Amb\)' /proc/self/status >capabilities
+"$REHOME" partition "sub1 / sub2" --no-wait && "$REHOME" heal --no-wait && "$REHOME" kill pgb --for 1ms --no-wait &&
+    "$REHOME" raft backup nested
+END
+    REHOME=$REHOME WITHIN=share/below run rehome scenario run ./mine.yaml --here --judge 'sh program' --json
+    [ -s disk/below/nested ]
+    [ "$(grep -c '\s0*$' disk/below/capabilities)" = 4 ]
+    [ -z "$(ls -A share)" ]
+
+    # The manual's shell.
+    shell=$(grep '^nsenter ' "$BATS_TEST_DIRNAME/../../docs/reference/faults.md")
+    [[ "$(eval '"${user[@]}"' "$shell" ip -o address)" == *10.77.0.1/* ]]
+}
+
+@test "any program of an ordinary user reads the call records, while faults hit their disk" {
+    up --disks
+    db=$(rehome status --json | jq -r '.icm[0].tcd_db')
+    sql() { "${user[@]}" sqlite3 -cmd '.timeout 5000' "$db" "$@"; }
+    rows() { sql 'SELECT count(*) FROM Termination_Call_Detail'; }
+    grows() { [ "$(rows)" -gt "$1" ]; }
+    eventually 30 grows 0
+
+    # A program that is the last to close a database deletes its WAL. It must know that the daemon has it open.
+    [ -e "$db-wal" ]
+    sql 'CREATE TABLE Mine (x); PRAGMA wal_checkpoint(TRUNCATE)'
+    before=$(rows)
+    eventually 30 grows "$before"
+
+    rehome disk icma --error --no-wait
+    before=$(rows)
+    eventually 30 grep -q event=store_failed "$cluster/proc/icma/log"
+    [ "$(rows)" = "$before" ]
+    rehome heal --no-wait
+    eventually 30 grows "$before"
+
+    before=$(rows)
+    rehome kill icma --how power --no-wait
+    [ "$(rows)" -ge "$before" ]
+    rehome start icma
+    before=$(rows)
+    eventually 30 grows "$before"
+    [ "$(sql 'PRAGMA integrity_check')" = ok ]
 }
 
 @test "nothing is left of an ordinary user's up or down that was killed half way" {

@@ -5,6 +5,7 @@
 #include "cluster/control/host/owner.h"
 #include "cluster/control/host/slowdown.h"
 #include "cluster/control/terminal/tick.h"
+#include "cluster/fault/userns.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -320,7 +321,7 @@ int proc_local_spawn(const struct cluster *c, const struct proc_local_daemon *d)
         pid = fork();
     }
     if (pid == 0) {
-        if (proc_id_some(d->id) && backend_of(c)->enter(c, d->id) != ERR_OK) {
+        if (!userns_enter() || (proc_id_some(d->id) && backend_of(c)->enter(c, d->id) != ERR_OK)) {
             give_up(report[1], STEP_ENTER);
         }
         if (proc_id_some(d->id) && !owner_become(c->folder, d->argv[0])) {

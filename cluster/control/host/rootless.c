@@ -7,10 +7,10 @@
 #include "cluster/fault/userns.h"
 
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #define KEEPER   "rehome-userns"
@@ -28,7 +28,7 @@ int rootless_begin(const struct cluster *c)
     }
 
     /* A command that plays several runs is inside from the first one on. */
-    if (!userns_is_inside() && !userns_create()) {
+    if ((!userns_is_inside() || userns_is_flat()) && !userns_create()) {
         return outcome_error(OUTCOME_PRIVILEGES, NULL, "cannot make a user namespace: %s",
                              strerror(errno));
     }
@@ -42,22 +42,33 @@ int rootless_begin(const struct cluster *c)
 }
 
 /* The namespace is known by the cluster's switch, so any of its processes leads there, also after
- * the keeper was killed. Returns -1 if there is nothing to join. */
-static int find(const struct cluster *c)
+ * the keeper was killed. Returns false if there is nothing to join. */
+static bool find(const struct cluster *c, struct userns *ret)
 {
-    char path[NETWORK_PATH_LEN], pid_path[WORKDIR_PATH_MAX];
+    char path[NETWORK_PATH_LEN], pid_path[WORKDIR_PATH_MAX], room[PATH_MAX];
     struct network n;
     struct stat folder;
     network_of(c->name, c->folder, &c->topology, &n);
     network_list_path(&n, NETWORK_SWITCH, path);
-    if (access(path, F_OK) == 0 || stat(c->folder, &folder) != 0) {
-        return -1;
+    if (access(userns_path(path, room), F_OK) == 0 || stat(c->folder, &folder) != 0) {
+        return false;
     }
 
     struct proc_pid keeper;
     workdir_path(c, pid_path, sizeof pid_path, PID_FILE);
     (void)proc_local_read(c, pid_path, &keeper);
-    return userns_find(folder.st_uid, keeper.pid, path);
+    return userns_find(folder.st_uid, keeper.pid, path, ret);
+}
+
+/* The disks of release 1.2 lock their databases against everybody who is not among their mounts. */
+static bool reach_databases(const struct cluster *c)
+{
+    if (!c->disks || !userns_is_flat()) {
+        return true;
+    }
+
+    char folder[PATH_MAX];
+    return getcwd(folder, sizeof folder) != NULL && userns_enter() && chdir(folder) == 0;
 }
 
 int rootless_join(const struct cluster *c)
@@ -67,19 +78,17 @@ int rootless_join(const struct cluster *c)
         return OUTCOME_DONE;
     }
 
-    const int found = find(c);
-    if (found < 0) {
+    struct userns found;
+    if (!find(c, &found)) {
         return OUTCOME_DONE;
     }
 
     /* The owner decides what is mounted there, so root must run no program from it. */
-    const bool joined = owner_become(c->folder, "/bin/sh") && geteuid() != 0 && userns_join(found);
-    const int error = errno;
-    close(found);
-    if (!joined) {
+    const bool is_owner = owner_become(c->folder, "/bin/sh") && geteuid() != 0;
+    if (!is_owner || !userns_join(found) || !reach_databases(c)) {
         return outcome_error(OUTCOME_PRIVILEGES, "run as its owner, outside any sandbox",
                              "cannot enter the user namespace of cluster '%s': %s", c->name,
-                             strerror(error));
+                             strerror(errno));
     }
     return OUTCOME_DONE;
 }
@@ -88,13 +97,20 @@ int rootless_join(const struct cluster *c)
  * them. The server of a disk exits when it is unmounted. */
 static void detach_disks(const struct cluster *c)
 {
-    struct workdir_names procs = workdir_procs(c);
-    for (uint32_t i = 0; i < procs.n; i++) {
-        char folder[WORKDIR_PATH_MAX];
-        workdir_proc_path(c, procs.at[i], "", folder, sizeof folder);
-        (void)umount2(folder, MNT_DETACH);
+    const pid_t child = fork();
+    if (child == 0) {
+        const struct workdir_names procs = workdir_procs(c);
+        const bool entered = userns_enter();
+        for (uint32_t i = 0; entered && i < procs.n; i++) {
+            char folder[WORKDIR_PATH_MAX];
+            workdir_proc_path(c, procs.at[i], "", folder, sizeof folder);
+            (void)umount2(folder, MNT_DETACH);
+        }
+        _exit(0);
     }
-    free(procs.at);
+
+    while (child > 0 && waitpid(child, NULL, 0) < 0 && errno == EINTR) {
+    }
 }
 
 void rootless_end(const struct cluster *c)

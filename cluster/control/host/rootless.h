@@ -9,7 +9,8 @@
 
 /* Move this command into a user namespace, and start the process that keeps it alive. */
 MUST_CHECK int rootless_begin(const struct cluster *c);
-/* Move this command to where it sees the cluster's networks and disks. Root becomes the owner. */
+/* Move this command to where it may use the cluster's networks and disks. Root becomes the
+ * owner. */
 MUST_CHECK int rootless_join(const struct cluster *c);
 /* End what keeps the namespace alive, once the daemons are stopped. */
 void rootless_end(const struct cluster *c);

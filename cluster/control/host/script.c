@@ -5,6 +5,7 @@
 #include "cluster/control/host/proc_remote.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/fault/network_list.h"
+#include "cluster/fault/userns.h"
 
 #include <libgen.h>
 #include <string.h>
@@ -89,7 +90,7 @@ static int run_here(const struct cluster *c, struct script *s, FILE *text, const
     fputs("failed=0; for pid; do wait $pid || failed=1; done; exit $failed\n", out);
     memory_end(out);
 
-    enum err err = subprocess_run(argv, NULL, all, &output);
+    enum err err = userns_run(argv, NULL, all, &output);
     free(all);
     snprintf(s->said, sizeof s->said, "%.*s", (int)strcspn(output.text, "\n"), output.text);
     if (err != ERR_OK) {

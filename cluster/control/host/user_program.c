@@ -5,6 +5,7 @@
 #include "cluster/control/host/owner.h"
 #include "cluster/control/host/user_output.h"
 #include "cluster/control/terminal/tick.h"
+#include "cluster/fault/userns.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/programs.h"
 #include "node/base/memory.h"
@@ -90,6 +91,9 @@ static _Noreturn void become_program(const struct user_program_spec *spec, int o
     }
     if (!owner_become(c->folder, SHELL)) {
         give_up("become the owner of the cluster");
+    }
+    if (!userns_drop()) {
+        give_up("drop the capabilities of the user namespace");
     }
 
     /* Ignored and blocked signals are inherited. */
@@ -241,7 +245,7 @@ static _Noreturn void become_keeper(const struct user_program_spec *spec,
     (void)setsid(); /* ^C is for the command, which then stops the program in good order */
     tick_catch_interrupts();
     descendants_adopt();
-    close_others((const int[]){lifeline, log, fileno(p->stamped)}, 3);
+    close_others((const int[]){lifeline, log, fileno(p->stamped), userns_root()}, 4);
     if (!open_output(output)) {
         _exit(CANNOT_RUN);
     }

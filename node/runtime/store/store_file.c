@@ -4,6 +4,7 @@
 #include "node/database/database.h"
 #include "node/runtime/os/log.h"
 #include "node/runtime/store/rescue.h"
+#include "node/runtime/store/store_outside.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -187,7 +188,8 @@ enum err store_file_open(struct store_file *f, const char *dir, const struct sto
     }
 
     adopt_rescued(f);
-    int code = sqlite3_open(f->path, &f->db);
+    int code = sqlite3_open_v2(f->path, &f->db, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE,
+                               store_outside_vfs());
     if (code != SQLITE_OK) {
         return store_file_refuse(f, database_err(code), sqlite3_errmsg(f->db));
     }
