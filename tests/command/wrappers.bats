@@ -134,7 +134,7 @@ there() {
     rm "$bin/cmake"
     stand_in packages 'echo "$*" >"$HOME/asked"'
     mv "$bin/packages" deploy/provision/
-    run there ./demo
+    run -127 there ./demo
     [ "$(<"$HOME/asked")" = "deploy/packages.txt deploy/packages-netns.txt" ]
 }
 
