@@ -93,6 +93,15 @@ static uint32_t skill_number(const struct opc *o, const struct opc_agent *a)
     return o->topology->skills[a->info.skill].number;
 }
 
+/* Give the leg the RouterCallKey and the skill group that the router gave its call. */
+static void take_route(struct opc_leg *leg, const struct opc_call *call)
+{
+    leg->day = call->day;
+    leg->key = call->key;
+    leg->key_seq = call->key_seq;
+    leg->skill = call->skill;
+}
+
 /* Add a leg on a device, filled in from the event, the call and the agent. */
 static struct opc_leg *begin_leg(struct opc *o, const struct msg_device_event *e, bool snapshot)
 {
@@ -141,10 +150,7 @@ static struct opc_leg *begin_leg(struct opc *o, const struct msg_device_event *e
         opc_kind_transferred(leg, call);
     } else if (routed) {
         leg->call_type = TCD_TYPE_ROUTED;
-        leg->day = call->day;
-        leg->key = call->key;
-        leg->key_seq = call->key_seq;
-        leg->skill = call->skill;
+        take_route(leg, call);
         leg->queue_us = call->queue_us;
         leg->delay_us = o->at_us - (call->begin_us + call->queue_us);
     }
@@ -214,6 +220,10 @@ static void close_hold(struct opc *o, struct opc_leg *leg)
 /* A failure ends the leg: write its row now, with the data so far. The row is never amended. */
 static void cut(struct opc *o, struct opc_leg *leg, enum reason reason)
 {
+    if (leg->point) {
+        take_route(leg, opc_table_call(o, leg->call));
+    }
+
     memset(leg->text, 0, sizeof leg->text);
     if (leg->state != LEG_ENDED) {
         write_row(o, leg, reason);
@@ -261,10 +271,7 @@ static void left_point(struct opc *o, struct opc_leg *leg, enum reason reason)
     bool gave_up = reason == REASON_ABANDONED || reason == REASON_HUNG_UP;
     leg->disposition = gave_up ? TCD_ABANDONED_IN_QUEUE : TCD_ABORTED;
     leg->end_us = o->at_us;
-    leg->day = call->day;
-    leg->key = call->key;
-    leg->key_seq = call->key_seq;
-    leg->skill = call->skill;
+    take_route(leg, call);
 
     write_row(o, leg, REASON_NONE);
     opc_table_end_leg(o, leg);

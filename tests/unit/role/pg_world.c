@@ -698,16 +698,29 @@ void pg_world_wrapup(struct pg_world *w, int side, uint32_t nth, uint64_t call, 
     desktop(w, side, &msg);
 }
 
-void pg_world_label(struct pg_world *w, int side, uint32_t nth)
+static struct msg route_answer(const struct pg_world *w, enum route kind)
 {
     struct msg msg = make(MSG_ROUTE_ANSWER);
     msg.route_answer.request = w->last_route.request;
     msg.route_answer.call = w->last_route.call;
-    msg.route_answer.kind = ROUTE_LABEL;
-    msg.route_answer.agent.v = 5001 + nth;
+    msg.route_answer.kind = kind;
     msg.route_answer.skill = 42;
     msg.route_answer.day = 7;
     msg.route_answer.key = 200 + w->routes;
+    return msg;
+}
+
+void pg_world_queue(struct pg_world *w, int side)
+{
+    struct msg msg = route_answer(w, ROUTE_QUEUED);
+    push(w, LINK_CONTROLLER, PG_WORLD_ICM, w->sides[side].self, &msg);
+    drain(w);
+}
+
+void pg_world_label(struct pg_world *w, int side, uint32_t nth)
+{
+    struct msg msg = route_answer(w, ROUTE_LABEL);
+    msg.route_answer.agent.v = 5001 + nth;
     snprintf(msg.route_answer.label, NUMBER_LEN, "%u", 1001 + nth);
     push(w, LINK_CONTROLLER, PG_WORLD_ICM, w->sides[side].self, &msg);
     drain(w);

@@ -121,6 +121,8 @@ void pg_world_ask(struct pg_world *w, int side, uint32_t nth, enum agent_request
 void pg_world_key(struct pg_world *w, int side, uint32_t nth, uint64_t call, enum key key);
 void pg_world_wrapup(struct pg_world *w, int side, uint32_t nth, uint64_t call, const char *text);
 void pg_world_label(struct pg_world *w, int side, uint32_t nth);
+/* The controller queues the last route request instead. */
+void pg_world_queue(struct pg_world *w, int side);
 uint32_t pg_world_count(const struct pg_world_side *s, enum event_kind kind);
 /* How many messages of a kind the side has sent to the controller. */
 uint32_t pg_world_sent(const struct pg_world_side *s, enum msg_kind kind);

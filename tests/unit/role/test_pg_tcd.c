@@ -378,6 +378,30 @@ TEST(test_pg_tcd__call_that_arrives_resets_the_count_of_missed_calls)
     pg_world_free(w);
 }
 
+TEST(test_pg_tcd__caller_who_is_cut_in_the_queue_keeps_the_router_call_key)
+{
+    for (int by_switch = 0; by_switch <= 1; by_switch++) {
+        struct pg_world *w = ready();
+        pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+        pg_world_queue(w, A);
+
+        if (by_switch) {
+            pg_world_cti(w, A, false);
+            pg_world_run(w, 1000);
+        } else {
+            pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL,
+                           REASON_NODE_LOST);
+        }
+
+        const struct msg_record_tcd *row = only_row(w);
+        assert_true(row->partial);
+        assert_int_equal(row->day, 7);
+        assert_int_equal(row->key, 201);
+        assert_int_equal(row->skill, 42);
+        pg_world_free(w);
+    }
+}
+
 /* The route point's node restarted before it was declared down, and no longer has the call. */
 TEST(test_pg_tcd__call_that_vanished_at_the_route_point_is_cut)
 {
