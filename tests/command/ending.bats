@@ -96,7 +96,7 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
 @test "an outage that lasts by design passes, and the ending names its reason" {
     listing 'at: 0s, for: 15s, fault: partition, sides: "fleet / sub1,sub2"'
     run -0 play
-    [[ "$output" == *"An outage lasted by design: no healthy server was within reach"* ]]
+    [[ "$output" == *"An outage lasted by design: no healthy node of a CallManager group was within reach"* ]]
 }
 
 @test "of many failures three are told, and the others named" {

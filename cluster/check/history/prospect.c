@@ -13,7 +13,11 @@
 static const struct {
     const char *clause, *text;
 } obstacles[] = {
-    [PROSPECT_NOTHING_LEFT] = {WORDS("no healthy server was within reach")},
+    [PROSPECT_NO_NODE] = {WORDS("no healthy node of a CallManager group was within reach")},
+    [PROSPECT_NO_SIDE] = {WORDS("no healthy PG side was within reach")},
+    [PROSPECT_NO_CONTROLLER] = {WORDS("no healthy controller was within reach")},
+    [PROSPECT_NO_MANAGER] = {WORDS("a PG side lost its CTI Manager, and never cross-connects")},
+    [PROSPECT_NO_DESKTOP_SERVER] = {WORDS("no working desktop server was within reach")},
     [PROSPECT_NO_MAJORITY] = {WORDS("the nodes within reach had no Raft majority")},
     [PROSPECT_LEADER_STAYS] = {WORDS("the Raft leader kept a majority elsewhere")},
     [PROSPECT_NO_ROUTER] = {WORDS("the controller side lacked the device majority")},
@@ -335,11 +339,29 @@ static bool could_serve(const struct prospect *p, const struct need *need, uint6
     return need->sides == 0 && reach != 0;
 }
 
+/* The first kind of server that is missing on the user's way, if no healthy ones join up. */
+static enum prospect_obstacle missing_server(const struct prospect *p, const struct need *need)
+{
+    struct need nodes = *need;
+    nodes.sides = 0;
+    if (!could_serve(p, &nodes, p->healthy, 0)) {
+        return PROSPECT_NO_NODE;
+    }
+
+    if ((need->sides & p->healthy) == 0) {
+        return PROSPECT_NO_SIDE;
+    }
+    if ((need->sides & linked_to_any(p, design_kind(p->h->topology, PROC_ICM))) == 0) {
+        return PROSPECT_NO_CONTROLLER;
+    }
+    return PROSPECT_NO_MANAGER;
+}
+
 /* Apply the rules of the design one by one, to find the one that leaves no way. */
 static enum prospect_obstacle obstacle_to(const struct prospect *p, const struct need *need)
 {
     if (!could_serve(p, need, p->healthy, design_kind(p->h->topology, PROC_ICM))) {
-        return PROSPECT_NOTHING_LEFT;
+        return missing_server(p, need);
     }
     if (!could_serve(p, need, p->healthy, p->routers)) {
         return PROSPECT_NO_ROUTER;
@@ -426,9 +448,13 @@ enum prospect_obstacle prospect_of_desktop(const struct prospect *p, struct proc
         through &= linked_to_any(p, admins);
     }
 
+    if (through == 0) {
+        return PROSPECT_NO_DESKTOP_SERVER;
+    }
+
     const struct need need = {.sides = design_pair(t, pair) & linked_to_any(p, through)};
     if (need.sides == 0) {
-        return PROSPECT_NOTHING_LEFT;
+        return PROSPECT_NO_SIDE;
     }
 
     const uint64_t clients = servers != 0 ? servers : design_kind(t, PROC_FLEET);
@@ -446,7 +472,7 @@ enum prospect_obstacle prospect_of_agent(const struct prospect *p,
     const struct topology *t = p->h->topology;
     struct device_info phone;
     if (!topology_device_place(t, agent->phone, &phone)) {
-        return PROSPECT_NOTHING_LEFT;
+        return PROSPECT_NO_NODE;
     }
 
     const enum prospect_obstacle at_desk = prospect_of_desktop(p, phone.fleet, agent->pair);

@@ -81,7 +81,7 @@ static void judge_device(struct look *l, struct device_id id, const struct devic
 {
     const bool served = lately(l, can_call, id, device->fleet);
     const enum prospect_obstacle obstacle = prospect_of_device(&l->prospect, device);
-    if (obstacle == PROSPECT_NOTHING_LEFT && topology_srst_place(l->h->topology, id) != 0) {
+    if (obstacle == PROSPECT_NO_NODE && topology_srst_place(l->h->topology, id) != 0) {
         return; /* its branch router serves it */
     }
 

@@ -182,7 +182,27 @@ TEST(test_check_live__a_fleet_that_reaches_no_node_is_out_by_design)
     cut(GOOD_FLEET, GOOD_SUB1, HEAL);
     cut(GOOD_FLEET, GOOD_SUB2, HEAL);
 
-    expect_by_design(PROSPECT_NOTHING_LEFT);
+    expect_by_design(PROSPECT_NO_NODE);
+}
+
+TEST(test_check_live__an_outage_by_design_names_the_server_that_is_missing)
+{
+    const struct {
+        struct proc_id dead[2];
+        enum prospect_obstacle obstacle;
+    } rows[] = {{{GOOD_PGB, GOOD_SUB1}, PROSPECT_NO_MANAGER},
+                {{GOOD_PGB, GOOD_PGA}, PROSPECT_NO_SIDE},
+                {{GOOD_PGB, GOOD_ICMA}, PROSPECT_NO_CONTROLLER}};
+
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        begin();
+        good_run_fault(EVENT_FAULT, rows[i].dead[0], "crash", CUT);
+        good_run_fault(EVENT_FAULT, rows[i].dead[1], "crash", CUT);
+        register_all(GOOD_SUB2, 1, GOOD_ROUTE_POINT, CUT + 2 * S);
+        turn_away(3);
+
+        expect_by_design(rows[i].obstacle);
+    }
 }
 
 TEST(test_check_live__nodes_without_a_majority_are_out_by_design)
