@@ -95,6 +95,9 @@ struct effects {
     int64_t from_us;
     uint32_t over; /* this many leading faults can have no further effect */
     struct routing_pause routing;
+    bool routing_closed;   /* the uncharged part of the pause had a time without any number */
+    int64_t busy_from_us;  /* since when callers only wait for busy agents; 0: they do not */
+    int64_t busy_until_us; /* the end of the last such wait that was too long to count as a cost */
     uint32_t routing_cause;
     enum effects_blame routing_blame;
     uint32_t crippled;   /* agents, gateways and numbers that a fault keeps out of service now */

@@ -53,8 +53,8 @@ static int64_t tolerance_us(const struct routing_pause *p, const struct site_sta
     return ROUTING_PAUSE_SETUP_US + busy_wait_us(s->topology, working);
 }
 
-static struct routing_span span_until(const struct routing_pause *p, const struct site_state *s,
-                                      int64_t until_us)
+struct routing_span routing_pause_until(const struct routing_pause *p, const struct site_state *s,
+                                        int64_t until_us)
 {
     struct routing_span span = {
         .from_us = until_us, .until_us = until_us, .usual_us = tolerance_us(p, s)};
@@ -101,10 +101,18 @@ static void note_attempts(struct routing_pause *p, const struct site_state *s,
         }
         p->failed_us = e->at.us;
         p->dialled += e->kind != EVENT_ROUTED;
+
+        /* A caller learns the call's id late, so the router may log its answer first. */
+        const bool answered = call_id_some(e->call) && call_id_eq(e->call, p->last_queued);
+        if (p->asked_us == 0 && !answered && !site_service_is_closed(s)) {
+            p->asked_us = e->at.us;
+        }
     }
 
     if (e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_QUEUED) {
         p->queued++;
+        p->last_queued = e->call;
+        p->asked_us = 0;
     }
 }
 
@@ -205,7 +213,7 @@ struct routing_span routing_pause_take(struct routing_pause *p, const struct sit
 
     struct routing_span ended = {.from_us = e->at.us, .until_us = e->at.us};
     if (until_us != SITE_NEVER) {
-        ended = span_until(p, s, until_us);
+        ended = routing_pause_until(p, s, until_us);
         *p = (struct routing_pause){.reached = s->total.reached, .waiting = p->waiting};
     }
 
@@ -219,5 +227,11 @@ struct routing_span routing_pause_open(const struct routing_pause *p, const stru
                                        int64_t now_us)
 {
     /* When the traffic is off, no further call ends the pause, so it ends with its last caller. */
-    return span_until(p, s, site_service_is_closed(s) ? now_us : p->failed_us);
+    return routing_pause_until(p, s, site_service_is_closed(s) ? now_us : p->failed_us);
+}
+
+bool routing_pause_queues(const struct routing_pause *p, const struct site_state *s, int64_t now_us)
+{
+    const bool ignored = p->asked_us != 0 && now_us - p->asked_us > ROUTING_PAUSE_SETUP_US;
+    return p->queued > 0 && !ignored && !site_service_is_closed(s);
 }

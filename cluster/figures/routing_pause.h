@@ -36,6 +36,8 @@ struct routing_pause {
     int64_t tried_us, closed_us; /* the first attempt; the first moment without a number */
     int64_t reopened_us;         /* since when a number has been in service again */
     int64_t failed_us;           /* the last sign that callers did not get through */
+    int64_t asked_us;            /* the first caller since the router last queued one; 0: none */
+    struct call_id last_queued;
     uint64_t reached;
     struct routing_callers waiting;
 };
@@ -46,6 +48,12 @@ struct routing_span routing_pause_take(struct routing_pause *p, const struct sit
 /* The pause that has not ended by `now_us`, as far as it is certain. */
 struct routing_span routing_pause_open(const struct routing_pause *p, const struct site_state *s,
                                        int64_t now_us);
+/* The part of the present pause that lies before `until_us`. */
+struct routing_span routing_pause_until(const struct routing_pause *p, const struct site_state *s,
+                                        int64_t until_us);
+/* Whether a number is in service, and the router queues those who call. */
+bool routing_pause_queues(const struct routing_pause *p, const struct site_state *s,
+                          int64_t now_us);
 
 /* How long one call keeps an agent, on average. */
 int64_t routing_pause_call_us(const struct topology *t);

@@ -423,6 +423,54 @@ TEST_WITH(test_effects__a_queue_while_all_agents_work_is_no_cost, set_up, tear_d
     assert_int_equal(all.by[EFFECTS_UNEXPLAINED].callers.hit, 0);
 }
 
+/* The router queues a caller, who waits until the run ends. */
+static void queue_caller(uint64_t call, int64_t dialled_at, int64_t queued_at)
+{
+    struct event *e = about(EVENT_CALL_BEGIN, GOOD_FLEET, GOOD_GATEWAY, dialled_at);
+    e->call.v = call;
+    e->value = CALL_DIALLED;
+
+    e = good_run_event(EVENT_ROUTED, GOOD_ICMA, queued_at);
+    e->call.v = call;
+    e->value2 = ROUTE_QUEUED;
+
+    e = about(EVENT_CALL_END, GOOD_FLEET, GOOD_GATEWAY, GOOD_END - 1);
+    e->call.v = call;
+    e->reason = REASON_ABANDONED;
+}
+
+static void hang_sub1(int64_t at, int64_t for_us)
+{
+    good_run_fault(EVENT_FAULT, GOOD_SUB1, "hang", at);
+    good_run_fault(EVENT_HEAL, GOOD_SUB1, "hang", at + for_us);
+}
+
+TEST_WITH(test_effects__faults_during_a_wait_for_busy_agents_cost_only_their_own_time, set_up,
+          tear_down)
+{
+    good_topology.traffic.agent_calls_mps = 1000;
+    queue_caller(900, LATER + 2, LATER + 1);
+    hang_sub1(LATER + 2000 * GOOD_MS, 700 * GOOD_MS);
+    hang_sub1(LATER + 9000 * GOOD_MS, 900 * GOOD_MS);
+    find();
+
+    assert_int_equal(all.at[1].timings.callers_cost, 700 * GOOD_MS);
+    assert_int_equal(all.at[2].timings.callers_cost, 900 * GOOD_MS);
+    assert_int_equal(all.by[EFFECTS_UNEXPLAINED].callers.hit, 0);
+    assert_int_equal(any->callers.longest_us, GOOD_END - LATER - 2);
+}
+
+TEST_WITH(test_effects__a_caller_whom_the_router_ignores_is_no_wait_for_busy_agents, set_up,
+          tear_down)
+{
+    queue_caller(900, LATER + 1, LATER + 2);
+    hang_sub1(LATER + 2000 * GOOD_MS, 700 * GOOD_MS);
+    queue_caller(901, LATER + 2800 * GOOD_MS, LATER + 8000 * GOOD_MS);
+    find();
+
+    assert_int_equal(all.at[1].timings.callers_cost, 6000 * GOOD_MS);
+}
+
 TEST_WITH(test_effects__a_logout_long_after_the_phone_went_home_is_no_cost, set_up, tear_down)
 {
     about(EVENT_FALLBACK, GOOD_FLEET, 3, LATER);
