@@ -32,6 +32,7 @@ struct narrate {
     uint64_t last_fault;     /* the id and kind of the last event of a cut that was printed */
     struct proc_id new_home; /* the node that the last displaced device registered with */
     uint32_t dropped;        /* legs */
+    bool sip_was_out;        /* some SIP phone was, at the last event */
     bool noticed, node_down; /* these lines are printed once */
     bool summarised;
     uint32_t waiting_n;
@@ -264,18 +265,50 @@ bool narrate_awaits_sip(const struct narrate *u)
     return tick_now_us() - u->t0_us < SIP_WAIT_US && sip_out(u) > 0;
 }
 
-static void summarise_sip(struct narrate *u)
+static uint32_t sip_hit(const struct narrate *u)
 {
-    uint32_t hit = 0;
+    uint32_t n = 0;
     for (uint32_t v = 1; v <= u->topology->phones_n; v++) {
-        hit += u->effects.state.devices[v].sip && u->effects.by_device[v].own.hit[EFFECTS_ANY];
+        n += u->effects.state.devices[v].sip && u->effects.by_device[v].own.hit[EFFECTS_ANY];
+    }
+    return n;
+}
+
+static bool has_changed_sip(const struct site_state *s)
+{
+    for (uint32_t i = 0; i < s->changed_n; i++) {
+        if (s->devices[s->changed[i].v].sip) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The return of the last SIP phone gets a line. */
+static void follow_sip(struct narrate *u, int64_t at_us)
+{
+    if (!has_changed_sip(&u->effects.state)) {
+        return;
     }
 
+    const bool was_out = u->sip_was_out;
+    u->sip_was_out = sip_out(u) > 0;
+    if (was_out && !u->sip_was_out) {
+        const uint32_t hit = sip_hit(u);
+        add_line(u, at_us, "phones", "%u of %u SIP %s in service again", hit, hit,
+                 plural_of(hit, "phone", "phones"));
+    }
+}
+
+/* The line has no time, because the end of the wait is no event. */
+static void summarise_sip(struct narrate *u)
+{
+    const uint32_t hit = sip_hit(u);
     const uint32_t out = sip_out(u);
-    if (hit > 0) {
-        add_line(u, tick_now_us(), "phones", "%u of %u SIP %s in service again%s", hit - out, hit,
-                 plural_of(hit, "phone", "phones"),
-                 out > 0 ? "; a SIP phone returns by its own timers" : "");
+    if (out > 0) {
+        put(u, INT64_MAX,
+            "           %u of %u SIP %s in service again; a SIP phone returns by its own timers",
+            hit - out, hit, plural_of(hit, "phone", "phones"));
     }
 }
 
@@ -298,6 +331,7 @@ static void each_event(void *context, const struct event *e, const char *line)
 
     effects_take(&u->effects, e);
     print_event(u, e);
+    follow_sip(u, e->at.us);
 }
 
 void narrate_step(struct narrate *u)
