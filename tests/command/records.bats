@@ -186,7 +186,7 @@ routed() {
     done
     run --separate-stderr "$REHOME" tcd --call "$cut"
     echo "$output"
-    [[ "$output" == *"row $cut: "*"partial, FailCause peer_lost, because the side that was active is gone"* ]]
+    [[ "$output" == *"row $cut: "*"partial, FailCause peer_lost, because the standby lost the active side"* ]]
     [[ "$output" == *"pgb is the active side"*"1050 is out of the call: a party hung up"*"row $seen: "* ]]
 
     # The ledger says the same: one leg is split over two rows, every other one has its own.

@@ -107,9 +107,11 @@ call_of() {
     phone_start 7101 300
     phone_start 7102 500
     phone_call 7101 7102
+    call=$(call_of 7101)
 
     run -0 "$REHOME" kill sub1
-    [[ "$output" == *"2 were in a call"*" of 2 SIP phones in service again"* ]]
+    [[ "$output" == *"2 were in a call"* && "$output" == *" of 2 SIP phones in service again"* ]]
+    said_ms=$(awk '/ s  phones  2 of 2 SIP/ { printf "%d", $1 * 1000 }' <<<"$output")
     [ "$("$REHOME" calls 2>&1)" = "no running process knows of a call" ]
     eventually 30 sip_is_on 7101 sub2
     eventually 30 sip_is_on 7102 sub2
@@ -117,4 +119,11 @@ call_of() {
 
     jq_true '.devices.out_of_service == 23 and .devices.kept_in_call == 2 and .calls.preserved == 2 and
         [.checks[] | select(.id == "CALL-2" or .id == "TCD-1").verdict] == ["pass", "does not apply"]' <"$REHOME_HOME/runs/latest/verdict.json"
+
+    run -0 "$REHOME" tcd --run latest --call "$call"
+    [[ "$output" == *"fault: crash at sub1"*"7101 is now served by sub2"* && "$output" == *"7102 is now served by sub2"* ]]
+
+    # `kill` dates the return of the last phone by its event. It gives no time if it stopped waiting before that.
+    "$REHOME" events --run latest --json | jq_true --argjson said "${said_ms:-0}" 'first(.events[] | select(.kind == "fault")).at_us as $fault |
+        $said <= ([.events[] | select(.kind == "register_acked" and .at_us > $fault)][-1].at_us - $fault) / 1000 + 50'
 }

@@ -1,5 +1,6 @@
 #include "cluster/control/query/story_parts.h"
 #include "cluster/control/terminal/memory.h"
+#include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
@@ -82,15 +83,28 @@ struct story_part *story_need_part(struct story *s, struct device_id device)
     return part;
 }
 
-static bool of_cluster(enum event_kind kind)
+static bool of_cluster(const struct story *s, const struct event *e)
 {
+    /* No call depends on the recorder, which a busy machine may hold up. */
+    if (event_fault_is_outside(e)) {
+        return !proc_set_has(design_kind(s->topology, PROC_RECORDER), e->peer);
+    }
+
+    const enum event_kind kind = e->kind;
     return kind == EVENT_FAULT || kind == EVENT_HEAL || kind == EVENT_NODE_DOWN ||
            kind == EVENT_SERVICE_CRASH || kind == EVENT_PROVIDER_DOWN ||
            kind == EVENT_PROVIDER_UP || kind == EVENT_PG_ACTIVE || kind == EVENT_PG_STANDBY;
 }
 
-static bool of_device(enum event_kind kind)
+static bool of_device(const struct story *s, const struct event *e)
 {
+    /* A SIP device logs nothing, so only its node tells where it is served. */
+    struct device_info info;
+    if (e->kind == EVENT_REGISTER_ACKED) {
+        return topology_device_place(s->topology, e->device, &info) && info.sip;
+    }
+
+    const enum event_kind kind = e->kind;
     return kind == EVENT_REGISTERED || kind == EVENT_DEVICE_LOST || kind == EVENT_AGENT_STATE ||
            kind == EVENT_AGENT_AFTER || kind == EVENT_AGENT_LOGOUT || kind == EVENT_FALLBACK;
 }
@@ -180,8 +194,8 @@ void story_take(struct story *s, const struct event *e)
         story_need_part(s, e->device);
     }
 
-    bool near = s->events_n > 0 && (of_cluster(e->kind) ||
-                                    (of_device(e->kind) && story_part_of(s, e->device) != NULL));
+    bool near = s->events_n > 0 &&
+                (of_cluster(s, e) || (story_part_of(s, e->device) != NULL && of_device(s, e)));
     if (!ours && !near) {
         return;
     }
@@ -221,10 +235,21 @@ static size_t last_of(struct story *s)
     for (size_t i = 0; i < s->events_n; i++) {
         const struct event *e = &s->events[i];
         struct story_part *part = story_part_of(s, e->device);
-        if (part != NULL && e->kind == EVENT_DEVICE_LOST && i < over) {
+        if (part == NULL) {
+            continue;
+        }
+
+        if (e->kind == EVENT_CALL_BEGIN) {
+            part->legs++;
+        } else if (e->kind == EVENT_CALL_END && part->legs > 0) {
+            part->legs--;
+        } else if (e->kind == EVENT_DEVICE_LOST && i < over) {
             part->lost = true;
-        } else if (part != NULL && part->lost && e->kind == EVENT_REGISTERED) {
+        } else if (e->kind == EVENT_REGISTERED && part->lost) {
             part->lost = false;
+            last = max(last, i + 1);
+        } else if (e->kind == EVENT_REGISTER_ACKED && part->legs > 0) {
+            part->legs = 0; /* the node that would log their end has lost the SIP device */
             last = max(last, i + 1);
         }
     }

@@ -23,6 +23,7 @@ struct story_part {
     struct device_id device;
     bool followed; /* its agent's state changes are printed, until its record is written */
     bool lost;     /* it has no CallManager */
+    uint32_t legs; /* that have begun, and not ended */
 };
 
 struct story {

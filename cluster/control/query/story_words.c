@@ -179,10 +179,7 @@ static bool preserved(struct story *s, const struct event *e)
         return false;
     }
 
-    /* REASON_PRESERVED means that the other party lost its CallManager, not this device. */
-    bool struck = e->reason != REASON_PRESERVED;
-    return put(s, "media of %s goes on%s: %s", name_of(s, e->device).text,
-               struck ? ", the call is preserved" : "", reason_meaning(e->reason));
+    return put(s, "the call of %s is preserved: its media goes on", name_of(s, e->device).text);
 }
 
 /* A damaged file may hold any number. */
@@ -265,35 +262,64 @@ static bool tcd_written(struct story *s, const struct event *e)
                disposition_text(event_tcd_written_disposition(e)));
 }
 
-/* Add why a record is partial. The earlier events may show more than its FailCause does. */
-static bool add_cause(struct story *s, const struct event *stored)
+/* The loss of the CTI Manager for which a side cut this record; NULL if there is none. A side gives
+ * up at once after such a loss, and gives its records the same reason. */
+static const struct event *manager_lost(const struct story *s, const struct event *written)
 {
-    const struct event *e = first_written(s, stored, event_tcd_stored_key(stored));
-    const struct topology_proc *writer = topology_proc_of(s->topology, e->proc);
-    struct proc_id lost = {0};
-    struct proc_id manager = {0};
-
-    for (const struct event *o = s->events; o < e && writer != NULL; o++) {
-        const struct topology_proc *p = topology_proc_of(s->topology, o->proc);
-        if (p == NULL || p->kind != PROC_PG || p->pair != writer->pair) {
+    for (size_t i = (size_t)(written - s->events); i > 0; i--) {
+        const struct event *o = &s->events[i - 1];
+        if (!proc_id_eq(o->proc, written->proc)) {
             continue;
         }
+
+        if (o->kind == EVENT_PROVIDER_UP || o->kind == EVENT_PG_STANDBY) {
+            return NULL;
+        }
         if (o->kind == EVENT_PROVIDER_DOWN) {
-            lost = o->proc;
-            manager = o->peer;
-        } else if (o->kind == EVENT_PROVIDER_UP && proc_id_eq(o->proc, lost)) {
-            lost = (struct proc_id){0};
+            const bool alike =
+                written->reason == o->reason || written->reason == REASON_PROVIDER_LOST;
+            return alike ? o : NULL;
         }
     }
+    return NULL;
+}
+
+/* The node that the record's device had lost when it was written; none if the story shows none. */
+static struct proc_id node_lost(const struct story *s, const struct event *written)
+{
+    for (size_t i = (size_t)(written - s->events); i > 0; i--) {
+        const struct event *o = &s->events[i - 1];
+        if (device_id_eq(o->device, written->device) && o->kind == EVENT_REGISTERED) {
+            break;
+        }
+        if (device_id_eq(o->device, written->device) && o->kind == EVENT_DEVICE_LOST) {
+            return o->peer;
+        }
+    }
+    return (struct proc_id){0};
+}
+
+/* Add why a record is partial, if the story shows more than its FailCause does. */
+static void add_cause(struct story *s, const struct event *stored)
+{
+    const struct event *e = first_written(s, stored, event_tcd_stored_key(stored));
+    const struct event *down = manager_lost(s, e);
+    const struct proc_id node = node_lost(s, e);
+    const bool by_device = e->reason == REASON_NODE_LOST || e->reason == REASON_SERVICE_LOST ||
+                           e->reason == REASON_OUT_OF_SERVICE ||
+                           e->reason == REASON_DROPPED_IN_SETUP;
 
     if (e->reason == REASON_PEER_LOST) {
-        return add(s, ", because the side that was active is gone");
+        add(s, ", because the standby lost the active side");
+    } else if (down != NULL) {
+        add(s, ", because %s lost its CTI Manager (%s)", proc_of(s, down->proc),
+            proc_of(s, down->peer));
+    } else if (by_device && proc_id_some(node)) {
+        add(s, ", because %s lost its CallManager (%s)", name_of(s, e->device).text,
+            proc_of(s, node));
+    } else if (e->reason == REASON_PLANNED || e->reason == REASON_OUTWEIGHED) {
+        add(s, ", because %s", reason_meaning(e->reason));
     }
-    if (proc_id_some(lost)) {
-        return add(s, ", because %s lost its CTI Manager (%s)", proc_of(s, lost),
-                   proc_of(s, manager));
-    }
-    return add(s, ", because %s", reason_meaning(e->reason));
 }
 
 static bool tcd_stored(struct story *s, const struct event *e)
@@ -409,6 +435,11 @@ static bool node_down(struct story *s, const struct event *e)
 /* A network fault is traced once for each process that it affects, but gets only one sentence. */
 static bool fault(struct story *s, const struct event *e)
 {
+    if (event_fault_is_outside(e)) {
+        return put(s, "%s: %s at %s, which nobody ordered",
+                   e->kind == EVENT_FAULT ? "seen" : "over", e->text, proc_of(s, e->peer));
+    }
+
     const char *what = e->kind == EVENT_FAULT ? "fault" : "undone";
     if (fault_row(event_fault(e))->target != FAULT_TARGET_PARTS) {
         return put(s, "%s: %s at %s", what, e->text, proc_of(s, e->peer));
@@ -439,7 +470,7 @@ bool story_words(struct story *s, const struct event *e)
     case EVENT_CALL_END:
         return call_end(s, e);
     case EVENT_MEDIA_END:
-        return put(s, "%s got %lld datagrams of media, with no gap longer than %lld ms",
+        return put(s, "%s got %lld datagrams of media; longest gap %lld ms",
                    name_of(s, e->device).text, (long long)event_media_end_datagrams(e),
                    (long long)event_media_end_longest_gap(e) / 1000);
     case EVENT_SIP_RECEIVED:
@@ -472,6 +503,8 @@ bool story_words(struct story *s, const struct event *e)
         return device_lost(s, e);
     case EVENT_REGISTERED:
         return registered(s, e);
+    case EVENT_REGISTER_ACKED:
+        return put(s, "%s is now served by %s", name_of(s, e->device).text, proc);
     case EVENT_FAULT:
     case EVENT_HEAL:
         return fault(s, e);

@@ -1,6 +1,7 @@
 #include "cluster/control/query/story.h"
 
 #include "node/base/directory.h"
+#include "node/base/fault_event.h"
 #include "tests/unit/support/small.h"
 #include "tests/unit/unit.h"
 
@@ -120,8 +121,8 @@ TEST(test_story__a_crash_and_the_partial_record_are_printed_with_the_cause)
         "1001 rings, at sub1; it is the phone of agent 5001\n"
         "1001 answers\n"
         "fault: crash at sub1\n"
-        "media of 1001 goes on, the call is preserved: the service is gone\n"
-        "media of 1009 goes on: the call is preserved: it can only be hung up\n"
+        "the call of 1001 is preserved: its media goes on\n"
+        "the call of 1009 is preserved: its media goes on\n"
         "1001 loses its CallManager (sub1): the service is gone\n"
         "pga loses its CTI Manager (sub1): no answer in time\n"
         "pga writes a record of 1001: cut at a failure; the row is partial\n"
@@ -399,4 +400,56 @@ TEST(test_story__an_answered_consultation_does_not_take_the_held_call_back)
     };
 
     assert_non_null(strstr(STORY(events), "1001 puts the call on hold\n1002 goes on"));
+}
+
+/* The sentence of a record that `writer` cuts after one other event. */
+static const char *row_after(struct event before, struct proc_id writer, enum reason reason)
+{
+    const struct event events[] = {
+        AT_PHONE(CALL_BEGIN, FLEET, .peer = SUB1, .value = CALL_RANG),
+        {.kind = EVENT_PROVIDER_DOWN, .proc = PGA, .peer = SUB1, .reason = REASON_TIMEOUT},
+        before,
+        AT_PHONE(TCD_WRITTEN, writer, .value = KEY, .value2 = 27, .reason = reason),
+        AT_PHONE(TCD_STORED, ICMA, .value = KEY, .value2 = 9, .reason = reason),
+    };
+    return strstr(STORY(events), "row 9");
+}
+
+TEST(test_story__a_cut_record_names_only_a_cause_that_the_events_show)
+{
+    set_up();
+    const struct event nothing = {.kind = EVENT_RAFT_LOG};
+    const struct event gave_up = {.kind = EVENT_PG_STANDBY, .proc = PGA};
+    const struct event lost = AT_PHONE(DEVICE_LOST, FLEET, .peer = SUB1);
+
+    assert_string_equal(row_after(lost, PGB, REASON_NODE_LOST),
+                        "row 9, because 1001 lost its CallManager (sub1)\n");
+    assert_string_equal(row_after(lost, PGA, REASON_TIMEOUT),
+                        "row 9, because pga lost its CTI Manager (sub1)\n");
+    assert_string_equal(row_after(lost, PGB, REASON_PLANNED),
+                        "row 9, because an operator made the PG side hand over\n");
+
+    assert_string_equal(row_after(nothing, PGB, REASON_NODE_LOST), "row 9\n");
+    assert_string_equal(row_after(nothing, PGB, REASON_PROVIDER_LOST), "row 9\n");
+    assert_string_equal(row_after(gave_up, PGA, REASON_TIMEOUT), "row 9\n");
+}
+
+TEST(test_story__a_fault_that_nobody_ordered_says_so_and_the_recorder_is_left_out)
+{
+    set_up();
+    topology.procs[topology.procs_n++] =
+        (struct topology_proc){.name = "recorder", .kind = PROC_RECORDER};
+    const struct fault_event hang = {.kind = FAULT_HANG, .outside = true};
+    struct event events[] = {
+        AT_PHONE(CALL_BEGIN, FLEET, .peer = SUB1, .value = CALL_RANG),
+        {.kind = EVENT_FAULT},
+        {.kind = EVENT_FAULT},
+        AT_PHONE(CALL_END, FLEET, .reason = REASON_HUNG_UP),
+    };
+    fault_event_write(&hang, (struct proc_id){(uint16_t)topology.procs_n}, &events[1]);
+    fault_event_write(&hang, SUB1, &events[2]);
+
+    assert_string_equal(STORY(events), "1001 rings, at sub1; it is the phone of agent 5001\n"
+                                       "seen: hang at sub1, which nobody ordered\n"
+                                       "1001 is out of the call: a party hung up\n");
 }
