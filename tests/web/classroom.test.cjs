@@ -327,7 +327,8 @@ test("a replay of a contact centre shows its failover, its records and the story
       await page.getByRole("link", { name: "Calls" }).click();
       await sees("0 lost");
       await page.locator("tr.worst a").first().click();
-      await page.locator(".ladder .worst").waitFor();
+      await page.locator(".ladder .worst").getByLabel("sub1").waitFor();
+      await page.locator(".ladder th span", { hasText: "sub2" }).waitFor();
     });
   } finally {
     rmSync(home, { recursive: true });

@@ -1,5 +1,5 @@
 // node tests/web/pictures.cjs FOLDER: the pictures of the documentation, and some more, from real runs. Needs root and ImageMagick.
-// With a second argument `impact` or `classroom`, it makes only that picture, which needs neither.
+// With a second argument `impact`, `classroom` or `call`, it makes only that picture, which needs neither.
 // With `steps [LAST_LESSON]`, it makes one of each step of docs/classroom.html, or of the file $COURSE.
 const { execFileSync } = require("node:child_process");
 const { rmSync } = require("node:fs");
@@ -74,10 +74,6 @@ const shots = async ({ page, rehome, sees, press, strike }) => {
   await shot("live");
   await view("Raft");
   await shot("live-raft");
-  await view("Calls");
-  await page.locator("tr.worst a").first().click();
-  await page.locator(".ladder .worst").waitFor();
-  await shot("live-call");
   await view("Cluster");
   await page.emulateMedia({ colorScheme: "dark" });
   await press("Previous fault");
@@ -93,6 +89,23 @@ const shots = async ({ page, rehome, sees, press, strike }) => {
   await page.setViewportSize({ width: 400, height: 1400 });
   await shot("phone");
 };
+
+/** One call by hand, whose node is killed. */
+async function call({ page, rehome }) {
+  rehome("phone", "1050", "dial", "80001", "--stay");
+  rehome("wait", "calls.media_flowing == 1");
+  await page.waitForTimeout(3000); // the record gets some seconds of talk
+  rehome("kill", "sub1");
+  rehome("phone", "1050", "hangup");
+  rehome("wait", "devices.registered == 64");
+
+  await page.reload();
+  await page.getByRole("link", { name: "Calls" }).click();
+  await page.getByText("1001 registers at sub2").waitFor();
+  await page.getByText("1 truncated").waitFor();
+  await page.mouse.move(0, 0);
+  await page.screenshot({ path: join(folder, "live-call.png") });
+}
 
 /** The first sheet of an impact page, as it prints. */
 async function impact() {
@@ -113,6 +126,10 @@ async function impact() {
   if (only === "steps") await visit(courseUrl, steps, { reducedMotion: "reduce" });
   if (!only || only === "impact") await impact();
   if (!only || only === "classroom") await visit(`${courseUrl}#run=figure-8&step=6`, figure8, sharp);
+  if (!only || only === "call") {
+    const tall = { viewport: { width: 1440, height: 1000 }, ...sharp };
+    await stage(["--topology", "small", "--calls-per-second", "0"], call, tall);
+  }
   if (only) return;
 
   await stage(["--topology", "balanced"], film);

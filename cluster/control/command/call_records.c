@@ -6,6 +6,7 @@
 #include "cluster/control/terminal/tick.h"
 #include "cluster/control/verdict/judge.h"
 #include "cluster/recording/json_text.h"
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
 #include <inttypes.h>
@@ -197,6 +198,49 @@ struct sentences {
     json_t *all;
 };
 
+static json_t *pair_of(const char *from, const char *to)
+{
+    return json_pack("[o, o]", json_text_of(from), json_text_of(to));
+}
+
+/* Where a ladder diagram draws the event: from one device or process to another, or the same. */
+static json_t *lanes_of(const struct topology *t, const struct event *e)
+{
+    struct device_info info;
+    const char *source = topology_name(t, e->proc);
+    const char *peer = topology_name(t, e->peer);
+    const char *device = topology_device(t, e->device, &info) ? label_device(&info) : source;
+
+    switch ((int)e->kind) {
+    case EVENT_CALL_BEGIN:
+        return event_is_ring(e) ? pair_of(peer, device) : pair_of(device, peer);
+    case EVENT_DEVICE_LOST:
+    case EVENT_REGISTERED:
+        return pair_of(device, peer);
+    case EVENT_KEY_TAKEN:
+    case EVENT_REGISTER_ACKED:
+    case EVENT_SIP_RECEIVED:
+        return pair_of(device, source);
+    case EVENT_SIP_SENT:
+        return pair_of(source, device);
+    case EVENT_PROVIDER_DOWN:
+        return pair_of(source, peer);
+    case EVENT_FAULT:
+    case EVENT_HEAL:
+    case EVENT_NODE_DOWN:
+        return fault_has_parts(event_fault(e)) ? json_array() : pair_of(peer, peer);
+    case EVENT_CALL_STATE:
+    case EVENT_CALL_PRESERVED:
+    case EVENT_CALL_END:
+    case EVENT_MEDIA_END:
+    case EVENT_KEY_REFUSED:
+    case EVENT_WRAPUP_ENTERED:
+        return pair_of(device, device);
+    default:
+        return pair_of(source, source);
+    }
+}
+
 static void add_sentence(void *context, const struct event *e, const char *text)
 {
     const struct sentences *s = context;
@@ -208,6 +252,7 @@ static void add_sentence(void *context, const struct event *e, const char *text)
         json_object_update_new(
             one, json_pack("{s:s, s:s, s:s}", "at", tick_stamp(e->wall_us, stamp), "process",
                            topology_name(s->topology, e->proc), "kind", event_word(e->kind)));
+        json_object_set_new(one, "lanes", lanes_of(s->topology, e));
     }
 
     struct device_info device;

@@ -6,7 +6,7 @@ import { Prose } from "./Prose";
 import type { Playback } from "./playback";
 import { link, route } from "./route";
 import { save } from "./simulation";
-import type { Frame, FrameProps } from "./types";
+import type { FrameProps } from "./types";
 import { number } from "./words";
 
 type Row = Record<string, string | number | null>;
@@ -99,12 +99,12 @@ function Rows({ rows, explain }: { rows: Row[]; explain: Explain }) {
 
 function Records({
   playback,
+  site,
   frame,
   round,
   refresh,
-}: {
+}: FrameProps & {
   playback: Playback;
-  frame: Frame;
   round: number;
   refresh: () => void;
 }) {
@@ -147,7 +147,7 @@ function Records({
         <h2>
           One call <small>click the time of a record for another</small>
         </h2>
-        {call && <Ladder call={call} playback={playback} frame={frame} />}
+        {call && <Ladder call={call} playback={playback} site={site} frame={frame} />}
         {row && <h2>Its record</h2>}
         <table class="record">
           <tbody>
@@ -186,7 +186,7 @@ function Unsaved({ playback }: { playback: Playback }) {
 }
 
 /** The list is not refreshed during playback, so that it can be read and clicked. */
-export function Calls({ playback, frame }: FrameProps & { playback: Playback }) {
+export function Calls({ playback, site, frame }: FrameProps & { playback: Playback }) {
   const [round, setRound] = useState(0);
   const runs = playback.playing.value || (playback.at.value === null && !playback.recorded);
   return useMemo(
@@ -194,7 +194,7 @@ export function Calls({ playback, frame }: FrameProps & { playback: Playback }) 
       playback.simulated ? (
         <Unsaved playback={playback} />
       ) : (
-        <Records playback={playback} frame={frame} round={round} refresh={() => setRound(round + 1)} />
+        <Records playback={playback} site={site} frame={frame} round={round} refresh={() => setRound(round + 1)} />
       ),
     [round, runs || frame.at_us],
   );

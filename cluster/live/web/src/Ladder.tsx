@@ -1,27 +1,51 @@
-// The ladder diagram of one call: each step is an arrow from the process of the previous step.
-// A SIP message is an arrow between its node and its device, which has a column of its own.
+// The ladder diagram of one call. Each device, node and other process of its story has a lane, so a phone that re-homes
+// loses one node, and registers at the next.
 import { rehome, useAnswer } from "./api";
 import { Prose } from "./Prose";
 import type { Playback } from "./playback";
-import type { Frame } from "./types";
+import type { FrameProps, Site } from "./types";
 import { duration } from "./words";
 
 const COLUMN = 46;
+const LOSSES = ["fault", "device_lost", "provider_down", "node_down"];
+const MOVES = ["registered", "register_acked"];
 
 interface Step {
   at: string | null;
-  process: string | null;
   kind: string;
   text: string;
-  sip_device?: string;
+  /** From where to where; none for a fault of the network, or a record without an event. */
+  lanes?: string[];
 }
 
-function Arrow({ from, to }: { from: number; to: number }) {
+/** The devices, then the nodes, then the other processes. */
+function lanesOf(story: Step[], site: Site) {
+  const rank = (name: string) => site.processes.findIndex((process) => process.name === name);
+  return [...new Set(story.flatMap((step) => step.lanes ?? []))].sort((a, b) => rank(a) - rank(b));
+}
+
+function Rung({ step, names }: { step: Step; names: string[] }) {
+  const [from, to] = (step.lanes ?? []).map((name) => (names.indexOf(name) + 0.5) * COLUMN);
+  if (from === undefined || to === undefined) return null;
+
+  const label = [...new Set(step.lanes)].join(" to ");
+  if (LOSSES.includes(step.kind))
+    return (
+      <svg aria-label={label} class="lost">
+        <path d={`M${from} 10H${to}`} stroke-dasharray="3" />
+        <path d={`M${to - 4} 6l8 8m0 -8l-8 8`} />
+      </svg>
+    );
+
   const back = to > from ? -7 : 7;
-  return <path d={`M${from} 10H${to}l${back} -3v6L${to} 10`} />;
+  return (
+    <svg aria-label={label} class={MOVES.includes(step.kind) ? "moved" : ""}>
+      {from === to ? <circle cx={to} cy={10} r={4} /> : <path d={`M${from} 10H${to}l${back} -3v6L${to} 10`} />}
+    </svg>
+  );
 }
 
-export function Ladder({ call, playback, frame }: { call: string; playback: Playback; frame: Frame }) {
+export function Ladder({ call, playback, site, frame }: FrameProps & { call: string; playback: Playback }) {
   const { value, error } = useAnswer(call, () =>
     rehome<{ story: Step[] }>("tcd", "--call", call, ...(playback.run ? ["--run", playback.run] : [])),
   );
@@ -31,13 +55,7 @@ export function Ladder({ call, playback, frame }: { call: string; playback: Play
         <Prose text={error ?? "Reading the events of this call …"} />
       </p>
     );
-  const names = [
-    ...new Set(
-      value.story.flatMap((step) => [step.sip_device, step.process]).filter((name) => name && name !== "guest"),
-    ),
-  ];
-  const column = (name?: string | null) => (names.indexOf(name) + 0.5) * COLUMN;
-  const x = (step?: Step) => column(step?.process);
+  const names = lanesOf(value.story, site);
   const timeOf = (step?: Step) => Date.parse(step?.at ?? "") * 1000;
   return (
     <table class="ladder">
@@ -46,7 +64,7 @@ export function Ladder({ call, playback, frame }: { call: string; playback: Play
           <th class="n">Later by</th>
           <th>
             {names.map((name) => (
-              <span key={name} title={name ?? ""}>
+              <span key={name} title={name}>
                 {name}
               </span>
             ))}
@@ -56,7 +74,6 @@ export function Ladder({ call, playback, frame }: { call: string; playback: Play
       </thead>
       <tbody>
         {value.story.map((step, i, all) => {
-          const from = x(all.findLast((other, k) => k < i && x(other) > 0) ?? step);
           const later = timeOf(step) - timeOf(all[i - 1] ?? step);
           return (
             <tr key={i} class={step.kind === "fault" ? "worst" : ""}>
@@ -72,21 +89,7 @@ export function Ladder({ call, playback, frame }: { call: string; playback: Play
                 )}
               </td>
               <td class="rungs" style={{ width: `${names.length * COLUMN}px` }}>
-                {step.sip_device && (
-                  <svg aria-label={step.sip_device}>
-                    {step.kind === "sip_sent" ? (
-                      <Arrow from={x(step)} to={column(step.sip_device)} />
-                    ) : (
-                      <Arrow from={column(step.sip_device)} to={x(step)} />
-                    )}
-                  </svg>
-                )}
-                {x(step) > 0 && !step.sip_device && (
-                  <svg aria-label={step.process ?? ""}>
-                    <path d={`M${from} 10H${x(step)}`} />
-                    <circle cx={x(step)} cy={10} r={4} />
-                  </svg>
-                )}
+                <Rung step={step} names={names} />
               </td>
               <td>{step.text}</td>
             </tr>
