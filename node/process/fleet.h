@@ -16,6 +16,7 @@
 #include "node/role/phone/srst_router.h"
 
 #define FLEET_WAITS_MAX 64 /* operator commands that may be pending at once */
+#define FLEET_STAYS_MAX 64 /* of the calls that stay, the fleet remembers this many of the newest */
 
 /* An operator's command that is waiting for its effect. */
 struct fleet_wait {
@@ -58,9 +59,11 @@ struct fleet {
     uint64_t calls_done;
     uint32_t waits_n; /* high-water mark */
     struct fleet_wait waits[FLEET_WAITS_MAX];
-    struct msg msg;     /* the answer that is being built */
-    struct instant now; /* the time of the current event */
-    bool stopping;      /* an operator asked it to stop; the driver checks after each event */
+    struct call_id stays[FLEET_STAYS_MAX]; /* calls that only an operator ends: a ring */
+    uint64_t stays_n;                      /* how many it has seen */
+    struct msg msg;                        /* the answer that is being built */
+    struct instant now;                    /* the time of the current event */
+    bool stopping; /* an operator asked it to stop; the driver checks after each event */
 };
 
 /* The bytes that fleet_init needs for the devices of `self`. */

@@ -1,6 +1,7 @@
 #include "node/process/fleet_order.h"
 
 #include "node/base/minmax.h"
+#include "node/base/number.h"
 #include "node/process/fleet_op.h"
 
 #include <stdio.h>
@@ -98,8 +99,61 @@ static void finish_ended(struct fleet *f, struct fleet_wait *w, const struct not
     finish(f, w, succeeded ? REASON_NONE : n->reason, n->call.v, "");
 }
 
+/* The phone's simulated user and its agent press no key until the phone is idle again. */
+static void take_over(struct fleet *f, struct phone *p)
+{
+    p->person.by_hand = true;
+
+    struct agent *a = fleet_agent_at(f, p->station.device);
+    if (a != NULL) {
+        agent_hands_off(a);
+    }
+}
+
+static bool has_answered(const struct phone *p, struct call_id call)
+{
+    for (const struct call_leg *leg = p->legs; leg < p->legs + PHONE_LEGS; leg++) {
+        if (call_id_eq(leg->call, call) && call_leg_established(leg)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void take_over_if_staying(struct fleet *f, struct phone *p)
+{
+    for (uint64_t i = 0; i < min(f->stays_n, (uint64_t)FLEET_STAYS_MAX); i++) {
+        if (has_answered(p, f->stays[i])) {
+            take_over(f, p);
+        }
+    }
+}
+
+static void let_stay(struct fleet *f, struct proc_id peer, const struct msg_op_command *c)
+{
+    struct call_id call;
+    if (!number_read(c->text, UINT64_MAX, &call.v)) {
+        fleet_op_done(f, peer, c->id, REASON_BAD_REQUEST, 0, "`text` is the id of a call");
+        return;
+    }
+    f->stays[f->stays_n++ % FLEET_STAYS_MAX] = call;
+
+    /* A quick user may have answered already. */
+    for (struct phone *p = f->phones; p < f->phones + f->phones_n; p++) {
+        if (has_answered(p, call)) {
+            take_over(f, p);
+            fleet_touch(f, p->station.device);
+        }
+    }
+    fleet_op_done(f, peer, c->id, REASON_NONE, call.v, "");
+}
+
 void fleet_order_notice(struct fleet *f, const struct notice *n)
 {
+    if (n->kind == NOTICE_LEG) {
+        take_over_if_staying(f, fleet_phone(f, n->device));
+    }
+
     for (uint32_t i = 0; i < f->waits_n; i++) {
         struct fleet_wait *w = &f->waits[i];
         if (!w->used || w->key == KEY_NONE || !device_id_eq(w->device, n->device)) {
@@ -140,6 +194,11 @@ static void register_again(struct fleet *f, struct proc_id peer, uint64_t id, st
 
 void fleet_order_phone(struct fleet *f, struct proc_id peer, const struct msg_op_command *c)
 {
+    if (c->text[0] != '\0') {
+        let_stay(f, peer, c);
+        return;
+    }
+
     struct device_id device = topology_number(f->topology, c->number);
     struct phone *p = fleet_phone(f, device);
     if (p == NULL) {
@@ -166,11 +225,7 @@ void fleet_order_phone(struct fleet *f, struct proc_id peer, const struct msg_op
     }
 
     if (reason == REASON_NONE && !phone_idle(p)) {
-        p->person.by_hand = true;
-        struct agent *a = fleet_agent_at(f, device);
-        if (a != NULL) {
-            agent_hands_off(a);
-        }
+        take_over(f, p);
     }
 
     bool answer_now = answered || key == KEY_HANGUP || c->value == FLEET_ORDER_NO_WAIT;

@@ -14,11 +14,12 @@
 #define FLEET_ORDER_NOTED   1 /* op_done.value: it takes effect after the call */
 #define FLEET_ORDER_NO_WAIT 1 /* op_command.value: answer once the request is sent */
 
-/* Press a key of a phone (number, key, to). */
+/* Press a key of a phone (number, key, to). A command with a `text` instead names a call by its id,
+ * in decimal. That call stays: simulated users answer it, and then leave it to the operator. */
 void fleet_order_phone(struct fleet *f, struct proc_id peer, const struct msg_op_command *c);
 /* Let an agent ask the PG for something (agent, request). */
 void fleet_order_agent(struct fleet *f, struct proc_id peer, const struct msg_op_command *c);
-/* Answer the operators that wait for this notice from a phone. */
+/* Answer the operators that wait for this notice from a phone, and see that a call stays. */
 void fleet_order_notice(struct fleet *f, const struct notice *notice);
 /* Called after a desktop message for an agent has been handled. */
 void fleet_order_desktop(struct fleet *f, struct agent *a, const struct msg *msg);

@@ -36,6 +36,34 @@ state_of() {
     "$REHOME" phone 1051 answer
 }
 
+@test "a call that stays outlasts its node and an impatient user of another fleet, and its story has the lanes of the move" {
+    "$REHOME" up --topology two-rooms --quiet
+    "$REHOME" traffic off --quiet
+    "$REHOME" wait 'calls.active == 0'
+    run -64 "$REHOME" phone 1001 hangup --stay
+
+    # The users of this site talk for half a second. A plain dial leaves it to them to end a preserved call.
+    "$REHOME" phone 1001 dial 3001 --stay
+    run -0 "$REHOME" phone 1002 dial 3002
+    [[ "$output" == *--stay* ]]
+    answered() { [ "$("$REHOME" calls | grep -c connected)" = 4 ]; }
+    eventually 30 answered
+    call=$("$REHOME" calls --json | jq -r 'first(.calls[] | select(.from == "1001")).call')
+    "$REHOME" kill sub1 --quiet
+
+    # 1002 leaves its call when it hears no more of 3002, long after 3001 would have hung up.
+    only_ours() { [ "$("$REHOME" calls --json | jq -c '[.calls[].from]')" = '["1001","1001"]' ]; }
+    eventually 30 only_ours
+    run -1 "$REHOME" phone 1001 transfer 1003
+    [[ "$output" == *preserved* ]]
+
+    "$REHOME" phone 1001 hangup
+    "$REHOME" wait 'devices.registered == 44' --timeout 30s
+    "$REHOME" down --quiet || [ $? = 3 ]
+    "$REHOME" tcd --call "$call" --run latest --json | jq_true '[.story[] | select(.lanes[0] == "3001") | [.kind, .lanes[1]]] |
+        contains([["device_lost", "sub1"], ["registered", "sub2"]])'
+}
+
 @test "configuration that nothing reads is refused, and an undo restores what was there" {
     "$REHOME" up --topology small --quiet --calls-per-second 0
     for wrong in login=manual control=until_clear nonsense=1 recovery.99=1050 recovery.80001=4711 fallback=never; do

@@ -9,8 +9,10 @@
 #include "cluster/control/terminal/tick.h"
 #include "cluster/recording/json_text.h"
 #include "node/base/config.h"
+#include "node/base/design.h"
 #include "node/base/nearest.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -171,6 +173,7 @@ static int no_such_number(const char *what, const char *text, const struct topol
 
 static const struct word *key;
 static struct phone_account_options account;
+static bool stay;
 
 static bool wants_account(void)
 {
@@ -189,18 +192,27 @@ static void read_key(const struct options *o)
     if (number && strlen(o->args[2]) >= NUMBER_LEN) {
         exit(outcome_error(OUTCOME_USAGE, NULL, "'%s' is too long for a number", o->args[2]));
     }
+    if (stay && key->value != KEY_DIAL) {
+        exit(outcome_error(OUTCOME_USAGE, "rehome phone 1200 dial 1201 --stay",
+                           "--stay goes with `dial`"));
+    }
     phone_account_check(o, &account, wants_account());
 }
 
 const struct options_spec command_phone_spec = {
     .examples = "rehome phone 1200 dial 1201\nrehome phone 1201 answer\nrehome phone 1200 hangup\n"
+                "rehome phone 1200 dial 80001 --stay\n"
                 "rehome phone 7101 account\nrehome phone 7101 account --baresip phone-7101",
     .args_doc = "NUMBER BUTTON [NUMBER]",
     .doc = "Presses a button of a phone: dial NUMBER, answer, hold, retrieve, transfer NUMBER, "
            "complete (the transfer), blind NUMBER, conference NUMBER, join, hangup. `register` "
            "makes an idle phone register again. `account` prints the settings of a real SIP phone, "
            "with its secret; `hangup` frees such a phone's line.",
-    .rows = {{"baresip", 0, "DIR",
+    .rows = {{"stay", 0, NULL,
+              "with `dial`: whoever answers neither hangs up nor presses another button, so the "
+              "call lasts until you end it",
+              &stay, NULL},
+             {"baresip", 0, "DIR",
               "with `account`: write the files of the softphone baresip instead; - prints them as "
               "a tar archive",
               NULL, &account.baresip},
@@ -235,6 +247,19 @@ static int hang_up_sip(const struct view *s, const struct msg_op_command *comman
     return OUTCOME_DONE;
 }
 
+/* Every fleet is told, because a phone of any of them may get the call. */
+static void let_stay(const struct view *s, struct call_id call)
+{
+    struct msg_op_command command = {.verb = OP_VERB_PHONE};
+    snprintf(command.text, sizeof command.text, "%" PRIu64, call.v);
+
+    PROC_SET_EACH (fleet, design_kind(&s->cluster.topology, PROC_FLEET)) {
+        if (s->cluster_status.procs[fleet.v - 1].state == CLUSTER_STATUS_UP) {
+            send_command(s, fleet, &command, true, NULL);
+        }
+    }
+}
+
 int command_phone(const struct options *o, struct view *s)
 {
     const struct topology *t = &s->cluster.topology;
@@ -242,10 +267,12 @@ int command_phone(const struct options *o, struct view *s)
     const char *to = key->argument ? o->args[2] : "";
     const struct device_id phone = topology_number(t, number);
     struct proc_id fleet = fleet_of(t, phone);
+    const bool wait = stay || !o->no_wait; /* only the effect tells the id of the call */
     struct msg_op_command command = {.verb =
                                          key->value != KEY_NONE ? OP_VERB_PHONE : OP_VERB_REGISTER,
                                      .key = key->value,
-                                     .value = o->no_wait ? NO_WAIT : 0};
+                                     .value = wait ? 0 : NO_WAIT};
+    struct msg_op_done answer = {.value = 0};
     char what[128];
     char undo[FAULTS_TEXT_LEN] = "";
 
@@ -264,16 +291,25 @@ int command_phone(const struct options *o, struct view *s)
     snprintf(command.number, sizeof command.number, "%.23s", number);
     snprintf(command.to, sizeof command.to, "%.23s", to);
     if (proc_id_some(fleet)) {
-        send_command(s, fleet, &command, true, NULL);
+        send_command(s, fleet, &command, true, &answer);
     } else {
         TRY(hang_up_sip(s, &command));
+    }
+    if (stay) {
+        let_stay(s, (struct call_id){answer.value});
     }
 
     snprintf(what, sizeof what, "%s: %s%s%s", number, key->word, key->argument ? " " : "", to);
     if (key->undo != NULL) {
         (void)command_with("rehome phone", number, key->undo, undo);
     }
-    return done(o, what, undo);
+    TRY(done(o, what, undo));
+
+    if (key->value == KEY_DIAL && !stay && !o->json && !o->quiet) {
+        outcome_progress(
+            "Whoever answers may hang up. With --stay, the call lasts until you end it.");
+    }
+    return OUTCOME_DONE;
 }
 
 /* The agent's state as its desktop shows it; UNKNOWN if the fleet does not reply. */

@@ -600,6 +600,11 @@ void office_free(struct office *o)
 
 /* ---- Accessors for tests ---- */
 
+struct topology_traffic *office_traffic(struct office *o)
+{
+    return &o->topology.traffic;
+}
+
 struct fleet *office_fleet(struct office *o)
 {
     return o->fleet;

@@ -43,6 +43,8 @@ void office_link(struct office *o, enum link link, struct proc_id a, struct proc
 /* Drop every message on links of this kind, until one of them next goes down or up. */
 void office_lose(struct office *o, enum link link);
 
+/* How the simulated users behave. A test may change it. */
+struct topology_traffic *office_traffic(struct office *o);
 struct fleet *office_fleet(struct office *o);
 struct pg *office_pg(struct office *o);
 struct callmanager *office_callmanager(struct office *o, struct proc_id node);

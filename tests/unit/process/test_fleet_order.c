@@ -3,6 +3,7 @@
 #include "tests/unit/process/office.h"
 #include "tests/unit/unit.h"
 
+#include <stdio.h>
 #include <string.h>
 
 /* ---- Agents ---- */
@@ -457,5 +458,84 @@ TEST(test_fleet_order__a_refused_key_does_not_start_manual_control)
     assert_int_equal(office_key(o, 1008, KEY_HOLD, "").reason, REASON_BAD_STATE);
     assert_false(office_phone(o, 1008)->person.by_hand);
     assert_true(office_phone(o, 1007)->person.by_hand);
+    office_free(o);
+}
+
+/* ---- Calls that stay ---- */
+
+/* Long enough for any simulated user to answer, or to hang up. */
+#define WHILE_MS 10000
+
+static void let_stay(struct office *o, uint64_t call)
+{
+    struct msg_op_command c = {.verb = OP_VERB_PHONE};
+    snprintf(c.text, sizeof c.text, "%llu", (unsigned long long)call);
+    assert_int_equal(office_order(o, &c, 0).reason, REASON_NONE);
+}
+
+/* Its users answer within a second, talk for a few, and put every call on hold. */
+static struct office *lively_office(void)
+{
+    struct office *o = office_new();
+    struct topology_traffic *t = office_traffic(o);
+    t->ring_mean = duration_ms(500);
+    t->talk_mean = duration_ms(4000);
+    t->hold_percent = 100;
+    return o;
+}
+
+static bool is_connected(struct office *o, uint32_t phone)
+{
+    const struct call_leg *leg = phone_leg(office_phone(o, phone));
+    return leg != NULL && leg->state == LEG_CONNECTED && leg->held_us == 0;
+}
+
+TEST(test_fleet_order__a_call_that_stays_outlasts_whoever_answers_and_its_node)
+{
+    static const struct {
+        const char *to;
+        uint32_t answers;
+        int64_t told_after_ms;
+    } rows[] = {{"80001", 1001, 0}, {"1002", 1002, 0}, {"1005", 1005, 0}, {"80001", 1001, 800}};
+
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        struct office *o = lively_office();
+        const uint64_t call = office_key(o, 1008, KEY_DIAL, rows[i].to).value;
+        office_run(o, rows[i].told_after_ms);
+        let_stay(o, call);
+
+        office_run(o, WHILE_MS);
+        assert_true(is_connected(o, rows[i].answers));
+
+        office_crash(o, OFFICE_SUB1);
+        office_run(o, WHILE_MS);
+        assert_true(is_connected(o, rows[i].answers) && is_connected(o, 1008));
+        office_free(o);
+    }
+}
+
+TEST(test_fleet_order__a_call_stays_after_the_queue_and_a_transfer_but_the_next_one_does_not)
+{
+    struct office *o = lively_office();
+    for (uint32_t agent = 5001; agent <= 5003; agent++) {
+        assert_int_equal(office_ask(o, agent, AGENT_REQUEST_NOT_READY).reason, REASON_NONE);
+    }
+    let_stay(o, office_key(o, 1008, KEY_DIAL, "80001").value);
+    office_run(o, WHILE_MS);
+
+    assert_int_equal(office_ask(o, 5001, AGENT_REQUEST_READY).reason, REASON_NONE);
+    office_run(o, WHILE_MS);
+    assert_true(is_connected(o, 1001));
+
+    assert_int_equal(office_key(o, 1001, KEY_TRANSFER, "1002").reason, REASON_NONE);
+    office_run(o, 800);
+    assert_int_equal(office_key(o, 1001, KEY_TRANSFER_COMPLETE, "").reason, REASON_NONE);
+    office_run(o, WHILE_MS);
+    assert_true(is_connected(o, 1002));
+
+    assert_int_equal(office_key(o, 1008, KEY_HANGUP, "").reason, REASON_NONE);
+    assert_int_equal(office_key(o, 1008, KEY_DIAL, "1003").reason, REASON_NONE);
+    office_run(o, WHILE_MS);
+    assert_true(phone_idle(office_phone(o, 1008)));
     office_free(o);
 }
