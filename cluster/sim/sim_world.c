@@ -318,7 +318,8 @@ void sim_world_traffic(struct sim_world *w, uint32_t agents_mps, uint32_t phones
 
 void sim_world_workload(struct sim_world *w, uint32_t rate, bool even)
 {
-    sim_probe_workload(&w->probe, (struct workload_plan){rate, w->config.seed, even});
+    sim_probe_workload(&w->probe,
+                       (struct workload_plan){.rate = rate, .seed = w->config.seed, .even = even});
 }
 
 void sim_world_finish(struct sim_world *w)

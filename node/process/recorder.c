@@ -24,10 +24,14 @@ static void set_workload(struct recorder *r, struct instant now, const struct ms
                          struct msg_op_done *done)
 {
     uint64_t seed = 0;
+    uint64_t at_most_s = 0;
+    (void)number_read(c->to, UINT32_MAX, &at_most_s); /* a command of release 1.2 sets none */
+
     if (c->value == 0) {
         workload_end(&r->workload, now);
     } else if (c->value <= WORKLOAD_RATE_MAX && number_read(c->text, UINT32_MAX, &seed)) {
-        workload_begin(&r->workload, now, (struct workload_plan){c->value, seed, c->even});
+        const struct duration at_most = {(int64_t)at_most_s * 1000000};
+        workload_begin(&r->workload, now, (struct workload_plan){c->value, seed, c->even, at_most});
     } else {
         done->reason = REASON_BAD_REQUEST;
         snprintf(done->text, sizeof done->text, "a seed, and at most %d writes a second",
@@ -54,8 +58,10 @@ static void run_command(struct recorder *r, struct instant now, struct proc_id p
     } else if (probe_set(&r->probe, now, c->value) != ERR_OK) {
         done->reason = REASON_BAD_REQUEST;
         snprintf(done->text, sizeof done->text, "at most %d lookups a second", PROBE_RATE_MAX);
+    } else if (c->value > 0) {
+        /* A run, or `heal`, begins with this order. The run before may have been killed. */
+        workload_clear(&r->workload, now);
     } else {
-        /* Every run begins with this order. The one before may have been killed while it wrote. */
         workload_end(&r->workload, now);
     }
 

@@ -269,6 +269,7 @@ void workload_begin(struct workload *w, struct instant now, struct workload_plan
     }
 
     enter(w, now, WORKLOAD_WRITING);
+    w->phase_until = plan.at_most.us > 0 ? instant_add(now, plan.at_most) : INSTANT_NEVER;
     read_everywhere(w, now, 0);
 }
 
@@ -282,6 +283,14 @@ void workload_end(struct workload *w, struct instant now)
         w->nodes[node.v].unread = w->dirty;
     }
     enter(w, now, WORKLOAD_READING_BACK);
+}
+
+void workload_clear(struct workload *w, struct instant now)
+{
+    workload_end(w, now);
+    if (w->phase == WORKLOAD_IDLE && w->dirty != 0) {
+        enter(w, now, WORKLOAD_DELETING);
+    }
 }
 
 /* The last rank is never drawn. */
@@ -399,6 +408,10 @@ void workload_tick(struct workload *w, struct instant now)
 {
     if (!instant_reached(now, w->next)) {
         return;
+    }
+
+    if (instant_reached(now, w->phase_until)) {
+        workload_end(w, now);
     }
 
     w->next = instant_add(now, duration_ms(CLOSING_MS));

@@ -11,7 +11,8 @@
  *
  *   IDLE --begin--> WRITING --end--> READING_BACK --> DELETING --> IDLE
  *
- * The last two phases end when they are complete, or after half of `live_bound` each. */
+ * WRITING also ends at the plan's deadline, because whoever ordered it may have been killed. The
+ * last two phases end when they are complete, or after half of `live_bound` each. */
 #ifndef NODE_PROCESS_WORKLOAD_H
 #define NODE_PROCESS_WORKLOAD_H
 
@@ -29,6 +30,7 @@ struct workload_plan {
     uint32_t rate; /* writes a second, 1 to WORKLOAD_RATE_MAX */
     uint64_t seed;
     bool even;
+    struct duration at_most; /* how long it writes; 0: until it is ended */
 };
 
 enum workload_phase { WORKLOAD_IDLE, WORKLOAD_WRITING, WORKLOAD_READING_BACK, WORKLOAD_DELETING };
@@ -68,6 +70,8 @@ void workload_init(struct workload *w, const struct topology *topology, const st
 void workload_begin(struct workload *w, struct instant now, struct workload_plan plan);
 /* Stop writing, if it writes. It then reads every key through every node, and deletes the keys. */
 void workload_end(struct workload *w, struct instant now);
+/* As workload_end. If it is idle, and gave up deleting some keys, it tries again. */
+void workload_clear(struct workload *w, struct instant now);
 /* LINK_OPERATOR to a process came up or went down. */
 void workload_link(struct workload *w, struct proc_id peer, bool up);
 /* Handle a node's answer. Unexpected answers are ignored. */

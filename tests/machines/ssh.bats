@@ -224,13 +224,17 @@ pid_on() {
     is pgb down
     rehome start pgb --quiet
 
-    # Unplugging takes down the visible and the private interface, but not the one for ssh.
+    # Unplugging silences the visible and the private address, but not the one for ssh.
+    reaches() { on "$1" "timeout 1 bash -c '</dev/tcp/$2/22'"; }
     rehome kill sub2 --how unplug --no-wait --quiet
-    [[ "$(on sub2 ip -o link show visible)" == *"state DOWN"* ]]
-    [[ "$(on sub2 ip -o link show private)" == *"state DOWN"* ]]
+    for net in 56 57; do
+        run ! reaches sub1 "192.168.$net.3"
+        run ! reaches sub2 "192.168.$net.2"
+    done
     eventually 10 is sub2 hung # for 5 s after its start, a silent process counts as starting
     rehome start sub2 --quiet
-    [[ "$(on sub2 ip -o link show visible)" == *"state UP"* ]]
+    reaches sub1 192.168.56.3
+    reaches sub2 192.168.57.2
     is sub2 up
 
     # The clock is measured again after the second boot, so the machine has one entry for each boot.

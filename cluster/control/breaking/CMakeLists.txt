@@ -7,6 +7,7 @@ rehome_library(breaking LAYER 11
         fault_log.c
         faults.c
         injection.c
+        leftovers.c
         narrate.c
         target.c
     USES operator)

@@ -4,6 +4,8 @@
 #include "cluster/control/host/proc.h"
 #include "cluster/control/host/script.h"
 #include "cluster/control/host/slowdown.h"
+#include "cluster/control/host/unfinished.h"
+#include "node/base/design.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -111,8 +113,40 @@ int degrade_booted(const struct cluster *c, const struct faults *all, struct pro
     return backend_of(c)->away ? degrade_undo(c, &clock) : OUTCOME_DONE;
 }
 
+/* No listed fault has the number 0. */
+static struct fault delay_of(const struct cluster *c)
+{
+    const uint64_t nodes = design_kind(&c->topology, PROC_NODE);
+    return (struct fault){.kind = FAULT_SLOW, .cut = {.from = nodes, .to = nodes}};
+}
+
+int degrade_make_delay(const struct cluster *c, const struct fault_params *params)
+{
+    struct fault f = delay_of(c);
+    f.params = *params;
+
+    TRY(unfinished_write(c, UNFINISHED_DELAY, 0, "made"));
+    return degrade_make(c, &f);
+}
+
+int degrade_undo_delay(const struct cluster *c)
+{
+    char note[NAME_LEN];
+    TRY(unfinished_read(c, UNFINISHED_DELAY, 0, note, sizeof note));
+
+    /* The note may outlast a restart on another backend. */
+    if (note[0] != '\0' && backend_of(c)->cut != NULL) {
+        const struct fault f = delay_of(c);
+        TRY(degrade_undo(c, &f));
+    }
+    unfinished_remove(c, UNFINISHED_DELAY);
+    return OUTCOME_DONE;
+}
+
 void degrade_clear(const struct cluster *c)
 {
+    err_ignore(degrade_undo_delay(c) == OUTCOME_DONE ? ERR_OK : ERR_IO, "it was printed");
+
     struct faults all;
     (void)faults_read(c, &all);
     for (uint32_t i = 0; i < all.n; i++) {

@@ -22,7 +22,12 @@ MUST_CHECK int degrade_again(const struct cluster *c, const struct faults *all, 
 /* The machine of the process has power again. No script reached it while it was off, and a skew
  * outlasts a boot, so remove one that is no longer listed. */
 MUST_CHECK int degrade_booted(const struct cluster *c, const struct faults *all, struct proc_id id);
-/* Undo all listed faults of a cluster that is ending, without starting or notifying any process. */
+/* The standing delay between all nodes (runner/link_delay.h). It is in no list, so a note in the
+ * cluster's folder tells a later command that there is one to undo. */
+MUST_CHECK int degrade_make_delay(const struct cluster *c, const struct fault_params *params);
+MUST_CHECK int degrade_undo_delay(const struct cluster *c);
+/* Undo that delay and all listed faults of a cluster that is ending, without starting or notifying
+ * any process. */
 void degrade_clear(const struct cluster *c);
 
 #endif

@@ -2,6 +2,7 @@
 
 #include "cluster/control/breaking/degrade.h"
 #include "cluster/control/host/backend.h"
+#include "cluster/control/host/machines.h"
 #include "cluster/control/host/proc.h"
 #include "cluster/control/host/proc_local.h"
 #include "cluster/control/host/slowdown.h"
@@ -29,6 +30,24 @@ static struct proc_id target_of(const struct cluster *c, const struct fault *f)
 static enum membership membership_before(const struct fault *f)
 {
     return f->standby ? MEMBERSHIP_STANDBY : MEMBERSHIP_VOTER;
+}
+
+/* Whether the last request to the target's machine failed, so that its state is only a guess. */
+static bool is_unreached(const struct cluster *c, const struct fault *f)
+{
+    return backend_of(c)->away && machines_is_silent(c, target_of(c, f)) &&
+           !machines_is_off(c, f->target);
+}
+
+/* The end of an undo that seems to have nothing to do. */
+static int check_reached(const struct cluster *c, const struct fault *f)
+{
+    if (is_unreached(c, f)) {
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome status; then rehome heal",
+                             "cannot undo fault %u: the machine %s cannot be reached", f->id,
+                             f->target);
+    }
+    return OUTCOME_DONE;
 }
 
 /* -- Networks. -- */
@@ -355,7 +374,8 @@ int injection_undo(struct operator_client *o, const struct cluster *c, const str
         return cut_as_listed(c, all);
     }
     if (f->kind == FAULT_ENTRY) {
-        return order_entry(o, c, f, false);
+        TRY(order_entry(o, c, f, false));
+        return check_reached(c, f);
     }
 
     if (fault_row(f->kind)->target == FAULT_TARGET_MEMBERS) {
@@ -379,7 +399,7 @@ int injection_undo(struct operator_client *o, const struct cluster *c, const str
     enum proc_state state = proc_read(c, f->target, &pid);
     if (f->service != SERVICE_NONE) {
         if (state == PROC_STATE_DEAD) {
-            return OUTCOME_DONE; /* the service starts with its process */
+            return check_reached(c, f); /* the service starts with its process */
         }
         TRY(check_running(c, f, "start a service"));
         return injection_start_services(o, c, target_of(c, f), f->service);
@@ -393,9 +413,10 @@ int injection_undo(struct operator_client *o, const struct cluster *c, const str
         TRY(degrade_booted(c, all, target_of(c, f)));
         return injection_wake(c, target_of(c, f));
     }
-    return f->kind != FAULT_NONE && state == state_after(f->kind)
-               ? injection_wake(c, target_of(c, f))
-               : OUTCOME_DONE;
+    if (f->kind != FAULT_NONE && state == state_after(f->kind)) {
+        return injection_wake(c, target_of(c, f));
+    }
+    return check_reached(c, f);
 }
 
 bool injection_is_active(struct operator_client *o, const struct cluster *c, const struct fault *f)
@@ -413,14 +434,14 @@ bool injection_is_active(struct operator_client *o, const struct cluster *c, con
         return true; /* it may be partly in effect, and undoing it is always safe */
     }
     if (f->kind == FAULT_UNPLUG) {
-        return b->plugged != NULL && !b->plugged(c, target_of(c, f));
+        return b->plugged != NULL && (!b->plugged(c, target_of(c, f)) || is_unreached(c, f));
     }
 
     enum proc_state state = proc_read(c, f->target, &pid);
     if (f->service != SERVICE_NONE) {
         return state != PROC_STATE_ALIVE || lacks_service(o, c, f, true);
     }
-    return f->kind != FAULT_NONE && state == state_after(f->kind);
+    return f->kind != FAULT_NONE && (state == state_after(f->kind) || is_unreached(c, f));
 }
 
 const char *injection_already(struct operator_client *o, const struct cluster *c,

@@ -15,7 +15,8 @@ MUST_CHECK int injection_make(struct operator_client *o, const struct cluster *c
 MUST_CHECK int injection_undo(struct operator_client *o, const struct cluster *c,
                               const struct faults *all, const struct fault *f);
 /* Whether the fault is in effect: the process is gone, the cable is out, or rules were installed. A
- * process that does not answer counts as running no service. */
+ * process that does not answer counts as running no service, and a fault on a machine that cannot
+ * be reached as in effect. */
 bool injection_is_active(struct operator_client *o, const struct cluster *c, const struct fault *f);
 /* The existing state that prevents the fault: "down", "hung"; NULL: none. */
 const char *injection_already(struct operator_client *o, const struct cluster *c,

@@ -195,8 +195,8 @@ static bool has_control_groups(void)
 }
 
 /* What is missing to draw this kind of fault, or NULL. On remote machines `unplug` and `power` must
- * be named in --faults: the pulled cable may carry our ssh, and power may have to be restored by
- * hand. */
+ * be named in --faults: the unplugged address may carry our ssh, and power may have to be restored
+ * by hand. */
 static const char *lack_of(enum fault_kind kind, bool named)
 {
     const enum fault_place place = backend != NULL ? fault_row(kind)->place : FAULT_PLACE_ANY;

@@ -1,6 +1,7 @@
 /* faults, heal: list the active faults, and undo them. */
 #include "cluster/control/breaking/break.h"
 #include "cluster/control/breaking/ended.h"
+#include "cluster/control/breaking/leftovers.h"
 #include "cluster/control/command/aftermath.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/host/backend.h"
@@ -95,10 +96,23 @@ static void choose(struct faults *f, const char *word)
     }
 }
 
-/* Try to undo every fault, even after an error. Returns the first error. */
-static int heal_all(struct view *s, const struct faults *f)
+static bool is_listed(const struct cluster *c, uint32_t id)
+{
+    struct faults now;
+    (void)faults_read(c, &now);
+
+    const bool listed = faults_find(&now, id) != NULL;
+    faults_free(&now);
+    return listed;
+}
+
+/* Try to undo every fault, even after an error. Returns the first error. `*ret_again`: each fault
+ * that failed is still listed, and a later one was undone, which may have been in its way. */
+static int heal_once(struct view *s, const struct faults *f, bool *ret_again)
 {
     int code = OUTCOME_DONE;
+    bool progress = false;
+    bool all_listed = true;
     for (enum faults_rank now = 0; now < FAULTS_RANKS; now++) {
         for (uint32_t i = 0; i < f->n; i++) {
             if (faults_rank(&f->at[i]) != now) {
@@ -106,12 +120,31 @@ static int heal_all(struct view *s, const struct faults *f)
             }
 
             const int undone = break_undo(s->client, &s->cluster, f->at[i].id);
+            if (undone != OUTCOME_DONE) {
+                all_listed = all_listed && is_listed(&s->cluster, f->at[i].id);
+            } else if (code != OUTCOME_DONE) {
+                progress = true;
+            }
             if (code == OUTCOME_DONE) {
                 code = undone;
             }
         }
     }
+
+    *ret_again = progress && all_listed && !tick_interrupted();
     return code;
+}
+
+static int heal_all(struct view *s, const struct faults *f)
+{
+    bool again = false;
+    const int code = heal_once(s, f, &again);
+    if (!again) {
+        return code;
+    }
+
+    outcome_progress("other faults were undone since; trying once more");
+    return heal_once(s, f, &again);
 }
 
 /* Wait until each node that these faults affected holds a lease again. */
@@ -171,11 +204,20 @@ int command_heal(const struct options *o, struct view *s)
         choose(&f, o->args[0]);
     }
 
-    outcome_need(heal_all(s, &f));
-    outcome_need(aftermath_lost_disks(s));
-    if (!o->no_wait) {
+    int code = heal_all(s, &f);
+    if (code == OUTCOME_DONE) {
+        code = aftermath_lost_disks(s);
+    }
+    if (code == OUTCOME_DONE && !o->no_wait) {
         wait_for_leases(s, &f);
     }
+
+    int rest = OUTCOME_DONE;
+    if (o->args_n == 0) {
+        rest = leftovers_undo(s->client, &s->cluster, &s->cluster_status);
+    }
+    outcome_need(code);
+    outcome_need(rest);
 
     if (o->json) {
         table_json(json_pack("{s:i, s:i}", "schema", 1, "healed", (int)f.n));

@@ -6,6 +6,7 @@
 #include "cluster/control/host/fetch.h"
 #include "cluster/control/host/machines.h"
 #include "cluster/control/host/proc_remote.h"
+#include "cluster/control/host/script.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/shell/subprocess.h"
@@ -91,41 +92,24 @@ static int visit_nothing(const struct cluster *c)
 
 /* -- What can be broken. -- */
 
-/* Set the interfaces with the process's addresses up or down. Refuses to take down the one that ssh
- * uses; when plugging in, "-" disables that check. */
 static int plug(const struct cluster *c, struct proc_id id, bool in)
 {
-    uint32_t host = topology_proc_of(&c->topology, id)->host;
-    struct machines_job job = machines_job(
-        id,
-        "unplug() {\n"
-        "set -- $SSH_CONNECTION\n"
-        "for a in %s.%u %s.%u; do [ \"$3\" != $a ] ||"
-        " { echo \"ssh itself comes over $a; reach it over another network\"; return 1; }; done\n"
-        "for a in %s.%u %s.%u; do ip -4 -o addr show to $a/32 | while read -r _ dev _; do"
-        " ip link set \"$dev\" %s; done; done\n}\n"
-        "unplug",
-        in ? "-" : c->block, host, in ? "-" : c->private_block, host, c->block, host,
-        c->private_block, host, in ? "up" : "down");
-    return machines_do(c, job, MACHINES_ASK_MS, in ? "put the plugs in" : "pull the plugs out",
-                       NULL);
+    return script_plug(c, proc_set_of(id), in);
 }
 
-/* A machine is unplugged if the interface with its visible address is down. */
+/* A machine that release 1.2 unplugged has no rules, but its interfaces are down. */
 static bool plugged(const struct cluster *c, struct proc_id id)
 {
-    uint32_t host = topology_proc_of(&c->topology, id)->host;
-    struct machines_job job = machines_job(
-        id,
-        "ip -4 -o addr show to %s.%u/32 | { read -r _ dev _ && [ -z \"$(ip -o link show dev "
-        "\"$dev\" up)\" ] && echo out; }",
-        c->block, host);
+    const uint32_t host = topology_proc_of(&c->topology, id)->host;
+    struct machines_job job =
+        machines_job(id,
+                     "[ -n \"$(nft list table inet " SCRIPT_PLUG_TABLE ")\" ] ||"
+                     " [ -z \"$(ip -4 -o addr show up to %s.%u/32)\" ]",
+                     host, c->block, host);
 
     machines_run(c, &job, 1, MACHINES_ASK_MS);
-    bool out =
-        job.err == ERR_OK && job.output.text != NULL && strstr(job.output.text, "out") != NULL;
     shell_output_free(&job.output);
-    return !out;
+    return job.err != ERR_OK;
 }
 
 static int can_power(const struct cluster *c)
@@ -220,17 +204,34 @@ static int power(const struct cluster *c, struct proc_id id, bool on)
     return clocks_measure(c, id, true);
 }
 
+/* If the command runs on a machine of the cluster, a cut could sever the ssh that must heal it. */
+static void spare_ssh(FILE *out, const struct cluster *c, const char *table)
+{
+    fprintf(out,
+            "$(case $SSH_CONNECTION in (%s.* | %s.*) for chain in losses cuts; do"
+            " for end in sport dport; do"
+            " echo insert rule inet %s $chain tcp $end ${SSH_CONNECTION##* } accept;"
+            " done; done ;; esac)\n",
+            c->block, c->private_block, table);
+}
+
 /* A script that loads all nftables rules of one machine atomically; the caller frees it. */
 static char *rules(const struct cluster *c, const struct cut *cuts, uint32_t n, struct proc_id id)
 {
     const struct cut_networks networks = {&c->topology, {c->block, c->private_block}};
+    char table[CUT_PORT_LEN];
     char *text = NULL;
     size_t size = 0;
     FILE *out = memory_text(&text, &size);
+    cut_table(topology_proc_of(&c->topology, id)->host, table);
 
-    fprintf(out, "nft -f - <<'END'\n");
+    fprintf(out, "nft -f - <<END\n");
     cut_losses(out, cuts, n, &networks, id);
     cut_refusals(out, cuts, n, &networks, id);
+    spare_ssh(out, c, table);
+    if (n == 0) {
+        fprintf(out, "delete table inet %s\n", table);
+    }
     fprintf(out, "END\n");
     memory_end(out);
     return text;

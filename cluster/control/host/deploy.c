@@ -1,6 +1,7 @@
 #include "cluster/control/host/deploy.h"
 
 #include "cluster/control/host/proc_remote.h"
+#include "cluster/control/host/script.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/fault/cut.h"
@@ -369,7 +370,8 @@ int deploy_carried(const struct cluster *c, struct proc_id node)
     return machines_do(c, job, MACHINES_START_MS, "deploy the carried state", NULL);
 }
 
-/* Files that the processes of one machine share are removed with the last secret key. */
+/* Files that the processes of one machine share are removed with the last secret key. The job
+ * prints nothing on a machine of another cluster. */
 static struct machines_job remove_job(const struct cluster *c, const struct machines_layout *l,
                                       struct proc_id id, bool destroy)
 {
@@ -382,21 +384,18 @@ static struct machines_job remove_job(const struct cluster *c, const struct mach
         snprintf(release, sizeof release, "%s/hold --release %s\n", l->programs, p->name);
     }
 
-    return machines_job(
-        id,
-        "if [ \"$(cat '%s/cluster' 2>/dev/null)\" = '%s' ]; then\n"
-        "nft delete table inet %s 2>/dev/null\n"
-        "for a in %s.%u %s.%u; do ip -4 -o addr show to $a/32 | while read -r _ dev _; do"
-        " ip link set \"$dev\" up; done; done\n"
-        "%s"
-        "if %s; then d='%s/%s'; rm -rf \"$d\" \"$d.pid\" '%s/keys/%s.cert_secret'\n"
-        "set -- '%s'/keys/*_secret; [ -e \"$1\" ] ||"
-        " rm -rf '%s/topology.yaml' '%s/" RAFT_IMAGE_CARRIED
-        "' '%s/network' '%s/keys' '%s/cluster'; fi\n"
-        "fi",
-        l->etc, l->owner, table, c->block, p->host, c->private_block, p->host, release,
-        destroy ? "true" : "false", l->state, p->name, l->etc, p->name, l->etc, l->etc, l->etc,
-        l->etc, l->etc, l->etc);
+    return machines_job(id,
+                        "if [ \"$(cat '%s/cluster' 2>/dev/null)\" = '%s' ]; then\n"
+                        "nft delete table inet %s 2>/dev/null\n"
+                        "echo ours\n"
+                        "%s"
+                        "if %s; then d='%s/%s'; rm -rf \"$d\" \"$d.pid\" '%s/keys/%s.cert_secret'\n"
+                        "set -- '%s'/keys/*_secret; [ -e \"$1\" ] ||"
+                        " rm -rf '%s/topology.yaml' '%s/" RAFT_IMAGE_CARRIED
+                        "' '%s/network' '%s/keys' '%s/cluster'; fi\n"
+                        "fi",
+                        l->etc, l->owner, table, release, destroy ? "true" : "false", l->state,
+                        p->name, l->etc, p->name, l->etc, l->etc, l->etc, l->etc, l->etc, l->etc);
 }
 
 int deploy_remove(const struct cluster *c, uint64_t procs, bool destroy)
@@ -409,12 +408,24 @@ int deploy_remove(const struct cluster *c, uint64_t procs, bool destroy)
     char unreached[512] = "";
     struct machines_job jobs[PROCS_MAX] = {0};
     uint32_t n = 0;
+    uint64_t ours = 0;
     int code = OUTCOME_DONE;
     PROC_SET_EACH (id, procs) {
         jobs[n++] = remove_job(c, &l, id, destroy);
     }
 
     machines_run(c, jobs, n, MACHINES_START_MS);
+    for (uint32_t i = 0; i < n; i++) {
+        if (jobs[i].err == ERR_OK && jobs[i].output.n > 0) {
+            ours |= proc_set_of(jobs[i].to);
+        }
+    }
+
+    /* A machine that has lost its addresses is reported, but must not keep a cluster up. */
+    if (ours != 0) {
+        err_ignore(script_plug(c, ours, true) == OUTCOME_DONE ? ERR_OK : ERR_IO, "it was printed");
+    }
+
     for (uint32_t i = 0; i < n; i++) {
         struct machines_job *job = &jobs[i];
         if (job->err == ERR_INVALID && code == OUTCOME_DONE) {

@@ -170,3 +170,19 @@ int script_disk(const struct cluster *c, uint64_t at, const char *verb)
     }
     return script_run(c, &s);
 }
+
+static void put_addresses(FILE *out, const struct cluster *c, struct proc_id id,
+                          const void *context)
+{
+    (void)context;
+    const uint32_t host = topology_proc_of(&c->topology, id)->host;
+    fprintf(out, "VISIBLE=%s.%u PRIVATE=%s.%u TABLE=" SCRIPT_PLUG_TABLE "\n", c->block, host,
+            c->private_block, host, host);
+}
+
+int script_plug(const struct cluster *c, uint64_t at, bool in)
+{
+    struct script s = {
+        .name = "unplug", .verb = in ? "off" : "on", .at = at, .variables = put_addresses};
+    return script_run(c, &s);
+}

@@ -30,4 +30,8 @@ bool script_has_disk(const struct topology_proc *p);
 /* Run `disk VERB` for those processes in `at` that have their own disk. */
 MUST_CHECK int script_disk(const struct cluster *c, uint64_t at, const char *verb);
 
+#define SCRIPT_PLUG_TABLE "rehome%u_unplug" /* with the host number of the process */
+/* Run `unplug off` (`in`) or `unplug on` for these processes, which run on other machines. */
+MUST_CHECK int script_plug(const struct cluster *c, uint64_t at, bool in);
+
 #endif

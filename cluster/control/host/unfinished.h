@@ -12,6 +12,8 @@
 #define UNFINISHED_EDIT    "edit"
 #define UNFINISHED_RESTORE "restore"
 #define UNFINISHED_DOWN    "down"
+#define UNFINISHED_RUN     "run"
+#define UNFINISHED_DELAY   "delay"
 
 /* Prints any error. */
 MUST_CHECK int unfinished_write(const struct cluster *c, const char *kind, uint64_t key,

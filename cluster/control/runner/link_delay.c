@@ -40,17 +40,6 @@ void link_delay_simulate(const struct scenario *s, struct sim_world *world)
     }
 }
 
-/* No listed fault has the number 0. */
-static struct fault slow_link_of(const struct scenario *s, const struct cluster *c)
-{
-    const uint64_t nodes = design_kind(&c->topology, PROC_NODE);
-    struct fault f = {.kind = FAULT_SLOW, .cut = {.from = nodes, .to = nodes}};
-
-    scenario_entries_exact_time(link_delay_mean_us(s), f.params.of[FAULT_PARAMS_LATENCY]);
-    scenario_entries_exact_time(jitter_us_of(s), f.params.of[FAULT_PARAMS_JITTER]);
-    return f;
-}
-
 int link_delay_make(const struct scenario *s, const struct cluster *c)
 {
     if (link_delay_mean_us(s) == 0) {
@@ -66,16 +55,8 @@ int link_delay_make(const struct scenario *s, const struct cluster *c)
         }
     }
 
-    const struct fault f = slow_link_of(s, c);
-    return degrade_make(c, &f);
-}
-
-int link_delay_undo(const struct scenario *s, const struct cluster *c)
-{
-    if (link_delay_mean_us(s) == 0 || backend_of(c)->cut == NULL) {
-        return OUTCOME_DONE;
-    }
-
-    const struct fault f = slow_link_of(s, c);
-    return degrade_undo(c, &f);
+    struct fault_params params = {0};
+    scenario_entries_exact_time(link_delay_mean_us(s), params.of[FAULT_PARAMS_LATENCY]);
+    scenario_entries_exact_time(jitter_us_of(s), params.of[FAULT_PARAMS_JITTER]);
+    return degrade_make_delay(c, &params);
 }

@@ -14,8 +14,7 @@ int64_t link_delay_mean_us(const struct scenario *s);
 
 void link_delay_simulate(const struct scenario *s, struct sim_world *world);
 
-/* On real processes. Both print any error. Undo a delay even if making it failed. */
+/* On real processes. Prints any error. Call degrade_undo_delay even if this failed. */
 MUST_CHECK int link_delay_make(const struct scenario *s, const struct cluster *c);
-MUST_CHECK int link_delay_undo(const struct scenario *s, const struct cluster *c);
 
 #endif

@@ -1,6 +1,8 @@
 #include "cluster/control/runner/scenario_run.h"
 
+#include "cluster/control/breaking/degrade.h"
 #include "cluster/control/breaking/faults.h"
+#include "cluster/control/breaking/leftovers.h"
 #include "cluster/control/breaking/narrate.h"
 #include "cluster/control/host/delivered.h"
 #include "cluster/control/host/out_file.h"
@@ -57,7 +59,7 @@ struct run {
     struct companions companions;
     bool undone;                /* it ended early, and has undone its faults */
     int64_t began_us, until_us; /* the period that is judged */
-    int lock;                   /* descriptor of run.lock, taken for --here; -1: none */
+    int lock;                   /* descriptor of run.lock; -1: none */
 };
 
 void scenario_run_cluster(int pid, char ret[NAME_LEN])
@@ -105,11 +107,12 @@ static bool wants_disks(const struct scenario_run_options *o)
                     scenario_run_has_disks(&backend_netns));
 }
 
-/* Two runs in one cluster would each be judged by the other's faults. */
+/* Two runs in one cluster would each be judged by the other's faults. The lock also keeps `heal`
+ * from ending the workload. */
 static int take_lock(struct run *r)
 {
     char path[WORKDIR_PATH_MAX];
-    workdir_path(&r->cluster, path, sizeof path, "run.lock");
+    workdir_path(&r->cluster, path, sizeof path, LEFTOVERS_RUN_LOCK);
     r->lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (r->lock < 0) {
         return outcome_errno(OUTCOME_EXISTS, errno, "cannot write %s", path);
@@ -201,6 +204,7 @@ static int start(struct run *r)
 
     TRY(check_slow_links(o, up.instead));
     TRY(cluster_run_up(r->workdir, &up, &r->cluster));
+    TRY(take_lock(r));
     return operator_open(&r->cluster, &r->client);
 }
 
@@ -447,6 +451,8 @@ static void undo_own_faults(struct run *r)
 /* Run the steps, with registry lookups in the background, and end the period that is judged. */
 static int play(struct run *r)
 {
+    TRY(leftovers_expect(&r->cluster));
+
     /* The workload uses the links of the lookups. */
     const struct scenario *s = r->options->scenario;
     set_lookups(r, max(scenario_lookups(s), min(scenario_writes(s), 1u)));
@@ -463,7 +469,7 @@ static int play(struct run *r)
         set_lookups(r, 0);
     }
 
-    const int restored = link_delay_undo(r->options->scenario, &r->cluster);
+    const int restored = degrade_undo_delay(&r->cluster);
     TRY(code);
     TRY(restored);
     TRY(companions_stop(&r->companions));
@@ -523,6 +529,7 @@ int scenario_run(const struct workdir *h, const struct scenario_run_options *opt
     if (code == OUTCOME_DONE) {
         code = play(r);
         calls = start_traffic(r); /* also after an error */
+        leftovers_forget(&r->cluster);
     }
 
     bool recorded = code == OUTCOME_DONE;

@@ -1,20 +1,49 @@
 #include "cluster/control/runner/scenario_workload.h"
 
+#include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_file.h"
 #include "cluster/sim/sim_world.h"
 #include "node/base/design.h"
+#include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 #include "node/process/workload.h"
 
 #include <stdio.h>
 
-#define ORDER_MS    1000
-#define ORDER_TRIES 3 /* a session that breaks loses the order */
-#define POLL_MS     50
+#define ORDER_MS      1000
+#define ORDER_TRIES   3 /* a session that breaks loses the order */
+#define POLL_MS       50
+#define RESTART_STEPS 7 /* a step `restart` plays so many steps for each process */
 
 static bool has_writes(const struct scenario_step_state *st)
 {
     return st->scenario != NULL && scenario_writes(st->scenario) > 0;
+}
+
+static int64_t steps_us(const struct topology *t, const struct scenario_step *steps, uint32_t n)
+{
+    int64_t us = 0;
+    for (uint32_t i = 0; i < n; i++) {
+        const uint32_t times = steps[i].step == SCENARIO_RESTART ? RESTART_STEPS * t->procs_n : 1;
+        us += times * scenario_step_within(&steps[i], t).us;
+    }
+    return us;
+}
+
+/* The workload's deadline: the time that the faults and the steps may take, and a margin. */
+static uint32_t at_most_s(const struct scenario *s, const struct topology *t)
+{
+    int64_t us = 0;
+    for (uint32_t i = 0; i < s->faults_count; i++) {
+        const struct scenario_entry *e = &s->faults[i];
+        us = max(us, scenario_entries_us(e->at) + scenario_entries_us(e->lasts));
+    }
+
+    us += steps_us(t, s->when, s->when_count) + t->timers.live_bound.us;
+    if (!scenario_file_is_random(s)) {
+        us += steps_us(t, s->then, s->then_count);
+    }
+    return (uint32_t)min(us / 1000000 + 1, (int64_t)UINT32_MAX);
 }
 
 /* Returns whether the workload is known to be at work. */
@@ -31,6 +60,7 @@ static bool set_rate(const struct scenario_step_state *st, uint32_t rate)
     struct msg m = {.kind = MSG_OP_COMMAND,
                     .op_command = {.verb = OP_VERB_WORKLOAD, .value = rate, .even = even}};
     snprintf(m.op_command.text, sizeof m.op_command.text, "%u", (uint32_t)t->traffic.seed);
+    snprintf(m.op_command.to, sizeof m.op_command.to, "%u", at_most_s(st->scenario, t));
 
     for (int i = 0; i < ORDER_TRIES && recorders != 0; i++) {
         const struct operator_ask *ask =

@@ -3,6 +3,7 @@
 #include "cluster/control/breaking/degrade.h"
 #include "cluster/control/breaking/faults.h"
 #include "cluster/control/breaking/injection.h"
+#include "cluster/control/breaking/leftovers.h"
 #include "cluster/control/host/backend.h"
 #include "cluster/control/host/delivered.h"
 #include "cluster/control/host/disk_budget.h"
@@ -611,6 +612,8 @@ static int start_processes(const struct cluster_run_options *options, struct clu
     TRY(start_all(*ret_operator, c, options->wait));
     if (options->wait) {
         TRY(cluster_run_wait_healthy(*ret_operator, c, began_us, options->quiet));
+        err_ignore(leftovers_delete_keys(*ret_operator, c) == OUTCOME_DONE ? ERR_OK : ERR_IO,
+                   "it was printed, and the cluster works all the same");
     }
 
     /* Its first events are the proof that a process had a disk (disk_loss.h). */

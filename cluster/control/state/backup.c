@@ -2,6 +2,7 @@
 
 #include "node/base/checksum.h"
 #include "node/base/memory.h"
+#include "node/base/workload_key.h"
 #include "proto/codec.h"
 
 #include <inttypes.h>
@@ -51,6 +52,32 @@ char *backup_format(const struct backup *b)
     memory_need(text != NULL);
     json_decref(root);
     return text;
+}
+
+/* A longer key with the same prefix is the user's. */
+static bool is_test_key(const char *key)
+{
+    const char *prefix = workload_key_is_forward(key) ? WORKLOAD_KEY_FORWARD : WORKLOAD_KEY_SETTING;
+    return workload_key_is(key) && strlen(key) == strlen(prefix) + 1;
+}
+
+void backup_omit_test_keys(struct backup *b)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < b->forwards_n; i++) {
+        if (!is_test_key(b->forwards[i].number)) {
+            b->forwards[kept++] = b->forwards[i];
+        }
+    }
+    b->forwards_n = kept;
+
+    kept = 0;
+    for (uint32_t i = 0; i < b->settings_n; i++) {
+        if (!is_test_key(b->settings[i].key)) {
+            b->settings[kept++] = b->settings[i];
+        }
+    }
+    b->settings_n = kept;
 }
 
 /* -- Reading. -- */
@@ -155,6 +182,8 @@ static bool read_root(json_t *root, char ret_why[BACKUP_WHY_LEN], struct backup 
     if (schema != SCHEMA || !read_head(root, ret) || !read_texts(root, ret)) {
         return refuse(ret_why, "is damaged: a value is missing or out of range");
     }
+
+    backup_omit_test_keys(ret); /* release 1.2 kept them */
     return true;
 }
 

@@ -31,6 +31,9 @@ char *backup_format(const struct backup *b);
 bool backup_parse(const char *text, size_t length, char ret_why[BACKUP_WHY_LEN],
                   struct backup *ret);
 
+/* Remove the keys of the workload, which a run that is going on or was killed has written. */
+void backup_omit_test_keys(struct backup *b);
+
 /* The number of forwards and settings that only one of the two has, or that have another value. */
 uint32_t backup_differences(const struct backup *a, const struct backup *b);
 

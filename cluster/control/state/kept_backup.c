@@ -24,6 +24,7 @@ int kept_backup_extract(const struct cluster *c, const struct raft_image *image,
     (void)tick_stamp(tick_wall_us(), ret->taken);
     memcpy(ret->forwards, registry->forwards, sizeof ret->forwards);
     memcpy(ret->settings, registry->settings, sizeof ret->settings);
+    backup_omit_test_keys(ret);
     free(registry);
 
     if (err != ERR_OK) {

@@ -42,6 +42,22 @@ TEST(test_backup__the_largest_registry_is_read_as_it_was_written)
     free(text);
 }
 
+TEST(test_backup__the_test_keys_in_an_older_file_are_left_out)
+{
+    make_small();
+    one.forwards[0] = (struct registry_forward){"rehome-trial-0", "7"};
+    one.settings[0] = (struct registry_setting){"note.rehome-trial-4", "8"};
+    one.settings[one.settings_n++] = (struct registry_setting){"note.rehome-trial-mine", "9"};
+
+    char *text = backup_format(&one);
+    assert_true(backup_parse(text, strlen(text), why, &other));
+    assert_int_equal(other.forwards_n, 1);
+    assert_string_equal(other.forwards[0].number, "1003");
+    assert_int_equal(other.settings_n, 1);
+    assert_string_equal(other.settings[0].key, "note.rehome-trial-mine");
+    free(text);
+}
+
 TEST(test_backup__every_truncation_is_named)
 {
     make_small();

@@ -169,6 +169,34 @@ TEST(test_workload__ends_by_reading_back_and_deleting_even_without_one_node)
     assert_int_equal(workload.phase, WORKLOAD_IDLE);
 }
 
+TEST(test_workload__ends_by_itself_at_its_deadline)
+{
+    begin();
+    workload_begin(&workload, now,
+                   (struct workload_plan){.rate = 10, .at_most = duration_ms(5000)});
+    pass_ms(4999, 0);
+    assert_int_equal(workload.phase, WORKLOAD_WRITING);
+
+    pass_ms(1000, 0);
+    assert_int_equal(workload.phase, WORKLOAD_IDLE);
+    assert_int_equal(workload.dirty, 0);
+}
+
+TEST(test_workload__deletes_on_request_the_keys_that_it_gave_up_on)
+{
+    begin();
+    pass_ms(2000, 0);
+    workload_end(&workload, now);
+    pass_ms(11000, 1);
+    assert_int_equal(workload.phase, WORKLOAD_IDLE);
+
+    workload_link(&workload, (struct proc_id){1}, true);
+    workload_clear(&workload, now);
+    pass_ms(1000, 0);
+    assert_int_equal(count(OP_VERB_CONFIG_SET, 1, ""), WORKLOAD_RANKS);
+    assert_int_equal(workload.dirty, 0);
+}
+
 TEST(test_workload__an_even_schedule_waits_neither_for_a_node_nor_for_its_own_process)
 {
     begin_as(true);

@@ -1,0 +1,22 @@
+/* leftovers: undoes what a run leaves in a cluster besides its listed faults, if it is killed: the
+ * workload and its keys, the lookups, the delay between the nodes, and traffic that is off. */
+#ifndef CLUSTER_CONTROL_BREAKING_LEFTOVERS_H
+#define CLUSTER_CONTROL_BREAKING_LEFTOVERS_H
+
+#include "cluster/control/operator/survey.h"
+
+#define LEFTOVERS_RUN_LOCK "run.lock" /* in the cluster's folder; a run holds it while it lives */
+
+/* A run notes that it begins, and that it has cleaned up by itself. Prints any error. */
+MUST_CHECK int leftovers_expect(const struct cluster *c);
+void leftovers_forget(const struct cluster *c);
+
+/* Undo all of it, and plug in each machine that is unplugged and not up in `s`: release 1.2 took
+ * such a fault off the list although its undo had failed. Does nothing while a run lives. Prints
+ * any error. */
+MUST_CHECK int leftovers_undo(struct operator_client *o, const struct cluster *c,
+                              const struct cluster_status *s);
+/* Delete the keys of the workload, which must not be at work. Prints any error. */
+MUST_CHECK int leftovers_delete_keys(struct operator_client *o, const struct cluster *c);
+
+#endif
