@@ -1,6 +1,7 @@
 #include "cluster/check/invariant/judges.h"
 
 #include "cluster/check/history/claims.h"
+#include "cluster/check/history/connectivity.h"
 #include "cluster/check/history/eras.h"
 #include "cluster/check/history/outages.h"
 #include "node/base/event_values.h"
@@ -96,11 +97,29 @@ static void report_example(const struct history *h, const struct tally *t, const
 
 /* ---- ISL-1 ---- */
 
+static bool is_slowed(const struct history *h, struct proc_id node, struct proc_id peer,
+                      int64_t from, int64_t until)
+{
+    for (HISTORY_OUTAGES(i, h, from, until)) {
+        const struct history_outage *o = &h->outages[i];
+        if (o->fault == FAULT_SLOW && history_is_about(o, node) &&
+            connectivity_hinders(h, o, peer)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void judge_overlap(const struct history *h, const struct meeting *m, struct tally *t)
 {
     const int64_t from = max(m->from, m->claims[1]->from);
     const int64_t until = min(m->until, min(m->claims[0]->until, m->claims[1]->until));
-    count(t, m, until - from <= delivery_us(h));
+
+    /* A link that loses packets can stay up while it falls further and further behind. */
+    const struct proc_id a = m->claims[0]->node, b = m->claims[1]->node;
+    const bool slowed = is_slowed(h, a, b, from, until) || is_slowed(h, b, a, from, until);
+    const int64_t allowed_us = slowed ? h->topology->timers.live_bound.us : delivery_us(h);
+    count(t, m, until - from <= allowed_us);
 }
 
 void check_island_1(const struct history *h, struct check_result *ret)
