@@ -29,3 +29,21 @@ END
     [ "$(problems refuse "slow loss=30%" SIP 1 49)" = "SIP: 49 calls instead of 100" ]
     [ "$(problems islands hang SIP 1 49)" = "SIP: 49 calls instead of 100" ]
 }
+
+@test "only a cut between two busy nodes of a site that spreads its devices may cost most calls" {
+    share() {
+        PYTHONPATH=$BATS_TEST_DIRNAME/../lasting python3 -B - "$@" <<'END'
+import sys
+from cases import Case, Fault, supplied
+from run import least_share
+
+site = next(site for site in supplied() if site.name == sys.argv[1])
+print(least_share(Case(site, "pub", (Fault("partition", sys.argv[2]),)), "agents"))
+END
+    }
+    [ "$(share split-cti sub1/sub2)" = 0.125 ]
+    [ "$(share split-cti subc/sub2)" = 0.125 ]
+    [ "$(share split-cti subd/sub2)" = 0.5 ]
+    [ "$(share split-cti sub1/rest)" = 0.5 ]
+    [ "$(share default sub1/sub2)" = 0.5 ]
+}

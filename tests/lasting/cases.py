@@ -39,6 +39,14 @@ class Site:
     def nodes(self) -> list[str]:
         return self.names("nodes")
 
+    def homes(self) -> set[str]:
+        """The first members of the groups."""
+        return {re.findall(r"\w+", row.partition("members")[2])[0] for row in self.rows("groups")}
+
+    def busy_nodes(self) -> set[str]:
+        """Those that calls pass if nothing is broken."""
+        return self.homes() | {field(row, "ctimanager") for row in self.rows("peripheral_gateways") if "side: A" in row}
+
     def pairs(self) -> list[list[str]]:
         """The sides of each PG, and of the controller if it has two."""
         ids = dict.fromkeys(field(row, "pair") for row in self.rows("peripheral_gateways"))

@@ -2,8 +2,8 @@
 """Play faults that last, in virtual time, and measure for how long calls were not answered.
 
 A single fault fails if the verdict is no pass, if calls pause for more than 10 s, or if less than half of the usual calls are answered
-in the last three fifths of the fault. Packet loss has wider limits. Two faults may leave nothing that could serve, so only the verdict
-judges them.
+in the last three fifths of the fault. Packet loss, and a cut between two nodes that share the devices, have wider limits.
+Two faults may leave nothing that could serve, so only the verdict judges them.
 
     tests/lasting/run.py '^3-refuse pub leads: partition' --verbose
 """
@@ -34,6 +34,9 @@ TARGET_S = 10
 LOSSY_PAUSE_S = 15
 # In islands such a node goes on accepting SIP phones, and they have no reason to leave it.
 LOSSY_SIP_SHARE = 0.3
+# By design, no third node relays a call between two nodes that are cut apart (docs/reference/outages.md). If each has half of the
+# devices, then the gateway, the route point and the agent of a call must all be at the right one.
+APART_SHARE = 1 / 8
 
 # Without any fault, the calls of the SIP phones differ twofold from seed to seed. So their usual calls are a mean.
 USUAL_SIP_RUNS = 5
@@ -113,18 +116,28 @@ def usual_calls(options: argparse.Namespace, site: cases.Site) -> dict[str, floa
     return {who: statistics.fmean(outcome.services[who].late_calls for outcome in outcomes) for who in CALLS}
 
 
+def least_share(case: cases.Case, who: str) -> float:
+    """Of the usual calls."""
+    fault = case.faults[0]
+    if "loss" in fault.how and who == "SIP" and case.site.policy == "islands":
+        return LOSSY_SIP_SHARE
+
+    ends = fault.processes()
+    if len(ends) == 2 and ends <= case.site.busy_nodes() and len(case.site.homes()) > 1:
+        return APART_SHARE
+    return 0.5
+
+
 def problems_of(case: cases.Case, outcome: Outcome, usual: dict[str, float]) -> list[str]:
     problems = [outcome.problem] if outcome.problem else []
     lossy = "loss" in case.faults[0].how
     longest_s = LOSSY_PAUSE_S if lossy else TARGET_S
 
     for who, service in owed(case, outcome).items():
-        share = LOSSY_SIP_SHARE if lossy and who == "SIP" and case.site.policy == "islands" else 0.5
-
         # SIP phones move by their own timers, and call too seldom for a pause to mean much.
         if who != "SIP" and service.pause_s > longest_s:
             problems.append(f"{who}: no call for {service.pause_s:.1f} s")
-        elif service.late_calls < share * usual[who]:
+        elif service.late_calls < least_share(case, who) * usual[who]:
             problems.append(f"{who}: {service.late_calls} calls instead of {usual[who]:.0f}")
     return problems
 
