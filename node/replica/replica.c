@@ -15,7 +15,9 @@
 
 #define ENTRY_ALIGN    8
 #define SLICE_EVERY_MS 3
-#define LOST_RETRY_MS  5
+
+#define LOST_RETRY_MIN_MS 1
+#define LOST_RETRY_MAX_MS 5
 
 static void trace(const struct replica *r, const struct event *event)
 {
@@ -365,7 +367,15 @@ static bool still_leaderless(const struct replica *r)
             (state == RAFT_CANDIDATE && r->raft.candidate_state.in_pre_vote));
 }
 
-/* Campaign every LOST_RETRY_MS until `lost_until`. One attempt is not enough: libraft does not
+/* The other voters usually notice the loss within a millisecond, so the first retries come soon. */
+static struct duration retry_wait(const struct replica *r, struct instant now)
+{
+    const int64_t began_us = r->lost_until.us - r->config.topology->timers.raft_election.us;
+    const int64_t wait_us = max(now.us - began_us, duration_ms(LOST_RETRY_MIN_MS).us);
+    return (struct duration){min(wait_us, duration_ms(LOST_RETRY_MAX_MS).us)};
+}
+
+/* Campaign again and again until `lost_until`. One attempt is not enough: libraft does not
  * campaign while it is writing entries, and voters that have not noticed the loss yet refuse. */
 static void campaign_after_loss(struct replica *r, struct instant now)
 {
@@ -378,7 +388,7 @@ static void campaign_after_loss(struct replica *r, struct instant now)
         return;
     }
 
-    r->lost_at = instant_add(instant_add(now, duration_ms(LOST_RETRY_MS)), r->round_trip);
+    r->lost_at = instant_add(instant_add(now, retry_wait(r, now)), r->round_trip);
     replica_seam_campaign(r);
 }
 
