@@ -88,7 +88,7 @@ static void baseline_done(void *context, uint64_t piece, const void *result, con
     (void)piece;
     if (result != NULL) {
         memcpy(r->baseline.callers, result, r->baseline.n * sizeof *r->baseline.callers);
-    } else if (!stop(r)) {
+    } else {
         r->work->progress(r->work->context, NULL, 0, 0);
         r->code = outcome_error(OUTCOME_BUG, NULL, "cannot compute seed %u without a loss: %s",
                                 r->seed, error);

@@ -98,6 +98,11 @@ static void last_line(int fd, char ret[POOL_MESSAGE_LEN])
     }
 }
 
+static bool must_stop(const struct pool_work *w)
+{
+    return w->stop != NULL && w->stop(w->context);
+}
+
 static void reap(const struct pool_work *w, struct job *j)
 {
     char message[POOL_MESSAGE_LEN];
@@ -119,7 +124,11 @@ static void reap(const struct pool_work *w, struct job *j)
     close(j->out);
     close(j->errors);
     j->pid = 0;
-    w->done(w->context, j->piece, complete ? j->result : NULL, message);
+
+    /* A child that was ended by the stop, or by the ^C behind it, has not crashed. */
+    if (complete || !must_stop(w)) {
+        w->done(w->context, j->piece, complete ? j->result : NULL, message);
+    }
 }
 
 /* The limit is on CPU time, so that other load on the machine does not fail a piece. A longer limit
@@ -198,7 +207,7 @@ bool pool_run(const struct pool_work *w)
         }
 
         wait_for_some(w, jobs, n);
-        if (going && w->stop != NULL && w->stop(w->context)) {
+        if (going && must_stop(w)) {
             going = false;
             for (uint32_t i = 0; i < n; i++) {
                 if (jobs[i].pid > 0) {
