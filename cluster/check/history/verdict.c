@@ -75,25 +75,64 @@ void check_report(struct check_result *result, enum verdict verdict, const char 
     result->stood_still = false;
 }
 
-void check_report_counts(struct check_result *result, enum verdict verdict, const char *lead,
-                         const struct check_count *counts)
+__attribute__((format(printf, 2, 0))) static void report_wrong(struct check_result *result,
+                                                               const char *format, va_list args)
 {
-    char text[CHECK_OBSERVED_LEN];
-    snprintf(text, sizeof text, "%s", lead != NULL ? lead : "");
+    char all[CHECK_OBSERVED_LEN], wrong[CHECK_OBSERVED_LEN] = "";
+    vsnprintf(all, sizeof all, format, args);
 
-    for (const struct check_count *c = counts; c->one != NULL; c++) {
-        const size_t used = strlen(text);
-        if (c->n > 0) {
-            snprintf(text + used, sizeof text - used, "%s%llu %s", used > 0 ? ", " : "",
-                     (unsigned long long)c->n, c->n == 1 ? c->one : c->many);
+    for (const char *clause = all; *clause != '\0';) {
+        const char *end = strstr(clause, "; ");
+        const size_t length = end != NULL ? (size_t)(end - clause) : strlen(clause);
+        const size_t used = strlen(wrong);
+
+        if (length > 0 && strncmp(clause, "0 ", 2) != 0) {
+            snprintf(wrong + used, sizeof wrong - used, "%s%.*s", used > 0 ? "; " : "", (int)length,
+                     clause);
         }
+        clause += end != NULL ? length + strlen("; ") : length;
     }
-    check_report(result, verdict, "%s", text);
+    check_report(result, VERDICT_FAIL, "%s", wrong);
+}
+
+void check_fail(struct check_result *result, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    report_wrong(result, format, args);
+    va_end(args);
+}
+
+void check_if_failed(struct check_result *result, const char *format, ...)
+{
+    if (result->verdict != VERDICT_FAIL) {
+        return;
+    }
+
+    va_list args;
+    va_start(args, format);
+    report_wrong(result, format, args);
+    va_end(args);
+}
+
+const char *check_device_text(const struct history *h, struct device_id id,
+                              char ret[CHECK_DEVICE_LEN])
+{
+    struct device_info info;
+    if (!topology_device(h->topology, id, &info)) {
+        return "an unknown device";
+    }
+
+    const bool is_phone = info.kind == DEVICE_KIND_PHONE;
+    snprintf(ret, CHECK_DEVICE_LEN, "%s%s", is_phone ? "phone " : "",
+             is_phone ? info.number : info.name);
+    return ret;
 }
 
 struct check_example check_example_of(const struct event *e)
 {
-    return (struct check_example){e->at.us, e->proc, e->device};
+    return (struct check_example){
+        .at_us = e->at.us, .proc = e->proc, .device = e->device, .call = e->call};
 }
 
 bool check_note_if(struct check_example *example, bool violates, const struct event *e)

@@ -12,6 +12,7 @@
 #define CHECK_ID_LEN       24
 #define CHECK_TITLE_LEN    200
 #define CHECK_OBSERVED_LEN 512
+#define CHECK_DEVICE_LEN   80
 
 #define PROMISE_ALL 100000 /* a share of 100 %, in thousandths of a percent */
 
@@ -23,6 +24,8 @@ struct check_example {
     int64_t at_us;
     struct proc_id proc;
     struct device_id device;
+    struct call_id call;
+    int64_t evidence_us; /* where to look, if the violation has no single moment */
 };
 
 struct check_result {
@@ -50,16 +53,16 @@ const char *check_verdict_text(enum verdict verdict);
 __attribute__((format(printf, 3, 4))) void check_report(struct check_result *result,
                                                         enum verdict verdict, const char *format,
                                                         ...);
-/* How often one thing was wrong, and the words that follow that number. */
-struct check_count {
-    uint64_t n;
-    const char *one, *many;
-};
-
-/* As check_report, with a sentence of the counts that are not 0, after `lead` unless that is NULL.
- * `counts` ends with a row without words. */
-void check_report_counts(struct check_result *result, enum verdict verdict, const char *lead,
-                         const struct check_count *counts);
+/* Report a failure, and name only what is wrong: of the clauses of the sentence, which "; "
+ * separates, those that are empty or begin with the count 0 are left out. */
+__attribute__((format(printf, 2, 3))) void check_fail(struct check_result *result,
+                                                      const char *format, ...);
+/* The same, in place of the sentence that was just reported, if that was a failure. */
+__attribute__((format(printf, 2, 3))) void check_if_failed(struct check_result *result,
+                                                           const char *format, ...);
+/* A device as its user knows it: "phone 1059", "gw1". */
+const char *check_device_text(const struct history *h, struct device_id id,
+                              char ret[CHECK_DEVICE_LEN]);
 struct check_example check_example_of(const struct event *e);
 /* Returns `violates`. The first event that does becomes the example. */
 bool check_note_if(struct check_example *example, bool violates, const struct event *e);

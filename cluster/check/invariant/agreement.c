@@ -77,8 +77,9 @@ static void judge_removals(const struct history *h, const struct device_info *in
 
         a->cases.judged++;
         if (!removal_has_cause(h, info, id, e)) {
-            blame(a, "the registry took device %u from %s at %+.3f s, although nothing had failed",
-                  id.v, name_of(h, history_server(h, id, e->at.us)),
+            char device[CHECK_DEVICE_LEN];
+            blame(a, "the registry took %s from %s at %+.3f s, although nothing had failed",
+                  check_device_text(h, id, device), name_of(h, history_server(h, id, e->at.us)),
                   (double)(e->at.us - h->begin_us) / 1e6);
         }
     }
@@ -126,15 +127,17 @@ static void judge_end(const struct history *h, struct device_id id, int64_t end,
     const struct history_owned *owned = history_owned(h, id, end);
     const bool islands = topology_has_islands(h->topology);
     const struct proc_id owner = history_owner(h, id, end);
+    char device[CHECK_DEVICE_LEN];
 
     if (!proc_id_eq(owner, last->node)) {
-        blame(a, "at the end device %u is at %s, but its %s is %s", id.v, name_of(h, last->node),
-              islands ? "serving node" : "owner in the registry", name_of(h, owner));
+        blame(a, "at the end %s is at %s, but its %s is %s", check_device_text(h, id, device),
+              name_of(h, last->node), islands ? "serving node" : "owner in the registry",
+              name_of(h, owner));
         return;
     }
     if (!islands && owned->epoch != last->epoch) {
-        blame(a, "at the end device %u has epoch %u, but the registry has epoch %u", id.v,
-              last->epoch, owned->epoch);
+        blame(a, "at the end %s has epoch %u, but the registry has epoch %u",
+              check_device_text(h, id, device), last->epoch, owned->epoch);
     }
 }
 

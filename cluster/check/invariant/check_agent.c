@@ -477,12 +477,11 @@ void check_agent_1(const struct history *h, struct check_result *ret)
     ret->cases = t.cases;
     ret->example = t.example;
     if (t.to_nobody + t.causeless > 0) {
-        check_report(
-            ret, VERDICT_FAIL,
-            "%llu of %llu calls went to an agent without a phone, %llu of %llu logouts had "
-            "no cause",
-            (unsigned long long)t.to_nobody, (unsigned long long)t.routed,
-            (unsigned long long)t.causeless, (unsigned long long)t.logouts);
+        check_fail(ret,
+                   "%llu of %llu calls went to an agent without a phone; %llu of %llu logouts had "
+                   "no cause",
+                   (unsigned long long)t.to_nobody, (unsigned long long)t.routed,
+                   (unsigned long long)t.causeless, (unsigned long long)t.logouts);
         return;
     }
 

@@ -274,11 +274,12 @@ void check_answer_agt_2(const struct history *h, struct check_result *ret)
     ret->cases = t.cases;
     ret->example = t.example;
     if (t.lost + t.still_ready + t.rung > 0) {
-        check_report(ret, VERDICT_FAIL,
-                     "%llu callers were lost to an agent's phone that took no call, %llu agents "
-                     "stayed ready after that, %llu phones rang in a preserved call",
-                     (unsigned long long)t.lost, (unsigned long long)t.still_ready,
-                     (unsigned long long)t.rung);
+        check_fail(
+            ret,
+            "%llu callers were lost to an agent's phone that took no call; %llu agents stayed "
+            "ready after a call that they did not take; %llu phones rang in a preserved call",
+            (unsigned long long)t.lost, (unsigned long long)t.still_ready,
+            (unsigned long long)t.rung);
         return;
     }
 

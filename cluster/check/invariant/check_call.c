@@ -436,8 +436,8 @@ void check_call_1(const struct history *h, struct check_result *ret)
         return;
     }
     if (t.bad > 0 && t.worst != NULL) {
-        ret->example =
-            (struct check_example){.at_us = t.worst->begin_us, .device = t.worst->device};
+        ret->example = (struct check_example){
+            .at_us = t.worst->begin_us, .device = t.worst->device, .call = t.worst->call};
         check_report(ret, VERDICT_FAIL, "%llu of %llu talks had a gap; the longest, %lld ms, at %s",
                      (unsigned long long)t.bad, (unsigned long long)t.judged,
                      (long long)(t.longest_us / 1000),

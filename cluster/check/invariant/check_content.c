@@ -190,7 +190,8 @@ static void judge_row(struct content *c, const struct ledger_entry *entry,
 
     (*count)++;
     if (count != &c->right && c->example.at_us == 0) {
-        c->example = (struct check_example){.at_us = leg->begin_us, .device = leg->device};
+        c->example = (struct check_example){
+            .at_us = leg->begin_us, .device = leg->device, .call = leg->call};
     }
 }
 
@@ -272,15 +273,11 @@ void check_content_tcd_4(const struct history *h, struct check_result *ret)
         return;
     }
 
-    check_report_counts(
-        ret, verdict, NULL,
-        (const struct check_count[]){
-            {c.callers, "record has a wrong caller", "records have a wrong caller"},
-            {c.numbers, "record has a wrong dialled number", "records have a wrong dialled number"},
-            {c.agents, "record has a wrong agent", "records have a wrong agent"},
-            {c.times, "record has wrong times", "records have wrong times"},
-            {c.wrapups, "record lacks its wrap-up data", "records lack their wrap-up data"},
-            {c.shared, "RouterCallKey went to a second caller",
-             "RouterCallKeys went to a second caller"},
-            {0}});
+    check_fail(ret,
+               "%llu records have a wrong caller; %llu records have a wrong dialled number; %llu "
+               "records have a wrong agent; %llu records have wrong times; %llu records have lost "
+               "the wrap-up data; %llu RouterCallKeys went to a second caller",
+               (unsigned long long)c.callers, (unsigned long long)c.numbers,
+               (unsigned long long)c.agents, (unsigned long long)c.times,
+               (unsigned long long)c.wrapups, (unsigned long long)c.shared);
 }

@@ -114,11 +114,11 @@ void check_cti_1(const struct history *h, struct check_result *ret)
 
     if (backward + skipped + miscounted > 0) {
         ret->cases.judged = applied;
-        check_report(ret, VERDICT_FAIL,
-                     "%llu times an event was applied again, %llu gaps were skipped, %llu times "
-                     "the number of the last event was not the number of those applied",
-                     (unsigned long long)backward, (unsigned long long)skipped,
-                     (unsigned long long)miscounted);
+        check_fail(ret,
+                   "%llu times an event was applied again; %llu gaps were skipped; %llu times the "
+                   "number of the last event was not the number of those applied",
+                   (unsigned long long)backward, (unsigned long long)skipped,
+                   (unsigned long long)miscounted);
         return;
     }
 

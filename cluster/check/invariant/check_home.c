@@ -462,12 +462,11 @@ void check_home_1(const struct history *h, struct check_result *ret)
 
     char left[CHECK_OBSERVED_LEN / 2];
     char end[CHECK_OBSERVED_LEN / 4] = "";
-    char example[CHECK_OBSERVED_LEN / 4] = "";
     if (moved.expected > 0) {
         snprintf(left, sizeof left,
-                 "%llu of %llu devices of %s moved%s, within %lld ms of the fault or their call",
+                 "%llu of %llu devices of %s moved, within %lld ms of the fault or their call",
                  (unsigned long long)moved.moved, (unsigned long long)moved.expected, from,
-                 bad > 0 ? " in time" : "", (long long)(moved.slowest / MS));
+                 (long long)(moved.slowest / MS));
     } else {
         snprintf(left, sizeof left, "%s%s", why_none_moved(&moved, from), from);
     }
@@ -478,15 +477,20 @@ void check_home_1(const struct history *h, struct check_result *ret)
     }
     if (bad > 0) {
         ret->example = moved.missing.device.v != 0 ? moved.missing : home.missing;
-        snprintf(example, sizeof example, "; for example not device %u", ret->example.device.v);
     }
 
     char foreign[CHECK_OBSERVED_LEN / 4] = "";
     describe_sip(&sip, foreign, sizeof foreign);
     cases_add(&ret->cases, &moved.cases);
     cases_add(&ret->cases, &home.cases);
-    check_report(ret, check_verdict(ret, moved.moved + home.moved, bad), "%s%s%s%s", left, end,
-                 example, foreign);
+    check_report(ret, check_verdict(ret, moved.moved + home.moved, bad), "%s%s%s", left, end,
+                 foreign);
+    check_if_failed(
+        ret,
+        "%llu of %llu devices of %s did not move in time; %llu of %llu devices were not at home at "
+        "the end",
+        (unsigned long long)(moved.expected - moved.moved), (unsigned long long)moved.expected,
+        from, (unsigned long long)(home.expected - home.moved), (unsigned long long)home.expected);
 }
 
 /* The longest time that a device takes to detect a silent CallManager. */
@@ -583,7 +587,7 @@ static void judge_moves(const struct history *h, uint32_t d, const struct device
             ret->early += early;
             ret->causeless += causeless;
             if (early || causeless) {
-                ret->example = (struct check_example){move->at, at, {d}};
+                ret->example = (struct check_example){.at_us = move->at, .proc = at, .device = {d}};
             }
         }
 
@@ -606,12 +610,10 @@ void check_home_2(const struct history *h, struct check_result *ret)
     if (all.causeless + all.early > 0) {
         ret->cases.judged = all.moves;
         ret->example = all.example;
-        check_report(
-            ret, VERDICT_FAIL,
-            "of %llu moves %llu were away from a healthy CallManager, %llu home before the "
-            "watch was over; for example of device %u",
-            (unsigned long long)all.moves, (unsigned long long)all.causeless,
-            (unsigned long long)all.early, all.example.device.v);
+        check_fail(ret,
+                   "%llu times a device left a healthy CallManager; %llu times a device went home "
+                   "before the watch was over",
+                   (unsigned long long)all.causeless, (unsigned long long)all.early);
         return;
     }
 

@@ -89,10 +89,11 @@ static void report_example(const struct history *h, const struct tally *t, const
     const struct meeting *m = &t->example;
     ret->example = (struct check_example){.at_us = max(m->claims[0]->from, m->claims[1]->from),
                                           .device = m->device};
-    check_report(ret, VERDICT_FAIL, "%llu times %s; for example device %u at %s and %s",
-                 (unsigned long long)t->bad, what, m->device.v,
-                 topology_name(h->topology, m->claims[0]->node),
-                 topology_name(h->topology, m->claims[1]->node));
+    char device[CHECK_DEVICE_LEN];
+    check_fail(ret, "%llu times %s, for example %s at %s and %s", (unsigned long long)t->bad, what,
+               check_device_text(h, m->device, device),
+               topology_name(h->topology, m->claims[0]->node),
+               topology_name(h->topology, m->claims[1]->node));
 }
 
 /* ---- ISL-1 ---- */
@@ -200,7 +201,6 @@ void check_island_2(const struct history *h, struct check_result *ret)
     const int64_t calm = history_visible_calm_since(h);
     uint32_t agree = 0;
     uint32_t late = 0;
-    struct device_id example = {0};
     int64_t slowest = 0;
 
     for (struct device_id id = {1}; id.v <= h->devices_n; id.v++) {
@@ -211,7 +211,6 @@ void check_island_2(const struct history *h, struct check_result *ret)
 
         if (took > bound && history_covers(h, since + took)) {
             late++;
-            example = id;
             ret->example = (struct check_example){.at_us = since + bound, .device = id};
         } else if (same) {
             agree++;
@@ -224,10 +223,10 @@ void check_island_2(const struct history *h, struct check_result *ret)
         cases_excuse(&ret->cases, h->devices_n - agree - late, "the run ended before the bound");
     }
     if (late > 0) {
-        check_report(ret, VERDICT_FAIL,
-                     "for %u devices the registry did not show the node that serves them within "
-                     "%lld ms; for example device %u",
-                     late, (long long)(bound / 1000), example.v);
+        check_fail(
+            ret,
+            "for %u devices the registry did not show the node that serves them within %lld ms",
+            late, (long long)(bound / 1000));
         return;
     }
     check_report(ret, check_verdict_of(agree, 0),
@@ -325,17 +324,20 @@ void check_island_3(const struct history *h, struct check_result *ret)
     }
     if (kept != NULL) {
         ret->example = check_example_of(kept);
-        check_report(ret, VERDICT_FAIL,
-                     "%s went on serving device %u, although it knew that %s had it too",
-                     topology_name(h->topology, kept->proc), kept->device.v,
-                     topology_name(h->topology, kept->peer));
+        char device[CHECK_DEVICE_LEN];
+        check_fail(ret, "%s went on serving %s, although it knew that %s had it too",
+                   topology_name(h->topology, kept->proc),
+                   check_device_text(h, kept->device, device),
+                   topology_name(h->topology, kept->peer));
         return;
     }
     if (causeless != NULL) {
         ret->example = check_example_of(causeless);
-        check_report(ret, VERDICT_FAIL, "%s reset device %u, but was never cut off from %s",
-                     topology_name(h->topology, causeless->proc), causeless->device.v,
-                     topology_name(h->topology, causeless->peer));
+        char device[CHECK_DEVICE_LEN];
+        check_fail(ret, "%s reset %s, but was never cut off from %s",
+                   topology_name(h->topology, causeless->proc),
+                   check_device_text(h, causeless->device, device),
+                   topology_name(h->topology, causeless->peer));
         return;
     }
     if (duplicates == 0) {

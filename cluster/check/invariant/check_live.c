@@ -28,8 +28,8 @@ static bool leader_at_end(const struct history *h)
     return proc_id_some(leader) && history_up(h, leader, SERVICE_NONE, h->end_us);
 }
 
-/* The number of idle devices of fleets without a CallManager at the end. */
-static uint64_t unregistered_devices(const struct history *h)
+/* The number of idle devices of fleets without a CallManager at the end, and one of them. */
+static uint64_t unregistered_devices(const struct history *h, struct device_id *ret_one)
 {
     uint64_t n = 0;
     for (uint32_t d = 1; d <= h->devices_n; d++) {
@@ -42,8 +42,11 @@ static uint64_t unregistered_devices(const struct history *h)
 
         /* A device in a call registers only after its end. */
         const int64_t idle_by = h->end_us - h->topology->timers.home_bound.us;
-        n += !proc_id_some(history_server(h, id, h->end_us)) &&
-             history_busy_until(h, id, idle_by) <= idle_by;
+        if (!proc_id_some(history_server(h, id, h->end_us)) &&
+            history_busy_until(h, id, idle_by) <= idle_by) {
+            *ret_one = id;
+            n++;
+        }
     }
     return n;
 }
@@ -343,7 +346,8 @@ void check_live_1(const struct history *h, struct check_result *ret)
         return;
     }
 
-    uint64_t without = unregistered_devices(h);
+    struct device_id unserved = {0};
+    uint64_t without = unregistered_devices(h, &unserved);
     bool leader = leader_at_end(h);
     uint32_t passive = passive_pairs(h);
     uint32_t silent = unheld(h);
@@ -366,14 +370,19 @@ void check_live_1(const struct history *h, struct check_result *ret)
                      (long long)((h->end_us - calm) / 1000), (long long)(bound / 1000));
         return;
     }
-    if (!well || (steady > bound && history_covers(h, calm + steady))) {
-        ret->example.at_us = well ? calm + steady : h->end_us;
-        check_report(
-            ret, VERDICT_FAIL,
-            "%llu idle devices unserved, %u dialled numbers unheld, %s, %u PG pairs without "
-            "an active side; the last change %lld ms after the last fault, the bound is %lld ms",
-            (unsigned long long)without, silent, leader ? "a leader" : "no leader", passive,
-            (long long)(steady / 1000), (long long)(bound / 1000));
+    if (!well) {
+        ret->example = (struct check_example){.at_us = h->end_us, .device = unserved};
+        check_fail(ret,
+                   "%llu devices had no CallManager at the end; %u numbers could not be dialled at "
+                   "the end; %u pairs of PG sides had no active side at the end; %s",
+                   (unsigned long long)without, silent, passive,
+                   leader ? "" : "there was no Raft leader at the end");
+        return;
+    }
+    if (steady > bound && history_covers(h, calm + steady)) {
+        ret->example.at_us = calm + steady;
+        check_fail(ret, "the recovery took %lld ms after the last fault, and may take %lld ms",
+                   (long long)(steady / 1000), (long long)(bound / 1000));
         return;
     }
 

@@ -351,13 +351,13 @@ void check_live_2(const struct history *h, struct check_result *ret)
     const enum verdict verdict = check_verdict(ret, l.served, bad);
 
     if (verdict == VERDICT_FAIL) {
-        check_report(ret, verdict,
-                     "the faults had not changed for %lld ms and healthy servers were within "
-                     "reach, but %llu times a device could not call, %llu times a desktop had no "
-                     "PG side, and %llu times a gateway or number served none of its callers",
-                     bound_ms, (unsigned long long)l.unserved[USER_DEVICE],
-                     (unsigned long long)l.unserved[USER_DESKTOP],
-                     (unsigned long long)l.unserved[USER_CALLER]);
+        check_fail(ret,
+                   "%llu times a device could not call; %llu times a desktop had no PG side; %llu "
+                   "times a gateway or number served none of its callers; healthy servers had been "
+                   "within reach for %lld ms",
+                   (unsigned long long)l.unserved[USER_DEVICE],
+                   (unsigned long long)l.unserved[USER_DESKTOP],
+                   (unsigned long long)l.unserved[USER_CALLER], bound_ms);
     } else if (verdict == VERDICT_PASS) {
         check_report(ret, verdict, "all that could be served was, once a fault had lasted %lld ms",
                      bound_ms);

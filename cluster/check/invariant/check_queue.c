@@ -199,13 +199,10 @@ void check_queue_agt_3(const struct history *h, struct check_result *ret)
     const enum verdict verdict = check_verdict(ret, q.served + q.ready, q.passed_over + q.stuck);
     ret->example = q.example;
     if (verdict == VERDICT_FAIL) {
-        check_report_counts(ret, verdict, "while the cluster was calm",
-                            (const struct check_count[]){
-                                {q.passed_over, "caller was kept waiting beside a free agent",
-                                 "callers were kept waiting beside a free agent"},
-                                {q.stuck, "time an idle agent did not become ready",
-                                 "times an idle agent did not become ready"},
-                                {0}});
+        check_fail(ret,
+                   "%llu callers were kept waiting beside a free agent; %llu times an idle agent "
+                   "did not become ready; the cluster was calm",
+                   (unsigned long long)q.passed_over, (unsigned long long)q.stuck);
         return;
     }
     check_report(ret, verdict,

@@ -87,6 +87,8 @@ void check_raft_1(const struct history *h, struct check_result *ret)
             ret, check_verdict_of(terms, not_leading),
             "%llu terms with a leader, one each; %llu times a node served that did not lead",
             (unsigned long long)terms, (unsigned long long)not_leading);
+        check_if_failed(ret, "%llu times a node served that did not lead",
+                        (unsigned long long)not_leading);
     }
 }
 
@@ -154,6 +156,9 @@ void check_raft_2(const struct history *h, struct check_result *ret)
         "%llu went back",
         (unsigned long long)terms, (unsigned long long)term_back, (unsigned long long)indices,
         (unsigned long long)index_back);
+    check_if_failed(
+        ret, "%llu times a node's term went back; %llu times a node's applied index went back",
+        (unsigned long long)term_back, (unsigned long long)index_back);
 }
 
 struct reached {

@@ -186,10 +186,12 @@ static bool report_old_era(const struct history *h, struct check_result *ret)
         } else if (e->kind == EVENT_REGISTER_ACKED && e->epoch <= era->epoch &&
                    claims_under(h, e, e->proc, true) == NULL) {
             ret->example = check_example_of(e);
-            check_report(ret, VERDICT_FAIL,
-                         "%s registered device %u under epoch %u after a recovery had given every "
-                         "device epoch %u: it serves in an era that is over",
-                         topology_name(h->topology, e->proc), e->device.v, e->epoch, era->epoch);
+            char device[CHECK_DEVICE_LEN];
+            check_fail(ret,
+                       "%s registered %s under epoch %u after a recovery had given every device "
+                       "epoch %u: it serves in an era that is over",
+                       topology_name(h->topology, e->proc), check_device_text(h, e->device, device),
+                       e->epoch, era->epoch);
             return true;
         }
     }
@@ -248,11 +250,10 @@ void check_reg_1(const struct history *h, struct check_result *ret)
         check_report(ret, VERDICT_INCONCLUSIVE, "no registration was acknowledged");
     } else if (acks.example != NULL) {
         ret->example = check_example_of(acks.example);
-        check_report(
-            ret, VERDICT_FAIL,
-            "%llu registrations were acknowledged without being in the registry, %llu were "
-            "undone; for example device %u",
-            (unsigned long long)acks.lost, (unsigned long long)undone, acks.example->device.v);
+        check_fail(ret,
+                   "%llu registrations were acknowledged without being in the registry; %llu "
+                   "registrations were undone",
+                   (unsigned long long)acks.lost, (unsigned long long)undone);
     } else if (agreement.wrong > 0) {
         check_report(ret, VERDICT_FAIL, "%s (%llu in all)", agreement.first,
                      (unsigned long long)agreement.wrong);
@@ -380,8 +381,10 @@ static void check_claimed_work(const struct history *h, struct check_result *ret
     if (first != NULL) {
         ret->example = check_example_of(first);
         ret->cases.judged = acks + presses;
-        check_report(ret, VERDICT_FAIL, "%s worked for device %u under epoch %u without a claim",
-                     topology_name(h->topology, first->proc), first->device.v, first->epoch);
+        char device[CHECK_DEVICE_LEN];
+        check_fail(ret, "%s worked for %s under epoch %u without a claim",
+                   topology_name(h->topology, first->proc),
+                   check_device_text(h, first->device, device), first->epoch);
         return;
     }
 
@@ -412,11 +415,10 @@ void check_reg_2(const struct history *h, struct check_result *ret)
     if (f.first != NULL) {
         ret->example = check_example_of(f.first);
         ret->cases.judged = f.acks + f.presses;
-        check_report(ret, VERDICT_FAIL,
-                     "%llu times something was done under an old epoch, %llu times something new "
-                     "without a lease; first by %s for device %u",
-                     (unsigned long long)f.old_epoch, (unsigned long long)f.unleased,
-                     topology_name(h->topology, f.first->proc), f.first->device.v);
+        check_fail(ret,
+                   "%llu times a node acted under an old epoch; %llu times a node took new work "
+                   "without a lease",
+                   (unsigned long long)f.old_epoch, (unsigned long long)f.unleased);
     } else {
         check_report(
             ret, check_verdict(ret, f.acks + f.presses, 0),

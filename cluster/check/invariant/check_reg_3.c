@@ -185,14 +185,16 @@ static void report(const struct history *h, const struct operations *l, const st
     if (f->wrong > 0) {
         const struct linear_op *op = &f->example.op;
         ret->example.device.v = f->example.device;
-        check_report(
-            ret, VERDICT_FAIL,
-            "no order explains the answers about %llu devices; for example device %u, %s %s "
-            "under epoch %u at %+.3f s",
-            (unsigned long long)f->wrong, f->example.device,
-            op->kind == LINEAR_LOOKUP ? "found at" : "registered with",
-            proc_id_some(op->node) ? topology_name(h->topology, op->node) : "nobody", op->epoch,
-            (double)(op->answer - h->begin_us) / 1e6);
+        ret->example.evidence_us = op->answer;
+
+        char device[CHECK_DEVICE_LEN];
+        check_fail(ret,
+                   "no order explains the answers about %llu devices, for example %s, %s %s under "
+                   "epoch %u at %+.3f s",
+                   (unsigned long long)f->wrong, check_device_text(h, ret->example.device, device),
+                   op->kind == LINEAR_LOOKUP ? "found at" : "registered with",
+                   proc_id_some(op->node) ? topology_name(h->topology, op->node) : "nobody",
+                   op->epoch, (double)(op->answer - h->begin_us) / 1e6);
     } else if (w->wrong != NULL) {
         ret->example = (struct check_example){.at_us = w->wrong->at.us, .proc = w->node};
         check_report(ret, VERDICT_FAIL, "%s", w->violation);

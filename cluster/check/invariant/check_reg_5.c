@@ -246,20 +246,23 @@ static void report(const struct history *h, const struct findings *f, struct che
     const enum verdict verdict = check_verdict(ret, f->left + f->ended, f->stayed + f->outlived);
 
     if (f->stayed > 0) {
-        ret->example = (struct check_example){f->first.until, f->first.node, f->first.device};
-        check_report(ret, verdict,
-                     "%llu devices were gone, and stayed in the registry; for example device %u, "
-                     "which was still listed at %s after %lld ms",
-                     (unsigned long long)f->stayed, f->first.device.v,
-                     topology_name(h->topology, f->first.node),
-                     (long long)((f->first.until - f->first.from) / 1000));
+        ret->example = (struct check_example){
+            .at_us = f->first.until, .proc = f->first.node, .device = f->first.device};
+        char device[CHECK_DEVICE_LEN];
+        check_fail(ret,
+                   "%llu devices were gone, and stayed in the registry; for example %s, which was "
+                   "still listed at %s after %lld ms",
+                   (unsigned long long)f->stayed, check_device_text(h, f->first.device, device),
+                   topology_name(h->topology, f->first.node),
+                   (long long)((f->first.until - f->first.from) / 1000));
     } else if (f->late != NULL) {
         ret->example = check_example_of(f->late);
-        check_report(ret, verdict,
-                     "%llu sessions outlived their registrations; for example %s kept device %u "
-                     "for %lld ms after its own replica had dropped it",
-                     (unsigned long long)f->outlived, topology_name(h->topology, f->late->proc),
-                     f->late->device.v, (long long)(f->late_us / 1000));
+        char device[CHECK_DEVICE_LEN];
+        check_fail(ret,
+                   "%llu sessions outlived the registration; for example %s kept %s for %lld ms "
+                   "after its own replica had dropped it",
+                   (unsigned long long)f->outlived, topology_name(h->topology, f->late->proc),
+                   check_device_text(h, f->late->device, device), (long long)(f->late_us / 1000));
     } else if (ret->cases.judged + cases_excused(&ret->cases) > 0) {
         check_report(ret, verdict,
                      "%llu abandoned registrations and %llu outdated sessions ended in time",

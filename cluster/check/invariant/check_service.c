@@ -302,13 +302,11 @@ void check_service_call_4(const struct history *h, struct check_result *ret)
     ret->example = s.example;
 
     if (denied > 0) {
-        check_report_counts(
-            ret, verdict, "while the cluster was calm",
-            (const struct check_count[]){{s.calls.denied, "call did not reach its number",
-                                          "calls did not reach their number"},
-                                         {s.talks.denied, "leg had no audio", "legs had no audio"},
-                                         {s.keys.denied, "key had no effect", "keys had no effect"},
-                                         {0}});
+        check_fail(ret,
+                   "%llu calls did not reach the dialled number; %llu legs had no audio; %llu keys "
+                   "had no effect; the cluster was calm",
+                   (unsigned long long)s.calls.denied, (unsigned long long)s.talks.denied,
+                   (unsigned long long)s.keys.denied);
         return;
     }
     check_report(ret, verdict,

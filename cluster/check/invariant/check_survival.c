@@ -144,8 +144,9 @@ void check_survival_call_3(const struct history *h, struct check_result *ret)
         return;
     }
 
-    ret->example =
-        (struct check_example){.at_us = t.first_dropped->end_us, .device = t.first_dropped->device};
+    ret->example = (struct check_example){.at_us = t.first_dropped->end_us,
+                                          .device = t.first_dropped->device,
+                                          .call = t.first_dropped->call};
     check_report(ret, verdict,
                  "%llu legs were dropped in a talk, although no party was in set-up or in a "
                  "consultation",

@@ -34,6 +34,12 @@ void check_tcd_1(const struct history *h, struct check_result *ret)
     const uint64_t *n = l->by_class;
     uint64_t bad = n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED];
     ret->cases = l->cases;
+    if (l->calls + bad == 0) {
+        check_report(ret, VERDICT_INCONCLUSIVE,
+                     "the run has no finished call whose record could be judged");
+        return;
+    }
+
     check_report(ret, check_verdict_of(l->calls, bad),
                  "%llu legs: %llu ok, %llu truncated, %llu split, %llu unseen, %llu lost, %llu "
                  "duplicate, %llu unexplained",
@@ -42,6 +48,10 @@ void check_tcd_1(const struct history *h, struct check_result *ret)
                  (unsigned long long)n[LEDGER_UNSEEN], (unsigned long long)n[LEDGER_LOST],
                  (unsigned long long)n[LEDGER_DUPLICATE],
                  (unsigned long long)n[LEDGER_UNEXPLAINED]);
+    check_if_failed(ret,
+                    "%llu records are lost; %llu records are duplicated; %llu records are wrong",
+                    (unsigned long long)n[LEDGER_LOST], (unsigned long long)n[LEDGER_DUPLICATE],
+                    (unsigned long long)n[LEDGER_UNEXPLAINED]);
 }
 
 static uint32_t loggers_of(const struct history *h)
@@ -84,11 +94,11 @@ void check_tcd_2(const struct history *h, struct check_result *ret)
     }
 
     if (changed + all.twice + all.gone_n > 0) {
-        check_report(ret, VERDICT_FAIL,
-                     "of %zu stored rows, %llu vanished, %llu changed and %llu got an id twice "
-                     "(see RecoveryKey %lld)",
-                     all.rows_n, (unsigned long long)all.gone_n, (unsigned long long)changed,
-                     (unsigned long long)all.twice, (long long)example_key);
+        check_fail(ret,
+                   "%llu records vanished; %llu records changed; %llu records got an id twice; see "
+                   "RecoveryKey %lld",
+                   (unsigned long long)all.gone_n, (unsigned long long)changed,
+                   (unsigned long long)all.twice, (long long)example_key);
     } else {
         check_report(ret, check_verdict_of(compared, 0),
                      "%llu rows are unchanged since they were stored",
@@ -194,11 +204,11 @@ void check_tcd_3(const struct history *h, struct check_result *ret)
     cases_excuse(&ret->cases, c.pending, "the record may have been on its way to one logger");
     if (c.missing + c.different > 0) {
         ret->example.at_us = c.example_us;
-        check_report(ret, VERDICT_FAIL,
-                     "%llu records are in one database only, %llu differ (for example RecoveryKey "
-                     "%lld)",
-                     (unsigned long long)c.missing, (unsigned long long)c.different,
-                     (long long)c.example_key);
+        check_fail(ret,
+                   "%llu records are in one database only; %llu records are different in the two; "
+                   "see RecoveryKey %lld",
+                   (unsigned long long)c.missing, (unsigned long long)c.different,
+                   (long long)c.example_key);
         return;
     }
 

@@ -188,6 +188,11 @@ void promise_agents_out(const struct history *h, struct check_result *ret)
     check_report(ret, check_verdict(ret, out, due - out + calls),
                  "%llu of %llu agents logged out with 50003, %llu calls for them meanwhile",
                  (unsigned long long)out, (unsigned long long)due, (unsigned long long)calls);
+    check_if_failed(ret,
+                    "%llu of %llu agents were not logged out with 50003; %llu calls went to an "
+                    "agent without a phone",
+                    (unsigned long long)(due - out), (unsigned long long)due,
+                    (unsigned long long)calls);
     ret->cases.judged = due;
 }
 
@@ -265,6 +270,8 @@ void promise_agents_back(const struct history *h, struct check_result *ret)
     check_report(ret, check_share(ret, back > early ? back : 0, due - back),
                  "%llu of %llu logged in again and can work, %llu have time left",
                  (unsigned long long)back, (unsigned long long)due, (unsigned long long)early);
+    check_if_failed(ret, "%llu of %llu agents did not get back to work",
+                    (unsigned long long)(due - back), (unsigned long long)due);
     ret->cases.judged = due;
     cases_excuse(&ret->cases, early, INCIDENT_TIME_LEFT);
 }
@@ -484,5 +491,7 @@ void promise_agents_states(const struct history *h, struct check_result *ret)
         "a call or wrap-up; %llu did not",
         (unsigned long long)ready, (unsigned long long)resting, (unsigned long long)busy,
         (unsigned long long)other);
+    check_if_failed(ret, "%llu agents did not keep the state from before the failure",
+                    (unsigned long long)other);
     ret->cases.judged = ready + resting + busy + other;
 }

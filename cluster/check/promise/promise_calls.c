@@ -45,6 +45,8 @@ void promise_calls_stay(const struct history *h, struct check_result *ret)
     check_report(ret, check_share(ret, stayed, early),
                  "%llu phones stayed unregistered for the rest of their call, %llu did not",
                  (unsigned long long)stayed, (unsigned long long)early);
+    check_if_failed(ret, "%llu phones did not stay unregistered for the rest of the call",
+                    (unsigned long long)early);
 }
 
 /* Whether the leg's media timed out because the other party had hung up, which no CallManager could
@@ -109,6 +111,8 @@ void promise_calls_media(const struct history *h, struct check_result *ret)
     check_report(ret, check_share(ret, kept - bad, bad),
                  "%llu preserved legs, %llu of them silent for too long, the longest pause %lld ms",
                  (unsigned long long)kept, (unsigned long long)bad, (long long)(longest / MS));
+    check_if_failed(ret, "%llu legs were silent for too long, for up to %lld ms",
+                    (unsigned long long)bad, (long long)(longest / MS));
 }
 
 /* Whether the event is a button of a phone without a CallManager, which did not refuse it. */
@@ -171,11 +175,12 @@ void promise_calls_features(const struct history *h, struct check_result *ret)
         return;
     }
 
-    check_report(ret, check_verdict(ret, refused, done.verdict == VERDICT_FAIL),
-                 "%llu button presses refused (%llu hold, %llu transfer, %llu conference); %s",
-                 (unsigned long long)refused, (unsigned long long)holds,
-                 (unsigned long long)transfers, (unsigned long long)conferences,
-                 done.verdict == VERDICT_FAIL ? "but some were done" : "none was done");
+    check_report(
+        ret, check_verdict(ret, refused, done.verdict == VERDICT_FAIL),
+        "%llu button presses refused (%llu hold, %llu transfer, %llu conference); none was done",
+        (unsigned long long)refused, (unsigned long long)holds, (unsigned long long)transfers,
+        (unsigned long long)conferences);
+    check_if_failed(ret, "%s", done.observed);
 }
 
 void promise_calls_after_hangup(const struct history *h, struct check_result *ret)
@@ -213,6 +218,8 @@ void promise_calls_after_hangup(const struct history *h, struct check_result *re
         ret, check_share(ret, back, late),
         "%llu phones registered after their call, the slowest %lld ms after it; %llu did not",
         (unsigned long long)back, (long long)(slowest / MS), (unsigned long long)late);
+    check_if_failed(ret, "%llu phones did not register in time after the call",
+                    (unsigned long long)late);
 }
 
 /* Whether the leg left its setup before its device noticed the failure: its caller gave up, or its
@@ -276,6 +283,8 @@ void promise_calls_setup(const struct history *h, struct check_result *ret)
         ret, check_share(ret, dropped, other),
         "%llu legs in setup or in mid-transfer dropped and logged as dropped, %llu did not",
         (unsigned long long)dropped, (unsigned long long)other);
+    check_if_failed(ret, "%llu legs were in setup or in mid-transfer, and not logged as dropped",
+                    (unsigned long long)other);
 }
 
 /* Whether the leg was connected when the fault began. */
@@ -438,9 +447,10 @@ void promise_calls_go_on(const struct history *h, struct check_result *ret)
     check_call_1(h, &media);
     bool pause = media.verdict == VERDICT_FAIL;
     check_report(ret, check_verdict(ret, kept, bad + pause),
-                 "%llu connected legs went on with their CallManager, %llu did not; %s",
-                 (unsigned long long)kept, (unsigned long long)bad,
-                 pause ? media.observed : "no media paused");
+                 "%llu connected legs went on with their CallManager; no media paused",
+                 (unsigned long long)kept);
+    check_if_failed(ret, "%llu legs were connected, and did not go on; %s", (unsigned long long)bad,
+                    pause ? media.observed : "");
 }
 
 /* Whether a leg of this call was connected at the fault. */
@@ -490,4 +500,8 @@ void promise_calls_features_stay(const struct history *h, struct check_result *r
                  "were refused for want of a CallManager, %llu calls lost theirs",
                  (unsigned long long)done, (unsigned long long)refused,
                  (unsigned long long)preserved);
+    check_if_failed(ret,
+                    "%llu times a button was refused for want of a CallManager; %llu calls lost "
+                    "the CallManager",
+                    (unsigned long long)refused, (unsigned long long)preserved);
 }

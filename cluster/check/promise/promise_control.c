@@ -127,6 +127,10 @@ void promise_control_none(const struct history *h, struct check_result *ret)
             "%u times without control, %lld ms; meanwhile a side was active %llu times, and "
             "%llu calls were routed",
             n, (long long)(without / MS), (unsigned long long)active, (unsigned long long)routed);
+        check_if_failed(
+            ret,
+            "%llu times a side was active without control; %llu calls were routed without control",
+            (unsigned long long)active, (unsigned long long)routed);
     }
 }
 
@@ -171,6 +175,8 @@ void promise_control_back(const struct history *h, struct check_result *ret)
             "after %lld ms at most; %llu times not in time",
             (unsigned long long)by_side, (unsigned long long)by_cti, (long long)(slowest / MS),
             (unsigned long long)late);
+        check_if_failed(ret, "%llu times control did not come back within %lld ms",
+                        (unsigned long long)late, (long long)(bound / MS));
         ret->cases.judged = n;
     }
 }

@@ -94,6 +94,8 @@ void promise_cut_noticed(const struct history *h, struct check_result *ret)
                  "bound is %lld ms, %llu times it was exceeded",
                  c.private_n, (long long)(slowest / MS), (long long)(bound / MS),
                  (unsigned long long)late);
+    check_if_failed(ret, "%llu of %u cuts were not noticed by both sides within %lld ms",
+                    (unsigned long long)late, c.private_n, (long long)(bound / MS));
 }
 
 void promise_cut_keeps(const struct history *h, struct check_result *ret)
@@ -203,6 +205,8 @@ void promise_cut_one(const struct history *h, struct check_result *ret)
                  "%llu grants, the last epoch %lld, %llu under an older one than before; %s",
                  (unsigned long long)grants, (long long)newest, (unsigned long long)old,
                  one.observed);
+    check_if_failed(ret, "%llu grants had an older epoch than one before; %s",
+                    (unsigned long long)old, one.verdict == VERDICT_FAIL ? one.observed : "");
 }
 
 void promise_cut_routed(const struct history *h, struct check_result *ret)
@@ -223,6 +227,8 @@ void promise_cut_routed(const struct history *h, struct check_result *ret)
     check_report(ret, check_verdict(ret, with, c.all_n - with),
                  "%llu calls were routed meanwhile; in %llu of %u cuts some were",
                  (unsigned long long)calls, (unsigned long long)with, c.all_n);
+    check_if_failed(ret, "in %llu of %u cuts no call was routed",
+                    (unsigned long long)(c.all_n - with), c.all_n);
 }
 
 /* When the last cut was healed. If one never was, returns FOREVER and sets the result to

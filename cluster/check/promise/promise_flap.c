@@ -137,4 +137,5 @@ void promise_flap_routed(const struct history *h, struct check_result *ret)
     check_report(ret, check_pass_if(ret, after > 0),
                  "%llu calls were routed while the link came and went, %llu afterwards",
                  (unsigned long long)meanwhile, (unsigned long long)after);
+    check_if_failed(ret, "no call was routed after the last cut");
 }

@@ -97,6 +97,7 @@ void promise_gone_none_routed(const struct history *h, struct check_result *ret)
         "%lld ms without a controller; %llu calls came to a dialled number, %llu were routed",
         (long long)((g.until - g.from) / MS), (unsigned long long)asked,
         (unsigned long long)routed);
+    check_if_failed(ret, "%llu calls were routed without a controller", (unsigned long long)routed);
 }
 
 static bool is_dialled(const struct history *h, const struct history_leg *leg)
@@ -151,6 +152,8 @@ void promise_gone_wait(const struct history *h, struct check_result *ret)
         "were turned away before",
         (unsigned long long)gave_up, (unsigned long long)in_time, (long long)(due / MS),
         (unsigned long long)early);
+    check_if_failed(ret, "%llu callers were turned away before %lld ms were over",
+                    (unsigned long long)early, (long long)(due / MS));
 }
 
 void promise_gone_outbox(const struct history *h, struct check_result *ret)
@@ -211,6 +214,9 @@ void promise_gone_pair(const struct history *h, struct check_result *ret)
         "%llu of %llu sides are paired, %llu of them order, %llu loggers asked the other one",
         (unsigned long long)paired, (unsigned long long)sides, (unsigned long long)enabled,
         (unsigned long long)complete);
+    check_if_failed(ret, "%llu sides are not paired; %llu loggers did not ask the other one; %s",
+                    (unsigned long long)(sides - paired), (unsigned long long)(sides - complete),
+                    enabled == 1 ? "" : "not exactly one side orders");
 }
 
 void promise_gone_routed(const struct history *h, struct check_result *ret)
@@ -243,4 +249,5 @@ void promise_gone_routed(const struct history *h, struct check_result *ret)
                  "a side served; %llu had gone, %llu were not answered in time",
                  (unsigned long long)answered, (long long)(longest / MS), (unsigned long long)over,
                  (unsigned long long)late);
+    check_if_failed(ret, "%llu callers were not answered in time", (unsigned long long)late);
 }

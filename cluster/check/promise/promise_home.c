@@ -88,6 +88,10 @@ static void judge_moved(const struct history *h, struct check_result *ret, enum 
     check_report(ret, check_share(ret, moved, idle - moved), "%llu of %llu %s on %s after %lld ms",
                  (unsigned long long)moved, (unsigned long long)idle, what,
                  topology_name(h->topology, target), (long long)(slowest / MS));
+    check_if_failed(ret,
+                    "%llu of %llu %s were not on %s in time; %lld ms passed until the last arrival",
+                    (unsigned long long)(idle - moved), (unsigned long long)idle, what,
+                    topology_name(h->topology, target), (long long)(slowest / MS));
 }
 
 void promise_home_phones(const struct history *h, struct check_result *ret)
@@ -152,6 +156,7 @@ void promise_home_none_lost(const struct history *h, struct check_result *ret)
                  "%llu devices moved, %llu kept their call, %llu lost",
                  (unsigned long long)fates.moved, (unsigned long long)fates.kept_in_call,
                  (unsigned long long)fates.lost);
+    check_if_failed(ret, "%llu devices were lost", (unsigned long long)fates.lost);
 }
 
 void promise_home_publisher(const struct history *h, struct check_result *ret)

@@ -183,6 +183,8 @@ void promise_icm_routed_within(const struct history *h, int64_t usual, struct ch
                  "than %lld ms",
                  (unsigned long long)asked, (long long)(longest / MS), (unsigned long long)late,
                  (long long)(bound / MS));
+    check_if_failed(ret, "%llu requests waited for more than %lld ms, the longest for %lld ms",
+                    (unsigned long long)late, (long long)(bound / MS), (long long)(longest / MS));
 }
 
 void promise_icm_whole(const struct history *h, struct check_result *ret)

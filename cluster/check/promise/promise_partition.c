@@ -93,6 +93,10 @@ void promise_partition_refuses(const struct history *h, struct check_result *ret
                      check_verdict(ret, min(a.calls_refused, a.registrations_refused),
                                    a.calls_taken + a.registered),
                      ret);
+        check_if_failed(ret,
+                        "%llu calls were taken without a quorum; %llu registrations were taken "
+                        "without a quorum",
+                        (unsigned long long)a.calls_taken, (unsigned long long)a.registered);
     }
 }
 
@@ -104,6 +108,11 @@ void promise_partition_serves(const struct history *h, struct check_result *ret)
                      check_verdict(ret, min(a.calls_taken, a.registered),
                                    a.calls_refused + a.registrations_refused),
                      ret);
+        check_if_failed(ret,
+                        "%llu calls were refused for want of a quorum; %llu registrations were "
+                        "refused for want of a quorum",
+                        (unsigned long long)a.calls_refused,
+                        (unsigned long long)a.registrations_refused);
     }
 }
 
@@ -151,5 +160,8 @@ void promise_partition_resets(const struct history *h, struct check_result *ret)
                  "%u devices were reset as duplicates; %u of them did not register again within "
                  "%lld ms",
                  resets, late, (long long)(bound / 1000));
+    check_if_failed(ret, "%u devices did not register again within %lld ms of a reset; %s", late,
+                    (long long)(bound / 1000),
+                    resets > 0 ? "" : "no device was reset as a duplicate");
     ret->cases.judged = max(resets, 1U);
 }

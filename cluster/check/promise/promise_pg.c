@@ -236,6 +236,11 @@ void promise_pg_stands_by(const struct history *h, struct check_result *ret)
         topology_name(h->topology, sides.before), (unsigned long long)seen.providers,
         topology_name(h->topology, sides.other), (unsigned long long)seen.states,
         (unsigned long long)seen.activations);
+    check_if_failed(ret, "%llu times the returned side was active; %s; %s; %s",
+                    (unsigned long long)seen.activations,
+                    seen.providers > 0 ? "" : "the returned side opened no provider",
+                    seen.states > 0 ? "" : "the returned side was not given the state",
+                    taken != HISTORY_FOREVER ? "" : "the other side never took over");
 }
 
 /* The first process of the PG pair that `side` belongs to; none if it is no PG side. */

@@ -149,6 +149,8 @@ void promise_records_at_fault(const struct history *h, struct check_result *ret)
             ret, check_share(ret, good, counts.bad),
             "%llu legs in progress have a record of the time of the failure, %llu have not",
             (unsigned long long)good, (unsigned long long)counts.bad);
+        check_if_failed(ret, "%llu legs had no record of the time of the failure",
+                        (unsigned long long)counts.bad);
     }
 }
 
@@ -240,6 +242,8 @@ void promise_records_second(const struct history *h, struct check_result *ret)
                      "further one; %llu have more, or a linked one",
                      (unsigned long long)counts.went_on, (unsigned long long)counts.judged,
                      (unsigned long long)counts.with_second, (unsigned long long)counts.bad);
+        check_if_failed(ret, "%llu legs had too many records, or a linked one",
+                        (unsigned long long)counts.bad);
     }
 }
 
@@ -306,6 +310,8 @@ void promise_records_data_lost(const struct history *h, struct check_result *ret
                      "%llu records of the cut",
                      (unsigned long long)counts.judged, (unsigned long long)counts.wrapups_cut,
                      (unsigned long long)counts.bad);
+        check_if_failed(ret, "%llu records were cut, and yet had data that an agent entered",
+                        (unsigned long long)counts.bad);
     }
     free(counts.late);
 }

@@ -210,6 +210,8 @@ void promise_registry_registers(const struct history *h, struct check_result *re
     check_report(ret, check_verdict(ret, acked, refused),
                  "%llu registrations without the publisher, %llu refused for want of a quorum",
                  (unsigned long long)acked, (unsigned long long)refused);
+    check_if_failed(ret, "%llu registrations were refused for want of a quorum",
+                    (unsigned long long)refused);
 }
 
 void promise_registry_config_refused(const struct history *h, struct check_result *ret)
@@ -228,6 +230,8 @@ void promise_registry_config_refused(const struct history *h, struct check_resul
     check_report(ret, check_verdict(ret, refused, written),
                  "configuration refused %llu times and written %llu times without the publisher",
                  (unsigned long long)refused, (unsigned long long)written);
+    check_if_failed(ret, "configuration was written %llu times without the publisher",
+                    (unsigned long long)written);
 }
 
 void promise_registry_user_data(const struct history *h, struct check_result *ret)
@@ -242,6 +246,8 @@ void promise_registry_user_data(const struct history *h, struct check_result *re
     check_report(ret, check_verdict(ret, written, refused),
                  "user data written %llu times and refused %llu times without the publisher",
                  (unsigned long long)written, (unsigned long long)refused);
+    check_if_failed(ret, "user data was refused %llu times without the publisher",
+                    (unsigned long long)refused);
 }
 
 /* When the last running node lost its lease; FOREVER if some node never did. */
@@ -308,6 +314,8 @@ void promise_registry_none_registers(const struct history *h, struct check_resul
     check_report(ret, check_verdict(ret, refused, acked),
                  "%llu registrations refused with NO_QUORUM, %llu acknowledged",
                  (unsigned long long)refused, (unsigned long long)acked);
+    check_if_failed(ret, "%llu registrations were acknowledged without a quorum",
+                    (unsigned long long)acked);
 }
 
 void promise_registry_user_data_refused(const struct history *h, struct check_result *ret)
@@ -326,6 +334,8 @@ void promise_registry_user_data_refused(const struct history *h, struct check_re
     check_report(ret, check_verdict(ret, refused, written),
                  "user data refused %llu times and written %llu times", (unsigned long long)refused,
                  (unsigned long long)written);
+    check_if_failed(ret, "user data was written %llu times without a quorum",
+                    (unsigned long long)written);
 }
 
 /* Once no node has a lease, dialling must be refused and no new call may connect. */
@@ -357,6 +367,8 @@ void promise_registry_no_new_call(const struct history *h, struct check_result *
     check_report(ret, check_verdict(ret, refused, connected),
                  "%llu new calls refused with NO_QUORUM, %llu connected",
                  (unsigned long long)refused, (unsigned long long)connected);
+    check_if_failed(ret, "%llu calls were connected without a quorum",
+                    (unsigned long long)connected);
 }
 
 void promise_registry_again(const struct history *h, struct check_result *ret)

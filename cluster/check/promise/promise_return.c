@@ -97,6 +97,8 @@ void promise_return_idle(const struct history *h, struct check_result *ret)
             "left",
             (unsigned long long)all.home, (unsigned long long)all.due,
             (long long)(all.slowest / MS), (unsigned long long)all.early);
+        check_if_failed(ret, "%llu of %llu idle phones did not go home in time",
+                        (unsigned long long)(all.due - all.home), (unsigned long long)all.due);
     }
 }
 
@@ -111,6 +113,9 @@ void promise_return_busy(const struct history *h, struct check_result *ret)
             "left",
             (unsigned long long)all.home, (unsigned long long)all.due,
             (unsigned long long)all.early);
+        check_if_failed(
+            ret, "%llu of %llu busy phones did not go home after the call, or went during it",
+            (unsigned long long)(all.due - all.home), (unsigned long long)all.due);
     }
 }
 
@@ -244,6 +249,10 @@ void promise_return_gateways(const struct history *h, struct check_result *ret)
                  "%llu times too many at once",
                  (unsigned long long)home, (unsigned long long)(home + away),
                  (unsigned long long)cut, drains_n, (unsigned long long)crowded);
+    check_if_failed(ret,
+                    "%llu gateways did not go home; %llu gateways went without draining; %llu "
+                    "times too many were let go at once",
+                    (unsigned long long)away, (unsigned long long)cut, (unsigned long long)crowded);
     ret->cases.judged = home + away;
 }
 

@@ -55,6 +55,9 @@ void promise_rolling_all(const struct history *h, struct check_result *ret)
     check_report(ret, check_verdict(ret, done, due - done + together),
                  "%llu of %llu processes restarted, %llu times two at once",
                  (unsigned long long)done, (unsigned long long)due, (unsigned long long)together);
+    check_if_failed(
+        ret, "%llu of %llu processes did not restart; %llu times two processes were down at once",
+        (unsigned long long)(due - done), (unsigned long long)due, (unsigned long long)together);
 }
 
 /* When the first restart after `at` begins; FOREVER if there is none. */
@@ -117,10 +120,10 @@ void promise_rolling_control(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_report(
-        ret, check_verdict(ret, closed, late),
-        "%llu times without an active side, the longest %lld ms; %llu times longer than the "
-        "bound%s",
-        (unsigned long long)(closed + late), (long long)(longest / MS), (unsigned long long)late,
-        any_open ? "; no side was active at the end" : "");
+    check_report(ret, check_verdict(ret, closed, late),
+                 "%llu times without an active side, the longest %lld ms",
+                 (unsigned long long)(closed + late), (long long)(longest / MS));
+    check_if_failed(ret, "%llu times too long without an active side, the longest %lld ms; %s",
+                    (unsigned long long)late, (long long)(longest / MS),
+                    any_open ? "no side was active at the end" : "");
 }

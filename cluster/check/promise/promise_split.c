@@ -174,6 +174,8 @@ void promise_split_one(const struct history *h, struct check_result *ret)
     check_report(ret, check_verdict(ret, changes - both, both),
                  "%llu changes of a side; after %llu of them both served alone",
                  (unsigned long long)changes, (unsigned long long)both);
+    check_if_failed(ret, "after %llu of %llu changes both sides served alone",
+                    (unsigned long long)both, (unsigned long long)changes);
 }
 
 void promise_split_routed(const struct history *h, struct check_result *ret)

@@ -163,6 +163,10 @@ void good_run_caught(const char *id)
     if (result->verdict != VERDICT_FAIL) {
         fail_msg("%s: %s: %s", id, check_verdict_text(result->verdict), result->observed);
     }
+    if (result->observed[0] == '\0' || strstr(result->observed, ", 0 ") != NULL ||
+        strstr(result->observed, "; 0 ") != NULL) {
+        fail_msg("%s does not name just what is wrong: %s", id, result->observed);
+    }
 
     history_free(&good);
 

@@ -495,6 +495,18 @@ TEST(test_check__call_1_allows_silence_from_a_peer_whose_callmanager_died)
     }
 }
 
+TEST(test_check__a_failure_names_only_the_counts_that_are_not_zero)
+{
+    struct check_result r = {.verdict = VERDICT_PASS, .observed = "all is well"};
+    check_if_failed(&r, "%d calls were lost", 1);
+    assert_string_equal(r.observed, "all is well");
+
+    check_fail(&r, "%d of 9 phones left; %d calls were lost; %s; %d rows differ; %s", 0, 1, "", 10,
+               "");
+    assert_int_equal(r.verdict, VERDICT_FAIL);
+    assert_string_equal(r.observed, "1 call was lost; 10 rows differ");
+}
+
 /* Judges write their sentences in the plural, and check_report corrects them. */
 TEST(test_check__a_noun_after_a_count_of_one_is_made_singular)
 {

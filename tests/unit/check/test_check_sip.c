@@ -93,7 +93,8 @@ TEST(test_check_sip__only_a_sip_agent_may_have_a_record_without_a_leg)
         }
 
         good_run_finish();
-        expect("TCD-1", sip ? VERDICT_PASS : VERDICT_FAIL, sip ? "0 unexplained" : "1 unexplained");
+        expect("TCD-1", sip ? VERDICT_PASS : VERDICT_FAIL,
+               sip ? "0 unexplained" : "1 record is wrong");
         history_free(&good);
     }
 }

@@ -262,14 +262,14 @@ TEST(test_check_writes__reg_5_allows_the_expiry_and_no_more)
 
     phone_is_released_at(16000, EVENT_SERVICE_REVISION);
     phone_gives_up_at(10000);
-    expect(check_reg_5, VERDICT_FAIL, "device 1, which was still listed at sub1");
+    expect(check_reg_5, VERDICT_FAIL, "phone 1001, which was still listed at sub1");
 }
 
 TEST(test_check_writes__reg_5_judges_the_phones_of_a_dead_fleet)
 {
     phone_is_released_at(30000, EVENT_SERVICE_REVISION);
     good_run_fault(EVENT_FAULT, GOOD_FLEET, "crash", 10000 * GOOD_MS);
-    expect(check_reg_5, VERDICT_FAIL, "device 1");
+    expect(check_reg_5, VERDICT_FAIL, "phone 1001");
 }
 
 TEST(test_check_writes__reg_5_waits_for_a_node_that_cannot_commit_but_not_for_ever)
@@ -333,7 +333,7 @@ TEST(test_check_writes__reg_5_fails_a_session_that_outlives_its_registration)
     expect(check_reg_5, VERDICT_PASS, "1 outdated session");
 
     session_is_reset_at(12600);
-    expect(check_reg_5, VERDICT_FAIL, "sub1 kept device 1 for 600 ms");
+    expect(check_reg_5, VERDICT_FAIL, "sub1 kept phone 1001 for 600 ms");
 
     struct event *again = good_run_event(EVENT_REGISTER_SENT, GOOD_FLEET, 11000 * GOOD_MS);
     again->device.v = 1;

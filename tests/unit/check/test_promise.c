@@ -137,9 +137,9 @@ TEST(test_promise__a_bound_that_the_judge_cannot_use_is_refused)
     expect_complaint("  - {id: A, judge: pg_switches, text: a, at_most: 0s}\n",
                      "mine.yaml:13:51: ", "for example 200ms");
     expect_complaint("  - {id: A, judge: no_device_lost, text: a, at_most: 1s}\n",
-                     "mine.yaml:13:54: ", "the rule no_device_lost has no at_most");
+                     "mine.yaml:13:54: ", "the rule no_device_lost takes no field 'at_most'");
     expect_complaint("  - {id: A, judge: TCD-1, text: a, at_least: 99%}\n",
-                     "mine.yaml:13:46: ", "the rule TCD-1 has no at_least");
+                     "mine.yaml:13:46: ", "the rule TCD-1 takes no field 'at_least'");
 
     const char *const none[] = {"0%", "100.1%", "99", "%", "99%%"};
     for (size_t i = 0; i < sizeof none / sizeof none[0]; i++) {

@@ -117,6 +117,6 @@ TEST(test_promise_rolling__two_restarts_that_begin_at_the_same_instant_count_onc
     good_run_finish();
     const struct check_result *r = good_run_judged("S12-ALL");
     assert_int_equal(r->verdict, VERDICT_FAIL);
-    assert_non_null(strstr(r->observed, "6 of 6 processes restarted, 1 time two at once"));
+    assert_non_null(strstr(r->observed, "1 time two processes were down at once"));
     history_free(&good);
 }

@@ -70,7 +70,7 @@ TEST(test_standstill__a_deadline_that_a_stall_explains_is_inconclusive)
 
     r = good_run_judged("S1-PHONES");
     assert_int_equal(r->verdict, VERDICT_INCONCLUSIVE);
-    assert_non_null(strstr(r->observed, "after 9000 ms; this machine stood still"));
+    assert_non_null(strstr(r->observed, "9000 ms passed until the last arrival; this machine"));
     assert_int_equal(r->cases.judged, GOOD_PHONES - 2);
     history_free(&good);
 }
