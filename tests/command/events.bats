@@ -36,3 +36,16 @@ END
     [[ "$("$REHOME" explain longest_gap_us)" == *"value2 of the event media_end"* ]]
     [[ "$("$REHOME" explain longest_gap_ms)" == *"value2 of the event media_end"* ]]
 }
+
+@test "events lists the last ones of a device, in every format, and calls a count of commits by its name" {
+    "$REHOME" sim --scenario subscriber-fails --report run
+    "$REHOME" events --run run | grep -F 'device=SEP000000000002' | tail -n 3 >wanted
+    [ "$(wc -l <wanted)" = 3 ]
+    "$REHOME" events --run run --device 1002 --last 3 | diff wanted -
+    "$REHOME" events --run run --device 1002 --last 3 --json | jq_true '[.events[].device] == [range(3) | "SEP000000000002"]'
+    [ "$("$REHOME" events --run run --kind fault --last 1000 --csv)" = "$("$REHOME" events --run run --kind fault --csv)" ]
+    run -64 "$REHOME" events --run run --last 0
+    run -64 "$REHOME" events --run run --device nobody
+
+    [[ "$("$REHOME" events --run run --kind raft_commits --last 1)" == *" commits="[1-9]* ]]
+}

@@ -6,6 +6,8 @@
 #include "cluster/control/terminal/spreadsheet.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/control/terminal/wrap.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
 #include "node/base/nearest.h"
 
 #include <signal.h>
@@ -14,28 +16,31 @@
 #include <string.h>
 
 #define FOLLOW_MS 50
+#define LAST_MAX  10000
 
 static bool follow, csv;
-static const char *kind, *node;
+static const char *kind, *node, *device, *last;
+
+struct held_event {
+    struct event event;
+    char *line;
+};
 
 struct filter {
     const struct topology *topology;
     enum event_kind kind;
     struct proc_id node;
+    struct device_id device;
+    struct held_event *held; /* with --last, a ring of the newest events; else NULL */
+    uint64_t held_n, held_max;
     const char *separator; /* before the next object of a JSON array; NULL: there is no array */
     json_t *columns;       /* of --csv; else NULL */
     bool json;             /* without an array: one object a line */
     int room;              /* the width of a printed line */
 };
 
-static void each_event(void *context, const struct event *e, const char *line)
+static void print_event(struct filter *f, const struct event *e, const char *line)
 {
-    struct filter *f = context;
-    if ((f->kind != EVENT_NONE && e->kind != f->kind) ||
-        (proc_id_some(f->node) && !proc_id_eq(e->proc, f->node))) {
-        return;
-    }
-
     if (!f->json && f->columns == NULL) {
         event_text_put(f->topology, e, f->room);
         return;
@@ -53,6 +58,37 @@ static void each_event(void *context, const struct event *e, const char *line)
         putchar('\n');
     }
     json_decref(object);
+}
+
+static void each_event(void *context, const struct event *e, const char *line)
+{
+    struct filter *f = context;
+    if ((f->kind != EVENT_NONE && e->kind != f->kind) ||
+        (proc_id_some(f->node) && !proc_id_eq(e->proc, f->node)) ||
+        (device_id_some(f->device) && !device_id_eq(e->device, f->device))) {
+        return;
+    }
+    if (f->held == NULL) {
+        print_event(f, e, line);
+        return;
+    }
+
+    struct held_event *slot = &f->held[f->held_n++ % f->held_max];
+    free(slot->line);
+    *slot = (struct held_event){*e, memory_string(line)};
+}
+
+/* Later events are printed as they come. */
+static void print_held(struct filter *f)
+{
+    for (uint64_t i = f->held_n - min(f->held_n, f->held_max); i < f->held_n; i++) {
+        struct held_event *slot = &f->held[i % f->held_max];
+        print_event(f, &slot->event, slot->line);
+        free(slot->line);
+    }
+
+    free(f->held);
+    f->held = NULL;
 }
 
 static enum event_kind read_kind(const char *word)
@@ -73,6 +109,7 @@ static void follow_events(const struct cluster *c, struct filter *f)
 {
     struct tail *tail = tail_new(c, 0);
     tail_read(tail, each_event, f);
+    print_held(f);
 
     tick_catch_interrupts();
     (void)signal(SIGPIPE, SIG_DFL); /* end silently when the reader closes the pipe */
@@ -95,6 +132,7 @@ static void print_json(struct view *s, struct filter *f)
     fputs(",\"events\":[", stdout);
     f->separator = "";
     look_events(s, each_event, f);
+    print_held(f);
     puts("]}");
 }
 
@@ -117,6 +155,8 @@ const struct options_spec command_events_spec = {
     .rows = {{"follow", 'f', NULL, "keep printing events as they happen", &follow, NULL},
              {"kind", 0, "KIND", "only these, for example raft_serving", NULL, &kind},
              {"node", 0, "NAME", "only those of this process", NULL, &node},
+             {"device", 0, "DEVICE", "only those about this phone or gateway", NULL, &device},
+             {"last", 0, "N", "only the last so many", NULL, &last},
              {"csv", 0, NULL, "a column for each field, as CSV that is safe in a spreadsheet", &csv,
               NULL},
              OPTIONS_RUN},
@@ -131,6 +171,13 @@ int command_events(const struct options *o, struct view *s)
     if (node != NULL) {
         outcome_need(target_process(node, f.topology, &f.node));
     }
+    if (device != NULL) {
+        f.device = look_find_device(f.topology, device);
+    }
+    if (last != NULL) {
+        f.held_max = options_number("--last", last, 1, LAST_MAX);
+        f.held = memory_new(f.held_max, sizeof *f.held);
+    }
 
     if (csv) {
         f.columns = event_text_keys(f.kind);
@@ -143,6 +190,7 @@ int command_events(const struct options *o, struct view *s)
         print_json(s, &f);
     } else {
         look_events(s, each_event, &f);
+        print_held(&f);
     }
 
     json_decref(f.columns);

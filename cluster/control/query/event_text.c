@@ -54,6 +54,24 @@ static const char *const released_words[EVENT_COUNT] = {
     [EVENT_SERVICE_CRASH] = "value",       [EVENT_SERVICE_STOP] = "value",
     [EVENT_REGISTER_REFUSED] = "value",    [EVENT_PG_HANDING_OVER] = "value"};
 
+/* What the field `epoch` holds in the events that have no epoch. */
+static const char *const epoch_words[EVENT_COUNT] = {[EVENT_FAULT] = "id",
+                                                     [EVENT_HEAL] = "id",
+                                                     [EVENT_RAFT_COMMITS] = "commits",
+                                                     [EVENT_RAFT_LOG] = "compacted",
+                                                     [EVENT_RAFT_ENTRY] = "type",
+                                                     [EVENT_RAFT_SENT] = "message",
+                                                     [EVENT_RAFT_RECEIVED] = "message",
+                                                     [EVENT_RAFT_TAMPERED] = "message",
+                                                     [EVENT_CLIENT_OPENED] = "version",
+                                                     [EVENT_CLIENT_CLOSED] = "status",
+                                                     [EVENT_RAFT_MEMBERS] = "index",
+                                                     [EVENT_CLIENTS_TOLD] = "state",
+                                                     [EVENT_OWN_CLIENT_KNOWS] = "calls",
+                                                     [EVENT_CLIENT_SERVED] = "services",
+                                                     [EVENT_CLIENT_SENT] = "content",
+                                                     [EVENT_CALL_VARIABLE] = "hash"};
+
 static const char *origin_text(unsigned origin)
 {
     static const char *const words[] = {"?", "dialled", "rang", "route_point"};
@@ -148,7 +166,7 @@ const char *event_text_line(const struct topology *t, const struct event *e, cha
         text_add(ret, size, " call=%016llx", (unsigned long long)e->call.v);
     }
     if (e->epoch != 0) {
-        text_add(ret, size, " %s=%u", event_is_fault(e) ? "id" : "epoch", e->epoch);
+        text_add(ret, size, " %s=%u", label_or(epoch_words[e->kind], "epoch"), e->epoch);
     }
     if (e->reason != REASON_NONE) {
         text_add(ret, size, " reason=%s", reason_text(e->reason));
