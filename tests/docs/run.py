@@ -102,6 +102,12 @@ class Step:
             return f"timeout --preserve-status -s INT 2 {command} >/dev/null || [ $? = 130 ]"
         return command
 
+    def to_type(self):
+        """to_run, on a terminal if the command needs one: only there does `down` wait for a recovery."""
+        if not (self.shown and re.fullmatch(r"\./rehome down( --destroy)?", self.command)):
+            return self.to_run()
+        return f"( set -o pipefail; script -qec 'stty cols 1000; {self.command}' /dev/null | sed 's/\\r$//; s/.*\\x1b\\[K//' )"
+
     def texts(self):
         """What the page shows, and what was printed."""
         wrapped = [textwrap.fill(line, WIDTH, break_long_words=False, break_on_hyphens=False) for line in self.printed]
@@ -151,7 +157,7 @@ def read(page):
 
 def type_in(shell, step):
     """Run one step in the shell of its page, and keep what it prints."""
-    shell.stdin.write(f"( exit ${{status:-0}} ); {{ {step.to_run()}\n}} </dev/null\nstatus=$?\necho; echo '{MARK}'$status\n")
+    shell.stdin.write(f"( exit ${{status:-0}} ); {{ {step.to_type()}\n}} </dev/null\nstatus=$?\necho; echo '{MARK}'$status\n")
     shell.stdin.flush()
     step.printed, step.ended = [], None
     for line in shell.stdout:

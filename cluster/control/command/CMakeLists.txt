@@ -37,6 +37,7 @@ rehome_library(command LAYER 17
         pg_switch.c
         phone_account.c
         raft_rescue.c
+        recovery_wait.c
         run_replay.c
         status_json.c
         topology_import.c

@@ -1,6 +1,7 @@
 /* up, down: start and stop a cluster. */
 #include "cluster/control/breaking/break.h"
 #include "cluster/control/command/command.h"
+#include "cluster/control/command/recovery_wait.h"
 #include "cluster/control/host/backend.h"
 #include "cluster/control/host/proc.h"
 #include "cluster/control/host/sip_address.h"
@@ -24,6 +25,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 static const char *topology, *backend_word, *phones, *agents, *calls, *profile, *lan, *budget;
 static struct backend_place place;
@@ -258,7 +260,8 @@ const struct options_spec command_down_spec = {
     .examples = "rehome down\nrehome down --destroy\nrehome down --verdict --quiet || echo "
                 "\"not a pass\"",
     .lacks = OPTIONS_NO_WAIT,
-    .doc = "Stops the cluster, judges what it recorded and writes a report.",
+    .doc = "Stops the cluster, judges what it recorded and writes a report. On a terminal it "
+           "first waits up to 15 s for a recovery that is under way; ^C ends that wait.",
     .rows = {{"destroy", 0, NULL, "remove its state, too", &destroy, NULL},
              {"verdict", 0, NULL, "exit with the verdict: 0 pass, 1 fail, 3 inconclusive", &by_code,
               NULL},
@@ -355,6 +358,9 @@ int command_down(const struct options *o, struct view *s)
     }
 
     const bool judges = !damaged && !unjudged && (ran || stopping_since(c) != 0);
+    if (judges && stopping_since(c) == 0 && isatty(STDERR_FILENO)) {
+        recovery_wait(s, o->quiet);
+    }
     if (judges) {
         outcome_need(stop_and_judge(c, &verdict));
     }
