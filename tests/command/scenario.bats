@@ -91,8 +91,8 @@ refuses() {
 }
 
 @test "a field that the step does not have is refused" {
-    refuses 12:57 "text: healthy" "text: healthy, target: sub1" "the step healthy has no target"
-    refuses 20:39 "target: sub1, within: 5s, text: it is back" "target: sub1, count: 3, within: 5s, text: it is back" "the step heal has no count"
+    refuses 12:57 "text: healthy" "text: healthy, target: sub1" "the step healthy takes no field 'target'"
+    refuses 20:39 "target: sub1, within: 5s, text: it is back" "target: sub1, count: 3, within: 5s, text: it is back" "the step heal takes no field 'count'"
 }
 
 @test "a within that is not a duration is refused" {

@@ -100,7 +100,7 @@ s/^seed: 1/topology: small/|has both 'topology' and 'site'
 s/^seed: 1/seed: -1/|is not a whole number
 s/^lookups: 4/lookups: 101/|lookups must be from 1 to 100
 s/target: sub2/target: sub3/|no process or role 'sub3'
-s/fault: crash/fault: slow, latency: 1ms, sides: pub \/ rest/|has no target
+s/fault: crash/fault: slow, latency: 1ms, sides: pub \/ rest/|takes no field 'target'
 END
 }
 
@@ -351,4 +351,16 @@ END
     [[ "$(audit supplied)" == "pass: no rule was broken"* ]]
     run "$REHOME" sim --scenario figure-8-bug --report broken --quiet
     [[ "$(audit broken)" == "does not apply: not audited, because raft_bug"* ]]
+}
+
+@test "sim: ^C does not report the seeds that were running as crashes" {
+    "$REHOME" sim --seeds 1..100000 --jobs 2 >"$BATS_TEST_TMPDIR/said" 2>&1 &
+    sim=$!
+    eventually 30 pgrep --parent "$sim"
+    kill -INT "$sim"
+
+    code=0
+    wait "$sim" || code=$?
+    [ "$code" = 130 ]
+    [[ "$(<"$BATS_TEST_TMPDIR/said")" != *crash* ]]
 }

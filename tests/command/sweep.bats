@@ -234,6 +234,7 @@ END
 @test "sweep: what cannot be meant is refused before any trial" {
     refused "did you mean 'election_timeout'" ./mine.yaml --vary raft.election_timeot=1s,2s
     refused "raft.voters=9" ./mine.yaml --vary raft.voters=3,9
+    refused "cannot have raft.voters=9: " election-timeout --vary raft.voters=9
     refused "none of that kind" ./mine.yaml --vary slow.latency=1ms
     refused "no such entry" ./mine.yaml --vary faults.2.for=1s
     refused "not a duration" ./mine.yaml --vary hang.for=long

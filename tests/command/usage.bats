@@ -317,3 +317,16 @@ words() {
         "$REHOME" explain "$word"
     done < <(grep -ohP '\.\K\w+(?= number$)' tests/released/*/json.txt | grep -v '^sub[0-9]' | sort -u)
 }
+
+@test "words that are mistaken for commands get the command that was meant" {
+    while IFS='|' read -r typed meant; do
+        # shellcheck disable=SC2086
+        run -64 "$REHOME" $typed
+        [[ "$output" == *"next: "*"rehome $meant"* ]]
+    done <<'END'
+lesson|open --sim
+pause sub1|kill sub1 --how hang
+destroy|down --destroy
+sweep list|sweep --help
+END
+}

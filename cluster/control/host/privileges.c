@@ -21,10 +21,10 @@ static const char *rootless_obstacle(enum privileges_need need)
         return "this system forbids user namespaces, so network and disk faults take root";
     }
     if (need == PRIVILEGES_SLOW && !may_open("/dev/net/tun") && !network_has_netem()) {
-        return "slow links take a kernel with netem, or the right to open /dev/net/tun";
+        return "a slow link needs a kernel with netem, or /dev/net/tun, which you may not open";
     }
     if (need == PRIVILEGES_DISKS && !may_open("/dev/fuse")) {
-        return "disks take the right to open /dev/fuse";
+        return "disk faults need /dev/fuse, which you may not open";
     }
     return NULL;
 }

@@ -82,7 +82,10 @@ static bool judge_key(struct yaml_file *f, uint32_t i, enum fault_kind kind, con
     const yaml_node_t *at = yaml_file_at(f, "faults[%u].%s", i, key);
     const bool present = at != yaml_file_at(f, "faults[%u]", i);
     if (present && !may) {
-        yaml_file_complain(f, at, NULL, "the fault %s has no %s", fault_word(kind), key);
+        const bool is_between = strcmp(key, "target") == 0;
+        yaml_file_complain(
+            f, at, is_between ? "name only its sides, as in `sides: sub1 / rest`" : "leave it out",
+            "the fault %s takes no field '%s'", fault_word(kind), key);
     } else if (!present && must) {
         yaml_file_complain(f, at, NULL, "the fault %s needs %s", fault_word(kind), key);
     }

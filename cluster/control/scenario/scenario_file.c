@@ -413,7 +413,7 @@ static void judge_bound(struct yaml_file *f, const struct promise *p, uint32_t i
     }
 
     if (judge == NULL || (judge->bounds & kind) == 0) {
-        yaml_file_complain(f, at, NULL, "the rule %s has no %s", p->judge, key);
+        yaml_file_complain(f, at, "leave it out", "the rule %s takes no field '%s'", p->judge, key);
     } else if (!promise_bounds(&one, &unused)) {
         yaml_file_complain(f, at,
                            time ? "for example 200ms; " NUMBER_TIME_UNITS : "for example 99%",

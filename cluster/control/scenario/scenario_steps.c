@@ -129,7 +129,8 @@ static void judge_key(const struct place *p, const char *key, bool may, bool mus
     const char *word = scenario_steps_word(p->step);
     const bool present = node_of(p, key) != yaml_file_at(p->file, "%s[%u]", p->list, p->i);
     if (present && !may) {
-        yaml_file_complain(p->file, node_of(p, key), NULL, "the step %s has no %s", word, key);
+        yaml_file_complain(p->file, node_of(p, key), "leave it out",
+                           "the step %s takes no field '%s'", word, key);
     } else if (!present && must) {
         yaml_file_complain(p->file, node_of(p, key), NULL, "the step %s needs %s", word, key);
     }

@@ -35,6 +35,10 @@ static int open_scenario(struct sweep *s)
     struct delivered experiments;
     struct nearest near = nearest_to(word);
     delivered_offer("experiments", &experiments, &near);
+    if (strcmp(word, "list") == 0) {
+        return outcome_error(OUTCOME_USAGE, HELP "      rehome sweep election-timeout",
+                             "there is no experiment 'list'; the help names the supplied ones");
+    }
     if (nearest_likely(&near) != NULL) {
         return outcome_no_near("experiment", &near, HELP);
     }

@@ -95,7 +95,8 @@ static void add_reason(const struct sweep_row *row, struct sweep_trial *t, const
     const bool intended = is_intended(row, id);
     if (t->why[0] == '\0' || (t->intended && !intended)) {
         t->intended = intended;
-        snprintf(t->why, sizeof t->why, "%.32s: %.160s", id, observed);
+        snprintf(t->why, sizeof t->why, "%.24s: %.160s%s", id, observed,
+                 strlen(observed) > 160 ? "..." : "");
     }
 }
 
@@ -211,7 +212,7 @@ static void on_worker_end(void *player, uint64_t worker, const void *result, con
 {
     const struct player *p = player;
     const uint32_t number = p->queue->playing[worker];
-    if (result != NULL || number == 0 || tick_interrupted()) {
+    if (result != NULL || number == 0) {
         return;
     }
 

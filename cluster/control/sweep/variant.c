@@ -54,13 +54,21 @@ static int apply(json_t *settings, bool of_scenario, json_t *tree)
 /* Print a loader's first complaint and its hint, without the place in a file that nobody saw. */
 static int refuse(json_t *settings, bool of_scenario, const char *complaints)
 {
-    char list[EXPERIMENT_LINE_LEN] = "";
+    char list[EXPERIMENT_LINE_LEN] = "", blamed[EXPERIMENT_LINE_LEN] = "";
+    const size_t first_line = strcspn(complaints, "\n");
     const char *name = NULL;
     json_t *value = NULL;
     json_object_foreach(settings, name, value)
     {
-        if (setting_is_of_scenario(name) == of_scenario) {
-            text_add(list, sizeof list, " %s=%s", name, json_string_value(value));
+        if (setting_is_of_scenario(name) != of_scenario) {
+            continue;
+        }
+
+        /* An experiment has settings of its own, so prefer those that the complaint names. */
+        const char *word = setting_short(name);
+        text_add(list, sizeof list, " %s=%s", name, json_string_value(value));
+        if (memmem(complaints, first_line, word, strlen(word)) != NULL) {
+            text_add(blamed, sizeof blamed, " %s=%s", name, json_string_value(value));
         }
     }
 
@@ -72,8 +80,8 @@ static int refuse(json_t *settings, bool of_scenario, const char *complaints)
     }
 
     return outcome_error(OUTCOME_USAGE, HELP, "the %s cannot have%s:%.*s%s",
-                         of_scenario ? "scenario" : "topology", list, (int)strcspn(why, "\n"), why,
-                         hint);
+                         of_scenario ? "scenario" : "topology", blamed[0] != '\0' ? blamed : list,
+                         (int)strcspn(why, "\n"), why, hint);
 }
 
 /* Take out of the scenario what would contradict or override a setting. */
