@@ -4,7 +4,6 @@
 #include "cluster/page/report_tiles.h"
 #include "cluster/recording/ending.h"
 #include "cluster/recording/json_text.h"
-#include "cluster/recording/summary.h"
 
 /* Nothing for an empty text. */
 static void put_between(FILE *f, const char *before, const char *text, const char *after)
@@ -45,13 +44,12 @@ static void put_lesson(FILE *f, const json_t *lesson)
 }
 
 /* The tiles have the figures, so the whole summary appears only on request. */
-static void put_folded_cost(FILE *f, const struct judged *j, const char *cost)
+static void put_folded_cost(FILE *f, const json_t *ending)
 {
-    char brief[SUMMARY_LEN];
     fputs("<details class=cost><summary>", f);
-    put_between(f, "<span>", summary_brief(j, brief), "</span> ");
+    put_between(f, "<span>", json_text_at(ending, "brief"), "</span> ");
     fputs("<u>Summary in words</u></summary>", f);
-    put_between(f, "<p>", cost, "</p>");
+    put_between(f, "<p>", json_text_at(ending, "cost"), "</p>");
     fputs("</details>", f);
 }
 
@@ -77,12 +75,14 @@ void report_ending_write(FILE *f, const struct judged *j)
     if (lesson != NULL) {
         put_lesson(f, lesson);
     } else if (has_tiles) {
-        put_folded_cost(f, j, json_text_at(ending, "cost"));
+        put_folded_cost(f, ending);
     } else {
         put_between(f, "<p class=cost>", json_text_at(ending, "cost"), "</p>");
     }
-    put_between(f, "<p class=sub>", json_text_at(ending, "never"),
-                " <a href=\"#exercised\">See what did</a></p>");
+    if (ending_tells_never(j->scenario)) {
+        put_between(f, "<p class=sub>", json_text_at(ending, "never"),
+                    " <a href=\"#exercised\">See what did</a></p>");
+    }
     put_between(f, "<p class=sub>", json_text_at(ending, "checks"),
                 " <a href=\"#checks\">List them</a></p>");
     fputs("</div></section>", f);

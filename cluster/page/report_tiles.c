@@ -78,7 +78,7 @@ static void agents(FILE *f, const struct effects *all)
     end_outages(f, all, &cost->agents);
 }
 
-static void callers(FILE *f, const struct effects *all)
+static void callers(FILE *f, const struct effects *all, uint64_t disconnected)
 {
     const struct effects_outages *pauses = &all->by[EFFECTS_FAULT].callers;
     const struct effects_outages *numbers = &all->by[EFFECTS_FAULT].numbers;
@@ -94,6 +94,7 @@ static void callers(FILE *f, const struct effects *all)
         begin_tile(f, "Callers", "no pause", "of all routing by a fault", numbers->stranded > 0);
     }
 
+    count_row(f, "disconnected", disconnected);
     count_row(f, "pauses", pauses->hit);
     if (pauses->hit > 1) {
         time_row(f, "together", pauses->total_us);
@@ -109,7 +110,7 @@ static void callers(FILE *f, const struct effects *all)
 static void ledger_rows(FILE *f, const struct ledger *l)
 {
     count_row(f, "whole", l->by_class[LEDGER_OK]);
-    count_row(f, "truncated", l->by_class[LEDGER_TRUNCATED]);
+    count_row(f, "cut short", l->by_class[LEDGER_TRUNCATED]);
     count_row(f, "split", l->by_class[LEDGER_SPLIT]);
     count_row(f, "unseen, no record", l->by_class[LEDGER_UNSEEN]);
 }
@@ -148,7 +149,7 @@ void report_tiles_write(FILE *f, const struct judged *j)
         agents(f, &j->figures.effects);
     }
     if (design_routes(t)) {
-        callers(f, &j->figures.effects);
+        callers(f, &j->figures.effects, j->figures.disconnected);
     }
     if (design_kind(t, PROC_PG) != 0) {
         records(f, j);

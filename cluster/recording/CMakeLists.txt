@@ -5,6 +5,7 @@ rehome_library(recording LAYER 5
         cases_json.c
         clients_json.c
         ending.c ending_lesson.c
+        ending_lines.c
         ending_programs.c
         ending_reason.c
         exercised_json.c
@@ -39,6 +40,7 @@ rehome_library(recording LAYER 5
         summary.c
         survey.c
         time_jumps.c
+        total_outage.c
         trimmed.c
         trimmed_findings.c
         replay/replay.c

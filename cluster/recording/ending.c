@@ -1,11 +1,13 @@
 #include "cluster/recording/ending.h"
 
 #include "cluster/recording/ending_lesson.h"
+#include "cluster/recording/ending_lines.h"
 #include "cluster/recording/ending_programs.h"
 #include "cluster/recording/ending_reason.h"
 #include "cluster/recording/exercised_json.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/summary.h"
+#include "cluster/recording/total_outage.h"
 
 #include <string.h>
 
@@ -44,6 +46,11 @@ static enum rank rank_of(const struct judged *j, const struct check_result *r)
     return r->blind || r->stood_still ? RANK_CAUSE : RANK_DECIDES;
 }
 
+static bool is_told_by_another(const struct judged *j, const struct check_result *r)
+{
+    return total_outage_explains(j, r) && r != total_outage_teller(j);
+}
+
 /* Takes the reference. An advice is given only once. */
 static void add_reason(json_t *reasons, json_t *reason)
 {
@@ -64,7 +71,7 @@ static void add_reasons(const struct judged *j, json_t *ending)
 
     for (enum rank rank = 0; rank < RANK_NONE; rank++) {
         for (size_t i = 0; i < j->results_n; i++) {
-            if (rank_of(j, &j->results[i]) != rank) {
+            if (rank_of(j, &j->results[i]) != rank || is_told_by_another(j, &j->results[i])) {
                 continue;
             }
 
@@ -149,6 +156,11 @@ static json_t *never_json(const struct judged *j, const json_t *ending)
                                 j->run.trimmed != NULL);
 }
 
+bool ending_tells_never(const char *scenario)
+{
+    return strcmp(scenario, "chaos") == 0;
+}
+
 json_t *ending_json(const struct judged *j)
 {
     char summary[SUMMARY_LEN];
@@ -157,6 +169,8 @@ json_t *ending_json(const struct judged *j)
     add_reasons(j, ending);
     json_object_set_new(ending, "programs", ending_programs_json(j));
     json_object_set_new(ending, "cost", json_text_of(summary_of(j, summary)));
+    json_object_set_new(ending, "brief", json_text_of(summary_brief(j, summary)));
+    json_object_set_new(ending, "lines", ending_lines_json(j));
     json_object_set_new(ending, "lesson", ending_lesson_json(j));
     json_object_set_new(ending, "never", never_json(j, ending));
     add_checks(j, ending);

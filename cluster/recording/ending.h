@@ -5,6 +5,8 @@
  *     "also"       which further checks failed or decided; may be ""
  *     "programs"   a sentence for each of the user's programs and CTI clients
  *     "cost"       what the faults cost (summary.h)
+ *     "brief"      the same without the figures, for a view that has "lines" or tiles
+ *     "lines"      those figures (ending_lines.h)
  *     "never"      what the run did not exercise; may be "", as it is for a lesson
  *     "checks"     all checks in one line; "passed" and "counted" are its first two numbers
  *     "lesson"     only of a lesson: its checks (ending_lesson.h), which stand in for the cost
@@ -19,5 +21,8 @@
 
 /* The object `ending` of a verdict, a new reference. */
 json_t *ending_json(const struct judged *j);
+/* Whether the usual ending of this scenario shows "never". Only random faults are meant to exercise
+ * everything. */
+bool ending_tells_never(const char *scenario);
 
 #endif

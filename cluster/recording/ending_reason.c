@@ -7,6 +7,7 @@
 #include "cluster/recording/page_time.h"
 #include "cluster/recording/recording.h"
 #include "cluster/recording/time_jumps.h"
+#include "cluster/recording/total_outage.h"
 #include "node/base/design.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
@@ -18,6 +19,10 @@
 
 #define EVERY_PROC UINT64_MAX
 #define QUOTES_MAX 3
+#define SCREENFUL  " --last 15"
+#define UNDO_FAULTS                                                           \
+    "A fault was never undone. In the next run, heal it and let the cluster " \
+    "recover before the end."
 
 struct telling {
     const struct judged *j;
@@ -113,36 +118,52 @@ static void add_word(struct telling *t, const char *before, const char *name)
     }
 }
 
-/* The events up to a moment, so that the evidence is in the last lines. */
-static void show_events(struct telling *t, const struct topology_proc *proc_or_null, int64_t at_us)
+static void add_at(struct telling *t, int64_t at_us)
 {
-    json_text_add(t->command, "rehome events");
-    if (proc_or_null != NULL) {
-        add_word(t, " --node ", proc_or_null->name);
-    }
-
     const long long ms = (at_us - t->h->begin_us) / 1000 + 1;
     if (is_in_run(t, t->h->begin_us + ms * 1000)) {
         json_text_add(t->command, " --at %lld.%03llds", ms / 1000, ms % 1000);
     }
 }
 
+/* A screenful about the call, device or process concerned, or else about the whole cluster. */
+static void show_example(struct telling *t, const struct check_example *e)
+{
+    const struct topology_proc *proc = topology_proc_of(t->h->topology, e->proc);
+    const bool of_registration = strncmp(t->r->id, "REG-", strlen("REG-")) == 0;
+    struct device_info device;
+
+    if (call_id_some(e->call) && !of_registration) {
+        json_text_add(t->command, "rehome tcd --call %016llx", (unsigned long long)e->call.v);
+        return;
+    }
+
+    if (topology_device(t->h->topology, e->device, &device)) {
+        json_text_add(t->command, "rehome events" SCREENFUL);
+        add_word(t, " --device ", device.name);
+    } else if (proc != NULL) {
+        json_text_add(t->command, "rehome events" SCREENFUL);
+        add_word(t, " --node ", proc->name);
+    } else {
+        json_text_add(t->command, "rehome status");
+    }
+    add_at(t, max(e->at_us, e->evidence_us));
+}
+
 static void add_example(struct telling *t)
 {
     const struct check_example *e = &t->r->example;
     const struct topology_proc *proc = topology_proc_of(t->h->topology, e->proc);
-    struct device_info device;
-    const bool has_device = topology_device(t->h->topology, e->device, &device);
+    const bool has_device = device_id_some(e->device);
     const bool has_time = is_in_run(t, e->at_us);
+    char device[CHECK_DEVICE_LEN];
     if (!has_device && !has_time) {
         return;
     }
 
     json_text_add(t->text, " One case was");
-    if (has_device && device.kind == DEVICE_KIND_PHONE) {
-        json_text_add(t->text, " phone %s", device.number);
-    } else if (has_device) {
-        json_text_add(t->text, " %s", device.name);
+    if (has_device) {
+        json_text_add(t->text, " %s", check_device_text(t->h, e->device, device));
     }
     if (proc != NULL) {
         json_text_add(t->text, " at %s", proc->name);
@@ -152,13 +173,7 @@ static void add_example(struct telling *t)
         add_moment(t, proc != NULL ? proc_set_of(e->proc) : 0, e->at_us);
     }
     json_text_add(t->text, ".");
-
-    const bool of_registration = is(t, "HOME-1") || is(t, "HOME-2") || is(t, "REG-1");
-    if (has_device && (of_registration || !has_time)) {
-        add_word(t, "rehome registrations ", device.name);
-    } else {
-        show_events(t, proc, e->at_us);
-    }
+    show_example(t, e);
 }
 
 /* -- Processes that an error keeps down. -- */
@@ -266,7 +281,7 @@ static void tell_records(struct telling *t)
     json_text_add(t->text, ".");
 
     json_text_add(t->anchor, "ledger");
-    json_text_add(t->command, "rehome tcd --call %016llx", (unsigned long long)e->call.v);
+    show_example(t, &(struct check_example){.call = e->call});
 }
 
 static bool is_invariant(const struct telling *t)
@@ -279,16 +294,6 @@ static bool is_invariant(const struct telling *t)
         }
     }
     return is(t, "STATE-SIM") || is(t, "SIP-SIM");
-}
-
-static bool a_fault_lasts(const struct effects *all)
-{
-    for (uint32_t i = 0; i < all->n; i++) {
-        if (all->at[i].fault.until_us == SITE_NEVER && site_faults_harms(&all->at[i].fault) != 0) {
-            return true;
-        }
-    }
-    return false;
 }
 
 /* Whether the check misses call records, and a lost disk may have had their only copies: that of a
@@ -327,9 +332,9 @@ static void tell_violation(struct telling *t)
     } else if (lost_with_a_disk(t)) {
         t->advice = "A disk with call records was lost. A record survives that only on the disk "
                     "of another controller side.";
-    } else if ((is(t, "LIVE-1") || is(t, "HOME-1")) && a_fault_lasts(&t->j->figures.effects)) {
-        t->advice = "A fault was never undone. In the next run, heal it and let the cluster "
-                    "recover before the end.";
+    } else if ((is(t, "LIVE-1") || is(t, "HOME-1")) &&
+               total_outage_unhealed_since(&t->j->figures.effects) != SITE_NEVER) {
+        t->advice = UNDO_FAULTS;
     } else if (lost_with_most_disks(t)) {
         t->advice = "Most voters lost their disks. If they were empty at the same time, Raft "
                     "promises nothing. Otherwise keep the run and report a bug in rehome.";
@@ -383,9 +388,17 @@ static void tell_step(struct telling *t)
         const uint64_t down = down_since(t, at_us);
         add_time(t, at_us);
         add_since(t, last_fault(t, down != 0 ? down : EVERY_PROC, at_us), at_us);
-        show_events(t, NULL, at_us);
+        show_example(t, &t->r->example);
     }
     json_text_add(t->text, ": %s.", t->r->observed);
+}
+
+static void tell_total_outage(struct telling *t)
+{
+    json_text_add(t->text, "The run was ended during a total outage: %s.",
+                  total_outage_clause(t->j));
+    json_text_add(t->command, "rehome status");
+    t->advice = UNDO_FAULTS;
 }
 
 static void tell_doubt(struct telling *t)
@@ -441,6 +454,8 @@ json_t *ending_reason_json(const struct judged *j, size_t nth, bool quotes)
 
     if (is(&t, CHECK_STEP)) {
         tell_step(&t);
+    } else if (total_outage_explains(j, r)) {
+        tell_total_outage(&t);
     } else if (r->verdict == VERDICT_FAIL) {
         tell_failure(&t);
     } else {
@@ -451,7 +466,7 @@ json_t *ending_reason_json(const struct judged *j, size_t nth, bool quotes)
         add_errors(&t);
     }
     if (stood_still) {
-        json_string_set(t.command, "rehome events --kind loop_late");
+        json_string_set(t.command, "rehome events --kind loop_late" SCREENFUL);
         t.advice = "Repeat the run when the machine is less busy, or with --profile slow.";
     }
     if (json_string_length(t.anchor) == 0) {

@@ -481,8 +481,9 @@ static json_t *stalls_json(const struct stalls_sum *stalls)
 
 static json_t *calls_json(const struct run_figures *f)
 {
-    return json_pack("{s:I, s:I, s:o}", "preserved", (json_int_t)f->preserved, "dropped_in_setup",
-                     (json_int_t)f->dropped_in_setup, "media_gap_max_ms",
+    return json_pack("{s:I, s:I, s:I, s:o}", "preserved", (json_int_t)f->preserved,
+                     "dropped_in_setup", (json_int_t)f->dropped_in_setup, "callers_disconnected",
+                     (json_int_t)f->disconnected, "media_gap_max_ms",
                      milliseconds(f->media_gap_us));
 }
 

@@ -169,6 +169,26 @@ void run_figures_init(struct run_figures *f, const struct history *outline)
     add_sample(f, outline->begin_us);
 }
 
+static bool is_failure(enum reason reason)
+{
+    return reason == REASON_DROPPED_IN_SETUP || reason == REASON_NODE_LOST ||
+           reason == REASON_SERVICE_LOST || reason == REASON_OUT_OF_SERVICE;
+}
+
+/* A trunk may keep the caller of a failed leg on the line, and dial again. */
+static void count_callers(struct run_figures *f, const struct event *e)
+{
+    struct device_info info;
+    if (!is_failure(e->reason) || e->at.us < f->since_fault.from_us ||
+        !topology_device_place(f->effects.state.topology, e->device, &info) ||
+        info.kind != DEVICE_KIND_GATEWAY || !proc_id_eq(e->proc, info.fleet)) {
+        return;
+    }
+
+    f->callers_dropped += e->kind == EVENT_CALL_END;
+    f->callers_kept += e->kind == EVENT_CALLER_KEPT;
+}
+
 static void take_event(struct run_figures *f, const struct event *e)
 {
     if (e->at.us >= f->resume_us) {
@@ -187,6 +207,7 @@ static void take_event(struct run_figures *f, const struct event *e)
     exercised_take(&f->exercised, &f->effects.state, e);
     exercised_take(&f->since_fault, &f->effects.state, e);
     tradeoff_take(&f->counter, e);
+    count_callers(f, e);
     write_waits_take(&f->waits, e);
     replication_take(&f->replication, &f->effects.state, e);
 
@@ -255,6 +276,7 @@ void run_figures_finish(struct run_figures *f)
     f->written = write_waits_sum(&f->waits, f->end_us);
     run_details_finish(&f->details);
     f->tradeoff = f->counter.sum;
+    f->disconnected = f->callers_dropped - min(f->callers_kept, f->callers_dropped);
 }
 
 void run_figures_free(struct run_figures *f)

@@ -32,6 +32,7 @@ struct run_figures {
     struct run_sample *samples;   /* one for each millisecond with a change */
     size_t samples_n;
     uint64_t preserved, dropped_in_setup; /* legs */
+    uint64_t disconnected;                /* outside callers whose call a failure ended */
     int64_t media_gap_us;                 /* the longest pause of an established call's media */
     int64_t clock_margin_us;              /* as history_clock_margin_us */
     uint32_t tampered; /* how often a Raft message was dropped, delayed or duplicated */
@@ -45,6 +46,7 @@ struct run_figures {
     struct tradeoff_counter counter;
     struct write_waits waits;
     bool has_fault;
+    uint64_t callers_dropped, callers_kept;
     size_t samples_room;
     int64_t rehearsed_us, next_us; /* the events before next_us were taken */
     int64_t resume_us;             /* the cut of a trimmed run, until the events have reached it */

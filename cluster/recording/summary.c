@@ -7,6 +7,7 @@
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/page_time.h"
 #include "cluster/recording/time_jumps.h"
+#include "cluster/recording/total_outage.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
 
@@ -237,7 +238,7 @@ bool summary_names_numbers(const struct effects *all)
     return cost->numbers.longest_us > cost->callers.longest_us + ROUTING_PAUSE_SETUP_US;
 }
 
-static void add_callers(struct summary *s)
+static void add_callers(struct summary *s, uint64_t disconnected)
 {
     const struct effects *all = s->effects;
     const struct effects_account *cost = s->cost;
@@ -251,6 +252,10 @@ static void add_callers(struct summary *s)
         add(s, "Callers kept reaching agents. ");
     }
 
+    if (disconnected > 0) {
+        add(s, "%llu %s disconnected. ", (unsigned long long)disconnected,
+            plural_of(disconnected, "caller was", "callers were"));
+    }
     if (summary_names_numbers(all)) {
         if (all->faults_n > 1 && effects_numbered(all, cost->numbers.cause) != common_cause(all)) {
             s->cause_named = false;
@@ -371,6 +376,11 @@ struct summary_records summary_records_of(const struct judged *j)
     const struct ledger *l = &j->ledger;
     const uint64_t *n = l->by_class;
 
+    /* The ledger counts a record as lost, although it may only wait for a dead controller. */
+    if (flaw != NULL && total_outage_explains(j, flaw)) {
+        return (struct summary_records){.sound = true, .held_up = true};
+    }
+
     return (struct summary_records){
         .wrong = l->conclusive ? n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED] : 0,
         .failed = flaw != NULL && flaw->verdict == VERDICT_FAIL ? flaw->id : NULL,
@@ -379,9 +389,21 @@ struct summary_records summary_records_of(const struct judged *j)
     };
 }
 
+static void add_record_count(struct summary *s, uint64_t n, const char *what)
+{
+    if (n > 0) {
+        add(s, "%llu call %s %s. ", (unsigned long long)n,
+            plural_of(n, "record was", "records were"), what);
+    }
+}
+
 static void add_records(struct summary *s, const struct judged *j)
 {
     const struct summary_records r = summary_records_of(j);
+    if (r.wrong > 0 || r.sound) {
+        add_record_count(s, j->ledger.by_class[LEDGER_TRUNCATED], "cut short");
+        add_record_count(s, j->ledger.by_class[LEDGER_SPLIT], "split");
+    }
 
     if (r.wrong > 0) {
         add(s, "%llu call %s missing, duplicated or wrong.", (unsigned long long)r.wrong,
@@ -454,11 +476,13 @@ static const char *summarise(const struct judged *j, bool with_costs, char ret[S
             add_agents(&s);
         }
         if (design_routes(h->topology)) {
-            add_callers(&s);
+            add_callers(&s, j->figures.disconnected);
         }
         add_homing(&s);
     }
-    add_by_design(&s, j);
+    if (total_outage_teller(j) == NULL) {
+        add_by_design(&s, j);
+    }
 
     const char *lead = jump[0] != '\0' ? "Perhaps through that jump, " : "No fault explains that ";
     if (add_longer(&s, lead, &s.effects->by[EFFECTS_UNEXPLAINED])) {

@@ -18,6 +18,12 @@ listing() {
     printf '  - {%s}\n' "$@" >>mine.yaml
 }
 
+# acting STEP...: write mine.yaml with these actions.
+acting() {
+    printf '%s\n' 'name: mine' 'title: Mine' 'topology: small' 'actions:' >mine.yaml
+    printf '  - {%s}\n' "$@" >>mine.yaml
+}
+
 play() { "$REHOME" scenario run ./mine.yaml --backend sim --report "my run" --junit out.xml "$@"; }
 
 # The terminal ($output), the report's banner and JUnit have the sentences of the JSON, in its order.
@@ -26,14 +32,17 @@ told_alike() {
 import html, json, re, sys, xml.etree.ElementTree as tree
 verdict = json.load(open("my run/verdict.json"))
 ending = verdict["ending"]
-sentences = [verdict["verdict"], *(r[key] for r in ending["reasons"] for key in ("check", "text", "command", "advice")),
-             ending["also"], *ending["programs"], ending["cost"], ending["never"], ending["checks"]]
+reasons = [r[key] for r in ending["reasons"] for key in ("check", "text", "command", "advice")]
+start = [verdict["verdict"], *reasons, ending["also"], *ending["programs"], ending["brief"]]
+lines = [text for line in ending["lines"].items() for text in line]
 page = open("my run/report.html").read()
 banner = re.search(r'<section class="banner.*?</section>', page)[0]
 junit = tree.parse("out.xml")
+in_words = html.unescape(re.sub("<.*?>", "", banner))
 
-for told in sys.argv[1], html.unescape(re.sub("<.*?>", "", banner)), junit.findtext("testsuite/system-out"):
-    assert re.search(".*".join(map(re.escape, sentences)), told, re.S), told
+for told, cost in (sys.argv[1], lines), (junit.findtext("testsuite/system-out"), lines), (in_words, [ending["cost"]]):
+    assert re.search(".*".join(map(re.escape, [*start, *cost, ending["checks"]])), told, re.S), told
+    assert "Never happened" not in told
 for anchor in re.findall('href="#(.*?)"', banner):
     assert f" id={anchor}>" in page, anchor
 for reason in ending["reasons"]:
@@ -48,8 +57,8 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
     listing "$crash"
     run -0 --separate-stderr play
     told_alike
-    [ "${#lines[@]}" = 6 ]
-    [[ "${lines[0]}" == "mine: pass" && "${lines[1]}" == "sub1 was killed. "* && "$output" != *inconclusive* ]]
+    [ "${#lines[@]}" = 9 ]
+    [[ "${lines[0]}" == "mine: pass" && "${lines[1]}" == "sub1 was killed." && "$output" != *inconclusive* ]]
     grep -E '^([0-9]+) of \1 checks passed; [0-9]+ more had nothing to judge.$' <<<"$output"
 
     follow "list them" >all
@@ -83,14 +92,85 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
     run -1 "$REHOME" check "my run" --junit out.xml
     told_alike
     [[ "${lines[1]}" == "REG-4: "*"One case was at "*" into the run, "*" after sub1 was killed." ]]
-    follow evidence | tail -n 5 | grep state_hash
+    follow evidence >events
+    [ "$(wc -l <events)" = 15 ]
+    tail -n 5 events | grep state_hash
 }
 
-@test "a cluster that is left without a majority is not called a bug" {
-    printf '%s\n' 'name: mine' 'title: Mine' 'topology: classroom' 'actions:' >mine.yaml
-    printf '  - {%s}\n' 'step: break, target: sub1, at: 5s' 'step: break, target: sub2, at: 6s' 'step: end, at: 30s' >>mine.yaml
+@test "a failed check names only what is wrong, and its command shows a screenful about that call or device" {
+    listing "$crash"
+    play --quiet
+    cp "my run/run.db" whole.db
+    call=$(sqlite3 "my run/run.db" "UPDATE leg SET gap_us = 2000000 WHERE rowid = (SELECT min(rowid) FROM leg WHERE gap_us
+        AND reason = 'hung_up' AND NOT preserved) RETURNING call")
+    run -1 "$REHOME" check "my run"
+    [[ "${lines[1]}" == "CALL-1: "* ]]
+    follow evidence >story
+    [[ "$(head -n 1 story)" == "call $call"* && "$(wc -l <story)" -le 40 ]]
+
+    cp whole.db "my run/run.db"
+    sqlite3 "my run/run.db" "UPDATE event SET kind = 'register_sent' WHERE kind = 'registered' AND epoch > 1 AND device = 'SEP000000000059'"
+    run -1 "$REHOME" check "my run"
+    output=$(grep -A 1 '^HOME-1' <<<"$output")
+    [[ "$output" == *": 1 of 64 devices of sub1 did not move in time"*"One case was phone 1059, "* && "$output" != *" 0 "* ]]
+    follow evidence >events
+    [[ "$(wc -l <events)" -le 15 && "$(grep -c SEP000000000059 events)" = "$(wc -l <events)" ]]
+}
+
+@test "phones, agents, callers and records get a line each that fits 80 columns, with those that were dropped and cut" {
+    run -0 --separate-stderr "$REHOME" scenario run subscriber-fails --topology small --backend sim --seed 1 --quiet --report run
+    dropped=$(sqlite3 run/run.db "SELECT count(*) FROM leg WHERE device LIKE 'gw%' AND reason = 'dropped_in_setup'")
+    cut=$(sqlite3 run/run.db "SELECT count(*) FROM tcd WHERE Partial = 'Y'")
+    [[ "$dropped" -gt 0 && "$cut" -gt 1 ]]
+
+    [[ "${lines[2]}" == "  phones   64 "* && "${lines[3]}" == "  agents   20 "* ]]
+    [[ "${lines[4]}" == "  callers  $dropped disconnected; "* && "${lines[5]}" == "  records  $cut cut short; "* ]]
+    [ "$(printf '%s\n' "${lines[@]:2:4}" | wc -L)" -le 80 ]
+    [[ "$(jq -r .ending.cost run/verdict.json)" == *" $dropped caller"*" disconnected."*" $cut call records were cut short."* ]]
+    grep -q "<dt>disconnected<dd>$dropped<.*<dt>cut short<dd>$cut<" run/report.html
+}
+
+@test "a caller whom a trunk keeps is not disconnected, but one at a gateway without power is" {
+    count() { sqlite3 "my run/run.db" "SELECT count(*) FROM leg WHERE device LIKE 'cube%' AND $1"; }
+    kept="call IN (SELECT call FROM event WHERE kind = 'caller_kept')"
+
+    while read -r rate fault target some; do
+        sed "s/agent_calls_per_second: 2/agent_calls_per_second: $rate/" "$BATS_TEST_DIRNAME/../../deploy/topologies/cvp.yaml" >site.yaml
+        listing "at: 5s, for: 5s, fault: $fault, target: $target"
+        sed -i 's/small/site.yaml/' mine.yaml
+        play --quiet
+
+        [ "$(count "$some")" -gt 0 ]
+        jq_true ".calls.callers_disconnected == $(count "reason IN ('dropped_in_setup', 'out_of_service') AND NOT $kept")" <"my run/verdict.json"
+    done <<END
+6 crash sub1 $kept
+2 entry cube1 reason = 'out_of_service'
+END
+}
+
+@test "a run that is ended during a total outage says just that, and keeps its exit code" {
+    while read -r code first second end what; do
+        acting "step: break, target: $first, at: 5s" "step: break, target: $second, at: 6s" "step: end, at: $end"
+        run "-$code" --separate-stderr play
+        [[ "${lines[1]}" == *": The run was ended during a total outage: $what "* && "${lines[3]}" == *"A fault was never undone."* ]]
+        [[ "$output" != *bug* && "$output" != *"by design"* && "$output" != *"or wrong"* ]]
+        jq_true '.ending | (.reasons | length) == 1 and .also == ""' <"my run/verdict.json"
+    done <<'END'
+1 sub1 pub 30s no server
+3 sub1 pub 9s no server
+1 pga pgb 20s no caller
+1 icma pub 25s no caller
+END
+}
+
+@test "a record that was lost before a total outage is still a reason of its own" {
+    acting 'step: break, target: icma, at: 25s' 'step: end, at: 40s'
     run -1 play
-    [[ "$output" == *"LIVE-1: "*"A fault was never undone."* && "$output" != *bug* ]]
+    [[ "$output" == *"total outage"* ]]
+
+    sqlite3 "my run/run.db" "DELETE FROM tcd WHERE RecoveryKey = (SELECT min(RecoveryKey) FROM tcd)"
+    run -1 "$REHOME" check "my run"
+    [[ "${lines[1]}" == "TCD-1: "*" call records are lost"* ]]
 }
 
 @test "an outage that lasts by design passes, and the ending names its reason" {
@@ -203,7 +283,7 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
     done
 }
 
-@test "a run counts what it exercised, and its ending names what never happened" {
+@test "a run counts what it exercised, and chaos or --all-checks names what never happened" {
     listing 'at: 0s, for: 2s, fault: crash, target: "pg:active"' 'at: 5s, for: 2s, fault: crash, target: leader' \
         'at: 10s, for: 2s, fault: replace, target: follower'
     run -0 --separate-stderr play
@@ -211,6 +291,9 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
     jq_true '.exercised | .elections == 1 and .node_restarts == 1 and .pg_restarts == 1 and .pg_switches >= 1' <"my run/verdict.json"
     jq_true '.ending.never | test("snapshot installs, controller restarts") and (test("elections|PG") | not)' <"my run/verdict.json"
     grep -F '<b>1</b><span>node restarts from disk' "my run/report.html"
+    follow "list them" | grep '^Never happened: '
+    "$REHOME" chaos --backend sim --topology small --seed 3 --duration 5s --report chaos | grep '^Never happened: '
+    grep -q 'Never happened: ' chaos/report.html
 
     run -0 "$REHOME" scenario run snapshot-installed --backend sim --json --quiet
     jq_true '.exercised | .snapshots_installed == 1 and .elections == 0' <<<"$output"

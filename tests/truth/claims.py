@@ -18,6 +18,9 @@ SENTENCES = {
     "agents": rf"(\d+) agents? {OUT}; (\d+|none) (?:was|were) logged out{STILL}",
     "no pause": r"Callers kept reaching agents|No fault kept callers from the agents",
     "pause": rf"For {TIME} no caller reached an agent{CAUSE}(?:; (\d+) such pauses took {TIME} in all)?(; none could at the end)?",
+    "disconnected": r"(\d+) callers? (?:was|were) disconnected",
+    "cut": r"(\d+) call records? (?:was|were) cut short",
+    "split": r"(\d+) call records? (?:was|were) split",
     "numbers": rf"(\d+) dialled numbers? {OUT}{STILL}",
     "homing": rf"Phones that returned to their own server logged (\d+) agents? out(?: for (?:up to )?{TIME})?{STILL}",
     "unexplained": r"No fault explains that (.*)",
@@ -213,6 +216,15 @@ def check_calls(run, said, verdict):
         yield from within("the wrong records", 0, ledger["lost"] + ledger["duplicate"], 0)
 
 
+def check_losses(said, verdict):
+    """recount.py checks these numbers of the verdict."""
+    true = {"disconnected": verdict["calls"]["callers_disconnected"]}
+    if "records" in said:
+        true |= {"cut": verdict["ledger"]["truncated"], "split": verdict["ledger"]["split"]}
+    for name, count in true.items():
+        yield from within(f"'{name}' in the summary", int(said.get(name, [0])[0]), count, count)
+
+
 def check_other_causes(run, said, verdict):
     """The longest outages of any cause, and what the summary says of those that are no fault's."""
     timings, hit = verdict["timings"], verdict["devices"]["out_of_service"]
@@ -248,6 +260,7 @@ def of_chaos(run, verdict, logouts):
     yield from check_agents(run, said, verdict, logouts)
     yield from check_callers(run, said, verdict)
     yield from check_calls(run, said, verdict)
+    yield from check_losses(said, verdict)
     yield from check_other_causes(run, said, verdict)
 
 

@@ -8,7 +8,7 @@ import zlib
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from claims import parse, same_time, seconds, within
+from claims import TIME, parse, same_time, seconds, within
 from recount import ELECTED, IDLE_LOSS, LOSS_IN_CALL, PHONE_LOST, Json, Recording
 
 FAULT_COLUMNS = ("for_ms", "detect_ms", "elect_ms", "rehome_p50_ms", "last_rehome_ms", "pg_active_ms", "phones_cost_ms",
@@ -53,7 +53,7 @@ def callers_tile(said: Json, summary: str) -> Json:
     if "numbers" in said:
         hit, longest, _, still = said["numbers"]
         tile |= {"dialled numbers out": hit, "for up to": longest, "still out": still}
-    return tile
+    return tile | {"disconnected": said.get("disconnected", [0])[0]}
 
 
 def records_tile(verdict: Json) -> Json:
@@ -63,7 +63,7 @@ def records_tile(verdict: Json) -> Json:
         return {"lost, doubled or wrong": "some"}
     if "call record" not in summary or ledger["calls"] + wrong == 0:
         return {"in this run": "not judged"}
-    return {"lost, doubled or wrong": str(wrong), "whole": ledger["ok"], "truncated": ledger["truncated"], "split": ledger["split"],
+    return {"lost, doubled or wrong": str(wrong), "whole": ledger["ok"], "cut short": ledger["truncated"], "split": ledger["split"],
             "unseen, no record": ledger["unseen"], "not yet at a logger": "some" if "not reached a logger" in summary else None}
 
 
@@ -84,6 +84,7 @@ def check_tiles(verdict: Json, page: str) -> Iterator[str]:
         true = {what: str(value) for what, value in expected[title].items() if value not in (None, 0, "none")}
         if shown != true:
             yield f"the tile '{title}' shows {shown}, and not {true}"
+        yield from check_line(verdict["ending"]["lines"][title.split()[-1].lower()], shown)
 
         key = f"{title.lower()}_cost_ms"
         for time in re.findall(r"<b>(\d[^<]*s)</b>", tile):
@@ -91,6 +92,35 @@ def check_tiles(verdict: Json, page: str) -> Iterator[str]:
         for number in map(int, re.findall(r"after fault (\d+)", tile)):
             if number <= len(verdict["faults"]) and verdict["faults"][number - 1]["timings"][key] != verdict["timings"][key]:
                 yield f"the tile '{title}' blames the wrong fault"
+
+
+# Each part of a line of the terminal, and the rows of the tile that have its figures.
+LINE_PARTS = {
+    rf"(\d+) (?:out of service|gateways? out|phones and gateways out)(?: for (?:up to )?{TIME}| only during a call)?": ("out of service", "time"),
+    rf"none (?:reached an agent|routed) for (?:up to )?{TIME}(?:, nor at the end)?": ("time",),
+    rf"(\d+) dialled numbers? out(?: for (?:up to )?{TIME})?": ("dialled numbers out", "for up to"),
+    r"(\d+) kept (?:its|their) call": ("kept their call",),
+    r"(\d+) never written": ("unseen, no record",),
+    r"(some) not yet at a logger": ("not yet at a logger",),
+    r"(\d+|some) lost, doubled or wrong(?: \(TCD-\d\))?": ("lost, doubled or wrong",),
+    r"no outage because of a fault|no fault paused all routing|none routed after the first fault|none lost or doubled|not judged in this run": (),
+} | {rf"(\d+) {row}": (row,) for row in ("still out", "logged out", "disconnected", "cut short", "split")}
+
+
+def check_line(line: str, tile: Json) -> Iterator[str]:
+    """A line of the terminal has the figures of its tile, and omits no loss."""
+    rows = tile | {"time": next(iter(tile.values()))}
+    told = {}
+    for part in line.split("; "):
+        match = next(filter(None, (re.fullmatch(pattern, part) for pattern in LINE_PARTS)), None)
+        if match is None:
+            yield f"nothing checks '{part}' in a line of the ending"
+        else:
+            told |= {row: value for row, value in zip(LINE_PARTS[match.re.pattern], match.groups()) if value}
+
+    omitted = tile.keys() & {"out of service", "still out", "logged out", "disconnected", "cut short", "split"} - told.keys()
+    if omitted or not told.items() <= rows.items():
+        yield f"the line '{line}' differs from its tile, {tile}"
 
 
 def check_cards(verdict: Json, page: str) -> Iterator[str]:

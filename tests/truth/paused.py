@@ -106,6 +106,7 @@ def check_summary(verdict: recount.Json) -> Iterator[str]:
         yield from same_time(f"{users}_cost_ms in the summary", text, verdict["timings"][f"{users}_cost_ms"])
     yield from within("the stalls in the summary", int(said["stalls"][0] or 1), verdict["stalls"]["count"], verdict["stalls"]["count"])
     yield from same_time("the longest stall in the summary", said["stalls"][1], verdict["stalls"]["longest_ms"])
+    yield from same_time("the longest stall in its line", re.search(TIME, verdict["ending"]["lines"]["stalls"])[1], verdict["stalls"]["longest_ms"])
     yield from within("agents_out_ms, which includes the pause,", verdict["timings"]["agents_out_ms"], 1000, float("inf"))
 
 

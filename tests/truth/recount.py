@@ -159,6 +159,8 @@ def of_calls(run: Recording, verdict: Json) -> Allowed:
     return {
         "preserved": run.column("SELECT count(*) FROM leg WHERE preserved"),
         "dropped_in_setup": run.column("SELECT count(*) FROM leg WHERE reason = 'dropped_in_setup'"),
+        "callers_disconnected": run.column("""SELECT count(*) FROM leg WHERE device LIKE 'gw%' AND call NOT IN (SELECT call FROM e
+            WHERE kind = 'caller_kept') AND reason IN ('dropped_in_setup', 'node_lost', 'service_lost', 'out_of_service')"""),
         "media_gap_max_ms": gaps if verdict.get("backend") == "sim" else between(0, max(gaps)),
     }
 

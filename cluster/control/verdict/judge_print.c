@@ -5,6 +5,7 @@
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/wrap.h"
+#include "cluster/recording/ending.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/recording.h"
 #include "node/base/memory.h"
@@ -146,7 +147,10 @@ static void put_evidence(FILE *out, const json_t *verdict, const json_t *reason)
     } else if (json_text_at(reason, "log")[0] != '\0') {
         snprintf(words, sizeof words, "%s/%s", path(verdict, "run", place),
                  json_text_at(reason, "log"));
-        put_command(out, "  evidence:", "cat", words);
+
+        /* The log of a process is long, and its error is at the end. */
+        const bool of_process = strstr(json_text_at(reason, "log"), RECORDING_LOGS "/") != NULL;
+        put_command(out, "  evidence:", of_process ? "tail" : "cat", words);
     } else if (path(verdict, "report", place)[0] != '\0') {
         fprintf(out, "  evidence: %s#%s\n", place, json_text_at(reason, "anchor"));
     }
@@ -173,7 +177,27 @@ static void put_lesson(FILE *out, const json_t *lesson)
     }
 }
 
-void judge_print_sentences(FILE *out, const json_t *verdict)
+static void put_cost(FILE *out, const json_t *verdict)
+{
+    const json_t *ending = json_object_get(verdict, "ending");
+    json_t *lines = json_object_get(ending, "lines");
+
+    /* A run without faults has no lines, and neither has an older release's verdict in a
+     * campaign. */
+    if (json_object_size(lines) == 0) {
+        put_text(out, "", json_text_at(verdict, "summary"), 0);
+        return;
+    }
+
+    put_text(out, "", json_text_at(ending, "brief"), 0);
+    for (void *at = json_object_iter(lines); at != NULL; at = json_object_iter_next(lines, at)) {
+        const int now = fprintf(out, "  %-*s", NUMBERS_AT - 2, json_object_iter_key(at));
+        wrap_put_within(out, json_string_value(json_object_iter_value(at)), wrap_room(out),
+                        NUMBERS_AT, now);
+    }
+}
+
+static void put_sentences(FILE *out, const json_t *verdict, bool all_checks)
 {
     const json_t *ending = json_object_get(verdict, "ending");
     const json_t *reasons = json_object_get(ending, "reasons");
@@ -191,17 +215,23 @@ void judge_print_sentences(FILE *out, const json_t *verdict)
     }
     fputc('\n', out);
 
-    /* A campaign may hold verdicts of a release that had no `ending`, but the same summary. */
     if (json_object_get(ending, "lesson") == NULL) {
-        put_text(out, "", json_text_at(verdict, "summary"), 0);
+        put_cost(out, verdict);
     } else {
         put_lesson(out, json_object_get(ending, "lesson"));
     }
     fputc('\n', out);
-    if (json_text_at(ending, "never")[0] != '\0') {
+
+    const bool tells_never = all_checks || ending_tells_never(scenario_of(verdict));
+    if (tells_never && json_text_at(ending, "never")[0] != '\0') {
         put_text(out, "", json_text_at(ending, "never"), 0);
     }
     put_text(out, "", json_text_at(ending, "checks"), 0);
+}
+
+void judge_print_sentences(FILE *out, const json_t *verdict)
+{
+    put_sentences(out, verdict, false);
 }
 
 static void put_files(FILE *out, const json_t *verdict)
@@ -250,7 +280,7 @@ const json_t *judge_print_first_reason(const json_t *verdict)
 void judge_print(const json_t *verdict, struct judge_print_form form)
 {
     if (form.all_checks) {
-        judge_print_sentences(stdout, verdict);
+        put_sentences(stdout, verdict, true);
         print_checks(verdict);
         put_files(stdout, verdict);
     } else {

@@ -325,8 +325,9 @@ TEST(test_report__the_summary_states_the_fault_and_its_effects)
         summary(),
         "sub1 was killed. 22 phones and gateways were out of service for up to 276 "
         "ms; 1 kept its call. 10 agents were out of service for up to 3.00 s; 10 "
-        "were logged out. For 3.00 s no caller reached an agent. 1 leg that no "
-        "surviving PG side saw has no record; no other call record is missing or duplicated.");
+        "were logged out. For 3.00 s no caller reached an agent. 2 call records were cut short. "
+        "1 leg that no surviving PG side saw has no record; no other call record is missing or "
+        "duplicated.");
     assert_int_equal(number("timings", "phones_out_ms"), 276);
     assert_int_equal(number("agents", "longest_out_ms"), 3000);
 
