@@ -9,7 +9,7 @@ execute_process(COMMAND awk -v numbered=1 -f fields.awk ${links} WORKING_DIRECTO
 file(CONFIGURE OUTPUT numbered.h CONTENT "@numbered@" @ONLY)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS fields.awk ${links})
 
-rehome_library(proto LAYER 1
+rehome_library(proto PURE
     SOURCES
         agent_page.c
         codec.c

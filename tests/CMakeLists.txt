@@ -5,7 +5,7 @@ set_tests_properties(planted__a_test_that_does_not_exist_fails PROPERTIES WILL_F
 
 # Gates that are shown to fail: each of these must end badly.
 add_executable(planted unit/planted/fails.c)
-rehome_compile(planted 6)
+rehome_compile(planted)
 rehome_link(planted USES base PACKAGES cmocka)
 set(plants claim)
 if(REHOME_SANITIZE)

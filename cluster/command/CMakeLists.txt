@@ -1,4 +1,4 @@
-rehome_library(command LAYER 17
+rehome_library(command
     SOURCES
         aftermath.c
         call_log.c
@@ -42,4 +42,37 @@ rehome_library(command LAYER 17
         status_json.c
         topology_import.c
         verdicts.c
-    USES bench chaos classroom impact query softphone sweep ged188)
+    USES bench random classroom impact query softphone sweep ged188)
+
+rehome_program(rehome SOURCES main.c USES command)
+
+# Scripts of users call the command by the path that it had in earlier releases.
+file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/cluster/control)
+file(CREATE_LINK ../command/rehome ${PROJECT_BINARY_DIR}/cluster/control/rehome SYMBOLIC)
+
+# The command once more, with probe calls in every simulation (tests/truth). Only its test builds it.
+# The sources of an image or a package have no tests.
+if(EXISTS ${PROJECT_SOURCE_DIR}/tests/truth)
+    add_executable(rehome-probed EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/truth/probe_calls.c)
+    rehome_compile(rehome-probed)
+    target_link_libraries(rehome-probed PRIVATE $<TARGET_OBJECTS:rehome_program_rehome>)
+    rehome_link(rehome-probed USES command)
+    add_dependencies(rehome-probed rehome_program_rehome)
+    foreach(function new run reach inject heal history)
+        target_link_options(rehome-probed PRIVATE LINKER:--wrap=sim_world_${function})
+    endforeach()
+
+    # The simulation's SIP phones on real sockets, for tests/chaos/sip and tests/soak/run.
+    add_executable(sip-phones EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/chaos/sip_phones.c)
+    rehome_compile(sip-phones)
+    rehome_link(sip-phones USES base proto config runtime sim PACKAGES uv)
+
+    # A week in virtual time, for tests/soak/week.
+    set(soak ${PROJECT_SOURCE_DIR}/tests/soak)
+    add_executable(week EXCLUDE_FROM_ALL ${soak}/week.c ${soak}/week_gauges.c ${soak}/week_limits.c)
+    rehome_compile(week)
+    rehome_link(week USES random)
+endif()
+
+rehome_test(condition USES command)
+rehome_test(explain USES command)

@@ -1,12 +1,12 @@
-#include "cluster/control/command/aftermath.h"
+#include "cluster/command/aftermath.h"
 
-#include "cluster/control/breaking/break.h"
-#include "cluster/control/breaking/narrate.h"
-#include "cluster/control/host/disk_loss.h"
-#include "cluster/control/host/slowdown.h"
-#include "cluster/control/query/look_outage.h"
-#include "cluster/control/terminal/table.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/lab/breaking/break.h"
+#include "cluster/lab/breaking/narrate.h"
+#include "cluster/lab/host/disk_loss.h"
+#include "cluster/lab/host/slowdown.h"
+#include "cluster/lab/query/look_outage.h"
+#include "cluster/terminal/table.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/proc_set.h"
 
 #define SETTLE_MS  10000

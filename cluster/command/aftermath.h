@@ -1,8 +1,8 @@
 /* aftermath: prints the effects of a fault as they happen, and waits until the cluster settles. */
-#ifndef CLUSTER_CONTROL_COMMAND_AFTERMATH_H
-#define CLUSTER_CONTROL_COMMAND_AFTERMATH_H
+#ifndef CLUSTER_COMMAND_AFTERMATH_H
+#define CLUSTER_COMMAND_AFTERMATH_H
 
-#include "cluster/control/query/look.h"
+#include "cluster/lab/query/look.h"
 
 #define AFTERMATH_STEADY_MS 300 /* nothing may change for this long */
 

@@ -1,9 +1,9 @@
-#include "cluster/control/command/call_log.h"
+#include "cluster/command/call_log.h"
 
-#include "cluster/control/query/recorded_run.h"
-#include "cluster/control/terminal/spreadsheet.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/lab/query/recorded_run.h"
+#include "cluster/terminal/spreadsheet.h"
+#include "cluster/terminal/tick.h"
 #include "node/edge/ged188/ged188_calls.h"
 
 #include <inttypes.h>

@@ -1,8 +1,8 @@
 /* call_log: the legs that took place in a recorded run, as the phones logged them. */
-#ifndef CLUSTER_CONTROL_COMMAND_CALL_LOG_H
-#define CLUSTER_CONTROL_COMMAND_CALL_LOG_H
+#ifndef CLUSTER_COMMAND_CALL_LOG_H
+#define CLUSTER_COMMAND_CALL_LOG_H
 
-#include "cluster/control/query/look.h"
+#include "cluster/lab/query/look.h"
 
 /* Print, as CSV, each leg that had begun by the moment of the view. One that was still up then has
  * no end. */

@@ -1,11 +1,11 @@
-#include "cluster/control/command/call_records.h"
+#include "cluster/command/call_records.h"
 
-#include "cluster/control/query/label.h"
-#include "cluster/control/query/recorded_run.h"
-#include "cluster/control/terminal/text.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/control/verdict/judge.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/chaos/verdict/judge.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/lab/query/label.h"
+#include "cluster/lab/query/recorded_run.h"
+#include "cluster/terminal/text.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 

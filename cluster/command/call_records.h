@@ -1,10 +1,10 @@
 /* call_records: call records, their ledger and the story of one call as JSON, for `rehome tcd` and
  * for a replay file. Functions that return an exit code print any error. */
-#ifndef CLUSTER_CONTROL_COMMAND_CALL_RECORDS_H
-#define CLUSTER_CONTROL_COMMAND_CALL_RECORDS_H
+#ifndef CLUSTER_COMMAND_CALL_RECORDS_H
+#define CLUSTER_COMMAND_CALL_RECORDS_H
 
-#include "cluster/control/query/look.h"
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/lab/query/look.h"
+#include "cluster/terminal/outcome.h"
 
 #include <jansson.h>
 

@@ -1,8 +1,8 @@
 /* command: the subcommands of `rehome`. */
-#ifndef CLUSTER_CONTROL_COMMAND_COMMAND_H
-#define CLUSTER_CONTROL_COMMAND_COMMAND_H
+#ifndef CLUSTER_COMMAND_COMMAND_H
+#define CLUSTER_COMMAND_COMMAND_H
 
-#include "cluster/control/query/look.h"
+#include "cluster/lab/query/look.h"
 
 /* X(word, what it needs, in one line). The order is that of `rehome --help`.
  *

@@ -1,10 +1,10 @@
 /* bench: bounded measurements, each on a cluster of its own. */
-#include "cluster/control/bench/bench.h"
-#include "cluster/control/bench/bench_load.h"
-#include "cluster/control/bench/bench_machine.h"
-#include "cluster/control/command/command.h"
-#include "cluster/control/terminal/table.h"
-#include "cluster/control/terminal/wrap.h"
+#include "cluster/command/command.h"
+#include "cluster/study/bench/bench.h"
+#include "cluster/study/bench/bench_load.h"
+#include "cluster/study/bench/bench_machine.h"
+#include "cluster/terminal/table.h"
+#include "cluster/terminal/wrap.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>

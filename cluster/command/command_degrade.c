@@ -1,8 +1,8 @@
 /* disk, clock, starve: faults that degrade one process. */
-#include "cluster/control/breaking/break.h"
-#include "cluster/control/breaking/target.h"
-#include "cluster/control/command/command.h"
-#include "cluster/control/command/degrading.h"
+#include "cluster/command/command.h"
+#include "cluster/command/degrading.h"
+#include "cluster/lab/breaking/break.h"
+#include "cluster/lab/breaking/target.h"
 
 #include <stdlib.h>
 

@@ -1,15 +1,15 @@
 /* explain, logs: commands that need no process. */
-#include "cluster/control/breaking/target.h"
-#include "cluster/control/command/command.h"
-#include "cluster/control/command/explain.h"
-#include "cluster/control/host/backend.h"
-#include "cluster/control/terminal/output.h"
-#include "cluster/control/terminal/table.h"
-#include "cluster/control/terminal/text.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/control/terminal/wrap.h"
-#include "cluster/recording/json_text.h"
-#include "cluster/recording/trimmed.h"
+#include "cluster/command/command.h"
+#include "cluster/command/explain.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/recording/trimmed.h"
+#include "cluster/lab/breaking/target.h"
+#include "cluster/lab/host/backend.h"
+#include "cluster/terminal/output.h"
+#include "cluster/terminal/table.h"
+#include "cluster/terminal/text.h"
+#include "cluster/terminal/tick.h"
+#include "cluster/terminal/wrap.h"
 
 #include <stdio.h>
 #include <stdlib.h>

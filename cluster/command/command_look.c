@@ -1,12 +1,12 @@
 /* registrations, calls, agents: lists from the running processes, or from a recorded run. */
-#include "cluster/control/command/call_log.h"
-#include "cluster/control/command/command.h"
-#include "cluster/control/query/event_text.h"
-#include "cluster/control/query/label.h"
-#include "cluster/control/terminal/table.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/control/terminal/wrap.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/command/call_log.h"
+#include "cluster/command/command.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/lab/query/event_text.h"
+#include "cluster/lab/query/label.h"
+#include "cluster/terminal/table.h"
+#include "cluster/terminal/tick.h"
+#include "cluster/terminal/wrap.h"
 #include "node/base/nearest.h"
 
 #include <stdio.h>

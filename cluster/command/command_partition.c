@@ -1,10 +1,10 @@
 /* partition, slow: cut or degrade the network between processes. */
-#include "cluster/control/breaking/break.h"
-#include "cluster/control/breaking/cut_parts.h"
-#include "cluster/control/command/aftermath.h"
-#include "cluster/control/command/command.h"
-#include "cluster/control/command/degrading.h"
-#include "cluster/control/host/backend.h"
+#include "cluster/command/aftermath.h"
+#include "cluster/command/command.h"
+#include "cluster/command/degrading.h"
+#include "cluster/lab/breaking/break.h"
+#include "cluster/lab/breaking/cut_parts.h"
+#include "cluster/lab/host/backend.h"
 
 #include <stdlib.h>
 

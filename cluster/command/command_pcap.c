@@ -1,11 +1,11 @@
 /* pcap: the SIP messages of a cluster or a recorded run, as a capture. */
-#include "cluster/control/command/command.h"
-#include "cluster/control/host/backend.h"
-#include "cluster/control/host/out_file.h"
-#include "cluster/control/query/recorded_run.h"
-#include "cluster/control/terminal/table.h"
-#include "cluster/recording/json_text.h"
-#include "cluster/recording/sip_pcap.h"
+#include "cluster/command/command.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/recording/sip_pcap.h"
+#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/out_file.h"
+#include "cluster/lab/query/recorded_run.h"
+#include "cluster/terminal/table.h"
 #include "node/base/plural.h"
 
 static const char *output = "sip.pcap";

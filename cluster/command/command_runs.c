@@ -1,11 +1,11 @@
 /* runs: list the recorded runs with their sizes, remove old ones, and trim the running cluster. */
-#include "cluster/control/command/command.h"
-#include "cluster/control/host/disk_budget.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/table.h"
-#include "cluster/control/verdict/trim.h"
-#include "cluster/recording/json_text.h"
-#include "cluster/recording/recording.h"
+#include "cluster/chaos/verdict/trim.h"
+#include "cluster/command/command.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/recording/recording.h"
+#include "cluster/lab/host/disk_budget.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/table.h"
 #include "node/base/number.h"
 #include "node/base/plural.h"
 

@@ -1,8 +1,8 @@
 /* traffic: stop or resume the calls that the fleets generate. */
-#include "cluster/control/command/command.h"
-#include "cluster/control/operator/call_traffic.h"
-#include "cluster/control/terminal/table.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/command/command.h"
+#include "cluster/lab/operator/call_traffic.h"
+#include "cluster/terminal/table.h"
+#include "cluster/terminal/tick.h"
 
 #define SURVEY_MS 500
 #define POLL_MS   100

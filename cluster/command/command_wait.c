@@ -1,11 +1,11 @@
 /* wait: poll the status until a condition holds. */
-#include "cluster/control/command/command.h"
-#include "cluster/control/command/condition.h"
-#include "cluster/control/command/status_json.h"
-#include "cluster/control/host/slowdown.h"
-#include "cluster/control/terminal/table.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/command/command.h"
+#include "cluster/command/condition.h"
+#include "cluster/command/status_json.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/lab/host/slowdown.h"
+#include "cluster/terminal/table.h"
+#include "cluster/terminal/tick.h"
 
 #include <stdlib.h>
 

@@ -1,12 +1,12 @@
 /* watch: the terminal view of a running cluster or of a recorded run. */
-#include "cluster/control/command/command.h"
-#include "cluster/control/host/backend.h"
-#include "cluster/control/query/browse.h"
-#include "cluster/control/query/recorded_run.h"
-#include "cluster/control/query/watch_screen.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/screen.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/command/command.h"
+#include "cluster/lab/host/backend.h"
+#include "cluster/lab/query/browse.h"
+#include "cluster/lab/query/recorded_run.h"
+#include "cluster/lab/query/watch_screen.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/screen.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 
 #include <stdio.h>

@@ -1,8 +1,8 @@
-#include "cluster/control/command/condition.h"
+#include "cluster/command/condition.h"
 
-#include "cluster/control/query/label.h"
-#include "cluster/control/terminal/outcome.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/lab/query/label.h"
+#include "cluster/terminal/outcome.h"
 #include "node/base/minmax.h"
 #include "node/base/nearest.h"
 #include "node/base/number.h"

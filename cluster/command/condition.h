@@ -3,8 +3,8 @@
  * A key is a path with dots. In a list, a step is an index from 0 (`nodes.0`, `nodes[0]`), the name
  * of an entry (`nodes.sub1`), or `length`. A value is JSON, or a word. A key alone must be true.
  * A name may have dots: the longest one that exists is taken. */
-#ifndef CLUSTER_CONTROL_COMMAND_CONDITION_H
-#define CLUSTER_CONTROL_COMMAND_CONDITION_H
+#ifndef CLUSTER_COMMAND_CONDITION_H
+#define CLUSTER_COMMAND_CONDITION_H
 
 #include "node/base/err.h"
 

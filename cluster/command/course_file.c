@@ -1,13 +1,13 @@
-#include "cluster/control/command/course_file.h"
+#include "cluster/command/course_file.h"
 
-#include "cluster/control/classroom/course.h"
-#include "cluster/control/command/run_replay.h"
-#include "cluster/control/host/out_file.h"
-#include "cluster/control/host/run_folder.h"
-#include "cluster/control/verdict/judge.h"
-#include "cluster/control/verdict/judge_print.h"
-#include "cluster/live/replay_file.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/chaos/verdict/judge.h"
+#include "cluster/chaos/verdict/judge_print.h"
+#include "cluster/command/run_replay.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/lab/host/out_file.h"
+#include "cluster/lab/host/run_folder.h"
+#include "cluster/study/classroom/course.h"
+#include "cluster/web/live/replay_file.h"
 
 static int check_files(void)
 {

@@ -1,7 +1,7 @@
 /* course_file: `rehome report --lessons`: plays every branch of every lesson, and writes them as
  * one replay file. */
-#ifndef CLUSTER_CONTROL_COMMAND_COURSE_FILE_H
-#define CLUSTER_CONTROL_COMMAND_COURSE_FILE_H
+#ifndef CLUSTER_COMMAND_COURSE_FILE_H
+#define CLUSTER_COMMAND_COURSE_FILE_H
 
 #include "node/base/err.h"
 

@@ -1,8 +1,8 @@
-#include "cluster/control/command/degrading.h"
+#include "cluster/command/degrading.h"
 
-#include "cluster/control/breaking/break.h"
-#include "cluster/control/command/aftermath.h"
-#include "cluster/fault/delay_line.h"
+#include "cluster/command/aftermath.h"
+#include "cluster/lab/breaking/break.h"
+#include "cluster/lab/fault/delay_line.h"
 
 #include <stdlib.h>
 

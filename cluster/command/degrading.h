@@ -1,8 +1,8 @@
 /* degrading: code shared by the commands slow, disk, clock and starve. */
-#ifndef CLUSTER_CONTROL_COMMAND_DEGRADING_H
-#define CLUSTER_CONTROL_COMMAND_DEGRADING_H
+#ifndef CLUSTER_COMMAND_DEGRADING_H
+#define CLUSTER_COMMAND_DEGRADING_H
 
-#include "cluster/control/query/look.h"
+#include "cluster/lab/query/look.h"
 
 /* Parse the options that set a fault's strength into `ret`, and return how many were given. An
  * invalid one exits with 64. */

@@ -2,8 +2,8 @@
  *
  * Most words come from the lists that they are made of: vocabulary, events, columns, checks, exit
  * codes, links. */
-#ifndef CLUSTER_CONTROL_COMMAND_EXPLAIN_H
-#define CLUSTER_CONTROL_COMMAND_EXPLAIN_H
+#ifndef CLUSTER_COMMAND_EXPLAIN_H
+#define CLUSTER_COMMAND_EXPLAIN_H
 
 #include "node/base/nearest.h"
 

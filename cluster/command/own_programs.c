@@ -1,7 +1,7 @@
-#include "cluster/control/command/own_programs.h"
+#include "cluster/command/own_programs.h"
 
-#include "cluster/control/command/status_json.h"
-#include "cluster/control/runner/scenario_virtual.h"
+#include "cluster/chaos/runner/scenario_virtual.h"
+#include "cluster/command/status_json.h"
 #include "node/base/memory.h"
 
 #include <errno.h>

@@ -1,8 +1,8 @@
 /* own_programs: the options --with and --judge, which `scenario run` and `chaos` share. */
-#ifndef CLUSTER_CONTROL_COMMAND_OWN_PROGRAMS_H
-#define CLUSTER_CONTROL_COMMAND_OWN_PROGRAMS_H
+#ifndef CLUSTER_COMMAND_OWN_PROGRAMS_H
+#define CLUSTER_COMMAND_OWN_PROGRAMS_H
 
-#include "cluster/control/runner/companions.h"
+#include "cluster/chaos/runner/companions.h"
 
 #define OWN_PROGRAMS_WITH "run your program beside the cluster; its output goes into the report"
 #define OWN_PROGRAMS_JUDGE \

@@ -1,9 +1,9 @@
-#include "cluster/control/command/pg_switch.h"
+#include "cluster/command/pg_switch.h"
 
-#include "cluster/control/breaking/target.h"
-#include "cluster/control/operator/survey.h"
-#include "cluster/control/terminal/table.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/lab/breaking/target.h"
+#include "cluster/lab/operator/survey.h"
+#include "cluster/terminal/table.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/design.h"
 
 #include <stdio.h>

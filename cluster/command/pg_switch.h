@@ -1,8 +1,8 @@
 /* pg_switch: `rehome pg switch`, a planned switch of the active PG side. */
-#ifndef CLUSTER_CONTROL_COMMAND_PG_SWITCH_H
-#define CLUSTER_CONTROL_COMMAND_PG_SWITCH_H
+#ifndef CLUSTER_COMMAND_PG_SWITCH_H
+#define CLUSTER_COMMAND_PG_SWITCH_H
 
-#include "cluster/control/command/command.h"
+#include "cluster/command/command.h"
 
 /* Check the options of `rehome pg`; exits if they do not fit together. */
 void pg_switch_check(const struct options *o);

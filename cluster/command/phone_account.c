@@ -1,8 +1,8 @@
-#include "cluster/control/command/phone_account.h"
+#include "cluster/command/phone_account.h"
 
-#include "cluster/control/softphone/baresip.h"
-#include "cluster/control/terminal/table.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/lab/softphone/baresip.h"
+#include "cluster/terminal/table.h"
 
 #include <stdlib.h>
 #include <string.h>

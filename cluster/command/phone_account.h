@@ -1,9 +1,9 @@
 /* phone_account: `rehome phone NUMBER account`, the settings of a real SIP phone. */
-#ifndef CLUSTER_CONTROL_COMMAND_PHONE_ACCOUNT_H
-#define CLUSTER_CONTROL_COMMAND_PHONE_ACCOUNT_H
+#ifndef CLUSTER_COMMAND_PHONE_ACCOUNT_H
+#define CLUSTER_COMMAND_PHONE_ACCOUNT_H
 
-#include "cluster/control/host/workdir.h"
-#include "cluster/control/terminal/options.h"
+#include "cluster/lab/host/workdir.h"
+#include "cluster/terminal/options.h"
 
 struct phone_account_options {
     const char *baresip; /* a folder, or "-"; NULL: print the settings */

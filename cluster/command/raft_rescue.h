@@ -1,9 +1,9 @@
 /* raft_rescue: `rehome raft backup`, `restore` and `recover`. Each works on a cluster that runs or
  * is down, and returns the exit code. */
-#ifndef CLUSTER_CONTROL_COMMAND_RAFT_RESCUE_H
-#define CLUSTER_CONTROL_COMMAND_RAFT_RESCUE_H
+#ifndef CLUSTER_COMMAND_RAFT_RESCUE_H
+#define CLUSTER_COMMAND_RAFT_RESCUE_H
 
-#include "cluster/control/query/look.h"
+#include "cluster/lab/query/look.h"
 
 int raft_rescue_backup(const struct options *o, const struct view *s);
 int raft_rescue_restore(const struct options *o, const struct view *s);

@@ -1,8 +1,8 @@
-#include "cluster/control/command/recovery_wait.h"
+#include "cluster/command/recovery_wait.h"
 
-#include "cluster/control/terminal/outcome.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/control/terminal/wrap.h"
+#include "cluster/terminal/outcome.h"
+#include "cluster/terminal/tick.h"
+#include "cluster/terminal/wrap.h"
 #include "node/base/minmax.h"
 #include "node/base/plural.h"
 

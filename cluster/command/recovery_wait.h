@@ -1,9 +1,9 @@
 /* recovery_wait: lets `down` wait for a recovery that is under way, so that the verdict sees its
  * end. */
-#ifndef CLUSTER_CONTROL_COMMAND_RECOVERY_WAIT_H
-#define CLUSTER_CONTROL_COMMAND_RECOVERY_WAIT_H
+#ifndef CLUSTER_COMMAND_RECOVERY_WAIT_H
+#define CLUSTER_COMMAND_RECOVERY_WAIT_H
 
-#include "cluster/control/query/look.h"
+#include "cluster/lab/query/look.h"
 
 #define RECOVERY_WAIT_S 15
 

@@ -1,7 +1,7 @@
 /* run_replay: `rehome report --replay`: chooses the part of a run, and collects its verdict and
  * calls. */
-#ifndef CLUSTER_CONTROL_COMMAND_RUN_REPLAY_H
-#define CLUSTER_CONTROL_COMMAND_RUN_REPLAY_H
+#ifndef CLUSTER_COMMAND_RUN_REPLAY_H
+#define CLUSTER_COMMAND_RUN_REPLAY_H
 
 #include "node/base/err.h"
 

@@ -1,11 +1,11 @@
-#include "cluster/control/command/status_json.h"
+#include "cluster/command/status_json.h"
 
-#include "cluster/control/breaking/ended.h"
-#include "cluster/control/host/disk_budget.h"
-#include "cluster/control/host/sip_address.h"
-#include "cluster/control/query/label.h"
-#include "cluster/control/query/raft_show.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/lab/breaking/ended.h"
+#include "cluster/lab/host/disk_budget.h"
+#include "cluster/lab/host/sip_address.h"
+#include "cluster/lab/query/label.h"
+#include "cluster/lab/query/raft_show.h"
 
 /* A number that only a running process can report; null for a recorded run. */
 static json_t *live_only_json(const struct cluster_status *s, uint64_t v)

@@ -1,8 +1,8 @@
 /* status_json: the object of `rehome status --json`, and parts of it; each a new reference. */
-#ifndef CLUSTER_CONTROL_COMMAND_STATUS_JSON_H
-#define CLUSTER_CONTROL_COMMAND_STATUS_JSON_H
+#ifndef CLUSTER_COMMAND_STATUS_JSON_H
+#define CLUSTER_COMMAND_STATUS_JSON_H
 
-#include "cluster/control/query/look.h"
+#include "cluster/lab/query/look.h"
 
 json_t *status_json_all(const struct view *s, const struct cluster_status_homes *homes,
                         bool healthy, const char *why);

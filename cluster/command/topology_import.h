@@ -1,8 +1,8 @@
 /* topology_import: `rehome topology import`, which makes a topology from Unified CM's export. */
-#ifndef CLUSTER_CONTROL_COMMAND_TOPOLOGY_IMPORT_H
-#define CLUSTER_CONTROL_COMMAND_TOPOLOGY_IMPORT_H
+#ifndef CLUSTER_COMMAND_TOPOLOGY_IMPORT_H
+#define CLUSTER_COMMAND_TOPOLOGY_IMPORT_H
 
-#include "cluster/control/site/import_answers.h"
+#include "cluster/site/import_answers.h"
 
 /* The command line. An option that is not given is NULL. */
 struct topology_import {

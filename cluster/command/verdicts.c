@@ -1,11 +1,11 @@
-#include "cluster/control/command/verdicts.h"
+#include "cluster/command/verdicts.h"
 
-#include "cluster/control/query/label.h"
-#include "cluster/control/runner/scenario_run.h"
-#include "cluster/control/terminal/table.h"
-#include "cluster/control/verdict/judge.h"
-#include "cluster/control/verdict/junit.h"
-#include "cluster/figures/timings.h"
+#include "cluster/chaos/runner/scenario_run.h"
+#include "cluster/chaos/verdict/judge.h"
+#include "cluster/chaos/verdict/junit.h"
+#include "cluster/judge/figures/timings.h"
+#include "cluster/lab/query/label.h"
+#include "cluster/terminal/table.h"
 #include "node/base/nearest.h"
 
 #include <errno.h>

@@ -1,9 +1,9 @@
 /* verdicts: the shared options and final output of the commands that give a verdict. */
-#ifndef CLUSTER_CONTROL_COMMAND_VERDICTS_H
-#define CLUSTER_CONTROL_COMMAND_VERDICTS_H
+#ifndef CLUSTER_COMMAND_VERDICTS_H
+#define CLUSTER_COMMAND_VERDICTS_H
 
-#include "cluster/control/terminal/options.h"
-#include "cluster/control/verdict/judge_print.h"
+#include "cluster/chaos/verdict/judge_print.h"
+#include "cluster/terminal/options.h"
 
 #include <jansson.h>
 

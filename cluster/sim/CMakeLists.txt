@@ -1,4 +1,4 @@
-rehome_library(sim LAYER 5
+rehome_library(sim
     SOURCES
         audit/audit.c
         audit/audit_agents.c
@@ -101,3 +101,5 @@ rehome_bench(sim_raft USES sim replica sim_cluster PACKAGES cmocka)
 rehome_bench(sim USES sim)
 rehome_bench(judges USES sim check)
 rehome_test(sim_skews USES sim)
+
+rehome_test(srst USES sim config figures TIMEOUT 60)

@@ -12,7 +12,7 @@
 #ifndef CLUSTER_SIM_SIM_DB_H
 #define CLUSTER_SIM_SIM_DB_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 #include "cluster/sim/sim_heap.h"
 #include "node/base/rand.h"
 #include "proto/msg.h"

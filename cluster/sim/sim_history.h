@@ -6,7 +6,7 @@
 #ifndef CLUSTER_SIM_SIM_HISTORY_H
 #define CLUSTER_SIM_SIM_HISTORY_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 #include "node/station/station_env.h"
 
 struct sim_history {

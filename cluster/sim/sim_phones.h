@@ -7,7 +7,7 @@
 #ifndef CLUSTER_SIM_SIM_PHONES_H
 #define CLUSTER_SIM_SIM_PHONES_H
 
-#include "cluster/check/history/verdict.h"
+#include "cluster/judge/check/history/verdict.h"
 #include "cluster/sim/sim_proc.h"
 #include "cluster/sim/sim_ua.h"
 

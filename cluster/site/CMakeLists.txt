@@ -1,4 +1,4 @@
-rehome_library(site LAYER 9
+rehome_library(site
     SOURCES
         assumed.c
         bundle.c
@@ -35,3 +35,13 @@ rehome_library(site LAYER 9
         yaml_edit.c
     USES terminal runtime config recording
     PACKAGES archive z)
+
+rehome_test(assumed USES site)
+rehome_test(bundle USES site)
+rehome_test(cdr USES site)
+rehome_bench(cdr USES site)
+rehome_test(import USES site export_text TIMEOUT 60)
+rehome_test(merge USES site)
+rehome_test(topology_new USES site TIMEOUT 300)
+rehome_test(topology_places USES site)
+rehome_test(topology_text USES site sim)

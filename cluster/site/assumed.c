@@ -1,6 +1,6 @@
-#include "cluster/control/site/assumed.h"
+#include "cluster/site/assumed.h"
 
-#include "cluster/control/terminal/memory.h"
+#include "cluster/terminal/memory.h"
 #include "node/base/guess.h"
 #include "node/base/utf8.h"
 

@@ -5,8 +5,8 @@
  *
  * An import writes them, the user deletes each one that is checked, and `rehome impact` shows the
  * rest. */
-#ifndef CLUSTER_CONTROL_SITE_ASSUMED_H
-#define CLUSTER_CONTROL_SITE_ASSUMED_H
+#ifndef CLUSTER_SITE_ASSUMED_H
+#define CLUSTER_SITE_ASSUMED_H
 
 #include "node/base/topology.h"
 

@@ -1,7 +1,7 @@
-#include "cluster/control/site/bundle.h"
+#include "cluster/site/bundle.h"
 
-#include "cluster/control/site/gunzip.h"
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/site/gunzip.h"
+#include "cluster/terminal/outcome.h"
 #include "node/base/memory.h"
 
 #include <archive.h>

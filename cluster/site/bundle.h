@@ -2,8 +2,8 @@
  *
  * A bundle is a folder with its subfolders, a tar or zip archive, or one file. Archives and files
  * may be compressed with gzip, bzip2 or xz. Hidden files, such as macOS's `._name`, are skipped. */
-#ifndef CLUSTER_CONTROL_SITE_BUNDLE_H
-#define CLUSTER_CONTROL_SITE_BUNDLE_H
+#ifndef CLUSTER_SITE_BUNDLE_H
+#define CLUSTER_SITE_BUNDLE_H
 
 #include "node/config/csv_table.h"
 

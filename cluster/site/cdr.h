@@ -1,8 +1,8 @@
 /* cdr: finds the busy hour in Unified CM's call detail records (docs/reference/import.md).
  *
  * It keeps identifiers and times, and never a telephone number. */
-#ifndef CLUSTER_CONTROL_SITE_CDR_H
-#define CLUSTER_CONTROL_SITE_CDR_H
+#ifndef CLUSTER_SITE_CDR_H
+#define CLUSTER_SITE_CDR_H
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -1,4 +1,4 @@
-#include "cluster/control/site/cdr_calls.h"
+#include "cluster/site/cdr_calls.h"
 
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

@@ -3,10 +3,10 @@
  *
  * The records of one call may lie in the files of several nodes, so all are kept until the end, in
  * 24 bytes each. */
-#ifndef CLUSTER_CONTROL_SITE_CDR_CALLS_H
-#define CLUSTER_CONTROL_SITE_CDR_CALLS_H
+#ifndef CLUSTER_SITE_CDR_CALLS_H
+#define CLUSTER_SITE_CDR_CALLS_H
 
-#include "cluster/control/site/cdr.h"
+#include "cluster/site/cdr.h"
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -1,6 +1,6 @@
-#include "cluster/control/site/device_rows.h"
+#include "cluster/site/device_rows.h"
 
-#include "cluster/control/terminal/memory.h"
+#include "cluster/terminal/memory.h"
 #include "node/base/number.h"
 #include "node/base/topology.h"
 

@@ -1,8 +1,8 @@
 /* device_rows: a table of devices as JSON, with any columns that its user has added.
  *
  * A row is an object of its cells that are not empty, by their heading in lower case. */
-#ifndef CLUSTER_CONTROL_SITE_DEVICE_ROWS_H
-#define CLUSTER_CONTROL_SITE_DEVICE_ROWS_H
+#ifndef CLUSTER_SITE_DEVICE_ROWS_H
+#define CLUSTER_SITE_DEVICE_ROWS_H
 
 #include "node/config/csv_table.h"
 

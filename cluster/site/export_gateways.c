@@ -1,6 +1,6 @@
-#include "cluster/control/site/export_gateways.h"
+#include "cluster/site/export_gateways.h"
 
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/terminal/outcome.h"
 #include "node/base/minmax.h"
 #include "node/config/csv_lines.h"
 

@@ -2,11 +2,11 @@
  *
  * A gateway has a row of its own, and one for each of its ports. No real file was at hand, so
  * several spellings of a heading are taken, and what cannot be read is noted, not refused. */
-#ifndef CLUSTER_CONTROL_SITE_EXPORT_GATEWAYS_H
-#define CLUSTER_CONTROL_SITE_EXPORT_GATEWAYS_H
+#ifndef CLUSTER_SITE_EXPORT_GATEWAYS_H
+#define CLUSTER_SITE_EXPORT_GATEWAYS_H
 
-#include "cluster/control/site/bundle.h"
-#include "cluster/control/site/site_export.h"
+#include "cluster/site/bundle.h"
+#include "cluster/site/site_export.h"
 
 /* Returns an exit code, and has printed the error. */
 int export_gateways_read(struct site_export *e, const struct bundle_member *member);

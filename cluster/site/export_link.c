@@ -1,7 +1,7 @@
-#include "cluster/control/site/export_link.h"
+#include "cluster/site/export_link.h"
 
-#include "cluster/control/site/export_gateways.h"
-#include "cluster/control/site/export_purpose.h"
+#include "cluster/site/export_gateways.h"
+#include "cluster/site/export_purpose.h"
 #include "node/base/memory.h"
 
 static void check_tables(struct site_export *e)

@@ -1,8 +1,8 @@
 /* export_link: resolves the names by which the tables of an export refer to each other. */
-#ifndef CLUSTER_CONTROL_SITE_EXPORT_LINK_H
-#define CLUSTER_CONTROL_SITE_EXPORT_LINK_H
+#ifndef CLUSTER_SITE_EXPORT_LINK_H
+#define CLUSTER_SITE_EXPORT_LINK_H
 
-#include "cluster/control/site/site_export.h"
+#include "cluster/site/site_export.h"
 
 /* Call once, after the last table. Afterwards every device has a pool, its pool a group with a
  * member, and every CallManager a server of its own. Application users, and servers if server.csv

@@ -1,4 +1,4 @@
-#include "cluster/control/site/export_purpose.h"
+#include "cluster/site/export_purpose.h"
 
 #include <ctype.h>
 #include <string.h>

@@ -1,8 +1,8 @@
-#include "cluster/control/site/export_tables.h"
+#include "cluster/site/export_tables.h"
 
-#include "cluster/control/site/export_gateways.h"
-#include "cluster/control/site/export_purpose.h"
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/site/export_gateways.h"
+#include "cluster/site/export_purpose.h"
+#include "cluster/terminal/outcome.h"
 #include "node/base/memory.h"
 #include "node/base/number.h"
 #include "node/config/csv_table.h"

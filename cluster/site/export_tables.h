@@ -1,10 +1,10 @@
 /* export_tables: reads the members of an export. It names every column that rehome looks at; the
  * others, which hold passwords and people's names, never leave the CSV reader. */
-#ifndef CLUSTER_CONTROL_SITE_EXPORT_TABLES_H
-#define CLUSTER_CONTROL_SITE_EXPORT_TABLES_H
+#ifndef CLUSTER_SITE_EXPORT_TABLES_H
+#define CLUSTER_SITE_EXPORT_TABLES_H
 
-#include "cluster/control/site/bundle.h"
-#include "cluster/control/site/site_export.h"
+#include "cluster/site/bundle.h"
+#include "cluster/site/site_export.h"
 
 /* Whether an import reads the member with this file name. */
 bool export_tables_wanted(const char *name);

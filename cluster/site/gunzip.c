@@ -1,4 +1,4 @@
-#include "cluster/control/site/gunzip.h"
+#include "cluster/site/gunzip.h"
 
 #include "node/base/memory.h"
 

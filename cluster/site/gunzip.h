@@ -1,7 +1,7 @@
 /* gunzip: unpacks a gzip stream, and checks its length and CRC, which libarchive does not. A stream
  * of any other kind passes unchanged. */
-#ifndef CLUSTER_CONTROL_SITE_GUNZIP_H
-#define CLUSTER_CONTROL_SITE_GUNZIP_H
+#ifndef CLUSTER_SITE_GUNZIP_H
+#define CLUSTER_SITE_GUNZIP_H
 
 #include <stdbool.h>
 #include <stddef.h>

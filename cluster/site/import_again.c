@@ -1,11 +1,11 @@
-#include "cluster/control/site/import_again.h"
+#include "cluster/site/import_again.h"
 
-#include "cluster/control/site/device_rows.h"
-#include "cluster/control/site/import_names.h"
-#include "cluster/control/site/import_record.h"
-#include "cluster/control/site/site_model.h"
-#include "cluster/control/site/yaml_edit.h"
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/site/device_rows.h"
+#include "cluster/site/import_names.h"
+#include "cluster/site/import_record.h"
+#include "cluster/site/site_model.h"
+#include "cluster/site/yaml_edit.h"
+#include "cluster/terminal/outcome.h"
 #include "node/base/memory.h"
 #include "node/base/number.h"
 

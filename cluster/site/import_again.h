@@ -1,12 +1,12 @@
 /* import_again: an import into the files of an earlier one, which the user may have edited.
  *
  *     import_again_open --> the new texts are made --> import_again_merge --> import_files_write */
-#ifndef CLUSTER_CONTROL_SITE_IMPORT_AGAIN_H
-#define CLUSTER_CONTROL_SITE_IMPORT_AGAIN_H
+#ifndef CLUSTER_SITE_IMPORT_AGAIN_H
+#define CLUSTER_SITE_IMPORT_AGAIN_H
 
-#include "cluster/control/site/import_answers.h"
-#include "cluster/control/site/import_files.h"
-#include "cluster/control/site/merge.h"
+#include "cluster/site/import_answers.h"
+#include "cluster/site/import_files.h"
+#include "cluster/site/merge.h"
 #include "node/config/yaml_file.h"
 
 /* All zero for a first import. */

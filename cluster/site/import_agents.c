@@ -1,4 +1,4 @@
-#include "cluster/control/site/import_agents.h"
+#include "cluster/site/import_agents.h"
 
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

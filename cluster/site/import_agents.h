@@ -2,10 +2,10 @@
  *
  * With Extension Mobility a PG's user controls device profiles, and the export does not say at
  * which phone each agent logs in. Such an agent is given a seat: a phone that is guessed. */
-#ifndef CLUSTER_CONTROL_SITE_IMPORT_AGENTS_H
-#define CLUSTER_CONTROL_SITE_IMPORT_AGENTS_H
+#ifndef CLUSTER_SITE_IMPORT_AGENTS_H
+#define CLUSTER_SITE_IMPORT_AGENTS_H
 
-#include "cluster/control/site/import_answers.h"
+#include "cluster/site/import_answers.h"
 
 /* For each phone, route point or device profile, the PG pair that controls it, from 1; 0: none. A
  * device of two PG users belongs to the first. The caller frees the array. */

@@ -1,9 +1,9 @@
-#include "cluster/control/site/import_answers.h"
+#include "cluster/site/import_answers.h"
 
-#include "cluster/control/site/import_agents.h"
-#include "cluster/control/site/import_users.h"
-#include "cluster/control/site/import_where.h"
-#include "cluster/control/terminal/text.h"
+#include "cluster/site/import_agents.h"
+#include "cluster/site/import_users.h"
+#include "cluster/site/import_where.h"
+#include "cluster/terminal/text.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 

@@ -3,11 +3,11 @@
  *     for each question, in order:  import_answers_take or import_answers_assume
  *
  * Each guess depends on the earlier answers. */
-#ifndef CLUSTER_CONTROL_SITE_IMPORT_ANSWERS_H
-#define CLUSTER_CONTROL_SITE_IMPORT_ANSWERS_H
+#ifndef CLUSTER_SITE_IMPORT_ANSWERS_H
+#define CLUSTER_SITE_IMPORT_ANSWERS_H
 
-#include "cluster/control/site/cdr.h"
-#include "cluster/control/site/site_export.h"
+#include "cluster/site/cdr.h"
+#include "cluster/site/site_export.h"
 
 #define IMPORT_PAIRS_MAX 8
 #define IMPORT_NO_PG     "none" /* the answer for a site without a contact centre */

@@ -1,7 +1,7 @@
-#include "cluster/control/site/import_assumptions.h"
+#include "cluster/site/import_assumptions.h"
 
-#include "cluster/control/site/assumed.h"
-#include "cluster/control/site/import_where.h"
+#include "cluster/site/assumed.h"
+#include "cluster/site/import_where.h"
 #include "node/base/guess.h"
 #include "node/base/memory.h"
 #include "node/base/plural.h"

@@ -1,9 +1,9 @@
 /* import_assumptions: says where an imported site is a guess, or simpler than its export. */
-#ifndef CLUSTER_CONTROL_SITE_IMPORT_ASSUMPTIONS_H
-#define CLUSTER_CONTROL_SITE_IMPORT_ASSUMPTIONS_H
+#ifndef CLUSTER_SITE_IMPORT_ASSUMPTIONS_H
+#define CLUSTER_SITE_IMPORT_ASSUMPTIONS_H
 
-#include "cluster/control/site/import_plan.h"
-#include "cluster/control/site/site_file.h"
+#include "cluster/site/import_plan.h"
+#include "cluster/site/site_file.h"
 
 #define IMPORT_EXPRESS                                                                          \
     "the application users look like those of Contact Center Express. rehome models Contact "   \

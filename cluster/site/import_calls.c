@@ -1,9 +1,9 @@
-#include "cluster/control/site/import_calls.h"
+#include "cluster/site/import_calls.h"
 
-#include "cluster/control/site/export_gateways.h"
-#include "cluster/control/site/import_agents.h"
-#include "cluster/control/site/import_where.h"
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/site/export_gateways.h"
+#include "cluster/site/import_agents.h"
+#include "cluster/site/import_where.h"
+#include "cluster/terminal/outcome.h"
 
 #include <stdlib.h>
 

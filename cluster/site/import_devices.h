@@ -1,8 +1,8 @@
 /* import_devices: adds the phones, gateways and route points of an export to its plan. */
-#ifndef CLUSTER_CONTROL_SITE_IMPORT_DEVICES_H
-#define CLUSTER_CONTROL_SITE_IMPORT_DEVICES_H
+#ifndef CLUSTER_SITE_IMPORT_DEVICES_H
+#define CLUSTER_SITE_IMPORT_DEVICES_H
 
-#include "cluster/control/site/import_plan.h"
+#include "cluster/site/import_plan.h"
 
 /* The plan has its groups and pairs. Returns an exit code, and has printed the error: OUTCOME_DATA
  * if there are too many agents, dialled numbers or places. */

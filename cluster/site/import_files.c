@@ -1,7 +1,7 @@
-#include "cluster/control/site/import_files.h"
+#include "cluster/site/import_files.h"
 
-#include "cluster/control/site/assumed.h"
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/site/assumed.h"
+#include "cluster/terminal/outcome.h"
 #include "node/base/memory.h"
 #include "node/config/topology_file.h"
 #include "node/runtime/os/whole_file.h"

@@ -1,6 +1,6 @@
 /* import_files: puts the files of an import in place, all or none. */
-#ifndef CLUSTER_CONTROL_SITE_IMPORT_FILES_H
-#define CLUSTER_CONTROL_SITE_IMPORT_FILES_H
+#ifndef CLUSTER_SITE_IMPORT_FILES_H
+#define CLUSTER_SITE_IMPORT_FILES_H
 
 #include "node/base/topology.h"
 

@@ -1,6 +1,6 @@
-#include "cluster/control/site/import_gateways.h"
+#include "cluster/site/import_gateways.h"
 
-#include "cluster/control/site/site_model.h"
+#include "cluster/site/site_model.h"
 #include "node/base/design.h"
 
 #include <string.h>

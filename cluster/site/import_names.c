@@ -1,4 +1,4 @@
-#include "cluster/control/site/import_names.h"
+#include "cluster/site/import_names.h"
 
 #include "node/base/id.h"
 #include "node/base/name.h"

@@ -3,10 +3,10 @@
  *
  * No result has a quote, a backslash, a semicolon or a control character, and none begins like a
  * spreadsheet's formula, except for the + of a number. */
-#ifndef CLUSTER_CONTROL_SITE_IMPORT_NAMES_H
-#define CLUSTER_CONTROL_SITE_IMPORT_NAMES_H
+#ifndef CLUSTER_SITE_IMPORT_NAMES_H
+#define CLUSTER_SITE_IMPORT_NAMES_H
 
-#include "cluster/control/site/name_index.h"
+#include "cluster/site/name_index.h"
 
 #include <stdbool.h>
 

@@ -1,11 +1,11 @@
 /* import_plan: the site that an export and the answers describe, with the names that its files
  * will have. import_text writes it, and takes no name from the export itself, so an
  * anonymous plan gives anonymous files. */
-#ifndef CLUSTER_CONTROL_SITE_IMPORT_PLAN_H
-#define CLUSTER_CONTROL_SITE_IMPORT_PLAN_H
+#ifndef CLUSTER_SITE_IMPORT_PLAN_H
+#define CLUSTER_SITE_IMPORT_PLAN_H
 
-#include "cluster/control/site/import_answers.h"
-#include "cluster/control/site/import_names.h"
+#include "cluster/site/import_answers.h"
+#include "cluster/site/import_names.h"
 #include "node/base/timer_keys.h"
 
 #define IMPORT_FLEET_PHONES 10000

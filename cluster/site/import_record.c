@@ -1,4 +1,4 @@
-#include "cluster/control/site/import_record.h"
+#include "cluster/site/import_record.h"
 
 #include "node/base/memory.h"
 

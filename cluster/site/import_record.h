@@ -1,9 +1,9 @@
 /* import_record: what an import leaves for the next one into the same file: the answers, the busy
  * hour, and its two texts before any edit. It is a JSON object. */
-#ifndef CLUSTER_CONTROL_SITE_IMPORT_RECORD_H
-#define CLUSTER_CONTROL_SITE_IMPORT_RECORD_H
+#ifndef CLUSTER_SITE_IMPORT_RECORD_H
+#define CLUSTER_SITE_IMPORT_RECORD_H
 
-#include "cluster/control/site/import_answers.h"
+#include "cluster/site/import_answers.h"
 
 /* The caller frees the text. `name_or_null` is what the user has called the site. */
 char *import_record_text(const struct import_answers *a, const char *name_or_null,

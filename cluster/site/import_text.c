@@ -1,9 +1,9 @@
-#include "cluster/control/site/import_text.h"
+#include "cluster/site/import_text.h"
 
-#include "cluster/control/site/device_rows.h"
-#include "cluster/control/site/import_assumptions.h"
-#include "cluster/control/site/site_model.h"
-#include "cluster/control/terminal/memory.h"
+#include "cluster/site/device_rows.h"
+#include "cluster/site/import_assumptions.h"
+#include "cluster/site/site_model.h"
+#include "cluster/terminal/memory.h"
 
 char *import_text_topology(const struct import_plan *p, const char *devices_name)
 {

@@ -1,4 +1,4 @@
-#include "cluster/control/site/import_users.h"
+#include "cluster/site/import_users.h"
 
 #include "node/base/memory.h"
 

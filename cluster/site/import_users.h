@@ -1,8 +1,8 @@
 /* import_users: tells from its name and its devices what an application user is for. */
-#ifndef CLUSTER_CONTROL_SITE_IMPORT_USERS_H
-#define CLUSTER_CONTROL_SITE_IMPORT_USERS_H
+#ifndef CLUSTER_SITE_IMPORT_USERS_H
+#define CLUSTER_SITE_IMPORT_USERS_H
 
-#include "cluster/control/site/import_answers.h"
+#include "cluster/site/import_answers.h"
 
 /* How much a user looks like that of a PG. A recorder controls only phones, and an IVR none. A
  * device profile counts as a phone. */

@@ -1,6 +1,6 @@
-#include "cluster/control/site/import_where.h"
+#include "cluster/site/import_where.h"
 
-#include "cluster/control/terminal/text.h"
+#include "cluster/terminal/text.h"
 #include "node/base/memory.h"
 
 #include <strings.h>

@@ -1,8 +1,8 @@
 /* import_where: the answers to where the servers stand, and to which gateways bring callers. */
-#ifndef CLUSTER_CONTROL_SITE_IMPORT_WHERE_H
-#define CLUSTER_CONTROL_SITE_IMPORT_WHERE_H
+#ifndef CLUSTER_SITE_IMPORT_WHERE_H
+#define CLUSTER_SITE_IMPORT_WHERE_H
 
-#include "cluster/control/site/import_answers.h"
+#include "cluster/site/import_answers.h"
 
 /* The name of a side: first those of the PG pairs, from pga, and then icma and icmb. */
 void import_where_side(const struct import_answers *a, uint32_t nth, char ret[NAME_LEN]);

@@ -1,9 +1,9 @@
-#include "cluster/control/site/merge.h"
+#include "cluster/site/merge.h"
 
-#include "cluster/control/site/device_rows.h"
-#include "cluster/control/site/name_index.h"
-#include "cluster/control/site/yaml_edit.h"
-#include "cluster/control/terminal/memory.h"
+#include "cluster/site/device_rows.h"
+#include "cluster/site/name_index.h"
+#include "cluster/site/yaml_edit.h"
+#include "cluster/terminal/memory.h"
 
 #define GUESSED   "guessed"
 #define NEXT_LINE "#   " /* of a comment */

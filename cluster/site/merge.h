@@ -2,8 +2,8 @@
  *
  * A value that only one of the two has changed gets that change. Where both have, the user's stays.
  * The trees are those of yaml_edit.h and device_rows.h. */
-#ifndef CLUSTER_CONTROL_SITE_MERGE_H
-#define CLUSTER_CONTROL_SITE_MERGE_H
+#ifndef CLUSTER_SITE_MERGE_H
+#define CLUSTER_SITE_MERGE_H
 
 #include "node/base/guess.h"
 

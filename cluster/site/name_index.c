@@ -1,4 +1,4 @@
-#include "cluster/control/site/name_index.h"
+#include "cluster/site/name_index.h"
 
 #include "node/base/memory.h"
 

@@ -1,7 +1,7 @@
 /* name_index: a list of distinct names, in which a name is found without regard to case, as
  * Unified CM finds it. An index that is all zero is empty. */
-#ifndef CLUSTER_CONTROL_SITE_NAME_INDEX_H
-#define CLUSTER_CONTROL_SITE_NAME_INDEX_H
+#ifndef CLUSTER_SITE_NAME_INDEX_H
+#define CLUSTER_SITE_NAME_INDEX_H
 
 #include <jansson.h>
 #include <stdint.h>

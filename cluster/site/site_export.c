@@ -1,6 +1,6 @@
-#include "cluster/control/site/site_export.h"
+#include "cluster/site/site_export.h"
 
-#include "cluster/control/site/assumed.h"
+#include "cluster/site/assumed.h"
 #include "node/base/memory.h"
 
 #include <inttypes.h>

@@ -5,10 +5,10 @@
  * The tables name each other's rows: device -> pool -> group -> CallManager -> server. A reference
  * has only its name until all tables are read. A missing value is an empty text. Once
  * linked, the table of the trunks also has the gateways. */
-#ifndef CLUSTER_CONTROL_SITE_SITE_EXPORT_H
-#define CLUSTER_CONTROL_SITE_SITE_EXPORT_H
+#ifndef CLUSTER_SITE_SITE_EXPORT_H
+#define CLUSTER_SITE_SITE_EXPORT_H
 
-#include "cluster/control/site/name_index.h"
+#include "cluster/site/name_index.h"
 #include "node/base/topology.h"
 
 #include <stdio.h>

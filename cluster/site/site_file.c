@@ -1,6 +1,6 @@
-#include "cluster/control/site/site_file.h"
+#include "cluster/site/site_file.h"
 
-#include "cluster/control/site/topology_text.h"
+#include "cluster/site/topology_text.h"
 #include "node/base/design.h"
 #include "node/base/timer_keys.h"
 

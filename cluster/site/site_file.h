@@ -1,6 +1,6 @@
 /* site_file: writes a site (site_model.h) as a topology file for people to read and edit. */
-#ifndef CLUSTER_CONTROL_SITE_SITE_FILE_H
-#define CLUSTER_CONTROL_SITE_SITE_FILE_H
+#ifndef CLUSTER_SITE_SITE_FILE_H
+#define CLUSTER_SITE_SITE_FILE_H
 
 #include "node/base/topology.h"
 

@@ -1,4 +1,4 @@
-#include "cluster/control/site/site_model.h"
+#include "cluster/site/site_model.h"
 
 #include "node/base/design.h"
 #include "node/base/directory.h"

@@ -2,8 +2,8 @@
  * import` both build their topology with it, so that one site has one model.
  *
  *     site_model_add (each process), the groups --> site_model_finish --> site_file_write */
-#ifndef CLUSTER_CONTROL_SITE_SITE_MODEL_H
-#define CLUSTER_CONTROL_SITE_SITE_MODEL_H
+#ifndef CLUSTER_SITE_SITE_MODEL_H
+#define CLUSTER_SITE_SITE_MODEL_H
 
 #include "node/base/topology.h"
 

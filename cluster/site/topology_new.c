@@ -1,7 +1,7 @@
-#include "cluster/control/site/topology_new.h"
+#include "cluster/site/topology_new.h"
 
-#include "cluster/control/site/site_file.h"
-#include "cluster/control/site/site_model.h"
+#include "cluster/site/site_file.h"
+#include "cluster/site/site_model.h"
 #include "node/base/directory.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

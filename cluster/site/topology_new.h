@@ -3,8 +3,8 @@
  *     for each question:  site_usual, site_answer --> site_write
  *
  * Questions are answered in their order: each default depends on the earlier answers. */
-#ifndef CLUSTER_CONTROL_SITE_TOPOLOGY_NEW_H
-#define CLUSTER_CONTROL_SITE_TOPOLOGY_NEW_H
+#ifndef CLUSTER_SITE_TOPOLOGY_NEW_H
+#define CLUSTER_SITE_TOPOLOGY_NEW_H
 
 #include "node/base/id.h"
 #include "node/base/topology.h"

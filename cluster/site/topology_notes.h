@@ -1,6 +1,6 @@
 /* topology_notes: what is valid in a topology, but probably not what its author meant. */
-#ifndef CLUSTER_CONTROL_SITE_TOPOLOGY_NOTES_H
-#define CLUSTER_CONTROL_SITE_TOPOLOGY_NOTES_H
+#ifndef CLUSTER_SITE_TOPOLOGY_NOTES_H
+#define CLUSTER_SITE_TOPOLOGY_NOTES_H
 
 #include "node/base/topology.h"
 

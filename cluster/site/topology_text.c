@@ -1,6 +1,6 @@
-#include "cluster/control/site/topology_text.h"
+#include "cluster/site/topology_text.h"
 
-#include "cluster/control/terminal/memory.h"
+#include "cluster/terminal/memory.h"
 #include "node/base/design.h"
 #include "node/base/directory.h"
 #include "node/base/guess.h"

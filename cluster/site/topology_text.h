@@ -1,6 +1,6 @@
 /* topology_text: writes a topology that was built in code as the text of a topology file. */
-#ifndef CLUSTER_CONTROL_SITE_TOPOLOGY_TEXT_H
-#define CLUSTER_CONTROL_SITE_TOPOLOGY_TEXT_H
+#ifndef CLUSTER_SITE_TOPOLOGY_TEXT_H
+#define CLUSTER_SITE_TOPOLOGY_TEXT_H
 
 #include "node/base/topology.h"
 

@@ -1,7 +1,7 @@
-#include "cluster/control/site/yaml_edit.h"
+#include "cluster/site/yaml_edit.h"
 
-#include "cluster/control/site/topology_text.h"
-#include "cluster/control/terminal/memory.h"
+#include "cluster/site/topology_text.h"
+#include "cluster/terminal/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/utf8.h"
 

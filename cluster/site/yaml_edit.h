@@ -2,8 +2,8 @@
  *
  * A file's tree is JSON in which every scalar is a string. The entries of a list are told apart by
  * their field `name`. */
-#ifndef CLUSTER_CONTROL_SITE_YAML_EDIT_H
-#define CLUSTER_CONTROL_SITE_YAML_EDIT_H
+#ifndef CLUSTER_SITE_YAML_EDIT_H
+#define CLUSTER_SITE_YAML_EDIT_H
 
 #include "node/config/yaml_file.h"
 

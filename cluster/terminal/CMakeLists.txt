@@ -1,4 +1,4 @@
-rehome_library(terminal LAYER 8
+rehome_library(terminal
     SOURCES
         advice.c
         columns.c
@@ -14,3 +14,9 @@ rehome_library(terminal LAYER 8
         wrap.c
     USES base
     PACKAGES jansson smartcols)
+
+rehome_test(advice USES terminal)
+rehome_test(frame USES terminal)
+rehome_test(outcome USES terminal)
+rehome_test(spreadsheet USES terminal)
+rehome_test(wrap USES terminal)

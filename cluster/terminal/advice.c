@@ -1,7 +1,7 @@
-#include "cluster/control/terminal/advice.h"
+#include "cluster/terminal/advice.h"
 
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/text.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/text.h"
 #include "node/base/utf8.h"
 
 #include <ctype.h>

@@ -2,8 +2,8 @@
  * the program as the user invoked it, and its arguments are quoted where necessary.
  *
  * Internally, and in output for programs, a command begins with `rehome`. */
-#ifndef CLUSTER_CONTROL_TERMINAL_ADVICE_H
-#define CLUSTER_CONTROL_TERMINAL_ADVICE_H
+#ifndef CLUSTER_TERMINAL_ADVICE_H
+#define CLUSTER_TERMINAL_ADVICE_H
 
 #include <stdbool.h>
 #include <stddef.h>

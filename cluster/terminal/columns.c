@@ -1,4 +1,4 @@
-#include "cluster/control/terminal/columns.h"
+#include "cluster/terminal/columns.h"
 
 #include "node/base/err.h"
 

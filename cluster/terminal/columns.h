@@ -1,8 +1,8 @@
 /* columns: every column of the command's tables, in one list, with its heading and its meaning.
  *
  * Tables (table.h) can use only these columns, so `rehome explain` can describe every one. */
-#ifndef CLUSTER_CONTROL_TERMINAL_COLUMNS_H
-#define CLUSTER_CONTROL_TERMINAL_COLUMNS_H
+#ifndef CLUSTER_TERMINAL_COLUMNS_H
+#define CLUSTER_TERMINAL_COLUMNS_H
 
 #include <stdbool.h>
 

@@ -1,4 +1,4 @@
-#include "cluster/control/terminal/frame.h"
+#include "cluster/terminal/frame.h"
 
 #include "node/base/minmax.h"
 

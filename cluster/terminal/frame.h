@@ -2,8 +2,8 @@
  *
  * A frame is drawn over the previous one without flicker: each line clears the rest of its row, and
  * the end clears the rows below. The module is pure: it produces text with escape sequences. */
-#ifndef CLUSTER_CONTROL_TERMINAL_FRAME_H
-#define CLUSTER_CONTROL_TERMINAL_FRAME_H
+#ifndef CLUSTER_TERMINAL_FRAME_H
+#define CLUSTER_TERMINAL_FRAME_H
 
 #include <stdbool.h>
 #include <stddef.h>

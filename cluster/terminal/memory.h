@@ -1,6 +1,6 @@
 /* memory: text that is written to memory. The command ends when memory runs out. */
-#ifndef CLUSTER_CONTROL_TERMINAL_MEMORY_H
-#define CLUSTER_CONTROL_TERMINAL_MEMORY_H
+#ifndef CLUSTER_TERMINAL_MEMORY_H
+#define CLUSTER_TERMINAL_MEMORY_H
 
 #include "node/base/memory.h"
 

@@ -5,8 +5,8 @@
  *
  * An `argument` like "COMMAND..." can be given several times. Its `text` points to an array of
  * OPTIONS_LIST_MAX + 1 texts, all NULL at first. */
-#ifndef CLUSTER_CONTROL_TERMINAL_OPTIONS_H
-#define CLUSTER_CONTROL_TERMINAL_OPTIONS_H
+#ifndef CLUSTER_TERMINAL_OPTIONS_H
+#define CLUSTER_TERMINAL_OPTIONS_H
 
 #include <stdbool.h>
 #include <stdint.h>

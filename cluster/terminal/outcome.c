@@ -1,8 +1,8 @@
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/terminal/outcome.h"
 
-#include "cluster/control/terminal/advice.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/wrap.h"
+#include "cluster/terminal/advice.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/wrap.h"
 #include "node/base/nearest.h"
 
 #include <errno.h>

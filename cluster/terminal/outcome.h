@@ -3,8 +3,8 @@
  *
  * An error says what failed, why, and what to type next. Errors, progress and advice go to stderr;
  * only data goes to stdout. */
-#ifndef CLUSTER_CONTROL_TERMINAL_OUTCOME_H
-#define CLUSTER_CONTROL_TERMINAL_OUTCOME_H
+#ifndef CLUSTER_TERMINAL_OUTCOME_H
+#define CLUSTER_TERMINAL_OUTCOME_H
 
 #include "node/base/err.h"
 #include "node/base/vocabulary.h"

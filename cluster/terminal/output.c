@@ -1,6 +1,6 @@
-#include "cluster/control/terminal/output.h"
+#include "cluster/terminal/output.h"
 
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/terminal/outcome.h"
 #include "node/base/memory.h"
 
 #include <errno.h>

@@ -1,7 +1,7 @@
 /* output: checks standard output for write errors once, however the program ends, so that callers
  * need not. */
-#ifndef CLUSTER_CONTROL_TERMINAL_OUTPUT_H
-#define CLUSTER_CONTROL_TERMINAL_OUTPUT_H
+#ifndef CLUSTER_TERMINAL_OUTPUT_H
+#define CLUSTER_TERMINAL_OUTPUT_H
 
 #include <stdbool.h>
 

@@ -1,6 +1,6 @@
-#include "cluster/control/terminal/question.h"
+#include "cluster/terminal/question.h"
 
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/terminal/outcome.h"
 
 #include <stdio.h>
 #include <stdlib.h>

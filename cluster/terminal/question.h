@@ -1,6 +1,6 @@
 /* question: asks the user on the terminal. */
-#ifndef CLUSTER_CONTROL_TERMINAL_QUESTION_H
-#define CLUSTER_CONTROL_TERMINAL_QUESTION_H
+#ifndef CLUSTER_TERMINAL_QUESTION_H
+#define CLUSTER_TERMINAL_QUESTION_H
 
 #include <stdbool.h>
 

@@ -1,4 +1,4 @@
-#include "cluster/control/terminal/screen.h"
+#include "cluster/terminal/screen.h"
 
 #include <errno.h>
 #include <langinfo.h>

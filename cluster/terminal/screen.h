@@ -1,9 +1,9 @@
 /* screen: full-screen use of the terminal: no echo, unbuffered keys, and an alternate page that
  * disappears afterwards. */
-#ifndef CLUSTER_CONTROL_TERMINAL_SCREEN_H
-#define CLUSTER_CONTROL_TERMINAL_SCREEN_H
+#ifndef CLUSTER_TERMINAL_SCREEN_H
+#define CLUSTER_TERMINAL_SCREEN_H
 
-#include "cluster/control/terminal/frame.h"
+#include "cluster/terminal/frame.h"
 
 /* A key is its byte, or one of these. */
 enum {

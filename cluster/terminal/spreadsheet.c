@@ -1,4 +1,4 @@
-#include "cluster/control/terminal/spreadsheet.h"
+#include "cluster/terminal/spreadsheet.h"
 
 #include <ctype.h>
 #include <stdbool.h>

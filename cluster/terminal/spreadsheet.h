@@ -2,8 +2,8 @@
  *
  * Callers and clients choose some of the texts. A spreadsheet would run one that begins like a
  * formula, so such a text gets an apostrophe in front. */
-#ifndef CLUSTER_CONTROL_TERMINAL_SPREADSHEET_H
-#define CLUSTER_CONTROL_TERMINAL_SPREADSHEET_H
+#ifndef CLUSTER_TERMINAL_SPREADSHEET_H
+#define CLUSTER_TERMINAL_SPREADSHEET_H
 
 #include <jansson.h>
 #include <stdio.h>

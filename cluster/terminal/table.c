@@ -1,8 +1,8 @@
-#include "cluster/control/terminal/table.h"
+#include "cluster/terminal/table.h"
 
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/outcome.h"
-#include "cluster/control/terminal/wrap.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/outcome.h"
+#include "cluster/terminal/wrap.h"
 #include "node/base/err.h"
 #include "node/base/minmax.h"
 

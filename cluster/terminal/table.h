@@ -1,10 +1,10 @@
 /* table: a plain table on stdout, with columns as wide as they must be. On a terminal that is too
  * narrow the columns of sentences are wrapped at spaces, and what still does not fit continues
  * below; for a pipe a row is one line. */
-#ifndef CLUSTER_CONTROL_TERMINAL_TABLE_H
-#define CLUSTER_CONTROL_TERMINAL_TABLE_H
+#ifndef CLUSTER_TERMINAL_TABLE_H
+#define CLUSTER_TERMINAL_TABLE_H
 
-#include "cluster/control/terminal/columns.h"
+#include "cluster/terminal/columns.h"
 
 #include <jansson.h>
 #include <stdbool.h>

@@ -1,6 +1,6 @@
 /* text: builds a string piece by piece in a buffer of fixed size. */
-#ifndef CLUSTER_CONTROL_TERMINAL_TEXT_H
-#define CLUSTER_CONTROL_TERMINAL_TEXT_H
+#ifndef CLUSTER_TERMINAL_TEXT_H
+#define CLUSTER_TERMINAL_TEXT_H
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -1,4 +1,4 @@
-#include "cluster/control/terminal/tick.h"
+#include "cluster/terminal/tick.h"
 
 #include "node/base/minmax.h"
 

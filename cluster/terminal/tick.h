@@ -1,6 +1,6 @@
 /* tick: the command's clocks, sleeping, and detection of ^C. */
-#ifndef CLUSTER_CONTROL_TERMINAL_TICK_H
-#define CLUSTER_CONTROL_TERMINAL_TICK_H
+#ifndef CLUSTER_TERMINAL_TICK_H
+#define CLUSTER_TERMINAL_TICK_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,4 +1,4 @@
-#include "cluster/control/terminal/wrap.h"
+#include "cluster/terminal/wrap.h"
 
 #include "node/base/minmax.h"
 #include "node/base/utf8.h"

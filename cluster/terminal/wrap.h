@@ -1,6 +1,6 @@
 /* wrap: text for people, broken at blanks so that a line keeps within a width. */
-#ifndef CLUSTER_CONTROL_TERMINAL_WRAP_H
-#define CLUSTER_CONTROL_TERMINAL_WRAP_H
+#ifndef CLUSTER_TERMINAL_WRAP_H
+#define CLUSTER_TERMINAL_WRAP_H
 
 #include <stdio.h>
 

@@ -1,6 +1,6 @@
 # How a folder of this project becomes a library, a program or a test.
 #
-#   rehome_library(NAME LAYER n [SOURCES a.c …] [PROTO a.proto …] [USES name …] [PACKAGES name …])
+#   rehome_library(NAME [PURE] [SOURCES a.c …] [PROTO a.proto …] [USES name …] [PACKAGES name …])
 #   rehome_program(NAME SOURCES a.c … [USES name …] [PACKAGES name …] [DESTINATION dir])
 #   rehome_bench(NAME [USES name …] [PACKAGES name …] [SOURCES more.c …])
 #   rehome_test(MODULE [USES name …] [PACKAGES name …] [SOURCES more.c …] [TIMEOUT seconds])
@@ -8,6 +8,7 @@
 #   rehome_embed(OUT_VARIABLE symbol file)
 #
 # USES names libraries of ours by the NAME they were declared with, PACKAGES those of packages.cmake.
+# PURE marks a library without I/O, which does not see the declarations of POSIX.
 # The CMake target behind NAME is rehome_NAME, which callers need not use.
 # Each source belongs to one target, so that it is compiled once.
 
@@ -36,13 +37,16 @@ set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 # Assertions are on in every build, so no build defines NDEBUG.
-set(CMAKE_C_FLAGS_RELWITHDEBINFO "-O2 -g")
+# -g1 gives a backtrace its lines, and compiles faster than -g. A folder may lower REHOME_OPTIMISE.
+set(CMAKE_C_FLAGS_RELWITHDEBINFO "-g1")
 set(CMAKE_C_FLAGS_RELEASE "-O2")
+set(REHOME_OPTIMISE -O2)
 
 # Let clones in different folders share ccache: no absolute path of the clone gets into an object file.
+# In its depend mode, a miss does not run the preprocessor a second time.
 find_program(CCACHE ccache)
 if(CCACHE AND NOT CMAKE_C_COMPILER_LAUNCHER)
-    set(CMAKE_C_COMPILER_LAUNCHER env CCACHE_BASEDIR=${REHOME_SOURCE_DIR} CCACHE_ABSSTDERR=1 ${CCACHE})
+    set(CMAKE_C_COMPILER_LAUNCHER env CCACHE_BASEDIR=${REHOME_SOURCE_DIR} CCACHE_ABSSTDERR=1 CCACHE_DEPEND=1 ${CCACHE})
 endif()
 
 set(REHOME_WARNINGS
@@ -57,15 +61,16 @@ endif()
 add_custom_target(generated)
 
 # What every target is compiled with. GENERATED: code that protoc-c wrote, which casts const away.
-function(rehome_compile target layer)
-    cmake_parse_arguments(PARSE_ARGV 2 arg "GENERATED" "" "")
+function(rehome_compile target)
+    cmake_parse_arguments(PARSE_ARGV 1 arg "GENERATED;PURE" "" "")
     target_include_directories(${target} PUBLIC ${REHOME_SOURCE_DIR} ${PROJECT_BINARY_DIR})
     target_compile_options(${target} PRIVATE ${REHOME_WARNINGS} -fno-omit-frame-pointer
                                              -ffile-prefix-map=${REHOME_SOURCE_DIR}=./)
+    target_compile_options(${target} PRIVATE $<$<CONFIG:RelWithDebInfo>:${REHOME_OPTIMISE}>)
     if(arg_GENERATED)
         target_compile_options(${target} PRIVATE -Wno-cast-qual)
     endif()
-    if(layer GREATER_EQUAL 5)
+    if(NOT arg_PURE)
         target_compile_definitions(${target} PRIVATE _GNU_SOURCE)
     endif()
     if(REHOME_SLOW_ASSERTS)
@@ -85,21 +90,6 @@ function(rehome_compile target layer)
         target_compile_options(${target} PRIVATE --coverage)
         target_link_options(${target} PUBLIC --coverage)
     endif()
-endfunction()
-
-# A library may use only libraries of lower layers, which are declared before it.
-function(rehome_check_layers target layer)
-    foreach(name IN LISTS ARGN)
-        if(NOT TARGET rehome_${name})
-            message(FATAL_ERROR "${target} uses `${name}`, which no folder before it declares")
-        endif()
-        get_target_property(below rehome_${name} REHOME_LAYER)
-        # The one exception: replica uses registry, although both are in layer 2 (tests/lint/layers.txt).
-        if(NOT layer GREATER below AND NOT "${target}:${name}" STREQUAL "rehome_replica:registry")
-            message(FATAL_ERROR "${target} is in layer ${layer} and uses `${name}` of layer ${below}: "
-                                "a library links to lower layers only (docs/development/style.md)")
-        endif()
-    endforeach()
 endfunction()
 
 function(rehome_link target)
@@ -142,7 +132,7 @@ function(rehome_generated target)
     add_dependencies(generated ${target}_generated)
     add_library(${target}_pb STATIC ${generated})
     add_dependencies(${target}_pb ${target}_generated)
-    rehome_compile(${target}_pb 1 GENERATED)
+    rehome_compile(${target}_pb PURE GENERATED)
     target_link_libraries(${target}_pb PUBLIC PkgConfig::protobuf-c)
     target_link_libraries(${target} PUBLIC ${target}_pb)
 endfunction()
@@ -166,16 +156,15 @@ const size_t @symbol@_size = sizeof @symbol@ - 1;
 endfunction()
 
 function(rehome_library name)
-    cmake_parse_arguments(PARSE_ARGV 1 arg "" "LAYER" "SOURCES;PROTO;USES;PACKAGES")
+    cmake_parse_arguments(PARSE_ARGV 1 arg "PURE" "" "SOURCES;PROTO;USES;PACKAGES")
     rehome_no_leftovers()
-    if(NOT arg_LAYER MATCHES "^[0-9]+$")
-        message(FATAL_ERROR "${name}: a library says its LAYER")
-    endif()
     set(target rehome_${name})
     add_library(${target} STATIC ${arg_SOURCES})
-    set_target_properties(${target} PROPERTIES REHOME_LAYER ${arg_LAYER})
-    rehome_compile(${target} ${arg_LAYER})
-    rehome_check_layers(${target} ${arg_LAYER} ${arg_USES})
+    if(arg_PURE)
+        rehome_compile(${target} PURE)
+    else()
+        rehome_compile(${target})
+    endif()
     rehome_link(${target} USES ${arg_USES} PACKAGES ${arg_PACKAGES})
     if(arg_PROTO)
         rehome_generated(${target} ${arg_PROTO})
@@ -194,7 +183,7 @@ function(rehome_program name)
     set(target rehome_program_${name})
     add_executable(${target} ${arg_SOURCES})
     set_target_properties(${target} PROPERTIES OUTPUT_NAME ${name})
-    rehome_compile(${target} 8)
+    rehome_compile(${target})
     target_compile_definitions(${target} PRIVATE REHOME_VERSION="${PROJECT_VERSION}")
     rehome_link(${target} USES ${arg_USES} PACKAGES ${arg_PACKAGES})
     add_dependencies(programs ${target})
@@ -219,7 +208,7 @@ function(rehome_fixture name)
     add_library(${target} STATIC ${arg_SOURCES})
     # tests/lint/symbols.py takes every librehome_*.a for a part of the product.
     set_target_properties(${target} PROPERTIES OUTPUT_NAME fixture_${name})
-    rehome_compile(${target} 8)
+    rehome_compile(${target})
     rehome_link(${target} USES ${arg_USES} PACKAGES ${arg_PACKAGES})
 endfunction()
 
@@ -243,8 +232,9 @@ function(rehome_test name)
     find_file(source test_${name}.c PATHS ${PROJECT_SOURCE_DIR}/tests/unit PATH_SUFFIXES ${REHOME_TEST_FOLDERS}
               NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH NO_CACHE REQUIRED)
     set(target test_${name})
+    set(REHOME_OPTIMISE -O1)
     add_executable(${target} ${source} $<TARGET_OBJECTS:unit_main> ${arg_SOURCES})
-    rehome_compile(${target} 8)
+    rehome_compile(${target})
     rehome_link(${target} USES ${arg_USES} PACKAGES cmocka ${arg_PACKAGES})
 
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
@@ -274,7 +264,7 @@ function(rehome_bench name)
     endif()
     set(target bench_${name})
     add_executable(${target} ${PROJECT_SOURCE_DIR}/tests/bench/bench_${name}.c ${arg_SOURCES})
-    rehome_compile(${target} 8)
+    rehome_compile(${target})
     rehome_link(${target} USES ${arg_USES} PACKAGES ${arg_PACKAGES})
 endfunction()
 
@@ -293,7 +283,7 @@ function(rehome_fuzz name)
         list(PREPEND corpus tests/fuzz/corpus/${name})
     endif()
     add_executable(${target} ${PROJECT_SOURCE_DIR}/tests/fuzz/fuzz_${name}.c ${arg_SOURCES})
-    rehome_compile(${target} 8)
+    rehome_compile(${target})
     rehome_link(${target} USES ${arg_USES} PACKAGES ${arg_PACKAGES})
     if(REHOME_FUZZ)
         target_link_options(${target} PRIVATE -fsanitize=fuzzer)

@@ -2,7 +2,7 @@ if(REHOME_PLANTS)
     set(plant plant.c)
 endif()
 
-rehome_library(base LAYER 0
+rehome_library(base PURE
     SOURCES
         call_data.c
         checksum.c

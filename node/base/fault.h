@@ -2,7 +2,7 @@
  *
  * Commands, scenarios, both worlds, judges and reports read it. To add a fault, add its row and
  * implement it in the simulation (cluster/sim/sim_world_faults.c) and for real processes
- * (cluster/control/breaking/injection.c, or a script in deploy/faults). */
+ * (cluster/lab/breaking/injection.c, or a script in deploy/faults). */
 #ifndef NODE_BASE_FAULT_H
 #define NODE_BASE_FAULT_H
 

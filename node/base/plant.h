@@ -1,5 +1,6 @@
-/* plant: bugs that are planted on purpose, one at a time, to show that a judge of cluster/check
- * finds the bug that it is meant to catch (docs/development/adr/0013-planted-bugs.md).
+/* plant: bugs that are planted on purpose, one at a time, to show that a judge of
+ * cluster/judge/check finds the bug that it is meant to catch
+ * (docs/development/adr/0013-planted-bugs.md).
  *
  * They exist only in builds with REHOME_PLANTS (the preset `dev`). In every other build PLANTED()
  * is the constant false, so that nothing of a bug is left in the programs. The selected bug is the

@@ -2,7 +2,7 @@
  * clock.
  *
  * An instant is a reading of the monotonic clock of its machine (in the simulation: virtual).
- * Nothing below layer 5 reads a clock: the driver passes the current time with every input. */
+ * No pure folder reads a clock: the driver passes the current time with every input. */
 #ifndef NODE_BASE_TIME_H
 #define NODE_BASE_TIME_H
 

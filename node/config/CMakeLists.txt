@@ -1,4 +1,4 @@
-rehome_library(config LAYER 5
+rehome_library(config
     SOURCES
         csv_heading.c
         csv_lines.c

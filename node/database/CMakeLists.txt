@@ -1,4 +1,4 @@
-rehome_library(database LAYER 2
+rehome_library(database PURE
     SOURCES
         database.c
     USES base

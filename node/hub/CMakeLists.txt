@@ -1,4 +1,4 @@
-rehome_library(hub LAYER 2
+rehome_library(hub PURE
     SOURCES
         hub.c
         mailbox.c

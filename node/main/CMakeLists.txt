@@ -1,4 +1,4 @@
-rehome_library(main_common LAYER 8 SOURCES main_common.c USES runtime config)
+rehome_library(main_common SOURCES main_common.c USES runtime config)
 target_compile_definitions(rehome_main_common PRIVATE REHOME_VERSION="${PROJECT_VERSION}")
 
 rehome_program(rehome-fleet DESTINATION ${REHOME_DAEMON_DIR}
@@ -28,14 +28,3 @@ rehome_program(rehome-desktop DESTINATION ${REHOME_DAEMON_DIR}
 
 # The node process over the real libraft, alone in its cluster.
 rehome_test(node USES node runtime_raft runtime TIMEOUT 60)
-
-rehome_program(rehome-recorder DESTINATION ${REHOME_DAEMON_DIR}
-    SOURCES recorder.c
-    USES main_common base proto runtime config process_recorder recording live
-    PACKAGES uv)
-
-rehome_program(rehome-userns DESTINATION ${REHOME_DAEMON_DIR} SOURCES userns.c USES base)
-
-# What the scripts of deploy/faults start.
-rehome_program(rehome-link DESTINATION ${REHOME_DAEMON_DIR} SOURCES link.c USES base fault)
-rehome_program(rehome-disk DESTINATION ${REHOME_DAEMON_DIR} SOURCES disk.c disk_fs.c disk_unnamed.c USES base fault PACKAGES fuse)

@@ -1,10 +1,10 @@
-rehome_library(process_icm LAYER 4
+rehome_library(process_icm PURE
     SOURCES icm.c
     USES base proto icm)
 
 rehome_test(process_icm USES process_icm)
 
-rehome_library(fleet LAYER 4
+rehome_library(fleet PURE
     SOURCES
         fleet.c
         fleet_keepalive.c
@@ -22,17 +22,17 @@ rehome_test(fleet USES base proto station phone gateway agent fleet fake_world)
 rehome_test(leg_log USES fleet)
 rehome_test(silence USES base proto station phone gateway agent fleet fake_world)
 
-rehome_library(process_pg LAYER 4
+rehome_library(process_pg PURE
     SOURCES
         pg.c
         pg_edge.c
     USES base proto pg ged188)
 
-rehome_library(desktop_server LAYER 4
+rehome_library(desktop_server PURE
     SOURCES desktop_server.c
     USES base proto finesse)
 
-rehome_library(process_recorder LAYER 4
+rehome_library(process_recorder PURE
     SOURCES
         probe.c
         recorder.c
@@ -42,7 +42,7 @@ rehome_library(process_recorder LAYER 4
 rehome_test(probe USES process_recorder)
 rehome_test(workload USES process_recorder)
 
-rehome_library(node LAYER 4
+rehome_library(node PURE
     SOURCES
         node.c
         node_op.c

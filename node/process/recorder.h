@@ -1,5 +1,6 @@
 /* recorder: the recorder as a process of the cluster. It answers operators, and runs the lookup
- * probe and the workload on request. node/main/recorder.c does the recording itself, from files. */
+ * probe and the workload on request. cluster/lab/main/recorder.c does the recording itself, from
+ * files. */
 #ifndef NODE_PROCESS_RECORDER_H
 #define NODE_PROCESS_RECORDER_H
 

@@ -1,4 +1,4 @@
-rehome_library(registry LAYER 2
+rehome_library(registry PURE
     SOURCES
         registry.c
         registry_carry.c

@@ -1,4 +1,4 @@
-rehome_library(replica LAYER 2
+rehome_library(replica PURE
     SOURCES
         member.c
         member_lead.c

@@ -1,4 +1,4 @@
-rehome_library(call_log LAYER 5
+rehome_library(call_log
     SOURCES
         call_log.c
     USES base proto station
@@ -7,7 +7,7 @@ rehome_library(call_log LAYER 5
 rehome_test(call_log USES base proto station call_log fake_world PACKAGES jansson)
 
 # It calls whole_file, so its users name `runtime` after it: libraries of one layer cannot use each other.
-rehome_library(runtime_raft LAYER 5
+rehome_library(runtime_raft
     SOURCES
         raft/raft_check.c
         raft/raft_disk.c
@@ -23,7 +23,7 @@ rehome_library(runtime_raft LAYER 5
     USES replica
     PACKAGES raft uv sodium)
 
-rehome_library(runtime LAYER 5
+rehome_library(runtime
     SOURCES
         datagrams.c
         driver.c

@@ -1,4 +1,4 @@
-rehome_library(station LAYER 2
+rehome_library(station PURE
     SOURCES
         call_leg.c
         silence.c station.c

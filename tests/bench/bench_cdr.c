@@ -1,7 +1,7 @@
 /* bench_cdr PATH [AGENTS]: reads the call records that tests/site/cdrs.py wrote. It prints the busy
  * hour as that script does, so the two lines must be equal, and the time and memory on stderr. */
-#include "cluster/control/site/cdr.h"
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/site/cdr.h"
+#include "cluster/terminal/outcome.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -4,9 +4,9 @@
  * time grows faster than the number of events is printed.
  *
  *     bench_judges [virtual seconds] [phones] [times] */
-#include "cluster/check/check.h"
-#include "cluster/check/ledger/ledger.h"
-#include "cluster/check/promise/promise.h"
+#include "cluster/judge/check/check.h"
+#include "cluster/judge/check/ledger/ledger.h"
+#include "cluster/judge/check/promise/promise.h"
 #include "cluster/sim/sim_topology.h"
 #include "tests/bench/chaos.h"
 

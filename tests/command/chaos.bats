@@ -9,7 +9,7 @@ setup() {
     rehome_find
     rehome_daemons
     virtual=(chaos --backend sim --topology small --duration 10s --quiet)
-    planted=$PWD/build/dev/cluster/control/rehome
+    planted=$PWD/build/dev/cluster/command/rehome
     cd "$BATS_TEST_TMPDIR" || return
 }
 

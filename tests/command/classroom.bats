@@ -9,7 +9,7 @@ setup() {
     body=$BATS_TEST_TMPDIR/body
     file=$BATS_TEST_TMPDIR/mine.yaml
     folder=$BATS_TEST_TMPDIR/run
-    sanitized=$(dirname "$REHOME")/../../../dev/cluster/control/rehome
+    sanitized=$(dirname "$REHOME")/../../../dev/cluster/command/rehome
 }
 
 teardown() {
@@ -113,7 +113,7 @@ orders() { answers "$1" "sim/$2" -H "$bearer" -d "$3"; }
     [ "$(stat -c %s docs/classroom.html)" -le 3000000 ]
 
     mkdir "$folder"
-    cp -r --parents tests/web/course docs/classroom.html deploy/{lessons,topologies} cluster/live/live.js "$folder"
+    cp -r --parents tests/web/course docs/classroom.html deploy/{lessons,topologies} cluster/web/live/live.js "$folder"
     "$folder/tests/web/course" --check
     echo '# changed' >>"$folder/deploy/lessons/election.yaml"
     run -1 "$folder/tests/web/course" --check

@@ -7,8 +7,8 @@ rehome_find() {
     local root="$BATS_TEST_DIRNAME/../.."
     if [ -z "${REHOME:-}" ]; then
         for preset in release dev; do
-            if [ -x "$root/build/$preset/cluster/control/rehome" ]; then
-                REHOME="$root/build/$preset/cluster/control/rehome"
+            if [ -x "$root/build/$preset/cluster/command/rehome" ]; then
+                REHOME="$root/build/$preset/cluster/command/rehome"
                 break
             fi
         done

@@ -135,7 +135,7 @@ END
 }
 
 @test "sim: the command that a failing seed prints reproduces the failure, including the planted bug" {
-    dev=$PWD/build/dev/cluster/control/rehome
+    dev=$PWD/build/dev/cluster/command/rehome
     "$dev" sim --help 2>/dev/null | grep -q -- --plant
     run --separate-stderr "$dev" sim --seeds 68 --profile lab --faults crash --plant no-watch --quiet
     [ "$status" != 0 ]
@@ -149,7 +149,7 @@ END
 }
 
 @test "sim: a failing seed shrinks to fewer faults and less traffic, and the shrunk scenario still fails" {
-    dev=$PWD/build/dev/cluster/control/rehome
+    dev=$PWD/build/dev/cluster/command/rehome
     run -1 --separate-stderr "$dev" sim --shrink 68 --profile lab --faults crash --faults-max 3 --plant no-watch --json
     jq_true '.check == "HOME-2" and .drawn == 3 and .left == 1 and .traffic_percent < 100' <<<"$output"
     jq_true '.faults[0] | .kind == "crash" and .at_s >= 10 and .until_s > .at_s' <<<"$output"
@@ -221,7 +221,7 @@ passes() {
 }
 
 @test "sim: the build for development and the one for release have the same history" {
-    dev=$(dirname "$BATS_TEST_FILENAME")/../../build/dev/cluster/control/rehome
+    dev=$(dirname "$BATS_TEST_FILENAME")/../../build/dev/cluster/command/rehome
     [ -x "$dev" ] || skip "no build/dev"
     # Seed 13 has the profile srnd.
     one=$("$REHOME" sim --seeds 11..16 --json 2>/dev/null | jq -r .digest) || true

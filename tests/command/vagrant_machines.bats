@@ -152,7 +152,7 @@ kind() {
     [ ! -e "$VAGRANT_DOTFILE_PATH" ]
 
     [ "$(ruby -r ./deploy/vagrant/plan -e 'puts Rehome::Plan::PROFILES.join("|")')" = \
-        "$(sed -n 's/^#define COMMAND_PROFILES "\(.*\)"/\1/p' cluster/control/command/command.h)" ]
+        "$(sed -n 's/^#define COMMAND_PROFILES "\(.*\)"/\1/p' cluster/command/command.h)" ]
 }
 
 # install_on RELEASE BACKPORTS: run machine/packages with an /etc of its own and an apt whose backports are `served` or `gone`.

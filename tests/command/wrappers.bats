@@ -18,7 +18,7 @@ stand_in() { # stand_in PROGRAM COMMANDS
 bare_system() {
     local tool
     clone="$BATS_TEST_TMPDIR/clone" bin="$BATS_TEST_TMPDIR/bin" HOME="$BATS_TEST_TMPDIR/home"
-    mkdir -p "$bin" "$HOME" "$clone"/{build/release/cluster/control,deploy/provision}
+    mkdir -p "$bin" "$HOME" "$clone"/{build/release/cluster/command,deploy/provision}
     cp "$root"/{rehome,demo,check} "$clone/"
     cp -r "$root"/deploy/{cmake,container,scenarios} "$clone/deploy/"
 
@@ -28,8 +28,8 @@ bare_system() {
     ln -s "$(command -v sh)" "$(command -v cksum)" "$bin/"
     ln -s "${REHOME_TEST_BASH:-$BASH}" "$bin/bash"
 
-    printf '#!/bin/sh\necho "native as $REHOME_CALLED"\n' >"$clone/build/release/cluster/control/rehome"
-    chmod +x "$clone/build/release/cluster/control/rehome"
+    printf '#!/bin/sh\necho "native as $REHOME_CALLED"\n' >"$clone/build/release/cluster/command/rehome"
+    chmod +x "$clone/build/release/cluster/command/rehome"
     cd "$clone"
 }
 
@@ -71,10 +71,10 @@ there() {
 }
 
 @test "the rehome wrapper passes its arguments on, from any working directory" {
-    mkdir -p "$BATS_TEST_TMPDIR/clone/build/release/cluster/control"
+    mkdir -p "$BATS_TEST_TMPDIR/clone/build/release/cluster/command"
     cp "$root/rehome" "$BATS_TEST_TMPDIR/clone/"
-    printf '#!/bin/sh\nprintf "<%%s>" "$@"\nexit 3\n' >"$BATS_TEST_TMPDIR/clone/build/release/cluster/control/rehome"
-    chmod +x "$BATS_TEST_TMPDIR/clone/build/release/cluster/control/rehome"
+    printf '#!/bin/sh\nprintf "<%%s>" "$@"\nexit 3\n' >"$BATS_TEST_TMPDIR/clone/build/release/cluster/command/rehome"
+    chmod +x "$BATS_TEST_TMPDIR/clone/build/release/cluster/command/rehome"
     cd /
     run "$BATS_TEST_TMPDIR/clone/rehome" kill "a b"
     [ "$status" = 3 ]

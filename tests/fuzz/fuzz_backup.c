@@ -1,6 +1,6 @@
 /* Fuzzes the reader of backups. What it accepts must be the same after it has been written and read
  * again, and a refusal must give a reason. */
-#include "cluster/control/state/backup.h"
+#include "cluster/lab/state/backup.h"
 #include "tests/fuzz/tape.h"
 
 #include <stdlib.h>

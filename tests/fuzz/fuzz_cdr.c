@@ -1,6 +1,6 @@
 /* Fuzzes the reader of call records, as a file or an archive. Its counts must be consistent. */
-#include "cluster/control/site/cdr.h"
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/site/cdr.h"
+#include "cluster/terminal/outcome.h"
 #include "tests/fuzz/tape.h"
 
 #include <stdio.h>

@@ -1,6 +1,6 @@
 /* Fuzzes the import of Unified CM's export (tests/unit/support/export_text.h has the form of the
  * input). An export is refused with a reason, or gives a topology that loads. */
-#include "cluster/control/site/assumed.h"
+#include "cluster/site/assumed.h"
 #include "node/base/memory.h"
 #include "tests/fuzz/tape.h"
 #include "tests/unit/support/export_text.h"

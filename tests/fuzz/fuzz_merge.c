@@ -1,8 +1,8 @@
 /* Fuzzes a second import with any text as the user's topology, and as the user's table of devices.
  * Merging the same import once more must change nothing. */
-#include "cluster/control/site/device_rows.h"
-#include "cluster/control/site/merge.h"
-#include "cluster/control/site/yaml_edit.h"
+#include "cluster/site/device_rows.h"
+#include "cluster/site/merge.h"
+#include "cluster/site/yaml_edit.h"
 #include "node/base/memory.h"
 #include "tests/fuzz/tape.h"
 

@@ -1,6 +1,6 @@
 /* Fuzzes HTTP requests, through the HTTP library and the API of the live page. The API's command is
  * /dev/null, so no request starts a program. */
-#include "cluster/live/api.h"
+#include "cluster/web/live/api.h"
 #include "tests/unit/support/small.h"
 
 #include <string.h>

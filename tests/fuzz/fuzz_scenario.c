@@ -1,5 +1,5 @@
 /* Fuzzes the parser of scenario files. */
-#include "cluster/control/scenario/scenario_file.h"
+#include "cluster/chaos/scenario/scenario_file.h"
 #include "node/base/memory.h"
 #include "tests/fuzz/tape.h"
 

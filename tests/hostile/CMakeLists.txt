@@ -6,5 +6,5 @@ add_executable(hostile
     raw.c
     strangers.c
     targets.c)
-rehome_compile(hostile 6)
+rehome_compile(hostile)
 rehome_link(hostile USES fuzz_draw base proto runtime config PACKAGES uv zmq)

@@ -7,7 +7,7 @@ A comment `conforms: 5, 23` on the line above a test declares that it covers the
     TEST(test_pg_tcd__…)                                @test "…" {
 
     /* conforms: 17 */                                  # conforms: 5
-    {"REG-4", "…", …},       (cluster/check)            - {id: S1-PHONES, …   (deploy/scenarios)
+    {"REG-4", "…", …},       (cluster/judge/check)            - {id: S1-PHONES, …   (deploy/scenarios)
 
 With --write the page is written; otherwise it is compared. Each row needs a test or a stated exception:
 a "simplified" row has both, a "left out" row has no test, and both kinds name an ADR.
@@ -24,7 +24,7 @@ TAG = re.compile(r"^\s*(?:/\*|#)\s*conforms:\s*([0-9, ]+?)\s*(?:\*/)?\s*$")
 SUBJECTS = [  # what may follow a mark: the files, the pattern of the line, and the format of its name on the page
     (re.compile(r"^tests/unit/\w+/test_\w+\.c$"), re.compile(r"^TEST(?:_WITH)?\(\s*(test_\w+__\w+)"), "`{}`"),
     (re.compile(r"^tests/command/\w+\.bats$"), re.compile(r'^@test "(.+)" \{$', re.MULTILINE), "{file}: {}"),
-    (re.compile(r"^cluster/check/\w+\.c$"), re.compile(r'^\s*\{"([A-Z0-9-]+)",'), "check {}"),
+    (re.compile(r"^cluster/judge/check/\w+\.c$"), re.compile(r'^\s*\{"([A-Z0-9-]+)",'), "check {}"),
     (re.compile(r"^deploy/scenarios/[\w-]+\.yaml$"), re.compile(r"^\s*- \{id: ([A-Z0-9-]+),"), "check {}"),
 ]
 HEAD = """# Conformance

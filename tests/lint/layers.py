@@ -1,4 +1,4 @@
-"""layers ROOT: every #include names a header of the same folder, of a lower layer, or a permitted system header."""
+"""layers ROOT: every #include names a header of the same folder, of a folder that layers.txt allows, or a permitted system header."""
 import fnmatch
 import os
 import re
@@ -9,7 +9,7 @@ import lint
 INCLUDE = re.compile(r'^\s*#\s*include\s*(?:"([^"]+)"|<([^>]+)>)')
 
 
-def may_have(header, folder, layer):
+def may_have(header, folder, pure):
     """Whether `folder` may include the system header."""
     listed = False
     for words in lint.rows("headers.txt"):
@@ -18,15 +18,14 @@ def may_have(header, folder, layer):
             listed = True
             if any(fnmatch.fnmatch(folder, owner) for owner in words if owner not in patterns):
                 return True
-    return not listed and layer >= 5
+    return not listed and not pure
 
 
 def judge(root, layers, path, quoted, system):
     """What is wrong with one include, or None."""
     folder = layers.folder(path)
-    layer = layers.layer(folder)
     if system:
-        return None if may_have(system, folder, layer) else f"<{system}> is not for {folder}"
+        return None if may_have(system, folder, layers.is_pure(folder)) else f"<{system}> is not for {folder}"
     if quoted.endswith(".pb-c.h"):
         codec = folder == "proto" and path.endswith(".c")
         return None if codec or folder == "tests" else f'"{quoted}" is for the codec files of proto'
@@ -35,7 +34,7 @@ def judge(root, layers, path, quoted, system):
     target = layers.folder(quoted)
     if target is None:
         return f'"{quoted}" is in no layer (tests/lint/layers.txt)'
-    if target != folder and layers.layer(target) > layers.highest(folder):
+    if target != folder and not layers.may_include(folder, target):
         return f'"{quoted}" is not below {folder}'
     return None
 

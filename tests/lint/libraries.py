@@ -35,7 +35,7 @@ def libraries(root: str) -> list[tuple[int, str]]:
 
 @functools.cache
 def called(build: str) -> set[str]:
-    programs = [*Path(build, "node/main").glob("rehome-*"), Path(build, "cluster/control/rehome")]
+    programs = [*Path(build, "node/main").glob("rehome-*"), Path(build, "cluster/command/rehome")]
     return set().union(*(symbols(str(program), "--undefined-only") for program in programs))
 
 

@@ -2,6 +2,7 @@
 import fnmatch
 import os
 import sys
+from typing import NamedTuple
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 SKIPPED = {"build", ".git", "planted", "node_modules"}
@@ -26,29 +27,48 @@ def files(root, *suffixes):
     return sorted(found)
 
 
+class Row(NamedTuple):
+    pattern: str
+    layer: int
+    kind: str
+    includes: list[str]
+
+
 class Layers:
     """layers.txt: which folder a path belongs to, and what that folder may include."""
 
-    def __init__(self):
-        self.table = [(words[0], int(words[1]), words[2]) for words in rows("layers.txt")]
+    def __init__(self) -> None:
+        self.table = [Row(words[0], int(words[1]), words[2], words[3:]) for words in rows("layers.txt")]
 
-    def folder(self, path):
+    def folder(self, path: str) -> str | None:
         """The folder of the table that holds `path`, or None. Each role is a folder of its own."""
-        for pattern, _, _ in self.table:
-            depth = pattern.count("/") + 1
-            parts = path.split("/")
+        parts = path.split("/")
+        for row in self.table:
+            depth = row.pattern.count("/") + 1
             head = "/".join(parts[:depth])
-            if len(parts) > depth and fnmatch.fnmatch(head, pattern):
+            if len(parts) > depth and fnmatch.fnmatch(head, row.pattern):
                 return head
         return None
 
-    def layer(self, folder):
-        return next(layer for pattern, layer, _ in self.table if fnmatch.fnmatch(folder, pattern))
+    def row(self, folder: str) -> Row:
+        return next(row for row in self.table if fnmatch.fnmatch(folder, row.pattern))
 
-    def highest(self, folder):
-        """The highest layer that `folder` may include besides itself."""
-        layer, limit = next((f, m) for pattern, f, m in self.table if fnmatch.fnmatch(folder, pattern))
-        return layer - 1 if limit == "-" else int(limit)
+    def is_pure(self, folder: str) -> bool:
+        return self.row(folder).kind == "pure"
+
+    def may_include(self, folder: str, other: str) -> bool:
+        """Whether `folder` may include or link another folder."""
+        own, below = self.row(folder), self.row(other)
+        if self.table.index(below) >= self.table.index(own):
+            return False
+
+        for word in own.includes:
+            if word.isdigit():
+                if below.layer <= int(word) and below.kind != "main":
+                    return True
+            elif any(fnmatch.fnmatch(other, name) for name in (word, f"{os.path.dirname(folder)}/{word}")):
+                return True
+        return False
 
 
 class Findings:

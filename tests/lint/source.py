@@ -9,7 +9,7 @@ COLUMNS_MAX = 100
 SOURCE_LINES_MAX = 800
 SOURCE_LINES_GOOD = 500
 HEADER_LINES_GOOD = 150
-TOLERANCES = "cluster/check/history/tolerance.h"
+TOLERANCES = "cluster/judge/check/history/tolerance.h"
 TOKEN = re.compile(r'/\*.*?\*/|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])*\'|//[^\n]*', re.S)
 
 
@@ -39,7 +39,7 @@ def look(findings, path, text):
             findings.add(path, number, "no typedef of a struct, an enum or a union")
         if re.search(r"\bpragma_\w+\s*\(", line, re.I):
             findings.add(path, number, "a PRAGMA with an argument is no table: SQLite versions read it differently")
-    if path.startswith("cluster/check/"):
+    if path.startswith("cluster/judge/check/"):
         look_at_check(findings, path, lines)
     header = path.endswith(".h")
     if not header and len(lines) > SOURCE_LINES_MAX:

@@ -1,4 +1,4 @@
-"""symbols BUILD: exported names are unique and begin with their module's name; low layers call only permitted functions."""
+"""symbols BUILD: exported names are unique and begin with their module's name; pure folders call only permitted functions."""
 import fnmatch
 import os
 import re
@@ -65,8 +65,8 @@ def main(build):
                 findings.add(path, 0, f"{name} is also in {', '.join(owners[name][1:])}")
         elif name not in owners and not name.startswith("rehome__"):
             folder = layers.folder(path)
-            if folder and layers.layer(folder) <= 4 and not granted(reach, path, name):
-                findings.add(path, 0, f"{name} is foreign to layer {layers.layer(folder)} (tests/lint/reach.txt)")
+            if folder and layers.is_pure(folder) and not granted(reach, path, name):
+                findings.add(path, 0, f"{name} is foreign to {folder} (tests/lint/reach.txt)")
     findings.end("symbols")
 
 

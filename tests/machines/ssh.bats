@@ -131,7 +131,7 @@ nothing_is_left() {
 }
 
 @test "the live page shows and breaks the machines, and lookups are judged" {
-    [ -d build/web/node_modules ] || skip "cluster/live/web/make has not been run"
+    [ -d build/web/node_modules ] || skip "cluster/web/live/client/make has not been run"
     machines_remove
     sed -e 's/^name: small/name: machines/' deploy/topologies/small.yaml >"$TOPOLOGY"
     printf 'networks: {visible: 192.168.56.0/24, private: 192.168.57.0/24}\n' >>"$TOPOLOGY"

@@ -12,7 +12,7 @@ ROOT = Path(__file__).resolve().parents[2]
 RELEASE = ROOT / "build/release"
 FOLDERS = ("node/role", "node/registry", "node/replica")
 # The command finds deploy/ from its own place, so the programs lie as deep as in the release build.
-COMMAND = "cluster/control/rehome"
+COMMAND = "cluster/command/rehome"
 MODEL_TEST = "node/registry/test_registry_model"
 # As in the dev build, which is too slow as a whole.
 CHECKS = ("-O1", "-DREHOME_SLOW_ASSERTS", "-fsanitize=address,bounds-strict", "-fno-sanitize-recover=all")
@@ -59,7 +59,7 @@ def build(folder: Path, pool: Executor, *options: str) -> dict[sites.Site, int]:
         objects[path] = pool.submit(compile_like, commands[source], copy, copy.with_suffix(".o"), *options)
 
     def helper(path: str, *more: str) -> str:
-        like = commands[ROOT / "cluster/control/chaos/sim_seed.c"]
+        like = commands[ROOT / "cluster/chaos/random/sim_seed.c"]
         return compile_like(like, ROOT / path, folder / f"{Path(path).stem}.o", *more, *options)
 
     fence = helper("cluster/sim/audit/audit_fence.c")

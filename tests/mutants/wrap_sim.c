@@ -1,5 +1,5 @@
 /* The linker puts this around each play of `rehome sim`. */
-#include "cluster/control/chaos/sim_seed.h"
+#include "cluster/chaos/random/sim_seed.h"
 #include "tests/mutants/switch.h"
 
 typedef void play(const struct sim_seed *s, const struct scenario *scenario, uint64_t seed,

@@ -69,7 +69,7 @@ face_junit() {
 
 # "METHOD PATH" for each route in the table of the server's source.
 face_routes() {
-    sed -nE 's/^ *\{"(GET|POST)", "([^"]+)".*/\1 \2/p' cluster/live/api.c
+    sed -nE 's/^ *\{"(GET|POST)", "([^"]+)".*/\1 \2/p' cluster/web/live/api.c
 }
 
 # For each "METHOD PATH" on stdin, the response of the running cluster's live page: its status and content type, the

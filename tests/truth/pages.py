@@ -197,7 +197,7 @@ def check_report(run: Recording, verdict: Json, page: str) -> Iterator[str]:
 
 
 def patched(old: Any, patch: Any) -> Any:
-    """As cluster/live/json_patch.h."""
+    """As cluster/web/live/json_patch.h."""
     if isinstance(patch, list):
         return patch[0]
     if isinstance(old, list):

@@ -22,7 +22,7 @@ import pages  # noqa: E402
 import recount  # noqa: E402
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-PROGRAM = os.environ.get("REHOME_PROBED", f"{ROOT}/build/release/cluster/control/rehome-probed")
+PROGRAM = os.environ.get("REHOME_PROBED", f"{ROOT}/build/release/cluster/command/rehome-probed")
 
 # A seed takes these in turn: one fault, a few, and overlapping ones that may break the quorum.
 LOADS = (["--duration", "5s"], ["--duration", "15s"], ["--duration", "10s", "--rate", "30", "--lose-quorum"])

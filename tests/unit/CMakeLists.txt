@@ -1,6 +1,6 @@
 # The main function of every unit test.
 add_library(unit_main OBJECT unit.c)
-rehome_compile(unit_main 8)
+rehome_compile(unit_main)
 rehome_link(unit_main PACKAGES cmocka)
 
 rehome_fixture(export_text SOURCES support/export_text.c USES site)
@@ -27,4 +27,4 @@ rehome_fixture(damage
         control/damage_records.c
         control/damage_registry.c
         control/drawn_run.c
-    USES chaos)
+    USES random)

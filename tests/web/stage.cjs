@@ -7,7 +7,7 @@ const { join } = require("node:path");
 const { createInterface } = require("node:readline");
 const { chromium } = require("../../build/web/node_modules/playwright-core");
 
-const program = join(__dirname, "../../build/release/cluster/control/rehome");
+const program = join(__dirname, "../../build/release/cluster/command/rehome");
 exports.program = program;
 
 /** Calls `play` with the page at `url`. An error of the page, or a breach of its policy, fails it. */

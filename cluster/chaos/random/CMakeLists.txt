@@ -1,4 +1,4 @@
-rehome_library(chaos LAYER 16
+rehome_library(random
     SOURCES
         campaign.c
         campaign_sum.c
@@ -9,3 +9,12 @@ rehome_library(chaos LAYER 16
         sim_seed.c
         sim_verdict.c
     USES runner)
+
+# These play whole clusters in virtual time.
+rehome_test(sim_seeds USES random TIMEOUT 1200)
+rehome_test(damage USES damage TIMEOUT 1200)
+rehome_test(one_fault USES damage TIMEOUT 1200)
+rehome_test(pieces USES damage TIMEOUT 1200)
+if(REHOME_PLANTS)
+    rehome_test(plants USES random TIMEOUT 1200)
+endif()

@@ -1,12 +1,12 @@
-#include "cluster/control/chaos/campaign.h"
+#include "cluster/chaos/random/campaign.h"
 
-#include "cluster/control/host/out_file.h"
-#include "cluster/control/host/run_folder.h"
-#include "cluster/control/runner/scenario_run.h"
-#include "cluster/control/running/cluster_run.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/control/verdict/judge.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/chaos/runner/scenario_run.h"
+#include "cluster/chaos/verdict/judge.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/lab/host/out_file.h"
+#include "cluster/lab/host/run_folder.h"
+#include "cluster/lab/lifecycle/cluster_run.h"
+#include "cluster/terminal/tick.h"
 
 #include <errno.h>
 #include <fcntl.h>

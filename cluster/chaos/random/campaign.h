@@ -6,10 +6,10 @@
  *     seed-N/           a copy of the run of one that did not pass
  *
  * The recorded run of a seed that passed is removed: a night of them would fill a disk. */
-#ifndef CLUSTER_CONTROL_CHAOS_CAMPAIGN_H
-#define CLUSTER_CONTROL_CHAOS_CAMPAIGN_H
+#ifndef CLUSTER_CHAOS_RANDOM_CAMPAIGN_H
+#define CLUSTER_CHAOS_RANDOM_CAMPAIGN_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 #include <jansson.h>
 

@@ -1,11 +1,11 @@
-#include "cluster/control/chaos/campaign_sum.h"
+#include "cluster/chaos/random/campaign_sum.h"
 
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/table.h"
-#include "cluster/control/terminal/wrap.h"
-#include "cluster/control/verdict/judge.h"
-#include "cluster/control/verdict/judge_print.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/chaos/verdict/judge.h"
+#include "cluster/chaos/verdict/judge_print.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/table.h"
+#include "cluster/terminal/wrap.h"
 #include "node/base/percentile.h"
 #include "node/base/plural.h"
 

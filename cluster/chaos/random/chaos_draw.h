@@ -7,10 +7,10 @@
  *
  * A harsh draw is for virtual time. Its faults come at any microsecond and overlap without limit.
  * Half of them aim at any process by name, and cut off any group; doses take any value. */
-#ifndef CLUSTER_CONTROL_CHAOS_CHAOS_DRAW_H
-#define CLUSTER_CONTROL_CHAOS_CHAOS_DRAW_H
+#ifndef CLUSTER_CHAOS_RANDOM_CHAOS_DRAW_H
+#define CLUSTER_CHAOS_RANDOM_CHAOS_DRAW_H
 
-#include "cluster/control/scenario/scenario.h"
+#include "cluster/chaos/scenario/scenario.h"
 #include "node/base/topology.h"
 
 #define CHAOS_DRAW_KIND(kind) (1u << (kind))

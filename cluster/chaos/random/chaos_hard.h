@@ -13,10 +13,10 @@
  * active PG side and a controller side. Only there can the checks enforce every bound.
  *
  * The random numbers are a stream of their own, and only the kinds that were asked for are used. */
-#ifndef CLUSTER_CONTROL_CHAOS_CHAOS_HARD_H
-#define CLUSTER_CONTROL_CHAOS_CHAOS_HARD_H
+#ifndef CLUSTER_CHAOS_RANDOM_CHAOS_HARD_H
+#define CLUSTER_CHAOS_RANDOM_CHAOS_HARD_H
 
-#include "cluster/control/chaos/chaos_draw.h"
+#include "cluster/chaos/random/chaos_draw.h"
 
 #define CHAOS_HARD_SEED_EVERY 5 /* the seeds of `rehome sim` that this divides are hard */
 #define CHAOS_HARD_NAMES_LEN  1024

@@ -1,9 +1,9 @@
 /* chaos_wipe: lost disks in the seeds of `rehome sim`. They are drawn apart from a seed's other
  * faults, which therefore stay what they are. */
-#ifndef CLUSTER_CONTROL_CHAOS_CHAOS_WIPE_H
-#define CLUSTER_CONTROL_CHAOS_CHAOS_WIPE_H
+#ifndef CLUSTER_CHAOS_RANDOM_CHAOS_WIPE_H
+#define CLUSTER_CHAOS_RANDOM_CHAOS_WIPE_H
 
-#include "cluster/control/scenario/scenario.h"
+#include "cluster/chaos/scenario/scenario.h"
 
 /* In one seed of five, nodes lose their disks when they crash, and one does so while an old leader
  * sleeps behind a cut. `kinds` must allow crashes, hangs and cuts, and no change of members. */

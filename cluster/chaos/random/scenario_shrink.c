@@ -1,11 +1,11 @@
-#include "cluster/control/chaos/scenario_shrink.h"
+#include "cluster/chaos/random/scenario_shrink.h"
 
-#include "cluster/control/runner/pool.h"
-#include "cluster/control/scenario/scenario_entries.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/table.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/chaos/runner/pool.h"
+#include "cluster/chaos/scenario/scenario_entries.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/table.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 
 #include <inttypes.h>

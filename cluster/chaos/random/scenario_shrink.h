@@ -1,9 +1,9 @@
 /* scenario_shrink: reduces a scenario that fails in virtual time to as few of its listed faults,
  * and as little of its site's traffic, as it takes to fail the same judge. */
-#ifndef CLUSTER_CONTROL_CHAOS_SCENARIO_SHRINK_H
-#define CLUSTER_CONTROL_CHAOS_SCENARIO_SHRINK_H
+#ifndef CLUSTER_CHAOS_RANDOM_SCENARIO_SHRINK_H
+#define CLUSTER_CHAOS_RANDOM_SCENARIO_SHRINK_H
 
-#include "cluster/control/chaos/sim_seed.h"
+#include "cluster/chaos/random/sim_seed.h"
 
 /* Play the seed again and again, `jobs` at a time, and print what is left, with the command that
  * plays it. The rest of a file NAME.yaml is written beside it, as NAME.least.yaml. The result does

@@ -1,13 +1,13 @@
-#include "cluster/control/chaos/sim_seed.h"
+#include "cluster/chaos/random/sim_seed.h"
 
-#include "cluster/control/chaos/chaos_hard.h"
-#include "cluster/control/chaos/chaos_wipe.h"
-#include "cluster/control/host/workdir.h"
-#include "cluster/control/runner/policies.h"
-#include "cluster/control/scenario/scenario_file.h"
-#include "cluster/control/scenario/scenario_site.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/chaos/random/chaos_hard.h"
+#include "cluster/chaos/random/chaos_wipe.h"
+#include "cluster/chaos/runner/policies.h"
+#include "cluster/chaos/scenario/scenario_file.h"
+#include "cluster/chaos/scenario/scenario_site.h"
+#include "cluster/lab/host/workdir.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/outcome.h"
 
 #include <inttypes.h>
 #include <stdio.h>

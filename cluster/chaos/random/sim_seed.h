@@ -1,10 +1,10 @@
 /* sim_seed: the settings of one seed of `rehome sim`, its scenario, its run, and the command that
  * repeats it. */
-#ifndef CLUSTER_CONTROL_CHAOS_SIM_SEED_H
-#define CLUSTER_CONTROL_CHAOS_SIM_SEED_H
+#ifndef CLUSTER_CHAOS_RANDOM_SIM_SEED_H
+#define CLUSTER_CHAOS_RANDOM_SIM_SEED_H
 
-#include "cluster/control/runner/scenario_sim.h"
-#include "cluster/control/terminal/advice.h"
+#include "cluster/chaos/runner/scenario_sim.h"
+#include "cluster/terminal/advice.h"
 
 #define SIM_SEED_LINE_LEN ADVICE_MAX
 #define SIM_SEED_LIMIT_S  600        /* for one seed */

@@ -1,9 +1,9 @@
 /* sim_verdict: the verdict of a scenario that `rehome sim` plays under one seed or many. */
-#ifndef CLUSTER_CONTROL_CHAOS_SIM_VERDICT_H
-#define CLUSTER_CONTROL_CHAOS_SIM_VERDICT_H
+#ifndef CLUSTER_CHAOS_RANDOM_SIM_VERDICT_H
+#define CLUSTER_CHAOS_RANDOM_SIM_VERDICT_H
 
-#include "cluster/control/chaos/sim_seed.h"
-#include "cluster/control/verdict/judge_print.h"
+#include "cluster/chaos/random/sim_seed.h"
+#include "cluster/chaos/verdict/judge_print.h"
 
 /* All zero at first. */
 struct sim_verdict {

@@ -1,4 +1,4 @@
-rehome_library(runner LAYER 15
+rehome_library(runner
     SOURCES
         companions.c
         fault_aim.c
@@ -20,3 +20,6 @@ rehome_library(runner LAYER 15
         scenario_workload.c
         scenario_write.c
     USES verdict)
+
+rehome_test(pool USES runner)
+rehome_test(scenario_step USES runner)

@@ -1,12 +1,12 @@
-#include "cluster/control/runner/companions.h"
+#include "cluster/chaos/runner/companions.h"
 
-#include "cluster/control/host/backend.h"
-#include "cluster/control/host/out_file.h"
-#include "cluster/control/host/owner.h"
-#include "cluster/control/terminal/text.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/recording/json_text.h"
-#include "cluster/recording/recording.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/recording/recording.h"
+#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/out_file.h"
+#include "cluster/lab/host/owner.h"
+#include "cluster/terminal/text.h"
+#include "cluster/terminal/tick.h"
 
 #include <errno.h>
 #include <limits.h>

@@ -2,12 +2,12 @@
  * the cluster, and those of --judge, which run after it.
  *
  * Their commands come from the command line alone. What a run stores of them is only shown. */
-#ifndef CLUSTER_CONTROL_RUNNER_COMPANIONS_H
-#define CLUSTER_CONTROL_RUNNER_COMPANIONS_H
+#ifndef CLUSTER_CHAOS_RUNNER_COMPANIONS_H
+#define CLUSTER_CHAOS_RUNNER_COMPANIONS_H
 
-#include "cluster/control/host/user_program.h"
-#include "cluster/control/operator/operator.h"
-#include "cluster/control/terminal/options.h"
+#include "cluster/lab/host/user_program.h"
+#include "cluster/lab/operator/operator.h"
+#include "cluster/terminal/options.h"
 
 #define COMPANIONS_FLEET    "client" /* they share the network of this fleet, else of the first */
 #define COMPANIONS_JUDGE_MS 300000   /* a judge that takes longer is stopped, and fails */

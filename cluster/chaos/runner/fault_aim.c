@@ -1,11 +1,11 @@
-#include "cluster/control/runner/fault_aim.h"
+#include "cluster/chaos/runner/fault_aim.h"
 
-#include "cluster/control/breaking/cut_parts.h"
-#include "cluster/control/breaking/target.h"
-#include "cluster/control/scenario/scenario_entries.h"
-#include "cluster/control/scenario/scenario_needs.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/figures/fault_words.h"
+#include "cluster/chaos/scenario/scenario_entries.h"
+#include "cluster/chaos/scenario/scenario_needs.h"
+#include "cluster/judge/figures/fault_words.h"
+#include "cluster/lab/breaking/cut_parts.h"
+#include "cluster/lab/breaking/target.h"
+#include "cluster/terminal/memory.h"
 #include "node/base/ingress.h"
 
 #include <string.h>

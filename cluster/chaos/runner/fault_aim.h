@@ -1,8 +1,8 @@
 /* fault_aim: whom an entry of a scenario's list of faults hits, and whether it may come now. */
-#ifndef CLUSTER_CONTROL_RUNNER_FAULT_AIM_H
-#define CLUSTER_CONTROL_RUNNER_FAULT_AIM_H
+#ifndef CLUSTER_CHAOS_RUNNER_FAULT_AIM_H
+#define CLUSTER_CHAOS_RUNNER_FAULT_AIM_H
 
-#include "cluster/control/runner/scenario_step.h"
+#include "cluster/chaos/runner/scenario_step.h"
 
 /* The fault that an entry would be now. OUTCOME_NO: it has to wait, and `*ret_advice` says how the
  * file could allow it; OUTCOME_CONFIG: it never can come. Prints why. `subject` is the process at

@@ -1,6 +1,6 @@
-#include "cluster/control/runner/fault_lines.h"
+#include "cluster/chaos/runner/fault_lines.h"
 
-#include "cluster/figures/fault_words.h"
+#include "cluster/judge/figures/fault_words.h"
 
 #include <stdio.h>
 

@@ -1,9 +1,9 @@
 /* fault_lines: prints one line for each fault with its effects, as soon as they are known. */
-#ifndef CLUSTER_CONTROL_RUNNER_FAULT_LINES_H
-#define CLUSTER_CONTROL_RUNNER_FAULT_LINES_H
+#ifndef CLUSTER_CHAOS_RUNNER_FAULT_LINES_H
+#define CLUSTER_CHAOS_RUNNER_FAULT_LINES_H
 
-#include "cluster/control/runner/scenario_step.h"
-#include "cluster/figures/effects.h"
+#include "cluster/chaos/runner/scenario_step.h"
+#include "cluster/judge/figures/effects.h"
 
 struct fault_lines {
     const struct scenario_step_state *state;

@@ -1,8 +1,8 @@
-#include "cluster/control/runner/link_delay.h"
+#include "cluster/chaos/runner/link_delay.h"
 
-#include "cluster/control/breaking/degrade.h"
-#include "cluster/control/host/backend.h"
-#include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/chaos/scenario/scenario_entries.h"
+#include "cluster/lab/breaking/degrade.h"
+#include "cluster/lab/host/backend.h"
 #include "cluster/sim/sim_world.h"
 #include "node/base/design.h"
 #include "node/base/minmax.h"

@@ -1,10 +1,10 @@
 /* link_delay: the standing delay between the nodes that a scenario asks for with `link_latency` and
  * `link_jitter`. It describes the network and is no fault, so no timing counts from it, and no
  * check makes an allowance for it. All functions do nothing for a scenario without one. */
-#ifndef CLUSTER_CONTROL_RUNNER_LINK_DELAY_H
-#define CLUSTER_CONTROL_RUNNER_LINK_DELAY_H
+#ifndef CLUSTER_CHAOS_RUNNER_LINK_DELAY_H
+#define CLUSTER_CHAOS_RUNNER_LINK_DELAY_H
 
-#include "cluster/control/scenario/scenario.h"
+#include "cluster/chaos/scenario/scenario.h"
 
 struct cluster;
 struct sim_world;

@@ -1,4 +1,4 @@
-#include "cluster/control/runner/moment.h"
+#include "cluster/chaos/runner/moment.h"
 
 #include "node/base/event_values.h"
 

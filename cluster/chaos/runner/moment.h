@@ -5,10 +5,10 @@
  *     snapshot    a node has begun to take a snapshot
  *     install     a node has installed the leader's snapshot
  *     pg_switch   a PG side has got the grant, and begins to take its monitors */
-#ifndef CLUSTER_CONTROL_RUNNER_MOMENT_H
-#define CLUSTER_CONTROL_RUNNER_MOMENT_H
+#ifndef CLUSTER_CHAOS_RUNNER_MOMENT_H
+#define CLUSTER_CHAOS_RUNNER_MOMENT_H
 
-#include "cluster/control/scenario/scenario.h"
+#include "cluster/chaos/scenario/scenario.h"
 #include "node/base/event.h"
 
 struct moment {

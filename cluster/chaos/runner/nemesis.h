@@ -9,10 +9,10 @@
  * In an exact scenario nothing waits, and by default nothing is written. A fault
  * begins and ends at its microsecond, or is left out. Cuts may overlap any other fault, and the
  * step lasts at least its `within`. */
-#ifndef CLUSTER_CONTROL_RUNNER_NEMESIS_H
-#define CLUSTER_CONTROL_RUNNER_NEMESIS_H
+#ifndef CLUSTER_CHAOS_RUNNER_NEMESIS_H
+#define CLUSTER_CHAOS_RUNNER_NEMESIS_H
 
-#include "cluster/control/runner/scenario_step.h"
+#include "cluster/chaos/runner/scenario_step.h"
 
 /* Play until the last fault is undone; a fault that has waited for the step's time is left out.
  * OUTCOME_TIMEOUT: a process did not stop or return as expected (`why`). Else as

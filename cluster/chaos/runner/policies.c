@@ -1,10 +1,10 @@
-#include "cluster/control/runner/policies.h"
+#include "cluster/chaos/runner/policies.h"
 
-#include "cluster/control/host/out_file.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/table.h"
-#include "cluster/control/verdict/judge.h"
-#include "cluster/page/against.h"
+#include "cluster/chaos/verdict/judge.h"
+#include "cluster/lab/host/out_file.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/table.h"
+#include "cluster/web/page/against.h"
 
 #include <limits.h>
 #include <stdlib.h>

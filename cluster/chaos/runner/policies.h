@@ -1,9 +1,9 @@
 /* policies: a scenario that names several values of the policy `partition` is played once under
  * each, and the runs are set side by side. */
-#ifndef CLUSTER_CONTROL_RUNNER_POLICIES_H
-#define CLUSTER_CONTROL_RUNNER_POLICIES_H
+#ifndef CLUSTER_CHAOS_RUNNER_POLICIES_H
+#define CLUSTER_CHAOS_RUNNER_POLICIES_H
 
-#include "cluster/control/runner/scenario_sim.h"
+#include "cluster/chaos/runner/scenario_sim.h"
 
 #define POLICIES_PAGE "against.html"
 

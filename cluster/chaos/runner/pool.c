@@ -1,7 +1,7 @@
-#include "cluster/control/runner/pool.h"
+#include "cluster/chaos/runner/pool.h"
 
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/err.h"
 #include "node/base/minmax.h"
 

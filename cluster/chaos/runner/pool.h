@@ -1,7 +1,7 @@
 /* pool: work in child processes, some at a time: each piece of work runs in a process of its own,
  * so that a crash affects no other piece. */
-#ifndef CLUSTER_CONTROL_RUNNER_POOL_H
-#define CLUSTER_CONTROL_RUNNER_POOL_H
+#ifndef CLUSTER_CHAOS_RUNNER_POOL_H
+#define CLUSTER_CHAOS_RUNNER_POOL_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,7 +1,7 @@
-#include "cluster/control/runner/scenario_break.h"
+#include "cluster/chaos/runner/scenario_break.h"
 
-#include "cluster/control/breaking/cut_parts.h"
-#include "cluster/control/breaking/target.h"
+#include "cluster/lab/breaking/cut_parts.h"
+#include "cluster/lab/breaking/target.h"
 #include "node/base/design.h"
 #include "node/base/proc_set.h"
 

@@ -1,9 +1,9 @@
 /* scenario_break: the steps of a scenario that break processes, cut networks, and undo these
  * faults. */
-#ifndef CLUSTER_CONTROL_RUNNER_SCENARIO_BREAK_H
-#define CLUSTER_CONTROL_RUNNER_SCENARIO_BREAK_H
+#ifndef CLUSTER_CHAOS_RUNNER_SCENARIO_BREAK_H
+#define CLUSTER_CHAOS_RUNNER_SCENARIO_BREAK_H
 
-#include "cluster/control/runner/scenario_step.h"
+#include "cluster/chaos/runner/scenario_step.h"
 
 /* Run a SCENARIO_BREAK or SCENARIO_CUT step. Roles are resolved by a fresh survey. */
 MUST_CHECK int scenario_break_make(struct scenario_step_state *state,

@@ -1,10 +1,10 @@
 /* scenario_lesson: the steps of a lesson: its texts, its claim, and waiting for a sentence of the
  * Raft view. */
-#ifndef CLUSTER_CONTROL_RUNNER_SCENARIO_LESSON_H
-#define CLUSTER_CONTROL_RUNNER_SCENARIO_LESSON_H
+#ifndef CLUSTER_CHAOS_RUNNER_SCENARIO_LESSON_H
+#define CLUSTER_CHAOS_RUNNER_SCENARIO_LESSON_H
 
-#include "cluster/control/scenario/scenario.h"
-#include "cluster/live/raft_words.h"
+#include "cluster/chaos/scenario/scenario.h"
+#include "cluster/web/live/raft_words.h"
 
 #include <jansson.h>
 

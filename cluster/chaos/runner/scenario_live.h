@@ -1,9 +1,9 @@
 /* scenario_live: runs scenario steps against a cluster of real processes. */
-#ifndef CLUSTER_CONTROL_RUNNER_SCENARIO_LIVE_H
-#define CLUSTER_CONTROL_RUNNER_SCENARIO_LIVE_H
+#ifndef CLUSTER_CHAOS_RUNNER_SCENARIO_LIVE_H
+#define CLUSTER_CHAOS_RUNNER_SCENARIO_LIVE_H
 
-#include "cluster/control/runner/companions.h"
-#include "cluster/control/runner/scenario_step.h"
+#include "cluster/chaos/runner/companions.h"
+#include "cluster/chaos/runner/scenario_step.h"
 
 struct scenario_live {
     const struct cluster *cluster;

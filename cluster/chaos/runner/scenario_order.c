@@ -1,8 +1,8 @@
-#include "cluster/control/runner/scenario_order.h"
+#include "cluster/chaos/runner/scenario_order.h"
 
-#include "cluster/control/breaking/cut_parts.h"
-#include "cluster/control/breaking/target.h"
-#include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/chaos/scenario/scenario_entries.h"
+#include "cluster/lab/breaking/cut_parts.h"
+#include "cluster/lab/breaking/target.h"
 #include "cluster/sim/sim_world.h"
 #include "node/base/design.h"
 #include "node/base/minmax.h"

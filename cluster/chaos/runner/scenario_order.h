@@ -1,9 +1,9 @@
 /* scenario_order: the steps that give Raft one order and go on: a timeout, a write, a registration,
  * a snapshot, a change of members, or a change to messages in flight. */
-#ifndef CLUSTER_CONTROL_RUNNER_SCENARIO_ORDER_H
-#define CLUSTER_CONTROL_RUNNER_SCENARIO_ORDER_H
+#ifndef CLUSTER_CHAOS_RUNNER_SCENARIO_ORDER_H
+#define CLUSTER_CHAOS_RUNNER_SCENARIO_ORDER_H
 
-#include "cluster/control/runner/scenario_step.h"
+#include "cluster/chaos/runner/scenario_step.h"
 
 /* In a simulation this takes no time. Prints why it cannot be done. */
 MUST_CHECK int scenario_order_give(struct scenario_step_state *state,

@@ -1,9 +1,9 @@
 /* scenario_phases: runs the steps of a scenario's phases (given, when, then, finally) in order, on
  * a real or a simulated cluster, and collects what they add to the verdict. */
-#ifndef CLUSTER_CONTROL_RUNNER_SCENARIO_PHASES_H
-#define CLUSTER_CONTROL_RUNNER_SCENARIO_PHASES_H
+#ifndef CLUSTER_CHAOS_RUNNER_SCENARIO_PHASES_H
+#define CLUSTER_CHAOS_RUNNER_SCENARIO_PHASES_H
 
-#include "cluster/control/runner/scenario_step.h"
+#include "cluster/chaos/runner/scenario_step.h"
 
 #include <jansson.h>
 

@@ -1,11 +1,11 @@
 /* scenario_run: runs one scenario on real processes: starts a cluster, runs the steps, judges the
  * run, and takes the cluster down. */
-#ifndef CLUSTER_CONTROL_RUNNER_SCENARIO_RUN_H
-#define CLUSTER_CONTROL_RUNNER_SCENARIO_RUN_H
+#ifndef CLUSTER_CHAOS_RUNNER_SCENARIO_RUN_H
+#define CLUSTER_CHAOS_RUNNER_SCENARIO_RUN_H
 
-#include "cluster/control/host/backend.h"
-#include "cluster/control/runner/companions.h"
-#include "cluster/control/scenario/scenario.h"
+#include "cluster/chaos/runner/companions.h"
+#include "cluster/chaos/scenario/scenario.h"
+#include "cluster/lab/host/backend.h"
 
 #include <jansson.h>
 

@@ -1,11 +1,11 @@
 /* scenario_sim: a scenario in virtual time: the same file, the same steps, the same judges as on
  * real processes. */
-#ifndef CLUSTER_CONTROL_RUNNER_SCENARIO_SIM_H
-#define CLUSTER_CONTROL_RUNNER_SCENARIO_SIM_H
+#ifndef CLUSTER_CHAOS_RUNNER_SCENARIO_SIM_H
+#define CLUSTER_CHAOS_RUNNER_SCENARIO_SIM_H
 
-#include "cluster/check/check.h"
-#include "cluster/control/scenario/scenario.h"
-#include "cluster/figures/tradeoff.h"
+#include "cluster/chaos/scenario/scenario.h"
+#include "cluster/judge/check/check.h"
+#include "cluster/judge/figures/tradeoff.h"
 #include "cluster/sim/audit/audit_scope.h"
 
 #include <jansson.h>

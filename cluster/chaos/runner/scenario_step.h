@@ -1,14 +1,14 @@
 /* scenario_step: what each step of a scenario waits for or does. */
-#ifndef CLUSTER_CONTROL_RUNNER_SCENARIO_STEP_H
-#define CLUSTER_CONTROL_RUNNER_SCENARIO_STEP_H
+#ifndef CLUSTER_CHAOS_RUNNER_SCENARIO_STEP_H
+#define CLUSTER_CHAOS_RUNNER_SCENARIO_STEP_H
 
-#include "cluster/control/breaking/break.h"
-#include "cluster/control/breaking/narrate.h"
-#include "cluster/control/operator/survey.h"
-#include "cluster/control/operator/tail.h"
-#include "cluster/control/runner/scenario_lesson.h"
-#include "cluster/control/runner/scenario_write.h"
-#include "cluster/control/scenario/scenario.h"
+#include "cluster/chaos/runner/scenario_lesson.h"
+#include "cluster/chaos/runner/scenario_write.h"
+#include "cluster/chaos/scenario/scenario.h"
+#include "cluster/lab/breaking/break.h"
+#include "cluster/lab/breaking/narrate.h"
+#include "cluster/lab/operator/survey.h"
+#include "cluster/lab/operator/tail.h"
 
 #define SCENARIO_FAULTS_MAX 16 /* at a time */
 

@@ -1,10 +1,10 @@
-#include "cluster/control/runner/scenario_virtual.h"
+#include "cluster/chaos/runner/scenario_virtual.h"
 
-#include "cluster/control/host/run_folder.h"
-#include "cluster/control/runner/scenario_sim.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/control/verdict/judge.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/chaos/runner/scenario_sim.h"
+#include "cluster/chaos/verdict/judge.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/lab/host/run_folder.h"
+#include "cluster/terminal/tick.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

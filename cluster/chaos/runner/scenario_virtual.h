@@ -1,8 +1,8 @@
 /* scenario_virtual: the backend `sim` of `rehome scenario run` and `rehome chaos`. */
-#ifndef CLUSTER_CONTROL_RUNNER_SCENARIO_VIRTUAL_H
-#define CLUSTER_CONTROL_RUNNER_SCENARIO_VIRTUAL_H
+#ifndef CLUSTER_CHAOS_RUNNER_SCENARIO_VIRTUAL_H
+#define CLUSTER_CHAOS_RUNNER_SCENARIO_VIRTUAL_H
 
-#include "cluster/control/runner/scenario_run.h"
+#include "cluster/chaos/runner/scenario_run.h"
 
 #define SCENARIO_VIRTUAL_BACKEND "sim"
 

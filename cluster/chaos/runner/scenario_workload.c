@@ -1,7 +1,7 @@
-#include "cluster/control/runner/scenario_workload.h"
+#include "cluster/chaos/runner/scenario_workload.h"
 
-#include "cluster/control/scenario/scenario_entries.h"
-#include "cluster/control/scenario/scenario_file.h"
+#include "cluster/chaos/scenario/scenario_entries.h"
+#include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/sim/sim_world.h"
 #include "node/base/design.h"
 #include "node/base/minmax.h"

@@ -1,9 +1,9 @@
 /* scenario_workload: starts and ends the workload of writes (node/process/workload.h), which the
  * first recorder runs, or the simulation. A scenario without writes is left alone. */
-#ifndef CLUSTER_CONTROL_RUNNER_SCENARIO_WORKLOAD_H
-#define CLUSTER_CONTROL_RUNNER_SCENARIO_WORKLOAD_H
+#ifndef CLUSTER_CHAOS_RUNNER_SCENARIO_WORKLOAD_H
+#define CLUSTER_CHAOS_RUNNER_SCENARIO_WORKLOAD_H
 
-#include "cluster/control/runner/scenario_step.h"
+#include "cluster/chaos/runner/scenario_step.h"
 
 /* Whether the writes go on after the list of faults, until the end of `then`. */
 bool scenario_workload_spans_steps(const struct scenario *s);

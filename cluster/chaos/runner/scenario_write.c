@@ -1,6 +1,6 @@
-#include "cluster/control/runner/scenario_write.h"
+#include "cluster/chaos/runner/scenario_write.h"
 
-#include "cluster/control/terminal/memory.h"
+#include "cluster/terminal/memory.h"
 
 #include <stdio.h>
 #include <stdlib.h>

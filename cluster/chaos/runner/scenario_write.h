@@ -1,9 +1,9 @@
 /* scenario_write: trial writes of configuration and user data, to see whether they are accepted. */
-#ifndef CLUSTER_CONTROL_RUNNER_SCENARIO_WRITE_H
-#define CLUSTER_CONTROL_RUNNER_SCENARIO_WRITE_H
+#ifndef CLUSTER_CHAOS_RUNNER_SCENARIO_WRITE_H
+#define CLUSTER_CHAOS_RUNNER_SCENARIO_WRITE_H
 
-#include "cluster/control/operator/survey.h"
-#include "cluster/control/scenario/scenario.h"
+#include "cluster/chaos/scenario/scenario.h"
+#include "cluster/lab/operator/survey.h"
 
 /* The forward of the last phone, which a trial write of user data sets again. It is empty in a new
  * cluster. */

@@ -1,4 +1,4 @@
-rehome_library(scenario LAYER 13
+rehome_library(scenario
     SOURCES
         all_nodes.c
         promised.c
@@ -12,4 +12,6 @@ rehome_library(scenario LAYER 13
         scenario_show.c
         scenario_site.c
         scenario_steps.c
-    USES running sim)
+    USES lifecycle sim)
+
+rehome_test(manual USES scenario manual)

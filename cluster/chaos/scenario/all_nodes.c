@@ -1,6 +1,6 @@
-#include "cluster/control/scenario/all_nodes.h"
+#include "cluster/chaos/scenario/all_nodes.h"
 
-#include "cluster/control/terminal/text.h"
+#include "cluster/terminal/text.h"
 #include "node/base/design.h"
 #include "node/base/members.h"
 #include "node/base/memory.h"

@@ -1,9 +1,9 @@
 /* all_nodes: the target `all:nodes` in a list of faults, which stands for a fault at every node.
  * For the fault `slow` it stands for the links between the nodes. */
-#ifndef CLUSTER_CONTROL_SCENARIO_ALL_NODES_H
-#define CLUSTER_CONTROL_SCENARIO_ALL_NODES_H
+#ifndef CLUSTER_CHAOS_SCENARIO_ALL_NODES_H
+#define CLUSTER_CHAOS_SCENARIO_ALL_NODES_H
 
-#include "cluster/control/scenario/scenario.h"
+#include "cluster/chaos/scenario/scenario.h"
 
 #define ALL_NODES "all:nodes"
 

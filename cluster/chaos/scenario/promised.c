@@ -1,7 +1,7 @@
-#include "cluster/control/scenario/promised.h"
+#include "cluster/chaos/scenario/promised.h"
 
-#include "cluster/control/host/delivered.h"
-#include "cluster/control/scenario/scenario_file.h"
+#include "cluster/chaos/scenario/scenario_file.h"
+#include "cluster/lab/host/delivered.h"
 
 #include <stdio.h>
 #include <string.h>

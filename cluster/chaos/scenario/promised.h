@@ -2,10 +2,10 @@
  *
  * Older releases kept promises in the program, by scenario name, rather than in the files. Runs and
  * files without promises of their own are still judged by name. */
-#ifndef CLUSTER_CONTROL_SCENARIO_PROMISED_H
-#define CLUSTER_CONTROL_SCENARIO_PROMISED_H
+#ifndef CLUSTER_CHAOS_SCENARIO_PROMISED_H
+#define CLUSTER_CHAOS_SCENARIO_PROMISED_H
 
-#include "cluster/check/promise/promise.h"
+#include "cluster/judge/check/promise/promise.h"
 
 /* The nth promise over all scenarios, and the name of its scenario; NULL past the last one. */
 const struct promise *promised_nth(size_t nth, const char **ret_scenario);

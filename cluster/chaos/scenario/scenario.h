@@ -1,14 +1,15 @@
 /* scenario: a rehearsed failure as data: given, when, then, finally, and what it promises.
  *
  * The files are delivered with the program (deploy/scenarios); their steps are implemented in
- * scenario_step, and the judges of their promises are listed in cluster/check/promise/promise.h. */
-#ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_H
-#define CLUSTER_CONTROL_SCENARIO_SCENARIO_H
+ * scenario_step, and the judges of their promises are listed in
+ * cluster/judge/check/promise/promise.h. */
+#ifndef CLUSTER_CHAOS_SCENARIO_SCENARIO_H
+#define CLUSTER_CHAOS_SCENARIO_SCENARIO_H
 
-#include "cluster/check/promise/promise.h"
-#include "cluster/control/terminal/outcome.h"
-#include "cluster/fault/cut.h"
-#include "cluster/fault/fault_params.h"
+#include "cluster/judge/check/promise/promise.h"
+#include "cluster/lab/fault/cut.h"
+#include "cluster/lab/fault/fault_params.h"
+#include "cluster/terminal/outcome.h"
 #include "node/base/err.h"
 #include "node/base/fault.h"
 #include "node/base/id.h"
@@ -196,7 +197,7 @@ struct scenario_step {
 };
 
 #define SCENARIO_CHOICE_BAR " | "
-/* What the picture of a lesson can show (cluster/live/web/src/lesson). */
+/* What the picture of a lesson can show (cluster/web/live/client/src/lesson). */
 #define SCENARIO_PANELS                                                                       \
     "servers phone registry roles logs commits messages heartbeats timers terms votes match " \
     "phones comparison"
@@ -219,7 +220,7 @@ static inline bool scenario_is_action(const struct scenario_step *step)
 /* The bugs that a scenario can plant in a simulation. */
 enum scenario_bug { SCENARIO_BUG_NONE, SCENARIO_BUG_COUNTS_OLD_TERMS };
 
-/* What a fault can be aimed at (cluster/control/runner/moment.h). */
+/* What a fault can be aimed at (cluster/chaos/runner/moment.h). */
 enum scenario_moment {
     SCENARIO_MOMENT_NONE,
     SCENARIO_MOMENT_VOTE,

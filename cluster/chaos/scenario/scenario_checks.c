@@ -1,7 +1,7 @@
-#include "cluster/control/scenario/scenario_checks.h"
+#include "cluster/chaos/scenario/scenario_checks.h"
 
-#include "cluster/check/check.h"
-#include "cluster/control/scenario/promised.h"
+#include "cluster/chaos/scenario/promised.h"
+#include "cluster/judge/check/check.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* scenario_checks: the checks that the table of a scenario names as its results. */
-#ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_CHECKS_H
-#define CLUSTER_CONTROL_SCENARIO_SCENARIO_CHECKS_H
+#ifndef CLUSTER_CHAOS_SCENARIO_SCENARIO_CHECKS_H
+#define CLUSTER_CHAOS_SCENARIO_SCENARIO_CHECKS_H
 
-#include "cluster/control/scenario/scenario.h"
+#include "cluster/chaos/scenario/scenario.h"
 #include "node/base/nearest.h"
 
 #include <stdbool.h>

@@ -1,4 +1,4 @@
-#include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/chaos/scenario/scenario_entries.h"
 
 #include "node/base/number.h"
 

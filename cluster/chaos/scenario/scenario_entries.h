@@ -1,8 +1,8 @@
 /* scenario_entries: the schema and the validation of the list `faults` in a scenario file. */
-#ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_ENTRIES_H
-#define CLUSTER_CONTROL_SCENARIO_SCENARIO_ENTRIES_H
+#ifndef CLUSTER_CHAOS_SCENARIO_SCENARIO_ENTRIES_H
+#define CLUSTER_CHAOS_SCENARIO_SCENARIO_ENTRIES_H
 
-#include "cluster/control/scenario/scenario.h"
+#include "cluster/chaos/scenario/scenario.h"
 #include "node/config/yaml_schema.h"
 
 extern const cyaml_schema_value_t scenario_entries_schema; /* of one entry */

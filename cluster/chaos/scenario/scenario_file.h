@@ -1,9 +1,9 @@
 /* scenario_file: parses a scenario file into a struct scenario, and reports errors with line and
  * column. */
-#ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_FILE_H
-#define CLUSTER_CONTROL_SCENARIO_SCENARIO_FILE_H
+#ifndef CLUSTER_CHAOS_SCENARIO_SCENARIO_FILE_H
+#define CLUSTER_CHAOS_SCENARIO_SCENARIO_FILE_H
 
-#include "cluster/control/scenario/scenario.h"
+#include "cluster/chaos/scenario/scenario.h"
 
 #include <stdio.h>
 

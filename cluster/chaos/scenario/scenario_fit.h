@@ -1,9 +1,9 @@
 /* scenario_fit: checks that the topology, processes and checks that a scenario names exist, and
  * that its name and number are unique. */
-#ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_FIT_H
-#define CLUSTER_CONTROL_SCENARIO_SCENARIO_FIT_H
+#ifndef CLUSTER_CHAOS_SCENARIO_SCENARIO_FIT_H
+#define CLUSTER_CHAOS_SCENARIO_SCENARIO_FIT_H
 
-#include "cluster/control/scenario/scenario.h"
+#include "cluster/chaos/scenario/scenario.h"
 #include "node/base/topology.h"
 
 #include <stdio.h>

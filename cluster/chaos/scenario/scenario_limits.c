@@ -1,6 +1,6 @@
-#include "cluster/control/scenario/scenario_limits.h"
+#include "cluster/chaos/scenario/scenario_limits.h"
 
-#include "cluster/control/terminal/wrap.h"
+#include "cluster/terminal/wrap.h"
 
 struct limit {
     enum fault_kind kind;

@@ -1,9 +1,9 @@
 /* scenario_limits: where a scenario's simulated faults are known to differ from real ones.
  * tests/bench/twin.py measures that, and accepts no difference that has no note here. */
-#ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_LIMITS_H
-#define CLUSTER_CONTROL_SCENARIO_SCENARIO_LIMITS_H
+#ifndef CLUSTER_CHAOS_SCENARIO_SCENARIO_LIMITS_H
+#define CLUSTER_CHAOS_SCENARIO_SCENARIO_LIMITS_H
 
-#include "cluster/control/scenario/scenario.h"
+#include "cluster/chaos/scenario/scenario.h"
 
 #include <stdio.h>
 

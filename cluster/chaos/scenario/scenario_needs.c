@@ -1,4 +1,4 @@
-#include "cluster/control/scenario/scenario_needs.h"
+#include "cluster/chaos/scenario/scenario_needs.h"
 
 #include "node/base/design.h"
 #include "node/base/members.h"

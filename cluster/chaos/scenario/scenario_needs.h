@@ -1,9 +1,9 @@
 /* scenario_needs: what a site must have so that a scenario can show anything there. On any other
  * site the scenario does not apply, which is no fault of the site. */
-#ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_NEEDS_H
-#define CLUSTER_CONTROL_SCENARIO_SCENARIO_NEEDS_H
+#ifndef CLUSTER_CHAOS_SCENARIO_SCENARIO_NEEDS_H
+#define CLUSTER_CHAOS_SCENARIO_SCENARIO_NEEDS_H
 
-#include "cluster/control/scenario/scenario.h"
+#include "cluster/chaos/scenario/scenario.h"
 #include "node/base/topology.h"
 
 /* X(word, function, what the site has, the message for a site that lacks it) */

@@ -1,11 +1,11 @@
-#include "cluster/control/scenario/scenario_show.h"
+#include "cluster/chaos/scenario/scenario_show.h"
 
-#include "cluster/control/scenario/scenario_checks.h"
-#include "cluster/control/scenario/scenario_steps.h"
-#include "cluster/control/terminal/table.h"
-#include "cluster/control/terminal/wrap.h"
-#include "cluster/recording/json_text.h"
-#include "cluster/recording/promises.h"
+#include "cluster/chaos/scenario/scenario_checks.h"
+#include "cluster/chaos/scenario/scenario_steps.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/recording/promises.h"
+#include "cluster/terminal/table.h"
+#include "cluster/terminal/wrap.h"
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* scenario_show: prints the list of scenarios, or the content of one. */
-#ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_SHOW_H
-#define CLUSTER_CONTROL_SCENARIO_SCENARIO_SHOW_H
+#ifndef CLUSTER_CHAOS_SCENARIO_SCENARIO_SHOW_H
+#define CLUSTER_CHAOS_SCENARIO_SCENARIO_SHOW_H
 
-#include "cluster/control/scenario/scenario.h"
+#include "cluster/chaos/scenario/scenario.h"
 
 #include <stdbool.h>
 

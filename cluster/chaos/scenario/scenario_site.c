@@ -1,4 +1,4 @@
-#include "cluster/control/scenario/scenario_site.h"
+#include "cluster/chaos/scenario/scenario_site.h"
 
 #include "cluster/sim/sim_topology.h"
 #include "node/base/number.h"

@@ -1,9 +1,9 @@
 /* scenario_site: the key `site` of a scenario file: a cluster described by its sizes, in place of a
  * topology file. cluster/sim/sim_topology.h says how such a cluster is wired. */
-#ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_SITE_H
-#define CLUSTER_CONTROL_SCENARIO_SCENARIO_SITE_H
+#ifndef CLUSTER_CHAOS_SCENARIO_SCENARIO_SITE_H
+#define CLUSTER_CHAOS_SCENARIO_SCENARIO_SITE_H
 
-#include "cluster/control/scenario/scenario.h"
+#include "cluster/chaos/scenario/scenario.h"
 #include "node/config/yaml_schema.h"
 
 #include <stdio.h>

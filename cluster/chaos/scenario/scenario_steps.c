@@ -1,6 +1,6 @@
-#include "cluster/control/scenario/scenario_steps.h"
+#include "cluster/chaos/scenario/scenario_steps.h"
 
-#include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/chaos/scenario/scenario_entries.h"
 #include "node/base/number.h"
 
 #include <string.h>

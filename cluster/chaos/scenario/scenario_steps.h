@@ -1,8 +1,8 @@
 /* scenario_steps: the schema and the validation of the steps and actions in a scenario file. */
-#ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_STEPS_H
-#define CLUSTER_CONTROL_SCENARIO_SCENARIO_STEPS_H
+#ifndef CLUSTER_CHAOS_SCENARIO_SCENARIO_STEPS_H
+#define CLUSTER_CHAOS_SCENARIO_SCENARIO_STEPS_H
 
-#include "cluster/control/scenario/scenario.h"
+#include "cluster/chaos/scenario/scenario.h"
 #include "node/config/yaml_schema.h"
 
 #define SCENARIO_STEPS_RUN_US INT64_C(3600000000) /* the latest time of an action */

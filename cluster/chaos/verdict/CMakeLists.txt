@@ -1,4 +1,4 @@
-rehome_library(verdict LAYER 14
+rehome_library(verdict
     SOURCES
         judge.c
         judge_print.c
@@ -9,3 +9,6 @@ rehome_library(verdict LAYER 14
         trim.c
         trim_reader.c
     USES scenario site)
+
+rehome_test(process_logs USES verdict)
+rehome_test(trim USES damage TIMEOUT 1200)

@@ -1,10 +1,10 @@
 /* judge: turns a cluster's folder or a recorded run into a verdict and a report
- * (cluster/recording). */
-#ifndef CLUSTER_CONTROL_VERDICT_JUDGE_H
-#define CLUSTER_CONTROL_VERDICT_JUDGE_H
+ * (cluster/judge/recording). */
+#ifndef CLUSTER_CHAOS_VERDICT_JUDGE_H
+#define CLUSTER_CHAOS_VERDICT_JUDGE_H
 
-#include "cluster/control/host/workdir.h"
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
+#include "cluster/lab/host/workdir.h"
 
 #include <jansson.h>
 

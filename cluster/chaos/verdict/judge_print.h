@@ -1,6 +1,6 @@
-/* judge_print: prints the ending of a run (cluster/recording/ending.h) from its verdict. */
-#ifndef CLUSTER_CONTROL_VERDICT_JUDGE_PRINT_H
-#define CLUSTER_CONTROL_VERDICT_JUDGE_PRINT_H
+/* judge_print: prints the ending of a run (cluster/judge/recording/ending.h) from its verdict. */
+#ifndef CLUSTER_CHAOS_VERDICT_JUDGE_PRINT_H
+#define CLUSTER_CHAOS_VERDICT_JUDGE_PRINT_H
 
 #include <jansson.h>
 #include <stdbool.h>

@@ -1,12 +1,12 @@
-#include "cluster/control/verdict/junit.h"
+#include "cluster/chaos/verdict/junit.h"
 
-#include "cluster/control/host/out_file.h"
-#include "cluster/control/host/user_output.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/outcome.h"
-#include "cluster/control/verdict/judge_print.h"
-#include "cluster/page/page.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/chaos/verdict/judge_print.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/lab/host/out_file.h"
+#include "cluster/lab/host/user_output.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/outcome.h"
+#include "cluster/web/page/page.h"
 
 #include <stdlib.h>
 #include <string.h>

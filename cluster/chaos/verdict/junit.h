@@ -2,8 +2,8 @@
  *
  * A check that had nothing to judge is reported as skipped, or as an error if it made the run
  * inconclusive. */
-#ifndef CLUSTER_CONTROL_VERDICT_JUNIT_H
-#define CLUSTER_CONTROL_VERDICT_JUNIT_H
+#ifndef CLUSTER_CHAOS_VERDICT_JUNIT_H
+#define CLUSTER_CHAOS_VERDICT_JUNIT_H
 
 #include "node/base/err.h"
 

@@ -1,9 +1,9 @@
-#include "cluster/control/verdict/overview.h"
+#include "cluster/chaos/verdict/overview.h"
 
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/outcome.h"
-#include "cluster/page/page.h"
-#include "cluster/page/page_style.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/outcome.h"
+#include "cluster/web/page/page.h"
+#include "cluster/web/page/page_style.h"
 
 #include <errno.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* overview: an HTML page that lists many runs and links to the report of each. */
-#ifndef CLUSTER_CONTROL_VERDICT_OVERVIEW_H
-#define CLUSTER_CONTROL_VERDICT_OVERVIEW_H
+#ifndef CLUSTER_CHAOS_VERDICT_OVERVIEW_H
+#define CLUSTER_CHAOS_VERDICT_OVERVIEW_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 #include <stdbool.h>
 #include <stdint.h>

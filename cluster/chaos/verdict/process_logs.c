@@ -1,10 +1,10 @@
-#include "cluster/control/verdict/process_logs.h"
+#include "cluster/chaos/verdict/process_logs.h"
 
-#include "cluster/control/host/out_file.h"
-#include "cluster/control/host/proc.h"
-#include "cluster/recording/json_text.h"
-#include "cluster/recording/recording.h"
-#include "cluster/recording/trimmed.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/recording/recording.h"
+#include "cluster/judge/recording/trimmed.h"
+#include "cluster/lab/host/out_file.h"
+#include "cluster/lab/host/proc.h"
 #include "node/base/minmax.h"
 #include "node/runtime/os/log.h"
 

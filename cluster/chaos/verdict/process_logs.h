@@ -1,9 +1,9 @@
 /* process_logs: what a run keeps of the logs of its processes, because its cluster may be destroyed
  * before anybody looks. Only the end of each log is read. */
-#ifndef CLUSTER_CONTROL_VERDICT_PROCESS_LOGS_H
-#define CLUSTER_CONTROL_VERDICT_PROCESS_LOGS_H
+#ifndef CLUSTER_CHAOS_VERDICT_PROCESS_LOGS_H
+#define CLUSTER_CHAOS_VERDICT_PROCESS_LOGS_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 #include <jansson.h>
 #include <stdio.h>

@@ -1,12 +1,12 @@
-#include "cluster/control/verdict/sim_run.h"
+#include "cluster/chaos/verdict/sim_run.h"
 
-#include "cluster/control/host/workdir.h"
-#include "cluster/control/site/topology_text.h"
-#include "cluster/control/terminal/outcome.h"
-#include "cluster/page/recording_judge.h"
-#include "cluster/recording/runfile.h"
-#include "cluster/recording/save.h"
+#include "cluster/judge/recording/runfile.h"
+#include "cluster/judge/recording/save.h"
+#include "cluster/lab/host/workdir.h"
 #include "cluster/sim/sim_clock.h"
+#include "cluster/site/topology_text.h"
+#include "cluster/terminal/outcome.h"
+#include "cluster/web/page/recording_judge.h"
 #include "node/config/topology_file.h"
 
 #include <errno.h>

@@ -1,10 +1,10 @@
 /* sim_run: a simulated run as a folder that opens like that of a real one: topology.yaml, run.db,
  * verdict.json, report.html. */
-#ifndef CLUSTER_CONTROL_VERDICT_SIM_RUN_H
-#define CLUSTER_CONTROL_VERDICT_SIM_RUN_H
+#ifndef CLUSTER_CHAOS_VERDICT_SIM_RUN_H
+#define CLUSTER_CHAOS_VERDICT_SIM_RUN_H
 
-#include "cluster/check/history/history.h"
-#include "cluster/recording/runfile.h"
+#include "cluster/judge/check/history/history.h"
+#include "cluster/judge/recording/runfile.h"
 
 /* Create `folder` and save the run there. Prints any error and returns its exit code. */
 MUST_CHECK int sim_run_keep(const char *folder, const struct history *history,

@@ -1,7 +1,7 @@
-#include "cluster/control/verdict/trim_reader.h"
+#include "cluster/chaos/verdict/trim_reader.h"
 
-#include "cluster/control/terminal/memory.h"
-#include "cluster/recording/line.h"
+#include "cluster/judge/recording/line.h"
+#include "cluster/terminal/memory.h"
 
 #include <errno.h>
 #include <stdio.h>

@@ -1,9 +1,9 @@
 /* trim_reader: the event files and call logs of a cluster as one stream in the order of time, with
  * the offsets up to which each has been taken. A leg counts at its end. */
-#ifndef CLUSTER_CONTROL_VERDICT_TRIM_READER_H
-#define CLUSTER_CONTROL_VERDICT_TRIM_READER_H
+#ifndef CLUSTER_CHAOS_VERDICT_TRIM_READER_H
+#define CLUSTER_CHAOS_VERDICT_TRIM_READER_H
 
-#include "cluster/control/host/disk_budget.h"
+#include "cluster/lab/host/disk_budget.h"
 
 struct trim_reader;
 

@@ -1,4 +1,4 @@
-rehome_library(check LAYER 4
+rehome_library(check PURE
     SOURCES
         check.c
         findings.c

@@ -1,11 +1,11 @@
-#include "cluster/check/check.h"
+#include "cluster/judge/check/check.h"
 
-#include "cluster/check/findings.h"
-#include "cluster/check/history/standstill.h"
-#include "cluster/check/invariant/judges.h"
-#include "cluster/check/ledger/ledger.h"
-#include "cluster/check/promise/incident.h"
-#include "cluster/check/promise/promise.h"
+#include "cluster/judge/check/findings.h"
+#include "cluster/judge/check/history/standstill.h"
+#include "cluster/judge/check/invariant/judges.h"
+#include "cluster/judge/check/ledger/ledger.h"
+#include "cluster/judge/check/promise/incident.h"
+#include "cluster/judge/check/promise/promise.h"
 #include "node/base/memory.h"
 
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* check: the list of the invariants, and the verdict of a whole run. */
-#ifndef CLUSTER_CHECK_CHECK_H
-#define CLUSTER_CHECK_CHECK_H
+#ifndef CLUSTER_JUDGE_CHECK_CHECK_H
+#define CLUSTER_JUDGE_CHECK_CHECK_H
 
-#include "cluster/check/history/verdict.h"
+#include "cluster/judge/check/history/verdict.h"
 
 #define CHECK_RESULTS_MAX 116 /* for the invariants, the promises, and missed steps */
 

@@ -1,4 +1,4 @@
-#include "cluster/check/findings.h"
+#include "cluster/judge/check/findings.h"
 
 #include <string.h>
 

@@ -2,10 +2,10 @@
  *
  * A finding sums up one check over the parts so far. It has all their cases, and the first failure,
  * or else the first result that was blind. Without either, its verdict is a pass. */
-#ifndef CLUSTER_CHECK_FINDINGS_H
-#define CLUSTER_CHECK_FINDINGS_H
+#ifndef CLUSTER_JUDGE_CHECK_FINDINGS_H
+#define CLUSTER_JUDGE_CHECK_FINDINGS_H
 
-#include "cluster/check/check.h"
+#include "cluster/judge/check/check.h"
 
 /* Add the result of a part to `*n` findings. If its observation is kept, `where` precedes it. */
 void findings_add(struct check_result findings[CHECK_FINDINGS_MAX], size_t *n,

@@ -1,4 +1,4 @@
-rehome_library(figures LAYER 4
+rehome_library(figures PURE
     SOURCES
         clients.c
         effects.c

@@ -1,6 +1,6 @@
-#include "cluster/figures/clients.h"
+#include "cluster/judge/figures/clients.h"
 
-#include "cluster/figures/site_faults.h"
+#include "cluster/judge/figures/site_faults.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"

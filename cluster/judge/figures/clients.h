@@ -4,11 +4,11 @@
  * has a session at a side that is active and can be reached. An absence begins when the side fails
  * or drops it, or a cut parts them, however late it notices. A client that hangs up on a working
  * side is not absent. */
-#ifndef CLUSTER_FIGURES_CLIENTS_H
-#define CLUSTER_FIGURES_CLIENTS_H
+#ifndef CLUSTER_JUDGE_FIGURES_CLIENTS_H
+#define CLUSTER_JUDGE_FIGURES_CLIENTS_H
 
-#include "cluster/figures/site_state.h"
-#include "cluster/figures/timings.h"
+#include "cluster/judge/figures/site_state.h"
+#include "cluster/judge/figures/timings.h"
 
 #define CLIENTS_MAX          8192
 #define CLIENTS_ABSENCES_MAX 100000 /* later ones count only in `longest_us` and `stranded` */

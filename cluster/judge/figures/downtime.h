@@ -1,6 +1,6 @@
 /* downtime: a stopwatch for the outages of one phone, gateway, agent or dialled number. */
-#ifndef CLUSTER_FIGURES_DOWNTIME_H
-#define CLUSTER_FIGURES_DOWNTIME_H
+#ifndef CLUSTER_JUDGE_FIGURES_DOWNTIME_H
+#define CLUSTER_JUDGE_FIGURES_DOWNTIME_H
 
 #include "node/base/minmax.h"
 

@@ -1,12 +1,12 @@
 /* effects: what each fault did, and what all of them did together, computed event by event during
  * a run or after it. */
-#ifndef CLUSTER_FIGURES_EFFECTS_H
-#define CLUSTER_FIGURES_EFFECTS_H
+#ifndef CLUSTER_JUDGE_FIGURES_EFFECTS_H
+#define CLUSTER_JUDGE_FIGURES_EFFECTS_H
 
-#include "cluster/figures/downtime.h"
-#include "cluster/figures/routing_pause.h"
-#include "cluster/figures/stalls.h"
-#include "cluster/figures/timings.h"
+#include "cluster/judge/figures/downtime.h"
+#include "cluster/judge/figures/routing_pause.h"
+#include "cluster/judge/figures/stalls.h"
+#include "cluster/judge/figures/timings.h"
 
 struct effect {
     struct site_fault fault;

@@ -1,6 +1,6 @@
-#include "cluster/figures/effects_blame.h"
+#include "cluster/judge/figures/effects_blame.h"
 
-#include "cluster/figures/effects_cause.h"
+#include "cluster/judge/figures/effects_cause.h"
 
 /* Whether a stall that can make a peer time out lasts at that moment, or has just ended. */
 static bool follows_stall(const struct effects *all, int64_t at_us)

@@ -1,9 +1,9 @@
 /* effects_blame: whether an outage is the cost of a fault, or has another reason. effects_cause.h
  * only finds the likeliest fault, and one that lasts is always likely. */
-#ifndef CLUSTER_FIGURES_EFFECTS_BLAME_H
-#define CLUSTER_FIGURES_EFFECTS_BLAME_H
+#ifndef CLUSTER_JUDGE_FIGURES_EFFECTS_BLAME_H
+#define CLUSTER_JUDGE_FIGURES_EFFECTS_BLAME_H
 
-#include "cluster/figures/effects.h"
+#include "cluster/judge/figures/effects.h"
 
 /* Whether the fault ended a process, and the others have had the time to take over. */
 bool effects_blame_is_settled(const struct effects *all, const struct effect *f, int64_t at_us);

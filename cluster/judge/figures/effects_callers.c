@@ -1,9 +1,9 @@
-#include "cluster/figures/effects_callers.h"
+#include "cluster/judge/figures/effects_callers.h"
 
-#include "cluster/figures/effects_blame.h"
-#include "cluster/figures/effects_cause.h"
-#include "cluster/figures/effects_outages.h"
-#include "cluster/figures/site_service.h"
+#include "cluster/judge/figures/effects_blame.h"
+#include "cluster/judge/figures/effects_cause.h"
+#include "cluster/judge/figures/effects_outages.h"
+#include "cluster/judge/figures/site_service.h"
 
 /* Of a pause in which some number stayed in service. EFFECTS_ANY: it was an ordinary queue. */
 static enum effects_blame blame_of_wait(const struct effects *all, struct routing_span pause,

@@ -1,8 +1,8 @@
 /* effects_callers: charges each pause of routing to a fault, a stall or an ordinary queue. */
-#ifndef CLUSTER_FIGURES_EFFECTS_CALLERS_H
-#define CLUSTER_FIGURES_EFFECTS_CALLERS_H
+#ifndef CLUSTER_JUDGE_FIGURES_EFFECTS_CALLERS_H
+#define CLUSTER_JUDGE_FIGURES_EFFECTS_CALLERS_H
 
-#include "cluster/figures/effects.h"
+#include "cluster/judge/figures/effects.h"
 
 /* After effects_outages_take. */
 void effects_callers_take(struct effects *all, const struct event *e);

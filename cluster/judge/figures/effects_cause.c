@@ -1,7 +1,7 @@
-#include "cluster/figures/effects_cause.h"
+#include "cluster/judge/figures/effects_cause.h"
 
-#include "cluster/figures/fault_words.h"
-#include "cluster/figures/site_faults.h"
+#include "cluster/judge/figures/fault_words.h"
+#include "cluster/judge/figures/site_faults.h"
 #include "node/base/memory.h"
 
 struct effect *effects_cause_effect(const struct effects *all, uint32_t cause)

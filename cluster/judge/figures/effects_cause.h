@@ -3,10 +3,10 @@
  * No process knows why it lost a peer. The cause is taken to be the likeliest fault that hit one of
  * the processes concerned, and was active then or just before. Each function returns an index into
  * `all->at`, from 1, or 0 if no fault fits. */
-#ifndef CLUSTER_FIGURES_EFFECTS_CAUSE_H
-#define CLUSTER_FIGURES_EFFECTS_CAUSE_H
+#ifndef CLUSTER_JUDGE_FIGURES_EFFECTS_CAUSE_H
+#define CLUSTER_JUDGE_FIGURES_EFFECTS_CAUSE_H
 
-#include "cluster/figures/effects.h"
+#include "cluster/judge/figures/effects.h"
 
 enum effects_count { EFFECTS_MOVED = 1, EFFECTS_KEPT = 2, EFFECTS_LOGGED_OUT = 4 };
 

@@ -1,9 +1,9 @@
-#include "cluster/figures/effects_outages.h"
+#include "cluster/judge/figures/effects_outages.h"
 
-#include "cluster/figures/effects_blame.h"
-#include "cluster/figures/effects_cause.h"
-#include "cluster/figures/site_procs.h"
-#include "cluster/figures/site_service.h"
+#include "cluster/judge/figures/effects_blame.h"
+#include "cluster/judge/figures/effects_cause.h"
+#include "cluster/judge/figures/site_procs.h"
+#include "cluster/judge/figures/site_service.h"
 
 /* -- Phones, gateways, agents and dialled numbers. -- */
 

@@ -1,8 +1,8 @@
 /* effects_outages: the part of the effects that times each outage, and charges it to a fault. */
-#ifndef CLUSTER_FIGURES_EFFECTS_OUTAGES_H
-#define CLUSTER_FIGURES_EFFECTS_OUTAGES_H
+#ifndef CLUSTER_JUDGE_FIGURES_EFFECTS_OUTAGES_H
+#define CLUSTER_JUDGE_FIGURES_EFFECTS_OUTAGES_H
 
-#include "cluster/figures/effects.h"
+#include "cluster/judge/figures/effects.h"
 
 /* After the state has taken the event, and its fault is listed. */
 void effects_outages_take(struct effects *all, const struct event *e);

@@ -1,7 +1,7 @@
-#include "cluster/figures/effects_records.h"
+#include "cluster/judge/figures/effects_records.h"
 
-#include "cluster/figures/effects_blame.h"
-#include "cluster/figures/effects_cause.h"
+#include "cluster/judge/figures/effects_blame.h"
+#include "cluster/judge/figures/effects_cause.h"
 #include "node/base/memory.h"
 
 struct effects_cut {

@@ -1,4 +1,4 @@
-#include "cluster/figures/exercised.h"
+#include "cluster/judge/figures/exercised.h"
 
 #include "node/base/design.h"
 #include "node/base/event_values.h"

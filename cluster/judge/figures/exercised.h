@@ -1,9 +1,9 @@
 /* exercised: how often a run went through each path of recovery. A pass says nothing about a path
  * that was never taken. */
-#ifndef CLUSTER_FIGURES_EXERCISED_H
-#define CLUSTER_FIGURES_EXERCISED_H
+#ifndef CLUSTER_JUDGE_FIGURES_EXERCISED_H
+#define CLUSTER_JUDGE_FIGURES_EXERCISED_H
 
-#include "cluster/figures/site_state.h"
+#include "cluster/judge/figures/site_state.h"
 
 /* X(NAME, JSON key, label, the kind of process that it takes, and how many of them) */
 #define EXERCISED_MAP(X)                                                      \

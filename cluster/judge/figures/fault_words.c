@@ -1,4 +1,4 @@
-#include "cluster/figures/fault_words.h"
+#include "cluster/judge/figures/fault_words.h"
 
 #include "node/base/wiped.h"
 

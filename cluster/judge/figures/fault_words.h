@@ -1,9 +1,9 @@
 /* fault_words: a fault and its targets in words, the same in the summary, the report and the live
  * page. */
-#ifndef CLUSTER_FIGURES_FAULT_WORDS_H
-#define CLUSTER_FIGURES_FAULT_WORDS_H
+#ifndef CLUSTER_JUDGE_FIGURES_FAULT_WORDS_H
+#define CLUSTER_JUDGE_FIGURES_FAULT_WORDS_H
 
-#include "cluster/figures/site_state.h"
+#include "cluster/judge/figures/site_state.h"
 
 #define FAULT_WORDS_TARGET_LEN (PROCS_MAX * NAME_LEN + 8)
 #define FAULT_WORDS_LEN        320 /* a longer text ends in "..." */

@@ -2,8 +2,8 @@
  *
  * Every node logs that entry when it applies it, and one that returns does so long afterwards. Only
  * the report of the serving leader has the time of the decision. */
-#ifndef CLUSTER_FIGURES_NODE_DEATHS_H
-#define CLUSTER_FIGURES_NODE_DEATHS_H
+#ifndef CLUSTER_JUDGE_FIGURES_NODE_DEATHS_H
+#define CLUSTER_JUDGE_FIGURES_NODE_DEATHS_H
 
 #include "node/base/event.h"
 

@@ -1,6 +1,6 @@
-#include "cluster/figures/replication.h"
+#include "cluster/judge/figures/replication.h"
 
-#include "cluster/figures/site_procs.h"
+#include "cluster/judge/figures/site_procs.h"
 #include "node/base/memory.h"
 #include "node/base/percentile.h"
 

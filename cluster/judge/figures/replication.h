@@ -1,10 +1,10 @@
 /* replication: commit latency and the lag of each follower, over time. docs/reference/raft.md
  * defines both. */
-#ifndef CLUSTER_FIGURES_REPLICATION_H
-#define CLUSTER_FIGURES_REPLICATION_H
+#ifndef CLUSTER_JUDGE_FIGURES_REPLICATION_H
+#define CLUSTER_JUDGE_FIGURES_REPLICATION_H
 
-#include "cluster/figures/site_state.h"
-#include "cluster/figures/timings.h"
+#include "cluster/judge/figures/site_state.h"
+#include "cluster/judge/figures/timings.h"
 
 #define REPLICATION_SAMPLES_MAX 32768 /* beyond that, neighbouring samples are merged */
 #define REPLICATION_UNKNOWN     (-1)

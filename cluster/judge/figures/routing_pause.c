@@ -1,6 +1,6 @@
-#include "cluster/figures/routing_pause.h"
+#include "cluster/judge/figures/routing_pause.h"
 
-#include "cluster/figures/site_service.h"
+#include "cluster/judge/figures/site_service.h"
 #include "node/base/minmax.h"
 
 #include <string.h>

@@ -4,10 +4,10 @@
  * does not get through. It ends when a routed call rings at an agent's phone, or when a number is
  * in service and the last caller has left. So no call reaches an agent inside a pause. A wait for
  * busy agents is a pause only if it is longer than the site's traffic explains. */
-#ifndef CLUSTER_FIGURES_ROUTING_PAUSE_H
-#define CLUSTER_FIGURES_ROUTING_PAUSE_H
+#ifndef CLUSTER_JUDGE_FIGURES_ROUTING_PAUSE_H
+#define CLUSTER_JUDGE_FIGURES_ROUTING_PAUSE_H
 
-#include "cluster/figures/site_state.h"
+#include "cluster/judge/figures/site_state.h"
 
 /* The longest time from dialling to ringing that needs no explanation. */
 #define ROUTING_PAUSE_SETUP_US 300000

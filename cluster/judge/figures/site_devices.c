@@ -1,6 +1,6 @@
-#include "cluster/figures/site_devices.h"
+#include "cluster/judge/figures/site_devices.h"
 
-#include "cluster/figures/site_service.h"
+#include "cluster/judge/figures/site_service.h"
 
 static enum site_kind kind_of(enum device_kind kind)
 {

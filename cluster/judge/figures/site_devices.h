@@ -1,9 +1,9 @@
 /* site_devices: the part of the reducer that follows each device and agent: its server, its calls
  * and its state. */
-#ifndef CLUSTER_FIGURES_SITE_DEVICES_H
-#define CLUSTER_FIGURES_SITE_DEVICES_H
+#ifndef CLUSTER_JUDGE_FIGURES_SITE_DEVICES_H
+#define CLUSTER_JUDGE_FIGURES_SITE_DEVICES_H
 
-#include "cluster/figures/site_state.h"
+#include "cluster/judge/figures/site_state.h"
 
 /* Nothing is registered, and nothing is in service. */
 void site_devices_init(struct site_state *s);

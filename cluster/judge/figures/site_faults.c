@@ -1,6 +1,6 @@
-#include "cluster/figures/site_faults.h"
+#include "cluster/judge/figures/site_faults.h"
 
-#include "cluster/figures/site_procs.h"
+#include "cluster/judge/figures/site_procs.h"
 #include "node/base/fault_event.h"
 
 #include <string.h>

@@ -1,8 +1,8 @@
 /* site_faults: the part of the reducer that turns fault events into the list of active faults. */
-#ifndef CLUSTER_FIGURES_SITE_FAULTS_H
-#define CLUSTER_FIGURES_SITE_FAULTS_H
+#ifndef CLUSTER_JUDGE_FIGURES_SITE_FAULTS_H
+#define CLUSTER_JUDGE_FIGURES_SITE_FAULTS_H
 
-#include "cluster/figures/site_state.h"
+#include "cluster/judge/figures/site_state.h"
 
 /* A fault or a heal. */
 void site_faults_take(struct site_state *s, const struct event *e);

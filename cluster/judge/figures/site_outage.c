@@ -1,7 +1,7 @@
-#include "cluster/figures/site_outage.h"
+#include "cluster/judge/figures/site_outage.h"
 
-#include "cluster/figures/site_procs.h"
-#include "cluster/figures/site_service.h"
+#include "cluster/judge/figures/site_procs.h"
+#include "cluster/judge/figures/site_service.h"
 #include "node/base/group_set.h"
 #include "node/base/plural.h"
 

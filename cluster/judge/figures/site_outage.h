@@ -1,8 +1,8 @@
 /* site_outage: who has no service now, and why, in one sentence for every view. */
-#ifndef CLUSTER_FIGURES_SITE_OUTAGE_H
-#define CLUSTER_FIGURES_SITE_OUTAGE_H
+#ifndef CLUSTER_JUDGE_FIGURES_SITE_OUTAGE_H
+#define CLUSTER_JUDGE_FIGURES_SITE_OUTAGE_H
 
-#include "cluster/figures/site_state.h"
+#include "cluster/judge/figures/site_state.h"
 
 #define SITE_OUTAGE_LEN 512
 

@@ -1,7 +1,7 @@
-#include "cluster/figures/site_procs.h"
+#include "cluster/judge/figures/site_procs.h"
 
-#include "cluster/figures/site_devices.h"
-#include "cluster/figures/site_faults.h"
+#include "cluster/judge/figures/site_devices.h"
+#include "cluster/judge/figures/site_faults.h"
 #include "node/base/minmax.h"
 
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* site_procs: the part of the reducer that follows each process: its life, links and role. */
-#ifndef CLUSTER_FIGURES_SITE_PROCS_H
-#define CLUSTER_FIGURES_SITE_PROCS_H
+#ifndef CLUSTER_JUDGE_FIGURES_SITE_PROCS_H
+#define CLUSTER_JUDGE_FIGURES_SITE_PROCS_H
 
-#include "cluster/figures/site_state.h"
+#include "cluster/judge/figures/site_state.h"
 
 /* Any event of a process. Returns whether the status or the service of a process may have changed;
  * site_procs_review must follow then. */

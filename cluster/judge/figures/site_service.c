@@ -1,6 +1,6 @@
-#include "cluster/figures/site_service.h"
+#include "cluster/judge/figures/site_service.h"
 
-#include "cluster/figures/site_procs.h"
+#include "cluster/judge/figures/site_procs.h"
 
 bool site_service_is(const struct site_state *s, enum site_kind kind, struct device_id id)
 {

@@ -1,10 +1,10 @@
 /* site_service: the one definition of "in service", for phones, gateways, agents and dialled
  * numbers. It follows from the rest of the state, so an outage begins with its cause, however late
  * the device notices. docs/reference/terms.md has the same definitions in words. */
-#ifndef CLUSTER_FIGURES_SITE_SERVICE_H
-#define CLUSTER_FIGURES_SITE_SERVICE_H
+#ifndef CLUSTER_JUDGE_FIGURES_SITE_SERVICE_H
+#define CLUSTER_JUDGE_FIGURES_SITE_SERVICE_H
 
-#include "cluster/figures/site_state.h"
+#include "cluster/judge/figures/site_state.h"
 
 /* Whether the device, or with SITE_AGENTS the agent at that phone, is of that kind. */
 bool site_service_is(const struct site_state *s, enum site_kind kind, struct device_id id);

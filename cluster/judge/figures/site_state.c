@@ -1,9 +1,9 @@
-#include "cluster/figures/site_state.h"
+#include "cluster/judge/figures/site_state.h"
 
-#include "cluster/figures/site_devices.h"
-#include "cluster/figures/site_faults.h"
-#include "cluster/figures/site_procs.h"
-#include "cluster/figures/site_service.h"
+#include "cluster/judge/figures/site_devices.h"
+#include "cluster/judge/figures/site_faults.h"
+#include "cluster/judge/figures/site_procs.h"
+#include "cluster/judge/figures/site_service.h"
 #include "node/base/memory.h"
 
 #include <stdlib.h>

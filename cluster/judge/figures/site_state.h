@@ -5,8 +5,8 @@
  * The events of one process come in order; those of different processes may be a little late. An
  * event about one device takes constant time, one that changes a process a pass over all
  * devices. */
-#ifndef CLUSTER_FIGURES_SITE_STATE_H
-#define CLUSTER_FIGURES_SITE_STATE_H
+#ifndef CLUSTER_JUDGE_FIGURES_SITE_STATE_H
+#define CLUSTER_JUDGE_FIGURES_SITE_STATE_H
 
 #include "node/base/design.h"
 #include "node/base/event_values.h"

@@ -1,4 +1,4 @@
-#include "cluster/figures/stalls.h"
+#include "cluster/judge/figures/stalls.h"
 
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

@@ -1,6 +1,6 @@
 /* stalls: the times in which the machine held a process up, although no fault asked for that. */
-#ifndef CLUSTER_FIGURES_STALLS_H
-#define CLUSTER_FIGURES_STALLS_H
+#ifndef CLUSTER_JUDGE_FIGURES_STALLS_H
+#define CLUSTER_JUDGE_FIGURES_STALLS_H
 
 #include <stddef.h>
 #include <stdint.h>

@@ -1,4 +1,4 @@
-#include "cluster/figures/timings.h"
+#include "cluster/judge/figures/timings.h"
 
 #include "node/base/minmax.h"
 #include "node/base/percentile.h"

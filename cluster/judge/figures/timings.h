@@ -1,7 +1,7 @@
 /* timings: how long each stage of a failover took, and how long users were out of service.
  * docs/reference/terms.md defines each under its key. */
-#ifndef CLUSTER_FIGURES_TIMINGS_H
-#define CLUSTER_FIGURES_TIMINGS_H
+#ifndef CLUSTER_JUDGE_FIGURES_TIMINGS_H
+#define CLUSTER_JUDGE_FIGURES_TIMINGS_H
 
 #include <stdbool.h>
 #include <stdint.h>

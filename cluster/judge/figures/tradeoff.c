@@ -1,4 +1,4 @@
-#include "cluster/figures/tradeoff.h"
+#include "cluster/judge/figures/tradeoff.h"
 
 #include "node/base/event_values.h"
 #include "node/base/memory.h"

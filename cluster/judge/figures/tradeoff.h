@@ -1,7 +1,7 @@
 /* tradeoff: what the policy `partition` cost in a run: availability under `refuse`, consistency
  * under `islands` (docs/reference/policies.md). */
-#ifndef CLUSTER_FIGURES_TRADEOFF_H
-#define CLUSTER_FIGURES_TRADEOFF_H
+#ifndef CLUSTER_JUDGE_FIGURES_TRADEOFF_H
+#define CLUSTER_JUDGE_FIGURES_TRADEOFF_H
 
 #include "node/base/event.h"
 #include "node/base/topology.h"

@@ -1,6 +1,6 @@
-#include "cluster/figures/write_waits.h"
+#include "cluster/judge/figures/write_waits.h"
 
-#include "cluster/figures/timings.h"
+#include "cluster/judge/figures/timings.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/percentile.h"

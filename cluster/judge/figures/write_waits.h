@@ -2,8 +2,8 @@
  *
  * A write counts from when it was due, so a slow time weighs as much as it lasts. A write that was
  * refused, lost or never sent counts until a later one is acknowledged, or else until the end. */
-#ifndef CLUSTER_FIGURES_WRITE_WAITS_H
-#define CLUSTER_FIGURES_WRITE_WAITS_H
+#ifndef CLUSTER_JUDGE_FIGURES_WRITE_WAITS_H
+#define CLUSTER_JUDGE_FIGURES_WRITE_WAITS_H
 
 #include "node/base/event.h"
 

@@ -1,4 +1,4 @@
-rehome_library(recording LAYER 5
+rehome_library(recording
     SOURCES
         budget.c
         carried.c
@@ -59,3 +59,5 @@ rehome_test(trimmed_head USES recording)
 rehome_test(sip_capture USES recording runtime)
 rehome_test(cluster_status USES recording config PACKAGES cyaml yaml)
 rehome_test(time_jumps USES recording good_run)
+
+rehome_test(trimmed USES recording)

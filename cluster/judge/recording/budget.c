@@ -1,7 +1,7 @@
-#include "cluster/recording/budget.h"
+#include "cluster/judge/recording/budget.h"
 
-#include "cluster/recording/json_text.h"
-#include "cluster/recording/trimmed.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/recording/trimmed.h"
 #include "node/base/memory.h"
 
 #include <dirent.h>

@@ -1,7 +1,7 @@
 /* budget: how much disk the events, logs, call logs and run file of a cluster may take, and how
  * much they do (docs/reference/running.md). Call records and Raft's state do not count. */
-#ifndef CLUSTER_RECORDING_BUDGET_H
-#define CLUSTER_RECORDING_BUDGET_H
+#ifndef CLUSTER_JUDGE_RECORDING_BUDGET_H
+#define CLUSTER_JUDGE_RECORDING_BUDGET_H
 
 #include "node/base/id.h"
 

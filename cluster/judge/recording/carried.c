@@ -1,4 +1,4 @@
-#include "cluster/recording/carried.h"
+#include "cluster/judge/recording/carried.h"
 
 #include "node/base/config.h"
 #include "node/base/memory.h"

@@ -3,8 +3,8 @@
  * sessions that are still open (ADR 0038).
  *
  * Their number depends on the size of the site, and not on the length of the run. */
-#ifndef CLUSTER_RECORDING_CARRIED_H
-#define CLUSTER_RECORDING_CARRIED_H
+#ifndef CLUSTER_JUDGE_RECORDING_CARRIED_H
+#define CLUSTER_JUDGE_RECORDING_CARRIED_H
 
 #include "node/base/event.h"
 

@@ -1,6 +1,6 @@
-#include "cluster/recording/cases_json.h"
+#include "cluster/judge/recording/cases_json.h"
 
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
 
 json_t *cases_json_of(const struct cases *cases)
 {

@@ -1,8 +1,8 @@
 /* cases_json: the cases of a check, as verdict.json has them. */
-#ifndef CLUSTER_RECORDING_CASES_JSON_H
-#define CLUSTER_RECORDING_CASES_JSON_H
+#ifndef CLUSTER_JUDGE_RECORDING_CASES_JSON_H
+#define CLUSTER_JUDGE_RECORDING_CASES_JSON_H
 
-#include "cluster/check/history/cases.h"
+#include "cluster/judge/check/history/cases.h"
 
 #include <jansson.h>
 

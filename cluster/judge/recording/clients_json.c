@@ -1,6 +1,6 @@
-#include "cluster/recording/clients_json.h"
+#include "cluster/judge/recording/clients_json.h"
 
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
 
 static json_t *milliseconds(int64_t us)
 {

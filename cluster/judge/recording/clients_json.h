@@ -1,8 +1,8 @@
 /* clients_json: the list `clients` of a verdict (docs/reference/clients.md). */
-#ifndef CLUSTER_RECORDING_CLIENTS_JSON_H
-#define CLUSTER_RECORDING_CLIENTS_JSON_H
+#ifndef CLUSTER_JUDGE_RECORDING_CLIENTS_JSON_H
+#define CLUSTER_JUDGE_RECORDING_CLIENTS_JSON_H
 
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
 
 /* A new reference. */
 json_t *clients_json_of(const struct judged *j);

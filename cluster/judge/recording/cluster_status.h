@@ -7,8 +7,8 @@
  * Every view of a cluster shows a cluster status, and need not know where it came from. Data that
  * is not recorded (memory, the outbox of a PG) is zero in a cluster status that is `recorded`, and
  * shown as unknown. */
-#ifndef CLUSTER_RECORDING_CLUSTER_STATUS_H
-#define CLUSTER_RECORDING_CLUSTER_STATUS_H
+#ifndef CLUSTER_JUDGE_RECORDING_CLUSTER_STATUS_H
+#define CLUSTER_JUDGE_RECORDING_CLUSTER_STATUS_H
 
 #include "node/base/members.h"
 #include "node/base/topology.h"

@@ -1,13 +1,13 @@
-#include "cluster/recording/ending.h"
+#include "cluster/judge/recording/ending.h"
 
-#include "cluster/recording/ending_lesson.h"
-#include "cluster/recording/ending_lines.h"
-#include "cluster/recording/ending_programs.h"
-#include "cluster/recording/ending_reason.h"
-#include "cluster/recording/exercised_json.h"
-#include "cluster/recording/json_text.h"
-#include "cluster/recording/summary.h"
-#include "cluster/recording/total_outage.h"
+#include "cluster/judge/recording/ending_lesson.h"
+#include "cluster/judge/recording/ending_lines.h"
+#include "cluster/judge/recording/ending_programs.h"
+#include "cluster/judge/recording/ending_reason.h"
+#include "cluster/judge/recording/exercised_json.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/recording/summary.h"
+#include "cluster/judge/recording/total_outage.h"
 
 #include <string.h>
 

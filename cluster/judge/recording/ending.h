@@ -12,10 +12,10 @@
  *     "lesson"     only of a lesson: its checks (ending_lesson.h), which stand in for the cost
  *
  * It does not name the folder of the run, which may be copied elsewhere. */
-#ifndef CLUSTER_RECORDING_ENDING_H
-#define CLUSTER_RECORDING_ENDING_H
+#ifndef CLUSTER_JUDGE_RECORDING_ENDING_H
+#define CLUSTER_JUDGE_RECORDING_ENDING_H
 
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
 
 #define ENDING_REASONS_MAX 3
 

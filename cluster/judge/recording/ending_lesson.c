@@ -1,7 +1,7 @@
-#include "cluster/recording/ending_lesson.h"
+#include "cluster/judge/recording/ending_lesson.h"
 
-#include "cluster/check/history/raft_safety.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/check/history/raft_safety.h"
+#include "cluster/judge/recording/json_text.h"
 
 #include <string.h>
 

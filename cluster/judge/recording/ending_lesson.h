@@ -1,9 +1,9 @@
 /* ending_lesson: a lesson that was played to its claim ends with that claim and its own checks. The
  * invariants still count for the verdict, but appear only if they spoil it. */
-#ifndef CLUSTER_RECORDING_ENDING_LESSON_H
-#define CLUSTER_RECORDING_ENDING_LESSON_H
+#ifndef CLUSTER_JUDGE_RECORDING_ENDING_LESSON_H
+#define CLUSTER_JUDGE_RECORDING_ENDING_LESSON_H
 
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
 
 /* Whether the ending leaves a result out; false in any other run. */
 bool ending_lesson_omits(const struct judged *j, const struct check_result *r);

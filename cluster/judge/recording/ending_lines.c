@@ -1,8 +1,8 @@
-#include "cluster/recording/ending_lines.h"
+#include "cluster/judge/recording/ending_lines.h"
 
-#include "cluster/recording/json_text.h"
-#include "cluster/recording/page_time.h"
-#include "cluster/recording/summary.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/recording/page_time.h"
+#include "cluster/judge/recording/summary.h"
 #include "node/base/design.h"
 #include "node/base/plural.h"
 

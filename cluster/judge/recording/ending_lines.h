@@ -1,9 +1,9 @@
 /* ending_lines: what the faults cost, in a short line for each tile of the report. A usual line
  * fits 80 columns behind its label. */
-#ifndef CLUSTER_RECORDING_ENDING_LINES_H
-#define CLUSTER_RECORDING_ENDING_LINES_H
+#ifndef CLUSTER_JUDGE_RECORDING_ENDING_LINES_H
+#define CLUSTER_JUDGE_RECORDING_ENDING_LINES_H
 
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
 
 /* A new object with those of "phones", "agents", "callers", "records" and "stalls" that the run
  * has; empty if it had no fault. */

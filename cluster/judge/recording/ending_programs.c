@@ -1,8 +1,8 @@
-#include "cluster/recording/ending_programs.h"
+#include "cluster/judge/recording/ending_programs.h"
 
-#include "cluster/recording/clients_json.h"
-#include "cluster/recording/json_text.h"
-#include "cluster/recording/page_time.h"
+#include "cluster/judge/recording/clients_json.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/recording/page_time.h"
 #include "node/base/plural.h"
 
 static long long number_at(const json_t *object, const char *key)

@@ -1,8 +1,8 @@
 /* ending_programs: how the user's judges, programs and CTI clients fared, a sentence for each. */
-#ifndef CLUSTER_RECORDING_ENDING_PROGRAMS_H
-#define CLUSTER_RECORDING_ENDING_PROGRAMS_H
+#ifndef CLUSTER_JUDGE_RECORDING_ENDING_PROGRAMS_H
+#define CLUSTER_JUDGE_RECORDING_ENDING_PROGRAMS_H
 
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
 
 #define ENDING_PROGRAMS_CLIENTS_MAX 10
 

@@ -7,10 +7,10 @@
  *     "command"   shows the evidence when `--run RUN` is appended; may be ""
  *     "log"       the file in the run's folder that has the evidence; may be ""
  *     "advice"    what to do next; may be "" */
-#ifndef CLUSTER_RECORDING_ENDING_REASON_H
-#define CLUSTER_RECORDING_ENDING_REASON_H
+#ifndef CLUSTER_JUDGE_RECORDING_ENDING_REASON_H
+#define CLUSTER_JUDGE_RECORDING_ENDING_REASON_H
 
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
 
 /* Of the run's nth result; a new reference. With `quotes`, the text ends with the last errors of
  * the processes that are down. */

@@ -1,6 +1,6 @@
-#include "cluster/recording/exercised_json.h"
+#include "cluster/judge/recording/exercised_json.h"
 
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
 
 json_t *exercised_json(const struct exercised *x)
 {

@@ -1,8 +1,8 @@
 /* exercised_json: what a run exercised, for its verdict. */
-#ifndef CLUSTER_RECORDING_EXERCISED_JSON_H
-#define CLUSTER_RECORDING_EXERCISED_JSON_H
+#ifndef CLUSTER_JUDGE_RECORDING_EXERCISED_JSON_H
+#define CLUSTER_JUDGE_RECORDING_EXERCISED_JSON_H
 
-#include "cluster/figures/exercised.h"
+#include "cluster/judge/figures/exercised.h"
 
 #include <jansson.h>
 

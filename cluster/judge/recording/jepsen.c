@@ -1,6 +1,6 @@
-#include "cluster/recording/jepsen.h"
+#include "cluster/judge/recording/jepsen.h"
 
-#include "cluster/check/invariant/operations.h"
+#include "cluster/judge/check/invariant/operations.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

@@ -1,4 +1,4 @@
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
 
 #include "node/base/err.h"
 #include "node/base/memory.h"

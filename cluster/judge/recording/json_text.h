@@ -1,7 +1,7 @@
 /* json_text: converts external text to JSON: paths, arguments, names, truncated text. jansson
  * returns NULL for invalid UTF-8; this module never does. */
-#ifndef CLUSTER_RECORDING_JSON_TEXT_H
-#define CLUSTER_RECORDING_JSON_TEXT_H
+#ifndef CLUSTER_JUDGE_RECORDING_JSON_TEXT_H
+#define CLUSTER_JUDGE_RECORDING_JSON_TEXT_H
 
 #include <jansson.h>
 #include <stdbool.h>

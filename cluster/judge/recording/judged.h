@@ -1,13 +1,13 @@
 /* judged: a recorded run with its verdict: the data behind the report and the JSON output. */
-#ifndef CLUSTER_RECORDING_JUDGED_H
-#define CLUSTER_RECORDING_JUDGED_H
+#ifndef CLUSTER_JUDGE_RECORDING_JUDGED_H
+#define CLUSTER_JUDGE_RECORDING_JUDGED_H
 
-#include "cluster/check/check.h"
-#include "cluster/check/ledger/ledger.h"
-#include "cluster/recording/ledger_list.h"
-#include "cluster/recording/piece_plan.h"
-#include "cluster/recording/programs.h"
-#include "cluster/recording/run_figures.h"
+#include "cluster/judge/check/check.h"
+#include "cluster/judge/check/ledger/ledger.h"
+#include "cluster/judge/recording/ledger_list.h"
+#include "cluster/judge/recording/piece_plan.h"
+#include "cluster/judge/recording/programs.h"
+#include "cluster/judge/recording/run_figures.h"
 
 #include <jansson.h>
 

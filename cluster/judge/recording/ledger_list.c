@@ -1,4 +1,4 @@
-#include "cluster/recording/ledger_list.h"
+#include "cluster/judge/recording/ledger_list.h"
 
 #include "node/base/memory.h"
 

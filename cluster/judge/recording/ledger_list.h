@@ -1,10 +1,10 @@
 /* ledger_list: the entries of a run's ledger that the verdict and the report name. They are copies,
  * which outlast the piece of the run that they come from. */
-#ifndef CLUSTER_RECORDING_LEDGER_LIST_H
-#define CLUSTER_RECORDING_LEDGER_LIST_H
+#ifndef CLUSTER_JUDGE_RECORDING_LEDGER_LIST_H
+#define CLUSTER_JUDGE_RECORDING_LEDGER_LIST_H
 
-#include "cluster/check/ledger/ledger.h"
-#include "cluster/recording/load.h"
+#include "cluster/judge/check/ledger/ledger.h"
+#include "cluster/judge/recording/load.h"
 
 #define LEDGER_LIST_MAX 200
 

@@ -1,4 +1,4 @@
-#include "cluster/recording/line.h"
+#include "cluster/judge/recording/line.h"
 
 #include <inttypes.h>
 #include <jansson.h>

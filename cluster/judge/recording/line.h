@@ -2,10 +2,10 @@
  *
  * The writers are node/runtime's; the reader is ours, because a judge must not depend on the code
  * that it judges. Unknown keys are ignored, so that writers may add some. */
-#ifndef CLUSTER_RECORDING_LINE_H
-#define CLUSTER_RECORDING_LINE_H
+#ifndef CLUSTER_JUDGE_RECORDING_LINE_H
+#define CLUSTER_JUDGE_RECORDING_LINE_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 #include "node/base/event_columns.h"
 
 /* Errors   ERR_TRUNCATED  no whole JSON object: the torn end of a file

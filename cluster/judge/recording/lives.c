@@ -1,4 +1,4 @@
-#include "cluster/recording/lives.h"
+#include "cluster/judge/recording/lives.h"
 
 #include "node/base/event_values.h"
 #include "node/base/memory.h"

@@ -4,10 +4,10 @@
  * process logs that number when it starts, and an operator with each event. The run's own clock is
  * the one that timed its start and end; events of an earlier boot predate the run. Recordings
  * without clock numbers are aligned by their wall clocks. */
-#ifndef CLUSTER_RECORDING_LIVES_H
-#define CLUSTER_RECORDING_LIVES_H
+#ifndef CLUSTER_JUDGE_RECORDING_LIVES_H
+#define CLUSTER_JUDGE_RECORDING_LIVES_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 #define LIVES_BEFORE (INT64_MIN / 4) /* the time given to events that predate the run's clock */
 

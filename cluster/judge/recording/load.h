@@ -1,9 +1,9 @@
 /* load: a run file as the plain structs that the judges read. */
-#ifndef CLUSTER_RECORDING_LOAD_H
-#define CLUSTER_RECORDING_LOAD_H
+#ifndef CLUSTER_JUDGE_RECORDING_LOAD_H
+#define CLUSTER_JUDGE_RECORDING_LOAD_H
 
-#include "cluster/recording/run_clock.h"
-#include "cluster/recording/trimmed.h"
+#include "cluster/judge/recording/run_clock.h"
+#include "cluster/judge/recording/trimmed.h"
 #include "node/base/wall.h"
 
 struct survey;

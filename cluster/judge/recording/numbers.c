@@ -1,4 +1,4 @@
-#include "cluster/recording/numbers.h"
+#include "cluster/judge/recording/numbers.h"
 
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

@@ -1,6 +1,6 @@
 /* numbers: a growing list of keys, ids or times, which can be searched once it is sorted. */
-#ifndef CLUSTER_RECORDING_NUMBERS_H
-#define CLUSTER_RECORDING_NUMBERS_H
+#ifndef CLUSTER_JUDGE_RECORDING_NUMBERS_H
+#define CLUSTER_JUDGE_RECORDING_NUMBERS_H
 
 #include <stdbool.h>
 #include <stddef.h>

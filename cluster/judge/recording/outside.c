@@ -1,4 +1,4 @@
-#include "cluster/recording/outside.h"
+#include "cluster/judge/recording/outside.h"
 
 #include "node/base/design.h"
 #include "node/base/event_values.h"

@@ -1,10 +1,10 @@
 /* outside: faults that the command did not cause: a process was killed, stopped or restarted by
  * another tool or the kernel, it crashed, or its machine was turned off. The judges need these just
  * as they need ordered faults. */
-#ifndef CLUSTER_RECORDING_OUTSIDE_H
-#define CLUSTER_RECORDING_OUTSIDE_H
+#ifndef CLUSTER_JUDGE_RECORDING_OUTSIDE_H
+#define CLUSTER_JUDGE_RECORDING_OUTSIDE_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 /* The text of a process's start if its machine had also rebooted. */
 #define OUTSIDE_BOOT "boot"

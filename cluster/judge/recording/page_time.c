@@ -1,4 +1,4 @@
-#include "cluster/recording/page_time.h"
+#include "cluster/judge/recording/page_time.h"
 
 #include <stdio.h>
 

@@ -1,6 +1,6 @@
 /* page_time: a duration as the summary and the pages show it. */
-#ifndef CLUSTER_RECORDING_PAGE_TIME_H
-#define CLUSTER_RECORDING_PAGE_TIME_H
+#ifndef CLUSTER_JUDGE_RECORDING_PAGE_TIME_H
+#define CLUSTER_JUDGE_RECORDING_PAGE_TIME_H
 
 #include <stdint.h>
 

@@ -1,6 +1,6 @@
-#include "cluster/recording/piece_plan.h"
+#include "cluster/judge/recording/piece_plan.h"
 
-#include "cluster/recording/trimmed_findings.h"
+#include "cluster/judge/recording/trimmed_findings.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>

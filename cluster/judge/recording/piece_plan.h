@@ -5,10 +5,10 @@
  *
  * A piece is judged for from..until, and the next one from there on. It is loaded with enough
  * events on both sides to hold its calls whole, with the judges' margin around them. */
-#ifndef CLUSTER_RECORDING_PIECE_PLAN_H
-#define CLUSTER_RECORDING_PIECE_PLAN_H
+#ifndef CLUSTER_JUDGE_RECORDING_PIECE_PLAN_H
+#define CLUSTER_JUDGE_RECORDING_PIECE_PLAN_H
 
-#include "cluster/recording/survey.h"
+#include "cluster/judge/recording/survey.h"
 
 /* For the number of events in from..until. */
 #define PIECE_PLAN_USUAL 0         /* enough to keep the overlap small */

@@ -1,7 +1,7 @@
-#include "cluster/recording/pieces.h"
+#include "cluster/judge/recording/pieces.h"
 
-#include "cluster/check/findings.h"
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/findings.h"
+#include "cluster/judge/check/invariant/judges.h"
 #include "node/base/memory.h"
 
 #include <stdio.h>

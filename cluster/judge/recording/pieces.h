@@ -1,10 +1,10 @@
 /* pieces: judges a run by the invariants with only a piece of it in memory (ADR 0038). A short run
  * is one piece. */
-#ifndef CLUSTER_RECORDING_PIECES_H
-#define CLUSTER_RECORDING_PIECES_H
+#ifndef CLUSTER_JUDGE_RECORDING_PIECES_H
+#define CLUSTER_JUDGE_RECORDING_PIECES_H
 
-#include "cluster/check/ledger/ledger.h"
-#include "cluster/recording/piece_plan.h"
+#include "cluster/judge/check/ledger/ledger.h"
+#include "cluster/judge/recording/piece_plan.h"
 
 struct pieces {
     struct survey *survey;

@@ -1,6 +1,6 @@
-#include "cluster/recording/programs.h"
+#include "cluster/judge/recording/programs.h"
 
-#include "cluster/recording/page_time.h"
+#include "cluster/judge/recording/page_time.h"
 
 #include <stdio.h>
 

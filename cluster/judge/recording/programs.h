@@ -6,10 +6,10 @@
  *      "lines": [[AT_US, TEXT], …]}
  *
  * The file may come from anyone, so a reader expects any JSON. */
-#ifndef CLUSTER_RECORDING_PROGRAMS_H
-#define CLUSTER_RECORDING_PROGRAMS_H
+#ifndef CLUSTER_JUDGE_RECORDING_PROGRAMS_H
+#define CLUSTER_JUDGE_RECORDING_PROGRAMS_H
 
-#include "cluster/check/history/verdict.h"
+#include "cluster/judge/check/history/verdict.h"
 
 #include <jansson.h>
 

@@ -1,6 +1,6 @@
-#include "cluster/recording/promises.h"
+#include "cluster/judge/recording/promises.h"
 
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
 
 static void set_word(json_t *object, const char *key, const char *word)
 {

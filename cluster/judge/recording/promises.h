@@ -1,8 +1,8 @@
 /* promises: the promises of a scenario as JSON, the form in which a run file stores them. */
-#ifndef CLUSTER_RECORDING_PROMISES_H
-#define CLUSTER_RECORDING_PROMISES_H
+#ifndef CLUSTER_JUDGE_RECORDING_PROMISES_H
+#define CLUSTER_JUDGE_RECORDING_PROMISES_H
 
-#include "cluster/check/promise/promise.h"
+#include "cluster/judge/check/promise/promise.h"
 
 #include <jansson.h>
 

@@ -1,8 +1,8 @@
-#include "cluster/recording/recording.h"
+#include "cluster/judge/recording/recording.h"
 
-#include "cluster/recording/judged.h"
-#include "cluster/recording/load.h"
-#include "cluster/recording/sip_capture.h"
+#include "cluster/judge/recording/judged.h"
+#include "cluster/judge/recording/load.h"
+#include "cluster/judge/recording/sip_capture.h"
 #include "node/base/memory.h"
 
 #include <stdio.h>

@@ -1,10 +1,10 @@
 /* recording: from the folder of a cluster to a run file, RUN/run.db, and from there to a judged
- * run. cluster/page/recording_judge.h writes its verdict and its report. */
-#ifndef CLUSTER_RECORDING_RECORDING_H
-#define CLUSTER_RECORDING_RECORDING_H
+ * run. cluster/web/page/recording_judge.h writes its verdict and its report. */
+#ifndef CLUSTER_JUDGE_RECORDING_RECORDING_H
+#define CLUSTER_JUDGE_RECORDING_RECORDING_H
 
-#include "cluster/recording/judged.h"
-#include "cluster/recording/runfile.h"
+#include "cluster/judge/recording/judged.h"
+#include "cluster/judge/recording/runfile.h"
 
 #define RECORDING_LOGS    "process-logs" /* NAME.log of each process, if the run did not pass */
 #define RECORDING_REPORT  "report.html"

@@ -1,4 +1,4 @@
-#include "cluster/recording/row_times.h"
+#include "cluster/judge/recording/row_times.h"
 
 #include "node/base/event_values.h"
 #include "node/base/memory.h"

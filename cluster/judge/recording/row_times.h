@@ -1,9 +1,9 @@
 /* row_times: dates the call records of a run, which have a PG's wall-clock time, on the clock of
  * its events. */
-#ifndef CLUSTER_RECORDING_ROW_TIMES_H
-#define CLUSTER_RECORDING_ROW_TIMES_H
+#ifndef CLUSTER_JUDGE_RECORDING_ROW_TIMES_H
+#define CLUSTER_JUDGE_RECORDING_ROW_TIMES_H
 
-#include "cluster/recording/survey.h"
+#include "cluster/judge/recording/survey.h"
 
 struct row_times;
 

@@ -1,4 +1,4 @@
-#include "cluster/recording/run_clock.h"
+#include "cluster/judge/recording/run_clock.h"
 
 #include "node/base/minmax.h"
 

@@ -1,11 +1,11 @@
 /* run_clock: the clock offsets of the machines of a recording, as its run file stores them. Events
  * and legs are converted to one clock before they are recorded. Call records are under a checksum,
  * so they keep the writer's timestamps and are converted when they are read. */
-#ifndef CLUSTER_RECORDING_RUN_CLOCK_H
-#define CLUSTER_RECORDING_RUN_CLOCK_H
+#ifndef CLUSTER_JUDGE_RECORDING_RUN_CLOCK_H
+#define CLUSTER_JUDGE_RECORDING_RUN_CLOCK_H
 
-#include "cluster/recording/lives.h"
-#include "cluster/recording/runfile.h"
+#include "cluster/judge/recording/lives.h"
+#include "cluster/judge/recording/runfile.h"
 
 #define RUN_CLOCKS_MAX 128
 

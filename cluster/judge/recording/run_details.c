@@ -1,4 +1,4 @@
-#include "cluster/recording/run_details.h"
+#include "cluster/judge/recording/run_details.h"
 
 #include "node/base/memory.h"
 

@@ -1,10 +1,10 @@
 /* run_details: the single events and legs of a run that its report lists or draws. */
-#ifndef CLUSTER_RECORDING_RUN_DETAILS_H
-#define CLUSTER_RECORDING_RUN_DETAILS_H
+#ifndef CLUSTER_JUDGE_RECORDING_RUN_DETAILS_H
+#define CLUSTER_JUDGE_RECORDING_RUN_DETAILS_H
 
-#include "cluster/check/history/history.h"
-#include "cluster/figures/node_deaths.h"
-#include "cluster/recording/numbers.h"
+#include "cluster/judge/check/history/history.h"
+#include "cluster/judge/figures/node_deaths.h"
+#include "cluster/judge/recording/numbers.h"
 
 #define RUN_DETAILS_MOMENTS_MAX 80
 #define RUN_DETAILS_TOUCHED_MAX 200

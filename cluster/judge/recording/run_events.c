@@ -1,7 +1,7 @@
-#include "cluster/recording/run_events.h"
+#include "cluster/judge/recording/run_events.h"
 
-#include "cluster/recording/line.h"
-#include "cluster/recording/run_tables.h"
+#include "cluster/judge/recording/line.h"
+#include "cluster/judge/recording/run_tables.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/database/database.h"

@@ -1,8 +1,8 @@
 /* run_events: the events of a run file, one at a time, on one clock and in the order of time. */
-#ifndef CLUSTER_RECORDING_RUN_EVENTS_H
-#define CLUSTER_RECORDING_RUN_EVENTS_H
+#ifndef CLUSTER_JUDGE_RECORDING_RUN_EVENTS_H
+#define CLUSTER_JUDGE_RECORDING_RUN_EVENTS_H
 
-#include "cluster/recording/lives.h"
+#include "cluster/judge/recording/lives.h"
 
 #include <sqlite3.h>
 

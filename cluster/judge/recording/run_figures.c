@@ -1,8 +1,8 @@
-#include "cluster/recording/run_figures.h"
+#include "cluster/judge/recording/run_figures.h"
 
-#include "cluster/check/history/sip_history.h"
-#include "cluster/check/history/standstill.h"
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/history/sip_history.h"
+#include "cluster/judge/check/history/standstill.h"
+#include "cluster/judge/check/invariant/judges.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 

@@ -1,16 +1,16 @@
 /* run_figures: all figures of a recorded run, from one pass of the reducer over its events and one
  * over the fleet's call log. The summary, the JSON, the tiles and the charts only print them. */
-#ifndef CLUSTER_RECORDING_RUN_FIGURES_H
-#define CLUSTER_RECORDING_RUN_FIGURES_H
+#ifndef CLUSTER_JUDGE_RECORDING_RUN_FIGURES_H
+#define CLUSTER_JUDGE_RECORDING_RUN_FIGURES_H
 
-#include "cluster/check/history/history.h"
-#include "cluster/figures/clients.h"
-#include "cluster/figures/effects.h"
-#include "cluster/figures/exercised.h"
-#include "cluster/figures/replication.h"
-#include "cluster/figures/tradeoff.h"
-#include "cluster/figures/write_waits.h"
-#include "cluster/recording/run_details.h"
+#include "cluster/judge/check/history/history.h"
+#include "cluster/judge/figures/clients.h"
+#include "cluster/judge/figures/effects.h"
+#include "cluster/judge/figures/exercised.h"
+#include "cluster/judge/figures/replication.h"
+#include "cluster/judge/figures/tradeoff.h"
+#include "cluster/judge/figures/write_waits.h"
+#include "cluster/judge/recording/run_details.h"
 
 /* What was in service from one moment until the next sample. */
 struct run_sample {

@@ -1,6 +1,6 @@
-#include "cluster/recording/run_settings.h"
+#include "cluster/judge/recording/run_settings.h"
 
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
 #include "node/base/design.h"
 #include "node/base/members.h"
 #include "node/base/memory.h"

@@ -1,6 +1,6 @@
 /* run_settings: the settings of a run's topology as texts, by which two runs are compared. */
-#ifndef CLUSTER_RECORDING_RUN_SETTINGS_H
-#define CLUSTER_RECORDING_RUN_SETTINGS_H
+#ifndef CLUSTER_JUDGE_RECORDING_RUN_SETTINGS_H
+#define CLUSTER_JUDGE_RECORDING_RUN_SETTINGS_H
 
 #include "node/base/topology.h"
 

@@ -1,6 +1,6 @@
-#include "cluster/recording/run_tables.h"
+#include "cluster/judge/recording/run_tables.h"
 
-#include "cluster/recording/line.h"
+#include "cluster/judge/recording/line.h"
 #include "node/base/checksum.h"
 #include "node/base/memory.h"
 #include "node/database/database.h"

@@ -1,9 +1,9 @@
 /* run_tables: the rows of a run file's tables as plain structs. */
-#ifndef CLUSTER_RECORDING_RUN_TABLES_H
-#define CLUSTER_RECORDING_RUN_TABLES_H
+#ifndef CLUSTER_JUDGE_RECORDING_RUN_TABLES_H
+#define CLUSTER_JUDGE_RECORDING_RUN_TABLES_H
 
-#include "cluster/recording/lives.h"
-#include "cluster/recording/numbers.h"
+#include "cluster/judge/recording/lives.h"
+#include "cluster/judge/recording/numbers.h"
 
 #include <sqlite3.h>
 

@@ -1,8 +1,8 @@
-#include "cluster/recording/runfile.h"
+#include "cluster/judge/recording/runfile.h"
 
-#include "cluster/recording/line.h"
-#include "cluster/recording/promises.h"
-#include "cluster/recording/trimmed.h"
+#include "cluster/judge/recording/line.h"
+#include "cluster/judge/recording/promises.h"
+#include "cluster/judge/recording/trimmed.h"
 #include "node/base/memory.h"
 #include "node/database/database.h"
 

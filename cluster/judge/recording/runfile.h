@@ -11,11 +11,11 @@
  *
  * Lines and the place up to which they were read go into one transaction, so a reader that dies
  * resumes where it stopped. The last line of a file may be torn: it is read when it is whole. */
-#ifndef CLUSTER_RECORDING_RUNFILE_H
-#define CLUSTER_RECORDING_RUNFILE_H
+#ifndef CLUSTER_JUDGE_RECORDING_RUNFILE_H
+#define CLUSTER_JUDGE_RECORDING_RUNFILE_H
 
-#include "cluster/check/history/history.h"
-#include "cluster/check/promise/promise.h"
+#include "cluster/judge/check/history/history.h"
+#include "cluster/judge/check/promise/promise.h"
 
 #include <jansson.h>
 #include <sqlite3.h>

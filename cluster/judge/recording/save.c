@@ -1,6 +1,6 @@
-#include "cluster/recording/save.h"
+#include "cluster/judge/recording/save.h"
 
-#include "cluster/recording/runfile.h"
+#include "cluster/judge/recording/runfile.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,10 +1,10 @@
 /* save: writes a history from memory to a run file, so that a simulated run opens like a real
  * one. */
-#ifndef CLUSTER_RECORDING_SAVE_H
-#define CLUSTER_RECORDING_SAVE_H
+#ifndef CLUSTER_JUDGE_RECORDING_SAVE_H
+#define CLUSTER_JUDGE_RECORDING_SAVE_H
 
-#include "cluster/check/history/history.h"
-#include "cluster/recording/runfile.h"
+#include "cluster/judge/check/history/history.h"
+#include "cluster/judge/recording/runfile.h"
 
 struct save_run {
     const char *topology_file; /* kept with the run */

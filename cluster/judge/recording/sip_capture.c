@@ -1,4 +1,4 @@
-#include "cluster/recording/sip_capture.h"
+#include "cluster/judge/recording/sip_capture.h"
 
 #include "node/base/design.h"
 #include "node/base/memory.h"

@@ -1,9 +1,9 @@
 /* sip_capture: the SIP messages that the nodes have kept (node/runtime/sip_log.h), from their files
  * or from a run file, where they are the table `sip`. */
-#ifndef CLUSTER_RECORDING_SIP_CAPTURE_H
-#define CLUSTER_RECORDING_SIP_CAPTURE_H
+#ifndef CLUSTER_JUDGE_RECORDING_SIP_CAPTURE_H
+#define CLUSTER_JUDGE_RECORDING_SIP_CAPTURE_H
 
-#include "cluster/recording/runfile.h"
+#include "cluster/judge/recording/runfile.h"
 
 struct sip_capture_message {
     int64_t wall_us; /* by the clock of its node */

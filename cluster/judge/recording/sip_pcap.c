@@ -1,4 +1,4 @@
-#include "cluster/recording/sip_pcap.h"
+#include "cluster/judge/recording/sip_pcap.h"
 
 #include "node/base/memory.h"
 

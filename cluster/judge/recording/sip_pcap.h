@@ -2,10 +2,10 @@
  *
  * The nodes keep messages, not packets, so each message becomes one packet with made-up IP and UDP
  * or TCP headers. Addresses, ports and times are real. */
-#ifndef CLUSTER_RECORDING_SIP_PCAP_H
-#define CLUSTER_RECORDING_SIP_PCAP_H
+#ifndef CLUSTER_JUDGE_RECORDING_SIP_PCAP_H
+#define CLUSTER_JUDGE_RECORDING_SIP_PCAP_H
 
-#include "cluster/recording/sip_capture.h"
+#include "cluster/judge/recording/sip_capture.h"
 
 #include <stdio.h>
 

@@ -1,7 +1,7 @@
-#include "cluster/recording/step_checks.h"
+#include "cluster/judge/recording/step_checks.h"
 
-#include "cluster/check/history/standstill.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/check/history/standstill.h"
+#include "cluster/judge/recording/json_text.h"
 #include "node/base/minmax.h"
 
 #include <stdio.h>

@@ -12,10 +12,10 @@
  *                   1.2.0 lack it, and keep their verdicts.
  *
  * The run file may come from anyone, so any JSON is expected. */
-#ifndef CLUSTER_RECORDING_STEP_CHECKS_H
-#define CLUSTER_RECORDING_STEP_CHECKS_H
+#ifndef CLUSTER_JUDGE_RECORDING_STEP_CHECKS_H
+#define CLUSTER_JUDGE_RECORDING_STEP_CHECKS_H
 
-#include "cluster/check/check.h"
+#include "cluster/judge/check/check.h"
 
 #include <jansson.h>
 

@@ -1,8 +1,8 @@
 /* summary: what a run showed, in sentences for somebody who was not there. */
-#ifndef CLUSTER_RECORDING_SUMMARY_H
-#define CLUSTER_RECORDING_SUMMARY_H
+#ifndef CLUSTER_JUDGE_RECORDING_SUMMARY_H
+#define CLUSTER_JUDGE_RECORDING_SUMMARY_H
 
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
 
 #define SUMMARY_LEN 2400
 

@@ -1,8 +1,8 @@
-#include "cluster/recording/survey.h"
+#include "cluster/judge/recording/survey.h"
 
-#include "cluster/recording/outside.h"
-#include "cluster/recording/row_times.h"
-#include "cluster/recording/trimmed_findings.h"
+#include "cluster/judge/recording/outside.h"
+#include "cluster/judge/recording/row_times.h"
+#include "cluster/judge/recording/trimmed_findings.h"
 #include "node/base/design.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

@@ -1,11 +1,11 @@
 /* survey: what must be known of a whole run before any piece of it can be loaded: its clocks, its
  * faults, and the times of its legs and call records. That takes a few bytes for each event. */
-#ifndef CLUSTER_RECORDING_SURVEY_H
-#define CLUSTER_RECORDING_SURVEY_H
+#ifndef CLUSTER_JUDGE_RECORDING_SURVEY_H
+#define CLUSTER_JUDGE_RECORDING_SURVEY_H
 
-#include "cluster/recording/load.h"
-#include "cluster/recording/run_events.h"
-#include "cluster/recording/run_tables.h"
+#include "cluster/judge/recording/load.h"
+#include "cluster/judge/recording/run_events.h"
+#include "cluster/judge/recording/run_tables.h"
 
 /* When a leg was up, by the call log or by its record. */
 struct survey_span {

@@ -1,6 +1,6 @@
-#include "cluster/recording/time_jumps.h"
+#include "cluster/judge/recording/time_jumps.h"
 
-#include "cluster/recording/page_time.h"
+#include "cluster/judge/recording/page_time.h"
 #include "node/base/proc_set.h"
 
 #include <stdio.h>

@@ -3,11 +3,11 @@
  * The processes of such a machine notice nothing, so no event marks the fault, and their events
  * around it have wrong times. A restored machine has also forgotten what it acknowledged, which no
  * protocol of the cluster is meant to survive. A violation then proves no bug. */
-#ifndef CLUSTER_RECORDING_TIME_JUMPS_H
-#define CLUSTER_RECORDING_TIME_JUMPS_H
+#ifndef CLUSTER_JUDGE_RECORDING_TIME_JUMPS_H
+#define CLUSTER_JUDGE_RECORDING_TIME_JUMPS_H
 
-#include "cluster/check/check.h"
-#include "cluster/recording/run_clock.h"
+#include "cluster/judge/check/check.h"
+#include "cluster/judge/recording/run_clock.h"
 
 #define TIME_JUMPS_CHECK    "TIME-JUMP"
 #define TIME_JUMPS_TEXT_LEN 192

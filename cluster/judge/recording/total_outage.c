@@ -1,9 +1,9 @@
-#include "cluster/recording/total_outage.h"
+#include "cluster/judge/recording/total_outage.h"
 
-#include "cluster/check/history/outages.h"
-#include "cluster/check/history/tolerance.h"
-#include "cluster/check/ledger/expect.h"
-#include "cluster/figures/site_faults.h"
+#include "cluster/judge/check/history/outages.h"
+#include "cluster/judge/check/history/tolerance.h"
+#include "cluster/judge/check/ledger/expect.h"
+#include "cluster/judge/figures/site_faults.h"
 #include "node/base/minmax.h"
 
 #include <string.h>

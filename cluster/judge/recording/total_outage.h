@@ -1,9 +1,9 @@
 /* total_outage: a run that was ended while its faults left no service. It cannot show a recovery,
  * so several checks may not pass for that one reason, which the ending tells once. */
-#ifndef CLUSTER_RECORDING_TOTAL_OUTAGE_H
-#define CLUSTER_RECORDING_TOTAL_OUTAGE_H
+#ifndef CLUSTER_JUDGE_RECORDING_TOTAL_OUTAGE_H
+#define CLUSTER_JUDGE_RECORDING_TOTAL_OUTAGE_H
 
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
 
 /* The result under which the ending tells of such an outage; NULL if the verdict is due to none. */
 const struct check_result *total_outage_teller(const struct judged *j);

@@ -4,11 +4,11 @@
  * proc/trimmed.jsonl has one line that describes the cut, and then the carried events (carried.h).
  * It is replaced atomically, and only then are the bytes before its offsets punched out of the
  * files. A file thus keeps its length and its offsets, and a trim may be killed at any moment. */
-#ifndef CLUSTER_RECORDING_TRIMMED_H
-#define CLUSTER_RECORDING_TRIMMED_H
+#ifndef CLUSTER_JUDGE_RECORDING_TRIMMED_H
+#define CLUSTER_JUDGE_RECORDING_TRIMMED_H
 
-#include "cluster/check/check.h"
-#include "cluster/recording/runfile.h"
+#include "cluster/judge/check/check.h"
+#include "cluster/judge/recording/runfile.h"
 
 #define TRIMMED_FILE      "trimmed.jsonl"
 #define TRIMMED_SQL_LEN   512

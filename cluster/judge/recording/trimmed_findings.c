@@ -1,7 +1,7 @@
-#include "cluster/recording/trimmed_findings.h"
+#include "cluster/judge/recording/trimmed_findings.h"
 
-#include "cluster/check/findings.h"
-#include "cluster/recording/pieces.h"
+#include "cluster/judge/check/findings.h"
+#include "cluster/judge/recording/pieces.h"
 
 #include <stdio.h>
 #include <string.h>

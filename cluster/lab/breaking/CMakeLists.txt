@@ -1,4 +1,4 @@
-rehome_library(breaking LAYER 11
+rehome_library(breaking
     SOURCES
         break.c
         cut_parts.c
@@ -11,3 +11,7 @@ rehome_library(breaking LAYER 11
         narrate.c
         target.c
     USES operator)
+
+rehome_test(break USES breaking TIMEOUT 60)
+rehome_test(cut_parts USES breaking)
+rehome_test(target USES breaking)

@@ -9,11 +9,11 @@
  * A command killed midway leaves a half-made or half-undone fault in the list. The next command
  * checks the real state, and completes or withdraws it. `kill`, `start`, `partition`, `heal`, the
  * steps of scenarios and `--for` all come here, and no other module breaks anything. */
-#ifndef CLUSTER_CONTROL_BREAKING_BREAK_H
-#define CLUSTER_CONTROL_BREAKING_BREAK_H
+#ifndef CLUSTER_LAB_BREAKING_BREAK_H
+#define CLUSTER_LAB_BREAKING_BREAK_H
 
-#include "cluster/control/breaking/faults.h"
-#include "cluster/control/operator/operator.h"
+#include "cluster/lab/breaking/faults.h"
+#include "cluster/lab/operator/operator.h"
 
 /* Whether this process fault can be applied to the service (SERVICE_NONE: the whole process) on the
  * cluster's backend; prints an error if not. */

@@ -1,6 +1,6 @@
-#include "cluster/control/breaking/cut_parts.h"
+#include "cluster/lab/breaking/cut_parts.h"
 
-#include "cluster/control/breaking/target.h"
+#include "cluster/lab/breaking/target.h"
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -1,9 +1,9 @@
 /* cut_parts: the processes in each part of a partition: "a,b / c,d". */
-#ifndef CLUSTER_CONTROL_BREAKING_CUT_PARTS_H
-#define CLUSTER_CONTROL_BREAKING_CUT_PARTS_H
+#ifndef CLUSTER_LAB_BREAKING_CUT_PARTS_H
+#define CLUSTER_LAB_BREAKING_CUT_PARTS_H
 
-#include "cluster/control/operator/survey.h"
-#include "cluster/fault/cut.h"
+#include "cluster/lab/fault/cut.h"
+#include "cluster/lab/operator/survey.h"
 
 /* Every process that is not in the other part. */
 #define CUT_PARTS_REST "rest"

@@ -1,10 +1,10 @@
-#include "cluster/control/breaking/degrade.h"
+#include "cluster/lab/breaking/degrade.h"
 
-#include "cluster/control/host/backend.h"
-#include "cluster/control/host/proc.h"
-#include "cluster/control/host/script.h"
-#include "cluster/control/host/slowdown.h"
-#include "cluster/control/host/unfinished.h"
+#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/proc.h"
+#include "cluster/lab/host/script.h"
+#include "cluster/lab/host/slowdown.h"
+#include "cluster/lab/host/unfinished.h"
 #include "node/base/design.h"
 
 #include <stdlib.h>

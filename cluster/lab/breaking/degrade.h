@@ -5,10 +5,10 @@
  * Besides the variables of script.h, a script gets FAULT and KIND, the number and the word of the
  * fault; PID, or 0 if the process is down; each part of the parameters as a number (LATENCY); and,
  * of a link, FROM and TO: the address of the process, and those of the other part. */
-#ifndef CLUSTER_CONTROL_BREAKING_DEGRADE_H
-#define CLUSTER_CONTROL_BREAKING_DEGRADE_H
+#ifndef CLUSTER_LAB_BREAKING_DEGRADE_H
+#define CLUSTER_LAB_BREAKING_DEGRADE_H
 
-#include "cluster/control/breaking/faults.h"
+#include "cluster/lab/breaking/faults.h"
 
 /* Whether two faults exclude each other: a disk can have one fault, a link one delay. */
 bool degrade_clashes(const struct fault *a, const struct fault *b);

@@ -1,8 +1,8 @@
-#include "cluster/control/breaking/ended.h"
+#include "cluster/lab/breaking/ended.h"
 
-#include "cluster/control/host/backend.h"
-#include "cluster/control/host/proc.h"
-#include "cluster/control/host/script.h"
+#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/proc.h"
+#include "cluster/lab/host/script.h"
 #include "node/base/minmax.h"
 #include "node/runtime/spine.h"
 

@@ -1,9 +1,9 @@
 /* ended: processes that ended without `rehome` breaking or stopping them, for example through
  * somebody else's `kill -9`, the kernel's out-of-memory killer, a crash, or a disk that failed. */
-#ifndef CLUSTER_CONTROL_BREAKING_ENDED_H
-#define CLUSTER_CONTROL_BREAKING_ENDED_H
+#ifndef CLUSTER_LAB_BREAKING_ENDED_H
+#define CLUSTER_LAB_BREAKING_ENDED_H
 
-#include "cluster/control/breaking/faults.h"
+#include "cluster/lab/breaking/faults.h"
 
 /* The processes that have ended although no listed fault explains it. Each element has `target` and
  * `how`: "was killed, or crashed", "was told to end" or "ended by itself: " and the reason.

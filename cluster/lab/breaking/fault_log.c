@@ -1,7 +1,7 @@
-#include "cluster/control/breaking/fault_log.h"
+#include "cluster/lab/breaking/fault_log.h"
 
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 #include "node/runtime/os/loop.h"
 #include "node/runtime/spine.h"

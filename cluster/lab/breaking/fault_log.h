@@ -3,10 +3,10 @@
  *
  * A cut is logged for every process in either part. The lines of one entry are written together or
  * not at all, and only by the holder of the fault lock. */
-#ifndef CLUSTER_CONTROL_BREAKING_FAULT_LOG_H
-#define CLUSTER_CONTROL_BREAKING_FAULT_LOG_H
+#ifndef CLUSTER_LAB_BREAKING_FAULT_LOG_H
+#define CLUSTER_LAB_BREAKING_FAULT_LOG_H
 
-#include "cluster/control/breaking/faults.h"
+#include "cluster/lab/breaking/faults.h"
 #include "node/base/event.h"
 
 /* The size of the log in bytes; it grows with each entry. */

@@ -1,9 +1,9 @@
-#include "cluster/control/breaking/faults.h"
+#include "cluster/lab/breaking/faults.h"
 
-#include "cluster/control/host/slowdown.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/text.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/lab/host/slowdown.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/text.h"
+#include "cluster/terminal/tick.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -3,12 +3,12 @@
  * A fault is in the list before it is made, and until it is undone: `step` says how far the command
  * has got. A command that holds the lock and finds a half-made or half-undone fault knows that the
  * previous command was killed (break.h). */
-#ifndef CLUSTER_CONTROL_BREAKING_FAULTS_H
-#define CLUSTER_CONTROL_BREAKING_FAULTS_H
+#ifndef CLUSTER_LAB_BREAKING_FAULTS_H
+#define CLUSTER_LAB_BREAKING_FAULTS_H
 
-#include "cluster/control/host/workdir.h"
-#include "cluster/fault/cut.h"
-#include "cluster/fault/fault_params.h"
+#include "cluster/lab/fault/cut.h"
+#include "cluster/lab/fault/fault_params.h"
+#include "cluster/lab/host/workdir.h"
 #include "node/base/fault_event.h"
 
 #include <jansson.h>

@@ -1,10 +1,10 @@
 /* injection: applies, undoes and inspects the mechanism of a fault: a signal, an order, a cable or
  * network rules. It keeps no state, and only `break` uses it. */
-#ifndef CLUSTER_CONTROL_BREAKING_INJECTION_H
-#define CLUSTER_CONTROL_BREAKING_INJECTION_H
+#ifndef CLUSTER_LAB_BREAKING_INJECTION_H
+#define CLUSTER_LAB_BREAKING_INJECTION_H
 
-#include "cluster/control/breaking/faults.h"
-#include "cluster/control/operator/operator.h"
+#include "cluster/lab/breaking/faults.h"
+#include "cluster/lab/operator/operator.h"
 
 /* Make a fault of the list. Its time is updated to when the signal was sent or the order given, if
  * that is known more exactly. Prints any error. */

@@ -1,9 +1,9 @@
 /* leftovers: undoes what a run leaves in a cluster besides its listed faults, if it is killed: the
  * workload and its keys, the lookups, the delay between the nodes, and traffic that is off. */
-#ifndef CLUSTER_CONTROL_BREAKING_LEFTOVERS_H
-#define CLUSTER_CONTROL_BREAKING_LEFTOVERS_H
+#ifndef CLUSTER_LAB_BREAKING_LEFTOVERS_H
+#define CLUSTER_LAB_BREAKING_LEFTOVERS_H
 
-#include "cluster/control/operator/survey.h"
+#include "cluster/lab/operator/survey.h"
 
 #define LEFTOVERS_RUN_LOCK "run.lock" /* in the cluster's folder; a run holds it while it lives */
 

@@ -1,10 +1,10 @@
-#include "cluster/control/breaking/narrate.h"
+#include "cluster/lab/breaking/narrate.h"
 
-#include "cluster/control/operator/tail.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/outcome.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/figures/effects.h"
+#include "cluster/judge/figures/effects.h"
+#include "cluster/lab/operator/tail.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/outcome.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/plural.h"
 
 #include <stdarg.h>

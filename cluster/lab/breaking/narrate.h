@@ -1,9 +1,9 @@
 /* narrate: describes a failure as it unfolds, from the processes' events: detection, elections,
  * takeovers and moves. */
-#ifndef CLUSTER_CONTROL_BREAKING_NARRATE_H
-#define CLUSTER_CONTROL_BREAKING_NARRATE_H
+#ifndef CLUSTER_LAB_BREAKING_NARRATE_H
+#define CLUSTER_LAB_BREAKING_NARRATE_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 struct narrate;
 

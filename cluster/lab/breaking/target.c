@@ -1,4 +1,4 @@
-#include "cluster/control/breaking/target.h"
+#include "cluster/lab/breaking/target.h"
 
 #include "node/base/design.h"
 #include "node/base/name.h"

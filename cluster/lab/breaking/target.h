@@ -1,8 +1,8 @@
 /* target: the process that `kill` and `start` act on, given by name or by current role. */
-#ifndef CLUSTER_CONTROL_BREAKING_TARGET_H
-#define CLUSTER_CONTROL_BREAKING_TARGET_H
+#ifndef CLUSTER_LAB_BREAKING_TARGET_H
+#define CLUSTER_LAB_BREAKING_TARGET_H
 
-#include "cluster/control/operator/survey.h"
+#include "cluster/lab/operator/survey.h"
 #include "node/base/nearest.h"
 
 /* X(NAME, word, meaning) */

@@ -1,4 +1,4 @@
-rehome_library(fault LAYER 6
+rehome_library(fault
     SOURCES
         cut.c
         delay_line.c

@@ -9,8 +9,8 @@
  * switch, each receiver drops by address, so that the sender notices nothing. Rejects are rules at
  * each sender, because only there can the sender get an error at once. Rules at a process match its
  * own address and live in its own table, as several processes may share a machine. */
-#ifndef CLUSTER_FAULT_CUT_H
-#define CLUSTER_FAULT_CUT_H
+#ifndef CLUSTER_LAB_FAULT_CUT_H
+#define CLUSTER_LAB_FAULT_CUT_H
 
 #include "node/base/fault.h"
 #include "node/base/topology.h"

@@ -1,6 +1,6 @@
-#include "cluster/fault/delay_line.h"
+#include "cluster/lab/fault/delay_line.h"
 
-#include "cluster/fault/fault_params.h"
+#include "cluster/lab/fault/fault_params.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 

@@ -3,8 +3,8 @@
  *
  * As in netem, jitter is uniform around the latency, so frames overtake each other unless the line
  * has a rate. A line that is full drops new frames. */
-#ifndef CLUSTER_FAULT_DELAY_LINE_H
-#define CLUSTER_FAULT_DELAY_LINE_H
+#ifndef CLUSTER_LAB_FAULT_DELAY_LINE_H
+#define CLUSTER_LAB_FAULT_DELAY_LINE_H
 
 #include "node/base/rand.h"
 

@@ -1,7 +1,7 @@
 /* fault_params: the strength of a fault, such as its latency, loss or memory limit. Commands,
  * scenario files and the list of faults use the same notation, and it is kept as it was written. */
-#ifndef CLUSTER_FAULT_FAULT_PARAMS_H
-#define CLUSTER_FAULT_FAULT_PARAMS_H
+#ifndef CLUSTER_LAB_FAULT_FAULT_PARAMS_H
+#define CLUSTER_LAB_FAULT_FAULT_PARAMS_H
 
 #include "node/base/fault.h"
 

@@ -1,7 +1,7 @@
-#include "cluster/fault/network.h"
+#include "cluster/lab/fault/network.h"
 
-#include "cluster/fault/network_list.h"
-#include "cluster/fault/userns.h"
+#include "cluster/lab/fault/network_list.h"
+#include "cluster/lab/fault/userns.h"
 #include "node/base/checksum.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

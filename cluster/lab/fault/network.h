@@ -10,11 +10,11 @@
  * Each is named PREFIX plus the process's name in /run/netns. Nothing else of the network exists
  * outside them, so the names are enough to remove it. Clusters can use the same addresses, because
  * they share no network. */
-#ifndef CLUSTER_FAULT_NETWORK_H
-#define CLUSTER_FAULT_NETWORK_H
+#ifndef CLUSTER_LAB_FAULT_NETWORK_H
+#define CLUSTER_LAB_FAULT_NETWORK_H
 
-#include "cluster/fault/cut.h"
-#include "cluster/shell/subprocess.h"
+#include "cluster/lab/fault/cut.h"
+#include "cluster/lab/shell/subprocess.h"
 
 #define NETWORK_PREFIX_LEN 80
 #define NETWORK_PATH_LEN   (NETWORK_PREFIX_LEN + NAME_LEN + 48)

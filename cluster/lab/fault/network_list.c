@@ -1,6 +1,6 @@
-#include "cluster/fault/network_list.h"
+#include "cluster/lab/fault/network_list.h"
 
-#include "cluster/fault/userns.h"
+#include "cluster/lab/fault/userns.h"
 
 #include <dirent.h>
 #include <signal.h>

@@ -1,8 +1,8 @@
 /* network_list: lists the namespaces and the processes in them. */
-#ifndef CLUSTER_FAULT_NETWORK_LIST_H
-#define CLUSTER_FAULT_NETWORK_LIST_H
+#ifndef CLUSTER_LAB_FAULT_NETWORK_LIST_H
+#define CLUSTER_LAB_FAULT_NETWORK_LIST_H
 
-#include "cluster/fault/network.h"
+#include "cluster/lab/fault/network.h"
 
 #define NETWORK_LIST_MAX 256
 

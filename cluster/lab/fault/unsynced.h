@@ -3,8 +3,8 @@
  *
  * Only the content and the length of files are lost. Creating, renaming or removing a file takes
  * effect at once, as on a disk that is mounted with `dirsync`. */
-#ifndef CLUSTER_FAULT_UNSYNCED_H
-#define CLUSTER_FAULT_UNSYNCED_H
+#ifndef CLUSTER_LAB_FAULT_UNSYNCED_H
+#define CLUSTER_LAB_FAULT_UNSYNCED_H
 
 #include "node/base/err.h"
 

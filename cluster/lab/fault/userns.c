@@ -1,4 +1,4 @@
-#include "cluster/fault/userns.h"
+#include "cluster/lab/fault/userns.h"
 
 #include "node/runtime/store/store_outside.h"
 

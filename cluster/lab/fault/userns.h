@@ -8,10 +8,10 @@
  * namespace. A user's program has none. A command that it runs gets them by entering the inner one.
  *
  * Everybody keeps their uid. Only a process with one thread can enter, and it cannot leave. */
-#ifndef CLUSTER_FAULT_USERNS_H
-#define CLUSTER_FAULT_USERNS_H
+#ifndef CLUSTER_LAB_FAULT_USERNS_H
+#define CLUSTER_LAB_FAULT_USERNS_H
 
-#include "cluster/shell/subprocess.h"
+#include "cluster/lab/shell/subprocess.h"
 
 #include <limits.h>
 #include <stdbool.h>

@@ -1,4 +1,4 @@
-rehome_library(host LAYER 9
+rehome_library(host
     SOURCES
         address.c
         backend.c
@@ -36,3 +36,14 @@ rehome_library(host LAYER 9
         user_program.c
         workdir.c
     USES terminal runtime_raft runtime config check recording live fault shell)
+
+rehome_test(backend_ssh USES host)
+if(BUILD_TESTING)
+    target_link_options(test_backend_ssh PRIVATE -Wl,--wrap=tick_now_us)
+endif()
+rehome_test(clocks USES host)
+rehome_test(drift USES host good_run TIMEOUT 120)
+rehome_test(loopback USES host)
+rehome_test(proc USES host)
+rehome_test(ssh_path USES host)
+rehome_test(user_output USES host)

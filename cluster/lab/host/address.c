@@ -1,7 +1,7 @@
-#include "cluster/control/host/address.h"
+#include "cluster/lab/host/address.h"
 
-#include "cluster/control/host/backend.h"
-#include "cluster/control/host/machines.h"
+#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/machines.h"
 #include "node/base/design.h"
 #include "node/base/number.h"
 

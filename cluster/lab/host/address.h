@@ -3,11 +3,11 @@
  *
  * REHOME_PUBLISHED=HOST:PORT in the environment says that a container engine forwards that address
  * to port 7346 here. The page then listens on all interfaces, and its URL has that address. */
-#ifndef CLUSTER_CONTROL_HOST_ADDRESS_H
-#define CLUSTER_CONTROL_HOST_ADDRESS_H
+#ifndef CLUSTER_LAB_HOST_ADDRESS_H
+#define CLUSTER_LAB_HOST_ADDRESS_H
 
-#include "cluster/control/host/workdir.h"
-#include "cluster/live/settings.h"
+#include "cluster/lab/host/workdir.h"
+#include "cluster/web/live/settings.h"
 
 #define ADDRESS_URL_LEN 512
 

@@ -1,7 +1,7 @@
-#include "cluster/control/host/backend.h"
+#include "cluster/lab/host/backend.h"
 
-#include "cluster/control/host/disk_loss.h"
-#include "cluster/control/host/privileges.h"
+#include "cluster/lab/host/disk_loss.h"
+#include "cluster/lab/host/privileges.h"
 #include "node/base/nearest.h"
 
 #include <stdio.h>

@@ -6,12 +6,12 @@
  *     vagrant as ssh, with the configuration from `vagrant ssh-config`
  *
  * Functions that return an int print their errors and return an exit code. */
-#ifndef CLUSTER_CONTROL_HOST_BACKEND_H
-#define CLUSTER_CONTROL_HOST_BACKEND_H
+#ifndef CLUSTER_LAB_HOST_BACKEND_H
+#define CLUSTER_LAB_HOST_BACKEND_H
 
-#include "cluster/control/host/proc.h"
-#include "cluster/control/host/workdir.h"
-#include "cluster/fault/cut.h"
+#include "cluster/lab/fault/cut.h"
+#include "cluster/lab/host/proc.h"
+#include "cluster/lab/host/workdir.h"
 
 /* The options of `rehome up` about where the processes run; a member is NULL if not given. */
 struct backend_place {

@@ -1,7 +1,7 @@
-#include "cluster/control/host/backend.h"
+#include "cluster/lab/host/backend.h"
 
-#include "cluster/control/host/loopback.h"
-#include "cluster/control/host/proc_local.h"
+#include "cluster/lab/host/loopback.h"
+#include "cluster/lab/host/proc_local.h"
 
 #include <stdio.h>
 #include <string.h>

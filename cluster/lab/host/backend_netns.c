@@ -1,11 +1,11 @@
-#include "cluster/control/host/backend.h"
+#include "cluster/lab/host/backend.h"
 
-#include "cluster/control/host/address.h"
-#include "cluster/control/host/privileges.h"
-#include "cluster/control/host/proc_local.h"
-#include "cluster/control/host/rootless.h"
-#include "cluster/control/host/script.h"
-#include "cluster/fault/network.h"
+#include "cluster/lab/fault/network.h"
+#include "cluster/lab/host/address.h"
+#include "cluster/lab/host/privileges.h"
+#include "cluster/lab/host/proc_local.h"
+#include "cluster/lab/host/rootless.h"
+#include "cluster/lab/host/script.h"
 #include "node/base/proc_set.h"
 
 #include <stdio.h>

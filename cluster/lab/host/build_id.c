@@ -1,6 +1,6 @@
-#include "cluster/control/host/build_id.h"
+#include "cluster/lab/host/build_id.h"
 
-#include "cluster/control/host/proc.h"
+#include "cluster/lab/host/proc.h"
 #include "node/base/checksum.h"
 
 #include <stdio.h>

@@ -1,6 +1,6 @@
 /* build_id: a checksum that identifies a build of the programs. */
-#ifndef CLUSTER_CONTROL_HOST_BUILD_ID_H
-#define CLUSTER_CONTROL_HOST_BUILD_ID_H
+#ifndef CLUSTER_LAB_HOST_BUILD_ID_H
+#define CLUSTER_LAB_HOST_BUILD_ID_H
 
 #include <stdint.h>
 

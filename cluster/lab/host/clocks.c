@@ -1,11 +1,11 @@
-#include "cluster/control/host/clocks.h"
+#include "cluster/lab/host/clocks.h"
 
-#include "cluster/control/host/machines.h"
-#include "cluster/control/host/slowdown.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/recording/line.h"
-#include "cluster/recording/outside.h"
+#include "cluster/judge/recording/line.h"
+#include "cluster/judge/recording/outside.h"
+#include "cluster/lab/host/machines.h"
+#include "cluster/lab/host/slowdown.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/tick.h"
 #include "node/runtime/os/loop.h"
 
 #include <fcntl.h>

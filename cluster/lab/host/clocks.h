@@ -6,11 +6,11 @@
  * its own entry, identified by the boot time. A container that restarts keeps its host's clocks, so
  * it keeps its entry, which notes the restart. Clocks run at different rates, so the monotonic one
  * is measured again and again (drift.h). */
-#ifndef CLUSTER_CONTROL_HOST_CLOCKS_H
-#define CLUSTER_CONTROL_HOST_CLOCKS_H
+#ifndef CLUSTER_LAB_HOST_CLOCKS_H
+#define CLUSTER_LAB_HOST_CLOCKS_H
 
-#include "cluster/control/host/drift.h"
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/drift.h"
+#include "cluster/lab/host/workdir.h"
 
 #define CLOCKS_MAX     128
 #define CLOCKS_SAMPLES 15

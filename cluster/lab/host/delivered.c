@@ -1,4 +1,4 @@
-#include "cluster/control/host/delivered.h"
+#include "cluster/lab/host/delivered.h"
 
 #include "node/base/nearest.h"
 

@@ -1,6 +1,6 @@
 /* delivered: the files that come with the program: topologies, scenarios and lessons. */
-#ifndef CLUSTER_CONTROL_HOST_DELIVERED_H
-#define CLUSTER_CONTROL_HOST_DELIVERED_H
+#ifndef CLUSTER_LAB_HOST_DELIVERED_H
+#define CLUSTER_LAB_HOST_DELIVERED_H
 
 #include "node/base/id.h"
 

@@ -1,8 +1,8 @@
 /* deploy: puts the daemons' input files on the machines of a cluster, and removes them again. */
-#ifndef CLUSTER_CONTROL_HOST_DEPLOY_H
-#define CLUSTER_CONTROL_HOST_DEPLOY_H
+#ifndef CLUSTER_LAB_HOST_DEPLOY_H
+#define CLUSTER_LAB_HOST_DEPLOY_H
 
-#include "cluster/control/host/machines.h"
+#include "cluster/lab/host/machines.h"
 
 /* Check each machine (addresses, programs, and that no other cluster has its state there), and give
  * it the topology, the addresses, all public keys and its own secret key; a node also gets any

@@ -1,4 +1,4 @@
-#include "cluster/control/host/descendants.h"
+#include "cluster/lab/host/descendants.h"
 
 #include "node/base/memory.h"
 

@@ -1,8 +1,8 @@
 /* descendants: the processes that this one has started, directly or not, found in /proc. A process
  * that changes its group or session is still among them. The daemons of a cluster and their
  * children are not: they belong to the cluster, whoever started them. */
-#ifndef CLUSTER_CONTROL_HOST_DESCENDANTS_H
-#define CLUSTER_CONTROL_HOST_DESCENDANTS_H
+#ifndef CLUSTER_LAB_HOST_DESCENDANTS_H
+#define CLUSTER_LAB_HOST_DESCENDANTS_H
 
 #include <stddef.h>
 

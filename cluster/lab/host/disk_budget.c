@@ -1,8 +1,8 @@
-#include "cluster/control/host/disk_budget.h"
+#include "cluster/lab/host/disk_budget.h"
 
-#include "cluster/control/host/owner.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/text.h"
+#include "cluster/lab/host/owner.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/text.h"
 #include "node/base/minmax.h"
 #include "node/runtime/call_log.h"
 #include "node/runtime/spine.h"

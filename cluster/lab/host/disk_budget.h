@@ -1,11 +1,11 @@
 /* disk_budget: a cluster's disk budget for the command: set at `up`, and shown by `status` and
- * `runs`. cluster/control/verdict/trim.h keeps to it. */
-#ifndef CLUSTER_CONTROL_HOST_DISK_BUDGET_H
-#define CLUSTER_CONTROL_HOST_DISK_BUDGET_H
+ * `runs`. cluster/chaos/verdict/trim.h keeps to it. */
+#ifndef CLUSTER_LAB_HOST_DISK_BUDGET_H
+#define CLUSTER_LAB_HOST_DISK_BUDGET_H
 
-#include "cluster/control/host/workdir.h"
-#include "cluster/recording/budget.h"
-#include "cluster/recording/trimmed.h"
+#include "cluster/judge/recording/budget.h"
+#include "cluster/judge/recording/trimmed.h"
+#include "cluster/lab/host/workdir.h"
 
 #define DISK_BUDGET_FILES_MAX (2 * PROCS_MAX + 1)
 #define DISK_BUDGET_NAME_LEN  (NAME_LEN + 16)

@@ -4,11 +4,11 @@
  * and those of this one have a second hard link outside the folder. The new folder continues the
  * count of starts, from which the ids of calls and records are made, and gets the markers of
  * node/base/wiped.h. Functions that return an int print their errors. */
-#ifndef CLUSTER_CONTROL_HOST_DISK_LOSS_H
-#define CLUSTER_CONTROL_HOST_DISK_LOSS_H
+#ifndef CLUSTER_LAB_HOST_DISK_LOSS_H
+#define CLUSTER_LAB_HOST_DISK_LOSS_H
 
-#include "cluster/control/host/workdir.h"
-#include "cluster/recording/cluster_status.h"
+#include "cluster/judge/recording/cluster_status.h"
+#include "cluster/lab/host/workdir.h"
 
 /* Call before each start of a process, and before its disk is mounted. */
 MUST_CHECK int disk_loss_prepare(const struct cluster *c, struct proc_id id);

@@ -1,7 +1,7 @@
-#include "cluster/control/host/drift.h"
+#include "cluster/lab/host/drift.h"
 
-#include "cluster/control/terminal/memory.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/terminal/memory.h"
 #include "node/base/minmax.h"
 #include "node/runtime/os/whole_file.h"
 

@@ -3,11 +3,11 @@
  * The offset is a line through points. A measurement sets a point some seconds ahead, and times are
  * converted only up to the last point. So converted times keep their order, and a moment gets the
  * same time in the event file and in the call log, whenever each is fetched. */
-#ifndef CLUSTER_CONTROL_HOST_DRIFT_H
-#define CLUSTER_CONTROL_HOST_DRIFT_H
+#ifndef CLUSTER_LAB_HOST_DRIFT_H
+#define CLUSTER_LAB_HOST_DRIFT_H
 
-#include "cluster/check/history/margin.h"
-#include "cluster/recording/run_clock.h"
+#include "cluster/judge/check/history/margin.h"
+#include "cluster/judge/recording/run_clock.h"
 #include "node/base/err.h"
 
 /* A full table drops the point that bends the line least, but none of the newest. */

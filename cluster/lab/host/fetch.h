@@ -1,9 +1,9 @@
 /* fetch: copies the output of remote processes into the local cluster folder, converted to our
  * clocks, each line once. */
-#ifndef CLUSTER_CONTROL_HOST_FETCH_H
-#define CLUSTER_CONTROL_HOST_FETCH_H
+#ifndef CLUSTER_LAB_HOST_FETCH_H
+#define CLUSTER_LAB_HOST_FETCH_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 /* Fetch what was added to event files and call logs since the last time; with `all`, also measure
  * the clocks, and copy the logs and the databases of call records. A machine that cannot be reached

@@ -1,10 +1,10 @@
-#include "cluster/control/host/fetchers.h"
+#include "cluster/lab/host/fetchers.h"
 
-#include "cluster/control/host/fetch.h"
-#include "cluster/control/host/machines.h"
-#include "cluster/control/host/slowdown.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/lab/host/fetch.h"
+#include "cluster/lab/host/machines.h"
+#include "cluster/lab/host/slowdown.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 
 #include <errno.h>

@@ -1,10 +1,10 @@
 /* fetchers: child processes that keep fetching the events of a cluster on other machines, for its
  * live page. Each process of the cluster has one, so a machine that does not answer delays only its
  * own events. They end with their parent. */
-#ifndef CLUSTER_CONTROL_HOST_FETCHERS_H
-#define CLUSTER_CONTROL_HOST_FETCHERS_H
+#ifndef CLUSTER_LAB_HOST_FETCHERS_H
+#define CLUSTER_LAB_HOST_FETCHERS_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 /* Call before any thread or ssh is started. The children close `socket`. Prints any error. */
 MUST_CHECK int fetchers_start(const struct cluster *c, int socket);

@@ -3,8 +3,8 @@
  * `up` holds one socket of the block while it starts the daemons, and a block is free only if no
  * socket of rehome listens anywhere in it. So no other `up`, even with another REHOME_HOME, can
  * take the block in between. No lock file is needed. */
-#ifndef CLUSTER_CONTROL_HOST_LOOPBACK_H
-#define CLUSTER_CONTROL_HOST_LOOPBACK_H
+#ifndef CLUSTER_LAB_HOST_LOOPBACK_H
+#define CLUSTER_LAB_HOST_LOOPBACK_H
 
 #include "node/base/topology.h"
 

@@ -1,13 +1,13 @@
-#include "cluster/control/host/machines.h"
+#include "cluster/lab/host/machines.h"
 
-#include "cluster/control/host/slowdown.h"
-#include "cluster/control/host/ssh_path.h"
-#include "cluster/control/terminal/advice.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/text.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/recording/json_text.h"
-#include "cluster/shell/subprocess.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/lab/host/slowdown.h"
+#include "cluster/lab/host/ssh_path.h"
+#include "cluster/lab/shell/subprocess.h"
+#include "cluster/terminal/advice.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/text.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 
 #include <errno.h>

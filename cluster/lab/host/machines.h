@@ -9,11 +9,11 @@
  * With a prefix the daemons are in PREFIX/libexec/rehome and are started directly; without one they
  * are systemd units, as the packages install them. A command keeps one root shell open on each
  * machine. */
-#ifndef CLUSTER_CONTROL_HOST_MACHINES_H
-#define CLUSTER_CONTROL_HOST_MACHINES_H
+#ifndef CLUSTER_LAB_HOST_MACHINES_H
+#define CLUSTER_LAB_HOST_MACHINES_H
 
-#include "cluster/control/host/backend.h"
-#include "cluster/shell/shell.h"
+#include "cluster/lab/host/backend.h"
+#include "cluster/lab/shell/shell.h"
 
 #define MACHINES_ASK_MS     30000 /* for a short script; generous, as a machine may be emulated */
 #define MACHINES_START_MS   120000

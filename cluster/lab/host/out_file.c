@@ -1,7 +1,7 @@
-#include "cluster/control/host/out_file.h"
+#include "cluster/lab/host/out_file.h"
 
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/outcome.h"
 #include "node/runtime/os/whole_file.h"
 
 #include <errno.h>

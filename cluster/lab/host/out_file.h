@@ -1,6 +1,6 @@
 /* out_file: a file for the user, written in memory and then put in its place as a whole. */
-#ifndef CLUSTER_CONTROL_HOST_OUT_FILE_H
-#define CLUSTER_CONTROL_HOST_OUT_FILE_H
+#ifndef CLUSTER_LAB_HOST_OUT_FILE_H
+#define CLUSTER_LAB_HOST_OUT_FILE_H
 
 #include "node/base/err.h"
 

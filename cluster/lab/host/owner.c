@@ -1,6 +1,6 @@
-#include "cluster/control/host/owner.h"
+#include "cluster/lab/host/owner.h"
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 #include <dirent.h>
 #include <fcntl.h>

@@ -1,8 +1,8 @@
 /* owner: preserves the ownership of a user's workdir when root works in it. New files belong to the
  * owner of their folder, and processes run as the cluster's owner. For other users, and in root's
  * own folders, these functions do nothing. */
-#ifndef CLUSTER_CONTROL_HOST_OWNER_H
-#define CLUSTER_CONTROL_HOST_OWNER_H
+#ifndef CLUSTER_LAB_HOST_OWNER_H
+#define CLUSTER_LAB_HOST_OWNER_H
 
 #include <stdbool.h>
 

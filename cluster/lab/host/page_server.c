@@ -1,10 +1,10 @@
-#include "cluster/control/host/page_server.h"
+#include "cluster/lab/host/page_server.h"
 
-#include "cluster/control/host/address.h"
-#include "cluster/control/host/backend.h"
-#include "cluster/control/host/proc_local.h"
-#include "cluster/control/terminal/advice.h"
-#include "cluster/live/live.h"
+#include "cluster/lab/host/address.h"
+#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/proc_local.h"
+#include "cluster/terminal/advice.h"
+#include "cluster/web/live/live.h"
 
 #include <string.h>
 

@@ -5,10 +5,10 @@
  *     clusters/NAME/page.pid, page.log, page.db   its process, its output, and the events
  *
  * Functions that return an int print their errors and return an exit code. */
-#ifndef CLUSTER_CONTROL_HOST_PAGE_SERVER_H
-#define CLUSTER_CONTROL_HOST_PAGE_SERVER_H
+#ifndef CLUSTER_LAB_HOST_PAGE_SERVER_H
+#define CLUSTER_LAB_HOST_PAGE_SERVER_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 #define PAGE_SERVER_FILE "page.db"
 

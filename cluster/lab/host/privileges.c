@@ -1,8 +1,8 @@
-#include "cluster/control/host/privileges.h"
+#include "cluster/lab/host/privileges.h"
 
-#include "cluster/control/host/backend.h"
-#include "cluster/control/terminal/text.h"
-#include "cluster/fault/network.h"
+#include "cluster/lab/fault/network.h"
+#include "cluster/lab/host/backend.h"
+#include "cluster/terminal/text.h"
 
 #include <stdio.h>
 #include <stdlib.h>

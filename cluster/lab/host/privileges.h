@@ -1,8 +1,8 @@
 /* privileges: what this user may break on this machine, and what to type otherwise. */
-#ifndef CLUSTER_CONTROL_HOST_PRIVILEGES_H
-#define CLUSTER_CONTROL_HOST_PRIVILEGES_H
+#ifndef CLUSTER_LAB_HOST_PRIVILEGES_H
+#define CLUSTER_LAB_HOST_PRIVILEGES_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 enum privileges_need { PRIVILEGES_CUTS, PRIVILEGES_SLOW, PRIVILEGES_DISKS, PRIVILEGES_CGROUPS };
 

@@ -2,10 +2,10 @@
  *
  * A pid is stored with its start time, so a pid that the system has reused is never signalled.
  * The backend decides whether they run on this machine or on others. */
-#ifndef CLUSTER_CONTROL_HOST_PROC_H
-#define CLUSTER_CONTROL_HOST_PROC_H
+#ifndef CLUSTER_LAB_HOST_PROC_H
+#define CLUSTER_LAB_HOST_PROC_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 #include <stdint.h>
 #include <sys/types.h>

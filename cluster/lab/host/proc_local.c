@@ -1,11 +1,11 @@
-#include "cluster/control/host/proc_local.h"
+#include "cluster/lab/host/proc_local.h"
 
-#include "cluster/control/host/address.h"
-#include "cluster/control/host/backend.h"
-#include "cluster/control/host/owner.h"
-#include "cluster/control/host/slowdown.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/fault/userns.h"
+#include "cluster/lab/fault/userns.h"
+#include "cluster/lab/host/address.h"
+#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/owner.h"
+#include "cluster/lab/host/slowdown.h"
+#include "cluster/terminal/tick.h"
 
 #include <dirent.h>
 #include <errno.h>

@@ -1,9 +1,9 @@
 /* proc_local: the daemons of a cluster as processes of this machine: children of the command that
  * starts them, and known by `proc/NAME/pid` to later commands. */
-#ifndef CLUSTER_CONTROL_HOST_PROC_LOCAL_H
-#define CLUSTER_CONTROL_HOST_PROC_LOCAL_H
+#ifndef CLUSTER_LAB_HOST_PROC_LOCAL_H
+#define CLUSTER_LAB_HOST_PROC_LOCAL_H
 
-#include "cluster/control/host/proc.h"
+#include "cluster/lab/host/proc.h"
 
 extern const struct proc_ops proc_local;
 

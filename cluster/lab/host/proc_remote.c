@@ -1,10 +1,10 @@
-#include "cluster/control/host/proc_remote.h"
+#include "cluster/lab/host/proc_remote.h"
 
-#include "cluster/control/host/clocks.h"
-#include "cluster/control/host/deploy.h"
-#include "cluster/control/host/slowdown.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/lab/host/clocks.h"
+#include "cluster/lab/host/deploy.h"
+#include "cluster/lab/host/slowdown.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/proc_set.h"
 #include "node/runtime/spine.h"
 

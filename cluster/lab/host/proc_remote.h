@@ -1,9 +1,9 @@
 /* proc_remote: the daemons of a cluster as processes of other machines: units of systemd, or
  * programs started from a prefix and tracked by their pid files there. */
-#ifndef CLUSTER_CONTROL_HOST_PROC_REMOTE_H
-#define CLUSTER_CONTROL_HOST_PROC_REMOTE_H
+#ifndef CLUSTER_LAB_HOST_PROC_REMOTE_H
+#define CLUSTER_LAB_HOST_PROC_REMOTE_H
 
-#include "cluster/control/host/machines.h"
+#include "cluster/lab/host/machines.h"
 
 extern const struct proc_ops proc_remote;
 

@@ -1,10 +1,10 @@
-#include "cluster/control/host/rootless.h"
+#include "cluster/lab/host/rootless.h"
 
-#include "cluster/control/host/backend.h"
-#include "cluster/control/host/owner.h"
-#include "cluster/control/host/proc_local.h"
-#include "cluster/fault/network_list.h"
-#include "cluster/fault/userns.h"
+#include "cluster/lab/fault/network_list.h"
+#include "cluster/lab/fault/userns.h"
+#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/owner.h"
+#include "cluster/lab/host/proc_local.h"
 
 #include <errno.h>
 #include <string.h>

@@ -1,11 +1,11 @@
 /* rootless: the life of the user namespace in which an ordinary user's netns cluster runs
- * (cluster/fault/userns.h). For other clusters these functions do nothing.
+ * (cluster/lab/fault/userns.h). For other clusters these functions do nothing.
  *
  * Those that return an int print their errors, and must be called before a thread is started. */
-#ifndef CLUSTER_CONTROL_HOST_ROOTLESS_H
-#define CLUSTER_CONTROL_HOST_ROOTLESS_H
+#ifndef CLUSTER_LAB_HOST_ROOTLESS_H
+#define CLUSTER_LAB_HOST_ROOTLESS_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 /* Move this command into a user namespace, and start the process that keeps it alive. */
 MUST_CHECK int rootless_begin(const struct cluster *c);

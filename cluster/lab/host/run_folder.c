@@ -1,7 +1,7 @@
-#include "cluster/control/host/run_folder.h"
+#include "cluster/lab/host/run_folder.h"
 
-#include "cluster/control/host/owner.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/lab/host/owner.h"
+#include "cluster/terminal/tick.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* run_folder: the folder of a new recorded run below $REHOME_HOME, and the link to the newest. */
-#ifndef CLUSTER_CONTROL_HOST_RUN_FOLDER_H
-#define CLUSTER_CONTROL_HOST_RUN_FOLDER_H
+#ifndef CLUSTER_LAB_HOST_RUN_FOLDER_H
+#define CLUSTER_LAB_HOST_RUN_FOLDER_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 /* Make runs/STAMP-WHAT-PID. Prints any error. */
 MUST_CHECK int run_folder_make(const struct workdir *h, const char *what,

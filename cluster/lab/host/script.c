@@ -1,11 +1,11 @@
-#include "cluster/control/host/script.h"
+#include "cluster/lab/host/script.h"
 
-#include "cluster/control/host/delivered.h"
-#include "cluster/control/host/machines.h"
-#include "cluster/control/host/proc_remote.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/fault/network_list.h"
-#include "cluster/fault/userns.h"
+#include "cluster/lab/fault/network_list.h"
+#include "cluster/lab/fault/userns.h"
+#include "cluster/lab/host/delivered.h"
+#include "cluster/lab/host/machines.h"
+#include "cluster/lab/host/proc_remote.h"
+#include "cluster/terminal/memory.h"
 
 #include <libgen.h>
 #include <string.h>

@@ -3,10 +3,10 @@
  *
  * Every script gets STATE (the process's folder), PROGRAMS (the daemons' folder) and, if the
  * process has them, NETNS (its network namespace) and UNIT (its systemd unit). */
-#ifndef CLUSTER_CONTROL_HOST_SCRIPT_H
-#define CLUSTER_CONTROL_HOST_SCRIPT_H
+#ifndef CLUSTER_LAB_HOST_SCRIPT_H
+#define CLUSTER_LAB_HOST_SCRIPT_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 #include <stdio.h>
 

@@ -1,4 +1,4 @@
-#include "cluster/control/host/sip_address.h"
+#include "cluster/lab/host/sip_address.h"
 
 #include "proto/lan.h"
 

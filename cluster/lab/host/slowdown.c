@@ -1,4 +1,4 @@
-#include "cluster/control/host/slowdown.h"
+#include "cluster/lab/host/slowdown.h"
 
 #include "node/base/minmax.h"
 #include "node/base/raft_timers.h"

@@ -1,6 +1,6 @@
 /* slowdown: the factor by which timeouts are stretched. */
-#ifndef CLUSTER_CONTROL_HOST_SLOWDOWN_H
-#define CLUSTER_CONTROL_HOST_SLOWDOWN_H
+#ifndef CLUSTER_LAB_HOST_SLOWDOWN_H
+#define CLUSTER_LAB_HOST_SLOWDOWN_H
 
 #include "node/base/topology.h"
 

@@ -1,7 +1,7 @@
 /* ssh_path: escapes paths for an ssh configuration, in which some characters are special
  * (ssh_config(5): patterns, tokens, quotes). */
-#ifndef CLUSTER_CONTROL_HOST_SSH_PATH_H
-#define CLUSTER_CONTROL_HOST_SSH_PATH_H
+#ifndef CLUSTER_LAB_HOST_SSH_PATH_H
+#define CLUSTER_LAB_HOST_SSH_PATH_H
 
 #include <stdio.h>
 

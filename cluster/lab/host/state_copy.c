@@ -1,8 +1,8 @@
-#include "cluster/control/host/state_copy.h"
+#include "cluster/lab/host/state_copy.h"
 
-#include "cluster/control/host/machines.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/text.h"
+#include "cluster/lab/host/machines.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/text.h"
 #include "node/runtime/os/whole_file.h"
 
 #include <errno.h>

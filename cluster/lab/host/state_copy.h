@@ -1,9 +1,9 @@
 /* state_copy: a scratch copy of some files of a process that is down, wherever its state is. The
  * copy is in the cluster's folder, and there is one at a time. */
-#ifndef CLUSTER_CONTROL_HOST_STATE_COPY_H
-#define CLUSTER_CONTROL_HOST_STATE_COPY_H
+#ifndef CLUSTER_LAB_HOST_STATE_COPY_H
+#define CLUSTER_LAB_HOST_STATE_COPY_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 /* Copy the files that match one of `patterns`: shell patterns relative to the process's state
  * folder, and a NULL. `ret_folder` then holds them under the same names, and exists only if there

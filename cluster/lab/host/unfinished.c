@@ -1,6 +1,6 @@
-#include "cluster/control/host/unfinished.h"
+#include "cluster/lab/host/unfinished.h"
 
-#include "cluster/control/terminal/memory.h"
+#include "cluster/terminal/memory.h"
 #include "node/runtime/os/whole_file.h"
 
 #include <errno.h>

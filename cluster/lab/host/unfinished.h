@@ -3,10 +3,10 @@
  * The command writes the note before its commit, and removes it when it has told the user
  * everything. There is one note of each `kind`. Its `key` says what was tried, so that a command
  * that does something else does not take it. */
-#ifndef CLUSTER_CONTROL_HOST_UNFINISHED_H
-#define CLUSTER_CONTROL_HOST_UNFINISHED_H
+#ifndef CLUSTER_LAB_HOST_UNFINISHED_H
+#define CLUSTER_LAB_HOST_UNFINISHED_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 #define UNFINISHED_FILE    "unfinished-" /* and the kind */
 #define UNFINISHED_EDIT    "edit"

@@ -2,8 +2,8 @@
  *
  * The lines end up in a terminal, in HTML and in XML, so they hold valid UTF-8 without escape
  * sequences or control characters. */
-#ifndef CLUSTER_CONTROL_HOST_USER_OUTPUT_H
-#define CLUSTER_CONTROL_HOST_USER_OUTPUT_H
+#ifndef CLUSTER_LAB_HOST_USER_OUTPUT_H
+#define CLUSTER_LAB_HOST_USER_OUTPUT_H
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -1,13 +1,13 @@
-#include "cluster/control/host/user_program.h"
+#include "cluster/lab/host/user_program.h"
 
-#include "cluster/control/host/backend.h"
-#include "cluster/control/host/descendants.h"
-#include "cluster/control/host/owner.h"
-#include "cluster/control/host/user_output.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/fault/userns.h"
-#include "cluster/recording/json_text.h"
-#include "cluster/recording/programs.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/recording/programs.h"
+#include "cluster/lab/fault/userns.h"
+#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/descendants.h"
+#include "cluster/lab/host/owner.h"
+#include "cluster/lab/host/user_output.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/memory.h"
 
 #include <dirent.h>

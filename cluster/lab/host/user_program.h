@@ -7,10 +7,10 @@
  * command dies, even by SIGKILL: first with SIGTERM, and after USER_PROGRAM_GRACE_MS with SIGKILL.
  *
  * The program writes to a pseudo-terminal, because most runtimes hold lines back from a pipe. */
-#ifndef CLUSTER_CONTROL_HOST_USER_PROGRAM_H
-#define CLUSTER_CONTROL_HOST_USER_PROGRAM_H
+#ifndef CLUSTER_LAB_HOST_USER_PROGRAM_H
+#define CLUSTER_LAB_HOST_USER_PROGRAM_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 #include <jansson.h>
 

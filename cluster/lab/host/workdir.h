@@ -17,11 +17,11 @@
  *     runs/ID/                        a recorded run; runs/latest points to the newest
  *     impact/KEY/                     the last `rehome impact` of a site
  *     reports/ID.html                 the report of a run whose own folder is read-only */
-#ifndef CLUSTER_CONTROL_HOST_WORKDIR_H
-#define CLUSTER_CONTROL_HOST_WORKDIR_H
+#ifndef CLUSTER_LAB_HOST_WORKDIR_H
+#define CLUSTER_LAB_HOST_WORKDIR_H
 
-#include "cluster/control/terminal/advice.h"
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/terminal/advice.h"
+#include "cluster/terminal/outcome.h"
 #include "node/base/topology.h"
 
 #include <stdbool.h>

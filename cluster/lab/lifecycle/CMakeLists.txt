@@ -1,4 +1,4 @@
-rehome_library(running LAYER 12
+rehome_library(lifecycle
     SOURCES
         cluster_down.c
         cluster_run.c

@@ -1,15 +1,15 @@
-#include "cluster/control/running/cluster_down.h"
+#include "cluster/lab/lifecycle/cluster_down.h"
 
-#include "cluster/control/breaking/degrade.h"
-#include "cluster/control/breaking/faults.h"
-#include "cluster/control/host/backend.h"
-#include "cluster/control/host/disk_loss.h"
-#include "cluster/control/host/page_server.h"
-#include "cluster/control/host/proc.h"
-#include "cluster/control/host/rootless.h"
-#include "cluster/control/host/script.h"
-#include "cluster/control/host/slowdown.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/lab/breaking/degrade.h"
+#include "cluster/lab/breaking/faults.h"
+#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/disk_loss.h"
+#include "cluster/lab/host/page_server.h"
+#include "cluster/lab/host/proc.h"
+#include "cluster/lab/host/rootless.h"
+#include "cluster/lab/host/script.h"
+#include "cluster/lab/host/slowdown.h"
+#include "cluster/terminal/tick.h"
 
 #include <signal.h>
 #include <stdlib.h>

@@ -1,8 +1,8 @@
 /* cluster_down: stop a whole cluster, and remove what it set up on its machines. */
-#ifndef CLUSTER_CONTROL_RUNNING_CLUSTER_DOWN_H
-#define CLUSTER_CONTROL_RUNNING_CLUSTER_DOWN_H
+#ifndef CLUSTER_LAB_LIFECYCLE_CLUSTER_DOWN_H
+#define CLUSTER_LAB_LIFECYCLE_CLUSTER_DOWN_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 /* Stop every process gracefully, and kill any that remains. Clears the faults. */
 MUST_CHECK int cluster_down(const struct cluster *c, bool destroy);

@@ -1,11 +1,11 @@
 /* cluster_run: start a whole cluster, and wait until it is healthy. */
-#ifndef CLUSTER_CONTROL_RUNNING_CLUSTER_RUN_H
-#define CLUSTER_CONTROL_RUNNING_CLUSTER_RUN_H
+#ifndef CLUSTER_LAB_LIFECYCLE_CLUSTER_RUN_H
+#define CLUSTER_LAB_LIFECYCLE_CLUSTER_RUN_H
 
-#include "cluster/control/host/address.h"
-#include "cluster/control/host/backend.h"
-#include "cluster/control/operator/survey.h"
-#include "cluster/control/running/cluster_down.h"
+#include "cluster/lab/host/address.h"
+#include "cluster/lab/host/backend.h"
+#include "cluster/lab/lifecycle/cluster_down.h"
+#include "cluster/lab/operator/survey.h"
 #include "node/config/topology_file.h"
 
 #include <jansson.h>

@@ -1,8 +1,8 @@
-#include "cluster/control/running/evict.h"
+#include "cluster/lab/lifecycle/evict.h"
 
-#include "cluster/control/breaking/break.h"
-#include "cluster/control/breaking/degrade.h"
-#include "cluster/control/host/deploy.h"
+#include "cluster/lab/breaking/break.h"
+#include "cluster/lab/breaking/degrade.h"
+#include "cluster/lab/host/deploy.h"
 #include "node/base/proc_set.h"
 
 #include <signal.h>

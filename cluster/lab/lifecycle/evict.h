@@ -1,9 +1,9 @@
 /* evict: clears the machines of another cluster, which nobody can take down any more because its
  * own folder is lost. Only processes that have a name of this cluster's topology are found. */
-#ifndef CLUSTER_CONTROL_RUNNING_EVICT_H
-#define CLUSTER_CONTROL_RUNNING_EVICT_H
+#ifndef CLUSTER_LAB_LIFECYCLE_EVICT_H
+#define CLUSTER_LAB_LIFECYCLE_EVICT_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 /* Kill its processes, undo their faults, and move their state aside. Prints any error. */
 MUST_CHECK int evict_others(const struct cluster *c);

@@ -8,12 +8,12 @@
  * No log changes before step 3, and the stopped nodes are in the list of faults. So a command that
  * is killed can be repeated, and `rehome heal` starts the nodes with the old state or the new.
  * Functions print their errors. */
-#ifndef CLUSTER_CONTROL_RUNNING_REBUILD_H
-#define CLUSTER_CONTROL_RUNNING_REBUILD_H
+#ifndef CLUSTER_LAB_LIFECYCLE_REBUILD_H
+#define CLUSTER_LAB_LIFECYCLE_REBUILD_H
 
-#include "cluster/control/operator/survey.h"
-#include "cluster/control/state/kept_backup.h"
-#include "cluster/control/state/kept_logs.h"
+#include "cluster/lab/operator/survey.h"
+#include "cluster/lab/state/kept_backup.h"
+#include "cluster/lab/state/kept_logs.h"
 
 struct rebuild {
     const struct cluster *cluster;

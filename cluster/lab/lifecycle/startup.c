@@ -1,7 +1,7 @@
-#include "cluster/control/running/startup.h"
+#include "cluster/lab/lifecycle/startup.h"
 
-#include "cluster/control/terminal/outcome.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/terminal/outcome.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 
 #include <stdarg.h>

@@ -1,8 +1,8 @@
 /* startup: prints the progress of a cluster's start, each line once. */
-#ifndef CLUSTER_CONTROL_RUNNING_STARTUP_H
-#define CLUSTER_CONTROL_RUNNING_STARTUP_H
+#ifndef CLUSTER_LAB_LIFECYCLE_STARTUP_H
+#define CLUSTER_LAB_LIFECYCLE_STARTUP_H
 
-#include "cluster/recording/cluster_status.h"
+#include "cluster/judge/recording/cluster_status.h"
 
 struct startup {
     int64_t began_us; /* monotonic: what the times count from */

@@ -1,8 +1,8 @@
-#include "cluster/control/running/stopping.h"
+#include "cluster/lab/lifecycle/stopping.h"
 
-#include "cluster/control/breaking/fault_log.h"
-#include "cluster/control/host/proc.h"
-#include "cluster/control/host/unfinished.h"
+#include "cluster/lab/breaking/fault_log.h"
+#include "cluster/lab/host/proc.h"
+#include "cluster/lab/host/unfinished.h"
 #include "node/base/design.h"
 
 #include <inttypes.h>

@@ -1,9 +1,9 @@
 /* stopping: the moment at which `down` began. A cluster is judged up to then, so that its shutdown
  * does not count as a failure. If `down` fails or is killed, the next one takes the same moment. */
-#ifndef CLUSTER_CONTROL_RUNNING_STOPPING_H
-#define CLUSTER_CONTROL_RUNNING_STOPPING_H
+#ifndef CLUSTER_LAB_LIFECYCLE_STOPPING_H
+#define CLUSTER_LAB_LIFECYCLE_STOPPING_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 /* That of an earlier `down` that gave no verdict; 0 if there is none, or if the cluster was used
  * since. */

@@ -4,8 +4,8 @@
  *     rehome-disk FOLDER FAULT [LATENCY]     a disk fault, `none`, or `power`
  *
  * The second form prints how many writes the previous fault refused. */
+#include "cluster/lab/main/disk_fs.h"
 #include "node/base/fault.h"
-#include "node/main/disk_fs.h"
 
 #include <err.h>
 #include <errno.h>

@@ -1,10 +1,10 @@
 #define FUSE_USE_VERSION 312
-#include "node/main/disk_fs.h"
+#include "cluster/lab/main/disk_fs.h"
 
-#include "cluster/fault/unsynced.h"
+#include "cluster/lab/fault/unsynced.h"
+#include "cluster/lab/main/disk_unnamed.h"
 #include "node/base/fault.h"
 #include "node/base/minmax.h"
-#include "node/main/disk_unnamed.h"
 #include "node/runtime/store/store_outside.h"
 
 #include <dirent.h>

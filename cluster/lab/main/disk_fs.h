@@ -3,8 +3,8 @@
  *
  * The files stay where they are, so a cluster may be started with and without such disks in turn.
  * Faults spare the files that only record a run (events, log, pid). */
-#ifndef NODE_MAIN_DISK_FS_H
-#define NODE_MAIN_DISK_FS_H
+#ifndef CLUSTER_LAB_MAIN_DISK_FS_H
+#define CLUSTER_LAB_MAIN_DISK_FS_H
 
 #include <stdint.h>
 #include <sys/ioctl.h>

@@ -1,5 +1,5 @@
 #define FUSE_USE_VERSION 312
-#include "node/main/disk_unnamed.h"
+#include "cluster/lab/main/disk_unnamed.h"
 
 #include <fuse_lowlevel.h>
 #include <linux/fuse.h>

@@ -3,8 +3,8 @@
  * Since 6.1, Linux requests such a file in the same form as a named file. The request is therefore
  * rewritten on its way in: the file is opened at once, and gets a name that no other file can
  * have. */
-#ifndef NODE_MAIN_DISK_UNNAMED_H
-#define NODE_MAIN_DISK_UNNAMED_H
+#ifndef CLUSTER_LAB_MAIN_DISK_UNNAMED_H
+#define CLUSTER_LAB_MAIN_DISK_UNNAMED_H
 
 #include <stdbool.h>
 

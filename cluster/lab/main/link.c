@@ -5,7 +5,7 @@
  * It creates the interface TAP and goes into the background. Frames sent to TAP are delayed, and
  * then sent on DEVICE. It exits when TAP is deleted. The numbers have the units of
  * fault_params_value. */
-#include "cluster/fault/delay_line.h"
+#include "cluster/lab/fault/delay_line.h"
 
 #include <err.h>
 #include <errno.h>

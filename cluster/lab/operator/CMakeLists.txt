@@ -1,4 +1,4 @@
-rehome_library(operator LAYER 10
+rehome_library(operator
     SOURCES
         call_traffic.c
         membership.c
@@ -6,3 +6,6 @@ rehome_library(operator LAYER 10
         survey.c
         tail.c
     USES host)
+
+rehome_test(call_traffic USES operator breaking)
+rehome_test(tail USES operator)

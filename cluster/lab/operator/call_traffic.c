@@ -1,4 +1,4 @@
-#include "cluster/control/operator/call_traffic.h"
+#include "cluster/lab/operator/call_traffic.h"
 
 #include "node/base/plural.h"
 

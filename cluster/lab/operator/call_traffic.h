@@ -1,8 +1,8 @@
 /* call_traffic: starts and stops the fleets' call traffic, and checks whether it has drained. */
-#ifndef CLUSTER_CONTROL_OPERATOR_CALL_TRAFFIC_H
-#define CLUSTER_CONTROL_OPERATOR_CALL_TRAFFIC_H
+#ifndef CLUSTER_LAB_OPERATOR_CALL_TRAFFIC_H
+#define CLUSTER_LAB_OPERATOR_CALL_TRAFFIC_H
 
-#include "cluster/control/operator/survey.h"
+#include "cluster/lab/operator/survey.h"
 
 #define CALL_TRAFFIC_RESTERS_MAX 64
 

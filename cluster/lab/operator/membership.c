@@ -1,9 +1,9 @@
-#include "cluster/control/operator/membership.h"
+#include "cluster/lab/operator/membership.h"
 
-#include "cluster/control/host/proc.h"
-#include "cluster/control/host/script.h"
-#include "cluster/control/host/slowdown.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/lab/host/proc.h"
+#include "cluster/lab/host/script.h"
+#include "cluster/lab/host/slowdown.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/raft_timers.h"
 
 #include <signal.h>

@@ -1,8 +1,8 @@
 /* membership: change the members of a running cluster, through whichever node leads at the time. */
-#ifndef CLUSTER_CONTROL_OPERATOR_MEMBERSHIP_H
-#define CLUSTER_CONTROL_OPERATOR_MEMBERSHIP_H
+#ifndef CLUSTER_LAB_OPERATOR_MEMBERSHIP_H
+#define CLUSTER_LAB_OPERATOR_MEMBERSHIP_H
 
-#include "cluster/control/operator/survey.h"
+#include "cluster/lab/operator/survey.h"
 
 struct membership_change {
     struct proc_id node;

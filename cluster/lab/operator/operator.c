@@ -1,10 +1,10 @@
-#include "cluster/control/operator/operator.h"
+#include "cluster/lab/operator/operator.h"
 
-#include "cluster/control/host/backend.h"
-#include "cluster/control/host/proc.h"
-#include "cluster/control/host/slowdown.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/proc.h"
+#include "cluster/lab/host/slowdown.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/tick.h"
 #include "node/runtime/driver.h"
 #include "node/runtime/os/log.h"
 

@@ -2,10 +2,10 @@
  *
  * Questions go to many processes at once and their answers are waited for together; a dead process
  * causes no wait. */
-#ifndef CLUSTER_CONTROL_OPERATOR_OPERATOR_H
-#define CLUSTER_CONTROL_OPERATOR_OPERATOR_H
+#ifndef CLUSTER_LAB_OPERATOR_OPERATOR_H
+#define CLUSTER_LAB_OPERATOR_OPERATOR_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 #include "proto/msg.h"
 
 struct operator_client;

@@ -1,8 +1,8 @@
-#include "cluster/control/operator/survey.h"
+#include "cluster/lab/operator/survey.h"
 
-#include "cluster/control/host/proc.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/lab/host/proc.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/tick.h"
 
 #include <stdlib.h>
 #include <string.h>

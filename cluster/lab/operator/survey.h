@@ -1,9 +1,9 @@
 /* survey: takes a snapshot of the status of all processes of a running cluster. */
-#ifndef CLUSTER_CONTROL_OPERATOR_SURVEY_H
-#define CLUSTER_CONTROL_OPERATOR_SURVEY_H
+#ifndef CLUSTER_LAB_OPERATOR_SURVEY_H
+#define CLUSTER_LAB_OPERATOR_SURVEY_H
 
-#include "cluster/control/operator/operator.h"
-#include "cluster/recording/cluster_status.h"
+#include "cluster/judge/recording/cluster_status.h"
+#include "cluster/lab/operator/operator.h"
 
 /* A process that does not answer within the time is down, hung or starting. */
 void survey_take(struct operator_client *o, const struct cluster *c, uint32_t timeout_ms,

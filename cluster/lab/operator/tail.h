@@ -1,8 +1,8 @@
 /* tail: the event files of all processes of a cluster, read as they grow. */
-#ifndef CLUSTER_CONTROL_OPERATOR_TAIL_H
-#define CLUSTER_CONTROL_OPERATOR_TAIL_H
+#ifndef CLUSTER_LAB_OPERATOR_TAIL_H
+#define CLUSTER_LAB_OPERATOR_TAIL_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 #include "node/base/event.h"
 
 struct tail;

@@ -1,4 +1,4 @@
-rehome_library(query LAYER 12
+rehome_library(query
     SOURCES
         browse.c
         event_text.c
@@ -13,3 +13,7 @@ rehome_library(query LAYER 12
         story_words.c
         watch_screen.c
     USES breaking)
+
+rehome_test(event_text USES query)
+rehome_test(run_time USES query)
+rehome_test(story USES query)

@@ -1,10 +1,10 @@
-#include "cluster/control/query/browse.h"
+#include "cluster/lab/query/browse.h"
 
-#include "cluster/control/query/label.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/screen.h"
-#include "cluster/control/terminal/text.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/lab/query/label.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/screen.h"
+#include "cluster/terminal/text.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 
 #include <ctype.h>

@@ -1,12 +1,12 @@
 /* browse: the lists of `rehome watch`, and the keys that move among them: a letter for a view, /
  * for a filter, Enter to go into a line, Esc to go back. */
-#ifndef CLUSTER_CONTROL_QUERY_BROWSE_H
-#define CLUSTER_CONTROL_QUERY_BROWSE_H
+#ifndef CLUSTER_LAB_QUERY_BROWSE_H
+#define CLUSTER_LAB_QUERY_BROWSE_H
 
-#include "cluster/control/query/look.h"
-#include "cluster/control/query/story.h"
-#include "cluster/control/terminal/frame.h"
-#include "cluster/live/dashboard.h"
+#include "cluster/lab/query/look.h"
+#include "cluster/lab/query/story.h"
+#include "cluster/terminal/frame.h"
+#include "cluster/web/live/dashboard.h"
 
 enum browse_view {
     BROWSE_OVERVIEW,

@@ -1,6 +1,6 @@
 /* event_text: formats an event as one human-readable line, or by name for JSON and CSV. */
-#ifndef CLUSTER_CONTROL_QUERY_EVENT_TEXT_H
-#define CLUSTER_CONTROL_QUERY_EVENT_TEXT_H
+#ifndef CLUSTER_LAB_QUERY_EVENT_TEXT_H
+#define CLUSTER_LAB_QUERY_EVENT_TEXT_H
 
 #include "node/base/event.h"
 #include "node/base/topology.h"

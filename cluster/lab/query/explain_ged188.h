@@ -1,6 +1,6 @@
 /* explain_ged188: the numbers of GED-188 that a CTI client sends to a PG side, or gets from it. */
-#ifndef CLUSTER_CONTROL_QUERY_EXPLAIN_GED188_H
-#define CLUSTER_CONTROL_QUERY_EXPLAIN_GED188_H
+#ifndef CLUSTER_LAB_QUERY_EXPLAIN_GED188_H
+#define CLUSTER_LAB_QUERY_EXPLAIN_GED188_H
 
 /* X(field, prefix in ged188_words.h, Cisco's name, number, meaning) */
 #define GED188_CODE_MAP(X)                                                                         \

@@ -1,6 +1,6 @@
 /* explain_keys: the numbers in JSON that are no column, and not in the glossary. */
-#ifndef CLUSTER_CONTROL_QUERY_EXPLAIN_KEYS_H
-#define CLUSTER_CONTROL_QUERY_EXPLAIN_KEYS_H
+#ifndef CLUSTER_LAB_QUERY_EXPLAIN_KEYS_H
+#define CLUSTER_LAB_QUERY_EXPLAIN_KEYS_H
 
 /* X(key, meaning) */
 #define JSON_KEY_MAP(X)                                                                       \

@@ -1,6 +1,6 @@
 /* explain_records: the columns of the records that the logger keeps, and the codes in them. */
-#ifndef CLUSTER_CONTROL_QUERY_EXPLAIN_RECORDS_H
-#define CLUSTER_CONTROL_QUERY_EXPLAIN_RECORDS_H
+#ifndef CLUSTER_LAB_QUERY_EXPLAIN_RECORDS_H
+#define CLUSTER_LAB_QUERY_EXPLAIN_RECORDS_H
 
 /* X(column, meaning). Termination_Call_Detail, Agent_Logout and Agent_State_Trace; the names are
  * those of the ICM schema, the last ones are our own. */

@@ -1,6 +1,6 @@
 /* label: the short texts and defaults that tables, screens and JSON output share. */
-#ifndef CLUSTER_CONTROL_QUERY_LABEL_H
-#define CLUSTER_CONTROL_QUERY_LABEL_H
+#ifndef CLUSTER_LAB_QUERY_LABEL_H
+#define CLUSTER_LAB_QUERY_LABEL_H
 
 #include "node/base/topology.h"
 

@@ -3,16 +3,16 @@
  *
  *   rehome status                     asks the processes
  *   rehome status --run R --at T      replays the run file R up to T */
-#ifndef CLUSTER_CONTROL_QUERY_LOOK_H
-#define CLUSTER_CONTROL_QUERY_LOOK_H
+#ifndef CLUSTER_LAB_QUERY_LOOK_H
+#define CLUSTER_LAB_QUERY_LOOK_H
 
-#include "cluster/control/breaking/faults.h"
-#include "cluster/control/host/workdir.h"
-#include "cluster/control/operator/operator.h"
-#include "cluster/control/operator/survey.h"
-#include "cluster/control/operator/tail.h"
-#include "cluster/control/query/story.h"
-#include "cluster/control/terminal/options.h"
+#include "cluster/lab/breaking/faults.h"
+#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/operator/operator.h"
+#include "cluster/lab/operator/survey.h"
+#include "cluster/lab/operator/tail.h"
+#include "cluster/lab/query/story.h"
+#include "cluster/terminal/options.h"
 
 struct view {
     struct cluster cluster;         /* for a recorded run, only the name and the topology are set */

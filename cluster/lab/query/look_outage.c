@@ -1,11 +1,11 @@
 /* The events of a running cluster may span days. So the reducer's state is filled from the answers
  * of the processes, and its definitions of service are applied to that. */
-#include "cluster/control/query/look_outage.h"
+#include "cluster/lab/query/look_outage.h"
 
-#include "cluster/control/query/recorded_run.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/figures/site_faults.h"
-#include "cluster/figures/site_service.h"
+#include "cluster/judge/figures/site_faults.h"
+#include "cluster/judge/figures/site_service.h"
+#include "cluster/lab/query/recorded_run.h"
+#include "cluster/terminal/memory.h"
 
 #include <stdlib.h>
 

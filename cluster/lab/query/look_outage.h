@@ -1,9 +1,9 @@
 /* look_outage: who has no service in a view, and why. */
-#ifndef CLUSTER_CONTROL_QUERY_LOOK_OUTAGE_H
-#define CLUSTER_CONTROL_QUERY_LOOK_OUTAGE_H
+#ifndef CLUSTER_LAB_QUERY_LOOK_OUTAGE_H
+#define CLUSTER_LAB_QUERY_LOOK_OUTAGE_H
 
-#include "cluster/control/query/look.h"
-#include "cluster/figures/site_outage.h"
+#include "cluster/judge/figures/site_outage.h"
+#include "cluster/lab/query/look.h"
 
 /* For a running cluster, this asks the processes that answered the view's last survey. */
 struct site_outage look_outage(struct view *v);

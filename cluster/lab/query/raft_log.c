@@ -1,9 +1,9 @@
-#include "cluster/control/query/raft_log.h"
+#include "cluster/lab/query/raft_log.h"
 
-#include "cluster/control/query/label.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/table.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/lab/query/label.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/table.h"
 #include "node/base/minmax.h"
 #include "proto/entry_words.h"
 

@@ -1,8 +1,8 @@
 /* raft_log: prints the Raft log of a running node, as a table or as JSON. */
-#ifndef CLUSTER_CONTROL_QUERY_RAFT_LOG_H
-#define CLUSTER_CONTROL_QUERY_RAFT_LOG_H
+#ifndef CLUSTER_LAB_QUERY_RAFT_LOG_H
+#define CLUSTER_LAB_QUERY_RAFT_LOG_H
 
-#include "cluster/control/query/look.h"
+#include "cluster/lab/query/look.h"
 
 #define RAFT_LOG_TAIL_MAX 1024 /* entries that a node keeps in memory for this command */
 

@@ -1,4 +1,4 @@
-#include "cluster/control/query/raft_show.h"
+#include "cluster/lab/query/raft_show.h"
 
 #include <stdio.h>
 

@@ -1,8 +1,8 @@
 /* raft_show: a node's Raft state, for the commands that show it. */
-#ifndef CLUSTER_CONTROL_QUERY_RAFT_SHOW_H
-#define CLUSTER_CONTROL_QUERY_RAFT_SHOW_H
+#ifndef CLUSTER_LAB_QUERY_RAFT_SHOW_H
+#define CLUSTER_LAB_QUERY_RAFT_SHOW_H
 
-#include "cluster/recording/cluster_status.h"
+#include "cluster/judge/recording/cluster_status.h"
 
 #include <jansson.h>
 

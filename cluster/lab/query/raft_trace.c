@@ -1,10 +1,10 @@
-#include "cluster/control/query/raft_trace.h"
+#include "cluster/lab/query/raft_trace.h"
 
-#include "cluster/control/terminal/table.h"
-#include "cluster/control/terminal/text.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/control/terminal/wrap.h"
-#include "cluster/live/raft_words.h"
+#include "cluster/terminal/table.h"
+#include "cluster/terminal/text.h"
+#include "cluster/terminal/tick.h"
+#include "cluster/terminal/wrap.h"
+#include "cluster/web/live/raft_words.h"
 
 #define CLOCK_AT 11 /* the offset of the time of day in a time stamp */
 

@@ -1,9 +1,9 @@
-#include "cluster/control/query/recorded_run.h"
+#include "cluster/lab/query/recorded_run.h"
 
-#include "cluster/control/query/label.h"
-#include "cluster/control/query/run_time.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/recording/run_figures.h"
+#include "cluster/judge/recording/run_figures.h"
+#include "cluster/lab/query/label.h"
+#include "cluster/lab/query/run_time.h"
+#include "cluster/terminal/memory.h"
 #include "node/base/nearest.h"
 #include "node/config/topology_file.h"
 

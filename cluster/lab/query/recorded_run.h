@@ -1,11 +1,11 @@
 /* recorded_run: opens a recorded run read-only. It needs only the run file. */
-#ifndef CLUSTER_CONTROL_QUERY_RECORDED_RUN_H
-#define CLUSTER_CONTROL_QUERY_RECORDED_RUN_H
+#ifndef CLUSTER_LAB_QUERY_RECORDED_RUN_H
+#define CLUSTER_LAB_QUERY_RECORDED_RUN_H
 
-#include "cluster/control/host/workdir.h"
-#include "cluster/recording/load.h"
-#include "cluster/recording/replay/replay.h"
-#include "cluster/recording/run_figures.h"
+#include "cluster/judge/recording/load.h"
+#include "cluster/judge/recording/replay/replay.h"
+#include "cluster/judge/recording/run_figures.h"
+#include "cluster/lab/host/workdir.h"
 
 struct recorded_run {
     char path[WORKDIR_PATH_MAX]; /* of the run file */

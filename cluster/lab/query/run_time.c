@@ -1,6 +1,6 @@
-#include "cluster/control/query/run_time.h"
+#include "cluster/lab/query/run_time.h"
 
-#include "cluster/recording/line.h"
+#include "cluster/judge/recording/line.h"
 #include "node/base/nearest.h"
 
 #include <ctype.h>

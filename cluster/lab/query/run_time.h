@@ -4,8 +4,8 @@
  *   fault  fault+0.3s  fault-1s  around its first fault
  *   end  end-5s                  around its end
  *   2026-11-23T20:15:00.5Z       a wall-clock time; without a zone it is UTC */
-#ifndef CLUSTER_CONTROL_QUERY_RUN_TIME_H
-#define CLUSTER_CONTROL_QUERY_RUN_TIME_H
+#ifndef CLUSTER_LAB_QUERY_RUN_TIME_H
+#define CLUSTER_LAB_QUERY_RUN_TIME_H
 
 #include "node/base/err.h"
 

@@ -1,5 +1,5 @@
-#include "cluster/control/query/story_parts.h"
-#include "cluster/control/terminal/memory.h"
+#include "cluster/lab/query/story_parts.h"
+#include "cluster/terminal/memory.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"

@@ -5,8 +5,8 @@
  *                              faults and failovers meanwhile
  *   records    --story_row---> the logger's records of these calls
  *              --story_sentences--> sentences, in the order of time */
-#ifndef CLUSTER_CONTROL_QUERY_STORY_H
-#define CLUSTER_CONTROL_QUERY_STORY_H
+#ifndef CLUSTER_LAB_QUERY_STORY_H
+#define CLUSTER_LAB_QUERY_STORY_H
 
 #include "node/base/event.h"
 #include "node/base/topology.h"

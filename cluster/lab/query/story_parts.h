@@ -1,10 +1,10 @@
 /* story_parts: shared by the two files of a story: the collected data (story), and the words for it
  * (story_words). Private to these two files. */
-#ifndef CLUSTER_CONTROL_QUERY_STORY_PARTS_H
-#define CLUSTER_CONTROL_QUERY_STORY_PARTS_H
+#ifndef CLUSTER_LAB_QUERY_STORY_PARTS_H
+#define CLUSTER_LAB_QUERY_STORY_PARTS_H
 
-#include "cluster/control/query/story.h"
-#include "cluster/figures/node_deaths.h"
+#include "cluster/judge/figures/node_deaths.h"
+#include "cluster/lab/query/story.h"
 
 #define STORY_UNNAMED_MAX 64
 

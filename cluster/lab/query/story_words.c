@@ -1,6 +1,6 @@
-#include "cluster/control/query/explain_records.h"
-#include "cluster/control/query/label.h"
-#include "cluster/control/query/story_parts.h"
+#include "cluster/lab/query/explain_records.h"
+#include "cluster/lab/query/label.h"
+#include "cluster/lab/query/story_parts.h"
 #include "node/base/event_values.h"
 #include "node/base/plural.h"
 

@@ -1,7 +1,7 @@
-#include "cluster/control/query/watch_screen.h"
+#include "cluster/lab/query/watch_screen.h"
 
-#include "cluster/control/query/label.h"
-#include "cluster/control/query/look.h"
+#include "cluster/lab/query/label.h"
+#include "cluster/lab/query/look.h"
 #include "node/base/plural.h"
 
 #include <stdio.h>

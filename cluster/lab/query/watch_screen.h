@@ -1,10 +1,10 @@
 /* watch_screen: draws the overview of the cluster for `rehome watch`. */
-#ifndef CLUSTER_CONTROL_QUERY_WATCH_SCREEN_H
-#define CLUSTER_CONTROL_QUERY_WATCH_SCREEN_H
+#ifndef CLUSTER_LAB_QUERY_WATCH_SCREEN_H
+#define CLUSTER_LAB_QUERY_WATCH_SCREEN_H
 
-#include "cluster/control/breaking/faults.h"
-#include "cluster/control/terminal/frame.h"
-#include "cluster/recording/cluster_status.h"
+#include "cluster/judge/recording/cluster_status.h"
+#include "cluster/lab/breaking/faults.h"
+#include "cluster/terminal/frame.h"
 
 #define WATCH_SCREEN_TITLE_LEN 320
 

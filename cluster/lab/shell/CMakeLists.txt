@@ -1,4 +1,4 @@
-rehome_library(shell LAYER 5
+rehome_library(shell
     SOURCES
         shell.c
         subprocess.c

@@ -1,4 +1,4 @@
-#include "cluster/shell/shell.h"
+#include "cluster/lab/shell/shell.h"
 
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

@@ -4,8 +4,8 @@
  *     shell_open → shell_send → shell_wait → shell_send → … → shell_close
  *
  * To run scripts in several shells in parallel, send to all of them first, then wait for each. */
-#ifndef CLUSTER_SHELL_SHELL_H
-#define CLUSTER_SHELL_SHELL_H
+#ifndef CLUSTER_LAB_SHELL_SHELL_H
+#define CLUSTER_LAB_SHELL_SHELL_H
 
 #include "node/base/err.h"
 

@@ -1,4 +1,4 @@
-#include "cluster/shell/subprocess.h"
+#include "cluster/lab/shell/subprocess.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -1,6 +1,6 @@
 /* subprocess: runs a program of the system (ip, nft), feeds it a text, and keeps its output. */
-#ifndef CLUSTER_SHELL_SUBPROCESS_H
-#define CLUSTER_SHELL_SUBPROCESS_H
+#ifndef CLUSTER_LAB_SHELL_SUBPROCESS_H
+#define CLUSTER_LAB_SHELL_SUBPROCESS_H
 
 #include "node/base/err.h"
 

@@ -1,6 +1,6 @@
 rehome_embed(embedded baresip_start baresip_start)
 
-rehome_library(softphone LAYER 10
+rehome_library(softphone
     SOURCES
         baresip.c
         sip_account.c

@@ -1,7 +1,7 @@
-#include "cluster/control/softphone/baresip.h"
+#include "cluster/lab/softphone/baresip.h"
 
-#include "cluster/control/host/owner.h"
-#include "cluster/control/terminal/memory.h"
+#include "cluster/lab/host/owner.h"
+#include "cluster/terminal/memory.h"
 #include "node/runtime/os/whole_file.h"
 
 #include <archive.h>

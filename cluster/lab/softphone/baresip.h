@@ -5,10 +5,10 @@
  *     start               runs dnsmasq for as long as baresip runs; needs no privileges
  *
  * The folder names no path of this machine, so it can be copied to another. */
-#ifndef CLUSTER_CONTROL_SOFTPHONE_BARESIP_H
-#define CLUSTER_CONTROL_SOFTPHONE_BARESIP_H
+#ifndef CLUSTER_LAB_SOFTPHONE_BARESIP_H
+#define CLUSTER_LAB_SOFTPHONE_BARESIP_H
 
-#include "cluster/control/softphone/sip_account.h"
+#include "cluster/lab/softphone/sip_account.h"
 
 /* Write the files to `folder`, which is created if necessary; "-" prints a tar archive of a folder
  * that is named after the phone's number. Files that rehome did not write are never replaced.

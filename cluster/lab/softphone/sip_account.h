@@ -3,10 +3,10 @@
  * The recommended account keeps two flows (RFC 5626). Each has a name whose SRV records list all
  * nodes of the phone's group, and the two lists begin with different nodes. So the backup can ring
  * the phone at once, and a phone that always dials over its first flow still finds a node. */
-#ifndef CLUSTER_CONTROL_SOFTPHONE_SIP_ACCOUNT_H
-#define CLUSTER_CONTROL_SOFTPHONE_SIP_ACCOUNT_H
+#ifndef CLUSTER_LAB_SOFTPHONE_SIP_ACCOUNT_H
+#define CLUSTER_LAB_SOFTPHONE_SIP_ACCOUNT_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 #include <jansson.h>
 #include <stdio.h>

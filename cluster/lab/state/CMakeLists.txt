@@ -1,4 +1,4 @@
-rehome_library(state LAYER 10
+rehome_library(state
     SOURCES
         backup.c
         kept.c
@@ -11,3 +11,5 @@ rehome_library(state LAYER 10
         kept_records.c
         kept_undo.c
     USES host registry)
+
+rehome_test(backup USES state)

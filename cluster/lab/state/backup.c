@@ -1,4 +1,4 @@
-#include "cluster/control/state/backup.h"
+#include "cluster/lab/state/backup.h"
 
 #include "node/base/checksum.h"
 #include "node/base/memory.h"

@@ -5,8 +5,8 @@
  * registers again. Nothing is stored by position, so a backup outlasts edits of the topology.
  *
  * The file is one JSON object. Its `checksum` covers the other keys, in compact and sorted form. */
-#ifndef CLUSTER_CONTROL_STATE_BACKUP_H
-#define CLUSTER_CONTROL_STATE_BACKUP_H
+#ifndef CLUSTER_LAB_STATE_BACKUP_H
+#define CLUSTER_LAB_STATE_BACKUP_H
 
 #include "node/registry/registry_era.h"
 

@@ -6,10 +6,10 @@
  *     kept_undo                 saves what it takes to go back
  *
  * The caller holds the lock of `up`. */
-#ifndef CLUSTER_CONTROL_STATE_KEPT_H
-#define CLUSTER_CONTROL_STATE_KEPT_H
+#ifndef CLUSTER_LAB_STATE_KEPT_H
+#define CLUSTER_LAB_STATE_KEPT_H
 
-#include "cluster/control/state/kept_edit.h"
+#include "cluster/lab/state/kept_edit.h"
 
 /* Fail if a file that describes the kept cluster cannot be read. It would be taken for missing, and
  * be replaced. Prints any error. */

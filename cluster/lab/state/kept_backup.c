@@ -1,8 +1,8 @@
-#include "cluster/control/state/kept_backup.h"
+#include "cluster/lab/state/kept_backup.h"
 
-#include "cluster/control/host/out_file.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/lab/host/out_file.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/tick.h"
 
 #include <inttypes.h>
 

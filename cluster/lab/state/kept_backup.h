@@ -1,10 +1,10 @@
 /* kept_backup: takes a backup from the stored state of a cluster, and writes it. Functions print
  * their errors. */
-#ifndef CLUSTER_CONTROL_STATE_KEPT_BACKUP_H
-#define CLUSTER_CONTROL_STATE_KEPT_BACKUP_H
+#ifndef CLUSTER_LAB_STATE_KEPT_BACKUP_H
+#define CLUSTER_LAB_STATE_KEPT_BACKUP_H
 
-#include "cluster/control/host/workdir.h"
-#include "cluster/control/state/backup.h"
+#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/state/backup.h"
 #include "node/runtime/raft/raft_image.h"
 
 /* Fill a backup from an image of this cluster. */

@@ -1,7 +1,7 @@
-#include "cluster/control/state/kept_changes.h"
+#include "cluster/lab/state/kept_changes.h"
 
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/text.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/text.h"
 #include "node/base/directory.h"
 #include "node/runtime/cti_password.h"
 #include "node/runtime/sip_secrets.h"

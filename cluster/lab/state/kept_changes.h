@@ -2,10 +2,10 @@
  *
  * They are a JSON array of {"what": "phones", "how": "added", "names": [...]}. A setting has no
  * names. */
-#ifndef CLUSTER_CONTROL_STATE_KEPT_CHANGES_H
-#define CLUSTER_CONTROL_STATE_KEPT_CHANGES_H
+#ifndef CLUSTER_LAB_STATE_KEPT_CHANGES_H
+#define CLUSTER_LAB_STATE_KEPT_CHANGES_H
 
-#include "cluster/control/state/kept_edit.h"
+#include "cluster/lab/state/kept_edit.h"
 
 /* `kept_text` is that of the kept topology.yaml. The caller owns the result. */
 json_t *kept_changes_find(const struct kept_edit *edit, const char *kept_text);

@@ -8,10 +8,10 @@
  * If `up` is killed, the next one compares the two topologies: it discards changing/ if they are
  * the same, and repeats step 3 otherwise. No process starts before step 4. Functions print their
  * errors. */
-#ifndef CLUSTER_CONTROL_STATE_KEPT_COMMIT_H
-#define CLUSTER_CONTROL_STATE_KEPT_COMMIT_H
+#ifndef CLUSTER_LAB_STATE_KEPT_COMMIT_H
+#define CLUSTER_LAB_STATE_KEPT_COMMIT_H
 
-#include "cluster/control/state/kept_edit.h"
+#include "cluster/lab/state/kept_edit.h"
 #include "node/runtime/raft/raft_image.h"
 
 /* `kept_text` is that of the old topology.yaml. Without an image, Raft's state stays as it is. */

@@ -1,7 +1,7 @@
-#include "cluster/control/state/kept_edit.h"
+#include "cluster/lab/state/kept_edit.h"
 
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/text.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/text.h"
 
 /* Other clusters may be kept or up, so every command names this one. */
 static void add_command(char next[ADVICE_MAX], const char *before, const char *command,

@@ -1,8 +1,8 @@
 /* kept_edit: a kept cluster and the topology that it is to follow; what the kept_ modules share. */
-#ifndef CLUSTER_CONTROL_STATE_KEPT_EDIT_H
-#define CLUSTER_CONTROL_STATE_KEPT_EDIT_H
+#ifndef CLUSTER_LAB_STATE_KEPT_EDIT_H
+#define CLUSTER_LAB_STATE_KEPT_EDIT_H
 
-#include "cluster/control/host/workdir.h"
+#include "cluster/lab/host/workdir.h"
 
 #include <jansson.h>
 

@@ -1,8 +1,8 @@
-#include "cluster/control/state/kept_logs.h"
+#include "cluster/lab/state/kept_logs.h"
 
-#include "cluster/control/host/state_copy.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/text.h"
+#include "cluster/lab/host/state_copy.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/text.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 #include "node/base/roster.h"

@@ -1,10 +1,10 @@
 /* kept_logs: finds the state of Raft in the nodes' folders, and changes none. The log of a node
  * that commits entries meanwhile may be unreadable. */
-#ifndef CLUSTER_CONTROL_STATE_KEPT_LOGS_H
-#define CLUSTER_CONTROL_STATE_KEPT_LOGS_H
+#ifndef CLUSTER_LAB_STATE_KEPT_LOGS_H
+#define CLUSTER_LAB_STATE_KEPT_LOGS_H
 
-#include "cluster/control/host/workdir.h"
-#include "cluster/recording/cluster_status.h"
+#include "cluster/judge/recording/cluster_status.h"
+#include "cluster/lab/host/workdir.h"
 #include "node/runtime/raft/raft_image.h"
 
 #define KEPT_LOGS_WHY_LEN     1024

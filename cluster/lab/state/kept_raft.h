@@ -1,9 +1,9 @@
 /* kept_raft: the state of Raft after an edit of the topology: its members and its registry. */
-#ifndef CLUSTER_CONTROL_STATE_KEPT_RAFT_H
-#define CLUSTER_CONTROL_STATE_KEPT_RAFT_H
+#ifndef CLUSTER_LAB_STATE_KEPT_RAFT_H
+#define CLUSTER_LAB_STATE_KEPT_RAFT_H
 
-#include "cluster/control/state/backup.h"
-#include "cluster/control/state/kept_edit.h"
+#include "cluster/lab/state/backup.h"
+#include "cluster/lab/state/kept_edit.h"
 #include "node/runtime/raft/raft_image.h"
 
 /* Make the image that the nodes must install, or refuse the edit. Changes no file, and prints any

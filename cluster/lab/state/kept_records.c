@@ -1,7 +1,7 @@
-#include "cluster/control/state/kept_records.h"
+#include "cluster/lab/state/kept_records.h"
 
-#include "cluster/control/host/machines.h"
-#include "cluster/control/host/state_copy.h"
+#include "cluster/lab/host/machines.h"
+#include "cluster/lab/host/state_copy.h"
 #include "node/base/design.h"
 #include "node/base/plural.h"
 #include "node/base/roster.h"

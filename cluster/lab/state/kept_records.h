@@ -1,9 +1,9 @@
 /* kept_records: keeps the records of PG and controller sides right across an edit of the topology.
  * Functions print their errors. */
-#ifndef CLUSTER_CONTROL_STATE_KEPT_RECORDS_H
-#define CLUSTER_CONTROL_STATE_KEPT_RECORDS_H
+#ifndef CLUSTER_LAB_STATE_KEPT_RECORDS_H
+#define CLUSTER_LAB_STATE_KEPT_RECORDS_H
 
-#include "cluster/control/state/kept_edit.h"
+#include "cluster/lab/state/kept_edit.h"
 
 /* Refuse to remove a side that holds records, or to give it another side or pair. Changes
  * nothing. */

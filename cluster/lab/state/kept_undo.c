@@ -1,10 +1,10 @@
-#include "cluster/control/state/kept_undo.h"
+#include "cluster/lab/state/kept_undo.h"
 
-#include "cluster/control/host/unfinished.h"
-#include "cluster/control/state/kept_backup.h"
-#include "cluster/control/state/kept_changes.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/text.h"
+#include "cluster/lab/host/unfinished.h"
+#include "cluster/lab/state/kept_backup.h"
+#include "cluster/lab/state/kept_changes.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/text.h"
 #include "node/config/topology_file.h"
 
 #include <errno.h>

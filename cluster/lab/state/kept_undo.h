@@ -1,10 +1,10 @@
 /* kept_undo: the commands that take back an edit of a kept cluster's topology, and the files that
  * they need. They are noted before the commit, so they outlast an `up` that fails or is killed. */
-#ifndef CLUSTER_CONTROL_STATE_KEPT_UNDO_H
-#define CLUSTER_CONTROL_STATE_KEPT_UNDO_H
+#ifndef CLUSTER_LAB_STATE_KEPT_UNDO_H
+#define CLUSTER_LAB_STATE_KEPT_UNDO_H
 
-#include "cluster/control/state/backup.h"
-#include "cluster/control/state/kept_edit.h"
+#include "cluster/lab/state/backup.h"
+#include "cluster/lab/state/kept_edit.h"
 
 /* Save the old topology, `kept_text`, and the old registry if the `changes` remove forwards.
  * Prints any error. */

@@ -2,14 +2,14 @@
  * processes at once, several times a second, and reads what they send, store and log. It changes
  * nothing, so a run has the same history with and without it.
  *
- * The judges of cluster/check see what a run recorded. They miss a leak, a standby with a wrong
- * copy or a lost answer, unless a later fault happens to expose it.
+ * The judges of cluster/judge/check see what a run recorded. They miss a leak, a standby with a
+ * wrong copy or a lost answer, unless a later fault happens to expose it.
  *
  * Source: docs/reference/simulation.md, "The audit". */
 #ifndef CLUSTER_SIM_AUDIT_AUDIT_H
 #define CLUSTER_SIM_AUDIT_AUDIT_H
 
-#include "cluster/check/history/verdict.h"
+#include "cluster/judge/check/history/verdict.h"
 #include "cluster/sim/audit/audit_scope.h"
 #include "cluster/sim/sim_fault_ids.h"
 #include "cluster/sim/sim_proc.h"

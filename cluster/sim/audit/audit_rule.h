@@ -4,7 +4,7 @@
 #ifndef CLUSTER_SIM_AUDIT_AUDIT_RULE_H
 #define CLUSTER_SIM_AUDIT_AUDIT_RULE_H
 
-#include "cluster/check/history/verdict.h"
+#include "cluster/judge/check/history/verdict.h"
 #include "cluster/sim/audit/audit_scope.h"
 
 #define AUDIT_RULE_SLOTS 1024 /* open cases of each kind; one whose slot is taken is not judged */

@@ -1,8 +1,8 @@
-rehome_library(bench LAYER 13
+rehome_library(bench
     SOURCES
         bench.c
         bench_clients.c
         bench_load.c
         bench_machine.c
         bench_site.c
-    USES running)
+    USES lifecycle)

@@ -1,11 +1,11 @@
-#include "cluster/control/bench/bench.h"
+#include "cluster/study/bench/bench.h"
 
-#include "cluster/control/bench/bench_load.h"
-#include "cluster/control/host/proc.h"
-#include "cluster/control/operator/tail.h"
-#include "cluster/control/terminal/text.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/recording/runfile.h"
+#include "cluster/judge/recording/runfile.h"
+#include "cluster/lab/host/proc.h"
+#include "cluster/lab/operator/tail.h"
+#include "cluster/study/bench/bench_load.h"
+#include "cluster/terminal/text.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 #include "node/base/percentile.h"
 

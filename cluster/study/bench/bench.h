@@ -1,7 +1,7 @@
 /* bench: the measurements. docs/development/performance.md says what each figure counts, from when
  * to when. */
-#ifndef CLUSTER_CONTROL_BENCH_BENCH_H
-#define CLUSTER_CONTROL_BENCH_BENCH_H
+#ifndef CLUSTER_STUDY_BENCH_BENCH_H
+#define CLUSTER_STUDY_BENCH_BENCH_H
 
 #include <jansson.h>
 #include <stdbool.h>

@@ -1,10 +1,10 @@
 /* The CTI Server under load, with our own clients. All figures but the processor's come from the
  * events of the PG sides and the clients, which share this machine's clock. */
-#include "cluster/control/bench/bench.h"
-#include "cluster/control/bench/bench_site.h"
-#include "cluster/control/operator/tail.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/lab/operator/tail.h"
+#include "cluster/study/bench/bench.h"
+#include "cluster/study/bench/bench_site.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 #include "node/base/percentile.h"
 

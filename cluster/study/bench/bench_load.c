@@ -1,7 +1,7 @@
-#include "cluster/control/bench/bench_load.h"
+#include "cluster/study/bench/bench_load.h"
 
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 #include "node/base/percentile.h"
 #include "node/runtime/driver.h"

@@ -1,10 +1,10 @@
 /* bench_load: phones that register again and again. They take the place of the fleet, with its key
  * and on its link, so a request goes the whole way: CURVE, CallManager, the disks of a majority,
  * and back. */
-#ifndef CLUSTER_CONTROL_BENCH_BENCH_LOAD_H
-#define CLUSTER_CONTROL_BENCH_BENCH_LOAD_H
+#ifndef CLUSTER_STUDY_BENCH_BENCH_LOAD_H
+#define CLUSTER_STUDY_BENCH_BENCH_LOAD_H
 
-#include "cluster/control/bench/bench_site.h"
+#include "cluster/study/bench/bench_site.h"
 
 #define BENCH_LOAD_MAX 1000000 /* registrations in one run; their events take 1 GB */
 

@@ -1,8 +1,8 @@
-#include "cluster/control/bench/bench_machine.h"
+#include "cluster/study/bench/bench_machine.h"
 
-#include "cluster/control/bench/bench_load.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/study/bench/bench_load.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/percentile.h"
 
 #include <errno.h>

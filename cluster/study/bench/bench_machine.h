@@ -1,7 +1,7 @@
 /* bench_machine: the facts that a figure depends on: processor, memory, kernel, load, and the time
  * of a synced write. */
-#ifndef CLUSTER_CONTROL_BENCH_BENCH_MACHINE_H
-#define CLUSTER_CONTROL_BENCH_BENCH_MACHINE_H
+#ifndef CLUSTER_STUDY_BENCH_BENCH_MACHINE_H
+#define CLUSTER_STUDY_BENCH_BENCH_MACHINE_H
 
 #include <jansson.h>
 

@@ -1,10 +1,10 @@
-#include "cluster/control/bench/bench_site.h"
+#include "cluster/study/bench/bench_site.h"
 
-#include "cluster/control/host/proc.h"
-#include "cluster/control/running/cluster_run.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/text.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/lab/host/proc.h"
+#include "cluster/lab/lifecycle/cluster_run.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/text.h"
+#include "cluster/terminal/tick.h"
 #include "node/runtime/os/cleanup.h"
 
 #include <errno.h>

@@ -1,9 +1,9 @@
 /* bench_site: the cluster that a measurement starts for itself: three nodes and a fleet. It has
  * no calls unless they are asked for. */
-#ifndef CLUSTER_CONTROL_BENCH_BENCH_SITE_H
-#define CLUSTER_CONTROL_BENCH_BENCH_SITE_H
+#ifndef CLUSTER_STUDY_BENCH_BENCH_SITE_H
+#define CLUSTER_STUDY_BENCH_BENCH_SITE_H
 
-#include "cluster/control/operator/survey.h"
+#include "cluster/lab/operator/survey.h"
 
 struct bench_site_size {
     uint32_t phones;

@@ -1,4 +1,4 @@
-rehome_library(classroom LAYER 16
+rehome_library(classroom
     SOURCES
         classroom.c
         classroom_script.c

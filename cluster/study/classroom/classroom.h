@@ -3,11 +3,11 @@
  * Its whole state is a scenario: the steps that it was opened with, and the person's actions. The
  * simulation is only a cache of that. To act in the past, or after the run was judged, the scenario
  * is played again, which gives the same events. */
-#ifndef CLUSTER_CONTROL_CLASSROOM_CLASSROOM_H
-#define CLUSTER_CONTROL_CLASSROOM_CLASSROOM_H
+#ifndef CLUSTER_STUDY_CLASSROOM_CLASSROOM_H
+#define CLUSTER_STUDY_CLASSROOM_CLASSROOM_H
 
-#include "cluster/control/host/workdir.h"
-#include "cluster/live/simulator.h"
+#include "cluster/lab/host/workdir.h"
+#include "cluster/web/live/simulator.h"
 
 #define CLASSROOM_EVENTS_MAX 2000000 /* all are kept in memory, with about 160 bytes each */
 

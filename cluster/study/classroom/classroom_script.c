@@ -1,9 +1,9 @@
-#include "cluster/control/classroom/classroom_script.h"
+#include "cluster/study/classroom/classroom_script.h"
 
-#include "cluster/control/running/cluster_run.h"
-#include "cluster/control/scenario/scenario_entries.h"
-#include "cluster/control/scenario/scenario_file.h"
-#include "cluster/control/terminal/memory.h"
+#include "cluster/chaos/scenario/scenario_entries.h"
+#include "cluster/chaos/scenario/scenario_file.h"
+#include "cluster/lab/lifecycle/cluster_run.h"
+#include "cluster/terminal/memory.h"
 #include "node/base/number.h"
 
 #include <string.h>

@@ -1,8 +1,8 @@
 /* classroom_script: the scenario of a classroom: what it was opened with, and the actions since. */
-#ifndef CLUSTER_CONTROL_CLASSROOM_CLASSROOM_SCRIPT_H
-#define CLUSTER_CONTROL_CLASSROOM_CLASSROOM_SCRIPT_H
+#ifndef CLUSTER_STUDY_CLASSROOM_CLASSROOM_SCRIPT_H
+#define CLUSTER_STUDY_CLASSROOM_CLASSROOM_SCRIPT_H
 
-#include "cluster/control/runner/scenario_sim.h"
+#include "cluster/chaos/runner/scenario_sim.h"
 
 #include <jansson.h>
 

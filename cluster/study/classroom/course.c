@@ -1,9 +1,9 @@
-#include "cluster/control/classroom/course.h"
+#include "cluster/study/classroom/course.h"
 
-#include "cluster/control/classroom/classroom_script.h"
-#include "cluster/control/runner/policies.h"
-#include "cluster/control/scenario/scenario_steps.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/chaos/runner/policies.h"
+#include "cluster/chaos/scenario/scenario_steps.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/study/classroom/classroom_script.h"
 #include "node/base/minmax.h"
 
 static uint32_t count_parts(const struct scenario *s)

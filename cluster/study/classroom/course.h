@@ -1,9 +1,9 @@
 /* course: the lessons in their order. A file has one part for each of its policies
  * ("split-brain/islands") or choices ("figure-8", "figure-8/2"), and each part is one run. */
-#ifndef CLUSTER_CONTROL_CLASSROOM_COURSE_H
-#define CLUSTER_CONTROL_CLASSROOM_COURSE_H
+#ifndef CLUSTER_STUDY_CLASSROOM_COURSE_H
+#define CLUSTER_STUDY_CLASSROOM_COURSE_H
 
-#include "cluster/control/runner/scenario_sim.h"
+#include "cluster/chaos/runner/scenario_sim.h"
 
 #define COURSE_NAME_LEN (2 * NAME_LEN)
 

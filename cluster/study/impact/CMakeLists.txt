@@ -4,7 +4,7 @@ foreach(file impact_prose.html impact_summary.css impact_cards.css impact_media.
     list(APPEND embedded ${source})
 endforeach()
 
-rehome_library(impact LAYER 16
+rehome_library(impact
     SOURCES
         assumptions.c
         baseline.c
@@ -43,3 +43,6 @@ rehome_library(impact LAYER 16
         ${embedded}
     USES runner query)
 target_compile_definitions(rehome_impact PRIVATE REHOME_VERSION="${PROJECT_VERSION}")
+
+rehome_test(branches USES impact)
+rehome_test(links USES impact)

@@ -1,6 +1,6 @@
-#include "cluster/control/impact/assumptions.h"
+#include "cluster/study/impact/assumptions.h"
 
-#include "cluster/figures/routing_pause.h"
+#include "cluster/judge/figures/routing_pause.h"
 #include "node/base/ingress.h"
 #include "node/base/members.h"
 

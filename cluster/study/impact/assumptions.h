@@ -1,9 +1,9 @@
 /* assumptions: what the figures depend on: the timers, with their sources
  * (docs/reference/impact.md), and the assumptions that apply to a site. */
-#ifndef CLUSTER_CONTROL_IMPACT_ASSUMPTIONS_H
-#define CLUSTER_CONTROL_IMPACT_ASSUMPTIONS_H
+#ifndef CLUSTER_STUDY_IMPACT_ASSUMPTIONS_H
+#define CLUSTER_STUDY_IMPACT_ASSUMPTIONS_H
 
-#include "cluster/control/impact/phrase.h"
+#include "cluster/study/impact/phrase.h"
 
 #include <jansson.h>
 

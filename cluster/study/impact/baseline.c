@@ -1,4 +1,4 @@
-#include "cluster/control/impact/baseline.h"
+#include "cluster/study/impact/baseline.h"
 
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

@@ -2,10 +2,10 @@
  *
  * Every loss of a seed meets the same calls, so one baseline serves them all. It ends as soon as
  * the last of those callers is answered or has left. */
-#ifndef CLUSTER_CONTROL_IMPACT_BASELINE_H
-#define CLUSTER_CONTROL_IMPACT_BASELINE_H
+#ifndef CLUSTER_STUDY_IMPACT_BASELINE_H
+#define CLUSTER_STUDY_IMPACT_BASELINE_H
 
-#include "cluster/figures/site_state.h"
+#include "cluster/judge/figures/site_state.h"
 
 enum baseline_fate { BASELINE_WAITS, BASELINE_ANSWERED, BASELINE_LEAVES };
 

@@ -5,8 +5,8 @@
  * place with a server gets a fleet. Of the other places, the branches, only those with the largest
  * share of the phones, of the gateways or of a skill group get one. Of equal branches, the
  * twins, one stands for all. */
-#ifndef CLUSTER_CONTROL_IMPACT_BRANCHES_H
-#define CLUSTER_CONTROL_IMPACT_BRANCHES_H
+#ifndef CLUSTER_STUDY_IMPACT_BRANCHES_H
+#define CLUSTER_STUDY_IMPACT_BRANCHES_H
 
 #include "node/base/topology.h"
 

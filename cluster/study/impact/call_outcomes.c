@@ -1,7 +1,7 @@
-#include "cluster/control/impact/call_outcomes.h"
+#include "cluster/study/impact/call_outcomes.h"
 
-#include "cluster/control/impact/loss_entries.h"
-#include "cluster/control/terminal/memory.h"
+#include "cluster/study/impact/loss_entries.h"
+#include "cluster/terminal/memory.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"

@@ -1,9 +1,9 @@
 /* call_outcomes: the outcomes of the calls that were up at the moment of a loss. */
-#ifndef CLUSTER_CONTROL_IMPACT_CALL_OUTCOMES_H
-#define CLUSTER_CONTROL_IMPACT_CALL_OUTCOMES_H
+#ifndef CLUSTER_STUDY_IMPACT_CALL_OUTCOMES_H
+#define CLUSTER_STUDY_IMPACT_CALL_OUTCOMES_H
 
-#include "cluster/control/impact/figures.h"
-#include "cluster/figures/routing_pause.h"
+#include "cluster/judge/figures/routing_pause.h"
+#include "cluster/study/impact/figures.h"
 
 /* Adds each call to FIGURE_CALLS_GO_ON, _PRESERVED or _DROPPED. A queued call that is abandoned
  * counts as dropped only within `paused`: from the first routing pause to the end of the last.

@@ -1,10 +1,10 @@
-#include "cluster/control/impact/card.h"
+#include "cluster/study/impact/card.h"
 
-#include "cluster/control/impact/description.h"
-#include "cluster/control/impact/short_names.h"
-#include "cluster/control/impact/wiring_svg.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/page/page.h"
+#include "cluster/study/impact/description.h"
+#include "cluster/study/impact/short_names.h"
+#include "cluster/study/impact/wiring_svg.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/web/page/page.h"
 
 #include <ctype.h>
 

@@ -1,8 +1,8 @@
 /* card: one loss on the page: its description, a wiring diagram and a timeline. */
-#ifndef CLUSTER_CONTROL_IMPACT_CARD_H
-#define CLUSTER_CONTROL_IMPACT_CARD_H
+#ifndef CLUSTER_STUDY_IMPACT_CARD_H
+#define CLUSTER_STUDY_IMPACT_CARD_H
 
-#include "cluster/control/impact/study.h"
+#include "cluster/study/impact/study.h"
 
 #include <stdio.h>
 

@@ -1,9 +1,9 @@
 /* confirm: repeats one loss on a new cluster of real processes, and measures it as in the model. */
-#ifndef CLUSTER_CONTROL_IMPACT_CONFIRM_H
-#define CLUSTER_CONTROL_IMPACT_CONFIRM_H
+#ifndef CLUSTER_STUDY_IMPACT_CONFIRM_H
+#define CLUSTER_STUDY_IMPACT_CONFIRM_H
 
-#include "cluster/control/impact/study.h"
-#include "cluster/control/running/cluster_run.h"
+#include "cluster/lab/lifecycle/cluster_run.h"
+#include "cluster/study/impact/study.h"
 
 struct confirm {
     const struct study_row *row; /* NULL: nothing is confirmed */

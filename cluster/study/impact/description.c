@@ -1,7 +1,7 @@
-#include "cluster/control/impact/description.h"
+#include "cluster/study/impact/description.h"
 
-#include "cluster/control/impact/loss_entries.h"
-#include "cluster/control/terminal/memory.h"
+#include "cluster/study/impact/loss_entries.h"
+#include "cluster/terminal/memory.h"
 #include "node/base/ingress.h"
 #include "node/base/members.h"
 

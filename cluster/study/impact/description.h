@@ -1,8 +1,8 @@
 /* description: the effects of one loss in plain sentences, topic by topic. */
-#ifndef CLUSTER_CONTROL_IMPACT_DESCRIPTION_H
-#define CLUSTER_CONTROL_IMPACT_DESCRIPTION_H
+#ifndef CLUSTER_STUDY_IMPACT_DESCRIPTION_H
+#define CLUSTER_STUDY_IMPACT_DESCRIPTION_H
 
-#include "cluster/control/impact/assumptions.h"
+#include "cluster/study/impact/assumptions.h"
 
 #define DESCRIPTION_FURTHER "A further loss" /* the topic that only the loss of a server has */
 

@@ -1,4 +1,4 @@
-#include "cluster/control/impact/doubt.h"
+#include "cluster/study/impact/doubt.h"
 
 static const struct doubt certain = {0};
 

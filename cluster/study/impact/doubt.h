@@ -1,8 +1,8 @@
 /* doubt: which results of a study depend on a guess of the site's file (node/base/guess.h). */
-#ifndef CLUSTER_CONTROL_IMPACT_DOUBT_H
-#define CLUSTER_CONTROL_IMPACT_DOUBT_H
+#ifndef CLUSTER_STUDY_IMPACT_DOUBT_H
+#define CLUSTER_STUDY_IMPACT_DOUBT_H
 
-#include "cluster/control/impact/figures.h"
+#include "cluster/study/impact/figures.h"
 #include "node/base/guess.h"
 
 /* All zero: the result is a fact. */

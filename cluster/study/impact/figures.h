@@ -1,11 +1,11 @@
 /* figures: the cost of one loss in one run, computed from its history. docs/reference/impact.md
  * defines each figure. */
-#ifndef CLUSTER_CONTROL_IMPACT_FIGURES_H
-#define CLUSTER_CONTROL_IMPACT_FIGURES_H
+#ifndef CLUSTER_STUDY_IMPACT_FIGURES_H
+#define CLUSTER_STUDY_IMPACT_FIGURES_H
 
-#include "cluster/check/history/history.h"
-#include "cluster/control/impact/baseline.h"
-#include "cluster/control/impact/play.h"
+#include "cluster/judge/check/history/history.h"
+#include "cluster/study/impact/baseline.h"
+#include "cluster/study/impact/play.h"
 #include "node/base/group_set.h"
 
 #define FIGURES_NEVER   INT64_MAX /* a time: the outage had not ended when the site settled */

@@ -4,11 +4,11 @@
  * remedies go into one mended site, because one flaw can hide another, and every single loss is
  * simulated again on that site. A loss that leaves something down and fits no known flaw is a
  * finding, too. A flaw that depends on a guess is none: questions.h asks about it. */
-#ifndef CLUSTER_CONTROL_IMPACT_FINDINGS_H
-#define CLUSTER_CONTROL_IMPACT_FINDINGS_H
+#ifndef CLUSTER_STUDY_IMPACT_FINDINGS_H
+#define CLUSTER_STUDY_IMPACT_FINDINGS_H
 
-#include "cluster/control/impact/redesign.h"
-#include "cluster/control/impact/study.h"
+#include "cluster/study/impact/redesign.h"
+#include "cluster/study/impact/study.h"
 
 #define FINDINGS_TEXT_LEN  (12 * NAME_LEN)
 #define FINDINGS_NO_CHANGE "We found no change that mends this."

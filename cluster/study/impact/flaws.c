@@ -1,8 +1,8 @@
-#include "cluster/control/impact/flaws.h"
+#include "cluster/study/impact/flaws.h"
 
-#include "cluster/control/impact/loss_entries.h"
-#include "cluster/control/impact/phrase.h"
-#include "cluster/control/terminal/memory.h"
+#include "cluster/study/impact/loss_entries.h"
+#include "cluster/study/impact/phrase.h"
+#include "cluster/terminal/memory.h"
 #include "node/base/ingress.h"
 
 #include <stdarg.h>

@@ -1,8 +1,8 @@
 /* flaws: the known kinds of flaw, and the remedy of each. findings.c tries the remedies. */
-#ifndef CLUSTER_CONTROL_IMPACT_FLAWS_H
-#define CLUSTER_CONTROL_IMPACT_FLAWS_H
+#ifndef CLUSTER_STUDY_IMPACT_FLAWS_H
+#define CLUSTER_STUDY_IMPACT_FLAWS_H
 
-#include "cluster/control/impact/findings.h"
+#include "cluster/study/impact/findings.h"
 
 struct search {
     const struct study *study;

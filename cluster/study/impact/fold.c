@@ -1,6 +1,6 @@
-#include "cluster/control/impact/fold.h"
+#include "cluster/study/impact/fold.h"
 
-#include "cluster/control/terminal/memory.h"
+#include "cluster/terminal/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>

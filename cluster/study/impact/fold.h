@@ -1,9 +1,9 @@
 /* fold: joins the single losses of a study that have about the same result, worst first. Those
  * that depend wholly on a guess come after the facts. */
-#ifndef CLUSTER_CONTROL_IMPACT_FOLD_H
-#define CLUSTER_CONTROL_IMPACT_FOLD_H
+#ifndef CLUSTER_STUDY_IMPACT_FOLD_H
+#define CLUSTER_STUDY_IMPACT_FOLD_H
 
-#include "cluster/control/impact/study.h"
+#include "cluster/study/impact/study.h"
 
 /* Losses with the same effect, the same numbers of phones and agents, and times within a second or
  * a fifth of those of the worst. */

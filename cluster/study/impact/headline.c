@@ -1,9 +1,9 @@
-#include "cluster/control/impact/headline.h"
+#include "cluster/study/impact/headline.h"
 
-#include "cluster/control/impact/phrase.h"
-#include "cluster/control/impact/short_names.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/page/page.h"
+#include "cluster/study/impact/phrase.h"
+#include "cluster/study/impact/short_names.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/web/page/page.h"
 #include "node/base/minmax.h"
 
 #include <stdarg.h>

@@ -1,8 +1,8 @@
 /* headline: up to three sentences at the top of the page. The first rests only on facts. */
-#ifndef CLUSTER_CONTROL_IMPACT_HEADLINE_H
-#define CLUSTER_CONTROL_IMPACT_HEADLINE_H
+#ifndef CLUSTER_STUDY_IMPACT_HEADLINE_H
+#define CLUSTER_STUDY_IMPACT_HEADLINE_H
 
-#include "cluster/control/impact/impact.h"
+#include "cluster/study/impact/impact.h"
 
 /* The paragraph, and the notes on what the study leaves out, as HTML; the caller frees it. */
 char *headline_of(const struct impact_site *site);

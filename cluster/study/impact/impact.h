@@ -1,11 +1,11 @@
 /* impact: the result of `rehome impact`, and the three ways to show it: impact_text.c,
  * impact_json.c and impact_page.c. */
-#ifndef CLUSTER_CONTROL_IMPACT_IMPACT_H
-#define CLUSTER_CONTROL_IMPACT_IMPACT_H
+#ifndef CLUSTER_STUDY_IMPACT_IMPACT_H
+#define CLUSTER_STUDY_IMPACT_IMPACT_H
 
-#include "cluster/control/impact/confirm.h"
-#include "cluster/control/impact/findings.h"
-#include "cluster/control/impact/questions.h"
+#include "cluster/study/impact/confirm.h"
+#include "cluster/study/impact/findings.h"
+#include "cluster/study/impact/questions.h"
 
 #include <jansson.h>
 

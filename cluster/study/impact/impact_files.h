@@ -1,9 +1,9 @@
 /* impact_files: what `rehome impact` keeps of a site, in $REHOME_HOME/impact/KEY: site.yaml,
  * impact.html, impact.json and mended.yaml. The next study of the same site replaces them. */
-#ifndef CLUSTER_CONTROL_IMPACT_IMPACT_FILES_H
-#define CLUSTER_CONTROL_IMPACT_IMPACT_FILES_H
+#ifndef CLUSTER_STUDY_IMPACT_IMPACT_FILES_H
+#define CLUSTER_STUDY_IMPACT_IMPACT_FILES_H
 
-#include "cluster/control/impact/impact.h"
+#include "cluster/study/impact/impact.h"
 
 /* The path of the file `name` in the site's folder. KEY is a hash of the site's description without
  * its name and its timers, so that a study is found whichever profile it had. */

@@ -1,7 +1,7 @@
-#include "cluster/control/impact/impact.h"
+#include "cluster/study/impact/impact.h"
 
-#include "cluster/control/impact/description.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/study/impact/description.h"
 
 #include <stdlib.h>
 

@@ -1,14 +1,14 @@
-#include "cluster/control/impact/impact.h"
+#include "cluster/study/impact/impact.h"
 
-#include "cluster/control/impact/assumptions.h"
-#include "cluster/control/impact/card.h"
-#include "cluster/control/impact/headline.h"
-#include "cluster/control/impact/sheet.h"
-#include "cluster/control/impact/short_names.h"
-#include "cluster/control/impact/wiring_svg.h"
-#include "cluster/control/site/topology_text.h"
-#include "cluster/page/page.h"
-#include "cluster/page/page_style.h"
+#include "cluster/site/topology_text.h"
+#include "cluster/study/impact/assumptions.h"
+#include "cluster/study/impact/card.h"
+#include "cluster/study/impact/headline.h"
+#include "cluster/study/impact/sheet.h"
+#include "cluster/study/impact/short_names.h"
+#include "cluster/study/impact/wiring_svg.h"
+#include "cluster/web/page/page.h"
+#include "cluster/web/page/page_style.h"
 
 #include <stdlib.h>
 #include <string.h>

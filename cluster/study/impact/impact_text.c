@@ -1,9 +1,9 @@
-#include "cluster/control/impact/impact.h"
+#include "cluster/study/impact/impact.h"
 
-#include "cluster/control/impact/description.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/table.h"
-#include "cluster/control/terminal/wrap.h"
+#include "cluster/study/impact/description.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/table.h"
+#include "cluster/terminal/wrap.h"
 
 #include <stdarg.h>
 

@@ -1,4 +1,4 @@
-#include "cluster/control/impact/links.h"
+#include "cluster/study/impact/links.h"
 
 #include "node/base/directory.h"
 #include "node/base/minmax.h"

@@ -4,10 +4,10 @@
  * Traffic takes the way with the fewest links, and only data centres (places with servers) forward
  * it. Another way of the same length is a backup; a longer one is not. A place that no link names
  * is connected to every data centre, and so is a process without a place. */
-#ifndef CLUSTER_CONTROL_IMPACT_LINKS_H
-#define CLUSTER_CONTROL_IMPACT_LINKS_H
+#ifndef CLUSTER_STUDY_IMPACT_LINKS_H
+#define CLUSTER_STUDY_IMPACT_LINKS_H
 
-#include "cluster/fault/cut.h"
+#include "cluster/lab/fault/cut.h"
 #include "node/base/design.h"
 
 #define LINKS_CUTS_MAX (PROCS_MAX + PG_SIDES_MAX / 2 + 1)

@@ -1,8 +1,8 @@
-#include "cluster/control/impact/loss.h"
+#include "cluster/study/impact/loss.h"
 
-#include "cluster/control/impact/loss_entries.h"
-#include "cluster/control/impact/loss_links.h"
-#include "cluster/control/terminal/memory.h"
+#include "cluster/study/impact/loss_entries.h"
+#include "cluster/study/impact/loss_links.h"
+#include "cluster/terminal/memory.h"
 #include "node/base/ingress.h"
 #include "node/base/members.h"
 

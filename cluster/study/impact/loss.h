@@ -1,8 +1,8 @@
 /* loss: the failures that a site can have, listed from its file. */
-#ifndef CLUSTER_CONTROL_IMPACT_LOSS_H
-#define CLUSTER_CONTROL_IMPACT_LOSS_H
+#ifndef CLUSTER_STUDY_IMPACT_LOSS_H
+#define CLUSTER_STUDY_IMPACT_LOSS_H
 
-#include "cluster/control/impact/links.h"
+#include "cluster/study/impact/links.h"
 
 #define LOSS_ID_LEN    (2 * NAME_LEN)
 #define LOSS_TITLE_LEN (4 * NAME_LEN)

@@ -1,6 +1,6 @@
-#include "cluster/control/impact/loss_entries.h"
+#include "cluster/study/impact/loss_entries.h"
 
-#include "cluster/control/terminal/memory.h"
+#include "cluster/terminal/memory.h"
 #include "node/base/ingress.h"
 #include "node/base/minmax.h"
 

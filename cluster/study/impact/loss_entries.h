@@ -1,8 +1,8 @@
 /* loss_entries: the losses of gateways and CVP servers (node/base/ingress.h). */
-#ifndef CLUSTER_CONTROL_IMPACT_LOSS_ENTRIES_H
-#define CLUSTER_CONTROL_IMPACT_LOSS_ENTRIES_H
+#ifndef CLUSTER_STUDY_IMPACT_LOSS_ENTRIES_H
+#define CLUSTER_STUDY_IMPACT_LOSS_ENTRIES_H
 
-#include "cluster/control/impact/loss.h"
+#include "cluster/study/impact/loss.h"
 
 #define LOSS_ENTRIES_MAX 8 /* of each kind, because each costs a simulation */
 

@@ -1,7 +1,7 @@
-#include "cluster/control/impact/loss_links.h"
+#include "cluster/study/impact/loss_links.h"
 
-#include "cluster/control/impact/branches.h"
-#include "cluster/control/terminal/memory.h"
+#include "cluster/study/impact/branches.h"
+#include "cluster/terminal/memory.h"
 #include "node/base/directory.h"
 
 #include <string.h>

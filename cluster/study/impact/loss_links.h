@@ -1,8 +1,8 @@
 /* loss_links: the losses of links between places, and those that stand for several branches. */
-#ifndef CLUSTER_CONTROL_IMPACT_LOSS_LINKS_H
-#define CLUSTER_CONTROL_IMPACT_LOSS_LINKS_H
+#ifndef CLUSTER_STUDY_IMPACT_LOSS_LINKS_H
+#define CLUSTER_STUDY_IMPACT_LOSS_LINKS_H
 
-#include "cluster/control/impact/loss.h"
+#include "cluster/study/impact/loss.h"
 
 /* Insert the losses of kind LOSS_LINK into the complete list of all others, mark the cables that
  * have two names, and count the twins of each loss. */

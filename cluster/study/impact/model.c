@@ -1,8 +1,8 @@
-#include "cluster/control/impact/model.h"
+#include "cluster/study/impact/model.h"
 
-#include "cluster/control/impact/loss_entries.h"
-#include "cluster/control/terminal/memory.h"
 #include "cluster/sim/sim_world.h"
+#include "cluster/study/impact/loss_entries.h"
+#include "cluster/terminal/memory.h"
 #include "node/base/ingress.h"
 #include "node/base/minmax.h"
 #include "node/base/raft_timers.h"

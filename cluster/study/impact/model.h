@@ -1,9 +1,9 @@
 /* model: a site in virtual time. It warms up once for each seed; each loss then runs on a copy, in
  * a forked process. */
-#ifndef CLUSTER_CONTROL_IMPACT_MODEL_H
-#define CLUSTER_CONTROL_IMPACT_MODEL_H
+#ifndef CLUSTER_STUDY_IMPACT_MODEL_H
+#define CLUSTER_STUDY_IMPACT_MODEL_H
 
-#include "cluster/control/impact/figures.h"
+#include "cluster/study/impact/figures.h"
 
 struct model;
 

@@ -1,6 +1,6 @@
-#include "cluster/control/impact/pauses.h"
+#include "cluster/study/impact/pauses.h"
 
-#include "cluster/figures/site_service.h"
+#include "cluster/judge/figures/site_service.h"
 #include "node/base/minmax.h"
 
 static void note_broken(struct pauses *p, int64_t from_us, int64_t until_us)

@@ -3,11 +3,11 @@
  * While every agent is in service, and the router queues each caller because none is ready for it,
  * the site is busy, not broken.
  * While only some numbers or gateways fail, their callers do not pause the routing of the rest. */
-#ifndef CLUSTER_CONTROL_IMPACT_PAUSES_H
-#define CLUSTER_CONTROL_IMPACT_PAUSES_H
+#ifndef CLUSTER_STUDY_IMPACT_PAUSES_H
+#define CLUSTER_STUDY_IMPACT_PAUSES_H
 
-#include "cluster/check/history/history.h"
-#include "cluster/figures/routing_pause.h"
+#include "cluster/judge/check/history/history.h"
+#include "cluster/judge/figures/routing_pause.h"
 
 /* All but `history` is zero at first, and again whenever a caller reaches an agent. */
 struct pauses {

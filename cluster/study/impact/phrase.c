@@ -1,7 +1,7 @@
-#include "cluster/control/impact/phrase.h"
+#include "cluster/study/impact/phrase.h"
 
-#include "cluster/control/impact/loss_entries.h"
-#include "cluster/control/terminal/text.h"
+#include "cluster/study/impact/loss_entries.h"
+#include "cluster/terminal/text.h"
 #include "node/base/members.h"
 #include "node/base/minmax.h"
 

@@ -1,8 +1,8 @@
 /* phrase: figures in a few words, for the cells of tables and the middle of sentences. */
-#ifndef CLUSTER_CONTROL_IMPACT_PHRASE_H
-#define CLUSTER_CONTROL_IMPACT_PHRASE_H
+#ifndef CLUSTER_STUDY_IMPACT_PHRASE_H
+#define CLUSTER_STUDY_IMPACT_PHRASE_H
 
-#include "cluster/control/impact/study.h"
+#include "cluster/study/impact/study.h"
 
 #define PHRASE_LEN 400
 

@@ -1,10 +1,10 @@
-#include "cluster/control/impact/play.h"
+#include "cluster/study/impact/play.h"
 
-#include "cluster/check/history/tolerance.h"
-#include "cluster/check/ledger/ledger.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/figures/routing_pause.h"
-#include "cluster/figures/site_service.h"
+#include "cluster/judge/check/history/tolerance.h"
+#include "cluster/judge/check/ledger/ledger.h"
+#include "cluster/judge/figures/routing_pause.h"
+#include "cluster/judge/figures/site_service.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 #include "node/base/rand.h"
 

@@ -3,11 +3,11 @@
  *
  * A site has settled when everything works, or when its state has not changed for longer than any
  * of its timers. */
-#ifndef CLUSTER_CONTROL_IMPACT_PLAY_H
-#define CLUSTER_CONTROL_IMPACT_PLAY_H
+#ifndef CLUSTER_STUDY_IMPACT_PLAY_H
+#define CLUSTER_STUDY_IMPACT_PLAY_H
 
-#include "cluster/control/impact/loss.h"
-#include "cluster/figures/site_state.h"
+#include "cluster/judge/figures/site_state.h"
+#include "cluster/study/impact/loss.h"
 
 struct play {
     void *context;

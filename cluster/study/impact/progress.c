@@ -1,9 +1,9 @@
-#include "cluster/control/impact/progress.h"
+#include "cluster/study/impact/progress.h"
 
-#include "cluster/control/impact/impact.h"
-#include "cluster/control/impact/phrase.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/control/terminal/wrap.h"
+#include "cluster/study/impact/impact.h"
+#include "cluster/study/impact/phrase.h"
+#include "cluster/terminal/tick.h"
+#include "cluster/terminal/wrap.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,9 +1,9 @@
 /* progress: the display while a study is computed. A terminal shows the table so far and a bar,
  * drawn again in place; a log gets a line for each round. */
-#ifndef CLUSTER_CONTROL_IMPACT_PROGRESS_H
-#define CLUSTER_CONTROL_IMPACT_PROGRESS_H
+#ifndef CLUSTER_STUDY_IMPACT_PROGRESS_H
+#define CLUSTER_STUDY_IMPACT_PROGRESS_H
 
-#include "cluster/control/impact/study.h"
+#include "cluster/study/impact/study.h"
 
 struct progress_view {
     const struct study *study; /* NULL: no table */

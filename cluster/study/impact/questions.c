@@ -1,7 +1,7 @@
-#include "cluster/control/impact/questions.h"
+#include "cluster/study/impact/questions.h"
 
-#include "cluster/control/impact/phrase.h"
-#include "cluster/control/terminal/text.h"
+#include "cluster/study/impact/phrase.h"
+#include "cluster/terminal/text.h"
 #include "node/base/plural.h"
 
 #define NAMED_MAX 4 /* servers in one question */

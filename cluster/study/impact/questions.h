@@ -1,8 +1,8 @@
 /* questions: one for each kind of guess in the site's file, with what depends on the answer. */
-#ifndef CLUSTER_CONTROL_IMPACT_QUESTIONS_H
-#define CLUSTER_CONTROL_IMPACT_QUESTIONS_H
+#ifndef CLUSTER_STUDY_IMPACT_QUESTIONS_H
+#define CLUSTER_STUDY_IMPACT_QUESTIONS_H
 
-#include "cluster/control/impact/study.h"
+#include "cluster/study/impact/study.h"
 
 #define QUESTIONS_TEXT_LEN (16 * NAME_LEN)
 

@@ -1,7 +1,7 @@
 /* redesign: the small changes to a site that make up a remedy. Each change records the lines of the
  * file that it affects, and a sentence that describes it. */
-#ifndef CLUSTER_CONTROL_IMPACT_REDESIGN_H
-#define CLUSTER_CONTROL_IMPACT_REDESIGN_H
+#ifndef CLUSTER_STUDY_IMPACT_REDESIGN_H
+#define CLUSTER_STUDY_IMPACT_REDESIGN_H
 
 #include "node/base/design.h"
 #include "node/base/group_set.h"

@@ -1,10 +1,10 @@
-#include "cluster/control/impact/rounds.h"
+#include "cluster/study/impact/rounds.h"
 
-#include "cluster/control/impact/model.h"
-#include "cluster/control/runner/pool.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/control/terminal/outcome.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/chaos/runner/pool.h"
+#include "cluster/study/impact/model.h"
+#include "cluster/terminal/memory.h"
+#include "cluster/terminal/outcome.h"
+#include "cluster/terminal/tick.h"
 
 #define RUN_LIMIT_S 3600
 

@@ -1,9 +1,9 @@
 /* rounds: simulates the losses of a study, each with as many seeds as stable figures need. A round
  * is one seed: its warm-up, its baseline, and every loss that is due. */
-#ifndef CLUSTER_CONTROL_IMPACT_ROUNDS_H
-#define CLUSTER_CONTROL_IMPACT_ROUNDS_H
+#ifndef CLUSTER_STUDY_IMPACT_ROUNDS_H
+#define CLUSTER_STUDY_IMPACT_ROUNDS_H
 
-#include "cluster/control/impact/study.h"
+#include "cluster/study/impact/study.h"
 
 /* These print every error except OUTCOME_INTERRUPTED, and keep partial results. */
 MUST_CHECK int rounds_singles(struct study *s, const struct study_work *work);

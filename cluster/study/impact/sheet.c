@@ -1,10 +1,10 @@
-#include "cluster/control/impact/sheet.h"
+#include "cluster/study/impact/sheet.h"
 
-#include "cluster/control/impact/card.h"
-#include "cluster/control/impact/fold.h"
-#include "cluster/control/impact/phrase.h"
-#include "cluster/control/impact/short_names.h"
-#include "cluster/control/impact/wiring_svg.h"
+#include "cluster/study/impact/card.h"
+#include "cluster/study/impact/fold.h"
+#include "cluster/study/impact/phrase.h"
+#include "cluster/study/impact/short_names.h"
+#include "cluster/study/impact/wiring_svg.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 

@@ -2,10 +2,10 @@
  *
  * The page has no script, so heights are estimated here, for a wide font. The sizes are those of
  * impact_media.css; tests/web/impact.test.cjs prints the page to check them. */
-#ifndef CLUSTER_CONTROL_IMPACT_SHEET_H
-#define CLUSTER_CONTROL_IMPACT_SHEET_H
+#ifndef CLUSTER_STUDY_IMPACT_SHEET_H
+#define CLUSTER_STUDY_IMPACT_SHEET_H
 
-#include "cluster/control/impact/impact.h"
+#include "cluster/study/impact/impact.h"
 
 struct sheet {
     FILE *f;

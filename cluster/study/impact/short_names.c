@@ -1,7 +1,7 @@
-#include "cluster/control/impact/short_names.h"
+#include "cluster/study/impact/short_names.h"
 
-#include "cluster/control/breaking/target.h"
-#include "cluster/page/page.h"
+#include "cluster/lab/breaking/target.h"
+#include "cluster/web/page/page.h"
 #include "node/base/memory.h"
 
 #include <ctype.h>

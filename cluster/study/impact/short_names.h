@@ -1,7 +1,7 @@
 /* short_names: a server's full host name as its first part, where room is scarce. A name is
  * shortened only if commands take the result for that server. */
-#ifndef CLUSTER_CONTROL_IMPACT_SHORT_NAMES_H
-#define CLUSTER_CONTROL_IMPACT_SHORT_NAMES_H
+#ifndef CLUSTER_STUDY_IMPACT_SHORT_NAMES_H
+#define CLUSTER_STUDY_IMPACT_SHORT_NAMES_H
 
 #include "node/base/topology.h"
 

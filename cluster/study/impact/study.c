@@ -1,8 +1,8 @@
-#include "cluster/control/impact/study.h"
+#include "cluster/study/impact/study.h"
 
-#include "cluster/control/impact/branches.h"
-#include "cluster/control/terminal/memory.h"
-#include "cluster/figures/routing_pause.h"
+#include "cluster/judge/figures/routing_pause.h"
+#include "cluster/study/impact/branches.h"
+#include "cluster/terminal/memory.h"
 #include "node/base/directory.h"
 #include "node/base/minmax.h"
 

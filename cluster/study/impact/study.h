@@ -1,9 +1,9 @@
 /* study: all losses of one site, with the figures of their seeds. rounds.h plays them. */
-#ifndef CLUSTER_CONTROL_IMPACT_STUDY_H
-#define CLUSTER_CONTROL_IMPACT_STUDY_H
+#ifndef CLUSTER_STUDY_IMPACT_STUDY_H
+#define CLUSTER_STUDY_IMPACT_STUDY_H
 
-#include "cluster/control/impact/doubt.h"
-#include "cluster/control/impact/symmetry.h"
+#include "cluster/study/impact/doubt.h"
+#include "cluster/study/impact/symmetry.h"
 
 #define STUDY_SEEDS_LEAST 3
 #define STUDY_SEEDS_MOST  9 /* unless more are asked for */

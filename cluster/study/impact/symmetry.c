@@ -3,9 +3,9 @@
  * colour, one of them is singled out and the refinement goes on. Once all colours differ, the sum
  * of the facts' hashes describes the site and the loss completely, without names: equal sums mean
  * equal losses, and equal colours say which vertex takes which part. */
-#include "cluster/control/impact/symmetry.h"
+#include "cluster/study/impact/symmetry.h"
 
-#include "cluster/control/terminal/memory.h"
+#include "cluster/terminal/memory.h"
 #include "node/base/checksum.h"
 #include "node/base/minmax.h"
 

@@ -2,10 +2,10 @@
  *
  * Two losses are equal if the servers, fleets, groups, PG pairs and places of the site can be
  * renamed so that the site stays the same, and one loss becomes the other. */
-#ifndef CLUSTER_CONTROL_IMPACT_SYMMETRY_H
-#define CLUSTER_CONTROL_IMPACT_SYMMETRY_H
+#ifndef CLUSTER_STUDY_IMPACT_SYMMETRY_H
+#define CLUSTER_STUDY_IMPACT_SYMMETRY_H
 
-#include "cluster/control/impact/figures.h"
+#include "cluster/study/impact/figures.h"
 
 /* How a loss follows from an earlier one. */
 struct symmetry {

@@ -1,10 +1,10 @@
-#include "cluster/control/impact/wiring_svg.h"
+#include "cluster/study/impact/wiring_svg.h"
 
-#include "cluster/control/impact/phrase.h"
-#include "cluster/control/impact/short_names.h"
-#include "cluster/control/terminal/wrap.h"
-#include "cluster/page/page.h"
-#include "cluster/page/wiring.h"
+#include "cluster/study/impact/phrase.h"
+#include "cluster/study/impact/short_names.h"
+#include "cluster/terminal/wrap.h"
+#include "cluster/web/page/page.h"
+#include "cluster/web/page/wiring.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 

@@ -1,9 +1,9 @@
 /* wiring_svg: the wiring diagram on the impact page. The page holds the diagram once; the picture
  * of each loss reuses it with <use>, and adds its marks. */
-#ifndef CLUSTER_CONTROL_IMPACT_WIRING_SVG_H
-#define CLUSTER_CONTROL_IMPACT_WIRING_SVG_H
+#ifndef CLUSTER_STUDY_IMPACT_WIRING_SVG_H
+#define CLUSTER_STUDY_IMPACT_WIRING_SVG_H
 
-#include "cluster/control/impact/loss.h"
+#include "cluster/study/impact/loss.h"
 
 #include <stdio.h>
 

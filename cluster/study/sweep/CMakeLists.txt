@@ -1,7 +1,7 @@
 rehome_embed(prose_source sweep_prose_html sweep_prose.html)
 rehome_embed(style_source sweep_style_css sweep_style.css)
 
-rehome_library(sweep LAYER 16
+rehome_library(sweep
     SOURCES
         experiment.c
         formula.c

@@ -1,6 +1,6 @@
-#include "cluster/control/sweep/experiment.h"
+#include "cluster/study/sweep/experiment.h"
 
-#include "cluster/control/sweep/setting.h"
+#include "cluster/study/sweep/setting.h"
 #include "node/base/memory.h"
 #include "node/base/number.h"
 #include "node/config/yaml_schema.h"

@@ -1,9 +1,9 @@
 /* experiment: the field `sweep` of a scenario file, which says what to vary, what to measure, and
  * what others have published (docs/reference/sweep.md). */
-#ifndef CLUSTER_CONTROL_SWEEP_EXPERIMENT_H
-#define CLUSTER_CONTROL_SWEEP_EXPERIMENT_H
+#ifndef CLUSTER_STUDY_SWEEP_EXPERIMENT_H
+#define CLUSTER_STUDY_SWEEP_EXPERIMENT_H
 
-#include "cluster/control/sweep/measure.h"
+#include "cluster/study/sweep/measure.h"
 #include "node/config/yaml_file.h"
 
 #define EXPERIMENT_PARTS_MAX 8

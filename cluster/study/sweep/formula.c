@@ -1,7 +1,7 @@
-#include "cluster/control/sweep/formula.h"
+#include "cluster/study/sweep/formula.h"
 
-#include "cluster/control/runner/link_delay.h"
-#include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/chaos/runner/link_delay.h"
+#include "cluster/chaos/scenario/scenario_entries.h"
 #include "node/base/members.h"
 #include "node/base/minmax.h"
 

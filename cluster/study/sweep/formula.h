@@ -1,9 +1,9 @@
 /* formula: the mean that theory predicts for a variant, and whether its assumptions hold there. */
-#ifndef CLUSTER_CONTROL_SWEEP_FORMULA_H
-#define CLUSTER_CONTROL_SWEEP_FORMULA_H
+#ifndef CLUSTER_STUDY_SWEEP_FORMULA_H
+#define CLUSTER_STUDY_SWEEP_FORMULA_H
 
-#include "cluster/control/scenario/scenario.h"
-#include "cluster/control/sweep/experiment.h"
+#include "cluster/chaos/scenario/scenario.h"
+#include "cluster/study/sweep/experiment.h"
 
 struct formula {
     int64_t mean; /* MEASURE_NONE: none applies */

@@ -1,6 +1,6 @@
-#include "cluster/control/sweep/graph.h"
+#include "cluster/study/sweep/graph.h"
 
-#include "cluster/page/page.h"
+#include "cluster/web/page/page.h"
 #include "node/base/err.h"
 #include "node/base/memory.h"
 

@@ -1,8 +1,8 @@
 /* graph: series of points on two axes, as an SVG picture that needs no style sheet, so that it can
- * be saved and put on a slide. The charts of a run (cluster/page/plot.h) have only a time axis, and
- * take their colours and legends from their page. */
-#ifndef CLUSTER_CONTROL_SWEEP_GRAPH_H
-#define CLUSTER_CONTROL_SWEEP_GRAPH_H
+ * be saved and put on a slide. The charts of a run (cluster/web/page/plot.h) have only a time axis,
+ * and take their colours and legends from their page. */
+#ifndef CLUSTER_STUDY_SWEEP_GRAPH_H
+#define CLUSTER_STUDY_SWEEP_GRAPH_H
 
 #include <stdbool.h>
 #include <stdint.h>

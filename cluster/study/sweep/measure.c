@@ -1,4 +1,4 @@
-#include "cluster/control/sweep/measure.h"
+#include "cluster/study/sweep/measure.h"
 
 #include "node/base/percentile.h"
 

@@ -1,8 +1,8 @@
 /* measure: the figures that a sweep takes from the verdict of each trial, and their statistics.
  *
  * Every value is in thousandths of its figure's unit, so a time is in microseconds. */
-#ifndef CLUSTER_CONTROL_SWEEP_MEASURE_H
-#define CLUSTER_CONTROL_SWEEP_MEASURE_H
+#ifndef CLUSTER_STUDY_SWEEP_MEASURE_H
+#define CLUSTER_STUDY_SWEEP_MEASURE_H
 
 #include "node/base/nearest.h"
 

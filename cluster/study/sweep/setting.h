@@ -3,8 +3,8 @@
  *
  * A setting is applied to the tree of its file (yaml_edit.h). The file's own loader then decides
  * whether the field exists and the value is valid, so every field can be varied. */
-#ifndef CLUSTER_CONTROL_SWEEP_SETTING_H
-#define CLUSTER_CONTROL_SWEEP_SETTING_H
+#ifndef CLUSTER_STUDY_SWEEP_SETTING_H
+#define CLUSTER_STUDY_SWEEP_SETTING_H
 
 #include <jansson.h>
 #include <stdbool.h>

@@ -1,10 +1,10 @@
-#include "cluster/control/sweep/sweep.h"
+#include "cluster/study/sweep/sweep.h"
 
-#include "cluster/control/host/delivered.h"
-#include "cluster/control/host/run_folder.h"
-#include "cluster/control/site/yaml_edit.h"
-#include "cluster/control/sweep/sweep_labels.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/lab/host/delivered.h"
+#include "cluster/lab/host/run_folder.h"
+#include "cluster/site/yaml_edit.h"
+#include "cluster/study/sweep/sweep_labels.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 

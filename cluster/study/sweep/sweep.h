@@ -2,12 +2,12 @@
  *
  * A sweep has parts. A part varies up to two settings, and has a row for each combination of their
  * values. A row is played once for each seed, and that is a trial. */
-#ifndef CLUSTER_CONTROL_SWEEP_SWEEP_H
-#define CLUSTER_CONTROL_SWEEP_SWEEP_H
+#ifndef CLUSTER_STUDY_SWEEP_SWEEP_H
+#define CLUSTER_STUDY_SWEEP_SWEEP_H
 
-#include "cluster/control/host/backend.h"
-#include "cluster/control/sweep/setting.h"
-#include "cluster/control/sweep/variant.h"
+#include "cluster/lab/host/backend.h"
+#include "cluster/study/sweep/setting.h"
+#include "cluster/study/sweep/variant.h"
 
 #define SWEEP_ROWS_MAX   256
 #define SWEEP_TRIALS_MAX 100000

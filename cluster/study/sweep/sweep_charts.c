@@ -1,7 +1,7 @@
-#include "cluster/control/sweep/sweep_charts.h"
+#include "cluster/study/sweep/sweep_charts.h"
 
-#include "cluster/control/sweep/sweep_sum.h"
-#include "cluster/control/terminal/text.h"
+#include "cluster/study/sweep/sweep_sum.h"
+#include "cluster/terminal/text.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>

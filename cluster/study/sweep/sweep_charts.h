@@ -1,9 +1,9 @@
 /* sweep_charts: the two kinds of chart of a sweep, each for one figure of one part. */
-#ifndef CLUSTER_CONTROL_SWEEP_SWEEP_CHARTS_H
-#define CLUSTER_CONTROL_SWEEP_SWEEP_CHARTS_H
+#ifndef CLUSTER_STUDY_SWEEP_SWEEP_CHARTS_H
+#define CLUSTER_STUDY_SWEEP_SWEEP_CHARTS_H
 
-#include "cluster/control/sweep/graph.h"
-#include "cluster/control/sweep/sweep.h"
+#include "cluster/study/sweep/graph.h"
+#include "cluster/study/sweep/sweep.h"
 
 struct sweep_chart {
     const struct sweep *sweep;

@@ -1,8 +1,8 @@
-#include "cluster/control/sweep/sweep_data.h"
+#include "cluster/study/sweep/sweep_data.h"
 
-#include "cluster/control/sweep/sweep_sum.h"
-#include "cluster/control/terminal/spreadsheet.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/study/sweep/sweep_sum.h"
+#include "cluster/terminal/spreadsheet.h"
 
 static json_t *number_of(int64_t value)
 {

@@ -1,8 +1,8 @@
 /* sweep_data: the results of a sweep for programs. */
-#ifndef CLUSTER_CONTROL_SWEEP_SWEEP_DATA_H
-#define CLUSTER_CONTROL_SWEEP_SWEEP_DATA_H
+#ifndef CLUSTER_STUDY_SWEEP_SWEEP_DATA_H
+#define CLUSTER_STUDY_SWEEP_SWEEP_DATA_H
 
-#include "cluster/control/sweep/sweep.h"
+#include "cluster/study/sweep/sweep.h"
 
 /* The object of `rehome sweep --json`, a new reference. */
 json_t *sweep_data_json(const struct sweep *s);

@@ -1,10 +1,10 @@
-#include "cluster/control/sweep/sweep_doubts.h"
+#include "cluster/study/sweep/sweep_doubts.h"
 
-#include "cluster/check/check.h"
-#include "cluster/control/scenario/scenario_checks.h"
-#include "cluster/control/sweep/sweep_sum.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/chaos/scenario/scenario_checks.h"
+#include "cluster/judge/check/check.h"
+#include "cluster/judge/recording/json_text.h"
 #include "cluster/sim/audit/audit.h"
+#include "cluster/study/sweep/sweep_sum.h"
 
 #include <stdarg.h>
 

@@ -1,9 +1,9 @@
 /* sweep_doubts: the signs that a sweep has not played what its user meant. They are only warnings,
  * because each may be intended. */
-#ifndef CLUSTER_CONTROL_SWEEP_SWEEP_DOUBTS_H
-#define CLUSTER_CONTROL_SWEEP_SWEEP_DOUBTS_H
+#ifndef CLUSTER_STUDY_SWEEP_SWEEP_DOUBTS_H
+#define CLUSTER_STUDY_SWEEP_SWEEP_DOUBTS_H
 
-#include "cluster/control/sweep/sweep.h"
+#include "cluster/study/sweep/sweep.h"
 
 /* Add a line to `doubts`, unless it is there. */
 __attribute__((format(printf, 2, 3))) void sweep_doubts_add(struct sweep *s, const char *format,

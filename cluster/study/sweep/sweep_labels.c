@@ -1,8 +1,8 @@
-#include "cluster/control/sweep/sweep_labels.h"
+#include "cluster/study/sweep/sweep_labels.h"
 
-#include "cluster/control/sweep/sweep_doubts.h"
-#include "cluster/control/terminal/text.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/study/sweep/sweep_doubts.h"
+#include "cluster/terminal/text.h"
 #include "node/base/number.h"
 
 #include <ctype.h>

@@ -1,8 +1,8 @@
 /* sweep_labels: the label of each value of a sweep, which is the value as it was understood. */
-#ifndef CLUSTER_CONTROL_SWEEP_SWEEP_LABELS_H
-#define CLUSTER_CONTROL_SWEEP_SWEEP_LABELS_H
+#ifndef CLUSTER_STUDY_SWEEP_SWEEP_LABELS_H
+#define CLUSTER_STUDY_SWEEP_SWEEP_LABELS_H
 
-#include "cluster/control/sweep/sweep.h"
+#include "cluster/study/sweep/sweep.h"
 
 /* Fill `shown` of a part whose variants were made from `tree`. A value that was understood in a way
  * that may surprise adds a doubt. */

@@ -1,6 +1,6 @@
-#include "cluster/control/sweep/sweep_sum.h"
+#include "cluster/study/sweep/sweep_sum.h"
 
-#include "cluster/control/terminal/text.h"
+#include "cluster/terminal/text.h"
 #include "node/base/memory.h"
 #include "node/base/percentile.h"
 #include "node/base/plural.h"

@@ -1,9 +1,9 @@
 /* sweep_sum: what the trials of a sweep add up to. Table, JSON and page only print it. */
-#ifndef CLUSTER_CONTROL_SWEEP_SWEEP_SUM_H
-#define CLUSTER_CONTROL_SWEEP_SWEEP_SUM_H
+#ifndef CLUSTER_STUDY_SWEEP_SWEEP_SUM_H
+#define CLUSTER_STUDY_SWEEP_SWEEP_SUM_H
 
-#include "cluster/control/sweep/sweep.h"
-#include "cluster/control/terminal/advice.h"
+#include "cluster/study/sweep/sweep.h"
+#include "cluster/terminal/advice.h"
 
 #define SWEEP_SUM_LABEL_LEN 1024
 

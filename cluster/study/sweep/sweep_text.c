@@ -1,8 +1,8 @@
-#include "cluster/control/sweep/sweep_text.h"
+#include "cluster/study/sweep/sweep_text.h"
 
-#include "cluster/control/sweep/sweep_sum.h"
-#include "cluster/control/terminal/table.h"
-#include "cluster/control/terminal/wrap.h"
+#include "cluster/study/sweep/sweep_sum.h"
+#include "cluster/terminal/table.h"
+#include "cluster/terminal/wrap.h"
 
 #include <ctype.h>
 

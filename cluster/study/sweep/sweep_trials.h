@@ -1,9 +1,9 @@
 /* sweep_trials: plays and judges the trials of a sweep: the simulated ones on all cores, and then
  * the real ones, one at a time so that they do not disturb each other's times. */
-#ifndef CLUSTER_CONTROL_SWEEP_SWEEP_TRIALS_H
-#define CLUSTER_CONTROL_SWEEP_SWEEP_TRIALS_H
+#ifndef CLUSTER_STUDY_SWEEP_SWEEP_TRIALS_H
+#define CLUSTER_STUDY_SWEEP_SWEEP_TRIALS_H
 
-#include "cluster/control/sweep/sweep.h"
+#include "cluster/study/sweep/sweep.h"
 
 /* Whether the real backend, if there is one, can play all rows. Prints any error. */
 MUST_CHECK int sweep_trials_check(const struct sweep *s);

@@ -1,10 +1,10 @@
 /* variant: a scenario and its topology with one value for each setting of a sweep. They become two
  * ordinary files, so that every other command can repeat a trial. */
-#ifndef CLUSTER_CONTROL_SWEEP_VARIANT_H
-#define CLUSTER_CONTROL_SWEEP_VARIANT_H
+#ifndef CLUSTER_STUDY_SWEEP_VARIANT_H
+#define CLUSTER_STUDY_SWEEP_VARIANT_H
 
-#include "cluster/control/scenario/scenario.h"
-#include "cluster/control/sweep/formula.h"
+#include "cluster/chaos/scenario/scenario.h"
+#include "cluster/study/sweep/formula.h"
 
 struct variant {
     json_t *settings;   /* by name, in the order in which they apply; the caller sets it */

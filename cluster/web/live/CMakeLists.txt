@@ -3,7 +3,7 @@ rehome_embed(script_source api_script live.js)
 rehome_embed(page_source api_page index.html)
 rehome_embed(icon_source api_icon icon.svg)
 
-rehome_library(live LAYER 7
+rehome_library(live
     SOURCES access.c api.c api_sim.c budget_watch.c dashboard.c frame_json.c http.c jobs.c json_patch.c live.c metrics.c news.c playback.c
         raft_logs.c raft_message.c raft_traffic.c raft_view.c raft_words.c replay_file.c run_list.c settings.c timeline.c
         ${script_source} ${page_source} ${icon_source}

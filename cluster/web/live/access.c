@@ -1,4 +1,4 @@
-#include "cluster/live/access.h"
+#include "cluster/web/live/access.h"
 
 #include <limits.h>
 #include <stdio.h>

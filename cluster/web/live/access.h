@@ -1,8 +1,8 @@
 /* access: which requests are admitted (SECURITY.md), and which commands a page may run. No I/O. */
-#ifndef CLUSTER_LIVE_ACCESS_H
-#define CLUSTER_LIVE_ACCESS_H
+#ifndef CLUSTER_WEB_LIVE_ACCESS_H
+#define CLUSTER_WEB_LIVE_ACCESS_H
 
-#include "cluster/live/settings.h"
+#include "cluster/web/live/settings.h"
 
 #include <jansson.h>
 

@@ -1,10 +1,10 @@
 /* api: the HTTP routes of the live page. */
-#ifndef CLUSTER_LIVE_API_H
-#define CLUSTER_LIVE_API_H
+#ifndef CLUSTER_WEB_LIVE_API_H
+#define CLUSTER_WEB_LIVE_API_H
 
-#include "cluster/live/jobs.h"
-#include "cluster/live/run_list.h"
-#include "cluster/live/simulator.h"
+#include "cluster/web/live/jobs.h"
+#include "cluster/web/live/run_list.h"
+#include "cluster/web/live/simulator.h"
 
 struct api {
     const struct settings *settings;

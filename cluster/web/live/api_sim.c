@@ -1,4 +1,4 @@
-#include "cluster/live/api_sim.h"
+#include "cluster/web/live/api_sim.h"
 
 #include <stdio.h>
 #include <string.h>

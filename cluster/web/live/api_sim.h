@@ -1,8 +1,8 @@
 /* api_sim: the HTTP routes that drive a simulated cluster. */
-#ifndef CLUSTER_LIVE_API_SIM_H
-#define CLUSTER_LIVE_API_SIM_H
+#ifndef CLUSTER_WEB_LIVE_API_SIM_H
+#define CLUSTER_WEB_LIVE_API_SIM_H
 
-#include "cluster/live/api.h"
+#include "cluster/web/live/api.h"
 
 #define API_SIM_SEARCH_US 10000000 /* how far one step runs to find its stop */
 

@@ -1,6 +1,6 @@
-#include "cluster/live/budget_watch.h"
+#include "cluster/web/live/budget_watch.h"
 
-#include "cluster/recording/budget.h"
+#include "cluster/judge/recording/budget.h"
 #include "node/base/memory.h"
 #include "node/runtime/os/log.h"
 

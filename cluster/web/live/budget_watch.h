@@ -2,8 +2,8 @@
  *
  * A trim judges what it removes. It is a process of its own, so that neither the time nor the
  * memory for that is taken from the live page. */
-#ifndef CLUSTER_LIVE_BUDGET_WATCH_H
-#define CLUSTER_LIVE_BUDGET_WATCH_H
+#ifndef CLUSTER_WEB_LIVE_BUDGET_WATCH_H
+#define CLUSTER_WEB_LIVE_BUDGET_WATCH_H
 
 #include <uv.h>
 

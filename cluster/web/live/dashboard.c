@@ -1,4 +1,4 @@
-#include "cluster/live/dashboard.h"
+#include "cluster/web/live/dashboard.h"
 
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

@@ -1,12 +1,12 @@
 /* dashboard: what the live page and `rehome watch` show of one moment: the state of the site, and
  * its latest events in words. A copy is a checkpoint. */
-#ifndef CLUSTER_LIVE_DASHBOARD_H
-#define CLUSTER_LIVE_DASHBOARD_H
+#ifndef CLUSTER_WEB_LIVE_DASHBOARD_H
+#define CLUSTER_WEB_LIVE_DASHBOARD_H
 
-#include "cluster/figures/site_procs.h"
-#include "cluster/live/news.h"
-#include "cluster/live/raft_view.h"
-#include "cluster/live/raft_words.h"
+#include "cluster/judge/figures/site_procs.h"
+#include "cluster/web/live/news.h"
+#include "cluster/web/live/raft_view.h"
+#include "cluster/web/live/raft_words.h"
 
 /* The moments to which the page can step. */
 enum dashboard_stop {

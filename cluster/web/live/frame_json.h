@@ -1,8 +1,8 @@
 /* frame_json: a site and its dashboard as the JSON of the API (docs/reference/live.md). */
-#ifndef CLUSTER_LIVE_FRAME_JSON_H
-#define CLUSTER_LIVE_FRAME_JSON_H
+#ifndef CLUSTER_WEB_LIVE_FRAME_JSON_H
+#define CLUSTER_WEB_LIVE_FRAME_JSON_H
 
-#include "cluster/live/playback.h"
+#include "cluster/web/live/playback.h"
 
 #include <jansson.h>
 

@@ -1,8 +1,8 @@
 /* http: libmicrohttpd in a libuv loop. A response is a text, sent at once or later, or a stream of
  * server-sent events. Every response has a Content-Security-Policy that allows only what the page
  * needs. */
-#ifndef CLUSTER_LIVE_HTTP_H
-#define CLUSTER_LIVE_HTTP_H
+#ifndef CLUSTER_WEB_LIVE_HTTP_H
+#define CLUSTER_WEB_LIVE_HTTP_H
 
 #include <jansson.h>
 #include <stdbool.h>

@@ -1,11 +1,11 @@
 /* jobs: the page acts by running `rehome`, so it can do nothing that the command cannot, and its
  * faults are recorded for the judges. The response contains the exit code, the JSON output and
  * stderr. */
-#ifndef CLUSTER_LIVE_JOBS_H
-#define CLUSTER_LIVE_JOBS_H
+#ifndef CLUSTER_WEB_LIVE_JOBS_H
+#define CLUSTER_WEB_LIVE_JOBS_H
 
-#include "cluster/live/access.h"
-#include "cluster/live/http.h"
+#include "cluster/web/live/access.h"
+#include "cluster/web/live/http.h"
 
 /* Concurrent jobs, of which read-only jobs may take half; further requests get 503. */
 #define JOBS_MAX        12

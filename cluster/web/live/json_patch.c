@@ -1,4 +1,4 @@
-#include "cluster/live/json_patch.h"
+#include "cluster/web/live/json_patch.h"
 
 #include <stdio.h>
 

@@ -3,8 +3,8 @@
  *   [value]          replaces the old value
  *   {key: patch, …}  changes members of an object, or elements of an array that keeps its length
  *   0                in place of such a patch: the member is removed */
-#ifndef CLUSTER_LIVE_JSON_PATCH_H
-#define CLUSTER_LIVE_JSON_PATCH_H
+#ifndef CLUSTER_WEB_LIVE_JSON_PATCH_H
+#define CLUSTER_WEB_LIVE_JSON_PATCH_H
 
 #include <jansson.h>
 

@@ -1,8 +1,8 @@
-#include "cluster/live/live.h"
+#include "cluster/web/live/live.h"
 
-#include "cluster/live/api_sim.h"
-#include "cluster/live/budget_watch.h"
-#include "cluster/recording/trimmed.h"
+#include "cluster/judge/recording/trimmed.h"
+#include "cluster/web/live/api_sim.h"
+#include "cluster/web/live/budget_watch.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/runtime/os/loop.h"

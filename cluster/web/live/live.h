@@ -3,11 +3,11 @@
  *     event files --> run file --> playback --> dashboard --> api --> http --> web/
  *          ^                                               |
  *          +---------------- processes <-- rehome <-- jobs + */
-#ifndef CLUSTER_LIVE_LIVE_H
-#define CLUSTER_LIVE_LIVE_H
+#ifndef CLUSTER_WEB_LIVE_LIVE_H
+#define CLUSTER_WEB_LIVE_LIVE_H
 
-#include "cluster/live/settings.h"
-#include "cluster/live/simulator.h"
+#include "cluster/web/live/settings.h"
+#include "cluster/web/live/simulator.h"
 
 #include <uv.h>
 

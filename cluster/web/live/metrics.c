@@ -1,7 +1,7 @@
-#include "cluster/live/metrics.h"
+#include "cluster/web/live/metrics.h"
 
-#include "cluster/figures/replication.h"
-#include "cluster/figures/site_service.h"
+#include "cluster/judge/figures/replication.h"
+#include "cluster/judge/figures/site_service.h"
 #include "node/base/minmax.h"
 
 #include <string.h>

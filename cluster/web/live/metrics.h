@@ -1,9 +1,9 @@
 /* metrics: the state of a site in the text format of Prometheus. Counters begin with `rehome
  * up`. */
-#ifndef CLUSTER_LIVE_METRICS_H
-#define CLUSTER_LIVE_METRICS_H
+#ifndef CLUSTER_WEB_LIVE_METRICS_H
+#define CLUSTER_WEB_LIVE_METRICS_H
 
-#include "cluster/figures/site_procs.h"
+#include "cluster/judge/figures/site_procs.h"
 
 #include <stdio.h>
 

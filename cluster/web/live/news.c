@@ -1,6 +1,6 @@
-#include "cluster/live/news.h"
+#include "cluster/web/live/news.h"
 
-#include "cluster/figures/fault_words.h"
+#include "cluster/judge/figures/fault_words.h"
 #include "node/base/lookup.h"
 #include "node/base/plural.h"
 #include "node/base/workload_key.h"

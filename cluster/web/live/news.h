@@ -1,9 +1,9 @@
 /* news: the last important events of a cluster in words, for the live page and `rehome watch`. An
  * event that affects many at once is one item: "907 phones moved to sub2". */
-#ifndef CLUSTER_LIVE_NEWS_H
-#define CLUSTER_LIVE_NEWS_H
+#ifndef CLUSTER_WEB_LIVE_NEWS_H
+#define CLUSTER_WEB_LIVE_NEWS_H
 
-#include "cluster/figures/site_state.h"
+#include "cluster/judge/figures/site_state.h"
 
 #define NEWS_MAX      48  /* the oldest is dropped */
 #define NEWS_TEXT_LEN 320 /* a longer text ends in "..." */

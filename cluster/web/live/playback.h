@@ -3,12 +3,12 @@
  * The head cursor reads the file once, in time order, and saves checkpoints of its dashboard. A
  * seek replays the events since the nearest earlier checkpoint. When the checkpoints fill their
  * memory, every second one is dropped. */
-#ifndef CLUSTER_LIVE_PLAYBACK_H
-#define CLUSTER_LIVE_PLAYBACK_H
+#ifndef CLUSTER_WEB_LIVE_PLAYBACK_H
+#define CLUSTER_WEB_LIVE_PLAYBACK_H
 
-#include "cluster/live/dashboard.h"
-#include "cluster/live/timeline.h"
-#include "cluster/recording/runfile.h"
+#include "cluster/judge/recording/runfile.h"
+#include "cluster/web/live/dashboard.h"
+#include "cluster/web/live/timeline.h"
 
 #define PLAYBACK_MEMORY (24u << 20)
 /* The events that the head reads at a time, and the initial distance between checkpoints. */

@@ -1,9 +1,9 @@
 /* raft_logs: the log of each node as the events show it: the term of every entry, the content of
  * the newest ones, and what was overwritten. Part of the dashboard; a copy is a checkpoint. */
-#ifndef CLUSTER_LIVE_RAFT_LOGS_H
-#define CLUSTER_LIVE_RAFT_LOGS_H
+#ifndef CLUSTER_WEB_LIVE_RAFT_LOGS_H
+#define CLUSTER_WEB_LIVE_RAFT_LOGS_H
 
-#include "cluster/figures/site_state.h"
+#include "cluster/judge/figures/site_state.h"
 
 #define RAFT_LOGS_TERMS    24 /* of a log; the terms of earlier entries become unknown */
 #define RAFT_LOGS_CONTENTS 48 /* the newest entries, and those where the logs begin to differ */

@@ -1,7 +1,7 @@
 /* raft_message: reads a Raft message from the text of its events, which sim_message_describe
  * writes: "append prev=6 prev_term=2 entries=1 commit=6". */
-#ifndef CLUSTER_LIVE_RAFT_MESSAGE_H
-#define CLUSTER_LIVE_RAFT_MESSAGE_H
+#ifndef CLUSTER_WEB_LIVE_RAFT_MESSAGE_H
+#define CLUSTER_WEB_LIVE_RAFT_MESSAGE_H
 
 #include <jansson.h>
 #include <stddef.h>

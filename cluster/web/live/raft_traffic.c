@@ -1,6 +1,6 @@
-#include "cluster/live/raft_traffic.h"
+#include "cluster/web/live/raft_traffic.h"
 
-#include "cluster/live/raft_message.h"
+#include "cluster/web/live/raft_message.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 

@@ -2,10 +2,10 @@
  *
  * A simulation with `raft_trace` records all of them. Other runs record only when the messages of
  * elections were sent. */
-#ifndef CLUSTER_LIVE_RAFT_TRAFFIC_H
-#define CLUSTER_LIVE_RAFT_TRAFFIC_H
+#ifndef CLUSTER_WEB_LIVE_RAFT_TRAFFIC_H
+#define CLUSTER_WEB_LIVE_RAFT_TRAFFIC_H
 
-#include "cluster/live/playback.h"
+#include "cluster/web/live/playback.h"
 
 #define RAFT_TRAFFIC_FLIGHT_US 3000000 /* a message that is older than this is not shown */
 

@@ -1,6 +1,6 @@
-#include "cluster/live/raft_view.h"
+#include "cluster/web/live/raft_view.h"
 
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
 #include "node/base/proc_set.h"
 #include "proto/entry_words.h"
 

@@ -1,10 +1,10 @@
 /* raft_view: what the Raft view shows besides the state of the site: logs, votes, election timers,
  * the leaders' progress, the latest step in words, and one phone's registration on its way through
  * the log. Part of the dashboard; a copy is a checkpoint. */
-#ifndef CLUSTER_LIVE_RAFT_VIEW_H
-#define CLUSTER_LIVE_RAFT_VIEW_H
+#ifndef CLUSTER_WEB_LIVE_RAFT_VIEW_H
+#define CLUSTER_WEB_LIVE_RAFT_VIEW_H
 
-#include "cluster/live/raft_logs.h"
+#include "cluster/web/live/raft_logs.h"
 
 #include <jansson.h>
 

@@ -1,6 +1,6 @@
-#include "cluster/live/raft_words.h"
+#include "cluster/web/live/raft_words.h"
 
-#include "cluster/live/raft_message.h"
+#include "cluster/web/live/raft_message.h"
 #include "node/base/event_values.h"
 #include "node/base/plural.h"
 

@@ -1,6 +1,6 @@
 /* raft_words: an event of Raft as the rest of a sentence that begins with its node's name. */
-#ifndef CLUSTER_LIVE_RAFT_WORDS_H
-#define CLUSTER_LIVE_RAFT_WORDS_H
+#ifndef CLUSTER_WEB_LIVE_RAFT_WORDS_H
+#define CLUSTER_WEB_LIVE_RAFT_WORDS_H
 
 #include "node/base/event.h"
 #include "node/base/members.h"

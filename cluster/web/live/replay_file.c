@@ -1,10 +1,10 @@
-#include "cluster/live/replay_file.h"
+#include "cluster/web/live/replay_file.h"
 
-#include "cluster/live/api.h"
-#include "cluster/live/frame_json.h"
-#include "cluster/live/json_patch.h"
-#include "cluster/live/raft_traffic.h"
-#include "cluster/page/page_style.h"
+#include "cluster/web/live/api.h"
+#include "cluster/web/live/frame_json.h"
+#include "cluster/web/live/json_patch.h"
+#include "cluster/web/live/raft_traffic.h"
+#include "cluster/web/page/page_style.h"
 #include "node/base/memory.h"
 
 #include <sodium.h>

@@ -4,10 +4,10 @@
  * The server's reducer computes every frame beforehand. The file holds them as differences from the
  * frame before, in compressed parts that the page unpacks when it needs them
  * (web/src/replay.ts). */
-#ifndef CLUSTER_LIVE_REPLAY_FILE_H
-#define CLUSTER_LIVE_REPLAY_FILE_H
+#ifndef CLUSTER_WEB_LIVE_REPLAY_FILE_H
+#define CLUSTER_WEB_LIVE_REPLAY_FILE_H
 
-#include "cluster/live/playback.h"
+#include "cluster/web/live/playback.h"
 
 #include <stdio.h>
 

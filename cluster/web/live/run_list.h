@@ -1,9 +1,9 @@
 /* run_list: the recorded runs below $REHOME_HOME: their list, and playbacks of the few that are
  * being looked at. */
-#ifndef CLUSTER_LIVE_RUN_LIST_H
-#define CLUSTER_LIVE_RUN_LIST_H
+#ifndef CLUSTER_WEB_LIVE_RUN_LIST_H
+#define CLUSTER_WEB_LIVE_RUN_LIST_H
 
-#include "cluster/live/playback.h"
+#include "cluster/web/live/playback.h"
 
 #include <limits.h>
 

@@ -1,6 +1,6 @@
-#include "cluster/live/settings.h"
+#include "cluster/web/live/settings.h"
 
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
 
 #include <string.h>
 

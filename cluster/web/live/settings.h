@@ -1,7 +1,7 @@
 /* settings: how a live page is served. `rehome up` writes them into the folder of the cluster; only
  * its owner can read the file. */
-#ifndef CLUSTER_LIVE_SETTINGS_H
-#define CLUSTER_LIVE_SETTINGS_H
+#ifndef CLUSTER_WEB_LIVE_SETTINGS_H
+#define CLUSTER_WEB_LIVE_SETTINGS_H
 
 #include "node/base/err.h"
 #include "node/base/id.h"

@@ -2,10 +2,10 @@
  *
  * The simulator writes its events into a run file, which the page reads like any other. Its time
  * passes only on request. */
-#ifndef CLUSTER_LIVE_SIMULATOR_H
-#define CLUSTER_LIVE_SIMULATOR_H
+#ifndef CLUSTER_WEB_LIVE_SIMULATOR_H
+#define CLUSTER_WEB_LIVE_SIMULATOR_H
 
-#include "cluster/recording/runfile.h"
+#include "cluster/judge/recording/runfile.h"
 
 #define SIMULATOR_WHY_LEN 400
 

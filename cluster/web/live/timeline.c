@@ -1,7 +1,7 @@
-#include "cluster/live/timeline.h"
+#include "cluster/web/live/timeline.h"
 
-#include "cluster/figures/replication.h"
-#include "cluster/live/frame_json.h"
+#include "cluster/judge/figures/replication.h"
+#include "cluster/web/live/frame_json.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 

@@ -1,10 +1,10 @@
 /* timeline: what the time bar shows of a whole run: the faults, the status of each process, and how
  * many phones each node served. It stores only changes of those, and a bounded series of commit
  * latency and lag. */
-#ifndef CLUSTER_LIVE_TIMELINE_H
-#define CLUSTER_LIVE_TIMELINE_H
+#ifndef CLUSTER_WEB_LIVE_TIMELINE_H
+#define CLUSTER_WEB_LIVE_TIMELINE_H
 
-#include "cluster/figures/site_procs.h"
+#include "cluster/judge/figures/site_procs.h"
 
 #include <jansson.h>
 

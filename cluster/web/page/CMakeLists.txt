@@ -17,7 +17,7 @@ foreach(row IN LISTS rows)
     endforeach()
 endforeach()
 set(glossary_source ${CMAKE_CURRENT_BINARY_DIR}/glossary.c)
-file(CONFIGURE OUTPUT ${glossary_source} @ONLY CONTENT "#include \"cluster/page/glossary.h\"
+file(CONFIGURE OUTPUT ${glossary_source} @ONLY CONTENT "#include \"cluster/web/page/glossary.h\"
 #include <stddef.h>
 const struct glossary_row glossary_rows[] = {
 ${glossary_rows}    {NULL, NULL}};
@@ -26,7 +26,7 @@ ${glossary_rows}    {NULL, NULL}};
 rehome_embed(style_source page_style_css page_style.css)
 rehome_embed(fragments_source page_fragments_html page_fragments.html)
 
-rehome_library(page LAYER 6
+rehome_library(page
     SOURCES
         against.c
         bands.c

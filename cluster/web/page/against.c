@@ -1,12 +1,12 @@
-#include "cluster/page/against.h"
+#include "cluster/web/page/against.h"
 
-#include "cluster/figures/fault_words.h"
-#include "cluster/page/page.h"
-#include "cluster/page/page_style.h"
-#include "cluster/page/plot.h"
-#include "cluster/page/report_replication.h"
-#include "cluster/recording/run_settings.h"
-#include "cluster/recording/summary.h"
+#include "cluster/judge/figures/fault_words.h"
+#include "cluster/judge/recording/run_settings.h"
+#include "cluster/judge/recording/summary.h"
+#include "cluster/web/page/page.h"
+#include "cluster/web/page/page_style.h"
+#include "cluster/web/page/plot.h"
+#include "cluster/web/page/report_replication.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>

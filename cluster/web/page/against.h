@@ -1,8 +1,8 @@
 /* against: a page that compares two runs, aligned on their first fault. */
-#ifndef CLUSTER_PAGE_AGAINST_H
-#define CLUSTER_PAGE_AGAINST_H
+#ifndef CLUSTER_WEB_PAGE_AGAINST_H
+#define CLUSTER_WEB_PAGE_AGAINST_H
 
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
 
 #include <stdio.h>
 

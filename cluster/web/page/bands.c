@@ -1,7 +1,7 @@
-#include "cluster/page/bands.h"
+#include "cluster/web/page/bands.h"
 
-#include "cluster/figures/fault_words.h"
-#include "cluster/page/page.h"
+#include "cluster/judge/figures/fault_words.h"
+#include "cluster/web/page/page.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 

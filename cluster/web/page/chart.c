@@ -1,6 +1,6 @@
-#include "cluster/page/chart.h"
+#include "cluster/web/page/chart.h"
 
-#include "cluster/page/page.h"
+#include "cluster/web/page/page.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 

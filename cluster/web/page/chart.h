@@ -1,10 +1,10 @@
 /* chart: the drawings of the report as inline SVG: phones per node, and processes. */
-#ifndef CLUSTER_PAGE_CHART_H
-#define CLUSTER_PAGE_CHART_H
+#ifndef CLUSTER_WEB_PAGE_CHART_H
+#define CLUSTER_WEB_PAGE_CHART_H
 
-#include "cluster/page/legend.h"
-#include "cluster/page/plot.h"
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
+#include "cluster/web/page/legend.h"
+#include "cluster/web/page/plot.h"
 
 #include <stdio.h>
 

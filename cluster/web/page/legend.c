@@ -1,6 +1,6 @@
-#include "cluster/page/legend.h"
+#include "cluster/web/page/legend.h"
 
-#include "cluster/page/page.h"
+#include "cluster/web/page/page.h"
 
 #include <string.h>
 

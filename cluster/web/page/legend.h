@@ -1,6 +1,6 @@
 /* legend: the key of a chart. The code that draws a mark adds its entry, so the two agree. */
-#ifndef CLUSTER_PAGE_LEGEND_H
-#define CLUSTER_PAGE_LEGEND_H
+#ifndef CLUSTER_WEB_PAGE_LEGEND_H
+#define CLUSTER_WEB_PAGE_LEGEND_H
 
 #include "node/base/topology.h"
 

@@ -1,4 +1,4 @@
-#include "cluster/page/page.h"
+#include "cluster/web/page/page.h"
 
 #include "node/base/err.h"
 

@@ -1,8 +1,8 @@
 /* page: writes HTML to a file: escaped text, fixed fragments and formatted durations. */
-#ifndef CLUSTER_PAGE_PAGE_H
-#define CLUSTER_PAGE_PAGE_H
+#ifndef CLUSTER_WEB_PAGE_PAGE_H
+#define CLUSTER_WEB_PAGE_PAGE_H
 
-#include "cluster/recording/page_time.h"
+#include "cluster/judge/recording/page_time.h"
 
 #include <stdio.h>
 

@@ -1,4 +1,4 @@
-#include "cluster/page/page_style.h"
+#include "cluster/web/page/page_style.h"
 
 /* page_style.css, embedded by the build. */
 extern const char page_style_css[];

@@ -1,6 +1,6 @@
 /* page_style: how the report looks, in light and dark mode, on a screen and on paper. */
-#ifndef CLUSTER_PAGE_PAGE_STYLE_H
-#define CLUSTER_PAGE_PAGE_STYLE_H
+#ifndef CLUSTER_WEB_PAGE_PAGE_STYLE_H
+#define CLUSTER_WEB_PAGE_PAGE_STYLE_H
 
 #include <stdio.h>
 

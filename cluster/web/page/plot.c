@@ -1,6 +1,6 @@
-#include "cluster/page/plot.h"
+#include "cluster/web/page/plot.h"
 
-#include "cluster/page/page.h"
+#include "cluster/web/page/page.h"
 
 #include <stdlib.h>
 #include <string.h>

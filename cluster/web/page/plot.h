@@ -1,8 +1,8 @@
 /* plot: the parts that all time charts share: x coordinates, the axis and curves. */
-#ifndef CLUSTER_PAGE_PLOT_H
-#define CLUSTER_PAGE_PLOT_H
+#ifndef CLUSTER_WEB_PAGE_PLOT_H
+#define CLUSTER_WEB_PAGE_PLOT_H
 
-#include "cluster/recording/run_figures.h"
+#include "cluster/judge/recording/run_figures.h"
 
 #include <stdio.h>
 

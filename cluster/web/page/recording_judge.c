@@ -1,7 +1,7 @@
-#include "cluster/page/recording_judge.h"
+#include "cluster/web/page/recording_judge.h"
 
-#include "cluster/page/report.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/web/page/report.h"
 #include "node/base/memory.h"
 
 #include <stdio.h>

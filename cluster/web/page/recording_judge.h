@@ -1,8 +1,8 @@
 /* recording_judge: judges a recorded run, and writes RUN/verdict.json and RUN/report.html. */
-#ifndef CLUSTER_PAGE_RECORDING_JUDGE_H
-#define CLUSTER_PAGE_RECORDING_JUDGE_H
+#ifndef CLUSTER_WEB_PAGE_RECORDING_JUDGE_H
+#define CLUSTER_WEB_PAGE_RECORDING_JUDGE_H
 
-#include "cluster/recording/recording.h"
+#include "cluster/judge/recording/recording.h"
 
 #include <jansson.h>
 

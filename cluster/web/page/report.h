@@ -1,8 +1,8 @@
 /* report: one offline HTML file about a judged run: verdict, checks, pictures, ledger. */
-#ifndef CLUSTER_PAGE_REPORT_H
-#define CLUSTER_PAGE_REPORT_H
+#ifndef CLUSTER_WEB_PAGE_REPORT_H
+#define CLUSTER_WEB_PAGE_REPORT_H
 
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
 
 /* Written to a file beside `path` and renamed, so that a reader never sees half of it.
  * Errors   ERR_IO */

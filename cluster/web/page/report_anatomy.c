@@ -1,8 +1,8 @@
-#include "cluster/page/report_anatomy.h"
+#include "cluster/web/page/report_anatomy.h"
 
-#include "cluster/figures/fault_words.h"
-#include "cluster/page/chart.h"
-#include "cluster/page/page.h"
+#include "cluster/judge/figures/fault_words.h"
+#include "cluster/web/page/chart.h"
+#include "cluster/web/page/page.h"
 #include "node/base/minmax.h"
 #include "node/base/plural.h"
 

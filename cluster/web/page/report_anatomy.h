@@ -1,8 +1,8 @@
 /* report_anatomy: the stages of the recovery from each fault, timed from that fault. */
-#ifndef CLUSTER_PAGE_REPORT_ANATOMY_H
-#define CLUSTER_PAGE_REPORT_ANATOMY_H
+#ifndef CLUSTER_WEB_PAGE_REPORT_ANATOMY_H
+#define CLUSTER_WEB_PAGE_REPORT_ANATOMY_H
 
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
 
 #include <stdio.h>
 

@@ -1,7 +1,7 @@
-#include "cluster/page/report_clients.h"
+#include "cluster/web/page/report_clients.h"
 
-#include "cluster/page/page.h"
-#include "cluster/recording/clients_json.h"
+#include "cluster/judge/recording/clients_json.h"
+#include "cluster/web/page/page.h"
 
 #define ROWS_MAX 500
 

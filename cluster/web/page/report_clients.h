@@ -1,8 +1,8 @@
 /* report_clients: the part of a report that shows what each CTI client went through. */
-#ifndef CLUSTER_PAGE_REPORT_CLIENTS_H
-#define CLUSTER_PAGE_REPORT_CLIENTS_H
+#ifndef CLUSTER_WEB_PAGE_REPORT_CLIENTS_H
+#define CLUSTER_WEB_PAGE_REPORT_CLIENTS_H
 
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
 
 #include <stdio.h>
 

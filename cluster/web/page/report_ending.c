@@ -1,9 +1,9 @@
-#include "cluster/page/report_ending.h"
+#include "cluster/web/page/report_ending.h"
 
-#include "cluster/page/page.h"
-#include "cluster/page/report_tiles.h"
-#include "cluster/recording/ending.h"
-#include "cluster/recording/json_text.h"
+#include "cluster/judge/recording/ending.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/web/page/page.h"
+#include "cluster/web/page/report_tiles.h"
 
 /* Nothing for an empty text. */
 static void put_between(FILE *f, const char *before, const char *text, const char *after)

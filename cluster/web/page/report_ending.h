@@ -1,8 +1,8 @@
-/* report_ending: the banner with the verdict and the ending (cluster/recording/ending.h). */
-#ifndef CLUSTER_PAGE_REPORT_ENDING_H
-#define CLUSTER_PAGE_REPORT_ENDING_H
+/* report_ending: the banner with the verdict and the ending (cluster/judge/recording/ending.h). */
+#ifndef CLUSTER_WEB_PAGE_REPORT_ENDING_H
+#define CLUSTER_WEB_PAGE_REPORT_ENDING_H
 
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
 
 #include <stdio.h>
 

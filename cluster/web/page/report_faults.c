@@ -1,8 +1,8 @@
-#include "cluster/page/report_faults.h"
+#include "cluster/web/page/report_faults.h"
 
-#include "cluster/figures/fault_words.h"
-#include "cluster/page/bands.h"
-#include "cluster/page/page.h"
+#include "cluster/judge/figures/fault_words.h"
+#include "cluster/web/page/bands.h"
+#include "cluster/web/page/page.h"
 #include "node/base/minmax.h"
 
 #define FAULTS_PER_CHART 30

@@ -1,8 +1,8 @@
 /* report_faults: the parts of a report that are about many faults. */
-#ifndef CLUSTER_PAGE_REPORT_FAULTS_H
-#define CLUSTER_PAGE_REPORT_FAULTS_H
+#ifndef CLUSTER_WEB_PAGE_REPORT_FAULTS_H
+#define CLUSTER_WEB_PAGE_REPORT_FAULTS_H
 
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
 
 #include <stdio.h>
 

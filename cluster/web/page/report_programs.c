@@ -1,8 +1,8 @@
-#include "cluster/page/report_programs.h"
+#include "cluster/web/page/report_programs.h"
 
-#include "cluster/figures/fault_words.h"
-#include "cluster/page/page.h"
-#include "cluster/page/plot.h"
+#include "cluster/judge/figures/fault_words.h"
+#include "cluster/web/page/page.h"
+#include "cluster/web/page/plot.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/plural.h"

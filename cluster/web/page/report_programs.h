@@ -1,9 +1,9 @@
 /* report_programs: the part of a report that shows what the programs of --with wrote, beside the
  * faults. */
-#ifndef CLUSTER_PAGE_REPORT_PROGRAMS_H
-#define CLUSTER_PAGE_REPORT_PROGRAMS_H
+#ifndef CLUSTER_WEB_PAGE_REPORT_PROGRAMS_H
+#define CLUSTER_WEB_PAGE_REPORT_PROGRAMS_H
 
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
 
 #include <stdio.h>
 

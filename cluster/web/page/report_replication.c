@@ -1,7 +1,7 @@
-#include "cluster/page/report_replication.h"
+#include "cluster/web/page/report_replication.h"
 
-#include "cluster/page/chart.h"
-#include "cluster/page/page.h"
+#include "cluster/web/page/chart.h"
+#include "cluster/web/page/page.h"
 #include "node/base/memory.h"
 #include "node/base/plural.h"
 

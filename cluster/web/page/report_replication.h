@@ -1,8 +1,8 @@
 /* report_replication: the charts of commit latency and of each follower's lag. */
-#ifndef CLUSTER_PAGE_REPORT_REPLICATION_H
-#define CLUSTER_PAGE_REPORT_REPLICATION_H
+#ifndef CLUSTER_WEB_PAGE_REPORT_REPLICATION_H
+#define CLUSTER_WEB_PAGE_REPORT_REPLICATION_H
 
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
 
 #include <stdio.h>
 

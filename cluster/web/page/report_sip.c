@@ -1,6 +1,6 @@
-#include "cluster/page/report_sip.h"
+#include "cluster/web/page/report_sip.h"
 
-#include "cluster/page/page.h"
+#include "cluster/web/page/page.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 

@@ -1,8 +1,8 @@
 /* report_sip: the report's table of SIP phones and trunks. */
-#ifndef CLUSTER_PAGE_REPORT_SIP_H
-#define CLUSTER_PAGE_REPORT_SIP_H
+#ifndef CLUSTER_WEB_PAGE_REPORT_SIP_H
+#define CLUSTER_WEB_PAGE_REPORT_SIP_H
 
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
 
 #include <stdio.h>
 

@@ -1,8 +1,8 @@
-#include "cluster/page/report_tiles.h"
+#include "cluster/web/page/report_tiles.h"
 
-#include "cluster/figures/fault_words.h"
-#include "cluster/page/page.h"
-#include "cluster/recording/summary.h"
+#include "cluster/judge/figures/fault_words.h"
+#include "cluster/judge/recording/summary.h"
+#include "cluster/web/page/page.h"
 
 #include <inttypes.h>
 

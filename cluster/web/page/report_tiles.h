@@ -1,8 +1,8 @@
 /* report_tiles: what the faults of a run cost phones, agents, callers and call records. */
-#ifndef CLUSTER_PAGE_REPORT_TILES_H
-#define CLUSTER_PAGE_REPORT_TILES_H
+#ifndef CLUSTER_WEB_PAGE_REPORT_TILES_H
+#define CLUSTER_WEB_PAGE_REPORT_TILES_H
 
-#include "cluster/recording/judged.h"
+#include "cluster/judge/recording/judged.h"
 
 #include <stdio.h>
 

@@ -1,4 +1,4 @@
-#include "cluster/page/wiring.h"
+#include "cluster/web/page/wiring.h"
 
 #include "node/base/members.h"
 #include "node/base/minmax.h"

@@ -1,7 +1,7 @@
 /* wiring: the connections of a site, as boxes and curves in four columns: groups of phones, nodes,
  * PG sides, controller sides. The impact page and the live page both show this picture. */
-#ifndef CLUSTER_PAGE_WIRING_H
-#define CLUSTER_PAGE_WIRING_H
+#ifndef CLUSTER_WEB_PAGE_WIRING_H
+#define CLUSTER_WEB_PAGE_WIRING_H
 
 #include "node/base/design.h"
 #include "node/base/group_set.h"

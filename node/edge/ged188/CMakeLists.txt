@@ -1,4 +1,4 @@
-rehome_library(ged188 LAYER 3
+rehome_library(ged188 PURE
     SOURCES
         ged188.c
         ged188_agents.c

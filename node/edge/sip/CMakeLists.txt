@@ -1,4 +1,4 @@
-rehome_library(sip LAYER 3
+rehome_library(sip PURE
     SOURCES
         sip_binding.c
         sip_body.c

@@ -1,4 +1,4 @@
-rehome_library(agent LAYER 3
+rehome_library(agent PURE
     SOURCES
         agent.c
         cti_client.c

@@ -1,4 +1,4 @@
-rehome_library(callmanager LAYER 3
+rehome_library(callmanager PURE
     SOURCES
         broker.c
         call.c

@@ -1,4 +1,4 @@
-rehome_library(ctimanager LAYER 3
+rehome_library(ctimanager PURE
     SOURCES
         ctimanager.c
         provider.c

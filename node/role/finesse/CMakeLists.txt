@@ -1,4 +1,4 @@
-rehome_library(finesse LAYER 3
+rehome_library(finesse PURE
     SOURCES finesse.c
     USES base proto)
 

@@ -1,4 +1,4 @@
-rehome_library(gateway LAYER 3
+rehome_library(gateway PURE
     SOURCES
         channels.c
         gateway.c

@@ -1,4 +1,4 @@
-rehome_library(icm LAYER 3
+rehome_library(icm PURE
     SOURCES
         grants.c
         icm.c

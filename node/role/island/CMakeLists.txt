@@ -1,4 +1,4 @@
-rehome_library(island LAYER 3
+rehome_library(island PURE
     SOURCES
         claim.c
         island.c

@@ -1,4 +1,4 @@
-rehome_library(pg LAYER 3
+rehome_library(pg PURE
     SOURCES
         deserted.c
         desktop.c

@@ -1,4 +1,4 @@
-rehome_library(phone LAYER 3
+rehome_library(phone PURE
     SOURCES
         person.c
         phone.c

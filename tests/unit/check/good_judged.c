@@ -1,6 +1,6 @@
 /* The functions of good_run.h that judge the run, by the promises in its scenario file. */
-#include "cluster/check/promise/promise.h"
-#include "cluster/control/scenario/scenario_file.h"
+#include "cluster/chaos/scenario/scenario_file.h"
+#include "cluster/judge/check/promise/promise.h"
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
 

@@ -2,7 +2,7 @@
 #ifndef TESTS_UNIT_CHECK_LEDGER_FIXTURE_H
 #define TESTS_UNIT_CHECK_LEDGER_FIXTURE_H
 
-#include "cluster/check/ledger/ledger.h"
+#include "cluster/judge/check/ledger/ledger.h"
 
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"

@@ -1,4 +1,4 @@
-#include "cluster/check/history/cases.h"
+#include "cluster/judge/check/history/cases.h"
 
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"

@@ -1,4 +1,4 @@
-#include "cluster/check/check.h"
+#include "cluster/judge/check/check.h"
 
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"

@@ -1,5 +1,5 @@
 /* What ISL-1 excuses, and what it still catches. See also test_damage.c. */
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/invariant/judges.h"
 #include "proto/msg.h"
 
 #include "tests/unit/support/good_run.h"

@@ -1,5 +1,5 @@
-#include "cluster/check/history/prospect.h"
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/history/prospect.h"
+#include "cluster/judge/check/invariant/judges.h"
 
 #include "node/base/wiped.h"
 #include "tests/unit/support/good_run.h"

@@ -1,7 +1,7 @@
 /* What the checks of outcomes excuse, and what they still catch. See also test_damage.c. */
-#include "cluster/check/history/calm.h"
-#include "cluster/check/invariant/judges.h"
-#include "cluster/check/ledger/ledger.h"
+#include "cluster/judge/check/history/calm.h"
+#include "cluster/judge/check/invariant/judges.h"
+#include "cluster/judge/check/ledger/ledger.h"
 #include "node/base/event_values.h"
 
 #include "tests/unit/check/good_icm.h"

@@ -1,6 +1,6 @@
-#include "cluster/check/check.h"
+#include "cluster/judge/check/check.h"
 
-#include "cluster/check/history/sip_history.h"
+#include "cluster/judge/check/history/sip_history.h"
 #include "node/base/directory.h"
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"

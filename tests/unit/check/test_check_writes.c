@@ -1,5 +1,5 @@
 /* REG-3 on forwards and settings, and REG-5. Times are milliseconds. */
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/invariant/judges.h"
 #include "node/base/workload_key.h"
 
 #include "tests/unit/support/good_run.h"

@@ -1,4 +1,4 @@
-#include "cluster/check/history/connectivity.h"
+#include "cluster/judge/check/history/connectivity.h"
 
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"

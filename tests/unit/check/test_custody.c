@@ -1,4 +1,4 @@
-#include "cluster/check/ledger/custody.h"
+#include "cluster/judge/check/ledger/custody.h"
 
 #include "tests/unit/check/ledger_fixture.h"
 

@@ -1,4 +1,4 @@
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 #include "tests/unit/check/switches.h"
 #include "tests/unit/unit.h"

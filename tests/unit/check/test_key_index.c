@@ -1,4 +1,4 @@
-#include "cluster/check/history/key_index.h"
+#include "cluster/judge/check/history/key_index.h"
 
 #include "node/base/rand.h"
 #include "tests/unit/unit.h"

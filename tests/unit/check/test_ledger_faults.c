@@ -1,6 +1,6 @@
 #include "tests/unit/check/ledger_fixture.h"
 
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/directory.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-#include "cluster/check/invariant/linear.h"
+#include "cluster/judge/check/invariant/linear.h"
 
 #include "node/base/minmax.h"
 #include "node/base/rand.h"

@@ -1,7 +1,7 @@
 /* The judges on long runs, with more switches, epochs and providers than fit a small fixed
  * table. */
-#include "cluster/check/check.h"
-#include "cluster/check/ledger/ledger.h"
+#include "cluster/judge/check/check.h"
+#include "cluster/judge/check/ledger/ledger.h"
 
 #include "tests/unit/check/switches.h"
 #include "tests/unit/unit.h"

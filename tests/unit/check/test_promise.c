@@ -1,6 +1,6 @@
-#include "cluster/check/promise/promise.h"
+#include "cluster/judge/check/promise/promise.h"
 
-#include "cluster/control/scenario/scenario_file.h"
+#include "cluster/chaos/scenario/scenario_file.h"
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
 

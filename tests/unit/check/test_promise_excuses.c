@@ -1,5 +1,5 @@
 /* A promise excuses a case only by what happened to that case. */
-#include "cluster/check/promise/promise.h"
+#include "cluster/judge/check/promise/promise.h"
 
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"

@@ -1,6 +1,6 @@
 /* Each safety property passes a sound change of leader, and catches its own violation. */
-#include "cluster/check/invariant/judges.h"
-#include "cluster/check/promise/promise.h"
+#include "cluster/judge/check/invariant/judges.h"
+#include "cluster/judge/check/promise/promise.h"
 
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"

@@ -1,6 +1,6 @@
-#include "cluster/check/history/standstill.h"
+#include "cluster/judge/check/history/standstill.h"
 
-#include "cluster/check/check.h"
+#include "cluster/judge/check/check.h"
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
 

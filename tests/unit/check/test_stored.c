@@ -1,4 +1,4 @@
-#include "cluster/check/ledger/stored.h"
+#include "cluster/judge/check/ledger/stored.h"
 #include "node/base/wiped.h"
 #include "tests/unit/check/good_icm.h"
 #include "tests/unit/unit.h"

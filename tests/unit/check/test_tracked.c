@@ -1,7 +1,7 @@
-#include "cluster/check/ledger/duplicates.h"
-#include "cluster/check/ledger/missed.h"
-#include "cluster/check/ledger/tracked.h"
-#include "cluster/check/ledger/truncated.h"
+#include "cluster/judge/check/ledger/duplicates.h"
+#include "cluster/judge/check/ledger/missed.h"
+#include "cluster/judge/check/ledger/tracked.h"
+#include "cluster/judge/check/ledger/truncated.h"
 
 #include "tests/unit/check/ledger_fixture.h"
 

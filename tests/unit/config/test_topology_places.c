@@ -1,6 +1,6 @@
 #include "node/config/topology_file.h"
 
-#include "cluster/control/site/topology_text.h"
+#include "cluster/site/topology_text.h"
 #include "node/base/directory.h"
 #include "tests/unit/support/same_topology.h"
 #include "tests/unit/unit.h"

@@ -1,8 +1,8 @@
 #include "tests/unit/control/cut_run.h"
 
-#include "cluster/recording/carried.h"
-#include "cluster/recording/save.h"
-#include "cluster/recording/trimmed_findings.h"
+#include "cluster/judge/recording/carried.h"
+#include "cluster/judge/recording/save.h"
+#include "cluster/judge/recording/trimmed_findings.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 

@@ -1,6 +1,6 @@
 #include "tests/unit/control/damage.h"
 
-#include "cluster/recording/outside.h"
+#include "cluster/judge/recording/outside.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 

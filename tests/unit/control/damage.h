@@ -5,7 +5,7 @@
 #ifndef TESTS_UNIT_CONTROL_DAMAGE_H
 #define TESTS_UNIT_CONTROL_DAMAGE_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 #include "node/base/rand.h"
 
 /* A copy of a run. Until damaged_finish, its events, legs and rows keep their indices. */

@@ -1,8 +1,8 @@
 /* Damage to the PG pair, the controller, and the lives of processes. */
 #include "tests/unit/control/damage.h"
 
-#include "cluster/check/invariant/judges.h"
-#include "cluster/check/ledger/expect.h"
+#include "cluster/judge/check/invariant/judges.h"
+#include "cluster/judge/check/ledger/expect.h"
 
 #include <stdio.h>
 

@@ -1,10 +1,10 @@
 /* Damage to the moves of phones, to their calls, and to their agents. */
 #include "tests/unit/control/damage.h"
 
-#include "cluster/check/history/connectivity.h"
-#include "cluster/check/history/prospect.h"
-#include "cluster/check/history/sip_history.h"
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/prospect.h"
+#include "cluster/judge/check/history/sip_history.h"
+#include "cluster/judge/check/invariant/judges.h"
 #include "node/base/minmax.h"
 
 #define MS INT64_C(1000)

@@ -1,8 +1,8 @@
 /* Damage to what people got: talks, calls, keys, agents and the content of records. */
 #include "tests/unit/control/damage.h"
 
-#include "cluster/check/history/dial.h"
-#include "cluster/check/history/sip_history.h"
+#include "cluster/judge/check/history/dial.h"
+#include "cluster/judge/check/history/sip_history.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 

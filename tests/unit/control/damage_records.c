@@ -1,11 +1,11 @@
 /* Damage to call records, and to what CTI clients are sent. */
 #include "tests/unit/control/damage.h"
 
-#include "cluster/check/history/outages.h"
-#include "cluster/check/history/sip_history.h"
-#include "cluster/check/history/tolerance.h"
-#include "cluster/check/invariant/client_facts.h"
-#include "cluster/check/ledger/ledger.h"
+#include "cluster/judge/check/history/outages.h"
+#include "cluster/judge/check/history/sip_history.h"
+#include "cluster/judge/check/history/tolerance.h"
+#include "cluster/judge/check/invariant/client_facts.h"
+#include "cluster/judge/check/ledger/ledger.h"
 #include "node/base/minmax.h"
 
 #include <inttypes.h>

@@ -1,9 +1,9 @@
 /* Damage to registrations, lookups, replicas and Raft. */
 #include "tests/unit/control/damage.h"
 
-#include "cluster/check/history/claims.h"
-#include "cluster/check/history/connectivity.h"
-#include "cluster/check/history/outages.h"
+#include "cluster/judge/check/history/claims.h"
+#include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/outages.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/workload_key.h"

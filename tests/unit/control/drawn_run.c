@@ -1,7 +1,7 @@
 #include "tests/unit/control/drawn_run.h"
 
-#include "cluster/control/chaos/chaos_draw.h"
-#include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/chaos/random/chaos_draw.h"
+#include "cluster/chaos/scenario/scenario_entries.h"
 #include "node/base/minmax.h"
 
 #include <stdio.h>

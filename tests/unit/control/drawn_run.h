@@ -2,7 +2,7 @@
 #ifndef TESTS_UNIT_CONTROL_DRAWN_RUN_H
 #define TESTS_UNIT_CONTROL_DRAWN_RUN_H
 
-#include "cluster/control/scenario/scenario.h"
+#include "cluster/chaos/scenario/scenario.h"
 
 #define DRAWN_RUN_PHONES 40
 

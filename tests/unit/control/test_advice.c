@@ -1,4 +1,4 @@
-#include "cluster/control/terminal/advice.h"
+#include "cluster/terminal/advice.h"
 #include "tests/unit/unit.h"
 
 #include <stdio.h>

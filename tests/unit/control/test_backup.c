@@ -1,4 +1,4 @@
-#include "cluster/control/state/backup.h"
+#include "cluster/lab/state/backup.h"
 
 #include "tests/unit/unit.h"
 

@@ -1,4 +1,4 @@
-#include "cluster/control/impact/branches.h"
+#include "cluster/study/impact/branches.h"
 
 #include "node/base/directory.h"
 #include "tests/unit/support/small.h"

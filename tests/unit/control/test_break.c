@@ -1,11 +1,11 @@
 /* Commands that inject and undo faults are killed between any two of their steps. For the next
  * command, the list of faults, the fault log and the processes must agree. The daemons only
  * sleep. */
-#include "cluster/control/breaking/break.h"
-#include "cluster/control/breaking/fault_log.h"
-#include "cluster/control/host/proc.h"
-#include "cluster/control/terminal/tick.h"
-#include "cluster/recording/line.h"
+#include "cluster/judge/recording/line.h"
+#include "cluster/lab/breaking/break.h"
+#include "cluster/lab/breaking/fault_log.h"
+#include "cluster/lab/host/proc.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/rand.h"
 #include "node/runtime/spine.h"
 #include "tests/unit/unit.h"

@@ -1,6 +1,6 @@
-#include "cluster/control/site/bundle.h"
-#include "cluster/control/terminal/outcome.h"
-#include "cluster/control/terminal/text.h"
+#include "cluster/site/bundle.h"
+#include "cluster/terminal/outcome.h"
+#include "cluster/terminal/text.h"
 #include "tests/unit/control/packed.h"
 
 static struct folder folder;

@@ -1,4 +1,4 @@
-#include "cluster/control/operator/call_traffic.h"
+#include "cluster/lab/operator/call_traffic.h"
 #include "tests/unit/unit.h"
 
 static void loses_orders(void *context, struct operator_ask *asks, uint32_t n, uint32_t timeout)

@@ -1,6 +1,6 @@
-#include "cluster/control/site/cdr.h"
-#include "cluster/control/terminal/outcome.h"
-#include "cluster/control/terminal/text.h"
+#include "cluster/site/cdr.h"
+#include "cluster/terminal/outcome.h"
+#include "cluster/terminal/text.h"
 #include "tests/unit/control/packed.h"
 
 #define NINE 1772442000u /* 2026-03-02 09:00 UTC */

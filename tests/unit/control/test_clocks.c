@@ -1,4 +1,4 @@
-#include "cluster/control/host/clocks.h"
+#include "cluster/lab/host/clocks.h"
 
 #include "tests/unit/unit.h"
 

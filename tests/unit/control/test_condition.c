@@ -1,5 +1,5 @@
-#include "cluster/control/command/condition.h"
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/command/condition.h"
+#include "cluster/terminal/outcome.h"
 
 #include "tests/unit/unit.h"
 

@@ -1,4 +1,4 @@
-#include "cluster/control/breaking/cut_parts.h"
+#include "cluster/lab/breaking/cut_parts.h"
 
 #include "tests/unit/unit.h"
 

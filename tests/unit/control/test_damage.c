@@ -8,10 +8,10 @@
 #include "tests/unit/control/damage.h"
 #include "tests/unit/control/drawn_run.h"
 
-#include "cluster/control/chaos/chaos_draw.h"
-#include "cluster/control/runner/scenario_phases.h"
-#include "cluster/control/runner/scenario_sim.h"
-#include "cluster/control/scenario/scenario_file.h"
+#include "cluster/chaos/random/chaos_draw.h"
+#include "cluster/chaos/runner/scenario_phases.h"
+#include "cluster/chaos/runner/scenario_sim.h"
+#include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/sim/sim_world.h"
 
 #include "tests/unit/unit.h"

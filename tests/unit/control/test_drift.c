@@ -1,6 +1,6 @@
-#include "cluster/control/host/drift.h"
+#include "cluster/lab/host/drift.h"
 
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/invariant/judges.h"
 #include "node/base/minmax.h"
 #include "node/base/rand.h"
 #include "tests/unit/support/good_run.h"

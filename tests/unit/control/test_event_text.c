@@ -1,4 +1,4 @@
-#include "cluster/control/query/event_text.h"
+#include "cluster/lab/query/event_text.h"
 
 #include "node/base/event_columns.h"
 #include "node/base/event_values.h"

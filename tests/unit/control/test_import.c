@@ -1,5 +1,5 @@
-#include "cluster/control/site/assumed.h"
-#include "cluster/control/terminal/memory.h"
+#include "cluster/site/assumed.h"
+#include "cluster/terminal/memory.h"
 #include "tests/unit/support/export_text.h"
 #include "tests/unit/unit.h"
 

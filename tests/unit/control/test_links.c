@@ -1,6 +1,6 @@
-#include "cluster/control/impact/loss_links.h"
+#include "cluster/study/impact/loss_links.h"
 
-#include "cluster/control/impact/branches.h"
+#include "cluster/study/impact/branches.h"
 #include "node/config/topology_file.h"
 #include "tests/unit/unit.h"
 

@@ -1,4 +1,4 @@
-#include "cluster/control/host/loopback.h"
+#include "cluster/lab/host/loopback.h"
 
 #include "tests/unit/unit.h"
 

@@ -1,7 +1,7 @@
-#include "cluster/control/site/merge.h"
+#include "cluster/site/merge.h"
 
-#include "cluster/control/site/device_rows.h"
-#include "cluster/control/site/yaml_edit.h"
+#include "cluster/site/device_rows.h"
+#include "cluster/site/yaml_edit.h"
 #include "tests/unit/unit.h"
 
 #include <stdlib.h>

@@ -5,11 +5,11 @@
  * REHOME_ONE_FAULT_SEEDS=A..B plays other seeds. */
 #include "tests/unit/control/damage.h"
 
-#include "cluster/check/ledger/ledger.h"
-#include "cluster/control/runner/scenario_sim.h"
-#include "cluster/control/scenario/scenario_file.h"
-#include "cluster/figures/effects.h"
-#include "cluster/figures/fault_words.h"
+#include "cluster/chaos/runner/scenario_sim.h"
+#include "cluster/chaos/scenario/scenario_file.h"
+#include "cluster/judge/check/ledger/ledger.h"
+#include "cluster/judge/figures/effects.h"
+#include "cluster/judge/figures/fault_words.h"
 #include "cluster/sim/sim_world.h"
 #include "node/base/design.h"
 #include "node/base/memory.h"

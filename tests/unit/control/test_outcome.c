@@ -1,4 +1,4 @@
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/terminal/outcome.h"
 #include "tests/unit/unit.h"
 
 #include <errno.h>

@@ -1,9 +1,9 @@
 /* Each check must fail when its bug is planted, and not fail without the bug. A change to the
  * generator changes what every seed draws, so each test searches for a failing seed from 1 on. */
-#include "cluster/control/chaos/chaos_draw.h"
-#include "cluster/control/runner/scenario_sim.h"
-#include "cluster/control/scenario/scenario_entries.h"
-#include "cluster/control/scenario/scenario_file.h"
+#include "cluster/chaos/random/chaos_draw.h"
+#include "cluster/chaos/runner/scenario_sim.h"
+#include "cluster/chaos/scenario/scenario_entries.h"
+#include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/sim/sim_topology.h"
 #include "node/base/minmax.h"
 #include "node/base/plant.h"

@@ -1,4 +1,4 @@
-#include "cluster/control/runner/pool.h"
+#include "cluster/chaos/runner/pool.h"
 
 #include "tests/unit/unit.h"
 

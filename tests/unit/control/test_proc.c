@@ -1,4 +1,4 @@
-#include "cluster/control/host/proc_local.h"
+#include "cluster/lab/host/proc_local.h"
 
 #include "tests/unit/unit.h"
 

@@ -1,4 +1,4 @@
-#include "cluster/control/verdict/process_logs.h"
+#include "cluster/chaos/verdict/process_logs.h"
 
 #include "tests/unit/unit.h"
 

@@ -1,4 +1,4 @@
-#include "cluster/control/query/run_time.h"
+#include "cluster/lab/query/run_time.h"
 
 #include "tests/unit/unit.h"
 

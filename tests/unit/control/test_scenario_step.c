@@ -1,8 +1,8 @@
-#include "cluster/control/runner/scenario_step.h"
+#include "cluster/chaos/runner/scenario_step.h"
 
-#include "cluster/control/runner/scenario_break.h"
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/chaos/runner/scenario_break.h"
 #include "cluster/sim/sim_topology.h"
+#include "cluster/terminal/outcome.h"
 #include "tests/unit/unit.h"
 
 #define SECOND INT64_C(1000000)

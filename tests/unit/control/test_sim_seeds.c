@@ -1,9 +1,9 @@
 /* Checks the scenarios that `rehome sim` draws from seeds, and replays those in tests/regress. */
-#include "cluster/control/chaos/chaos_draw.h"
-#include "cluster/control/runner/scenario_sim.h"
-#include "cluster/control/scenario/scenario_entries.h"
-#include "cluster/control/scenario/scenario_file.h"
-#include "cluster/control/terminal/memory.h"
+#include "cluster/chaos/random/chaos_draw.h"
+#include "cluster/chaos/runner/scenario_sim.h"
+#include "cluster/chaos/scenario/scenario_entries.h"
+#include "cluster/chaos/scenario/scenario_file.h"
+#include "cluster/terminal/memory.h"
 
 #include "tests/unit/unit.h"
 

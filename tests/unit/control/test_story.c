@@ -1,4 +1,4 @@
-#include "cluster/control/query/story.h"
+#include "cluster/lab/query/story.h"
 
 #include "node/base/directory.h"
 #include "node/base/fault_event.h"

@@ -1,5 +1,5 @@
-#include "cluster/control/operator/tail.h"
-#include "cluster/control/terminal/tick.h"
+#include "cluster/lab/operator/tail.h"
+#include "cluster/terminal/tick.h"
 #include "node/runtime/os/loop.h"
 #include "node/runtime/spine.h"
 #include "tests/unit/unit.h"

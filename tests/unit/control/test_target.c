@@ -1,6 +1,6 @@
-#include "cluster/control/breaking/target.h"
+#include "cluster/lab/breaking/target.h"
 
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/terminal/outcome.h"
 #include "tests/unit/unit.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-#include "cluster/control/site/topology_new.h"
+#include "cluster/site/topology_new.h"
 
 #include "node/config/topology_file.h"
 #include "tests/unit/unit.h"

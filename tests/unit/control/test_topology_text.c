@@ -1,4 +1,4 @@
-#include "cluster/control/site/topology_text.h"
+#include "cluster/site/topology_text.h"
 
 #include "cluster/sim/sim_topology.h"
 #include "node/config/topology_file.h"

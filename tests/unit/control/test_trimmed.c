@@ -1,5 +1,5 @@
 /* An error of SQLite is not an answer: each access to the run file fails in turn. */
-#include "cluster/recording/trimmed.h"
+#include "cluster/judge/recording/trimmed.h"
 
 #include "tests/unit/unit.h"
 

@@ -1,4 +1,4 @@
-#include "cluster/control/host/user_output.h"
+#include "cluster/lab/host/user_output.h"
 #include "tests/unit/unit.h"
 
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-#include "cluster/control/terminal/wrap.h"
+#include "cluster/terminal/wrap.h"
 #include "tests/unit/unit.h"
 
 #include <locale.h>

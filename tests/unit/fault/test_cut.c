@@ -1,4 +1,4 @@
-#include "cluster/fault/cut.h"
+#include "cluster/lab/fault/cut.h"
 
 #include "tests/unit/unit.h"
 

@@ -1,4 +1,4 @@
-#include "cluster/fault/delay_line.h"
+#include "cluster/lab/fault/delay_line.h"
 
 #include "tests/unit/unit.h"
 

@@ -1,4 +1,4 @@
-#include "cluster/fault/fault_params.h"
+#include "cluster/lab/fault/fault_params.h"
 
 #include "tests/unit/unit.h"
 

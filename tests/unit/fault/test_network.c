@@ -1,4 +1,4 @@
-#include "cluster/fault/network.h"
+#include "cluster/lab/fault/network.h"
 
 #include "tests/unit/unit.h"
 

@@ -1,4 +1,4 @@
-#include "cluster/fault/unsynced.h"
+#include "cluster/lab/fault/unsynced.h"
 #include "node/base/rand.h"
 
 #include "tests/unit/unit.h"

@@ -1,4 +1,4 @@
-#include "cluster/figures/clients.h"
+#include "cluster/judge/figures/clients.h"
 #include "node/base/proc_set.h"
 #include "tests/unit/unit.h"
 

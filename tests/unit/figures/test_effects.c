@@ -1,6 +1,6 @@
-#include "cluster/figures/effects.h"
+#include "cluster/judge/figures/effects.h"
 
-#include "cluster/figures/fault_words.h"
+#include "cluster/judge/figures/fault_words.h"
 #include "node/base/directory.h"
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"

@@ -1,4 +1,4 @@
-#include "cluster/figures/exercised.h"
+#include "cluster/judge/figures/exercised.h"
 
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"

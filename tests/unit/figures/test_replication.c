@@ -1,4 +1,4 @@
-#include "cluster/figures/replication.h"
+#include "cluster/judge/figures/replication.h"
 
 #include "tests/unit/support/small.h"
 #include "tests/unit/unit.h"

@@ -1,8 +1,8 @@
-#include "cluster/figures/site_state.h"
+#include "cluster/judge/figures/site_state.h"
 
-#include "cluster/figures/routing_pause.h"
-#include "cluster/figures/site_outage.h"
-#include "cluster/figures/site_service.h"
+#include "cluster/judge/figures/routing_pause.h"
+#include "cluster/judge/figures/site_outage.h"
+#include "cluster/judge/figures/site_service.h"
 #include "node/base/directory.h"
 #include "tests/unit/support/small.h"
 #include "tests/unit/unit.h"

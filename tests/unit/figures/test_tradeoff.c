@@ -1,6 +1,6 @@
-#include "cluster/figures/tradeoff.h"
+#include "cluster/judge/figures/tradeoff.h"
 
-#include "cluster/check/promise/promise.h"
+#include "cluster/judge/check/promise/promise.h"
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
 

@@ -1,6 +1,6 @@
-#include "cluster/figures/write_waits.h"
+#include "cluster/judge/figures/write_waits.h"
 
-#include "cluster/figures/timings.h"
+#include "cluster/judge/figures/timings.h"
 #include "tests/unit/unit.h"
 
 #define MS INT64_C(1000)

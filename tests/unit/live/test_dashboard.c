@@ -1,4 +1,4 @@
-#include "cluster/live/dashboard.h"
+#include "cluster/web/live/dashboard.h"
 
 #include "tests/unit/support/small.h"
 #include "tests/unit/unit.h"

@@ -1,4 +1,4 @@
-#include "cluster/live/playback.h"
+#include "cluster/web/live/playback.h"
 
 #include "node/base/rand.h"
 #include "tests/unit/support/small.h"

@@ -1,4 +1,4 @@
-#include "cluster/live/raft_logs.h"
+#include "cluster/web/live/raft_logs.h"
 
 #include "node/base/rand.h"
 #include "proto/entry_words.h"

@@ -1,4 +1,4 @@
-#include "cluster/recording/cluster_status.h"
+#include "cluster/judge/recording/cluster_status.h"
 
 #include "node/base/directory.h"
 #include "node/config/topology_file.h"

@@ -1,4 +1,4 @@
-#include "cluster/recording/line.h"
+#include "cluster/judge/recording/line.h"
 
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"

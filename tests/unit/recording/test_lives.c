@@ -1,4 +1,4 @@
-#include "cluster/recording/lives.h"
+#include "cluster/judge/recording/lives.h"
 
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"

@@ -1,4 +1,4 @@
-#include "cluster/recording/outside.h"
+#include "cluster/judge/recording/outside.h"
 
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"

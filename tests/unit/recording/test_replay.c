@@ -1,6 +1,6 @@
-#include "cluster/recording/replay/replay.h"
+#include "cluster/judge/recording/replay/replay.h"
 
-#include "cluster/recording/run_figures.h"
+#include "cluster/judge/recording/run_figures.h"
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
 

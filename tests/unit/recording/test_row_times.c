@@ -1,4 +1,4 @@
-#include "cluster/recording/row_times.h"
+#include "cluster/judge/recording/row_times.h"
 
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"

@@ -1,6 +1,6 @@
-#include "cluster/recording/runfile.h"
+#include "cluster/judge/recording/runfile.h"
 
-#include "cluster/recording/load.h"
+#include "cluster/judge/recording/load.h"
 #include "tests/unit/support/good_files.h"
 #include "tests/unit/unit.h"
 

@@ -1,5 +1,5 @@
 /* From a node's log of SIP messages to what `rehome pcap` reads. */
-#include "cluster/recording/sip_capture.h"
+#include "cluster/judge/recording/sip_capture.h"
 
 #include "node/base/directory.h"
 #include "node/runtime/sip_log.h"

@@ -1,4 +1,4 @@
-#include "cluster/recording/time_jumps.h"
+#include "cluster/judge/recording/time_jumps.h"
 
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"

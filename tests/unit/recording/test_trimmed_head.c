@@ -1,6 +1,6 @@
-#include "cluster/recording/trimmed.h"
+#include "cluster/judge/recording/trimmed.h"
 
-#include "cluster/check/findings.h"
+#include "cluster/judge/check/findings.h"
 #include "tests/unit/unit.h"
 
 #include <stdio.h>

@@ -1,7 +1,7 @@
 #include "cluster/sim/sim_world.h"
 
-#include "cluster/check/check.h"
-#include "cluster/figures/site_service.h"
+#include "cluster/judge/check/check.h"
+#include "cluster/judge/figures/site_service.h"
 #include "node/config/topology_file.h"
 #include "tests/unit/unit.h"
 

@@ -1,6 +1,6 @@
 #include "cluster/sim/sim_world.h"
 
-#include "cluster/check/check.h"
+#include "cluster/judge/check/check.h"
 #include "cluster/sim/sim_topology.h"
 #include "node/base/minmax.h"
 #include "tests/unit/unit.h"

@@ -1,9 +1,9 @@
 #include "tests/unit/support/export_text.h"
 
-#include "cluster/control/site/export_link.h"
-#include "cluster/control/site/export_tables.h"
-#include "cluster/control/site/import_text.h"
-#include "cluster/control/terminal/outcome.h"
+#include "cluster/site/export_link.h"
+#include "cluster/site/export_tables.h"
+#include "cluster/site/import_text.h"
+#include "cluster/terminal/outcome.h"
 #include "node/base/minmax.h"
 #include "node/config/topology_file.h"
 

@@ -3,7 +3,7 @@
 #ifndef TESTS_UNIT_SUPPORT_EXPORT_TEXT_H
 #define TESTS_UNIT_SUPPORT_EXPORT_TEXT_H
 
-#include "cluster/control/site/import_answers.h"
+#include "cluster/site/import_answers.h"
 
 struct export_text {
     /* The options; a NULL answer is assumed. */

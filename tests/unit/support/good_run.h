@@ -6,8 +6,8 @@
 #ifndef TESTS_UNIT_SUPPORT_GOOD_RUN_H
 #define TESTS_UNIT_SUPPORT_GOOD_RUN_H
 
-#include "cluster/check/check.h"
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/check.h"
+#include "cluster/judge/check/history/history.h"
 
 #define GOOD_PUB      ((struct proc_id){1})
 #define GOOD_SUB1     ((struct proc_id){2})
@@ -50,8 +50,8 @@ void good_run_make(void);
 /* Build only the start of the run, until the agents are ready, without registrations or calls: the
  * base for runs of other scenarios. */
 void good_run_begin(const char *scenario);
-/* Add what the reducer (cluster/figures) reads, and no judge does: services, links, and the phone
- * of each agent's event. Call it after good_run_make. */
+/* Add what the reducer (cluster/judge/figures) reads, and no judge does: services, links, and the
+ * phone of each agent's event. Call it after good_run_make. */
 void good_run_add_details(void);
 /* Likewise the events of the legs, and the states of the agents who are logged out. */
 void good_run_add_calls(void);

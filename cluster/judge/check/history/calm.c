@@ -1,7 +1,7 @@
-#include "cluster/check/history/calm.h"
+#include "cluster/judge/check/history/calm.h"
 
-#include "cluster/check/history/prospect.h"
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/prospect.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"

@@ -4,10 +4,10 @@
  * while: no fault, link, lease, leader, active side or owner of a route point. The checks of
  * outcomes judge only these periods, so they need no excuses for overlapping faults. LIVE-1 and
  * LIVE-2 see to it that the cluster gets there. */
-#ifndef CLUSTER_CHECK_HISTORY_CALM_H
-#define CLUSTER_CHECK_HISTORY_CALM_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_CALM_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_CALM_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 /* Each uint64_t is a proc_set. */
 struct calm_period {

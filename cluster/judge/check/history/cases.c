@@ -1,4 +1,4 @@
-#include "cluster/check/history/cases.h"
+#include "cluster/judge/check/history/cases.h"
 
 #include "node/base/plural.h"
 

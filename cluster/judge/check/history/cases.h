@@ -1,7 +1,7 @@
 /* cases: how much a check saw. A case is one thing that could have violated it, such as an
  * acknowledgement or a call leg. The check either judges a case, or excuses it for a reason. */
-#ifndef CLUSTER_CHECK_HISTORY_CASES_H
-#define CLUSTER_CHECK_HISTORY_CASES_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_CASES_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_CASES_H
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -1,4 +1,4 @@
-#include "cluster/check/history/claims.h"
+#include "cluster/judge/check/history/claims.h"
 
 #include "node/base/event_values.h"
 #include "node/base/memory.h"

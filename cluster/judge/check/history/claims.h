@@ -1,9 +1,9 @@
 /* claims: under the policy `islands`, which node served which device, and which nodes had an SDL
  * session with each other. Without that policy there are none of either. */
-#ifndef CLUSTER_CHECK_HISTORY_CLAIMS_H
-#define CLUSTER_CHECK_HISTORY_CLAIMS_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_CLAIMS_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_CLAIMS_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 /* Fill in the claims and sessions. The outages must be known. */
 void claims_find(struct history *h);

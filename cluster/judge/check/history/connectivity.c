@@ -1,4 +1,4 @@
-#include "cluster/check/history/connectivity.h"
+#include "cluster/judge/check/history/connectivity.h"
 
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"

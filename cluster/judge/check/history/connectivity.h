@@ -1,9 +1,9 @@
 /* connectivity: whether messages could pass between two processes. A cut has an outage at every
  * process on either side of it, but it parts only those on different sides. */
-#ifndef CLUSTER_CHECK_HISTORY_CONNECTIVITY_H
-#define CLUSTER_CHECK_HISTORY_CONNECTIVITY_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_CONNECTIVITY_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_CONNECTIVITY_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 #include "proto/msg.h"
 
 /* Whether the outage can hinder its process in its dealings with `peer`. A wrong wall clock cannot,

@@ -1,4 +1,4 @@
-#include "cluster/check/history/consultation.h"
+#include "cluster/judge/check/history/consultation.h"
 
 const struct history_leg *consultation_leg(const struct history *h, const struct history_leg *leg,
                                            int64_t from, int64_t until)

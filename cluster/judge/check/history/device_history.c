@@ -1,7 +1,7 @@
-#include "cluster/check/history/device_history.h"
+#include "cluster/judge/check/history/device_history.h"
 
-#include "cluster/check/history/claims.h"
-#include "cluster/check/history/eras.h"
+#include "cluster/judge/check/history/claims.h"
+#include "cluster/judge/check/history/eras.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

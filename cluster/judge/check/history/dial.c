@@ -1,4 +1,4 @@
-#include "cluster/check/history/dial.h"
+#include "cluster/judge/check/history/dial.h"
 
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"

@@ -1,8 +1,8 @@
 /* dial: what became of a call after a simulated person dialled a number, or transferred to one. */
-#ifndef CLUSTER_CHECK_HISTORY_DIAL_H
-#define CLUSTER_CHECK_HISTORY_DIAL_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_DIAL_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_DIAL_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 struct dial {
     const struct event *ring; /* the first at a phone; NULL: none rang */

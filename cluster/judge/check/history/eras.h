@@ -1,9 +1,9 @@
 /* eras: the recoveries and restores of a run. Each begins an era of the registry, in which every
  * index, term and epoch is above those of the eras before. */
-#ifndef CLUSTER_CHECK_HISTORY_ERAS_H
-#define CLUSTER_CHECK_HISTORY_ERAS_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_ERAS_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_ERAS_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 /* The first raft_era event of the next era after `last` (NULL: from the start of the run); NULL if
  * there is none. Every start of a node repeats the event, so one whose term a node has already

@@ -1,7 +1,7 @@
-#include "cluster/check/history/forwards.h"
+#include "cluster/judge/check/history/forwards.h"
 
-#include "cluster/check/history/eras.h"
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/eras.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

@@ -1,8 +1,8 @@
 /* forwards: the number at which a call must arrive, by the forwards written in the run. */
-#ifndef CLUSTER_CHECK_HISTORY_FORWARDS_H
-#define CLUSTER_CHECK_HISTORY_FORWARDS_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_FORWARDS_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_FORWARDS_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 struct forwards {
     const struct history *h;

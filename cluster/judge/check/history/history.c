@@ -1,11 +1,11 @@
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
-#include "cluster/check/history/claims.h"
-#include "cluster/check/history/connectivity.h"
-#include "cluster/check/history/device_history.h"
-#include "cluster/check/history/outages.h"
-#include "cluster/check/history/standstill.h"
-#include "cluster/check/history/windows.h"
+#include "cluster/judge/check/history/claims.h"
+#include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/device_history.h"
+#include "cluster/judge/check/history/outages.h"
+#include "cluster/judge/check/history/standstill.h"
+#include "cluster/judge/check/history/windows.h"
 
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"

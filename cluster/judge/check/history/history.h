@@ -1,14 +1,15 @@
 /* history: one recorded run as plain structs: the events in merged time order, the fleet's legs,
  * the call records, and facts derived from them: each process's outages and each device's nodes.
  *
- * The loader (cluster/recording, or the simulator) fills the first part and calls history_prepare.
+ * The loader (cluster/judge/recording, or the simulator) fills the first part and calls
+ * history_prepare.
  * Times are microseconds on one clock; a run on several machines is brought to one by the
  * loader. */
-#ifndef CLUSTER_CHECK_HISTORY_HISTORY_H
-#define CLUSTER_CHECK_HISTORY_HISTORY_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_HISTORY_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_HISTORY_H
 
-#include "cluster/check/history/history_index.h"
-#include "cluster/check/history/margin.h"
+#include "cluster/judge/check/history/history_index.h"
+#include "cluster/judge/check/history/margin.h"
 
 #include "node/base/err.h"
 #include "node/base/event.h"

@@ -1,4 +1,4 @@
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 #include "node/base/event_values.h"
 
 static uint64_t call_of(const void *events, size_t i)

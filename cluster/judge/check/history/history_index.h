@@ -1,10 +1,10 @@
 /* history_index: indexes of a history, so that a judge can look up one call, device, agent or time
  * without a full scan. */
-#ifndef CLUSTER_CHECK_HISTORY_HISTORY_INDEX_H
-#define CLUSTER_CHECK_HISTORY_HISTORY_INDEX_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_HISTORY_INDEX_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_HISTORY_INDEX_H
 
-#include "cluster/check/history/intervals.h"
-#include "cluster/check/history/key_index.h"
+#include "cluster/judge/check/history/intervals.h"
+#include "cluster/judge/check/history/key_index.h"
 
 #include "node/base/event.h"
 #include "node/base/topology.h"

@@ -1,4 +1,4 @@
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 #include "node/base/checksum.h"
 #include "node/base/memory.h"

@@ -1,4 +1,4 @@
-#include "cluster/check/history/intervals.h"
+#include "cluster/judge/check/history/intervals.h"
 
 #include "node/base/memory.h"
 

@@ -1,6 +1,6 @@
 /* intervals: finds, among intervals sorted by start, those still open at a given time. */
-#ifndef CLUSTER_CHECK_HISTORY_INTERVALS_H
-#define CLUSTER_CHECK_HISTORY_INTERVALS_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_INTERVALS_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_INTERVALS_H
 
 #include "node/base/err.h"
 

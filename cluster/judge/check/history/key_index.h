@@ -2,8 +2,8 @@
  *
  * The list must not change. The positions of a key's items are in one row (a hash bucket), in list
  * order. Keys may share a row, so the caller must still compare keys. */
-#ifndef CLUSTER_CHECK_HISTORY_KEY_INDEX_H
-#define CLUSTER_CHECK_HISTORY_KEY_INDEX_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_KEY_INDEX_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_KEY_INDEX_H
 
 #include "node/base/err.h"
 

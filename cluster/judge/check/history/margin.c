@@ -1,4 +1,4 @@
-#include "cluster/check/history/margin.h"
+#include "cluster/judge/check/history/margin.h"
 
 #include "node/base/err.h"
 #include "node/base/minmax.h"

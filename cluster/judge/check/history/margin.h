@@ -1,7 +1,7 @@
 /* margin: how far the converted times of another machine may be off, over the course of a run. It
  * is a step function of fixed size, however long the run is. */
-#ifndef CLUSTER_CHECK_HISTORY_MARGIN_H
-#define CLUSTER_CHECK_HISTORY_MARGIN_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_MARGIN_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_MARGIN_H
 
 #include <stdint.h>
 

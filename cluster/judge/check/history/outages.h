@@ -1,8 +1,8 @@
 /* outages: when a process, or a service of it, was down or degraded, from the events alone. */
-#ifndef CLUSTER_CHECK_HISTORY_OUTAGES_H
-#define CLUSTER_CHECK_HISTORY_OUTAGES_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_OUTAGES_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_OUTAGES_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 /* Fill h->outages. */
 void outages_find(struct history *h);

@@ -1,6 +1,6 @@
-#include "cluster/check/history/prospect.h"
+#include "cluster/judge/check/history/prospect.h"
 
-#include "cluster/check/history/outages.h"
+#include "cluster/judge/check/history/outages.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"

@@ -2,10 +2,10 @@
  * without a fault is healthy. The obstacles are the outages by design (docs/reference/outages.md).
  *
  * Each uint64_t is a proc_set. */
-#ifndef CLUSTER_CHECK_HISTORY_PROSPECT_H
-#define CLUSTER_CHECK_HISTORY_PROSPECT_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_PROSPECT_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_PROSPECT_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 enum prospect_obstacle {
     PROSPECT_CLEAR,

@@ -1,6 +1,6 @@
-#include "cluster/check/history/raft_safety.h"
+#include "cluster/judge/check/history/raft_safety.h"
 
-#include "cluster/check/history/eras.h"
+#include "cluster/judge/check/history/eras.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/plural.h"

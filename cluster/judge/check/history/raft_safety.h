@@ -1,10 +1,10 @@
 /* raft_safety: rebuilds the log of each node from the events raft_entry, and tests the properties
  * of Figure 3 of the Raft paper that compare logs. A busy node does not trace every entry; only
  * traced entries are tested. */
-#ifndef CLUSTER_CHECK_HISTORY_RAFT_SAFETY_H
-#define CLUSTER_CHECK_HISTORY_RAFT_SAFETY_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_RAFT_SAFETY_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_RAFT_SAFETY_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 #define RAFT_SAFETY_LOSS_LEN 96
 

@@ -1,4 +1,4 @@
-#include "cluster/check/history/sip_history.h"
+#include "cluster/judge/check/history/sip_history.h"
 
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"

@@ -2,10 +2,10 @@
  *
  * They write no events and no call log, and no judge can know whether they behave. So the judges
  * hold the nodes to the rules of ownership, and report the rest as an observation. */
-#ifndef CLUSTER_CHECK_HISTORY_SIP_HISTORY_H
-#define CLUSTER_CHECK_HISTORY_SIP_HISTORY_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_SIP_HISTORY_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_SIP_HISTORY_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 bool sip_history_is(const struct history *h, struct device_id device);
 /* Whether a SIP device took part in the call. */

@@ -1,6 +1,6 @@
-#include "cluster/check/history/staff.h"
+#include "cluster/judge/check/history/staff.h"
 
-#include "cluster/check/history/sip_history.h"
+#include "cluster/judge/check/history/sip_history.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

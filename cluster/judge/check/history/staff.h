@@ -1,9 +1,9 @@
 /* staff: when a simulated agent was at work with an idle phone, and whether its desktop then showed
  * READY. It reads only what the fleet logged. */
-#ifndef CLUSTER_CHECK_HISTORY_STAFF_H
-#define CLUSTER_CHECK_HISTORY_STAFF_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_STAFF_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_STAFF_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 /* A time in which nothing changed for an agent who wanted calls, and whose phone was registered and
  * idle. */

@@ -3,10 +3,10 @@
  *
  * A deadline that was missed only by the length of the standstills proves nothing about the
  * cluster. check_run finds that out by judging the run again on that clock. */
-#ifndef CLUSTER_CHECK_HISTORY_STANDSTILL_H
-#define CLUSTER_CHECK_HISTORY_STANDSTILL_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_STANDSTILL_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_STANDSTILL_H
 
-#include "cluster/check/history/verdict.h"
+#include "cluster/judge/check/history/verdict.h"
 
 /* In the observation of every result that a standstill made inconclusive. */
 #define STANDSTILL_WORDS "; this machine stood still for "

@@ -2,8 +2,8 @@
  *
  * Timers of the site come from its topology instead. A wider tolerance hides bugs, so first add
  * damage that shows what the check still catches. */
-#ifndef CLUSTER_CHECK_HISTORY_TOLERANCE_H
-#define CLUSTER_CHECK_HISTORY_TOLERANCE_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_TOLERANCE_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_TOLERANCE_H
 
 #include <stdint.h>
 

@@ -1,4 +1,4 @@
-#include "cluster/check/history/verdict.h"
+#include "cluster/judge/check/history/verdict.h"
 
 #include <stdarg.h>
 #include <stdio.h>

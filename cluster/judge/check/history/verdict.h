@@ -3,11 +3,11 @@
  * A judge reads a prepared history and returns pass, fail, or inconclusive (it saw nothing that it
  * could judge), with one sentence on what it observed. No judge includes the code that it
  * judges. */
-#ifndef CLUSTER_CHECK_HISTORY_VERDICT_H
-#define CLUSTER_CHECK_HISTORY_VERDICT_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_VERDICT_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_VERDICT_H
 
-#include "cluster/check/history/cases.h"
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/cases.h"
+#include "cluster/judge/check/history/history.h"
 
 #define CHECK_ID_LEN       24
 #define CHECK_TITLE_LEN    200

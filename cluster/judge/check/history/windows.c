@@ -1,6 +1,6 @@
-#include "cluster/check/history/windows.h"
+#include "cluster/judge/check/history/windows.h"
 
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"

@@ -1,9 +1,9 @@
 /* windows: finds, from the events alone, the periods in which a PG pair had no active side
  * (windows), and those in which both sides were active. */
-#ifndef CLUSTER_CHECK_HISTORY_WINDOWS_H
-#define CLUSTER_CHECK_HISTORY_WINDOWS_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_WINDOWS_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_WINDOWS_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 /* Fill h->windows and h->both. h->outages must be filled already. */
 void windows_find(struct history *h);

@@ -1,6 +1,6 @@
-#include "cluster/check/invariant/agreement.h"
+#include "cluster/judge/check/invariant/agreement.h"
 
-#include "cluster/check/history/connectivity.h"
+#include "cluster/judge/check/history/connectivity.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 

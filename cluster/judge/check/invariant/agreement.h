@@ -1,10 +1,10 @@
 /* agreement: the part of REG-1 that follows a registration after its acknowledgement. The registry
  * may drop it only for a cause, and at the end the device, its node and all replicas must agree on
  * it. */
-#ifndef CLUSTER_CHECK_INVARIANT_AGREEMENT_H
-#define CLUSTER_CHECK_INVARIANT_AGREEMENT_H
+#ifndef CLUSTER_JUDGE_CHECK_INVARIANT_AGREEMENT_H
+#define CLUSTER_JUDGE_CHECK_INVARIANT_AGREEMENT_H
 
-#include "cluster/check/history/verdict.h"
+#include "cluster/judge/check/history/verdict.h"
 
 struct agreement {
     struct cases cases; /* removals, and at the end devices and replicas */

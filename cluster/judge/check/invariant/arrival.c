@@ -1,7 +1,7 @@
-#include "cluster/check/invariant/arrival.h"
+#include "cluster/judge/check/invariant/arrival.h"
 
-#include "cluster/check/history/dial.h"
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/dial.h"
+#include "cluster/judge/check/history/tolerance.h"
 
 #define QUEUE_FULL_MIN 256 /* fewer callers cannot have filled the router's queue */
 

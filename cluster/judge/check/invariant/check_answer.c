@@ -1,10 +1,10 @@
 /* AGT-2: agents who cannot answer. Source: docs/development/protocol/route-points.md,
  * docs/development/protocol/sip-edge.md#agents. */
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/invariant/judges.h"
 
-#include "cluster/check/history/connectivity.h"
-#include "cluster/check/history/outages.h"
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/outages.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 

@@ -1,9 +1,9 @@
-#include "cluster/check/history/sip_history.h"
-#include "cluster/check/history/standstill.h"
-#include "cluster/check/invariant/judges.h"
-#include "cluster/check/ledger/expect.h"
+#include "cluster/judge/check/history/sip_history.h"
+#include "cluster/judge/check/history/standstill.h"
+#include "cluster/judge/check/invariant/judges.h"
+#include "cluster/judge/check/ledger/expect.h"
 
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 

@@ -4,11 +4,11 @@
  * The server answers in order, so a confirmed heartbeat of an own client is a checkpoint: it has
  * heard all that its side knew when the heartbeat was sent. A client that is slow, cut off or
  * dropped has none, and so cannot fail the run. */
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/invariant/judges.h"
 
-#include "cluster/check/history/tolerance.h"
-#include "cluster/check/invariant/check_sent.h"
-#include "cluster/check/invariant/client_facts.h"
+#include "cluster/judge/check/history/tolerance.h"
+#include "cluster/judge/check/invariant/check_sent.h"
+#include "cluster/judge/check/invariant/client_facts.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

@@ -1,14 +1,14 @@
 /* TCD-4: a call record tells what happened in its call. TCD-1 has matched the records with the legs
  * of the fleet's log. Source: docs/reference/protocol/call-records.md. */
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/invariant/judges.h"
 
-#include "cluster/check/history/calm.h"
-#include "cluster/check/history/dial.h"
-#include "cluster/check/history/outages.h"
-#include "cluster/check/history/prospect.h"
-#include "cluster/check/history/sip_history.h"
-#include "cluster/check/history/tolerance.h"
-#include "cluster/check/ledger/ledger.h"
+#include "cluster/judge/check/history/calm.h"
+#include "cluster/judge/check/history/dial.h"
+#include "cluster/judge/check/history/outages.h"
+#include "cluster/judge/check/history/prospect.h"
+#include "cluster/judge/check/history/sip_history.h"
+#include "cluster/judge/check/history/tolerance.h"
+#include "cluster/judge/check/ledger/ledger.h"
 #include "node/base/design.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

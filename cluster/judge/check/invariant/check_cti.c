@@ -1,4 +1,4 @@
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/invariant/judges.h"
 
 #include "node/base/event_values.h"
 #include "node/base/memory.h"

@@ -1,8 +1,8 @@
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/invariant/judges.h"
 
-#include "cluster/check/history/connectivity.h"
-#include "cluster/check/history/outages.h"
-#include "cluster/check/history/prospect.h"
+#include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/outages.h"
+#include "cluster/judge/check/history/prospect.h"
 #include "node/base/event_values.h"
 #include "node/base/fault_event.h"
 #include "node/base/minmax.h"

@@ -1,11 +1,11 @@
 /* LIVE-2 looks at the site each time that its faults have lasted for another live_bound. It fails
  * only an outage that lasts, because a sound site has short ones, as when a phone moves. */
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/invariant/judges.h"
 
-#include "cluster/check/history/dial.h"
-#include "cluster/check/history/prospect.h"
-#include "cluster/check/history/staff.h"
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/dial.h"
+#include "cluster/judge/check/history/prospect.h"
+#include "cluster/judge/check/history/staff.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

@@ -1,7 +1,7 @@
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/invariant/judges.h"
 
-#include "cluster/check/history/connectivity.h"
-#include "cluster/check/ledger/expect.h"
+#include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/ledger/expect.h"
 #include "proto/msg.h"
 
 #include "node/base/event_values.h"

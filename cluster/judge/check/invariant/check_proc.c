@@ -1,6 +1,6 @@
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/invariant/judges.h"
 
-#include "cluster/check/history/outages.h"
+#include "cluster/judge/check/history/outages.h"
 #include "node/base/minmax.h"
 #include "node/base/wiped.h"
 

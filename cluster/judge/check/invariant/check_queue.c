@@ -1,11 +1,11 @@
 /* AGT-3: in a calm period, an idle agent becomes ready, and no caller waits beside a ready agent of
  * the skill group, or is overtaken by a later caller. */
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/invariant/judges.h"
 
-#include "cluster/check/history/calm.h"
-#include "cluster/check/history/dial.h"
-#include "cluster/check/history/staff.h"
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/calm.h"
+#include "cluster/judge/check/history/dial.h"
+#include "cluster/judge/check/history/staff.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"

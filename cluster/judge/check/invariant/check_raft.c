@@ -1,7 +1,7 @@
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/invariant/judges.h"
 
-#include "cluster/check/history/eras.h"
-#include "cluster/check/history/raft_safety.h"
+#include "cluster/judge/check/history/eras.h"
+#include "cluster/judge/check/history/raft_safety.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

@@ -1,6 +1,6 @@
 /* The part of RAFT-3 that names a lost entry. It needs the events raft_entry, which the first two
  * releases and the seeds of the simulation do not record. */
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/invariant/judges.h"
 
 #include "node/base/event_values.h"
 #include "node/base/memory.h"

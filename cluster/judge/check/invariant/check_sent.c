@@ -1,8 +1,8 @@
-#include "cluster/check/invariant/check_sent.h"
+#include "cluster/judge/check/invariant/check_sent.h"
 
-#include "cluster/check/history/tolerance.h"
-#include "cluster/check/invariant/check_sent_parts.h"
-#include "cluster/check/invariant/client_facts.h"
+#include "cluster/judge/check/history/tolerance.h"
+#include "cluster/judge/check/invariant/check_sent_parts.h"
+#include "cluster/judge/check/invariant/client_facts.h"
 #include "node/base/endpoint.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"

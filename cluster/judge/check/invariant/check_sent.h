@@ -2,10 +2,10 @@
  *
  * It reads only what the PG sides and the phones traced, and nothing that a client does or fails to
  * do. So it covers foreign clients, and their faults cannot fail it. */
-#ifndef CLUSTER_CHECK_INVARIANT_CHECK_SENT_H
-#define CLUSTER_CHECK_INVARIANT_CHECK_SENT_H
+#ifndef CLUSTER_JUDGE_CHECK_INVARIANT_CHECK_SENT_H
+#define CLUSTER_JUDGE_CHECK_INVARIANT_CHECK_SENT_H
 
-#include "cluster/check/history/verdict.h"
+#include "cluster/judge/check/history/verdict.h"
 
 struct check_sent {
     uint64_t sessions, states, calls, variables; /* how many were judged */

@@ -1,7 +1,7 @@
-#include "cluster/check/invariant/check_sent_parts.h"
+#include "cluster/judge/check/invariant/check_sent_parts.h"
 
-#include "cluster/check/history/outages.h"
-#include "cluster/check/invariant/client_facts.h"
+#include "cluster/judge/check/history/outages.h"
+#include "cluster/judge/check/invariant/client_facts.h"
 #include "node/base/event_values.h"
 
 static size_t index_of(const struct history *h, const struct event *e)

@@ -1,8 +1,8 @@
 /* check_sent_parts: what the files of check_sent share. */
-#ifndef CLUSTER_CHECK_INVARIANT_CHECK_SENT_PARTS_H
-#define CLUSTER_CHECK_INVARIANT_CHECK_SENT_PARTS_H
+#ifndef CLUSTER_JUDGE_CHECK_INVARIANT_CHECK_SENT_PARTS_H
+#define CLUSTER_JUDGE_CHECK_INVARIANT_CHECK_SENT_PARTS_H
 
-#include "cluster/check/invariant/check_sent.h"
+#include "cluster/judge/check/invariant/check_sent.h"
 
 /* Cisco's message types, and bits of its masks and services. */
 enum {

@@ -1,9 +1,9 @@
-#include "cluster/check/invariant/check_sent_parts.h"
+#include "cluster/judge/check/invariant/check_sent_parts.h"
 
-#include "cluster/check/history/connectivity.h"
-#include "cluster/check/history/outages.h"
-#include "cluster/check/history/tolerance.h"
-#include "cluster/check/invariant/client_facts.h"
+#include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/outages.h"
+#include "cluster/judge/check/history/tolerance.h"
+#include "cluster/judge/check/invariant/client_facts.h"
 #include "node/base/minmax.h"
 
 #include <string.h>

@@ -1,13 +1,13 @@
 /* CALL-4: in a calm period, people get what they ask their phones for. A call arrives where it
  * should (arrival.h), has audio, and obeys the keys. A single case is inconclusive if the person
  * could not expect that, and is then not counted. */
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/invariant/judges.h"
 
-#include "cluster/check/history/consultation.h"
-#include "cluster/check/history/dial.h"
-#include "cluster/check/history/sip_history.h"
-#include "cluster/check/history/tolerance.h"
-#include "cluster/check/invariant/arrival.h"
+#include "cluster/judge/check/history/consultation.h"
+#include "cluster/judge/check/history/dial.h"
+#include "cluster/judge/check/history/sip_history.h"
+#include "cluster/judge/check/history/tolerance.h"
+#include "cluster/judge/check/invariant/arrival.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 

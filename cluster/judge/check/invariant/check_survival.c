@@ -1,11 +1,11 @@
 /* CALL-3: an answered call survives the loss of a node. Whether a party was in set-up or in a
  * consultation follows from the other legs, and not from the reason that the leg was given. */
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/invariant/judges.h"
 
-#include "cluster/check/history/consultation.h"
-#include "cluster/check/history/prospect.h"
-#include "cluster/check/history/sip_history.h"
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/consultation.h"
+#include "cluster/judge/check/history/prospect.h"
+#include "cluster/judge/check/history/sip_history.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 

@@ -1,8 +1,8 @@
-#include "cluster/check/invariant/judges.h"
+#include "cluster/judge/check/invariant/judges.h"
 
-#include "cluster/check/history/tolerance.h"
-#include "cluster/check/ledger/ledger.h"
-#include "cluster/check/ledger/stored.h"
+#include "cluster/judge/check/history/tolerance.h"
+#include "cluster/judge/check/ledger/ledger.h"
+#include "cluster/judge/check/ledger/stored.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 

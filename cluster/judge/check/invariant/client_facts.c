@@ -1,7 +1,7 @@
-#include "cluster/check/invariant/client_facts.h"
+#include "cluster/judge/check/invariant/client_facts.h"
 
-#include "cluster/check/history/connectivity.h"
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 

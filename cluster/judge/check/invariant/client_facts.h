@@ -1,8 +1,8 @@
 /* client_facts: what a PG side had to know of an agent, for both parts of the judge CLI-1. */
-#ifndef CLUSTER_CHECK_INVARIANT_CLIENT_FACTS_H
-#define CLUSTER_CHECK_INVARIANT_CLIENT_FACTS_H
+#ifndef CLUSTER_JUDGE_CHECK_INVARIANT_CLIENT_FACTS_H
+#define CLUSTER_JUDGE_CHECK_INVARIANT_CLIENT_FACTS_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 #define CLIENT_FACTS_UNWATCHED "a fault or a move may have kept the news of a call from the side"
 

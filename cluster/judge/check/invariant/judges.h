@@ -1,8 +1,8 @@
 /* judges: the checkers of the invariants of docs/reference/verdicts.md; their list is check.c. */
-#ifndef CLUSTER_CHECK_INVARIANT_JUDGES_H
-#define CLUSTER_CHECK_INVARIANT_JUDGES_H
+#ifndef CLUSTER_JUDGE_CHECK_INVARIANT_JUDGES_H
+#define CLUSTER_JUDGE_CHECK_INVARIANT_JUDGES_H
 
-#include "cluster/check/history/verdict.h"
+#include "cluster/judge/check/history/verdict.h"
 
 /* An acknowledged registration stays in the registry until it is replaced. */
 check_judge check_reg_1;

@@ -14,8 +14,8 @@
  * A forward or a setting is judged by the same search, as a plain register with WRITE and READ. A
  * WRITE of 0 is a deletion. Deletions without an answer are all alike, so the search only counts
  * them, and applies one when a READ needs it. */
-#ifndef CLUSTER_CHECK_INVARIANT_LINEAR_H
-#define CLUSTER_CHECK_INVARIANT_LINEAR_H
+#ifndef CLUSTER_JUDGE_CHECK_INVARIANT_LINEAR_H
+#define CLUSTER_JUDGE_CHECK_INVARIANT_LINEAR_H
 
 #include "node/base/err.h"
 #include "node/base/id.h"

@@ -1,8 +1,8 @@
-#include "cluster/check/invariant/operations.h"
+#include "cluster/judge/check/invariant/operations.h"
 
-#include "cluster/check/history/claims.h"
-#include "cluster/check/history/eras.h"
-#include "cluster/check/history/sip_history.h"
+#include "cluster/judge/check/history/claims.h"
+#include "cluster/judge/check/history/eras.h"
+#include "cluster/judge/check/history/sip_history.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

@@ -1,10 +1,10 @@
 /* operations: the registrations and lookups of a history as operations, each with its call and its
  * answer: the input of REG-3 or of an external linearizability checker. */
-#ifndef CLUSTER_CHECK_INVARIANT_OPERATIONS_H
-#define CLUSTER_CHECK_INVARIANT_OPERATIONS_H
+#ifndef CLUSTER_JUDGE_CHECK_INVARIANT_OPERATIONS_H
+#define CLUSTER_JUDGE_CHECK_INVARIANT_OPERATIONS_H
 
-#include "cluster/check/history/history.h"
-#include "cluster/check/invariant/linear.h"
+#include "cluster/judge/check/history/history.h"
+#include "cluster/judge/check/invariant/linear.h"
 
 /* An operation, and the keys that identify its answer. */
 struct operation {

@@ -1,8 +1,8 @@
 /* One client makes all requests, so the order of its events is exact. The time of an operation is
  * therefore the index of its event, and needs no margin for clocks. */
-#include "cluster/check/invariant/writes.h"
+#include "cluster/judge/check/invariant/writes.h"
 
-#include "cluster/check/history/eras.h"
+#include "cluster/judge/check/history/eras.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

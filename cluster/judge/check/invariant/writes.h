@@ -1,10 +1,10 @@
 /* writes: the part of REG-3 that judges the workload's forwards and settings. Each key must behave
  * as one register, and each write must be applied at one index of the log. */
-#ifndef CLUSTER_CHECK_INVARIANT_WRITES_H
-#define CLUSTER_CHECK_INVARIANT_WRITES_H
+#ifndef CLUSTER_JUDGE_CHECK_INVARIANT_WRITES_H
+#define CLUSTER_JUDGE_CHECK_INVARIANT_WRITES_H
 
-#include "cluster/check/history/verdict.h"
-#include "cluster/check/invariant/linear.h"
+#include "cluster/judge/check/history/verdict.h"
+#include "cluster/judge/check/invariant/linear.h"
 
 struct writes_findings {
     uint64_t acknowledged;

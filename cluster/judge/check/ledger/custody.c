@@ -1,9 +1,9 @@
-#include "cluster/check/ledger/custody.h"
+#include "cluster/judge/check/ledger/custody.h"
 
-#include "cluster/check/history/outages.h"
-#include "cluster/check/ledger/ledger.h"
+#include "cluster/judge/check/history/outages.h"
+#include "cluster/judge/check/ledger/ledger.h"
 
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

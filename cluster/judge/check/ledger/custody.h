@@ -3,10 +3,10 @@
  * A record that was written must end as a row. Only what happened to its own side and to the
  * controller excuses a missing one: the side ended before its outbox could commit the record, or
  * has had no time in which to deliver it. */
-#ifndef CLUSTER_CHECK_LEDGER_CUSTODY_H
-#define CLUSTER_CHECK_LEDGER_CUSTODY_H
+#ifndef CLUSTER_JUDGE_CHECK_LEDGER_CUSTODY_H
+#define CLUSTER_JUDGE_CHECK_LEDGER_CUSTODY_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 struct custody {
     const struct event **lost; /* one EVENT_TCD_WRITTEN for each record that has no row */

@@ -1,6 +1,6 @@
-#include "cluster/check/ledger/duplicates.h"
+#include "cluster/judge/check/ledger/duplicates.h"
 
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 

@@ -1,7 +1,7 @@
-#include "cluster/check/ledger/expect_parts.h"
+#include "cluster/judge/check/ledger/expect_parts.h"
 
-#include "cluster/check/history/sip_history.h"
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/sip_history.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/timeouts.h"

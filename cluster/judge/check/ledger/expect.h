@@ -18,10 +18,10 @@
  *
  * Near a fault this prediction fails only the legs of release 1.0 (ledger.h), so it needs no cases
  * for new faults. */
-#ifndef CLUSTER_CHECK_LEDGER_EXPECT_H
-#define CLUSTER_CHECK_LEDGER_EXPECT_H
+#ifndef CLUSTER_JUDGE_CHECK_LEDGER_EXPECT_H
+#define CLUSTER_JUDGE_CHECK_LEDGER_EXPECT_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 #define EXPECT_PARTIALS_MAX 20
 #define EXPECT_WHOLES_MAX   2

@@ -1,4 +1,4 @@
-#include "cluster/check/ledger/expect_parts.h"
+#include "cluster/judge/check/ledger/expect_parts.h"
 
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"

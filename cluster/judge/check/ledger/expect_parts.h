@@ -1,9 +1,9 @@
 /* expect_parts: the internals of expect: the outcome of one sequence of events, and how faults
  * affected a leg. */
-#ifndef CLUSTER_CHECK_LEDGER_EXPECT_PARTS_H
-#define CLUSTER_CHECK_LEDGER_EXPECT_PARTS_H
+#ifndef CLUSTER_JUDGE_CHECK_LEDGER_EXPECT_PARTS_H
+#define CLUSTER_JUDGE_CHECK_LEDGER_EXPECT_PARTS_H
 
-#include "cluster/check/ledger/expect.h"
+#include "cluster/judge/check/ledger/expect.h"
 
 /* Which of the CTI events that were queued during a hang reached the PG afterwards. */
 enum expect_delivered {

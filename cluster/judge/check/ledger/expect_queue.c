@@ -1,4 +1,4 @@
-#include "cluster/check/ledger/expect_queue.h"
+#include "cluster/judge/check/ledger/expect_queue.h"
 
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"

@@ -1,6 +1,6 @@
-#include "cluster/check/ledger/expect_parts.h"
+#include "cluster/judge/check/ledger/expect_parts.h"
 
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/minmax.h"
 
 /* Whether the phone lost its CallManager through this outage before `end`. A phone may not detect a

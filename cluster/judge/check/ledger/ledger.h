@@ -22,11 +22,11 @@
  *
  * A SIP device has no log, so its legs are those that a PG side tracked, and the events alone show
  * whether a record is lost or doubled. */
-#ifndef CLUSTER_CHECK_LEDGER_LEDGER_H
-#define CLUSTER_CHECK_LEDGER_LEDGER_H
+#ifndef CLUSTER_JUDGE_CHECK_LEDGER_LEDGER_H
+#define CLUSTER_JUDGE_CHECK_LEDGER_LEDGER_H
 
-#include "cluster/check/history/cases.h"
-#include "cluster/check/ledger/expect.h"
+#include "cluster/judge/check/history/cases.h"
+#include "cluster/judge/check/ledger/expect.h"
 
 enum ledger_class {
     LEDGER_OK,

@@ -1,7 +1,7 @@
-#include "cluster/check/ledger/match.h"
+#include "cluster/judge/check/ledger/match.h"
 
-#include "cluster/check/history/connectivity.h"
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/checksum.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

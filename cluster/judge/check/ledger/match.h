@@ -1,8 +1,8 @@
 /* match: assigns call records (`rows` in the code) to the legs that the fleets logged. */
-#ifndef CLUSTER_CHECK_LEDGER_MATCH_H
-#define CLUSTER_CHECK_LEDGER_MATCH_H
+#ifndef CLUSTER_JUDGE_CHECK_LEDGER_MATCH_H
+#define CLUSTER_JUDGE_CHECK_LEDGER_MATCH_H
 
-#include "cluster/check/ledger/ledger.h"
+#include "cluster/judge/check/ledger/ledger.h"
 
 /* Assign each call record to the leg that it fits best: by call and phone, or else by phone and
  * time. Add a ledger entry for each record that fits no leg. Do the same for the records that were

@@ -1,7 +1,7 @@
-#include "cluster/check/ledger/missed.h"
+#include "cluster/judge/check/ledger/missed.h"
 
-#include "cluster/check/history/connectivity.h"
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/minmax.h"
 
 static size_t index_of(const struct history *h, const struct event *e)

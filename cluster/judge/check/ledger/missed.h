@@ -3,10 +3,10 @@
  * A side must track a leg at an agent's phone if it was active for a moment of that leg, with an
  * open way from the phone (connectivity.h). Faults elsewhere, or at other moments, are no
  * excuse. */
-#ifndef CLUSTER_CHECK_LEDGER_MISSED_H
-#define CLUSTER_CHECK_LEDGER_MISSED_H
+#ifndef CLUSTER_JUDGE_CHECK_LEDGER_MISSED_H
+#define CLUSTER_JUDGE_CHECK_LEDGER_MISSED_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 /* Whether a side of the pair missed the leg. Sides of release 1.0 do not log what they track, so
  * the answer for them is no. */

@@ -1,4 +1,4 @@
-#include "cluster/check/ledger/stored.h"
+#include "cluster/judge/check/ledger/stored.h"
 
 #include "node/base/design.h"
 #include "node/base/event_values.h"

@@ -1,9 +1,9 @@
 /* stored: compares the rows that the loggers logged as stored with the rows in their databases. A
  * row that was stored and is missing is lost, however recent it is. */
-#ifndef CLUSTER_CHECK_LEDGER_STORED_H
-#define CLUSTER_CHECK_LEDGER_STORED_H
+#ifndef CLUSTER_JUDGE_CHECK_LEDGER_STORED_H
+#define CLUSTER_JUDGE_CHECK_LEDGER_STORED_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 struct stored_row {
     const struct event *event;     /* EVENT_TCD_STORED */

@@ -1,10 +1,10 @@
-#include "cluster/check/ledger/tracked.h"
+#include "cluster/judge/check/ledger/tracked.h"
 
-#include "cluster/check/history/connectivity.h"
-#include "cluster/check/history/outages.h"
-#include "cluster/check/ledger/ledger.h"
+#include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/outages.h"
+#include "cluster/judge/check/ledger/ledger.h"
 
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

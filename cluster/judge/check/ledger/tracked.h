@@ -6,10 +6,10 @@
  * that no side ever owed is one too many.
  *
  * Release 1.0 did not log these events, so nothing is known of its sides. */
-#ifndef CLUSTER_CHECK_LEDGER_TRACKED_H
-#define CLUSTER_CHECK_LEDGER_TRACKED_H
+#ifndef CLUSTER_JUDGE_CHECK_LEDGER_TRACKED_H
+#define CLUSTER_JUDGE_CHECK_LEDGER_TRACKED_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 struct tracked {
     const struct event **unwritten; /* the EVENT_LEG_TRACKED of each record that is still owed */

@@ -1,8 +1,8 @@
-#include "cluster/check/ledger/truncated.h"
+#include "cluster/judge/check/ledger/truncated.h"
 
-#include "cluster/check/history/connectivity.h"
-#include "cluster/check/history/outages.h"
-#include "cluster/check/history/sip_history.h"
+#include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/outages.h"
+#include "cluster/judge/check/history/sip_history.h"
 
 #include "node/base/design.h"
 #include "node/base/event_values.h"

@@ -1,10 +1,10 @@
-#include "cluster/check/promise/incident.h"
+#include "cluster/judge/check/promise/incident.h"
 
-#include "cluster/check/history/connectivity.h"
-#include "cluster/check/ledger/expect.h"
-#include "cluster/check/promise/promise.h"
+#include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/ledger/expect.h"
+#include "cluster/judge/check/promise/promise.h"
 
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/minmax.h"
 
 const struct history_outage *incident_fault(const struct history *h, struct check_result *ret)

@@ -4,10 +4,10 @@
  * Failures within a moment of each other form one fault, which begins with the first and is
  * complete with the last. A later failure is a separate fault, which excuses only the calls and
  * devices that it hits. */
-#ifndef CLUSTER_CHECK_PROMISE_INCIDENT_H
-#define CLUSTER_CHECK_PROMISE_INCIDENT_H
+#ifndef CLUSTER_JUDGE_CHECK_PROMISE_INCIDENT_H
+#define CLUSTER_JUDGE_CHECK_PROMISE_INCIDENT_H
 
-#include "cluster/check/history/verdict.h"
+#include "cluster/judge/check/history/verdict.h"
 
 /* Reasons for which several promises excuse a case. */
 #define INCIDENT_TIME_LEFT "the run ended before its deadline"

@@ -1,9 +1,9 @@
-#include "cluster/check/promise/incident_leg.h"
+#include "cluster/judge/check/promise/incident_leg.h"
 
-#include "cluster/check/history/consultation.h"
-#include "cluster/check/history/sip_history.h"
-#include "cluster/check/history/tolerance.h"
-#include "cluster/check/promise/incident.h"
+#include "cluster/judge/check/history/consultation.h"
+#include "cluster/judge/check/history/sip_history.h"
+#include "cluster/judge/check/history/tolerance.h"
+#include "cluster/judge/check/promise/incident.h"
 #include "node/base/minmax.h"
 
 static struct proc_id server_at_fault(const struct history *h, const struct history_leg *leg)

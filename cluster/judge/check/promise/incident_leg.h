@@ -2,10 +2,10 @@
  *
  * The answers come from the times of the legs and from what the other parties did. The reason that
  * a device logs for its own act excuses nothing. There must be a fault. */
-#ifndef CLUSTER_CHECK_PROMISE_INCIDENT_LEG_H
-#define CLUSTER_CHECK_PROMISE_INCIDENT_LEG_H
+#ifndef CLUSTER_JUDGE_CHECK_PROMISE_INCIDENT_LEG_H
+#define CLUSTER_JUDGE_CHECK_PROMISE_INCIDENT_LEG_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 /* When the fault reached the CallManager of the leg's device. Several nodes fail one by one. */
 int64_t incident_leg_struck_us(const struct history *h, const struct history_leg *leg);

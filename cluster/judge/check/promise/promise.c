@@ -1,4 +1,4 @@
-#include "cluster/check/promise/promise.h"
+#include "cluster/judge/check/promise/promise.h"
 
 #include "node/base/number.h"
 

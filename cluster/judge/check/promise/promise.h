@@ -3,10 +3,10 @@
  *
  * Scenario files name judges and conditions by the words in these lists, and `rehome explain`
  * describes them. A promise may also name an invariant as its judge, by its id. */
-#ifndef CLUSTER_CHECK_PROMISE_PROMISE_H
-#define CLUSTER_CHECK_PROMISE_PROMISE_H
+#ifndef CLUSTER_JUDGE_CHECK_PROMISE_PROMISE_H
+#define CLUSTER_JUDGE_CHECK_PROMISE_PROMISE_H
 
-#include "cluster/check/history/verdict.h"
+#include "cluster/judge/check/history/verdict.h"
 
 #define PROMISE_WORD_LEN  32
 #define PROMISE_BOUND_LEN 16

@@ -1,10 +1,10 @@
 /* Promises about what becomes of the calls that are up at the fault. */
-#include "cluster/check/invariant/judges.h"
-#include "cluster/check/promise/incident.h"
-#include "cluster/check/promise/incident_leg.h"
-#include "cluster/check/promise/promise.h"
+#include "cluster/judge/check/invariant/judges.h"
+#include "cluster/judge/check/promise/incident.h"
+#include "cluster/judge/check/promise/incident_leg.h"
+#include "cluster/judge/check/promise/promise.h"
 
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 

@@ -1,9 +1,9 @@
-#include "cluster/check/invariant/judges.h"
-#include "cluster/check/promise/incident.h"
-#include "cluster/check/promise/promise.h"
-#include "cluster/check/promise/promise_period.h"
+#include "cluster/judge/check/invariant/judges.h"
+#include "cluster/judge/check/promise/incident.h"
+#include "cluster/judge/check/promise/promise.h"
+#include "cluster/judge/check/promise/promise_period.h"
 
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 

@@ -1,8 +1,8 @@
-#include "cluster/check/promise/incident.h"
-#include "cluster/check/promise/promise.h"
-#include "cluster/check/promise/promise_icm.h"
+#include "cluster/judge/check/promise/incident.h"
+#include "cluster/judge/check/promise/promise.h"
+#include "cluster/judge/check/promise/promise_icm.h"
 
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"

@@ -1,7 +1,7 @@
-#include "cluster/check/promise/incident.h"
-#include "cluster/check/promise/promise.h"
+#include "cluster/judge/check/promise/incident.h"
+#include "cluster/judge/check/promise/promise.h"
 
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/minmax.h"
 #include "node/base/raft_timers.h"
 

@@ -1,8 +1,8 @@
 /* promise_icm: promises about a duplexed central controller that loses a side. */
-#ifndef CLUSTER_CHECK_PROMISE_PROMISE_ICM_H
-#define CLUSTER_CHECK_PROMISE_PROMISE_ICM_H
+#ifndef CLUSTER_JUDGE_CHECK_PROMISE_PROMISE_ICM_H
+#define CLUSTER_JUDGE_CHECK_PROMISE_PROMISE_ICM_H
 
-#include "cluster/check/history/verdict.h"
+#include "cluster/judge/check/history/verdict.h"
 
 /* When the request at index `nth` of the events was answered, or its call ended; -1: not within
  * `bound` us. */

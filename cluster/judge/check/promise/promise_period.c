@@ -1,4 +1,4 @@
-#include "cluster/check/promise/promise_period.h"
+#include "cluster/judge/check/promise/promise_period.h"
 
 #include "node/base/event_values.h"
 

@@ -2,10 +2,10 @@
  *
  * Many promises differ only in their period: a cut, the time after a restart, the rest of the run.
  * Such a judge finds its periods, asks here, and words the answer. */
-#ifndef CLUSTER_CHECK_PROMISE_PROMISE_PERIOD_H
-#define CLUSTER_CHECK_PROMISE_PROMISE_PERIOD_H
+#ifndef CLUSTER_JUDGE_CHECK_PROMISE_PROMISE_PERIOD_H
+#define CLUSTER_JUDGE_CHECK_PROMISE_PROMISE_PERIOD_H
 
-#include "cluster/check/history/verdict.h"
+#include "cluster/judge/check/history/verdict.h"
 
 /* `from` is included, `until` is not. A period that begins at HISTORY_FOREVER is empty. */
 struct promise_period {

@@ -1,9 +1,9 @@
 /* Promises about which side of a PG pair loses, takes or keeps control. */
-#include "cluster/check/history/sip_history.h"
-#include "cluster/check/history/tolerance.h"
-#include "cluster/check/promise/incident.h"
-#include "cluster/check/promise/promise.h"
-#include "cluster/check/promise/promise_period.h"
+#include "cluster/judge/check/history/sip_history.h"
+#include "cluster/judge/check/history/tolerance.h"
+#include "cluster/judge/check/promise/incident.h"
+#include "cluster/judge/check/promise/promise.h"
+#include "cluster/judge/check/promise/promise_period.h"
 #include "node/base/event_values.h"
 
 #include <string.h>

@@ -1,7 +1,7 @@
 /* The judges of the scenarios about Raft itself (docs/reference/raft.md). */
-#include "cluster/check/history/tolerance.h"
-#include "cluster/check/promise/incident.h"
-#include "cluster/check/promise/promise.h"
+#include "cluster/judge/check/history/tolerance.h"
+#include "cluster/judge/check/promise/incident.h"
+#include "cluster/judge/check/promise/promise.h"
 #include "node/base/event_values.h"
 
 #include <string.h>

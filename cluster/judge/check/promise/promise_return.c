@@ -1,6 +1,6 @@
-#include "cluster/check/history/tolerance.h"
-#include "cluster/check/promise/incident.h"
-#include "cluster/check/promise/promise.h"
+#include "cluster/judge/check/history/tolerance.h"
+#include "cluster/judge/check/promise/incident.h"
+#include "cluster/judge/check/promise/promise.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 

@@ -1,8 +1,8 @@
-#include "cluster/check/promise/incident.h"
-#include "cluster/check/promise/promise.h"
-#include "cluster/check/promise/promise_period.h"
+#include "cluster/judge/check/promise/incident.h"
+#include "cluster/judge/check/promise/promise.h"
+#include "cluster/judge/check/promise/promise_period.h"
 
-#include "cluster/check/history/tolerance.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/minmax.h"
 
 #define MS 1000

@@ -1,7 +1,7 @@
 /* The five safety properties of Figure 3 of the Raft paper, with which the lessons end. */
-#include "cluster/check/history/raft_safety.h"
-#include "cluster/check/invariant/judges.h"
-#include "cluster/check/promise/promise.h"
+#include "cluster/judge/check/history/raft_safety.h"
+#include "cluster/judge/check/invariant/judges.h"
+#include "cluster/judge/check/promise/promise.h"
 #include "node/base/event_values.h"
 
 /* A violation reads "NODE `did` entry 5 of term 2`rest`". */

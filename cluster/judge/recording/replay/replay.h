@@ -7,11 +7,11 @@
  *
  * The registry of a node is never guessed: every node applies the same log, so what one node traced
  * for an index holds for all, and a node knows everything up to the index that it has shown. */
-#ifndef CLUSTER_RECORDING_REPLAY_REPLAY_H
-#define CLUSTER_RECORDING_REPLAY_REPLAY_H
+#ifndef CLUSTER_JUDGE_RECORDING_REPLAY_REPLAY_H
+#define CLUSTER_JUDGE_RECORDING_REPLAY_REPLAY_H
 
-#include "cluster/check/history/history.h"
-#include "cluster/recording/cluster_status.h"
+#include "cluster/judge/check/history/history.h"
+#include "cluster/judge/recording/cluster_status.h"
 #include "node/base/wall.h"
 
 struct replay;

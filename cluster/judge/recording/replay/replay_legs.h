@@ -6,10 +6,10 @@
  * An unanswered leg logs only its beginning. Whether its caller hears ringback or waits in a queue
  * is derived from the routing events, and from a leg that rings at the other end. An event has only
  * one of `from` and `to`, so both come from the fleet's call log where possible. */
-#ifndef CLUSTER_RECORDING_REPLAY_REPLAY_LEGS_H
-#define CLUSTER_RECORDING_REPLAY_REPLAY_LEGS_H
+#ifndef CLUSTER_JUDGE_RECORDING_REPLAY_REPLAY_LEGS_H
+#define CLUSTER_JUDGE_RECORDING_REPLAY_REPLAY_LEGS_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 #include "proto/msg.h"
 
 struct replay_leg {

@@ -1,4 +1,4 @@
-#include "cluster/recording/replay/replay_registry.h"
+#include "cluster/judge/recording/replay/replay_registry.h"
 
 #include "node/base/event_values.h"
 #include "node/base/memory.h"

@@ -3,10 +3,10 @@
  *
  * Every node applies the same log; so what one of them traced for an index holds for all of them,
  * and the state of a device at an index is known even if the queried node was down at the time. */
-#ifndef CLUSTER_RECORDING_REPLAY_REPLAY_REGISTRY_H
-#define CLUSTER_RECORDING_REPLAY_REPLAY_REGISTRY_H
+#ifndef CLUSTER_JUDGE_RECORDING_REPLAY_REPLAY_REGISTRY_H
+#define CLUSTER_JUDGE_RECORDING_REPLAY_REPLAY_REGISTRY_H
 
-#include "cluster/check/history/history.h"
+#include "cluster/judge/check/history/history.h"
 
 struct replay_change {
     struct device_id device;

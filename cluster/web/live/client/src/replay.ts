@@ -27,7 +27,7 @@ interface Calls {
   words: unknown[];
 }
 
-/** See cluster/live/json_patch.h. */
+/** See cluster/web/live/json_patch.h. */
 type Patch = [unknown] | { [key: string]: Patch | 0 };
 
 /** The file has a run for each part of the course. */

@@ -44,7 +44,7 @@ export interface Member {
   wired_to: string | null;
 }
 
-/** SCENARIO_PANELS of cluster/control/scenario/scenario.h. */
+/** SCENARIO_PANELS of cluster/chaos/scenario/scenario.h. */
 export type Panel =
   | "servers"
   | "phone"
@@ -81,7 +81,7 @@ export interface Lesson {
   setup?: number;
 }
 
-/** One run of the course; see cluster/control/classroom/course.h. */
+/** One run of the course; see cluster/study/classroom/course.h. */
 export interface Part {
   name: string;
   title: string;
@@ -238,7 +238,7 @@ export interface Simulation {
   comparison?: { what: string; refuse: number; islands: number }[];
 }
 
-/** What a run says at its end; see cluster/recording/ending.h. */
+/** What a run says at its end; see cluster/judge/recording/ending.h. */
 export interface Ending {
   reasons: { check: string; index: number; text: string; anchor: string; command: string; advice: string }[];
   also: string;

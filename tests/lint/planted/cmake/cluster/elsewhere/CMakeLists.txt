@@ -1,2 +1,2 @@
-rehome_library(elsewhere LAYER 2 # PLANTED: elsewhere is in no layer
+rehome_library(elsewhere # PLANTED: elsewhere is in no layer
     SOURCES a.c)

@@ -1,3 +1,4 @@
-rehome_library(base LAYER 3 # PLANTED: base is in layer 0
-    SOURCES a.c)
+rehome_library(base # PLANTED: base must be PURE
+    SOURCES a.c
+    USES hub) # PLANTED: base uses hub, which is not below node/base
 file(GLOB sources *.c) # PLANTED: name the sources, no GLOB

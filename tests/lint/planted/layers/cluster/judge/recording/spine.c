@@ -1,2 +1,2 @@
-#include <czmq.h> /* PLANTED: <czmq.h> is not for cluster/recording */
+#include <czmq.h> /* PLANTED: <czmq.h> is not for cluster/judge/recording */
 #include <sqlite3.h>

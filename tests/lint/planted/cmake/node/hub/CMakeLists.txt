@@ -1,0 +1,1 @@
+rehome_library(hub PURE USES base)
